@@ -9,7 +9,7 @@ export function escapeControls(text: string): string {
   return text.replace(/\p{Cc}/gu, escaped)
 }
 
-/** Like `escapeControls`, for output whose line ends and tabs are its own. */
+/** Like `escapeControls`, but keeps line ends and tabs: for output that has several lines. */
 export function escapeControlsInLines(text: string): string {
   return text.replace(/[^\P{Cc}\n\t]/gu, escaped)
 }

@@ -67,7 +67,7 @@ export function sameJson(a: unknown, b: unknown): boolean {
   )
 }
 
-/** What the scanner can expect, in English. */
+/** English names of the tokens that the scanner can expect, for its errors. */
 export const JSON_TOKENS = {
   end: 'the end of the text',
   character: 'a character of a string, or a closing quote',

@@ -1,6 +1,6 @@
 /** The parts of `bench`. A new benchmark is one entry of `BENCH_PARTS`. */
 import { benchAllocator } from '#sim/allocator/bench.ts'
-import { type BenchRow, nowMs } from './bench.ts'
+import { type BenchRow, nowMs, withBaseline } from './bench.ts'
 import { benchExplain } from './benchExplain.ts'
 import { benchChapters } from './benchChapters.ts'
 import { benchKernel } from './benchKernel.ts'
@@ -13,6 +13,8 @@ type Rows = readonly BenchRow[]
 
 export interface BenchPart {
   readonly run: (place: CliContext) => Rows | Promise<Rows>
+  /** Measures this checkout and the baseline's in turn, so that a slow minute of the machine counts against both. */
+  readonly runInTurn?: (place: CliContext, baseline: string) => Rows
   /** Selects or summarizes the few rows that `bench` without a name prints. */
   readonly headlines: (rows: Rows) => Rows
 }
@@ -59,6 +61,12 @@ export const BENCH_PARTS: Readonly<Record<string, BenchPart>> = {
     ),
   },
   overview: { run: (place) => benchPage(place, 'overview'), headlines: matching(/^ratio/) },
-  load: { run: (place) => benchPage(place, 'load'), headlines: matching(/^first message/, /^lab by a link/) },
+  load: {
+    run: (place) => benchPage(place, 'load'),
+    runInTurn: (place, baseline) => {
+      const rows = benchPage(place, 'load', baseline)
+      return withBaseline(rows.slice(0, rows.length / 2), rows.slice(rows.length / 2))
+    },
+    headlines: matching(/^first message/, /^lab by a link/) },
   size: { run: (place) => benchPage(place, 'size'), headlines: matching(/^script (until|for) the first/) },
 }

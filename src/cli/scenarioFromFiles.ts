@@ -35,7 +35,7 @@ function refusal({ name, found }: Named): string {
   }
 }
 
-/** What the log in a post tells, in one line. */
+/** Prints a one-line summary of the log that a post contains. */
 function printPostedLog({ name, post }: ReadFile): void {
   if (!post?.log) return
   const collector = new LogCollector()

@@ -280,7 +280,7 @@ interface FixPart {
   readonly facts: FixFacts
 }
 
-/** What the label of a change is made from. */
+/** The values from which the label of a fix is worded. */
 export interface FixLabel extends FixPart {
   /** The further parts of a change that has several. */
   readonly also?: readonly FixPart[] | undefined

@@ -1,4 +1,4 @@
-/** Kinds of components, as their ids tell them. */
+/** The kinds of components, and how to recognise each from a component's id. */
 
 /** Roles whose ids begin with the role and a colon. */
 const PREFIXED = ['driver', 'observer', 'updates', 'execdriver', 'executor', 'task', 'daemon', 'process'] as const
@@ -29,7 +29,7 @@ export function agentOf(id: string): string | null {
   return at < 0 ? null : id.slice(at + 1)
 }
 
-/** The framework of a scheduler or its driver: `marathon` for `driver:marathon~2`. Any other component is its own. */
+/** The framework of a scheduler or driver: `marathon` for `driver:marathon~2`. Other ids are returned unchanged. */
 export function baseComponentOf(id: string): string {
   return id.replace(/^driver:/, '').replace(/~\d+$/, '')
 }

@@ -1,9 +1,14 @@
 // Measures first paint, first moving message and first interaction on a throttled mid-range phone: 4× CPU, 1.6 Mbit/s,
 // 150 ms round trip, compressed files.
+import { gzipSync } from 'node:zlib'
+
 const REPETITIONS = 5
+/** Two agents, Marathon, and one app that is submitted at 5 s. */
+const OWN_SCENARIO =
+  '#/d/hZBLDsIwDESvgmYdibYCRM2KA3AC1EVoDUSQj-IUFqh3R2kBwYrlWG_GHj9w4yjGO1CpoE_skoD2D5gOBFdCIbL4PrYsILShF1psLFtal3WFQb3J6h_ZKByjtnz38TKtuBiXrVZHnc7eQU1RH50tuk3Gu4nXaSegZVEUCp0HQfqDNWkbAr6yfxN1CKDXjXM5-4y2Niu5ModZXdd5EnoZH2DZgqrlSsE4SdqNXaphaIYn?v=1'
 const median = (values) => [...values].sort((a, b) => a - b)[values.length >> 1]
 
-async function once(browser, url) {
+async function phone(browser) {
   const context = await browser.newContext({ viewport: { width: 390, height: 844 } })
   const page = await context.newPage()
   const client = await context.newCDPSession(page)
@@ -15,6 +20,34 @@ async function once(browser, url) {
     uploadThroughput: (0.75 * 1024 * 1024) / 8,
   })
   await client.send('Emulation.setCPUThrottlingRate', { rate: 4 })
+  return page
+}
+
+/** The time at which a link with its own scenario shows its first chapter, and the scripts requested until then. */
+async function untilFirstChapter(browser, url) {
+  const page = await phone(browser)
+  const scripts = new Set()
+  page.context().on('request', (request) => request.url().endsWith('.js') && scripts.add(request.url()))
+  let requested = []
+  await page.exposeFunction('chapterDrawn', () => void (requested = [...scripts]))
+  await page.addInitScript(() => {
+    const observer = new MutationObserver(() => {
+      if (!document.querySelector('[data-chapter]')) return
+      observer.disconnect()
+      const ms = performance.now()
+      void window.chapterDrawn().then(() => (window.drawnMs = ms))
+    })
+    observer.observe(document, { childList: true, subtree: true })
+  })
+  await page.goto(url + OWN_SCENARIO)
+  const drawn = await (await page.waitForFunction(() => window.drawnMs)).jsonValue()
+  await page.context().close()
+  const files = await Promise.all(requested.map(async (file) => (await fetch(file)).arrayBuffer()))
+  return { drawn, bytes: files.reduce((sum, file) => sum + gzipSync(file, { level: 9 }).length, 0) }
+}
+
+async function once(browser, url) {
+  const page = await phone(browser)
   await page.goto(url)
   await page.evaluate(async () => {
     while (!window.mesoscope) await new Promise((resolve) => setTimeout(resolve, 10))
@@ -31,23 +64,27 @@ async function once(browser, url) {
       await new Promise((resolve) => setTimeout(resolve, 10))
     return { paint: at('first-contentful-paint') ?? Number.NaN, message: at('first message') ?? Number.NaN, ready }
   })
-  await context.close()
+  await page.context().close()
   return found
 }
 
-export async function benchLoad(browser, url) {
-  // A first run fills the server's cache of compressed files.
-  await once(browser, url)
-  const runs = []
-  for (let k = 0; k < REPETITIONS; k += 1) runs.push(await once(browser, url))
-  const lab = `${url}#/s/first-app`
-  const labs = []
-  for (let k = 0; k < REPETITIONS; k += 1) labs.push(await once(browser, lab))
-  const row = (name, value) => ({ bench: 'load', case: name, unit: 'ms', value })
-  return [
-    row('first paint, mid phone', median(runs.map((run) => run.paint))),
-    row('first message in motion, mid phone', median(runs.map((run) => run.message))),
-    row('ready for interaction, mid phone', median(runs.map((run) => run.ready))),
-    row('lab by a link: ready for interaction, mid phone', median(labs.map((run) => run.ready))),
-  ]
+/** Visits the builds at `urls` in turn. Returns the rows of the first build, then those of the second. */
+export async function benchLoad(browser, urls) {
+  // A first visit fills the server's cache of compressed files.
+  for (const url of urls) await once(browser, url)
+  const builds = urls.map((url) => ({ url, stories: [], labs: [], links: [] }))
+  for (let k = 0; k < REPETITIONS; k += 1) {
+    for (const { url, stories } of builds) stories.push(await once(browser, url))
+    for (const { url, labs } of builds) labs.push(await once(browser, `${url}#/s/first-app`))
+    for (const { url, links } of builds) links.push(await untilFirstChapter(browser, url))
+  }
+  const row = (name, values, unit = 'ms') => ({ bench: 'load', case: name, unit, value: median(values) })
+  return builds.flatMap(({ stories, labs, links }) => [
+    row('first paint, mid phone', stories.map(({ paint }) => paint)),
+    row('first message in motion, mid phone', stories.map(({ message }) => message)),
+    row('ready for interaction, mid phone', stories.map(({ ready }) => ready)),
+    row('lab by a link: ready for interaction, mid phone', labs.map(({ ready }) => ready)),
+    row('link with its own scenario: first chapter, mid phone', links.map(({ drawn }) => drawn)),
+    row('link with its own scenario: script before the first chapter', links.map(({ bytes }) => bytes / 1000), 'kB gzip'),
+  ])
 }

@@ -1,6 +1,7 @@
 // Benchmarks of the page in a browser: `node tools/bench/page.mjs NAME…` prints one JSON line for each row. Called by
 // `bench`.
-import { cpSync, mkdtempSync, rmSync } from 'node:fs'
+import { spawnSync } from 'node:child_process'
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { ensureDeps } from '../ensure.mjs'
@@ -28,6 +29,14 @@ const print = (rows) => {
   for (const row of rows) console.log(JSON.stringify(row))
 }
 
+/** `baseline`: the folder of another checkout, or empty. Its rows follow those of this checkout. */
+async function benchLoadBeside(browser, url, baseline) {
+  if (baseline === '') return benchLoad(browser, [url])
+  spawnSync(process.execPath, ['tools/build.mjs'], { cwd: baseline, stdio: ['ignore', 'ignore', 'inherit'] })
+  const other = await serve(path.join(baseline, 'dist'))
+  return benchLoad(browser, [url, other.url]).finally(other.close)
+}
+
 if (names.includes('size')) print(benchSize(dist))
 if (names.some((name) => name !== 'size')) {
   const { chromium } = await import('playwright-core')
@@ -41,7 +50,7 @@ if (names.some((name) => name !== 'size')) {
   const server = await serve(dist)
   try {
     if (names.includes('machines')) print(await benchMachines(browser))
-    if (names.includes('load')) print(await benchLoad(browser, server.url))
+    if (names.includes('load')) print(await benchLoadBeside(browser, server.url, readFileSync(0, 'utf8')))
     if (names.includes('drawing')) print(await benchDrawing(browser, server.url))
     if (names.includes('overview')) print(await benchOverview(browser, server.url))
   } finally {

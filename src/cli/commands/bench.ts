@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs'
 import path from 'node:path'
 import type { Args } from '../args.ts'
-import { formatTable, withBaseline } from '../bench.ts'
+import { type BenchRow, formatTable, withBaseline } from '../bench.ts'
 import { measureIn, withCheckout } from '../benchBaseline.ts'
 import { BENCH_PARTS, type BenchPart } from '../benchParts.ts'
 import type { Command } from '../command.ts'
@@ -24,12 +24,11 @@ async function bench(args: Args, place: CliContext): Promise<number> {
   const inDetail = asJson || args.values.length > 0
 
   async function measureAll(baseline: string | null): Promise<void> {
-    for (const { name, run, headlines } of parts) {
+    for (const { name, run, runInTurn, headlines } of parts) {
       const select: BenchPart['headlines'] = inDetail ? (rows) => rows : headlines
-      const rows =
-        baseline === null
-          ? select(await run(place))
-          : withBaseline(select(measureIn(place.root, name)), select(measureIn(baseline, name)))
+      const compare = (checkout: string): readonly BenchRow[] =>
+        runInTurn?.(place, checkout) ?? withBaseline(measureIn(place.root, name), measureIn(checkout, name))
+      const rows = select(baseline === null ? await run(place) : compare(baseline))
       await print(asJson ? rows.map((row) => `${JSON.stringify(row)}\n`).join('') : formatTable(rows))
     }
   }

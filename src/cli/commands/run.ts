@@ -110,7 +110,7 @@ async function whole(chunks: Chunks): Promise<TraceStore> {
   return trace
 }
 
-/** Prints a text, and says what makes it shorter if it is too long for Mermaid. */
+/** Prints a diagram. If it is too long for Mermaid, also prints the options that shorten it. */
 async function printFitting(text: string, format: string, shorter: string): Promise<void> {
   await print(text)
   if (format === 'mermaid' && text.length > MERMAID_DRAWS)

@@ -101,7 +101,7 @@ export class LiveServer {
   private requests = 0
   private isClosed = false
   private saveFailure: string | null = null
-  /** The session of which the user was told that it is full. */
+  /** The session whose size limit was already reported, so that the warning is printed once. */
   private fullSession: object | null = null
 
   constructor(cluster: Cluster, options: LiveOptions) {

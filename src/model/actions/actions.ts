@@ -44,7 +44,7 @@ interface ActionEntry<K = Readonly<Record<string, Key<unknown>>>> {
 const framework = required(someText('frameworkId'))
 const agent = required(someText('agentId'))
 const app = required(someText('appId'))
-/** Also the id of an app with exactly one task. */
+/** The id of a task, or of an app that has exactly one task. */
 const task = required(someText('taskId'))
 const component = required(someText('componentId'))
 const force = withDefault(boolean(), false)

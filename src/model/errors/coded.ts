@@ -6,7 +6,7 @@ export type After<Prefix extends string, K> = K extends `${Prefix}${infer Rest}`
 type Placeholders<S> = S extends `${string}{${infer Name}}${infer Rest}` ? Name | Placeholders<Rest> : never
 
 export type ErrorCode = After<'error.', keyof English>
-/** What a value is, such as `agentId` for "the id of an agent". */
+/** The name of a kind of value in an error, such as `agentId` for "the id of an agent". */
 export type Noun = After<'noun.', ErrorCode>
 /** A parameter is copied into the text, unless it has a code itself. */
 export type ErrorParam = string | number | CodedError

@@ -37,7 +37,7 @@ function resourceOf(entry: Fields): Resource | [] {
     : { ...base, milli: toMilli(numberOf(entry['scalar']) ?? 0), ranges: null }
 }
 
-/** One agent for each that made an unused offer, with the resources of its newest offer. */
+/** The agents that made unused offers, each with the resources of its newest offer. */
 export function offeredAgents(found: readonly Recognised[]): readonly AgentDocument[] {
   const unused = queueOf(found).flatMap((entry) => listAt(entry, 'lastUnusedOffers'))
   const offers = unused

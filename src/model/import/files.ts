@@ -73,7 +73,7 @@ async function readText(name: string, text: string): Promise<readonly ReadFile[]
   const isLog = looksLikeLog(text, posted.length > 0)
   if (posted.length > 0) return Promise.all(posted.map((one) => readPosted(name, one, isLog ? text : null)))
   if (isLog) return [{ name, text, found: { kind: 'foreign', what: 'log' } }]
-  // A text that only resembles YAML stays what it was.
+  // Only a file with a YAML name or a known top-level key is parsed as YAML.
   const mayBeYaml = /\.ya?ml(?:\.gz)?$/i.test(name) || /^[ -]{0,20}(?:id|agents|apps):/m.test(text.slice(0, 20_000))
   return [mayBeYaml && beginsLikeYaml(text) ? await readYaml(name, text) : { name, text, found }]
 }

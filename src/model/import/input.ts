@@ -4,7 +4,7 @@ import type { Refused } from './bytes.ts'
 export interface Input {
   readonly name: string
   readonly size: number
-  /** Whether it was found in a folder or an archive, where many files are not meant. */
+  /** Whether the file came from a folder or an archive, where unrelated files are expected. */
   readonly isInside: boolean
   /** Reads a range, so that a large archive need not fit into memory. */
   readonly bytes: (from: number, to: number) => Promise<Uint8Array>

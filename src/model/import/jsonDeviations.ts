@@ -10,7 +10,7 @@ export interface Placeholder {
   readonly text: string
   readonly name: string
   readonly from: number
-  /** Whether it is inside a string, where its value is text; elsewhere it stands for any JSON value. */
+  /** Whether the placeholder is inside a string, and is replaced by text. Elsewhere any JSON value replaces it. */
   readonly isQuoted: boolean
 }
 

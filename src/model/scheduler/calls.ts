@@ -105,7 +105,7 @@ const BODIES: { readonly [K in CallName]: ReadBody<K> } = {
 
 export const CALL_TYPES: readonly string[] = [...Object.keys(BODIES), ...WITHOUT_EFFECT]
 
-/** Calls that may omit their own member. */
+/** Calls that need no payload beside their `type`. */
 const BARE: ReadonlySet<string> = new Set(['TEARDOWN', 'REVIVE', 'SUPPRESS'])
 
 /**

@@ -17,7 +17,7 @@ import {
   TextRule,
 } from './rules.ts'
 
-/** Where a value was replaced. It never contains the value. */
+/** The location of a replaced value, without the value itself. */
 export interface Replacement {
   readonly kind: SecretKind
   /** JSON pointer into the scenario. */
@@ -48,7 +48,7 @@ const ROOT: Position = { path: '', owner: '', name: '', key: '', holder: {} }
 
 type Rules = Readonly<Record<string, Rule | undefined>>
 
-/** Rule for a value that the list does not expect, such as a list in the place of a text. Nothing of it stays. */
+/** Rule for a value of an unexpected type, such as a list instead of a text: all of the value is replaced. */
 function unlisted(expected: Rule, { key }: Position): TextRule {
   if (expected === CREDENTIAL || isSecretName(key)) return CREDENTIAL
   if (Array.isArray(expected)) return unlisted(expected[0], ROOT)

@@ -7,7 +7,7 @@ import { mesosTaskName, parsePodTaskId, parseTaskId } from '../marathon/ids.ts'
 import { FRAMEWORK_LABEL, INSTANCE_LABEL } from '../reservations.ts'
 import type { Placeholders } from './placeholders.ts'
 
-/** What a replaced value was. */
+/** The categories under which replaced values are reported to the user. */
 export const SECRET_KINDS = ['environment', 'label', 'credential', 'command', 'parameter', 'other'] as const
 export type SecretKind = (typeof SECRET_KINDS)[number]
 
@@ -18,7 +18,7 @@ export type RemainingKind = (typeof REMAINING_KINDS)[number]
 type Clean = (text: string, placeholders: Placeholders) => string
 
 export class TextRule {
-  /** What the replaced part counts as. */
+  /** The category under which the replaced part is reported. */
   readonly kind: SecretKind
   readonly clean: Clean
   readonly listedAs: RemainingKind | null
@@ -143,7 +143,9 @@ export function mapOf(kind: SecretKind, member: Choice): Choice {
 
 export const LABELS = mapOf('label', (_, { key }) => labelValue(key))
 
-/** A task's name stays only if its id tells it anyway: some frameworks put the whole command there. */
+/**
+ * A task's name is kept only if the task's id contains it anyway: some frameworks use the whole command as the name.
+ */
 export function taskName(id: unknown): TextRule {
   const text = typeof id === 'string' ? id : ''
   const app = (parseTaskId(text) ?? parsePodTaskId(text))?.app

@@ -18,7 +18,7 @@ import type { EndStatus } from '../failureKind.ts'
  */
 export type KillReason = 'upgrade' | 'scale' | 'surplus' | 'destroy' | 'user' | 'health' | 'overdue' | 'givenUp'
 
-/** How a definition came about. `restart` leaves the document as it is. */
+/** Why an app has a new version. A `restart` does not change the app's document. */
 export type VersionCause = 'created' | 'update' | 'rollback' | 'restart'
 
 /** A value that differs between two definitions. A side is absent if that definition does not have the value. */

@@ -45,7 +45,7 @@ export function taskIdsIn(trace: Readable, sent: number): readonly string[] {
   return all(TASK, trace.bodyText(sent))
 }
 
-/** Ids of the tasks, executors and Marathon's instances that a message names; each of them tells its app. */
+/** Ids of the tasks, executors and Marathon instances that a message names. The app can be read from each id. */
 export function workIdsIn(trace: Readable, sent: number): readonly string[] {
   return all(TASK_OR_HOLDER, trace.bodyText(sent))
 }

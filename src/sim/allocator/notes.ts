@@ -43,7 +43,7 @@ export function noteIdle(state: AllocatorState, notes: Notes, visit: Visit, role
   }
 }
 
-/** Resources of an offer; the agent's own total object if the offer contains all of it, which is mostly the case. */
+/** Resources of an offer. Most offers contain the whole agent, and then share the agent's `total` object. */
 export function grantedResources(state: AllocatorState, agent: number, candidate: Candidate): Resources {
   const { agents, width } = state
   let isAll = candidate.rest === agents.totalRest[agent]

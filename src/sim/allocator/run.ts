@@ -194,7 +194,9 @@ function consider(run: Run, client: number): number {
   return isFiltered(run, client, candidateFor(visit, abilities)) ? CODE.Filtered : 0
 }
 
-/** Checks a client with constraints or minima of its own, for which shared verdicts are not valid. */
+/**
+ * Checks a client that has offer constraints or minimum offers, so that results cached for other clients do not apply.
+ */
 function considerSpecial(run: Run, client: number, abilities: number): number {
   const { state, visit } = run
   const framework = clientFramework(state, client)

@@ -74,7 +74,8 @@ export async function playLinkedLesson(app: App, link: OpenedLink, settled: Prom
   const { workspace } = app.store.getState()
   const [lesson] = await Promise.all([lessonIn(app, link), settled])
   if (!lesson || app.store.getState().workspace !== workspace) return
-  // Back and Forward within a lesson keep it, and with it what the learner has revealed.
+  // The browser's Back and Forward within a lesson keep the lesson open, with the answers that the learner has
+  // revealed.
   const playing = app.panels.getState().lesson
   const same = playing && sameJson(playing, lesson) ? playing : lesson
   const part = link.lesson?.part ?? 0

@@ -215,7 +215,7 @@ function stand({ writer, intents }: Opener, document: ScenarioDocument, at: Curs
 }
 
 interface Fresh extends Pick<OpenedScenario, 'document' | 'base'> {
-  /** Null if the link names no moment: stored work then opens at its place. */
+  /** Null if the link names no moment: a stored workspace then opens where the user left it. */
   readonly at: Cursor | null
   readonly visit: Visit
 }

@@ -34,7 +34,10 @@ export function savePublicAddress(storage: Store, address: string): void {
   writeVersioned(storage, KEY, VERSION, { address: address.slice(0, MAX_LENGTH) })
 }
 
-/** What a shared link begins with. Only a local page uses the public address. */
+/**
+ * The address in front of a shared link's fragment. Only a page on localhost uses the public address instead of its
+ * own.
+ */
 export function sharedAddress(typed: string, { origin, pathname }: Pick<Location, 'origin' | 'pathname'>): string {
   const own = `${origin}${pathname}`
   return (isLocalAddress(own) ? parseAddress(typed) : null) ?? own

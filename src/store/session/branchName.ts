@@ -35,7 +35,7 @@ export function nameParts(name: BranchName): { readonly name: string; readonly m
 
 const KINDS: readonly unknown[] = ['action', 'fix', 'key', 'sentence'] satisfies readonly Origin['is'][]
 
-/** Reads a stored cause; an unreadable one is omitted, and the branch keeps its name. */
+/** Parses the stored reason for a branch's name. If the reason is invalid, the branch keeps its stored name. */
 export function madeOf(value: unknown): Made | undefined {
   if (!isPlainObject(value)) return undefined
   const { lang, from } = value

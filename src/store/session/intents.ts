@@ -32,7 +32,7 @@ export interface Intents {
   readonly goOn: () => void
   readonly switchBranch: (id: string) => void
   readonly renameBranch: (id: string, name: string) => void
-  /** Renames branches after a change of the language, by their ids. The causes of the names stay. */
+  /** Sets the names of branches, by their ids, after the language has changed. */
   readonly translateBranches: (names: Readonly<Record<string, string>>, lang: Lang) => void
   readonly closeBranch: (id: string) => void
   /** `glides`: the diagram scrolls smoothly, so that the user can follow a single step. */

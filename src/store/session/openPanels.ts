@@ -50,7 +50,7 @@ export interface OpenPanels {
   readonly answer: ChosenAnswer | null
   /** Presentation mode: only the diagram and its caption, in large type; each key press plays one beat. */
   readonly presenting: boolean
-  /** The lesson editor; null: closed. During a preview, the player stands in for it. */
+  /** The mode of the lesson editor, or null while it is closed. A preview shows the player instead of the editor. */
   readonly editor: 'writing' | 'preview' | null
   /** Whether the editor is about to add a part at the cursor. */
   readonly addsPart: boolean

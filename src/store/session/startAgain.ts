@@ -5,7 +5,7 @@ import { isLive } from '../live/live.ts'
 import { builtIn, startOf } from '../links/builtIn.ts'
 import { currentBranch, type Session } from './session.ts'
 
-/** A built-in scenario as it is built in; the user's own as its first branch was before any edit. */
+/** The document before any edit: the built-in scenario, or the first state of the first branch. */
 function openedDocument(session: Session): ScenarioDocument {
   const { undo, document } = session.branches[session.order[0] ?? ''] ?? currentBranch(session)
   const beforeEdits = undo[0] ?? document

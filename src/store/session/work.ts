@@ -10,7 +10,10 @@ const TAKERS = [
   ['job', 'batch'],
 ] as const
 
-/** What the frameworks of a scenario take, the main kind first. If they take nothing, a job brings its own framework. */
+/**
+ * The kinds of work that the scenario's frameworks accept, the main kind first. Without any, a job adds its own
+ * framework.
+ */
 export function workOf({ frameworks }: Scenario): readonly [Work, ...Work[]] {
   const taken = TAKERS.filter(([, kind]) => frameworks.some((framework) => framework.kind === kind))
   const [main = 'job', ...others] = taken.map(([work]) => work)

@@ -9,7 +9,7 @@ import type { Session, SessionStore } from './session.ts'
 const AFTER_RECORDS_MS = 100
 const MAX_WAIT_MS = 600
 
-/** Whether the run is simulated again from a moment after the cursor, so that what the panels show stays true. */
+/** Whether an edit changes only records after the cursor, so that the panels are still correct. */
 function keepsPast({ branches, current, cursor, workspace }: Session, before: Session): boolean {
   const count = branches[current]?.trace.count ?? 0
   return workspace === before.workspace && count > cursor.ordinal

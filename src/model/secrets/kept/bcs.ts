@@ -1,4 +1,4 @@
-/** What stays of a BCS process. */
+/** The texts of a BCS process that redaction keeps. */
 import { isPlainObject } from '#base/json.ts'
 import { DOCUMENT, type DocumentRead, type ProcessRead, SHORT_DOCUMENT, type ShortRead } from '../../bcs/shape.ts'
 import {

@@ -1,4 +1,6 @@
-/** What stays of a call of the scheduler API: what `model/scheduler` reads and the master acts on. */
+/**
+ * The texts of a scheduler API call that redaction keeps: those that `model/scheduler` reads and the master acts on.
+ */
 import { isPlainObject } from '#base/json.ts'
 import { CAPABILITIES } from '../../scenario/framework.ts'
 import { textFromBytes, uuidFromBytes } from '../../scheduler/bytes.ts'

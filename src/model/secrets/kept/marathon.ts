@@ -1,4 +1,4 @@
-/** What stays of apps, pods and groups. */
+/** The texts of apps, pods and groups that redaction keeps. */
 import { isPlainObject } from '#base/json.ts'
 import { isExecutorText, isName } from '../../marathon/ids.ts'
 import { isTimeText } from '../../marathon/read.ts'

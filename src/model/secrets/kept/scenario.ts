@@ -1,4 +1,6 @@
-/** What stays of a scenario. Its own texts are listed by what they are, and the documents in it by their place. */
+/**
+ * The texts of a scenario that redaction keeps. Plain keys are listed by their type, embedded documents by their path.
+ */
 import type { ActionKeys, ActionName } from '../../actions/actions.ts'
 import type { Noun } from '../../errors/coded.ts'
 import { labelsOf, labelsText } from '../../resources.ts'
