@@ -67,6 +67,7 @@ export const BENCH_PARTS: Readonly<Record<string, BenchPart>> = {
       const rows = benchPage(place, 'load', baseline)
       return withBaseline(rows.slice(0, rows.length / 2), rows.slice(rows.length / 2))
     },
-    headlines: matching(/^first message/, /^lab by a link/) },
+    headlines: matching(/^first message/, /^lab by a link/),
+  },
   size: { run: (place) => benchPage(place, 'size'), headlines: matching(/^script (until|for) the first/) },
 }

@@ -80,11 +80,30 @@ export async function benchLoad(browser, urls) {
   }
   const row = (name, values, unit = 'ms') => ({ bench: 'load', case: name, unit, value: median(values) })
   return builds.flatMap(({ stories, labs, links }) => [
-    row('first paint, mid phone', stories.map(({ paint }) => paint)),
-    row('first message in motion, mid phone', stories.map(({ message }) => message)),
-    row('ready for interaction, mid phone', stories.map(({ ready }) => ready)),
-    row('lab by a link: ready for interaction, mid phone', labs.map(({ ready }) => ready)),
-    row('link with its own scenario: first chapter, mid phone', links.map(({ drawn }) => drawn)),
-    row('link with its own scenario: script before the first chapter', links.map(({ bytes }) => bytes / 1000), 'kB gzip'),
+    row(
+      'first paint, mid phone',
+      stories.map(({ paint }) => paint),
+    ),
+    row(
+      'first message in motion, mid phone',
+      stories.map(({ message }) => message),
+    ),
+    row(
+      'ready for interaction, mid phone',
+      stories.map(({ ready }) => ready),
+    ),
+    row(
+      'lab by a link: ready for interaction, mid phone',
+      labs.map(({ ready }) => ready),
+    ),
+    row(
+      'link with its own scenario: first chapter, mid phone',
+      links.map(({ drawn }) => drawn),
+    ),
+    row(
+      'link with its own scenario: script before the first chapter',
+      links.map(({ bytes }) => bytes / 1000),
+      'kB gzip',
+    ),
   ])
 }
