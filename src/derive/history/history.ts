@@ -1,4 +1,5 @@
 /** The history of a trace: derived once, extended as the trace grows, and rebuilt after a cut. */
+import { fieldOf } from '#base/json.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import { addedAgent } from '#model/scenario/action.ts'
 import type { FrameworkSpec, Scenario } from '#model/scenario/types.ts'
@@ -10,6 +11,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { perTrace } from '../trace/perTrace.ts'
 import { ComponentWriter } from './components.ts'
 import { baseComponentOf } from '#model/roles.ts'
+import { launchRequests } from './launches.ts'
 import { Log } from './log.ts'
 import { TaskWriter } from './tasks.ts'
 import type { Component, History, Task, UserAction, Workload } from './types.ts'
@@ -23,6 +25,12 @@ const ALIVE: ReadonlySet<string> = new Set(['running', 'launching', 'foreground'
 const AGENT_VIEW = 'master/agent:'
 const FRAMEWORK_VIEW = 'master/framework:'
 
+/** The tasks of a list that were launched up to a record. */
+function launchedUntil(tasks: readonly Task[] | undefined, ordinal: number): readonly Task[] {
+  const firstOf = ({ accepted, steps }: Task): number => (accepted < 0 ? (steps[0]?.ordinal ?? 0) : accepted)
+  return tasks?.filter((task) => firstOf(task) <= ordinal) ?? []
+}
+
 /** Reads each record and each point of the timeline `causes` once, in order, and passes it to the writers. */
 class HistoryReader extends Log implements History {
   private readonly trace: TraceStore
@@ -33,8 +41,10 @@ class HistoryReader extends Log implements History {
   private readonly agents = new Set<string>()
   /** `SUBJECT` by the number of a machine's id among the trace's strings. */
   private subjects = new Uint8Array(1024)
-  /** Plain frameworks that left because all their tasks had ended, which is no trouble. */
+  /** Plain frameworks that left because all their tasks had ended. That is not an outage. */
   private readonly done = new Set<string>()
+  /** Numbers of these calls' names among the trace's strings. */
+  private calls = { accept: -1, subscribe: -1 }
   private recordsRead = 0
   private causesRead = 0
 
@@ -42,11 +52,13 @@ class HistoryReader extends Log implements History {
     super()
     this.trace = trace
     this.componentWriter = new ComponentWriter(this)
-    this.taskWriter = new TaskWriter(this, this.componentWriter, (id) => this.frameworks.get(id) ?? 'external')
+    this.taskWriter = new TaskWriter(this, this.componentWriter, {
+ kindOf: (id) => this.frameworks.get(id) ?? 'external',
+ idOf: (name) => this.frameworkWithName(name) })
   }
 
   workload(id: string, framework?: string): Workload | undefined {
-    return this.taskWriter.find(framework, ({ workloads }) => workloads.get(id)?.workload)
+    return this.taskWriter.find(framework, ({ workloads }) => workloads.get(id)?.listed)
   }
 
   task(id: string, framework?: string): Task | undefined {
@@ -55,6 +67,22 @@ class HistoryReader extends Log implements History {
 
   tasksOn(agent: string): readonly Task[] {
     return this.byAgent.get(agent) ?? []
+  }
+
+  launchedBy(accept: number): readonly Task[] {
+    return this.byAccept.get(accept) ?? []
+  }
+
+  tasksWithId(id: string, ordinal: number): readonly Task[] {
+    return launchedUntil(this.byId.get(id), ordinal)
+  }
+
+  tasksOfExecutor(executor: string, ordinal: number): readonly Task[] {
+    return launchedUntil(this.byExecutor.get(executor), ordinal)
+  }
+
+  frameworkWithName(name: string): string {
+    return this.frameworks.has(name) ? name : ([...this.names].findLast(([, own]) => own === name)?.[0] ?? name)
   }
 
   component(id: string): Component | undefined {
@@ -69,6 +97,8 @@ class HistoryReader extends Log implements History {
       for (const { id } of scenario.agents) this.agents.add(id)
     }
     const { trace } = this
+    if (this.recordsRead < trace.count)
+      this.calls = { accept: trace.numberOf('ACCEPT'), subscribe: trace.numberOf('SUBSCRIBE') }
     const causes = trace.series.get(causesSeries())
     for (; causes && this.causesRead < causes.ordinals.length; this.causesRead += 1) {
       this.readRecords((causes.ordinals[this.causesRead] as number) + 1)
@@ -84,14 +114,33 @@ class HistoryReader extends Log implements History {
   }
 
   private readRecords(end: number): void {
-    const { type } = this.trace
+    const { type, name } = this.trace
     for (let i = this.recordsRead; i < end; i += 1) {
-      if (type[i] === RECORD.state) this.readState(i)
+      if (type[i] === RECORD.sent) {
+        if (name[i] === this.calls.accept) this.readAccept(i)
+        else if (name[i] === this.calls.subscribe) this.readSubscribe(i)
+      } else if (type[i] === RECORD.state) this.readState(i)
       else if (type[i] === RECORD.task) this.readTask(i)
       else if (type[i] === RECORD.action) this.readAction(i)
       else if (type[i] === RECORD.allocation) this.allocations.push({ ordinal: i, atMs: this.trace.at[i] as number })
     }
     this.recordsRead = Math.max(this.recordsRead, end)
+  }
+
+  private senderOf(i: number): string {
+    return baseComponentOf(this.trace.text(this.trace.from[i] as number))
+  }
+
+  private readAccept(i: number): void {
+    this.moveTo(i)
+    for (const request of launchRequests(this.trace, i)) this.taskWriter.accepted(this.senderOf(i), request)
+  }
+
+  private readSubscribe(i: number): void {
+    const framework = this.senderOf(i)
+    if (this.frameworks.get(framework) !== 'external') return
+    const name = fieldOf(fieldOf(this.trace.body(i), 'frameworkInfo'), 'name')
+    if (typeof name === 'string') this.names.set(framework, name)
   }
 
   private readAction(i: number): void {
@@ -191,7 +240,7 @@ class HistoryReader extends Log implements History {
     else this.taskWriter.processChanges(name, undefined, process)
   }
 
-  /** The first start of the master is no trouble, although it does not lead yet. */
+  /** A master that does not lead yet counts as recovering only after a crash, not at its first start. */
   private readMaster(state: string): void {
     const wasDown = this.componentWriter.statesOf('master').length > 0
     const down = state === '' ? 'crash' : wasDown && state !== 'leading' ? 'recovering' : undefined

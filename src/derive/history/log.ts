@@ -9,6 +9,11 @@ export class Log {
   readonly workloads: Workload[] = []
   readonly tasks: Task[] = []
   readonly byAgent = new Map<string, Task[]>()
+  readonly byAccept = new Map<number, Task[]>()
+  readonly byId = new Map<string, Task[]>()
+  readonly byExecutor = new Map<string, Task[]>()
+  /** Names of outside schedulers' frameworks, by id. */
+  readonly names = new Map<string, string>()
   readonly components: Component[] = []
   readonly actions: UserAction[] = []
   readonly allocations: Stamp[] = []
@@ -18,4 +23,8 @@ export class Log {
   /** The record that is being read, and its time. */
   ordinal = 0
   atMs = 0
+
+  frameworkName(id: string): string {
+    return this.names.get(id) ?? id
+  }
 }

@@ -4,6 +4,7 @@ import type { FrameworkSpec } from '#model/scenario/types.ts'
 import { ownerOfTaskId } from '#model/taskOwner.ts'
 import type { CausePoint, Note } from '#model/trace/causes.ts'
 import type { ComponentWriter } from './components.ts'
+import type { LaunchRequest } from './launches.ts'
 import type { Growing, Log } from './log.ts'
 import { endOf, discrepancyOf, mayReturn, stateOf, type TaskKnowledge } from './taskStep.ts'
 import type { Task, TaskStep, WorkloadKind } from './types.ts'
@@ -29,8 +30,23 @@ interface FrameworkEntry {
   readonly tasks: Map<string, TaskEntry>
   /** Notes about tasks that have not reached the master yet. */
   readonly early: Map<string, Note[]>
+  /** Tasks whose ACCEPT has not reached the master yet. */
+  readonly accepted: Map<string, NewTask>
   readonly launches: Map<string, Launch>
 }
+
+interface NewTask extends Pick<TaskEntry, 'task' | 'writer'> {
+  /** Equal for the tasks of one `Launch`; null for a task that is launched alone. */
+  readonly launchKey: string | null
+}
+
+interface Frameworks {
+  readonly kindOf: (framework: string) => FrameworkSpec['kind']
+  /** The scenario's id of a framework that the master names. */
+  readonly idOf: (name: string) => string
+}
+
+const NOT_ACCEPTED = { accepted: -1, frameworkId: '', resources: '', image: null }
 
 /** A `task` record. */
 export interface Status {
@@ -62,7 +78,8 @@ function tallyOf(tasks: readonly Task[]): Tally {
 export class TaskWriter {
   private readonly log: Log
   private readonly components: ComponentWriter
-  private readonly kindOf: (framework: string) => FrameworkSpec['kind']
+  private readonly kindOf: Frameworks['kindOf']
+  private readonly idOf: Frameworks['idOf']
   private readonly frameworks = new Map<string, FrameworkEntry>()
   /** Tasks by agent that have not ended, or may return. */
   private readonly onAgent = new Map<string, Set<TaskEntry>>()
@@ -70,16 +87,17 @@ export class TaskWriter {
   private readonly unclaimed = new Map<string, TaskKnowledge['process']>()
   private crashes = 0
 
-  constructor(log: Log, components: ComponentWriter, kindOf: (framework: string) => FrameworkSpec['kind']) {
+  constructor(log: Log, components: ComponentWriter, { kindOf, idOf }: Frameworks) {
     this.log = log
     this.components = components
     this.kindOf = kindOf
+    this.idOf = idOf
   }
 
   private entryOf(framework: string): FrameworkEntry {
     let entry = this.frameworks.get(framework)
     if (!entry) {
-      entry = { workloads: new Map(), tasks: new Map(), early: new Map(), launches: new Map() }
+      entry = { workloads: new Map(), tasks: new Map(), early: new Map(), accepted: new Map(), launches: new Map() }
       this.frameworks.set(framework, entry)
     }
     return entry
@@ -115,21 +133,48 @@ export class TaskWriter {
     return job ?? this.writerOf(framework, framework, 'tasks')
   }
 
-  private add({ framework, task: id, agent }: Status): TaskEntry {
-    const entry = this.entryOf(framework)
-    const notes = entry.early.get(id) ?? []
-    entry.early.delete(id)
+  private create(framework: string, request: LaunchRequest): NewTask {
+    const { id, executor } = request
     const owner = ownerOfTaskId(id, this.kindOf(framework))
     const kind = this.kindOf(framework) === 'bcs' ? 'process' : owner && 'container' in owner ? 'pod' : 'app'
     const writer = owner ? this.writerOf(framework, owner.app, kind) : this.jobOf(framework, id)
-    if (writer.unlaunched > 0) writer.unlaunched -= 1
-    const launchKey = owner && kind !== 'app' ? `${owner.instance} ${owner.incarnation}` : null
+    const notes = this.entryOf(framework).early.get(id)
+    const task: Growing<Task> = {
+      ...request,
+      workload: writer.workload,
+      framework: this.idOf(framework),
+      app: owner?.app ?? '',
+      instance: owner?.instance ?? id,
+      version: writer.versionOf(notes?.find((note) => note.note === 'launch')?.key),
+      steps: [],
+      records: [],
+    }
+    pushTo(this.log.byId, id, task)
+    pushTo(this.log.byExecutor, executor, task)
+    return { task, writer, launchKey: owner && kind !== 'app' ? `${owner.instance} ${owner.incarnation}` : null }
+  }
+
+  /** A scheduler sends the ACCEPT for a task. */
+  accepted(scheduler: string, request: LaunchRequest): void {
+    const framework = this.log.frameworkName(scheduler)
+    const created = this.create(framework, request)
+    this.entryOf(framework).accepted.set(request.id, created)
+    pushTo(this.log.byAccept, request.accepted, created.task)
+  }
+
+  /** The master hears of a task. */
+  private add({ framework, task: id, agent }: Status): TaskEntry {
+    const entry = this.entryOf(framework)
+    const { task, writer, launchKey } =
+      entry.accepted.get(id) ?? this.create(framework, { ...NOT_ACCEPTED, id, agent, executor: id })
+    const notes = entry.early.get(id) ?? []
+    entry.accepted.delete(id)
+    entry.early.delete(id)
+    // An ACCEPT with an invalid offer names no agent.
+    if (agent !== '') Object.assign(task, { agent })
+    if (writer.list().unlaunched > 0) writer.unlaunched -= 1
     const launch = (launchKey === null ? null : entry.launches.get(launchKey)) ?? { tasks: [], tally: NO_TALLY }
     if (launchKey !== null) entry.launches.set(launchKey, launch)
-    const { workload } = writer
-    const version = writer.versionOf(notes.find((note) => note.note === 'launch')?.key)
-    const instance = owner?.instance ?? id
-    const task: Growing<Task> = { id, workload, instance, agent, version, steps: [], records: [] }
     const added: TaskEntry = {
       task,
       writer,
@@ -149,10 +194,10 @@ export class TaskWriter {
     this.unclaimed.delete(id)
     for (const note of notes) learn(added, note)
     entry.tasks.set(id, added)
-    workload.tasks.push(task)
+    writer.workload.tasks.push(task)
     launch.tasks.push(task)
     this.log.tasks.push(task)
-    pushTo(this.log.byAgent, agent, task)
+    pushTo(this.log.byAgent, task.agent, task)
     return added
   }
 
@@ -193,10 +238,10 @@ export class TaskWriter {
 
   note(point: CausePoint): void {
     const entry = this.entryOf(point.framework)
-    if (point.note === 'workload') return this.writerOf(point.framework, point.id, point.kind).intend(point)
+    if (point.note === 'workload') return this.writerOf(point.framework, point.id, point.kind).list().intend(point)
     if (point.note === 'fresh') return forgetIntentions(entry)
     if (point.note === 'job') {
-      const writer = this.writerOf(point.framework, point.id, 'job')
+      const writer = this.writerOf(point.framework, point.id, 'job').list()
       writer.unlaunched = point.unlaunched
       return writer.settle()
     }
@@ -286,7 +331,7 @@ function sameStep(a: TaskStep, b: TaskStep): boolean {
 
 /** Whether a framework has used the id of a task again. */
 function isAnotherTask(known: TaskEntry, { state, agent }: Status): boolean {
-  if (agent !== known.task.agent && known.task.agent !== '') return true
+  if (agent !== known.task.agent && agent !== '' && known.task.agent !== '') return true
   if (stateOf(known) !== 'ended' || state !== 'TASK_STAGING') return false
   // A task that was lost in its launch returns as staging.
   return !mayReturn(known.status) || known.process !== 'notStarted' || known.endNote !== null
@@ -308,6 +353,7 @@ function forgetIntentions({ workloads }: FrameworkEntry): void {
   for (const writer of workloads.values()) {
     const { kind, versions } = writer.workload
     writer.unlaunched = 0
+    if (!writer.listed) continue
     if (kind === 'job' || kind === 'tasks') writer.settle()
     else if (versions.length > 0) writer.intend({ wanted: 0, deploying: false, presence: 'gone' })
   }

@@ -121,16 +121,29 @@ export interface EndStep extends StepOfTask {
 
 export type TaskStep = LiveStep | EndStep
 
+/** A task, from the ACCEPT that launches it. The lists of the history have it once the master has heard of it. */
 export interface Task {
   /** Mesos' task id. */
   readonly id: string
   readonly workload: Workload
+  /** The scenario's id of its framework. */
+  readonly framework: string
+  /** Id of its app, pod or process; empty for a task of any other scheduler. */
+  readonly app: string
+  /** Ordinal of its ACCEPT; -1 for a task that ran before the scenario began, which lacks the next three values. */
+  readonly accepted: number
+  /** The master's id of its framework. */
+  readonly frameworkId: string
+  readonly resources: string
+  readonly image: string | null
+  /** Id of its executor; a command executor has the id of its task. */
+  readonly executor: string
   /** Shared by the containers of a pod's instance, and by the tasks that one instance of Marathon launches in turn. */
   readonly instance: string
   readonly agent: string
   /** `Version.number`. */
   readonly version: number
-  /** Never empty. */
+  /** Empty only while its ACCEPT has not reached the master. */
   readonly steps: readonly TaskStep[]
   /** Its `task` records: each state as the master, the agent, the executor and the scheduler learn of it. */
   readonly records: readonly number[]
@@ -209,6 +222,15 @@ export interface History {
   /** The newest task with this id, which a framework may use again; `taskAt` stops at a cursor. */
   task(id: string, framework?: string): Task | undefined
   tasksOn(agent: string): readonly Task[]
+  /** The tasks that one ACCEPT launches. */
+  launchedBy(accept: number): readonly Task[]
+  /** The tasks with this id that were launched up to a record, in any framework, oldest first. */
+  tasksWithId(id: string, ordinal: number): readonly Task[]
+  /** The same for the id of an executor, on any agent. */
+  tasksOfExecutor(executor: string, ordinal: number): readonly Task[]
+  /** Master and allocator call an outside scheduler's framework by the name that it subscribed with, not by its id. */
+  frameworkName(id: string): string
+  frameworkWithName(name: string): string
   component(id: string): Component | undefined
 }
 

@@ -24,6 +24,8 @@ function sameCounts(a: Counts, b: Counts): boolean {
 
 export class WorkloadWriter {
   readonly workload: Growing<Workload>
+  /** The workload, once it is in the history. */
+  listed: Workload | undefined
   /** Tasks of a job that are due and not launched. */
   unlaunched = 0
   private readonly log: Log
@@ -40,11 +42,18 @@ export class WorkloadWriter {
 
   constructor(log: Log, framework: string, id: string, kind: WorkloadKind) {
     this.log = log
-    const since = { ordinal: log.ordinal, atMs: log.atMs }
-    this.workload = { id, framework, kind, since, versions: [], counts: [], tasks: [] }
-    log.workloads.push(this.workload)
+    this.workload = { id, framework, kind, since: { ordinal: 0, atMs: 0 }, versions: [], counts: [], tasks: [] }
+  }
+
+  /** Adds the workload to the history. An ACCEPT alone does not: the master may never hear of its tasks. */
+  list(): this {
+    if (this.listed) return this
+    const { ordinal, atMs, workloads } = this.log
+    this.listed = Object.assign(this.workload, { since: { ordinal, atMs } })
+    workloads.push(this.workload)
     // Only Marathon and BCS name their definitions.
     if (this.isCountedByTasks) this.define({ key: 0, cause: 'created', changes: [] })
+    return this
   }
 
   private get isCountedByTasks(): boolean {

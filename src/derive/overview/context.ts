@@ -7,7 +7,7 @@ import { diagnose, explain } from '../why/explain.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { Phrases } from './phrases.ts'
 import type { Scan } from './scan/scan.ts'
-import type { ChapterLog, Event, Moment, Workload } from './scan/types.ts'
+import type { ChapterLog, Event, Moment, Topic } from './scan/types.ts'
 
 export interface Context {
   readonly scan: Scan
@@ -35,8 +35,8 @@ export function horizonOf({ next }: ChapterLog, cursor: number): number {
   return next && next.at <= cursor ? next.from - 1 : cursor
 }
 
-export function seriesOf({ trace }: Scan, workload: Workload | null): Series | undefined {
-  return workload?.id ? trace.series.get(appSeries(workload.framework, workload.id)) : undefined
+export function seriesOf({ trace }: Scan, topic: Topic | null): Series | undefined {
+  return topic?.id ? trace.series.get(appSeries(topic.framework, topic.id)) : undefined
 }
 
 /** The first record at or after a time; the trace's length if it has none. */
@@ -50,7 +50,7 @@ export function momentAt({ trace, scenario }: Scan, moment: number | Moment): Tr
   return { trace, scenario, ordinal, at }
 }
 
-export function subjectOf({ id, framework }: Workload): Subject {
+export function subjectOf({ id, framework }: Topic): Subject {
   return id === '' ? { framework } : { app: id }
 }
 
@@ -58,13 +58,13 @@ const MAX_ANSWERS = 8
 
 /** Caches the newest answers for each workload: on a large cluster, one costs as much as reading 10,000 records. */
 function perWorkload<T>(ask: (moment: TraceMoment, subject: Subject) => T) {
-  const answers = new WeakMap<Workload, Map<string, T>>()
-  return (scan: Scan, workload: Workload, when: number | Moment): T => {
-    const known = answers.get(workload) ?? new Map<string, T>()
-    answers.set(workload, known)
+  const answers = new WeakMap<Topic, Map<string, T>>()
+  return (scan: Scan, topic: Topic, when: number | Moment): T => {
+    const known = answers.get(topic) ?? new Map<string, T>()
+    answers.set(topic, known)
     const moment = momentAt(scan, when)
     const key = `${moment.ordinal} ${moment.at}`
-    const found = known.get(key) ?? ask(moment, subjectOf(workload))
+    const found = known.get(key) ?? ask(moment, subjectOf(topic))
     known.delete(key)
     known.set(key, found)
     if (known.size > MAX_ANSWERS) known.delete(known.keys().next().value as string)

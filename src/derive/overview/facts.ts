@@ -1,12 +1,12 @@
 /** What the history says about the tasks and workloads of chapters, at a record. */
 import { stepAt } from '../history/steps.ts'
-import type { Counts, EndCause, TaskStep, Version } from '../history/types.ts'
+import type { Counts, EndCause, Stamp, Task, TaskStep, Version } from '../history/types.ts'
 import { rootOf } from './scan/scan.ts'
-import type { ChapterLog, Task, Workload } from './scan/types.ts'
+import type { ChapterLog, Topic } from './scan/types.ts'
 
-/** Undefined until the history knows the task. */
-export function stepOf({ history }: Task, ordinal: number): TaskStep | undefined {
-  return history ? stepAt(history.steps, ordinal) : undefined
+/** Undefined until the master has heard of the task. */
+export function stepOf({ steps }: Task, ordinal: number): TaskStep | undefined {
+  return stepAt(steps, ordinal)
 }
 
 export function hasEnded(task: Task, ordinal: number): boolean {
@@ -33,37 +33,56 @@ export function isKilledOnReturn(task: Task, ordinal: number): boolean {
   return cause === 'givenUp' || cause === 'surplus'
 }
 
-/** Undefined before the workload exists. */
-export function countsAt({ id, history, counts }: Workload, ordinal: number): Counts | undefined {
-  return stepAt(id === '' ? counts : (history?.counts ?? []), ordinal)
+export type TopicCounts = Omit<Counts, keyof Stamp>
+
+export const NO_COUNTS: TopicCounts = {
+  wanted: 0,
+  running: 0,
+  serving: 0,
+  unconfirmed: 0,
+  old: 0,
+  deploying: false,
+  presence: 'present',
+}
+
+/** Undefined before the scheduler has stored an app. A job wants its tasks even before its scheduler has heard of them. */
+export function countsAt({ kind, workload, parts }: Topic, ordinal: number): TopicCounts | undefined {
+  if (kind !== 'job') return stepAt(workload?.counts ?? [], ordinal) ?? (kind === 'outside' ? NO_COUNTS : undefined)
+  let [wanted, running] = [0, 0]
+  for (const { spec, taken } of parts) {
+    const counts = taken && taken.ordinal <= ordinal ? stepAt(taken.workload.counts, ordinal) : undefined
+    wanted += counts?.wanted ?? spec.count ?? 1
+    running += counts?.serving ?? 0
+  }
+  return { ...NO_COUNTS, wanted, running, serving: running }
 }
 
 /** Whether fewer instances run than are wanted. */
-export function isShort(workload: Workload, ordinal: number): boolean {
-  const counts = countsAt(workload, ordinal)
+export function isShort(topic: Topic, ordinal: number): boolean {
+  const counts = countsAt(topic, ordinal)
   return counts !== undefined && counts.running < counts.wanted
 }
 
-export function versionAt({ id, history }: Workload, ordinal: number): Version | undefined {
-  return id === '' || !history ? undefined : stepAt(history.versions, ordinal)
+export function versionAt({ id, workload }: Topic, ordinal: number): Version | undefined {
+  return id === '' || !workload ? undefined : stepAt(workload.versions, ordinal)
 }
 
 /** The definition that the request of a chapter made, if it replaces an earlier one. */
 export function newVersionOf(chapter: ChapterLog, ordinal: number): Version | undefined {
-  const { workload, first, opened, origin, events } = rootOf(chapter)
-  if (!workload || origin === 'loss' || opened > ordinal) return undefined
+  const { topic, first, opened, origin, events } = rootOf(chapter)
+  if (!topic || origin === 'loss' || opened > ordinal) return undefined
   // The apps of a group get their chapters with the answer, after their definitions were stored.
   const since = events[0]?.since ?? first
-  const version = workload.history?.versions.findLast((one) => one.ordinal >= since && one.ordinal <= ordinal)
-  return workload.id !== '' && version?.cause !== 'created' ? version : undefined
+  const version = topic.workload?.versions.findLast((one) => one.ordinal >= since && one.ordinal <= ordinal)
+  return topic.id !== '' && version?.cause !== 'created' ? version : undefined
 }
 
 /** The tasks of a workload's newest version that run and have passed their checks, without surplus ones. */
-export function runningTasks(workload: Workload, ordinal: number): readonly Task[] {
-  const newest = versionAt(workload, ordinal)?.number ?? 0
-  const all = workload.tasks.filter(
-    (task) => stepOf(task, ordinal)?.state === 'running' && (task.history?.version ?? 0) >= newest,
+export function runningTasks(topic: Topic, ordinal: number): readonly Task[] {
+  const newest = versionAt(topic, ordinal)?.number ?? 0
+  const all = topic.tasks.filter(
+    (task) => stepOf(task, ordinal)?.state === 'running' && task.version >= newest,
   )
   const staying = all.filter((task) => isServing(stepOf(task, ordinal)))
-  return isShort(workload, ordinal) ? all : staying
+  return isShort(topic, ordinal) ? all : staying
 }

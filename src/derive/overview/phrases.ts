@@ -6,12 +6,13 @@ import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
 import type { Params, Say, Sentence } from '#content/locales/words.ts'
 import { quantities, resourcesOf } from '#model/resources.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
+import type { Task } from '../history/types.ts'
 import { amountText } from '../text/amounts.ts'
 import type { NoMatchReason } from '#model/trace/series.ts'
 import { type Formats, frameworkName } from '../text/whyText.ts'
 import type { Caption } from './chapter.ts'
 import type { Owner } from '../trace/owners.ts'
-import type { Task, Workload } from './scan/types.ts'
+import type { Topic } from './scan/types.ts'
 
 /** A sentence with plural forms takes `count`, also where it does not show it. */
 type Counted<D> = {
@@ -40,14 +41,14 @@ export function unique<T>(items: Iterable<T>): T[] {
   return [...new Set(items)]
 }
 
-export function ownerOf({ framework, id }: Workload): Owner {
+export function ownerOf({ framework, id }: Topic): Owner {
   return { framework, app: id === '' ? null : id }
 }
 
 /** One task for each instance. */
 export function instancesOf(tasks: readonly Task[]): readonly Task[] {
   return [
-    ...new Map(tasks.map((task) => [`${task.workload.framework} ${task.instance} ${task.accepted}`, task])).values(),
+    ...new Map(tasks.map((task) => [`${task.framework} ${task.instance} ${task.accepted}`, task])).values(),
   ]
 }
 
@@ -105,7 +106,7 @@ export class Phrases {
   }
 
   /** An app or a process by its id; other tasks by their framework. */
-  name({ id, framework }: Workload): string {
+  name({ id, framework }: Topic): string {
     return id || frameworkName(framework)
   }
 
@@ -113,14 +114,13 @@ export class Phrases {
   tasks(tasks: readonly Task[], age: 'old' | 'new' | null = null): string {
     const counts = countBy(
       instancesOf(tasks),
-      ({ id, workload }) =>
-        (age ? this.t(`age.${age}`, { name: workload.id }) : workload.id) ||
+      ({ id, app }) => (age ? this.t(`age.${age}`, { name: app }) : app) ||
         (tasks.length > 1 ? id.replace(/-\d+$/, '') : id),
     )
     const names = [...counts].map(([name, count]) =>
       count > 1
         ? `${name} × ${this.words.number(count)}`
-        : (tasks.find(({ id, workload }) => !workload.id && id.startsWith(`${name}-`))?.id ?? name),
+        : (tasks.find(({ id, app }) => !app && id.startsWith(`${name}-`))?.id ?? name),
     )
     return this.cut(names)
   }
@@ -128,7 +128,7 @@ export class Phrases {
   /** `3 instances of /web`, for a sentence. */
   subject(tasks: readonly Task[]): string {
     const all = instancesOf(tasks)
-    const [name, ...others] = unique(all.map(({ workload }) => workload.id))
+    const [name, ...others] = unique(all.map(({ app }) => app))
     if (others.length > 0) return this.t('tasks', { count: unique(tasks).length })
     if (name) return all.length > 1 ? this.t('instancesOf', { count: all.length, name }) : name
     return all.length > 2
@@ -157,7 +157,7 @@ export class Phrases {
   places(all: readonly Task[]): string {
     const tasks = instancesOf(all)
     const counts = [...countBy(tasks, ({ agent }) => agent)].sort(([a], [b]) => naturalOrder(a, b))
-    const unit = tasks[0]?.workload.id ? 'instances' : 'tasks'
+    const unit = tasks[0]?.app ? 'instances' : 'tasks'
     if (counts.length > 1 && counts.length <= MAX_NAMES)
       return this.words.series(counts.map(([where, count]) => this.t('onEach', { count, where })))
     const where = this.agents(counts.map(([agent]) => agent))

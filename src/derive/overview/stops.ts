@@ -120,7 +120,7 @@ export class Stops {
     const known = this.settled.get(chapter)
     if (known?.count === count) return known.at
     const at =
-      this.refusedAt(chapter) ?? (chapter.workload ? this.workloadSettled(chapter) : this.actionSettled(chapter))
+      this.refusedAt(chapter) ?? (chapter.topic ? this.workloadSettled(chapter) : this.actionSettled(chapter))
     const end = at ?? (this.scan.trace.typeOf(count - 1) === 'halted' ? count - 1 : null)
     this.settled.set(chapter, { count, at: end })
     return end
@@ -153,11 +153,11 @@ export class Stops {
 
   /** A replacement is over when the old instances have ended too. */
   private overAt(chapter: ChapterLog): number | null {
-    const { workload, ends, next } = chapter
+    const { topic, ends, next } = chapter
     const known = ends.at(-1)?.at as number
     const { scan } = this
-    if (!workload || endOf(chapter)?.state !== 'running' || !countsAt(workload, known)?.deploying) return known
-    const done = workload.history?.counts.find(({ ordinal, deploying }) => ordinal > known && !deploying)?.ordinal
+    if (!topic || endOf(chapter)?.state !== 'running' || !countsAt(topic, known)?.deploying) return known
+    const done = topic.workload?.counts.find(({ ordinal, deploying }) => ordinal > known && !deploying)?.ordinal
     const at = Math.min(done ?? Infinity, (next?.at ?? Infinity) - 1, firstAt(scan, scan.ms(known) + PATIENCE_MS))
     return at < scan.trace.count ? Math.max(at, known) : null
   }
@@ -234,8 +234,8 @@ export class Stops {
     if (action.origin !== 'action' || action.kind === 'fault') return []
     const isSoon = (at: number): boolean => at > action.first && scan.ms(at) - scan.ms(action.first) < WAIT_MS
     return scan.chapters.filter(
-      ({ workload, first, root, events }) =>
-        workload &&
+      ({ topic, first, root, events }) =>
+        topic &&
         (root ?? { first }).first < action.first &&
         events.some(({ kind, at }) => kind === 'accept' && isSoon(at)),
     )

@@ -1,12 +1,12 @@
 /** Which waits of a workload get a chapter, and when a crash loop is over. */
 import type { Why } from '#model/questions.ts'
 import { stepAt } from '../history/steps.ts'
-import type { Workload as WorkloadHistory } from '../history/types.ts'
+import type { Workload } from '../history/types.ts'
 import { causeAt, lastingWaitsOf } from '../history/waits.ts'
 import type { Diagnosis } from '../why/explain.ts'
 import { eventsUntil, momentAt } from './context.ts'
 import { type Scan, WAIT_MS } from './scan/scan.ts'
-import type { ChapterLog, Moment, TaskNews, Workload } from './scan/types.ts'
+import type { ChapterLog, Moment, TaskNews, Topic } from './scan/types.ts'
 
 /** A cause that holds for less is only a moment. */
 const LASTING_MS = 3000
@@ -48,12 +48,11 @@ export interface ChapterWait {
   readonly seen: Moment
 }
 
-/** A job has one entry for each kind of its tasks; the last to run waits longest. */
-function historyOf({ history }: Scan, workload: Workload, { ordinal }: Moment): WorkloadHistory | undefined {
-  if (workload.id !== '') return workload.history ?? undefined
-  const ids = workload.kind === 'job' ? workload.specs.map(({ id }) => id) : [workload.framework]
-  const all = ids.flatMap((id) => history.workload(id, workload.framework) ?? [])
-  const isShort = ({ counts }: WorkloadHistory): boolean => {
+/** The workload whose waits a topic tells. Of a job's several kinds of tasks, the last to run waits longest. */
+function workloadOf({ workload, parts }: Topic, { ordinal }: Moment): Workload | undefined {
+  if (workload) return workload
+  const all = parts.flatMap(({ taken }) => taken?.workload ?? [])
+  const isShort = ({ counts }: Workload): boolean => {
     const step = stepAt(counts, ordinal)
     return step !== undefined && step.running < step.wanted
   }
@@ -61,20 +60,20 @@ function historyOf({ history }: Scan, workload: Workload, { ordinal }: Moment): 
 }
 
 /** The obstacle that the list of apps names at a moment, however new it is. */
-export function presentObstacle(scan: Scan, workload: Workload, moment: Moment): Diagnosis | null {
-  const history = historyOf(scan, workload, moment)
-  const found = history && causeAt(momentAt(scan, moment), history)
+export function presentObstacle(scan: Scan, topic: Topic, moment: Moment): Diagnosis | null {
+  const workload = workloadOf( topic, moment)
+  const found = workload && causeAt(momentAt(scan, moment), workload)
   return found?.why && isObstacle(found.why) ? found : null
 }
 
 /** The waits within a chapter that have lasted, up to a moment. */
 export function lastingWaits(scan: Scan, chapter: ChapterLog, moment: Moment): readonly ChapterWait[] {
-  const { workload, first, diagnoseAfterMs } = chapter
+  const { topic, first, diagnoseAfterMs } = chapter
   const startMs = scan.ms(first)
-  const history =
-    workload && moment.at - startMs >= (diagnoseAfterMs ?? WAIT_MS) ? historyOf(scan, workload, moment) : undefined
-  if (!history) return []
-  return lastingWaitsOf(momentAt(scan, moment), history).flatMap(({ step, toMs, open, ...span }) => {
+  const workload =
+    topic && moment.at - startMs >= (diagnoseAfterMs ?? WAIT_MS) ? workloadOf( topic, moment) : undefined
+  if (!workload) return []
+  return lastingWaitsOf(momentAt(scan, moment), workload).flatMap(({ step, toMs, open, ...span }) => {
     const { why, seen } = step
     const fromMs = Math.max(span.fromMs, startMs)
     if (why === null || toMs - fromMs < (PASSING.has(why) ? WAIT_MS : LASTING_MS)) return []

@@ -49,7 +49,7 @@ export function refusedLine(context: Context, chapter: ChapterLog): Line | null 
       ? phrases.t('line.impossible', { reason })
       : phrases.t('line.refused', { scheduler, message: briefRefusal(context, answer) })
   const title = phrases.paragraph([opening, result])
-  const why = () => (chapter.kind === 'launch' && chapter.workload?.id ? 'NotDeployed' : null)
+  const why = () => (chapter.kind === 'launch' && chapter.topic?.id ? 'NotDeployed' : null)
   const full = answer !== undefined && refusalText(context, answer)
   return {
     title,

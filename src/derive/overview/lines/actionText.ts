@@ -20,22 +20,22 @@ function sized({ phrases }: Context, name: string, count: number, cpus: number, 
 }
 
 /** What a submission asks for: `/api × 3, each 2 CPUs, 1 GB`; null for other chapters. */
-export function askedText(context: Context, { action, workload, kind }: ChapterLog): string | null {
-  if (workload?.kind === 'job')
+export function askedText(context: Context, { action, topic, kind }: ChapterLog): string | null {
+  if (topic?.kind === 'job')
     return context.phrases.cut(
-      workload.specs.map(({ id, count, cpus, mem }) => sized(context, id, count ?? 1, cpus, mem)),
+      topic.parts.map(({ spec: { id, count, cpus, mem } }) => sized(context, id, count ?? 1, cpus, mem)),
     )
-  if (!action || !workload || kind !== 'launch') return null
-  if (workload.kind === 'process') {
+  if (!action || !topic || kind !== 'launch') return null
+  if (topic.kind === 'process') {
     const count = Number(fieldOf(fieldOf(action['process'], 'spec'), 'instance') ?? 1)
-    return count === 1 ? workload.id : `${workload.id} × ${count}`
+    return count === 1 ? topic.id : `${topic.id} × ${count}`
   }
   const [count, cpus, mem] = (['instances', 'cpus', 'mem'] as const).map(
     (key) => fieldOf(action['app'], key) ?? DEFAULTS[key],
   )
   const isValid =
     typeof count === 'number' && typeof cpus === 'number' && typeof mem === 'number' && Math.min(count, cpus, mem) >= 0
-  return isValid ? sized(context, workload.id, count, cpus, mem) : workload.id
+  return isValid ? sized(context, topic.id, count, cpus, mem) : topic.id
 }
 
 function endName({ phrases, scan }: Context, component: string): string {
@@ -63,10 +63,10 @@ function paramsOf(context: Context, chapter: ChapterLog, action: ActionBody): Pa
       ? phrases.words.series(action[key].split(';'))
       : phrases.t('none')
   const executorAgent = String(action['executor']).split('@').at(-1)
-  const instance = task?.workload.id ? phrases.t('instanceOf', { name: task.workload.id, agent: task.agent }) : null
+  const instance = task?.app ? phrases.t('instanceOf', { name: task.app, agent: task.agent }) : null
   return {
     ...Object.fromEntries(plain),
-    name: chapter.workload?.id || appOfAction(action) || groupOfAction(action) || phrases.t('anApp'),
+    name: chapter.topic?.id || appOfAction(action) || groupOfAction(action) || phrases.t('anApp'),
     scheduler: phrases.framework(String(action['framework'])),
     agent: added.length > 0 ? phrases.agents(added) : String(action['agent'] ?? executorAgent),
     count: added.length > 0 ? added.length : Number(action['instances'] ?? action['count'] ?? 1),

@@ -27,7 +27,7 @@ export function lossStep({ cursor }: WorkloadContext, { task, at }: TaskNews) {
 
 /** `/web loses 2 instances on agent-1: the agent is unreachable`; null if the chapter has lost nothing. */
 export function lossText(own: WorkloadContext): string | null {
-  const { phrases, chapter, workload, cursor } = own
+  const { phrases, chapter, topic, cursor } = own
   // Replacements that are lost in turn are told as failures.
   const losses = eventsUntil(chapter.losses, cursor).filter(({ task }) => task.accepted < chapter.first)
   const first = losses.find((loss) => causeIn(lossStep(own, loss)) !== 'sibling') ?? losses[0]
@@ -35,41 +35,41 @@ export function lossText(own: WorkloadContext): string | null {
   const step = lossStep(own, first)
   const cause = stepText(own, first.task, step)
   const tasks = losses.flatMap((loss) => (stepText(own, loss.task, lossStep(own, loss)) === cause ? [loss.task] : []))
-  const params = { name: phrases.name(workload), agents: phrases.agents(tasks.map(({ agent }) => agent)) }
+  const params = { name: phrases.name(topic), agents: phrases.agents(tasks.map(({ agent }) => agent)) }
   if (step?.state === 'unhealthy' && step.stopping === null) return phrases.t('line.unhealthy', params)
-  const what = phrases.t(workload.id ? 'instances' : 'tasks', { count: instancesOf(unique(tasks)).length })
+  const what = phrases.t(topic.id ? 'instances' : 'tasks', { count: instancesOf(unique(tasks)).length })
   return phrases.t('line.loss', { ...params, what, cause })
 }
 
 /** The one agent on which all launches fail although the app is sound; null if there is no such pattern. */
 function badAgent(own: WorkloadContext, failures: readonly TaskNews[]): string | null {
-  const { scan, workload, moment } = own
+  const { scan, topic, moment } = own
   const [agent, ...others] = unique(failures.map(({ task }) => task.agent))
   if (failures.length < MIN_PATTERN || others.length > 0 || scan.scenario.agents.length < 2) return null
-  const known = explainAt(scan, workload, moment).failures
+  const known = explainAt(scan, topic, moment).failures
   return known && !known.broken && /^(?:pull|fetch|start|register)$/.test(known.kind) ? (agent ?? null) : null
 }
 
 /** What comes next for a failing app, unless it is just the next launch. */
 function outlook(own: WorkloadContext): string | false {
-  const { phrases, scan, workload, moment, isOver } = own
-  const { why, facts } = diagnoseAt(scan, workload, moment)
+  const { phrases, scan, topic, moment, isOver } = own
+  const { why, facts } = diagnoseAt(scan, topic, moment)
   if (why === null || isOver) return false
   if (why === 'Backoff' && facts['how'] !== 'over')
     return phrases.t('tell.nextLaunch', { at: phrases.moment(Number(facts['untilMs'])) })
-  return !/^(?:Backoff|Starting|NoOffers)$/.test(why) && whyText(phrases.words, why, facts, workload.framework)
+  return !/^(?:Backoff|Starting|NoOffers)$/.test(why) && whyText(phrases.words, why, facts, topic.framework)
 }
 
 export function failing(own: WorkloadContext): Parts {
-  const { phrases, chapter, cursor, workload, scan, moment, counts } = own
+  const { phrases, chapter, cursor, topic, scan, moment, counts } = own
   const failures = eventsUntil(chapter.failures, cursor)
   const last = failures.at(-1) as TaskNews
   const step = stepOf(last.task, last.at)
   const agent = badAgent(own, failures)
   const count = failures.length
   const sentences = () => {
-    const known = explainAt(scan, workload, moment).failures
-    const scheduler = phrases.framework(workload.framework)
+    const known = explainAt(scan, topic, moment).failures
+    const scheduler = phrases.framework(topic.framework)
     const delays = delaysText(own, chapter)
     return [
       agent !== null && phrases.t('tell.oneAgent', { count, agent, scheduler }),
@@ -95,7 +95,7 @@ export function failing(own: WorkloadContext): Parts {
   return {
     statement: (name) => phrases.t(key, { name, agent: agent ?? '', cause: failureText(own, last) }),
     outcome: 'failing',
-    why: () => diagnoseAt(scan, workload, moment).why,
+    why: () => diagnoseAt(scan, topic, moment).why,
     isTrouble: true,
     remark: phrases.t(key === 'line.finishes' ? 'remark.times' : 'repeat.failures', { count }),
     sentences,

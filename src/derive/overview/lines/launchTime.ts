@@ -1,9 +1,9 @@
 /** Where the time of a chapter's launch went, in words. */
+import type { Task } from '../../history/types.ts'
 import { launchOfTask, type Phase } from '../../cluster/launch.ts'
 import { lastingWaitsOf, SMALL_CLUSTER } from '../../history/waits.ts'
 import { momentAt } from '../context.ts'
 import { runningTasks, stepOf } from '../facts.ts'
-import type { Task } from '../scan/types.ts'
 import { isObstacle } from '../waits.ts'
 import { isShortage } from './why.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
@@ -12,20 +12,20 @@ import type { WorkloadContext } from './workloadStatus.ts'
 export const NOTABLE_MS = 2500
 
 /** The running tasks that a chapter has launched, the last to run last. */
-export function launchedTasks({ workload, chapter, cursor }: WorkloadContext): readonly Task[] {
+export function launchedTasks({ topic, chapter, cursor }: WorkloadContext): readonly Task[] {
   const since = (task: Task): number => stepOf(task, cursor)?.ordinal ?? 0
   const first = (chapter.root ?? chapter).first
-  return runningTasks(workload, cursor)
+  return runningTasks(topic, cursor)
     .filter(({ accepted }) => accepted >= first)
     .sort((a, b) => since(a) - since(b))
 }
 
 /** What a wait before a launch was for, by the cause that the history has for its middle. */
 function waitText(own: WorkloadContext, { fromMs, toMs }: Phase): string {
-  const { scan, phrases, workload, events, moment } = own
+  const { scan, phrases, topic, events, moment } = own
   const middleMs = (fromMs + toMs) / 2
   // In a large cluster hundreds of launches queue for seconds, and each cause costs a look at every agent.
-  const history = scan.scenario.agents.length <= SMALL_CLUSTER ? workload.history : null
+  const history = scan.scenario.agents.length <= SMALL_CLUSTER ? topic.workload : null
   const waits = history ? lastingWaitsOf(momentAt(scan, moment), history) : []
   const { why = null, facts = {} } = waits.findLast((wait) => wait.fromMs <= middleMs)?.step ?? {}
   if (why !== null && isShortage(why)) return phrases.t(facts.oldOn === undefined ? 'phase.room' : 'phase.oldInstances')
@@ -36,15 +36,15 @@ function waitText(own: WorkloadContext, { fromMs, toMs }: Phase): string {
 
 /** The phase of a task's launch that took more than a time, as `pulling nginx`. */
 function longPhase(own: WorkloadContext, task: Task, ms: number): string {
-  const { scan, phrases, workload, chapter, moment } = own
-  const launch = launchOfTask(momentAt(scan, moment), workload.framework, task.id)
+  const { scan, phrases, topic, chapter, moment } = own
+  const launch = launchOfTask(momentAt(scan, moment), topic.framework, task.id)
   const phases = launch?.phases.map((one) => ({ ...one, fromMs: Math.max(one.fromMs, scan.ms(chapter.first)) }))
   const phase = phases?.find(({ fromMs, toMs }) => toMs - fromMs > ms)
   if (!launch || !phase) return ''
   const { kind } = phase
   if (kind === 'offer') return waitText(own, phase)
-  const image = (scan.tasks.get(launch.awaited)?.at(-1) ?? task).image ?? ''
-  return phrases.optional(`phase.${kind === 'starting' && workload.kind === 'process' ? 'process' : kind}`, { image })
+  const image = (scan.history.tasksWithId(launch.awaited, moment.ordinal).at(-1) ?? task).image ?? ''
+  return phrases.optional(`phase.${kind === 'starting' && topic.kind === 'process' ? 'process' : kind}`, { image })
 }
 
 /** `took 7.1 s, mostly pulling nginx`; empty if nothing was launched. */

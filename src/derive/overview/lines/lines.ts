@@ -25,8 +25,8 @@ interface Memo {
   chapter: Chapter | null
 }
 
-export function ownerOfChapter({ workload, kind, subject, origin, action }: ChapterLog): Owner | null {
-  if (workload) return ownerOf(workload)
+export function ownerOfChapter({ topic, kind, subject, origin, action }: ChapterLog): Owner | null {
+  if (topic) return ownerOf(topic)
   const framework = kind === 'offer' && origin === 'contest' ? subject : action?.['framework']
   return typeof framework === 'string' ? { framework, app: null } : null
 }
@@ -63,7 +63,7 @@ export class Lines {
     if (chapter.kind === 'offer') return offerLine(context, chapter)
     const refused = chapter.action && refusedLine(context, chapter)
     if (refused) return refused
-    return chapter.workload
+    return chapter.topic
       ? workloadLine(context, chapter)
       : actionLine(context, chapter, (child) => this.lineAt(child, cursor))
   }

@@ -1,12 +1,13 @@
 /** The line of a chapter about offers among competing frameworks. */
 import { shareSeries } from '#model/trace/series.ts'
+import type { Task } from '../../history/types.ts'
 import { firstGrant, type GrantOrder } from '../../drf/order.ts'
 import { stepAt } from '../../history/steps.ts'
 import { type Context, eventsUntil, until } from '../context.ts'
 import { countBy, unique } from '../phrases.ts'
 import { entriesOf, orderFor, orderOf, verdictOf } from '../rows/shares.ts'
 import type { Scan } from '../scan/scan.ts'
-import type { Round, Task, ChapterLog } from '../scan/types.ts'
+import type { Round, ChapterLog } from '../scan/types.ts'
 import type { Line } from './line.ts'
 
 function openOffers({ declines, accepts, rescinds, size }: Round, cursor: number): number {
@@ -64,8 +65,8 @@ function contestLine(
   const round = rounds.find(({ framework }) => framework === chapter.subject) as Round
   const order = orderOf(context, round)
   const { clause = '', sentences = [] } = order ? verdictOf(context, order) : {}
-  const counts = countBy(tasks, ({ workload }) => workload.framework)
-  const own = tasks.filter(({ workload }) => workload.framework === round.framework)
+  const counts = countBy(tasks, ({ framework }) => framework)
+  const own = tasks.filter(({ framework }) => framework === round.framework)
   const others = [...counts].filter(([framework]) => framework !== round.framework)
   const also =
     others.length > 0 &&

@@ -1,7 +1,7 @@
 /** What a fault or its repair does to tasks, in words. */
 import { TRAITS } from '#model/actions/traits.ts'
 import { hasDied, stepsUntil } from '../../history/steps.ts'
-import type { TaskStep } from '../../history/types.ts'
+import type { Stamp, Task, TaskStep } from '../../history/types.ts'
 import { schedulerTrouble } from '../../why/moment.ts'
 import { type Context, eventsUntil, momentAt } from '../context.ts'
 import { countsAt, endCauseOf, isKilledOnReturn, stepOf } from '../facts.ts'
@@ -9,7 +9,7 @@ import { countBy, instancesOf, unique } from '../phrases.ts'
 import { causeText, stateText } from '../rows/endings.ts'
 import { rootOf } from '../scan/scan.ts'
 import { AT_ONCE_MS } from '../scan/taskSteps.ts'
-import type { ChapterLog, Event, Task, Workload } from '../scan/types.ts'
+import type { ChapterLog, Event, Topic } from '../scan/types.ts'
 import { shortWhy } from './why.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
@@ -52,7 +52,7 @@ function lateKills(events: readonly Event[]): readonly Event[] {
 function killResult({ phrases }: Context, kills: readonly Event[]): Result | null {
   const last = kills.at(-1)
   if (!last?.task) return null
-  const params = { scheduler: phrases.framework(last.task.workload.framework), count: kills.length }
+  const params = { scheduler: phrases.framework(last.task.framework), count: kills.length }
   const key = endCauseOf(last.task, last.at) === 'givenUp' ? 'result.givenUp' : 'result.surplus'
   return { text: phrases.t(key, params), at: last.at }
 }
@@ -88,7 +88,7 @@ function newsResult(context: Context, chapter: ChapterLog, events: readonly Even
       newest.length === 1 && task && status && state === 'TASK_FAILED' ? causeText(context, task, status) : ''
     const tasks = same.map((event) => event.task as Task)
     const count = instancesOf(tasks).length
-    const name = count === 1 ? task?.workload.id : ''
+    const name = count === 1 ? task?.app : ''
     const params = {
       who: name ? phrases.t('instancesOf', { count, name }) : phrases.subject(tasks),
       count,
@@ -105,37 +105,37 @@ export function taskResults(context: Context, chapter: ChapterLog, events: reado
 }
 
 /** `For 69 s, /cache had 4 processes instead of 2`, if lost tasks ran beside their replacements until a record. */
-function doubledText({ phrases, scan }: Context, workload: Workload, back: number): string | null {
-  const lost = workload.tasks.filter((task) => stepOf(task, back)?.discrepancy === 'stillRunning')
-  const counts = countsAt(workload, back)
+function doubledText({ phrases, scan }: Context, topic: Topic, back: number): string | null {
+  const lost = topic.tasks.filter((task) => stepOf(task, back)?.discrepancy === 'stillRunning')
+  const counts = countsAt(topic, back)
   const count = instancesOf(lost).length + (counts?.serving ?? 0)
   if (!counts || counts.old > 0 || lost.length === 0 || count <= counts.wanted || counts.wanted === 0) return null
   const isSame = ({ serving, wanted }: typeof counts): boolean => serving === counts.serving && wanted === counts.wanted
-  const steps = stepsUntil(workload.history?.counts ?? [], back)
-  const since = steps[steps.findLastIndex((step) => !isSame(step)) + 1] ?? counts
+  const steps = stepsUntil(topic.workload?.counts ?? [], back)
+  const since = (steps[steps.findLastIndex((step) => !isSame(step)) + 1] as Stamp)
   const time = phrases.time(scan.ms(back) - since.atMs)
-  return phrases.t('tell.doubled', { time, name: phrases.name(workload), count, wanted: counts.wanted })
+  return phrases.t('tell.doubled', { time, name: phrases.name(topic), count, wanted: counts.wanted })
 }
 
 /** What became of the lost instances that a chapter has replaced, if they have come back meanwhile. */
-export function returnedText({ phrases, chapter, workload, cursor }: WorkloadContext): string | false {
+export function returnedText({ phrases, chapter, topic, cursor }: WorkloadContext): string | false {
   const lost = eventsUntil(rootOf(chapter).losses, cursor).map(({ task }) => task)
   const isKilled = (step: TaskStep | undefined): boolean => step?.state === 'ended' && step.end.status === 'TASK_KILLED'
   const tasks = instancesOf(lost.filter((task) => isKilledOnReturn(task, cursor) && isKilled(stepOf(task, cursor))))
   const params = {
     agents: phrases.agents(tasks.map(({ agent }) => agent)),
-    scheduler: phrases.framework(workload.framework),
+    scheduler: phrases.framework(topic.framework),
   }
   return tasks.length > 0 && phrases.t('tell.returned', { ...params, count: tasks.length })
 }
 
 /** The instances that run on because their scheduler cannot deliver their kill, and why; null if there are none. */
-export function undeliveredKills({ phrases, scan, workload, moment, cursor }: WorkloadContext) {
+export function undeliveredKills({ phrases, scan, topic, moment, cursor }: WorkloadContext) {
   const isSpared = (step: TaskStep | undefined): boolean => step?.state === 'running' && step.stopping !== null
-  const count = instancesOf(workload.tasks.filter((task) => isSpared(stepOf(task, cursor)))).length
-  const cause = count > 0 && schedulerTrouble(momentAt(scan, moment), workload.framework)
+  const count = instancesOf(topic.tasks.filter((task) => isSpared(stepOf(task, cursor)))).length
+  const cause = count > 0 && schedulerTrouble(momentAt(scan, moment), topic.framework)
   if (!cause) return null
-  const sentence = phrases.t('tell.undelivered', { why: shortWhy(phrases, cause, workload) })
+  const sentence = phrases.t('tell.undelivered', { why: shortWhy(phrases, cause, topic) })
   return { remark: phrases.t('remark.notKilled', { count }), sentence }
 }
 
@@ -143,7 +143,7 @@ export function undeliveredKills({ phrases, scan, workload, moment, cursor }: Wo
 export function doubledSentences(context: Context, events: readonly Event[]): readonly string[] {
   const back = events.find(({ kind }) => kind === 'reregister')
   if (!back || !events.some(({ kind }) => kind === 'agentBack')) return []
-  const workloads = unique(events.flatMap(({ task }) => (task?.workload.id ? [task.workload] : [])))
-  const texts = workloads.flatMap((workload) => doubledText(context, workload, back.at) ?? []).slice(0, MAX_DOUBLED)
+  const topics = unique(events.flatMap(({ task }) => (task?.app ? [context.scan.logOf(task).topic] : [])))
+  const texts = topics.flatMap((topic) => doubledText(context, topic, back.at) ?? []).slice(0, MAX_DOUBLED)
   return texts.length === 0 ? [] : [context.phrases.t('tell.neverStopped'), ...texts]
 }

@@ -1,13 +1,13 @@
 /** Old and new versions of an app in words: what changed, how far the replacement is, and what served meanwhile. */
 import { shortResource } from '#model/shortages.ts'
 import { countUntil, stepsUntil } from '../../history/steps.ts'
-import type { Version } from '../../history/types.ts'
+import type { Task, Version } from '../../history/types.ts'
 import { pendingWorkloadOf } from '../../why/explain.ts'
 import { type Context, momentAt, subjectOf } from '../context.ts'
 import { isServing, newVersionOf, stepOf, versionAt } from '../facts.ts'
 import { instancesOf, unique } from '../phrases.ts'
 import { rootOf } from '../scan/scan.ts'
-import type { Task, Workload } from '../scan/types.ts'
+import type { Topic } from '../scan/types.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
 /** `env, mem 128 → 256`. Values other than numbers are left out, because they may be secrets. */
@@ -21,44 +21,44 @@ export function changesText({ phrases }: Context, { changes }: Version): string 
 }
 
 /** Tasks of older versions than the newest at a record. */
-function oldTasks(workload: Workload, ordinal: number): readonly Task[] {
-  const newest = versionAt(workload, ordinal)?.number ?? 0
-  return newest > 1 ? workload.tasks.filter(({ history }) => history !== null && history.version < newest) : []
+function oldTasks(topic: Topic, ordinal: number): readonly Task[] {
+  const newest = versionAt(topic, ordinal)?.number ?? 0
+  return newest > 1 ? topic.tasks.filter(({ version }) => version < newest) : []
 }
 
 function versionsText({ phrases }: Context, tasks: readonly Task[]) {
-  const numbers = unique(tasks.map(({ history }) => history?.version ?? 0)).sort((a, b) => a - b)
+  const numbers = unique(tasks.map(({ version }) => version)).sort((a, b) => a - b)
   return { versions: phrases.words.list(numbers.map(String)), count: numbers.length }
 }
 
 /** The tasks of older versions that serve, and that the master can reach. */
-function oldServing({ workload, cursor }: WorkloadContext): readonly Task[] {
-  return oldTasks(workload, cursor).filter(
+function oldServing({ topic, cursor }: WorkloadContext): readonly Task[] {
+  return oldTasks(topic, cursor).filter(
     (task) => isServing(stepOf(task, cursor)) && !stepOf(task, cursor)?.discrepancy,
   )
 }
 
 /** The tasks of older versions that had not ended when the chapter's request was made. */
-function replacedTasks({ workload, chapter, cursor }: WorkloadContext): readonly Task[] {
+function replacedTasks({ topic, chapter, cursor }: WorkloadContext): readonly Task[] {
   const { first } = rootOf(chapter)
   if (!newVersionOf(chapter, cursor)) return []
-  return oldTasks(workload, cursor).filter((task) => (stepOf(task, first)?.state ?? 'ended') !== 'ended')
+  return oldTasks(topic, cursor).filter((task) => (stepOf(task, first)?.state ?? 'ended') !== 'ended')
 }
 
 /** The number of the version that a chapter speaks of; null if the app has only one in use. */
 export function versionInFocus(own: WorkloadContext): number | null {
-  const { chapter, workload, cursor, counts } = own
-  const version = newVersionOf(chapter, cursor) ?? (counts.old > 0 ? versionAt(workload, cursor) : undefined)
+  const { chapter, topic, cursor, counts } = own
+  const version = newVersionOf(chapter, cursor) ?? (counts.old > 0 ? versionAt(topic, cursor) : undefined)
   return version && version.cause !== 'restart' ? version.number : null
 }
 
 /** `2 of 5 replaced`, or else `2 of 5 running`; empty if there is nothing to count. */
 export function progressText(own: WorkloadContext): string {
-  const { scan, workload, moment, state, counts } = own
+  const { scan, topic, moment, state, counts } = own
   const { wanted } = counts
   // `explain` does not count what the master or the scheduler is wrong about.
   const pendingWorkload =
-    state === 'waiting' && workload.id ? pendingWorkloadOf(momentAt(scan, moment), subjectOf(workload)) : null
+    state === 'waiting' && topic.id ? pendingWorkloadOf(momentAt(scan, moment), subjectOf(topic)) : null
   const running = pendingWorkload?.serving ?? counts.running
   if (instancesOf(replacedTasks(own)).length >= wanted) return own.phrases.t('remark.replaced', { running, wanted })
   return running > 0 ? own.phrases.t('remark.running', { running, wanted }) : ''
@@ -81,21 +81,21 @@ export function oldGoneText(own: WorkloadContext): string | false {
 }
 
 /** For a replacement that lacks resources: how many new instances have found room beside the old ones. */
-export function roomText({ phrases, workload, cursor, counts, found }: WorkloadContext): string | false {
+export function roomText({ phrases, topic, cursor, counts, found }: WorkloadContext): string | false {
   if (counts.old === 0 || shortResource(found?.why ?? '') === undefined || found?.facts.oldOn === undefined)
     return false
-  const newest = versionAt(workload, cursor)?.number
+  const newest = versionAt(topic, cursor)?.number
   const isPlaced = (task: Task): boolean => /^(?:launching|checking|running)$/.test(stepOf(task, cursor)?.state ?? '')
-  const count = instancesOf(workload.tasks.filter((task) => task.history?.version === newest && isPlaced(task))).length
+  const count = instancesOf(topic.tasks.filter((task) => task.version === newest && isPlaced(task))).length
   return count > 0 && phrases.t('tell.roomBeside', { count, wanted: counts.wanted })
 }
 
 /** How many instances served during a replacement, if any did before it. */
-function serviceText({ phrases, workload, chapter, moment }: WorkloadContext): string | false {
-  const all = stepsUntil(workload.history?.counts ?? [], moment.ordinal)
+function serviceText({ phrases, topic, chapter, moment }: WorkloadContext): string | false {
+  const all = stepsUntil(topic.workload?.counts ?? [], moment.ordinal)
   const during = all.slice(Math.max(0, countUntil(all, rootOf(chapter).first) - 1))
   const served = during.map(({ serving, unconfirmed }) => serving - unconfirmed)
-  const name = phrases.name(workload)
+  const name = phrases.name(topic)
   if (!served[0]) return false
   const count = served.reduce((least, one) => Math.min(least, one))
   if (count > 0) return phrases.t('tell.keptServing', { name, count })

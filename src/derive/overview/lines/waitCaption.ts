@@ -29,8 +29,8 @@ export function waitKey(own: WorkloadContext) {
 
 /** `old`: the statement that an older version serves meanwhile. */
 export function waitCaption(own: WorkloadContext, name: string, old: string | null): Caption {
-  const { phrases, scan, workload, moment, isOver } = own
-  const found = explainAt(scan, workload, moment)
+  const { phrases, scan, topic, moment, isOver } = own
+  const found = explainAt(scan, topic, moment)
   const { why, facts, filters, agents } = found
   const due = filters.reduce((first, { untilMs }) => Math.min(first, untilMs), Infinity)
   const isDeclined = why === 'ClusterFull' || NO_MATCH_REASONS.some((reason) => reason === why)
@@ -41,8 +41,8 @@ export function waitCaption(own: WorkloadContext, name: string, old: string | nu
   const resource = facts.near === undefined && facts.oldOn === undefined ? shortResource(why ?? '') : undefined
   const [free, needed] = [resource === undefined ? 0 : freeOf(own, resource), Number(facts['needed'])]
   if (resource === undefined || free < needed || agents.some(({ closed }) => closed !== '')) {
-    const headline = phrases.t(waitKey(own), { name, why: shortWhy(phrases, found, workload) })
-    return caption(headline, why !== null && whyText(phrases.words, why, facts, workload.framework))
+    const headline = phrases.t(waitKey(own), { name, why: shortWhy(phrases, found, topic) })
+    return caption(headline, why !== null && whyText(phrases.words, why, facts, topic.framework))
   }
   const amounts = { free: phrases.amount(resource, free), needed: phrases.amount(resource, needed) }
   const closest = { agent: String(facts['agent']), offered: phrases.amount(resource, Number(facts['offered'])) }

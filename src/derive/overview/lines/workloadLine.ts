@@ -1,12 +1,13 @@
 /** The line of a chapter about an app, a process or a job: what began it, and how the workload stands at its `toMs`. */
+import type { Task } from '../../history/types.ts'
 import { whyText } from '../../text/whyText.ts'
 import { type Context, diagnoseAt, eventsOf, eventsUntil } from '../context.ts'
-import { causeIn, countsAt, runningTasks, stepOf } from '../facts.ts'
+import { causeIn, countsAt, NO_COUNTS, runningTasks, stepOf } from '../facts.ts'
 import { countBy, instancesOf } from '../phrases.ts'
 import { quoted, stateText } from '../rows/endings.ts'
 import { stillPulling } from '../rows/taskRows.ts'
 import { endOf, rootOf } from '../scan/scan.ts'
-import type { ChapterLog, Task, Workload } from '../scan/types.ts'
+import type { ChapterLog, Topic } from '../scan/types.ts'
 import { failureRounds, presentObstacle } from '../waits.ts'
 import { actionText } from './actionText.ts'
 import { failing, failureText, lossStep, lossText } from './failures.ts'
@@ -19,14 +20,13 @@ import { shortWhy } from './why.ts'
 import { statusAt, type WorkloadContext } from './workloadStatus.ts'
 
 const MISHAPS = ['resend', 'destroyed', 'sigkill', 'orphan'] as const
-const NO_COUNTS = { wanted: 0, running: 0, old: 0, presence: 'present' } as const
 
-function tasksIn({ workload, cursor }: WorkloadContext, ...states: readonly string[]): readonly Task[] {
-  return workload.tasks.filter((task) => states.includes(stepOf(task, cursor)?.state ?? ''))
+function tasksIn({ topic, cursor }: WorkloadContext, ...states: readonly string[]): readonly Task[] {
+  return topic.tasks.filter((task) => states.includes(stepOf(task, cursor)?.state ?? ''))
 }
 
 function endsOf(own: WorkloadContext) {
-  return own.workload.tasks.flatMap((task) => {
+  return own.topic.tasks.flatMap((task) => {
     const step = stepOf(task, own.cursor)
     return step?.state === 'ended' ? [step.end] : []
   })
@@ -34,8 +34,8 @@ function endsOf(own: WorkloadContext) {
 
 /** `2 finished, 1 killed`, for a job. */
 function endsText(own: WorkloadContext): string {
-  const { phrases, workload, state } = own
-  const counts = [...countBy(workload.id ? [] : endsOf(own), ({ status }) => stateText(own, status))]
+  const { phrases, topic, state } = own
+  const counts = [...countBy(topic.id ? [] : endsOf(own), ({ status }) => stateText(own, status))]
   const key = counts.length === 1 && state === 'ended' ? 'all' : 'counted'
   return phrases.words.series(counts.map(([name, count]) => phrases.t(key, { count, state: name })))
 }
@@ -45,7 +45,7 @@ function mishaps({ phrases, events, scan, cursor }: WorkloadContext): readonly s
   return MISHAPS.flatMap((name) => {
     const { task, at, status } = events.find(({ kind }) => kind === name) ?? {}
     if (!task || at === undefined) return []
-    const sent = task.statuses.find(({ state }) => state === status?.state)?.messages[0] ?? at
+    const sent = scan.logOf(task).statuses.find(({ state }) => state === status?.state)?.messages[0] ?? at
     const ms = scan.ms(at) - scan.ms(sent)
     if (name === 'resend' && (ms < NOTABLE_MS || at > cursor)) return []
     const params = { what: phrases.subject([task]), agents: task.agent, time: phrases.time(ms) }
@@ -54,8 +54,8 @@ function mishaps({ phrases, events, scan, cursor }: WorkloadContext): readonly s
 }
 
 function stopped(own: WorkloadContext): Parts {
-  const { phrases, scan, chapter, counts, moment, workload, cursor } = own
-  const steps = workload.tasks.flatMap((task) => stepOf(task, cursor) ?? [])
+  const { phrases, scan, chapter, counts, moment, topic, cursor } = own
+  const steps = topic.tasks.flatMap((task) => stepOf(task, cursor) ?? [])
   const last = steps.findLast(({ ordinal, state }) => state === 'ended' && ordinal >= chapter.first)
   const isLeft = steps.some(({ state }) => state !== 'ended')
   const key = isLeft ? 'line.leftRunning' : counts.presence === 'present' ? 'line.stopped' : 'line.gone'
@@ -70,11 +70,11 @@ function stopped(own: WorkloadContext): Parts {
 
 /** What became of the instances that a chapter has lost; null if it tells no loss. */
 function replacement(own: WorkloadContext): Parts['statement'] | null {
-  const { phrases, chapter, workload, cursor } = own
+  const { phrases, chapter, topic, cursor } = own
   const losses = eventsUntil(chapter.losses, cursor)
   const launched = launchedTasks(own)
   const isLossOnly = chapter.origin === 'loss' || chapter.events[0]?.task !== undefined
-  if (!workload.id || !isLossOnly || chapter.root || launched.length === 0) return null
+  if (!topic.id || !isLossOnly || chapter.root || launched.length === 0) return null
   const isMemory = chapter.action && losses.some((loss) => causeIn(lossStep(own, loss)) === 'memory')
   const params = { agents: phrases.agents(launched.map(({ agent }) => agent)), count: instancesOf(launched).length }
   return () => phrases.t(isMemory ? 'line.killedForMemory' : 'line.replaced', params)
@@ -82,7 +82,7 @@ function replacement(own: WorkloadContext): Parts['statement'] | null {
 
 /** What a workload that runs has been through. */
 function runningKey(own: WorkloadContext) {
-  const { chapter, workload, cursor, events } = own
+  const { chapter, topic, cursor, events } = own
   const {
     action,
     origin,
@@ -95,7 +95,7 @@ function runningKey(own: WorkloadContext) {
   // An action on a task may have no effect on it, as a kill that cannot be delivered.
   if ((action && first?.task && !hasLaunched) || action?.do === 'reloadProcess') return 'line.keepsRunning'
   const hasLost = origin === 'loss' || losses.some(({ at }) => at <= cursor)
-  return hasLost && workload.id !== '' ? 'line.runsAgain' : 'line.running'
+  return hasLost && topic.id !== '' ? 'line.runsAgain' : 'line.running'
 }
 
 /** How far a reload has come. It changes no state of a task, so that its chapter ends before it has arrived. */
@@ -108,14 +108,14 @@ function reloadText({ phrases, chapter, events }: WorkloadContext): string | fal
 }
 
 function running(own: WorkloadContext): Parts {
-  const { phrases, workload, chapter, cursor } = own
+  const { phrases, topic, chapter, cursor } = own
   const failure = eventsUntil(chapter.failures, cursor).at(-1)
   const loss = chapter.action ? eventsUntil(chapter.losses, cursor).at(-1) : undefined
   const step = loss && lossStep(own, loss)
   const key = runningKey(own)
   const undelivered = undeliveredKills(own)
-  const alive = runningTasks(workload, cursor).filter((task) => stepOf(task, cursor)?.discrepancy !== 'dead')
-  const places = phrases.places(alive.length > 0 ? alive : runningTasks(workload, cursor))
+  const alive = runningTasks(topic, cursor).filter((task) => stepOf(task, cursor)?.discrepancy !== 'dead')
+  const places = phrases.places(alive.length > 0 ? alive : runningTasks(topic, cursor))
   const sentences = () => [
     ...replacementSentences(own),
     reloadText(own),
@@ -164,39 +164,39 @@ function ended(own: WorkloadContext): Parts {
 
 /** Why instances that run do not count yet. */
 function pendingCheck(own: WorkloadContext): readonly (string | false)[] {
-  const { scan, phrases, workload, counts, moment } = own
-  if (workload.kind !== 'app' || tasksIn(own, 'checking', 'unhealthy').length === 0) return []
-  const { why, facts } = diagnoseAt(scan, workload, moment)
+  const { scan, phrases, topic, counts, moment } = own
+  if (topic.kind !== 'app' || tasksIn(own, 'checking', 'unhealthy').length === 0) return []
+  const { why, facts } = diagnoseAt(scan, topic, moment)
   if (why !== 'Unhealthy' && why !== 'NotReady') return []
-  return [whyText(phrases.words, why, facts, workload.framework), counts.old > 0 && phrases.t('tell.oldStay')]
+  return [whyText(phrases.words, why, facts, topic.framework), counts.old > 0 && phrases.t('tell.oldStay')]
 }
 
 /** What a workload that lacks instances is busy with. */
 function launchKey(own: WorkloadContext) {
-  const { chapter, workload, cursor, counts } = own
+  const { chapter, topic, cursor, counts } = own
   const isKilled = (task: Task): boolean => causeIn(stepOf(task, cursor)) !== null
   const live = tasksIn(own, 'running', 'unhealthy', 'stopping')
   // Instances that are being killed may still fill the count, so that nothing is launched.
   const awaitsKill = live.some(isKilled) && instancesOf(live).length === counts.wanted
   if (own.isOver) return awaitsKill && chapter.kind === 'kill' ? 'line.notKilled' : 'line.unfinished'
   if (rootOf(chapter).action?.do === 'restartProcess') return 'line.restarting'
-  const isAccepted = ({ accepted, history }: Task): boolean =>
-    accepted >= chapter.first && accepted <= cursor && (history?.steps[0]?.ordinal ?? Infinity) > cursor
-  if (counts.running >= counts.wanted || workload.tasks.some(isAccepted)) return 'line.launching'
+  const isAccepted = ({ accepted, steps }: Task): boolean =>
+    accepted >= chapter.first && accepted <= cursor && (steps[0]?.ordinal ?? Infinity) > cursor
+  if (counts.running >= counts.wanted || topic.tasks.some(isAccepted)) return 'line.launching'
   if (tasksIn(own, 'launching', 'checking').length > 0) return 'line.launching'
   return awaitsKill ? 'line.awaitsKill' : 'line.awaitsOffer'
 }
 
 function launching(own: WorkloadContext): Parts {
-  const { scan, phrases, chapter, workload, cursor, moment, isOver } = own
+  const { scan, phrases, chapter, topic, cursor, moment, isOver } = own
   const key = launchKey(own)
-  const obstacle = key === 'line.awaitsOffer' ? presentObstacle(scan, workload, moment) : null
+  const obstacle = key === 'line.awaitsOffer' ? presentObstacle(scan, topic, moment) : null
   const statement = (name: string): string =>
     obstacle
-      ? phrases.t('line.waiting', { name, why: shortWhy(phrases, obstacle, workload) })
+      ? phrases.t('line.waiting', { name, why: shortWhy(phrases, obstacle, topic) })
       : phrases.t(key, { name })
   const sentences = () => {
-    const tasks = runningTasks(workload, cursor)
+    const tasks = runningTasks(topic, cursor)
     const part = tasks.length > 0 && phrases.t('tell.sofar', { places: phrases.places(tasks) })
     return isOver ? [] : [part, stillPulling(own, chapter), ...pendingCheck(own)]
   }
@@ -204,7 +204,7 @@ function launching(own: WorkloadContext): Parts {
 }
 
 function partsOf(own: WorkloadContext): Parts {
-  const { state, found, phrases, workload } = own
+  const { state, found, phrases, topic } = own
   if (state === 'running') return running(own)
   if (state === 'failing') return failing(own)
   if (state === 'ended') return ended(own)
@@ -212,7 +212,7 @@ function partsOf(own: WorkloadContext): Parts {
   if (state === 'stopping') return { statement: (name) => phrases.t('line.stopping', { name }) }
   if (!found) return launching(own)
   return {
-    statement: (name) => phrases.t(waitKey(own), { name, why: shortWhy(phrases, found, workload) }),
+    statement: (name) => phrases.t(waitKey(own), { name, why: shortWhy(phrases, found, topic) }),
     outcome: 'waiting',
     why: () => found.why,
     isTrouble: true,
@@ -230,21 +230,21 @@ function beginning(own: WorkloadContext): string | null {
 }
 
 /** `/web`, `Version 2 of /web`, or for one of several jobs `Job a of batch`. */
-function nameOf({ phrases, scan, workload, chapter }: WorkloadContext, number: number | null): string {
-  const name = phrases.name(workload)
+function nameOf({ phrases, scan, topic, chapter }: WorkloadContext, number: number | null): string {
+  const name = phrases.name(topic)
   if (number !== null) return phrases.t('versionOf', { number, name })
-  const spec = scan.frameworks.get(workload.framework)
-  const others = spec?.kind === 'batch' ? spec.tasks.length - (rootOf(chapter).action ? 0 : workload.specs.length) : 0
-  if (workload.kind !== 'job' || others <= 0) return name
-  return phrases.t('jobOf', { scheduler: name, job: phrases.cut(workload.specs.map(({ id }) => id)) })
+  const spec = scan.frameworks.get(topic.framework)
+  const others = spec?.kind === 'batch' ? spec.tasks.length - (rootOf(chapter).action ? 0 : topic.parts.length) : 0
+  if (topic.kind !== 'job' || others <= 0) return name
+  return phrases.t('jobOf', { scheduler: name, job: phrases.cut(topic.parts.map((part) => part.spec.id)) })
 }
 
 export function workloadLine({ scan, phrases, cursor }: Context, chapter: ChapterLog): Line {
-  const workload = chapter.workload as Workload
+  const topic = chapter.topic as Topic
   const status = statusAt(scan, chapter, cursor)
   const { state, moment } = status
   const isOver = endOf(chapter, cursor) !== null
-  const counts = countsAt(workload, moment.ordinal) ?? NO_COUNTS
+  const counts = countsAt(topic, moment.ordinal) ?? NO_COUNTS
   const events = eventsOf(chapter, cursor)
   const own: WorkloadContext = {
     ...status,
@@ -252,7 +252,7 @@ export function workloadLine({ scan, phrases, cursor }: Context, chapter: Chapte
     phrases,
     cursor: moment.ordinal,
     chapter,
-    workload,
+    topic,
     counts,
     isOver,
     events,
@@ -271,7 +271,7 @@ export function workloadLine({ scan, phrases, cursor }: Context, chapter: Chapte
   const caption = () => {
     if (state === 'waiting') return waitCaption(own, name, old)
     // These statements mean little without the action or the loss before them.
-    const isResult = state === 'running' && (workload.kind === 'process' || replacement(own) !== null)
+    const isResult = state === 'running' && (topic.kind === 'process' || replacement(own) !== null)
     const isWhole = isEarly || isResult
     return phrases.caption(
       isWhole ? title : phrases.paragraph([statement(name), old].filter((part) => part !== null)),

@@ -5,7 +5,7 @@ import type { Diagnosis } from '../../why/explain.ts'
 import { type Context, diagnoseAt, eventsUntil, until } from '../context.ts'
 import { countsAt } from '../facts.ts'
 import { endOf, type Scan, WAIT_MS } from '../scan/scan.ts'
-import type { ChapterLog, Event, Moment, Round, Workload } from '../scan/types.ts'
+import type { ChapterLog, Event, Moment, Round, Topic } from '../scan/types.ts'
 import { isObstacle, isStep, lastingWaits, lastMoment } from '../waits.ts'
 
 /** An instance that is placed but does not serve yet waits after this time. */
@@ -24,7 +24,7 @@ export interface WorkloadStatus {
 /** What the line of a workload's chapter is made from. Its `cursor` is the record of the moment. */
 export interface WorkloadContext extends Context, WorkloadStatus {
   readonly chapter: ChapterLog
-  readonly workload: Workload
+  readonly topic: Topic
   readonly counts: Pick<Counts, 'wanted' | 'running' | 'old' | 'presence'>
   /** Whether the chapter has ended, so that its line is final. */
   readonly isOver: boolean
@@ -57,12 +57,12 @@ function hasDeclined({ trace }: Scan, chapter: ChapterLog, cursor: number): bool
  * tells the present, also in the seconds in which that has another cause.
  */
 function lastingWait(scan: Scan, chapter: ChapterLog, now: Moment, isOver: boolean): WorkloadStatus | null {
-  const workload = chapter.workload as Workload
+  const topic = chapter.topic as Topic
   const { why, seen } = chapter.wait as NonNullable<ChapterLog['wait']>
-  const holds = (moment: Moment): boolean => diagnoseAt(scan, workload, moment).why === why
-  const waiting = (moment: Moment) => ({ state: 'waiting', moment, found: diagnoseAt(scan, workload, moment) }) as const
+  const holds = (moment: Moment): boolean => diagnoseAt(scan, topic, moment).why === why
+  const waiting = (moment: Moment) => ({ state: 'waiting', moment, found: diagnoseAt(scan, topic, moment) }) as const
   if (holds(now)) return waiting(now)
-  const present = diagnoseAt(scan, workload, now).why
+  const present = diagnoseAt(scan, topic, now).why
   if (!isOver) return present === null || isStep(present) ? null : waiting(now)
   const sampled = lastingWaits(scan, chapter, now).findLast((wait) => wait.why === why)?.seen
   const earlier = [sampled, seen].filter((one): one is Moment => one !== undefined && one.at < now.at && holds(one))
@@ -79,7 +79,7 @@ function presentWait(scan: Scan, chapter: ChapterLog, moment: Moment, isOver: bo
   const isUnsampled =
     !isOver && (chapter.diagnoseAfterMs ?? 0) > WAIT_MS && moment.at - scan.ms(chapter.first) >= WAIT_MS
   if (!isEnd && !isUnsampled && slowStep === null && !hasDeclined(scan, chapter, moment.ordinal)) return null
-  const found = diagnoseAt(scan, chapter.workload as Workload, moment)
+  const found = diagnoseAt(scan, chapter.topic as Topic, moment)
   const { why } = found
   if (why === null || !(isEnd || why === slowStep || isObstacle(why))) return null
   // A final line names a cause only if that has held throughout.
@@ -87,17 +87,17 @@ function presentWait(scan: Scan, chapter: ChapterLog, moment: Moment, isOver: bo
 }
 
 /** A final line follows Marathon, for which an instance that finishes after a long time has not failed. */
-function isFailing({ trace }: Scan, { failures, workload }: ChapterLog, { ordinal }: Moment, isOver: boolean): boolean {
+function isFailing({ trace }: Scan, { failures, topic }: ChapterLog, { ordinal }: Moment, isOver: boolean): boolean {
   if (eventsUntil(failures, ordinal).length === 0) return false
-  if (workload?.kind !== 'app' || !(isOver || trace.typeOf(ordinal) === 'halted')) return true
-  return appAt(trace, workload.framework, workload.id, ordinal)?.point.failures !== undefined
+  if (topic?.kind !== 'app' || !(isOver || trace.typeOf(ordinal) === 'halted')) return true
+  return appAt(trace, topic.framework, topic.id, ordinal)?.point.failures !== undefined
 }
 
 export function statusAt(scan: Scan, chapter: ChapterLog, cursor: number): WorkloadStatus {
   const end = endOf(chapter, cursor)
   const moment = end ?? { ordinal: cursor, at: scan.ms(cursor) }
   if (end && end.state !== 'interrupted') return { state: end.state, moment }
-  const counts = countsAt(chapter.workload as Workload, moment.ordinal)
+  const counts = countsAt(chapter.topic as Topic, moment.ordinal)
   if (moment.ordinal < chapter.opened || !counts) return { state: 'asked', moment }
   if (isFailing(scan, chapter, moment, end !== null)) return { state: 'failing', moment }
   const wait =

@@ -12,9 +12,8 @@ import { askedText, actionText } from '../lines/actionText.ts'
 import { unique } from '../phrases.ts'
 import { endsOf, isFault } from '../scan/actions.ts'
 import { type ClusterEventKind, type EventKind, type OpeningEventKind, TRAITS } from '../scan/eventKinds.ts'
-import { taskCount } from '../scan/scan.ts'
 import { baseComponentOf } from '#model/roles.ts'
-import type { ActionBody, Workload } from '../scan/types.ts'
+import type { ActionBody, Topic } from '../scan/types.ts'
 import type { Draft, Drafters, RowContext } from './draft.ts'
 
 export function laneOf({ scan }: Context, component: string): LaneId {
@@ -85,21 +84,19 @@ function refusal(context: RowContext): Draft {
 
 function wants(context: RowContext): Draft {
   const { phrases, chapter, scan, cursor, first } = context
-  const workload = chapter.workload as Workload
-  const scheduler = phrases.framework(workload.framework)
+  const topic = chapter.topic as Topic
+  const scheduler = phrases.framework(topic.framework)
   const count =
-    workload.id === ''
-      ? taskCount(workload.specs)
-      : (countsAt(workload, Math.min(cursor, scan.trace.ordinalAt(scan.ms(first.at))))?.wanted ?? 1)
-  const what = askedText(context, chapter) ?? `${workload.id} × ${count}`
+    countsAt(topic, Math.min(cursor, scan.trace.ordinalAt(scan.ms(first.at))))?.wanted ?? 1
+  const what = askedText(context, chapter) ?? `${topic.id} × ${count}`
   const label = phrases.t('row.wants', { scheduler, what })
-  return { label, caption: phrases.caption(label, phrases.t('tell.wants')), lane: `framework:${workload.framework}` }
+  return { label, caption: phrases.caption(label, phrases.t('tell.wants')), lane: `framework:${topic.framework}` }
 }
 
 function runsAgain({ phrases, chapter }: RowContext): Draft {
-  const workload = chapter.workload as Workload
-  const label = phrases.t('row.runsAgain', { name: phrases.name(workload) })
-  return { label, caption: phrases.caption(label), lane: `framework:${workload.framework}` }
+  const topic = chapter.topic as Topic
+  const label = phrases.t('row.runsAgain', { name: phrases.name(topic) })
+  return { label, caption: phrases.caption(label), lane: `framework:${topic.framework}` }
 }
 
 /** The names in a row about agents or frameworks. */
@@ -123,10 +120,10 @@ export function clusterRow(context: RowContext<ClusterEventKind>): Draft {
         : scan.ms(first.at) - scan.ms(chapter.first),
     ),
     message: kind === 'frameworkError' ? String(fieldOf(scan.trace.body(sent), 'message')) : '',
-    scheduler: phrases.framework(chapter.workload?.framework ?? baseComponentOf(scan.from(sent))),
+    scheduler: phrases.framework(chapter.topic?.framework ?? baseComponentOf(scan.from(sent))),
   }
   const label = phrases.t(`row.${kind}`, params)
-  const own = kind === 'member' ? chapter.workload?.framework : kind === 'abdicates' ? first.subject : undefined
+  const own = kind === 'member' ? chapter.topic?.framework : kind === 'abdicates' ? first.subject : undefined
   const lane: LaneId = own === undefined ? 'master' : `framework:${own}`
   const caption = phrases.caption(label, phrases.optional(`tell.${kind}`, params))
   return { label, caption, lane, isTrouble, agents: about === undefined ? subjects : [] }

@@ -4,7 +4,7 @@ import { shortResource } from '#model/shortages.ts'
 import { type DeclineReason, declineReasons } from '../../declineReason.ts'
 import { type Context, momentAt } from '../context.ts'
 import { demandAt, offersOf } from '../scan/offers.ts'
-import type { Offered, Round, Workload } from '../scan/types.ts'
+import type { Offered, Round, Topic } from '../scan/types.ts'
 
 /** Mesos' filter if a DECLINE names none. */
 const DEFAULT_REFUSE_S = 5
@@ -36,14 +36,14 @@ function declinedOffers(context: Context, round: Round, declines: readonly numbe
   return offers.filter(({ id }) => ids.has(id))
 }
 
-function wordsOf({ phrases }: Context, workload: Workload | null, reasons: readonly (DeclineReason | null)[]) {
+function wordsOf({ phrases }: Context, topic: Topic | null, reasons: readonly (DeclineReason | null)[]) {
   const [first] = reasons
   if (!first) return { brief: phrases.t('lack.other'), text: phrases.t('lack.other') }
   if (first.kind === 'idle')
-    return workload
-      ? { brief: phrases.t('lack.placed'), text: phrases.t('no.placed', { name: phrases.name(workload) }) }
+    return topic
+      ? { brief: phrases.t('lack.placed'), text: phrases.t('no.placed', { name: phrases.name(topic) }) }
       : { brief: phrases.t('lack.idle'), text: phrases.t('lack.idle') }
-  const own = workload ? phrases.name(workload) : first.subject
+  const own = topic ? phrases.name(topic) : first.subject
   if (first.kind === 'backoff')
     return { brief: phrases.t('lack.backoff'), text: phrases.t('no.backoff', { name: own }) }
   const name = first.isOldVersion ? phrases.t('no.oldVersion', { name: own }) : own
@@ -58,14 +58,14 @@ function wordsOf({ phrases }: Context, workload: Workload | null, reasons: reado
 /** The declined offers of some rounds by reason, the most frequent first. */
 export function declinedIn(
   context: Context,
-  workload: Workload | null,
+  topic: Topic | null,
   answers: readonly { readonly round: Round; readonly declines: readonly number[] }[],
 ): readonly Declined[] {
   const { scan } = context
   const groups = new Map<string, { agents: string[]; reasons: (DeclineReason | null)[] }>()
   for (const { round, declines } of answers) {
     const at = declines[0] as number
-    const candidate = workload ? { id: workload.id, demand: demandAt(scan, workload, at) } : undefined
+    const candidate = topic ? { id: topic.id, demand: demandAt(scan, topic, at) } : undefined
     const reasonFor = declineReasons(momentAt(scan, at), round.framework, candidate)
     for (const offer of declinedOffers(context, round, declines)) {
       const reason = reasonFor(offer)
@@ -78,5 +78,5 @@ export function declinedIn(
   }
   return [...groups.values()]
     .sort((a, b) => b.agents.length - a.agents.length)
-    .map(({ agents, reasons }) => ({ agents, ...wordsOf(context, workload, reasons) }))
+    .map(({ agents, reasons }) => ({ agents, ...wordsOf(context, topic, reasons) }))
 }

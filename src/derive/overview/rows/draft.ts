@@ -1,8 +1,9 @@
 /** The texts of a row, and what they are made from. */
+import type { Task } from '../../history/types.ts'
 import type { Caption, Row } from '../chapter.ts'
 import type { Context } from '../context.ts'
 import type { EventKind } from '../scan/eventKinds.ts'
-import type { Event, Task, ChapterLog } from '../scan/types.ts'
+import type { Event, ChapterLog } from '../scan/types.ts'
 import type { Plan } from './plan.ts'
 
 export interface RowContext<Kind extends EventKind = EventKind> extends Context {

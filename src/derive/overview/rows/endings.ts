@@ -2,10 +2,10 @@
 import { failureKind } from '#model/failureKind.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
 import { stepsUntil } from '../../history/steps.ts'
-import type { EndCause, TaskStep } from '../../history/types.ts'
+import type { EndCause, Task, TaskStep } from '../../history/types.ts'
 import { type Context, until } from '../context.ts'
 import { causeIn, stepOf } from '../facts.ts'
-import type { Status, Task } from '../scan/types.ts'
+import type { Status } from '../scan/types.ts'
 
 /** Mesos' words about a task. */
 interface Report {

@@ -11,7 +11,7 @@ import { diagnoseAt, firstAt, momentAt, until } from '../context.ts'
 import { shortWhy } from '../lines/why.ts'
 import type { OfferEventKind } from '../scan/eventKinds.ts'
 import { offersOf } from '../scan/offers.ts'
-import type { Offered, Round, Workload } from '../scan/types.ts'
+import type { Offered, Round, Topic } from '../scan/types.ts'
 import { declinedIn, refuseMs } from './declines.ts'
 import type { Draft, Drafters, RowContext } from './draft.ts'
 import { entriesOf, grantsOf, orderFor, verdictOf } from './shares.ts'
@@ -29,7 +29,7 @@ function roundsOf({ plan }: RowContext): readonly Round[] {
 function withheld({ scan, phrases, first }: RowContext, framework: string, offers: readonly Offered[]): string[] {
   const moment = momentAt(scan, first.at)
   const offered = new Set(offers.map(({ agent }) => agent))
-  const filtered = refusalsOf(moment, scan.nameOf(framework)).flatMap(({ agent, at, reason }) =>
+  const filtered = refusalsOf(moment, scan.history.frameworkName(framework)).flatMap(({ agent, at, reason }) =>
     reason === 'Filtered' && at === moment.at && !offered.has(agent) ? [agent] : [],
   )
   const params = { agents: phrases.agents(filtered), count: filtered.length, scheduler: phrases.framework(framework) }
@@ -71,7 +71,7 @@ function offerDraft(context: RowContext, framework: string, offers: readonly Off
     phrases.t('head.offer', params),
     listed,
     ...notes,
-    phrases.t(chapter.workload ? 'tell.offer' : 'tell.firstOffer'),
+    phrases.t(chapter.topic ? 'tell.offer' : 'tell.firstOffer'),
   )
   return { label, shortLabel: phrases.t('short.offer', params), caption, agents }
 }
@@ -82,7 +82,7 @@ export function offerRows(context: RowContext): readonly Draft[] {
   const round = context.first.round as Round
   const offers = roundsOf(context).flatMap((one) => offersOf(scan.trace, one))
   const grants = round.allocation < 0 ? [] : grantsOf(context, round)
-  const isSplit = !chapter.workload && chapter.origin !== 'idle' && grants.length <= MAX_GRANT_ROWS
+  const isSplit = !chapter.topic && chapter.origin !== 'idle' && grants.length <= MAX_GRANT_ROWS
   const orders = (isSplit ? grants : grants.slice(0, 1)).flatMap(
     (index) => orderFor(context, round.allocation, index) ?? [],
   )
@@ -105,7 +105,7 @@ function decline(context: RowContext): Draft {
   const round = first.round as Round
   const scheduler = phrases.framework(round.framework)
   const answers = plan.events.map((event) => ({ round: event.round as Round, declines: event.messages }))
-  const groups = declinedIn(context, chapter.workload, answers)
+  const groups = declinedIn(context, chapter.topic, answers)
   const agents = groups.flatMap((group) => group.agents)
   const briefs = groups.map(({ brief }) => brief)
   const reason = groups.length === 1 ? (groups[0]?.text ?? '') : phrases.words.series(briefs)
@@ -139,10 +139,10 @@ function compared(context: RowContext): Draft {
 /** A wait of a workload: for the next allocation round, or for the cause that `explain` finds. */
 function wait(context: RowContext): Draft {
   const { phrases, scan, first, chapter, plan } = context
-  const workload = chapter.workload as Workload
+  const topic = chapter.topic as Topic
   const ms = scan.ms(first.at) - scan.ms(first.since ?? first.at)
   const interval = scan.scenario.master.allocationIntervalMs
-  const name = phrases.name(workload)
+  const name = phrases.name(topic)
   if (plan.kind === 'round' && ms <= interval * 1.1) {
     const label = phrases.t('row.round', { time: phrases.time(ms) })
     const headline = phrases.t('head.round', { name, time: phrases.time(ms) })
@@ -152,9 +152,9 @@ function wait(context: RowContext): Draft {
       lane: 'master',
     }
   }
-  const spec = scan.frameworks.get(workload.framework)
-  const lane = `framework:${workload.framework}` as const
-  const revive = until(scan.revives.get(workload.framework) ?? [], first.at).at(-1)
+  const spec = scan.frameworks.get(topic.framework)
+  const lane = `framework:${topic.framework}` as const
+  const revive = until(scan.revives.get(topic.framework) ?? [], first.at).at(-1)
   if (
     plan.kind === 'round' &&
     spec?.kind === 'marathon' &&
@@ -170,11 +170,11 @@ function wait(context: RowContext): Draft {
     }
   }
   const ordinal = plan.kind === 'wait' ? first.at : Math.min(first.at, firstAt(scan, scan.ms(first.at) - ms / 2))
-  const found = diagnoseAt(scan, workload, ordinal)
-  const why = shortWhy(phrases, found, workload)
+  const found = diagnoseAt(scan, topic, ordinal)
+  const why = shortWhy(phrases, found, topic)
   const label =
     plan.kind === 'wait' ? phrases.t('row.wait', { why }) : phrases.t('row.waited', { why, time: phrases.time(ms) })
-  const sentence = found.why !== null && whyText(phrases.words, found.why, found.facts, workload.framework)
+  const sentence = found.why !== null && whyText(phrases.words, found.why, found.facts, topic.framework)
   return {
     label,
     caption: phrases.caption(phrases.t('line.waiting', { name, why }), sentence),

@@ -1,11 +1,12 @@
 /** Groups the events of a chapter into rows: parallel messages merge, repetitions fold, and long waits get a note. */
 import { isTerminal } from '#model/taskState.ts'
+import type { Task } from '../../history/types.ts'
 import { eventsOf, eventsUntil, firstAt, horizonOf, until } from '../context.ts'
 import { endCauseOf, hasEnded, isShort, stepOf } from '../facts.ts'
 import { type EventKind, isKind, TRAITS } from '../scan/eventKinds.ts'
 import { type Scan, NO_MESSAGES, WAIT_MS } from '../scan/scan.ts'
 import { offersOf, signatureOf } from '../scan/offers.ts'
-import type { ChapterLog, Event, Round, Task } from '../scan/types.ts'
+import type { ChapterLog, Event, Round } from '../scan/types.ts'
 import { failureRounds } from '../waits.ts'
 
 /** Events of one kind merge if they are at most this far apart. */
@@ -43,14 +44,14 @@ function isDeclined({ declines, accepts, rescinds, size }: Round, cursor: number
 
 /** A note if the workload lacks instances for long after an event. */
 function longWait(scan: Scan, chapter: ChapterLog, last: Event, before: number): Event | null {
-  const { workload } = chapter
+  const { topic } = chapter
   const at = firstAt(scan, scan.ms(last.at) + WAIT_MS)
-  if (!workload || at > before || at < chapter.opened || TRAITS[last.kind].explainsPause) return null
+  if (!topic || at > before || at < chapter.opened || TRAITS[last.kind].explainsPause) return null
   if (last.kind === 'offer' && until(last.round?.declines ?? [], at).length > 0) return null
   const isNews = last.status && last.task && !hasEnded(last.task, last.at)
   const isUnheard = isNews && !until(last.messages, at).some((sent) => scan.trace.stepOf(sent) === 11)
   const more = { since: last.at, isSkippedByNext: false, ...(isUnheard && last.task ? { task: last.task } : {}) }
-  return isShort(workload, at) ? derived(isUnheard ? 'unheard' : 'wait', at, last, more) : null
+  return isShort(topic, at) ? derived(isUnheard ? 'unheard' : 'wait', at, last, more) : null
 }
 
 /** The events of a chapter, with the answers to its offers and the notes on its waits. */
@@ -68,18 +69,18 @@ function expanded(scan: Scan, chapter: ChapterLog, cursor: number): readonly Eve
     if (wait) all.push(wait)
     else if (
       last &&
-      chapter.workload &&
+      chapter.topic &&
       kind === 'offer' &&
       pause >= BRIEF_MS &&
       !isKind(last.kind, 'offer', 'backoff', 'wait')
     )
       all.push(derived('round', at, event, { since: last.at }))
-    if (kind === 'accept' && round && chapter.workload && round.sent < chapter.first)
+    if (kind === 'accept' && round && chapter.topic && round.sent < chapter.first)
       all.push(derived('kept', at, event, { round, ...(event.task ? { task: event.task } : {}) }))
     if (
       kind === 'offer' &&
       round &&
-      !chapter.workload &&
+      !chapter.topic &&
       round.allocation >= 0 &&
       last?.round?.allocation !== round.allocation
     )
@@ -100,13 +101,13 @@ function expanded(scan: Scan, chapter: ChapterLog, cursor: number): readonly Eve
 }
 
 /** Events with the same key may share a row. */
-function keyOf({ workload }: ChapterLog, { kind, status, round, task, subject, at }: Event, cursor: number): string {
-  const whose = workload ? '' : (task?.workload.framework ?? (kind === 'compare' ? '' : round?.framework) ?? '')
+function keyOf({ topic }: ChapterLog, { kind, status, round, task, subject, at }: Event, cursor: number): string {
+  const whose = topic ? '' : (task?.framework ?? (kind === 'compare' ? '' : round?.framework) ?? '')
   const message = TRAITS[kind].about === 'message' ? subject : ''
   const isEnd = task && stepOf(task, at) && (kind === 'kill' || /KILL/.test(status?.state ?? ''))
-  const why = isEnd ? `${task.history?.version} ${kind === 'kill' ? endCauseOf(task, at) : ''}` : ''
+  const why = isEnd ? `${task.version} ${kind === 'kill' ? endCauseOf(task, at) : ''}` : ''
   // An offer that is used must not fold into offers that were not: its ACCEPT would have no offer.
-  const isUsed = workload && kind === 'offer' && until(round?.accepts ?? [], cursor).length > 0
+  const isUsed = topic && kind === 'offer' && until(round?.accepts ?? [], cursor).length > 0
   return `${kind} ${status?.state ?? ''} ${whose} ${message} ${why} ${isUsed ? 'used' : ''}`
 }
 
@@ -123,11 +124,11 @@ function retryTest(chapter: ChapterLog, cursor: number): (event: Event) => boole
 }
 
 /** Notes on repeated failures, where Next stops although their launches are folded. */
-function failedAgain(chapter: ChapterLog, cursor: number): readonly Event[] {
+function failedAgain(scan: Scan, chapter: ChapterLog, cursor: number): readonly Event[] {
   return failureRounds(chapter, cursor, MAX_ATTEMPTS)
     .slice(1)
     .map(({ at, task }) => {
-      const update = task.statuses.find(({ state, messages }) => isTerminal(state) && (messages[0] as number) <= at)
+      const update = scan.logOf(task).statuses.find(({ state, messages }) => isTerminal(state) && (messages[0] as number) <= at)
       return { at, kind: 'failedAgain', task, messages: update?.messages ?? NO_MESSAGES, isSkippedByNext: false }
     })
 }
@@ -226,7 +227,7 @@ class Planner {
 export function plansAt(scan: Scan, chapter: ChapterLog, cursor: number): readonly Plan[] {
   const planner = new Planner(scan, chapter, cursor)
   for (const event of expanded(scan, chapter, cursor)) planner.add(event)
-  const notes = failedAgain(chapter, cursor).map((event): Plan => ({
+  const notes = failedAgain(scan, chapter, cursor).map((event): Plan => ({
     id: `failedAgain-${event.at}`,
     kind: event.kind,
     events: [event],

@@ -77,7 +77,7 @@ function repeatOf(context: Context, chapter: ChapterLog, plan: Plan, plans: read
   const due = last === undefined ? 0 : scan.ms(last) + refuseMs(context, last)
   const isDue =
     due > scan.ms(cursor) &&
-    chapter.workload !== null &&
+    chapter.topic !== null &&
     chapter.events.findLast(({ at }) => at <= cursor)?.kind === 'offer' &&
     cursor < (chapter.next?.at ?? Infinity)
   const label = isDue
@@ -88,12 +88,9 @@ function repeatOf(context: Context, chapter: ChapterLog, plan: Plan, plans: read
 
 function ownerOfRow({ chapter, tasks, first, plan }: RowContext): Owner | null {
   const [task] = tasks
-  if (task)
-    return tasks.every(({ workload }) => workload === task.workload)
-      ? ownerOf(task.workload)
-      : { framework: task.workload.framework, app: null }
-  if (chapter.workload)
-    return isKind(plan.kind, 'offer', 'decline', 'round', 'timeout') ? null : ownerOf(chapter.workload)
+  if (task) return { framework: task.framework, app: (tasks.every(({ app }) => app === task.app) && task.app) || null }
+  if (chapter.topic)
+    return isKind(plan.kind, 'offer', 'decline', 'round', 'timeout') ? null : ownerOf(chapter.topic)
   return first.round && first.round.allocation >= 0 ? { framework: first.round.framework, app: null } : null
 }
 
@@ -173,7 +170,7 @@ function inOrder(rows: readonly Row[], chapter: ChapterLog): readonly Row[] {
   let highest = 0
   return rows.map((row) => {
     const step = row.hops[0]?.step ?? null
-    const isLaunch = chapter.workload !== null || chapter.origin === 'start' || chapter.kind === 'offer'
+    const isLaunch = chapter.topic !== null || chapter.origin === 'start' || chapter.kind === 'offer'
     if (step === null) return row
     if (step >= 9 && isLaunch && highest > 0) {
       // After a status update the next launch may begin.

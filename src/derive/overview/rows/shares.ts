@@ -22,7 +22,7 @@ export function grantsOf({ scan }: Context, round: Round): readonly number[] {
   if (known) return known
   const run = roundAt(scan.trace, round.allocation)
   const own = (run?.record.grants ?? []).flatMap(({ framework }, index) =>
-    framework === scan.nameOf(round.framework) ? [index] : [],
+    framework === scan.history.frameworkName(round.framework) ? [index] : [],
   )
   GRANTS.set(
     round,
@@ -34,8 +34,8 @@ export function grantsOf({ scan }: Context, round: Round): readonly number[] {
 /** The order for one grant, with the scenario's ids of the frameworks. */
 export function orderFor({ scan }: Context, allocation: number, grant: number): GrantOrder | null {
   const order = orderAt(scan.trace, allocation, grant)
-  if (!order || scan.namesById.size === 0) return order
-  return { ...order, entries: order.entries.map((place) => ({ ...place, framework: scan.idOf(place.framework) })) }
+  if (!order) return order
+  return { ...order, entries: order.entries.map((place) => ({ ...place, framework: scan.history.frameworkWithName(place.framework) })) }
 }
 
 export function orderOf(context: Context, round: Round): GrantOrder | null {

@@ -1,10 +1,11 @@
 /** Texts of the rows about tasks: launches, status updates, kills and failures. */
 import { isTerminal } from '#model/taskState.ts'
+import type { Task } from '../../history/types.ts'
 import { type Context, eventsUntil, until } from '../context.ts'
 import { causeIn, countsAt, newVersionOf, stepOf } from '../facts.ts'
 import { instancesOf } from '../phrases.ts'
 import { type TaskEventKind, TRAITS } from '../scan/eventKinds.ts'
-import type { ChapterLog, Event, Status, Task } from '../scan/types.ts'
+import type { ChapterLog, Event, Status } from '../scan/types.ts'
 import type { Draft, Drafters, RowContext } from './draft.ts'
 import { causeText, quoted, reportOf, stateText, stepText, stepWith } from './endings.ts'
 
@@ -18,7 +19,7 @@ type PlainKind = Exclude<
 function ageOf({ chapter, first: { at, task } }: RowContext): 'old' | 'new' | null {
   const version = newVersionOf(chapter, at)
   if (!version || !task) return null
-  return stepOf(task, at) && (task.history?.version ?? 0) < version.number ? 'old' : 'new'
+  return stepOf(task, at) && task.version < version.number ? 'old' : 'new'
 }
 
 function placesOf(context: RowContext) {
@@ -27,7 +28,7 @@ function placesOf(context: RowContext) {
     what: phrases.tasks(tasks, ageOf(context)),
     who: phrases.subject(tasks),
     agents: phrases.agents(tasks.map(({ agent }) => agent)),
-    scheduler: phrases.framework(tasks[0]?.workload.framework ?? ''),
+    scheduler: phrases.framework(tasks[0]?.framework ?? ''),
     count: instancesOf(tasks).length,
     state: first.status ? stateText(context, first.status.state) : '',
   }
@@ -51,7 +52,7 @@ function kill(context: RowContext<'kill'>): Draft {
   const step = stepOf(task, first.at)
   const cause = causeIn(step)
   if (cause === null || cause === 'killed') return draft
-  const { running = 0, wanted = 0 } = countsAt(task.workload, (plan.events.at(-1) as Event).at) ?? {}
+  const { running = 0, wanted = 0 } = countsAt(context.scan.logOf(task).topic, (plan.events.at(-1) as Event).at) ?? {}
   const reason = phrases.t(`end.${cause}`)
   const brief = cause === 'upgrade' && running > 0 ? phrases.t('remark.replaced', { running, wanted }) : reason
   const headline = phrases.t('head.kill', placesOf(context)) + phrases.words.colon + reason
@@ -153,7 +154,7 @@ function status(context: RowContext): Draft {
   const hint = phrases.optional(`tell.${state}`, places) || (isTerminal(state) && phrases.t('tell.ended'))
   const caption = phrases.caption(withCause(headline), quoted(context, reportOf(context, update)), hint)
   // The row of the kill has told the reason of a planned stop.
-  const label = isTrouble || (first.task?.kill?.[0] ?? Infinity) > first.at ? withCause(brief) : brief
+  const label = isTrouble || (context.scan.logOf(first.task as Task).kill?.[0] ?? Infinity) > first.at ? withCause(brief) : brief
   return { label, shortLabel: cause === '' || !isTrouble ? brief : cause, caption, isTrouble }
 }
 
@@ -163,7 +164,7 @@ function failedAgain(context: RowContext): Draft {
   const task = first.task as Task
   const step = stepOf(task, first.at)
   const label = phrases.t('row.failedAgain', {
-    name: phrases.name(task.workload),
+    name: phrases.name(scan.logOf(task).topic),
     cause: stepText(context, task, step),
   })
   const timer = eventsUntil(chapter.events, task.accepted).findLast(({ kind }) => kind === 'backoff')?.at
@@ -172,7 +173,7 @@ function failedAgain(context: RowContext): Draft {
   const times = { time: phrases.time(delayMs), more: phrases.time(offerMs) }
   const waited = delayMs > 0 && phrases.t(offerMs >= 100 ? 'tell.failedAgain.offer' : 'tell.failedAgain', times)
   const report = step?.state === 'ended' && quoted(context, { ...step.end, state: step.end.status })
-  const lane = `framework:${task.workload.framework}` as const
+  const lane = `framework:${task.framework}` as const
   return { label, caption: phrases.caption(label, waited, report), lane, isTrouble: true }
 }
 
@@ -187,7 +188,7 @@ function backoff(context: RowContext): Draft {
     plan.events.map(({ at }) => at),
     context.cursor,
   ).slice(-1)
-  const framework = chapter.workload?.framework ?? ''
+  const framework = chapter.topic?.framework ?? ''
   const label = phrases.t('row.backoff', {
     scheduler: phrases.framework(framework),
     time: phrases.time(delayOf(context, timer)),
@@ -196,7 +197,7 @@ function backoff(context: RowContext): Draft {
 }
 
 const onScheduler = (context: RowContext<PlainKind>): Draft =>
-  plain(context, { lane: `framework:${context.tasks[0]?.workload.framework ?? ''}` })
+  plain(context, { lane: `framework:${context.tasks[0]?.framework ?? ''}` })
 const onAgent = (context: RowContext<PlainKind>): Draft => plain(context, { lane: 'agents' })
 const onExecutor = (context: RowContext<PlainKind>): Draft => plain(context, { lane: 'executors' })
 

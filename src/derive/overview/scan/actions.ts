@@ -5,10 +5,12 @@ import { canonicalPath } from '#model/marathon/ids.ts'
 import { agentOf, baseComponentOf } from '#model/roles.ts'
 import { submittedTasks } from '#model/scenario/action.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
+import type { Task } from '../../history/types.ts'
 import { hasEnded } from '../facts.ts'
 import type { Scan } from './scan.ts'
 import { appOfAction, appsOfAction, groupOfAction, plainAction } from './requests.ts'
-import type { ActionBody, Task, ChapterLog, Workload } from './types.ts'
+import { tasksOfExecutor } from './tasks.ts'
+import type { ActionBody, ChapterLog, Topic } from './types.ts'
 
 /** Whether a chapter begins with something that goes wrong, not with an operator's planned stop. */
 export function isFault({ kind, action }: ChapterLog): boolean {
@@ -17,20 +19,22 @@ export function isFault({ kind, action }: ChapterLog): boolean {
 
 /** The tasks that an action names: by their id, by their app, or by their executor. */
 function tasksOf(scan: Scan, { task, executor, framework }: ActionBody, i: number): readonly Task[] {
-  const id = typeof executor === 'string' ? executor.slice(0, executor.lastIndexOf('@')) : task
-  if (typeof id !== 'string') return []
-  const named = scan.executors.get(String(executor)) ?? scan.tasks.get(id)
+  if (typeof executor === 'string') {
+    const at = executor.lastIndexOf('@')
+    return tasksOfExecutor(scan, i, executor.slice(0, at), executor.slice(at + 1))
+  }
+  if (typeof task !== 'string') return []
+  const named = scan.history.tasksWithId(task, i)
   const ofApp = (): readonly Task[] =>
-    [...scan.apps.values()].find((app) => app.id === id || app.id === canonicalPath(id))?.tasks ?? []
-  return (named ?? ofApp()).filter(
-    (one) => !hasEnded(one, i) && (framework ?? one.workload.framework) === one.workload.framework,
-  )
+    [...scan.apps.values()].find(({ id }) => id === task || id === canonicalPath(task))?.tasks ?? []
+  const all = named.length > 0 ? named : ofApp()
+  return all.filter((one) => !hasEnded(one, i) && (framework ?? one.framework) === one.framework)
 }
 
-function workloadOf(scan: Scan, action: ActionBody, [task]: readonly Task[]): Workload | null {
+function topicOf(scan: Scan, action: ActionBody, [task]: readonly Task[]): Topic | null {
   const framework = String(action['framework'])
   if (action.do === 'submitTasks') return scan.job(framework, submittedTasks(action as ActionOf<'submitTasks'>))
-  if (task) return task.workload.id === '' ? null : task.workload
+  if (task) return task.app === '' ? null : scan.logOf(task).topic
   if (action['framework'] === undefined) return null
   const id = appOfAction(action)
   return id === null ? null : scan.app(framework, id)
@@ -87,7 +91,7 @@ function watchedBy(scan: Scan, action: ActionBody): readonly string[] {
 function subjectOf(scan: Scan, action: ActionBody, [task]: readonly Task[]): string | null {
   const { agent, framework, role } = action
   if (actsOn(action, 'master')) return 'master'
-  if (task) return task.workload.framework
+  if (task) return task.framework
   if (agent !== undefined && framework === undefined) return String(fieldOf(agent, 'id') ?? agent)
   if (typeof framework === 'string') return groupOfAction(action) ?? framework
   if (role !== undefined) return 'master'
@@ -120,25 +124,25 @@ export function scanAction(scan: Scan, i: number): void {
   const action = plainAction(scan.trace.body(i) as ActionBody)
   if (isRoutine(scan, action, i)) return
   const tasks = tasksOf(scan, action, i)
-  const workload = workloadOf(scan, action, tasks)
-  const subject = workload ? workload.id || workload.framework : subjectOf(scan, action, tasks)
-  const isNew = action.do === 'updateApp' && !workload?.chapter && workload?.tasks.length === 0
+  const topic = topicOf(scan, action, tasks)
+  const subject = topic ? topic.id || topic.framework : subjectOf(scan, action, tasks)
+  const isNew = action.do === 'updateApp' && !topic?.chapter && topic?.tasks.length === 0
   const kind = isNew ? 'launch' : TRAITS[action.do].kind
-  const chapter = sharedChapter(scan, action, i) ?? scan.open(i, { kind, origin: 'action', subject, action, workload })
+  const chapter = sharedChapter(scan, action, i) ?? scan.open(i, { kind, origin: 'action', subject, action, topic })
   scan.add(chapter, { at: i, kind: 'action', ...(tasks[0] ? { task: tasks[0] } : {}) })
   scan.lastAction = chapter
   if (action.impossible !== undefined) return
   scan.lastNoted = chapter
-  if (scan.firstSubmit < 0 && kind === 'launch' && workload?.kind === 'app') scan.firstSubmit = i
+  if (scan.firstSubmit < 0 && kind === 'launch' && topic?.kind === 'app') scan.firstSubmit = i
   scan.requests.set(i, chapter)
   // Making a task healthy costs nothing, and the other actions on a task await its end.
-  if (action['healthy'] !== true) for (const task of tasks) task.target = chapter
-  if (action.do === 'restartProcess') for (const task of workload?.tasks ?? []) task.target = chapter
+  if (action['healthy'] !== true) for (const task of tasks) scan.logOf(task).target = chapter
+  if (action.do === 'restartProcess') for (const task of topic?.tasks ?? []) scan.logOf(task).target = chapter
   for (const key of watchedBy(scan, action)) scan.watchers.set(key, chapter)
   if (actsOn(action, 'message')) scan.traps.push({ chapter, left: Number(action['count'] ?? 1) })
-  if (!workload || actsOn(action, 'workload') || (action.do === 'killTask' && workload.kind === 'app')) return
+  if (!topic || actsOn(action, 'workload') || (action.do === 'killTask' && topic.kind === 'app')) return
   scan.takeOver(chapter, i)
-  if (workload.kind === 'job') scan.setWanting(workload, true)
+  if (topic.kind === 'job') scan.setWanting(topic, true)
 }
 
 /** A message of the client that an action caused. */
@@ -151,7 +155,7 @@ export function scanRequest(scan: Scan, i: number): void {
 
 export function scanRequestArrival(scan: Scan, i: number): void {
   const chapter = scan.requests.get(scan.trace.link[i] as number)
-  if (chapter?.workload && chapter.opened === Infinity) chapter.workload.pending = chapter
+  if (chapter?.topic && chapter.opened === Infinity) chapter.topic.pending = chapter
 }
 
 /** Gives each app of a request about several apps a chapter of its own. */
@@ -162,9 +166,9 @@ function openChildren(scan: Scan, parent: ChapterLog, action: ActionBody, i: num
       .filter((app) => app.framework === framework && app.tasks.some((task) => !hasEnded(task, i)))
       .map(({ id }) => id)
   for (const id of appsOfAction(action, known)) {
-    const workload = scan.app(framework, id)
-    const kind = workload.tasks.length === 0 ? 'launch' : action['method'] === 'DELETE' ? 'kill' : 'change'
-    const child = scan.open(i, { kind, origin: 'demand', subject: id, workload })
+    const topic = scan.app(framework, id)
+    const kind = topic.tasks.length === 0 ? 'launch' : action['method'] === 'DELETE' ? 'kill' : 'change'
+    const child = scan.open(i, { kind, origin: 'demand', subject: id, topic })
     scan.add(child, { at: i, kind: 'member', subject: parent.subject ?? '', since: parent.first }, true)
     scan.takeOver(child, i)
     parent.children.push(child)
@@ -175,19 +179,19 @@ function openChildren(scan: Scan, parent: ChapterLog, action: ActionBody, i: num
 export function scanAnswer(scan: Scan, i: number): void {
   const chapter = scan.requests.get(scan.trace.cause[scan.trace.cause[i] as number] as number)
   if (!chapter?.action) return
-  const { workload, action } = chapter
+  const { topic, action } = chapter
   if (Number(scan.name(i)) >= 400) {
-    if (workload?.pending === chapter) workload.pending = null
+    if (topic?.pending === chapter) topic.pending = null
     scan.add(chapter, { at: i, kind: 'refusal', messages: [i] })
     return
   }
   scan.mark(chapter, i)
-  if (!workload) return openChildren(scan, chapter, action, i)
-  scan.current(workload, i)
-  if (workload.kind !== 'process' || TRAITS[action.do].kind === 'change') return
-  workload.unplaced =
+  if (!topic) return openChildren(scan, chapter, action, i)
+  scan.current(topic, i)
+  if (topic.kind !== 'process' || TRAITS[action.do].kind === 'change') return
+  topic.unplaced =
     action.do === 'stopProcess' ? 0 : Number(fieldOf(fieldOf(action['process'], 'spec'), 'instance') ?? 1)
-  scan.setWanting(workload, workload.unplaced > 0)
+  scan.setWanting(topic, topic.unplaced > 0)
 }
 
 /** Gives a message to the action that loses, repeats or delays it. */

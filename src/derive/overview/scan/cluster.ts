@@ -111,7 +111,7 @@ export function scanClusterState(scan: Scan, i: number): void {
   if (name === undefined) return
   const before = scan.trace.text(scan.trace.link[i] as number)
   if (kind === 'agent') scanAgentState(scan, i, name, before)
-  else scanFrameworkState(scan, i, scan.idOf(name), before)
+  else scanFrameworkState(scan, i, scan.history.frameworkWithName(name), before)
 }
 
 type Handler = (scan: Scan, i: number) => void
@@ -153,8 +153,7 @@ const inverseOffer: Handler = (scan, i) => {
 const subscribe: Handler = (scan, i) => {
   if (scan.to(i) !== 'master') return
   const framework = baseComponentOf(scan.from(i))
-  if (scan.frameworks.get(framework)?.kind === 'external')
-    scan.namesById.set(framework, String(fieldOf(fieldOf(scan.trace.body(i), 'frameworkInfo'), 'name')))
+  
   note(scan, joined(scan, i, `framework:${framework}`), i, 'subscribe', framework)
 }
 
@@ -234,7 +233,7 @@ export function scanLost(scan: Scan, i: number): void {
   const agent = (from.startsWith('observer:') ? from : to).slice('observer:'.length)
   // Health checks go to a task, whose id names no agent.
   const host = to.startsWith('task:')
-    ? scan.tasks.get(to.slice('task:'.length))?.findLast((task) => !hasEnded(task, i))?.agent
+    ? scan.history.tasksWithId(to.slice('task:'.length), i).findLast((task) => !hasEnded(task, i))?.agent
     : to
   const chapter = isPing ? scan.watcher(`agent:${agent}`) : scan.watcher(linkKey(scan, [from, host ?? to]))
   // Registrations have rows of their own.

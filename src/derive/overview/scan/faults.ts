@@ -1,8 +1,9 @@
 /** Finds the fault behind what happens to a task, by the cause that the history or the message gives. */
+import type { Task } from '../../history/types.ts'
 import { stepAt } from '../../history/steps.ts'
 import { causeIn, stepOf } from '../facts.ts'
 import type { Scan } from './scan.ts'
-import type { ChapterLog, Task } from './types.ts'
+import type { ChapterLog } from './types.ts'
 
 /** Reasons with which an agent that has restarted reports what became of its tasks. */
 const AFTER_RESTART = /^REASON_(?:(?:SLAVE|AGENT)_RESTARTED|EXECUTOR_REREGISTRATION_TIMEOUT)$/
@@ -16,7 +17,7 @@ function askerOf(scan: Scan, i: number): ChapterLog | null {
 
 /** The chapter of the fault, repair or order that causes a record about a task; null if the task has its own reasons. */
 export function faultOf(scan: Scan, task: Task, i: number): ChapterLog | null {
-  const [agent, framework] = [`agent:${task.agent}`, `framework:${task.workload.framework}`]
+  const [agent, framework] = [`agent:${task.agent}`, `framework:${task.framework}`]
   const step = stepOf(task, i)
   const cause = causeIn(step)
   if (cause === 'teardown') return scan.watcher(framework, 'master')

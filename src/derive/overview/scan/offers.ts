@@ -11,8 +11,8 @@ import { demandOfProcess } from '../../why/processDemand.ts'
 import { isStarting, justNoted } from './cluster.ts'
 import { type Scan, rootOf } from './scan.ts'
 import { baseComponentOf } from '#model/roles.ts'
-import { scanLaunches } from './tasks.ts'
-import type { Offered, Round, ChapterLog, Workload } from './types.ts'
+import { scanLaunches, scanOperations } from './tasks.ts'
+import type { Offered, Round, ChapterLog, Topic } from './types.ts'
 
 /** For this long after an action, Next does not stop for offers that nobody uses. */
 const AFTER_ACTION_MS = 15_000
@@ -34,14 +34,14 @@ export function signatureOf(trace: TraceStore, round: Round): string {
 }
 
 /** What one more instance of a workload needs at a record; null if only its scheduler knows. */
-export function demandAt({ trace, scenario, frameworks }: Scan, workload: Workload, ordinal: number): Demand | null {
-  const { kind, framework, id, specs, tasks } = workload
+export function demandAt({ trace, scenario, frameworks }: Scan, topic: Topic, ordinal: number): Demand | null {
+  const { kind, framework, id, parts, tasks } = topic
   if (kind === 'process')
     return demandOfProcess({ trace, scenario, ordinal, at: trace.at[ordinal] as number }, framework, id)
   const spec = frameworks.get(framework)
   if (spec?.kind === 'marathon') return demandOfApp(appAt(trace, framework, id, ordinal)?.point.app, spec.flags)
   const launched = new Set(tasks.filter(({ accepted }) => accepted <= ordinal).map((task) => task.id))
-  const next = specs.find(({ id: name, count }) => !launched.has(count === null ? name : `${name}-${count - 1}`))
+  const next = parts.map((part) => part.spec).find(({ id: name, count }) => !launched.has(count === null ? name : `${name}-${count - 1}`))
   return next ? demandOfTask(next, next.count ?? 1) : null
 }
 
@@ -104,8 +104,8 @@ export class OfferScan {
     pushTo(scan.rounds, framework, round)
     const wanting = [...(scan.wanting.get(framework) ?? [])]
     if (allocation >= 0) this.compete(round, wanting)
-    for (const workload of wanting) {
-      const chapter = scan.current(workload, i)
+    for (const topic of wanting) {
+      const chapter = scan.current(topic, i)
       if (chapter) scan.add(chapter, { at: i, kind: 'offer', messages: [i], round }, nextSkips(scan, chapter, round))
     }
     const chooser = scan.watchers.get(`offer:${framework}`)
@@ -120,7 +120,7 @@ export class OfferScan {
     const last = scan.lastAction
     const isAsked = last !== null && isAnswerTo(scan, last, round)
     const isIdle =
-      isStarting(scan, round.sent) && !scan.chapters.some(({ workload }) => workload?.framework === round.framework)
+      isStarting(scan, round.sent) && !scan.chapters.some(({ topic }) => topic?.framework === round.framework)
     const chapter = isAsked ? last : isIdle ? scan.chapters[0] : null
     if (chapter) this.show(chapter, round, false)
   }
@@ -130,7 +130,7 @@ export class OfferScan {
     this.scan.add(chapter, { at: round.sent, kind: 'offer', messages: [round.sent], round }, isSkippedByNext)
   }
 
-  private compete(round: Round, wanting: readonly Workload[]): void {
+  private compete(round: Round, wanting: readonly Topic[]): void {
     const { scan } = this
     const isSkippedByNext = wanting.some(({ chapter }) => chapter && rootOf(chapter).origin === 'action')
     if (!this.contest && this.seemsUseful(round, wanting))
@@ -165,14 +165,14 @@ export class OfferScan {
     return chapter
   }
 
-  private seemsUseful(round: Round, wanting: readonly Workload[]): boolean {
+  private seemsUseful(round: Round, wanting: readonly Topic[]): boolean {
     const { scan } = this
     if (wanting.length === 0) return false
     if (this.useless.size > 0 && this.useless.get(signatureOf(scan.trace, round)) === (scan.lastAction?.first ?? -1))
       return false
     const offers = offersOf(scan.trace, round)
-    return wanting.some((workload) => {
-      const demand = (workload.demand ??= demandAt(scan, workload, round.sent))
+    return wanting.some((topic) => {
+      const demand = (topic.demand ??= demandAt(scan, topic, round.sent))
       return (
         demand !== null && offers.some(({ resources }) => shortScalars(demand, resourcesOf(resources)).length === 0)
       )
@@ -205,16 +205,17 @@ export class OfferScan {
 
   accepted(i: number): void {
     const { scan } = this
-    const body = scan.trace.body(i) as MessageBodies['ACCEPT']
-    const round = this.roundOf(i, baseComponentOf(scan.from(i)), () => body.offerIds[0])
-    if (body.operations.length === 0) return this.answered(round, 'declines', i)
+    const body = (): MessageBodies['ACCEPT'] => scan.trace.body(i) as MessageBodies['ACCEPT']
+    const round = this.roundOf(i, baseComponentOf(scan.from(i)), () => body().offerIds[0])
+    if (scan.history.launchedBy(i).length === 0) {
+      const { operations, offerIds } = body()
+      this.answered(round, operations.length === 0 ? 'declines' : 'accepts', i)
+      const offer = round && offersOf(scan.trace, round).find(({ id }) => id === offerIds[0])
+      if (operations.length > 0) scanOperations(scan, i, operations, round ?? null, offer?.agent ?? '')
+      return
+    }
     this.answered(round, 'accepts', i)
-    if (
-      round &&
-      round.allocation >= 0 &&
-      !round.contest &&
-      body.operations.some(({ type }) => type.startsWith('LAUNCH'))
-    ) {
+    if (round && round.allocation >= 0 && !round.contest) {
       const isSibling = (other: Round): boolean => other.allocation === round.allocation
       const all = [...scan.rounds.values()].flatMap((rounds) => rounds.slice(-20).filter(isSibling))
       this.openContest(
@@ -223,7 +224,7 @@ export class OfferScan {
         [...new Set([round, ...all])].sort((a, b) => a.sent - b.sent),
       )
     }
-    scanLaunches(scan, i, body, round ?? null, round ? offersOf(scan.trace, round) : [])
+    scanLaunches(scan, i, round ?? null)
   }
 
   rescinded(i: number): void {
@@ -255,7 +256,7 @@ function isAnswerTo({ trace, rounds }: Scan, { action, events, first }: ChapterL
 function nextSkips(scan: Scan, chapter: ChapterLog, { contest, sent }: Round): boolean {
   const { lastAction: last } = scan
   const isElsewhere =
-    last?.workload &&
+    last?.topic &&
     last.first > (chapter.events.find(({ kind }) => kind === 'offer')?.at ?? sent) &&
     scan.idleMs(last, sent) < AFTER_ACTION_MS
   return Boolean(isElsewhere) || (contest !== null && rootOf(chapter).origin !== 'action')

@@ -11,7 +11,7 @@ import { pushTo } from '#base/collections.ts'
 import type { Why } from '#model/questions.ts'
 import { RECORD } from '#model/trace/records.ts'
 import { componentsUntil } from '../../history/steps.ts'
-import type { HistoryEvent } from '../../history/types.ts'
+import type { HistoryEvent, Task } from '../../history/types.ts'
 import { appAt, servedAt, servingSince } from '../../trace/seriesIndex.ts'
 import { pendingWorkloadOf } from '../../why/explain.ts'
 import { isLooping } from '../../why/failures.ts'
@@ -20,8 +20,8 @@ import { diagnoseAt, firstAt, momentAt, seriesOf, subjectOf } from '../context.t
 import { countsAt, isServing, isShort, stepOf } from '../facts.ts'
 import { failureRounds, isObstacle, isStep, lastingWaits, lastMoment, proofMs } from '../waits.ts'
 import { endOf, type Scan, WAIT_MS } from './scan.ts'
-import { countJob, newsBegin, scanTaskStep, taskFor } from './taskSteps.ts'
-import type { ChapterLog, End, Moment, Task, Workload } from './types.ts'
+import { newsBegin, scanTaskStep } from './taskSteps.ts'
+import type { ChapterLog, End, Moment, Topic } from './types.ts'
 
 /** Time alone can make a wait lasting or end a crash loop; this is how often that is checked. */
 const TICK_MS = 1000
@@ -29,16 +29,16 @@ const TICK_MS = 1000
 const MAX_LOAD = 1000
 
 /** Whether `explain` says that an app waits. Its scheduler learns later than the master that instances run. */
-function isExplainedAsWaiting(scan: Scan, workload: Workload, when: Moment | number): boolean {
-  if (workload.id === '') return false
+function isExplainedAsWaiting(scan: Scan, topic: Topic, when: Moment | number): boolean {
+  if (topic.id === '') return false
   const moment = momentAt(scan, when)
   // Without trouble in the cluster the scheduler's counts decide, which are read without parsing its instances.
-  const series = componentsUntil(scan.history, moment.ordinal).length === 0 ? seriesOf(scan, workload) : undefined
+  const series = componentsUntil(scan.history, moment.ordinal).length === 0 ? seriesOf(scan, topic) : undefined
   const k = series ? scan.trace.pointAt(series, moment.ordinal) : -1
   const served = series && k >= 0 ? servedAt(scan.trace, series, k) : null
   if (served) return served.serving < served.wanted
-  const pendingWorkload = pendingWorkloadOf(moment, subjectOf(workload))
-  return pendingWorkload === null || isWaiting(moment, workload.framework, pendingWorkload)
+  const pendingWorkload = pendingWorkloadOf(moment, subjectOf(topic))
+  return pendingWorkload === null || isWaiting(moment, topic.framework, pendingWorkload)
 }
 
 /** The offer with which the newest launch of a chapter began, if that was after a record. */
@@ -53,13 +53,13 @@ export class Progress {
   private read = 0
   private nextTickMs = 0
   /** Workloads whose chapter has not ended. */
-  private readonly underWay = new Set<Workload>()
+  private readonly underWay = new Set<Topic>()
   /** Chapters whose apps have failed repeatedly, although all their instances have run since. */
   private readonly loops = new Set<ChapterLog>()
   /** Workloads by the record of their scheduler's next point. */
-  private readonly due = new Map<number, Workload[]>()
+  private readonly due = new Map<number, Topic[]>()
   /** Workloads whose counts changed after their chapter's end, with the record of the change. */
-  private readonly changed = new Map<Workload, number>()
+  private readonly changed = new Map<Topic, number>()
 
   constructor(scan: Scan) {
     this.scan = scan
@@ -67,7 +67,7 @@ export class Progress {
 
   /** The trace has grown, and may have further points. */
   resume(i: number): void {
-    for (const workload of this.underWay) this.awaitPoint(workload, i - 1)
+    for (const topic of this.underWay) this.awaitPoint(topic, i - 1)
   }
 
   /** The time before a record has passed. */
@@ -79,7 +79,7 @@ export class Progress {
     if (i === 0) return
     const moment = { ordinal: i - 1, at: ms - 1 }
     this.beginUnannounced(i)
-    for (const workload of this.underWay) if (!this.finish(workload, i, moment)) this.checkWait(workload, i, moment)
+    for (const topic of this.underWay) if (!this.finish(topic, i, moment)) this.checkWait(topic, i, moment)
   }
 
   /** A record has been filed. */
@@ -89,7 +89,7 @@ export class Progress {
     const { touched } = scan
     for (; (events[this.read]?.step.ordinal ?? Infinity) <= i; this.read += 1)
       this.follow(events[this.read] as HistoryEvent, i)
-    if (due.size > 0) for (const workload of due.get(i) ?? []) touched.add(workload)
+    if (due.size > 0) for (const topic of due.get(i) ?? []) touched.add(topic)
     if (touched.size > 0) this.look(i)
     if (scan.trace.type[i] === RECORD.halted) this.conclude(i)
   }
@@ -97,104 +97,103 @@ export class Progress {
   private look(i: number): void {
     const { scan } = this
     const moment = { ordinal: i, at: scan.ms(i) }
-    for (const workload of scan.touched) {
-      if (!workload.chapter || endOf(workload.chapter)) continue
-      if (workload.id === '' && workload.counts.length === 0) countJob(workload, { ordinal: i, atMs: moment.at })
-      this.underWay.add(workload)
-      if (!this.finish(workload, i, moment)) this.awaitPoint(workload, i)
+    for (const topic of scan.touched) {
+      if (!topic.chapter || endOf(topic.chapter)) continue
+      
+      this.underWay.add(topic)
+      if (!this.finish(topic, i, moment)) this.awaitPoint(topic, i)
     }
     scan.touched.clear()
     this.due.delete(i)
   }
 
-  private awaitPoint(workload: Workload, i: number): void {
-    const series = seriesOf(this.scan, workload)
+  private awaitPoint(topic: Topic, i: number): void {
+    const series = seriesOf(this.scan, topic)
     const next = series?.ordinals[this.scan.trace.pointAt(series, i) + 1]
-    if (next !== undefined && !this.due.get(next)?.includes(workload)) pushTo(this.due, next, workload)
+    if (next !== undefined && !this.due.get(next)?.includes(topic)) pushTo(this.due, next, topic)
   }
 
   private follow(event: HistoryEvent, i: number): void {
     const { scan } = this
-    if (event.kind === 'component') for (const workload of this.underWay) scan.touched.add(workload)
+    if (event.kind === 'component') for (const topic of this.underWay) scan.touched.add(topic)
     if (event.kind === 'task') {
-      const task = taskFor(scan, event.task)
-      scanTaskStep(scan, task, event.step)
-      if (event.step === event.task.steps[0]) this.endWaitByLaunch(task.workload, i)
-      if (task.workload.id === '') this.endJob(task, i)
-      scan.touched.add(task.workload)
+      const { task, step } = event
+      const { topic } = scan.logOf(task)
+      scanTaskStep(scan, task, step)
+      if (step === task.steps[0]) this.endWaitByLaunch(topic, i)
+      if (topic.id === '') this.endJob(task, i)
+      scan.touched.add(topic)
     }
     if (event.kind !== 'counts' && event.kind !== 'version') return
-    const { id, framework, kind } = event.workload
-    if (kind === 'job' || kind === 'tasks') return
-    const workload = scan.app(framework, id)
-    workload.history = event.workload
-    scan.touched.add(workload)
-    if (!workload.chapter) return
-    scan.mark(workload.chapter, i)
-    if (endOf(workload.chapter) && !this.changed.has(workload)) this.changed.set(workload, i)
+    const topic = scan.topicOf(event.workload, i)
+    if (topic.id === '') return
+    scan.touched.add(topic)
+    if (!topic.chapter) return
+    scan.mark(topic.chapter, i)
+    if (endOf(topic.chapter) && !this.changed.has(topic)) this.changed.set(topic, i)
   }
 
   /** The last task of a job has ended after all had run. A short job stays one chapter. */
   private endJob(task: Task, i: number): void {
     const { scan } = this
-    const { workload } = task
-    const { chapter } = workload
+    const { topic, target } = scan.logOf(task)
+    const { chapter } = topic
     const end = chapter && endOf(chapter)
-    if (!chapter || end?.state !== 'running' || countsAt(workload, i)?.wanted !== 0) return
-    if (scan.ms(i) - end.at < proofMs(scan, chapter, i) && !task.target) scan.setEnd(chapter, i, null)
-    else scan.begin(workload, i, 'sequel', newsBegin(scan, chapter, task, i))
+    if (!chapter || end?.state !== 'running' || countsAt(topic, i)?.wanted !== 0) return
+    if (scan.ms(i) - end.at < proofMs(scan, chapter, i) && !target) scan.setEnd(chapter, i, null)
+    else scan.begin(topic, i, 'sequel', newsBegin(scan, chapter, task, i))
   }
 
   /** Begins a chapter for each app that has changed without a request or a loss of its own, as in a group's rollback. */
   private beginUnannounced(i: number): void {
-    for (const [workload, at] of this.changed) {
-      const end = workload.chapter && endOf(workload.chapter)
-      const isOther = end && countsAt(workload, i - 1)?.wanted !== countsAt(workload, end.ordinal)?.wanted
-      if (!end || workload.pending || !(isOther || isShort(workload, i - 1))) continue
-      this.scan.add(this.scan.begin(workload, i, 'demand', Math.max(at, end.ordinal + 1)), { at: i, kind: 'wants' })
+    for (const [topic, at] of this.changed) {
+      const end = topic.chapter && endOf(topic.chapter)
+      const isOther = end && countsAt(topic, i - 1)?.wanted !== countsAt(topic, end.ordinal)?.wanted
+      if (!end || topic.pending || !(isOther || isShort(topic, i - 1))) continue
+      this.scan.add(this.scan.begin(topic, i, 'demand', Math.max(at, end.ordinal + 1)), { at: i, kind: 'wants' })
     }
     this.changed.clear()
   }
 
   /** Ends the chapter of a workload that runs or has stopped. Returns whether the chapter is over. */
-  private finish(workload: Workload, i: number, moment: Moment, isLast = false): boolean {
-    const chapter = workload.chapter as ChapterLog
+  private finish(topic: Topic, i: number, moment: Moment, isLast = false): boolean {
+    const chapter = topic.chapter as ChapterLog
     if (!endOf(chapter)) {
       const state = this.stateOf(chapter, moment, isLast)
       if (state === null) return false
       if (state === 'running') this.finishRunning(chapter, i, moment)
       else this.scan.setEnd(chapter, i, { ...moment, state })
     }
-    this.underWay.delete(workload)
+    this.underWay.delete(topic)
     return true
   }
 
   /** `isLast`: the run ends here, so that nothing is awaited any more. */
   private stateOf(chapter: ChapterLog, moment: Moment, isLast: boolean): End['state'] | null {
     const { scan } = this
-    const workload = chapter.workload as Workload
+    const topic = chapter.topic as Topic
     const { ordinal } = moment
-    const counts = countsAt(workload, ordinal)
+    const counts = countsAt(topic, ordinal)
     if (!counts) return null
     // An instance whose kill cannot be delivered still runs, also for its scheduler.
     const isEnough = (chapter.wait !== null || isLast) && counts.old === 0 && counts.serving >= counts.wanted
     if (counts.running < counts.wanted && !isEnough) return null
     const stateOf = (task: Task) => stepOf(task, ordinal)?.state ?? 'ended'
     if (counts.wanted === 0) {
-      if (workload.id === '') return workload.tasks.some(({ history }) => history) ? 'ended' : null
+      if (topic.id === '') return topic.tasks.some((task) => stepOf(task, ordinal)) ? 'ended' : null
       // The first counts of a submitted app may follow the answer.
       if (chapter.kind === 'launch' && counts.presence !== 'present' && !isLast) return null
-      const left = workload.tasks.map(stateOf).filter((state) => state !== 'ended')
+      const left = topic.tasks.map(stateOf).filter((state) => state !== 'ended')
       const isOver = left.length > 0 ? left.every((state) => state === 'unreachable') : counts.presence !== 'deleted'
       return isOver || isLast ? 'stopped' : null
     }
-    const awaitsEffect = workload.tasks.some((task) => task.target === chapter && isServing(stepOf(task, ordinal)))
+    const awaitsEffect = topic.tasks.some((task) => scan.logOf(task).target === chapter && isServing(stepOf(task, ordinal)))
     const isDestroyed = chapter.action?.do === 'destroyApp' || chapter.action?.do === 'stopProcess'
     if ((counts.running > counts.wanted || isDestroyed || (awaitsEffect && chapter.losses.length === 0)) && !isLast)
       return null
-    if (isExplainedAsWaiting(scan, workload, moment)) return null
+    if (isExplainedAsWaiting(scan, topic, moment)) return null
     const app =
-      failureRounds(chapter, ordinal, 2).length > 1 ? appAt(scan.trace, workload.framework, workload.id, ordinal) : null
+      failureRounds(chapter, ordinal, 2).length > 1 ? appAt(scan.trace, topic.framework, topic.id, ordinal) : null
     if (!app || !isLooping(momentAt(scan, moment), app)) return 'running'
     this.loops.add(chapter)
     return null
@@ -202,36 +201,36 @@ export class Progress {
 
   private finishRunning(chapter: ChapterLog, i: number, now: Moment): void {
     const { scan } = this
-    const workload = chapter.workload as Workload
-    for (const task of workload.tasks)
-      if (task.target === chapter && stepOf(task, i)?.state === 'running') task.target = null
+    const topic = chapter.topic as Topic
+    for (const task of topic.tasks)
+      if (scan.logOf(task).target === chapter && stepOf(task, i)?.state === 'running') scan.logOf(task).target = null
     if (!this.loops.delete(chapter) && !chapter.wait) return scan.setEnd(chapter, i, { ...now, state: 'running' })
     // Only time shows that a crash loop is over; the app has run since its last launch.
     const lastFailure = chapter.failures.at(-1)?.at
     const since =
-      lastFailure === undefined ? null : servingSince(scan.trace, seriesOf(scan, workload), now.ordinal, 'all')
-    const isSince = since !== null && since > (lastFailure as number) && !isExplainedAsWaiting(scan, workload, since)
+      lastFailure === undefined ? null : servingSince(scan.trace, seriesOf(scan, topic), now.ordinal, 'all')
+    const isSince = since !== null && since > (lastFailure as number) && !isExplainedAsWaiting(scan, topic, since)
     const moment = isSince ? { ordinal: since, at: scan.ms(since) } : now
     const launch = lastFailure === undefined ? null : lastLaunchBegin(chapter, lastFailure)
-    const sequel = scan.begin(workload, i, 'sequel', Math.min(launch ?? Infinity, moment.ordinal))
+    const sequel = scan.begin(topic, i, 'sequel', Math.min(launch ?? Infinity, moment.ordinal))
     if (launch === null) scan.add(sequel, { at: i, kind: 'runsAgain' })
     scan.setEnd(sequel, i, { ...moment, state: 'running' })
   }
 
   /** A wait is over as soon as the last missing instance is placed. */
-  private endWaitByLaunch(workload: Workload, i: number): void {
+  private endWaitByLaunch(topic: Topic, i: number): void {
     const { scan } = this
-    const { chapter, framework, id, unplaced } = workload
+    const { chapter, framework, id, unplaced } = topic
     if (!chapter?.wait || endOf(chapter)) return
-    const point = workload.kind === 'app' ? appAt(scan.trace, framework, id, i)?.point : undefined
+    const point = topic.kind === 'app' ? appAt(scan.trace, framework, id, i)?.point : undefined
     if ((point ? (point.unmatched ?? point.queued) : unplaced) > 0) return
-    scan.begin(workload, i, 'sequel', lastLaunchBegin(chapter, chapter.wait.at - 1) ?? i)
+    scan.begin(topic, i, 'sequel', lastLaunchBegin(chapter, chapter.wait.at - 1) ?? i)
   }
 
   /** Gives a lasting cause to the current chapter, or to a sequel if that chapter has told something else. */
-  private checkWait(workload: Workload, i: number, moment: Moment): void {
+  private checkWait(topic: Topic, i: number, moment: Moment): void {
     const { scan } = this
-    const current = workload.chapter as ChapterLog
+    const current = topic.chapter as ChapterLog
     const load = (scan.scenario.agents.length * this.underWay.size) / MAX_LOAD
     if (moment.at - scan.ms(current.first) >= WAIT_MS - 2 * TICK_MS)
       current.diagnoseAfterMs ??= WAIT_MS * Math.max(1, load)
@@ -241,7 +240,7 @@ export class Progress {
     if (!wait?.isOpen || wait.why === current.wait?.why) return
     const { why } = wait
     if (failure ? !isObstacle(why) : isStep(why) && !current.wait) return
-    if (diagnoseAt(scan, workload, moment).why !== why) return
+    if (diagnoseAt(scan, topic, moment).why !== why) return
     const chapter = this.chapterOfWait(current, why, i, moment)
     if (!isStep(why)) chapter.wait = { at: i, why, seen: moment }
     scan.mark(chapter, i)
@@ -255,7 +254,7 @@ export class Progress {
     if (!other && !failure && (current.wait?.why ?? why) === why) return current
     const last = waits.at(-1)
     const earlier = other?.seen ?? current.wait?.seen
-    const isOther = (one: Moment): boolean => diagnoseAt(scan, current.workload as Workload, one).why !== why
+    const isOther = (one: Moment): boolean => diagnoseAt(scan, current.topic as Topic, one).why !== why
     const sinceMs =
       last?.why === why && last.isOpen ? last.fromMs : earlier && lastMoment(scan, earlier, moment, isOther).at + 1
     const fromMs = Math.max(sinceMs ?? moment.at, scan.ms(failure?.at ?? current.first) + 1)
@@ -264,7 +263,7 @@ export class Progress {
 
   private beginWait(current: ChapterLog, origin: 'sequel' | 'loss', i: number, fromMs: number): ChapterLog {
     const { scan } = this
-    const chapter = scan.begin(current.workload as Workload, i, origin, Math.min(i, firstAt(scan, fromMs)))
+    const chapter = scan.begin(current.topic as Topic, i, origin, Math.min(i, firstAt(scan, fromMs)))
     scan.add(chapter, { at: i, kind: 'wait' })
     return chapter
   }
@@ -274,15 +273,15 @@ export class Progress {
     const { scan } = this
     const moment = { ordinal: i, at: scan.ms(i) }
     this.beginUnannounced(i)
-    for (const workload of [...scan.apps.values(), ...[...scan.jobs.values()].flat()]) {
-      if (!workload.chapter) continue
-      const wasOver = endOf(workload.chapter) !== null
-      if (!wasOver && this.finish(workload, i, moment, true)) continue
-      const { chapter } = workload
+    for (const topic of [...scan.apps.values(), ...scan.jobs]) {
+      if (!topic.chapter) continue
+      const wasOver = endOf(topic.chapter) !== null
+      if (!wasOver && this.finish(topic, i, moment, true)) continue
+      const { chapter } = topic
       const end = endOf(chapter)
       // Instances that are cut off or unmanaged are told by the chapter of the fault, until the run ends that way.
-      if (end && (end.state !== 'running' || !isExplainedAsWaiting(scan, workload, moment))) continue
-      const { why } = diagnoseAt(scan, workload, moment)
+      if (end && (end.state !== 'running' || !isExplainedAsWaiting(scan, topic, moment))) continue
+      const { why } = diagnoseAt(scan, topic, moment)
       if (why === null) continue
       if (end) {
         const wait = lastingWaits(scan, chapter, moment).at(-1)

@@ -1,11 +1,11 @@
-/** The state of the scan: chapters, workloads, tasks and offers so far. */
-import { getOrAdd, pushTo } from '#base/collections.ts'
+/** The state of the scan: the chapters so far, and which of them gets the next event about a topic or a component. */
+import { getOrAdd } from '#base/collections.ts'
 import { baseComponentOf, type Role, roleOf } from '#model/roles.ts'
 import type { AgentSpec, FrameworkSpec, Scenario, TaskSpec } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import type { History } from '../../history/types.ts'
-import type { ChapterLog, End, Event, Round, Task, Workload } from './types.ts'
+import type { History, Task, Workload } from '../../history/types.ts'
+import type { ChapterLog, End, Event, JobPart, Round, TaskLog, Topic } from './types.ts'
 
 /** The longest chain of records that is followed from an effect to its cause. */
 const MAX_CAUSES = 24
@@ -14,7 +14,7 @@ export const WAIT_MS = 7000
 export const NO_MESSAGES: readonly number[] = []
 
 type NewChapter = Pick<ChapterLog, 'kind' | 'origin' | 'subject'> &
-  Partial<Pick<ChapterLog, 'action' | 'workload' | 'first' | 'root'>>
+  Partial<Pick<ChapterLog, 'action' | 'topic' | 'first' | 'root'>>
 export type NewEvent = Omit<Event, 'isSkippedByNext' | 'messages'> & Partial<Pick<Event, 'messages'>>
 
 export class Scan {
@@ -34,23 +34,19 @@ export class Scan {
   readonly noted = new Map<number, ChapterLog>()
   /** Chapters of actions that wait for a message to lose, repeat or delay. */
   readonly traps: { readonly chapter: ChapterLog; left: number }[] = []
-  /** Master and allocator call an outside scheduler's framework by the name that it subscribes with. */
-  readonly namesById = new Map<string, string>()
-  readonly apps = new Map<string, Workload>()
-  /** By framework. */
-  readonly jobs = new Map<string, Workload[]>()
-  /** Workloads that have got a chapter or have changed, since `Progress` has looked last. */
-  readonly touched = new Set<Workload>()
-  readonly wanting = new Map<string, Set<Workload>>()
+  readonly apps = new Map<string, Topic>()
+  readonly jobs: Topic[] = []
+  /** The newest job with a spec, by `FRAMEWORK SPEC`. */
+  private readonly jobParts = new Map<string, readonly [Topic, JobPart]>()
+  /** Topics that have changed or got a chapter since `Progress` last looked. */
+  readonly touched = new Set<Topic>()
+  readonly wanting = new Map<string, Set<Topic>>()
   readonly rounds = new Map<string, Round[]>()
-  /** The calls with which it asks for offers again. */
+  /** REVIVE calls, by framework. */
   readonly revives = new Map<string, number[]>()
   /** The messages with which each agent has said that it shuts down. */
   readonly unregistered = new Map<string, number[]>()
-  /** By id; frameworks may use the same ids, and the newest task is last. */
-  readonly tasks = new Map<string, Task[]>()
-  /** By `EXECUTOR@AGENT`, except for executors that have the id of their task. */
-  readonly executors = new Map<string, Task[]>()
+  private readonly taskLogs = new Map<Task, TaskLog>()
   /** The newest chapter of an action, and the newest that got an event about the cluster. */
   lastAction: ChapterLog | null = null
   lastNoted: ChapterLog | null = null
@@ -90,25 +86,16 @@ export class Scan {
     return this.trace.text(this.trace.name[i] as number)
   }
 
-  /** The scenario's id of a framework that the master names. */
-  idOf(name: string): string {
-    return this.frameworks.has(name) ? name : ([...this.namesById].findLast(([, own]) => own === name)?.[0] ?? name)
-  }
-
-  nameOf(framework: string): string {
-    return this.namesById.get(framework) ?? framework
-  }
-
   role(component: string): Role {
     return roleOf(component, (id) => !this.frameworks.has(baseComponentOf(id)))
   }
 
-  open(i: number, { first = i, action = null, workload = null, root = null, ...rest }: NewChapter): ChapterLog {
+  open(i: number, { first = i, action = null, topic = null, root = null, ...rest }: NewChapter): ChapterLog {
     let id = `${rest.origin}-${first}`
     if (this.byId.has(id)) id += `-${this.chapters.length}`
     const lists = { events: [], marks: [i], children: [], failures: [], losses: [], ends: [] }
     const state = { diagnoseAfterMs: null, wait: null, opened: Infinity, next: null }
-    const chapter: ChapterLog = { ...rest, ...lists, ...state, id, first, listed: i, action, workload, root }
+    const chapter: ChapterLog = { ...rest, ...lists, ...state, id, first, listed: i, action, topic, root }
     this.chapters.splice(this.chapters.findLastIndex((other) => other.first <= first) + 1, 0, chapter)
     this.byId.set(id, chapter)
     return chapter
@@ -156,20 +143,42 @@ export class Scan {
   }
 
   /** The app or process with this id; the id is empty for the tasks of any other scheduler. */
-  app(framework: string, id: string): Workload {
+  app(framework: string, id: string): Topic {
     const key = `${framework} ${id}`
-    let workload = this.apps.get(key)
-    if (!workload) {
+    let topic = this.apps.get(key)
+    if (!topic) {
       const kind = id === '' ? 'outside' : this.frameworks.get(framework)?.kind === 'bcs' ? 'process' : 'app'
-      this.apps.set(key, (workload = newWorkload(kind, framework, id, [])))
+      this.apps.set(key, (topic = newTopic(kind, framework, id, [])))
     }
-    return workload
+    return topic
   }
 
-  job(framework: string, specs: readonly TaskSpec[]): Workload {
-    const workload = newWorkload('job', framework, '', specs)
-    pushTo(this.jobs, framework, workload)
-    return workload
+  job(framework: string, specs: readonly TaskSpec[]): Topic {
+    const topic = newTopic('job', framework, '', specs)
+    this.jobs.push(topic)
+    for (const part of topic.parts) this.jobParts.set(`${framework} ${part.spec.id}`, [topic, part])
+    return topic
+  }
+
+  /** The topic under which the events of a workload are filed at a record. */
+  topicOf(workload: Workload, ordinal: number): Topic {
+    const { id, kind } = workload
+    const framework = this.history.frameworkWithName(workload.framework)
+    const [job, part] = (kind === 'job' && this.jobParts.get(`${framework} ${id}`)) || []
+    if (part) part.taken ??= { workload, ordinal }
+    return job ?? Object.assign(this.app(framework, kind === 'job' || kind === 'tasks' ? '' : id), { workload })
+  }
+
+  /** The first call for a task files it under its topic. */
+  logOf(task: Task): TaskLog {
+    return getOrAdd(this.taskLogs, task, () => {
+      const { workload, accepted, steps } = task
+      const topic = this.topicOf(workload, Math.max(accepted, 0))
+      // The scheduler of an imported cluster knows its tasks without a status update.
+      const known = steps[0]?.state === 'launching' ? 'TASK_STAGING' : 'TASK_RUNNING'
+      topic.tasks.push(task)
+      return { topic, statuses: [], reportedState: accepted < 0 ? known : '', kill: null, contest: null, target: null }
+    })
   }
 
   setEnd(chapter: ChapterLog, i: number, end: End | null): void {
@@ -182,9 +191,9 @@ export class Scan {
    * it ends with the millisecond before its start, unless it has ended earlier.
    */
   takeOver(chapter: ChapterLog, i: number, from = i): void {
-    const { workload } = chapter
-    if (!workload) return
-    const before = workload.chapter
+    const { topic } = chapter
+    if (!topic) return
+    const before = topic.chapter
     if (before) {
       const at = Math.max(this.ms(chapter.first) - 1, this.ms(before.first))
       const ordinal = Math.max(before.first, Math.min(this.trace.ordinalAt(at), chapter.first - 1))
@@ -193,32 +202,32 @@ export class Scan {
       before.next = { chapter, from, at: i }
       this.mark(before, i)
     }
-    Object.assign(workload, { chapter, pending: null, demand: null })
+    Object.assign(topic, { chapter, pending: null, demand: null })
     chapter.opened = from
     this.mark(chapter, i)
-    this.touched.add(workload)
+    this.touched.add(topic)
   }
 
   /** The chapter of a workload, or null. A scheduler that acts on a request has accepted it. */
-  current(workload: Workload, i: number): ChapterLog | null {
-    if (workload.pending) this.takeOver(workload.pending, i)
-    return workload.chapter
+  current(topic: Topic, i: number): ChapterLog | null {
+    if (topic.pending) this.takeOver(topic.pending, i)
+    return topic.chapter
   }
 
   /** Begins a chapter for a workload without an action of its own, at the record `first`. */
-  begin(workload: Workload, i: number, origin: 'demand' | 'loss' | 'sequel', first = i): ChapterLog {
-    const before = workload.chapter
+  begin(topic: Topic, i: number, origin: 'demand' | 'loss' | 'sequel', first = i): ChapterLog {
+    const before = topic.chapter
     const root = origin === 'sequel' && before ? rootOf(before) : null
-    const kind = root?.kind ?? (origin === 'loss' ? 'recovery' : before && workload.id ? 'change' : 'launch')
-    const chapter = this.open(i, { kind, origin, subject: workload.id || workload.framework, workload, first, root })
+    const kind = root?.kind ?? (origin === 'loss' ? 'recovery' : before && topic.id ? 'change' : 'launch')
+    const chapter = this.open(i, { kind, origin, subject: topic.id || topic.framework, topic, first, root })
     this.takeOver(chapter, i, first)
     return chapter
   }
 
-  setWanting(workload: Workload, wants: boolean): void {
-    const all = getOrAdd(this.wanting, workload.framework, () => new Set())
-    if (wants) all.add(workload)
-    else all.delete(workload)
+  setWanting(topic: Topic, wants: boolean): void {
+    const all = getOrAdd(this.wanting, topic.framework, () => new Set())
+    if (wants) all.add(topic)
+    else all.delete(topic)
   }
 
   /** The nearest `sent` record among the causes of a record that has an entry. */
@@ -237,18 +246,13 @@ export function endOf({ ends }: ChapterLog, cursor = Infinity): End | null {
   return ends.findLast(({ at }) => at <= cursor)?.end ?? null
 }
 
-/** The chapter with which the matter of a chapter began. */
+/** The chapter that a sequel continues; any other chapter itself. */
 export function rootOf(chapter: ChapterLog): ChapterLog {
   return chapter.root ?? chapter
 }
 
-/** Number of tasks that the specs of a job describe. */
-export function taskCount(specs: readonly TaskSpec[]): number {
-  return specs.reduce((sum, { count }) => sum + (count ?? 1), 0)
-}
-
-function newWorkload(kind: Workload['kind'], framework: string, id: string, specs: readonly TaskSpec[]): Workload {
-  const unplaced = taskCount(specs)
-  const lists = { tasks: [], counts: [] }
-  return { kind, framework, id, specs, ...lists, history: null, chapter: null, pending: null, unplaced, demand: null }
+function newTopic(kind: Topic['kind'], framework: string, id: string, specs: readonly TaskSpec[]): Topic {
+  const parts = specs.map((spec) => ({ spec, taken: null }))
+  const unplaced = specs.reduce((sum, { count }) => sum + (count ?? 1), 0)
+  return { kind, framework, id, parts, tasks: [], workload: null, chapter: null, pending: null, unplaced, demand: null }
 }

@@ -5,32 +5,32 @@ import type { TaskSpec } from '#model/scenario/types.ts'
 import { joined } from './cluster.ts'
 import { type Scan, rootOf } from './scan.ts'
 import { baseComponentOf } from '#model/roles.ts'
-import type { Workload } from './types.ts'
+import type { Topic } from './types.ts'
 
 const MACHINE = /^([^/]+)\/(?:launcher|app):(.+)$/
 
-function appOf(scan: Scan, i: number): Workload | null {
+function appOf(scan: Scan, i: number): Topic | null {
   const [, scheduler = '', id] = MACHINE.exec(scan.from(i)) ?? []
   return id === undefined ? null : scan.app(baseComponentOf(scheduler), id)
 }
 
 /** A launcher of Marathon begins or ceases to look at offers. */
 export function scanLauncher(scan: Scan, i: number): void {
-  const workload = appOf(scan, i)
-  if (!workload) return
+  const topic = appOf(scan, i)
+  if (!topic) return
   const wants = scan.to(i) === 'matching'
-  scan.setWanting(workload, wants)
+  scan.setWanting(topic, wants)
   if (!wants) return
-  const current = scan.current(workload, i)
+  const current = scan.current(topic, i)
   if (current) return scan.mark(current, i)
-  const chapter = scan.begin(workload, i, 'demand')
+  const chapter = scan.begin(topic, i, 'demand')
   scan.add(chapter, { at: i, kind: 'wants' })
   scan.causeOf(i)?.children.push(chapter)
 }
 
 export function scanBackoff(scan: Scan, i: number): void {
-  const workload = scan.trace.whatOf(i) === 'armed' ? appOf(scan, i) : null
-  const chapter = workload && scan.current(workload, i)
+  const topic = scan.trace.whatOf(i) === 'armed' ? appOf(scan, i) : null
+  const chapter = topic && scan.current(topic, i)
   if (chapter) scan.add(chapter, { at: i, kind: 'backoff' })
 }
 
@@ -38,23 +38,23 @@ export function scanBackoff(scan: Scan, i: number): void {
 export function scanReschedule(scan: Scan, i: number): void {
   const [, scheduler = '', name] = /^([^/]+)\/taskgroup:\d+\.([^.]+)\./.exec(scan.from(i)) ?? []
   if (name === undefined) return
-  const workload = scan.app(baseComponentOf(scheduler), name)
-  if (workload.chapter && rootOf(workload.chapter).action?.do === 'stopProcess') return
-  workload.unplaced += 1
-  scan.setWanting(workload, true)
+  const topic = scan.app(baseComponentOf(scheduler), name)
+  if (topic.chapter && rootOf(topic.chapter).action?.do === 'stopProcess') return
+  topic.unplaced += 1
+  scan.setWanting(topic, true)
 }
 
 /** A result of one of Marathon's health checks. */
 export function scanHealth(scan: Scan, i: number): void {
   const { trace } = scan
   const framework = baseComponentOf(scan.from(i))
-  const workload = scan.app(framework, trace.member(i, 'appId') ?? '')
+  const topic = scan.app(framework, trace.member(i, 'appId') ?? '')
   // Marathon calls the id of the instance `taskId` in the event of a failed check.
   const instance = trace.member(i, 'instanceId') ?? trace.member(i, 'taskId') ?? ''
-  const task = workload.tasks.findLast(({ id }) => id.startsWith(instance))
+  const task = topic.tasks.findLast(({ id }) => id.startsWith(instance))
   const isHealthy = trace.flag(i, 'alive') === true
   if (!task || (!isHealthy && scan.name(i) !== 'failed_health_check_event')) return
-  const chapter = scan.current(workload, i)
+  const chapter = scan.current(topic, i)
   if (chapter) scan.add(chapter, { at: i, kind: isHealthy ? 'healthy' : 'unhealthy', task })
 }
 
@@ -85,9 +85,9 @@ export class JobQueue {
       // A framework that starts with a job joins first, and that has its outcome with the job's.
       const isFirst = job.atMs === scan.frameworks.get(job.framework)?.startAtMs
       const join = isFirst ? joined(scan, i, `framework:${job.framework}`) : null
-      const workload = scan.job(job.framework, job.specs)
-      scan.setWanting(workload, true)
-      const chapter = scan.begin(workload, i, 'demand')
+      const topic = scan.job(job.framework, job.specs)
+      scan.setWanting(topic, true)
+      const chapter = scan.begin(topic, i, 'demand')
       scan.add(chapter, { at: i, kind: 'wants' }, job.atMs === 0)
       if (join?.origin === 'join') join.children.push(chapter)
     }

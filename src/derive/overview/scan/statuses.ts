@@ -1,19 +1,20 @@
 /** Follows status updates, kills and commands on their way, and files them under their workload and their fault. */
+import type { Task } from '../../history/types.ts'
 import { faultOf } from './faults.ts'
 import { hasEnded, isKilledOnReturn } from '../facts.ts'
 import type { TaskEventKind } from './eventKinds.ts'
 import { endOf, type Scan, type NewEvent } from './scan.ts'
 import { baseComponentOf } from '#model/roles.ts'
 import { addLaunchEvent, addressedTasks, taskIn, taskOf, tasksOfMachine } from './tasks.ts'
-import type { ChapterLog, Status, Task } from './types.ts'
+import type { ChapterLog, Status } from './types.ts'
 
 const STARTS: ReadonlySet<string> = new Set(['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING'])
 
 /** Adds news of a task to the chapter of its workload, and to that of the action or fault that caused it. */
 export function addNews(scan: Scan, task: Task, event: NewEvent, fault: ChapterLog | null): ChapterLog[] {
-  const { workload, target } = task
-  const cause = target && !target.workload ? target : fault
-  const current = scan.current(workload, event.at) ?? (cause ? null : scan.begin(workload, event.at, 'loss'))
+  const { topic, target } = scan.logOf(task)
+  const cause = target && !target.topic ? target : fault
+  const current = scan.current(topic, event.at) ?? (cause ? null : scan.begin(topic, event.at, 'loss'))
   // A task that was given up concerns only the agent that brings it back.
   const isStray = cause && current && endOf(current) && isKilledOnReturn(task, event.at)
   const own = isStray ? null : current
@@ -44,11 +45,11 @@ export class StatusScan {
     const [id = '', state = ''] = [scan.trace.member(i, 'taskId'), scan.trace.member(i, 'state')]
     const task =
       step === 11
-        ? taskOf(scan, baseComponentOf(scan.to(i)), id)
+        ? taskOf(scan, i, baseComponentOf(scan.to(i)), id)
         : taskIn(scan, i, step === 9 ? scan.to(i) : scan.from(i), id)
     if (!task) return
     // An agent holds an update back until the one before is acknowledged, and repeats one that is not.
-    const same = step === 10 ? task.statuses.filter((status) => status.state === state) : []
+    const same = step === 10 ? scan.logOf(task).statuses.filter((status) => status.state === state) : []
     const held = same.find((status) => status.step === 9)
     const isResent = same.at(-1)?.messages.some((sent) => scan.trace.stepOf(sent) === 10) ?? false
     if (held) this.extend(task, held, i, step)
@@ -60,21 +61,22 @@ export class StatusScan {
     if (step < 12) this.underWay.set(i, [task, status])
     status.messages.push(i)
     status.step = step
-    if (step === 11) task.reportedState = status.state
+    if (step === 11) this.scan.logOf(task).reportedState =  status.state
     for (const chapter of status.chapters) this.scan.mark(chapter, i)
   }
 
   private begin(task: Task, state: string, i: number, isResent: boolean): void {
     const step = this.scan.trace.stepOf(i)
     const isFromMaster = step === 11
+    const { statuses, reportedState } = this.scan.logOf(task)
     // BCS reports a process that it restarts as being killed, and then as running.
-    const isRestarted = step === 9 && state === 'TASK_RUNNING' && task.statuses.at(-1)?.state === 'TASK_KILLING'
+    const isRestarted = step === 9 && state === 'TASK_RUNNING' && statuses.at(-1)?.state === 'TASK_KILLING'
     const isNews = isFromMaster
-      ? state !== task.reportedState && state !== 'TASK_STAGING'
-      : isRestarted || !task.statuses.some((one) => one.state === state)
+      ? state !== reportedState && state !== 'TASK_STAGING'
+      : isRestarted || !statuses.some((one) => one.state === state)
     const kind = isResent ? 'resend' : isNews ? 'status' : isFromMaster ? 'confirm' : 'health'
     const status: Status = { state, messages: [], step, chapters: [] }
-    task.statuses.push(status)
+    statuses.push(status)
     this.extend(task, status, i, step)
     const event: NewEvent = { at: i, kind, messages: status.messages, task, status }
     const isFailed = kind === 'health' && this.scan.trace.flag(i, 'healthy') === false
@@ -89,7 +91,7 @@ export class StatusScan {
     const fault = isLaunch ? null : faultOf(scan, task, at)
     if (kind === 'status' && !STARTS.has(state)) return addNews(scan, task, event, fault)
     // The rest repeats a state, or tells that a task is back. Neither begins a chapter.
-    const current = kind === 'confirm' ? null : scan.current(task.workload, at)
+    const current = kind === 'confirm' ? null : scan.current(scan.logOf(task).topic, at)
     const own = current && fault && endOf(current) ? null : current
     if (own) scan.add(own, event, fault !== null)
     if (fault) scan.add(fault, event)
@@ -106,13 +108,14 @@ export class StatusScan {
   kill(i: number): void {
     const { scan } = this
     for (const task of addressedTasks(scan, i)) {
+      const log = scan.logOf(task)
       if (scan.to(i) !== 'master') {
-        this.passOn(task.kill, i)
+ this.passOn(log.kill, i)
         continue
       }
       const messages = [i]
-      addNews(scan, task, { at: i, kind: task.kill ? 'killAgain' : 'kill', messages, task }, faultOf(scan, task, i))
-      task.kill = messages
+      addNews(scan, task, { at: i, kind: log.kill ? 'killAgain' : 'kill', messages, task }, faultOf(scan, task, i))
+      log.kill = messages
     }
   }
 
@@ -137,14 +140,14 @@ export class StatusScan {
     const { scan } = this
     if (scan.trace.text(scan.trace.link[i] as number) !== 'terminating.asked') return
     for (const task of tasksOfMachine(scan, i))
-      if (task.kill) addNews(scan, task, { at: i, kind: 'destroyed', task }, null)
+      if (scan.logOf(task).kill) addNews(scan, task, { at: i, kind: 'destroyed', task }, null)
   }
 
   /** A note on a task whose id follows the prefix of a component: `task:ID`, `process:ID`. */
   note(i: number, component: string, kind: TaskEventKind): void {
     const { scan } = this
-    const tasks = scan.tasks.get(component.slice(component.indexOf(':') + 1))
-    const task = tasks?.findLast(({ kill }) => kill !== null) ?? tasks?.at(-1)
+    const tasks = scan.history.tasksWithId(component.slice(component.indexOf(':') + 1), i)
+    const task = tasks.findLast((one) => scan.logOf(one).kill !== null) ?? tasks.at(-1)
     if (!task) return
     if (kind === 'daemonStarts' && hasEnded(task, i)) addNews(scan, task, { at: i, kind: 'orphan', task }, null)
     else if (kind === 'daemonStarts' || kind === 'download') addLaunchEvent(scan, task, { at: i, kind, task })

@@ -1,16 +1,16 @@
 /** Follows the history's steps of tasks: a failure, or the loss of a running task, begins or continues a chapter. */
 import { stepAt } from '../../history/steps.ts'
-import type { Counts, EndCause, Task as TaskHistory, TaskStep } from '../../history/types.ts'
+import type { EndCause, Task, TaskStep } from '../../history/types.ts'
 import { schedulerTrouble } from '../../why/moment.ts'
 import { firstAt, momentAt } from '../context.ts'
 import { causeIn, isServing, versionAt } from '../facts.ts'
 import { proofMs } from '../waits.ts'
 import { isKind } from './eventKinds.ts'
 import { faultOf } from './faults.ts'
-import { endOf, type Scan, taskCount, WAIT_MS } from './scan.ts'
+import { endOf, type Scan,  WAIT_MS } from './scan.ts'
 import { addNews } from './statuses.ts'
-import { addTask, taskOf } from './tasks.ts'
-import type { ChapterLog, Task, Workload } from './types.ts'
+
+import type { ChapterLog } from './types.ts'
 
 /** What one fault does to the tasks of an agent happens within this time. */
 export const AT_ONCE_MS = 1000
@@ -18,38 +18,6 @@ export const AT_ONCE_MS = 1000
 /** Ends that a request brings about; the request has its own chapter. */
 const REQUESTED: ReadonlySet<EndCause | null> = new Set(['upgrade', 'scale', 'destroy', 'user', 'givenUp', 'surplus'])
 const FAILURES: ReadonlySet<EndCause | null> = new Set(['failed', 'memory', 'health', 'overdue', 'invalid', 'finished'])
-
-/** The scan's task for one of the history. Tasks of an imported cluster have no ACCEPT, and are added here. */
-export function taskFor(scan: Scan, history: TaskHistory): Task {
-  const { id, agent, workload } = history
-  const bound = scan.tasks.get(id)?.find((task) => task.history === history)
-  if (bound) return bound
-  const framework = scan.idOf(workload.framework)
-  const known = taskOf(scan, framework, id)
-  const reportedState = history.steps[0]?.state === 'launching' ? 'TASK_STAGING' : 'TASK_RUNNING'
-  const task = known && !known.history ? known : addTask(scan, framework, id, agent, { reportedState })
-  task.history = history
-  return task
-}
-
-/** Updates the counts of a workload without an id: it wants those of its tasks that have not ended. */
-export function countJob(
-  workload: Workload,
-  { ordinal, atMs }: Pick<Counts, 'ordinal' | 'atMs'>,
-  change = [0, 0],
-): void {
-  const last = workload.counts.at(-1)
-  const wanted = (last?.wanted ?? taskCount(workload.specs)) + (change[0] as number)
-  const running = (last?.running ?? 0) + (change[1] as number)
-  const rest = { unconfirmed: 0, old: 0, deploying: false, presence: 'present' } as const
-  workload.counts.push({ ordinal, atMs, wanted, running, serving: running, ...rest })
-}
-
-function countStep({ workload }: Task, before: TaskStep | undefined, step: TaskStep): void {
-  const wasWanted = before ? before.state !== 'ended' : workload.kind === 'job'
-  const wanted = Number(step.state !== 'ended') - Number(wasWanted)
-  countJob(workload, step, [wanted, Number(step.state === 'running') - Number(before?.state === 'running')])
-}
 
 /** The record with which the news of a task began: its first message may be older than the master's knowledge. */
 export function newsBegin(scan: Scan, chapter: ChapterLog | null, task: Task, i: number): number {
@@ -66,47 +34,48 @@ export function newsBegin(scan: Scan, chapter: ChapterLog | null, task: Task, i:
 }
 
 /** Whether a task that should run has ended by itself, or fails its check. */
-function isOwnFault({ target, workload, history }: Task, step: TaskStep): boolean {
-  if (target !== null || (history?.version ?? 0) < (versionAt(workload, step.ordinal)?.number ?? 0)) return false
+function isOwnFault(scan: Scan, task: Task, step: TaskStep): boolean {
+  const { topic, target } = scan.logOf(task)
+  if (target !== null || task.version < (versionAt(topic, step.ordinal)?.number ?? 0)) return false
   if (step.state === 'ended' && step.end.planned) return false
   return step.state === 'unhealthy' || FAILURES.has(causeIn(step))
 }
 
 /** The chapter that tells a loss: the current one while it is under way or has run only briefly, else a new one. */
 function chapterForLoss(scan: Scan, task: Task, step: TaskStep, fault: ChapterLog | null): ChapterLog {
-  const { workload } = task
+  const { topic } = scan.logOf(task)
   const i = step.ordinal
-  const current = scan.current(workload, i)
+  const current = scan.current(topic, i)
   const end = current && endOf(current)
   if (current && !end && !(current.wait && fault)) return current
   const isBrief = current && end && step.atMs - end.at < proofMs(scan, current, i)
   const isSameLoss = end && current.origin === 'loss' && step.atMs - scan.ms(current.first) < AT_ONCE_MS
-  if (!current || !(isSameLoss || (isBrief && fault === null && isOwnFault(task, step))))
-    return scan.begin(workload, i, 'loss', newsBegin(scan, current, task, i))
+  if (!current || !(isSameLoss || (isBrief && fault === null && isOwnFault(scan, task, step))))
+    return scan.begin(topic, i, 'loss', newsBegin(scan, current, task, i))
   scan.setEnd(current, i, null)
-  scan.touched.add(workload)
+  scan.touched.add(topic)
   return current
 }
 
 function scanLoss(scan: Scan, task: Task, step: TaskStep): void {
-  const { workload, target, agent } = task
+  const { topic, target } = scan.logOf(task)
   const i = step.ordinal
-  const link = step.state === 'unhealthy' ? scan.watcher(`link:agent:${agent} framework:${workload.framework}`) : null
+  const link = step.state === 'unhealthy' ? scan.watcher(`link:agent:${task.agent} framework:${topic.framework}`) : null
   const fault = link?.kind === 'fault' ? link : faultOf(scan, task, i)
   // The chapter of the action or the fault tells it, if the task is not replaced.
-  if (workload.id === '' && (target !== null || (fault !== null && !workload.chapter))) return
+  if (topic.id === '' && (target !== null || (fault !== null && !topic.chapter))) return
   const chapter = chapterForLoss(scan, task, step, fault)
   chapter.losses.push({ at: i, task })
   scan.mark(chapter, i)
-  if (fault && workload.id !== '' && !fault.children.includes(chapter)) fault.children.push(chapter)
+  if (fault && topic.id !== '' && !fault.children.includes(chapter)) fault.children.push(chapter)
 }
 
 function scanFailure(scan: Scan, task: Task, i: number): void {
-  const { workload } = task
-  const current = scan.current(workload, i)
+  const { topic } = scan.logOf(task)
+  const current = scan.current(topic, i)
   // A scheduler that does not hear of the failure has that as its trouble.
-  if (!current || endOf(current) || schedulerTrouble(momentAt(scan, i), workload.framework)) return
-  const chapter = current.wait ? scan.begin(workload, i, 'sequel', newsBegin(scan, current, task, i)) : current
+  if (!current || endOf(current) || schedulerTrouble(momentAt(scan, i), topic.framework)) return
+  const chapter = current.wait ? scan.begin(topic, i, 'sequel', newsBegin(scan, current, task, i)) : current
   chapter.failures.push({ at: i, task })
   scan.mark(chapter, i)
 }
@@ -121,19 +90,19 @@ function scanFact(scan: Scan, task: Task, { ordinal, atMs }: TaskStep, before: T
 }
 
 export function scanTaskStep(scan: Scan, task: Task, step: TaskStep): void {
-  const { workload, history, contest, target } = task
+  const { topic, contest, target } = scan.logOf(task)
   const i = step.ordinal
-  const before = history?.steps[history.steps.lastIndexOf(step) - 1]
+  const before = task.steps[task.steps.lastIndexOf(step) - 1]
   const cause = causeIn(step)
   const endsNow = step.state === 'ended' && before?.state !== 'ended'
-  if (workload.id === '') countStep(task, before, step)
+  
   if (step.discrepancy !== (before?.discrepancy ?? null)) scanFact(scan, task, step, before)
   const isDone = step.state === 'ended' && cause === 'finished' && step.end.planned
-  const isRequested = REQUESTED.has(cause) && task.target === null
+  const isRequested = REQUESTED.has(cause) && target === null
   // A state that did not last a millisecond was only a step of the master's bookkeeping.
   const hasServed = isServing(before) && before?.atMs !== step.atMs
   if (hasServed && !isServing(step) && !isRequested && !isDone) scanLoss(scan, task, step)
   if (endsNow && cause === 'teardown') addNews(scan, task, { at: i, kind: 'removedWith', task }, faultOf(scan, task, i))
-  if (endsNow && workload.id !== '' && isOwnFault(task, step)) scanFailure(scan, task, i)
-  for (const chapter of [workload.chapter, contest, target]) if (chapter) scan.mark(chapter, i)
+  if (endsNow && topic.id !== '' && isOwnFault(scan, task, step)) scanFailure(scan, task, i)
+  for (const chapter of [topic.chapter, contest, target]) if (chapter) scan.mark(chapter, i)
 }

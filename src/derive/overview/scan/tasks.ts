@@ -1,54 +1,22 @@
 /** Follows tasks from their ACCEPT to their executors, and their kills. */
-import { pushTo } from '#base/collections.ts'
+
 import type { MessageBodies } from '#model/messages/bodies.ts'
-import type { Operation, TaskInfo } from '#model/messages/objects.ts'
+import type { Operation } from '#model/messages/objects.ts'
 import { agentOf, baseComponentOf } from '#model/roles.ts'
-import { appOfId, ownerOfTaskId } from '#model/taskOwner.ts'
+import { appOfId } from '#model/taskOwner.ts'
+import type { Task } from '../../history/types.ts'
 import { hasEnded } from '../facts.ts'
 import { type Scan, type NewEvent, endOf, rootOf } from './scan.ts'
-import type { Offered, Round, Task, ChapterLog, Workload } from './types.ts'
+import type { ChapterLog, Round } from './types.ts'
 
-function workloadOf(scan: Scan, framework: string, task: string, app: string | undefined): Workload {
-  const name = task.replace(/-\d+$/, '')
-  const hasIt = ({ specs }: Workload): boolean => specs.some(({ id, count }) => id === (count === null ? task : name))
-  return scan.jobs.get(framework)?.findLast(hasIt) ?? scan.app(framework, app ?? '')
-}
-
-type Known = Partial<Pick<Task, 'frameworkId' | 'resources' | 'image' | 'accepted' | 'reportedState'>>
-
-export function addTask(scan: Scan, framework: string, id: string, agent: string, known: Known): Task {
-  const { frameworkId = '', resources = '', image = null, accepted = -1, reportedState = '' } = known
-  const owner = ownerOfTaskId(id, scan.frameworks.get(framework)?.kind ?? 'external')
-  const workload = workloadOf(scan, framework, id, owner?.app)
-  const task: Task = {
-    id,
-    instance: owner?.instance ?? id,
-    workload,
-    frameworkId,
-    agent,
-    resources,
-    image,
-    accepted,
-    history: null,
-    statuses: [],
-    reportedState,
-    contest: null,
-    target: null,
-    kill: null,
-  }
-  workload.tasks.push(task)
-  pushTo(scan.tasks, id, task)
-  return task
-}
-
-export function taskOf(scan: Scan, framework: string, id: string): Task | undefined {
-  return scan.tasks.get(id)?.findLast(({ workload }) => workload.framework === framework)
+export function taskOf({ history }: Scan, i: number, framework: string, id: string): Task | undefined {
+  return history.tasksWithId(id, i).findLast((task) => task.framework === framework)
 }
 
 /** The task on an agent that a message is about. */
 export function taskIn(scan: Scan, i: number, agent: string, id = scan.trace.member(i, 'taskId')): Task | undefined {
-  const all = scan.tasks.get(id ?? '')
-  if (!all || all.length === 1) return all?.[0]
+  const all = scan.history.tasksWithId(id ?? '', i)
+  if (all.length <= 1) return all[0]
   const frameworkId = scan.trace.member(i, 'frameworkId')
   const there = all.filter((task) => task.agent === agent)
   return there.findLast((task) => task.frameworkId === frameworkId) ?? there.at(-1)
@@ -56,21 +24,16 @@ export function taskIn(scan: Scan, i: number, agent: string, id = scan.trace.mem
 
 /** Adds an event of a task's launch to the chapter of its workload, and to that of the offer. */
 export function addLaunchEvent(scan: Scan, task: Task, event: NewEvent): readonly ChapterLog[] {
-  const { workload, contest } = task
-  const chapter = scan.current(workload, event.at) ?? scan.begin(workload, event.at, 'demand')
+  const { topic, contest } = scan.logOf(task)
+  const chapter = scan.current(topic, event.at) ?? scan.begin(topic, event.at, 'demand')
   const isOwn = contest === null || rootOf(chapter).origin === 'action'
   scan.add(chapter, event, !isOwn)
   if (contest) scan.add(contest, event, isOwn)
   return contest ? [chapter, contest] : [chapter]
 }
 
-function infosOf(operation: Operation): readonly TaskInfo[] {
-  if (operation.type === 'LAUNCH_GROUP') return operation.taskGroup.tasks
-  return operation.type === 'LAUNCH' ? operation.taskInfos : []
-}
-
 /** An ACCEPT that only reserves resources or gives them back goes to the app whose id is in its labels. */
-function scanOperations(
+export function scanOperations(
   scan: Scan,
   i: number,
   operations: readonly Operation[],
@@ -90,41 +53,28 @@ function scanOperations(
   for (const other of round?.chapters ?? []) scan.add(other, event, chapter !== null)
 }
 
-export function scanLaunches(
-  scan: Scan,
-  i: number,
-  { frameworkId, offerIds, operations }: MessageBodies['ACCEPT'],
-  round: Round | null,
-  offers: readonly Offered[],
-): void {
-  const framework = baseComponentOf(scan.from(i))
-  const agent = offers.find(({ id }) => id === offerIds[0])?.agent ?? ''
-  if (operations.every((operation) => infosOf(operation).length === 0))
-    return scanOperations(scan, i, operations, round, agent)
+export function scanLaunches(scan: Scan, i: number, round: Round | null): void {
   // The user has made this call, or has answered this offer.
   const call = scan.causeIn(i, scan.requests)
   const byUser =
     call?.action?.do === 'call' ? [call] : (round?.chapters ?? []).filter(({ action }) => action?.do === 'answerOffer')
-  for (const operation of operations)
-    for (const [index, { taskId, resources, container, executor }] of infosOf(operation).entries()) {
-      const known = { frameworkId, resources, image: container?.image ?? null, accepted: i }
-      const task = addTask(scan, framework, taskId, agent, known)
-      const runner = operation.type === 'LAUNCH_GROUP' ? operation.executor : executor
-      if (runner) pushTo(scan.executors, `${runner.executorId}@${agent}`, task)
-      const { workload } = task
-      if (workload.kind === 'job' || (workload.kind === 'process' && index === 0)) {
-        workload.unplaced -= 1
-        workload.demand = null
-        scan.setWanting(workload, workload.unplaced > 0)
-      }
-      if (scan.firstAccept < 0 && workload.kind === 'app') scan.firstAccept = i
-      task.contest = round?.contest ?? null
-      // Nothing else announces the launches of a scheduler whose intentions are unknown.
-      if (workload.kind === 'outside' && workload.chapter && endOf(workload.chapter)) scan.begin(workload, i, 'demand')
-      const event: NewEvent = { at: i, kind: 'accept', messages: [i], task, ...(round ? { round } : {}) }
-      const chapters = addLaunchEvent(scan, task, event)
-      for (const other of byUser) if (!chapters.includes(other)) scan.add(other, event, true)
+  const tasks = scan.history.launchedBy(i)
+  for (const [k, task] of tasks.entries()) {
+    const log = scan.logOf(task)
+    const { topic } = log
+    if (topic.kind === 'job' || (topic.kind === 'process' && task.instance !== tasks[k - 1]?.instance)) {
+      topic.unplaced -= 1
+      topic.demand = null
+      scan.setWanting(topic, topic.unplaced > 0)
     }
+    if (scan.firstAccept < 0 && topic.kind === 'app') scan.firstAccept = i
+    log.contest = round?.contest ?? null
+    // Nothing else announces the launches of a scheduler whose intentions are unknown.
+    if (topic.kind === 'outside' && topic.chapter && endOf(topic.chapter)) scan.begin(topic, i, 'demand')
+    const event: NewEvent = { at: i, kind: 'accept', messages: [i], task, ...(round ? { round } : {}) }
+    const chapters = addLaunchEvent(scan, task, event)
+    for (const other of byUser) if (!chapters.includes(other)) scan.add(other, event, true)
+  }
 }
 
 /** Step 7 or 8: the master sends a task to its agent, or the agent to its executor. */
@@ -140,9 +90,8 @@ export function scanRun(scan: Scan, i: number): void {
   }
 }
 
-function tasksOfExecutor(scan: Scan, i: number, executor: string, agent: string): readonly Task[] {
-  const tasks = scan.executors.get(`${executor}@${agent}`) ?? scan.tasks.get(executor) ?? []
-  return tasks.filter((task) => task.agent === agent && !hasEnded(task, i))
+export function tasksOfExecutor(scan: Scan, i: number, executor: string, agent: string): readonly Task[] {
+  return scan.history.tasksOfExecutor(executor, i).filter((task) => task.agent === agent && !hasEnded(task, i))
 }
 
 /** The tasks of the executor whose state in its agent a record changes. */
@@ -160,7 +109,7 @@ export function scanPull(scan: Scan, i: number): void {
 /** An agent pulls the image or fetches the files of one container of a task group. */
 export function scanNestedPull(scan: Scan, i: number): void {
   const [, agent = '', id] = /@([^@/]+)\/container:(.+)$/.exec(scan.from(i)) ?? []
-  const task = scan.tasks.get(id ?? '')?.findLast((one) => one.agent === agent)
+  const task = scan.history.tasksWithId(id ?? '', i).findLast((one) => one.agent === agent)
   if (task) addLaunchEvent(scan, task, { at: i, kind: scan.to(i) === 'pulling' ? 'pull' : 'fetch', task })
 }
 
@@ -169,14 +118,11 @@ export function addressedTasks(scan: Scan, i: number): readonly Task[] {
   const [from, to] = [scan.from(i), scan.to(i)]
   const id = scan.trace.member(i, 'taskId')
   if (id !== undefined) {
-    const task = to === 'master' ? taskOf(scan, baseComponentOf(from), id) : taskIn(scan, i, agentOf(to) ?? to, id)
+    const task = to === 'master' ? taskOf(scan, i, baseComponentOf(from), id) : taskIn(scan, i, agentOf(to) ?? to, id)
     return task ? [task] : []
   }
   if (to.startsWith('execdriver:'))
     return tasksOfExecutor(scan, i, to.slice('execdriver:'.length, to.lastIndexOf('@')), from)
-  const executor = `${scan.trace.member(i, 'executorId')}@`
-  const [key] = [...scan.executors.keys()].filter(
-    (one) => one.startsWith(executor) && (to === 'master' || one === executor + to),
-  )
-  return scan.executors.get(key ?? '') ?? []
+  const tasks = scan.history.tasksOfExecutor(scan.trace.member(i, 'executorId') ?? '', i)
+  return tasks.filter(({ agent }) => agent === (to === 'master' ? tasks[0]?.agent : to))
 }

@@ -2,7 +2,7 @@
 import type { ActionName } from '#model/actions/actions.ts'
 import type { Why } from '#model/questions.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
-import type { Counts, Task as TaskHistory, Workload as WorkloadHistory } from '../../history/types.ts'
+import type { Task, Workload } from '../../history/types.ts'
 import type { Demand } from '../../why/demand.ts'
 import type { ChapterKind } from '../chapter.ts'
 import type { EventKind } from './eventKinds.ts'
@@ -14,51 +14,49 @@ export interface ActionBody {
   readonly [key: string]: unknown
 }
 
-/** Tasks that are wanted together: a Marathon app, a BCS process, a batch job, or all tasks of another scheduler. */
-export interface Workload {
+/**
+ * What a series of chapters is about: a Marathon app, a BCS process, one submission to a batch scheduler, or all tasks
+ * of another scheduler. A topic begins with the request, so it also exists for an app that is never stored.
+ */
+export interface Topic {
   readonly kind: 'app' | 'process' | 'job' | 'outside'
   readonly framework: string
   /** Id of the app or process; empty otherwise. */
   readonly id: string
-  readonly specs: readonly TaskSpec[]
+  /** Null until the history has the workload, and for a job. */
+  workload: Workload | null
+  /** For a job: the kinds of tasks that were submitted together. */
+  readonly parts: readonly JobPart[]
+  /** The tasks that its chapters tell about, in order of launch. */
   readonly tasks: Task[]
-  /** Null until the history has it, and for workloads without an id. */
-  history: WorkloadHistory | null
-  /** Only for workloads without an id, which may span several of the history. Read them with `countsAt`. */
-  readonly counts: Counts[]
-  /** The chapter that gets its events. */
+  /** The chapter that gets new events. */
   chapter: ChapterLog | null
   /** The chapter of a request that has arrived and is not answered yet. */
   pending: ChapterLog | null
-  /** For a job or a process: the number of launches to come. */
+  /** For a job or a process: the number of launches to come. Offers belong to the topic while there are any. */
   unplaced: number
   /** What one more instance needs, cached until the next request. */
   demand: Demand | null
 }
 
-export interface Task {
-  readonly id: string
-  /** Shared by the tasks of one instance of a pod or a BCS process. */
-  readonly instance: string
-  readonly workload: Workload
-  /** The master's id of the framework; empty for a task that was launched before the trace. */
-  readonly frameworkId: string
-  readonly agent: string
-  readonly resources: string
-  readonly image: string | null
-  /** Its ACCEPT, or -1. */
-  readonly accepted: number
-  /** Null until the history has it. Read it with `stepOf`. */
-  history: TaskHistory | null
+export interface JobPart {
+  readonly spec: TaskSpec
+  /** The history's workload with the spec's id, and the record at which the scheduler took this submission. */
+  taken: { readonly workload: Workload; readonly ordinal: number } | null
+}
+
+/** The messages about a task, and the chapters under which they are filed. */
+export interface TaskLog {
+  readonly topic: Topic
   readonly statuses: Status[]
   /** The newest state that was sent to the scheduler. */
   reportedState: string
-  /** The chapter of the offer among competing frameworks that launched it. */
-  contest: ChapterLog | null
-  /** The chapter of an action that is aimed at it. */
-  target: ChapterLog | null
-  /** The messages of its newest kill. */
+  /** The messages of the newest kill. */
   kill: number[] | null
+  /** The chapter of the offer among competing frameworks that launched the task. */
+  contest: ChapterLog | null
+  /** The chapter of an action that is aimed at the task. */
+  target: ChapterLog | null
 }
 
 /** A status update on its way. */
@@ -100,7 +98,7 @@ export interface Event {
   readonly kind: EventKind
   /** `sent` records; empty for a note. */
   readonly messages: readonly number[]
-  /** Whether Next passes it here: it stops for it in another chapter, or nowhere. */
+  /** Set if Next stops for this event in another chapter, or nowhere. */
   readonly isSkippedByNext: boolean
   /** The agent, framework or message that it is about. */
   readonly subject?: string
@@ -145,11 +143,11 @@ export interface ChapterLog {
   readonly listed: number
   readonly action: ActionBody | null
   readonly subject: string | null
-  readonly workload: Workload | null
-  /** For a sequel, the chapter with which the matter began. */
+  readonly topic: Topic | null
+  /** For a sequel, the first chapter of its series: the launch, change or loss that it continues. */
   readonly root: ChapterLog | null
   readonly events: Event[]
-  /** Records that change its line. */
+  /** The records at which the chapter's line may change. */
   readonly marks: number[]
   /** The chapters of the apps that it changes or harms. */
   readonly children: ChapterLog[]
@@ -157,14 +155,14 @@ export interface ChapterLog {
   readonly failures: TaskNews[]
   /** Running tasks that its workload lost, or that its fault cut off. */
   readonly losses: TaskNews[]
-  /** Each end with the record from which it is known. Null takes the end back: the app ran only for seconds. */
+  /** Each end, with the record from which it is known. Null reopens the chapter: the app ran for only a few seconds. */
   readonly ends: { readonly at: number; readonly end: End | null }[]
   /** The lasting cause for which its workload waits, from the record `at` on. A chapter has one at most. */
   wait: { readonly at: number; readonly why: Why; readonly seen: Moment } | null
-  /** Its age from which the causes of its waits are looked up; null in its first seconds. */
+  /** Diagnose waits once the chapter is this old; null in its first seconds. */
   diagnoseAfterMs: number | null
-  /** The record from which it gets the events of its workload; Infinity while its request has no answer. */
+  /** The record from which the chapter gets its topic's events; Infinity while its request has no answer. */
   opened: number
-  /** The next chapter of its workload, which gets the events from the record `from` on, as is known from `at` on. */
+  /** The topic's next chapter. It takes over the events from the record `from` on, which is decided at the record `at`. */
   next: { readonly chapter: ChapterLog; readonly from: number; readonly at: number } | null
 }

@@ -1,0 +1,34 @@
+/** Reads what a scheduler's ACCEPT call launches. The master has not seen these tasks yet, and may never see them. */
+import type { MessageBodies } from '#model/messages/bodies.ts'
+import { type OfferPoint, offerSeries } from '#model/trace/series.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import type { Task } from './types.ts'
+
+export type LaunchRequest = Pick<Task, 'id' | 'agent' | 'accepted' | 'frameworkId' | 'resources' | 'image' | 'executor'>
+
+/** Empty if the master never made this offer. */
+function agentOfOffer(trace: TraceStore, offerId: string): string {
+  const series = trace.series.get(offerSeries(offerId.slice(offerId.lastIndexOf('-') + 1)))
+  return series ? ((trace.pointBody(series, 0) as OfferPoint | null)?.agent ?? '') : ''
+}
+
+/** Empty for an ACCEPT that only reserves resources, and in a trace without bodies. */
+export function launchRequests(trace: TraceStore, accepted: number): readonly LaunchRequest[] {
+  const body = trace.body(accepted) as MessageBodies['ACCEPT'] | null
+  if (!body?.operations) return []
+  const { frameworkId, offerIds, operations } = body
+  const agent = agentOfOffer(trace, offerIds[0] ?? '')
+  return operations.flatMap((operation) => {
+    const isGroup = operation.type === 'LAUNCH_GROUP'
+    const infos = isGroup ? operation.taskGroup.tasks : operation.type === 'LAUNCH' ? operation.taskInfos : []
+    return infos.map(({ taskId: id, resources, container, executor }) => ({
+      id,
+      agent,
+      accepted,
+      frameworkId,
+      resources,
+      image: container?.image ?? null,
+      executor: (isGroup ? operation.executor : executor)?.executorId ?? id,
+    }))
+  })
+}
