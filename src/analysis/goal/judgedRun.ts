@@ -3,7 +3,7 @@ import { appsAt } from '#derive/trace/seriesIndex.ts'
 import { submittedTasks } from '#model/scenario/action.ts'
 import type { Scenario, TaskSpec } from '#model/scenario/types.ts'
 import { type AppPoint, appSeries } from '#model/trace/series.ts'
-import { type Series, TraceStore } from '#model/trace/store.ts'
+import { TraceStore } from '#model/trace/store.ts'
 import { startRun } from '#sim/simulate.ts'
 
 export interface JudgedRun {
@@ -49,15 +49,13 @@ export function* runTo(scenario: Scenario, endMs: number): Generator<void, Judge
   return { scenario, trace, lastEventMs: lastEventOf(scenario), endMs }
 }
 
-/** Timeline of an app, in whichever framework it is. */
-export function appTimeline({ trace, scenario }: JudgedRun, app: string): Series | undefined {
-  return scenario.frameworks.map(({ id }) => trace.series.get(appSeries(id, app))).find(Boolean)
-}
-
 /** Each point of an app's timeline with its time; empty if the app never exists. */
-export function appPoints(run: JudgedRun, app: string): readonly (readonly [atMs: number, point: AppPoint | null])[] {
-  const series = appTimeline(run, app)
-  return series?.ats.map((atMs, k) => [atMs, run.trace.pointBody(series, k) as AppPoint | null] as const) ?? []
+export function appPoints(
+  { trace, scenario }: JudgedRun,
+  app: string,
+): readonly (readonly [atMs: number, point: AppPoint | null])[] {
+  const series = scenario.frameworks.map(({ id }) => trace.series.get(appSeries(id, app))).find(Boolean)
+  return series?.ats.map((atMs, k) => [atMs, trace.pointBody(series, k) as AppPoint | null] as const) ?? []
 }
 
 /** Apps that exist at the end of the run, with their documents, by id. */

@@ -1,9 +1,18 @@
-/** Tells the tasks of the lesson's scenario from those that the learner added. */
+/**
+ * Tells the tasks of the lesson's scenario from those that the learner added, so that a goal cannot be met with
+ * dummies. Say the lesson gives `batch` the job `a × 2`, and the learner adds the tasks `b` and `a-1`:
+ *
+ *     id     in the lesson   in the learner's scenario   counts
+ *     a-0    once            once                        yes
+ *     a-1    once            twice                       no: the task that runs may be the added one
+ *     b      never           once                        no
+ *
+ * A task of an app counts if the lesson's run ends with that app.
+ */
+import { historyOf } from '#derive/history/history.ts'
+import type { Task } from '#derive/history/types.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
-import type { TaskRecord } from '#model/trace/records.ts'
-import { appSeries } from '#model/trace/series.ts'
-import { appOfTask } from './histories.ts'
-import { finalApps, type JudgedRun, tasksOf } from './judgedRun.ts'
+import { type JudgedRun, tasksOf } from './judgedRun.ts'
 
 function idsOf({ id, count }: TaskSpec): readonly string[] {
   return count === null ? [id] : Array.from({ length: count }, (_, n) => `${id}-${n}`)
@@ -12,19 +21,19 @@ function idsOf({ id, count }: TaskSpec): readonly string[] {
 export interface OwnTasks {
   /** Number of tasks that the lesson's scenario gives the framework. */
   readonly count: number
-  readonly includes: (record: TaskRecord) => boolean
+  readonly includes: (task: Task) => boolean
 }
 
 export function ownTasks(framework: string, run: JudgedRun, original: JudgedRun): OwnTasks {
   const ids = tasksOf(original.scenario, framework).flatMap(idsOf)
-  // An id that the learner uses once more may be that of the added task.
-  const uses = new Map<string, number>()
-  for (const id of ids) uses.set(id, (uses.get(id) ?? 0) + 1)
-  for (const id of tasksOf(run.scenario, framework).flatMap(idsOf)) uses.set(id, (uses.get(id) ?? 0) - 1)
-  const apps = [...finalApps(original).values()].filter(({ id }) => original.trace.series.has(appSeries(framework, id)))
-  const appIds = new Set<string | undefined>(apps.map(({ id }) => id))
+  const balance = new Map<string, number>()
+  for (const id of ids) balance.set(id, (balance.get(id) ?? 0) + 1)
+  for (const id of tasksOf(run.scenario, framework).flatMap(idsOf)) balance.set(id, (balance.get(id) ?? 0) - 1)
+  const apps = historyOf(original).workloads.filter(
+    (one) => one.framework === framework && one.kind !== 'job' && one.counts.at(-1)?.presence !== 'gone',
+  )
   return {
-    count: apps.reduce((sum, { wanted }) => sum + wanted, ids.length),
-    includes: (record) => uses.get(record.task) === 0 || appIds.has(appOfTask(record)),
+    count: apps.reduce((sum, { counts }) => sum + (counts.at(-1)?.wanted ?? 0), ids.length),
+    includes: (task) => balance.get(task.id) === 0 || apps.some(({ id }) => id === task.app),
   }
 }

@@ -1,8 +1,9 @@
 /** Conditions that must hold during a period of the run. */
+import { historyOf } from '#derive/history/history.ts'
 import type { GoalCondition, ItemVerdict } from '#model/lesson/goal.ts'
-import type { AppPoint } from '#model/trace/series.ts'
-import { appHistory, appOfTask, declineTimes, taskRecords } from './histories.ts'
-import { appTimeline, type JudgedRun } from './judgedRun.ts'
+import { RECORD } from '#model/trace/records.ts'
+import { appCounts } from './counts.ts'
+import type { JudgedRun } from './judgedRun.ts'
 import type { StateCondition } from './states.ts'
 
 type PeriodCondition = Exclude<GoalCondition, StateCondition>
@@ -13,13 +14,8 @@ const MINUTE_MS = 60_000
 const FAILED = ['TASK_FAILED', 'TASK_ERROR', 'TASK_LOST', 'TASK_DROPPED', 'TASK_GONE', 'TASK_UNREACHABLE']
 const KILLED = ['TASK_KILLED', 'TASK_GONE_BY_OPERATOR']
 
-function availableIn({ tasks, tasksOmitted, running, unhealthy }: AppPoint): number {
-  if (tasksOmitted > 0) return running - unhealthy
-  return tasks.filter(({ condition, healthy, lacks }) => condition === 'Running' && healthy !== false && !lacks).length
-}
-
 function available({ app, count, fromMs }: ConditionOf<'available'>, run: JudgedRun, untilMs: number): ItemVerdict {
-  const steps = appHistory(run, app, availableIn)
+  const steps = appCounts(run, app, ({ serving }) => serving)
   // Without a time, the period begins when the app first has that many instances.
   const start = fromMs ?? steps.find((step) => (step.count ?? 0) >= count)?.atMs ?? untilMs
   const inPeriod = steps.filter(({ atMs }, i) => atMs <= untilMs && (steps[i + 1]?.atMs ?? Infinity) > start)
@@ -30,11 +26,23 @@ function available({ app, count, fromMs }: ConditionOf<'available'>, run: Judged
 function noEnds(condition: ConditionOf<'noFailures' | 'noKills'>, run: JudgedRun, untilMs: number): ItemVerdict {
   const { kind, app, fromMs = 0 } = condition
   const states = kind === 'noKills' ? KILLED : FAILED
-  const end = taskRecords(run).find((record) => {
-    const isInPeriod = record.at >= fromMs && record.at <= untilMs
-    return isInPeriod && states.includes(record.state) && (app === undefined || appOfTask(record) === app)
-  })
-  return end ? { met: false, finding: { is: kind === 'noKills' ? 'killed' : 'failed', atMs: end.at } } : MET
+  const { trace } = run
+  // The first to know of an end counts: the master may be down, or cut off.
+  const atMs = historyOf(run)
+    .tasks.flatMap((task) => (app === undefined || task.app === app ? task.records : []))
+    .flatMap((i) => (states.includes(trace.text(trace.name[i] as number)) ? [trace.at[i] as number] : []))
+    .reduce((first, ms) => (ms >= fromMs ? Math.min(first, ms) : first), Infinity)
+  return atMs <= untilMs ? { met: false, finding: { is: kind === 'noKills' ? 'killed' : 'failed', atMs } } : MET
+}
+
+/** Times at which frameworks decline offers. */
+function declineTimes({ trace }: JudgedRun): readonly number[] {
+  const [name, master] = [trace.numberOf('DECLINE'), trace.numberOf('master')]
+  const times: number[] = []
+  for (let i = 0; name >= 0 && i < trace.count; i += 1)
+    if (trace.type[i] === RECORD.sent && trace.name[i] === name && trace.to[i] === master)
+      times.push(trace.at[i] as number)
+  return times
 }
 
 function declines({ count, fromMs = 0 }: ConditionOf<'declines'>, run: JudgedRun, untilMs: number): ItemVerdict {
@@ -48,6 +56,6 @@ function declines({ count, fromMs = 0 }: ConditionOf<'declines'>, run: JudgedRun
 export function judgePeriod(condition: PeriodCondition, run: JudgedRun, untilMs: number): ItemVerdict {
   if (condition.kind === 'declines') return declines(condition, run, untilMs)
   const { app } = condition
-  if (app !== undefined && !appTimeline(run, app)) return { met: false, finding: { is: 'missing', name: app } }
+  if (app !== undefined && !historyOf(run).workload(app)) return { met: false, finding: { is: 'missing', name: app } }
   return condition.kind === 'available' ? available(condition, run, untilMs) : noEnds(condition, run, untilMs)
 }

@@ -1,8 +1,8 @@
 /** Conditions that a run must reach and then keep. */
 import { assertNever } from '#base/assert.ts'
 import { type GoalCondition, HOLD_MS, type ItemVerdict, SETTLE_MS } from '#model/lesson/goal.ts'
-import { agentSeries, type AppPoint } from '#model/trace/series.ts'
-import { appHistory, type Step, taskHistory } from './histories.ts'
+import { agentSeries } from '#model/trace/series.ts'
+import { appCounts, type Step, taskCounts } from './counts.ts'
 import type { JudgedRun } from './judgedRun.ts'
 import { ownTasks } from './ownTasks.ts'
 
@@ -29,10 +29,10 @@ function measuredTasks(condition: StateCondition & { kind: 'tasks' }, run: Judge
   const { framework: name, count: wanted, exactly } = condition
   const holds = (count: number): boolean => (exactly ? count === wanted : count >= wanted)
   if (!run.scenario.frameworks.some(({ id }) => id === name)) return { name, steps: null, holds }
-  const all = taskHistory(run, ({ framework }) => framework === name)
+  const all = taskCounts(run, ({ framework }) => framework === name)
   const own = ownTasks(name, run, original)
   if (own.count < wanted) return { name, steps: all, holds }
-  const owned = taskHistory(run, (record) => record.framework === name && own.includes(record))
+  const owned = taskCounts(run, (task) => task.framework === name && own.includes(task))
   let k = 0
   const steps = all.map((step) => {
     while ((owned[k + 1]?.atMs ?? Infinity) <= step.atMs) k += 1
@@ -45,20 +45,19 @@ function measuredTasks(condition: StateCondition & { kind: 'tasks' }, run: Judge
 function measured(condition: StateCondition, run: JudgedRun, original: JudgedRun): Measured {
   switch (condition.kind) {
     case 'instances': {
-      const steps = appHistory(run, condition.app, ({ serving, running }) => serving ?? running)
+      const steps = appCounts(run, condition.app, ({ running }) => running)
       return { name: condition.app, steps, holds: (count) => count >= condition.count }
     }
     case 'deployed': {
       // A cancelled deployment leaves old instances behind.
-      const unfinished = ({ deployments, tasks }: AppPoint) =>
-        deployments.length + tasks.filter(({ leaves }) => leaves).length
-      return { name: condition.app, steps: appHistory(run, condition.app, unfinished), holds: (count) => count === 0 }
+      const steps = appCounts(run, condition.app, ({ deploying, old }) => Number(deploying) + old)
+      return { name: condition.app, steps, holds: (count) => count === 0 }
     }
     case 'tasks':
       return measuredTasks(condition, run, original)
     case 'drained': {
       const { agent: name } = condition
-      const steps = run.trace.series.has(agentSeries(name)) ? taskHistory(run, ({ agent }) => agent === name) : null
+      const steps = run.trace.series.has(agentSeries(name)) ? taskCounts(run, ({ agent }) => agent === name) : null
       return { name, steps, holds: (count) => count === 0 }
     }
     default:

@@ -4,8 +4,9 @@
  */
 import type { MeasureName } from '#model/sweep/measures.ts'
 import { lastAtMost } from '#base/search.ts'
+import { periodsBelowWanted } from '#derive/history/service.ts'
 import { type Matcher, ofType } from '#derive/search/matchers.ts'
-import type { Series, TraceStore } from '#model/trace/store.ts'
+import type { TraceStore } from '#model/trace/store.ts'
 
 export interface Measured {
   readonly value: number
@@ -48,39 +49,16 @@ function lost(trace: TraceStore, name: string | undefined): Measured {
   })
 }
 
-/** Longest virtual time in ms during which the app wanted more instances than were running. */
+/** Longest virtual time in ms during which the app wanted more instances than were running, healthy or not. */
 function waits(trace: TraceStore, app: string): Measured {
-  let best: Measured = { value: 0, ordinal: last(trace) }
-  for (const series of trace.series.values()) {
-    if (!series.name.startsWith('app/') || !series.name.endsWith(`/${app}`)) continue
-    const waited = longestWait(trace, series)
-    if (waited.value > best.value) best = waited
+  const periods = periodsBelowWanted(trace, app)
+  const longest = periods.reduce((best, one) => (one.ms > best.ms ? one : best), { ms: 0, ordinal: last(trace) })
+  // The first record after the moment at which any wait exceeded the bound.
+  const above = (bound: number): number => {
+    const first = periods.find(({ ms }) => ms > bound)
+    return first ? Math.min(last(trace), trace.ordinalAt(first.fromMs + bound) + 1) : longest.ordinal
   }
-  return best
-}
-
-function longestWait(trace: TraceStore, series: Series): Measured {
-  let best: Measured = { value: 0, ordinal: last(trace) }
-  let since: number | null = null
-  for (let k = 0; k <= series.ordinals.length; k += 1) {
-    const point =
-      k < series.ordinals.length ? (trace.pointBody(series, k) as { wanted: number; running: number }) : null
-    const at = point ? (series.ats[k] as number) : (trace.at[last(trace)] as number)
-    const short = point !== null && point.running < point.wanted
-    if (short && since === null) since = at
-    if (short || since === null) continue
-    const value = at - since
-    const from = since
-    const earlier = best
-    // The first record after the moment at which a wait exceeded the bound; an earlier, shorter wait may have done so.
-    const above = (bound: number): number =>
-      earlier.above && earlier.value > bound
-        ? earlier.above(bound)
-        : Math.min(last(trace), trace.ordinalAt(from + bound) + 1)
-    if (value > best.value) best = { value, ordinal: point ? (series.ordinals[k] as number) : last(trace), above }
-    since = null
-  }
-  return best
+  return { value: longest.ms, ordinal: longest.ordinal, above }
 }
 
 /** Maximum of a dominant share. */

@@ -215,7 +215,7 @@ const MOVES: Readonly<Record<string, readonly Move[]>> = {
     ['add an agent', 'instances:late', addAgent(40_001)],
     [
       'repair the link',
-      'instances:interrupted noAction:used',
+      'instances:late noAction:used',
       ...['master', 'marathon'].map((to) => act(40_001, 'healLink', { between: ['agent-1', to] })),
     ],
   ],

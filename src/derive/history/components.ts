@@ -1,4 +1,4 @@
-/** Writes the trouble of the master, the agents and the schedulers: as it is, and as the master sees it. */
+/** Writes the outages of the master, the agents and the schedulers: the actual state, and the master's view of it. */
 import { pushTo } from '#base/collections.ts'
 import { baseComponentOf } from '#model/roles.ts'
 import type { Growing, Log } from './log.ts'
@@ -35,6 +35,7 @@ interface ComponentEntry {
   /** A component that returns without its id gets another machine in the master, and the newest one counts. */
   readonly registrations: string[]
   view: View
+  isMarkedGone: boolean
 }
 
 const NO_STATES: readonly ComponentState[] = []
@@ -52,7 +53,7 @@ export class ComponentWriter {
     this.log = log
   }
 
-  /** Undefined for one without trouble so far. */
+  /** Undefined for a component that has had no outage so far. */
   component(id: string): Component | undefined {
     const component = this.data.get(id)?.component
     return component?.steps.length ? component : undefined
@@ -73,7 +74,7 @@ export class ComponentWriter {
     let entry = this.data.get(id)
     if (!entry) {
       const component = { id, kind, steps: [] }
-      const healthy = { down: undefined, cut: undefined, isInMaintenance: false, view: null }
+      const healthy = { down: undefined, cut: undefined, isInMaintenance: false, view: null, isMarkedGone: false }
       this.data.set(id, (entry = { component, processes: new Set(), registrations: [], ...healthy }))
     }
     return entry
@@ -98,6 +99,7 @@ export class ComponentWriter {
     }
     if (view === undefined || entry.registrations.at(-1) !== registration) return false
     entry.view = view
+    entry.isMarkedGone = state === 'gone'
     return this.settle(entry)
   }
 
@@ -135,7 +137,7 @@ export class ComponentWriter {
     else if (action.do === 'restartAgent' && before.window === null) add({ isDown: false })
   }
 
-  private settle({ component, down, cut, view, isInMaintenance }: ComponentEntry): boolean {
+  private settle({ component, down, cut, view, isInMaintenance, isMarkedGone }: ComponentEntry): boolean {
     const { log } = this
     const last = component.steps.at(-1)
     const states: ComponentState[] = []
@@ -145,7 +147,14 @@ export class ComponentWriter {
     if (isInMaintenance) states.push('maintenance')
     if (view === 'removed') states.push(view)
     if (states.join() === (last?.states.join() ?? '') && down === last?.down && cut === last?.cut) return false
-    const step = { ordinal: log.ordinal, atMs: log.atMs, states, ...(down && { down }), ...(cut && { cut }) }
+    const step = {
+      ordinal: log.ordinal,
+      atMs: log.atMs,
+      states,
+      ...(down && { down }),
+      ...(cut && { cut }),
+      ...(isMarkedGone && { isMarkedGone }),
+    }
     if (!last) log.components.push(component)
     component.steps.push(step)
     log.events.push({ kind: 'component', step, component })

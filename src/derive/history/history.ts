@@ -53,8 +53,9 @@ class HistoryReader extends Log implements History {
     this.trace = trace
     this.componentWriter = new ComponentWriter(this)
     this.taskWriter = new TaskWriter(this, this.componentWriter, {
- kindOf: (id) => this.frameworks.get(id) ?? 'external',
- idOf: (name) => this.frameworkWithName(name) })
+      kindOf: (id) => this.frameworks.get(id) ?? 'external',
+      idOf: (name) => this.frameworkWithName(name),
+    })
   }
 
   workload(id: string, framework?: string): Workload | undefined {

@@ -30,6 +30,12 @@ export class Links {
     return fromMaster ? 'fromMaster' : undefined
   }
 
+  /** Every direction that is cut at a record. */
+  waysCutAt(ordinal: number): readonly (readonly [from: string, to: string])[] {
+    const ways = [...this.changes.keys()].map((way) => way.split('\n') as [string, string])
+    return ways.filter(([from, to]) => this.cutsOf([from], [to], ordinal).length > 0)
+  }
+
   private cutsOf(senders: readonly string[], receivers: readonly string[], ordinal: number): readonly number[] {
     const ways = senders.flatMap((from) => receivers.map((to) => wayOf(from, to)))
     return ways.flatMap((way) => {

@@ -46,6 +46,14 @@ export function hasDied(step: TaskStep | undefined): boolean {
   return step?.discrepancy === 'dead' || (step?.state === 'ended' && step.discrepancy === null)
 }
 
+/** Whether the process of a task runs at a record, whoever knows it. */
+export function isProcessRunning({ steps }: Task, ordinal: number): boolean {
+  // A kill changes nothing by itself, and may be aimed at a task that never started.
+  const step = stepsUntil(steps, ordinal).findLast((one) => one.state !== 'stopping' || one.discrepancy !== null)
+  if (step?.discrepancy) return step.discrepancy !== 'dead'
+  return step?.state === 'checking' || step?.state === 'running' || step?.state === 'unhealthy'
+}
+
 function begunUntil<T>(list: readonly T[], first: (item: T) => Stamp | undefined, ordinal: number): readonly T[] {
   const hasBegun = (k: number): boolean => (first(list[k] as T) as Stamp).ordinal <= ordinal
   return list.slice(0, firstNot(0, list.length, hasBegun))

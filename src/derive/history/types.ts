@@ -168,6 +168,8 @@ export interface ComponentStep extends Stamp {
   readonly states: readonly ComponentState[]
   /** With `cutOff`: the direction in which messages are lost. */
   readonly cut?: 'both' | 'toMaster' | 'fromMaster'
+  /** With `removed`: an operator has marked the agent as gone, so that it cannot return. */
+  readonly isMarkedGone?: true
   /**
    * With `down`: `shutdown` is an orderly stop; `recovering`: a master that runs again, but does not lead yet;
    * `restarting`: a Marathon that exited because the leading master changed, and waits for its supervisor.
@@ -212,7 +214,7 @@ export interface History {
   readonly actions: readonly UserAction[]
   /** The allocator's runs. `orderAt` of `derive/drf` gives the order for each of their grants. */
   readonly allocations: readonly Stamp[]
-  readonly links: Pick<Links, 'cutAt' | 'directionAt'>
+  readonly links: Pick<Links, 'cutAt' | 'directionAt' | 'waysCutAt'>
   /** By agent. */
   readonly maintenance: ReadonlyMap<string, readonly MaintenanceStep[]>
   /** All steps, ascending by ordinal. */

@@ -90,14 +90,19 @@ function chapterOf(say: SayLogs, cases: LogChapter['cases'], index: number): Log
   const seen = task?.last
     ? say('title.state', { name, state: task.last })
     : say('title.step', { name, step: lastStep(one) })
+  const title = finding ? say('title.trouble', { name, trouble: troubleOf(say, finding) }) : seen
+  const remark = cases.length > 1 ? say('alike', { count: cases.length - 1 }) : ''
   return {
     id: `log-${index}`,
     kind: 'launch',
     first: index,
     fromMs: 0,
     toMs: 0,
-    title: finding ? say('title.trouble', { name, trouble: troubleOf(say, finding) }) : seen,
-    remark: cases.length > 1 ? say('alike', { count: cases.length - 1 }) : '',
+    label: title,
+    result: remark,
+    isResultTrouble: false,
+    title,
+    remark,
     subject: app,
     owner: app === null ? null : { framework: 'scheduler', app },
     outcome: null,

@@ -72,9 +72,13 @@ export interface Chapter {
   readonly fromMs: number
   /** The moment that its line describes: `explain` at this time agrees with `outcome` and `why`. */
   readonly toMs: number
-  /** Its line in the list: "/api runs: 2 on agent-2, 1 on agent-3". */
+  /** The page's line: what was done, "Submit /api", and what came of it, "running after 7.1 s". `result` may be empty. */
+  readonly label: string
+  readonly result: string
+  readonly isResultTrouble: boolean
+  /** The long form, for the command and for exports: "/api is running: 2 on agent-2, 1 on agent-3". */
   readonly title: string
-  /** A remark at the end of the line, or empty: "took 7.1 s, mostly pulling nginx". */
+  /** The end of the long form, or empty: "took 7.1 s, mostly pulling nginx". */
   readonly remark: string
   /** Id of the app, framework or agent, `master`, or null. */
   readonly subject: string | null

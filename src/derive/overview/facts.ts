@@ -80,9 +80,7 @@ export function newVersionOf(chapter: ChapterLog, ordinal: number): Version | un
 /** The tasks of a workload's newest version that run and have passed their checks, without surplus ones. */
 export function runningTasks(topic: Topic, ordinal: number): readonly Task[] {
   const newest = versionAt(topic, ordinal)?.number ?? 0
-  const all = topic.tasks.filter(
-    (task) => stepOf(task, ordinal)?.state === 'running' && task.version >= newest,
-  )
+  const all = topic.tasks.filter((task) => stepOf(task, ordinal)?.state === 'running' && task.version >= newest)
   const staying = all.filter((task) => isServing(stepOf(task, ordinal)))
   return isShort(topic, ordinal) ? all : staying
 }

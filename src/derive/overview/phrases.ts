@@ -47,9 +47,7 @@ export function ownerOf({ framework, id }: Topic): Owner {
 
 /** One task for each instance. */
 export function instancesOf(tasks: readonly Task[]): readonly Task[] {
-  return [
-    ...new Map(tasks.map((task) => [`${task.framework} ${task.instance} ${task.accepted}`, task])).values(),
-  ]
+  return [...new Map(tasks.map((task) => [`${task.framework} ${task.instance} ${task.accepted}`, task])).values()]
 }
 
 export class Phrases {
@@ -114,8 +112,8 @@ export class Phrases {
   tasks(tasks: readonly Task[], age: 'old' | 'new' | null = null): string {
     const counts = countBy(
       instancesOf(tasks),
-      ({ id, app }) => (age ? this.t(`age.${age}`, { name: app }) : app) ||
-        (tasks.length > 1 ? id.replace(/-\d+$/, '') : id),
+      ({ id, app }) =>
+        (age ? this.t(`age.${age}`, { name: app }) : app) || (tasks.length > 1 ? id.replace(/-\d+$/, '') : id),
     )
     const names = [...counts].map(([name, count]) =>
       count > 1

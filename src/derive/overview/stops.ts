@@ -119,8 +119,7 @@ export class Stops {
     const { count } = this.scan.trace
     const known = this.settled.get(chapter)
     if (known?.count === count) return known.at
-    const at =
-      this.refusedAt(chapter) ?? (chapter.topic ? this.workloadSettled(chapter) : this.actionSettled(chapter))
+    const at = this.refusedAt(chapter) ?? (chapter.topic ? this.workloadSettled(chapter) : this.actionSettled(chapter))
     const end = at ?? (this.scan.trace.typeOf(count - 1) === 'halted' ? count - 1 : null)
     this.settled.set(chapter, { count, at: end })
     return end

@@ -61,7 +61,7 @@ function workloadOf({ workload, parts }: Topic, { ordinal }: Moment): Workload |
 
 /** The obstacle that the list of apps names at a moment, however new it is. */
 export function presentObstacle(scan: Scan, topic: Topic, moment: Moment): Diagnosis | null {
-  const workload = workloadOf( topic, moment)
+  const workload = workloadOf(topic, moment)
   const found = workload && causeAt(momentAt(scan, moment), workload)
   return found?.why && isObstacle(found.why) ? found : null
 }
@@ -70,8 +70,7 @@ export function presentObstacle(scan: Scan, topic: Topic, moment: Moment): Diagn
 export function lastingWaits(scan: Scan, chapter: ChapterLog, moment: Moment): readonly ChapterWait[] {
   const { topic, first, diagnoseAfterMs } = chapter
   const startMs = scan.ms(first)
-  const workload =
-    topic && moment.at - startMs >= (diagnoseAfterMs ?? WAIT_MS) ? workloadOf( topic, moment) : undefined
+  const workload = topic && moment.at - startMs >= (diagnoseAfterMs ?? WAIT_MS) ? workloadOf(topic, moment) : undefined
   if (!workload) return []
   return lastingWaitsOf(momentAt(scan, moment), workload).flatMap(({ step, toMs, open, ...span }) => {
     const { why, seen } = step

@@ -1,11 +1,15 @@
 /**
- * Faults that have an effect at the cursor, and why the others have none, derived from the scenario and the earlier
- * actions. The kernel decides in the end; this check only spares the user actions without effect.
+ * Faults that have an effect at the cursor, and why the others have none, read from the history.
+ * The kernel decides in the end; this check only spares the user actions without effect.
  */
+import { historyOf } from '#derive/history/history.ts'
+import { stepsUntil } from '#derive/history/steps.ts'
+import type { ComponentState } from '#derive/history/types.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
 import { cutWaysOf } from '#model/actions/cutWays.ts'
 import { agentOf } from '#model/roles.ts'
 import type { ActionKeys } from '#model/actions/actions.ts'
-import type { Action, ActionName, Scenario } from '#model/scenario/types.ts'
+import type { ActionName, Scenario } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { addedAgents } from './scenarioFacts.ts'
@@ -15,7 +19,7 @@ export type ActionDraft = { [A in ActionName]: { readonly do: A } & ActionKeys[A
 
 export interface ClusterStatus {
   readonly scenario: Scenario
-  /** Components that were crashed by an action and not restarted. */
+  /** Components whose process does not run, and frameworks that the master has removed. */
   readonly down: ReadonlySet<string>
   readonly draining: ReadonlySet<string>
   readonly deactivated: ReadonlySet<string>
@@ -33,82 +37,38 @@ function bothWays([a, b]: readonly [string, string]): readonly string[] {
   return [wayKey([a, b]), wayKey([b, a])]
 }
 
-interface Sets {
-  readonly down: Set<string>
-  readonly draining: Set<string>
-  readonly deactivated: Set<string>
-  readonly gone: Set<string>
-  readonly cut: Set<string>
-}
-
-function applyAgent(action: Action, { down, draining, deactivated, gone }: Sets): void {
-  switch (action.do) {
-    case 'crashAgent':
-    case 'unregisterAgent':
-      down.add(action.agent)
-      break
-    case 'restartAgent':
-      down.delete(action.agent)
-      break
-    case 'drainAgent':
-      draining.add(action.agent)
-      deactivated.add(action.agent)
-      if (action.markGone) gone.add(action.agent)
-      break
-    case 'deactivateAgent':
-      deactivated.add(action.agent)
-      break
-    case 'reactivateAgent':
-      deactivated.delete(action.agent)
-      draining.delete(action.agent)
-      break
-    case 'markAgentGone':
-      gone.add(action.agent)
-      break
-    default:
+/** State of the cluster at the end of the cursor's millisecond, where a new action would be inserted. */
+export function clusterStatusAt(moment: TraceMoment): ClusterStatus {
+  const { trace, scenario, at } = moment
+  const ordinal = Math.max(moment.ordinal, trace.ordinalAt(at))
+  const { components, links } = historyOf(moment)
+  const sets = {
+    down: new Set<string>(),
+    draining: new Set<string>(),
+    deactivated: new Set<string>(),
+    gone: new Set<string>(),
   }
-}
-
-function applyOther(action: Action, { down, cut }: Sets): void {
-  switch (action.do) {
-    case 'crashScheduler':
-    case 'teardown':
-      down.add(action.framework)
-      break
-    case 'restartScheduler':
-      down.delete(action.framework)
-      break
-    case 'crashMaster':
-      down.add('master')
-      break
-    case 'restartMaster':
-      down.delete('master')
-      break
-    case 'healLink':
-      for (const way of bothWays(action.between)) cut.delete(way)
-      break
-    default:
-      for (const way of cutWaysOf(action)) cut.add(wayKey(way))
-  }
-}
-
-/** State of the cluster at a virtual time, as far as the actions before it determine it. */
-export function clusterStatusAt(scenario: Scenario, at: number): ClusterStatus {
-  const sets: Sets = { down: new Set(), draining: new Set(), deactivated: new Set(), gone: new Set(), cut: new Set() }
-  for (const action of scenario.actions) {
-    if (action.atMs > at) break
-    applyAgent(action, sets)
-    applyOther(action, sets)
+  const isAway = (state: ComponentState): boolean => state === 'disconnected' || state === 'unreachable'
+  for (const { id, kind, steps: all } of components) {
+    const steps = stepsUntil(all, ordinal)
+    const { states = [], down, isMarkedGone } = steps.at(-1) ?? {}
+    if (down !== undefined && down !== 'recovering') sets.down.add(id)
+    if (kind === 'scheduler' && states.includes('removed')) sets.down.add(id)
+    if (isMarkedGone) sets.gone.add(id)
+    // An operator's order outlasts the time in which the agent is away.
+    const ordered = steps.findLast((step) => !step.states.some(isAway))?.states ?? []
+    if (ordered.includes('draining')) sets.draining.add(id)
+    if (ordered.includes('draining') || ordered.includes('deactivated')) sets.deactivated.add(id)
   }
   const agents = [...scenario.agents.map(({ id }) => id), ...addedAgents(scenario, at)]
-  return { scenario, agents, ...sets }
+  return { scenario, agents, ...sets, cut: new Set(links.waysCutAt(ordinal).map(wayKey)) }
 }
 
 export type Refusal = 'isUp' | 'isDown' | 'isGone' | 'isCut' | 'isWhole' | 'isDraining' | 'isInactive' | 'isActive'
 
-function agentRefusal(draft: ActionDraft, standing: ClusterStatus): Refusal | null {
+function agentRefusal(draft: ActionDraft, status: ClusterStatus): Refusal | null {
   if (!('agent' in draft) || typeof draft.agent !== 'string') return null
-  const { down, gone, draining, deactivated } = standing
+  const { down, gone, draining, deactivated } = status
   const { agent } = draft
   if (gone.has(agent) && draft.do !== 'restartAgent') return 'isGone'
   if (draft.do === 'restartAgent') return down.has(agent) ? null : 'isUp'
@@ -120,8 +80,8 @@ function agentRefusal(draft: ActionDraft, standing: ClusterStatus): Refusal | nu
 }
 
 /** Reason why an action would have no effect now, or null. */
-export function refusalOf(draft: ActionDraft, standing: ClusterStatus): Refusal | null {
-  const { down, cut } = standing
+export function refusalOf(draft: ActionDraft, status: ClusterStatus): Refusal | null {
+  const { down, cut } = status
   switch (draft.do) {
     case 'crashMaster':
       return down.has('master') ? 'isDown' : null
@@ -136,7 +96,7 @@ export function refusalOf(draft: ActionDraft, standing: ClusterStatus): Refusal 
     default: {
       const ways = cutWaysOf(draft)
       const isCut = ways.length > 0 && ways.every((way) => cut.has(wayKey(way)))
-      return isCut ? 'isCut' : agentRefusal(draft, standing)
+      return isCut ? 'isCut' : agentRefusal(draft, status)
     }
   }
 }

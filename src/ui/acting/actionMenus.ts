@@ -29,7 +29,7 @@ type MenuItemFactory = (draft: ActionDraft) => MenuAction
 /** The cluster at the cursor; `of` makes the entry of an action. */
 function menuMaker(app: App, words: Words): ClusterStatus & { readonly of: MenuItemFactory } {
   const session = app.store.getState()
-  const status = clusterStatusAt(currentBranch(session).scenario, session.cursor.at)
+  const status = clusterStatusAt({ ...currentBranch(session), ...session.cursor })
   const of: MenuItemFactory = (draft) => {
     const refusal = refusalOf(draft, status)
     return { ...actionEntry(app, words, draft), refused: refusal && words.t(`refusal.${refusal}`) }

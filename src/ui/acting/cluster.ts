@@ -34,7 +34,7 @@ export function clusterAt(moment: TraceMoment): Cluster {
   const { trace, scenario, ordinal, at } = moment
   const isConnected = (id: string) => stateOf(moment, `master/framework:${id}`).state?.startsWith('connected')
   return {
-    ...clusterStatusAt(scenario, at),
+    ...clusterStatusAt(moment),
     at,
     apps: existingApps(trace, ordinal),
     tasks: tasksAt(trace, ordinal, MAX_LISTED).filter(({ state }) => !isTerminal(state)),

@@ -55,7 +55,7 @@ export function launchGroups(app: App, words: Words): readonly MenuGroup[] {
     .filter(({ framework }) => isMarathon(framework))
     .slice(0, MAX_TARGETS)
     .map(({ point }) => target(point.id, { app: point.id }, point.app ?? {}))
-  const agents = clusterStatusAt(scenario, session.cursor.at)
+  const agents = clusterStatusAt({ trace, scenario, ...session.cursor })
     .agents.slice(0, MAX_TARGETS)
     .map((agent) => target(agent, { agent }, null))
   return [

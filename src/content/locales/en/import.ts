@@ -106,7 +106,7 @@ export default {
   'plan.ends': 'Exits soon after each start, and Marathon keeps restarting it',
   'plan.starts': 'Starting, {running} of {wanted} running',
   'plan.stuck': 'Not finished after a minute: {running} of {wanted} running',
-  'plan.upgraded': 'Upgraded in {seconds} s, with {least} to {most} instances running.',
+  'plan.upgraded': 'Upgraded in {seconds} s, with {least} to {most} instances serving.',
   'plan.upgrades': 'Upgrading: {fresh} of {wanted} instances are new.',
   'plan.upgradeStuck': 'The upgrade is stuck: {fresh} of {wanted} instances are new.',
   'plan.soon': 'Not submitted yet',

@@ -86,7 +86,7 @@ export default {
   'plan.ends': '每次启动后很快退出，Marathon 不断重启它',
   'plan.starts': '正在启动，{running}/{wanted} 个运行中',
   'plan.stuck': '一分钟后仍未完成：{running}/{wanted} 个运行中',
-  'plan.upgraded': '升级用了 {seconds} 秒，期间有 {least} 至 {most} 个实例在运行。',
+  'plan.upgraded': '升级用了 {seconds} 秒，期间有 {least} 至 {most} 个实例在提供服务。',
   'plan.upgrades': '正在升级：{wanted} 个实例中有 {fresh} 个是新的。',
   'plan.upgradeStuck': '升级卡住了：{wanted} 个实例中有 {fresh} 个是新的。',
   'plan.soon': '尚未提交',

@@ -109,6 +109,15 @@ export class Lines {
       get toMs() {
         return Math.max(fromMs, line().toMs ?? fromMs)
       },
+      get label() {
+        return line().title
+      },
+      get result() {
+        return line().remark ?? ''
+      },
+      get isResultTrouble() {
+        return line().isTrouble ?? false
+      },
       get title() {
         return line().title
       },

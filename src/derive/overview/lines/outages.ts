@@ -112,7 +112,7 @@ function doubledText({ phrases, scan }: Context, topic: Topic, back: number): st
   if (!counts || counts.old > 0 || lost.length === 0 || count <= counts.wanted || counts.wanted === 0) return null
   const isSame = ({ serving, wanted }: typeof counts): boolean => serving === counts.serving && wanted === counts.wanted
   const steps = stepsUntil(topic.workload?.counts ?? [], back)
-  const since = (steps[steps.findLastIndex((step) => !isSame(step)) + 1] as Stamp)
+  const since = steps[steps.findLastIndex((step) => !isSame(step)) + 1] as Stamp
   const time = phrases.time(scan.ms(back) - since.atMs)
   return phrases.t('tell.doubled', { time, name: phrases.name(topic), count, wanted: counts.wanted })
 }

@@ -1,6 +1,6 @@
 /** Old and new versions of an app in words: what changed, how far the replacement is, and what served meanwhile. */
 import { shortResource } from '#model/shortages.ts'
-import { countUntil, stepsUntil } from '../../history/steps.ts'
+import { countsDuring, servingOf } from '../../history/service.ts'
 import type { Task, Version } from '../../history/types.ts'
 import { pendingWorkloadOf } from '../../why/explain.ts'
 import { type Context, momentAt, subjectOf } from '../context.ts'
@@ -33,9 +33,7 @@ function versionsText({ phrases }: Context, tasks: readonly Task[]) {
 
 /** The tasks of older versions that serve, and that the master can reach. */
 function oldServing({ topic, cursor }: WorkloadContext): readonly Task[] {
-  return oldTasks(topic, cursor).filter(
-    (task) => isServing(stepOf(task, cursor)) && !stepOf(task, cursor)?.discrepancy,
-  )
+  return oldTasks(topic, cursor).filter((task) => isServing(stepOf(task, cursor)) && !stepOf(task, cursor)?.discrepancy)
 }
 
 /** The tasks of older versions that had not ended when the chapter's request was made. */
@@ -92,9 +90,8 @@ export function roomText({ phrases, topic, cursor, counts, found }: WorkloadCont
 
 /** How many instances served during a replacement, if any did before it. */
 function serviceText({ phrases, topic, chapter, moment }: WorkloadContext): string | false {
-  const all = stepsUntil(topic.workload?.counts ?? [], moment.ordinal)
-  const during = all.slice(Math.max(0, countUntil(all, rootOf(chapter).first) - 1))
-  const served = during.map(({ serving, unconfirmed }) => serving - unconfirmed)
+  const during = topic.workload ? countsDuring(topic.workload, rootOf(chapter).first, moment.ordinal) : []
+  const served = during.map(servingOf)
   const name = phrases.name(topic)
   if (!served[0]) return false
   const count = served.reduce((least, one) => Math.min(least, one))

@@ -192,9 +192,7 @@ function launching(own: WorkloadContext): Parts {
   const key = launchKey(own)
   const obstacle = key === 'line.awaitsOffer' ? presentObstacle(scan, topic, moment) : null
   const statement = (name: string): string =>
-    obstacle
-      ? phrases.t('line.waiting', { name, why: shortWhy(phrases, obstacle, topic) })
-      : phrases.t(key, { name })
+    obstacle ? phrases.t('line.waiting', { name, why: shortWhy(phrases, obstacle, topic) }) : phrases.t(key, { name })
   const sentences = () => {
     const tasks = runningTasks(topic, cursor)
     const part = tasks.length > 0 && phrases.t('tell.sofar', { places: phrases.places(tasks) })

@@ -86,8 +86,7 @@ function wants(context: RowContext): Draft {
   const { phrases, chapter, scan, cursor, first } = context
   const topic = chapter.topic as Topic
   const scheduler = phrases.framework(topic.framework)
-  const count =
-    countsAt(topic, Math.min(cursor, scan.trace.ordinalAt(scan.ms(first.at))))?.wanted ?? 1
+  const count = countsAt(topic, Math.min(cursor, scan.trace.ordinalAt(scan.ms(first.at))))?.wanted ?? 1
   const what = askedText(context, chapter) ?? `${topic.id} × ${count}`
   const label = phrases.t('row.wants', { scheduler, what })
   return { label, caption: phrases.caption(label, phrases.t('tell.wants')), lane: `framework:${topic.framework}` }

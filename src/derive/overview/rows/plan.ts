@@ -128,7 +128,9 @@ function failedAgain(scan: Scan, chapter: ChapterLog, cursor: number): readonly 
   return failureRounds(chapter, cursor, MAX_ATTEMPTS)
     .slice(1)
     .map(({ at, task }) => {
-      const update = scan.logOf(task).statuses.find(({ state, messages }) => isTerminal(state) && (messages[0] as number) <= at)
+      const update = scan
+        .logOf(task)
+        .statuses.find(({ state, messages }) => isTerminal(state) && (messages[0] as number) <= at)
       return { at, kind: 'failedAgain', task, messages: update?.messages ?? NO_MESSAGES, isSkippedByNext: false }
     })
 }

@@ -89,8 +89,7 @@ function repeatOf(context: Context, chapter: ChapterLog, plan: Plan, plans: read
 function ownerOfRow({ chapter, tasks, first, plan }: RowContext): Owner | null {
   const [task] = tasks
   if (task) return { framework: task.framework, app: (tasks.every(({ app }) => app === task.app) && task.app) || null }
-  if (chapter.topic)
-    return isKind(plan.kind, 'offer', 'decline', 'round', 'timeout') ? null : ownerOf(chapter.topic)
+  if (chapter.topic) return isKind(plan.kind, 'offer', 'decline', 'round', 'timeout') ? null : ownerOf(chapter.topic)
   return first.round && first.round.allocation >= 0 ? { framework: first.round.framework, app: null } : null
 }
 

@@ -35,7 +35,10 @@ export function grantsOf({ scan }: Context, round: Round): readonly number[] {
 export function orderFor({ scan }: Context, allocation: number, grant: number): GrantOrder | null {
   const order = orderAt(scan.trace, allocation, grant)
   if (!order) return order
-  return { ...order, entries: order.entries.map((place) => ({ ...place, framework: scan.history.frameworkWithName(place.framework) })) }
+  return {
+    ...order,
+    entries: order.entries.map((place) => ({ ...place, framework: scan.history.frameworkWithName(place.framework) })),
+  }
 }
 
 export function orderOf(context: Context, round: Round): GrantOrder | null {

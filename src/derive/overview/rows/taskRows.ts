@@ -154,7 +154,8 @@ function status(context: RowContext): Draft {
   const hint = phrases.optional(`tell.${state}`, places) || (isTerminal(state) && phrases.t('tell.ended'))
   const caption = phrases.caption(withCause(headline), quoted(context, reportOf(context, update)), hint)
   // The row of the kill has told the reason of a planned stop.
-  const label = isTrouble || (context.scan.logOf(first.task as Task).kill?.[0] ?? Infinity) > first.at ? withCause(brief) : brief
+  const label =
+    isTrouble || (context.scan.logOf(first.task as Task).kill?.[0] ?? Infinity) > first.at ? withCause(brief) : brief
   return { label, shortLabel: cause === '' || !isTrouble ? brief : cause, caption, isTrouble }
 }
 

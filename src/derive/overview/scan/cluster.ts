@@ -153,7 +153,7 @@ const inverseOffer: Handler = (scan, i) => {
 const subscribe: Handler = (scan, i) => {
   if (scan.to(i) !== 'master') return
   const framework = baseComponentOf(scan.from(i))
-  
+
   note(scan, joined(scan, i, `framework:${framework}`), i, 'subscribe', framework)
 }
 

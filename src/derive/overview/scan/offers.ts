@@ -41,7 +41,9 @@ export function demandAt({ trace, scenario, frameworks }: Scan, topic: Topic, or
   const spec = frameworks.get(framework)
   if (spec?.kind === 'marathon') return demandOfApp(appAt(trace, framework, id, ordinal)?.point.app, spec.flags)
   const launched = new Set(tasks.filter(({ accepted }) => accepted <= ordinal).map((task) => task.id))
-  const next = parts.map((part) => part.spec).find(({ id: name, count }) => !launched.has(count === null ? name : `${name}-${count - 1}`))
+  const next = parts
+    .map((part) => part.spec)
+    .find(({ id: name, count }) => !launched.has(count === null ? name : `${name}-${count - 1}`))
   return next ? demandOfTask(next, next.count ?? 1) : null
 }
 

@@ -99,7 +99,7 @@ export class Progress {
     const moment = { ordinal: i, at: scan.ms(i) }
     for (const topic of scan.touched) {
       if (!topic.chapter || endOf(topic.chapter)) continue
-      
+
       this.underWay.add(topic)
       if (!this.finish(topic, i, moment)) this.awaitPoint(topic, i)
     }
@@ -187,7 +187,9 @@ export class Progress {
       const isOver = left.length > 0 ? left.every((state) => state === 'unreachable') : counts.presence !== 'deleted'
       return isOver || isLast ? 'stopped' : null
     }
-    const awaitsEffect = topic.tasks.some((task) => scan.logOf(task).target === chapter && isServing(stepOf(task, ordinal)))
+    const awaitsEffect = topic.tasks.some(
+      (task) => scan.logOf(task).target === chapter && isServing(stepOf(task, ordinal)),
+    )
     const isDestroyed = chapter.action?.do === 'destroyApp' || chapter.action?.do === 'stopProcess'
     if ((counts.running > counts.wanted || isDestroyed || (awaitsEffect && chapter.losses.length === 0)) && !isLast)
       return null
@@ -207,8 +209,7 @@ export class Progress {
     if (!this.loops.delete(chapter) && !chapter.wait) return scan.setEnd(chapter, i, { ...now, state: 'running' })
     // Only time shows that a crash loop is over; the app has run since its last launch.
     const lastFailure = chapter.failures.at(-1)?.at
-    const since =
-      lastFailure === undefined ? null : servingSince(scan.trace, seriesOf(scan, topic), now.ordinal, 'all')
+    const since = lastFailure === undefined ? null : servingSince(scan.trace, seriesOf(scan, topic), now.ordinal, 'all')
     const isSince = since !== null && since > (lastFailure as number) && !isExplainedAsWaiting(scan, topic, since)
     const moment = isSince ? { ordinal: since, at: scan.ms(since) } : now
     const launch = lastFailure === undefined ? null : lastLaunchBegin(chapter, lastFailure)

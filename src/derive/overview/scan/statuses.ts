@@ -61,7 +61,7 @@ export class StatusScan {
     if (step < 12) this.underWay.set(i, [task, status])
     status.messages.push(i)
     status.step = step
-    if (step === 11) this.scan.logOf(task).reportedState =  status.state
+    if (step === 11) this.scan.logOf(task).reportedState = status.state
     for (const chapter of status.chapters) this.scan.mark(chapter, i)
   }
 
@@ -110,7 +110,7 @@ export class StatusScan {
     for (const task of addressedTasks(scan, i)) {
       const log = scan.logOf(task)
       if (scan.to(i) !== 'master') {
- this.passOn(log.kill, i)
+        this.passOn(log.kill, i)
         continue
       }
       const messages = [i]

@@ -7,7 +7,7 @@ import { causeIn, isServing, versionAt } from '../facts.ts'
 import { proofMs } from '../waits.ts'
 import { isKind } from './eventKinds.ts'
 import { faultOf } from './faults.ts'
-import { endOf, type Scan,  WAIT_MS } from './scan.ts'
+import { endOf, type Scan, WAIT_MS } from './scan.ts'
 import { addNews } from './statuses.ts'
 
 import type { ChapterLog } from './types.ts'
@@ -95,7 +95,7 @@ export function scanTaskStep(scan: Scan, task: Task, step: TaskStep): void {
   const before = task.steps[task.steps.lastIndexOf(step) - 1]
   const cause = causeIn(step)
   const endsNow = step.state === 'ended' && before?.state !== 'ended'
-  
+
   if (step.discrepancy !== (before?.discrepancy ?? null)) scanFact(scan, task, step, before)
   const isDone = step.state === 'ended' && cause === 'finished' && step.end.planned
   const isRequested = REQUESTED.has(cause) && target === null

@@ -1,7 +1,8 @@
 /** Outcome of imported apps, one line each: where it runs, why it waits, or why it is refused. */
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
-import { type Upgrade, upgradeOf } from '#derive/panels/upgrade.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { type Upgrade, upgradeOf } from '#derive/history/service.ts'
 import type { AppPoint } from '#model/trace/series.ts'
 import { planned, type RefusedApp } from '#store/links/planned.ts'
 import { openDialog } from '#store/session/openPanels.ts'
@@ -123,11 +124,11 @@ export function Plan(): ReactNode {
   const { t, maybe } = useWords(IMPORT_TEXTS)
   const { apps, refused, unknownFiles, changed, changedAtMs, elsewhere } = useStore(planned)
   useBranch((branch) => branch.revision)
-  const { trace, document } = currentBranch(store.getState())
+  const { trace, scenario, document } = currentBranch(store.getState())
   const upgrades = new Map(
-    appsAt(trace, trace.count - 1)
-      .filter(({ point }) => changed.has(point.id))
-      .map(({ framework, point: { id } }) => [id, upgradeOf(trace, framework, id, changedAtMs)]),
+    historyOf({ trace, scenario })
+      .workloads.filter(({ id }) => changed.has(id))
+      .map((app) => [app.id, upgradeOf(app, changedAtMs)]),
   )
   const last = document.actions?.at(-1)?.atMs ?? 0
   const ends = [...upgrades.values()].map((upgrade) =>

@@ -11,7 +11,7 @@ import { useWords } from '../../../widgets/context.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
 import { AppRow, type AppRowProps } from './AppRow.tsx'
 import styles from './apps.module.css'
-import { appStateAt, STATUSES, statusOf } from './appState.ts'
+import { appStateAt, STATUSES, statusOf } from '#derive/history/appState.ts'
 import { causeText } from './causeText.ts'
 import { Frameworks } from './Frameworks.tsx'
 

@@ -15,7 +15,7 @@ import { frameworkName } from '../../../widgets/names.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
 import { FrameworkControls } from '../drf/FrameworkControls.tsx'
 import styles from './apps.module.css'
-import { type AppStatus, schedulerTrouble } from './appState.ts'
+import { type AppStatus, schedulerTrouble } from '#derive/history/appState.ts'
 import { causeText } from './causeText.ts'
 import { OwnerRow, WhyButton } from './OwnerRow.tsx'
 

@@ -7,7 +7,7 @@ import { useApp, useWords } from '../../../widgets/context.ts'
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
 import { breakable } from './appName.ts'
 import styles from './apps.module.css'
-import type { AppStatus } from './appState.ts'
+import type { AppStatus } from '#derive/history/appState.ts'
 
 /** Dashed ring if it waits, triangle if in trouble, disc if it runs, ring if it starts or is stopped. */
 function Mark({ standing }: { readonly standing: AppStatus }): ReactNode {

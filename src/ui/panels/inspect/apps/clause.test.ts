@@ -5,7 +5,7 @@ import { appsAt } from '#derive/trace/seriesIndex.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { expect, it } from 'vitest'
-import { appStateAt, statusOf } from './appState.ts'
+import { appStateAt, statusOf } from '#derive/history/appState.ts'
 import { causeText } from './causeText.ts'
 import { clauseOf } from './clause.ts'
 

@@ -1,7 +1,7 @@
 /** The status of an app in one line: “2 of 3 running”, then what is the matter with the others. */
 import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import type { Words } from '#content/locales/words.ts'
-import { type AppState, countIn, type LiveTask } from './appState.ts'
+import { type AppState, countIn, type LiveTask } from '#derive/history/appState.ts'
 
 interface Names {
   /** Display name of the app's framework. */

@@ -55,7 +55,7 @@ function Head({ title, isSelected }: { readonly title: string; readonly isSelect
 function AgentActions({ moment, agent }: { readonly moment: TraceMoment; readonly agent: string }): ReactNode {
   const app = useApp()
   const { words } = useStyle()
-  const standing = clusterStatusAt(moment.scenario, moment.at)
+  const standing = clusterStatusAt(moment)
   const between = ['master', agent] as const
   const drafts = [
     { do: 'drainAgent', agent },

@@ -1,7 +1,8 @@
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
-import { upgradeOf } from './upgrade.ts'
+import { historyOf } from './history.ts'
+import { upgradeOf } from './service.ts'
 
 const WEB = { id: '/web', cmd: 'sleep 9999', cpus: 1, mem: 64, instances: 3, portDefinitions: [] }
 
@@ -18,7 +19,7 @@ function runWith(change: object, upgradeStrategy: object, cpus = 4, atMs = 20_00
     untilMs: 120_000,
   })
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.error))
-  return upgradeOf(simulate(parsed.value).trace, 'marathon', '/web', atMs)
+  return upgradeOf(historyOf({ trace: simulate(parsed.value).trace, scenario: parsed.value }).workload('/web'), atMs)
 }
 
 describe('a rolling upgrade', () => {
@@ -35,11 +36,5 @@ describe('a rolling upgrade', () => {
 
   it('is null if Marathon refused the change because of another deployment', () => {
     expect(runWith({ mem: 128 }, { minimumHealthCapacity: 1, maximumOverCapacity: 1 }, 4, 3050)).toBe(null)
-  })
-
-  it('is null for an app that never existed', () => {
-    const parsed = parseScenario({ version: 1, agents: [], frameworks: [], untilMs: 100 })
-    if (!parsed.ok) throw new Error('not a scenario')
-    expect(upgradeOf(simulate(parsed.value).trace, 'marathon', '/web', 0)).toBe(null)
   })
 })

@@ -1,10 +1,10 @@
-/** What the list says about a workload at the cursor, read from the history. */
-import { historyOf } from '#derive/history/history.ts'
-import { stepAt } from '#derive/history/steps.ts'
-import type { Counts, LiveStep, Workload } from '#derive/history/types.ts'
-import type { AppAt } from '#derive/trace/seriesIndex.ts'
-import { isLooping } from '#derive/why/failures.ts'
-import type { TraceMoment } from '#derive/trace/moment.ts'
+/** The status of an app at the cursor, as lists and cards show it. */
+import { historyOf } from './history.ts'
+import { stepAt } from './steps.ts'
+import type { Counts, LiveStep, Workload } from './types.ts'
+import type { AppAt } from '../trace/seriesIndex.ts'
+import { isLooping } from '../why/failures.ts'
+import type { TraceMoment } from '../trace/moment.ts'
 
 /** Order of the list: waiting apps, apps in trouble, all others. */
 export const STATUSES = ['waits', 'sick', 'starts', 'runs', 'stopped'] as const

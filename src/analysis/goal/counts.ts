@@ -1,0 +1,35 @@
+/** Counts over time, read from the history of a run. */
+import { historyOf } from '#derive/history/history.ts'
+import { isProcessRunning } from '#derive/history/steps.ts'
+import type { Counts, Task } from '#derive/history/types.ts'
+import type { JudgedRun } from './judgedRun.ts'
+
+/** A count from a time on; null while the app does not exist. */
+export interface Step {
+  readonly atMs: number
+  readonly count: number | null
+}
+
+/** Keeps the last step of each millisecond: values in between are never seen. */
+function settled(steps: readonly Step[]): readonly Step[] {
+  return steps.filter((step, i) => steps[i + 1]?.atMs !== step.atMs)
+}
+
+export function appCounts(run: JudgedRun, app: string, count: (counts: Counts) => number): readonly Step[] {
+  const { counts = [] } = historyOf(run).workload(app) ?? {}
+  const steps = counts.map((step) => ({ atMs: step.atMs, count: step.presence === 'gone' ? null : count(step) }))
+  return settled([{ atMs: 0, count: null }, ...steps])
+}
+
+/** Number of tasks whose processes run, also behind a partition. */
+export function taskCounts(run: JudgedRun, isCounted: (task: Task) => boolean): readonly Step[] {
+  const running = new Set<Task>()
+  const steps: Step[] = [{ atMs: 0, count: 0 }]
+  for (const event of historyOf(run).events) {
+    if (event.kind !== 'task' || !isCounted(event.task)) continue
+    if (isProcessRunning(event.task, event.step.ordinal)) running.add(event.task)
+    else running.delete(event.task)
+    steps.push({ atMs: event.step.atMs, count: running.size })
+  }
+  return settled(steps)
+}
