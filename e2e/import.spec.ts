@@ -89,5 +89,5 @@ test('the updated document of a running app shows the effects of its rolling upg
   await page.evaluate(() => window.mesoscope.goto(1100))
   await drop(page, { 'web.json': JSON.stringify({ ...web, mem: 128 }) })
   const row = mesoscope.dialog.getByRole('listitem').filter({ hasText: '/web' })
-  await expect(row).toContainText(/Upgraded in \d+ s, with 3 to [56] instances running\. Running on private/)
+  await expect(row).toContainText(/Upgraded in \d+ s, with 3 to [56] instances serving\. Running on private/)
 })
