@@ -22,7 +22,8 @@ export type Figure = (typeof FIGURES)[number]
 export type Follow =
   | { readonly kind: 'all' }
   | { readonly kind: 'app'; readonly owner: Owner }
-  | { readonly kind: 'instance'; readonly id: string }
+  /** With `chapter`, the page has chosen the instance, for that chapter only. */
+  | { readonly kind: 'instance'; readonly id: string; readonly chapter?: string }
 
 export interface ViewOptions {
   readonly figure: Figure

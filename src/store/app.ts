@@ -81,16 +81,16 @@ export function makeApp(world: AppWorld): App {
   const writer: SessionWriter = new SessionWriter(store, () => client)
   const client: SimClient = new SimClient(world.makeWorker, makeHandlers(writer))
   const intents = makeIntents(writer)
-  const playback = new Playback(store, intents)
   const persistence = makePersistence(writer, panels, world)
   const openLesson: Opener['openLesson'] = (link, settled) => {
     if (link.lesson ?? link.briefing ?? panels.getState().lesson)
       void import('./links/lessonLink.ts').then((it) => it.playLinkedLesson(app, link, settled))
   }
   const opener: Opener = { writer, intents, storage: world.storage, persistence, openLesson }
-  const page = makePage(opener, playback)
   const system = world.window.matchMedia('(prefers-reduced-motion: reduce)')
   const reducedMotion = (): boolean => store.getState().settings.reducedMotion ?? system.matches
+  const playback = new Playback({ store, intents, opener, reducedMotion })
+  const page = makePage(opener, playback)
   const [highlight, { makeWorker }] = [makeHighlight(store), world]
   const app = { store, panels, highlight, intents, playback, client, opener, page, makeWorker, reducedMotion }
   return app

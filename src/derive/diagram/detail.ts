@@ -107,7 +107,8 @@ function stopAt(list: RowList, row: number, { chapter }: Section, end: number): 
   const first = list.events.at(list.starts.at(row))
   if (first >= end || kind === ROW.pause || kind === ROW.heading) return null
   if (kind === ROW.fold && row === list.starts.length - 1 && end === Infinity) return null
-  return { ordinal: list.stopOf(row, end), chapter: chapter.id, row: rowId(first) }
+  const step = kind === ROW.events ? list.run.trace.stepOf(first) : 0
+  return { ordinal: list.stopOf(row, end), chapter: chapter.id, row: rowId(first), step }
 }
 
 export function nextDetailStop(sections: Sections, cursor: number): Stop | null {

@@ -6,18 +6,20 @@ import type { TraceStore } from '#model/trace/store.ts'
 import type { Overview } from '../overview/chapter.ts'
 import { chapterStarts, overviewOf, overviewStops } from '../overview/overview.ts'
 import type { Formats } from '../text/whyText.ts'
-import type { ViewOptions } from '../view.ts'
+import type { Follow, ViewOptions } from '../view.ts'
 import { detailBody, nextDetailStop, previousDetailStop } from './detail.ts'
 import { eventOf } from './effects.ts'
 import { overviewBody } from './overviewBody.ts'
+import type { RowList } from './rowList.ts'
 import { runIndex } from './runIndex.ts'
 import { Sections } from './sections.ts'
+import { instancesAt } from './subjects.ts'
 import type { DiagramBody, DiagramModel, DiagramStops } from './types.ts'
 
 /** Number of the newest chapters in which the Overview's row of a record is searched. */
 const MAX_SEARCHED = 30
 
-export function sectionsOf(trace: TraceStore, scenario: Scenario, view: ViewOptions): Sections {
+function sectionsOf(trace: TraceStore, scenario: Scenario, view: ViewOptions): Sections {
   return new Sections(runIndex(trace, scenario), view, chapterStarts(trace, scenario))
 }
 
@@ -28,6 +30,25 @@ export function stopsOf(trace: TraceStore, scenario: Scenario, view: ViewOptions
     nextStop: (cursor) => nextDetailStop(sectionsOf(trace, scenario, view), Math.min(cursor, trace.count - 1)),
     previousStop: (cursor) => previousDetailStop(sectionsOf(trace, scenario, view), Math.min(cursor, trace.count)),
   }
+}
+
+/** The instance to follow at a cursor, if it is not the one that Inside and Wire follow there by default; else null. */
+export function followAt(trace: TraceStore, scenario: Scenario, view: ViewOptions, cursor: number): Follow | null {
+  if (view.figure !== 'sequence' || view.depth === 1 || cursor < 0 || cursor >= trace.count) return null
+  const ids = instancesAt(runIndex(trace, scenario), cursor)
+  const sectionFor = (follow: Follow | null) => sectionsOf(trace, scenario, { ...view, follow }).at(cursor)
+  const isAtCursor = (follow?: Follow): boolean => follow?.kind !== 'instance' || ids.includes(follow.id)
+  const [id] = ids
+  if (id === undefined || isAtCursor(sectionFor(view.follow ?? null)?.follow)) return view.follow ?? null
+  const chapter = sectionFor({ kind: 'instance', id })?.chapter.id
+  return chapter === undefined ? null : { kind: 'instance', id, chapter }
+}
+
+/** The list of rows that shows a record below the Overview. */
+export function rowListAt(trace: TraceStore, scenario: Scenario, view: ViewOptions, record: number): RowList | null {
+  const sections = sectionsOf(trace, scenario, view)
+  const section = sections.at(record)
+  return section && sections.listOf(section)
 }
 
 function overviewChapterOf(overview: Overview, record: number, cursor: number): string | null {

@@ -32,13 +32,21 @@ export class Sections {
   private readonly view: ViewOptions
   /** Ascending by `first`. */
   private readonly chapters: readonly ChapterStart[]
+  /** The app that the user follows, or whose instance. */
   private readonly followed: Owner | null
+  /** The section of the one chapter that `view.follow` is meant for, if it names one. */
+  private readonly pinned: Section | null = null
 
   constructor(run: RunIndex, view: ViewOptions, chapters: readonly ChapterStart[]) {
     this.run = run
     this.view = view
     this.chapters = chapters
-    this.followed = view.follow ? followedOwner(run.trace, view.follow) : null
+    const { follow } = view
+    const owner = follow ? followedOwner(run.trace, follow) : null
+    const id = follow?.kind === 'instance' ? follow.chapter : undefined
+    this.followed = id === undefined ? owner : null
+    const k = id === undefined ? -1 : chapters.findIndex((chapter) => chapter.id === id)
+    if (follow && owner && chapters[k]) this.pinned = { chapter: chapters[k], follow, end: this.endAfter(k, owner) }
   }
 
   private endAfter(k: number, owner: Owner | null): number {
@@ -70,6 +78,7 @@ export class Sections {
   private section(k: number): Section | null {
     const chapter = this.chapters[k]
     if (!chapter) return null
+    if (chapter === this.pinned?.chapter) return this.pinned
     const follow = this.followIn(k)
     return { chapter, follow, end: this.endAfter(k, followedOwner(this.run.trace, follow)) }
   }
@@ -80,7 +89,8 @@ export class Sections {
 
   /** The section of the newest chapter at a record that concerns what the user follows. */
   at(record: number): Section | null {
-    const { chapters } = this
+    const { chapters, pinned } = this
+    if (pinned && record >= pinned.chapter.first && record < pinned.end) return pinned
     let k = Math.max(0, firstNot(0, chapters.length, (n) => (chapters[n] as ChapterStart).first <= record) - 1)
     while (k > 0 && !concerns(this.followed, chapters[k] as ChapterStart)) k -= 1
     return this.section(k)
@@ -88,6 +98,7 @@ export class Sections {
 
   /** The first record after this one at which `at` gives another section. */
   nextStart(record: number): number {
+    if (this.pinned && this.at(record) === this.pinned) return this.pinned.end
     return (
       this.chapters.find((chapter) => chapter.first > record && concerns(this.followed, chapter))?.first ?? Infinity
     )

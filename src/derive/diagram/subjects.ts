@@ -60,12 +60,16 @@ export function instancesIn(run: RunIndex, sent: number): readonly string[] {
   return [...new Set(workIdsIn(run.trace, sent).map(instanceOfId))].filter(isInstance)
 }
 
+/** The instances that a record is about, or else the message that caused it. */
+export function instancesAt(run: RunIndex, record: number): readonly string[] {
+  const own = ['state', 'timer'].includes(run.trace.typeOf(record)) ? run.from(record).instance : null
+  const sent = run.sentOf(eventOf(run, record, 3))
+  return own !== null ? [own] : sent < 0 ? [] : instancesIn(run, sent)
+}
+
 /** The instance that a record is about, for `Follow`; of several the first. Null if it is about none. */
 export function instanceOf(trace: TraceStore, scenario: Scenario, record: number): string | null {
-  const run = runIndex(trace, scenario)
-  const own = ['state', 'timer'].includes(trace.typeOf(record)) ? run.from(record).instance : null
-  const sent = run.sentOf(eventOf(run, record, 3))
-  return own ?? (sent < 0 ? null : (instancesIn(run, sent)[0] ?? null))
+  return instancesAt(runIndex(trace, scenario), record)[0] ?? null
 }
 
 /** Whether an app belongs to an owner, which may be a whole framework. */

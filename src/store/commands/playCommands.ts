@@ -9,7 +9,6 @@ import { startAgain } from '../session/startAgain.ts'
 
 const SLOWEST = 1 / 16
 const FASTEST = 16
-const PAN_PX = 160
 
 /** The diagram model of the current run. */
 export function modelOf(session: Session): DiagramModel {
@@ -109,8 +108,6 @@ export const PLAY_COMMANDS: readonly Command[] = [
       run: ({ intents, store }) => intents.setSpeed(store.getState().speed * 2),
     },
     normalSpeed: { keys: ['\\'], run: ({ intents }) => intents.setSpeed(1) },
-    earlier: { keys: ['code:KeyA'], when: hasRun, run: ({ playback }) => playback.scrollBy(-PAN_PX) },
-    later: { keys: ['code:KeyD'], when: hasRun, run: ({ playback }) => playback.scrollBy(PAN_PX) },
     goOn: { when: runEnded, run: ({ intents }) => intents.goOn() },
   }),
   ...inGroup('select', {

@@ -3,7 +3,6 @@ import type { Lesson } from '#model/lesson/document.ts'
 import type { Action } from '#model/scenario/document.ts'
 import { expect, onTestFinished, vi } from 'vitest'
 import type { App } from '../app.ts'
-import { DISCRETE_MS } from '../playback/playback.ts'
 import { nearApp } from '../nearApp.fixture.ts'
 import { currentBranch } from '../session/session.ts'
 import { beginLesson } from './lessonOpening.ts'
@@ -32,6 +31,7 @@ export class ImpatientUser {
     this.app = app
     this.work = work
     this.lesson = lesson
+    onTestFinished(app.playback.start())
     beginLesson(app, lesson)
     onTestFinished(keepPace(app, lesson, () => (this.held += 1)))
     onTestFinished(app.store.subscribe(() => this.hear()))
@@ -66,8 +66,7 @@ export class ImpatientUser {
     for (let n = 0; n < frames; n += 1) {
       await this.breathe()
       if (!this.app.store.getState().playing) return
-      if (this.app.reducedMotion()) this.app.playback.advanceDiscrete(DISCRETE_MS)
-      else this.app.playback.advance(FRAME_MS)
+      await vi.advanceTimersByTimeAsync(FRAME_MS)
     }
     if (frames === MAX_FRAMES) expect.fail(`part ${this.progress.part} of ${this.lesson.id} plays on and on`)
   }

@@ -33,22 +33,6 @@ export class LaunchSteps {
     return k < 0 ? -1 : this.sent.at(k)
   }
 
-  /** The first arrival of a step after `ordinal` for which `counts` is true, or -1. */
-  next(ordinal: number, counts: (ordinal: number) => boolean): number {
-    for (let k = this.arrived.lastAtMost(ordinal) + 1; k < this.arrived.length; k += 1) {
-      if (counts(this.arrived.at(k))) return this.arrived.at(k)
-    }
-    return -1
-  }
-
-  /** The last arrival of a step before `ordinal` for which `counts` is true, or -1. */
-  previous(ordinal: number, counts: (ordinal: number) => boolean): number {
-    for (let k = this.arrived.lastAtMost(ordinal - 1); k >= 0; k -= 1) {
-      if (counts(this.arrived.at(k))) return this.arrived.at(k)
-    }
-    return -1
-  }
-
   /** Ordinal of the first arrival of `step` in the trace, or -1. */
   firstOf(step: number): number {
     for (let k = 0; k < this.arrived.length; k += 1) {

@@ -1,36 +1,26 @@
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { WORDS } from '#derive/diagram/diagram.fixture.ts'
+import { diagramOf } from '#derive/diagram/diagram.ts'
 import { live } from '../live/live.ts'
 import { nearApp } from '../nearApp.fixture.ts'
 import { currentBranch } from '../session/session.ts'
 
-it("continues from the cursor's record if the axis was stretched differently in the meantime", () => {
-  const { app, work } = nearApp()
-  app.intents.openDocument(
-    {
-      version: 1,
-      agents: [{ id: 'node', count: 3 }],
-      frameworks: [{ id: 'marathon', kind: 'marathon' }],
-      untilMs: 60_000,
-    },
-    { name: '', base: null },
-  )
-  work()
-  app.intents.seek({ ordinal: 200, at: currentBranch(app.store.getState()).trace.at[200] as number })
-  app.intents.setPlaying(true)
-  app.playback.advance(16)
-  const { cursor, view } = app.store.getState()
-  app.intents.setView({ zoom: view.zoom * 4 })
-  app.playback.advance(16)
-  const { at } = app.store.getState().cursor
-  expect(at).toBeGreaterThanOrEqual(cursor.at)
-  expect(at).toBeLessThan(cursor.at + 2000)
-})
+beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] }))
+afterEach(() => void vi.useRealTimers())
+
+/** The store, with its player running. */
+function playingApp() {
+  const near = nearApp()
+  onTestFinished(near.app.playback.start())
+  return near
+}
 
 it('plays through the records of a millisecond in which the simulation has paused', () => {
-  const { app, work } = nearApp()
-  const { store, intents, playback } = app
-  intents.openDocument(waiting(20, 30_000), { name: '', base: null })
+  const { app, work } = playingApp()
+  const { store, intents } = app
+  intents.openDocument(launching(20, 30_000), { name: '', base: null })
+  intents.setView({ depth: 1 })
   work()
   const branch = currentBranch(store.getState())
   const { trace } = branch
@@ -40,13 +30,13 @@ it('plays through the records of a millisecond in which the simulation has pause
   intents.seek({ ordinal, at })
   store.setState({ branches: { [branch.id]: { ...branch, aheadMs: at, halted: null } } })
   intents.setPlaying(true)
-  for (let frame = 0; frame < 20; frame += 1) playback.advance(100)
+  vi.advanceTimersByTime(2000)
   expect(store.getState().cursor.ordinal).toBeGreaterThan(ordinal)
 })
 
-it('plays on through a quiet time that is longer than what is simulated ahead, however long its frames are', () => {
-  const { app, work } = nearApp()
-  const { store, intents, playback } = app
+it('plays on through a quiet time that is longer than what is simulated ahead', () => {
+  const { app, work } = playingApp()
+  const { store, intents } = app
   const document = {
     version: 1,
     agents: [{ id: 'node', count: 2 }],
@@ -54,21 +44,21 @@ it('plays on through a quiet time that is longer than what is simulated ahead, h
     untilMs: 100_000_000,
   }
   intents.openDocument(document, { name: '', base: null })
-  work()
   intents.setView({ depth: 1 })
+  work()
   const { trace, aheadMs } = currentBranch(store.getState())
   intents.seek({ ordinal: trace.ordinalAt(1000), at: 1000 })
   intents.setSpeed(16)
   intents.setPlaying(true)
   for (let frame = 0; frame < 5; frame += 1) {
-    playback.advance(10_000)
+    vi.advanceTimersByTime(10_000)
     work()
   }
   expect(store.getState().cursor.at).toBeGreaterThan(aheadMs)
 })
 
-/** A cluster in which an app waits, so that each offer is declined. */
-const waiting = (agents: number, untilMs: number): ScenarioDocument => ({
+/** A cluster with an app that has an instance for each agent. */
+const launching = (agents: number, untilMs: number): ScenarioDocument => ({
   version: 1,
   agents: [{ id: 'node', count: agents }],
   frameworks: [{ id: 'marathon', kind: 'marathon' }],
@@ -77,7 +67,7 @@ const waiting = (agents: number, untilMs: number): ScenarioDocument => ({
       atMs: 1000,
       do: 'submitApp',
       framework: 'marathon',
-      app: { id: '/large', cmd: 'sleep 1', cpus: 100, mem: 32 },
+      app: { id: '/web', cmd: 'serve', cpus: 1, mem: 32, instances: agents },
     },
   ],
   untilMs,
@@ -86,9 +76,11 @@ const waiting = (agents: number, untilMs: number): ScenarioDocument => ({
 describe('a followed live run', () => {
   /** Number of records that the cursor passes while the page plays for 3 s. */
   function played(agents: number, { follows = true, reducedMotion = false, untilMs = 30_000 } = {}): number {
-    const { app, work } = nearApp()
-    const { store, intents, playback } = app
-    intents.openDocument(waiting(agents, untilMs), { name: '', base: null })
+    const { app, work } = playingApp()
+    const { store, intents } = app
+    intents.setSettings({ reducedMotion })
+    intents.openDocument(launching(agents, untilMs), { name: '', base: null })
+    intents.setView({ depth: 1 })
     work()
     const { workspace, current } = store.getState()
     live.setState({ shownIn: { workspace, branch: current }, follows })
@@ -98,20 +90,78 @@ describe('a followed live run', () => {
     intents.seek({ ordinal, at: 1000 })
     intents.setPlaying(true)
     for (let passed = 0; passed < 3000; passed += 100) {
-      if (reducedMotion) playback.advanceDiscrete(100)
-      else playback.advance(100)
+      vi.advanceTimersByTime(100)
       work()
     }
     return store.getState().cursor.ordinal - ordinal
   }
 
   it('catches up if it has more messages than can be watched', () => {
-    const usual = played(200, { follows: false })
-    expect(played(200)).toBeGreaterThan(10 * usual)
-    expect(played(200, { reducedMotion: true })).toBeGreaterThan(10 * usual)
+    const usual = played(60, { follows: false })
+    expect(played(60)).toBeGreaterThan(10 * usual)
+    expect(played(60, { reducedMotion: true })).toBeGreaterThan(10 * usual)
   })
 
   it('plays at the chosen speed if its messages can be watched', () => {
     expect(played(1, { untilMs: 14_000 })).toBe(played(1, { untilMs: 14_000, follows: false }))
+  })
+})
+
+describe('following an instance', () => {
+  function launched() {
+    const { app, work } = playingApp()
+    const app3 = { id: '/web', cmd: 'serve', cpus: 1, mem: 32, instances: 3 }
+    const document = {
+      ...launching(2, 5000),
+      actions: [{ atMs: 2000, do: 'submitApp', framework: 'marathon', app: app3 }],
+    }
+    app.intents.openDocument(document, { name: '', base: null })
+    app.intents.setView({ depth: 1 })
+    app.intents.setSettings({ reducedMotion: true })
+    work()
+    const { trace, scenario } = currentBranch(app.store.getState())
+    const body = () => {
+      const { view, cursor } = app.store.getState()
+      const diagram = diagramOf(trace, scenario, view, WORDS)
+      return diagram.bodyAt(diagram.openAt(cursor.ordinal), cursor.ordinal)
+    }
+    return { app, work, trace, body }
+  }
+
+  it.each([1, 2, 3] as const)('moves by one row with Next, and returns with Back, at depth %i', (depth) => {
+    const { app, work, trace, body } = launched()
+    app.intents.setView({ depth })
+    app.playback.land(trace.ordinalAt(2000))
+    const arrived = () =>
+      body()
+        .slice(0, body().newest + 1)
+        .filter(({ shape }) => shape !== 'pause')
+    const visited = []
+    for (let n = 1; n <= 20; n += 1) {
+      app.playback.step(1)
+      work()
+      expect(arrived()).toHaveLength(n)
+      visited.push(app.store.getState().cursor.ordinal)
+    }
+    for (const ordinal of visited.toReversed()) {
+      expect(app.store.getState().cursor.ordinal).toBe(ordinal)
+      app.playback.step(-1)
+    }
+  })
+
+  it('keeps the moment when the depth changes, and follows the instance at the cursor', () => {
+    const { app, trace, body } = launched()
+    const last = trace.type.findLastIndex(
+      (_, i) => i < trace.count && trace.typeOf(i) === 'delivered' && trace.stepOf(i) === 7,
+    )
+    app.playback.land(last)
+    expect(body().follow?.current.label).toBe('everything')
+    app.intents.setView({ depth: 2 })
+    expect(app.store.getState().cursor.ordinal).toBe(last)
+    expect(body().follow?.current.label).toMatch(/^instance [23] of 3$/)
+    expect(body().indexOf(last)).toBe(body().newest)
+    expect(body().hidden).toBeGreaterThan(0)
+    app.intents.setView({ depth: 1 })
+    expect(body().follow?.current.label).toBe('everything')
   })
 })

@@ -8,7 +8,6 @@ import { nearApp } from '../nearApp.fixture.ts'
 import { currentBranch } from '../session/session.ts'
 import { startAgain } from '../session/startAgain.ts'
 import { playToOutcome } from './outcome.ts'
-import { RowPlayer } from './rowPlayer.ts'
 
 const WORDS = makeWords('en', en)
 const LIMITS = { limits: { cpu: '0.5', memory: '64' } }
@@ -19,7 +18,7 @@ async function playground() {
   work()
   const branch = () => currentBranch(app.store.getState())
   const overview = () => overviewOf(branch().trace, branch().scenario, WORDS)
-  onTestFinished(new RowPlayer(app, overview).start())
+  onTestFinished(app.playback.start())
   const ordinal = () => app.store.getState().cursor.ordinal
   const act = (action) => expect(app.intents.act(action, 'action')).toEqual([])
   const add = (more) => {

@@ -1,47 +1,75 @@
-/** Plays and steps through a run by the rows of the Overview. */
-import type { Overview, Stop } from '#derive/overview/chapter.ts'
+/** Plays and steps through a run by the rows of the diagram, at any depth. */
+import { stopsOf } from '#derive/diagram/diagram.ts'
+import type { DiagramStops } from '#derive/diagram/types.ts'
+import type { Stop } from '#derive/overview/chapter.ts'
 import type { App } from '../app.ts'
-import { isLive } from '../live/live.ts'
+import { isLive, live } from '../live/live.ts'
 import { currentBranch, type Cursor, type Session } from '../session/session.ts'
-import { isFollowed, type RowSteps } from './playback.ts'
+import { followCursor } from './followCursor.ts'
 
-/** Real ms at speed 1: a message travels, then its row rests. */
+/** Real ms at speed 1 in the Overview: a message travels, then its row rests. */
 export const FLIGHT_MS = 700
 export const REST_MS = 350
+/** How much faster the rows of each depth play, since they say less. */
+const PACES = { 1: 1.25, 2: 2, 3: 2 } as const
 /** Records after the cursor in which the next row is searched. */
 const SEARCH_RECORDS = 20_000
 /** A run without a new row for so many virtual ms has become quiet; Play then skips `SKIP_MS` at a time. */
 const QUIET_MS = 600_000
 const SKIP_MS = 120_000
-/** Rows that a followed live cluster may be ahead before playing speeds up, and before it jumps to the present. */
+/** Rows that a followed live cluster, or the end of playing, may be ahead before playing speeds up, and before it jumps. */
 const BACKLOG = { hurry: 15, jump: 60 }
 
-type Host = Pick<App, 'store' | 'intents' | 'playback' | 'opener' | 'reducedMotion'>
+export type Host = Pick<App, 'store' | 'intents' | 'playback' | 'opener' | 'reducedMotion'>
 
-export class RowPlayer implements RowSteps {
+/** Whether the user follows a live run: its end moves on, so playing waits there instead of stopping. */
+export function isFollowed(session: Session): boolean {
+  return live.getState().follows && isLive(session)
+}
+
+/** The rows of the current run in the current view. */
+export function stopsIn(session: Session): DiagramStops {
+  const { trace, scenario } = currentBranch(session)
+  return stopsOf(trace, scenario, session.view)
+}
+
+/**
+ * Whether the run has not been simulated beyond the cursor. After an edit, later records belong to the former run, so
+ * the cursor waits. A large cluster writes more records within one millisecond than are simulated ahead: the cursor
+ * moves on through them.
+ */
+function isBehind(session: Session): boolean {
+  const { aheadMs, halted, trace } = currentBranch(session)
+  if (halted !== null || aheadMs > session.cursor.at) return false
+  const next = session.cursor.ordinal + 1
+  return next >= trace.count || (trace.at[next] as number) > aheadMs
+}
+
+function paceOf({ speed, view }: Session): number {
+  return view.figure === 'overview' ? speed : speed * PACES[view.depth]
+}
+
+export class RowPlayer {
   private timer: ReturnType<typeof setTimeout> | null = null
   /** Whether Next was pressed before the next row was simulated. */
   private isStepPending = false
   private isSeeking = false
   private searchedFrom: Cursor | null = null
   private readonly app: Host
-  private readonly overview: () => Overview
 
-  constructor(app: Host, overview: () => Overview) {
+  constructor(app: Host) {
     this.app = app
-    this.overview = overview
   }
 
-  /** Takes over playing and stepping; returns a function that hands them back. */
+  /** Plays whenever the session says so, until the returned function is called. */
   start(): () => void {
-    const { store, playback } = this.app
-    playback.stepByRows(this)
+    const { store, intents } = this.app
     const unsubscribe = store.subscribe((session, before) => this.onChange(session, before))
+    followCursor(store.getState(), intents)
     this.proceed()
     return () => {
       unsubscribe()
       this.cancel()
-      playback.stepByRows(null)
     }
   }
 
@@ -50,25 +78,29 @@ export class RowPlayer implements RowSteps {
     this.finishFlight()
     this.isStepPending = by === 1
     if (by === 1) return this.proceed()
-    const { playback, store } = this.app
-    playback.land(this.overview().previousStop(store.getState().cursor.ordinal)?.ordinal ?? -1)
+    const session = this.app.store.getState()
+    this.seek(stopsIn(session).previousStop(session.cursor.ordinal)?.ordinal ?? -1)
   }
 
   replay(): void {
     this.app.intents.setPlaying(false)
     this.finishFlight()
-    const overview = this.overview()
-    const stop = overview.previousStop(this.app.store.getState().cursor.ordinal + 1)
+    const session = this.app.store.getState()
+    const stops = stopsIn(session)
+    const stop = stops.previousStop(session.cursor.ordinal + 1)
     if (!stop) return
-    this.app.playback.land(overview.previousStop(stop.ordinal)?.ordinal ?? -1)
-    this.fly(stop, this.app.store.getState().speed)
+    this.seek(stops.previousStop(stop.ordinal)?.ordinal ?? -1)
+    this.fly(stop, paceOf(session))
   }
 
   private onChange(session: Session, before: Session): void {
-    if (this.isSeeking) return
-    const isEdited = !isLive(session) && currentBranch(session).epoch !== currentBranch(before).epoch
+    if (this.isSeeking || session.order.length === 0) return
+    const isEdited = !isLive(session) && currentBranch(session).epoch !== before.branches[before.current]?.epoch
+    const isOtherDepth = session.view.depth !== before.view.depth || session.view.figure !== before.view.figure
     if (session.cursor !== before.cursor || session.current !== before.current || isEdited) this.cancel()
-    else if (before.playing && !session.playing) this.finishFlight()
+    else if ((before.playing && !session.playing) || isOtherDepth) this.finishFlight()
+    const hasOpened = (before.opening && !session.opening) || (before.replaying ?? null) !== (session.replaying ?? null)
+    if (isOtherDepth || hasOpened) followCursor(this.app.store.getState(), this.app.intents)
     this.proceed()
   }
 
@@ -117,28 +149,43 @@ export class RowPlayer implements RowSteps {
   /** Starts the next row, if one is wanted and known. Called again whenever the run grows. */
   private proceed(): void {
     const session = this.app.store.getState()
-    const { playing, playUntil, cursor, speed } = session
-    if (this.timer !== null || !(playing || this.isStepPending) || this.app.playback.isBehind(cursor)) return
+    const { playing, playUntil, cursor } = session
+    if (this.timer !== null || !(playing || this.isStepPending) || session.order.length === 0 || isBehind(session))
+      return
     const { trace, halted, aheadMs } = currentBranch(session)
     const isKnown = (ordinal: number): boolean =>
       ordinal < trace.count && (halted !== null || (trace.at[ordinal] as number) <= aheadMs)
-    const found = this.overview().nextStop(cursor.ordinal)
+    const found = stopsIn(session).nextStop(cursor.ordinal)
     const stop = found && isKnown(found.ordinal) ? found : null
     if (playing && playUntil !== null && isKnown(playUntil) && (stop?.ordinal ?? Infinity) > playUntil)
       return this.app.playback.land(Math.max(playUntil, cursor.ordinal))
     if (isFollowed(session) && playing) return this.followLive(stop)
     if (!stop) return this.passQuiet()
     this.isStepPending = false
-    this.fly(stop, speed)
+    // The Overview has few rows, and each of them is worth its time.
+    const backlog =
+      playing && playUntil !== null && session.view.figure !== 'overview' ? this.backlog(stop, playUntil) : []
+    this.fly(backlog[BACKLOG.jump - 1] ?? stop, paceOf(session) * Math.max(1, backlog.length / BACKLOG.hurry))
+  }
+
+  /** The stops from `stop` up to a record, as far as they matter for the speed. */
+  private backlog(stop: Stop | null, until: number): readonly Stop[] {
+    const stops = stopsIn(this.app.store.getState())
+    const found: Stop[] = []
+    for (
+      let next = stop;
+      next && next.ordinal <= until && found.length < BACKLOG.jump;
+      next = stops.nextStop(next.ordinal)
+    )
+      found.push(next)
+    return found
   }
 
   private followLive(stop: Stop | null): void {
     const session = this.app.store.getState()
     const { trace, halted } = currentBranch(session)
-    const overview = this.overview()
-    let backlog = 0
-    for (let next = stop; next && backlog < BACKLOG.jump; next = overview.nextStop(next.ordinal)) backlog += 1
-    if (stop && backlog < BACKLOG.jump) return this.fly(stop, session.speed * Math.max(1, backlog / BACKLOG.hurry))
+    const { length } = this.backlog(stop, Infinity)
+    if (stop && length < BACKLOG.jump) return this.fly(stop, paceOf(session) * Math.max(1, length / BACKLOG.hurry))
     // The last record of a live run only marks its present end, and is replaced when the run grows.
     const present = trace.count - 2
     const at = trace.at[trace.count - 1] ?? 0

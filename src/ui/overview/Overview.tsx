@@ -1,7 +1,6 @@
 /** The Overview: a run as chapters, the open one as a sequence diagram, and a caption. */
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { Owner } from '#derive/trace/owners.ts'
-import { RowPlayer } from '#store/playback/rowPlayer.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { usePublishedCaption } from '../caption/captionState.ts'
@@ -15,13 +14,7 @@ import { Legend } from './Legend.tsx'
 import styles from './overview.module.css'
 import { Sequence } from './Sequence.tsx'
 import { useScrolled } from './useArea.ts'
-import { useOverview, useOverviewState } from './useOverview.ts'
-
-function useRowPlayer(): void {
-  const app = useApp()
-  const overview = useOverview()
-  useEffect(() => new RowPlayer(app, overview).start(), [app, overview])
-}
+import { useOverviewState } from './useOverview.ts'
 
 /** Tells the cluster beside the Overview whose chapter is open. */
 function useSharedOwner(owner: Owner | null): void {
@@ -34,7 +27,6 @@ function useSharedOwner(owner: Owner | null): void {
 }
 
 export function Overview(): ReactNode {
-  useRowPlayer()
   const say = useWords(OVERVIEW_TEXTS).t
   const { chapters, open, flight, pause, onOpen, onSelect } = useOverviewState()
   usePublishedCaption({ open, pause, flight })

@@ -12,8 +12,6 @@ export default {
   'command.slower': 'Slower',
   'command.faster': 'Faster',
   'command.normalSpeed': 'Normal speed',
-  'command.earlier': 'A little earlier',
-  'command.later': 'A little later',
   'command.goOn': 'Extend the run by a minute',
   'command.selectNext': 'Select the next message on this lane',
   'command.selectPrevious': 'Select the previous message on this lane',

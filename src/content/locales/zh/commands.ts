@@ -11,8 +11,6 @@ export default {
   'command.slower': '更慢',
   'command.faster': '更快',
   'command.normalSpeed': '正常速度',
-  'command.earlier': '稍早一点',
-  'command.later': '稍晚一点',
   'command.goOn': '再运行一分钟',
   'command.selectNext': '选择此泳道的下一条消息',
   'command.selectPrevious': '选择此泳道的上一条消息',

@@ -2,6 +2,8 @@
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { TERMS } from '#content/glossary/terms.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
+import { launchStepsIn } from '#store/playback/launchSteps.ts'
+import { currentBranch } from '#store/session/session.ts'
 import { type ReactNode, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
@@ -15,9 +17,9 @@ import { Lessons } from './Lessons.tsx'
 const STEPS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const
 
 function Steps(): ReactNode {
-  const { playback, panels } = useApp()
+  const { playback, panels, store } = useApp()
   const { t } = useWords(LESSON_TEXTS)
-  const { launchSteps } = playback.timeline()
+  const launchSteps = launchStepsIn(currentBranch(store.getState()).trace)
   return (
     <ol className={styles.steps}>
       {STEPS.map((step) => {

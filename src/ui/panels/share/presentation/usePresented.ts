@@ -4,6 +4,8 @@
 import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'
 import { backward, lead } from '#store/learning/lessonPlay.ts'
+import { launchStepsIn } from '#store/playback/launchSteps.ts'
+import { currentBranch } from '#store/session/session.ts'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { usePartTexts, useProgress } from '../../learn/lessons/useLesson.ts'
 import { useMoment } from '../../../widgets/moment.ts'
@@ -41,13 +43,14 @@ const STEPS = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const
 /** Notes for the twelve steps: only their headlines. */
 export function useStepTexts(): SlideTexts {
   const { t } = useWords()
-  const { playback } = useApp()
+  const { playback, store } = useApp()
   const { ordinal } = useMoment('atOnce')
-  const to = playback.nextLaunchStep()
-  const { trace, launchSteps } = playback.timeline()
+  const { trace } = currentBranch(store.getState())
+  const to = playback.launchStep(1)
+  const launchSteps = launchStepsIn(trace)
   const sent = launchSteps.at(ordinal)
   const step = (sent < 0 ? undefined : STEPS[trace.stepOf(sent)]) ?? 0
-  const following = to === null ? undefined : STEPS[trace.stepOf(to)]
+  const following = to === null ? undefined : STEPS[to.step ?? trace.stepOf(launchSteps.at(to.ordinal))]
   return {
     here: t(`step.${step}.headline`),
     note: null,
