@@ -1,6 +1,6 @@
 /** The package as a library: `import { simulate } from 'mesoscope'`. Its exports are stable (docs/library.md). */
 import { escapeControls } from '#base/controls.ts'
-import { warningText } from '#content/warningText.ts'
+import { warningText } from '#content/locales/warningText.ts'
 import { DEFAULT_END_MS } from '#model/scenario/edit.ts'
 import { mergeWarnings, RunWarnings } from '#model/warnings/run.ts'
 import { scenarioWarnings } from '#model/warnings/scenario.ts'

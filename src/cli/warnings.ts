@@ -1,5 +1,5 @@
 /** Prints the warnings about a scenario and its run on standard error. */
-import { warningText } from '#content/warningText.ts'
+import { warningText } from '#content/locales/warningText.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { DEFAULT_END_MS } from '#model/scenario/edit.ts'
 import type { Scenario } from '#model/scenario/types.ts'

@@ -297,7 +297,7 @@ export function formatResources(resources: Resources): string {
 
 const ENTRY = /^([A-Za-z][\w.-]*)\s*(?:\(([^)]*)\))?\s*(?:\{([^}]*)\})?(?:\[([^\]]*)\])?\s*:\s*(.+)$/
 
-function parseRanges(text: string): Result<readonly Range[], CodedError> {
+function parseRanges(text: string, allowsOverlap: boolean): Result<readonly Range[], CodedError> {
   const ranges: Range[] = []
   for (const part of text.slice(1, -1).split(',')) {
     const match = /^\s*(\d+)\s*-\s*(\d+)\s*$/.exec(part)
@@ -305,13 +305,14 @@ function parseRanges(text: string): Result<readonly Range[], CodedError> {
     const low = Number(match[1])
     const high = Number(match[2])
     if (low > high) return err(coded('invertedRange', { low, high }))
-    if (ranges.some(([a, b]) => low <= b && a <= high)) return err(coded('overlappingRange', { low, high }))
+    if (!allowsOverlap && ranges.some(([a, b]) => low <= b && a <= high))
+      return err(coded('overlappingRange', { low, high }))
     ranges.push([low, high])
   }
   return ok(ranges)
 }
 
-function parseEntry(text: string): Result<Resource, CodedError> {
+function parseEntry(text: string, allowsOverlap: boolean): Result<Resource, CodedError> {
   const match = ENTRY.exec(text)
   if (!match) return err(coded('badResource', { text }))
   const [, name = '', roleText, braces, disk, value = ''] = match
@@ -324,7 +325,7 @@ function parseEntry(text: string): Result<Resource, CodedError> {
     ...parseDisk(name, disk),
   }
   if (value.startsWith('[') && value.endsWith(']')) {
-    const ranges = parseRanges(value)
+    const ranges = parseRanges(value, allowsOverlap)
     return ranges.ok
       ? ok({ ...base, milli: 0, ranges: mergeRanges(ranges.value) })
       : err(coded('inResource', { name, error: ranges.error }))
@@ -338,25 +339,30 @@ function parseEntry(text: string): Result<Resource, CodedError> {
  * Labels and volumes are not supported, because only API calls create them.
  */
 export function parseResources(text: string): Result<Resources, CodedError> {
-  const entries = readResources(text)
+  const entries = readResources(text, false)
   const made = entries.ok && entries.value.find(({ labels, volume }) => labels !== undefined || volume !== undefined)
   return made ? err(coded('badResource', { text: formatEntry(made) })) : entries
 }
 
-function readResources(text: string): Result<Resources, CodedError> {
+function readResources(text: string, allowsOverlap: boolean): Result<Resources, CodedError> {
   const entries: Resource[] = []
   for (const part of text.split(';')) {
     if (part.trim() === '') continue
-    const entry = parseEntry(part.trim())
+    const entry = parseEntry(part.trim(), allowsOverlap)
     if (!entry.ok) return entry
     entries.push(entry.value)
   }
   return ok(normalise(entries))
 }
 
-/** `parseResources` for text from our own code: throws if it is invalid. */
+/** The first entry of a message's resources whose ranges overlap, such as `ports:[53-53,53-53]`. */
+export function overlappingEntry(text: string): string | undefined {
+  return text.includes(',') ? text.split(';').find((part) => !parseEntry(part, false).ok) : undefined
+}
+
+/** `parseResources` for text from our own code: throws if it is invalid. Merges ranges that overlap. */
 export function resourcesOf(text: string): Resources {
-  const parsed = readResources(text)
+  const parsed = readResources(text, true)
   if (!parsed.ok) throw new Error(`Broken assumption: resources '${text}': ${parsed.error.code}`)
   return parsed.value
 }

@@ -1,16 +1,19 @@
 /** `app`: prints Marathon's answer to each document on an empty cluster; with `--check`, errors by line. */
 import { escapeControls } from '#base/controls.ts'
+import { parseOrUndefined } from '#base/json.ts'
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
-import { WARNINGS_TEXTS } from '#content/locales/features/warnings.ts'
 import { wordsFor } from '#content/locales/words.ts'
+import { warningText } from '#content/locales/warningText.ts'
 import { textOfBytes } from '#model/import/bytes.ts'
 import { DCOS_FLAGS, DCOS_ROLE } from '#model/import/dcos.ts'
 import { type ReadFile, readPasted } from '#model/import/files.ts'
 import { type Judged, type JudgedApp, judgeText, type AppError } from '#model/import/judge.ts'
-import { lineOf } from '#model/import/places.ts'
-import { servicePortOnly } from '#model/marathon/servicePorts.ts'
+import { lineOf, offsetsIn } from '#model/import/places.ts'
 import { releaseBugs } from '#model/marathon/releaseBugs.ts'
 import { answerPostApp, type ClusterView, EMPTY_CLUSTER } from '#model/marathon/answer.ts'
+import { pointerParts } from '#model/pointer.ts'
+import { dependencyWarnings, knownIds, type Member, membersOf } from '#model/warnings/definition.ts'
+import type { Warning } from '#model/warnings/warning.ts'
 import type { Args } from '../args.ts'
 import { readNamedFiles, unreadLine } from '../namedFiles.ts'
 import type { Command } from '../command.ts'
@@ -62,24 +65,33 @@ function unknownDocumentErrors(file: string, found: Judged['found']): readonly s
 }
 
 /** Prints what Marathon accepts, but probably is not meant. */
-function printWarnings({ name, text, lineAt }: ReadFile, { id, app, unknownKeys }: JudgedApp): void {
-  for (const { path, meant, offset } of unknownKeys) {
-    const hint = meant === null ? '' : `; did you mean "${meant}"?`
-    const line = lineAt?.(offset) ?? lineOf(text, offset)
-    printNote(`${name}:${line}: warning: /${path.join('/')}: Marathon ignores this key${hint}`)
+function printWarnings(
+  { name, text, lineAt }: ReadFile,
+  apps: readonly JudgedApp[],
+  ofDependencies: readonly Warning[],
+): void {
+  const printAt = (offset: number, subject: string, one: Warning): void =>
+    printNote(`${name}:${lineAt?.(offset) ?? lineOf(text, offset)}: warning: ${subject}: ${warningText('en')(one)}`)
+  for (const { id, app, warnings } of apps) {
+    for (const one of warnings) {
+      const portAt =
+        one.code === 'servicePort' ? text.search(new RegExp(`"ports?"[^"]*?\\b${one.params['port']}\\b`)) : -1
+      printAt(portAt < 0 ? one.offset : portAt, one.path || id, one)
+    }
+    for (const bug of app ? releaseBugs(app) : []) printNote(`${name}: note: ${id}: ${say(`release.${bug}`)}`)
   }
-  const port = app && servicePortOnly(app)
-  if (port) {
-    const offset = Math.max(0, text.search(new RegExp(`"ports?"[^"]*?\\b${port}\\b`)))
-    const hint = wordsFor('en', WARNINGS_TEXTS).t('warning.servicePort', { port: String(port) })
-    printNote(`${name}:${lineAt?.(offset) ?? lineOf(text, offset)}: warning: ${id}: ${hint}`)
-  }
-  for (const fault of app ? releaseBugs(app) : []) printNote(`${name}: note: ${id}: ${say(`release.${fault}`)}`)
+  const offsetOf = ofDependencies.length > 0 ? offsetsIn(text) : () => 0
+  for (const one of ofDependencies) printAt(offsetOf(pointerParts(one.path) ?? []), one.path, one)
+}
+
+function membersIn({ text, found }: ReadFile): readonly Member[] {
+  return found.kind === 'apps' || found.kind === 'group' ? membersOf(parseOrUndefined(text.replace(/^\uFEFF/, ''))) : []
 }
 
 async function checkApps(args: Args, cluster: ClusterView, place: CliContext): Promise<number> {
   const read = await readNamedFiles(args.values, place)
   const errors = read.unreadable.map(unreadLine)
+  const known = knownIds(read.files.flatMap(membersIn))
   let checked = 0
   for (const file of read.files) {
     const { name, text, found } = file
@@ -87,7 +99,7 @@ async function checkApps(args: Args, cluster: ClusterView, place: CliContext): P
     const problems = [...own, ...apps.flatMap((app) => app.problems)].sort((a, b) => a.line - b.line)
     for (const line of new Set([...unknownDocumentErrors(name, found), ...problems.map((one) => errorLine(file, one))]))
       errors.push(line)
-    for (const app of apps) printWarnings(file, app)
+    printWarnings(file, apps, [...dependencyWarnings(membersIn(file), known)])
     if (['scenario', 'cluster', 'run'].includes(found.kind))
       printNote(`${name}: note: not checked, since it is no app or group`)
     checked += apps.length

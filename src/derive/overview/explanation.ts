@@ -1,7 +1,9 @@
 /** The answer of `explain` as sentences. */
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
+import { warningSentence } from '#content/locales/warningText.ts'
 import type { Findings, Remedies, Subject } from '#model/questions.ts'
 import type { Scenario } from '#model/scenario/types.ts'
+import { hostWarningsAt } from '#model/warnings/hosts.ts'
 import { failureSentences, hasNoTasksLeft } from '../text/failureText.ts'
 import { clauses, displacesText, fixText, timingText } from '../text/fixText.ts'
 import { type Formats, obstaclesText, whyText } from '../text/whyText.ts'
@@ -61,6 +63,7 @@ export function explanationLines(
     obstaclesText(words, found),
     failures,
     ...remedyLines(phrases, found),
+    ...hostWarningsAt(scenario, name, found.at).map((one) => warningSentence(words.lang, one)),
   ]
   return lines.filter((line) => line !== null)
 }

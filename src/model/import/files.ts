@@ -7,7 +7,7 @@ import { textOfBytes } from './bytes.ts'
 import { gunzip } from './gzip.ts'
 import { type Input, type Unreadable, UnreadableFile } from './input.ts'
 import { lineOf } from './places.ts'
-import { documentsInPost, type PostedDocument } from './post.ts'
+import { documentsInPost, isOversizedPost, MAX_POST, type PostedDocument } from './post.ts'
 import { type Recognised, recogniseText } from './recognise.ts'
 
 export interface ReadFile {
@@ -75,7 +75,9 @@ async function readText(name: string, text: string): Promise<readonly ReadFile[]
   if (isLog) return [{ name, text, found: { kind: 'foreign', what: 'log' } }]
   // Only a file with a YAML name or a known top-level key is parsed as YAML.
   const mayBeYaml = /\.ya?ml(?:\.gz)?$/i.test(name) || /^[ -]{0,20}(?:id|agents|apps):/m.test(text.slice(0, 20_000))
-  return [mayBeYaml && beginsLikeYaml(text) ? await readYaml(name, text) : { name, text, found }]
+  if (mayBeYaml && beginsLikeYaml(text)) return [await readYaml(name, text)]
+  if (isOversizedPost(text)) throw new UnreadableFile({ why: 'postTooLarge', limit: MAX_POST / MB })
+  return [{ name, text, found }]
 }
 
 async function readPosted(name: string, { text, line, isYaml }: PostedDocument, log: string | null): Promise<ReadFile> {

@@ -20,8 +20,58 @@ const PIECE = 1 << 14
 /** The most that deflate can reach. */
 const MAX_RATIO = 1032
 
-/** Unpacks a stream piece by piece. */
-export async function* gunzipped(source: AsyncIterable<Uint8Array> | Iterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+type Source = AsyncIterable<Uint8Array> | Iterable<Uint8Array>
+
+const HEADER = 10
+/** The values of the byte OS in a header: FAT, Unix, Macintosh, TOPS-20, NTFS, macOS, unknown. */
+const SYSTEMS = [0, 3, 7, 10, 11, 19, 255]
+
+/**
+ * Whether a further member begins at an offset (RFC 1952). Gzip does not store a member's length, so this looks at every
+ * byte of a header that has few possible values. Compressed data imitates them about once in 10¹² bytes.
+ */
+function isMemberStart(bytes: Uint8Array, at: number): boolean {
+  if (bytes[at + 1] !== 0x8b || bytes[at + 2] !== 8) return false
+  const [flags = 0, , , , time = 0, level = 0, system = 0] = bytes.subarray(at + 3, at + HEADER)
+  return flags < 32 && (flags & 3) === 0 && time < 128 && [0, 2, 4].includes(level) && SYSTEMS.includes(system)
+}
+
+/** The bytes of a stream, with null between two members. */
+async function* splitAtMembers(source: Source): AsyncGenerator<Uint8Array | null> {
+  // The end of a chunk is held back, since a header may continue in the next one.
+  let [held, isFirst]: [Uint8Array, boolean] = [new Uint8Array(), true]
+  for await (const chunk of source) {
+    const bytes = joinBytes([held, chunk])
+    const end = Math.max(0, bytes.length - HEADER)
+    let from = 0
+    for (let at = bytes.indexOf(0x1f, isFirst ? 1 : 0); at >= 0 && at < end; at = bytes.indexOf(0x1f, at + 1)) {
+      if (!isMemberStart(bytes, at)) continue
+      yield* [bytes.subarray(from, at), null]
+      from = at
+    }
+    yield bytes.subarray(from, end)
+    held = bytes.subarray(end)
+    isFirst &&= end === 0
+  }
+  yield held
+}
+
+/** Unpacks a stream piece by piece. `cat *.gz` gives several members, of which a DecompressionStream reads only one. */
+export async function* gunzipped(source: Source): AsyncGenerator<Uint8Array> {
+  const pieces = splitAtMembers(source)
+  const state = { hasMember: true }
+  async function* member(): AsyncGenerator<Uint8Array> {
+    let next = await pieces.next()
+    for (; next.value; next = await pieces.next()) yield next.value
+    state.hasMember = next.done !== true
+  }
+  while (state.hasMember) {
+    state.hasMember = false
+    yield* gunzippedMember(member())
+  }
+}
+
+async function* gunzippedMember(source: Source): AsyncGenerator<Uint8Array> {
   const { readable, writable } = new (globalThis as unknown as Platform).DecompressionStream('gzip')
   const [reader, writer] = [readable.getReader(), writable.getWriter()]
   const feed = async (): Promise<void> => {
@@ -46,7 +96,7 @@ export async function* gunzipped(source: AsyncIterable<Uint8Array> | Iterable<Ui
 
 /** The unpacked bytes, or null if there are more than `limit`. */
 export async function gunzip(bytes: Uint8Array, limit: number): Promise<Uint8Array | null> {
-  // The last four bytes state the size, which allows a quick refusal. In a truncated file they are arbitrary.
+  // The last four bytes state the size of the last member, which allows a quick refusal. In a truncated file they are arbitrary.
   const stated = bytes.subarray(-4).reduceRight((size, byte) => size * 256 + byte, 0)
   if (stated > limit && stated <= bytes.length * MAX_RATIO) return null
   const chunks: Uint8Array[] = []

@@ -15,7 +15,7 @@ export type Unreadable =
   | { readonly why: 'damaged' | 'checksum' | 'password' }
   | { readonly why: 'method'; readonly method: string }
   /** `limit`: MB. `noRoom`: too large together with the files before it. */
-  | { readonly why: 'tooLarge' | 'noRoom' | 'yamlTooLarge'; readonly limit: number }
+  | { readonly why: 'tooLarge' | 'noRoom' | 'yamlTooLarge' | 'postTooLarge'; readonly limit: number }
   | { readonly why: 'yaml'; readonly line: number; readonly error: string }
 
 export class UnreadableFile extends Error {

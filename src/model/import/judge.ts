@@ -9,9 +9,10 @@ import { describeJsonError, parseJson } from '../marathon/jsonText.ts'
 import { parseRunSpec } from '../marathon/pod.ts'
 import { isPodDocument } from '../marathon/podDocument.ts'
 import type { App } from '../marathon/shape.ts'
-import { type UnknownKey, unknownKeysOf } from '../marathon/unknownKeys.ts'
-import { valueAt } from '../pointer.ts'
+import { pointerParts, valueAt } from '../pointer.ts'
 import type { ForeignDocument } from '../scenario/document.ts'
+import { definitionWarnings, keyWarnings } from '../warnings/definition.ts'
+import type { Warning } from '../warnings/warning.ts'
 import { type Advice, adviceFor } from './advice.ts'
 import { asWritten } from './apps.ts'
 import { DCOS_FEATURES } from './dcos.ts'
@@ -34,8 +35,8 @@ export interface JudgedApp {
   /** The parsed app, or null if it is refused. */
   readonly app: App | null
   readonly problems: readonly AppError[]
-  /** Keys that Marathon ignores, with the offset of their values. */
-  readonly unknownKeys: readonly (UnknownKey & { readonly offset: number })[]
+  /** With the offset of the value that each is about. */
+  readonly warnings: readonly (Warning & { readonly offset: number })[]
 }
 
 export interface Judged {
@@ -130,14 +131,17 @@ function judgeApps(text: string, cluster: ClusterView): readonly JudgedApp[] {
     if (read.ok && read.value.pod) pods.push(read.value.id)
     else if (read.ok) taken.push(read.value)
     const id = typeof app['id'] === 'string' ? app['id'] : ''
-    const unknown = unknownKeysOf(asWritten(app), isPodDocument(app) ? 'pod' : 'app')
-    const unknownKeys = unknown.map((key) => ({ ...key, offset: offsetOf([...at, ...key.path]) }))
-    if (read.ok) return { id: read.value.id, app: read.value, problems: [], unknownKeys }
+    const found = [
+      ...keyWarnings(app, isPodDocument(app) ? 'pod' : 'app'),
+      ...definitionWarnings(app, read.ok ? read.value : null),
+    ]
+    const warnings = found.map((one) => ({ ...one, offset: offsetOf([...at, ...(pointerParts(one.path) ?? [])]) }))
+    if (read.ok) return { id: read.value.id, app: read.value, problems: [], warnings }
     const problems = appErrorsOf(read.error, app, cluster).map(({ parts, ...problem }) => {
       const offset = offsetOf([...at, ...parts])
       return { ...problem, offset, line: lineOf(text, offset) }
     })
-    return { id, app: null, problems, unknownKeys }
+    return { id, app: null, problems, warnings }
   })
 }
 

@@ -59,3 +59,15 @@ it('finds in any text only documents that begin in their line', () => {
     { seed: 1 },
   )
 })
+
+it('reads a post whose sentences are single words', async () => {
+  expect(await read('Hello\nsee {"id":"/a0","cmd":"x"} and')).toMatchObject([{ found: { apps: [{ id: '/a0' }] } }])
+})
+
+it.each([`Hello,\n${JSON_TEXT}\nWORDS`, `Hello,\nWORDS\n${JSON_TEXT}`, `${JSON_TEXT}\nWORDS`])(
+  'names the limit for a post that is too long: %#',
+  async (post) => {
+    const { unreadable } = await readPasted('post.txt', post.replace('WORDS', 'Some more words.\n'.repeat(70_000)))
+    expect(unreadable).toMatchObject([{ reason: { why: 'postTooLarge', limit: 1 } }])
+  },
+)

@@ -25,6 +25,9 @@ const LOGGED = /\d\d:\d\d:\d\d|^data: /
 /** A line that no JSON file has: it begins with words, or with the time of a log entry. */
 const PROSE = /^[ \t]*(?:\p{L}[^\s"]* +\S|\p{L}+[,:]\s*$|[^\p{ASCII}\s]|\[?\d{4}-\d\d-\d\d)/mu
 
+/** Before a document, even one word is prose. */
+const GREETING = /^\s*\p{L}{2}/u
+
 /** Undoes what web pages and mail programs do to a document. Spaces in strings stay. */
 function plain(post: string): string {
   const lines = post.replace(/\r\n?/g, '\n').replace(/^(?:> ?)+/gm, '')
@@ -87,10 +90,18 @@ export function documentsInPost(given: string): readonly PostedDocument[] {
     let at = 0
     for (const [from, to] of isYaml(block) ? [] : jsonRanges(block)) {
       if (!isDocument(block.slice(from, to))) continue
+      hasProse ||= at === 0 && GREETING.test(block)
       take(block.slice(at, from), 'prose')
       take(block.slice(from, (at = to)), 'json')
     }
     take(block.slice(at), isYaml(block) ? 'yaml' : 'prose')
   }
   return hasProse ? documents : []
+}
+
+/** Whether a text is too long to be searched, and seems to have a document between other lines. */
+export function isOversizedPost(text: string): boolean {
+  if (text.length <= MAX_POST) return false
+  const hasDocument = JSON_KEY.test(text) || (text.includes('```') && YAML_KEY.test(text))
+  return hasDocument && (!/^\s*[{[/]/.test(text) || documentsInPost(text.slice(0, MAX_POST)).length > 0)
 }

@@ -48,6 +48,11 @@ export function hostPorts(app: App): readonly (number | null)[] {
   return app.portDefinitions.map(({ port }) => (app.requirePorts ? port : 0))
 }
 
+/** A fixed host port that two port mappings have. Marathon checks that ports are unique only for pods and host networking. */
+export function repeatedHostPort(app: App): number | undefined {
+  return hostPorts(app).find((port, k, all): port is number => Boolean(port) && all.indexOf(port) < k)
+}
+
 export interface TaskContext {
   readonly taskId: string
   readonly host: string

@@ -8,6 +8,7 @@ import {
   formatResources,
   labelsText,
   normalise,
+  overlappingEntry,
   type Range,
   type Resource,
   type Resources,
@@ -80,7 +81,10 @@ function resource(faults: Faults, entry: Fields): Resource | [] {
  * framework.
  */
 export function readResources(faults: Faults, list: unknown): string {
-  return formatResources(normalise(asObjects(list).flatMap((entry) => resource(faults, entry))))
+  const entries = asObjects(list).flatMap((entry) => resource(faults, entry))
+  // Ranges that overlap stay as they are, so that the master rejects them.
+  const given = formatResources(entries)
+  return overlappingEntry(given) === undefined ? formatResources(normalise(entries)) : given
 }
 
 /** Disk information of a volume `ID:PATH`. */

@@ -1,22 +1,22 @@
 /** Warnings about the apps in a scenario: Marathon refuses them, ignores a key, or a `MESOSCOPE_*` variable is wrong. */
 import { isPlainObject } from '#base/json.ts'
-import { appsInGroup, asWritten } from '../import/apps.ts'
+import { appsInGroup } from '../import/apps.ts'
 import { docAt, listAt } from '../import/dump/values.ts'
 import { appErrorsOf } from '../import/judge.ts'
 import { CONTAINER_STEPS, FAILURE_VARIABLES, failuresIn } from '../launchFailures.ts'
-import { type ClusterView, EMPTY_CLUSTER } from '../marathon/answer.ts'
-import { prepareConstraints } from '../marathon/constraints.ts'
-import { type Hosts, hostsAt, namedId } from '../marathon/hosts.ts'
+import { type ClusterView, EMPTY_CLUSTER, mergeAppUpdate } from '../marathon/answer.ts'
+import { type Hosts, hostsAt } from '../marathon/hosts.ts'
 import { canonicalPath } from '../marathon/ids.ts'
 import { parseRunSpec } from '../marathon/pod.ts'
 import { podOfAction } from '../marathon/podDocument.ts'
-import { servicePortOnly } from '../marathon/servicePorts.ts'
-import { unknownKeysOf } from '../marathon/unknownKeys.ts'
+import type { App } from '../marathon/shape.ts'
 import { pointer } from '../pointer.ts'
 import { MANNER_VARIABLES } from '../process.ts'
 import { closest } from '../scenario/closest.ts'
 import type { ForeignDocument, ScenarioDocument } from '../scenario/document.ts'
 import type { MarathonSpec, Scenario } from '../scenario/types.ts'
+import { below, definitionWarnings, dependencyWarnings, keyWarnings, knownIds, membersOf } from './definition.ts'
+import { hostWarnings } from './hosts.ts'
 import { meant, warning, type Warning } from './warning.ts'
 
 const NUMBER = /^\s*\d+(?:\.\d+)?\s*$/
@@ -57,26 +57,23 @@ function* stepWarnings(app: ForeignDocument, path: string): Generator<Warning> {
     yield needs('fetch', 'fetch')
 }
 
-function* hostWarnings({ constraints }: ForeignDocument, path: string, hosts: Hosts): Generator<Warning> {
-  if (hosts.size === 0 || !Array.isArray(constraints)) return
-  const lists = constraints.filter(
-    (one): one is string[] => Array.isArray(one) && one.every((part) => typeof part === 'string'),
-  )
-  for (const constraint of prepareConstraints(lists)) {
-    const id = namedId(constraint, hosts)
-    if (id !== null) yield warning('pinnedToId', path, { id, hostname: hosts.get(id) ?? '' })
-  }
-}
-
-function* validationWarnings(app: ForeignDocument, path: string, settings: ClusterView): Generator<Warning> {
-  const read = parseRunSpec(app, settings)
-  const port = read.ok ? servicePortOnly(read.value) : null
-  if (port !== null) yield warning('servicePort', path, { port })
-  if (read.ok) return
+/** `old`: the app that the document updates. Returns the app that Marathon stores, or null. */
+function* validationWarnings(
+  app: ForeignDocument,
+  path: string,
+  settings: ClusterView,
+  old?: App | null,
+): Generator<Warning, App | null> {
+  const read = old ? mergeAppUpdate(old, app, settings) : parseRunSpec(app, settings)
+  yield* below(path, definitionWarnings(app, read.ok ? read.value : null))
+  if (read.ok) return read.value
+  // The run reports the refusal of an update.
+  if (old !== undefined) return old
   const errors = appErrorsOf(read.error, app, settings).map((error) =>
     [error.path, error.words].filter(Boolean).join(': '),
   )
   yield warning('appRefused', path, { id: typeof app['id'] === 'string' ? app['id'] : '', errors: errors.join('; ') })
+  return null
 }
 
 /** Keys of a pod that Marathon validates and stores, but that change nothing in the simulation. */
@@ -93,8 +90,7 @@ function* unsimulatedKeys(pod: ForeignDocument): Generator<readonly (string | nu
 
 function* podWarnings(pod: ForeignDocument, path: string, settings: ClusterView, hosts: Hosts): Generator<Warning> {
   yield* validationWarnings({ containers: [], ...pod }, path, settings)
-  for (const key of unknownKeysOf(asWritten(pod), 'pod'))
-    yield warning('unknownKey', path + pointer(...key.path), meant(key.meant))
+  yield* below(path, keyWarnings(pod, 'pod'))
   for (const keys of unsimulatedKeys(pod)) yield warning('notSimulated', path + pointer(...keys))
   yield* variableWarnings({ env: pod['environment'] }, (name) => path + pointer('environment', name))
   for (const [k, { environment: env, image, artifacts }] of listAt(pod, 'containers').entries()) {
@@ -104,17 +100,45 @@ function* podWarnings(pod: ForeignDocument, path: string, settings: ClusterView,
     if (steps.includes('pull') && !image) yield warning('needs', at(FAILURE_VARIABLES.pull), { key: 'image' })
     if (steps.includes('fetch') && !artifacts) yield warning('needs', at(FAILURE_VARIABLES.fetch), { key: 'artifacts' })
   }
-  const constraints = listAt(docAt(pod['scheduling'], 'placement'), 'constraints').map(
-    ({ fieldName, operator, value = '' }) => [fieldName, operator, value],
-  )
-  yield* hostWarnings({ constraints }, `${path}/scheduling/placement/constraints`, hosts)
+  yield* below(path, hostWarnings(pod, hosts))
 }
 
-function* keyWarnings(document: ForeignDocument, kind: 'app' | 'group', path: string): Generator<Warning> {
-  for (const key of unknownKeysOf(asWritten(document), kind))
-    yield warning('unknownKey', path + pointer(...key.path), meant(key.meant))
-  for (const app of kind === 'app' ? [document] : appsInGroup(document))
-    yield* variableWarnings(app, (name) => (kind === 'app' ? path + pointer('env', name) : path))
+/** `old`: null for an update of an app that is not known. */
+function* ownWarnings(
+  app: ForeignDocument,
+  path: string,
+  settings: ClusterView,
+  hosts: Hosts,
+  old?: App | null,
+): Generator<Warning, App | null> {
+  const stored = yield* validationWarnings(app, path, settings, old)
+  yield* below(path, keyWarnings(app, 'app'))
+  yield* variableWarnings(app, (name) => path + pointer('env', name))
+  if (old === undefined) yield* stepWarnings(app, path)
+  yield* below(path, hostWarnings(app, hosts))
+  return stored
+}
+
+function* groupWarnings(group: ForeignDocument, path: string, settings: ClusterView, hosts: Hosts): Generator<Warning> {
+  const paths = new Map(membersOf(group, path).map((member) => [member.id, member.path]))
+  for (const app of appsInGroup(group)) {
+    const own = paths.get(String(app['id'])) ?? path
+    for (const one of validationWarnings(app, own, settings)) yield one.code === 'appRefused' ? { ...one, path } : one
+    yield* below(own, hostWarnings(app, hosts))
+    yield* variableWarnings(app, () => path)
+  }
+  yield* below(path, keyWarnings(group, 'group'))
+}
+
+/** A dependency may name whatever the same Marathon has at any time of the run. */
+function dependenciesIn({ actions = [] }: ScenarioDocument, spec: MarathonSpec, path: string): Iterable<Warning> {
+  const submitted = actions.flatMap((action, i) =>
+    action['framework'] === spec.id
+      ? ['app', 'group', 'body'].flatMap((key) => membersOf(action[key], `/actions/${i}/${key}`))
+      : [],
+  )
+  const members = [...membersOf(spec.apps, `${path}/apps`), ...submitted]
+  return dependencyWarnings(members, knownIds(members))
 }
 
 function settingsOf({ roles, flags }: MarathonSpec): ClusterView {
@@ -125,41 +149,30 @@ function settingsOf({ roles, flags }: MarathonSpec): ClusterView {
 export function* appWarnings(document: ScenarioDocument, scenario: Scenario): Generator<Warning> {
   const { frameworks } = scenario
   const hosts = hostsAt(scenario, Infinity)
-  const settings = new Map<unknown, ClusterView>()
+  const marathons = new Map<unknown, { settings: ClusterView; apps: Map<string, App | null> }>()
+  const idOf = (app: ForeignDocument): string => canonicalPath(String(app['id']))
   for (const [i, spec] of frameworks.entries()) {
     if (spec.kind !== 'marathon') continue
-    settings.set(spec.id, settingsOf(spec))
-    const ids = new Set<string>()
-    for (const [n, app] of spec.apps.entries()) {
-      const [path, id] = [`/frameworks/${i}/apps/${n}`, canonicalPath(String(app['id']))]
-      if (ids.has(id)) yield warning('appRepeated', path, { id })
-      ids.add(id)
-      yield* validationWarnings(app, path, settingsOf(spec))
-      yield* keyWarnings(app, 'app', path)
-      yield* stepWarnings(app, path)
-      yield* hostWarnings(app, `${path}/constraints`, hosts)
-    }
-    for (const [n, pod] of spec.pods.entries()) {
-      const [path, id] = [`/frameworks/${i}/pods/${n}`, canonicalPath(String(pod['id']))]
-      if (ids.has(id)) yield warning('appRepeated', path, { id })
-      ids.add(id)
-      yield* podWarnings(pod, path, settingsOf(spec), hosts)
-    }
+    const [settings, apps] = [settingsOf(spec), new Map<string, App | null>()]
+    marathons.set(spec.id, { settings, apps })
+    for (const key of ['apps', 'pods'] as const)
+      for (const [n, app] of spec[key].entries()) {
+        const [path, id] = [`/frameworks/${i}/${key}/${n}`, idOf(app)]
+        if (apps.has(id)) yield warning('appRepeated', path, { id })
+        if (key === 'pods') yield* podWarnings(app, path, settings, hosts)
+        apps.set(id, key === 'pods' ? null : yield* ownWarnings(app, path, settings, hosts))
+      }
+    yield* dependenciesIn(document, spec, `/frameworks/${i}`)
   }
   for (const [i, action] of (document.actions ?? []).entries()) {
-    const own = settings.get(action['framework'])
-    if (!own) continue
+    const marathon = marathons.get(action['framework'])
+    if (!marathon) continue
+    const { settings, apps } = marathon
     const pod = podOfAction(action)
-    if (pod) yield* podWarnings(pod, `/actions/${i}/body`, own, hosts)
-    if (action.do === 'submitApp') yield* validationWarnings(action.app, `/actions/${i}/app`, own)
-    if (action.do === 'submitApp') yield* stepWarnings(action.app, `/actions/${i}/app`)
-    if (action.do === 'submitApp' || action.do === 'updateApp') {
-      yield* keyWarnings(action.app, 'app', `/actions/${i}/app`)
-      yield* hostWarnings(action.app, `/actions/${i}/app/constraints`, hosts)
-    }
-    if (action.do !== 'submitGroup') continue
-    for (const app of appsInGroup(action.group)) yield* validationWarnings(app, `/actions/${i}/group`, own)
-    for (const app of appsInGroup(action.group)) yield* hostWarnings(app, `/actions/${i}/group`, hosts)
-    yield* keyWarnings(action.group, 'group', `/actions/${i}/group`)
+    if (pod) yield* podWarnings(pod, `/actions/${i}/body`, settings, hosts)
+    if (action.do === 'submitGroup') yield* groupWarnings(action.group, `/actions/${i}/group`, settings, hosts)
+    if (action.do !== 'submitApp' && action.do !== 'updateApp') continue
+    const old = action.do === 'updateApp' ? (apps.get(idOf(action.app)) ?? null) : undefined
+    apps.set(idOf(action.app), yield* ownWarnings(action.app, `/actions/${i}/app`, settings, hosts, old))
   }
 }

@@ -15,6 +15,11 @@ export type WarningCode =
   | 'badVariable'
   | 'pinnedToId'
   | 'servicePort'
+  | 'portMappedTwice'
+  | 'mappingsDropped'
+  | 'unknownDependency'
+  | 'dependencyOnApp'
+  | 'killsAtOnce'
   | 'appRefused'
   | 'appRepeated'
   | 'didNothing'
@@ -24,7 +29,7 @@ export interface Warning {
   readonly code: WarningCode
   /** JSON pointer into the scenario. */
   readonly path: string
-  /** `meant`: a known name that is similar to the given one. */
+  /** `meant`: a known name that is similar to the given one. `belongs`: where a key is known; empty for the top level. */
   readonly params: Readonly<Record<string, string | number>>
   /** Why an action did nothing. */
   readonly refusal?: ActionRefusal

@@ -45,6 +45,7 @@ export default {
   'unread.tooLarge': '{name} is larger than {limit} MB and was not read.',
   'unread.noRoom': '{name} was not read: with it the files are larger than {limit} MB.',
   'unread.yamlTooLarge': '{name} is larger than {limit} MB, the limit for YAML. Convert it to JSON.',
+  'unread.postTooLarge': '{name} is larger than {limit} MB, the limit for a post. Give the document by itself.',
   'unread.yaml': '{name}:{line}: invalid YAML: {error}',
   'unread.binary': '{name} is not a text file. Scenarios, app documents and links are text.',
   'unread.encoding':

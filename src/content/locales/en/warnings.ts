@@ -12,13 +12,25 @@ export default {
   'warning.unknownVariable': 'Mesoscope knows no variable {name}',
   'warning.badVariable': 'this value of {name} is ignored; valid values look like {examples}',
   'warning.pinnedToId':
-    'names the agent "{id}" by its id. That works here, but Marathon compares the host name: write "{hostname}"',
+    'names the agent "{id}" by its id. That works here, but a real Marathon compares the host name and lets the app wait: write "{hostname}"',
   'warning.servicePort':
     'with host networking and without "requirePorts": true, {port} is only a service port: the task gets a random host port, and health checks go to that one',
+  'warning.portMappedTwice':
+    'host port {port} is mapped twice, so the master rejects every task; for both protocols write one mapping with "protocol": "udp,tcp"',
+  'warning.mappingsDropped':
+    'Marathon deletes port mappings with host networking; to keep them, write "networks": [{"mode": "container/bridge"}]',
+  'warning.unknownDependency': 'no app or group here has the id "{id}", and Marathon ignores a dependency on nothing',
+  'warning.dependencyOnApp':
+    'Marathon ignores this dependency: "{id}" is an app, and a group can depend only on groups',
+  'warning.killsAtOnce':
+    'in a check that Mesos runs, 0 kills the task at its first failure; it means "never kill" only for HTTP, HTTPS and TCP',
   'warning.appRefused': 'Marathon refuses the app {id}: {errors}',
   'warning.appRepeated': 'is ignored: {id} is already in this list',
   'warning.didNothing': '{action} at {at} s did nothing: {reason}',
   'warning.requestRefused': '{action} at {at} s was refused with status {status}',
   'warning.meant': '{text}; did you mean "{meant}"?',
+  'warning.move': '{text}; move it into {belongs}',
+  'warning.moveToTop': '{text}; move it to the top level',
+  sentence: 'Warning about {path}: {text}.',
   count: { one: '{count} warning:', other: '{count} warnings:' },
 } as const

@@ -30,6 +30,7 @@ export default {
   'unread.tooLarge': '{name} 超过 {limit} MB，未读取。',
   'unread.noRoom': '{name} 未读取：加上它，文件总量会超过 {limit} MB。',
   'unread.yamlTooLarge': '{name} 超过了 YAML 的上限 {limit} MB。请转换为 JSON。',
+  'unread.postTooLarge': '{name} 超过了帖子的上限 {limit} MB。请单独提供其中的文档。',
   'unread.yaml': '{name} 第 {line} 行不是有效的 YAML：{error}',
   'unread.binary': '{name} 不是文本；可以导入的是场景、应用文档或链接。',
   'unread.encoding': '{name} 不是以 UTF-8 保存的（看起来是 {encoding}，始于第 {line} 行）。请另存为 UTF-8。',

@@ -10,13 +10,25 @@ export default {
   'warning.unknownKey': 'Marathon 会忽略此键',
   'warning.unknownVariable': 'Mesoscope 不认识变量 {name}',
   'warning.badVariable': '{name} 的这个值会被忽略；有效值形如 {examples}',
-  'warning.pinnedToId': '用标识 "{id}" 指定代理节点。这里仍然有效，但 Marathon 比较的是主机名：请写 "{hostname}"',
+  'warning.pinnedToId':
+    '用标识 "{id}" 指定代理节点。这里仍然有效，但真实的 Marathon 比较的是主机名，应用会一直等待：请写 "{hostname}"',
   'warning.servicePort':
     '使用主机网络且未设置 "requirePorts": true 时，{port} 只是服务端口：任务得到的是随机的主机端口，健康检查也会发往那个端口',
+  'warning.portMappedTwice':
+    '主机端口 {port} 被映射了两次，管理节点会拒绝每个任务；要同时使用两种协议，请只写一个映射并设置 "protocol": "udp,tcp"',
+  'warning.mappingsDropped':
+    '使用主机网络时 Marathon 会删除端口映射；要保留它们，请写 "networks": [{"mode": "container/bridge"}]',
+  'warning.unknownDependency': '这里没有 ID 为 "{id}" 的应用或组，而 Marathon 会忽略不存在的依赖',
+  'warning.dependencyOnApp': 'Marathon 会忽略此依赖："{id}" 是应用，而组只能依赖组',
+  'warning.killsAtOnce':
+    '在由 Mesos 执行的检查中，0 表示第一次失败就终止任务；只有对 HTTP、HTTPS 和 TCP 才表示“永不终止”',
   'warning.appRefused': 'Marathon 拒绝应用 {id}：{errors}',
   'warning.appRepeated': '会被忽略：列表中已有 {id}',
   'warning.didNothing': '{at} 秒时的 {action} 没有作用：{reason}',
   'warning.requestRefused': '{at} 秒时的 {action} 被拒绝，状态码 {status}',
   'warning.meant': '{text}；是想写 "{meant}" 吗？',
+  'warning.move': '{text}；请把它移到 {belongs} 中',
+  'warning.moveToTop': '{text}；请把它移到顶层',
+  sentence: '关于 {path} 的警告：{text}。',
   count: '{count} 条警告：',
 }

@@ -24,6 +24,7 @@ import {
   type Turn,
 } from './resident.ts'
 import { taskInfo } from './taskInfo.ts'
+import { requestedResources } from './ports.ts'
 import type { PodCode } from './podCode.ts'
 import { noteLaunch } from './causes.ts'
 
@@ -103,7 +104,12 @@ function launch(api: MarathonApi, round: Round, instance: InstanceRecord, { take
   if (pod) round.operations.push(round.pods().launchGroup({ pod, instance, task, frameworkId }, taken))
   else {
     const { mesosUser } = data.spec.flags
-    const info = taskInfo({ spec: instance.spec, task, resources: resourceText(taken), mesosUser })
+    const info = taskInfo({
+      spec: instance.spec,
+      task,
+      resources: requestedResources(instance.spec.app, taken),
+      mesosUser,
+    })
     round.operations.push({ type: 'LAUNCH', taskInfos: [info] })
   }
   round.rest = subtractResources(round.rest, taken)

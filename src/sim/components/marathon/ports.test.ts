@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { makeRng } from '#base/rng.ts'
 import type { PortNeed } from '#model/marathon/task.ts'
 import { formatResources, normalise, resourcesOf } from '#model/resources.ts'
+import { FOREVER, runMarathon, submit } from './marathon.fixture.ts'
 import { matchPorts } from './ports.ts'
 
 const any: PortNeed = { kind: 'dynamic' }
@@ -53,5 +54,31 @@ describe('host ports', () => {
   it('keep the role in which they were offered', () => {
     const taken = match([exactly(5), exactly(9)], 'ports:[5-5];ports(prod):[9-9]')?.taken ?? []
     expect(formatResources(normalise(taken))).toBe('ports:[5-5];ports(prod):[9-9]')
+  })
+})
+
+describe('a host port that is mapped twice', () => {
+  const portMappings = ['tcp', 'udp'].map((protocol) => ({ containerPort: 53, hostPort: 31_053, protocol }))
+  const run = (container = {}) => {
+    const app = { id: '/dns', ...FOREVER, networks: [{ mode: 'container/bridge' }] }
+    const actions = [submit(2000, { ...app, container: { type: 'MESOS', portMappings, ...container } })]
+    const agents = [{ id: 'a', resources: 'cpus:4;mem:4096;disk:1000;ports:[31000-31100]' }]
+    return runMarathon({ agents, actions, role: 'prod', untilMs: 10_000 })
+  }
+
+  it('makes the master reject the task', () => {
+    const rejected = run()
+    expect([rejected.broken, rejected.sent('RunTaskMessage')]).toEqual([[], []])
+    expect(rejected.sent('StatusUpdateMessage')[0].body.update.status).toMatchObject({
+      state: 'TASK_ERROR',
+      reason: 'REASON_TASK_INVALID',
+      message: "Resource 'ports:[31053-31053, 31053-31053]' is invalid: Invalid ranges resource: overlapping ranges",
+    })
+  })
+
+  it('makes the master drop the reservation of a resident app', () => {
+    const dropped = run({ volumes: [{ containerPath: 'data', mode: 'RW', persistent: { size: 10 } }] })
+    expect(dropped.sent('ACCEPT')[0].body.operations[0].type).toBe('RESERVE')
+    expect([dropped.broken, dropped.sent('ApplyOperationMessage')]).toEqual([[], []])
   })
 })

@@ -1,7 +1,9 @@
 /** Chooses the host ports of a launch. Source: PortsMatcher.scala; docs/reference/marathon.md#ports. */
 import { nextInt, shuffle, type RngState } from '#base/rng.ts'
-import type { PortNeed } from '#model/marathon/task.ts'
-import { type Range, type Resource, countRanges, ports } from '#model/resources.ts'
+import { type PortNeed, repeatedHostPort } from '#model/marathon/task.ts'
+import type { App } from '#model/marathon/shape.ts'
+import { type Range, type Resource, type Resources, countRanges, formatResources, ports } from '#model/resources.ts'
+import { resourceText } from '../resourceText.ts'
 
 export interface PortMatch {
   /** Host port for each requested port; null if it needs none. */
@@ -69,4 +71,18 @@ export function matchPorts(rng: RngState, needs: readonly PortNeed[], offered: r
     return port === null || !from ? [] : [ports([[port, port]], from.role)]
   })
   return { hostPorts, taken }
+}
+
+/**
+ * The resources of a launch or a reservation, as Marathon sends them. It does not merge the ranges of a host port that
+ * is mapped twice, so the master rejects them. Source: PortsMatcher.scala, createPortsResources.
+ */
+export function requestedResources(app: App, taken: Resources): string {
+  const port = repeatedHostPort(app)
+  if (port === undefined) return resourceText(taken)
+  const hasPort = ({ role, ranges }: Resource): boolean =>
+    ranges?.some((range) => holds({ role, range }, port)) === true
+  return formatResources(
+    taken.map((one) => (hasPort(one) ? { ...one, ranges: [...(one.ranges ?? []), [port, port]] } : one)),
+  )
 }

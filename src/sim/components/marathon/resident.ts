@@ -25,6 +25,7 @@ import {
   withRole,
 } from '#model/resources.ts'
 import { resourcesIn } from '../resourceText.ts'
+import { requestedResources } from './ports.ts'
 import { type MarathonApi, type MarathonData, touch } from './data.ts'
 import type { InstanceRecord, LocalVolume, ReservationRecord } from './store.ts'
 import { isScheduled } from './conditions.ts'
@@ -155,7 +156,7 @@ export function reserve(api: MarathonApi, round: Round, instance: InstanceRecord
   publishInstanceChanged(api, instance)
   touch(data, app.id)
   round.operations.push(
-    { type: 'RESERVE', resources: formatResources(taken), role: app.role, labels },
+    { type: 'RESERVE', resources: requestedResources(app, taken), role: app.role, labels },
     { type: 'CREATE', volumes: formatResources(volumes.map((volume) => volumeResource(app.role, labels, volume))) },
   )
   round.rest = subtractResources(round.rest, taken)

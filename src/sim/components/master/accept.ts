@@ -4,7 +4,7 @@
  */
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { ExecutorInfo, Operation, TaskInfo } from '#model/messages/objects.ts'
-import { addResources, NO_RESOURCES, type Resources, subtractResources } from '#model/resources.ts'
+import { addResources, NO_RESOURCES, overlappingEntry, type Resources, subtractResources } from '#model/resources.ts'
 import { resourceText, resourcesIn } from '../resourceText.ts'
 import type { FrameworkRecord, MasterApi, OfferRecord } from './data.ts'
 import { isPartitionAware, offerNamed, pidOf } from './lookUp.ts'
@@ -92,8 +92,28 @@ function refuseOffers(api: MasterApi, framework: FrameworkRecord, body: MessageB
     tellMade(api, framework, { taskId, slaveId, state, reason: 'REASON_INVALID_OFFERS', message })
 }
 
+/** Error of an operation with overlapping ranges, or null. Source: resources_utils.cpp, validateAndUpgradeResources. */
+function invalidResources(operation: Operation): string | null {
+  const executor = operation.type === 'LAUNCH_GROUP' ? operation.executor : undefined
+  const users = [
+    executor,
+    'resources' in operation ? operation : undefined,
+    ...tasksOf(operation).flatMap((task) => [task, task.executor]),
+  ]
+  for (const user of users) {
+    const entry = user && overlappingEntry(user.resources)
+    if (entry)
+      return `Resource '${entry.replaceAll(',', ', ')}' is invalid: Invalid ranges resource: overlapping ranges`
+  }
+  return null
+}
+
 function perform(api: MasterApi, launching: Launching, operation: Operation): void {
-  if (operation.type === 'LAUNCH') for (const task of operation.taskInfos) launchTask(api, launching, task)
+  const invalid = invalidResources(operation)
+  const reason = operation.type === 'LAUNCH' ? 'REASON_TASK_INVALID' : 'REASON_TASK_GROUP_INVALID'
+  // An invalid operation without tasks is dropped in silence.
+  if (invalid !== null) for (const task of tasksOf(operation)) refuseTask(api, launching, task, reason, invalid)
+  else if (operation.type === 'LAUNCH') for (const task of operation.taskInfos) launchTask(api, launching, task)
   else if (operation.type === 'LAUNCH_GROUP') launchGroup(api, launching, operation.executor, operation.taskGroup.tasks)
   else if (conversionError(launching, operation) === null) launching.remaining = convert(api, launching, operation)
 }

@@ -20,6 +20,14 @@ describe('the submit dialog', () => {
     expect(field('JSON').value).toBe('{"id":"/x",')
   })
 
+  it('warns about what Marathon accepts in silence', async () => {
+    const { user } = await renderInApp(<SubmitDialog about={null} />)
+    await user.click(tab('JSON'))
+    const container = { type: 'DOCKER', docker: { image: 'dns' }, portMappings: [{ containerPort: 53 }], mem: 64 }
+    fill(field('JSON'), JSON.stringify({ id: '/dns', container, dependencies: ['/db'] }))
+    expect(dialogText()).toMatch(/deletes port mappings.*has the id "\/db".*move it to the top level/)
+  })
+
   it('shows Marathon’s own error at the field, and can send the app all the same', async () => {
     const { user, work, branch } = await renderInApp(<SubmitDialog about={null} />, {
       link: '#/s/first-app?v=1&at=240',

@@ -1,13 +1,10 @@
 /**
  * Dialog to submit or update an app or pod: a form and JSON for the same text, validated by Marathon's own rules while typing.
  */
-import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { NEW_APP_TEXTS } from '#content/locales/features/newApp.ts'
 import { SUBMIT_TEXTS } from '#content/locales/features/submit.ts'
 import { EMPTY_CLUSTER } from '#model/marathon/answer.ts'
 import { isPodDocument, podRequest } from '#model/marathon/podDocument.ts'
-import { releaseBugs } from '#model/marathon/releaseBugs.ts'
-import type { App } from '#model/marathon/shape.ts'
 import { planned } from '#store/links/planned.ts'
 import { frameworksOf } from '#store/session/scenarioFacts.ts'
 import { currentBranch } from '#store/session/session.ts'
@@ -29,6 +26,7 @@ import { exampleOf, EXAMPLES } from './examples.ts'
 import { Corrections } from './Corrections.tsx'
 import { NoCapacity, CapacityPicture, useForecast } from './Capacity.tsx'
 import { clusterOf, judged, readText, type Judgement } from './judge.ts'
+import { Warnings } from './Warnings.tsx'
 import styles from './submit.module.css'
 
 function Verdict({ judgement }: { readonly judgement: Judgement }): ReactNode {
@@ -52,19 +50,6 @@ function Verdict({ judgement }: { readonly judgement: Judgement }): ReactNode {
       ) : null}
     </div>
   )
-}
-
-/** Warns that an accepted app is affected by a bug in Marathon's last release, and suggests a workaround. */
-function ReleaseNotes({ app }: { readonly app: App }): ReactNode {
-  const { t } = useWords(IMPORT_TEXTS)
-  return releaseBugs(app).map((bug) => (
-    <div key={bug} className={styles.room}>
-      <p>
-        <Icon name="warning" />
-        {t(`release.${bug}`)}
-      </p>
-    </div>
-  ))
 }
 
 /** Edits a field of the document; text that is not valid JSON is returned unchanged. */
@@ -221,7 +206,7 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
   const actions = (
     <>
       <Verdict judgement={judgement} />
-      {judgement.app ? <ReleaseNotes app={judgement.app} /> : null}
+      {judgement.app && read.doc ? <Warnings doc={read.doc} app={judgement.app} cluster={writing.cluster} /> : null}
       {room ? <NoCapacity found={room} framework={framework} /> : null}
       {isRefused && read.doc !== null ? <Button onClick={writing.send}>{t('sendAnyway')}</Button> : null}
       <Button onClick={() => closeDialog(panels)}>{t('dialog.cancel')}</Button>

@@ -1,7 +1,7 @@
 /** Warnings about a scenario, in the user's language. */
 import { WARNINGS_TEXTS } from '#content/locales/features/warnings.ts'
 import { type Lang, wordsFor } from '#content/locales/words.ts'
-import { warningText } from '#content/warningText.ts'
+import { warningText } from '#content/locales/warningText.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'

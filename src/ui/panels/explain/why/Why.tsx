@@ -3,6 +3,7 @@
  * or how an offer was allocated.
  */
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
+import { warningSentence } from '#content/locales/warningText.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { failureSentences, hasNoTasksLeft } from '#derive/text/failureText.ts'
 import { obstaclesText } from '#derive/text/whyText.ts'
@@ -10,6 +11,7 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import { explain } from '#derive/why/explain.ts'
 import type { Explanation, Subject, WhyFacts } from '#model/questions.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { hostWarningsAt } from '#model/warnings/hosts.ts'
 import { currentBranch, type Cursor, type Session } from '#store/session/session.ts'
 import { type ReactNode, useState } from 'react'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
@@ -113,6 +115,7 @@ function About({ choice, moment }: { readonly choice: Choice; readonly moment: T
   const { subject, framework } = choice
   const explanation = explain(moment, subject)
   const owner = { framework, app: 'app' in subject ? subject.app : null }
+  const { lang } = useWords()
   const cursor = { ordinal: moment.ordinal, at: moment.at }
   return (
     <>
@@ -120,6 +123,9 @@ function About({ choice, moment }: { readonly choice: Choice; readonly moment: T
         <div>
           <Waits explanation={explanation} {...choice} />
           <Failures explanation={explanation} />
+          {hostWarningsAt(moment.scenario, owner.app ?? '', moment.at).map((one, k) => (
+            <p key={k}>{warningSentence(lang, one)}</p>
+          ))}
           {mayHaveFixes(explanation) ? <Fixes key={nameOf(subject)} {...{ subject, cursor, document }} /> : null}
         </div>
         {explanation.why === 'QuotaLimit' ? (

@@ -1,0 +1,26 @@
+import { gzipSync } from 'node:zlib'
+import fc from 'fast-check'
+import { afterEach, expect, it, vi } from 'vitest'
+import { gunzipped } from './gzip.ts'
+
+afterEach(() => vi.unstubAllGlobals())
+
+it('gives each member of joined files its own stream, wherever the chunks end', async () => {
+  const Native = DecompressionStream
+  const opened = vi.fn(function (format) {
+    return new Native(format)
+  })
+  vi.stubGlobal('DecompressionStream', opened)
+  const files = fc.array(fc.string({ maxLength: 200 }), { minLength: 1, maxLength: 4 })
+  const property = fc.asyncProperty(files, fc.integer({ min: 1, max: 60 }), async (texts, size) => {
+    const joined = Buffer.concat(texts.map((text) => gzipSync(text)))
+    const chunks = Array.from({ length: Math.ceil(joined.length / size) }, (_, k) =>
+      joined.subarray(k * size, (k + 1) * size),
+    )
+    const read = []
+    opened.mockClear()
+    for await (const bytes of gunzipped(chunks)) read.push(bytes)
+    expect([Buffer.concat(read).toString(), opened.mock.calls.length]).toEqual([texts.join(''), texts.length])
+  })
+  await fc.assert(property, { seed: 1, numRuns: 40 })
+})

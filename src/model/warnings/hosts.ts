@@ -1,0 +1,51 @@
+/** Warnings about a constraint that names an agent by its id. It is met here, but on a real cluster the app waits. */
+import { fieldOf, listOf } from '#base/json.ts'
+import { appsInGroup } from '../import/apps.ts'
+import { prepareConstraints } from '../marathon/constraints.ts'
+import { type Hosts, hostsAt, namedId } from '../marathon/hosts.ts'
+import { canonicalPath } from '../marathon/ids.ts'
+import { isPodDocument, podOfAction } from '../marathon/podDocument.ts'
+import type { ForeignDocument } from '../scenario/document.ts'
+import type { Action, Scenario } from '../scenario/types.ts'
+import { warning, type Warning } from './warning.ts'
+
+function constraintsOf(document: ForeignDocument): readonly unknown[] {
+  if (!isPodDocument(document)) return listOf(document, 'constraints')
+  return listOf(fieldOf(document['scheduling'], 'placement'), 'constraints').map((one) =>
+    ['fieldName', 'operator', 'value'].map((key) => fieldOf(one, key) ?? ''),
+  )
+}
+
+/** `document`: an app or a pod. */
+export function* hostWarnings(document: ForeignDocument, hosts: Hosts): Generator<Warning> {
+  if (hosts.size === 0) return
+  const path = isPodDocument(document) ? '/scheduling/placement/constraints' : '/constraints'
+  const lists = constraintsOf(document).filter(
+    (one): one is string[] => Array.isArray(one) && one.every((part) => typeof part === 'string'),
+  )
+  for (const constraint of prepareConstraints(lists)) {
+    const id = namedId(constraint, hosts)
+    if (id !== null) yield warning('pinnedToId', path, { id, hostname: hosts.get(id) ?? '' })
+  }
+}
+
+function documentsOf(action: Action): readonly ForeignDocument[] {
+  if (action.do === 'submitApp' || action.do === 'updateApp') return [action.app]
+  if (action.do === 'submitGroup') return appsInGroup(action.group)
+  return [podOfAction(action) ?? []].flat()
+}
+
+/** The warnings about the constraints that an app or pod has at a time. */
+export function hostWarningsAt(scenario: Scenario, app: string, atMs: number): readonly Warning[] {
+  const hosts = hostsAt(scenario, atMs)
+  if (hosts.size === 0) return []
+  const documents = [
+    ...scenario.frameworks.flatMap((spec) => (spec.kind === 'marathon' ? [...spec.apps, ...spec.pods] : [])),
+    ...scenario.actions.filter((action) => action.atMs <= atMs).flatMap(documentsOf),
+  ]
+  // An update without constraints keeps the old ones.
+  const newest = documents.findLast(
+    (one) => canonicalPath(String(one['id'])) === app && ('constraints' in one || isPodDocument(one)),
+  )
+  return newest ? [...hostWarnings(newest, hosts)] : []
+}

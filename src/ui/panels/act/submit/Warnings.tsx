@@ -1,0 +1,55 @@
+/** What Marathon accepts although it is probably not meant, and the bugs of its last release that affect the app. */
+import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
+import { warningText } from '#content/locales/warningText.ts'
+import type { ClusterView } from '#model/marathon/answer.ts'
+import { hostsAt } from '#model/marathon/hosts.ts'
+import { releaseBugs } from '#model/marathon/releaseBugs.ts'
+import type { App } from '#model/marathon/shape.ts'
+import { definitionWarnings, dependencyWarnings, keyWarnings, knownIds, membersOf } from '#model/warnings/definition.ts'
+import { hostWarnings } from '#model/warnings/hosts.ts'
+import type { ReactNode } from 'react'
+import { useBranch, useWords } from '../../../widgets/context.ts'
+import { Icon } from '../../../widgets/Icon.tsx'
+import type { Doc } from './appForm.ts'
+import styles from './submit.module.css'
+
+/** The warnings stand above the dialog's buttons, and must leave space for the form. */
+const MAX_SHOWN = 3
+
+interface WarningsProps {
+  readonly doc: Doc
+  /** The app as Marathon would store it. */
+  readonly app: App
+  readonly cluster: ClusterView
+}
+
+export function Warnings({ doc, app, cluster }: WarningsProps): ReactNode {
+  const { t, lang } = useWords(IMPORT_TEXTS)
+  const scenario = useBranch((branch) => branch.scenario)
+  const warnings = [
+    ...definitionWarnings(doc, app),
+    ...dependencyWarnings(membersOf(doc), knownIds([...cluster.apps, app])),
+    ...hostWarnings(doc, hostsAt(scenario, Infinity)),
+    ...keyWarnings(doc, app.pod ? 'pod' : 'app'),
+  ]
+  const texts = [
+    ...warnings.slice(0, MAX_SHOWN).map((one) => `${one.path || app.id}: ${warningText(lang)(one)}`),
+    ...(warnings.length > MAX_SHOWN
+      ? [
+          warnings
+            .slice(MAX_SHOWN)
+            .map(({ path }) => path)
+            .join(', '),
+        ]
+      : []),
+    ...releaseBugs(app).map((bug) => t(`release.${bug}`)),
+  ]
+  return texts.map((text) => (
+    <div key={text} className={styles.room}>
+      <p>
+        <Icon name="warning" />
+        {text}
+      </p>
+    </div>
+  ))
+}
