@@ -8,6 +8,8 @@ export const UNREACHED: Readonly<Record<string, string>> = {
   event_stream_detached: 'a scenario has one client: when its stream ends nobody is left to be told',
   deployment_step_failure:
     'a step fails where an actor of Marathon fails, and none does: a cancelled deployment has no last step',
+  scheduler_reregistered_event:
+    'Marathon exits instead of reconnecting, and a new driver is always told that it is registered',
   framework_message_event: 'tasks of Marathon run on the command and docker executors, which send no messages',
 }
 
