@@ -22,11 +22,11 @@ function storage(): Store {
   }
 }
 
-/** With first records, the worker's download waits for the Overview's: the user sees nothing without that. */
+/** With first records, the worker's download waits for the diagram's: the user sees nothing without that. */
 async function startSimulator({ client }: App, records: Promise<string | null> | null): Promise<void> {
   const text = await records
   if (!text) return client.start()
-  client.startWith(parseFirstRecords(text), import('./ui/overview/Overview.tsx'))
+  client.startWith(parseFirstRecords(text), import('./ui/diagram/LiveDiagram.tsx'))
 }
 
 async function run(app: App, world: AppWorld, arrival: Arrival | null): Promise<void> {

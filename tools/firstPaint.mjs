@@ -61,8 +61,7 @@ function filesOf(bundle = {}, languages) {
     lab: preloads(lab),
     dictionaries: Object.fromEntries(languages.map((code) => [code, preloads([code], lab)])),
     scenarios: preloads(['scenarios'], lab),
-    overview: preloads(['overview'], lab),
-    detailed: preloads(['detailed'], lab),
+    diagram: preloads(['diagram'], lab),
     worker: withImports(bundle, ['host']).map(({ fileName }) => `./${fileName}`),
     runs: Object.fromEntries(runs),
   }

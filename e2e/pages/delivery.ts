@@ -1,5 +1,5 @@
-/** Page object for changing the arrival of a message: the dialog, and the arrow's head in the diagram. */
-import { expect, type Locator } from '@playwright/test'
+/** Page object for changing the arrival of a message. */
+import type { Locator } from '@playwright/test'
 import { DELIVERY_TEXTS } from '#content/locales/features/delivery.ts'
 import type { Mesoscope } from './mesoscope.ts'
 import { written } from './words.ts'
@@ -27,16 +27,6 @@ export class DeliveryPage {
 
   get send(): Locator {
     return this.dialog.getByRole('button', { name: this.word('do') })
-  }
-
-  /**
-   * Position of the head of a message's arrow, px in the page: the elements of the invisible list cover their arrows.
-   */
-  async headOf(message: Locator): Promise<{ readonly x: number; readonly y: number }> {
-    await expect(message).toBeVisible()
-    const box = await message.boundingBox()
-    if (!box) throw new Error('the message is not drawn')
-    return { x: box.x + box.width - 1, y: box.y + box.height - 1 }
   }
 
   /** The `deliverAt` actions of the scenario. */

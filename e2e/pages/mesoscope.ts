@@ -65,10 +65,9 @@ export class Mesoscope {
     await this.page.evaluate(() => window.mesoscope.ready)
   }
 
-  /** Waits until the Overview or the detailed diagram is completely drawn. */
+  /** Waits until the diagram is drawn, at any depth. */
   async drawn(): Promise<void> {
-    const overview = this.page.getByRole('region', { name: String(OVERVIEW_TEXTS[this.lang].title), exact: true })
-    await expect(this.diagram.or(overview).first()).not.toHaveAttribute('aria-busy', 'true')
+    await expect(this.page.locator('[data-diagram]').first()).toHaveAttribute('aria-busy', 'false')
   }
 
   /** The run is computed to its end: the number of records stays. */
@@ -84,8 +83,19 @@ export class Mesoscope {
     return this.page.getByRole('button', { name: this.word(key, params), exact: true })
   }
 
+  /** The diagram at Messages, Inside or Wire. */
   get diagram(): Locator {
-    return this.page.getByRole('application', { name: this.word('diagram.title') })
+    return this.page.getByRole('region', { name: this.word('diagram.title') })
+  }
+
+  /** The drawn rows, at any depth. */
+  get rows(): Locator {
+    return this.page.locator('[data-diagram] [data-row]')
+  }
+
+  /** The row that shows a `sent` record. */
+  rowOf(record: number): Locator {
+    return this.page.locator(`[data-diagram] [data-records~="${record}"]`)
   }
 
   get scrubber(): Locator {
@@ -152,10 +162,9 @@ export class Mesoscope {
     await this.page.getByRole('menuitem', { name: this.word(key), exact: true }).click()
   }
 
-  /** A drawn message, by its label, sender and receiver. */
-  message(label: string, ends: { readonly from: string; readonly to: string }): Locator {
-    const name = this.word('message.name', { message: label, ...ends })
-    return this.page.getByRole('option', { name })
+  /** A drawn message, by a part of its label, and the names of the programs that send and receive it. */
+  message(label: string, { from, to }: { readonly from: string; readonly to: string }): Locator {
+    return this.rows.and(this.page.getByRole('button', { name: new RegExp(`^${from}.*${to}.*${label}`) }))
   }
 
   menuItem(name: string | RegExp): Locator {

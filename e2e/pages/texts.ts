@@ -133,19 +133,6 @@ export function textProblems(scope: Locator): Promise<readonly string[]> {
       const above = coverOf(text, (left + right) / 2, (top + bottom) / 2)
       if (!isSticky(above)) texts.push({ text: said, element: text, quad: turnedQuad(text, SLACK_PX) })
     }
-    const body = root.querySelector('[role=application]')
-    const chips = [
-      ...(body?.querySelectorAll<SVGGraphicsElement>('rect[class*=hip], rect[class*=front]') ?? []),
-    ].filter(isSeen)
-    for (const { text, element, quad } of texts) {
-      const chip = chips.find(
-        (one) =>
-          !one.parentElement?.contains(element) &&
-          element.closest('[role=application] svg') &&
-          overlap(quad, turnedQuad(one, 2)),
-      )
-      if (chip) problems.add(`covered: "${text}" by the chip "${chip.parentElement?.textContent ?? ''}"`)
-    }
     texts.forEach((a, i) => {
       for (const b of texts.slice(i + 1)) {
         const [ax, ay] = middleOf(a.quad)

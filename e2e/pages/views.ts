@@ -133,7 +133,7 @@ const ROOMS: readonly View[] = [
       await mesoscope.run('command.compare')
       // A phone shows one side at a time.
       const isPhone = mesoscope.page.viewportSize()!.width < 600
-      await expect(mesoscope.page.getByRole('application')).toHaveCount(isPhone ? 1 : 2)
+      await expect(mesoscope.page.locator('[data-diagram]')).toHaveCount(isPhone ? 1 : 2)
     },
   },
 ]

@@ -90,9 +90,8 @@ async function copyLink({ store, intents, panels, opener }: App): Promise<void> 
 
 /** Closes the topmost dialog, menu or search; else clears the selection; else ends the comparison. */
 function escape({ panels, intents, store }: App): void {
-  const { dialog, menu, find, signs } = panels.getState()
+  const { dialog, menu, find } = panels.getState()
   if (dialog) closeDialog(panels)
-  else if (signs) panels.setState({ signs: false })
   else if (menu) panels.setState({ menu: null })
   else if (find.open) panels.setState({ find: { open: false, text: '' } })
   else if (comparing.getState().selection) comparing.setState({ selection: null })
@@ -166,10 +165,6 @@ export const VIEW_COMMANDS: readonly Command[] = [
     capacity: { when: isSingleRun, run: (app) => togglePanel(app, 'capacity') },
     shares: { when: isSingleRun, run: (app) => togglePanel(app, 'shares') },
     search: { keys: ['/'], run: ({ panels }) => panels.setState((s) => ({ find: { ...s.find, open: true } })) },
-    signs: {
-      when: (app) => isDetailed(app) && isSingleRun(app),
-      run: ({ panels }) => panels.setState(({ signs }) => ({ signs: !signs })),
-    },
   }),
   ...inGroup('page', {
     theme: {

@@ -56,8 +56,6 @@ export interface OpenPanels {
   readonly addsPart: boolean
   /** Whether the form for a new app is to take the focus as soon as it is shown. */
   readonly focusesForm: boolean
-  /** Whether the diagram labels each of its symbols. */
-  readonly signs: boolean
   /** Whether the user holds the timeline slider. */
   readonly scrubbing: boolean
 }
@@ -99,7 +97,6 @@ export function makeOpenPanels(sheet: 'closed' | 'low'): OpenPanelsStore {
     editor: null,
     addsPart: false,
     focusesForm: false,
-    signs: false,
     scrubbing: false,
   }))
 }

@@ -1,7 +1,7 @@
 /** The caption in large type, for a presentation. */
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { ReactNode } from 'react'
-import { useCaptionState } from '../overview/useOverview.ts'
+import { useCaptionState } from '../diagram/useOverview.ts'
 import { useWords } from '../widgets/context.ts'
 import styles from './caption.module.css'
 import { useDiagramCaption } from './captionState.ts'

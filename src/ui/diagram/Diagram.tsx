@@ -35,6 +35,8 @@ export interface DiagramProps extends Run, Highlights {
   readonly isBusy?: boolean | undefined
   readonly onOpenChapter?: ((chapter: Chapter) => void) | undefined
   readonly onSelect?: ((ordinal: number | null, row: DiagramRow) => void) | undefined
+  /** Moves the cursor to the arrival of a row. */
+  readonly onSeek?: ((ordinal: number) => void) | undefined
   readonly onState?: ((mark: StateMark) => void) | undefined
   readonly onLane?: ((lane: Lane) => void) | undefined
   readonly onView?: ((patch: Partial<ViewOptions>) => void) | undefined
@@ -99,17 +101,18 @@ function stillBody(body: DiagramBody, { subjects, marked = [] }: DiagramProps, m
 
 function handlersOf({ trace, view, selection, selectedRow, onSelect, onView, onMenu }: DiagramProps) {
   const recordOf = ({ records }: DiagramRow) => records.find((record) => trace.typeOf(record) === 'sent') ?? records[0]
+  const onSelectRow = (row: DiagramRow): void => onSelect?.(recordOf(row) ?? null, row)
   const onRow = (row: DiagramRow): void => {
     const { fold } = row
-    if (fold) {
-      const others = view.open.filter((ordinal) => ordinal !== fold.ordinal)
-      return onView?.({ open: fold.isOpen ? others : [...others, fold.ordinal] })
-    }
-    const isSelected = selectedRow ? row.id === selectedRow : row.records.includes(selection ?? -1)
-    onSelect?.(isSelected ? null : (recordOf(row) ?? null), row)
+    const others = view.open.filter((ordinal) => ordinal !== fold?.ordinal)
+    if (fold) onView?.({ open: fold.isOpen ? others : [...others, fold.ordinal] })
+    else if (selectedRow ? row.id === selectedRow : row.records.includes(selection ?? -1)) onSelect?.(null, row)
+    else onSelectRow(row)
   }
-  const onRowMenu = (row: DiagramRow, place: Omit<MenuPlace, 'what'>): void =>
+  const onRowMenu = (row: DiagramRow, place: Omit<MenuPlace, 'what'>): void => {
+    onSelectRow(row)
     onMenu?.({ what: { kind: 'message', ordinal: recordOf(row) ?? -1 }, ...place })
+  }
   const onLaneMenu = ({ id }: Lane, place: Omit<MenuPlace, 'what'>): void =>
     onMenu?.({ what: { kind: 'lane', id }, ...place })
   // The program that was unfolded last comes last, and so gets the room first.
@@ -119,7 +122,7 @@ function handlersOf({ trace, view, selection, selectedRow, onSelect, onView, onM
   }
   const hasParts = view.figure !== 'overview'
   return {
-    rows: { onRow, onRowMenu: onMenu && onRowMenu },
+    rows: { onRow, onSelectRow, onRowMenu: onMenu && onRowMenu },
     heads: {
       onLaneMenu: hasParts && onMenu ? onLaneMenu : undefined,
       onUnfold: hasParts && onView ? onUnfold : undefined,
@@ -148,7 +151,8 @@ export function Diagram(props: DiagramProps): ReactNode {
   const markers = props.markers?.filter(
     (marker) => marker.ordinal <= ordinal && model.openAt(marker.ordinal) === open?.id,
   )
-  const marks = { transition, subjects: subjects?.records, onState }
+  const states = subjects?.states ?? []
+  const marks = { transition, subjects: [...(subjects?.records ?? []), ...states], onState, onSeek: props.onSeek }
   return (
     <Sequence
       name={isOverview ? words.t('title') : words.t('diagram.title')}
@@ -158,7 +162,13 @@ export function Diagram(props: DiagramProps): ReactNode {
       folded={view.folded}
       hasGutter={!isOverview}
       fixedWidth={still?.width}
-      heads={{ ...handlers.heads, statusOf: laneStatuses(words, props, ordinal), subjects: subjects?.lanes, onLane }}
+      heads={{
+        ...handlers.heads,
+        statusOf: laneStatuses(words, props, ordinal),
+        subjects: subjects?.lanes,
+        states: body ? states.map(body.markOf) : [],
+        onLane,
+      }}
       rows={
         body && {
           ...emphasize(body, props, isSelectionNew),

@@ -1,6 +1,6 @@
 /** The names above the lifelines: each program, and under it its parts or its status. */
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
-import type { Lane } from '#derive/diagram/types.ts'
+import type { Lane, StateMark } from '#derive/diagram/types.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import { Fragment, type MouseEvent, type ReactNode } from 'react'
 import { Term } from '../caption/Term.tsx'
@@ -20,6 +20,8 @@ export interface HeadsProps {
   readonly colorOf: (owner: Owner | null) => string
   /** Lanes that a lesson points at. */
   readonly subjects?: readonly string[] | undefined
+  /** States that a lesson points at. */
+  readonly states?: readonly StateMark[]
   /** A click on the name of a program. */
   readonly onLane?: ((lane: Lane) => void) | undefined
   /** Absent where lanes have no menu and cannot be unfolded, as in the Overview. */
@@ -79,7 +81,8 @@ function ProgramHead({ head, ...props }: HeadsProps & { readonly head: Head }): 
   const status = statusOf(lane, isShared)
   const color = role === 'scheduler' ? colorOf({ framework: framework ?? '', app: null }) : `var(--lane-${role})`
   const name = isShared ? t(`lane.shared.${role as 'agent'}`, { count: head.programs.length }) : lane.programName
-  const subject = ({ lanes }: Column) => lanes.some(({ id }) => subjects?.includes(id)) || undefined
+  const subject = ({ lanes }: Column) =>
+    lanes.some(({ id, component }) => subjects?.includes(id) || subjects?.includes(component ?? id)) || undefined
   const hasParts = !isShared && head.columns.flatMap(({ lanes }) => lanes).length > 1
   const isOne = head.columns.length === 1
   const [only] = head.columns as [Column]
@@ -107,6 +110,13 @@ function ProgramHead({ head, ...props }: HeadsProps & { readonly head: Head }): 
             data-subject={isOne ? undefined : subject(column)}
           >
             <Part {...props} head={head} column={column} status={status.text} />
+            {props.states
+              ?.filter((mark) => columns.x(mark.lane) === column.x)
+              .map(({ ordinal, of, state }) => (
+                <em key={ordinal} data-subject>
+                  {of} <b>{state}</b>
+                </em>
+              ))}
           </small>
         ))}
       </div>

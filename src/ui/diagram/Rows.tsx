@@ -9,9 +9,10 @@ import { drawRows, type Scene } from './drawRows.ts'
 import type { DiagramWords } from './lanes.ts'
 import { layoutRows, type RowSpace } from './rowLayout.ts'
 import styles from './rows.module.css'
+import { type RowHandlers, useRowEvents } from './useRowEvents.ts'
 import { type Target, useRowWindow, useScrolling } from './useRowWindow.ts'
 
-export interface RowsProps extends Omit<Scene, 'layout' | 'first' | 'nameOf'>, Pick<RowSpace, 'times'> {
+export interface RowsProps extends Omit<Scene, 'layout' | 'first' | 'nameOf'>, Pick<RowSpace, 'times'>, RowHandlers {
   readonly title: string
   readonly body: Pick<DiagramBody, 'count' | 'slice'>
   readonly target: Target
@@ -63,10 +64,12 @@ export function Rows({ title, body, target, markers = [], area, height, times, .
   useLayoutEffect(() => {
     if (svg.current) drawRows(svg.current, { ...scene, layout, first, nameOf: (row) => rowName(words, columns, row) })
   })
+  const events = useRowEvents(scene)
   useScrolling({ area, svg, layout, rows: drawn, target })
   return (
     <svg
       ref={svg}
+      {...events}
       className={styles.rows}
       style={{ marginTop: above, marginBottom: below }}
       // oxlint-disable-next-line jsx-a11y/prefer-tag-over-role -- a drawing cannot be a fieldset

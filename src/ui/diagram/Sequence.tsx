@@ -10,6 +10,7 @@ import { type Column, fitColumns, NARROW_PX } from './columns.ts'
 import styles from './diagram.module.css'
 import { Heads, type HeadsProps } from './Heads.tsx'
 import { Rows, type RowsProps } from './Rows.tsx'
+import { enterRows } from './useRowEvents.ts'
 
 const NONE = [] as const
 const NOT_FOLDED = {}
@@ -59,13 +60,16 @@ export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode 
   }
   const key = `${list.open} ${rows?.target.key} ${width} ${size.height}`
   return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- the keys lead to the rows
     <section
       className={styles.diagram}
       style={fixedWidth === undefined ? undefined : { width }}
       aria-label={name}
       aria-busy={isBusy || width === 0}
       tabIndex={-1}
+      onKeyDown={enterRows}
       data-diagram
+      data-overview={!hasGutter || undefined}
       data-narrow={width < NARROW_PX || undefined}
       data-export={fixedWidth === undefined ? undefined : ''}
     >

@@ -88,7 +88,9 @@ function allot(programs: readonly Program[], space: number, { width, folded, kep
   const unfold = (program: Program): void => give(program, folded[program.id] ? 1 : program.lanes.length, step)
   const unfolded = Object.keys(folded).filter((id) => folded[id] === false)
   const requested = [
-    ...programs.filter(({ lanes }) => lanes.some(({ id }) => kept.includes(id))),
+    ...programs.filter(({ lanes }) =>
+      lanes.some(({ id, component }) => kept.includes(id) || kept.includes(component ?? id)),
+    ),
     ...unfolded.toReversed().flatMap((id) => programs.filter((program) => program.id === id)),
   ]
   for (const program of requested)

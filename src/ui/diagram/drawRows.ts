@@ -1,5 +1,5 @@
 /** Draws placed rows with D3. Every call gives the picture of its arguments. */
-import type { DiagramRow, StateMark } from '#derive/diagram/types.ts'
+import type { DiagramRow } from '#derive/diagram/types.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import type { Flight } from '#store/playback/pace.ts'
 import { easeSinInOut, interrupt, local, select, type Selection, transition } from 'd3'
@@ -24,14 +24,7 @@ export interface Emphasis {
   readonly dimmed?: boolean
 }
 
-export interface RowHandlers {
-  readonly onRow?: ((row: DiagramRow) => void) | undefined
-  readonly onState?: ((mark: StateMark) => void) | undefined
-  /** `place`: where the menu opens, in px of the window. */
-  readonly onRowMenu?: ((row: DiagramRow, place: { x: number; y: number }) => void) | undefined
-}
-
-export interface Scene extends RowHandlers, MarkStates {
+export interface Scene extends MarkStates {
   readonly layout: RowLayout
   readonly columns: Columns
   /** Index of the first placed row among all rows of the chapter. */
@@ -133,32 +126,6 @@ function phaseOf({ hops, fold }: DiagramRow): string {
   return hops.some(({ fate }) => fate === 'sent') ? 'flying' : 'delivered'
 }
 
-function onClick({ target }: MouseEvent, { row }: PlacedRow, { onRow, onState }: Scene): void {
-  const ordinal = (target as Element).closest('[data-transition]')?.getAttribute('data-transition')
-  const mark = row.marks?.find((one) => String(one.ordinal) === ordinal)
-  if (mark && onState) onState(mark)
-  else onRow?.(row)
-}
-
-/** Enter and Space select a row, Shift+Enter opens the chart of its last mark, ↑ and ↓ move to the neighbouring row. */
-function onKey(event: KeyboardEvent, { row }: PlacedRow, { onRow, onState }: Scene): void {
-  if (event.ctrlKey || event.metaKey || event.altKey) return
-  const element = event.currentTarget as SVGGElement
-  const mark = row.marks?.at(-1)
-  if (event.key === 'Enter' && event.shiftKey && mark) onState?.(mark)
-  else if (event.key === 'Enter' || event.key === ' ') onRow?.(row)
-  else if (event.key === 'ArrowUp') (element.previousElementSibling as SVGGElement | null)?.focus()
-  else if (event.key === 'ArrowDown') (element.nextElementSibling as SVGGElement | null)?.focus()
-  else return
-  event.preventDefault()
-}
-
-function onContextMenu(event: MouseEvent, { row }: PlacedRow, { onRowMenu }: Scene): void {
-  if (!onRowMenu || row.records.length === 0) return
-  event.preventDefault()
-  onRowMenu(row, { x: event.clientX, y: event.clientY })
-}
-
 export function drawRows(svg: SVGSVGElement, scene: Scene): void {
   const { layout, columns, first } = scene
   const root = select(svg).attr('width', columns.width).attr('height', layout.height)
@@ -193,8 +160,5 @@ export function drawRows(svg: SVGSVGElement, scene: Scene): void {
     .attr('aria-pressed', ({ row }, k) => (row.fold ? row.fold.isOpen : emphases[k]?.selected === true))
     .attr('transform', ({ top }) => `translate(0 ${top})`)
     .style('--kind', ({ row }) => colorOfRow(row, scene))
-    .on('click', (event: MouseEvent, placed) => onClick(event, placed, scene))
-    .on('keydown', (event: KeyboardEvent, placed) => onKey(event, placed, scene))
-    .on('contextmenu', (event: MouseEvent, placed) => onContextMenu(event, placed, scene))
     .each((placed, k, elements) => paintRow(elements[k] as SVGGElement, placed, scene))
 }

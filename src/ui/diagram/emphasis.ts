@@ -11,8 +11,10 @@ export interface Highlights {
   readonly selectedRow?: string | null | undefined
   /** The first difference of a comparison. */
   readonly marked?: readonly number[] | undefined
-  /** What a lesson points at: messages and state changes, and the ids of lanes. */
-  readonly subjects?: { readonly records: readonly number[]; readonly lanes: readonly string[] } | undefined
+  /** What a lesson points at: rows, the ids of lanes, and `state` records, which the heads of their lanes show. */
+  readonly subjects?:
+    | { readonly records: readonly number[]; readonly lanes: readonly string[]; readonly states?: readonly number[] }
+    | undefined
   /** Matches of the search. */
   readonly matches?: ReadonlySet<number> | undefined
   /** Causes and effects of the selection. */

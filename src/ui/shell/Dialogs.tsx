@@ -14,9 +14,7 @@ export interface DialogProps {
 const loadSubmit = async () => (await import('../panels/act/submit/SubmitDialog.tsx')).SubmitDialog
 const loadPalette = async () => (await import('../panels/navigate/palette/Palette.tsx')).Palette
 
-const loadViews = () => [import('./DetailedDiagram.tsx'), import('../overview/Overview.tsx')]
-
-/** Time from the first records until the other view and the most used dialogs are preloaded. */
+/** Time from the first records until the most used dialogs are preloaded. */
 const FETCH_AFTER_MS = 1000
 
 const DIALOGS: Readonly<Record<DialogName, Lazy<DialogProps>>> = {
@@ -58,7 +56,7 @@ function useFetched(): void {
   useEffect(() => {
     if (!isWanted) return
     const timer = setTimeout(() => {
-      if (navigator.onLine) void Promise.allSettled([loadSubmit(), loadPalette(), ...loadViews()])
+      if (navigator.onLine) void Promise.allSettled([loadSubmit(), loadPalette()])
     }, FETCH_AFTER_MS)
     return () => clearTimeout(timer)
   }, [isWanted])

@@ -1,7 +1,7 @@
 /** The middle of the page: the diagram at its depth, or the concept figure. */
 import type { ReactNode } from 'react'
 import { useSession } from '../widgets/context.ts'
-import { Concept, DetailedDiagram, Overview, Replaying } from './later.tsx'
+import { Concept, LiveDiagram, Replaying } from './later.tsx'
 import styles from './shell.module.css'
 
 const LOADING = <div aria-busy="true" />
@@ -11,13 +11,13 @@ export function Stage(): ReactNode {
   const replaying = useSession((session) => typeof session.replaying === 'number')
   return (
     <div className={styles.stage}>
-      {figure === 'overview' ? <Overview fallback={LOADING} /> : null}
-      {figure === 'sequence' ? <DetailedDiagram fallback={LOADING} /> : null}
       {figure === 'concept' ? (
         <div className={styles.drawing} data-drawing>
           <Concept />
         </div>
-      ) : null}
+      ) : (
+        <LiveDiagram fallback={LOADING} />
+      )}
       {replaying ? <Replaying /> : null}
     </div>
   )

@@ -25,7 +25,6 @@ export function useViewGroups(): () => readonly MenuGroup[] {
           ...BESIDE_TABS.flatMap((name) => entry(name, tab === name)),
         ],
       },
-      { label: words.t('diagram'), items: ['zoomReset', 'signs'].flatMap((id) => entry(id)) },
       { label: words.t('moments'), items: ['markers', 'until', 'branch'].flatMap((id) => entry(id)) },
       { items: ['palette', 'settings'].flatMap((id) => entry(id)) },
     ]

@@ -33,7 +33,7 @@ dataset.opens = opens
 // A guess at the link's view, which only decides what is loaded early.
 const isDetailed =
   /[?&](at|depth|view)=/.test(location.hash) || asked.has('embed') || kept('mesoscope.view') === 'sequence'
-const view = isDetailed && !location.hash.includes('view=overview') ? 'detailed' : 'overview'
+const isOverview = !isDetailed || location.hash.includes('view=overview')
 const preload = ([rel, href]) => {
   const link = Object.assign(document.createElement('link'), { rel, href, crossOrigin: '' })
   if (rel === 'preload') link.as = 'style'
@@ -42,7 +42,7 @@ const preload = ([rel, href]) => {
 }
 // A built-in scenario without changes starts with records from the build, unless the worker is stored for offline use.
 const id = /^#\/s\/([\w-]+)(?:[?&](?:v|view|lang)=\w+)*$/.exec(location.hash)?.[1]
-const hasRecords = Object.hasOwn(FILES.runs, id) && view === 'overview' && !navigator.serviceWorker?.controller
+const hasRecords = Object.hasOwn(FILES.runs, id) && isOverview && !navigator.serviceWorker?.controller
 if (hasRecords) dataset.firstRecords = FILES.runs[id]
 const labFiles = [
   ...FILES.lab,
@@ -56,7 +56,7 @@ const store = (href) =>
     .then((response) => response.blob())
     .catch(() => null)
 const loadWorker = () => FILES.worker.filter((file) => !firstFiles.some(([, href]) => href === file)).map(store)
-const loadNext = () => (opens === 'lab' ? FILES[view].map(preload) : loadWorker())
+const loadNext = () => (opens === 'lab' ? FILES.diagram.map(preload) : loadWorker())
 // The next files are requested when one is left: on a slow network the page then starts while they load.
 let missing = firstFiles.length
 for (const loaded of firstFiles.map(preload)) void loaded.then(() => (missing -= 1) === 1 && loadNext())

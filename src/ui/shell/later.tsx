@@ -13,7 +13,6 @@ export const BesidePanel = lazily<{ readonly tab: BesideTab }>(
   async () => (await import('../panels/inspect/dock/Beside.tsx')).BesidePanel,
 )
 export const Apps = lazily(async () => (await import('../panels/inspect/apps/Apps.tsx')).Apps)
-export const DetailedDiagram = lazily(async () => (await import('./DetailedDiagram.tsx')).DetailedDiagram)
 export const ClusterColumn = lazily(
   async () => (await import('../panels/inspect/cluster/ClusterColumn.tsx')).ClusterColumn,
 )
@@ -22,7 +21,7 @@ export const ClusterStrip = lazily(
 )
 export const Caption = lazily(async () => (await import('../caption/Caption.tsx')).Caption)
 export const PresentedCaption = lazily(async () => (await import('../caption/PresentedCaption.tsx')).PresentedCaption)
-export const Overview = lazily(async () => (await import('../overview/Overview.tsx')).Overview)
+export const LiveDiagram = lazily(async () => (await import('../diagram/LiveDiagram.tsx')).LiveDiagram)
 export const Timeline = lazily<{ readonly screenSize: ScreenSize }>(
   async () => (await import('../timeline/Timeline.tsx')).Timeline,
 )

@@ -7,7 +7,6 @@ import { chordsAfter, chordsOf, isSingle } from '#store/commands/keys.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { useEffect, useRef } from 'react'
 import { useApp } from '../widgets/context.ts'
-import { HeldHelp } from './heldHelp.ts'
 
 const TEXT = 'input:not([type=radio], [type=checkbox]), textarea, select, [contenteditable=true], .cm-editor'
 /** Elements that use all keys, for example letters to find an entry. */
@@ -79,7 +78,6 @@ export function useKeys(): void {
   const app = useApp()
   const sequence = useRef(new Sequence())
   useEffect(() => {
-    const help = new HeldHelp(app)
     const onKeyDown = (event: KeyboardEvent): void => {
       if (event.defaultPrevented || event.isComposing) return
       const target = event.target instanceof Element ? event.target : document.body
@@ -95,18 +93,10 @@ export function useKeys(): void {
       if (open && chords.some(isSingle)) return
       // The browser also uses Esc, to close its own layers.
       if (command.id !== 'escape') event.preventDefault()
-      if (command.id === 'help' && !open) return help.down(event)
       const acting = actedOn(app, command)
       if (command.when?.(acting) ?? true) command.run(acting)
     }
-    const listening = new AbortController()
-    const { signal } = listening
-    document.addEventListener('keydown', onKeyDown, { signal })
-    document.addEventListener('keyup', (event) => help.up(event), { signal })
-    window.addEventListener('blur', () => help.end(), { signal })
-    return () => {
-      listening.abort()
-      help.end()
-    }
+    document.addEventListener('keydown', onKeyDown)
+    return () => document.removeEventListener('keydown', onKeyDown)
   }, [app])
 }

@@ -23,7 +23,7 @@ if (typeof document !== 'undefined') {
   })
 }
 
-const DIAGRAM = '[role=application], [data-overview]'
+const DIAGRAM = '[data-diagram]'
 
 /** Focuses the diagram, which is a single tab stop in the middle of the page. */
 export function focusDiagram(): void {

@@ -35,7 +35,6 @@ export default {
   'command.language': '中文 / English',
   'command.palette': 'All commands',
   'command.help': 'Help and keyboard shortcuts',
-  'command.signs': 'Label all symbols (hold ?)',
   'command.learn': 'Learn: lessons, steps and glossary',
   'command.settings': 'Settings',
   'command.branch': 'Branch from here',

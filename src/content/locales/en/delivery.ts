@@ -12,8 +12,5 @@ export default {
   number: 'Enter a time, such as {s}.',
   same: 'It already arrives at that time.',
   do: 'Apply',
-  drag: 'arrives at {s} s, {span} after it was sent',
-  late: '+{span}',
-  soon: '−{span}',
   branch: 'Deliver {name} at {s} s',
 } as const

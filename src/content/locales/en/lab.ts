@@ -6,5 +6,4 @@ export default {
   moments: 'Moments',
   close: 'Close: {name}',
   break: 'Break it',
-  diagram: 'Diagram',
 } as const

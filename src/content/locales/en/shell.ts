@@ -13,7 +13,7 @@ export default {
   'broken.again': 'Try again',
   'depth.label': 'Depth',
   'depth.0': 'Overview',
-  'depth.1': '12 steps',
+  'depth.1': 'Messages',
   'depth.2': 'Inside',
   'depth.3': 'Wire',
   'dialog.loading': 'Loading…',

@@ -34,7 +34,6 @@ export default {
   'command.language': '中文 / English',
   'command.palette': '全部命令',
   'command.help': '帮助与快捷键',
-  'command.signs': '标出所有符号的名称（按住 ?）',
   'command.learn': '学习：课程、步骤与术语表',
   'command.settings': '设置',
   'command.branch': '从这里分支',

@@ -11,8 +11,5 @@ export default {
   number: '请输入时间，例如 {s}。',
   same: '送达时间没有变化。',
   do: '应用更改',
-  drag: '在 {s} 秒送达，发出后 {span}',
-  late: '+{span}',
-  soon: '−{span}',
   branch: '{name} 在 {s} 秒送达',
 }

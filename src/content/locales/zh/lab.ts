@@ -5,5 +5,4 @@ export default {
   moments: '时刻',
   close: '关闭：{name}',
   break: '制造故障',
-  diagram: '时序图',
 }

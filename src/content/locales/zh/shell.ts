@@ -12,7 +12,7 @@ export default {
   'broken.again': '重试',
   'depth.label': '深度',
   'depth.0': '概览',
-  'depth.1': '12 步',
+  'depth.1': '消息',
   'depth.2': '内部',
   'depth.3': '报文',
   'dialog.loading': '正在加载…',

@@ -1,6 +1,5 @@
 /** Dialog with the keyboard shortcuts, which can be switched off, changed and reset here. */
 import { HELP_TEXTS } from '#content/locales/features/help.ts'
-import { SIGN_TEXTS } from '#content/locales/features/signs.ts'
 import type { Command } from '#store/commands/command.ts'
 import { COMMAND_GROUPS } from '#store/commands/command.ts'
 import { COMMANDS, keysOf } from '#store/commands/commands.ts'
@@ -11,7 +10,6 @@ import { useApp, useSession, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { CheckField } from '../../../widgets/Field.tsx'
 import styles from './help.module.css'
-import { Legend } from './Legend.tsx'
 
 const MODIFIERS = new Set(['Shift', 'Control', 'Alt', 'Meta', 'Tab'])
 
@@ -73,7 +71,6 @@ function Keys(): ReactNode {
 export function Help(): ReactNode {
   const { intents } = useApp()
   const { t } = useWords(HELP_TEXTS)
-  const say = useWords(SIGN_TEXTS).t
   const { shortcuts, keys } = useSession((session) => session.settings)
   return (
     <DialogFrame title={t('command.help')} size="wide">
@@ -92,15 +89,11 @@ export function Help(): ReactNode {
         ) : null}
       </p>
       <div className={styles.groups}>
-        <section className={styles.group} aria-label={say('title')}>
-          <h3>{say('title')}</h3>
-          <Legend />
-        </section>
         <Keys />
         <section className={styles.group} aria-label={t('help.mouse')}>
           <h3>{t('help.mouse')}</h3>
           <ul>
-            {(['click', 'wheel', 'area', 'lane', 'scrub'] as const).map((what) => (
+            {(['click', 'menu', 'state', 'lane', 'scrub'] as const).map((what) => (
               <li key={what}>{t(`help.mouse.${what}`)}</li>
             ))}
           </ul>

@@ -1,34 +1,28 @@
 /** The launches of logs as the Overview's chapters, with the lines behind each arrow beside them. */
 import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
+import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import { simulatedFailure } from '#content/scenarios/simulatedFailures.ts'
 import { captionOf, type LogCase, type LogChapter, logChapters, mainChapter, printedTime } from '#derive/logs/cases.ts'
 import { logRows } from '#derive/logs/rows.ts'
 import { unexplainedSummary, type UnexplainedSummary } from '#derive/logs/summary.ts'
-import type { LaneId } from '#derive/overview/chapter.ts'
 import type { LogReport, Program } from '#model/logs/report.ts'
 import { arrive } from '#store/session/arrival.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
-import { type ReactNode, useMemo, useRef, useState } from 'react'
-import { Chapters } from '../../../overview/Chapters.tsx'
-import { Heads } from '../../../overview/LaneHeads.tsx'
-import { lanesOf } from '../../../overview/lanes.ts'
-import overview from '../../../overview/overview.module.css'
-import { Sequence } from '../../../overview/Sequence.tsx'
-import { useScrolled } from '../../../overview/useArea.ts'
+import { type ReactNode, useMemo, useState } from 'react'
+import { overviewLanes } from '../../../diagram/lanes.ts'
+import { Sequence } from '../../../diagram/Sequence.tsx'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
-import { useSize } from '../../../widgets/useSize.ts'
 import { LogLines } from './LogLines.tsx'
 import styles from './logs.module.css'
 
-const ONE_SCHEDULER = { frameworks: [{ id: 'scheduler', kind: 'marathon' }] } as const
-const PROGRAMS: Partial<Record<LaneId, Program>> = {
+const ONE_SCHEDULER = [{ id: 'scheduler', kind: 'marathon' }] as const
+const PROGRAMS: Readonly<Record<string, Program>> = {
   client: 'events',
   master: 'master',
   agents: 'agent',
   executors: 'executor',
 }
-const NEVER = (): boolean => false
 
 function Verdict({ report, one }: { readonly report: LogReport; readonly one: LogCase }): ReactNode {
   const app = useApp()
@@ -63,11 +57,9 @@ function Shown({ report, chapters }: { report: LogReport; chapters: readonly Log
   const chapter = chapters.find(({ id }) => id === choice.id) as LogChapter
   const one = chapter.cases[choice.task] ?? chapter.cases[0]
   const rows = logRows(t, one)
-  const area = useRef<HTMLDivElement>(null)
-  const { width, height } = useSize(area)
-  useScrolled(area, chapter.id, height)
-  const lanes = lanesOf(ONE_SCHEDULER, rows, width)
-  const fileOf = (lane: LaneId): string =>
+  const lanes = overviewLanes(useWords(OVERVIEW_TEXTS), ONE_SCHEDULER, rows)
+  const last = rows.length - 1
+  const fileOf = (lane: string): string =>
     report.files
       .find(({ programs }) => programs.includes(PROGRAMS[lane] ?? 'scheduler'))
       ?.name.split('/')
@@ -75,27 +67,24 @@ function Shown({ report, chapters }: { report: LogReport; chapters: readonly Log
   return (
     <div className={styles.launches}>
       <div className={styles.figure}>
-        <div className={overview.overview}>
-          <div className={overview.headRoom} style={{ width }}>
-            <Heads lanes={lanes} detailOf={fileOf} />
-          </div>
-          <div className={overview.area} ref={area}>
-            <Chapters
-              chapters={chapters}
-              open={chapter.id}
-              isDimmed={NEVER}
-              timeOf={({ cases }) => printedTime(cases[0].first).slice(0, 8)}
-              onOpen={({ id }) => setChoice({ id, task: 0, row: 'cause' })}
-            >
-              <Sequence
-                {...{ rows, lanes, width, title: chapter.title, flight: null, current: null, isDimmed: NEVER }}
-                selected={choice.row}
-                onSelect={({ id }) => setChoice({ ...choice, row: id })}
-              />
-            </Chapters>
-          </div>
-          <Verdict report={report} one={one} />
-        </div>
+        <Sequence
+          name={chapter.title}
+          {...{ chapters, lanes }}
+          open={chapter.id}
+          colorOf={(owner) => `var(--owner-${owner ? 7 : 'none'})`}
+          timeOf={({ cases }) => printedTime(cases[0].first).slice(0, 8)}
+          onOpenChapter={({ id }) => setChoice({ id, task: 0, row: 'cause' })}
+          heads={{ statusOf: ({ id }) => ({ text: fileOf(id) }) }}
+          rows={{
+            body: { count: rows.length, slice: (from, to) => rows.slice(from, to) },
+            times: 'none',
+            target: { key: '', from: last, to: last, align: 'bottom' },
+            emphasisOf: ({ id }) => ({ selected: id === choice.row }),
+            onRow: ({ id }) => setChoice({ ...choice, row: id }),
+            onSelectRow: ({ id }) => setChoice({ ...choice, row: id }),
+          }}
+        />
+        <Verdict report={report} one={one} />
       </div>
       <LogLines
         {...{ report, rows, cases: chapter.cases, task: choice.task, selected: choice.row }}

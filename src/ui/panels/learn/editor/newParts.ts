@@ -11,7 +11,7 @@ import { changeLesson, editorOf } from '#store/authoring/editorState.ts'
 import { insertParts } from '#store/authoring/lessonEdits.ts'
 import { launchStepsIn } from '#store/playback/launchSteps.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
-import { openChapter } from '../../../overview/openChapter.ts'
+import { openChapter } from '../../../diagram/openChapter.ts'
 
 const STEPS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const
 

@@ -1,4 +1,4 @@
-/** The chapter that is open at a record: its rows so far, and the one that the caption explains. */
+/** The chapter that is open at a record, and the row of the Overview that the caption explains. */
 import type { Caption, Chapter, Overview, Row } from '#derive/overview/chapter.ts'
 
 export interface OpenChapter {
@@ -16,6 +16,8 @@ export interface Position {
   readonly isFlying?: boolean
   /** Whether playing has paused by itself here. */
   readonly isPaused?: boolean
+  /** Whether steps are finer than the Overview's rows. Between two of these, the caption stays with the earlier one. */
+  readonly hasFinerSteps?: boolean
   readonly selectedRecord?: number | null
   /** Id of the row that the user clicked last: several rows can cite the selected record. */
   readonly clickedRow?: string | null
@@ -40,9 +42,10 @@ function newestRow(rows: readonly Row[], ordinal: number): Row | null {
  * chapter instead of the newest row once the chapter has its outcome, or playing has paused by itself.
  */
 function explainedRow(chapter: Chapter, rows: readonly Row[], position: Position): Row | null {
-  if (position.isFlying) return newestRow(rows, position.ordinal)
+  const newest = newestRow(rows, position.ordinal) ?? (position.hasFinerSteps ? (rows.at(-1) ?? null) : null)
+  if (position.isFlying && !position.hasFinerSteps) return newest
   const isUnderWay = chapter.outcome === null && !position.isPaused
-  return selectedRow(rows, position) ?? (isUnderWay ? newestRow(rows, position.ordinal) : null)
+  return selectedRow(rows, position) ?? (isUnderWay ? newest : null)
 }
 
 export function openChapter(overview: Overview, chapter: Chapter, position: Position): OpenChapter {

@@ -1,0 +1,132 @@
+/** The diagram of the current branch at the cursor. While a message travels, it shows the moment of its arrival. */
+import { diagramOf } from '#derive/diagram/diagram.ts'
+import type { DiagramModel } from '#derive/diagram/types.ts'
+import type { Chapter } from '#derive/overview/chapter.ts'
+import { futureOf, pastOf } from '#derive/search/cone.ts'
+import { type Owner, ownerKey } from '#derive/trace/owners.ts'
+import { subjectMessage } from '#store/learning/subjectMessage.ts'
+import { RowPlayer } from '#store/playback/rowPlayer.ts'
+import { isHighlighted } from '#store/session/highlight.ts'
+import { machineChoice, openMachine } from '#store/session/machineChoice.ts'
+import { type ReactNode, useEffect, useState } from 'react'
+import { useStore } from 'zustand'
+import { usePublishedCaption } from '../caption/captionState.ts'
+import { useHits } from '../shell/useMatches.ts'
+import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
+import { markerName } from '../widgets/names.ts'
+import { useHidesCauses } from '../widgets/useHidesCauses.ts'
+import { useHighlight } from '../widgets/useHighlight.ts'
+import { Diagram, type DiagramProps } from './Diagram.tsx'
+import styles from './diagram.module.css'
+import { defaultChapter, openChapter } from './openChapter.ts'
+import { useChaptersAt, useOverview, usePauseReason, useSelectedRecord } from './useOverview.ts'
+
+function useRowPlayer(isOverview: boolean): void {
+  const app = useApp()
+  const overview = useOverview()
+  useEffect(() => (isOverview ? new RowPlayer(app, overview).start() : undefined), [app, overview, isOverview])
+}
+
+/** Tells the cluster beside the diagram whose chapter is open. */
+function useSharedOwner(owner: Owner | null): void {
+  const { pace } = useApp().playback
+  const { framework, app = null } = owner ?? {}
+  useEffect(() => {
+    pace.setState({ owner: framework === undefined ? null : { framework, app } })
+    return () => pace.setState({ owner: null })
+  }, [pace, framework, app])
+}
+
+/**
+ * The chapter that the user opened: by a click, or by selecting its app or one of its records. It stays open until the
+ * cursor moves; in the Overview, a launch or a change stays open until it has its outcome.
+ */
+function useOpenedChapter(model: DiagramModel, chapters: readonly Chapter[], ordinal: number, isOverview: boolean) {
+  const { owner } = useHighlight()
+  const selected = { owner: owner && ownerKey(owner), record: useSelectedRecord() }
+  const [opened, setOpened] = useState<typeof selected & { id?: string | null | undefined; ordinal?: number }>({
+    ...selected,
+    record: null,
+  })
+  const chapter = chapters.find(({ id }) => id === opened.id)
+  const isUnderWay = chapter?.outcome === null && (chapter.kind === 'launch' || chapter.kind === 'change')
+  const current = opened.ordinal === ordinal || (isUnderWay && isOverview) ? chapter : undefined
+  const open = (id: string | null | undefined): void => setOpened({ ...selected, id, ordinal })
+  const { record } = selected
+  if (opened.owner !== selected.owner)
+    open(chapters.findLast((one) => one.owner && ownerKey(one.owner) === selected.owner)?.id)
+  else if (opened.record !== record) {
+    const isElsewhere =
+      record !== null && record <= ordinal && !(current && model.bodyAt(current.id, ordinal).indexOf(record) >= 0)
+    open(isElsewhere ? model.chapterOf(record, ordinal) : current?.id)
+  }
+  return [current, open] as const
+}
+
+/** What stands out because of the selection, the search, a lesson, the open chart or a marker. */
+function useHighlights(ordinal: number, isOverview: boolean) {
+  const words = useWords()
+  const [trace, markers] = [useBranch((branch) => branch.trace), useBranch((branch) => branch.markers)]
+  const selection = useSelectedRecord()
+  const { owner: highlighted } = useHighlight()
+  const hasCone = !isOverview && selection !== null && selection <= ordinal
+  const related = hasCone ? new Set([...pastOf(trace, selection), ...futureOf(trace, selection, ordinal)]) : undefined
+  return {
+    selection,
+    related,
+    subjects: useStore(subjectMessage),
+    matches: useHits(),
+    transition: useStore(machineChoice, ({ transition }) => transition),
+    markers: markers.map((marker, n) => ({ ...marker, name: markerName(words, marker, n) })),
+    isDimmed: (owner) => owner !== null && highlighted !== null && !isHighlighted(highlighted, owner),
+  } satisfies Partial<DiagramProps>
+}
+
+export function LiveDiagram(): ReactNode {
+  const { playback, intents, panels } = useApp()
+  const [trace, scenario] = [useBranch((branch) => branch.trace), useBranch((branch) => branch.scenario)]
+  const view = useSession((session) => session.view)
+  const isOverview = view.figure === 'overview'
+  useRowPlayer(isOverview)
+  const flight = useStore(playback.pace, (pace) => pace.flight)
+  const cursor = useSession((session) => session.cursor.ordinal)
+  const { overview, ordinal, chapters } = useChaptersAt(flight?.stop.ordinal ?? cursor)
+  const model = diagramOf(trace, scenario, view, useWords())
+  const highlights = useHighlights(ordinal, isOverview)
+  const [opened, open] = useOpenedChapter(model, chapters, ordinal, isOverview)
+  const atCursor = defaultChapter(overview, chapters, ordinal)
+  const lessonChapter = chapters.find(({ id }) => id === highlights.subjects.chapter)
+  const chosen = opened ?? lessonChapter
+  const pauseReason = usePauseReason()
+  const pause = flight ? null : pauseReason
+  const [clickedRow, setClickedRow] = useState<string | null>(null)
+  const position = { ordinal, clickedRow, selectedRecord: highlights.selection, hasFinerSteps: !isOverview }
+  const chapter = chosen ?? atCursor
+  const explained = chapter
+    ? openChapter(overview, chapter, { ...position, isFlying: flight !== null, isPaused: pause !== null })
+    : null
+  usePublishedCaption({ open: explained, pause, flight })
+  useSharedOwner(chapter?.owner ?? null)
+  return (
+    <div className={styles.live} data-drawing>
+      <Diagram
+        {...{ trace, scenario, ordinal, view, flight }}
+        {...highlights}
+        chapter={isOverview ? chapter?.id : chosen?.id}
+        selectedRow={isOverview ? explained?.selected?.id : null}
+        hidesCauses={useHidesCauses()}
+        isBusy={useSession(({ opening, replaying }) => opening || typeof replaying === 'number')}
+        onOpenChapter={({ id }) => open(id)}
+        onSelect={(record, row) => {
+          setClickedRow(row.id)
+          intents.select(record === null ? null : { kind: 'record', ordinal: record })
+        }}
+        onSeek={(record) => playback.land(record)}
+        onState={(mark) => openMachine(mark.machine, mark.ordinal)}
+        onLane={({ id, component }) => openMachine(component ?? id)}
+        onView={(patch) => intents.setView(patch)}
+        onMenu={(menu) => panels.setState({ menu })}
+      />
+    </div>
+  )
+}

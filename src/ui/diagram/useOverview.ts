@@ -1,0 +1,51 @@
+/** The Overview of the current branch, from which the caption comes at every depth. */
+import type { Overview } from '#derive/overview/chapter.ts'
+import { overviewOf } from '#derive/overview/overview.ts'
+import { currentBranch } from '#store/session/session.ts'
+import { useCallback } from 'react'
+import { useStore } from 'zustand'
+import type { CaptionState } from '../caption/captionState.ts'
+import { useApp, useSession, useWords } from '../widgets/context.ts'
+import { useMoment, usePast } from '../widgets/moment.ts'
+import { useHidesCauses } from '../widgets/useHidesCauses.ts'
+import { defaultChapter, openChapter } from './openChapter.ts'
+
+/** Returns a function that gives the Overview, up to date with the trace. */
+export function useOverview(): () => Overview {
+  const { store } = useApp()
+  const words = useWords()
+  const hidesCauses = useHidesCauses()
+  return useCallback(() => {
+    const { trace, scenario } = currentBranch(store.getState())
+    return overviewOf(trace, scenario, hidesCauses ? { ...words, hidesCauses } : words)
+  }, [store, words, hidesCauses])
+}
+
+/** The chapters up to a record, as far as it is simulated; none while the run is replayed to a link's moment. */
+export function useChaptersAt(record: number) {
+  const { store } = useApp()
+  const overview = useOverview()()
+  const wanted = useSession(({ replaying }) => typeof replaying === 'number') ? -1 : record
+  usePast(wanted)
+  const ordinal = Math.min(wanted, currentBranch(store.getState()).trace.count - 1)
+  return { overview, ordinal, chapters: overview.chaptersAt(ordinal) }
+}
+
+export function useSelectedRecord(): number | null {
+  return useSession(({ selection }) => (selection?.kind === 'record' ? selection.ordinal : null))
+}
+
+export function usePauseReason(): CaptionState['pause'] {
+  const pause = useStore(useApp().playback.pace, (pace) => pace.pause)
+  return useSession(({ cursor }) => (pause?.cursor === cursor ? pause.reason : null))
+}
+
+/** The caption at the cursor, for a view without chapters, such as the concept figure. */
+export function useCaptionState(): CaptionState {
+  const { overview, ordinal, chapters } = useChaptersAt(useMoment().ordinal)
+  const selectedRecord = useSelectedRecord()
+  const pause = usePauseReason()
+  const chapter = defaultChapter(overview, chapters, ordinal)
+  const position = { ordinal, selectedRecord, isPaused: pause !== null, hasFinerSteps: true }
+  return { open: chapter ? openChapter(overview, chapter, position) : null, pause, flight: null }
+}

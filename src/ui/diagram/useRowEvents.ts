@@ -1,0 +1,87 @@
+/** Mouse, touch and keyboard on the rows. */
+import type { DiagramRow, StateMark } from '#derive/diagram/types.ts'
+import { select } from 'd3'
+import { type DOMAttributes, type KeyboardEvent, type MouseEvent, type SyntheticEvent, useRef } from 'react'
+import type { PlacedRow } from './rowLayout.ts'
+
+/** Safari on a touch screen has no `contextmenu` event, so a long press is timed here. */
+const LONG_PRESS_MS = 500
+
+export interface RowHandlers {
+  /** A click: selects or deselects a row, or opens or closes a fold. */
+  readonly onRow?: ((row: DiagramRow) => void) | undefined
+  /** The arrow keys have reached a row. */
+  readonly onSelectRow?: ((row: DiagramRow) => void) | undefined
+  readonly onSeek?: ((ordinal: number) => void) | undefined
+  readonly onState?: ((mark: StateMark) => void) | undefined
+  /** `place`: where the menu opens, in px of the window. */
+  readonly onRowMenu?: ((row: DiagramRow, place: { x: number; y: number }) => void) | undefined
+}
+
+const elementOf = ({ target }: SyntheticEvent): SVGGElement | null => (target as Element).closest('[data-row]')
+const rowOf = (element: Element | null): DiagramRow | undefined =>
+  element ? select<Element, PlacedRow>(element).datum().row : undefined
+
+/** While the diagram itself has the focus, ↑ or ↓ selects the newest row, or goes on from the selected one. */
+export function enterRows(event: KeyboardEvent<HTMLElement>): void {
+  if (event.target !== event.currentTarget || (event.key !== 'ArrowUp' && event.key !== 'ArrowDown')) return
+  const row = event.currentTarget.querySelector<SVGGElement>('[data-row][tabindex="0"]')
+  row?.focus()
+  if (row && !row.matches('.selected, .fold')) row.dispatchEvent(new window.MouseEvent('click', { bubbles: true }))
+  event.preventDefault()
+}
+
+/** ↑ and ↓ select the neighbour. Enter selects a row, then moves the cursor there; with Shift it opens its chart. */
+function onKey(event: KeyboardEvent, { onRow, onSelectRow, onSeek, onState }: RowHandlers): void {
+  const element = elementOf(event)
+  const row = rowOf(element)
+  if (!element || !row || event.ctrlKey || event.metaKey || event.altKey) return
+  const { key, shiftKey } = event
+  const mark = row.marks?.at(-1)
+  if (key === 'ArrowUp' || key === 'ArrowDown') {
+    const next = (key === 'ArrowUp' ? element.previousSibling : element.nextSibling) as SVGGElement | null
+    next?.focus()
+    if (next) onSelectRow?.(rowOf(next) as DiagramRow)
+  } else if (key === 'Enter' && shiftKey && mark) onState?.(mark)
+  else if (key === 'Enter' && onSeek && element.matches('.selected:not(.fold)') && row.stop < Infinity) onSeek(row.stop)
+  else if (key === 'Enter' || key === ' ') onRow?.(row)
+  else return
+  event.preventDefault()
+}
+
+export function useRowEvents(handlers: RowHandlers): DOMAttributes<SVGSVGElement> {
+  const { onRow, onState, onSeek, onRowMenu } = handlers
+  const press = useRef({ timer: 0, hasOpened: false })
+  const cancelPress = (): void => clearTimeout(press.current.timer)
+  const openMenu = (event: MouseEvent): void => {
+    const row = rowOf(elementOf(event))
+    if (!row || !onRowMenu || row.records.length === 0) return
+    event.preventDefault()
+    cancelPress()
+    press.current.hasOpened = true
+    onRowMenu(row, { x: event.clientX, y: event.clientY })
+  }
+  return {
+    onClick: (event) => {
+      const row = rowOf(elementOf(event))
+      const ordinal = (event.target as Element).closest('[data-transition]')?.getAttribute('data-transition')
+      const mark = row?.marks?.find((one) => String(one.ordinal) === ordinal)
+      if (mark && onState) onState(mark)
+      else if (row) onRow?.(row)
+    },
+    onDoubleClick: (event) => {
+      const row = rowOf(elementOf(event))
+      if (row && !row.fold && row.stop < Infinity) onSeek?.(row.stop)
+    },
+    onKeyDown: (event) => onKey(event, handlers),
+    onContextMenu: openMenu,
+    onPointerDown: (event) => {
+      const timer = event.pointerType === 'touch' ? window.setTimeout(() => openMenu(event), LONG_PRESS_MS) : 0
+      press.current = { timer, hasOpened: false }
+    },
+    onPointerUp: cancelPress,
+    onPointerCancel: cancelPress,
+    // The end of a long press is no click.
+    onTouchEnd: (event) => (press.current.hasOpened ? event.preventDefault() : undefined),
+  }
+}
