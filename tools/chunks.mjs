@@ -7,9 +7,7 @@ const STORY = /\/src\/story\.ts$/
 const LAB = /\/src\/main\.tsx$/
 /** The codec of links, which the lab imports on demand. */
 const LINK = /\/src\/store\/links\/link\.ts$/
-/** The two views of the lab; a link needs only one of them. */
-const OVERVIEW = /\/src\/ui\/overview\/Overview\.tsx$/
-const DETAILED = /\/src\/ui\/shell\/DetailedDiagram\.tsx$/
+const DIAGRAM = /\/src\/ui\/diagram\/LiveDiagram\.tsx$/
 /** What follows the view at every visit: the timeline, the cluster on a phone, the panels in a wide window, and saving. */
 const TIMELINE = /\/src\/ui\/timeline\/Timeline\.tsx$/
 const STRIP = /\/ClusterStrip\.tsx$/
@@ -54,7 +52,7 @@ function chunk(name, ...conditions) {
   return { name: (id, build) => (isIn(id, build) ? name : null) }
 }
 
-const [inLab, inView, inWorker] = [neededBy(LAB, LINK), neededBy(OVERVIEW), neededBy(SIMULATOR)]
+const [inLab, inView, inWorker] = [neededBy(LAB, LINK), neededBy(DIAGRAM), neededBy(SIMULATOR)]
 const AFTER_VIEW = [TIMELINE, STRIP, PANELS, SAVING]
 
 /**
@@ -67,17 +65,14 @@ export const CHUNKS = [
   chunk('model', usedBy(SIMULATOR), (id, build) => inLab(id, build) || (inWorker(id, build) && inView(id, build))),
   chunk('appModel', neededBy(SIMULATOR), usedBy(PAGE)),
   chunk('workerCore', neededBy(SIMULATOR)),
-  chunk('history', usedBy(SIMULATOR), neededBy(OVERVIEW)),
-  chunk('panelModel', usedBy(SIMULATOR), neededBy(DETAILED, ...AFTER_VIEW)),
-  chunk('common', neededBy(STORY), neededBy(LAB, LINK, OVERVIEW, DETAILED, SHARING, SCENARIOS, ...AFTER_VIEW)),
+  chunk('history', usedBy(SIMULATOR), neededBy(DIAGRAM)),
+  chunk('panelModel', usedBy(SIMULATOR), neededBy(...AFTER_VIEW)),
+  chunk('common', neededBy(STORY), neededBy(LAB, LINK, DIAGRAM, SHARING, SCENARIOS, ...AFTER_VIEW)),
   chunk('story', neededBy(STORY)),
   { name: 'react', test: /\/node_modules\/(react|react-dom|scheduler)\// },
   chunk('first', neededBy(LAB, LINK)),
   chunk('scenarios', neededBy(SCENARIOS)),
-  chunk('views', neededBy(OVERVIEW, TIMELINE), neededBy(DETAILED)),
-  chunk('widgets', neededBy(STRIP, PANELS), neededBy(DETAILED)),
-  chunk('detailed', neededBy(DETAILED)),
-  chunk('overview', neededBy(OVERVIEW)),
+  chunk('diagram', neededBy(DIAGRAM)),
   chunk('timeline', neededBy(TIMELINE)),
   chunk('saving', neededBy(SAVING)),
   chunk('strip', neededBy(STRIP)),

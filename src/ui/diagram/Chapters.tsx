@@ -48,15 +48,15 @@ export function Chapters<C extends Chapter>(props: ChaptersProps<C> & { readonly
             type="button"
             className={styles.chapter}
             aria-expanded={chapter.id === open}
-            data-trouble={chapter.isTrouble || undefined}
+            data-trouble={chapter.isResultTrouble || undefined}
             data-dimmed={isDimmed?.(chapter.owner) || undefined}
             onClick={() => onOpenChapter?.(chapter)}
           >
             <Icon name={chapter.id === open ? 'down' : 'right'} />
             <time>{timeOf?.(chapter) ?? t('time.s', { s: number(chapter.fromMs / 1000, 1) })}</time>
             <i style={{ background: dotOf(chapter) }} />
-            <span>{chapter.title}</span>
-            <small>{remarkOf?.(chapter) ?? chapter.remark}</small>
+            <span>{chapter.label}</span>
+            <small>{remarkOf?.(chapter) ?? chapter.result}</small>
           </button>
           {chapter.id === open ? children : null}
         </li>

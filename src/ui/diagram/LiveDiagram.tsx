@@ -5,7 +5,6 @@ import type { Chapter } from '#derive/overview/chapter.ts'
 import { futureOf, pastOf } from '#derive/search/cone.ts'
 import { type Owner, ownerKey } from '#derive/trace/owners.ts'
 import { subjectMessage } from '#store/learning/subjectMessage.ts'
-import { RowPlayer } from '#store/playback/rowPlayer.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { machineChoice, openMachine } from '#store/session/machineChoice.ts'
 import { type ReactNode, useEffect, useState } from 'react'
@@ -19,13 +18,7 @@ import { useHighlight } from '../widgets/useHighlight.ts'
 import { Diagram, type DiagramProps } from './Diagram.tsx'
 import styles from './diagram.module.css'
 import { defaultChapter, openChapter } from './openChapter.ts'
-import { useChaptersAt, useOverview, usePauseReason, useSelectedRecord } from './useOverview.ts'
-
-function useRowPlayer(isOverview: boolean): void {
-  const app = useApp()
-  const overview = useOverview()
-  useEffect(() => (isOverview ? new RowPlayer(app, overview).start() : undefined), [app, overview, isOverview])
-}
+import { useChaptersAt, usePauseReason, useSelectedRecord } from './useOverview.ts'
 
 /** Tells the cluster beside the diagram whose chapter is open. */
 function useSharedOwner(owner: Owner | null): void {
@@ -87,7 +80,6 @@ export function LiveDiagram(): ReactNode {
   const [trace, scenario] = [useBranch((branch) => branch.trace), useBranch((branch) => branch.scenario)]
   const view = useSession((session) => session.view)
   const isOverview = view.figure === 'overview'
-  useRowPlayer(isOverview)
   const flight = useStore(playback.pace, (pace) => pace.flight)
   const cursor = useSession((session) => session.cursor.ordinal)
   const { overview, ordinal, chapters } = useChaptersAt(flight?.stop.ordinal ?? cursor)

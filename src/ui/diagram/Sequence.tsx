@@ -53,7 +53,7 @@ export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode 
     [lanes, width, hasGutter, folded, kept],
   )
   const { colorOf } = list
-  const title = list.chapters.find(({ id }) => id === list.open)?.title ?? t('title')
+  const title = list.chapters.find(({ id }) => id === list.open)?.label ?? t('title')
   const downSince = (column: Column): number | undefined => {
     const head = columns.heads.find((one) => one.columns.includes(column))
     return head && heads.statusOf(head.programs[0] as Lane, head.programs.length > 1).downSince

@@ -9,7 +9,6 @@ import { DEFAULT_VIEW } from '#derive/view.ts'
 import { headOf } from '#store/playback/follow.ts'
 import type { Branch } from '#store/session/session.ts'
 import { componentName, messageText } from '../widgets/names.ts'
-import { laneEndName } from './diagramWords.ts'
 
 interface Seen {
   readonly lanes: LaneRegistry
@@ -27,6 +26,15 @@ function seenOf({ trace, scenario }: Branch): Seen {
     SEEN.set(trace, seen)
   }
   return seen
+}
+
+/** Name of a lane as sender or receiver of a message. A lane that stands for many components is named by its role. */
+function laneEndName(words: Words, id: string): string {
+  if (id === 'agents') return words.t('lane.agents', { count: 2 })
+  if (['observer', 'updates', 'execdriver', 'executor', 'task', 'daemon', 'process'].includes(id)) {
+    return words.maybe(`lane.${id}`, {}, id)
+  }
+  return componentName(words, id)
 }
 
 /** Short description of the message at a record; empty if the record is not a message. */
