@@ -7,7 +7,7 @@
 export function firstNot(low: number, high: number, holds: (index: number) => boolean): number {
   let [from, to] = [low, high]
   while (from < to) {
-    const mid = (from + to) >> 1
+    const mid = Math.floor((from + to) / 2)
     if (holds(mid)) from = mid + 1
     else to = mid
   }

@@ -6,7 +6,6 @@ import { mergeWarnings, RunWarnings } from '#model/warnings/run.ts'
 import { scenarioWarnings } from '#model/warnings/scenario.ts'
 import { BUILT_IN } from '#content/scenarios/index.ts'
 import { jsonLine, recordAt } from '#model/trace/decode.ts'
-import { canonicalPath } from '#model/marathon/ids.ts'
 import { encodeLink } from '#model/link/encode.ts'
 import { positionOf } from '#model/link/moment.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -18,7 +17,7 @@ import type { ChapterRecord } from '#derive/overview/summary.ts'
 import { type Timeline, timelineOf } from '#derive/history/timeline.ts'
 import { traceText } from '#derive/text/text.ts'
 import { simulate as runWhole } from '#sim/simulate.ts'
-import { explainWithFixes, isKnown, unknownSubject } from '#analysis/why/explainWithFixes.ts'
+import { appSubject, explainWithFixes, isKnown, unknownSubject } from '#analysis/why/explainWithFixes.ts'
 import { deflate } from './deflate.ts'
 import { chaptersOf } from './overviewText.ts'
 import { checkChoice, checkOptions, described, withoutModule } from './libraryArguments.ts'
@@ -141,7 +140,7 @@ export class Simulation {
     const { atMs = this.endMs } = options
     if (!(atMs >= 0 && atMs <= this.endMs)) throw new RangeError(`atMs: the run goes from 0 to ${this.endMs}`)
     const { trace } = this
-    const subject = { app: canonicalPath(app) }
+    const subject = appSubject(app, this.scenario)
     if (!isKnown(subject, this.scenario, trace)) throw new RangeError(unknownSubject({ app: described(subject.app) }))
     const moment = { trace, scenario: parsed(this.scenario), ordinal: trace.ordinalAt(atMs), at: atMs }
     return explainWithFixes(this.scenario, moment, subject)

@@ -64,9 +64,10 @@ describe('run', () => {
 describe('explain --format text', () => {
   it('says why an app waits, and what helps', async () => {
     await shell.run('explain', tooLarge(), '--app', '/db', '--format', 'text')
-    const [standing, cause, heading, fix] = shell.out.split('\n')
+    const [standing, cause, next, heading, fix] = shell.out.split('\n')
     expect(standing).toBe('/db has been waiting since 7 s: 0 of 1 running at 15 s.')
     expect(cause).toContain('3 CPUs')
+    expect(next).toBe('If nobody acts, nothing changes within an hour.')
     expect(heading).toContain('tried on this run')
     expect(fix).toMatch(/^- .* \(runs at [\d.]+ s\)$/)
   })

@@ -4,6 +4,7 @@
  */
 import type { Chart, ChartQuestion } from './chart.ts'
 import type { Goal, Verdict } from './lesson/goal.ts'
+import type { Next } from './next.ts'
 import type { PatchOperation } from './patch.ts'
 import type { ShrinkAnswer, TrialsAnswer } from './sweep/answers.ts'
 import type { Grant } from './trace/records.ts'
@@ -73,6 +74,7 @@ export const WHYS = [
   'MasterGone',
   'MasterUnreachable',
   'DeploymentWaits',
+  'NotRescheduled',
   'Backoff',
   'LaunchTokens',
   'OffersSuppressed',
@@ -151,6 +153,8 @@ export interface Failures extends AppFailures {
 
 export interface Findings {
   readonly at: number
+  /** Id of the framework that runs the subject; null if the subject does not exist. */
+  readonly scheduler: string | null
   readonly waiting: boolean
   readonly since: number | null
   /**
@@ -191,6 +195,7 @@ export const DEEDS = [
   'anyPort',
   'noPorts',
   'dropConstraint',
+  'correctConstraint',
   'anyRole',
   'takeRole',
   'joinRole',
@@ -299,6 +304,8 @@ export interface Fix extends FixLabel {
 }
 
 export interface Remedies {
+  /** Null if the subject does not wait, or nothing changes within an hour; absent if the budget of work ended first. */
+  readonly next?: Next | null
   readonly fixes: readonly Fix[]
   /**
    * Virtual time at which additional instances start without any change, or null if none start within the simulated

@@ -2,7 +2,7 @@
 
 /**
  * `maintenance`: the maintenance window has begun or is near, and the framework avoids the agent; `down`: the agent
- * was shut down for maintenance.
+ * was shut down for maintenance; `avoided`: BCS does not use an agent for three minutes after it was lost.
  */
 export type AgentAvailability =
   | 'active'
@@ -12,21 +12,35 @@ export type AgentAvailability =
   | 'down'
   | 'unreachable'
   | 'unlisted'
+  | 'avoided'
 
 /** The cases of each cause that has several. */
 interface Cases {
   NotDeployed: 'refused' | 'unheard' | 'deleted'
   SchedulerGone: 'ended' | 'removed' | 'restarting'
   MasterUnreachable: 'cut' | 'unheard' | 'missed'
+  NotRescheduled: 'policy' | 'maxtimes' | 'gaveUp'
   Backoff: 'over'
   OffersSuppressed: 'revives' | 'lost'
   Filtered: 'revives'
   HeldByOthers: 'passed'
+  AgentsUnavailable: 'volume' | 'soon'
+  UnfulfilledConstraint: 'volume'
   QuotaLimit: 'large'
   InsufficientPorts: 'taken'
+  Pulling: 'aborts'
   Starting: 'unheard' | 'restarts'
-  Unreachable: 'launching' | 'volume' | 'forever' | 'strategy' | 'missed'
-  KillUnanswered: 'slow'
+  Unreachable:
+    | 'launching'
+    | 'volume'
+    | 'forever'
+    | 'strategy'
+    | 'overdue'
+    | 'expunge'
+    | 'unreported'
+    | 'lost'
+    | 'missed'
+  KillUnanswered: 'slow' | 'stuck'
   NoOffers: 'recovers' | 'returning' | 'unscheduled' | 'expires' | 'slow' | 'unanswered'
 }
 
@@ -47,12 +61,22 @@ export type WhyFacts = Readonly<{
   direction?: 'toMaster' | 'fromMaster'
   /** What is known of an instance that does not serve; `ended`: its scheduler waits for a task that has ended. */
   check?: 'cutOff' | 'ended' | 'unseen' | 'fails' | 'silent'
-  /** End of the delay, or of the decline filter. */
+  /** Start of the maintenance window or of the stop; the time at which the master gave up on the agent. */
+  fromMs?: number
+  /** End of the delay, the decline filter, the maintenance window or the unreachable strategy's time. */
   untilMs?: number
   /** Time at which the scheduler will ask for offers again, which ends its filters. */
   revivesAtMs?: number
   /** Length of a timeout. */
   ms?: number
+  /** Factor by which each failure lengthens the delay. */
+  factor?: number
+  /** BCS: the restart policy, its `maxtimes`, and the state in which the taskgroup ended. */
+  policy?: string
+  maxtimes?: number
+  state?: string
+  /** BCS has stopped looking for offers. */
+  gaveUp?: true
 
   resource?: string
   /** An amount, or the ports, roles or constraints that are not met. */
@@ -63,13 +87,20 @@ export type WhyFacts = Readonly<{
   region?: string
   /** Marathon's reason for the agent that fits best, if it differs from the cause. */
   near?: string
+  /** Resources of which every offered agent lacks at least one, as Mesos prints them; `ports` stands for the ports. */
+  together?: string
+  /** An agent that has more of the missing resource, but does not offer it to this workload. */
+  withheld?: string
+  /** The field of a constraint that no agent satisfies, and the values that the agents have. */
+  field?: string
+  values?: string
   /** An agent that is large enough, but has other tasks. */
   busy?: string
   /** An agent on which the instance fits once the app's own old instances there have ended. */
   oldOn?: string
   /** An agent that has room, but only in a role that the app does not accept. */
   unaccepted?: string
-  /** An agent that has room, and the constraint that excludes it. */
+  /** An agent that has room, and the constraint that excludes it or, with `together`, any agent that has enough. */
   excluded?: string
   constraint?: string
   /** An agent on which the instance would fit, but which the master cannot reach. */

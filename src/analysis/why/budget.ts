@@ -11,6 +11,8 @@ export interface Budget {
   readonly stepMs: number
   /** Virtual ms after a launch at which other apps are compared, so that kills and launches under way are over. */
   readonly settleMs: number
+  /** Maximum number of events of the run that finds `next`. */
+  readonly nextEvents: number
 }
 
 /** The horizon is longer than Marathon's filter of 120 s. */
@@ -20,9 +22,17 @@ export const FULL_BUDGET: Budget = {
   horizonMs: 150_000,
   stepMs: 5000,
   settleMs: 10_000,
+  nextEvents: 3_000_000,
 }
 /** In a large cluster each test run costs a round of offers of all agents, and a run from the start far more. */
-const SMALL_BUDGET: Budget = { fromMoment: true, maxRuns: 3, horizonMs: 20_000, stepMs: 1000, settleMs: 0 }
+const SMALL_BUDGET: Budget = {
+  fromMoment: true,
+  maxRuns: 3,
+  horizonMs: 20_000,
+  stepMs: 1000,
+  settleMs: 0,
+  nextEvents: 5000,
+}
 
 /** Maximum number of events of all test runs of a search, and of one of them. At least one change is tried. */
 export const MAX_EVENTS = 1_500_000

@@ -1,6 +1,8 @@
 /** Complete answer of `mesoscope explain` and of the library: an explanation with the changes that help. */
 import { explain } from '#derive/why/explain.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
+import { docAt, textAt } from '#model/import/dump/values.ts'
+import { canonicalPath } from '#model/marathon/ids.ts'
 import type { Explanation, Remedies, Subject } from '#model/questions.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { appSeries } from '#model/trace/series.ts'
@@ -24,12 +26,20 @@ export function explainWithFixes<S extends Subject>(
   return withFixes(explanation, findFixes(document, moment, explanation, budget))
 }
 
+/** The subject that a user's id means: a BCS process has a plain name, an app of Marathon a path. */
+export function appSubject(id: string, { actions = [] }: ScenarioDocument): { readonly app: string } {
+  const isProcess = actions.some(
+    (action) => action.do === 'submitProcess' && textAt(docAt(action.process, 'metadata'), 'name') === id,
+  )
+  return { app: isProcess ? id : canonicalPath(id) }
+}
+
 /** An app exists if a scheduler of the run had it or the scenario submits it. */
 export function isKnown(subject: Subject, document: ScenarioDocument, { series }: TraceStore): boolean {
   const { frameworks } = document
   if ('framework' in subject) return frameworks.some(({ id }) => id === subject.framework)
   const isThere = frameworks.some(({ id }) => series.has(appSeries(id, subject.app)))
-  return isThere || sourceOfApp(document, subject.app, Infinity) !== null
+  return isThere || !subject.app.startsWith('/') || sourceOfApp(document, subject.app, Infinity) !== null
 }
 
 /** Refusal of an unknown app or framework. */

@@ -114,7 +114,7 @@ const STORIES: readonly (readonly [string, ScenarioDocument, string, number, str
     '/b',
     20_000,
     'NoOffers',
-    add('/agents/-', { id: 'one-more', resources: 'cpus:4;mem:4096' }),
+    add('/agents/-', { id: 'agent-2', resources: 'cpus:4;mem:4096' }),
   ],
 ]
 
@@ -233,7 +233,7 @@ describe('additional evidence', () => {
       {
         op: 'add',
         path: '/agents/-',
-        value: { id: 'one-more', resources: 'cpus:4;mem:4096;disk:520;ports:[31000-32000]' },
+        value: { id: 'agent-2', resources: 'cpus:4;mem:4096;disk:520;ports:[31000-32000]' },
       },
     ])
   })

@@ -24,7 +24,8 @@ import { type Comparison, ownerKey, priceOf } from './displaced.ts'
 import { forksOf, runTo } from './forks.ts'
 import { lastsMs, MAX_LOOK_MS, slownessMs } from './goal.ts'
 import type { Baseline } from './launchTime.ts'
-import { type Begun, type Replay, replaysOf, type TestRuns } from './replay.ts'
+import { leftAlone, searchNext } from './next.ts'
+import { type Begun, Replay, replaysOf, type TestRuns } from './replay.ts'
 import { type Goal, Trial } from './trial.ts'
 
 const MAX_FIXES = 5
@@ -68,22 +69,19 @@ function refusedPendingWorkload({ scenario }: TraceMoment, { why, facts }: Expla
 function caseOf(document: ScenarioDocument, moment: TraceMoment, explanation: Explanation): Case | null {
   const subject: Subject = 'app' in explanation ? { app: explanation.app } : { framework: explanation.framework }
   const asked = pendingWorkloadOf(moment, subject) ?? refusedPendingWorkload(moment, explanation)
-  const pendingWorkload = asked?.point ? pendingWorkloadOf(moment, { app: asked.point.id }) : asked
-  if (!pendingWorkload) return null
-  const { framework, firstTask } = pendingWorkload
+  const pending = asked?.point ? pendingWorkloadOf(moment, { app: asked.point.id }) : asked
+  if (!pending) return null
+  const { framework, firstTask } = pending
   const { at } = moment
-  const app = 'app' in explanation ? explanation.app : pendingWorkload.point?.id
+  const app = 'app' in explanation ? explanation.app : pending.point?.id
   const refused = app ? lockedOut(document, moment) : []
-  const ofPod =
-    app && (!pendingWorkload.point || podBehind(pendingWorkload.point.app))
-      ? sourceOfPod(document, app, at, refused)
-      : null
+  const ofPod = app && (!pending.point || podBehind(pending.point.app)) ? sourceOfPod(document, app, at, refused) : null
   const source = app
     ? (ofPod ?? sourceOfApp(document, app, at, refused))
     : firstTask === null
       ? null
       : sourceOfTasks(document, framework, firstTask)
-  return { document, moment, explanation, pendingWorkload, source }
+  return { document, moment, explanation, pending, source }
 }
 
 /** Test case of the app for which a deployment waits: the deployment continues once that app is helped. */
@@ -100,12 +98,12 @@ function worthFrom(launchesAtMs: number, { since }: Baseline): number {
 const NOTHING: Remedies = { fixes: [], launchesAnywayAtMs: null, changesTried: 0 }
 
 function goalOf(of: Case, budget: Budget): Goal {
-  const { explanation, pendingWorkload } = of
+  const { explanation, pending } = of
   const { at, since, failures } = explanation
-  const app = 'app' in explanation ? explanation.app : pendingWorkload.point?.id
+  const app = 'app' in explanation ? explanation.app : pending.point?.id
   return {
-    subject: app === undefined ? { framework: pendingWorkload.framework } : { app },
-    pendingWorkload,
+    subject: app === undefined ? { framework: pending.framework } : { app },
+    pending,
     // An app that does not exist counts as wanted from the start.
     since: since ?? failures?.atMs ?? 0,
     at,
@@ -165,7 +163,8 @@ function* tryAll(plan: Plan, runs: TestRuns): Generator<Remedies | void, Remedie
   const last = meter.events + MAX_EVENTS
   const anyway = new Trial(runs.unchanged(), goal)
   const isSpent = (): boolean => meter.events > last
-  const soon = ON_ITS_WAY.has(of.explanation.why) ? yield* anyway.lookTo(goal.at + SOON_MS, isSpent) : null
+  const isOnItsWay = ON_ITS_WAY.has(of.explanation.why) && of.explanation.facts.how !== 'aborts'
+  const soon = isOnItsWay ? yield* anyway.lookTo(goal.at + SOON_MS, isSpent) : null
   if (soon !== null && (soon - goal.at <= SOON_MS || !of.explanation.waiting))
     return of.explanation.waiting ? { ...NOTHING, launchesAnywayAtMs: soon } : NOTHING
   const [harmless, costsTasks, costsApps]: [Fix[], Fix[], Fix[]] = [[], [], []]
@@ -210,7 +209,7 @@ function planOf(of: Case, budget: Budget): Plan {
   const tries = chosen.flatMap((change) => candidate(of.document, change))
   const goal = goalOf(of, budget)
   const own = 'app' in goal.subject ? goal.subject.app : null
-  const owners = [ownerKey(of.pendingWorkload.framework, own), helped.pendingWorkload.point?.id ?? []].flat()
+  const owners = [ownerKey(of.pending.framework, own), helped.pending.point?.id ?? []].flat()
   return { of, goal, budget, helped: owners, tries, skipped: all.length - chosen.length }
 }
 
@@ -226,23 +225,49 @@ export interface SearchOptions {
  * Searches in steps, between which a caller can handle messages or give up, and yields the fixes found so far. A change
  * is a fix if Marathon accepts it, and more instances work earlier than in the unchanged run and stay up.
  */
+function* searchChanges(
+  document: ScenarioDocument,
+  moment: TraceMoment,
+  explanation: Explanation,
+  { budget = budgetOf(moment.scenario), begun, paused }: SearchOptions,
+): Generator<Remedies | void, Remedies> {
+  const of = explanation.waiting || explanation.failures ? caseOf(document, moment, explanation) : null
+  // A plain framework does not launch a failed task again.
+  if (!of || (!explanation.waiting && !of.pending.point)) return NOTHING
+  const plan = planOf(of, budget)
+  const { subject, at } = plan.goal
+  const focus = 'app' in subject ? { app: subject.app, serving: of.pending.serving } : null
+  const changed = plan.tries.map((one) => one.document)
+  const runs = paused
+    ? forksOf(paused, at + MAX_LOOK_MS, focus)
+    : yield* replaysOf(document, changed, at, at + MAX_LOOK_MS, begun, focus)
+  return runs ? yield* tryAll(plan, runs) : NOTHING
+}
+
+/** Finds what happens if nobody acts, then the changes that help. Yields what is known so far. */
 export function* searchFixes(
   document: ScenarioDocument,
   moment: TraceMoment,
   explanation: Explanation,
-  { budget = budgetOf(moment.scenario), begun, paused }: SearchOptions = {},
+  options: SearchOptions = {},
 ): Generator<Remedies | void, Remedies> {
-  const of = explanation.waiting || explanation.failures ? caseOf(document, moment, explanation) : null
-  // A plain framework does not launch a failed task again.
-  if (!of || (!explanation.waiting && !of.pendingWorkload.point)) return NOTHING
-  const plan = planOf(of, budget)
-  const { subject, at } = plan.goal
-  const focus = 'app' in subject ? { app: subject.app, serving: of.pendingWorkload.serving } : null
-  const changed = plan.tries.map((one) => one.document)
-  const runs = budget.fromMoment
-    ? forksOf(paused ?? (yield* runTo(moment.scenario, subject, at)), at + MAX_LOOK_MS, focus)
-    : yield* replaysOf(document, changed, at, at + MAX_LOOK_MS, begun, focus)
-  return runs ? yield* tryAll(plan, runs) : NOTHING
+  const { budget = budgetOf(moment.scenario), begun } = options
+  const subject: Subject = 'app' in explanation ? { app: explanation.app } : { framework: explanation.framework }
+  const paused = options.paused ?? (budget.fromMoment ? yield* runTo(moment.scenario, subject, moment.at) : undefined)
+  const [from, alone] = [paused ?? begun?.replay, leftAlone(moment.scenario, moment.at)]
+  const next = explanation.waiting
+    ? yield* searchNext(
+        from?.fork(alone, { events: 0, focus: from.meter.focus }) ?? Replay.of(alone),
+        explanation,
+        budget,
+      )
+    : { next: null }
+  const steps = searchChanges(document, moment, explanation, { ...options, ...(paused && { paused }) })
+  for (;;) {
+    const { done, value } = steps.next()
+    if (done === true) return { ...next, ...value }
+    yield value && { ...next, ...value }
+  }
 }
 
 export function findFixes(

@@ -33,14 +33,14 @@ export function slowestContainerMs(moment: Case['moment'], point: AppPoint): num
 }
 
 /** Time that a slow pull, fetch or start adds to the horizon of a search. */
-export function slownessMs({ moment, pendingWorkload: { point } }: Case): number {
+export function slownessMs({ moment, pending: { point } }: Case): number {
   if (!point) return 0
   const slowMs = slowestContainerMs(moment, point) + (behaviorOf(moment, point).startupMs ?? 0)
   return slowMs < QUICK_MS ? 0 : Math.min(slowMs, MAX_EXTRA_MS)
 }
 
 /** Longer than any time after which the app's process can fail by itself; 0 if it cannot. */
-export function lastsMs({ moment, pendingWorkload: { point } }: Case): number {
+export function lastsMs({ moment, pending: { point } }: Case): number {
   if (!point) return 0
   const { fragileMs } = behaviorOf(moment, point)
   const faultMs = launchFaultsAt(moment.scenario.actions, moment.at).length > 0 ? MEMORY_GROWTH_MS : 0

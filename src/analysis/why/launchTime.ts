@@ -2,9 +2,11 @@
  * Finds the time at which a changed run has more running instances than the original run at the moment of the
  * question.
  */
-import { lastAtMost } from '#base/search.ts'
+import { firstNot, lastAtMost } from '#base/search.ts'
+import { historyOf } from '#derive/history/history.ts'
 import { type Served, servedAt } from '#derive/trace/seriesIndex.ts'
 import { pendingWorkloadOf } from '#derive/why/explain.ts'
+import { isSchedulerGone } from '#derive/why/moment.ts'
 import { isWaiting } from '#derive/why/instances.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { registrationAt } from '#derive/why/registrations.ts'
@@ -14,7 +16,7 @@ import { appSeries, taskSeries, type TaskPoint } from '#model/trace/series.ts'
 
 export interface Baseline {
   readonly subject: Subject
-  readonly pendingWorkload: PendingWorkload
+  readonly pending: PendingWorkload
   /** Virtual ms of the begin of the wait, and of the question. */
   readonly since: number
   readonly at: number
@@ -29,25 +31,29 @@ function endOf({ trace }: Run): number {
   return trace.at[trace.count - 1] as number
 }
 
-function helps({ subject, pendingWorkload: before }: Baseline, moment: TraceMoment): boolean {
+function helps({ subject, pending: before }: Baseline, moment: TraceMoment): boolean {
   const now = pendingWorkloadOf(moment, subject)
-  if (now === null) return false
+  // A repair beside the cause is no fix while the scheduler stays down.
+  if (now === null || (now.isDone !== true && isSchedulerGone(moment, now.framework))) return false
   // An app that is destroyed or scaled to nothing does not wait any more, and nothing runs.
   const isWanted = now.wanted > 0 || now.isDone === true
   return now.serving > before.serving || (isWanted && !isWaiting(moment, now.framework, now))
 }
 
 /** Whether the scheduler's counts can mean an improvement; only then the details are computed. */
-function mayHelp({ pendingWorkload }: Baseline, served: Served | null): boolean {
-  return served !== null && (served.serving > pendingWorkload.serving || served.serving >= served.wanted)
+function mayHelp({ pending }: Baseline, served: Served | null): boolean {
+  return served !== null && (served.serving > pending.serving || served.serving >= served.wanted)
 }
 
 /**
- * Begin of an improvement. A repair at the moment of the question has no earlier effect, although the master still
- * listed unreachable tasks as running.
+ * The first millisecond, from `fromMs` on, of the improvement that holds at `helpsMs`. The scheduler's counts may have
+ * been as high before, with instances on an agent that was cut off, so every change of a component is checked.
  */
-function beginning(start: number, asked: number, isHelp: (at: number) => boolean): number {
-  return start >= asked || (isHelp(start) && isHelp(asked - 1)) ? start : asked
+function beginning(run: Run, fromMs: number, helpsMs: number, isHelp: (at: number) => boolean): number {
+  const changes = historyOf(run).components.flatMap(({ steps }) => steps.map(({ atMs }) => atMs - 1))
+  const before = [fromMs, ...changes.filter((ms) => ms > fromMs && ms < helpsMs).sort((a, b) => a - b)]
+  const last = before.findLastIndex((ms) => !isHelp(ms))
+  return last < 0 ? fromMs : firstNot(before[last] as number, before[last + 1] ?? helpsMs, (ms) => !isHelp(ms))
 }
 
 function helpIn(run: Run, baseline: Baseline): (at: number) => boolean {
@@ -60,7 +66,7 @@ function appTime(run: Run, baseline: Baseline, app: string): number | null {
   const { trace } = run
   const end = endOf(run)
   const isHelp = helpIn(run, baseline)
-  const series = trace.series.get(appSeries(baseline.pendingWorkload.framework, app))
+  const series = trace.series.get(appSeries(baseline.pending.framework, app))
   const ats = series?.ats ?? []
   const mayHelpAt = (k: number): boolean => series !== undefined && mayHelp(baseline, servedAt(trace, series, k))
   // Earlier points matter only if there is an improvement at the moment itself: they then contain its begin.
@@ -76,12 +82,12 @@ function appTime(run: Run, baseline: Baseline, app: string): number | null {
       first -= 1
     start ??= Math.max(ats[first] as number, since)
     const later = Math.max(asked, start) + LASTS_MS
-    if ((ats[k + 1] ?? end) <= later || !isHelp(later)) continue
-    return beginning(start, asked, isHelp)
+    const lastMs = (ats[k + 1] ?? end) - 1
+    // A repaired link or agent helps without a point in the app's own series.
+    const helpsAt = lastMs < later ? undefined : [later, lastMs].find(isHelp)
+    if (helpsAt !== undefined) return beginning(run, start, helpsAt, isHelp)
   }
-  // Restored links and agents do not appear in the app's own timeline.
-  const isQuiet = (ats.at(-1) ?? 0) <= asked
-  return isQuiet && end > asked && isHelp(end) ? end : null
+  return null
 }
 
 /** Changes of the number of a framework's running tasks, from the master's series. */
@@ -103,8 +109,8 @@ function stepsOf({ trace }: Run, framework: string): readonly (readonly [at: num
 
 /** Like `appTime` for a plain framework. Tasks that have all ended by then ran earlier. */
 function taskTime(run: Run, baseline: Baseline): number | null {
-  const { pendingWorkload, since, at: asked } = baseline
-  const steps = stepsOf(run, pendingWorkload.framework)
+  const { pending, since, at: asked } = baseline
+  const steps = stepsOf(run, pending.framework)
   const end = endOf(run)
   const isHelp = helpIn(run, baseline)
   let running = 0
@@ -113,17 +119,19 @@ function taskTime(run: Run, baseline: Baseline): number | null {
   for (const [k, [at, by]] of steps.entries()) {
     running += by
     const until = steps[k + 1]?.[0] ?? end
-    start = running > pendingWorkload.serving ? (start ?? at) : null
+    start = running > pending.serving ? (start ?? at) : null
     if (start === null || until < since) continue
     if (first === null && isHelp(Math.max(start, since))) first = Math.max(start, since)
     const later = Math.max(asked, start) + LASTS_MS
-    if (until > later && isHelp(later)) return beginning(Math.max(start, since), asked, isHelp)
+    if (until > later && isHelp(later)) return beginning(run, Math.max(start, since), later, isHelp)
   }
   if (end <= asked || !isHelp(end)) return null
   // The number of running tasks does not increase if a scheduler reconnects to its tasks; lost tasks are no longer
   // wanted.
   const now = pendingWorkloadOf({ ...run, ordinal: run.trace.count - 1, at: end }, baseline.subject)
-  return first ?? ((now?.serving ?? 0) > 0 && now?.wanted === pendingWorkload.wanted ? end : null)
+  return (
+    first ?? ((now?.serving ?? 0) > 0 && now?.wanted === pending.wanted ? beginning(run, asked, end, isHelp) : null)
+  )
 }
 
 /** Launch time, or null if it is not within the run so far. */

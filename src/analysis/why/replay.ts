@@ -40,7 +40,7 @@ export class Replay {
   private readonly run: Run
   /** Events of this run alone. */
   events = 0
-  private readonly meter: Meter
+  readonly meter: Meter
 
   constructor(run: Run, trace: TraceStore, scenario: Scenario, meter: Meter) {
     this.run = run
@@ -53,6 +53,11 @@ export class Replay {
   static from(document: ScenarioDocument, untilMs: number, meter: Meter, bodies = false): Replay | null {
     const scenario = scenarioOf(document, untilMs)
     return scenario && new Replay(startRun(scenario, { bodies, focus: meter.focus }), new TraceStore(), scenario, meter)
+  }
+
+  /** A run from the start with the series of all apps, and without bodies of messages. */
+  static of(scenario: Scenario): Replay {
+    return new Replay(startRun(scenario, { bodies: false }), new TraceStore(), scenario, { events: 0, focus: null })
   }
 
   /** A run up to a moment about which somebody asks, with all that it tells. */

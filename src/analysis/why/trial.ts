@@ -63,26 +63,25 @@ export class Trial {
   /** Whether no task fails soon after a launch. After a failure, the search continues from it. */
   private *lasts(launchMs: number): Generator<void, boolean> {
     const { goal, replay } = this
-    const { subject, pendingWorkload, lastsMs } = goal
+    const { subject, pending, lastsMs } = goal
     if (lastsMs === 0 || !('app' in subject)) return true
     const from = Math.max(launchMs, goal.at)
     const scripted = replay.scenario.actions.find((action) => action.atMs > from && endsTasks(action))
     const until = Math.min(from + lastsMs, (scripted?.atMs ?? Infinity) - 1)
     yield* this.advance(until)
     const { trace } = replay
-    const lastBy = (ms: number) =>
-      appAt(trace, pendingWorkload.framework, subject.app, trace.ordinalAt(ms))?.point.failures
+    const lastBy = (ms: number) => appAt(trace, pending.framework, subject.app, trace.ordinalAt(ms))?.point.failures
     // A lost task is not the app's own failure, but may hide one.
     let last = lastBy(until)
     while (last?.kind === 'lost' && last.atMs > launchMs) last = lastBy(last.atMs - 1)
     if (!last || last.atMs <= launchMs) return true
     this.relapse = last
-    const serving = Math.min(pendingWorkload.serving, Math.max(0, pendingWorkload.wanted - 1))
+    const serving = Math.min(pending.serving, Math.max(0, pending.wanted - 1))
     this.goal = {
       ...goal,
       since: last.atMs,
       at: Math.max(goal.at, last.atMs),
-      pendingWorkload: { ...pendingWorkload, serving },
+      pending: { ...pending, serving },
     }
     return false
   }

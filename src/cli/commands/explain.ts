@@ -3,7 +3,6 @@ import { atOnce } from '#base/steps.ts'
 import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
 import { LANGS, wordsFor } from '#content/locales/words.ts'
 import { explanationLines } from '#derive/overview/explanation.ts'
-import { canonicalPath } from '#model/marathon/ids.ts'
 import type { Subject } from '#model/questions.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { withEnd } from '#model/scenario/edit.ts'
@@ -11,7 +10,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { RunWarnings } from '#model/warnings/run.ts'
 import { simulate } from '#sim/simulate.ts'
 import { budgetOf, FULL_BUDGET } from '#analysis/why/budget.ts'
-import { explainWithFixes, isKnown, unknownSubject } from '#analysis/why/explainWithFixes.ts'
+import { appSubject, explainWithFixes, isKnown, unknownSubject } from '#analysis/why/explainWithFixes.ts'
 import { explainLarge } from '#analysis/why/forks.ts'
 import { choiceOption, oneValue, secondsOption, type Args } from '../args.ts'
 import type { Command } from '../command.ts'
@@ -22,13 +21,13 @@ import { givenScenario, parsedScenario } from '../scenario.ts'
 import { printWarnings } from '../warnings.ts'
 import { print, type CliContext } from '../world.ts'
 
-function subjectOf(args: Args): Subject {
+function subjectOf(args: Args, document: ScenarioDocument): Subject {
   const app = args.options.get('app')
   const framework = args.options.get('framework')
   if (app !== undefined && framework !== undefined) throw new Problem('--app, --framework: one of them, not both')
   if (framework !== undefined) return { framework }
   if (app === undefined) throw new Problem('--app or --framework: the id of an app or of a framework is needed')
-  return { app: canonicalPath(app) }
+  return appSubject(app, document)
 }
 
 function momentIn(args: Args, end: number): number {
@@ -60,7 +59,7 @@ async function explain(args: Args, place: CliContext): Promise<number> {
   const given = await givenScenario(oneValue(args, 'SCENARIO'), place)
   const format = choiceOption(args, 'format', ['json', 'text'], 'json')
   const words = wordsFor(choiceOption(args, 'lang', LANGS, 'en'), CHAPTERS_TEXTS)
-  const subject = subjectOf(args)
+  const subject = subjectOf(args, given.document)
   const answer = await answerOf(args, withEnd(given.document), subject)
   if (format === 'json') await print(`${JSON.stringify(answer, null, 2)}\n`)
   else await print(plainLines(explanationLines(words, parsedScenario(given.document), subject, answer)))
@@ -71,7 +70,7 @@ export const EXPLAIN: Command = {
   purpose: 'explains why an app or a framework waits or fails, and which changes would help',
   values: 'SCENARIO',
   options: {
-    app: { value: '/id', about: 'the app' },
+    app: { value: '/id', about: 'the app or pod, or the name of a BCS process' },
     framework: { value: 'ID', about: 'the framework; either this or --app is required' },
     at: { value: 'S', about: 'the moment, in seconds of virtual time; default: the end of the run' },
     format: { value: 'json|text', about: 'default: json; text: sentences' },

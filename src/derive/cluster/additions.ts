@@ -24,14 +24,20 @@ function numbered(taken: ReadonlySet<string>, stem: string, first: number): stri
   return `${stem}-${n}`
 }
 
+/**
+ * `wanted` if it is free, else the next name like those of the other agents: `agent-4`. Several agents get their own
+ * numbers after that id, so that no other name may begin with it.
+ */
+export function nextAgentId(scenario: Scenario, count = 1, wanted?: string): string {
+  const taken = new Set([...takenNames(scenario)].flatMap((id) => (count > 1 ? [id, id.replace(/-\d+$/, '')] : id)))
+  if (wanted !== undefined && !taken.has(wanted)) return wanted
+  return numbered(taken, /^(.+)-\d+$/.exec(scenario.agents[0]?.id ?? '')?.[1] ?? 'agent', scenario.agents.length + 1)
+}
+
 /** An agent of the size of the first one. */
 export function nextAgent(scenario: Scenario): AgentDocument {
   const [first] = scenario.agents
-  const id = numbered(
-    takenNames(scenario),
-    /^(.+)-\d+$/.exec(first?.id ?? '')?.[1] ?? 'agent',
-    scenario.agents.length + 1,
-  )
+  const id = nextAgentId(scenario)
   return first ? { id, resources: formatResources(first.resources) } : { id }
 }
 

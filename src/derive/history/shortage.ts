@@ -12,7 +12,8 @@ import { firstNot } from '#base/search.ts'
 import type { Why } from '#model/questions.ts'
 import type { Diagnosis } from '../why/explain.ts'
 import type { Cursor } from '../view.ts'
-import type { Span, Stamp, Wait } from './types.ts'
+import { stepAt, stepsUntil } from './steps.ts'
+import type { ComponentStep, Counts, History, Span, Stamp, Wait, Workload } from './types.ts'
 
 /** Time for which a cause must hold to get a wait of its own. */
 const LASTING_MS = 4000
@@ -26,6 +27,21 @@ const SETTLE_MS = 1100
 const MAX_QUIET_MS = 16_000
 /** Precision of the moment at which a cause ends. */
 const PRECISION_MS = 500
+
+/** As for `explain`, an instance on an agent that is cut off is missing, and so is a scheduler that is gone. */
+export function isShort(counts: Counts | undefined, scheduler: ComponentStep | undefined): boolean {
+  if (!counts || counts.wanted === 0) return false
+  const isGone = scheduler?.states.some((state) => state === 'down' || state === 'removed') ?? false
+  return isGone || counts.running - counts.unconfirmed < counts.wanted
+}
+
+/** Start of the period without a break in which a workload has too few instances; null if it has enough. */
+export function shortSince(history: History, { counts, framework }: Workload, ordinal: number): Stamp | null {
+  const trouble = history.component(framework)?.steps ?? []
+  const steps = [...stepsUntil(counts, ordinal), ...stepsUntil(trouble, ordinal)].sort((a, b) => a.ordinal - b.ordinal)
+  const enough = steps.findLastIndex((step) => !isShort(stepAt(counts, step.ordinal), stepAt(trouble, step.ordinal)))
+  return steps[enough + 1] ?? null
+}
 
 export interface Sample extends Stamp, Diagnosis {}
 
@@ -61,6 +77,8 @@ export class Shortage {
   /** The first of the newest samples that have the same, other cause. */
   private candidate: Sample | null = null
   private quietMs = SAMPLE_MS
+  /** Time of the latest sample. Sampling goes back to a change that it has noticed late. */
+  private reachedMs = 0
 
   constructor(start: Stamp, probe: Probe) {
     this.start = start
@@ -136,12 +154,16 @@ export class Shortage {
   private take(sample: Sample): void {
     const current = this.waits.at(-1)
     this.newest = sample
+    this.reachedMs = Math.max(this.reachedMs, sample.atMs)
     if (current && sample.why === current.why) {
       current.samples.push(sample)
       this.changedAt = this.candidate = null
       return
     }
+    const isNew = this.changedAt === null
     const changedAt = (this.changedAt ??= this.changeBefore(sample, current?.samples.at(-1)))
+    if (isNew && sample.atMs - changedAt.atMs > LASTING_MS)
+      return this.take(this.probe.sampleAt(changedAt.atMs + SAMPLE_MS))
     const first = this.candidate?.why === sample.why && this.hasHeld(sample) ? this.candidate : sample
     this.candidate = first
     if (first === sample || sample.atMs - changedAt.atMs < LASTING_MS) {
@@ -160,7 +182,7 @@ export class Shortage {
   }
 
   private begin(from: Stamp, sample: Sample, why: Why | null): void {
-    this.waits.push({ from, knownAtMs: sample.atMs, why, samples: why === sample.why ? [sample] : [] })
+    this.waits.push({ from, knownAtMs: this.reachedMs, why, samples: why === sample.why ? [sample] : [] })
     this.changedAt = this.candidate = null
   }
 

@@ -4,27 +4,22 @@ import { firstNot } from '#base/search.ts'
 import { type Diagnosis, diagnoseWorkload } from '../why/explain.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { historyOf } from './history.ts'
-import { type Probe, type Sample, Shortage } from './shortage.ts'
+import { isShort, type Probe, type Sample, Shortage } from './shortage.ts'
 import { stepAt } from './steps.ts'
-import type { ComponentStep, Counts, History, Span, Wait, Workload } from './types.ts'
+import { StuckStops } from './stuckStops.ts'
+import type { History, Span, Wait, Workload } from './types.ts'
 
 /** Number of agents up to which a cause is sampled after every change in the cluster. */
 export const SMALL_CLUSTER = 100
 /** In a larger cluster, time alone changes the cause at the cursor only this often, not at every frame. */
 const COARSE_MS = 1000
 
-/** As for `explain`, an instance on an agent that is cut off is missing, and so is a scheduler that is gone. */
-function isShort(counts: Counts | undefined, scheduler: ComponentStep | undefined): boolean {
-  if (!counts || counts.wanted === 0) return false
-  const isGone = scheduler?.states.some((state) => state === 'down' || state === 'removed') ?? false
-  return isGone || counts.running - counts.unconfirmed < counts.wanted
-}
-
 class Shortages {
   private readonly all: Shortage[] = []
   private readonly workload: Workload
   private readonly history: History
   private readonly probe: Probe
+  private readonly stops: StuckStops
   private run: TraceMoment
   private countsRead = 0
   private schedulerRead = 0
@@ -37,6 +32,7 @@ class Shortages {
     this.run = run
     this.workload = workload
     this.history = history
+    this.stops = new StuckStops(workload)
     const sampleAt: Probe['sampleAt'] = (atMs) => {
       const { trace, scenario } = this.run
       const ordinal = trace.ordinalAt(atMs)
@@ -83,7 +79,7 @@ class Shortages {
     if (!last?.open || last.step.why === null) return lasting
     const now = this.now(moment)
     const shortage = this.all.findLast(({ start }) => start.ordinal <= moment.ordinal)
-    if (!shortage || now.atMs <= last.step.seen.atMs) return lasting
+    if (!shortage || last.step.facts.how === 'stuck' || now.atMs <= last.step.seen.atMs) return lasting
     return [...lasting.slice(0, -1), ...shortage.untilNow(last, now)]
   }
 
@@ -97,6 +93,26 @@ class Shortages {
   lasting(moment: TraceMoment): readonly Span<Wait>[] {
     this.run = moment
     this.grow()
+    const [short, stuck] = [this.ofShortages(moment), this.ofStops(moment)]
+    return stuck.length === 0 ? short : [...short, ...stuck].sort((a, b) => a.fromMs - b.fromMs)
+  }
+
+  /** A stop that hangs is a wait of its own only between the shortages. */
+  private ofStops({ trace, at }: TraceMoment): readonly Span<Wait>[] {
+    const periods = this.stops.read(trace).filter(({ fromMs, toMs }) => fromMs < Math.min(toMs, at + 1))
+    return periods.flatMap((period) =>
+      [0, ...this.all.map(({ end }) => end?.atMs ?? Infinity)].flatMap((enoughMs, k) => {
+        const fromMs = Math.max(period.fromMs, enoughMs)
+        const endMs = Math.min(period.toMs, this.all[k]?.start.atMs ?? Infinity)
+        if (fromMs >= Math.min(endMs, at + 1)) return []
+        const { why, facts, ...seen } = this.probe.sampleAt(Math.min(endMs - 1, at))
+        const step = { ordinal: trace.ordinalAt(fromMs), atMs: fromMs, why, facts, seen }
+        return { step, fromMs, toMs: Math.min(endMs, at), open: endMs > at }
+      }),
+    )
+  }
+
+  private ofShortages(moment: TraceMoment): readonly Span<Wait>[] {
     const { all, finished, finishedCounts } = this
     const begun = firstNot(0, all.length, (k) => (all[k] as Shortage).start.ordinal <= moment.ordinal)
     if (begun === 0) return []

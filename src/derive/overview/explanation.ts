@@ -6,7 +6,8 @@ import type { Scenario } from '#model/scenario/types.ts'
 import { hostWarningsAt } from '#model/warnings/hosts.ts'
 import { failureSentences, hasNoTasksLeft } from '../text/failureText.ts'
 import { clauses, displacesText, fixText, timingText } from '../text/fixText.ts'
-import { type Formats, obstaclesText, whyText } from '../text/whyText.ts'
+import { launchBeyondNext, nextText } from '../text/nextText.ts'
+import { type Formats, obstaclesText, whyText, withoutMessage } from '../text/whyText.ts'
 import { Phrases } from './phrases.ts'
 
 function statusText(phrases: Phrases, name: string, found: Findings): string {
@@ -15,17 +16,19 @@ function statusText(phrases: Phrases, name: string, found: Findings): string {
   if (hasNoTasksLeft(found)) return words.say(WHY_TEXTS[words.lang].noTasksLeft, { name })
   const params = { name, running: instances.running, wanted: instances.wanted, at: phrases.moment(at) }
   if (!waiting) return phrases.t('explain.running', params)
-  return since === null
-    ? phrases.t('explain.missing', params)
-    : phrases.t('explain.waiting', { ...params, since: phrases.moment(since) })
+  if (since === null) return phrases.t('explain.missing', params)
+  const others = (['unready', 'old'] as const).flatMap((key) =>
+    instances[key] ? phrases.t(`explain.${key}`, { count: instances[key] }) : [],
+  )
+  return [phrases.t('explain.waiting', { ...params, since: phrases.moment(since) }), ...others].join(words.gap)
 }
 
 function remedyLines(phrases: Phrases, remedies: Findings & Remedies): readonly string[] {
   const { fixes, launchesAnywayAtMs, changesTried, changesSkipped, failsAnyway } = remedies
-  const anyway =
-    launchesAnywayAtMs === null ? [] : [phrases.t('explain.anyway', { at: phrases.moment(launchesAnywayAtMs) })]
+  const laterMs = launchBeyondNext(remedies)
+  const anyway = laterMs === null ? [] : [phrases.t('explain.anyway', { at: phrases.moment(laterMs) })]
   const skipped = changesSkipped ? [phrases.t('explain.skipped', { count: changesSkipped })] : []
-  if (fixes.length === 0 && (anyway.length > 0 || changesTried === 0)) return [...anyway, ...skipped]
+  if (fixes.length === 0 && (launchesAnywayAtMs !== null || changesTried === 0)) return [...anyway, ...skipped]
   const fails = failsAnyway === undefined ? [] : [phrases.t('explain.failsAnyway', { message: failsAnyway })]
   if (fixes.length === 0) return [phrases.t('explain.noFix', { count: changesTried }), ...fails, ...skipped]
   const { words } = phrases
@@ -41,27 +44,23 @@ function remedyLines(phrases: Phrases, remedies: Findings & Remedies): readonly 
   ]
 }
 
-/** The framework that waits, or else the scheduler of apps. */
-function baseComponentOf({ frameworks }: Scenario, subject: Subject): string {
-  return 'framework' in subject ? subject.framework : (frameworks.find(({ kind }) => kind === 'marathon')?.id ?? '')
-}
-
 export function explanationLines(
   words: Formats,
   scenario: Scenario,
   subject: Subject,
   found: Findings & Remedies,
 ): readonly string[] {
-  const framework = baseComponentOf(scenario, subject)
+  const framework = found.scheduler ?? ('framework' in subject ? subject.framework : '')
   const phrases = new Phrases(words)
   const name = 'app' in subject ? subject.app : phrases.framework(framework)
-  const cause = found.why === null ? null : whyText(words, found.why, found.facts, framework)
+  const cause = found.why === null ? null : whyText(words, found.why, withoutMessage(found), framework)
   const failures = found.failures && failureSentences(words, found.failures, found.facts).join(words.gap)
   const lines = [
     statusText(phrases, name, found),
     cause,
     obstaclesText(words, found),
     failures,
+    found.since === null || found.next === undefined ? null : nextText(words, found.next),
     ...remedyLines(phrases, found),
     ...hostWarningsAt(scenario, name, found.at).map((one) => warningSentence(words.lang, one)),
   ]

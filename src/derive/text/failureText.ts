@@ -26,7 +26,9 @@ export function hasNoTasksLeft({ waiting, instances, failures }: Findings): bool
 export function failureSentences(words: Formats, failures: Failures, facts: WhyFacts): readonly string[] {
   const say = (key: Key, params: Params = {}): string => words.say(WHY_TEXTS[words.lang][key], params)
   const { count, kind, state, message, broken } = failures
-  const how = say(`failure.${kind}`, { s: Number(facts['timeoutMs'] ?? 0) / 1000 })
+  const how = say(`failure.${failures.wasHealthy ? 'turnedUnhealthy' : kind}`, {
+    s: Number(facts['timeoutMs'] ?? 0) / 1000,
+  })
   return [
     say(historyKey(failures), { count, how, launched: failures.launched ?? count }),
     message === '' ? state : say('failures.message', { state, message }),

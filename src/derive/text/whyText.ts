@@ -47,8 +47,8 @@ function factAmount(words: Naming, name: string, resource: string, value: number
 }
 
 /** Converts facts to the placeholder values of a sentence. */
-export function placesOf(words: Naming, facts: FixFacts): Params {
-  const resource = facts['resource']
+export function placesOf(words: Naming, facts: FixFacts | WhyFacts): Params {
+  const { resource, used, untilMs } = facts
   const shown = Object.entries(facts).map(([name, value]): readonly [string, string | number] => {
     if (name === 'agent' || name === 'busy' || name === 'leftOn')
       return [name, words.names?.agent(String(value)) ?? String(value)]
@@ -58,14 +58,17 @@ export function placesOf(words: Naming, facts: FixFacts): Params {
     if (name === 'mb') return ['amount', roomText(words, `mem:${value}`)]
     if (name === 'ms') return ['s', Number(value) / 1000]
     if (name === 'revivesAtMs') return ['revives', words.seconds(Number(value))]
+    if (name === 'fromMs') return ['from', words.number(Number(value) / 1000, 1)]
+    if (name === 'timeoutMs') return ['timeout', Number(value) / 1000]
     if (name === 'untilMs') return ['until', words.seconds(Number(value))]
     if (resource !== undefined && AMOUNTS.has(name))
       return [name, factAmount(words, name, String(resource), Number(value))]
-    return [name, value]
+    return [name, typeof value === 'number' ? value : String(value)]
   })
   // “1 CPU is in use”, “2 are in use”.
-  const inUnits = Number(facts['used']) / (resource === 'mem' || resource === 'disk' ? MB_PER_GB : 1)
-  return { ...(facts['used'] === undefined ? {} : { count: inUnits }), ...Object.fromEntries(shown) }
+  const inUnits = Number(used) / (resource === 'mem' || resource === 'disk' ? MB_PER_GB : 1)
+  const to = untilMs === undefined ? {} : { to: words.number(Number(untilMs) / 1000, 1) }
+  return { ...(used === undefined ? {} : { count: inUnits }), ...to, ...Object.fromEntries(shown) }
 }
 
 /** Fixed ports of a demand such as `8080, 2 × any`, and the number of arbitrary ports. */
@@ -80,53 +83,85 @@ function portText(words: Naming, part: string, places: Params): string {
   return sayer(words)(port === '' ? `${part}.any` : part, { ...places, needed: port, count })
 }
 
-/** Describes the agent that comes closest to fitting, if agents lack different resources. */
-function nearText(words: Naming, reason: string, places: Params): string {
-  if (reason === 'InsufficientPorts') return portText(words, 'near.InsufficientPorts', places)
-  const key = shortResource(reason) ? 'near.Insufficient' : `near.${reason}`
-  return sayer(words)(key in WHY_TEXTS.en ? key : `why.${reason}`, places)
+/** `cpus:2;mem:2048` becomes `2 CPUs and 2 GB together`. */
+export function togetherText(words: Naming, together: string): string {
+  const say = sayer(words)
+  const needs = together.split(';').map((part) => (part === 'ports' ? say('needs.ports') : roomText(words, part)))
+  return needs.length === 1 ? words.list(needs) : say('needs.together', { all: words.list(needs) })
+}
+
+/** Describes the agent that comes closest to fitting, if agents lack different things. */
+function nearText(words: Naming, near: string, places: Params): string {
+  if (near === 'InsufficientPorts') return portText(words, 'near.InsufficientPorts', places)
+  const key = shortResource(near) ? 'near.Insufficient' : `near.${near}`
+  return sayer(words)(key in WHY_TEXTS.en ? key : `why.${near}`, places)
 }
 
 /** Facts with a sentence of their own. Of those that say what takes the room, only the first is told. */
 const OCCUPANTS = ['oldOn', 'orphaned', 'abandoned', 'busy'] as const
-const FURTHER_FACTS = ['unaccepted', 'excluded', 'unreachable', 'reported'] as const
+const FURTHER_FACTS = ['unaccepted', 'excluded', 'unreachable', 'factor', 'gaveUp', 'reported'] as const
 
-/**
- * A cause as a sentence, and a second one if running tasks or leftovers occupy an agent that is large enough. `framework`: the
- * waiting framework, used if the cause does not name another one.
- */
+/** A cause in sentences. `framework`: the waiting framework, used if the cause does not name another one. */
 export function whyText(words: Naming, why: Why, facts: WhyFacts, framework: string): string {
-  const cause = causeText(words, why, facts, framework)
+  const say = sayer(words)
+  const resource = shortResource(facts.near ?? why)
+  const places = placesOf(words, { framework, ...(resource && { resource }), ...facts })
   const has = (name: keyof WhyFacts): boolean => facts[name] !== undefined
-  const more = [...OCCUPANTS.filter(has).slice(0, 1), ...FURTHER_FACTS.filter(has)]
-  return [cause, ...more.map((name) => sayer(words)(`why.${name}`, placesOf(words, facts)))].join(words.gap)
+  const isUnavailable = why === 'AgentsUnavailable'
+  const together =
+    facts.together &&
+    say(`why.together${isUnavailable ? '.others' : ''}${has('constraint') ? '.constraint' : ''}`, {
+      ...places,
+      needs: togetherText(words, facts.together),
+    })
+  const cause =
+    together && !isUnavailable
+      ? facts.near && nearText(words, facts.near, places)
+      : causeText(words, why, facts, places)
+  const more = [
+    ...(facts.standing === 'maintenance' && has('untilMs') ? ['maintenanceEnds'] : []),
+    ...(has('field') ? [facts.values ? 'values' : 'noValues'] : []),
+    ...OCCUPANTS.filter(has).slice(0, 1),
+    ...FURTHER_FACTS.filter(has),
+  ]
+  const first = isUnavailable ? [cause, together] : [together, cause]
+  // `places.framework` may be others that hold the offers.
+  const own = { ...places, framework: frameworkName(framework) }
+  return [...first, ...more.map((name) => say(`why.${name}`, own))].filter(Boolean).join(words.gap)
 }
 
-function causeText(words: Naming, why: Why, facts: WhyFacts, framework: string): string {
+function causeText(words: Naming, why: Why, facts: WhyFacts, places: Params): string {
   const say = sayer(words)
-  const near = facts['near']
-  const resource = shortResource(String(near ?? why))
-  const places = placesOf(words, { framework, ...(resource === undefined ? {} : { resource }), ...facts })
-  if (why === 'InsufficientDisk' && facts['disk'] !== undefined) return say('why.InsufficientDisk.typed', places)
-  if (near !== undefined) return nearText(words, String(near), places)
-  if (resource !== undefined)
-    return say(Number(facts['offered'] ?? 0) > 0 ? 'why.Insufficient' : 'why.InsufficientNothing', places)
+  const { how, near, needed = '', offered } = facts
+  if (facts.disk !== undefined && near === undefined)
+    return say('why.InsufficientDisk.typed', { ...places, size: roomText(words, `mem:${needed}`) })
+  if (near !== undefined) return nearText(words, near, places)
+  if (facts.withheld) return say('why.InsufficientWithheld', places)
+  if (shortResource(why)) return say(Number(offered ?? 0) > 0 ? 'why.Insufficient' : 'why.InsufficientNothing', places)
   if (why === 'InsufficientPorts')
-    return portText(words, `why.InsufficientPorts${facts['how'] === 'taken' ? '.taken' : ''}`, places)
-  const texts: Readonly<Record<string, unknown>> = WHY_TEXTS.en
+    return portText(words, `why.InsufficientPorts${how === 'taken' ? '.taken' : ''}`, places)
   const cases = [
-    ...(facts['role'] === '*' || facts['needed'] === '*' ? ['plain'] : []),
-    ...(facts['offered'] === '0' ? ['nothing'] : []),
+    facts.message !== undefined && (how === 'over' ? 'overMessage' : 'message'),
+    (facts.role === '*' || needed === '*') && 'plain',
+    offered === '0' && 'nothing',
     facts.direction,
     facts.check,
-    facts['how'],
-    facts['standing'],
-    ...(facts['app'] ? ['app'] : []),
-    ...(facts['agent'] ? ['agent'] : []),
+    how,
+    needed.includes(', ') && 'several',
+    facts.standing,
+    facts.app && 'app',
+    facts.agent && 'agent',
   ]
-  const quoted = facts['message'] === undefined ? [] : [facts['how'] === 'over' ? 'overMessage' : 'message']
-  const special = [...quoted, ...cases].map((one) => `why.${why}.${one}`).find((key) => key in texts)
-  return say(special ?? `why.${why}`, places)
+  const special = cases.map((one) => `why.${why}.${one}`).find((key) => key in WHY_TEXTS.en)
+  const instances = say('instancesAre', { count: facts.count ?? 1 })
+  const standing = how === 'volume' && facts.standing ? say(`standing.${facts.standing}`) : ''
+  return say(special ?? `why.${why}`, { ...places, instances, standing })
+}
+
+/** The facts for a cause that stands beside the failures, which quote Mesos' message themselves. */
+export function withoutMessage({ facts, failures }: Pick<Findings, 'facts' | 'failures'>): WhyFacts {
+  const { message: _message, ...others } = facts
+  return failures ? others : facts
 }
 
 function obstacleText(words: Naming, { reason, needed = '', offered = '', disk }: Misfit): string {

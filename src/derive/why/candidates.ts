@@ -278,8 +278,8 @@ const allCandidates = perMoment((moment, framework: string, whenNew: AgentAvaila
  * Resources that may be offered to a role: unreserved ones, its own, and those of its ancestors. Source:
  * docs/reference/mesos.md#allocation-run.
  */
-export function openTo(roles: readonly string[], resources: Resources, resident = false): Resources {
+export function openTo(roles: readonly string[], resources: Resources, withLabels = false): Resources {
   const isOpen = (reserved: string): boolean =>
     reserved === '*' || roles.some((role) => role === reserved || role.startsWith(`${reserved}/`))
-  return resources.filter(({ role, revocable, labels }) => isOpen(role) && !revocable && (resident || !labels))
+  return resources.filter(({ role, revocable, labels }) => isOpen(role) && !revocable && (withLabels || !labels))
 }

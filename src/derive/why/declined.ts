@@ -1,50 +1,19 @@
-/** Finds the cause in Marathon's own reasons for offers that it declined. */
+/** The cause of a wait in which no agent fits, named as Marathon names its reasons. Every agent is checked. */
+import { attributeText, fieldAttribute } from '#model/marathon/constraints.ts'
+import { hostsAt } from '#model/marathon/hosts.ts'
 import type { Misfit, WhyFacts } from '#model/questions.ts'
-import { portRanges, quantities, resourcesOf } from '#model/resources.ts'
-import { NO_MATCH_REASONS, type NoMatchReason, type UnusedOffer } from '#model/trace/series.ts'
-import { shortResource } from '#model/shortages.ts'
-import { shortScalars } from './demand.ts'
-import type { Cause } from './moment.ts'
+import { portRanges, toMilli } from '#model/resources.ts'
+import { type ScalarName, shortResource } from '#model/shortages.ts'
+import { NO_MATCH_REASONS, type NoMatchReason } from '#model/trace/series.ts'
 import { openTo } from './candidates.ts'
-import { fits, isActive, lackOf, type Search, type Trial } from './search.ts'
+import { constraintText, plainAmount, shortScalars } from './demand.ts'
+import type { Cause } from './moment.ts'
+import { isActive, lackOf, type Search, type Trial } from './search.ts'
 
-interface Declined {
-  readonly agent: string
-  readonly misfit: Misfit
-}
+const MAX_VALUES = 5
 
-/**
- * Whether another app used the whole offer before this one was considered. Marathon's reason then does not concern
- * this app.
- */
-function isUsedUp({ resources }: UnusedOffer): boolean {
-  return resources === ''
-}
-
-/** Whether an agent on which the instance fits now has more free resources than in its last offer. */
-function isOutdated({ agent, resources }: UnusedOffer, ready: ReadonlyMap<string, Trial>): boolean {
-  const now = ready.get(agent)
-  if (!now) return false
-  const [free, offered] = [quantities(now.free), quantities(resourcesOf(resources))]
-  return [...free].some(([name, amount]) => amount > (offered.get(name) ?? 0))
-}
-
-/**
- * Whether an offer was refused for maintenance. Marathon also counts an unfulfilled constraint then, which the app
- * need not have.
- */
-function isForMaintenance({ reasons }: UnusedOffer): boolean {
-  return reasons.some(({ reason }) => reason === 'AgentMaintenance')
-}
-
-/** Once any agent fits, a shortage or a constraint is no obstacle, whatever earlier offers lacked. */
-function stillHolds({ agent, misfit: { reason } }: Declined, ready: ReadonlyMap<string, Trial>): boolean {
-  return ready.size === 0 || (ready.has(agent) && !shortResource(reason) && reason !== 'UnfulfilledConstraint')
-}
-
-function firstReason(all: readonly Declined[]): NoMatchReason | undefined {
-  return NO_MATCH_REASONS.find((one) => all.some(({ misfit }) => misfit.reason === one))
-}
+const misfitOf = ({ returned }: Trial, reason: string): Misfit | undefined =>
+  returned.misfits.find((misfit) => misfit.reason === reason)
 
 /** An agent's misfits. Where the app refuses its role, the others are those that would remain if it accepted the role. */
 export function obstaclesOf({ fit, demand }: Search, { candidate, returned }: Trial): readonly Misfit[] {
@@ -53,12 +22,9 @@ export function obstaclesOf({ fit, demand }: Search, { candidate, returned }: Tr
 }
 
 /** Whether an agent would take an instance if no task ran on it. */
-function fitsWhenEmpty({ fit, demand, pendingWorkload }: Search, { candidate }: Trial): boolean {
+function fitsWhenEmpty({ fit, demand, pending }: Search, { candidate }: Trial): boolean {
   const constraints = demand.constraints.filter(({ operator }) => !/^(?:UNIQUE|MAX_PER|GROUP_BY)$/.test(operator))
-  return (
-    fit(candidate, openTo(pendingWorkload.roles, candidate.total, demand.resident), { ...demand, constraints })
-      .length === 0
-  )
+  return fit(candidate, openTo(pending.roles, candidate.total), { ...demand, constraints }).length === 0
 }
 
 /**
@@ -80,27 +46,20 @@ function decisiveReason(search: Search, trials: readonly Trial[]): NoMatchReason
   const considered = blamesRole ? all : accepted
   const least = fewest(considered)
   const closest = considered.filter(({ obstacles }) => obstacles.length === least)
-  return firstReason(
-    closest.flatMap(({ trial, obstacles }) => obstacles.map((misfit) => ({ agent: trial.candidate.agent, misfit }))),
-  )
+  return NO_MATCH_REASONS.find((one) => closest.some(({ obstacles }) => obstacles.some(({ reason }) => reason === one)))
 }
 
-/** Facts of the agent that has the most of the missing resource. */
-function factsFor(reason: NoMatchReason, all: readonly Declined[]): WhyFacts {
-  const same = all.filter(({ misfit }) => misfit.reason === reason)
-  const size = ({ misfit }: Declined): number => Number(misfit.offered ?? 0) || 0
-  const best = same.toSorted((a, b) => size(b) - size(a))[0]
-  if (!best) return {}
-  const { needed = '', offered = '', disk } = best.misfit
-  return { agent: best.agent, needed, offered, ...(disk === undefined ? {} : { disk }) }
+/** Facts of the agent that has the most of what is missing or, for a constraint or a role, lacks the least else. */
+function factsFor(reason: NoMatchReason, trials: readonly Trial[]): WhyFacts {
+  const size = (trial: Trial): number => Number(misfitOf(trial, reason)?.offered) || 0
+  const same = trials.filter((trial) => misfitOf(trial, reason))
+  const best = same.toSorted((a, b) => size(b) - size(a) || (shortResource(reason) ? 0 : lackOf(a) - lackOf(b)))[0]
+  const { needed = '', offered = '', disk } = (best && misfitOf(best, reason)) ?? {}
+  return best ? { agent: best.candidate.agent, needed, offered, ...(disk === undefined ? {} : { disk }) } : {}
 }
 
-/**
- * Facts of the agent with the best fit, which are more helpful than the first reason if agents lack different
- * resources. An unfulfilled constraint or role applies to every agent with room.
- */
+/** Facts of the agent that comes closest among those that have enough of what the cause names. */
 function nearFacts(reason: NoMatchReason, trials: readonly Trial[]): WhyFacts {
-  if (reason === 'UnfulfilledConstraint' || reason === 'UnfulfilledRole') return {}
   const others = trials.filter(
     ({ returned: { misfits } }) =>
       misfits.length > 0 && misfits.every((misfit) => misfit.reason !== reason && misfit.reason !== 'UnfulfilledRole'),
@@ -128,53 +87,101 @@ function takenPort(trials: readonly Trial[]): WhyFacts | null {
  * An agent that has room without its running tasks. Marathon gives an offer to the waiting apps in random order, so
  * that small instances can take an agent that was added for a large one. Source: docs/reference/marathon.md#matching-offers.
  */
-function busyAgent({ trials, pendingWorkload, demand, fit }: Search): WhyFacts {
+function busyAgent({ trials, pending, demand, fit }: Search): WhyFacts {
   const found = trials.find(
     ({ candidate }) =>
       candidate.standing === 'active' &&
       shortScalars(demand, candidate.total).length === 0 &&
-      fit(candidate, openTo(pendingWorkload.roles, candidate.total, demand.resident)).length === 0,
+      fit(candidate, openTo(pending.roles, candidate.total)).length === 0,
   )
   return found ? { busy: found.candidate.agent } : {}
 }
 
-/** An agent whose only obstacle is the role of its resources: a shortage is then one of the accepted roles. */
-function unacceptedAgent(search: Search, trials: readonly Trial[]): WhyFacts {
-  const found = trials.find((trial) => {
-    const [first, ...others] = obstaclesOf(search, trial)
-    return first?.reason === 'UnfulfilledRole' && others.length === 0
-  })
+/** An agent on which the instance would fit if the app accepted the role of its resources. */
+function unacceptedAgent({ fit, demand }: Search, trials: readonly Trial[]): WhyFacts {
+  const anyRole = { ...demand, accepted: null }
+  const isRefused = ({ role }: { readonly role: string }): boolean => demand.accepted?.includes(role) === false
+  const found = trials.find(
+    ({ candidate, returned: { free } }) => free.some(isRefused) && fit(candidate, free, anyRole).length === 0,
+  )
   return found ? { unaccepted: found.candidate.agent } : {}
 }
 
 /**
- * Cause from Marathon's newest reasons for each agent; if offers were used up, from the misfits of the free
- * resources.
+ * The fewest needs that rule out all of these agents. If A lacks CPUs, B lacks memory and ports, and C only fails the
+ * constraint, they are `together: 'cpus:2;mem:2048'` and `constraint`.
  */
+export function missingTogether(trials: readonly Trial[]): WhyFacts {
+  const named = new Map<string, Misfit>()
+  const isResource = ({ reason }: Misfit): boolean =>
+    shortResource(reason) !== undefined || reason === 'InsufficientPorts'
+  const constraints = new Set<string>()
+  for (const { returned } of trials.toSorted((a, b) => a.returned.misfits.length - b.returned.misfits.length)) {
+    if (returned.misfits.some(({ reason }) => named.has(reason))) continue
+    const resource = returned.misfits.find(isResource)
+    const unmet = returned.misfits.find(({ reason }) => reason === 'UnfulfilledConstraint')?.needed
+    if (resource) named.set(resource.reason, resource)
+    else if (unmet !== undefined) for (const one of unmet.split(', ')) constraints.add(one)
+  }
+  const parts = NO_MATCH_REASONS.flatMap((reason) => {
+    const resource = shortResource(reason)
+    return named.has(reason) ? (resource ? `${resource}:${named.get(reason)?.needed}` : 'ports') : []
+  })
+  return {
+    ...(parts.length > 0 && { together: parts.join(';') }),
+    ...(constraints.size > 0 && { constraint: [...constraints].join(', ') }),
+  }
+}
+
+/** An agent with more unused of a resource than is on offer: the agent is not offered, or the resource is reserved. */
+export function withheldFacts({ trials }: Search, resource: ScalarName, offered: string): WhyFacts {
+  const most = toMilli(Number(offered))
+  const found = trials.find(
+    ({ candidate: { unused, held } }) => plainAmount(unused, resource) + plainAmount(held, resource) > most,
+  )
+  return found ? { withheld: found.candidate.agent } : {}
+}
+
+/** All constraints that exclude an agent with room, and the values of the agents if none has the wanted one. */
+function constraintFacts({ demand, moment, trials: all }: Search, trials: readonly Trial[]): WhyFacts {
+  const { constraint: needed } = missingTogether(trials.filter(({ returned }) => returned.misfits.length === 1))
+  const unmetByAll = demand.constraints.find(
+    (one) =>
+      one.value &&
+      /^(?:CLUSTER|IS|LIKE)$/.test(one.operator) &&
+      all.every((trial) => misfitOf(trial, 'UnfulfilledConstraint')?.needed?.includes(constraintText(one))),
+  )
+  const hosts = hostsAt(moment.scenario, moment.at)
+  const values = (unmetByAll ? all : []).flatMap(({ candidate: { site } }) => {
+    const value = fieldAttribute(unmetByAll?.field ?? '', {
+      ...site,
+      hostname: hosts.get(site.hostname) ?? site.hostname,
+    })
+    return value ? attributeText(value) : []
+  })
+  const distinct = [...new Set(values)]
+  const shown = [...distinct.slice(0, MAX_VALUES), ...(distinct.length > MAX_VALUES ? ['…'] : [])].join(', ')
+  return { ...(needed && { needed }), ...(unmetByAll && { field: unmetByAll.field, values: shown }) }
+}
+
+function shortageFacts(search: Search, why: NoMatchReason, trials: readonly Trial[], best: WhyFacts): WhyFacts {
+  const resource = shortResource(why)
+  const isEverywhere = trials.every((trial) => misfitOf(trial, why))
+  return {
+    ...((why === 'InsufficientPorts' ? takenPort(trials) : null) ?? nearFacts(why, trials)),
+    ...(!isEverywhere && missingTogether(trials)),
+    ...(isEverywhere && resource && !best.disk && withheldFacts(search, resource, best.offered ?? '0')),
+    ...(resource && busyAgent(search)),
+    ...unacceptedAgent(search, trials),
+  }
+}
+
 export function declined(search: Search): Cause | null {
-  const { pendingWorkload, trials } = search
-  const ready = new Map(trials.filter((one) => isActive(one) && fits(one)).map((one) => [one.candidate.agent, one]))
-  const offers = (pendingWorkload.point?.offers ?? []).filter(
-    (offer) => !isUsedUp(offer) && !isOutdated(offer, ready) && !isForMaintenance(offer),
-  )
-  const said = offers
-    .flatMap(({ agent, reasons }) => reasons.map((misfit) => ({ agent, misfit })))
-    .filter((one) => trials.length > 0 && stillHolds(one, ready))
-  const available = trials.filter(isActive)
-  const active = available.length > 0 ? available : trials
-  const now = active.flatMap(({ candidate, returned }) =>
-    returned.misfits.map((misfit) => ({ agent: candidate.agent, misfit })),
-  )
-  if (said.length === 0 && active.some(fits)) return null
-  const reported = firstReason(said)
-  // The free resources do not show whether a resident instance waits for its own reservation.
-  const isResident = said.some(({ misfit }) => misfit.reason === 'NoCorrespondingReservationFound')
-  const isSeen = !isResident && active.every(({ returned }) => returned.misfits.length > 0)
-  const why = (isSeen ? decisiveReason(search, active) : undefined) ?? reported ?? firstReason(now)
+  const offered = search.trials.filter(isActive)
+  const trials = offered.length > 0 ? offered : search.trials
+  const why = trials.some(({ returned }) => returned.misfits.length === 0) ? undefined : decisiveReason(search, trials)
   if (why === undefined) return null
-  const facts = factsFor(why, now.some(({ misfit }) => misfit.reason === why) ? now : said)
-  const taken = why === 'InsufficientPorts' ? takenPort(active) : null
-  const busy = shortResource(why) && !active.some(fits) ? busyAgent(search) : {}
-  const role = shortResource(why) ? unacceptedAgent(search, active) : {}
-  return { why, facts: { ...facts, ...(taken ?? nearFacts(why, active)), ...busy, ...role } }
+  const facts = factsFor(why, trials)
+  if (why === 'UnfulfilledConstraint') return { why, facts: { ...facts, ...constraintFacts(search, trials) } }
+  return { why, facts: { ...facts, ...(why.startsWith('Insufficient') && shortageFacts(search, why, trials, facts)) } }
 }

@@ -36,8 +36,6 @@ export interface Demand {
   readonly staysInRegion: boolean
   /** Number of tasks in this demand; more than one if they are launched together. */
   readonly together: number
-  /** Whether the app has persistent volumes and may use resources reserved for it. */
-  readonly resident: boolean
 }
 
 /** Normalised document of a Marathon app, in the form of `GET /v2/apps`. */
@@ -92,11 +90,11 @@ export function demandOfApp(document: unknown, flags: MarathonSpec['flags'] | nu
     anyPorts: ports.filter((port) => port === 0).length,
     constraints: prepareConstraints(app.constraints ?? []),
     instances: app.instances ?? 1,
-    accepted: acceptedRoles(app, flags),
+    // An app with volumes reserves only unreserved resources, whatever roles it accepts.
+    accepted: volumes.length > 0 ? ['*'] : acceptedRoles(app, flags),
     sparesGpus: behavior === 'restricted' && (app.gpus ?? 0) === 0,
     staysInRegion: flags !== null,
     together: 1,
-    resident: volumes.length > 0,
   }
 }
 
@@ -122,7 +120,6 @@ export function demandOfTask({ cpus, mem, disk, gpus, ports, group }: TaskSpec, 
     sparesGpus: false,
     staysInRegion: false,
     together: times,
-    resident: false,
   }
 }
 
@@ -152,7 +149,7 @@ export function shortScalars({ scalars, disks }: Demand, offered: Resources): re
 }
 
 /** The amount of a scalar without revocable resources and special disks, in thousandths. */
-function plainAmount(resources: Resources, name: string): number {
+export function plainAmount(resources: Resources, name: string): number {
   let milli = 0
   for (const one of resources) if (one.name === name && !one.revocable && one.source === undefined) milli += one.milli
   return milli
@@ -171,7 +168,7 @@ function shortPorts({ fixedPorts, anyPorts }: Demand, offered: Resources): reado
   return [{ reason: 'InsufficientPorts', needed, offered: formatRanges(ranges) }]
 }
 
-function constraintText({ field, operator, value }: PreparedConstraint): string {
+export function constraintText({ field, operator, value }: PreparedConstraint): string {
   return [field, operator, ...(value === null ? [] : [value])].join(':')
 }
 

@@ -11,15 +11,15 @@ import { asksOf } from './demand.ts'
 import { failureFacts, failuresAt } from './failures.ts'
 import { isWaiting } from './instances.ts'
 import { leftoverFacts, oldInstanceFacts } from './leftovers.ts'
-import { type Cause, hasStarted, schedulerTrouble } from './moment.ts'
+import { type Cause, hasStarted, runningScheduler, schedulerTrouble } from './moment.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { nearest, obstaclesAt } from './nearest.ts'
-import { offerCause } from './offerCauses.ts'
-import { placedCause } from './placedCauses.ts'
+import { lastingCause, offerCause } from './offerCauses.ts'
+import { notReady, notRescheduled, placedCause, stuckStop, unhealthy } from './placedCauses.ts'
 import { filtersOn, refusalsOf } from './refusals.ts'
 import { refusalOf } from './refused.ts'
 import { agentsOf, heldOf, passedTo } from './candidates.ts'
-import { readyCandidates, type Search, searchOf } from './search.ts'
+import { isReady, type Search, searchOf } from './search.ts'
 import { slowScheduler } from './slow.ts'
 import { taskFailuresAt } from './taskFailures.ts'
 import {
@@ -28,6 +28,8 @@ import {
   idlePendingWorkload,
   type PendingWorkload,
 } from './pendingWorkload.ts'
+import { historyOf } from '../history/history.ts'
+import { shortSince } from '../history/shortage.ts'
 import type { Workload } from '../history/types.ts'
 
 const EMPTY_FUNNEL: readonly FunnelStep[] = NO_MATCH_REASONS.map((reason) => ({ reason, processed: 0, declined: 0 }))
@@ -66,16 +68,42 @@ interface Assessment {
   readonly search: Search | null
 }
 
-function assess(moment: TraceMoment, pendingWorkload: PendingWorkload): Assessment {
-  const early = schedulerTrouble(moment, pendingWorkload.framework) ?? deploymentWaits(moment, pendingWorkload)
-  const search =
-    pendingWorkload.unmatched > 0 && pendingWorkload.demand
-      ? searchOf(moment, pendingWorkload, pendingWorkload.demand)
-      : null
-  if (early) return { cause: early, search }
-  const cause = (search && offerCause(search)) ?? placedCause(moment, pendingWorkload)
-  if (cause) return { cause, search }
-  return { cause: noOffers(moment, pendingWorkload, search), search }
+/**
+ * Cause if every missing instance runs and lacks only a check that Marathon makes itself, over the network. Such a wait
+ * ends without the master.
+ */
+function ownCheck(moment: TraceMoment, pending: PendingWorkload): Cause | null {
+  const { framework, point, current, wanted } = pending
+  if (current < wanted || runningScheduler(moment, framework) === null) return null
+  const { healthChecks = [] } = (point?.app ?? {}) as { readonly healthChecks?: readonly { protocol: string }[] }
+  const isOwn = healthChecks.every(({ protocol }) => /^(?:HTTPS?|TCP)$/.test(protocol))
+  const cause = unhealthy(moment, pending) ?? notReady(moment, pending)
+  const { check } = cause?.facts ?? {}
+  return (cause?.why === 'NotReady' ? check === undefined : isOwn && check === 'silent') ? cause : null
+}
+
+function causeOf(moment: TraceMoment, pending: PendingWorkload, search: Search | null): Cause {
+  const { framework, point } = pending
+  const trouble = schedulerTrouble(moment, framework)
+  if (trouble) return (trouble.why !== 'SchedulerGone' && ownCheck(moment, pending)) || trouble
+  if (search && point?.gaveUp && point.queued === 0) {
+    const cause = lastingCause(search) ?? { why: 'NotRescheduled', facts: { how: 'gaveUp' } }
+    return { ...cause, facts: { ...cause.facts, gaveUp: true } }
+  }
+  return (
+    deploymentWaits(moment, pending) ??
+    (pending.serving < pending.wanted ? notRescheduled(pending) : stuckStop(pending)) ??
+    (search && offerCause(search)) ??
+    placedCause(moment, pending) ??
+    noOffers(moment, pending, search)
+  )
+}
+
+/** Null if the workload does not wait. */
+function assess(moment: TraceMoment, pending: PendingWorkload): Assessment | null {
+  if (!isWaiting(moment, pending.framework, pending)) return null
+  const search = pending.unmatched > 0 && pending.demand ? searchOf(moment, pending, pending.demand) : null
+  return { cause: causeOf(moment, pending, search), search }
 }
 
 /** Maximum time for an answer to an offer; Marathon needs at most 3 s. */
@@ -85,9 +113,10 @@ const SILENCE_MS = 5000
  * Cause if nothing prevents the next offer from being used, unless the scheduler is so slow that the offer is
  * rescinded first.
  */
-function noOffers(moment: TraceMoment, { framework, unmatched }: PendingWorkload, search: Search | null): Cause {
+function noOffers(moment: TraceMoment, { framework, unmatched, point }: PendingWorkload, search: Search | null): Cause {
   if (unmatched === 0) return { why: 'NoOffers', facts: { framework, how: 'unscheduled' } }
-  const [candidate] = search ? readyCandidates(search) : []
+  const ready = search?.trials.filter(isReady).map((trial) => trial.candidate) ?? []
+  const [candidate] = ready
   if (!candidate || !search) return { why: 'NoOffers', facts: {} }
   const { agent } = candidate
   const slow = slowScheduler(moment, framework)
@@ -95,67 +124,53 @@ function noOffers(moment: TraceMoment, { framework, unmatched }: PendingWorkload
   const others = passedTo(moment, agent, framework, (offered) => search.fit(candidate, offered).length === 0)
   if (others.length > 0)
     return { why: 'HeldByOthers', facts: { agent, framework: others.join(', '), how: 'passed', count: others.length } }
-  const silent = readyCandidates(search).find((one) =>
-    heldOf(moment, one.agent, SILENCE_MS).some(([holder]) => holder === framework),
-  )
-  if (silent) return { why: 'NoOffers', facts: { agent: silent.agent, framework, how: 'unanswered' } }
-  return { why: 'NoOffers', facts: { agent } }
+  // BCS keeps its offers, and looks at them only every few seconds.
+  const isEarly = point?.restartPolicy && moment.at - (point.delayUntilMs ?? point.since ?? 0) < SILENCE_MS
+  const silent = ready.find((one) => heldOf(moment, one.agent, SILENCE_MS).some(([holder]) => holder === framework))
+  return {
+    why: 'NoOffers',
+    facts: silent && !isEarly ? { agent: silent.agent, framework, how: 'unanswered' } : { agent },
+  }
 }
 
-/** Begin of the current period in which too few instances serve. */
-function shortSince({ trace, ordinal }: TraceMoment, { framework, point }: PendingWorkload): number | null {
+/** Start of the unbroken wait, as the timeline has it; else the scheduler has not heard yet what the master knows. */
+function sinceOf(moment: TraceMoment, { framework, point }: PendingWorkload, cause: Cause): number {
+  const { trace, ordinal, at } = moment
+  const history = historyOf(moment)
+  const own = history.workloads.filter((one) => one.framework === framework && one.id === (point?.id ?? one.id))
+  const starts = own.flatMap((workload) => shortSince(history, workload, ordinal)?.atMs ?? [])
+  if (starts.length > 0) return Math.min(...starts)
   const series = point ? trace.series.get(appSeries(framework, point.id)) : undefined
-  return trace.at[servingSince(trace, series, ordinal, 'tooFew') ?? -1] ?? null
-}
-
-/** Due time of a plain framework's first task that is not launched or not running; null if all run. */
-function dueSince(moment: TraceMoment, spec: FrameworkSpec | undefined, { dueMs }: PendingWorkload): number | null {
-  return dueMs === null ? null : Math.min(Math.max(dueMs, spec?.startAtMs ?? 0), moment.at)
-}
-
-/** Begin of the wait. A scheduler learns late about an instance on a lost agent, so that the cause may be older. */
-function begin(short: number | null, cause: Cause | null): number | null {
-  const since = cause?.since
-  const isHeardLate = cause?.why === 'Unreachable' && cause.facts['how'] !== 'launching'
-  if (short === null || since === undefined) return short ?? since ?? null
-  return isHeardLate ? Math.min(short, since) : short
+  return Math.min(trace.at[servingSince(trace, series, ordinal, 'tooFew') ?? -1] ?? at, cause.since ?? at)
 }
 
 /** The cause of a wait without its evidence. */
 export type Diagnosis = Pick<Findings, 'why' | 'facts'>
 
-function diagnosisOf(
-  moment: TraceMoment,
-  { framework, point }: PendingWorkload,
-  assessment: Assessment | null,
-): Diagnosis {
+function diagnosisOf(moment: TraceMoment, pending: PendingWorkload, assessment = assess(moment, pending)): Diagnosis {
+  const { framework, point } = pending
+  const { cause, search } = assessment ?? {}
   const facts = {
-    ...assessment?.cause.facts,
-    ...(assessment?.search ? { ...leftoverFacts(assessment.search), ...oldInstanceFacts(assessment.search) } : {}),
-    ...(point ? failureFacts(moment, { framework, point }) : {}),
+    ...(point && failureFacts(moment, { framework, point })),
+    ...cause?.facts,
+    ...(search && { ...leftoverFacts(search), ...oldInstanceFacts(search) }),
   }
-  return { why: assessment?.cause.why ?? null, facts }
+  return { why: cause?.why ?? null, facts }
 }
 
-function explained<S extends Subject>(
-  moment: TraceMoment,
-  subject: S,
-  pendingWorkload: PendingWorkload,
-): Explanation<S> {
-  const { wanted, serving, current, old, framework, roles, point } = pendingWorkload
-  const waiting = isWaiting(moment, framework, pendingWorkload)
-  const assessment = waiting ? assess(moment, pendingWorkload) : null
+function explained<S extends Subject>(moment: TraceMoment, subject: S, pending: PendingWorkload): Explanation<S> {
+  const { wanted, serving, current, old, framework, roles, point, kind, demand } = pending
+  const assessment = assess(moment, pending)
   const { cause = null, search = null } = assessment ?? {}
-  const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
-  const short = point ? shortSince(moment, pendingWorkload) : dueSince(moment, spec, pendingWorkload)
   const agents = agentsOf(moment).map(({ id }) => id)
-  const { why, facts } = diagnosisOf(moment, pendingWorkload, assessment)
-  const ofTasks =
-    pendingWorkload.kind === 'batch' || pendingWorkload.kind === 'external' ? taskFailuresAt(moment, framework) : null
+  const { why, facts } = diagnosisOf(moment, pending, assessment)
+  // Only Marathon counts failures itself.
+  const ofTasks = kind === 'marathon' ? null : taskFailuresAt(moment, framework, point?.id)
   const findings: Findings = {
     at: moment.at,
-    waiting,
-    since: waiting ? (begin(short, cause) ?? moment.at) : null,
+    scheduler: framework,
+    waiting: cause !== null,
+    since: cause && sinceOf(moment, pending, cause),
     instances: {
       wanted,
       running: serving,
@@ -165,7 +180,7 @@ function explained<S extends Subject>(
     why,
     facts: { ...facts, ...ofTasks?.facts },
     ...obstaclesAt(search, cause),
-    failures: point ? failuresAt(moment, { framework, point }) : (ofTasks?.failures ?? null),
+    failures: ofTasks?.failures ?? (point && failuresAt(moment, { framework, point })),
     funnel: point?.funnel ?? EMPTY_FUNNEL,
     funnelLastOffers: point?.funnelLastOffers ?? EMPTY_FUNNEL,
     offers: (point?.offers ?? []).map(({ agent, at, reasons }) => ({
@@ -173,11 +188,11 @@ function explained<S extends Subject>(
       at,
       reasons: reasons.map(({ reason }) => reason),
     })),
-    refusals: search?.refusals ?? refusalsOf(moment, framework),
+    refusals: refusalsOf(moment, framework),
     filters: agents
       .flatMap((agent) => roles.flatMap((role) => filtersOn(moment, framework, role, agent)))
       .map(({ agent, role, untilMs }) => ({ agent, role, untilMs })),
-    asks: search ? asksOf(search.demand) : '',
+    asks: search && demand ? asksOf(demand) : '',
     agents: search ? nearest(search, cause) : [],
   }
   return { ...subject, ...findings }
@@ -195,6 +210,7 @@ function absenceFacts(moment: TraceMoment, id: string): WhyFacts {
 function missing<S extends Subject>(moment: TraceMoment, subject: S): Explanation<S> {
   const findings: Findings = {
     at: moment.at,
+    scheduler: null,
     waiting: true,
     since: null,
     instances: { wanted: 0, running: 0 },
@@ -214,17 +230,14 @@ function missing<S extends Subject>(moment: TraceMoment, subject: S): Explanatio
   return { ...subject, ...findings }
 }
 
-/** Waiter for a framework with apps: the cause of its first waiting or failing app, and the instances of all. */
+/** A framework with apps: the cause of its first waiting or failing app, and the instances of all. */
 function appsPendingWorkload(moment: TraceMoment, spec: FrameworkSpec): PendingWorkload {
-  const pendingWorkloads = appsAt(moment.trace, moment.ordinal)
+  const all = appsAt(moment.trace, moment.ordinal)
     .filter(({ framework, point }) => framework === spec.id && point.gone !== true)
     .map((app) => appPendingWorkload(moment, app))
-  const total = (of: (pendingWorkload: PendingWorkload) => number): number =>
-    pendingWorkloads.reduce((sum, pendingWorkload) => sum + of(pendingWorkload), 0)
+  const total = (of: (pending: PendingWorkload) => number): number => all.reduce((sum, pending) => sum + of(pending), 0)
   const first =
-    pendingWorkloads.find((pendingWorkload) => isWaiting(moment, spec.id, pendingWorkload)) ??
-    pendingWorkloads.find(({ point }) => point?.failures) ??
-    pendingWorkloads[0]
+    all.find((pending) => isWaiting(moment, spec.id, pending)) ?? all.find(({ point }) => point?.failures) ?? all[0]
   return {
     ...(first ?? idlePendingWorkload(spec)),
     wanted: total(({ wanted }) => wanted),
@@ -247,29 +260,20 @@ export function pendingWorkloadOf(moment: TraceMoment, subject: Subject): Pendin
 }
 
 export function explain<S extends Subject>(moment: TraceMoment, subject: S): Explanation<S> {
-  const pendingWorkload = pendingWorkloadOf(moment, subject)
-  return pendingWorkload ? explained(moment, subject, pendingWorkload) : missing(moment, subject)
-}
-
-function diagnosePendingWorkload(moment: TraceMoment, pendingWorkload: PendingWorkload): Diagnosis {
-  return diagnosisOf(
-    moment,
-    pendingWorkload,
-    isWaiting(moment, pendingWorkload.framework, pendingWorkload) ? assess(moment, pendingWorkload) : null,
-  )
+  const pending = pendingWorkloadOf(moment, subject)
+  return pending ? explained(moment, subject, pending) : missing(moment, subject)
 }
 
 /** `why` and `facts` of `explain`, without the work of listing agents and filters. */
 export function diagnose(moment: TraceMoment, subject: Subject): Diagnosis {
-  const pendingWorkload = pendingWorkloadOf(moment, subject)
-  return pendingWorkload ? diagnosePendingWorkload(moment, pendingWorkload) : missing(moment, subject)
+  const pending = pendingWorkloadOf(moment, subject)
+  return pending ? diagnosisOf(moment, pending) : missing(moment, subject)
 }
 
 /** As `diagnose`; of a plain framework only the tasks of one job count. Nothing is known of other frameworks' wishes. */
 export function diagnoseWorkload(moment: TraceMoment, { id, framework, kind }: Workload): Diagnosis {
   const spec = moment.scenario.frameworks.find((one) => one.id === framework)
-  if (spec?.kind === 'batch' && kind === 'job')
-    return diagnosePendingWorkload(moment, batchPendingWorkload(moment, spec, id))
+  if (spec?.kind === 'batch' && kind === 'job') return diagnosisOf(moment, batchPendingWorkload(moment, spec, id))
   const app = appAt(moment.trace, framework, id, moment.ordinal)
-  return app ? diagnosePendingWorkload(moment, appPendingWorkload(moment, app)) : { why: null, facts: {} }
+  return app ? diagnosisOf(moment, appPendingWorkload(moment, app)) : { why: null, facts: {} }
 }

@@ -114,7 +114,7 @@ export function isLooping(moment: TraceMoment, app: AppAt): boolean {
 export function failuresAt(moment: TraceMoment, app: AppAt): Failures | null {
   const failures = app.point.failures ?? reportedFailure(moment, app.point.id)
   if (!failures) return null
-  const broken = !failures.reported && isBroken(failures.kind, behaviorOf(moment, app.point))
+  const broken = !failures.reported && !failures.wasHealthy && isBroken(failures.kind, behaviorOf(moment, app.point))
   return { ...failures, looping: isLooping(moment, app), broken }
 }
 
@@ -124,9 +124,13 @@ export function registrationTimeoutFacts(moment: TraceMoment, agent: string): Wh
 }
 
 /** The timeout that ended the last attempt, by the name of its setting. */
-function timeoutFacts(moment: TraceMoment, { framework, point }: AppAt, { kind, agent }: AppFailures): WhyFacts {
+function timeoutFacts(
+  moment: TraceMoment,
+  { framework, point }: AppAt,
+  { kind, agent, wasHealthy }: AppFailures,
+): WhyFacts {
   if (kind === 'register') return registrationTimeoutFacts(moment, agent)
-  if (kind === 'health') {
+  if (kind === 'health' && !wasHealthy) {
     const [check] = ((point.app ?? {}) as AppDocument).healthChecks ?? []
     return { timeout: 'gracePeriodSeconds', timeoutMs: (check?.gracePeriodSeconds ?? 0) * 1000 }
   }

@@ -58,12 +58,12 @@ function afterLaunches(demand: Demand, free: Resources, candidate: Candidate, co
 }
 
 /** Reason why one more instance does not fit after a packing. */
-function causeAfter({ moment, pendingWorkload, demand, trials }: Search, packing: Packing): Cause | null {
+function causeAfter({ moment, pending, demand, trials }: Search, packing: Packing): Cause | null {
   const candidates = trials.map(({ candidate, free }) => {
     const count = packing.get(candidate) ?? 0
     return count === 0 ? candidate : { ...candidate, unused: afterLaunches(demand, free, candidate, count) }
   })
-  const cause = lastingCause(searchOf(moment, { ...pendingWorkload, placed: placedBy(packing) }, demand, candidates))
+  const cause = lastingCause(searchOf(moment, { ...pending, placed: placedBy(packing) }, demand, candidates))
   // The agent is busy with the app's own instances, which is not worth a sentence.
   const { busy: _busy, ...facts } = cause?.facts ?? {}
   return cause && { ...cause, facts }
@@ -77,13 +77,13 @@ function placedBy(packing: Packing): PendingWorkload['placed'] {
 
 /** Number of instances, up to `most`, that the quotas allow, and the quota that stops the next one. */
 function withinQuota(
-  { quota, pendingWorkload, demand, trials }: Search,
+  { quotaStop, pending, demand, trials }: Search,
   most: number,
 ): { count: number; stop: Cause | null } {
   const reserved = trials.flatMap(({ free }) => usableOf(demand, free).filter(({ role }) => role !== '*'))
   const stopOf = (count: number): Cause | null => {
     const scalars = Object.fromEntries(SCALARS.map((name) => [name, demand.scalars[name] * count]))
-    return quota.stopOf(pendingWorkload.roles[0] ?? '*', { ...demand, scalars: scalars as Demand['scalars'] }, reserved)
+    return quotaStop(pending.roles[0] ?? '*', { ...demand, scalars: scalars as Demand['scalars'] }, reserved)
   }
   let [low, high] = [0, most]
   while (low < high) {
@@ -92,11 +92,6 @@ function withinQuota(
     else high = middle - 1
   }
   return { count: low, stop: low < most ? stopOf(low + 1) : null }
-}
-
-/** A resident app reserves only unreserved resources, whatever roles it accepts. */
-function demandOfNewApp(demand: Demand): Demand {
-  return demand.resident ? { ...demand, accepted: ['*'], resident: false } : demand
 }
 
 /** Agents at a moment, including those that are registering. Can be reused for several forecasts. */
@@ -118,24 +113,24 @@ export function forecast(
 ): Forecast | null {
   const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
   if (spec?.kind !== 'marathon') return null
-  const demand = demandOfNewApp(demandOfApp(app, spec.flags))
+  const demand = demandOfApp(app, spec.flags)
   const wanted = demand.instances
   const { role } = app as { readonly role?: string }
-  const pendingWorkload: PendingWorkload = {
+  const pending: PendingWorkload = {
     ...idlePendingWorkload(spec),
     roles: role === undefined ? spec.roles : [role],
     wanted,
     unmatched: wanted,
     demand,
   }
-  const search = searchOf(moment, pendingWorkload, demand, candidates)
+  const search = searchOf(moment, pending, demand, candidates)
   const { worst, best } = packings(search)
   const { count: fitAtBest, stop } = withinQuota(search, sizeOf(best))
   const fit = Math.min(fitAtBest, sizeOf(worst))
   const rest = fit >= wanted ? null : fit < sizeOf(worst) ? stop : causeAfter(search, worst)
   const cause = fit === 0 && wanted > 0 ? (lastingCause(search) ?? rest) : null
   const placed = [...worst].flatMap(([{ site }, count]) => Array.from({ length: count }, () => site))
-  const shortage = { demand, missing: wanted - fit, placed, roles: pendingWorkload.roles }
+  const shortage = { demand, missing: wanted - fit, placed, roles: pending.roles }
   // A framework that holds all offers would hold those of a new agent too.
   const newAgent = fit >= wanted || rest?.why === 'HeldByOthers' ? null : agentFor(shortage, moment.scenario, document)
   const [agents, keepers] = [nearest(search, cause), keepersOf(moment)]

@@ -12,7 +12,7 @@ import { isSchedulerGone, schedulerTrouble, unreachableSince } from './moment.ts
 import type { TraceMoment } from '../trace/moment.ts'
 
 /** An instance that has an agent. */
-export interface Placed {
+export interface Placed extends Pick<AppTask, 'hold' | 'holdUntilMs'> {
   readonly task: string
   /** Id of the instance that the task belongs to; the executor of a task group has the same id. */
   readonly instance?: string
@@ -24,8 +24,6 @@ export interface Placed {
   readonly failedHealthCheck?: true
   /** Set if the scheduler knows that the task is ending. */
   readonly isKilled?: true
-  /** Set if the instance is UnreachableInactive: it is replaced, but still counts for constraints. */
-  readonly isInactive?: true
   /** Whether the instance does not count towards the wanted number. */
   readonly leaves: boolean
 }
@@ -44,6 +42,8 @@ export interface Instances {
   /** Number of running instances that have an older version or are no longer wanted. */
   readonly old: number
   readonly placed: readonly Placed[]
+  /** Whether all wanted instances serve, but the deployment hangs because another one does not stop. */
+  readonly isStuck?: boolean
   /** Whether all tasks of a plain framework have finished successfully. */
   readonly isDone?: boolean
   /** An instance that the scheduler counts as serving, because the news of its end was lost on a cut link. */
@@ -51,6 +51,9 @@ export interface Instances {
   /** The same, where the master has missed the news too. */
   readonly unnoticedEnd?: Placed
 }
+
+/** A deployment that has waited this long for nothing but a stop counts as a wait. */
+export const STUCK_MS = 10_000
 
 const LAUNCHING: ReadonlySet<string> = new Set(['Provisioned', 'Staging', 'Starting', 'staging', 'starting'])
 const LOST: ReadonlySet<string> = new Set(['Unreachable', 'UnreachableInactive', 'lost'])
@@ -63,20 +66,25 @@ function stageOf({ condition }: AppTask): Placed['stage'] | null {
   return RUNNING.has(condition) || condition === 'Killing' ? 'running' : null
 }
 
+/** A BCS taskgroup is listed with each of its tasks; one that does not run stands for the group. */
 function placedOf({ tasks }: AppPoint): readonly Placed[] {
-  return tasks.flatMap((task) => {
+  const placed = new Map<string, Placed>()
+  for (const task of tasks) {
+    const { id, instance, agent, condition, healthy, ...rest } = task
     const stage = stageOf(task)
-    if (stage === null || task.agent === null) return []
-    const { lacks } = task
-    const more = {
-      ...(lacks === undefined ? {} : { lacks }),
-      ...(task.healthy === false ? ({ failedHealthCheck: true } as const) : {}),
-      ...(task.condition === 'UnreachableInactive' ? ({ isInactive: true } as const) : {}),
-      ...(task.condition === 'Killing' ? ({ isKilled: true } as const) : {}),
-    }
-    const { id, instance, agent } = task
-    return [{ task: id, instance, agent, stage, leaves: task.leaves === true, ...more }]
-  })
+    if (stage === null || agent === null || (stage === 'running' && placed.has(instance))) continue
+    placed.set(instance, {
+      ...rest,
+      task: id,
+      instance,
+      agent,
+      stage,
+      leaves: task.leaves === true,
+      ...(healthy === false && { failedHealthCheck: true }),
+      ...(condition === 'Killing' && { isKilled: true }),
+    })
+  }
+  return [...placed.values()]
 }
 
 /** Returns the master's view of a task, or null if it has none. */
@@ -152,6 +160,7 @@ export function instancesOf(moment: TraceMoment, { framework, point }: AppAt): I
     running,
     current: Math.max(0, running - old - unreached),
     old,
+    isStuck: moment.at >= (point.stopSinceMs ?? Infinity) + STUCK_MS,
     // A connected scheduler places further instances by what it believes.
     placed: isDeaf ? all.filter(({ task }) => !ended.has(task)) : all,
     ...(!isDeaf && unheard[0] && { missedEnd: unheard[0] }),
@@ -159,12 +168,10 @@ export function instancesOf(moment: TraceMoment, { framework, point }: AppAt): I
   }
 }
 
-/**
- * Whether fewer instances serve than are wanted, or no scheduler manages them. A framework that is done may
- * disconnect.
- */
-export function isWaiting(moment: TraceMoment, framework: string, { serving, wanted, isDone }: Instances): boolean {
-  return serving < wanted || (isDone !== true && isSchedulerGone(moment, framework))
+/** Whether too few instances serve, a deployment hangs, or the scheduler is gone. A framework that is done may leave. */
+export function isWaiting(moment: TraceMoment, framework: string, instances: Instances): boolean {
+  const { serving, wanted, isDone = false, isStuck = false } = instances
+  return serving < wanted || isStuck || (!isDone && isSchedulerGone(moment, framework))
 }
 
 function dueTasks({ scenario, at }: TraceMoment, spec: BatchSpec): readonly TaskSpec[] {
@@ -204,15 +211,9 @@ function placedTask({ task, agent, state }: TaskPoint): Placed {
   return { task, agent, leaves: false, stage: isLost ? 'lost' : isRunning ? 'running' : 'launching' }
 }
 
-function isComing({ state }: TaskPoint): boolean {
-  return state === 'TASK_STAGING' || state === 'TASK_STARTING'
-}
-
 export interface Tasks extends Instances {
   /** Tasks that are not launched, by kind. */
   readonly missing: readonly { readonly task: TaskSpec; readonly count: number }[]
-  /** Due time in virtual ms of the first task that is not launched or not running; null if there is none. */
-  readonly dueMs: number | null
 }
 
 /** Tasks of a plain framework that are due and have not ended; with `job`, only those with this id. */
@@ -225,7 +226,6 @@ export function tasksOf(moment: TraceMoment, spec: BatchSpec, job?: string): Tas
     const count = points.filter((point) => point === null).length
     return count === 0 ? [] : [{ task, count }]
   })
-  const late = due.filter(({ points }) => points.some((point) => point === null || isComing(point)))
   const known = [
     ...due.flatMap(({ points }) => points),
     ...(job === undefined ? tasksBefore(moment, spec.id) : []).map(seen),
@@ -243,6 +243,5 @@ export function tasksOf(moment: TraceMoment, spec: BatchSpec, job?: string): Tas
     placed,
     missing,
     isDone: known.length > 0 && known.every((point) => point?.state === 'TASK_FINISHED'),
-    dueMs: late.length === 0 ? null : Math.min(...late.map(({ task }) => task.atMs)),
   }
 }

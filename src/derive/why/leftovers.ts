@@ -13,7 +13,7 @@ import {
 } from '#model/resources.ts'
 import { hasStarted, isSchedulerGone } from './moment.ts'
 import { agentsOf, type Candidate } from './candidates.ts'
-import { fits, isActive, type Search } from './search.ts'
+import { isActive, isReady, type Search } from './search.ts'
 import { masterTaskLookup } from './instances.ts'
 import { ownRules } from './offerCauses.ts'
 
@@ -27,11 +27,11 @@ export interface Leftover {
 }
 
 export function leftoversOf(search: Search): readonly Leftover[] {
-  const { moment, trials, pendingWorkload, fit } = search
-  if (trials.some((trial) => isActive(trial) && fits(trial))) return []
+  const { moment, trials, pending, fit } = search
+  if (trials.some(isReady)) return []
   const { frameworks } = moment.scenario
   const down = frameworks.filter(
-    ({ id }) => id !== pendingWorkload.framework && hasStarted(moment, id) && isSchedulerGone(moment, id),
+    ({ id }) => id !== pending.framework && hasStarted(moment, id) && isSchedulerGone(moment, id),
   )
   const roles = frameworks.flatMap((spec) => (down.includes(spec) ? [] : spec.roles))
   const isOrphaned = (role: string): boolean => !roles.some((own) => own === role || own.startsWith(`${role}/`))
@@ -68,12 +68,12 @@ export function leftoverFacts(search: Search): WhyFacts {
 
 /** Names an agent on which the waiting instance fits once the app's own old instances there have ended. */
 export function oldInstanceFacts(search: Search): WhyFacts {
-  const { moment, pendingWorkload, fit } = search
-  const old = pendingWorkload.placed.filter(({ leaves, stage }) => leaves && stage !== 'lost')
+  const { moment, pending, fit } = search
+  const old = pending.placed.filter(({ leaves, stage }) => leaves && stage !== 'lost')
   if (old.length === 0 || ownRules(search)) return {}
   const { trials } = search
   if (trials.some((trial) => isActive(trial) && trial.returned.misfits.length === 0)) return {}
-  const seen = masterTaskLookup(moment, pendingWorkload.framework)
+  const seen = masterTaskLookup(moment, pending.framework)
   const found = trials.filter(isActive).find(({ candidate, returned }) => {
     const held = old.flatMap(({ agent, task }) => (agent === candidate.agent ? (seen(task)?.resources ?? []) : []))
     return held.length > 0 && fit(candidate, held.map(resourcesOf).reduce(addResources, returned.free)).length === 0

@@ -4,14 +4,14 @@ import { formatResources, subtractResources } from '#model/resources.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { obstaclesOf } from './declined.ts'
 import type { Cause } from './moment.ts'
-import { hardRefusal, isActive, lackOf, type Search, type Trial } from './search.ts'
+import { isActive, lackOf, type Search, type Trial } from './search.ts'
 
 const MAX_AGENTS = 100
 
 /** Misfits of an agent; of one that has room and is not offered, the allocator's refusal. */
 function misfitsWithRefusal(search: Search, { candidate, returned }: Trial): readonly Misfit[] {
-  const refusal = returned.misfits.length === 0 ? hardRefusal(search, candidate.agent) : null
-  return refusal ? [{ reason: refusal.reason as Cause['why'] }] : returned.misfits
+  const refusal = returned.misfits.length === 0 ? search.hardRefusal(candidate.agent) : null
+  return refusal ? [{ reason: refusal }] : returned.misfits
 }
 
 /** Agents with the best fit, for the picture; those that the cause names come first. */

@@ -6,10 +6,12 @@ import { formatMilli, quantities } from '#model/resources.ts'
 import type { AgentDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import type { AgentSpec, Scenario } from '#model/scenario/types.ts'
 import { SCALARS } from '#model/shortages.ts'
+import { nextAgentId } from '../cluster/additions.ts'
 import { type Demand, misfitsOf } from './demand.ts'
 import { openTo, siteOf } from './candidates.ts'
 
-const NAME = 'one-more'
+/** A value of an attribute that no other agent has. */
+const NAME = 'new'
 const PORTS = [31_000, 32_000] as const
 
 export interface NewAgent {
@@ -125,17 +127,9 @@ function likeness({ resources, attributes, domain }: AgentDocument): Partial<Age
   return JSON.parse(JSON.stringify({ resources, attributes, domain })) as Partial<AgentDocument>
 }
 
-function freeName({ agents, actions }: Scenario, wanted: string): string {
-  const added = actions.flatMap((action) => (action.do === 'addAgent' ? [action.agent.id] : []))
-  const taken = [...agents.map(({ id }) => id), ...added]
-  let name = wanted
-  for (let n = 2; taken.some((id) => id === name || id.startsWith(`${name}-`)); n += 1) name = `${wanted}-${n}`
-  return name
-}
-
-/** A host name that is not a valid id, such as one with dots, is given as `hostname`. */
-function identityOf(scenario: Scenario, name: string | null): Pick<AgentDocument, 'id' | 'hostname'> {
-  const id = freeName(scenario, name !== null && /^[a-z][\w-]*$/i.test(name) ? name : NAME)
+/** A host name that is not a valid id, such as one with dots, or that another agent has, is given as `hostname`. */
+function identityOf(scenario: Scenario, count: number, name: string | null): Pick<AgentDocument, 'id' | 'hostname'> {
+  const id = nextAgentId(scenario, count, name !== null && /^[a-z][\w-]*$/i.test(name) ? name : undefined)
   return name === null || id === name ? { id } : { id, hostname: name }
 }
 
@@ -148,7 +142,7 @@ export function agentFor(shortage: Shortage, scenario: Scenario, document: Scena
   for (const said of document.agents) {
     const one = specs.get(said.id) ?? specs.get(`${said.id}-1`)
     if (!one || !holds(shortage, each, one, scenario)) continue
-    const agent = { id: freeName(scenario, NAME), ...many, ...likeness(said) }
+    const agent = { id: nextAgentId(scenario, count), ...many, ...likeness(said) }
     return { agent, does: 'addAgentLike', facts: { agent: one.id, count } }
   }
   const role = demand.accepted?.includes('*') === false ? (demand.accepted[0] ?? null) : null
@@ -160,7 +154,7 @@ export function agentFor(shortage: Shortage, scenario: Scenario, document: Scena
   const traits = traitsFor(shortage, scenario)
   const { attributes, domain, name } = traits
   const agent = {
-    ...identityOf(scenario, name),
+    ...identityOf(scenario, count, name),
     ...many,
     resources,
     ...(Object.keys(attributes).length === 0 ? {} : { attributes }),

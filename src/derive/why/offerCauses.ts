@@ -8,16 +8,17 @@ import { withoutVolumes, addResources, formatMilli, quantities, type Resources }
 import { SCALARS } from '#model/shortages.ts'
 import { backoff } from './backoff.ts'
 import { shortScalars } from './demand.ts'
-import { declined } from './declined.ts'
+import { declined, missingTogether, withheldFacts } from './declined.ts'
 import { type Cause, stateOf } from './moment.ts'
+import { maintenanceOf } from './maintenance.ts'
 import { filtersOn, isReviveLost, isSuppressed, reviveFacts } from './refusals.ts'
 import { openTo, returningAgent } from './candidates.ts'
-import { fits, hardRefusal, isActive, type Search, type Trial } from './search.ts'
+import { isActive, isReady, type Search, type Trial } from './search.ts'
 
 /** Cause if the scheduler itself holds the launch back. */
-export function ownRules({ moment, pendingWorkload }: Search): Cause | null {
-  const { point, kind, framework, roles } = pendingWorkload
-  const delay = backoff(moment, pendingWorkload)
+export function ownRules({ moment, pending }: Search): Cause | null {
+  const { point, kind, framework, roles } = pending
+  const delay = backoff(moment, pending)
   if (delay) return delay
   if (kind === 'marathon' && point && point.tokens <= 0) return { why: 'LaunchTokens', facts: { framework } }
   if (!isSuppressed(moment, framework, roles)) return null
@@ -34,14 +35,14 @@ function paused({ moment }: Search): Cause | null {
 
 /** Cause in the moments after the master's restart in which it knows no agent with room, and not all agents. */
 function returning({ moment, trials }: Search): Cause | null {
-  const agent = trials.some((trial) => isActive(trial) && fits(trial)) ? undefined : returningAgent(moment)
+  const agent = trials.some(isReady) ? undefined : returningAgent(moment)
   return agent === undefined ? null : { why: 'NoOffers', facts: { agent, how: 'returning' } }
 }
 
 /** Cause if no agent has room, but one would if other frameworks returned their offers. */
 function heldByOthers(search: Search): Cause | null {
   const { trials } = search
-  if (trials.some((trial) => isActive(trial) && fits(trial))) return null
+  if (trials.some(isReady)) return null
   const found = trials.find((trial) => {
     const { candidate, returned } = trial
     if (candidate.standing !== 'active' || candidate.held.length === 0) return false
@@ -51,17 +52,17 @@ function heldByOthers(search: Search): Cause | null {
   return { why: 'HeldByOthers', facts: { agent: found.candidate.agent, framework: found.candidate.holders.join(', ') } }
 }
 
-function stopAt({ quota, pendingWorkload, demand }: Search, { free }: Trial): Cause | null {
-  const stops = pendingWorkload.roles.map((role) => quota.stopOf(role, demand, free))
+function stopAt({ quotaStop, pending, demand }: Search, { free }: Trial): Cause | null {
+  const stops = pending.roles.map((role) => quotaStop(role, demand, free))
   return stops.every((stop) => stop !== null) ? (stops[0] ?? null) : null
 }
 
 function filtered(search: Search): Cause | null {
-  const { moment, pendingWorkload, trials } = search
+  const { moment, pending, trials } = search
   for (const trial of trials) {
     const { agent } = trial.candidate
-    if (!isActive(trial) || !fits(trial) || stopAt(search, trial) || hardRefusal(search, agent)) continue
-    const [filter] = pendingWorkload.roles.flatMap((role) => filtersOn(moment, pendingWorkload.framework, role, agent))
+    if (!isReady(trial) || stopAt(search, trial) || search.hardRefusal(agent)) continue
+    const [filter] = pending.roles.flatMap((role) => filtersOn(moment, pending.framework, role, agent))
     if (!filter) continue
     const { framework, role, untilMs } = filter
     return { why: 'Filtered', facts: { agent, framework, untilMs, ...reviveFacts(moment, framework, role, untilMs) } }
@@ -76,47 +77,65 @@ const SPREADS = /:(?:UNIQUE|MAX_PER|GROUP_BY)\b/
  * Cause if the instance fits only on agents that are not offered. Of an unreachable agent the master does not know
  * whether it returns; if a constraint that spreads instances excludes an agent with room, that is the cause.
  */
-function agentsUnavailable({ trials, pendingWorkload }: Search): Cause | null {
-  if (trials.some((trial) => isActive(trial) && fits(trial))) return null
-  const able = trials.filter((trial) => !isActive(trial) && fits(trial))
+function agentsUnavailable({ moment, trials, pending }: Search): Cause | null {
+  if (trials.some(isReady)) return null
+  const able = trials.filter((trial) => !isActive(trial) && trial.returned.misfits.length === 0)
   const first = able.find(({ candidate }) => candidate.standing !== 'unreachable') ?? able[0]
   if (!first) return null
   const { agent, standing } = first.candidate
-  const facts = { agent, standing, framework: pendingWorkload.framework, count: able.length }
-  const excluded = trials.find(
-    (trial) => isActive(trial) && trial.misfits.length === 1 && trial.misfits[0]?.reason === 'UnfulfilledConstraint',
-  )
-  if (!excluded) return { why: 'AgentsUnavailable', facts }
-  const needed = excluded.misfits[0]?.needed ?? ''
-  if (standing === 'unreachable' && SPREADS.test(needed))
+  const active = trials.filter(isActive)
+  const rest = missingTogether(active)
+  const excluded = active.find(({ misfits }) => misfits.length === 1 && misfits[0]?.reason === 'UnfulfilledConstraint')
+  const needed = rest.constraint ?? ''
+  if (excluded && standing === 'unreachable' && SPREADS.test(needed))
     return { why: 'UnfulfilledConstraint', facts: { agent: excluded.candidate.agent, needed, unreachable: agent } }
-  return { why: 'AgentsUnavailable', facts: { ...facts, excluded: excluded.candidate.agent, constraint: needed } }
+  const [fromMs, untilMs = Infinity] = (standing === 'maintenance' && maintenanceOf(moment, agent).window) || []
+  const facts: WhyFacts = {
+    ...(fromMs !== undefined && {
+      fromMs,
+      ...(untilMs < Infinity && { untilMs }),
+      ...(fromMs > moment.at && { how: 'soon' }),
+    }),
+    ...(excluded && { excluded: excluded.candidate.agent }),
+  }
+  return {
+    why: 'AgentsUnavailable',
+    facts: { agent, standing, framework: pending.framework, count: able.length, ...facts, ...rest },
+  }
 }
 
-function otherRole({ trials, demand, pendingWorkload, fit }: Search): Cause | null {
-  if (trials.some((trial) => isActive(trial) && fits(trial))) return null
+/** Cause if the agent that had an instance's reservation is gone, or was offered to Marathon without it. */
+function reservationMissing({ pending: { bound, point }, trials: [trial] }: Search): Cause | null {
+  if (!bound?.agent || trial?.candidate.total.some(({ labels }) => labels?.includes(bound.instance))) return null
+  const isSeen = !trial || point?.offers?.some(({ agent }) => agent === bound.agent)
+  return isSeen ? { why: 'NoCorrespondingReservationFound', facts: { agent: bound.agent } } : null
+}
+
+function otherRole({ trials, demand, pending, fit }: Search): Cause | null {
+  if (trials.some(isReady)) return null
   const anyRole = { ...demand, accepted: null, sparesGpus: false, staysInRegion: false }
   const found = trials.find(({ candidate, free }) => {
     if (candidate.held.length === 0 && free.length === candidate.unused.length) return false
     // Offered resources are included, because their owners may return them.
     const unused = addResources(candidate.unused, candidate.held).filter(({ revocable }) => !revocable)
     // Labelled reservations of the pending workload's own roles are held for its other instances.
-    const own = openTo(pendingWorkload.roles, unused, true)
+    const own = openTo(pending.roles, unused, true)
     const all = withoutVolumes(withoutLabels(unused.filter((entry) => !entry.labels || !own.includes(entry))))
     const isRoomy = shortScalars(demand, free).length === 0
     return candidate.standing === 'active' && !isRoomy && fit(candidate, all, anyRole).length === 0
   })
   if (!found) return null
   const closed = addResources(found.candidate.unused, found.candidate.held)
-  const open = openTo(pendingWorkload.roles, closed, demand.resident)
+  const open = openTo(pending.roles, closed)
   const owners = [...new Set(closed.flatMap((entry) => (open.includes(entry) ? [] : [entry.role])))]
-  const facts = { agent: found.candidate.agent, role: pendingWorkload.roles.join(', '), others: owners.join(', ') }
+  const facts = { agent: found.candidate.agent, role: pending.roles.join(', '), others: owners.join(', ') }
   return { why: 'OtherRole', facts }
 }
 
 /** Cause if one resource is short on every agent, and some agent would have enough of it without its tasks. */
-function clusterFull({ trials, demand, pendingWorkload }: Search): Cause | null {
-  if (pendingWorkload.kind !== 'batch') return null
+function clusterFull(search: Search): Cause | null {
+  const { trials, demand, pending } = search
+  if (pending.kind !== 'batch') return null
   const active = trials.filter(isActive)
   const amount = (resources: Resources, name: string): number => quantities(resources).get(name) ?? 0
   // Offers to others are returned, so only the resources of tasks are counted as used.
@@ -125,19 +144,17 @@ function clusterFull({ trials, demand, pendingWorkload }: Search): Cause | null 
     const need = demand.scalars[name]
     if (need === 0 || active.length === 0) return false
     const isUsedUp = active.every((trial) => left(trial, name) < need)
-    return (
-      isUsedUp && active.some(({ candidate }) => amount(openTo(pendingWorkload.roles, candidate.total), name) >= need)
-    )
+    return isUsedUp && active.some(({ candidate }) => amount(openTo(pending.roles, candidate.total), name) >= need)
   })
   if (short === undefined) return null
-  const most = Math.max(...active.map((trial) => left(trial, short)))
+  const offered = formatMilli(Math.max(...active.map((trial) => left(trial, short))))
   const needed = formatMilli(demand.scalars[short])
-  return { why: 'ClusterFull', facts: { resource: short, needed, offered: formatMilli(most) } }
+  return { why: 'ClusterFull', facts: { resource: short, needed, offered, ...withheldFacts(search, short, offered) } }
 }
 
-function hardFacts({ pendingWorkload }: Search, { candidate }: Trial): WhyFacts {
+function hardFacts({ pending }: Search, { candidate }: Trial): WhyFacts {
   const { region } = candidate.site
-  return { agent: candidate.agent, framework: pendingWorkload.framework, ...(region === null ? {} : { region }) }
+  return { agent: candidate.agent, framework: pending.framework, ...(region === null ? {} : { region }) }
 }
 
 /**
@@ -145,30 +162,30 @@ function hardFacts({ pendingWorkload }: Search, { candidate }: Trial): WhyFacts 
  * that a quota forbids.
  */
 function refused(search: Search): Cause | null {
-  const { trials, demand, pendingWorkload } = search
+  const { trials, demand, pending } = search
   for (const trial of trials) {
-    if (!isActive(trial) || (!fits(trial) && shortScalars(demand, trial.free).length > 0)) continue
+    if (!isActive(trial) || shortScalars(demand, trial.returned.free).length > 0) continue
     const { agent } = trial.candidate
-    const hard = hardRefusal(search, agent)
-    if (hard) return { why: hard.reason as Cause['why'], facts: hardFacts(search, trial) }
+    const hard = search.hardRefusal(agent)
+    if (hard) return { why: hard, facts: hardFacts(search, trial) }
     const stop = stopAt(search, trial)
     if (stop) return { ...stop, facts: { ...stop.facts, agent } }
     const [only, ...more] = trial.misfits
     if (only?.reason === 'Region' && more.length === 0)
-      return { why: 'Region', facts: { agent, framework: pendingWorkload.framework, region: only.offered ?? '' } }
+      return { why: 'Region', facts: { agent, framework: pending.framework, region: only.offered ?? '' } }
   }
   return limitReached(search)
 }
 
 /** Cause if no agent has room and the role's limit would not allow its use either. */
-function limitReached({ quota, pendingWorkload, demand }: Search): Cause | null {
-  const stops = pendingWorkload.roles.map((role) => quota.stopOf(role, demand, []))
+function limitReached({ quotaStop, pending, demand }: Search): Cause | null {
+  const stops = pending.roles.map((role) => quotaStop(role, demand, []))
   return stops.every((stop) => stop?.why === 'QuotaLimit') ? (stops[0] ?? null) : null
 }
 
 /** Causes that remain when the scheduler requests offers again. */
 const LASTING = [heldByOthers, agentsUnavailable, otherRole, clusterFull, refused, declined]
-const CAUSES = [paused, ownRules, returning, heldByOthers, filtered, ...LASTING.slice(1)]
+const CAUSES = [paused, ownRules, returning, reservationMissing, heldByOthers, filtered, ...LASTING.slice(1)]
 
 function firstCause(search: Search, causes: typeof CAUSES): Cause | null {
   for (const causeOf of causes) {
@@ -184,13 +201,15 @@ const PASSING: ReadonlySet<string> = new Set(['OffersSuppressed', 'Filtered'])
 /** Cause for missing offers, or null if nothing prevents the next one from being used. */
 export function offerCause(search: Search): Cause | null {
   const cause = firstCause(search, CAUSES)
+  const isAboutVolume = cause?.why === 'AgentsUnavailable' || cause?.why === 'UnfulfilledConstraint'
+  if (isAboutVolume && search.pending.bound) return { ...cause, facts: { ...cause.facts, how: 'volume' } }
   if (cause && !PASSING.has(cause.why)) return cause
   // If a program fails repeatedly, the failure is the cause, also in the seconds between delay and launch.
-  const failed = backoff(search.moment, search.pendingWorkload, true)
+  const failed = backoff(search.moment, search.pending, true)
   return failed && !lastingCause(search) ? failed : cause
 }
 
-/** Cause for an app that is not submitted yet. */
+/** Cause that no request for offers would end, as for an app that is not submitted yet. */
 export function lastingCause(search: Search): Cause | null {
   return firstCause(search, LASTING)
 }

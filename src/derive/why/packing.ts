@@ -6,7 +6,7 @@ import { countRanges, normalise, portRanges, type Resources, scalarMilli, subtra
 import { SCALARS } from '#model/shortages.ts'
 import { type Demand, usableOf } from './demand.ts'
 import type { Candidate } from './candidates.ts'
-import { fits, hardRefusal, isActive, type Search, type Trial } from './search.ts'
+import { isReady, type Search, type Trial } from './search.ts'
 
 /** Number of instances on each agent. */
 export type Packing = ReadonlyMap<Candidate, number>
@@ -41,12 +41,12 @@ function capacityOf(demand: Demand, free: Resources): number {
 /** Whether the allocator offers the agent to the framework. Source: hierarchical.cpp, isCapableOfReceivingAgent. */
 function isOffered(search: Search, { candidate }: Trial): boolean {
   const { master, frameworks } = search.moment.scenario
-  const spec = frameworks.find(({ id }) => id === search.pendingWorkload.framework)
+  const spec = frameworks.find(({ id }) => id === search.pending.framework)
   const takesGpus =
     spec?.kind === 'marathon' &&
     (spec.capabilities?.includes('GPU_RESOURCES') ?? spec.flags.enableFeatures.includes('gpu_resources'))
   const isSpared = master.filterGpuResources && !takesGpus && scalarMilli(candidate.total, 'gpus') > 0
-  return !isSpared && hardRefusal(search, candidate.agent)?.reason !== 'OfferConstraints'
+  return !isSpared && search.hardRefusal(candidate.agent) !== 'OfferConstraints'
 }
 
 /** Whether a constraint depends on where the other instances are. */
@@ -108,7 +108,7 @@ export function sizeOf(packing: Packing): number {
 export function packings(search: Search): { readonly worst: Packing; readonly best: Packing } {
   const { trials, demand } = search
   const slots = trials
-    .filter((trial) => isActive(trial) && fits(trial) && isOffered(search, trial))
+    .filter((trial) => isReady(trial) && isOffered(search, trial))
     .map(({ candidate, free }) => ({ candidate, capacity: capacityOf(demand, free) }))
   const orders = demand.constraints.some(counts) ? ordersOf(slots) : [slots]
   const all = orders.map((order) => packInOrder(search, order)).toSorted((a, b) => sizeOf(a) - sizeOf(b))

@@ -1,7 +1,7 @@
 /** Common form of an app and of a plain framework's tasks. */
 import type { Site } from '#model/marathon/constraints.ts'
 import type { BatchSpec, FrameworkSpec } from '#model/scenario/types.ts'
-import type { AppPoint } from '#model/trace/series.ts'
+import type { AppPoint, AppTask } from '#model/trace/series.ts'
 import type { AppAt } from '../trace/seriesIndex.ts'
 import { type Demand, demandOfApp, demandOfTask } from './demand.ts'
 import { type Instances, instancesOf, tasksOf } from './instances.ts'
@@ -17,13 +17,13 @@ export interface PendingWorkload extends Instances {
   readonly demand: Demand | null
   /** Id of the plain framework's tasks with this `demand`. */
   readonly firstTask: string | null
-  /** Due time in virtual ms of the plain framework's first task that does not run yet; null if all run. */
-  readonly dueMs: number | null
+  /** An instance that waits for its own reservation, if all that wait for an offer do. */
+  readonly bound?: AppTask
   /** Newest point of the app's timeline; null for a plain framework. */
   readonly point: AppPoint | null
 }
 
-/** Waiter of a framework without tasks. */
+/** A framework without tasks. */
 export function idlePendingWorkload({ id, kind, roles }: FrameworkSpec): PendingWorkload {
   return {
     framework: id,
@@ -38,7 +38,6 @@ export function idlePendingWorkload({ id, kind, roles }: FrameworkSpec): Pending
     unmatched: 0,
     demand: null,
     firstTask: null,
-    dueMs: null,
     point: null,
   }
 }
@@ -48,28 +47,27 @@ export function appPendingWorkload(moment: TraceMoment, app: AppAt): PendingWork
   const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
   const document = point.app as { readonly role?: string } | undefined
   const instances = instancesOf(moment, app)
-  // A BCS scheduler gives up after a while; the resources that were missing then are still the cause.
-  const givenUp = spec?.kind === 'bcs' && point.queued === 0 ? instances.wanted - instances.placed.length : 0
+  // BCS gives up a launch after a while; what was missing then may still be the cause.
+  const givenUp = point.gaveUp ? point.wanted - new Set(point.tasks.map(({ instance }) => instance)).size : 0
+  const unmatched = point.unmatched ?? point.queued + givenUp
+  const bound = point.tasks.filter(({ hold }) => hold === 'reservation')
   return {
     ...instances,
     framework,
     kind: spec?.kind ?? 'marathon',
     roles: spec?.kind === 'marathon' && document?.role !== undefined ? [document.role] : (spec?.roles ?? ['*']),
-    unmatched: point.unmatched ?? Math.max(point.queued, givenUp),
+    unmatched,
+    ...(bound[0] && bound.length >= unmatched && { bound: bound[0] }),
     demand:
       spec?.kind === 'bcs'
         ? demandOfProcess(moment, framework, point.id)
         : demandOfApp(point.app, spec?.kind === 'marathon' ? spec.flags : null),
     firstTask: null,
-    dueMs: null,
     point,
   }
 }
 
-/**
- * Waiter of a plain framework. Ended tasks are not wanted any more; those that the master does not know wait for an
- * offer.
- */
+/** A plain framework. Ended tasks are not wanted any more; those that the master does not know wait for an offer. */
 export function batchPendingWorkload(moment: TraceMoment, spec: BatchSpec, job?: string): PendingWorkload {
   const { missing, ...instances } = tasksOf(moment, spec, job)
   const [first] = missing
@@ -85,9 +83,9 @@ export function batchPendingWorkload(moment: TraceMoment, spec: BatchSpec, job?:
   }
 }
 
-/** Sites of the instances that count for the constraints of the next one. */
+/** Sites of the instances that count for the constraints of the next one; an UnreachableInactive one still does. */
 export function sitesOf({ placed }: PendingWorkload, sites: ReadonlyMap<string, Site>): readonly Site[] {
-  return placed.flatMap(({ agent, stage, leaves, isInactive }) =>
-    leaves || (stage === 'lost' && !isInactive) ? [] : (sites.get(agent) ?? []),
+  return placed.flatMap(({ agent, stage, leaves, hold }) =>
+    leaves || (stage === 'lost' && hold !== 'expunge') ? [] : (sites.get(agent) ?? []),
   )
 }

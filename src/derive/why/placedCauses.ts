@@ -1,29 +1,46 @@
 /** Finds causes for instances that have an agent but do not serve. */
 import { parsePodTaskId, podExecutorId } from '#model/marathon/ids.ts'
 import type { WhyFacts } from '#model/questions.ts'
+import { recordAt } from '#model/trace/decode.ts'
+import type { TimerRecord } from '#model/trace/records.ts'
 import { appSeries, taskSeries } from '#model/trace/series.ts'
 import { historyOf } from '../history/history.ts'
 import { hasDied } from '../history/steps.ts'
-import { stateIndex } from '../trace/stateIndex.ts'
-import { type Cause, stateOf, unreachableSince } from './moment.ts'
+import { type StateAt, stateIndex } from '../trace/stateIndex.ts'
+import { registrationTimeoutFacts } from './failures.ts'
+import { type Cause, masterViewOf, stateOf, unreachableSince } from './moment.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { type Placed, stepOfTask } from './instances.ts'
+import { type Placed, STUCK_MS, stepOfTask } from './instances.ts'
 import { slowestContainer } from './nested.ts'
 import { registrationAt } from './registrations.ts'
 import { slowScheduler } from './slow.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
 
-/**
- * State of the task's executor in the agent: an executor belongs to one task, a task group, or all tasks of a
- * framework.
- */
-function executorState({ trace, ordinal }: TraceMoment, { agent, task, instance = task }: Placed): string {
-  const index = stateIndex(trace)
-  for (const executor of [task, instance, podExecutorId(instance), 'custom']) {
-    const own = index.at(`${agent}/executor:${executor}`, ordinal)
-    if (own) return own.state
-  }
-  return ''
+/** The agent's machine of a task's executor, which belongs to one task, a task group, or all tasks of a framework. */
+function executorOf({ trace, ordinal }: TraceMoment, { agent, task, instance = task }: Placed): StateAt | undefined {
+  const ids = [task, instance, podExecutorId(instance), 'custom']
+  return ids.flatMap((id) => stateIndex(trace).at(`${agent}/executor:${id}`, ordinal) ?? [])[0]
+}
+
+const executorState = (moment: TraceMoment, placed: Placed): string => executorOf(moment, placed)?.state ?? ''
+
+/** A machine arms the timers of a state within this many records of entering it. */
+const NEAR_RECORDS = 12
+
+/** Whether the agent's timer for the executor's registration is due before that of the download. */
+function isDoomed(moment: TraceMoment, placed: Placed): boolean {
+  const { trace } = moment
+  const executor = executorOf(moment, placed)
+  if (!executor || !/pulling|fetching/.test(executor.state)) return false
+  const due = { timeout: Infinity, download: 0 }
+  for (const { ordinal } of stateIndex(trace).history(executor.of, moment.ordinal, 3))
+    for (let i = Math.max(0, ordinal - NEAR_RECORDS); i < Math.min(trace.count, ordinal + NEAR_RECORDS); i += 1) {
+      const timer = trace.typeOf(i) === 'timer' ? (recordAt(trace, i) as TimerRecord) : null
+      if (timer?.of !== executor.of || timer.what !== 'armed') continue
+      if (timer.name === 'executorRegistrationTimeout') due.timeout = timer.dueAt ?? Infinity
+      else due.download = Math.max(due.download, timer.dueAt ?? 0)
+    }
+  return due.timeout <= due.download
 }
 
 /** Whether the agent's process daemon is unpacking a package before the process starts. */
@@ -63,20 +80,24 @@ function isUnheard(moment: TraceMoment, { framework, point }: PendingWorkload, p
   )
 }
 
-function launching(moment: TraceMoment, pendingWorkload: PendingWorkload): Cause | null {
-  const { placed } = pendingWorkload
+function launching(moment: TraceMoment, pending: PendingWorkload): Cause | null {
+  const { placed } = pending
   const coming = placed.filter(({ stage, leaves, agent }) => {
     return stage === 'launching' && !leaves && unreachableSince(moment, agent) === null
   })
   const pulling = coming.find((one) => isFetched(moment, one) || isPodFetched(moment, one))
-  if (pulling) return { why: 'Pulling', facts: { agent: pulling.agent, task: pulling.task } }
+  if (pulling) {
+    const { agent, task } = pulling
+    const aborts = isDoomed(moment, pulling) && ({ how: 'aborts', ...registrationTimeoutFacts(moment, agent) } as const)
+    return { why: 'Pulling', facts: { agent, task, ...aborts } }
+  }
   const [first] = coming
   if (!first) return null
   const { agent, task } = first
-  const isLost = isUnheard(moment, pendingWorkload, first)
+  const isLost = isUnheard(moment, pending, first)
   // The offer was rescinded before the scheduler accepted it, or the scheduler has not processed the update that the
   // task runs.
-  const slow = slowScheduler(moment, pendingWorkload.framework)
+  const slow = slowScheduler(moment, pending.framework)
   if (slow && /^(?:running)?$/.test(executorState(moment, first))) return slow
   return { why: 'Starting', facts: { agent, task, ...(isLost ? { how: 'unheard' } : {}) } }
 }
@@ -99,7 +120,7 @@ function doubtAbout(moment: TraceMoment, framework: string, { agent, task }: Pla
   return process !== 'running' || hasDied(stepOfTask(moment, framework, task)) ? 'ended' : null
 }
 
-function unhealthy(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
+export function unhealthy(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
   const found = placed.find(({ lacks, leaves }) => lacks === 'health' && !leaves)
   if (!found) return null
   const isUnseen = historyOf(moment).links.cutAt([framework], [found.agent], moment.ordinal) !== null
@@ -108,41 +129,57 @@ function unhealthy(moment: TraceMoment, { placed, framework }: PendingWorkload):
   return { why: 'Unhealthy', facts: { framework, agent: found.agent, task: found.task, check } }
 }
 
-function notReady(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
+export function notReady(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
   const found = placed.find(({ lacks, leaves }) => lacks === 'readiness' && !leaves)
   if (!found) return null
   const check = doubtAbout(moment, framework, found)
   return { why: 'NotReady', facts: { agent: found.agent, task: found.task, ...(check && { framework, check }) } }
 }
 
-interface LostDocument {
-  readonly unreachableStrategy?: string | { readonly inactiveAfterSeconds?: number }
-  readonly container?: { readonly volumes?: readonly { readonly persistent?: unknown }[] }
+/** Who knows that an instance's agent is away, and why the scheduler does not replace the instance. */
+function knowledgeOf(moment: TraceMoment, { agent, stage, hold, holdUntilMs: untilMs = 0 }: Placed): WhyFacts {
+  if (hold === 'strategy' || hold === 'expunge') return { how: untilMs > moment.at ? hold : 'overdue', untilMs }
+  if (hold !== undefined && hold !== 'reservation') return { how: hold }
+  const { state, since } = masterViewOf(moment, 'agent', agent)
+  if (stage === 'lost') return { how: 'lost' }
+  if (/^(?:unreachable|gone|removed)$/.test(state ?? '')) return { how: 'unreported', fromMs: since }
+  return stage === 'launching' ? { how: 'launching' } : {}
 }
 
-/** Reason why Marathon does not replace an instance although it knows that the agent is unreachable. */
-function patience({ point }: PendingWorkload): WhyFacts {
-  const { unreachableStrategy, container } = (point?.app ?? {}) as LostDocument
-  if (container?.volumes?.some(({ persistent }) => persistent !== undefined) === true) return { how: 'volume' }
-  const seconds = typeof unreachableStrategy === 'object' ? (unreachableStrategy.inactiveAfterSeconds ?? 0) : 0
-  if (unreachableStrategy === 'disabled') return { how: 'forever' }
-  return seconds > 0 ? { how: 'strategy', ms: seconds * 1000 } : {}
-}
-
-function unreachable(moment: TraceMoment, pendingWorkload: PendingWorkload): Cause | null {
-  for (const { agent, stage, leaves, task } of pendingWorkload.placed) {
-    const since = unreachableSince(moment, agent)
-    if (leaves || (stage !== 'lost' && since === null)) continue
-    const how: WhyFacts =
-      stage === 'launching' ? { how: 'launching' } : stage === 'lost' ? patience(pendingWorkload) : {}
-    const ended = stage === 'lost' && stepOfTask(moment, pendingWorkload.framework, task)?.state === 'ended'
-    return {
-      why: 'Unreachable',
-      facts: { agent, task, ...how, ...(ended && { check: 'ended' }) },
-      since: since ?? moment.at,
-    }
+function unreachable(moment: TraceMoment, { placed, framework, point }: PendingWorkload): Cause | null {
+  const away = placed.filter(
+    ({ agent, stage, leaves }) => !leaves && (stage === 'lost' || unreachableSince(moment, agent) !== null),
+  )
+  // An UnreachableInactive instance has been replaced, unless a deployment prevents that.
+  const found = away.find(({ hold }) => hold !== 'expunge') ?? (point?.deployments.length ? away[0] : undefined)
+  if (!found) return null
+  const { agent, task, stage, hold } = found
+  const ended = stage === 'lost' && stepOfTask(moment, framework, task)?.state === 'ended'
+  const { unreachableStrategy } = (point?.app ?? {}) as { unreachableStrategy?: { inactiveAfterSeconds?: number } }
+  const facts: WhyFacts = {
+    agent,
+    task,
+    count: away.filter((one) => one.agent === agent).length,
+    ...knowledgeOf(moment, found),
+    ...(hold === 'strategy' && { ms: (unreachableStrategy?.inactiveAfterSeconds ?? 0) * 1000 }),
+    ...(ended && { check: 'ended' }),
   }
-  return null
+  return { why: 'Unreachable', facts, since: unreachableSince(moment, agent) ?? moment.at }
+}
+
+/** BCS has decided not to launch a taskgroup again. */
+export function notRescheduled({ point }: PendingWorkload): Cause | null {
+  const { hold, agent, id: task, condition: state } = point?.tasks.find((one) => one.hold !== undefined) ?? {}
+  if ((hold !== 'policy' && hold !== 'maxtimes') || !agent || !task || !state) return null
+  return { why: 'NotRescheduled', facts: { how: hold, agent, task, state, ...point?.restartPolicy } }
+}
+
+/** All wanted instances serve, and the deployment waits for another one to stop. */
+export function stuckStop({ placed, point, isStuck }: PendingWorkload): Cause | null {
+  const fromMs = point?.stopSinceMs
+  if (!isStuck || fromMs === undefined) return null
+  const { agent = '', task = '' } = placed.find(({ leaves, stage }) => leaves && stage !== 'lost') ?? {}
+  return { why: 'KillUnanswered', facts: { agent, task, how: 'stuck', fromMs }, since: fromMs + STUCK_MS }
 }
 
 /** Cause for a KILL without an update that the task has ended. */
@@ -187,9 +224,9 @@ const CAUSES = [
   unnoticedEnd,
 ]
 
-export function placedCause(moment: TraceMoment, pendingWorkload: PendingWorkload): Cause | null {
+export function placedCause(moment: TraceMoment, pending: PendingWorkload): Cause | null {
   for (const causeOf of CAUSES) {
-    const cause = causeOf(moment, pendingWorkload)
+    const cause = causeOf(moment, pending)
     if (cause) return cause
   }
   return null

@@ -1,9 +1,9 @@
 /** Effect of quotas on a role: its own limit, and the resources held back for the guarantees of others. */
-import type { WhyFacts } from '#model/questions.ts'
 import { formatMilli, quantities, type Resources, resourcesOf } from '#model/resources.ts'
 import { type QuotaPoint, quotaSeries } from '#model/trace/series.ts'
 import { SCALARS } from '#model/shortages.ts'
-import { type Demand } from './demand.ts'
+import type { Demand } from './demand.ts'
+import type { Cause } from './moment.ts'
 import { perMoment, type TraceMoment } from '../trace/moment.ts'
 import type { Candidate } from './candidates.ts'
 
@@ -20,22 +20,15 @@ export const quotasAt = perMoment(({ trace, ordinal }): ReadonlyMap<string, Quot
   return found
 })
 
-export interface Stop {
-  readonly why: 'QuotaLimit' | 'Headroom'
-  readonly facts: WhyFacts
-}
-
-export interface QuotaView {
-  /** The quota that prevents a framework from being offered suitable resources in a role, or null. */
-  readonly stopOf: (role: string, demand: Demand, free: Resources) => Stop | null
-}
+/** The quota that prevents a framework from being offered suitable resources in a role, or null. */
+export type QuotaStop = (role: string, demand: Demand, free: Resources) => Cause | null
 
 function unreserved(resources: Resources): ReadonlyMap<string, number> {
   return quantities(resources.filter(({ role }) => role === '*'))
 }
 
 /** `candidates`: all agents. Offers to the framework itself do not count as used. */
-export function quotaView(moment: TraceMoment, candidates: readonly Candidate[]): QuotaView {
+export function quotaStops(moment: TraceMoment, candidates: readonly Candidate[]): QuotaStop {
   const quotas = quotasAt(moment)
   const own = unreserved(quotas.size === 0 ? [] : candidates.flatMap(({ offered }) => resourcesOf(offered)))
   const spare = (name: string): number =>
@@ -45,37 +38,25 @@ export function quotaView(moment: TraceMoment, candidates: readonly Candidate[])
       const missing = (guarantees[name] ?? 0) - (consumed[name] ?? 0)
       return other === role || missing <= 0 ? [] : [[other, missing] as const]
     })
-  return {
-    stopOf: (role, { scalars }, free) => {
-      if (quotas.size === 0) return null
-      const reserved = quantities(free.filter((entry) => entry.role !== '*'))
-      const quota = quotas.get(role)
-      for (const name of SCALARS) {
-        const need = scalars[name] - (reserved.get(name) ?? 0)
-        if (need <= 0) continue
-        const limit = quota?.limits[name]
-        const used = Math.max(0, (quota?.consumed[name] ?? 0) - (own.get(name) ?? 0))
-        const common = { role, resource: name, needed: formatMilli(scalars[name]) }
-        if (limit !== undefined && limit - used < need)
-          return {
-            why: 'QuotaLimit',
-            facts: {
-              ...common,
-              limit: formatMilli(limit),
-              used: formatMilli(used),
-              // The instance exceeds the whole limit, regardless of its use.
-              ...(need > limit ? { how: 'large' } : {}),
-            },
-          }
-        const others = owed(role, name)
-        const kept = others.reduce((sum, [, milli]) => sum + milli, 0)
-        if (kept > 0 && spare(name) - kept < need)
-          return {
-            why: 'Headroom',
-            facts: { ...common, kept: formatMilli(kept), others: others.map(([other]) => other).join(', ') },
-          }
+  return (role, { scalars }, free) => {
+    if (quotas.size === 0) return null
+    const reserved = quantities(free.filter((entry) => entry.role !== '*'))
+    const quota = quotas.get(role)
+    for (const name of SCALARS) {
+      const need = scalars[name] - (reserved.get(name) ?? 0)
+      if (need <= 0) continue
+      const limit = quota?.limits[name] ?? Infinity
+      const used = Math.max(0, (quota?.consumed[name] ?? 0) - (own.get(name) ?? 0))
+      const common = { role, resource: name, needed: formatMilli(scalars[name]) }
+      if (limit - used < need) {
+        const facts = { ...common, limit: formatMilli(limit), used: formatMilli(used) }
+        return { why: 'QuotaLimit', facts: need > limit ? { ...facts, how: 'large' } : facts }
       }
-      return null
-    },
+      const owners = owed(role, name)
+      const [kept, others] = [owners.reduce((sum, [, milli]) => sum + milli, 0), owners.map(([id]) => id).join(', ')]
+      if (kept > 0 && spare(name) - kept < need)
+        return { why: 'Headroom', facts: { ...common, kept: formatMilli(kept), others } }
+    }
+    return null
   }
 }

@@ -1,12 +1,12 @@
 /** The search for room: each agent, and whether one more waiting instance would fit on it. */
 import { once } from '#base/once.ts'
 import { hostsAt } from '#model/marathon/hosts.ts'
-import type { Misfit } from '#model/questions.ts'
+import type { Misfit, Why } from '#model/questions.ts'
 import { addResources, type Resources } from '#model/resources.ts'
 import { type Demand, misfitsOf } from './demand.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { type QuotaView, quotaView } from './quota.ts'
-import { type Refused, refusalsOf } from './refusals.ts'
+import { type QuotaStop, quotaStops } from './quota.ts'
+import { refusalsOf } from './refusals.ts'
 import { openTo, type Candidate, candidatesOf } from './candidates.ts'
 import { sitesOf, type PendingWorkload } from './pendingWorkload.ts'
 
@@ -22,93 +22,84 @@ export interface Trial {
 
 export interface Search {
   readonly moment: TraceMoment
-  readonly pendingWorkload: PendingWorkload
+  readonly pending: PendingWorkload
   readonly demand: Demand
   readonly trials: readonly Trial[]
-  readonly refusals: readonly Refused[]
-  /** By agent. */
-  readonly hardRefusals: ReadonlyMap<string, Refused>
-  readonly quota: QuotaView
+  /** The allocator's newest refusal of an agent, if a user can remove its reason. */
+  readonly hardRefusal: (agent: string) => Why | undefined
+  readonly quotaStop: QuotaStop
   /** Reasons why an instance does not fit into resources of an agent. */
   readonly fit: (candidate: Candidate, free: Resources, demand?: Demand) => readonly Misfit[]
+}
+
+/** The allocator's reasons that a user can remove; the others follow from calls of the framework itself. */
+const HARD = ['Gpus', 'Region', 'OfferConstraints', 'MinAllocatable', 'AgentCapability', 'Incapable'] as const
+
+/** An instance with a reservation has its resources already; only its constraints are checked again. */
+function onReservation(demand: Demand): Demand {
+  const scalars = { cpus: 0, mem: 0, disk: 0, gpus: 0 }
+  return { ...demand, scalars, disks: [], fixedPorts: [], anyPorts: 0, accepted: null, sparesGpus: false }
+}
+
+function trialsOf(candidates: readonly Candidate[], { demand, fit, pending }: Search): readonly Trial[] {
+  const { bound, point, roles } = pending
+  // Most agents of a large cluster are alike, and share the object of their unused resources.
+  const alike = new Map<Resources, Trial>()
+  const isUnconstrained = demand.constraints.length === 0 && point?.excluded === undefined
+  return (bound ? candidates.filter(({ agent }) => agent === bound.agent) : candidates).map((one) => {
+    const isAvoided = one.standing === 'active' && point?.avoided?.includes(one.agent)
+    const candidate: Candidate = isAvoided ? { ...one, standing: 'avoided' } : one
+    const isPlain = isUnconstrained && candidate.held.length === 0 && candidate.site.region === null
+    const known = isPlain ? alike.get(candidate.unused) : undefined
+    if (known) return { candidate, free: known.free, misfits: known.misfits, returned: known.returned }
+    const [free, held] = [openTo(roles, candidate.unused), openTo(roles, candidate.held)]
+    const [misfits, both] = [fit(candidate, free), addResources(free, held)]
+    const returned = { free: both, misfits: held.length === 0 ? misfits : fit(candidate, both) }
+    const trial = { candidate, free, misfits, returned }
+    if (isPlain) alike.set(candidate.unused, trial)
+    return trial
+  })
 }
 
 /** The agents are looked at only when a cause needs them: a suppressed role or a backoff does not. */
 export function searchOf(
   moment: TraceMoment,
-  pendingWorkload: PendingWorkload,
-  demand: Demand,
+  pending: PendingWorkload,
+  asks: Demand,
   given?: readonly Candidate[],
 ): Search {
-  const candidates = once(() => given ?? candidatesOf(moment, pendingWorkload.framework))
-  const placed = once(() => sitesOf(pendingWorkload, new Map(candidates().map(({ agent, site }) => [agent, site]))))
+  const demand = pending.bound ? onReservation(asks) : asks
+  const candidates = once(() => given ?? candidatesOf(moment, pending.framework))
+  const placed = once(() => sitesOf(pending, new Map(candidates().map(({ agent, site }) => [agent, site]))))
   const mastersRegion = moment.scenario.master.domain?.region ?? null
   const hosts = once(() => hostsAt(moment.scenario, moment.at))
-  const fit: Search['fit'] = ({ site }, free, asked = demand) =>
-    misfitsOf(asked, free, { site, placed: placed(), hosts: hosts(), mastersRegion })
-  // Most agents of a large cluster are alike, and share the object of their unused resources.
-  const alike = new Map<Resources, Omit<Trial, 'candidate'>>()
-  const trialOf = (candidate: Candidate): Trial => {
-    const isPlain = demand.constraints.length === 0 && candidate.held.length === 0 && candidate.site.region === null
-    const known = isPlain ? alike.get(candidate.unused) : undefined
-    if (known) return { candidate, free: known.free, misfits: known.misfits, returned: known.returned }
-    const free = openTo(pendingWorkload.roles, candidate.unused, demand.resident)
-    const misfits = fit(candidate, free)
-    const held = openTo(pendingWorkload.roles, candidate.held, demand.resident)
-    const both = addResources(free, held)
-    const trial = {
-      free,
-      misfits,
-      returned: { free: both, misfits: held.length === 0 ? misfits : fit(candidate, both) },
-    }
-    if (isPlain) alike.set(candidate.unused, trial)
-    return { ...trial, candidate }
-  }
-  const trials = once(() => candidates().map(trialOf))
-  const refusals = once(() => refusalsOf(moment, pendingWorkload.framework))
-  const hard = once(() => new Map(refusals().flatMap((one) => (HARD.has(one.reason) ? [[one.agent, one]] : []))))
-  const quota = once(() => quotaView(moment, candidates()))
-  return {
+  const excluded = new Map(Object.entries(pending.point?.excluded ?? {}))
+  const trials = once(() => trialsOf(candidates(), search))
+  const refusals = once(() => new Map(refusalsOf(moment, pending.framework).map((one) => [one.agent, one.reason])))
+  const quotaStop = once(() => quotaStops(moment, candidates()))
+  const search: Search = {
     moment,
-    pendingWorkload,
+    pending,
     demand,
-    fit,
+    fit: ({ agent, site }, free, asked = demand) => {
+      const misfits = misfitsOf(asked, free, { site, placed: placed(), hosts: hosts(), mastersRegion })
+      const needed = excluded.get(agent)
+      return needed === undefined ? misfits : [{ reason: 'UnfulfilledConstraint', needed }, ...misfits]
+    },
+    hardRefusal: (agent) => HARD.find((reason) => reason === refusals().get(agent)),
+    quotaStop: (...args) => quotaStop()(...args),
     get trials() {
       return trials()
     },
-    get refusals() {
-      return refusals()
-    },
-    get hardRefusals() {
-      return hard()
-    },
-    get quota() {
-      return quota()
-    },
   }
+  return search
 }
 
 export const isActive = ({ candidate }: Trial): boolean => candidate.standing === 'active'
 export const fits = ({ misfits }: Trial): boolean => misfits.length === 0
 
-/** The allocator's reasons that a user can remove; the others follow from calls of the framework itself. */
-const HARD: ReadonlySet<string> = new Set([
-  'Gpus',
-  'Region',
-  'OfferConstraints',
-  'MinAllocatable',
-  'AgentCapability',
-  'Incapable',
-])
-
-export function hardRefusal({ hardRefusals }: Search, agent: string): Refused | null {
-  return hardRefusals.get(agent) ?? null
-}
-
-/** Agents on which the instance fits without any obstacle: the next offer can be used. */
-export function readyCandidates({ trials }: Search): readonly Candidate[] {
-  return trials.flatMap((trial) => (isActive(trial) && fits(trial) ? [trial.candidate] : []))
-}
+/** Whether the next offer of an agent can be used. */
+export const isReady = (trial: Trial): boolean => isActive(trial) && fits(trial)
 
 /** Total lack of an agent: 0 if the instance fits, and up to 1 for each misfit. */
 export function lackOf({ returned }: Trial): number {

@@ -1,4 +1,4 @@
-/** The failures of a framework that has tasks but no apps. */
+/** The failures of a plain framework's tasks or of a BCS process, which their schedulers do not count. */
 import { failureKind } from '#model/failureKind.ts'
 import type { Findings } from '#model/questions.ts'
 import { TASK_STATES } from '#model/taskState.ts'
@@ -12,11 +12,15 @@ const FAILED: ReadonlySet<EndCause> = new Set(['failed', 'memory', 'health', 'lo
 /** Without one of these states no task has failed, and the history need not be read. */
 const BAD_STATE = /^TASK_(?:FAILED|ERROR|LOST|DROPPED|GONE|UNKNOWN|KILLED)/
 
-export function taskFailuresAt(moment: TraceMoment, framework: string): Pick<Findings, 'failures' | 'facts'> | null {
+export function taskFailuresAt(
+  moment: TraceMoment,
+  framework: string,
+  process?: string,
+): Pick<Findings, 'failures' | 'facts'> | null {
   const { trace, ordinal } = moment
   if (!TASK_STATES.some((state) => BAD_STATE.test(state) && trace.numberOf(state) >= 0)) return null
   const tasks = historyOf(moment)
-    .workloads.filter((workload) => workload.framework === framework)
+    .workloads.filter((workload) => workload.framework === framework && workload.id === (process ?? workload.id))
     .flatMap((workload) => tasksUntil(workload, ordinal))
   const failed = tasks.flatMap((task): readonly { task: Task; step: EndStep }[] => {
     const step = stepAt(task.steps, ordinal)

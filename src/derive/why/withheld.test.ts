@@ -26,13 +26,13 @@ describe('the cause of a wait', () => {
       actions: [web(UNIQUE), { atMs: 20_000, do: 'crashAgent', agent: 'agent-1' }],
       atMs: 150_000,
       why: 'UnfulfilledConstraint',
-      text: 'It would fit on agent-1, which the master cannot reach.',
+      text: 'An instance would fit on agent-1, which the master cannot reach.',
     },
     {
       count: 2,
       actions: [web(UNIQUE), { atMs: 20_000, do: 'drainAgent', agent: 'agent-1' }],
       why: 'AgentsUnavailable',
-      text: 'agent-2 has room, but does not satisfy its constraint',
+      text: 'agent-2 has room, but is ruled out by the constraint',
     },
     {
       actions: [{ atMs: 0, do: 'cutOneWay', from: 'master', to: framework }, web()],
@@ -44,7 +44,7 @@ describe('the cause of a wait', () => {
       why: 'MasterUnreachable',
       text: 'The messages of Marathon do not reach the master.',
     },
-    { actions: [web({}, 1000)], atMs: 5000, why: 'Filtered', text: 'until Marathon asks for offers again, at 11.2' },
+    { actions: [web({}, 1000)], atMs: 5000, why: 'Filtered', text: 'until Marathon asks for offers, at 11.2' },
     { actions: [web({}, 2000)], atMs: 5000, why: 'OffersSuppressed', text: 'asks for them again only at 6.2' },
     {
       actions: [web({ cpus: 3 }), update(20_000, { mem: 64 })],

@@ -181,6 +181,16 @@ export interface AppPoint {
   readonly tokens: number
   /** Ids of running deployments that change the app. */
   readonly deployments: readonly string[]
+  /** Marathon: time since which all wanted instances serve, and the deployment waits only for others to stop. */
+  readonly stopSinceMs?: number
+  /** BCS: the restart policy, as the document has it. */
+  readonly restartPolicy?: { readonly policy: string; readonly maxtimes: number }
+  /** BCS: set if the launch found no fitting offer in time, and is not tried again. */
+  readonly gaveUp?: true
+  /** BCS: the agents whose offers failed a constraint at the last attempt, with that constraint. */
+  readonly excluded?: Readonly<Record<string, string>>
+  /** BCS: the agents that it did not use at the last attempt, because they were lost a short while ago. */
+  readonly avoided?: readonly string[]
   /** Normalised document of the app; present only if it changed. */
   readonly app?: unknown
   /**
@@ -213,12 +223,24 @@ export interface AppFailures {
   readonly atMs: number
   /** Time for which the task had been running; 0 if it never ran. */
   readonly ranMs: number
+  /** Set if the task was killed for its health checks after it had passed them. */
+  readonly wasHealthy?: true
   /** Set if a real Marathon reported the failure, and it did not happen in the run. */
   readonly reported?: true
 }
 
 export const MAX_TASKS_SHOWN = 100
 export const MAX_OFFERS_SHOWN = 200
+
+/**
+ * Why a scheduler does not replace an instance, or does not launch it on just any agent.
+ *
+ * - `reservation`: it waits for an offer of the resources that are reserved for it
+ * - `volume`, `forever`: it is unreachable, and has a volume or an `unreachableStrategy` that is disabled
+ * - `strategy`, `expunge`: it is unreachable, and `inactiveAfterSeconds` or `expungeAfterSeconds` end at `holdUntilMs`
+ * - `policy`, `maxtimes`: BCS' restart policy does not cover this end, or is used up
+ */
+export type Hold = 'reservation' | 'volume' | 'forever' | 'strategy' | 'expunge' | 'policy' | 'maxtimes'
 
 /** An instance as the scheduler sees it. */
 export interface AppTask {
@@ -239,4 +261,6 @@ export interface AppTask {
   readonly leaves?: true
   /** Check that a running task has not passed yet. */
   readonly lacks?: 'health' | 'readiness'
+  readonly hold?: Hold
+  readonly holdUntilMs?: number
 }

@@ -5,9 +5,9 @@ import type { Api } from '../kernel/definition.ts'
 
 type Writer = Pick<Api<object>, 'point' | 'recordsSeries' | 'focus'>
 
-/** A run with a focus is a trial of a fix, whose history nobody reads. */
+/** Nobody reads the history of a run that tries a fix: its focus has a number of instances to exceed. */
 export function recordsCauses({ recordsSeries, focus }: Writer): boolean {
-  return recordsSeries && focus === null
+  return recordsSeries && (focus === null || focus.serving < 0)
 }
 
 export function noteCause(api: Writer, point: CausePoint): void {

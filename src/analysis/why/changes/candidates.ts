@@ -59,7 +59,7 @@ export function candidates(of: Case): readonly Change[] {
   const why = of.explanation.why ?? ''
   if (why === 'NotDeployed') return of.explanation.facts['how'] === 'refused' ? accepted(of) : submitAgain(of)
   const special = [...(SCHEDULER_CHANGES[why] ?? []), ...(CLUSTER_CHANGES[why] ?? [])].flatMap((changes) => changes(of))
-  const isWaitingForOffer = of.pendingWorkload.unmatched > 0
+  const isWaitingForOffer = of.pending.unmatched > 0
   const candidate =
     isWaitingForOffer && !NO_ROOM_NEEDED.has(why)
       ? [

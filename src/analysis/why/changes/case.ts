@@ -29,7 +29,7 @@ export interface Case {
   readonly document: ScenarioDocument
   readonly moment: TraceMoment
   readonly explanation: Explanation
-  readonly pendingWorkload: PendingWorkload
+  readonly pending: PendingWorkload
   /** Place in the document that defines the waiting app or tasks, or null. */
   readonly source: AppSource | null
 }
@@ -97,8 +97,8 @@ export function together(changes: readonly Change[]): Change {
 }
 
 /** Index of the waiting framework in the document, and its keys. */
-export function frameworkIn({ document, pendingWorkload }: Case) {
-  const index = document.frameworks.findIndex(({ id }) => id === pendingWorkload.framework)
+export function frameworkIn({ document, pending }: Case) {
+  const index = document.frameworks.findIndex(({ id }) => id === pending.framework)
   const said = (document.frameworks[index] ?? {}) as Readonly<Record<string, unknown>>
   return { index, said, flags: (said['flags'] ?? {}) as Readonly<Record<string, unknown>> }
 }

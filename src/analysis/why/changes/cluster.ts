@@ -17,14 +17,14 @@ const LONG_RUN = 150_000
  * question, so that they run after it; so do the instances of a long run, which is then continued from that moment.
  */
 export function anotherAgent(of: Case): readonly Change[] {
-  const { document, moment, pendingWorkload } = of
-  const { demand, unmatched, kind, wanted, serving } = pendingWorkload
+  const { document, moment, pending } = of
+  const { demand, unmatched, kind, wanted, serving } = pending
   if (!demand || unmatched === 0) return []
   // An instance of an older version may wait in addition to the new one.
   const missing = Math.ceil(Math.min(unmatched, Math.max(1, wanted - serving)) / demand.together)
   const sites = new Map(agentsOf(moment).map((spec) => [spec.id, siteOf(spec)]))
   const { agent, does, facts } = agentFor(
-    { demand, missing, placed: sitesOf(pendingWorkload, sites), roles: pendingWorkload.roles },
+    { demand, missing, placed: sitesOf(pending, sites), roles: pending.roles },
     moment.scenario,
     document,
   )
@@ -58,10 +58,10 @@ function quantitiesText(amounts: Amounts): string {
 
 /** Raises the limit to the demand of all waiting instances, also where another cause comes first. */
 export function raiseLimit(of: Case): readonly Change[] {
-  const { moment, pendingWorkload, document, explanation } = of
-  const role = String((explanation.why === 'QuotaLimit' ? explanation.facts['role'] : pendingWorkload.roles[0]) ?? '')
+  const { moment, pending, document, explanation } = of
+  const role = String((explanation.why === 'QuotaLimit' ? explanation.facts['role'] : pending.roles[0]) ?? '')
   const quota = quotasAt(moment).get(role)
-  const { demand, unmatched } = pendingWorkload
+  const { demand, unmatched } = pending
   if (!quota || !demand) return []
   const raised = Object.fromEntries(
     Object.entries(quota.limits).flatMap(([name, limit]) => {
@@ -85,8 +85,8 @@ export function raiseLimit(of: Case): readonly Change[] {
 
 /** Lowers the guarantee of another role, but not below its use. */
 export function lowerGuarantee(of: Case): readonly Change[] {
-  const { moment, pendingWorkload, document, explanation } = of
-  const { demand, unmatched } = pendingWorkload
+  const { moment, pending, document, explanation } = of
+  const { demand, unmatched } = pending
   const quotas = quotasAt(moment)
   const others = String(explanation.facts['others'] ?? '').split(', ')
   return others.flatMap((role): readonly Change[] => {
@@ -108,15 +108,15 @@ export function lowerGuarantee(of: Case): readonly Change[] {
 }
 
 /** Extends the offer timeout, so that the scheduler has time to answer. */
-export function longerOffers({ document, moment, pendingWorkload, explanation }: Case): readonly Change[] {
+export function longerOffers({ document, moment, pending, explanation }: Case): readonly Change[] {
   if (explanation.facts['how'] !== 'expires') return []
-  const ms = 10 * callbackMsOf(moment, pendingWorkload.framework)
+  const ms = 10 * callbackMsOf(moment, pending.framework)
   return [change([setting(document, ['master', 'offerTimeoutMs'], ms)], 'longerOffers', { ms })]
 }
 
 /** Speeds up the scheduler, because one that processes every message late never catches up. */
-export function fasterScheduler({ document, pendingWorkload, explanation }: Case): readonly Change[] {
-  const { framework } = pendingWorkload
+export function fasterScheduler({ document, pending, explanation }: Case): readonly Change[] {
+  const { framework } = pending
   if (!/^(?:expires|slow)$/.test(String(explanation.facts['how'] ?? ''))) return []
   const index = document.frameworks.findIndex(({ id }) => id === framework)
   return [change([setting(document, ['frameworks', index, 'callbackMs'], 0)], 'fasterScheduler', { framework }, 1.2)]
@@ -146,9 +146,9 @@ export function expiringOffers(of: Case): readonly Change[] {
 
 /** Tears down the frameworks that hold offers; adds an agent if that is not enough. */
 export function stopHolders(of: Case): readonly Change[] {
-  const { explanation, pendingWorkload } = of
+  const { explanation, pending } = of
   const held = explanation.agents.flatMap(({ heldBy = '' }) => heldBy.split(', '))
-  const holders = [...new Set(held)].filter((id) => id !== '' && id !== pendingWorkload.framework)
+  const holders = [...new Set(held)].filter((id) => id !== '' && id !== pending.framework)
   if (holders.length === 0) return []
   const stops = holders.map((framework) => acting(of, { do: 'teardown', framework }))
   const stop = change(stops, 'stopHolders', { framework: holders.join(', ') }, 2)

@@ -1,4 +1,6 @@
 /** Proposes changes of an instance's demand: fewer resources, other ports, other constraints. */
+import { agentsOf, siteOf } from '#derive/why/candidates.ts'
+import { attributeText, fieldAttribute } from '#model/marathon/constraints.ts'
 import { listAt } from '#model/import/dump/values.ts'
 import type { DiskNeed } from '#model/marathon/disks.ts'
 import type { Misfit } from '#model/questions.ts'
@@ -41,7 +43,7 @@ function smallerVolume({ document }: Case, source: AppSource, missingMb: number)
 /** Lowers the demand to the free resources of an agent; null if these are too few for the program. */
 function less(of: Case, source: AppSource, resources: string): Change | null {
   const free = quantities(resourcesOf(resources).filter(({ source }) => source === undefined))
-  const { demand } = of.pendingWorkload
+  const { demand } = of.pending
   if (!demand || demand.disks.length > 0) return null
   const short = SCALARS.filter((name) => demand.scalars[name] > (free.get(name) ?? 0))
   const there = (name: ScalarName): number => free.get(name) ?? 0
@@ -69,11 +71,11 @@ export function lowered(of: Case): readonly Change[] {
 }
 
 /** Moves volumes from path and mount disks to the root disk, without the keys that only those disks have. */
-function onRootDisk({ document, pendingWorkload }: Case, source: AppSource): readonly Change[] {
+function onRootDisk({ document, pending }: Case, source: AppSource): readonly Change[] {
   const operations = volumesOf(source).flatMap(({ path, type, size }) =>
     type === 'path' || type === 'mount' ? [setting(document, path, { type: 'root', size })] : [],
   )
-  return operations.length === 0 ? [] : [change(operations, 'rootVolume', { app: pendingWorkload.point?.id ?? '' })]
+  return operations.length === 0 ? [] : [change(operations, 'rootVolume', { app: pending.point?.id ?? '' })]
 }
 
 interface PortDocument {
@@ -123,6 +125,32 @@ function dropConstraints(source: AppSource): readonly Change[] {
   })
 }
 
+const MAX_CORRECTIONS = 2
+
+/** Gives a constraint that no agent satisfies the value of an agent with room. */
+function correctConstraints({ document, moment, explanation }: Case, source: AppSource): readonly Change[] {
+  const { field, needed = '' } = explanation.facts
+  const k = constraintsOf(source).findIndex((one) => one[0] === field && needed.includes(one.join(':')))
+  const [, operator] = constraintsOf(source)[k] ?? []
+  if (field === undefined || operator === undefined) return []
+  const roomy = new Set(explanation.agents.flatMap(({ agent, misfits }) => (misfits.length === 1 ? agent : [])))
+  const values = agentsOf(moment).flatMap((spec) => {
+    const value = roomy.has(spec.id) && fieldAttribute(field, { ...siteOf(spec), hostname: spec.hostname ?? spec.id })
+    return value ? attributeText(value) : []
+  })
+  const path = [...source.pathOf('constraints'), k, source.podPath ? 'value' : 2]
+  return [...new Set(values)]
+    .slice(0, MAX_CORRECTIONS)
+    .map((value) =>
+      change(
+        [setting(document, path, value)],
+        'correctConstraint',
+        { constraint: `${field} ${operator} ${value}` },
+        0.1,
+      ),
+    )
+}
+
 function otherPorts(of: Case, source: AppSource): readonly Change[] {
   return [...freeHostPorts(of, source), ...drop(source, 'requirePorts', 'anyPort'), ...withoutPorts(of, source)]
 }
@@ -140,9 +168,9 @@ function otherRoles(of: Case, source: AppSource): readonly Change[] {
   return [...drop(source, 'acceptedResourceRoles', 'anyRole'), ...taken]
 }
 
-function onGpuAgents({ document, pendingWorkload }: Case, source: AppSource): readonly Change[] {
+function onGpuAgents({ document, pending }: Case, source: AppSource): readonly Change[] {
   const path = [...source.pathOf('labels'), 'GPU_SCHEDULING_BEHAVIOR']
-  const facts = { app: pendingWorkload.point?.id ?? '' }
+  const facts = { app: pending.point?.id ?? '' }
   return [change([setting(document, path, 'unrestricted')], 'gpuAgentsForApp', facts)]
 }
 
@@ -160,22 +188,22 @@ function otherRegion({ document }: Case, source: AppSource, region: string): rea
  * Stops old instances before new ones start, so that no additional room is needed. Source:
  * docs/reference/marathon.md#rolling-upgrade.
  */
-function oldOnesFirst({ document, pendingWorkload }: Case, source: AppSource): readonly Change[] {
-  if (pendingWorkload.running === 0) return []
+function oldOnesFirst({ document, pending }: Case, source: AppSource): readonly Change[] {
+  if (pending.running === 0) return []
   const value = { minimumHealthCapacity: 0, maximumOverCapacity: 0 }
   return [change([setting(document, source.pathOf('upgradeStrategy'), value)], 'oldFirst', {})]
 }
 
 /** Changes of an app that waits for an offer. */
 export function otherDemands(of: Case): readonly Change[] {
-  const { source, pendingWorkload, explanation } = of
-  if (!source || pendingWorkload.kind !== 'marathon') return []
+  const { source, pending, explanation } = of
+  if (!source || pending.kind !== 'marathon') return []
   const reasons = new Set(explanation.agents.flatMap(({ misfits }) => misfits.map(({ reason }) => reason)))
   return [
     ...(reasons.has('InsufficientDisk') ? onRootDisk(of, source) : []),
     ...(reasons.has('InsufficientPorts') ? otherPorts(of, source) : []),
-    ...(reasons.has('UnfulfilledConstraint') ? dropConstraints(source) : []),
-    ...(reasons.has('UnfulfilledRole') ? otherRoles(of, source) : []),
+    ...(reasons.has('UnfulfilledConstraint') ? [...correctConstraints(of, source), ...dropConstraints(source)] : []),
+    ...(reasons.has('UnfulfilledRole') || explanation.facts.unaccepted ? otherRoles(of, source) : []),
     ...(reasons.has('DeclinedScarceResources') ? onGpuAgents(of, source) : []),
     ...(reasons.has('Region') ? otherRegion(of, source, String(explanation.facts['region'] ?? '')) : []),
     ...oldOnesFirst(of, source),
@@ -206,9 +234,9 @@ const isScalar = ({ reason, disk }: Misfit): boolean => shortResource(reason) !=
 
 /** Removes all obstacles on the agent that fits best, if it has several and the app can avoid each. */
 export function allObstacles(of: Case): readonly Change[] {
-  const { source, pendingWorkload, explanation } = of
+  const { source, pending, explanation } = of
   const { closest } = explanation
-  if (!source || !closest || pendingWorkload.kind !== 'marathon') return []
+  if (!source || !closest || pending.kind !== 'marathon') return []
   // A new region rewrites the list of constraints, and so comes before their removal.
   const others = closest.misfits.filter((misfit) => !isScalar(misfit))
   const ordered = others.toSorted((a, b) => Number(b.reason === 'Region') - Number(a.reason === 'Region'))

@@ -45,7 +45,7 @@ function shortMarathonTimeouts(of: Case, { flags }: MarathonSpec, withinMs: numb
  * least to the usual one. For a pull of 200 s, the agents' 1 minute becomes 7, and Marathon's 5 minutes stay.
  */
 export function longerTimeouts(of: Case): readonly Change[] {
-  const { point: app, framework } = of.pendingWorkload
+  const { point: app, framework } = of.pending
   const marathon = of.moment.scenario.frameworks.find(({ id }) => id === framework)
   if (!app || marathon?.kind !== 'marathon') return []
   const slowestMs = slowestContainerMs(of.moment, app)
@@ -62,13 +62,14 @@ export function longerTimeouts(of: Case): readonly Change[] {
       operations: settings(of.document, paths, ms),
       size: 1,
     }))
-  const endsFailures = app.failures?.kind === 'register' || app.failures?.kind === 'overdue'
+  const endsFailures =
+    app.failures?.kind === 'register' || app.failures?.kind === 'overdue' || of.explanation.facts.how === 'aborts'
   return parts.length === 0 ? [] : [{ ...together(parts), size: 1, endsFailures }]
 }
 
 /** Ends a `failLaunches` of all agents; repairs or avoids a single faulty agent. A fault of one app is the app's own. */
 export function repairLaunches(of: Case): readonly Change[] {
-  const { framework, point: app, kind } = of.pendingWorkload
+  const { framework, point: app, kind } = of.pending
   const faults = launchFaultsAt(of.moment.scenario.actions, of.moment.at).filter((fault) => fault.app === undefined)
   if (!app || faults.length === 0) return []
   // After many failures, Marathon would wait for minutes before it tries the repaired agent.

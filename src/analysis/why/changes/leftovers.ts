@@ -34,10 +34,10 @@ function unreserving(of: Case, leftovers: readonly Leftover[], afterMs: number):
 }
 
 export function releaseLeftovers(of: Case): readonly Change[] {
-  const { moment, pendingWorkload, explanation } = of
-  if (!pendingWorkload.demand || explanation.facts['leftOn'] === undefined) return []
-  const all = leftoversOf(searchOf(moment, pendingWorkload, pendingWorkload.demand))
-  const count = Math.min(pendingWorkload.unmatched, MAX_AGENTS)
+  const { moment, pending, explanation } = of
+  if (!pending.demand || explanation.facts['leftOn'] === undefined) return []
+  const all = leftoversOf(searchOf(moment, pending, pending.demand))
+  const count = Math.min(pending.unmatched, MAX_AGENTS)
   const idle = all.filter(({ frameworks }) => frameworks.length === 0).slice(0, count)
   if (idle.length > 0) {
     const role = [...new Set(idle.flatMap(({ reserved }) => reserved.map((entry) => entry.role)))].join(', ')

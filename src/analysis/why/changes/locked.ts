@@ -29,8 +29,8 @@ export function lockedOut({ actions = [] }: ScenarioDocument, moment: TraceMomen
 }
 
 /** Sends the newest refused change of the app again, with `force`. */
-export function forced({ document, moment, pendingWorkload }: Case): readonly Change[] {
-  const app = pendingWorkload.point?.id
+export function forced({ document, moment, pending }: Case): readonly Change[] {
+  const app = pending.point?.id
   const index = lockedOut(document, moment).findLast((k) => {
     const action = document.actions?.[k] ?? {}
     const { app: own = podOfAction(action) ?? '' } = action as { readonly app?: string | { readonly id?: string } }

@@ -25,7 +25,7 @@ interface Overuse extends Process {
   readonly hasLimit: boolean
 }
 
-function processesOf({ source, pendingWorkload: { demand } }: Case): readonly Process[] {
+function processesOf({ source, pending: { demand } }: Case): readonly Process[] {
   if (!source || !demand) return []
   if (source.podPath)
     return containersOf(source).map((container) => ({
@@ -48,7 +48,7 @@ function processesOf({ source, pendingWorkload: { demand } }: Case): readonly Pr
 
 /** A leak is left out, because no amount is enough for it. */
 function overusesOf(of: Case): readonly Overuse[] {
-  const behaviors = of.pendingWorkload.point ? behaviorsOf(of.moment, of.pendingWorkload.point) : []
+  const behaviors = of.pending.point ? behaviorsOf(of.moment, of.pending.point) : []
   return processesOf(of).flatMap((process, k) => {
     const usedMb = behaviors[k]?.memoryMb ?? 0
     const limit = process.limits['mem']
@@ -75,13 +75,13 @@ function raised({ document }: Case, overuses: readonly Overuse[], round: (mb: nu
 
 /** The case in which all instances wait for an offer with the higher requests. A higher limit needs no larger offer. */
 function needingMore(of: Case, overuses: readonly Overuse[]): Case {
-  const { demand, wanted } = of.pendingWorkload
+  const { demand, wanted } = of.pending
   const requests = overuses.filter(({ hasLimit }) => !hasLimit)
   const addedMb = requests.reduce((sum, { usedMb, requestedMb }) => sum + withMargin(usedMb) - requestedMb, 0)
   const larger = demand && { ...demand, scalars: { ...demand.scalars, mem: demand.scalars.mem + addedMb * 1000 } }
   return {
     ...of,
-    pendingWorkload: { ...of.pendingWorkload, demand: larger, unmatched: wanted, serving: 0, placed: [] },
+    pending: { ...of.pending, demand: larger, unmatched: wanted, serving: 0, placed: [] },
   }
 }
 

@@ -17,7 +17,7 @@ function submissionOf({ document, source }: Case): object | null {
 
 /** Repeats the newest submission to a running scheduler. */
 export function submitAgain(of: Case): readonly Change[] {
-  const { framework } = of.pendingWorkload
+  const { framework } = of.pending
   const submission = submissionOf(of)
   if (!submission) return []
   if (runningScheduler(of.moment, framework) !== null)
@@ -31,9 +31,9 @@ export function submitAgain(of: Case): readonly Change[] {
  * without its apps.
  */
 export function anew(of: Case): readonly Change[] {
-  const { moment, pendingWorkload, explanation } = of
+  const { moment, pending, explanation } = of
   if (explanation.why !== 'SchedulerGone' || explanation.facts['how'] !== 'removed') return []
-  const { framework, point } = pendingWorkload
+  const { framework, point } = pending
   const crash = runningScheduler(moment, framework) === null ? [] : [acting(of, { do: 'crashScheduler', framework })]
   const restart = acting(of, { do: 'restartScheduler', framework, forgets: true }, 1000)
   const facts = { framework }
@@ -45,7 +45,7 @@ export function anew(of: Case): readonly Change[] {
 
 /** Sets a role of its own for the framework, because volumes cannot be reserved for the unreserved role. */
 function ownRole(of: Case): readonly Change[] {
-  const { framework } = of.pendingWorkload
+  const { framework } = of.pending
   const role = 'apps'
   const operations = [setting(of.document, ['frameworks', frameworkIn(of).index, 'role'], role)]
   return [change(operations, 'joinRole', { framework, role })]

@@ -3,7 +3,7 @@ import { historyOf } from '#derive/history/history.ts'
 import { masterViewOf, runningScheduler, stateOf } from '#derive/why/moment.ts'
 import { maintenanceOf } from '#derive/why/maintenance.ts'
 import { agentsOf, hasLeft, candidatesOf } from '#derive/why/candidates.ts'
-import { acting, actionChange, type Case, type Change, change, setting } from './case.ts'
+import { acting, actionChange, type Case, type Change, change, setting, together } from './case.ts'
 
 /** Heals the cut links, with the names of the action that cut them. */
 function healings(of: Case): readonly Change[] {
@@ -24,7 +24,7 @@ function healings(of: Case): readonly Change[] {
  * registers again. Without a failover timeout, the old id ended with the old process.
  */
 function registerAgain(of: Case): readonly Change[] {
-  const { framework } = of.pendingWorkload
+  const { framework } = of.pending
   const spec = of.moment.scenario.frameworks.find(({ id }) => id === framework)
   const forgets = spec?.kind === 'batch' && spec.failoverTimeoutMs === 0 ? { forgets: true } : {}
   const cuts = healings(of).flatMap(({ operations }) => operations)
@@ -35,7 +35,7 @@ function registerAgain(of: Case): readonly Change[] {
 }
 
 export function restartApp(of: Case): Change {
-  const { framework, point } = of.pendingWorkload
+  const { framework, point } = of.pending
   const app = point?.id ?? ''
   return change([acting(of, { do: 'restartApp', framework, app, force: true })], 'restartApp', { app })
 }
@@ -44,7 +44,7 @@ export function restartApp(of: Case): Change {
 function relaunches(of: Case): readonly Change[] {
   const { facts } = of.explanation
   const { agent, how } = facts
-  const { kind } = of.pendingWorkload
+  const { kind } = of.pending
   if (typeof agent !== 'string' || (how !== 'unheard' && how !== 'launching')) return []
   const cuts = healings(of).flatMap(({ operations }) => operations)
   const isUp = stateOf(of.moment, agent).state !== ''
@@ -61,7 +61,7 @@ function relaunches(of: Case): readonly Change[] {
  * submitted.
  */
 function maintenanceEnds(of: Case, agent: string): readonly Change[] {
-  const { framework, point } = of.pendingWorkload
+  const { framework, point } = of.pending
   const { window, isDown } = maintenanceOf(of.moment, agent)
   if (isDown && window === null) return [actionChange(of, 'restartAgent', { do: 'restartAgent', agent })]
   const ends = acting(of, { do: isDown ? 'stopMaintenance' : 'cancelMaintenance', agent })
@@ -74,10 +74,10 @@ function maintenanceEnds(of: Case, agent: string): readonly Change[] {
 
 /** Repairs agents that are not offered, or that have instances but are unreachable. */
 function agentRepairs(of: Case): readonly Change[] {
-  const { moment, pendingWorkload, document } = of
-  const used = new Set(pendingWorkload.placed.map(({ agent }) => agent))
-  return candidatesOf(moment, pendingWorkload.framework).flatMap(({ agent, standing }): readonly Change[] => {
-    if (pendingWorkload.unmatched === 0 && !used.has(agent)) return []
+  const { moment, pending, document } = of
+  const used = new Set(pending.placed.map(({ agent }) => agent))
+  return candidatesOf(moment, pending.framework).flatMap(({ agent, standing }): readonly Change[] => {
+    if (pending.unmatched === 0 && !used.has(agent)) return []
     if (standing === 'deactivated' || standing === 'draining')
       return [actionChange(of, 'reactivateAgent', { do: 'reactivateAgent', agent })]
     if (standing === 'maintenance' || standing === 'down') return maintenanceEnds(of, agent)
@@ -91,8 +91,8 @@ function agentRepairs(of: Case): readonly Change[] {
 
 /** Restarts agents that were shut down; those marked gone cannot return. */
 function comebacks(of: Case): readonly Change[] {
-  const { moment, pendingWorkload } = of
-  if (pendingWorkload.unmatched === 0) return []
+  const { moment, pending } = of
+  if (pending.unmatched === 0) return []
   return agentsOf(moment).flatMap(({ id }) => {
     const isGone = /[gG]one$/.test(masterViewOf(moment, 'agent', id).state ?? '')
     const comesBack = hasLeft(moment, id) && !isGone
@@ -102,20 +102,24 @@ function comebacks(of: Case): readonly Change[] {
 
 /** All repairs, which are tried before other changes. */
 export function repairs(of: Case): readonly Change[] {
-  const { moment, pendingWorkload, explanation } = of
-  const { framework } = pendingWorkload
+  const { moment, pending, explanation } = of
+  const { framework } = pending
   // Marathon refuses to register anew while it has instances in its store. Source: MesosSchedulerDriverFactory.scala.
-  const isRefused = pendingWorkload.kind === 'marathon' && explanation.facts['how'] === 'removed'
+  const isRefused = pending.kind === 'marathon' && explanation.facts['how'] === 'removed'
   const scheduler = runningScheduler(moment, framework) === null && !isRefused && explanation.why !== 'MasterGone'
   // The lost message may be the answer: the scheduler then considers the task launched.
   const isUnanswered = explanation.facts['how'] === 'unanswered'
-  return [
+  const restarts = [
     ...(scheduler ? [actionChange(of, 'restartScheduler', { do: 'restartScheduler', framework })] : []),
     ...(explanation.why === 'MasterGone' ? [actionChange(of, 'restartMaster', { do: 'restartMaster' })] : []),
-    ...healings(of),
+  ]
+  const others = [...healings(of), ...agentRepairs(of)]
+  return [
+    ...restarts,
+    // With overlapping faults, the restart only uncovers the next one; without it, no repair removes the cause.
+    ...others.map((other) => (restarts[0] ? together([restarts[0], other]) : other)),
     ...(explanation.why === 'MasterUnreachable' || isUnanswered ? registerAgain(of) : []),
     ...relaunches(of),
-    ...agentRepairs(of),
     ...comebacks(of),
   ]
 }

@@ -13,8 +13,8 @@ function flagSetting(of: Case, flag: string, value: unknown) {
 
 /** Shortens the declines: a plain framework has a key for this, Marathon a flag. */
 function shorterDecline(of: Case): readonly Change[] {
-  const { pendingWorkload, moment } = of
-  const spec = moment.scenario.frameworks.find(({ id }) => id === pendingWorkload.framework)
+  const { pending, moment } = of
+  const spec = moment.scenario.frameworks.find(({ id }) => id === pending.framework)
   const now = spec?.kind === 'marathon' ? spec.flags.declineOfferDurationMs : spec?.kind === 'batch' ? spec.refuseMs : 0
   const shorter = spec?.kind === 'batch' ? SHORT_FILTER_MS / 5 : SHORT_FILTER_MS
   if (now <= shorter) return []
@@ -22,47 +22,47 @@ function shorterDecline(of: Case): readonly Change[] {
     spec?.kind === 'batch'
       ? setting(of.document, ['frameworks', frameworkIn(of).index, 'refuseMs'], shorter)
       : flagSetting(of, 'declineOfferDurationMs', shorter)
-  const facts = { framework: pendingWorkload.framework, ms: shorter }
+  const facts = { framework: pending.framework, ms: shorter }
   return [change([operation], 'shorterDecline', facts, (now - shorter) / now)]
 }
 
 /** Adds a revive. Marathon revives by itself when a new app is submitted. */
 function revive(of: Case): readonly Change[] {
-  const { framework, kind } = of.pendingWorkload
+  const { framework, kind } = of.pending
   return [
     kind === 'marathon' ? { ...restartApp(of), size: 2 } : actionChange(of, 'revive', { do: 'revive', framework }),
   ]
 }
 
 function moreTokens(of: Case): readonly Change[] {
-  const { pendingWorkload, moment } = of
-  const spec = moment.scenario.frameworks.find(({ id }) => id === pendingWorkload.framework)
+  const { pending, moment } = of
+  const spec = moment.scenario.frameworks.find(({ id }) => id === pending.framework)
   if (spec?.kind !== 'marathon') return []
   const now = spec.flags.launchTokens
-  const missing = Math.max(1, pendingWorkload.wanted - pendingWorkload.running)
-  const facts = { framework: pendingWorkload.framework, count: now + missing }
+  const missing = Math.max(1, pending.wanted - pending.running)
+  const facts = { framework: pending.framework, count: now + missing }
   return [change([flagSetting(of, 'launchTokens', now + missing)], 'moreTokens', facts, missing / Math.max(1, now))]
 }
 
 function noBackoff(of: Case): readonly Change[] {
-  const { source, pendingWorkload } = of
+  const { source, pending } = of
   if (!source) return []
-  const app = pendingWorkload.point?.id ?? ''
+  const app = pending.point?.id ?? ''
   return [
-    change([acting(of, { do: 'resetDelay', framework: pendingWorkload.framework, app })], 'resetDelay', { app }),
+    change([acting(of, { do: 'resetDelay', framework: pending.framework, app })], 'resetDelay', { app }),
     change([setting(of.document, source.pathOf('backoffSeconds'), 0)], 'noBackoff', { app }),
   ]
 }
 
 /** Moves the framework to the role for which the agents are reserved. */
 function joinRole(of: Case): readonly Change[] {
-  const { explanation, pendingWorkload, document } = of
+  const { explanation, pending, document } = of
   const { index, said } = frameworkIn(of)
   const others = String(explanation.facts['others'] ?? '').split(', ')
   return others.map((role) => {
     const path = ['frameworks', index, ...('roles' in said ? ['roles'] : ['role'])]
     const value = 'roles' in said ? [role] : role
-    return change([setting(document, path, value)], 'joinRole', { framework: pendingWorkload.framework, role })
+    return change([setting(document, path, value)], 'joinRole', { framework: pending.framework, role })
   })
 }
 
@@ -70,11 +70,11 @@ function withCapability(of: Case, capability: string, does: Change['does']): rea
   const { index, said } = frameworkIn(of)
   const own = (said['capabilities'] ?? []) as readonly string[]
   const operation = setting(of.document, ['frameworks', index, 'capabilities'], [...own, capability])
-  return [change([operation], does, { framework: of.pendingWorkload.framework })]
+  return [change([operation], does, { framework: of.pending.framework })]
 }
 
 export function gpuSupport(of: Case): readonly Change[] {
-  const { framework, kind } = of.pendingWorkload
+  const { framework, kind } = of.pending
   const { flags } = frameworkIn(of)
   const said = flags['enableFeatures'] ?? []
   const own = typeof said === 'string' ? said.split(',').filter((name) => name !== '') : (said as readonly string[])
@@ -97,7 +97,7 @@ export function gpuSupport(of: Case): readonly Change[] {
 }
 
 function gpuAgents(of: Case): readonly Change[] {
-  const { framework } = of.pendingWorkload
+  const { framework } = of.pending
   return [change([flagSetting(of, 'gpuSchedulingBehavior', 'unrestricted')], 'gpuAgents', { framework })]
 }
 
@@ -105,28 +105,26 @@ function dropOfferConstraints(of: Case): readonly Change[] {
   const { index, said } = frameworkIn(of)
   if (!('offerConstraints' in said)) return []
   const remove = removal(['frameworks', index, 'offerConstraints'])
-  return [change([remove], 'dropOfferConstraints', { framework: of.pendingWorkload.framework })]
+  return [change([remove], 'dropOfferConstraints', { framework: of.pending.framework })]
 }
 
 function smallerOffers(of: Case): readonly Change[] {
   const { index, said } = frameworkIn(of)
   const remove = removal(['frameworks', index, 'offerFilters'])
   const own =
-    'offerFilters' in said
-      ? [change([remove], 'smallerOffers', { framework: of.pendingWorkload.framework, how: 'own' })]
-      : []
+    'offerFilters' in said ? [change([remove], 'smallerOffers', { framework: of.pending.framework, how: 'own' })] : []
   const least = setting(of.document, ['master', 'minAllocatableResources'], ['cpus:0.01', 'mem:32'])
   return [...own, change([least], 'smallerOffers', {})]
 }
 
 function neverSuppress(of: Case): readonly Change[] {
-  const { framework, kind } = of.pendingWorkload
+  const { framework, kind } = of.pending
   if (kind !== 'marathon') return []
   return [change([flagSetting(of, 'disableSuppressOffers', true)], 'neverSuppress', { framework })]
 }
 
 function ignoreMaintenance(of: Case): readonly Change[] {
-  const { framework } = of.pendingWorkload
+  const { framework } = of.pending
   if (of.explanation.facts['standing'] !== 'maintenance') return []
   // Another agent is preferable, because this one may be shut down at any time.
   return [change([flagSetting(of, 'maintenanceMode', false)], 'ignoreMaintenance', { framework }, 1.6)]
@@ -134,7 +132,7 @@ function ignoreMaintenance(of: Case): readonly Change[] {
 
 /** Cancels an upgrade, so that the old version continues while the new one does not work. */
 export function cancelUpgrade(of: Case): readonly Change[] {
-  const { framework, point, old } = of.pendingWorkload
+  const { framework, point, old } = of.pending
   if (!point || old === 0 || point.deployments.length === 0) return []
   return [
     change([acting(of, { do: 'cancelDeployment', framework, app: point.id })], 'cancelUpgrade', { app: point.id }),
@@ -157,12 +155,12 @@ function checksOf(source: AppSource) {
   )
 }
 
-export function otherChecks({ document, moment, source, pendingWorkload }: Case): readonly Change[] {
+export function otherChecks({ document, moment, source, pending }: Case): readonly Change[] {
   const checks = source ? checksOf(source) : []
   if (!source || checks.length === 0) return []
   const paths = source.podPath ? checks.map(({ path }) => path) : [source.pathOf('healthChecks')]
-  const app = pendingWorkload.point?.id ?? ''
-  const startupMs = pendingWorkload.point ? (behaviorOf(moment, pendingWorkload.point).startupMs ?? 0) : 0
+  const app = pending.point?.id ?? ''
+  const startupMs = pending.point ? (behaviorOf(moment, pending.point).startupMs ?? 0) : 0
   // Half as much again as the start takes, in whole minutes.
   const seconds = Math.max(LONG_GRACE_S, Math.ceil((1.5 * startupMs) / 60_000) * 60)
   const patient = checks.flatMap(({ gracePeriodSeconds = LONG_GRACE_S, path }) =>
@@ -174,15 +172,15 @@ export function otherChecks({ document, moment, source, pendingWorkload }: Case)
   ]
 }
 
-export function withoutReadiness({ source, pendingWorkload }: Case): readonly Change[] {
+export function withoutReadiness({ source, pending }: Case): readonly Change[] {
   if (!source || !('readinessChecks' in source.values)) return []
   const remove = removal(source.pathOf('readinessChecks'))
-  const facts = { app: pendingWorkload.point?.id ?? '' }
+  const facts = { app: pending.point?.id ?? '' }
   return [{ ...change([remove], 'dropReadiness', facts, 2), isLastResort: true }]
 }
 
 function shorterShutdown({ document, source, explanation }: Case): readonly Change[] {
-  if (!source || explanation.facts['how'] !== 'slow') return []
+  if (!source || !/^(?:slow|stuck)$/.test(explanation.facts.how ?? '')) return []
   const paths = source.podPath
     ? containersOf(source).map(({ path }) => [...path, 'lifecycle', 'killGracePeriodSeconds'])
     : [source.pathOf('taskKillGracePeriodSeconds')]
@@ -191,11 +189,11 @@ function shorterShutdown({ document, source, explanation }: Case): readonly Chan
 }
 
 /** Replaces lost instances at once. Not possible with a volume, which binds the instance to its agent. */
-function replaceAtOnce({ document, source, explanation, pendingWorkload }: Case): readonly Change[] {
-  if (!source || !/^(?:strategy|forever)$/.test(String(explanation.facts['how'] ?? ''))) return []
+function replaceAtOnce({ document, source, explanation, pending }: Case): readonly Change[] {
+  if (!source || !/^(?:strategy|overdue|expunge|forever)$/.test(String(explanation.facts['how'] ?? ''))) return []
   const value = { inactiveAfterSeconds: 0, expungeAfterSeconds: 0 }
   const operation = setting(document, source.pathOf('unreachableStrategy'), value)
-  return [change([operation], 'replaceAtOnce', { app: pendingWorkload.point?.id ?? '' })]
+  return [change([operation], 'replaceAtOnce', { app: pending.point?.id ?? '' })]
 }
 
 /** Changes by cause. */
@@ -207,7 +205,7 @@ export const SCHEDULER_CHANGES: Readonly<Record<string, readonly ((of: Case) => 
   AgentsUnavailable: [ignoreMaintenance],
   OtherRole: [joinRole],
   Gpus: [gpuSupport],
-  Region: [(of) => (of.pendingWorkload.kind === 'batch' ? withCapability(of, 'REGION_AWARE', 'regionSupport') : [])],
+  Region: [(of) => (of.pending.kind === 'batch' ? withCapability(of, 'REGION_AWARE', 'regionSupport') : [])],
   OfferConstraints: [dropOfferConstraints],
   MinAllocatable: [smallerOffers],
   DeclinedScarceResources: [gpuAgents],

@@ -19,28 +19,24 @@ function actionOf(of: Case, operation: PatchOperation): Fields | null {
 }
 
 /** A forced replacement of the pod by its changed document; null if the operations change anything else. */
-function replacementOf(
-  { document, moment, pendingWorkload }: Case,
-  podPath: Path,
-  operations: readonly PatchOperation[],
-) {
+function replacementOf({ document, moment, pending }: Case, podPath: Path, operations: readonly PatchOperation[]) {
   const isOwn = operations.every(({ path }) => path.startsWith(`${pointer(...podPath)}/`))
   const patched = isOwn ? applyPatch(document, operations) : null
   if (!patched?.ok) return null
   const pod = valueAt(patched.value, podPath.map(String)) as Fields
-  const body = { ...pod, scaling: { kind: 'fixed', instances: pendingWorkload.wanted } }
+  const body = { ...pod, scaling: { kind: 'fixed', instances: pending.wanted } }
   return {
     atMs: Math.ceil(moment.at),
-    framework: pendingWorkload.framework,
-    ...podRequest(body, pendingWorkload.point?.id, true),
+    framework: pending.framework,
+    ...podRequest(body, pending.point?.id, true),
   }
 }
 
 /** A forced update with the effect of operations on the app's document; null if they change anything else. */
 function updateOf(of: Case, operations: readonly PatchOperation[]): Fields | null {
-  const { document, moment, pendingWorkload, source } = of
-  const id = pendingWorkload.point?.id
-  if (!source || id === undefined || pendingWorkload.kind !== 'marathon') return null
+  const { document, moment, pending, source } = of
+  const id = pending.point?.id
+  if (!source || id === undefined || pending.kind !== 'marathon') return null
   if (source.podPath) return replacementOf(of, source.podPath, operations)
   const patched = applyPatch(document, operations)
   const after = patched.ok ? sourceOfApp(patched.value as ScenarioDocument, id, moment.at)?.values : undefined
@@ -48,11 +44,11 @@ function updateOf(of: Case, operations: readonly PatchOperation[]): Fields | nul
   const isOwn = ({ path }: PatchOperation): boolean =>
     keys.some((key) => `${path}/`.startsWith(`${pointer(...source.pathOf(key))}/`))
   if (!after || !operations.every(isOwn)) return null
-  const removed: Fields = { ...REMOVED, acceptedResourceRoles: [...new Set(['*', ...pendingWorkload.roles])] }
+  const removed: Fields = { ...REMOVED, acceptedResourceRoles: [...new Set(['*', ...pending.roles])] }
   const values = keys.map((key) => [key, after[key] ?? removed[key]] as const)
   if (values.some(([, value]) => value === undefined)) return null
   const app = { id, ...Object.fromEntries(values) }
-  return { atMs: Math.ceil(moment.at), do: 'updateApp', framework: pendingWorkload.framework, app, force: true }
+  return { atMs: Math.ceil(moment.at), do: 'updateApp', framework: pending.framework, app, force: true }
 }
 
 /** Null if no action has the change's effect, as for a flag. */

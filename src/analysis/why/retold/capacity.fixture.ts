@@ -122,7 +122,7 @@ export const ROOM = [
     web,
     40,
     'UnfulfilledConstraint',
-    { does: 'dropConstraint' },
+    { does: 'correctConstraint' },
   ),
   row(
     'no agent has the attribute',

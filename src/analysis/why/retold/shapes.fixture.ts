@@ -85,7 +85,7 @@ export const SHAPES = [
     web,
     40,
     'UnfulfilledConstraint',
-    { does: 'dropConstraint' },
+    { does: 'correctConstraint' },
   ),
   row(
     'CLUSTER holds all instances in one rack, which is full',

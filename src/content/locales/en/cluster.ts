@@ -52,6 +52,7 @@ export default {
   'fit.gpus': 'Kept for apps that use GPUs',
   'fit.region': 'In a region that {name} does not use',
   'fit.refused': 'Not offered for {name}: {reason}',
+  'fit.avoided': 'Avoided since it was lost',
   'fit.unlisted': 'Not on the master’s whitelist',
   'fit.maintenance': 'Maintenance is due, so {name} avoids it',
   'waiting.title': 'Waiting for a place',

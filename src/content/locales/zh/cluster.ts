@@ -51,6 +51,7 @@ export default {
   'fit.gpus': '留给使用 GPU 的应用',
   'fit.region': '位于 {name} 不使用的地域',
   'fit.refused': '不会为 {name} 发出邀约：{reason}',
+  'fit.avoided': '丢失后暂不使用',
   'fit.unlisted': '不在管理节点的白名单中',
   'fit.maintenance': '即将维护，{name} 会避开它',
   'waiting.title': '等待放置',

@@ -1,7 +1,7 @@
 /** The cause of a wait in a few words. */
 import type { Why } from '#model/questions.ts'
 import { type INSUFFICIENT, type ScalarName, shortResource } from '#model/shortages.ts'
-import { portsText } from '../../text/whyText.ts'
+import { portsText, togetherText } from '../../text/whyText.ts'
 import type { Diagnosis } from '../../why/explain.ts'
 import type { Phrases } from '../phrases.ts'
 
@@ -16,20 +16,39 @@ export function shortWhy(
   pendingWorkload: { readonly framework: string },
 ): string {
   if (phrases.words.hidesCauses) return phrases.t('why.hidden')
-  const cause = (why === 'UnfulfilledConstraint' ? why : (facts['near'] ?? why ?? 'NoOffers')) as Why
-  const needed = String(facts['needed'] ?? '')
+  const cause = why ?? 'NoOffers'
+  const { needed = '', together, constraint, disk } = facts
+  const needs = together && togetherText(phrases.words, together)
+  if (cause === 'AgentsUnavailable' && facts.how !== 'volume' && (constraint ?? needs)) {
+    const key = constraint ? 'why.AgentsUnavailable.constraint' : 'why.AgentsUnavailable.together'
+    return phrases.say(key, { agent: facts.agent ?? '', constraint: constraint ?? '', needed: needs ?? '' })
+  }
+  if (needs)
+    return phrases.say(constraint ? 'why.short.constraint' : 'why.short.offered', {
+      needed: needs,
+      constraint: constraint ?? '',
+    })
+  if (disk) return phrases.t('why.short.disk', { disk, needed: phrases.amount('mem', Number(needed)) })
   if (isShortage(cause)) {
-    const resource = shortResource(cause) ?? String(facts['resource'])
-    const key = facts.oldOn ? 'why.short.old' : facts.unaccepted ? 'why.short.role' : 'why.short'
+    const resource = shortResource(cause) ?? String(facts.resource)
+    const key = facts.oldOn
+      ? 'why.short.old'
+      : facts.unaccepted
+        ? 'why.short.role'
+        : facts.withheld
+          ? 'why.short.offered'
+          : 'why.short'
     return phrases.t(key, { needed: phrases.amount(resource, Number(needed)) })
   }
   const { port } = portsText(needed)
   if (cause === 'InsufficientPorts' && port !== '') return phrases.t('why.port', { port })
-  if (cause === 'UnfulfilledConstraint' && /^hostname\W+UNIQUE$/.test(needed)) return phrases.t('why.unique')
+  if (cause === 'UnfulfilledConstraint' && !facts.how && /^hostname\W+UNIQUE$/.test(needed))
+    return phrases.t('why.unique')
   if (cause === 'NoOffers' && facts.agent === undefined && facts.how === undefined) return phrases.t('why.noAgent')
   const others = String(facts['framework'] ?? pendingWorkload.framework).split(', ')
   const framework = phrases.names(others, 'frameworks')
-  const params = { agent: '', role: '', others: '', ...facts, needed, framework, count: others.length }
+  const { gaveUp: _gaveUp, ...rest } = facts
+  const params = { agent: '', role: '', others: '', ...rest, needed, framework, count: others.length }
   const variant = facts.direction ?? facts.check ?? facts.how
   return phrases.optional(`why.${cause}.${variant}`, params) || phrases.say(`why.${cause}`, params)
 }

@@ -15,7 +15,7 @@ import {
   isInDeployment,
 } from './data.ts'
 import type { InstanceRecord, RunSpec } from './store.ts'
-import { isHealthy, isOutOfTheWay } from './conditions.ts'
+import { isHealthy, isLive, isOutOfTheWay, isScheduled } from './conditions.ts'
 import { failuresOf } from './failures.ts'
 import { funnelSteps, lastOffersFunnel } from './funnel.ts'
 import { isBecomingReady } from './readiness.ts'
@@ -113,12 +113,31 @@ function servingOf(api: MarathonApi, app: string): number {
   return count
 }
 
+function holdOf(instance: InstanceRecord): Pick<AppTask, 'hold' | 'holdUntilMs'> {
+  const { reservation, lostSince, condition, spec } = instance
+  if (lostSince === null) return reservation !== null && isScheduled(instance) ? { hold: 'reservation' } : {}
+  const strategy = spec.app.unreachableStrategy
+  if (reservation !== null) return { hold: 'volume' }
+  if (strategy === 'disabled') return { hold: 'forever' }
+  return condition === 'Unreachable'
+    ? { hold: 'strategy', holdUntilMs: lostSince + strategy.inactiveAfterSeconds * 1000 }
+    : { hold: 'expunge', holdUntilMs: lostSince + strategy.expungeAfterSeconds * 1000 }
+}
+
+/** Whether the deployment of an app waits for an instance that was told to stop. */
+function awaitsStop(data: MarathonData, app: string): boolean {
+  if (!isInDeployment(data, app)) return false
+  const stopping = instancesOf(data, app).filter((instance) => instance.goal !== 'Running' && isLive(instance))
+  return stopping.length > 0 && [...data.actions.values()].some(({ old }) => stopping.some(({ id }) => old.has(id)))
+}
+
 function shownTask(api: MarathonApi, instance: InstanceRecord): AppTask {
   const { id, task, condition, healthy, reservation } = instance
   const lacks = lackOf(api, instance)
   return {
     ...(isLeaving(api.data, instance) ? { leaves: true } : {}),
     ...(lacks === undefined ? {} : { lacks }),
+    ...holdOf(instance),
     instance: id,
     id: task?.id ?? id,
     agent: task?.placement.agent ?? reservation?.agent ?? null,
@@ -191,6 +210,9 @@ function appPoint(api: MarathonApi, id: string): AppPoint {
   const shown = isBrief(api, point) ? 0 : MAX_TASKS_SHOWN
   return {
     ...point,
+    ...(point.serving >= point.wanted && awaitsStop(data, id)
+      ? { stopSinceMs: data.shown.get(id)?.stopSinceMs ?? api.now }
+      : {}),
     status: statusOf(point),
     ...(isGone(data, id) ? { gone: true } : {}),
     ...(shown === 0 ? {} : queueMembers(data.launchers.get(id))),
@@ -230,7 +252,7 @@ export function writePoints(api: MarathonApi): void {
     const version = spec?.version ?? null
     const shown = data.shown.get(id)
     if (shown?.text === text && shown.version === version) continue
-    data.shown.set(id, { text, version })
+    data.shown.set(id, { text, version, stopSinceMs: point.stopSinceMs })
     const isNew = spec && shown?.version !== version
     const app = isNew ? documentOf(spec) : null
     const json = app === null ? text : `${text.slice(0, -1)},"app":${JSON.stringify(app)}}`

@@ -147,6 +147,13 @@ export interface ActionEntry {
   readonly seen: Set<string>
 }
 
+/** The newest point of an app's series. */
+interface WrittenPoint {
+  readonly text: string
+  readonly version: SimTime | null
+  readonly stopSinceMs: SimTime | undefined
+}
+
 /** Progress of a running deployment. */
 export interface Progress {
   /** Index of the current step. */
@@ -206,7 +213,7 @@ export class MarathonData {
   /** Apps whose timeline is written at the end of the event. */
   readonly touched = new Set<string>()
   /** Last written timeline of each app, to write only changes. */
-  readonly shown = new Map<string, { readonly text: string; readonly version: SimTime | null }>()
+  readonly shown = new Map<string, WrittenPoint>()
   /** Last note of each app in the timeline `causes`, to write only changes. */
   readonly noted = new Map<string, string>()
   /** Number of nested running effects. */

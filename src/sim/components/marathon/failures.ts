@@ -43,6 +43,8 @@ function count({ data, now }: MarathonApi, instance: InstanceRecord, status: End
   if (!task || task.isCounted || !isCurrent) return
   task.isCounted = true
   const before = historyOf(data, id)
+  const checks = kind === 'health' ? [...(data.health.get(task.id)?.values() ?? [])] : []
+  const wasHealthy = checks.length > 0 && checks.every(({ firstSuccess }) => firstSuccess !== null)
   const failures: AppFailures = {
     count: (before?.count ?? 0) + 1,
     state: status.state,
@@ -52,6 +54,7 @@ function count({ data, now }: MarathonApi, instance: InstanceRecord, status: End
     agent: task.placement.agent,
     atMs: now,
     ranMs: task.startedAt === null ? 0 : now - task.startedAt,
+    ...(wasHealthy ? { wasHealthy } : {}),
   }
   data.store.histories.set(id, { configVersion: spec.configVersion, failures })
   touch(data, id)

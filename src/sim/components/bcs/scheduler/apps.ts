@@ -38,6 +38,7 @@ export function submitProcess(api: BcsApi, event: HttpEvent): void {
     times: 0,
     lastRescheduleAt: 0,
     gaveUp: false,
+    passedOver: {},
   }
   api.data.store.apps.set(name, made)
   noteProcess(api, name, instance, 'present')
@@ -125,7 +126,11 @@ export function reschedule(api: BcsApi, policies: readonly string[]): void {
   if (!app || app.stopping || group.replaced) return
   const { policy, interval, backoff, maxtimes } = app.spec.restartPolicy
   if (api.now - app.lastRescheduleAt >= RESET_MS) app.times = 0
-  if (!policies.includes(policy) || (maxtimes > 0 && app.times >= maxtimes)) return
+  if (!policies.includes(policy)) return
+  if (maxtimes > 0 && app.times >= maxtimes) {
+    group.isOutOfRestarts = true
+    return pointOf(api, group.app)
+  }
   const delayMs = api.data.spec.asImplemented ? 0 : (interval + app.times * backoff) * 1000
   app.times += 1
   app.lastRescheduleAt = api.now

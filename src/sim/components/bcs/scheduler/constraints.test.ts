@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { type ProcessSpec, parseProcess } from '#model/bcs/process.ts'
-import { mayGo, type Placed } from './constraints.ts'
+import { type Placed, unmetConstraint } from './constraints.ts'
+
+const mayGo = (...args: Parameters<typeof unmetConstraint>): boolean => unmetConstraint(...args) === null
 
 type Unions = readonly (readonly Readonly<Record<string, unknown>>[])[]
 

@@ -67,7 +67,13 @@ function holds(union: Union, { name: app }: ProcessSpec, place: AgentPlace, plac
   }
 }
 
-/** Whether every union of the intersection has a constraint that is met. */
-export function mayGo(spec: ProcessSpec, place: AgentPlace, placed: readonly Placed[]): boolean {
-  return spec.constraint.every((unions) => unions.some((union) => holds(union, spec, place, placed)))
+function unionText(union: Union): string {
+  const values = union.scalar ? [union.scalar.value] : wanted(union)
+  return [union.name, union.operate, ...(values.length > 0 ? [values.join('|')] : [])].join(':')
+}
+
+/** The first group of constraints of which none is met, as `rack:CLUSTER:a|b`; null if the taskgroup may go there. */
+export function unmetConstraint(spec: ProcessSpec, place: AgentPlace, placed: readonly Placed[]): string | null {
+  const unmet = spec.constraint.find((unions) => !unions.some((union) => holds(union, spec, place, placed)))
+  return unmet?.map(unionText).join(' or ') ?? null
 }

@@ -5,6 +5,7 @@ import type { ProcessSpec } from '#model/bcs/process.ts'
 import type { Evolved } from '#model/dialects.ts'
 import type { Offer as AnyOffer } from '#model/messages/objects.ts'
 import type { BcsSpec } from '#model/scenario/types.ts'
+import type { AppPoint } from '#model/trace/series.ts'
 import type { Api } from '../../../kernel/definition.ts'
 import type { GroupStatus, TaskState } from './status.ts'
 
@@ -18,6 +19,8 @@ export interface App {
   lastRescheduleAt: number
   /** Whether a launch found no fitting offer in time. */
   gaveUp: boolean
+  /** Why the last attempt to launch passed over agents. */
+  passedOver: Pick<AppPoint, 'excluded' | 'avoided'>
 }
 
 export interface Taskgroup {
@@ -33,6 +36,8 @@ export interface Taskgroup {
   lastNewsAt: number
   /** Whether a transaction is launching its successor. */
   replaced: boolean
+  /** Set if it has ended, or is lost, and the restart policy has no attempt left. */
+  isOutOfRestarts?: true
 }
 
 export type TransactionKind = 'launch' | 'reschedule' | 'delete'

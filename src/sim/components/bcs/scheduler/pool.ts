@@ -80,10 +80,13 @@ function score(api: BcsApi, { hostname, resources }: Offer): number {
   return part('cpus') + part('mem')
 }
 
+/** Whether the agent of a host was lost a short while ago. */
+export function isAvoided(api: BcsApi, host: string): boolean {
+  return api.now - (api.data.lost.get(host) ?? -Infinity) < LOST_AGENT_MS
+}
+
 function isUsable(api: BcsApi, { offer, since }: PooledOffer): boolean {
-  const lostAt = api.data.lost.get(offer.hostname)
-  const isLost = lostAt !== undefined && api.now - lostAt < LOST_AGENT_MS
-  return api.now - since < OFFER_VALID_MS && !isLost
+  return api.now - since < OFFER_VALID_MS && !isAvoided(api, offer.hostname)
 }
 
 /** Usable offers, the one with the largest free share first; equal ones by hostname. */

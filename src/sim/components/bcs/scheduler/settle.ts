@@ -1,7 +1,7 @@
 /** Computes the status of an application and writes its timeline. Source: docs/reference/bcs.md#scheduler-states. */
-import { type AppPoint, appSeries, MAX_TASKS_SHOWN } from '#model/trace/series.ts'
-import { appMachineOf, type BcsApi, groupMachineOf, groupsOf } from './data.ts'
-import { appStatus } from './status.ts'
+import { type AppPoint, type AppTask, appSeries, MAX_TASKS_SHOWN } from '#model/trace/series.ts'
+import { appMachineOf, type BcsApi, groupMachineOf, groupsOf, type Taskgroup } from './data.ts'
+import { appStatus, isOver } from './status.ts'
 import { noteCause } from '../../causes.ts'
 import type { WorkloadNote } from '#model/trace/causes.ts'
 
@@ -49,6 +49,11 @@ export function notePoint(api: BcsApi): void {
   pointOf(api, (api.context as { readonly id: string }).id)
 }
 
+function holdOf({ status, replaced, isOutOfRestarts }: Taskgroup): Pick<AppTask, 'hold'> {
+  if (replaced || (!isOver(status) && status !== 'lost')) return {}
+  return { hold: isOutOfRestarts ? 'maxtimes' : 'policy' }
+}
+
 export function pointOf(api: BcsApi, name: string): void {
   const { store, framework } = api.data
   const app = store.apps.get(name)
@@ -58,7 +63,8 @@ export function pointOf(api: BcsApi, name: string): void {
   const open = [...store.transactions.values()].filter((one) => one.app === name)
   const waiting = open.filter(({ left }) => left.length > 0)
   const delays = open.filter(({ kind }) => kind === 'reschedule').map(({ createdAt, delayMs }) => createdAt + delayMs)
-  const count = (...states: readonly string[]): number => tasks.filter(({ state }) => states.includes(state)).length
+  const count = (...states: readonly string[]): number => groups.filter(({ status }) => states.includes(status)).length
+  const { policy, maxtimes } = app.spec.restartPolicy
   const point: AppPoint = {
     id: name,
     wanted: app.stopping ? 0 : app.spec.instance,
@@ -71,6 +77,9 @@ export function pointOf(api: BcsApi, name: string): void {
     since: waiting.length === 0 ? null : Math.min(...waiting.map(({ createdAt }) => createdAt)),
     tokens: 0,
     deployments: [],
+    restartPolicy: { policy, maxtimes },
+    ...(app.gaveUp ? { gaveUp: true } : {}),
+    ...app.passedOver,
     delayUntilMs: delays.length === 0 ? null : Math.min(...delays),
     tasks: tasks.slice(0, MAX_TASKS_SHOWN).map(({ id, group, state }) => ({
       instance: group.id,
@@ -79,6 +88,7 @@ export function pointOf(api: BcsApi, name: string): void {
       condition: state,
       healthy: null,
       ports: [],
+      ...holdOf(group),
     })),
     tasksOmitted: Math.max(0, tasks.length - MAX_TASKS_SHOWN),
   }

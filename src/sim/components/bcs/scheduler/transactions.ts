@@ -1,4 +1,6 @@
 /** Transactions: launch, reschedule, delete. Source: docs/reference/bcs.md#offers-and-launches, #stopping-a-taskgroup. */
+import { sameJson } from '#base/json.ts'
+import { addedAgent } from '#model/scenario/action.ts'
 import {
   type App,
   type BcsApi,
@@ -14,10 +16,10 @@ import {
   type Offer,
 } from './data.ts'
 import * as calls from './calls.ts'
-import { mayGo, type Placed } from './constraints.ts'
+import { type Placed, unmetConstraint } from './constraints.ts'
 import { fits, newGroup } from './launch.ts'
-import { ranked } from './pool.ts'
-import { forgetApp, forgetGroup, noteProcess, settleApp } from './settle.ts'
+import { isAvoided, ranked } from './pool.ts'
+import { forgetApp, forgetGroup, noteProcess, pointOf, settleApp } from './settle.ts'
 import { isOver } from './status.ts'
 
 const LOOK_MS: Readonly<Record<TransactionKind, number>> = { launch: 1000, reschedule: 3000, delete: 1000 }
@@ -80,13 +82,35 @@ function placed(api: BcsApi): readonly Placed[] {
     }))
 }
 
+/** Records which agents the application cannot use, however much they offer. */
+function notePassedOver(api: BcsApi, app: App): void {
+  const { agents, actions } = api.scenario
+  const added = actions.flatMap((action) =>
+    action.do === 'addAgent' && action.atMs <= api.now ? addedAgent(action) : [],
+  )
+  const there = app.spec.constraint.length === 0 ? null : placed(api)
+  const unmet = (there ? [...agents, ...added] : []).flatMap(({ id, attributes }) => {
+    const constraint = unmetConstraint(app.spec, { hostname: id, attributes }, there ?? [])
+    return constraint === null ? [] : [[id, constraint] as const]
+  })
+  const avoided = [...api.data.lost.keys()].filter((host) => isAvoided(api, host))
+  const passedOver = {
+    ...(unmet.length > 0 && { excluded: Object.fromEntries(unmet) }),
+    ...(avoided.length > 0 && { avoided }),
+  }
+  if (sameJson(passedOver, app.passedOver)) return
+  app.passedOver = passedOver
+  pointOf(api, app.spec.name)
+}
+
 /** Launches each missing taskgroup on the best offer that fits and meets the constraints. An offer is used once. */
-function lookForOffers(api: BcsApi, own: Transaction, { spec }: App): void {
+function lookForOffers(api: BcsApi, own: Transaction, app: App): void {
+  const { spec } = app
   const missing: number[] = []
   let offers = ranked(api).filter((offer) => fits(spec, offer))
   for (const index of own.left) {
     const there = spec.constraint.length === 0 ? [] : placed(api)
-    const offer = offers.find((one) => mayGo(spec, one, there))
+    const offer = offers.find((one) => unmetConstraint(spec, one, there) === null)
     if (offer) {
       launchOn(api, own, spec, index, offer)
       offers = offers.filter((one) => one !== offer)
@@ -95,6 +119,7 @@ function lookForOffers(api: BcsApi, own: Transaction, { spec }: App): void {
   own.misses = missing.length < own.left.length ? 0 : own.misses + 1
   own.left = missing
   countPending(api)
+  if (missing.length > 0) notePassedOver(api, app)
   const missed = own.kind === 'launch' && own.misses >= MAX_MISSES
   api.step(api.id, { type: 'looked', done: missing.length === 0, missed })
 }

@@ -1,19 +1,19 @@
-/**
- * Changes that would help, each with a button that opens the changed run as a branch; or the time at which the app runs
- * without a change.
- */
+/** What happens if nobody acts, and changes that would help, each with a button that opens the changed run as a branch. */
 import type { Fix, Remedies, Subject } from '#model/questions.ts'
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { clauses, displacesText, launchText, timingText } from '#derive/text/fixText.ts'
+import { launchBeyondNext } from '#derive/text/nextText.ts'
+import { diagnose } from '#derive/why/explain.ts'
 import { applyPatch } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import { openBranch } from '#store/session/openBranch.ts'
-import type { Cursor } from '#store/session/session.ts'
+import { currentBranch, type Cursor } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useId, useMemo, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
+import { NextChange } from './NextChange.tsx'
 import { useAsked } from './useAsked.ts'
 import { fixText } from './whyText.ts'
 import styles from './why.module.css'
@@ -66,11 +66,6 @@ function One({ document, cursor, fix }: Asked & { readonly fix: Fix }): ReactNod
   )
 }
 
-/** Whether the app will be launched anyway, so that no changes were tried. */
-function isComing({ fixes, launchesAnywayAtMs, changesTried }: Remedies): boolean {
-  return fixes.length === 0 && changesTried === 0 && launchesAnywayAtMs !== null
-}
-
 function List({ fixes, ...asked }: Asked & { readonly fixes: readonly Fix[] }): ReactNode {
   const { t } = useWords(WHY_TEXTS)
   if (fixes.length === 0) return null
@@ -91,9 +86,10 @@ function List({ fixes, ...asked }: Asked & { readonly fixes: readonly Fix[] }): 
 function Note({ remedies }: { readonly remedies: Remedies }): ReactNode {
   const { t, number, gap } = useWords(WHY_TEXTS)
   const { fixes, launchesAnywayAtMs, changesTried, changesSkipped = 0, failsAnyway } = remedies
-  const anyway = launchesAnywayAtMs === null ? null : number(launchesAnywayAtMs / 1000, 1)
-  if (anyway !== null)
-    return <output className={styles.note}>{t(isComing(remedies) ? 'byItself' : 'byItselfLate', { s: anyway })}</output>
+  const anywayMs = launchBeyondNext(remedies)
+  if (anywayMs !== null)
+    return <output className={styles.note}>{t('byItself', { s: number(anywayMs / 1000, 1) })}</output>
+  if (launchesAnywayAtMs !== null) return null
   const none = failsAnyway === undefined ? t('none', { count: changesTried }) : t('noneLasts', { message: failsAnyway })
   const notes = [
     ...(fixes.length === 0 && changesTried > 0 ? [none] : []),
@@ -125,6 +121,7 @@ type FixesProps = Asked & { readonly subject: Subject; readonly isOffered?: (fix
 
 function Search({ subject, cursor, document, isOffered }: FixesProps): ReactNode {
   const { t } = useWords(WHY_TEXTS)
+  const { trace, scenario } = currentBranch(useApp().store.getState())
   const text = useMemo(() => printScenario(document), [document])
   const record = cursor.ordinal < 0 ? {} : { record: cursor.ordinal }
   const question = { kind: 'fixes', text, subject, at: Math.floor(cursor.at), ...record } as const
@@ -141,9 +138,11 @@ function Search({ subject, cursor, document, isOffered }: FixesProps): ReactNode
       </>
     )
   if (asked.state === 'failed') return <output className={styles.note}>{t('failed', { why: asked.why })}</output>
+  const isWaiting = diagnose({ trace, scenario, ...cursor }, subject).why !== null
   const remedies = asked.state === 'answered' ? asked.answer : asked.part
   return (
     <>
+      {isWaiting && remedies?.next !== undefined ? <NextChange next={remedies.next} atMs={cursor.at} /> : null}
       {remedies ? <List fixes={shown(remedies.fixes)} document={document} cursor={cursor} /> : null}
       {asked.state === 'answered' ? (
         <Note remedies={asked.answer} />

@@ -6,10 +6,10 @@ import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { warningSentence } from '#content/locales/warningText.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { failureSentences, hasNoTasksLeft } from '#derive/text/failureText.ts'
-import { obstaclesText } from '#derive/text/whyText.ts'
+import { obstaclesText, withoutMessage } from '#derive/text/whyText.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { explain } from '#derive/why/explain.ts'
-import type { Explanation, Subject, WhyFacts } from '#model/questions.ts'
+import type { Explanation, Subject } from '#model/questions.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { hostWarningsAt } from '#model/warnings/hosts.ts'
 import { currentBranch, type Cursor, type Session } from '#store/session/session.ts'
@@ -47,18 +47,13 @@ function nameOf(subject: Subject): string {
   return 'app' in subject ? subject.app : frameworkName(subject.framework)
 }
 
-/** The failures show Mesos' message themselves. */
-function withoutMessage({ message: _message, ...facts }: WhyFacts): WhyFacts {
-  return facts
-}
-
 function Waits({ explanation, subject, framework }: Choice & { readonly explanation: Explanation }): ReactNode {
   const name = nameOf(subject)
   const words = useWords(WHY_TEXTS)
   const { wanted, running, unready = 0, old = 0 } = explanation.instances
   const counts = { running, wanted, old, all: running + unready }
   const isFailing = explanation.failures?.looping === true
-  const facts = explanation.failures ? withoutMessage(explanation.facts) : explanation.facts
+  const facts = withoutMessage(explanation)
   const obstacles = obstaclesText(words, explanation)
   if (hasNoTasksLeft(explanation)) return <h3 className={styles.head}>{words.t('noTasksLeft', { name })}</h3>
   if (!explanation.waiting || explanation.why === null)

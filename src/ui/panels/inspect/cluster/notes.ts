@@ -38,7 +38,7 @@ function misfitText(words: ClusterWords, name: string, { reason, needed = '' }: 
 }
 
 function fitText(words: ClusterWords, name: string, { standing, misfits }: AgentCapacity): string {
-  if (standing === 'unlisted') return words.t('fit.unlisted')
+  if (standing === 'unlisted' || standing === 'avoided') return words.t(`fit.${standing}`)
   if (standing === 'maintenance') return words.t('fit.maintenance', { name })
   const other = misfits.find(({ reason }) => !shortResource(reason))
   const lacks = misfits.flatMap(({ reason, needed, offered }) => {

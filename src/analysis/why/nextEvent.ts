@@ -1,0 +1,64 @@
+/** Names the event that ended a cause: the timer from which the last records descend, or the end that the cause had. */
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import type { Diagnosis } from '#derive/why/explain.ts'
+import type { Next, NextEvent } from '#model/next.ts'
+import type { Explanation } from '#model/questions.ts'
+import { recordAt } from '#model/trace/decode.ts'
+import { RECORD, type TimerRecord } from '#model/trace/records.ts'
+
+type Event = Pick<Next, 'event' | 'eventAtMs'>
+
+/** By the first word of a timer's name. */
+const TIMERS: Readonly<Record<string, NextEvent>> = {
+  reconciliation: 'reconciliation',
+  scaleApps: 'scaleCheck',
+  agentPingTimeout: 'markedUnreachable',
+  agentReregisterTimeout: 'markedUnreachable',
+  agentRemovalRateLimit: 'markedUnreachable',
+  taskLostExpunge: 'expunged',
+  statusUpdateRetry: 'updateRepeated',
+  reviveInterval: 'revive',
+  reviveRepeat: 'revive',
+  offerTimeout: 'offerEnds',
+  offerLife: 'offerEnds',
+  launchTokenRefresh: 'tokensRefilled',
+  overdueTasks: 'launchTimeout',
+  executorRegistrationTimeout: 'registrationTimeout',
+  failoverTimeout: 'failoverTimeout',
+  imagePull: 'downloadEnds',
+  fetch: 'downloadEnds',
+  killGrace: 'killGraceEnds',
+  run: 'taskEnds',
+}
+
+/** Time within which an event has its first effect on a cause. */
+const EFFECT_MS = 3000
+
+/** The newest of the timers above that led to a record of the moment's millisecond. */
+function timerBefore({ trace, ordinal, at }: TraceMoment, afterMs: number): Event | null {
+  for (let last = ordinal; last >= 0 && trace.at[last] === at; last -= 1)
+    for (
+      let i = last;
+      i >= 0 && (trace.at[i] as number) > Math.max(afterMs, at - EFFECT_MS);
+      i = trace.cause[i] as number
+    ) {
+      if (trace.type[i] !== RECORD.timer || (recordAt(trace, i) as TimerRecord).what !== 'fired') continue
+      const event = TIMERS[/^\w+/.exec(trace.text(trace.name[i] as number))?.[0] ?? '']
+      if (event) return { event, eventAtMs: trace.at[i] as number }
+    }
+  return null
+}
+
+/** `moment`: the first millisecond without the cause; `last`: the cause just before it; `isBetter`: more instances run. */
+export function eventOf(moment: TraceMoment, asked: Explanation, { why, facts }: Diagnosis, isBetter: boolean): Event {
+  const { at } = moment
+  const { untilMs = Infinity, standing, how, check } = facts
+  if (why === 'Backoff' && untilMs > asked.at && untilMs <= at) return { event: 'backoffEnds', eventAtMs: untilMs }
+  if (why === 'Filtered' && untilMs <= at) return { event: 'filterEnds', eventAtMs: untilMs }
+  if (standing === 'maintenance' && untilMs <= at) return { event: 'maintenanceEnds', eventAtMs: untilMs }
+  const timer = timerBefore(moment, asked.at)
+  const isReserved = how === 'volume' || why === 'NoCorrespondingReservationFound'
+  if (timer) return timer.event === 'launchTimeout' && isReserved ? { ...timer, event: 'reservationTimeout' } : timer
+  const isChecked = (why === 'Unhealthy' || why === 'NotReady') && check !== 'ended' && check !== 'cutOff'
+  return { event: isChecked && isBetter ? 'checkPasses' : 'other', eventAtMs: at }
+}

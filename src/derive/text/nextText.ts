@@ -1,0 +1,39 @@
+/** What happens to a wait if nobody acts, in sentences. */
+import { FIXES_TEXTS } from '#content/locales/features/fixes.ts'
+import type { Next } from '#model/next.ts'
+import type { Remedies } from '#model/questions.ts'
+import { frameworkName, type Naming, whyText } from './whyText.ts'
+
+/** Launches this close together are told as one. */
+const SAME_MS = 100
+
+/** The time at which more instances run in the scenario as it is, unless `next` already tells it. */
+export function launchBeyondNext({ launchesAnywayAtMs: atMs, next }: Remedies): number | null {
+  return atMs !== null && next && Math.abs(atMs - next.atMs) < SAME_MS ? null : atMs
+}
+
+export function nextText(words: Naming, next: Next | null): string {
+  const texts = FIXES_TEXTS[words.lang]
+  if (next === null) return words.say(texts['next.nothing'], {})
+  const { why, facts, event, outcome, scheduler, running, wanted } = next
+  const framework = scheduler ?? ''
+  const places = {
+    framework: frameworkName(framework),
+    at: words.number(next.atMs / 1000, 1),
+    eventAt: words.number(next.eventAtMs / 1000, 1),
+    running,
+    wanted,
+  }
+  const sentences =
+    event === 'other'
+      ? [words.say(texts[`next.${outcome}.alone`], places)]
+      : [
+          words.say(texts['next.event'], { ...places, event: words.say(texts[`event.${event}`], places) }),
+          words.say(
+            texts[places.at === places.eventAt ? (`next.${outcome}.then` as const) : (`next.${outcome}` as const)],
+            places,
+          ),
+        ]
+  const cause = why !== null && outcome === 'cause' ? [whyText(words, why, facts, framework)] : []
+  return [...sentences, ...cause].join(words.gap)
+}

@@ -1,0 +1,43 @@
+/** What happens to a wait if nobody acts. Released as `next` (docs/explain.md). */
+import type { Why, WhyFacts } from './questions.ts'
+
+/** What ends a wait or changes its cause, if nobody acts. */
+export type NextEvent =
+  | 'reconciliation'
+  | 'scaleCheck'
+  | 'markedUnreachable'
+  | 'expunged'
+  | 'updateRepeated'
+  | 'filterEnds'
+  | 'revive'
+  | 'offerEnds'
+  | 'backoffEnds'
+  | 'tokensRefilled'
+  | 'maintenanceEnds'
+  | 'reservationTimeout'
+  | 'launchTimeout'
+  | 'registrationTimeout'
+  | 'failoverTimeout'
+  | 'downloadEnds'
+  | 'checkPasses'
+  | 'killGraceEnds'
+  | 'taskEnds'
+  | 'other'
+
+/** The first change of a wait in a run without the scenario's later actions. */
+export interface Next {
+  /** When one more instance runs, the wait ends, or another cause begins that holds for more than 4 s. */
+  readonly atMs: number
+  /** The cause from then on. */
+  readonly why: Why | null
+  readonly event: NextEvent
+  /** Time of `event`, which may be a few seconds before its effect. */
+  readonly eventAtMs: number
+  /** The wait ends; more instances run while it goes on; an app that keeps failing runs again; only the cause changes. */
+  readonly outcome: 'ends' | 'more' | 'retries' | 'cause'
+  /** These are as `explain` has them at `atMs`. */
+  readonly scheduler: string | null
+  readonly running: number
+  readonly wanted: number
+  readonly facts: WhyFacts
+}

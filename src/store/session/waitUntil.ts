@@ -1,0 +1,39 @@
+/** Moves to a later moment of the run as it goes on if nobody acts. Loaded on demand by the panel that offers it. */
+import type { App } from '../app.ts'
+import { isLive } from '../live/live.ts'
+import type { BranchName } from './branchName.ts'
+import { currentBranch } from './session.ts'
+
+/** Virtual ms that an extended run continues after the moment. */
+const AFTER_MS = 30_000
+
+/**
+ * Extends a run that ends before `toMs`. If the scenario has actions between the two times, they would change the
+ * result: then a branch with this `name` is made, without the actions after `fromMs`.
+ */
+export function waitUntil(
+  { store, intents }: Pick<App, 'store' | 'intents'>,
+  fromMs: number,
+  toMs: number,
+  name: BranchName,
+): void {
+  const { document, aheadMs: knownMs } = currentBranch(store.getState())
+  const { actions = [], untilMs } = document
+  const isInTheWay = actions.some(({ atMs = 0 }) => atMs > fromMs && atMs <= toMs)
+  // A run without an end stops when it is quiet, and a periodic timer does not keep it going.
+  const isTooShort = (untilMs ?? knownMs) <= toMs
+  intents.setPlaying(false)
+  if (isInTheWay || isLive(store.getState())) intents.branchHere(name)
+  if (isInTheWay || isTooShort) {
+    const lastMs = isInTheWay ? 0 : (actions.map(({ atMs = 0 }) => atMs).sort((a, b) => b - a)[0] ?? 0)
+    const changed = {
+      ...document,
+      ...(isInTheWay && { actions: actions.filter(({ atMs = 0 }) => atMs <= fromMs) }),
+      untilMs: Math.max(untilMs ?? lastMs + AFTER_MS, toMs + AFTER_MS),
+    }
+    intents.edit(changed, name, store.getState().current)
+  }
+  // Until the worker has come that far, the cursor stays at its record.
+  const { trace, aheadMs } = currentBranch(store.getState())
+  intents.seek({ ordinal: aheadMs > toMs ? trace.ordinalAt(toMs) : store.getState().cursor.ordinal, at: toMs })
+}
