@@ -52,6 +52,8 @@ export interface TaskMarks {
   readonly version: 'old' | 'new' | null
   /** Null without checks. */
   readonly health: 'healthy' | 'unhealthy' | 'unchecked' | 'notReady' | null
+  /** Whether it counts as serving, in whichever version, and its process runs. */
+  readonly isServing: boolean
   /** Whether its scheduler or its agent is stopping it. */
   readonly isStopping: boolean
   /** Where the master is wrong about it. */
@@ -79,6 +81,7 @@ export function marksOf(moment: TraceMoment, { id, owner }: Pick<TaskView, 'id' 
   return {
     version: task ? versionOf(task, moment.ordinal) : null,
     health: state === 'unhealthy' || state === 'checking' || state === 'running' ? healths[state] : null,
+    isServing: state === 'running' && step?.discrepancy !== 'dead',
     isStopping: state === 'stopping',
     discrepancy: step?.discrepancy ?? null,
   }

@@ -2,10 +2,10 @@
  * The order of offers before and after a change of a weight or quota. An open offer counts towards its framework's
  * share and would hide the effect, so both orders are taken at moments without one.
  */
+import { TRAITS } from '#model/actions/traits.ts'
 import { agentViews, sumUsage } from '../cluster/agents.ts'
 import { historyOf } from '../history/history.ts'
 import { stepAt } from '../history/steps.ts'
-import type { UserAction } from '../history/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { type NextOffer, nextOffer } from './next.ts'
 import { orderNow } from './order.ts'
@@ -15,7 +15,7 @@ export const SEARCH_MS = 2000
 const STEP_MS = 100
 
 /** Whether the allocator counts more CPUs or memory for any framework than its tasks use. */
-export function hasOpenOffers(moment: TraceMoment): boolean {
+function hasOpenOffers(moment: TraceMoment): boolean {
   const { usedBy, offeredTo } = sumUsage(agentViews(moment))
   const used = new Map(usedBy)
   const isUnused = (framework: string, resource: string, held: number): boolean =>
@@ -40,14 +40,15 @@ export function withoutOpenOffers(start: TraceMoment, direction: 1 | -1): TraceM
   return start
 }
 
-export function changesRole(action: { readonly do: string }): boolean {
-  return action.do === 'setWeight' || action.do === 'setQuota'
-}
-
-/** The order before the user's latest action; null unless that action changed a weight or quota. */
-export function orderBeforeChange(moment: TraceMoment): { change: UserAction; order: NextOffer } | null {
+/** Null unless the user's latest action changed a weight or quota. */
+export function orderAroundChange(moment: TraceMoment): { before: NextOffer; after: NextOffer } | null {
   const change = stepAt(historyOf(moment).actions, moment.ordinal)
-  if (!change || !changesRole(change.action) || change.action.impossible !== undefined) return null
-  const order = nextOffer(withoutOpenOffers({ ...moment, ordinal: change.ordinal - 1, at: change.atMs }, -1))
-  return order && { change, order }
+  if (!change || TRAITS[change.action.do].subject !== 'role' || change.action.impossible !== undefined) return null
+  const before = nextOffer(withoutOpenOffers({ ...moment, ordinal: change.ordinal - 1, at: change.atMs }, -1))
+  // The allocator has the new setting a moment after the action.
+  const at = Math.min(moment.at, change.atMs + STEP_MS)
+  const known = { ...moment, at, ordinal: Math.min(moment.ordinal, moment.trace.ordinalAt(at)) }
+  const quiet = withoutOpenOffers(known, 1)
+  const after = nextOffer(quiet.ordinal <= moment.ordinal ? quiet : moment)
+  return before && after && { before, after }
 }

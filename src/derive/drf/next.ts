@@ -12,6 +12,8 @@ export interface NextOffer extends Order {
   readonly guaranteed: string | null
   /** Limits of the winner's role that are used up. */
   readonly reached: readonly { readonly role: string; readonly resource: string; readonly limit: number }[]
+  /** Ids of the frameworks whose role has used up a limit. */
+  readonly limited: readonly string[]
   /** Number of agents whose resources the winner has declined, with a filter that still holds. */
   readonly filtered: number
 }
@@ -55,6 +57,7 @@ export function nextOffer(moment: TraceMoment): NextOffer | null {
     winner,
     guaranteed: order.entries[guaranteed]?.levels[0]?.name ?? null,
     reached: next ? quotaUse(moment, next, 'limits').filter(({ isReached }) => isReached) : [],
+    limited: order.entries.filter((entry) => quotaUse(moment, entry, 'limits').some(({ isReached }) => isReached)).map(({ framework }) => framework),
     filtered: next ? filteredAgents(moment, next) : 0,
   }
 }

@@ -7,8 +7,7 @@ import { historyOf } from '../history/history.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 
 /** Of the framework's first role. An action changes them from its moment on, as an operator does in Mesos. */
-export const ROLE_SETTINGS = ['weight', 'guarantee', 'limit'] as const
-export type RoleSetting = (typeof ROLE_SETTINGS)[number]
+export type RoleSetting = 'weight' | 'guarantee' | 'limit'
 
 /** Of the first kind of a batch framework's tasks. They are part of the scenario, so a change replays the run. */
 export const TASK_SETTINGS = ['cpus', 'mem', 'count'] as const

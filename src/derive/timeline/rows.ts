@@ -37,6 +37,14 @@ function plainRow(kind: TrackRow['kind'], track: string, name: string, content: 
   return { key: `${kind} ${track}`, kind, track, name, owner: null, content: once(content) }
 }
 
+/** A framework's only job has the framework's name, as in the diagram and the cluster. */
+function nameOf({ history, ordinal, names, words }: SeenRun, workload: Workload): string {
+  if (ownerOf(workload).app !== null) return workload.id
+  const framework = names.component(workload.framework)
+  const isAlone = workloadsUntil(history, ordinal).every((one) => one === workload || one.framework !== workload.framework)
+  return isAlone ? framework : framework + words.colon + workload.id
+}
+
 function keyOf({ framework, id }: Workload): string {
   return `workload ${framework} ${id}`
 }
@@ -89,7 +97,7 @@ export function rowsOf(run: SeenRun, unfolding: Unfolding): readonly TrackRow[] 
       unfolding.chosen[key] ?? (unfolding.isSelected(workload) || (outline.isEventful(workload, ordinal) && fits()))
     const instances = isOpen ? instanceRows(run, workload) : []
     spareRows -= instances.length
-    const row = plainRow('workload', workload.id, workload.id, () => workloadContent(run, workload))
+    const row = plainRow('workload', workload.id, nameOf(run, workload), () => workloadContent(run, workload))
     return [{ ...row, key, owner: ownerOf(workload), isOpen }, ...instances]
   }
   const sum = plainRow('rest', 'rest', words.t('track.rest', { count: rest.length }), () => sumContent(run, rest))
@@ -119,7 +127,7 @@ export function sideRows(run: SeenRun, unfolding: Unfolding, side: string, name:
 export function* allRows(run: SeenRun): Generator<TrackRow> {
   yield* rowsOf(run, FOLDED).filter(({ kind }) => kind !== 'workload' && kind !== 'rest')
   for (const workload of namedAndRest(run, FOLDED).flat()) {
-    yield plainRow('workload', workload.id, workload.id, () => ({ bars: workloadContent(run, workload).bars ?? [] }))
+    yield plainRow('workload', workload.id, nameOf(run, workload), () => ({ bars: workloadContent(run, workload).bars ?? [] }))
     yield* instanceRows(run, workload)
   }
 }

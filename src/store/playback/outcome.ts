@@ -1,27 +1,14 @@
 /** After an action of the user, plays the run until the action has its outcome, and pauses there. */
 import { loadDictionary } from '#content/locales/index.ts'
 import { makeWords } from '#content/locales/words.ts'
+import type { Change } from '#derive/outcome.ts'
 import type { Overview } from '#derive/overview/chapter.ts'
 import type { App } from '../app.ts'
 import { isLive, live } from '../live/live.ts'
-import { currentBranch, type Session } from '../session/session.ts'
-
-/** The record at which a change of the scenario has its outcome; null if that is not simulated yet. */
-function outcomeOf(overview: Overview, session: Session, atMs: number): number | null {
-  const { trace, halted, aheadMs, scenario } = currentBranch(session)
-  if (halted === null && aheadMs <= atMs) return null
-  const chapter = overview.chaptersAt(trace.count - 1).find(({ fromMs }) => fromMs >= atMs)
-  const joins = scenario.frameworks.some(({ startAtMs }) => startAtMs === atMs)
-  if (!joins) return chapter ? overview.settledAt(chapter.id) : null
-  // A framework that joins without a job has its outcome with its first offers.
-  const offersMs = atMs + 2 * scenario.master.allocationIntervalMs
-  if (halted === null && aheadMs <= offersMs) return null
-  const settled = chapter && chapter.fromMs <= offersMs ? overview.settledAt(chapter.id) : -1
-  return settled === null ? null : Math.max(settled, trace.ordinalAt(offersMs))
-}
+import { currentBranch } from '../session/session.ts'
 
 /** Sets the end of playing once it is simulated. Ends when playing stops or the scenario is edited again. */
-function watch(app: App, overviewNow: () => Overview, atMs: number, epoch: number): void {
+function watch(app: App, overviewNow: () => Overview, outcomeNow: () => number | null, epoch: number): void {
   const { store, intents, playback } = app
   let goal: number | null = null
   let revision = -1
@@ -42,7 +29,7 @@ function watch(app: App, overviewNow: () => Overview, atMs: number, epoch: numbe
     }
     if (goal !== null || branch.revision === revision) return
     revision = branch.revision
-    const settled = outcomeOf(overviewNow(), session, atMs)
+    const settled = outcomeNow()
     if (settled === null) return
     goal = Math.max(settled, session.cursor.ordinal)
     intents.playUntil(goal)
@@ -51,8 +38,8 @@ function watch(app: App, overviewNow: () => Overview, atMs: number, epoch: numbe
   check()
 }
 
-/** `atMs`: the time of the action that was just added; by default right after the cursor. */
-export function playToOutcome(app: App, atMs = Math.floor(app.store.getState().cursor.at) + 1): void {
+/** `change`: by default an action right after the cursor. */
+export function playToOutcome(app: App, change: Change = { atMs: Math.floor(app.store.getState().cursor.at) + 1 }): void {
   const { store, intents, panels } = app
   // A lesson waits for Next.
   const { lesson, part } = panels.getState()
@@ -62,14 +49,18 @@ export function playToOutcome(app: App, atMs = Math.floor(app.store.getState().c
   if (isLive(store.getState())) return live.setState({ follows: true })
   const { epoch } = currentBranch(store.getState())
   const { lang } = store.getState()
-  void Promise.all([import('#derive/overview/overview.ts'), loadDictionary(lang)]).then(
-    ([{ overviewOf }, dictionary]) => {
+  void Promise.all([import('#derive/overview/overview.ts'), import('#derive/outcome.ts'), loadDictionary(lang)]).then(
+    ([{ overviewOf }, { outcomeOf }, dictionary]) => {
       const words = makeWords(lang, dictionary)
       const overviewNow = (): Overview => {
         const { trace, scenario } = currentBranch(store.getState())
         return overviewOf(trace, scenario, words)
       }
-      watch(app, overviewNow, atMs, epoch)
+      const outcomeNow = (): number | null => {
+        const { trace, scenario, halted, aheadMs } = currentBranch(store.getState())
+        return outcomeOf(overviewNow(), { trace, scenario, at: halted === null ? aheadMs : Infinity }, change)
+      }
+      watch(app, overviewNow, outcomeNow, epoch)
     },
   )
 }

@@ -44,7 +44,7 @@ export async function arrive(app: App, arrival: Arrival): Promise<void> {
   if (record !== undefined) await app.page.goto(record)
   if (actionAtMs !== undefined) {
     await goTo(app, actionAtMs - 1)
-    playToOutcome(app, actionAtMs)
+    playToOutcome(app, { atMs: actionAtMs })
   }
   if (arrival.lesson) {
     const [lesson, { beginLesson }] = await Promise.all([arrival.lesson(), import('../learning/lessonOpening.ts')])

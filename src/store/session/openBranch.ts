@@ -9,15 +9,24 @@ import { type BranchName, nameParts } from './branchName.ts'
 import { freeId, freshBranch } from './edits.ts'
 import { settle } from '../links/opening.ts'
 import { playToOutcome } from '../playback/outcome.ts'
-import { isOverviewShown } from './overviewShown.ts'
 import { currentBranch, type Branch, type Cursor } from './session.ts'
 
-/** A record of the branch's own run, or a virtual time. */
+/** A record of the branch's own run, or the virtual time at which its change takes effect. */
 export type BranchPosition = { readonly position: LinkPosition } | { readonly atMs: number }
 
 function cursorOf(moment: BranchPosition): Cursor {
   if ('atMs' in moment) return { ordinal: -1, at: moment.atMs }
   return { ordinal: moment.position.ordinal, at: moment.position.at }
+}
+
+/** A change of the past is played from so long before its effect: enough for the offer that launches an instance. */
+const LEAD_MS = 1200
+
+/** A change that acts now is played from its beginning. `sameUntilMs`: the time from which the two runs differ. */
+function playedFrom(parent: Branch, cursor: Cursor, sameUntilMs: number, effectMs: number): Cursor {
+  const at = Math.max(0, sameUntilMs - 1)
+  if (sameUntilMs < cursor.at && effectMs - LEAD_MS > at) return { ordinal: -1, at: effectMs - LEAD_MS }
+  return { ordinal: sameUntilMs === 0 ? -1 : parent.trace.ordinalAt(at), at }
 }
 
 /**
@@ -37,10 +46,8 @@ export function openBranch(
   const parent = currentBranch(session)
   const id = freeId(writer)
   const same = samePrefix(parent.document, document)
-  // The Overview plays a changed action from its beginning, instead of jumping to its result.
-  const isPlayed = 'atMs' in moment && same <= moment.atMs && isOverviewShown(session)
-  const from = Math.max(0, same - 1)
-  const cursor = isPlayed ? { ordinal: same === 0 ? -1 : parent.trace.ordinalAt(from), at: from } : cursorOf(moment)
+  const isPlayed = 'atMs' in moment && same <= moment.atMs
+  const cursor = isPlayed ? playedFrom(parent, session.cursor, same, moment.atMs) : cursorOf(moment)
   const branch: Branch = {
     ...freshBranch(
       id,
@@ -65,6 +72,6 @@ export function openBranch(
   writer.send(branch, parent.id)
   writer.notify({ key: 'notice.branched', params: { name: nameParts(name).name }, tone: 'info' })
   if ('position' in moment) void settle(opener, moment.position)
-  if (isPlayed) playToOutcome(app, same)
+  if (isPlayed) playToOutcome(app, { worksAtMs: moment.atMs })
   return []
 }

@@ -18,9 +18,11 @@ export function panelChoice(name: SidePanel, { settings }: Session): boolean | u
   return settings.panels[CHOICE_KEY[name]]
 }
 
-function hasContent(name: SidePanel, { selection, branches, current }: Session): boolean {
+function hasContent(name: SidePanel, { selection, branches, current, cursor }: Session): boolean {
   if (name === 'inspector') return selection !== null
-  return name === 'capacity' || (branches[current]?.scenario.frameworks.length ?? 0) > 1
+  const { frameworks = [] } = branches[current]?.scenario ?? {}
+  // Frameworks compete once two of them have started.
+  return name === 'capacity' || frameworks.filter(({ startAtMs }) => startAtMs <= cursor.at + 1).length > 1
 }
 
 export function isPanelOpen(name: SidePanel, session: Session): boolean {

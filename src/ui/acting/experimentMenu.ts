@@ -5,8 +5,11 @@ import { existingApps } from '#derive/cluster/apps.ts'
 import { type Experiment, MAX_EXPERIMENTS } from '#derive/experiments.ts'
 import { amountText } from '#derive/text/amounts.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
+import { TRAITS } from '#model/actions/traits.ts'
 import type { App } from '#store/app.ts'
-import { comparedBranch, compareWith, comparing } from '#store/compare/comparing.ts'
+import { comparedBranch, startComparison } from '#store/compare/comparing.ts'
+import { compareWithout } from '#store/compare/without.ts'
+import { isLive } from '#store/live/live.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { MenuAction } from '../widgets/Menu.tsx'
 import { frameworkName } from '../widgets/names.ts'
@@ -38,12 +41,16 @@ function entryOf(app: App, words: Words, moment: TraceMoment, experiment: Experi
   }
 }
 
-/** The branch that the current one came from, by a fix or by an action in its past. */
-function comparisonEntries(app: App, words: Words): readonly MenuAction[] {
+/** Compares with the branch that this one came from, or else with the run without the faults and their repairs. */
+function comparisonEntries(app: App, words: Words, moment: TraceMoment): readonly MenuAction[] {
+  const { t } = words.with(CAPTION_TEXTS)
   const session = app.store.getState()
-  const before = comparedBranch(session, currentBranch(session).parent)
-  if (before === null || comparing.getState().with !== null) return []
-  return [{ label: words.with(CAPTION_TEXTS).t('compare'), run: () => compareWith(before) }]
+  const { parent, document } = currentBranch(session)
+  const before = comparedBranch(session, parent)
+  if (before !== null) return [{ label: t('compare'), run: () => startComparison(app, before) }]
+  const faults = (document.actions ?? []).filter((action) => ['fault', 'recovery'].includes(TRAITS[action.do].kind))
+  if (!faults.some(({ atMs = 0 }) => atMs <= moment.at) || isLive(session)) return []
+  return [{ label: t('compareWithout'), run: () => compareWithout(app, faults, t('withoutFaults')) }]
 }
 
 export function experimentEntries(
@@ -53,10 +60,11 @@ export function experimentEntries(
   experiments: readonly Experiment[],
   mayCompare: boolean,
 ): readonly MenuAction[] {
-  const comparison = mayCompare ? comparisonEntries(app, words) : []
-  // The comparison takes the place of a crash, which “Break it” has too.
-  const dropped =
-    comparison.length + experiments.length > MAX_EXPERIMENTS ? experiments.find(({ kind }) => kind === 'crash') : null
-  const entries = experiments.filter((one) => one !== dropped).map((one) => entryOf(app, words, moment, one))
-  return [...entries, ...comparison].slice(0, MAX_EXPERIMENTS)
+  const entries = experiments.map((one) => entryOf(app, words, moment, one))
+  const comparison = mayCompare ? comparisonEntries(app, words, moment) : []
+  // Right after a fix, the comparison shows what it has changed, and takes the place of a crash.
+  const { made, undo } = currentBranch(app.store.getState())
+  const isFix = made?.from.is === 'fix' && undo.length === 0
+  const kept = entries.filter((_, n) => !isFix || comparison.length === 0 || experiments[n]?.kind !== 'crash')
+  return [...kept, ...comparison].slice(0, MAX_EXPERIMENTS)
 }

@@ -5,13 +5,16 @@
 import { translatedError } from '#content/locales/errorText.ts'
 import type { Words } from '#content/locales/words.ts'
 import { refusalOfAction, RESPONDS_WITHIN_MS } from '#derive/actionRefusal.ts'
+import { TRAITS } from '#model/actions/traits.ts'
 import { podOfAction } from '#model/marathon/podDocument.ts'
 import type { Action, ParseIssue } from '#model/scenario/types.ts'
 import type { App } from '#store/app.ts'
 import { until } from '#store/links/opening.ts'
 import { playToOutcome } from '#store/playback/outcome.ts'
+import { openBeside } from '#store/session/lowerPanel.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch } from '#store/session/session.ts'
+import { isPanelOpen, togglePanel } from '#store/session/sidePanels.ts'
 import { focusResultAfterDialog } from '../widgets/focus.ts'
 import { isPhone } from '../widgets/media.ts'
 import type { MenuAction } from '../widgets/Menu.tsx'
@@ -24,7 +27,18 @@ export function showOutcome(app: App, atMs: number): void {
   if (dialog !== null) focusResultAfterDialog()
   const hides = sheet.size === 'high' || (sheet.size === 'low' && editor === null && isPhone())
   if (hides) app.panels.setState({ sheet: { ...sheet, size: 'closed' } })
-  playToOutcome(app, atMs)
+  playToOutcome(app, { atMs })
+}
+
+/** The result of a weight or quota is the order of offers, so that panel opens. */
+function showOrder(app: App, atMs: number): void {
+  const { sheet, dialog } = app.panels.getState()
+  if (dialog !== null) focusResultAfterDialog()
+  app.intents.select(null)
+  openBeside(null)
+  if (!isPanelOpen('shares', app.store.getState())) togglePanel(app, 'shares')
+  app.panels.setState({ sheet: { tab: 'cluster', size: isPhone() ? 'high' : sheet.size === 'closed' ? 'low' : sheet.size } })
+  playToOutcome(app, { atMs })
 }
 
 /** Waits until the run has reached an action that was just added at `atMs`, and tells the user if it is refused. */
@@ -39,8 +53,8 @@ async function reportRefusal(app: App, words: Words, draft: ActionDraft, atMs: n
   const refusal = isLeft() ? null : refusalOfAction(currentBranch(writer.session).trace, draft.do, atMs)
   if (!refusal) return
   const { status, reasons } = refusal
-  const { translatedRefusal } = await import('#content/locales/refusalText.ts')
-  const texts = reasons.map((reason) => (typeof reason === 'string' ? reason : translatedRefusal(words, reason)))
+  const [{ translatedRefusal }, { explainErrorKeys }] = await Promise.all([import('#content/locales/refusalText.ts'), import('#content/locales/jsonErrorText.ts')])
+  const texts = reasons.map((reason) => (typeof reason === 'string' ? explainErrorKeys(words, reason) : translatedRefusal(words, reason)))
   const why = words.series(texts).replace(/\.$/, '')
   const params = { action: actionLabel(words, draft), why }
   if (status === null) app.intents.notify({ key: 'notice.actionImpossible', params, tone: 'warning' })
@@ -55,7 +69,8 @@ export function tryAction(app: App, words: Words, draft: ActionDraft): readonly 
   const isReported = draft.do === 'submitApp' || draft.do === 'updateApp' || podOfAction(draft) !== null
   if (issues.length === 0 && !(isReported && app.panels.getState().dialog?.name === 'submit'))
     void reportRefusal(app, words, draft, atMs)
-  if (issues.length === 0) showOutcome(app, atMs)
+  const show = TRAITS[draft.do].subject === 'role' && app.panels.getState().lesson === null ? showOrder : showOutcome
+  if (issues.length === 0) show(app, atMs)
   return issues
 }
 

@@ -8,4 +8,6 @@ export default {
   weight: 'Raise the weight of {name} to {amount}',
   limit: 'Limit {name} to {amount}',
   compare: 'Compare with before',
+  compareWithout: 'Compare with a run without faults',
+  withoutFaults: 'Without faults',
 } as const

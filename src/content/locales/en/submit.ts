@@ -79,4 +79,6 @@ export default {
   'submit.example': 'Use an example',
   'submit.doPod': 'Submit pod',
   'submit.podInJson': 'This is a pod: several containers that start together on one agent. Edit it as JSON.',
+  marathonSays: 'Marathon: {error}',
+  cpus: 'Enter a number of at least 0.001, such as 0.5.',
 } as const

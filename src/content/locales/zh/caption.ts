@@ -7,4 +7,6 @@ export default {
   weight: '把 {name} 的权重提高到 {amount}',
   limit: '把 {name} 限制在 {amount}',
   compare: '与之前对比',
+  compareWithout: '与没有故障的运行对比',
+  withoutFaults: '没有故障',
 } as const

@@ -78,4 +78,6 @@ export default {
   'submit.example': '使用示例',
   'submit.doPod': '提交 pod',
   'submit.podInJson': '这是一个 pod：几个容器在同一个代理节点上一起启动。请用 JSON 编辑。',
+  marathonSays: 'Marathon：{error}',
+  cpus: '请输入不小于 0.001 的数字，例如 0.5。',
 }

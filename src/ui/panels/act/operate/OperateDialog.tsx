@@ -114,14 +114,12 @@ export function OperateDialog({ about }: Props): ReactNode {
 }
 
 function AllActions({ about }: Props): ReactNode {
-  const { store, panels } = useApp()
+  const { store } = useApp()
   const words = useWords()
   const say = useWords(OPERATE_TEXTS).t
   // Read once, so that the choices stay the same while the dialog is open.
   const [cluster] = useState(() => clusterAt({ ...currentBranch(store.getState()), ...store.getState().cursor }))
-  // Competing frameworks have controls for weight and quota, which open this dialog for other resources and roles.
-  const hasControls = cluster.scenario.frameworks.length > 1 && panels.getState().lesson === null
-  const groups = actGroups(cluster.scenario, hasControls && about !== 'setQuota' ? ['setWeight', 'setQuota'] : [])
+  const groups = actGroups(cluster.scenario)
   const possible = groups.flatMap(({ names }) => names).filter((one) => subjectsOf(one, cluster).length > 0)
   const first = possible.find((one) => one === about) ?? possible[0] ?? 'setWeight'
   const { name, choose, fields, texts, write, issues, send } = useActionForm(first, cluster)

@@ -1,5 +1,6 @@
 /** The fields of an app's form, in sections, each with Marathon's original error message. */
 import { SUBMIT_TEXTS } from '#content/locales/features/submit.ts'
+import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
 import { type ReactNode, useState } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { SelectField, TextField } from '../../../widgets/Field.tsx'
@@ -31,10 +32,10 @@ function useTyped({ field, doc, onChange }: OneProps): readonly [string, (text: 
 
 const WIDE = new Set(['id', 'cmd', 'image', 'healthCommand'])
 
-/** For a refused field: the hint about its expected value that is shown next to Marathon's own message. */
-const ADVICE: Readonly<Record<string, 'id' | 'number' | 'whole' | 'ports' | 'constraints' | 'path' | 'part'>> = {
+/** For a refused field: the hint about its expected value that is shown before Marathon's own message. */
+const ADVICE: Readonly<Record<string, 'id' | 'cpus' | 'number' | 'whole' | 'ports' | 'constraints' | 'path' | 'part'>> = {
   id: 'id',
-  cpus: 'number',
+  cpus: 'cpus',
   mem: 'number',
   disk: 'number',
   gpus: 'whole',
@@ -55,7 +56,8 @@ const ADVICE: Readonly<Record<string, 'id' | 'number' | 'whole' | 'ports' | 'con
 
 function One(props: OneProps): ReactNode {
   const { id, kind, choices = [] } = props.field
-  const { t, maybe } = useWords(SUBMIT_TEXTS)
+  const words = useWords(SUBMIT_TEXTS)
+  const { t, maybe } = words
   const [value, onChange] = useTyped(props)
   const errors = props.errors.get(id) ?? []
   const field = {
@@ -63,7 +65,7 @@ function One(props: OneProps): ReactNode {
     value,
     onChange,
     hint: maybe(`submit.hint.${id}`, {}, ''),
-    errors: errors.length > 0 ? [...errors, t(ADVICE[id] ?? 'other')] : [],
+    errors: errors.length > 0 ? [t(ADVICE[id] ?? 'other'), ...errors.map((error) => t('marathonSays', { error: explainErrorKeys(words, error) }))] : [],
     size: kind === 'lines' || WIDE.has(id) ? ('wide' as const) : undefined,
   }
   if (kind === 'lines') return <TextField {...field} rows={2} />
@@ -73,7 +75,7 @@ function One(props: OneProps): ReactNode {
   return <SelectField {...field} options={choices} nameOf={nameOf} />
 }
 
-/** A section of the form. It is initially open if one of its fields has an error or a value. */
+/** A section of the form. It opens when one of its fields gets an error or a value, and only the user closes it. */
 function Part({ section, ...rest }: AppFieldsProps & { readonly section: Section }): ReactNode {
   const { t } = useWords(SUBMIT_TEXTS)
   const fields = (
@@ -84,6 +86,9 @@ function Part({ section, ...rest }: AppFieldsProps & { readonly section: Section
     </div>
   )
   const title = t(`submit.${section.id}`)
+  const isUsed = section.fields.some((field) => field.read(rest.doc) !== '' || rest.errors.has(field.id))
+  const [wasUsed, setWasUsed] = useState(isUsed)
+  if (isUsed && !wasUsed) setWasUsed(true)
   if (section.id === 'basics' || section.id === 'resources') {
     return (
       <fieldset className={styles.section}>
@@ -92,9 +97,8 @@ function Part({ section, ...rest }: AppFieldsProps & { readonly section: Section
       </fieldset>
     )
   }
-  const used = section.fields.some((field) => field.read(rest.doc) !== '' || rest.errors.has(field.id))
   return (
-    <details className={styles.section} open={used || undefined}>
+    <details className={styles.section} open={wasUsed || undefined}>
       <summary>{title}</summary>
       {fields}
     </details>

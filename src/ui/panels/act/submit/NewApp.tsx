@@ -46,7 +46,7 @@ function Outlook({ form: { error, forecast, framework }, note }: FieldProps): Re
     if (wanted === 0) return words.t('nothing')
     if (fit >= wanted && keepers.length > 0)
       return words.t('fitsUnless', { name: words.list(keepers.map(frameworkName)) })
-    if (fit >= wanted) return words.t('fits', { count: wanted })
+    if (fit >= wanted) return wanted === 2 ? words.t('fitsBoth') : words.t('fits', { count: wanted })
     return cause
       ? words.t('waits', { why: whyText(words, cause.why, cause.facts, framework) })
       : words.t('fitsPart', { fit, wanted })

@@ -3,6 +3,7 @@
  */
 import { NEW_APP_TEXTS } from '#content/locales/features/newApp.ts'
 import { SUBMIT_TEXTS } from '#content/locales/features/submit.ts'
+import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
 import { EMPTY_CLUSTER } from '#model/marathon/answer.ts'
 import { isPodDocument, podRequest } from '#model/marathon/podDocument.ts'
 import { planned } from '#store/links/planned.ts'
@@ -30,8 +31,9 @@ import { Warnings } from './Warnings.tsx'
 import styles from './submit.module.css'
 
 function Verdict({ judgement }: { readonly judgement: Judgement }): ReactNode {
-  const { t } = useWords(SUBMIT_TEXTS)
-  const whole = judgement.errors.get('') ?? []
+  const words = useWords(SUBMIT_TEXTS)
+  const { t } = words
+  const whole = (judgement.errors.get('') ?? []).map((error) => explainErrorKeys(words, error))
   const good = judgement.status < 300
   return (
     <div className={styles.verdict} data-good={good || undefined} aria-live="polite">
@@ -157,7 +159,8 @@ function needsJson(text: string): boolean {
 
 function Content(writing: AppDraft): ReactNode {
   const { text, setText, judgement, cluster, framework, isNew, tab, setTab } = writing
-  const { t } = useWords(SUBMIT_TEXTS)
+  const words = useWords(SUBMIT_TEXTS)
+  const { t } = words
   const lines = tab === 'json' || needsJson(text)
   const choose = (example: string): void => {
     setText(example)
@@ -179,7 +182,7 @@ function Content(writing: AppDraft): ReactNode {
           value={text}
           onChange={setText}
           isInvalid={judgement.status >= 300}
-          errors={isNew ? [] : judgement.errorTexts}
+          errors={isNew ? [] : judgement.errorTexts.map((error) => explainErrorKeys(words, error))}
         />
       )}
     </>

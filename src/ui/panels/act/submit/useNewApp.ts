@@ -1,5 +1,6 @@
 /** State of the short form: its fields, their errors, the forecast, and submitting. */
 import { NEW_APP_TEXTS } from '#content/locales/features/newApp.ts'
+import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { closeDialog, openDialog } from '#store/session/openPanels.ts'
 import { frameworksOf } from '#store/session/scenarioFacts.ts'
@@ -51,9 +52,9 @@ export function useNewApp() {
       return { field: 'name', text: words.t('error.taken', { name: String(doc['id']) }) }
     if (judgement.app) return null
     const field = AMOUNTS.find((one) => judgement.errors.has(one))
-    return field
-      ? { field, text: judgement.errorTexts.join(words.gap) }
-      : { field: 'name', text: words.t('error.name') }
+    if (!field) return { field: 'name', text: words.t('error.name') }
+    const refusal = explainErrorKeys(words, judgement.errorTexts.join(words.gap))
+    return { field, text: field === 'cpus' ? words.t('error.noCpus') : words.t('error.refused', { refusal }) }
   }
   const error = errorOf()
   const send = (document: Readonly<Record<string, unknown>>): boolean => {

@@ -1,4 +1,4 @@
-/** Rows for frameworks that compete or have no apps: their tasks as the master counts them, and their controls. */
+/** Rows for frameworks that have no apps: their tasks as the master counts them. */
 import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import { DRF_TEXTS } from '#content/locales/features/drf.ts'
 import type { Words } from '#content/locales/words.ts'
@@ -10,23 +10,19 @@ import type { FrameworkSpec } from '#model/scenario/types.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { group, sum } from 'd3'
 import type { ReactNode } from 'react'
-import { useOpenPanels, useWords } from '../../../widgets/context.ts'
+import { useWords } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
-import { FrameworkControls } from '../drf/FrameworkControls.tsx'
 import styles from './apps.module.css'
 import { type AppStatus, schedulerTrouble } from '#derive/history/appState.ts'
 import { causeText } from './causeText.ts'
 import { OwnerRow, WhyButton } from './OwnerRow.tsx'
 
-/** With more frameworks, only the selected one shows its controls. */
-const MAX_CONTROLLED = 4
-
 interface RowProps {
   readonly spec: FrameworkSpec
   readonly workloads: readonly Workload[]
   readonly moment: TraceMoment
-  /** Whether other frameworks compete with it; its row then has the controls. */
+  /** Whether other frameworks compete with it. */
   readonly competes: boolean
 }
 
@@ -60,20 +56,17 @@ function Row(props: RowProps): ReactNode {
   const drf = useWords(DRF_TEXTS)
   const owner = { framework: spec.id, app: null }
   const isSelected = isHighlighted(useHighlight().owner, owner)
-  const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
   const { standing, text } = statusOf(useWords(), props)
   const framework = frameworkName(spec.id)
   const asksWhy = spec.kind === 'batch' && (standing === 'waits' || standing === 'sick')
-  const hasControls = isSelected || (competes && !isInLesson && moment.scenario.frameworks.length <= MAX_CONTROLLED)
   return (
     <OwnerRow data-framework={spec.id} name={framework} {...{ owner, standing, isSelected }}>
       <div className={styles.state}>
         <p>
-          {text} {competes ? <small>{drf.t('role', { role: drf.series(spec.roles) })}</small> : null}
+          {text} {competes && spec.roles.join() !== spec.id ? <small>{drf.t('role', { role: drf.series(spec.roles) })}</small> : null}
         </p>
         {asksWhy ? <WhyButton id={spec.id} name={framework} /> : null}
       </div>
-      {hasControls ? <FrameworkControls spec={spec} /> : null}
     </OwnerRow>
   )
 }
@@ -85,7 +78,7 @@ export function Frameworks({ moment }: { readonly moment: TraceMoment }): ReactN
   const byFramework = group(workloadsUntil(historyOf(moment), moment.ordinal), ({ framework }) => framework)
   const rows = frameworks
     .map((spec) => ({ spec, workloads: byFramework.get(spec.id) ?? [] }))
-    .filter(({ workloads }) => competes || (workloads.length > 0 && !workloads.some(hasOwnRow)))
+    .filter(({ workloads }) => !workloads.some(hasOwnRow) && (competes || workloads.length > 0))
   if (rows.length === 0) return null
   return (
     <>

@@ -51,7 +51,8 @@ export function clauseOf(words: Words, state: AppState, names: Names): string {
   const remarks = [troubleText(words, state, names), old].filter((remark) => remark !== null)
   const [only, ...others] = agentsIn(state, 'running')
   // Instances that fail or await a check run too, but are not counted.
-  const counted = countIn(state, 'checking') + countIn(state, 'unhealthy') > 0 ? 'ready' : 'running'
+  const ownVersion = countIn(state, 'checking') + countIn(state, 'unhealthy') > 0 ? 'ready' : 'running'
+  const counted = old === null ? ownVersion : 'newReady'
   if (remarks.length > 0 || only === undefined)
     return remarks.reduce((first, rest) => t('and', { first, rest }), t(counted, { running, wanted }))
   if (others.length === 0) return t('runningOn', { running, wanted, agent: only })

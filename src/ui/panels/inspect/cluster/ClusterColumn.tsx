@@ -4,12 +4,10 @@ import { panelChoice } from '#store/session/sidePanels.ts'
 import type { ReactNode } from 'react'
 import { addAgentEntry, addFrameworkGroups } from '../../../acting/additionMenu.ts'
 import { Button } from '../../../widgets/Button.tsx'
-import { useApp, useBranch, useSession, useWords } from '../../../widgets/context.ts'
+import { useApp, useBranch, useOpenPanels, usePanel, useSession, useWords } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
 import { MenuButton } from '../../../widgets/Menu.tsx'
-import { useScreenSize } from '../../../widgets/media.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
-import { AllControls } from '../drf/FrameworkControls.tsx'
 import { Order } from '../drf/Order.tsx'
 import styles from './cluster.module.css'
 import { Cluster } from './Cluster.tsx'
@@ -37,18 +35,18 @@ function Additions(): ReactNode {
 }
 
 export function ClusterColumn(): ReactNode {
-  const competes = useBranch(({ scenario }) => scenario.frameworks.length > 1)
   // A longer order would push the cluster out of view.
   const isOrderShort = useBranch(({ scenario }) => scenario.frameworks.length <= 3)
   const { task, agent } = useHighlight()
   const isSelected = task !== null || agent !== null
-  // In a wide window the controls are in the list of frameworks on the left.
-  const hasControls = useScreenSize() !== 'desktop'
-  const showsShares = useSession((session) => panelChoice('shares', session)) ?? competes
+  const isOrderOpen = usePanel('shares')
+  const isChosen = useSession((session) => panelChoice('shares', session) === true)
+  // A lesson shows the order only where its part is about it.
+  const lessonChoice = useOpenPanels(({ lesson, lessonPanels }) => (lesson === null ? undefined : lessonPanels?.order))
+  const showsShares = isChosen || (lessonChoice ?? isOrderOpen)
   return (
     <div className={styles.column}>
       {showsShares && isOrderShort ? <Order /> : null}
-      {hasControls && competes ? <AllControls /> : null}
       <Cluster />
       {isSelected ? <Selected /> : null}
       {showsShares && !isOrderShort ? <Order /> : null}

@@ -1,4 +1,4 @@
-/** The selected agent or instance with its actions; without a selection, the newest instance of the open chapter's app. */
+/** The selected agent or instance with its actions; without a selection, the latest launch of the open chapter's app. */
 import { agentViews } from '#derive/cluster/agents.ts'
 import { type Launch, launchOfTask, newestLaunch } from '#derive/cluster/launch.ts'
 import { marksOf, tasksOn } from '#derive/cluster/tasks.ts'
@@ -168,23 +168,21 @@ function Instance({ moment, launch }: { readonly moment: TraceMoment; readonly l
   ]
   const time = phaseTime(words, (phases.at(-1)?.toMs ?? 0) - (phases[0]?.fromMs ?? 0))
   const name = ownerName(owner)
-  const title =
-    owner.app === null
-      ? t('selected.task', { name })
-      : t(isSelected ? 'selected.instance' : 'selected.newest', { name })
+  const title = t(owner.app === null ? 'selected.task' : 'selected.instance', { name })
+  if (!isSelected && phases.length === 0) return null
   return (
     <section className={styles.section} aria-label={t('selected.title')}>
-      <Head title={title} isSelected={isSelected} />
-      <p>{facts.filter(Boolean).join(' · ')}</p>
+      <Head title={isSelected ? title : t(`newest.${progress}`, { name, time })} isSelected={isSelected} />
+      {isSelected ? <><p>{facts.filter(Boolean).join(' · ')}</p>
       <div className={styles.machine}>
         <States launch={launch} />
         <Button variant="bare" onClick={() => openMachine(`master/task:${task}`)}>
           {t('beside.machine')}
           <Icon name="right" small />
         </Button>
-      </div>
+      </div></> : null}
       {isSelected && !hasEnded ? <TaskActions launch={launch} /> : null}
-      {phases.length > 0 ? <h3>{t(`launch.${progress}`, { time })}</h3> : null}
+      {isSelected && phases.length > 0 ? <h3>{t(`launch.${progress}`, { time })}</h3> : null}
       {phases.length > 0 ? (
         <SceneView label={t('launch.title')} layout={(width) => phasesScene(launch, { ...style, width })} />
       ) : null}

@@ -56,11 +56,10 @@ export function waitingKey(owner: Owner, measure: Measure): string {
   return `waiting ${ownerKey(owner)} ${measure}`
 }
 
-/** A process that runs is solid, whatever the master believes. */
-function variantOf(state: string, { version, isStopping, discrepancy }: TaskMarks): Box['variant'] {
+/** As in the timeline: solid serves, pale does not. */
+function variantOf(state: string, { isServing }: TaskMarks): Box['variant'] {
   if (state === 'TASK_STAGING' || state === 'TASK_STARTING') return 'pending'
-  const isAlive = discrepancy === 'stillRunning' || (state === 'TASK_RUNNING' && discrepancy !== 'dead')
-  return isAlive && !isStopping && version !== 'old' ? 'solid' : 'faded'
+  return isServing ? 'solid' : 'faded'
 }
 
 export function amountOf(tasks: readonly TaskView[], { measure }: Bar): number {
@@ -102,7 +101,7 @@ function taskBox(model: ClusterModel, style: Style, bar: Bar, task: TaskView, fr
 function ownerBoxes(model: ClusterModel, style: Style, bar: Bar, tasks: readonly TaskView[], from: number): Box[] {
   const { owner } = tasks[0] as TaskView
   const whole = span(bar, from, amountOf(tasks, bar))
-  const typical = tasks.find(({ state }) => state === 'TASK_RUNNING') ?? (tasks[0] as TaskView)
+  const typical = tasks.find((task) => marksOf(model.moment, task).isServing) ?? (tasks[0] as TaskView)
   const marks = marksOf(model.moment, typical)
   const { version } = marks
   const instances = new Set(tasks.map(({ id }) => parsePodTaskId(id)?.instance ?? id)).size

@@ -100,7 +100,7 @@ export function notesOf(words: ClusterWords, model: ClusterModel, agent: AgentVi
   const reserved = agent.reservedFor.length > 0 ? words.list(agent.reservedFor.map(([role]) => role)) : null
   const texts = [
     ...(download === null ? offers : [download]),
-    ...(declined === null ? [] : [t('note.declined', { framework: frameworkName(declined) })]),
+    ...(declined === null ? [] : [t('note.declined', { framework: frameworkName(declined), agent: agent.id })]),
   ]
   if (reserved !== null && texts.length === 0 && !fit) texts.push(t('note.reserved', { role: reserved }))
   // An offer says more than that there is room.

@@ -1,6 +1,5 @@
 /** Steppers for a framework's weight and quota, which act from now on, and for its tasks, which replay the run. */
 import {
-  ROLE_SETTINGS,
   roleAction,
   type RoleSetting,
   settingsOf,
@@ -18,11 +17,12 @@ import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
+import { useHighlight } from '../../../widgets/useHighlight.ts'
 import styles from './drf.module.css'
 import { useDrfWords } from './drfText.ts'
 import { SettingStepper } from './SettingStepper.tsx'
 
-export function FrameworkControls({ spec }: { readonly spec: FrameworkSpec }): ReactNode {
+function Controls({ spec }: { readonly spec: FrameworkSpec }): ReactNode {
   const app = useApp()
   const words = useDrfWords()
   const { t } = words
@@ -41,42 +41,37 @@ export function FrameworkControls({ spec }: { readonly spec: FrameworkSpec }): R
     names.map((setting) => {
       const value = settings[setting]
       if (value === undefined) return null
-      return <SettingStepper key={setting} setting={setting} value={value} onChange={(next) => change(setting, next)} />
+      const label = t(`set.${setting}`, { name: frameworkName(spec.id) })
+      return <SettingStepper key={setting} {...{ setting, label, value }} onChange={(next) => change(setting, next)} />
     })
   return (
     <fieldset className={styles.controls} aria-label={t('set.title', { name: frameworkName(spec.id) })}>
-      <div>{steppers(ROLE_SETTINGS, changeRole)}</div>
-      <p>
-        {t('set.fromNow')}{' '}
-        <Button variant="bare" onClick={() => openDialog(app.panels, 'operate', 'setQuota')}>
-          {t('set.others')}
-        </Button>
-      </p>
+      <div>{steppers(['weight'], changeRole)}</div>
+      <details>
+        <summary>{t(settings.count === undefined ? 'set.quota' : 'set.quotaAndTasks')}</summary>
+        <div>{steppers(['guarantee', 'limit'], changeRole)}</div>
+        <p>
+          <Button variant="bare" onClick={() => openDialog(app.panels, 'operate', 'setQuota')}>
+            {t('set.others')}
+          </Button>
+        </p>
       {settings.count === undefined ? null : (
-        <details>
-          <summary>{t('set.tasks')}</summary>
+        <>
           <div>{steppers(TASK_SETTINGS, changeTasks)}</div>
           <p>{t('set.replays')}</p>
-        </details>
+        </>
       )}
+      </details>
     </fieldset>
   )
 }
 
-const MAX_LISTED = 8
+/** With more frameworks, the others have their controls only while they are selected. */
+const MAX_LISTED = 4
 
-/** The controls of the frameworks, for a sheet, where their list is in another tab. */
-export function AllControls(): ReactNode {
-  const { t } = useDrfWords()
+export function FrameworkControls(): ReactNode {
   const frameworks = useBranch(({ scenario }) => scenario.frameworks)
-  return (
-    <div className={styles.all}>
-      {frameworks.slice(0, MAX_LISTED).map((spec, n, all) => (
-        <details key={spec.id} name="framework-controls" open={n === all.length - 1}>
-          <summary>{t('set.title', { name: frameworkName(spec.id) })}</summary>
-          <FrameworkControls spec={spec} />
-        </details>
-      ))}
-    </div>
-  )
+  const selected = useHighlight().owner?.framework
+  const listed = frameworks.filter(({ id }, n) => n < MAX_LISTED || id === selected)
+  return listed.map((spec) => <Controls key={spec.id} spec={spec} />)
 }

@@ -16,6 +16,8 @@ import { useShownMoment } from '../../../widgets/moment.ts'
 import { Decisions } from './Decisions.tsx'
 import own from './drf.module.css'
 import { nextText, useDrfWords, type Verdict, verdictOf } from './drfText.ts'
+import { FrameworkControls } from './FrameworkControls.tsx'
+import { OrderChange } from './OrderChange.tsx'
 import { orderScene } from './orderScene.ts'
 import { PaperNote } from './PaperNote.tsx'
 
@@ -107,8 +109,10 @@ export function Order({ only }: { readonly only?: Time }): ReactNode {
           />
         )}
       </header>
+      {only ? null : <OrderChange moment={moment} />}
       {time === 'next' ? <Next moment={moment} /> : <Latest moment={moment} ordinal={ordinal} />}
       <PaperNote moment={moment} />
+      {only ? null : <FrameworkControls />}
       {only ? null : <Decisions trace={moment.trace} ordinal={ordinal} />}
     </section>
   )

@@ -24,6 +24,7 @@ function stepped(setting: Setting, value: number | null, direction: 1 | -1): num
 
 interface StepperProps {
   readonly setting: Setting
+  readonly label: string
   readonly value: number | null
   readonly onChange: (value: number | null) => void
 }
@@ -39,10 +40,9 @@ function parse(setting: Setting, text: string): number | null | undefined {
   return isValid ? number : undefined
 }
 
-export function SettingStepper({ setting, value, onChange }: StepperProps): ReactNode {
+export function SettingStepper({ setting, label, value, onChange }: StepperProps): ReactNode {
   const { t } = useDrfWords()
   const [typed, setTyped] = useState<string | null>(null)
-  const label = t(`set.${setting}`)
   const entered = typed === null ? value : parse(setting, typed)
   const shown = entered === undefined ? value : entered
   const commit = (): void => {

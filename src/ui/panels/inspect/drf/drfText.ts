@@ -35,6 +35,12 @@ export function weightedText(
   return weight === 1 ? plain : `${plain} ÷ ${words.number(weight)} = ${percent(words, share / weight, digits)}`
 }
 
+/** The share that decides a framework's place: divided by the weight if the framework has its role to itself. */
+export function decidingShare(words: DrfWords, { entries }: Order, place: RankedFramework): string {
+  const isAlone = place.levels.length === 2 && entries.every((other) => other === place || other.role !== place.role)
+  return percent(words, isAlone ? place.share / place.weight : place.share)
+}
+
 const OWN_REASONS = ['Filtered', 'Suppressed', 'Served', 'NoGuarantee', 'Unrecorded'] as const
 
 export function skipText({ t, maybe }: DrfWords, reason: string): string {

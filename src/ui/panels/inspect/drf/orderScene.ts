@@ -11,7 +11,7 @@ import { PAD } from '../cluster/cards.ts'
 import { type Box, type Label, type Part, type Scene, stack } from '../cluster/scene.ts'
 import { paragraph } from '../cluster/paragraph.ts'
 import { textWidth, truncate } from '../../../widgets/textWidth.ts'
-import { type DrfWords, percent, resourceName, skipText, weightedText } from './drfText.ts'
+import { decidingShare, type DrfWords, percent, resourceName, skipText, weightedText } from './drfText.ts'
 
 export interface OrderView {
   readonly order: Order
@@ -25,7 +25,7 @@ export interface OrderView {
 
 /** Cards before and after the winner's; a longer order is cut. */
 const MAX_AHEAD = 3
-const MAX_CARDS = 5
+export const MAX_CARDS = 5
 const LEFT = 64
 const MIN_FIGURES = 118
 const MIN_BAR = 20
@@ -161,10 +161,7 @@ function placeCard(view: OrderView, place: RankedFramework, index: number, top: 
   const body = stack([...rows, (y) => stack(texts, 0, y)], 4, top + 30)
   const rect = { key, x: 0, y: top, width, height: 30 + body.height + 6 }
   const title = `${index + 1}. ${frameworkName(place.framework)}`
-  // The figure that decides: divided by the weight if the framework has its role to itself.
-  const isAlone =
-    place.levels.length === 2 && order.entries.every((other) => other === place || other.role !== place.role)
-  const share = percent(words, isAlone ? place.share / place.weight : place.share)
+  const share = decidingShare(words, order, place)
   const badge = isWinner ? words.t('grant' in order ? 'winner' : 'winner.next') : ''
   const parts = shown.map(
     ({ resource, held, total }) => `${resourceName(words, resource)} ${partText(words, resource, held, total)}`,

@@ -6,6 +6,7 @@ import { existingApps } from '#derive/cluster/apps.ts'
 import type { App } from '#store/app.ts'
 import { COMMANDS, keysOf } from '#store/commands/commands.ts'
 import { chooseLevel, LEVELS } from '#store/session/level.ts'
+import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { addAgentEntry, addFrameworkGroups } from '../../../acting/additionMenu.ts'
 import { breakGroups } from '../../../acting/breakMenu.ts'
@@ -59,6 +60,11 @@ export function menuEntries(app: App, words: Words): readonly Entry[] {
     ...apps.flatMap((one) => flattened(appActions(app, words, one), one.point.id)),
     ...flattened([addAgentEntry(app, words)], t('command.capacity')),
     ...flattened(itemsOf(addFrameworkGroups(app, words)), words.with(DRF_TEXTS).t('add')),
+    ...(['setWeight', 'setQuota'] as const).map((name) => ({
+      label: words.with(DRF_TEXTS).t(name),
+      place: words.with(DRF_TEXTS).t('order.title'),
+      run: () => openDialog(app.panels, 'operate', name),
+    })),
     ...LEVELS.map((level) => ({
       label: t(`depth.${level}`),
       place: t('depth.label'),

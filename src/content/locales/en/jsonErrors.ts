@@ -1,0 +1,20 @@
+/** What the keys mean with which Marathon's JSON parser refuses a value. */
+export default {
+  explained: '{meaning} ({key})',
+  min: 'the value is too small',
+  max: 'the value is too large',
+  minLength: 'the value is too short',
+  maxLength: 'the value is too long',
+  pattern: 'the value does not have the required form',
+  'path.missing': 'this key is required',
+  'unknown.enum.literal': 'this is not one of the allowed values',
+  'expected.jsnumber': 'the value must be a number',
+  'expected.int': 'the value must be a whole number',
+  'expected.long': 'the value must be a whole number',
+  'expected.jsstring': 'the value must be a string',
+  'expected.jsboolean': 'the value must be true or false',
+  'expected.jsarray': 'the value must be a list',
+  'expected.jsobject': 'the value must be an object',
+  'expected.date.isoformat': 'the value must be a date such as 2024-01-31T12:00:00Z',
+  other: 'Marathon cannot read this value',
+} as const

@@ -1,0 +1,11 @@
+/** Explains the keys in Marathon's errors: `/cpus: error.min` becomes `/cpus: the value is too small (error.min)`. */
+import { JSON_ERRORS_TEXTS } from './features/jsonErrors.ts'
+import type { Sentence, Words } from './words.ts'
+
+export function explainErrorKeys({ lang, say }: Pick<Words, 'lang' | 'say'>, text: string): string {
+  const texts = JSON_ERRORS_TEXTS[lang]
+  return text.replace(/(?<![\w./-])error\.([a-zA-Z]+(?:\.[a-z]+)*)/g, (key, name: string) => {
+    const meaning: Sentence = Object.hasOwn(texts, name) ? texts[name as keyof typeof texts] : texts.other
+    return say(texts.explained, { meaning: say(meaning, {}), key })
+  })
+}

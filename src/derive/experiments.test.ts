@@ -1,0 +1,105 @@
+import { PLAYGROUND } from '#content/scenarios/playground.ts'
+import { withAction } from '#model/scenario/edit.ts'
+import { simulate } from '#sim/simulate.ts'
+import { describe, expect, it } from 'vitest'
+import { agentViews, sumUsage } from './cluster/agents.ts'
+import { withFramework } from './cluster/additions.ts'
+import { marksOf, tasksOn } from './cluster/tasks.ts'
+import { orderAroundChange } from './drf/change.ts'
+import { experimentsAt } from './experiments.ts'
+import { historyOf } from './history/history.ts'
+import { stepAt } from './history/steps.ts'
+import { outcomeOf } from './outcome.ts'
+import { overviewIn, scenarioOf } from './overview/overview.fixture.ts'
+
+const submit = (id, cpus, instances) => ({
+  do: 'submitApp',
+  framework: 'marathon',
+  app: { id, cmd: 'sleep infinity', cpus, mem: 512, instances },
+})
+
+/** The moment at which the page pauses after a change. */
+function resultOf(document, change) {
+  const scenario = scenarioOf(document)
+  const at = (change.atMs ?? change.worksAtMs) + 170_000
+  const { trace } = simulate(scenario, { untilMs: at })
+  const overview = overviewIn('en', trace, scenario)
+  const ordinal = outcomeOf(overview, { trace, scenario, at }, change)
+  const chapter = overview.chaptersAt(ordinal).find(({ id }) => id === overview.openAt(ordinal))
+  return { document, chapter, trace, scenario, ordinal, at: trace.at[ordinal] }
+}
+
+function act(moment, action) {
+  const atMs = moment.at + 1
+  return resultOf(withAction(moment.document, { ...action, atMs }), { atMs })
+}
+
+const nameOf = ({ kind, action }) => (kind === 'repair' || kind === 'crash' ? action.do : kind)
+const offered = (moment) => experimentsAt(moment).map(nameOf)
+const countsOf = (moment, id = '/web') => stepAt(historyOf(moment).workload(id).counts, moment.ordinal)
+
+function choose(moment, name) {
+  const experiment = experimentsAt(moment).find((one) => nameOf(one) === name)
+  expect(experiment, `${name} among ${offered(moment).join()}`).toBeDefined()
+  if (experiment.action) return act(moment, experiment.action)
+  const atMs = moment.at + 1
+  return resultOf(withFramework(moment.document, moment.scenario, 'batch', atMs), { atMs })
+}
+
+/** The versions of the tasks that the cluster picture draws solid. */
+function servingVersions(moment) {
+  const marks = agentViews(moment).flatMap((agent) => tasksOn(moment, agent).map((task) => marksOf(moment, task)))
+  return marks.filter(({ isServing }) => isServing).map(({ version }) => version)
+}
+
+describe('the experiments', () => {
+  const start = { document: PLAYGROUND, at: 10_000 }
+  const launched = act(start, submit('/web', 1, 3))
+
+  it('lead through a broken upgrade, two crashes, their repairs, a second framework and a weight', () => {
+    expect(offered(launched)).toEqual(['brokenVersion', 'crashAgent', 'addFramework'])
+    const broken = choose(launched, 'brokenVersion')
+    expect([broken.chapter.outcome, offered(broken)]).toEqual(['failing', ['cancelDeployment']])
+    expect(servingVersions(broken)).toHaveLength(3)
+    expect(servingVersions(broken)).not.toContain('new')
+    const rolledBack = choose(broken, 'cancelDeployment')
+    expect(countsOf(rolledBack)).toMatchObject({ running: 3, serving: 3 })
+    expect(offered(rolledBack)).toContain('addFramework')
+    const masterDown = choose(choose(rolledBack, 'crashAgent'), 'crashMaster')
+    expect(masterDown.chapter.subject).toBe('master')
+    expect(offered(masterDown)).toEqual(['restartMaster', 'restartAgent'])
+    const repaired = choose(choose(masterDown, 'restartMaster'), 'restartAgent')
+    expect(countsOf(repaired)).toMatchObject({ running: 3, unconfirmed: 0 })
+    const weighted = choose(choose(repaired, 'addFramework'), 'weight')
+    const { before, after } = orderAroundChange(weighted)
+    expect([before, after].map(({ entries }) => entries[0].framework)).toEqual(['marathon', 'batch'])
+  })
+
+  it('end a change of weight without open offers, although the framework is offered something every second', () => {
+    const competing = choose(act(start, submit('/web', 1, 6)), 'addFramework')
+    const offerMs = Math.ceil(competing.at / 1000) * 1000
+    const weighted = act({ ...competing, at: offerMs - 1 }, { do: 'setWeight', role: 'batch', weight: 2 })
+    expect(sumUsage(agentViews(weighted)).offeredTo).toEqual([])
+    const batch = Object.values(orderAroundChange(weighted)).map(({ entries }) =>
+      entries.find(({ framework }) => framework === 'batch'),
+    )
+    expect(batch).toMatchObject([
+      { share: 0.5, weight: 1, dominant: 'cpus' },
+      { share: 0.5, weight: 2, dominant: 'cpus' },
+    ])
+  })
+
+  it('offer nothing while nothing runs', () => {
+    expect(offered(act(start, submit('/big', 6, 1)))).toEqual([])
+  })
+
+  it('end a fix that replays the run where all instances of the waiting app run', () => {
+    const { document } = act(launched, submit('/big', 6, 2))
+    const agents = [...document.agents, { id: 'agent-4', resources: 'cpus:12;mem:4096;ports:[31000-32000]' }]
+    const scenario = scenarioOf({ ...document, agents })
+    const { counts } = historyOf({ scenario, ...simulate(scenario, { untilMs: 20_000 }) }).workload('/big')
+    const fixed = resultOf({ ...document, agents }, { worksAtMs: counts.find(({ running }) => running > 0).atMs })
+    expect(countsOf(fixed, '/big').running).toBe(2)
+    expect(fixed.chapter).toMatchObject({ subject: '/big', outcome: 'running' })
+  })
+})

@@ -1,0 +1,73 @@
+/** Where playing pauses after a change by the user: at the first record that shows its result. */
+import { firstNot } from '#base/search.ts'
+import { TRAITS } from '#model/actions/traits.ts'
+import { SEARCH_MS, withoutOpenOffers } from './drf/change.ts'
+import { historyOf } from './history/history.ts'
+import { stepAt } from './history/steps.ts'
+import type { HistoryEvent } from './history/types.ts'
+import type { Overview } from './overview/chapter.ts'
+import type { TraceMoment } from './trace/moment.ts'
+
+/** An action or a new framework at `atMs`, or a fix with which more instances run at `worksAtMs`. */
+export type Change = { readonly atMs: number } | { readonly worksAtMs: number }
+
+/** The run as far as it is simulated; `at` is Infinity if it has ended. */
+type Run = Omit<TraceMoment, 'ordinal'>
+
+/** After a fix's first instance, the others are awaited for this long. */
+const REST_OF_FIX_MS = 30_000
+/** The search for fixes and the history may date a launch a little differently. */
+const LAUNCH_SLACK_MS = 5000
+/** Time in which a status update gets from the master to the client. */
+const REPORT_MS = 50
+
+/** The record at which a fix has worked: its workload has all instances, or as many as it gets. */
+function fixOutcome(overview: Overview, run: Run, worksAtMs: number): number | null {
+  const { trace } = run
+  if (run.at <= worksAtMs + REST_OF_FIX_MS) return null
+  const { events } = historyOf(run)
+  const firstAfter = (ms: number): number =>
+    firstNot(0, events.length, (k) => (events[k] as HistoryEvent).step.atMs < ms)
+  const rises = events
+    .slice(firstAfter(worksAtMs), firstAfter(worksAtMs + REST_OF_FIX_MS))
+    .filter((event) => event.kind === 'counts')
+    .filter(({ step, workload }) => step.running > (stepAt(workload.counts, step.ordinal - 1)?.running ?? 0))
+  const [first] = rises
+  if (!first || first.step.atMs > worksAtMs + LAUNCH_SLACK_MS) return trace.ordinalAt(worksAtMs)
+  const own = rises.filter(({ workload }) => workload === first.workload)
+  const { step } = own.find((one) => one.step.running >= one.step.wanted) ?? own.at(-1) ?? first
+  // The master knows first. The chapter ends when the client has heard too.
+  const chapter = overview
+    .chaptersAt(step.ordinal)
+    .findLast(({ owner }) => owner?.framework === first.workload.framework && (owner.app ?? first.workload.id) === first.workload.id)
+  const settled = (chapter && overview.settledAt(chapter.id)) ?? -1
+  const isSoon = settled > step.ordinal && (trace.at[settled] as number) <= step.atMs + REST_OF_FIX_MS
+  return isSoon ? settled : trace.ordinalAt(step.atMs + REPORT_MS)
+}
+
+function actionOutcome(overview: Overview, run: Run, atMs: number): number | null {
+  const { trace, scenario } = run
+  const chapter = overview.chaptersAt(trace.count - 1).find(({ fromMs }) => fromMs >= atMs)
+  if (!scenario.frameworks.some(({ startAtMs }) => startAtMs === atMs))
+    return chapter && run.at > atMs ? overview.settledAt(chapter.id) : null
+  // A framework that joins without a job has its outcome with its first offers.
+  const offersMs = atMs + 2 * scenario.master.allocationIntervalMs
+  if (run.at <= offersMs) return null
+  const settled = chapter && chapter.fromMs <= offersMs ? overview.settledAt(chapter.id) : -1
+  return settled === null ? null : Math.max(settled, trace.ordinalAt(offersMs))
+}
+
+/** Whether the result of a change is the order of offers, which an open offer would distort. */
+function changesShares({ scenario: { frameworks, actions } }: Run, atMs: number): boolean {
+  const changesRole = actions.some((action) => action.atMs === atMs && TRAITS[action.do].subject === 'role')
+  return changesRole || frameworks.some(({ startAtMs }) => startAtMs === atMs)
+}
+
+/** Null if the run is not simulated far enough yet. */
+export function outcomeOf(overview: Overview, run: Run, change: Change): number | null {
+  if ('worksAtMs' in change) return fixOutcome(overview, run, change.worksAtMs)
+  const ordinal = actionOutcome(overview, run, change.atMs)
+  if (ordinal === null || !changesShares(run, change.atMs)) return ordinal
+  const at = run.trace.at[ordinal] as number
+  return run.at <= at + SEARCH_MS ? null : withoutOpenOffers({ ...run, ordinal, at }, 1).ordinal
+}

@@ -1,0 +1,41 @@
+/** The order of offers before and after the user's change of a weight or quota. */
+import { orderAroundChange } from '#derive/drf/change.ts'
+import type { NextOffer } from '#derive/drf/next.ts'
+import type { TraceMoment } from '#derive/trace/moment.ts'
+import type { ReactNode } from 'react'
+import { frameworkName } from '../../../widgets/names.ts'
+import styles from './drf.module.css'
+import { decidingShare, type DrfWords, useDrfWords } from './drfText.ts'
+import { MAX_CARDS } from './orderScene.ts'
+
+/** Each framework with the share that decides its place. An unmet guarantee comes before all shares. */
+function placesOf(words: DrfWords, order: NextOffer): readonly string[] {
+  const { entries, winner, guaranteed, limited } = order
+  const first = guaranteed === null ? undefined : entries[winner]
+  const sorted = first ? [first, ...entries.filter((place) => place !== first)] : entries
+  return sorted.slice(0, MAX_CARDS).map((place) => {
+    const params = { name: frameworkName(place.framework), share: decidingShare(words, order, place) }
+    if (place === first) return words.t('change.guaranteed', params)
+    return words.t(limited.includes(place.framework) ? 'change.limited' : 'change.place', params)
+  })
+}
+
+export function OrderChange({ moment }: { readonly moment: TraceMoment }): ReactNode {
+  const words = useDrfWords()
+  const orders = orderAroundChange(moment)
+  if (!orders) return null
+  return (
+    <div className={styles.change}>
+      {(['before', 'after'] as const).map((when) => (
+        <div key={when} data-order={when}>
+          <h3>{words.t(`change.${when}`)}</h3>
+          <ol>
+            {placesOf(words, orders[when]).map((text) => (
+              <li key={text}>{text}</li>
+            ))}
+          </ol>
+        </div>
+      ))}
+    </div>
+  )
+}
