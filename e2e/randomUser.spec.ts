@@ -18,7 +18,10 @@ test.use({
 })
 
 for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed += 1) {
-  test(`random user ${seed} meets no error, and can always go on`, async ({ mesoscope, page }) => {
+  test(`random user ${seed} meets no error, no moving diagram and no wrong count, and can always go on`, async ({
+    mesoscope,
+    page,
+  }) => {
     test.setTimeout(180_000)
     const errors: string[] = []
     page.on('pageerror', (error) => errors.push(error.stack ?? error.message))
@@ -27,6 +30,7 @@ for (let seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed += 1) {
     await user.start()
     for (let step = 0; step < STEPS; step += 1) {
       await user.act()
+      await user.expectCalmPage()
       await user.expectRunToMove()
       expect(errors, user.steps.join('\n')).toEqual([])
     }

@@ -15,6 +15,11 @@ async function openAtEnd(mesoscope: Mesoscope, document: typeof CUT_OFF): Promis
   await expect.poll(async () => (({ record, records }) => records - record)(await mesoscope.state())).toBe(1)
 }
 
+/** Only the visible rows are drawn. */
+async function enlarge(page: Page): Promise<void> {
+  for (let n = 0; n < 4; n += 1) await page.locator('[data-timeline]').getByRole('separator').press('ArrowUp')
+}
+
 /** The position of a time, in a row or else on the ruler. */
 async function pointAt(page: Page, part: number, row = page.getByRole('slider')): Promise<[number, number]> {
   const [ruler, box] = [await page.getByRole('slider').boundingBox(), await row.boundingBox()]
@@ -34,6 +39,7 @@ test('the timeline scrubs without drawing anew, zooms, and explains a bar', asyn
   const timeline = page.locator('[data-timeline]')
   const instances = timeline.locator('[data-kind=instance]')
   await expect(timeline).toContainText('6 killed: health check (v2)')
+  await enlarge(page)
   await expect(instances).toHaveCount(6)
   expect(await violationsOf(axeOn(page).include('footer'))).toEqual([])
 
@@ -68,11 +74,11 @@ test('the timeline is resized and folded by keys, read as a table, and exported'
   await openAtEnd(mesoscope, CUT_OFF)
   const timeline = page.locator('[data-timeline]')
   const height = async (): Promise<number> => (await timeline.boundingBox())?.height ?? 0
-  await expect(timeline.locator('[data-kind=instance]')).toHaveCount(8)
   const before = await height()
-  expect(before).toBeLessThanOrEqual(768 / 3)
-  await timeline.getByRole('separator').press('ArrowUp')
-  await expect.poll(height).toBe(before + 32)
+  await expect(timeline.locator('[data-kind=workload]')).toHaveCount(2)
+  await enlarge(page)
+  await expect.poll(height).toBe(before + 4 * 32)
+  await expect(timeline.locator('[data-kind=instance]')).toHaveCount(8)
 
   await timeline.getByRole('button', { name: 'Table' }).press('Enter')
   await expect(mesoscope.dialog.getByRole('row', { name: /the master has not noticed · 76 s/ })).toBeVisible()
@@ -99,7 +105,7 @@ test.describe('on a phone', () => {
     const instances = page.locator('[data-timeline] [data-kind=instance]')
     await expect(instances).toHaveCount(0)
     await page.getByRole('button', { name: 'Instances of /shop' }).tap()
-    await expect(instances).toHaveCount(8)
+    await expect(instances.first()).toBeInViewport({ ratio: 0.9 })
     const [x, y] = await pointAt(page, 0.5, instances.first())
     const client = await page.context().newCDPSession(page)
     const fingers = (gap: number) => [x - gap, x + gap].map((at, id) => ({ x: at, y, id }))

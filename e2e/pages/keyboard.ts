@@ -25,9 +25,9 @@ export class Keyboard {
   }
 
   /** Presses Tab or Shift+Tab until the target has the focus. */
-  async tabTo(target: Locator, key: 'Tab' | 'Shift+Tab' = 'Tab'): Promise<void> {
+  async tabTo(target: Locator, key: 'Tab' | 'Shift+Tab' = 'Tab', maxPresses = MAX_STOPS): Promise<void> {
     await expect(target).toBeVisible()
-    for (let stops = 0; stops < MAX_STOPS; stops += 1) {
+    for (let stops = 0; stops <= maxPresses; stops += 1) {
       if (await target.evaluate((element) => element === document.activeElement)) return
       await this.press(key)
     }

@@ -68,12 +68,9 @@ export class Overview {
     if (!(await this.form.isVisible())) await opener.first().click()
   }
 
-  /** Clicks one of the caption's experiments, and waits for its result. */
-  async experiment(name: string | RegExp): Promise<void> {
-    const button = this.caption.getByRole('group').getByRole('button', { name })
-    await button.click()
-    await expect(button).toBeHidden()
-    await this.paused()
+  /** The button of one of the caption's experiments. */
+  experiment(name: string): Locator {
+    return this.caption.getByRole('group').getByRole('button', { name })
   }
 
   /** Submits an example and plays it quickly to its outcome. */

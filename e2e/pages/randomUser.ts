@@ -1,6 +1,7 @@
 /** A user who clicks whatever the page offers. It knows no view, so it also tries those that are added later. */
 import { makeRng, nextInt, type RngState } from '#base/rng.ts'
 import { expect, type Locator } from '@playwright/test'
+import { CountCheck } from './counts.ts'
 import type { Mesoscope } from './mesoscope.ts'
 import { settled } from './settled.ts'
 
@@ -15,10 +16,14 @@ export class RandomUser {
   readonly steps: string[] = []
   private readonly mesoscope: Mesoscope
   private readonly rng: RngState
+  private readonly counts: CountCheck
+  /** The place of the diagram, by the panels that the user has opened or closed. */
+  private readonly places = new Map<string, unknown>()
 
   constructor(mesoscope: Mesoscope, seed: number) {
     this.mesoscope = mesoscope
     this.rng = makeRng(seed, 'user')
+    this.counts = new CountCheck(mesoscope)
   }
 
   private pick<T>(items: readonly T[]): T {
@@ -31,6 +36,7 @@ export class RandomUser {
 
   async start(): Promise<void> {
     await this.mesoscope.open('#/s/playground?v=1')
+    await this.expectCalmPage()
     await this.mesoscope.button('act.submit').click()
   }
 
@@ -93,6 +99,32 @@ export class RandomUser {
     return this.mesoscope.page
       .getByRole('toolbar', { name: this.mesoscope.word('transport.title') })
       .getByRole('button', { name, exact: true })
+  }
+
+  /** The diagram is where it was with the same panels, and all counts agree with the history. */
+  async expectCalmPage(): Promise<void> {
+    const { page } = this.mesoscope
+    await page.evaluate(() => window.mesoscope.pause())
+    await settled(page)
+    const named = (key: Parameters<Mesoscope['word']>[0]): string => `[aria-label="${this.mesoscope.word(key)}"]`
+    const panels = [
+      named('timeline.unfold'),
+      named('beside.title'),
+      'main ~ aside',
+      '[data-lesson-editor]',
+      '[data-compare]',
+    ]
+    const [open, place] = await page.evaluate((selectors) => {
+      const box = document.querySelector('[data-drawing]')?.getBoundingClientRect()
+      return [
+        selectors.filter((one) => document.querySelector(one)).join(),
+        [box?.x, box?.y, box?.width, box?.height],
+      ] as const
+    }, panels)
+    if (!this.places.has(open)) this.places.set(open, place)
+    const steps = this.steps.join('\n')
+    if (!open.includes('data-compare')) expect(place, steps).toEqual(this.places.get(open))
+    await this.counts.expectAgreement(steps)
   }
 
   /** Next moves the run, unless it is at its end. */

@@ -39,7 +39,10 @@ function fixOutcome(overview: Overview, run: Run, worksAtMs: number): number | n
   // The master knows first. The chapter ends when the client has heard too.
   const chapter = overview
     .chaptersAt(step.ordinal)
-    .findLast(({ owner }) => owner?.framework === first.workload.framework && (owner.app ?? first.workload.id) === first.workload.id)
+    .findLast(
+      ({ owner }) =>
+        owner?.framework === first.workload.framework && (owner.app ?? first.workload.id) === first.workload.id,
+    )
   const settled = (chapter && overview.settledAt(chapter.id)) ?? -1
   const isSoon = settled > step.ordinal && (trace.at[settled] as number) <= step.atMs + REST_OF_FIX_MS
   return isSoon ? settled : trace.ordinalAt(step.atMs + REPORT_MS)

@@ -57,7 +57,9 @@ export function nextOffer(moment: TraceMoment): NextOffer | null {
     winner,
     guaranteed: order.entries[guaranteed]?.levels[0]?.name ?? null,
     reached: next ? quotaUse(moment, next, 'limits').filter(({ isReached }) => isReached) : [],
-    limited: order.entries.filter((entry) => quotaUse(moment, entry, 'limits').some(({ isReached }) => isReached)).map(({ framework }) => framework),
+    limited: order.entries
+      .filter((entry) => quotaUse(moment, entry, 'limits').some(({ isReached }) => isReached))
+      .map(({ framework }) => framework),
     filtered: next ? filteredAgents(moment, next) : 0,
   }
 }

@@ -41,7 +41,9 @@ function plainRow(kind: TrackRow['kind'], track: string, name: string, content: 
 function nameOf({ history, ordinal, names, words }: SeenRun, workload: Workload): string {
   if (ownerOf(workload).app !== null) return workload.id
   const framework = names.component(workload.framework)
-  const isAlone = workloadsUntil(history, ordinal).every((one) => one === workload || one.framework !== workload.framework)
+  const isAlone = workloadsUntil(history, ordinal).every(
+    (one) => one === workload || one.framework !== workload.framework,
+  )
   return isAlone ? framework : framework + words.colon + workload.id
 }
 
@@ -127,7 +129,9 @@ export function sideRows(run: SeenRun, unfolding: Unfolding, side: string, name:
 export function* allRows(run: SeenRun): Generator<TrackRow> {
   yield* rowsOf(run, FOLDED).filter(({ kind }) => kind !== 'workload' && kind !== 'rest')
   for (const workload of namedAndRest(run, FOLDED).flat()) {
-    yield plainRow('workload', workload.id, nameOf(run, workload), () => ({ bars: workloadContent(run, workload).bars ?? [] }))
+    yield plainRow('workload', workload.id, nameOf(run, workload), () => ({
+      bars: workloadContent(run, workload).bars ?? [],
+    }))
     yield* instanceRows(run, workload)
   }
 }

@@ -39,7 +39,10 @@ function watch(app: App, overviewNow: () => Overview, outcomeNow: () => number |
 }
 
 /** `change`: by default an action right after the cursor. */
-export function playToOutcome(app: App, change: Change = { atMs: Math.floor(app.store.getState().cursor.at) + 1 }): void {
+export function playToOutcome(
+  app: App,
+  change: Change = { atMs: Math.floor(app.store.getState().cursor.at) + 1 },
+): void {
   const { store, intents, panels } = app
   // A lesson waits for Next.
   const { lesson, part } = panels.getState()

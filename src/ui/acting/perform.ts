@@ -37,7 +37,9 @@ function showOrder(app: App, atMs: number): void {
   app.intents.select(null)
   openBeside(null)
   if (!isPanelOpen('shares', app.store.getState())) togglePanel(app, 'shares')
-  app.panels.setState({ sheet: { tab: 'cluster', size: isPhone() ? 'high' : sheet.size === 'closed' ? 'low' : sheet.size } })
+  app.panels.setState({
+    sheet: { tab: 'cluster', size: isPhone() ? 'high' : sheet.size === 'closed' ? 'low' : sheet.size },
+  })
   playToOutcome(app, { atMs })
 }
 
@@ -53,8 +55,13 @@ async function reportRefusal(app: App, words: Words, draft: ActionDraft, atMs: n
   const refusal = isLeft() ? null : refusalOfAction(currentBranch(writer.session).trace, draft.do, atMs)
   if (!refusal) return
   const { status, reasons } = refusal
-  const [{ translatedRefusal }, { explainErrorKeys }] = await Promise.all([import('#content/locales/refusalText.ts'), import('#content/locales/jsonErrorText.ts')])
-  const texts = reasons.map((reason) => (typeof reason === 'string' ? explainErrorKeys(words, reason) : translatedRefusal(words, reason)))
+  const [{ translatedRefusal }, { explainErrorKeys }] = await Promise.all([
+    import('#content/locales/refusalText.ts'),
+    import('#content/locales/jsonErrorText.ts'),
+  ])
+  const texts = reasons.map((reason) =>
+    typeof reason === 'string' ? explainErrorKeys(words, reason) : translatedRefusal(words, reason),
+  )
   const why = words.series(texts).replace(/\.$/, '')
   const params = { action: actionLabel(words, draft), why }
   if (status === null) app.intents.notify({ key: 'notice.actionImpossible', params, tone: 'warning' })

@@ -1,4 +1,5 @@
 /** The words of the page, and on a wide screen the column that has them above the apps and the buttons. */
+import { TRAITS } from '#model/actions/traits.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { ReactNode } from 'react'
 import { SubmitButton, useWork } from '../panels/act/buttons/SubmitButton.tsx'
@@ -26,7 +27,7 @@ export function WordsBox(): ReactNode {
 /** Whether nothing has been submitted to the cluster, at any time of the scenario. */
 function isUnused({ frameworks, actions }: Scenario): boolean {
   const hasWork = frameworks.some((one) => one.kind !== 'marathon' || one.apps.length > 0)
-  return !hasWork && !actions.some((action) => action.do === 'request' || action.do.startsWith('submit'))
+  return !hasWork && !actions.some((action) => action.do === 'request' || TRAITS[action.do].kind === 'launch')
 }
 
 export function LeftColumn(): ReactNode {

@@ -43,7 +43,7 @@ export function CursorLine({ axis, left, width, at, seenMs = at }: CursorProps &
   return (
     <div ref={element} className={styles.cursor} aria-hidden="true">
       <svg className={styles.after} style={moved(left + Math.min(Math.max(0, x), width))} data-picture>
-        <rect width={Math.max(0, Math.round(axis.x(seenMs) - Math.max(0, x)))} height="100%" />
+        <rect width={Math.max(0, Math.round(axis.x(seenMs) - Math.max(0, x)))} height="100%" data-after-cursor />
         {isVisible ? <rect width="1.5" height="100%" /> : null}
       </svg>
       {isVisible ? <b style={{ ...moved(pillX), width: pillPx }}>{text}</b> : null}

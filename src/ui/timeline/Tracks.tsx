@@ -20,6 +20,7 @@ import {
   useRef,
   useState,
 } from 'react'
+import { flushSync } from 'react-dom'
 import { useStore } from 'zustand'
 import { useApp } from '../widgets/context.ts'
 import { useHighlight } from '../widgets/useHighlight.ts'
@@ -42,8 +43,10 @@ interface TracksProps {
   readonly height: number
 }
 
-function toggle({ key, isOpen }: TrackRow): void {
-  timelineView.setState(({ chosen }) => ({ chosen: { ...chosen, [key]: !isOpen } }))
+/** A track that unfolds scrolls to the top, so that its instances are in view. */
+function toggle({ key, isOpen }: TrackRow, button: HTMLElement): void {
+  flushSync(() => timelineView.setState(({ chosen }) => ({ chosen: { ...chosen, [key]: !isOpen } })))
+  if (!isOpen) button.parentElement?.scrollTo({ top: button.offsetTop })
 }
 
 function Toggles({ rows, context, left }: Pick<TracksProps, 'rows' | 'context' | 'left'>): ReactNode {
@@ -55,7 +58,7 @@ function Toggles({ rows, context, left }: Pick<TracksProps, 'rows' | 'context' |
         style={{ top, height, width: left - 8 }}
         aria-label={row.kind === 'rest' ? row.name : context.words.t('instancesOf', { name: row.name })}
         aria-expanded={row.isOpen}
-        onClick={() => toggle(row)}
+        onClick={(event) => toggle(row, event.currentTarget)}
       />
     ),
   )

@@ -36,8 +36,14 @@ export default {
     one: '{count} is up, but has not passed its checks yet',
     other: '{count} are up, but have not passed their checks yet',
   },
-  cutOff: { one: 'the master still counts {count} that is cut off', other: 'the master still counts {count} that are cut off' },
-  dead: { one: 'the master still counts {count} that has died', other: 'the master still counts {count} that have died' },
+  cutOff: {
+    one: 'the master still counts {count} that is cut off',
+    other: 'the master still counts {count} that are cut off',
+  },
+  dead: {
+    one: 'the master still counts {count} that has died',
+    other: 'the master still counts {count} that have died',
+  },
   old: { one: '{count} old instance is serving', other: '{count} old instances are serving' },
   frameworks: 'Frameworks',
   tasksRunning: '{running} of {wanted} tasks running',

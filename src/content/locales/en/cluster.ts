@@ -105,7 +105,10 @@ export default {
   'fact.stillRunning': 'still running',
   stopping: 'stopping',
   'tasks.cutOff': { one: 'Its task keeps running', other: 'Its {count} tasks keep running' },
-  'tasks.stillRunning': { one: '{count} task still runs; the master no longer counts it', other: '{count} tasks still run; the master no longer counts them' },
+  'tasks.stillRunning': {
+    one: '{count} task still runs; the master no longer counts it',
+    other: '{count} tasks still run; the master no longer counts them',
+  },
   'tasks.dead': {
     one: '{count} task has died; the master does not know yet',
     other: '{count} tasks have died; the master does not know yet',

@@ -15,10 +15,10 @@ export interface ActGroup {
 }
 
 /** Actions that exist for the frameworks of a scenario, in groups. */
-export function actGroups(scenario: Scenario, omitted: readonly ActionName[] = []): readonly ActGroup[] {
+export function actGroups(scenario: Scenario): readonly ActGroup[] {
   return (Object.keys(ACTION_GROUPS) as ActionGroup[]).flatMap((id) => {
     const all = Object.keys(ACTION_GROUPS[id]) as ActionName[]
-    const names = all.filter((name) => fitsScenario(name, scenario) && !omitted.includes(name))
+    const names = all.filter((name) => fitsScenario(name, scenario))
     return names.length > 0 ? [{ id, names }] : []
   })
 }

@@ -33,26 +33,27 @@ function useTyped({ field, doc, onChange }: OneProps): readonly [string, (text: 
 const WIDE = new Set(['id', 'cmd', 'image', 'healthCommand'])
 
 /** For a refused field: the hint about its expected value that is shown before Marathon's own message. */
-const ADVICE: Readonly<Record<string, 'id' | 'cpus' | 'number' | 'whole' | 'ports' | 'constraints' | 'path' | 'part'>> = {
-  id: 'id',
-  cpus: 'cpus',
-  mem: 'number',
-  disk: 'number',
-  gpus: 'whole',
-  instances: 'whole',
-  ports: 'ports',
-  constraints: 'constraints',
-  path: 'path',
-  interval: 'whole',
-  timeout: 'whole',
-  grace: 'whole',
-  failures: 'whole',
-  minHealth: 'part',
-  maxOver: 'part',
-  backoff: 'number',
-  backoffFactor: 'number',
-  maxDelay: 'number',
-}
+const ADVICE: Readonly<Record<string, 'id' | 'cpus' | 'number' | 'whole' | 'ports' | 'constraints' | 'path' | 'part'>> =
+  {
+    id: 'id',
+    cpus: 'cpus',
+    mem: 'number',
+    disk: 'number',
+    gpus: 'whole',
+    instances: 'whole',
+    ports: 'ports',
+    constraints: 'constraints',
+    path: 'path',
+    interval: 'whole',
+    timeout: 'whole',
+    grace: 'whole',
+    failures: 'whole',
+    minHealth: 'part',
+    maxOver: 'part',
+    backoff: 'number',
+    backoffFactor: 'number',
+    maxDelay: 'number',
+  }
 
 function One(props: OneProps): ReactNode {
   const { id, kind, choices = [] } = props.field
@@ -65,7 +66,13 @@ function One(props: OneProps): ReactNode {
     value,
     onChange,
     hint: maybe(`submit.hint.${id}`, {}, ''),
-    errors: errors.length > 0 ? [t(ADVICE[id] ?? 'other'), ...errors.map((error) => t('marathonSays', { error: explainErrorKeys(words, error) }))] : [],
+    errors:
+      errors.length > 0
+        ? [
+            t(ADVICE[id] ?? 'other'),
+            ...errors.map((error) => t('marathonSays', { error: explainErrorKeys(words, error) })),
+          ]
+        : [],
     size: kind === 'lines' || WIDE.has(id) ? ('wide' as const) : undefined,
   }
   if (kind === 'lines') return <TextField {...field} rows={2} />

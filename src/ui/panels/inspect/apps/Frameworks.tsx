@@ -63,7 +63,10 @@ function Row(props: RowProps): ReactNode {
     <OwnerRow data-framework={spec.id} name={framework} {...{ owner, standing, isSelected }}>
       <div className={styles.state}>
         <p>
-          {text} {competes && spec.roles.join() !== spec.id ? <small>{drf.t('role', { role: drf.series(spec.roles) })}</small> : null}
+          {text}{' '}
+          {competes && spec.roles.join() !== spec.id ? (
+            <small>{drf.t('role', { role: drf.series(spec.roles) })}</small>
+          ) : null}
         </p>
         {asksWhy ? <WhyButton id={spec.id} name={framework} /> : null}
       </div>

@@ -173,14 +173,18 @@ function Instance({ moment, launch }: { readonly moment: TraceMoment; readonly l
   return (
     <section className={styles.section} aria-label={t('selected.title')}>
       <Head title={isSelected ? title : t(`newest.${progress}`, { name, time })} isSelected={isSelected} />
-      {isSelected ? <><p>{facts.filter(Boolean).join(' · ')}</p>
-      <div className={styles.machine}>
-        <States launch={launch} />
-        <Button variant="bare" onClick={() => openMachine(`master/task:${task}`)}>
-          {t('beside.machine')}
-          <Icon name="right" small />
-        </Button>
-      </div></> : null}
+      {isSelected ? (
+        <>
+          <p>{facts.filter(Boolean).join(' · ')}</p>
+          <div className={styles.machine}>
+            <States launch={launch} />
+            <Button variant="bare" onClick={() => openMachine(`master/task:${task}`)}>
+              {t('beside.machine')}
+              <Icon name="right" small />
+            </Button>
+          </div>
+        </>
+      ) : null}
       {isSelected && !hasEnded ? <TaskActions launch={launch} /> : null}
       {isSelected && phases.length > 0 ? <h3>{t(`launch.${progress}`, { time })}</h3> : null}
       {phases.length > 0 ? (

@@ -55,12 +55,12 @@ function Controls({ spec }: { readonly spec: FrameworkSpec }): ReactNode {
             {t('set.others')}
           </Button>
         </p>
-      {settings.count === undefined ? null : (
-        <>
-          <div>{steppers(TASK_SETTINGS, changeTasks)}</div>
-          <p>{t('set.replays')}</p>
-        </>
-      )}
+        {settings.count === undefined ? null : (
+          <>
+            <div>{steppers(TASK_SETTINGS, changeTasks)}</div>
+            <p>{t('set.replays')}</p>
+          </>
+        )}
       </details>
     </fieldset>
   )

@@ -1,0 +1,131 @@
+/** After an action, playing pauses at its result, and the caption offers what to try next. */
+import type { Locator, Page } from '@playwright/test'
+import { CountCheck } from './pages/counts.ts'
+import { Keyboard } from './pages/keyboard.ts'
+import type { Mesoscope } from './pages/mesoscope.ts'
+import { Overview } from './pages/overview.ts'
+import { expect, test } from './test.ts'
+
+const APP = { id: '/web', cmd: 'sleep infinity', cpus: 1, mem: 64, instances: 1 }
+const SCENARIO = {
+  version: 1,
+  agents: [{ id: 'agent-1', resources: 'cpus:4;mem:4096;ports:[31000-31009]' }],
+  frameworks: [{ id: 'marathon', kind: 'marathon' }],
+  actions: [{ atMs: 5000, do: 'submitApp', framework: 'marathon', app: APP }],
+}
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } })
+
+test('a crashed Marathon is restarted from the caption, and a destroyed app leaves the list', async ({
+  mesoscope,
+  page,
+}) => {
+  await mesoscope.open()
+  await page.evaluate((scenario) => window.mesoscope.load(scenario), SCENARIO)
+  await mesoscope.goto(await mesoscope.find({ type: 'delivered', name: 'deployment_success' }))
+  const row = page.locator('[data-app="/web"]')
+  await mesoscope.breakIt('act.crash')
+  await mesoscope.menuItem('Crash Marathon').click()
+  await expect(row).toContainText('Marathon is down')
+  const restart = mesoscope.caption.getByRole('button', { name: 'Restart Marathon' })
+  await restart.click()
+  await expect(mesoscope.caption).toContainText('Paused at this result', { timeout: 30_000 })
+  await expect(restart).toBeHidden()
+  await expect(row).toContainText('1 of 1 running on agent-1')
+  await row.locator('[aria-haspopup]').click()
+  await mesoscope.menuItem('Destroy /web').click()
+  await expect(row).toBeHidden({ timeout: 30_000 })
+})
+
+const TOUR = [
+  'Ship a broken version',
+  'Roll back /web',
+  'Crash agent-1',
+  'Crash the master',
+  'Restart the master',
+  'Restart agent-1',
+  'Add a second framework',
+  'Raise the weight of batch',
+]
+
+/** Sentences of five words or more that the caption shares with the rest of the page. */
+async function repeatedSentences(page: Page): Promise<readonly string[]> {
+  const whole = await page.locator('body').innerText()
+  const sentences = (await page.locator('[data-caption]').innerText()).split(/\.\s|\.$|\n/m).map((one) => one.trim())
+  return sentences.filter((one) => one.split(' ').length >= 5 && whole.split(one).length > 2)
+}
+
+/** `use` presses a button. Returns the place of the diagram, which is the same after each step. */
+async function takeTour(mesoscope: Mesoscope, use: (button: Locator) => Promise<void>) {
+  const { page } = mesoscope
+  const [overview, counts] = [new Overview(mesoscope), new CountCheck(mesoscope)]
+  await overview.open()
+  await mesoscope.setSpeed('16×')
+  const diagram = page.locator('[data-drawing]')
+  const place = await diagram.boundingBox()
+  await overview.openForm()
+  for (const button of [overview.formButton('submit'), ...TOUR.map((name) => overview.experiment(name))]) {
+    await use(button)
+    await expect(button).toBeHidden()
+    await overview.paused()
+    // On a phone the order of offers opens in the sheet, over the diagram.
+    if (await page.locator('[data-order=after]').isVisible()) break
+    expect(await diagram.boundingBox()).toEqual(place)
+    expect(await repeatedSentences(page)).toEqual([])
+    await counts.expectAgreement(button.toString())
+  }
+  await expect(page.locator('[data-order=before] li').first()).toContainText('Marathon')
+  await expect(page.locator('[data-order=after] li').first()).toContainText('batch')
+  await expect(page.locator('[data-order=after]')).toBeInViewport({ ratio: 1 })
+  return place
+}
+
+test.describe('at 1366×768', () => {
+  test.use({ viewport: { width: 1366, height: 768 } })
+
+  test('the experiments make a tour by keyboard, and the diagram keeps its place', async ({ mesoscope, page }) => {
+    test.setTimeout(180_000)
+    const keyboard = new Keyboard(page)
+    const place = await takeTour(mesoscope, async (button) => {
+      if ((await button.getAttribute('type')) === 'submit') await button.focus()
+      await keyboard.tabTo(button, 'Tab', 10)
+      await keyboard.press('Enter')
+    })
+    expect(place?.height).toBeGreaterThanOrEqual(540)
+    expect(await page.locator('[data-drawing]').boundingBox()).toEqual(place)
+  })
+
+  test('a fix is near by keyboard, and ends where it has worked although it replays the run', async ({
+    mesoscope,
+    page,
+  }) => {
+    const [overview, keyboard] = [new Overview(mesoscope), new Keyboard(page)]
+    await overview.open()
+    await overview.example('plain')
+    await overview.openForm()
+    await overview.field('cpus').fill('6')
+    await keyboard.press('Enter')
+    const fix = overview.caption.getByRole('button', { name: /Add an agent/ })
+    await expect(fix).toBeVisible({ timeout: 40_000 })
+    await keyboard.tabTo(fix, 'Tab', 10)
+    await keyboard.press('Enter')
+    await expect(page.locator('[data-app="/web"]')).toContainText('3 of 3 running')
+    await overview.paused()
+    await expect(overview.caption).toContainText('/web')
+    await overview.experiment('Compare with before').click()
+    await expect(page.locator('[data-compare]')).toBeVisible()
+  })
+})
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true })
+
+  test('the experiments make the same tour', async ({ mesoscope, page }) => {
+    test.setTimeout(180_000)
+    await takeTour(mesoscope, async (button) => {
+      await expect(button).toBeInViewport({ ratio: 1 })
+      await button.tap()
+      await expect(page.getByRole('tooltip')).toHaveCount(0)
+    })
+  })
+})

@@ -1,0 +1,101 @@
+/** Compares the numbers on the screen with the history of the same run, which the test simulates for itself. */
+import { BUILT_IN } from '#content/scenarios/index.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { hasDied, stepAt, workloadsUntil } from '#derive/history/steps.ts'
+import type { Counts, History } from '#derive/history/types.ts'
+import { parseScenario } from '#model/scenario/parse.ts'
+import { simulate } from '#sim/simulate.ts'
+import type { PageState } from '#store/api/pageApi.ts'
+import { expect } from '@playwright/test'
+import type { Mesoscope } from './mesoscope.ts'
+
+/** The test's own run goes so far beyond the cursor, so that most steps need no new one. */
+const AHEAD_MS = 30_000
+
+/** Read in one go, so that all numbers are of the same moment. */
+function readScreen() {
+  const all = (selector: string): Element[] => [...document.querySelectorAll(selector)]
+  const blocks = all('aside [data-layer=boxes] > :is([data-task], [data-kind=owner][data-variant=solid])')
+  const paleWidth = document.querySelector('[data-timeline] [data-after-cursor]')?.getAttribute('width')
+  const lastLabel = (track: Element): string => {
+    const labels = [...track.querySelectorAll('text:not([data-variant=name], [data-variant=note])')]
+    const x = (label: Element): number => Number(label.getAttribute('x'))
+    return labels.toSorted((a, b) => x(a) - x(b)).at(-1)?.textContent ?? ''
+  }
+  return {
+    state: window.mesoscope.getState(),
+    apps: all('[data-app]').map((row) => [row.getAttribute('data-app'), row.querySelector('p')?.textContent] as const),
+    executors: all('[data-diagram] [data-lane=executors]').map((head) => head.textContent),
+    // Narrow tasks share a block, and many agents are tiles without blocks.
+    solid:
+      all('aside [data-variant=card]').length > 0 &&
+      blocks.length > 0 &&
+      blocks.every((one) => one.hasAttribute('data-task'))
+        ? blocks.filter((block) => block.getAttribute('data-variant') === 'solid').length
+        : null,
+    // The last label of a track is of the cursor's moment only if nothing later is drawn.
+    tracks: all(paleWidth === '0' ? '[data-timeline] [data-kind=workload]' : ':not(*)').map(
+      (track) => [track.getAttribute('data-track'), lastLabel(track)] as const,
+    ),
+  }
+}
+
+/** “2 of 3” in a text, as numbers. */
+function ratioIn(text: string | undefined): readonly number[] | undefined {
+  return /(\d+) of (\d+)/
+    .exec(text ?? '')
+    ?.slice(1)
+    .map(Number)
+}
+
+export class CountCheck {
+  private readonly mesoscope: Mesoscope
+  private run: { readonly key: string; readonly untilMs: number; readonly history: History } | null = null
+
+  constructor(mesoscope: Mesoscope) {
+    this.mesoscope = mesoscope
+  }
+
+  private historyAt({ scenario: shown, at }: PageState): History {
+    const key = JSON.stringify(shown)
+    if (this.run?.key === key && this.run.untilMs > at) return this.run.history
+    const parsed = parseScenario(BUILT_IN.find(({ id }) => id === shown)?.document ?? shown)
+    if (!parsed.ok) throw new Error(JSON.stringify(parsed.error))
+    const untilMs = Math.min(Math.ceil(at) + AHEAD_MS, parsed.value.untilMs ?? Infinity)
+    const { trace } = simulate(parsed.value, { untilMs })
+    this.run = { key, untilMs, history: historyOf({ trace, scenario: parsed.value }) }
+    return this.run.history
+  }
+
+  /** The places whose numbers differ from the history. A comparison shows two runs, and is not checked. */
+  private async disagreements(): Promise<readonly string[]> {
+    if ((await this.mesoscope.page.locator('[data-compare]').count()) > 0) return []
+    const { state, apps, executors, solid, tracks } = await this.mesoscope.page.evaluate(readScreen)
+    const history = this.historyAt(state)
+    const workloads = workloadsUntil(history, state.record)
+    const countsOf = (id: string | null): readonly Counts[] =>
+      workloads.flatMap((workload) => (workload.id === id && stepAt(workload.counts, state.record)) || [])
+    const steps = history.tasks.flatMap((task) => stepAt(task.steps, state.record) ?? [])
+    const serving = steps.filter((step) => step.state === 'running' && !hasDied(step)).length
+    const alive = steps.filter((step) => !hasDied(step)).length
+    const found: string[] = []
+    for (const [place, rows] of Object.entries({ list: apps, timeline: tracks }))
+      for (const [id, text] of rows) {
+        const [shown, wanted] = ratioIn(text) ?? []
+        const agrees = (counts: Counts): boolean => counts.running === shown && counts.wanted === wanted
+        if (wanted !== undefined && !countsOf(id).some(agrees))
+          found.push(`${place}: “${text}” for ${id}, but ${JSON.stringify(countsOf(id))}`)
+      }
+    if (solid !== null && solid !== serving) found.push(`cluster: ${solid} solid blocks, but ${serving} tasks serve`)
+    for (const text of executors) {
+      // A process that runs may not have passed its checks yet, or the master may not have heard of it.
+      const shown = Number(/\d+/.exec(text)?.[0] ?? serving)
+      if (shown < serving || shown > alive) found.push(`lane head: “${text}”, but ${serving} serve and ${alive} live`)
+    }
+    return found
+  }
+
+  async expectAgreement(context: string): Promise<void> {
+    await expect.poll(() => this.disagreements(), context).toEqual([])
+  }
+}
