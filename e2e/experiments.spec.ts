@@ -55,17 +55,17 @@ async function repeatedSentences(page: Page): Promise<readonly string[]> {
   return sentences.filter((one) => one.split(' ').length >= 5 && whole.split(one).length > 2)
 }
 
-/** `use` presses a button. Returns the place of the diagram, which is the same after each step. */
-async function takeTour(mesoscope: Mesoscope, use: (button: Locator) => Promise<void>) {
+/** Returns the place of the diagram, which is the same after each step. */
+async function takeTour(mesoscope: Mesoscope, press: (button: Locator) => Promise<void>) {
   const { page } = mesoscope
   const [overview, counts] = [new Overview(mesoscope), new CountCheck(mesoscope)]
   await overview.open()
   await mesoscope.setSpeed('16×')
-  const diagram = page.locator('[data-drawing]')
+  const diagram = page.locator('[data-diagram]')
   const place = await diagram.boundingBox()
   await overview.openForm()
   for (const button of [overview.formButton('submit'), ...TOUR.map((name) => overview.experiment(name))]) {
-    await use(button)
+    await press(button)
     await expect(button).toBeHidden()
     await overview.paused()
     // On a phone the order of offers opens in the sheet, over the diagram.
@@ -92,7 +92,7 @@ test.describe('at 1366×768', () => {
       await keyboard.press('Enter')
     })
     expect(place?.height).toBeGreaterThanOrEqual(540)
-    expect(await page.locator('[data-drawing]').boundingBox()).toEqual(place)
+    expect(await page.locator('[data-diagram]').boundingBox()).toEqual(place)
   })
 
   test('a fix is near by keyboard, and ends where it has worked although it replays the run', async ({

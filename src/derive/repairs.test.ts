@@ -22,7 +22,7 @@ function momentAfter(actions, at) {
 
 const movesAt = (moment) => [...repairsAt(moment), ...rollbacksAt(moment)]
 
-describe('the next move', () => {
+describe('the repair', () => {
   it.each([
     ['restartMaster', { do: 'crashMaster' }],
     ['restartScheduler', { do: 'crashScheduler', framework }],

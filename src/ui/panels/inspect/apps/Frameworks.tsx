@@ -52,7 +52,7 @@ function statusOf(words: Words, { spec, workloads, moment }: RowProps): { standi
 }
 
 function Row(props: RowProps): ReactNode {
-  const { spec, moment, competes } = props
+  const { spec, competes } = props
   const drf = useWords(DRF_TEXTS)
   const owner = { framework: spec.id, app: null }
   const isSelected = isHighlighted(useHighlight().owner, owner)
