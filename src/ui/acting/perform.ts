@@ -3,6 +3,7 @@
  * again and played to the action's outcome.
  */
 import { translatedError } from '#content/locales/errorText.ts'
+import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
 import type { Words } from '#content/locales/words.ts'
 import { refusalOfAction, RESPONDS_WITHIN_MS } from '#derive/actionRefusal.ts'
 import { TRAITS } from '#model/actions/traits.ts'
@@ -55,10 +56,7 @@ async function reportRefusal(app: App, words: Words, draft: ActionDraft, atMs: n
   const refusal = isLeft() ? null : refusalOfAction(currentBranch(writer.session).trace, draft.do, atMs)
   if (!refusal) return
   const { status, reasons } = refusal
-  const [{ translatedRefusal }, { explainErrorKeys }] = await Promise.all([
-    import('#content/locales/refusalText.ts'),
-    import('#content/locales/jsonErrorText.ts'),
-  ])
+  const { translatedRefusal } = await import('#content/locales/refusalText.ts')
   const texts = reasons.map((reason) =>
     typeof reason === 'string' ? explainErrorKeys(words, reason) : translatedRefusal(words, reason),
   )

@@ -34,6 +34,8 @@ function Controls({ spec }: { readonly spec: FrameworkSpec }): ReactNode {
     const { document } = currentBranch(app.store.getState())
     if (value !== null) editScenario(app, words, withTaskSetting(document, spec.id, setting, value))
   }
+  const settingLabel = (setting: RoleSetting | TaskSetting): string =>
+    setting === 'weight' ? t('set.weight', { name: frameworkName(spec.id) }) : t(`set.${setting}`)
   const steppers = <S extends RoleSetting | TaskSetting>(
     names: readonly S[],
     change: (setting: S, value: number | null) => void,
@@ -41,7 +43,7 @@ function Controls({ spec }: { readonly spec: FrameworkSpec }): ReactNode {
     names.map((setting) => {
       const value = settings[setting]
       if (value === undefined) return null
-      const label = t(`set.${setting}`, { name: frameworkName(spec.id) })
+      const label = settingLabel(setting)
       return <SettingStepper key={setting} {...{ setting, label, value }} onChange={(next) => change(setting, next)} />
     })
   return (
