@@ -1,7 +1,8 @@
 /** The tasks and troubles of logs as chapters of the Overview. Tasks of one app with the same fate share a chapter. */
 import type { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import type { Say } from '#content/locales/words.ts'
-import { adviceFor } from '#model/logs/patterns/advice.ts'
+import { adviceFor, nextLogFor } from '#model/logs/patterns/advice.ts'
+import { shortageIn } from '#model/logs/quotedOffer.ts'
 import {
   CAUSES,
   type Finding,
@@ -57,6 +58,12 @@ export function troubleOf(say: SayLogs, { cause, isGuess }: Finding): string {
   return isGuess ? say('unproven', { trouble: say(cause) }) : say(cause)
 }
 
+function adviceText(say: SayLogs, finding: Finding): string {
+  const [shortage, advice] = [shortageIn(finding.context ?? ''), adviceFor(finding)]
+  if (shortage) return `${say('shortage', { ...shortage })} ${say('advice.tooSmall')}`
+  return advice ? say(`advice.${advice}`) : say(`why.${finding.cause}`)
+}
+
 export function captionOf(say: SayLogs, report: LogReport, one: LogCase): Caption {
   const { name, finding, task } = one
   if (!finding) {
@@ -68,17 +75,15 @@ export function captionOf(say: SayLogs, report: LogReport, one: LogCase): Captio
     return { headline, sentences: [say(verdict), ...(state ? [] : [say('next', { log: say(next) })])] }
   }
   const { cause, line, isGuess } = finding
-  const [step, trouble, advice] = [brokenStep(one), troubleOf(say, finding), adviceFor(finding)]
+  const [step, trouble] = [brokenStep(one), troubleOf(say, finding)]
   const isInMarathon = cause === 'reason-not-logged' && report.files[line.file]?.programs.includes('scheduler')
   return {
     headline: step > 0 ? say('stopped.at', { step, trouble }) : say('stopped.later', { name, trouble }),
     sentences: [
       say('quote', { place: placeOf(say, report, line), quote: quoteOf(finding) }),
       ...(isGuess ? [say('guess')] : []),
-      ...(isInMarathon ? [] : [advice ? say(`advice.${advice}`) : say(`why.${cause}`)]),
-      say('next', {
-        log: say(`log.${isInMarathon || advice === 'dockerRun' ? 'sandbox' : CAUSES[cause].nextLog}`),
-      }),
+      ...(isInMarathon ? [] : [adviceText(say, finding)]),
+      say('next', { log: say(`log.${isInMarathon ? 'sandbox' : nextLogFor(finding)}`) }),
     ],
   }
 }

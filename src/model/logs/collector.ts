@@ -3,6 +3,7 @@ import { EntryReader } from './entries.ts'
 import { Findings, isExit } from './findings.ts'
 import { type LineMatch, looksLikeLog, matchLine } from './matchLine.ts'
 import type { LinePattern } from './patterns/pattern.ts'
+import { quotesOffer, shortageIn } from './quotedOffer.ts'
 import {
   CAUSES,
   detached,
@@ -13,6 +14,8 @@ import {
   type LoggedTask,
   type LogLine,
   type LogReport,
+  MARATHON_ID,
+  MAX_ENTRY,
   MAX_TASKS,
   stateRank,
   type StepLines,
@@ -23,10 +26,10 @@ import { UnexplainedErrors } from './unexplained.ts'
 const MAX_KEPT = 1200
 /** Lines that the master prints about a subscription and its first offers. */
 const SUBSCRIPTION_LINES = 12
-/** The id of a task or an instance of Marathon: the app with `_` for `/`, then a UUID. */
-const MARATHON_ID = /^(.+?)\.(?:instance-|marathon-)?([\da-f]{8}-[\da-f]{4}-[\da-f-]{0,22})/
 /** What a status line has in the place of a message if there is none. */
 const NO_MESSAGE = /^(?:Reconciliation: Latest task state)?(?:, healthy: \w*)?(?:[)']|\s*$)/
+/** A line of a printed protocol buffer, after any prefix. */
+const OFFER_LINE = /(?:[{}]|(?:^|\s)[a-z_]+: (?:".*"|[\w.]+))\s*$/
 
 type Groups = LineMatch['groups']
 
@@ -71,6 +74,12 @@ export class LogCollector {
   private started: LoggedTask | null = null
   /** Whether the executor whose log is being read was asked to kill. */
   private isKilling = false
+  /** The last line with `isContext`, until the scheduler subscribes again. */
+  private context: string | undefined
+  /** A trouble whose offer is printed in the following lines. */
+  private offer: { readonly match: LineMatch; readonly entry: Entry; text: string } | null = null
+  /** How often a task had the line of a guess that needs several, by rank of the pattern and task. */
+  private repeats = new Map<string, number>()
 
   /** Begins a file; returns the function that takes its text, piece by piece. */
   addFile(name: string): (chunk: string, isLast: boolean) => void {
@@ -79,15 +88,18 @@ export class LogCollector {
     this.recent = {}
     this.started = null
     this.isKilling = false
+    this.context = undefined
+    this.repeats = new Map()
     const reader = new EntryReader((text, line, count) => {
       if (this.read(text, index, line)) file.understood += count
     })
     return (chunk, isLast) => {
       if (reader.lines === 0) file.isLog ||= looksLikeLog(chunk)
       reader.write(chunk, isLast)
-      file.lines = reader.lines
+      file.lines = reader.lines - reader.blankLines
       file.isLog ||= file.understood > 0
       if (!isLast) return
+      this.closeOffer()
       for (const [task, state] of this.lastStates) if (stateRank(state) >= stateRank(task.last)) task.last = state
       this.lastStates = new Map()
     }
@@ -102,7 +114,12 @@ export class LogCollector {
   /** Returns whether the entry was understood. */
   private read(text: string, file: number, number: number): boolean {
     const found = matchLine(text)
+    if (this.offer && !found && this.offer.text.length < MAX_ENTRY && OFFER_LINE.test(text)) {
+      this.offer.text += `\n${text}`
+      return true
+    }
     if (!found) return false
+    this.closeOffer()
     const { step, error } = found
     // A known status line is read as a whole, not by its bare state.
     const cause = step && found.cause?.rule.cause === 'task-failed' ? null : found.cause
@@ -110,7 +127,7 @@ export class LogCollector {
     const line = (): LogLine =>
       (kept ??= { file, line: number, text: detached(found.cause || error ? text : text.slice(0, MAX_KEPT)) })
     const isHarmless = error?.groups['harmless'] !== undefined
-    if (error && !isHarmless && !cause && !step?.groups['state'] && !step?.rule.confirms)
+    if (error && !isHarmless && !cause && !step?.groups['state'] && !step?.rule.confirms && !step?.rule.isContext)
       this.errors.add(text, error.index, line)
     if (step?.rule.confirms) this.findings.confirm(step.rule.confirms)
     if (!cause && (!step || step.rule.confirms)) return isHarmless || step !== null
@@ -121,7 +138,8 @@ export class LogCollector {
     const groups = step?.rule.step === 12 ? eventGroups(text, step.groups['state']) : (step?.groups ?? {})
     const tasks = step ? this.readStep(step.rule, groups, entry) : []
     const { state, message = '' } = groups
-    if (cause) this.readTrouble(cause, tasks, state, entry)
+    if (cause?.rule.cause === 'insufficient-resources' && quotesOffer(text)) this.offer = { match: cause, entry, text }
+    else if (cause) this.readTrouble(cause, tasks, state, entry)
     else if (state !== undefined && FAILED_STATES.has(state)) {
       const hasMessage = !NO_MESSAGE.test(message)
       const offset = hasMessage ? text.lastIndexOf(message) : text.indexOf(state)
@@ -130,8 +148,26 @@ export class LogCollector {
     return true
   }
 
+  /** An offer that is too small proves the cause that its first line only suggests. */
+  private closeOffer(): void {
+    if (!this.offer) return
+    const { match, entry, text } = this.offer
+    const { isGuess: _isGuess, ...stated } = match.rule
+    this.offer = null
+    if (shortageIn(text)) this.readTrouble({ ...match, rule: stated }, [], undefined, entry, detached(text))
+    else this.readTrouble(match, [], undefined, entry)
+  }
+
+  /** Counts the line of a guess about a task, and returns whether the task has had enough of them. */
+  private isRepeated({ rule: { minLines = 1 }, rank }: LineMatch, { id }: LoggedTask): boolean {
+    if (minLines === 1) return true
+    const count = (this.repeats.get(`${rank} ${id}`) ?? 0) + 1
+    this.repeats.set(`${rank} ${id}`, count)
+    return count >= minLines
+  }
+
   /** `own`, `state`: the tasks and the state of a status line. */
-  private readTrouble(match: LineMatch, own: readonly LoggedTask[], state: string | undefined, entry: Entry): void {
+  private readTrouble(match: LineMatch, own: readonly LoggedTask[], state: string | undefined, entry: Entry, context = this.context): void {
     const { rule, groups, index: offset } = match
     const cause = rule.cause as LogCause
     const { text, line } = entry
@@ -139,7 +175,7 @@ export class LogCollector {
     const started = id === undefined && CAUSES[cause].isInSandbox ? this.started : null
     const tasks = own.length > 0 ? own : started ? [started] : this.tasksNamed(id)
     const app = groups['app'] === undefined ? (tasks[0]?.app ?? appOf(id ?? '')) : detached(groups['app'])
-    const finding = { cause, isGuess: rule.isGuess === true, app, offset, line: line() }
+    const finding = { cause, isGuess: rule.isGuess === true, isFinal: rule.isFinal === true, app, offset, line: line(), ...(context && { context }) }
     const isKilled =
       (state === undefined ? this.isKilling && !text.includes('TASK_FAILED') : !FAILED_STATES.has(state)) ||
       tasks.some((task) => task.isKilled) ||
@@ -153,8 +189,8 @@ export class LogCollector {
         rule.minLines,
       )
     for (const task of tasks) {
-      this.findings.addToTask(task, finding)
-      task.isKilled ||= /^(?:Detected unhealthy|Should kill)/.test(text.slice(offset))
+      if (this.isRepeated(match, task)) this.findings.addToTask(task, finding)
+      task.isKilled ||= (cause === 'health-check-failed' && finding.isFinal) || text.startsWith('Should kill', offset)
     }
   }
 
@@ -168,10 +204,12 @@ export class LogCollector {
   }
 
   private readStep(rule: LinePattern, groups: Groups, entry: Entry): readonly LoggedTask[] {
-    const { step, ends } = rule
+    const { step, shows } = rule
     const { line } = entry
-    if (rule.isKill || ends?.[0] === 'health-check-failed') return this.readAboutTask(rule, groups, entry)
-    if (ends) this.findings.end(ends, entry, [])
+    if (rule.isKill || shows === 'taskHealthy' || shows === 'taskEnded') return this.readAboutTask(rule, groups, entry)
+    if (shows) this.findings.end(shows, entry, [])
+    if (rule.isContext) this.context = line().text
+    else if (shows === 'schedulerSubscribed') this.context = undefined
     const ids = groups['tasks']?.split(/,\s*/) ?? (groups['task'] === undefined ? [] : [groups['task']])
     if (ids.length === 0 && step !== undefined && step <= 6) {
       if (step === 3 && this.recent[5]) this.steps[2] = this.recent[2] = this.recent[5]
@@ -192,12 +230,12 @@ export class LogCollector {
     return tasks
   }
 
-  /** A kill or a passed health check. Such a line makes no task of its own. */
+  /** A kill, a passed health check or the end of a process. Such a line makes no task of its own. */
   private readAboutTask(rule: LinePattern, groups: Groups, entry: Entry): readonly LoggedTask[] {
     const id = idIn(entry.text, groups)
     const tasks = id === undefined && this.started ? [this.started] : this.tasksNamed(id)
     // The executor does not name its task.
-    if (rule.ends) this.findings.end(rule.ends, { ...entry, text: id ?? null }, tasks)
+    if (rule.shows) this.findings.end(rule.shows, { file: entry.file, text: id ?? null }, tasks)
     if (!rule.isKill) return tasks
     for (const task of tasks) task.isKilled ||= !task.updates.some(({ state }) => FAILED_STATES.has(state))
     this.isKilling ||= rule.program === 'executor'
@@ -225,7 +263,7 @@ export class LogCollector {
     return task
   }
 
-  private addUpdate(task: LoggedTask, state: string, step: number | undefined, { text, line }: Entry): void {
+  private addUpdate(task: LoggedTask, state: string, step: number | undefined, { file, text, line }: Entry): void {
     let update = task.updates.find((one) => one.state === state)
     if (!update) task.updates.push((update = { state: detached(state), first: line(), steps: {}, origin: 9 }))
     this.lastStates.set(task, update.state)
@@ -233,8 +271,9 @@ export class LogCollector {
     else if (step !== undefined) update.steps[step] ??= line()
     if (step === 11 && text.includes('Sending status update') && !update.steps[10] && !update.steps[9])
       update.origin = 11
-    if (state === 'TASK_RUNNING')
-      this.findings.running(task, text.includes('health state healthy') || text.includes('healthy: true'))
+    if (state === 'TASK_RUNNING') this.findings.running(task)
+    const isHealthy = state === 'TASK_RUNNING' && (text.includes('health state healthy') || text.includes('healthy: true'))
+    if (isHealthy || stateRank(state) === 5) this.findings.end(isHealthy ? 'taskHealthy' : 'taskEnded', { file, text: task.id }, [task])
   }
 
   /** The known tasks with an id, or of the executor or the instance with it. */

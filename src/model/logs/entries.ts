@@ -8,6 +8,7 @@ const TAIL = 1000
 const SAMPLE = 32_768
 /** Stray line breaks come from pasting. Past this line a text is a file, and is not searched for them. */
 const MAX_PASTED_LINES = 2000
+const SPACE = 32
 
 // oxlint-disable-next-line no-control-regex -- colour codes begin with ESC
 const COLOUR = /(?:\u001B|#033|\^\[)\[[\d;]*[mK]/g
@@ -30,6 +31,13 @@ function plain(text: string): string {
   return text.replaceAll('\u00A0', ' ').replace(/[‘’]/g, "'")
 }
 
+/** Old executors print their messages without a time. */
+function beginsEntry(line: string): boolean {
+  if (BEGINNING.test(line)) return true
+  const step = matchLine(line)?.step
+  return step?.rule.program === 'executor' && step.index === line.search(/[^\s>]/)
+}
+
 /** A terminal breaks lines at one width, a mail program between words. The prose of a post may be wider. */
 function wrappingOf(sample: string): Wrapping {
   const lines = sample
@@ -37,7 +45,7 @@ function wrappingOf(sample: string): Wrapping {
     .split(/\r\n?|\n/)
     .filter((line) => !/^(?:```|~~~)/.test(line))
   const broken = lines.filter(
-    (line, k) => k + 1 < lines.length && line.length >= 40 && !BEGINNING.test(lines[k + 1] as string),
+    (line, k) => k + 1 < lines.length && line.length >= 40 && !beginsEntry(lines[k + 1] as string),
   )
   if (broken.length === 0) return null
   const logged = lines.filter((line) => TIME.test(line) || matchLine(line))
@@ -73,12 +81,14 @@ function completingGap(before: string, after: string): string | null {
   return [' ', ''].find(completes) ?? null
 }
 
-/** `line`: the entry's first line, from 1; `count`: its number of lines. */
+/** `line`: the entry's first line, from 1; `count`: its number of lines that are not blank. */
 type OnEntry = (text: string, line: number, count: number) => void
 
 export class EntryReader {
   /** Number of lines so far. */
   lines = 0
+  /** How many of them are blank. */
+  blankLines = 0
   private wrapping: Wrapping | undefined
   private isFromWeb = false
   private rest = ''
@@ -120,17 +130,19 @@ export class EntryReader {
     }
     const cut = shortened(raw)
     const line = hasColours ? cut.replace(COLOUR, '') : cut
-    if (!this.wrapping) return this.onEntry(line, this.lines, 1)
+    const count = line.charCodeAt(0) > SPACE || line.trim() !== '' ? 1 : 0
+    this.blankLines += 1 - count
+    if (!this.wrapping) return this.onEntry(line, this.lines, count)
     const { open } = this
     const joined = open && open.text.length < MAX_ENTRY ? this.continuation(open, line) : null
     if (open && joined !== null) {
       open.text = joined
-      open.count += 1
+      open.count += count
       open.lastLength = line.length
       return
     }
     this.flush()
-    this.open = { text: line, line: this.lines, count: 1, lastLength: line.length }
+    this.open = { text: line, line: this.lines, count, lastLength: line.length }
   }
 
   /** The open entry with a line added; null if it begins another one. */

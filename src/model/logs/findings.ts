@@ -1,4 +1,5 @@
 /** Keeps the troubles that logs state, drops those that later lines show to be over, and names the main one. */
+import { causesEndedBy, type Recovery } from './patterns/recoveries.ts'
 import {
   CAUSES,
   FAILED_STATES,
@@ -9,6 +10,7 @@ import {
   type LoggedTask,
   type LogLine,
   type LogReport,
+  MARATHON_ID,
   stateRank,
   type StepLines,
 } from './report.ts'
@@ -21,8 +23,6 @@ const NEAR_LINES = 40
 /** Marathon names the app within so many lines after its reason for declining. */
 const SAME_OFFER_LINES = 5
 
-/** Causes that a launch ends. */
-const WAITS = LOG_CAUSES.filter((cause) => CAUSES[cause].isDecline || cause === 'stale-offer')
 const OF_A_TASK = LOG_CAUSES.filter((cause) => CAUSES[cause].failsTask)
 
 /** Causes that a state alone tells. */
@@ -49,6 +49,8 @@ interface Loose {
   readonly subject: string | null
   /** Lines that are still needed before it counts. */
   missing: number
+  /** Whether one of its lines is final. */
+  isFinal: boolean
 }
 
 /** A line that shows troubles to be over. */
@@ -62,6 +64,13 @@ const byRank = (a: Finding, b: Finding): number => findingRank(a) - findingRank(
 
 const hasEndedWell = ({ updates }: LoggedTask): boolean =>
   updates.some(({ state }) => stateRank(state) === 5 && !FAILED_STATES.has(state))
+
+/** Whether a text names a subject: agent `S1` is not `S10`, and Marathon's instance has the UUID of its task. */
+function names(text: string, subject: string): boolean {
+  const id = MARATHON_ID.exec(subject)?.[2] ?? subject
+  for (let at = text.indexOf(id); at >= 0; at = text.indexOf(id, at + 1)) if (!/\w/.test(text.charAt(at + id.length))) return true
+  return false
+}
 
 const isOfStart = ({ cause }: Finding): boolean => CAUSES[cause].step === 8
 
@@ -104,9 +113,9 @@ export class Findings {
     const all = this.loose.get(cause) ?? new Map<string, Loose>()
     this.loose.set(cause, all)
     const key = `${app} ${isGuess} ${subject}`
-    const loose = { finding, subject, missing: minLines - 1 }
+    const loose = { finding, subject, missing: minLines - 1, isFinal: finding.isFinal === true }
     const known = all.get(key)
-    if (known) known.missing = Math.min(known.missing - 1, loose.missing)
+    if (known) Object.assign(known, { missing: Math.min(known.missing - 1, loose.missing), isFinal: known.isFinal || loose.isFinal })
     else if (all.size < MAX_LOOSE) all.set(key, loose)
     if (CAUSES[cause].failsTask) this.latest.set(cause, loose)
   }
@@ -153,18 +162,26 @@ export class Findings {
   }
 
   /** Only a line of the same log ends a trouble: another log may be older, or of another host. */
-  end(causes: readonly LogCause[], { file, text }: Ending, tasks: readonly LoggedTask[]): void {
-    for (const cause of causes) {
-      const about = cause === 'update-unacknowledged' ? this.unacknowledged : tasks
-      for (const task of about) if (task.finding?.cause === cause && !task.isKilled) task.finding = null
+  end(recovery: Recovery, { file, text }: Ending, tasks: readonly LoggedTask[]): void {
+    for (const cause of causesEndedBy(recovery)) {
+      for (const task of cause === 'update-unacknowledged' ? this.unacknowledged : tasks) {
+        // A check that passes does not save a task whose kill has begun.
+        if (task.finding?.cause !== cause || (recovery === 'taskHealthy' && task.isKilled)) continue
+        this.noteEnded(task.finding)
+        task.finding = null
+      }
       if (cause === 'update-unacknowledged') this.unacknowledged.clear()
       if (!this.loose.has(cause)) continue
-      this.drop(cause, ({ finding, subject }) => {
-        const isOver = finding.line.file === file && (subject === null || text === null || text.includes(subject))
-        if (isOver && !finding.isGuess && !this.ended.has(cause)) this.ended.set(cause, finding)
+      this.drop(cause, ({ finding, subject, isFinal }) => {
+        const isOver = !isFinal && finding.line.file === file && (subject === null || text === null || names(text, subject))
+        if (isOver) this.noteEnded(finding)
         return isOver
       })
     }
+  }
+
+  private noteEnded(finding: Finding): void {
+    if (!finding.isGuess && !this.ended.has(finding.cause)) this.ended.set(finding.cause, finding)
   }
 
   /** A new task takes over the troubles of earlier lines that named only its executor. */
@@ -178,15 +195,13 @@ export class Findings {
 
   /** Offers that did not fit are no trouble once the app has a new task. */
   launched(app: string | null): void {
-    for (const cause of WAITS) this.drop(cause, ({ finding }) => app === null || (finding.app ?? app) === app)
+    for (const cause of causesEndedBy('taskLaunched')) this.drop(cause, ({ finding }) => app === null || (finding.app ?? app) === app)
   }
 
-  running(task: LoggedTask, isHealthy: boolean): void {
-    this.drop('backoff', ({ finding }) => task.app === null || finding.app === task.app)
-    this.drop('docker-hangs', () => true)
-    const cause = task.finding?.cause
-    const isBack = cause === 'agent-lost' && task.updates.every(({ state }) => stateRank(state) < 5)
-    if (isBack || (isHealthy && cause === 'health-check-failed')) task.finding = null
+  running(task: LoggedTask): void {
+    for (const cause of causesEndedBy('taskRunning')) this.drop(cause, ({ finding }) => task.app === null || (finding.app ?? task.app) === task.app)
+    const isBack = task.finding && causesEndedBy('taskBack').includes(task.finding.cause)
+    if (isBack && task.updates.every(({ state }) => stateRank(state) < 5)) task.finding = null
   }
 
   conclude(

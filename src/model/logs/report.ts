@@ -82,6 +82,10 @@ export interface Finding {
   readonly app: string | null
   /** Whether the line only suggests the cause. */
   readonly isGuess: boolean
+  /** Whether no later line ends it. */
+  readonly isFinal?: boolean
+  /** Other lines that tell its reason: Marathon's "Disconnected" before its exit, or the offer that it quotes. */
+  readonly context?: string
 }
 
 /** Errors of one kind that no pattern explains. */
@@ -124,6 +128,7 @@ export interface LoggedTask {
 
 export interface LogFile {
   readonly name: string
+  /** Without blank lines. */
   lines: number
   understood: number
   readonly programs: Program[]
@@ -183,3 +188,6 @@ export function isProven({ cause, isGuess }: Finding): boolean {
 
 /** A copy that does not keep the chunk alive of which the text is a part. */
 export const detached = (text: string): string => ` ${text}`.slice(1)
+
+/** The id of a task or an instance of Marathon: the app with `_` for `/`, then a UUID. */
+export const MARATHON_ID = /^(.+?)\.(?:instance-|marathon-)?([\da-f]{8}-[\da-f]{4}-[\da-f-]{0,22})/

@@ -4,9 +4,11 @@ import { wordsFor } from '#content/locales/words.ts'
 import { captionOf, logChapters, mainChapter } from '#derive/logs/cases.ts'
 import { logRows } from '#derive/logs/rows.ts'
 import { readdirSync, readFileSync } from 'node:fs'
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { F, glog, marathon, report, T } from './logs.fixture.ts'
 import { looksLikeLog } from './matchLine.ts'
+import { adviceFor } from './patterns/advice.ts'
+import { shortageIn } from './quotedOffer.ts'
 
 const say = wordsFor('en', LOGS_TEXTS).t
 const FOLDER = new URL('samples/', import.meta.url)
@@ -14,22 +16,31 @@ const sample = (name) => readFileSync(new URL(name, FOLDER), 'utf8')
 
 /** The main cause, and words of the answer. */
 const SAMPLES = {
+  'agent-restart.txt': [null, /^$/],
   'docker-json.txt': ['image-pull-failed', /manifest for acme\/web:1 not found”/],
   'exit-137.txt': ['out-of-memory', /not proven.*SIGKILL/],
   'fetch-credentials.txt': ['fetch-failed', /https:\/\/…@repo/],
+  'framework-id.txt': ['scheduler-refused', /purge the instances/],
   'health-kill-agent.txt': ['health-check-failed', /line 3/],
   'idle-agent.txt': [null, /^$/],
   'killed-docker.txt': [null, /kill was asked for/],
+  'marathon-exits.txt': ['scheduler-exited', /exits on purpose.*leading master changed/],
   'master-exits.txt': ['master-exited', /--quorum/],
   'messages-marathon.txt': ['image-pull-failed', /refused access/],
   'no-ports-marathon.txt': ['port-unavailable', /too few free ports/],
   'no-way-back.txt': ['scheduler-not-registered', /not proven.*answers do not arrive/],
+  'old-check.txt': ['health-check-failed', /exited with status 7/],
+  'old-marathon.txt': ['insufficient-resources', /too small.*short of mem: it has 2900, and the app needs 6144.*master’s page/],
   'other-scheduler.txt': ['invalid-task', /Compare the roles/],
   'pod-executor.txt': [null, /step 8.*kill was asked for/],
+  'pod-healthy.txt': [null, /No line that Mesoscope understood states a failure/],
   'pod-master.txt': [null, /step 7/],
+  'port-not-enforced.txt': ['port-limit', /only with --enforce_container_ports/],
   'recovered.txt': ['command-failed', /status 2/],
+  'repeated-kill.txt': ['kill-unanswered', /not proven/],
   'scheduler-error.txt': ['scheduler-refused', /stored id/],
   'segfault.txt': ['command-failed', /Segmentation fault/],
+  'slow-kill.txt': [null, /TASK_KILLED/],
   'slow-pull-agent.txt': ['executor-timeout', /large image/],
   'start-advice.txt': ['container-start-failed', /port is already allocated”/],
   'too-small.txt': ['port-unavailable', /App ports are not available/],
@@ -130,4 +141,34 @@ it.each(['', ' '])('finds a pattern of four characters at the end of a line, aft
 
 it('lets no other log end a trouble', () => {
   expect(report('Failed to perform recovery: no disk', 'Finished recovery').cause).toBe('agent-start-failed')
+})
+
+describe.each([
+  ['at the start of a file', (text) => text],
+  ['deep in a file', (text) => `${marathon('GET /ping')}\n`.repeat(2500) + text],
+  ['with a prefix', (text) => text.replace(/^(?=.)/gm, 'Jan  1 10:00:00 node marathon[7]: ')],
+])('a message of several lines %s', (_, placed) => {
+  it('tells that an agent is in maintenance', () => {
+    const message = marathon('Offer [O1]. Agent [value: "S1"\n] on host [node1] unavailable.\n')
+    expect(report(placed(message)).cause).toBe('agent-in-maintenance')
+  })
+
+  it('tells what an offer is short of', () => {
+    const [finding] = report(placed(sample('old-marathon.txt'))).evidence
+    expect(shortageIn(finding.context)).toEqual({ resource: 'mem', needed: '6144', offered: '2900' })
+  })
+})
+
+it('counts no blank lines, and keeps the numbers of the others', () => {
+  const { files, evidence } = report(['', 'Hello', ' \t', glog('slave', 'Memory limit exceeded'), '', ''])
+  expect([files[0].understood, files[0].lines, evidence[0].line.line]).toEqual([1, 2, 4])
+})
+
+it.each([
+  [['Disconnected', 'Terminating after loss of leadership'], 'masterChanged'],
+  [['Disconnected', "Registered as F1 to master 'm'", 'Terminating after loss of leadership'], 'leadership'],
+  [['Refusing to create a new Framework ID while there are existing instances.'], 'missingId'],
+])('explains Marathon’s exit after %j', (lines, advice) => {
+  const logged = lines.map((line) => marathon(line).replace('Example', 'MarathonScheduler'))
+  expect(adviceFor(report(logged).evidence[0])).toBe(advice)
 })

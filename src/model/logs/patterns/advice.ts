@@ -1,15 +1,17 @@
 /** Advice, each with the words that justify it. Without them a trouble gets only its explanation. */
-import type { Finding, LogCause } from '../report.ts'
+import { CAUSES, type Finding, type LogCause } from '../report.ts'
 
 const START = ['container-start-failed'] as const
 const DOWNLOAD = ['image-pull-failed', 'fetch-failed'] as const
 const EXIT = ['command-failed', 'executor-exited'] as const
 const DOCKER = ['agent-start-failed', 'image-pull-failed', 'container-start-failed'] as const
 
-/** Key of the text, causes, evidence in the line. The first row that fits counts. */
+/** Key of the text, causes, evidence in the line or its context. The first row that fits counts. */
 export const ADVICE = [
   ['diskFull', ['master-exited', 'fetch-failed', ...DOCKER], /no space left on device/i],
   ['quorum', ['master-exited'], /Failed to perform (?:fetch|store) within/],
+  ['missingId', ['scheduler-exited'], /Refusing to create a new Framework ID/],
+  ['masterChanged', ['scheduler-exited'], /Disconnected \(/],
   [
     'leadership',
     ['master-exited', 'scheduler-exited'],
@@ -66,7 +68,10 @@ export const ADVICE = [
   ['checkRefused', ['health-check-failed'], /Connection refused|ConnectionAttemptFailed|Failed to connect/i],
   ['checkTimeout', ['health-check-failed'], /timed out|TimeoutException/],
   ['overOffer', ['invalid-task'], /than available/],
-  ['anyMismatch', ['insufficient-resources'], /No matching offer|Insufficient (?:resources )?for/],
+  ['notConfirmed', ['staging-timeout'], /not confirmed/],
+  ['portEnforced', ['port-limit'], /TASK_FAILED/],
+  ['oldMismatch', ['insufficient-resources'], /No matching offer/],
+  ['anyMismatch', ['insufficient-resources'], /Insufficient (?:resources )?for/],
   ['noneOffered', ['insufficient-resources'], /not in offer|> 0\.0\)|accept unreserved/],
   ['tooSmall', ['insufficient-resources'], /NOT SATISFIED/],
   ['fixedPort', ['port-unavailable'], /host port \d/],
@@ -76,7 +81,19 @@ export const ADVICE = [
 
 export type LogAdvice = (typeof ADVICE)[number][0]
 
-export function adviceFor({ cause, line }: Finding): LogAdvice | null {
-  const row = ADVICE.find(([, causes, evidence]) => causes.some((one) => one === cause) && evidence.test(line.text))
+export function adviceFor({ cause, line, context = '' }: Finding): LogAdvice | null {
+  const text = `${line.text}\n${context}`
+  const row = ADVICE.find(([, causes, evidence]) => causes.some((one) => one === cause) && evidence.test(text))
   return row?.[0] ?? null
+}
+
+/** Lines of Marathon 0.8, whose /v2/queue does not list unused offers. */
+const BEFORE_UNUSED_OFFERS = /No matching offer|did not satisfy constraints|App ports are not available/
+
+/** The log or page that tells more. */
+export function nextLogFor(finding: Finding) {
+  const advice = adviceFor(finding)
+  if (advice === 'dockerRun') return 'sandbox'
+  if (advice === 'masterChanged') return 'master'
+  return BEFORE_UNUSED_OFFERS.test(finding.line.text) ? 'agents' : CAUSES[finding.cause].nextLog
 }

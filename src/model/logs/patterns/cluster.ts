@@ -154,13 +154,18 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
       'Lost leadership; crashing',
     ],
     [
+      '(?:abdicateLeadership was called|Leadership ended (?:gracefully|with failure); exiting)',
+      'ElectionService.scala',
+      'Leadership ended gracefully; exiting',
+    ],
+    [
       '(?:Fatal error while (?:acquiring|starting) leadership|Failed to take over leadership)',
       'CuratorElectionService.scala 1.4',
       'Fatal error while starting leadership of m:8080. Exiting now',
     ],
     [
       'Refusing to create a new Framework ID',
-      'MarathonSchedulerService.scala',
+      'SchedulerDriverFactory.scala',
       'Refusing to create a new Framework ID while there are existing instances.',
     ],
   ]),

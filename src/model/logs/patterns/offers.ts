@@ -66,6 +66,8 @@ export const OFFER_TROUBLES: readonly TroublePattern[] = [
       'ResourceMatcher.scala',
       'Offer [O1]. Agent [S1] on host [node-1] unavailable.',
     ],
+    // The agent's id ends with a line break, so this is usually a line of its own.
+    ['on host \\[[^\\]]{1,200}\\] unavailable', 'ResourceMatcher.scala', 'on host [node-1] unavailable.'],
   ]),
   ...stated('offer-timeout', 'scheduler', [
     [

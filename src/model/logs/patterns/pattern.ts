@@ -3,6 +3,7 @@
  * not matter. It begins with at least four fixed characters, or a choice of such.
  */
 import type { LogCause, Program } from '../report.ts'
+import type { Recovery } from './recoveries.ts'
 
 export interface LinePattern {
   readonly pattern: RegExp
@@ -11,8 +12,10 @@ export interface LinePattern {
   readonly program: Program | null
   /** Number among the twelve steps. */
   readonly step?: number
-  /** Causes that this line shows to be over. */
-  readonly ends?: readonly LogCause[]
+  /** What this line shows to work, which ends earlier troubles. */
+  readonly shows?: Recovery
+  /** Whether the line tells the reason of a trouble that follows it. */
+  readonly isContext?: true
   /** Guessed causes that this line makes more likely; without such a guess it means nothing. */
   readonly confirms?: readonly LogCause[]
   /** Whether someone asked for a kill, so that the process's end is no failure. */
@@ -20,6 +23,8 @@ export interface LinePattern {
   readonly cause?: LogCause
   /** Whether the line only suggests its cause. */
   readonly isGuess?: true
+  /** Whether no later line ends this trouble, although others of its cause can be over. */
+  readonly isFinal?: true
   /** Number of such or confirming lines from which the guess counts: healthy clusters print fewer. */
   readonly minLines?: number
 }
@@ -59,6 +64,11 @@ export function stated(cause: LogCause, program: Program | null, rows: readonly 
 
 export function guessed(cause: LogCause, program: Program | null, rows: readonly Row[]): readonly TroublePattern[] {
   return guessedFrom(1, cause, program, rows)
+}
+
+/** Troubles after which the task is killed or the agent is removed. */
+export function final(...table: Parameters<typeof stated>): readonly TroublePattern[] {
+  return stated(...table).map((row) => ({ ...row, isFinal: true }))
 }
 
 /** A guess that counts from a number of lines on. */
