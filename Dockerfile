@@ -4,6 +4,16 @@ WORKDIR /mesoscope
 COPY . .
 RUN npm ci && npm run build
 
-FROM nginx:alpine
+FROM build AS package
+RUN npm pack --pack-destination /tmp
+
+# The command: docker build --target command -t mesoscope-command . && docker run mesoscope-command run first-app
+FROM node:22-alpine AS command
+COPY --from=package /tmp/*.tgz /tmp/
+RUN npm install --global /tmp/*.tgz && rm /tmp/*.tgz
+USER node
+ENTRYPOINT ["mesoscope"]
+
+FROM nginx:alpine AS page
 COPY docs/hosting/nginx.conf /etc/nginx/conf.d/default.conf
 COPY --from=build /mesoscope/dist /usr/share/nginx/html

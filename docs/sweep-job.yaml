@@ -17,8 +17,8 @@ spec:
       restartPolicy: Never
       containers:
         - name: sweep
-          # An image that holds this repository with its dependencies installed; WORKDIR is the repository.
-          image: mesoscope-sweep:latest
+          # The target `command` of the Dockerfile.
+          image: mesoscope-command:latest
           env:
             - name: SHARDS
               value: '16'
@@ -26,7 +26,7 @@ spec:
           command: ['sh', '-c']
           args:
             - >-
-              npm run -s mesoscope -- sweep /scenario/scenario.json
+              mesoscope sweep /scenario/scenario.json
               --seeds 1..16000 --find 'waits(/web) > 30s'
               --shard "$((JOB_COMPLETION_INDEX + 1))/$SHARDS"
           volumeMounts:

@@ -7,6 +7,9 @@ import { AHEAD, runChunks, type ThreadOrder } from './runChunks.ts'
 const { scenario, options, taken } = workerData as ThreadOrder
 assert(parentPort !== null, 'somebody waits for the chunks')
 
+// `taken[0]` is shared: the main thread counts in it the chunks that it has printed. With AHEAD = 16, 20 chunks given
+// and 3 taken, this thread sleeps until the main thread takes the fourth. `Atomics.wait` returns at once if the count
+// is no longer `seen`, so a change between the load and the wait is not missed.
 let given = 0
 for (const chunk of runChunks(scenario, options)) {
   parentPort.postMessage(chunk, transferables(chunk))

@@ -21,7 +21,10 @@ interface Series {
 /** Keys of a call in the kernel's form. */
 const CALL_KEYS = 'atMs,do,framework,call'
 
-/** What a call shares with its repetitions, and its offers; null for other actions. The action may be invalid. */
+/**
+ * Splits a scheduler's call into its offer ids and a key for the rest, which is equal for repeated calls. Null for
+ * other actions. The action may be invalid.
+ */
 function seriesKey(action: Action): { readonly key: string; readonly offers: readonly number[] } | null {
   const isCall = action.do === 'call' && Object.keys(action).join() === CALL_KEYS && isPlainObject(action.call)
   if (!isCall || typeof action.framework !== 'string') return null

@@ -48,7 +48,7 @@ export interface SavedCluster {
   readonly first: ScenarioDocument
   /** Initial document of the current session. */
   readonly start: ScenarioDocument
-  /** The same list as long as the session lasts; it only grows. */
+  /** The changes of the session's document. The same array is returned each time, and only grows. */
   readonly changes: readonly Change[]
   readonly now: number
   readonly speed: number

@@ -7,7 +7,7 @@ import { ActionLog, type LogEntry, sizeOf } from './actionLog.ts'
 /** Maximum number of characters by which a session may extend its initial document. */
 export const MAX_GROWTH = 2_000_000
 
-/** One step by which the session's document has grown. */
+/** An addition to the session's document. */
 export type Change = LogEntry | { readonly framework: FrameworkDocument }
 
 export class Growth {

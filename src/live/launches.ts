@@ -1,6 +1,6 @@
 /**
- * What the session's records say about each launched task and each external scheduler. It outlives a master, as the
- * agents' knowledge does in Mesos, and a replay of the session rebuilds it.
+ * Index of the launched tasks and the external schedulers, built from the session's records. It survives a crash of
+ * the master, as the agents' knowledge does in Mesos, and a replay of the session rebuilds it.
  */
 import { asObject, asObjects, type Fields } from '#base/json.ts'
 import { hashText } from '#base/rng.ts'

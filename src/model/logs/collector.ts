@@ -26,7 +26,7 @@ import { UnexplainedErrors } from './unexplained.ts'
 const MAX_KEPT = 1200
 /** Lines that the master prints about a subscription and its first offers. */
 const SUBSCRIPTION_LINES = 12
-/** What a status line has in the place of a message if there is none. */
+/** Matches the rest of a status line that has no message. */
 const NO_MESSAGE = /^(?:Reconciliation: Latest task state)?(?:, healthy: \w*)?(?:[)']|\s*$)/
 /** A line of a printed protocol buffer, after any prefix. */
 const OFFER_LINE = /(?:[{}]|(?:^|\s)[a-z_]+: (?:".*"|[\w.]+))\s*$/
@@ -68,7 +68,10 @@ export class LogCollector {
   private readonly errors = new UnexplainedErrors()
   private readonly steps: StepLines = {}
   private hasMoreTasks = false
-  /** Of the file that is being read: the last line of each step without a task, last states, the sandbox's task. */
+  /**
+   * State of the current file: the last line of each step that names no task, each task's last state, and the task of
+   * a sandbox's log.
+   */
   private recent: StepLines = {}
   private lastStates = new Map<LoggedTask, string>()
   private started: LoggedTask | null = null
@@ -78,7 +81,7 @@ export class LogCollector {
   private context: string | undefined
   /** A trouble whose offer is printed in the following lines. */
   private offer: { readonly match: LineMatch; readonly entry: Entry; text: string } | null = null
-  /** How often a task had the line of a guess that needs several, by rank of the pattern and task. */
+  /** For patterns with `minLines`: the number of matching lines so far, by the pattern's rank and the task's id. */
   private repeats = new Map<string, number>()
 
   /** Begins a file; returns the function that takes its text, piece by piece. */
@@ -167,7 +170,13 @@ export class LogCollector {
   }
 
   /** `own`, `state`: the tasks and the state of a status line. */
-  private readTrouble(match: LineMatch, own: readonly LoggedTask[], state: string | undefined, entry: Entry, context = this.context): void {
+  private readTrouble(
+    match: LineMatch,
+    own: readonly LoggedTask[],
+    state: string | undefined,
+    entry: Entry,
+    context = this.context,
+  ): void {
     const { rule, groups, index: offset } = match
     const cause = rule.cause as LogCause
     const { text, line } = entry
@@ -175,7 +184,15 @@ export class LogCollector {
     const started = id === undefined && CAUSES[cause].isInSandbox ? this.started : null
     const tasks = own.length > 0 ? own : started ? [started] : this.tasksNamed(id)
     const app = groups['app'] === undefined ? (tasks[0]?.app ?? appOf(id ?? '')) : detached(groups['app'])
-    const finding = { cause, isGuess: rule.isGuess === true, isFinal: rule.isFinal === true, app, offset, line: line(), ...(context && { context }) }
+    const finding = {
+      cause,
+      isGuess: rule.isGuess === true,
+      isFinal: rule.isFinal === true,
+      app,
+      offset,
+      line: line(),
+      ...(context && { context }),
+    }
     const isKilled =
       (state === undefined ? this.isKilling && !text.includes('TASK_FAILED') : !FAILED_STATES.has(state)) ||
       tasks.some((task) => task.isKilled) ||
@@ -255,7 +272,7 @@ export class LogCollector {
       this.findings.adopt(task)
       if (!text.includes('Reconciliation')) this.findings.launched(app)
     }
-    // These lines name no task: the last ones before its first line in the same log are taken for its own.
+    // Lines of steps 1 to 6 name no task, so a task gets the last ones before its own first line in the same log.
     const isLaunch = rule.program === 'master' && rule.step === 7
     const isFirstReport = rule.program === 'scheduler' && !this.lastStates.has(task) && !text.includes('Reconciliation')
     if (isLaunch || isFirstReport)
@@ -272,8 +289,10 @@ export class LogCollector {
     if (step === 11 && text.includes('Sending status update') && !update.steps[10] && !update.steps[9])
       update.origin = 11
     if (state === 'TASK_RUNNING') this.findings.running(task)
-    const isHealthy = state === 'TASK_RUNNING' && (text.includes('health state healthy') || text.includes('healthy: true'))
-    if (isHealthy || stateRank(state) === 5) this.findings.end(isHealthy ? 'taskHealthy' : 'taskEnded', { file, text: task.id }, [task])
+    const isHealthy =
+      state === 'TASK_RUNNING' && (text.includes('health state healthy') || text.includes('healthy: true'))
+    if (isHealthy || stateRank(state) === 5)
+      this.findings.end(isHealthy ? 'taskHealthy' : 'taskEnded', { file, text: task.id }, [task])
   }
 
   /** The known tasks with an id, or of the executor or the instance with it. */

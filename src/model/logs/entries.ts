@@ -69,7 +69,10 @@ function splitsWord(before: string, after: string): boolean {
   return head !== '' && tail !== '' && isPatternWord(head + tail) && !(isPatternWord(head) && isPatternWord(tail))
 }
 
-/** What to put between two lines so that they state a step or a trouble that neither does alone; null if nothing does. */
+/**
+ * The separator (a space or nothing) with which two joined lines match a pattern that neither matches alone; else
+ * null.
+ */
 function completingGap(before: string, after: string): string | null {
   const parts = [before, after].map(matchLine)
   const completes = (gap: string): boolean => {
@@ -87,7 +90,7 @@ type OnEntry = (text: string, line: number, count: number) => void
 export class EntryReader {
   /** Number of lines so far. */
   lines = 0
-  /** How many of them are blank. */
+  /** Number of blank lines so far. */
   blankLines = 0
   private wrapping: Wrapping | undefined
   private isFromWeb = false

@@ -47,7 +47,7 @@ interface Loose {
   readonly finding: Finding
   /** The task, agent or framework that its line names. */
   readonly subject: string | null
-  /** Lines that are still needed before it counts. */
+  /** Number of further matching lines after which the guess is reported. */
   missing: number
   /** Whether one of its lines is final. */
   isFinal: boolean
@@ -56,7 +56,7 @@ interface Loose {
 /** A line that shows troubles to be over. */
 interface Ending {
   readonly file: number
-  /** Null if it is about any subject. */
+  /** The line or id in which a trouble's subject must occur; null if the line ends the troubles of all subjects. */
   readonly text: string | null
 }
 
@@ -68,7 +68,8 @@ const hasEndedWell = ({ updates }: LoggedTask): boolean =>
 /** Whether a text names a subject: agent `S1` is not `S10`, and Marathon's instance has the UUID of its task. */
 function names(text: string, subject: string): boolean {
   const id = MARATHON_ID.exec(subject)?.[2] ?? subject
-  for (let at = text.indexOf(id); at >= 0; at = text.indexOf(id, at + 1)) if (!/\w/.test(text.charAt(at + id.length))) return true
+  for (let at = text.indexOf(id); at >= 0; at = text.indexOf(id, at + 1))
+    if (!/\w/.test(text.charAt(at + id.length))) return true
   return false
 }
 
@@ -115,7 +116,11 @@ export class Findings {
     const key = `${app} ${isGuess} ${subject}`
     const loose = { finding, subject, missing: minLines - 1, isFinal: finding.isFinal === true }
     const known = all.get(key)
-    if (known) Object.assign(known, { missing: Math.min(known.missing - 1, loose.missing), isFinal: known.isFinal || loose.isFinal })
+    if (known)
+      Object.assign(known, {
+        missing: Math.min(known.missing - 1, loose.missing),
+        isFinal: known.isFinal || loose.isFinal,
+      })
     else if (all.size < MAX_LOOSE) all.set(key, loose)
     if (CAUSES[cause].failsTask) this.latest.set(cause, loose)
   }
@@ -173,7 +178,8 @@ export class Findings {
       if (cause === 'update-unacknowledged') this.unacknowledged.clear()
       if (!this.loose.has(cause)) continue
       this.drop(cause, ({ finding, subject, isFinal }) => {
-        const isOver = !isFinal && finding.line.file === file && (subject === null || text === null || names(text, subject))
+        const isOver =
+          !isFinal && finding.line.file === file && (subject === null || text === null || names(text, subject))
         if (isOver) this.noteEnded(finding)
         return isOver
       })
@@ -195,11 +201,13 @@ export class Findings {
 
   /** Offers that did not fit are no trouble once the app has a new task. */
   launched(app: string | null): void {
-    for (const cause of causesEndedBy('taskLaunched')) this.drop(cause, ({ finding }) => app === null || (finding.app ?? app) === app)
+    for (const cause of causesEndedBy('taskLaunched'))
+      this.drop(cause, ({ finding }) => app === null || (finding.app ?? app) === app)
   }
 
   running(task: LoggedTask): void {
-    for (const cause of causesEndedBy('taskRunning')) this.drop(cause, ({ finding }) => task.app === null || (finding.app ?? task.app) === task.app)
+    for (const cause of causesEndedBy('taskRunning'))
+      this.drop(cause, ({ finding }) => task.app === null || (finding.app ?? task.app) === task.app)
     const isBack = task.finding && causesEndedBy('taskBack').includes(task.finding.cause)
     if (isBack && task.updates.every(({ state }) => stateRank(state) < 5)) task.finding = null
   }
@@ -242,7 +250,7 @@ export function isExit({ cause, isGuess }: Pick<Finding, 'cause' | 'isGuess'>): 
   return cause === 'command-failed' || cause === 'executor-exited'
 }
 
-/** The troubles without a task that add something to those before them and to those of tasks. */
+/** Filters the troubles without a task: one that repeats an earlier trouble, or that of a task, is dropped. */
 function distinct(loose: readonly Finding[], ofTasks: readonly Finding[]): readonly Finding[] {
   const shown = [...new Map(ofTasks.map((one) => [`${one.cause} ${one.app}`, one])).values()]
   const start = shown.length

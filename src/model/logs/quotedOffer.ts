@@ -18,7 +18,8 @@ export function shortageIn(text: string): Shortage | null {
     const entries = text.matchAll(new RegExp(`name: "${resource}"[^"]{0,600}?value: ([\\d.]+)`, 'g'))
     const amounts = Array.from(entries, ([, amount]) => Number(amount))
     const offered = Math.max(...amounts)
-    if (amounts.length > 0 && offered < Number(needed)) return { resource, needed: String(Number(needed)), offered: String(offered) }
+    if (amounts.length > 0 && offered < Number(needed))
+      return { resource, needed: String(Number(needed)), offered: String(offered) }
   }
   return null
 }

@@ -48,13 +48,13 @@ const TABLE = {
 export type LogCause = keyof typeof TABLE
 
 interface CauseFacts {
-  /** The step at which it stops a launch; 0: after it. */
+  /** The step at which the trouble stops a launch; 0 if it comes after the launch. */
   readonly step: number
   /** The log that tells more. */
   readonly nextLog: (typeof TABLE)[LogCause]['nextLog']
   /** Set if Marathon declines an offer for this reason. */
   readonly isDecline?: true
-  /** Set if it is not the trouble of one app, although it comes after the first two steps. */
+  /** Set if the trouble concerns the cluster, not one app. Those of steps 1 and 2 always do. */
   readonly isOfCluster?: true
   /** Set if it can explain why a task failed. */
   readonly failsTask?: true
@@ -132,7 +132,7 @@ export interface LogFile {
   lines: number
   understood: number
   readonly programs: Program[]
-  /** Whether it has lines of Mesos or Marathon at all. */
+  /** Whether the file has any line of Mesos or Marathon. */
   isLog: boolean
 }
 

@@ -30,7 +30,10 @@ const SAMPLES = {
   'no-ports-marathon.txt': ['port-unavailable', /too few free ports/],
   'no-way-back.txt': ['scheduler-not-registered', /not proven.*answers do not arrive/],
   'old-check.txt': ['health-check-failed', /exited with status 7/],
-  'old-marathon.txt': ['insufficient-resources', /too small.*short of mem: it has 2900, and the app needs 6144.*master’s page/],
+  'old-marathon.txt': [
+    'insufficient-resources',
+    /too small.*short of mem: it has 2900, and the app needs 6144.*master’s page/,
+  ],
   'other-scheduler.txt': ['invalid-task', /Compare the roles/],
   'pod-executor.txt': [null, /step 8.*kill was asked for/],
   'pod-healthy.txt': [null, /No line that Mesoscope understood states a failure/],

@@ -9,7 +9,7 @@ import type { Sim } from './sim.ts'
 import { spawnAnonymous } from './spawn.ts'
 import { memberNumber, setMember, type Instance, type Timer } from './world.ts'
 
-/** Reference to a machine of the same process. Plain data, kept in data. */
+/** Reference to a machine of the same process. A component may store it in its data, which checkpoints copy. */
 export interface Machine {
   readonly id: string
   /** Dotted path of the active state. */
@@ -18,7 +18,7 @@ export interface Machine {
   readonly gone: boolean
 }
 
-/** Reference to a running timer without a name. Plain data, kept in data. */
+/** Reference to a running timer without a name. A component may store it in its data. */
 export interface AnonymousTimer {
   readonly nameNumber: number
 }
@@ -32,7 +32,10 @@ export class BulkApi {
     this.self = self
   }
 
-  /** Starts a machine on this machine's data. It has the id `family` + `index` in the trace and cannot be found by it. */
+  /**
+   * Starts a child machine that shares this component's data. The trace calls it `family` + `index`, such as
+   * `master/offer:7`, but it cannot be looked up by that id.
+   */
   spawn(kind: string, family: string, index: number, input: unknown): Machine {
     return spawnAnonymous(this.sim, kind, family, index, this.self.home ?? this.self, input)
   }
@@ -58,8 +61,8 @@ export class BulkApi {
   }
 
   /**
-   * String id of the name `index` of a family of names, or -1 if it has none yet. Such names are interned by index, not by
-   * text: every user of the name must go through its family.
+   * String id of a numbered name, or -1 if it has none yet. A family is the prefix that such names share. They are
+   * interned by family and index, which avoids hashing their text, so all code must look them up this way.
    */
   nameNumber(family: string, index: number): number {
     return memberNumber(this.sim.world, family, index)

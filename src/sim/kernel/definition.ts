@@ -106,11 +106,11 @@ export interface Api<B, Sent = Bodies> {
   /** Id of the machine whose effect runs. */
   readonly id: string
   readonly scenario: Scenario
-  /** The machine's own data, or its owner's. */
+  /** The mutable data of the component; a child machine gets its owner's. */
   readonly data: B
   /** Context of the machine's chart. */
   readonly context: object
-  /** Random stream of the component, shared with the machines on its data. */
+  /** Random stream of the component, shared with its child machines. */
   readonly rng: RngState
   /** Persistent storage of the process: survives its end. Plain data. */
   readonly disk: Record<string, unknown>

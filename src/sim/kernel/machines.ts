@@ -51,7 +51,10 @@ export function perform(sim: Sim, instance: Instance, step: ChartStep, event: Si
   }
 }
 
-/** The function of an effect, or null for the kernel's own. Caches the last look-up: consecutive effects are usually of the same type. */
+/**
+ * The component's function for an effect, or null for an effect that the kernel performs. Caches the last look-up:
+ * consecutive effects are usually of the same type.
+ */
 function runOf(kind: Kind, effect: ChartEffect): Effect<never> | null {
   const run = kind.runs.get(effect.type)
   if (run === undefined) assert(false, `${kind.definition.kind} has an effect '${effect.type}'`)

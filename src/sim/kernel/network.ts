@@ -63,8 +63,8 @@ export function arrival(sim: Sim, from: string, to: string, extraMs = 0, pair = 
 }
 
 /**
- * Returns the time at which the end of a stream is noticed. No process has to handle it, so it takes at most the
- * shortest latency.
+ * Returns the time at which the watcher notices that a stream was closed. The operating system closes it, not the
+ * process, so this takes at most the shortest latency.
  */
 export function endOfStream(sim: Sim, from: string, to: string): number {
   const [shortest] = latencyOf(sim, from, to)
@@ -112,7 +112,10 @@ function entryOf(sim: Sim, name: string, from: Role, to: Role): MessageEntry | u
   return entry ?? undefined
 }
 
-/** Route of a message: mostly that of the sender's newest message, or of its newest message of that name. */
+/**
+ * Route of a message. Tries the cached route of the sender's last message, then that of its last message with this
+ * name.
+ */
 function routeOf(sim: Sim, from: Instance, to: string, name: string): Route {
   const { mail } = from
   if (mail === null) return newRoute(sim, from, to, name)

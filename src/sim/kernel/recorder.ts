@@ -141,7 +141,7 @@ export class Recorder {
   /** Number of strings dropped with earlier chunks. */
   private forgotten = 0
   private readonly numbers = new Map<string, number>()
-  /** Numbers of the run that this one was forked from. */
+  /** String numbers of the run that this run was forked from. */
   private inherited: ReadonlyMap<string, number> | null = null
   private columns = new Columns()
   private points = new PointColumns()
@@ -170,7 +170,10 @@ export class Recorder {
     return recorder
   }
 
-  /** The recorder of a fork, which shares the numbers of this one. This one must not record while the fork is in use. */
+  /**
+   * Creates the recorder of a fork, which shares this recorder's string numbers. This recorder must not write while
+   * the fork is in use.
+   */
   fork(): Recorder {
     if (this.inherited) return Recorder.resumed(this.next, this.strings)
     const recorder = Recorder.resumed(this.next, [])
@@ -231,7 +234,7 @@ export class Recorder {
     return this.write(at, RECORD.sent, way.fromNumber, way.toNumber, way.nameNumber, cause, n, due, flags, body)
   }
 
-  /** Appends a `delivered` record. `to`: component with the receiver's id at arrival. */
+  /** Appends a `delivered` record. `to`: the component that has the receiver's id when the message arrives. */
   delivered(at: number, { fromNumber, nameNumber, depth }: Way, to: number, sent: number, step: number): number {
     const flags = depth | (step << FLAG_STEP_SHIFT)
     return this.write(at, RECORD.delivered, fromNumber, to, nameNumber, sent, sent, Number.NaN, flags, undefined)
@@ -284,7 +287,10 @@ export class Recorder {
     return this.next - 1
   }
 
-  /** Appends a point of a timeline, valid from the last record on. `json`: the body as JSON already, instead of it. */
+  /**
+   * Appends a point to a series; it is valid from the last record on. `json` replaces `body` if the caller has
+   * serialized it already.
+   */
   point(at: number, series: number, value: number, body: unknown, json?: string): void {
     const p = this.points
     const k = p.count

@@ -43,7 +43,7 @@ export interface Sim {
   cause: number
 }
 
-/** Queues a chore after all entries that are due at the same instant. */
+/** Queues a `Chore` after all entries that are due at the same instant. */
 export function enqueue({ world }: Sim, at: number, chore: Chore): void {
   world.pending += 1
   put(world, { kind: 'chore', at, seq: world.seq, chore })

@@ -46,7 +46,7 @@ function firstStep({ stepper }: Kind, input: unknown, state: string | undefined)
   return { state: { value: state, context: first.state.context }, effects: [], taken: true }
 }
 
-/** Starts a machine on the data of `home` that is not registered by id (`BulkApi.spawn`). */
+/** Starts a child machine of the component `home` that is not registered by id (`BulkApi.spawn`). */
 export function spawnAnonymous(
   sim: Sim,
   kind: string,

@@ -29,17 +29,17 @@ export interface Instance {
   readonly id: string
   readonly kind: string
   readonly process: string
-  /** Id of the component whose data the machine works on; a component's own id. */
+  /** Id of the component that owns the machine: `master` for `master/offer:7`. A component owns itself. */
   readonly owner: string
   /** Instance of `owner`: the component itself, or null if the owner did not exist. */
   home: Instance | null
   state: ChartState
-  /** Null for machines that work on their owner's data. */
+  /** The component's mutable data. Null for child machines, which use their owner's. */
   readonly data: object | null
   readonly rng: RngState
   /** Number of the id in the trace's strings. */
   number: number
-  /** Null for machines that work on their owner's data: they send under the owner's id and receive no messages. */
+  /** Null for child machines: they send under their owner's id and receive no messages. */
   mail: Mailbox | null
   /** Running timers by name; null until the first one. */
   timers: Map<string, Timer> | null
@@ -116,7 +116,7 @@ export interface Process {
   readonly host: string
   /** Ids of the components, in starting order. */
   readonly members: Set<string>
-  /** Machines that work on their owner's data, in no order. */
+  /** The child machines of these components, in no order. */
   readonly machines: Instance[]
 }
 
@@ -152,7 +152,7 @@ export interface Timer extends Due {
   live: boolean
 }
 
-/** Rare kinds of entries. */
+/** Queue entries other than messages and timers. */
 export type Chore =
   /** `lives`: only the connection ended; the peer still runs. */
   | {
@@ -207,14 +207,17 @@ export class World {
   readonly links = new Map<string, Set<string>>()
   /** Inverse of `links`: the components that each watcher watches. */
   readonly watching = new Map<string, Set<string>>()
-  /** Links over a connection that carries no messages of the watched component, by `wayKey` of watched and watcher. */
+  /**
+   * Links whose end may arrive before the watched component's last message (`Api.linkStream`), by `wayKey` of watched
+   * and watcher.
+   */
   readonly streamLinks = new Set<string>()
   /** Random streams of components. They outlive the process, so that a restarted component continues its stream. */
   readonly streams = new Map<string, RngState>()
   readonly faults: Faults
   /** Index of the next action of the scenario. */
   nextAction = 0
-  /** Queue entries that are not periodic timers. */
+  /** Number of queue entries that are not periodic timers. At 0 the run may be quiet. */
   pending = 0
   /** The last time at which something was pending. */
   busyUntil: SimTime = 0

@@ -2,6 +2,12 @@
  * Detects delayed updates. An agent forwards one update of a task at a time. Latencies determine whether the next
  * one leaves when its executor sends it, or with the acknowledgement of the previous one. Source:
  * task_status_update_manager.cpp, update, acknowledgement.
+ *
+ *     1  executor → agent   TASK_STARTING
+ *     2  agent → master     TASK_STARTING   forwarded at once
+ *     3  executor → agent   TASK_RUNNING    waits, because 2 is not acknowledged yet
+ *     4  master → agent     acknowledgement
+ *     5  agent → master     TASK_RUNNING    held back: the acknowledgement arrived after the executor's report
  */
 import { isAcknowledgement, isUpdate, type EventLog, heardAt } from './eventLog.ts'
 

@@ -86,7 +86,8 @@ export default {
   'agent-start-failed': 'the agent exited while starting',
   'why.agent-start-failed': 'An agent that does not start offers nothing and runs no task.',
   'no-leader': 'ZooKeeper cannot be reached',
-  'why.no-leader': 'Without ZooKeeper no master is elected or found, so nothing registers. Check the zk:// address and that a majority of the servers is up.',
+  'why.no-leader':
+    'Without ZooKeeper no master is elected or found, so nothing registers. Check the zk:// address and that a majority of the servers is up.',
   'scheduler-refused': 'the master refused the scheduler',
   'why.scheduler-refused': 'A scheduler that is not subscribed gets no offers. The line names the reason.',
   'image-pull-failed': 'the image could not be pulled',
@@ -102,7 +103,8 @@ export default {
   'out-of-memory': 'the process ran out of memory',
   'why.out-of-memory': 'The kernel kills a process when its container or its host has no memory left.',
   'health-check-failed': 'the health check failed',
-  'why.health-check-failed': 'A task is killed after maxConsecutiveFailures failed checks. Until a check has passed, failures within gracePeriodSeconds do not count.',
+  'why.health-check-failed':
+    'A task is killed after maxConsecutiveFailures failed checks. Until a check has passed, failures within gracePeriodSeconds do not count.',
   'command-failed': 'the command ended with an error',
   'why.command-failed': 'Mesos started the process, and the process itself failed.',
   'staging-timeout': 'the task stayed in staging for too long',
@@ -117,7 +119,8 @@ export default {
   'executor-exited': 'the executor exited',
   'why.executor-exited': 'The executor ended while its task was not done, so the agent failed the task.',
   'kill-unanswered': 'a kill gets no answer',
-  'why.kill-unanswered': 'The scheduler repeats a kill until a status update confirms it. The task may still be running.',
+  'why.kill-unanswered':
+    'The scheduler repeats a kill until a status update confirms it. The task may still be running.',
   'scheduler-gone': 'the scheduler did not come back',
   'why.scheduler-gone': 'After the framework’s failover timeout the master removes it and kills its tasks.',
   'task-failed': 'the task failed',
@@ -135,7 +138,8 @@ export default {
   'why.update-unacknowledged':
     'The agent resends an update until the scheduler acknowledges it, and holds back later ones. The scheduler or the master may be down.',
   backoff: 'Marathon delays the next launch',
-  'why.backoff': 'After each task that ends by itself, the delay grows by backoffFactor. The reason is in earlier lines.',
+  'why.backoff':
+    'After each task that ends by itself, the delay grows by backoffFactor. The reason is in earlier lines.',
   'scheduler-not-registered': 'the scheduler’s registration gets no answer',
   'why.scheduler-not-registered':
     'The master has to be able to connect back to the scheduler. Check the master’s address and LIBPROCESS_IP.',
@@ -146,7 +150,8 @@ export default {
   'address-unusable': 'a program cannot use its network address',
   'why.address-unusable': 'Masters, agents and schedulers exit if they cannot listen on their address.',
   'scheduler-exited': 'the scheduler stopped',
-  'why.scheduler-exited': 'Until it runs again, nothing is launched or replaced. Running tasks go on until the framework’s failover timeout ends.',
+  'why.scheduler-exited':
+    'Until it runs again, nothing is launched or replaced. Running tasks go on until the framework’s failover timeout ends.',
   'agent-refused': 'the master refused the agent',
   'why.agent-refused': 'An agent that is not registered offers nothing. The line names the reason.',
   'disk-full': 'a disk is full',
@@ -155,14 +160,16 @@ export default {
   'why.disk-limit':
     'The agent kills a task whose files outgrow its disk. Raise the app’s disk, or write less to the sandbox, logs included.',
   'port-limit': 'the task listens on a port that is not its own',
-  'why.port-limit': 'The agent kills such a task only with --enforce_container_ports, which is off by default. Otherwise it may offer the port to another task. Listen on $PORT0, or request that port.',
+  'why.port-limit':
+    'The agent kills such a task only with --enforce_container_ports, which is off by default. Otherwise it may offer the port to another task. Listen on $PORT0, or request that port.',
   'task-lost': 'Mesos lost or dropped the task',
   'why.task-lost':
     'The task did not reach its executor, or Mesos no longer knows it. The scheduler has to launch a new one.',
   'master-unreachable': 'there is no connection to the master',
   'why.master-unreachable': 'Agents and schedulers wait for a leading master, and then register again.',
   'agent-in-maintenance': 'the agent is scheduled for maintenance',
-  'why.agent-in-maintenance': 'Marathon declines its offers from the start of the maintenance window, or --draining_seconds earlier.',
+  'why.agent-in-maintenance':
+    'Marathon declines its offers from the start of the maintenance window, or --draining_seconds earlier.',
   'offer-timeout': 'Marathon did not match an offer in time',
   'why.offer-timeout': 'Marathon declines an offer that it cannot match within --offer_matching_timeout.',
   'app-refused': 'Marathon refused a request',
@@ -179,7 +186,8 @@ export default {
   'advice.aborted':
     'The driver aborts after an error from the master, or when a callback of the scheduler throws an exception.',
   'advice.masterAddress': 'The master’s address has to be HOST:PORT or zk://HOST:PORT/PATH.',
-  'advice.diskFull': 'The disk is full. Free space on it first, but keep Mesos’ own state: meta and replicated_log in the --work_dir.',
+  'advice.diskFull':
+    'The disk is full. Free space on it first, but keep Mesos’ own state: meta and replicated_log in the --work_dir.',
   'advice.quorum':
     'The registrar got no quorum: fewer than --quorum masters reach each other. Check that they run, that --quorum is a majority of them, and their --ip.',
   'advice.leadership':
@@ -196,7 +204,8 @@ export default {
     'The host’s name and address do not resolve to each other. Add them to DNS or /etc/hosts, or set both explicitly.',
   'advice.libmesos':
     'The scheduler needs libmesos. Install Mesos on its host, and point MESOS_NATIVE_JAVA_LIBRARY to the library.',
-  'advice.frameworkId': 'The master has removed this framework and killed its tasks, and never accepts its stored id again. Stop the scheduler and delete the id; Marathon keeps it in ZooKeeper. From Marathon 1.7.174 on, use the Marathon Storage Tool and purge the instances too, or it refuses to start. The apps stay defined.',
+  'advice.frameworkId':
+    'The master has removed this framework and killed its tasks, and never accepts its stored id again. Stop the scheduler and delete the id; Marathon keeps it in ZooKeeper. From Marathon 1.7.174 on, use the Marathon Storage Tool and purge the instances too, or it refuses to start. The apps stay defined.',
   'advice.failedOver': 'Another scheduler has subscribed with the same framework id and replaced this one.',
   'advice.credentials':
     'Authentication failed or is missing. Compare the principal and the secret with the master’s --credentials.',
@@ -216,7 +225,8 @@ export default {
     'The server does not have it, or hides it from a client without credentials. Check the name and the version.',
   'advice.containerizers':
     'No containerizer of the agent takes this kind of container. A Docker app needs docker in the agent’s --containerizers.',
-  'advice.portInUse': 'Something that Mesos does not know of holds the host port, such as a leftover container. Find out what it is, then stop it or give the app another port.',
+  'advice.portInUse':
+    'Something that Mesos does not know of holds the host port, such as a leftover container. Find out what it is, then stop it or give the app another port.',
   'advice.user': 'The task’s user has to exist on the agent, and the agent has to be allowed to switch to it.',
   'advice.hostPath': 'Create the volume’s hostPath on every agent that may run the app.',
   'advice.noCommand': 'The command was not found. Check its path, and that the image or a download provides it.',
@@ -252,11 +262,15 @@ export default {
   'advice.fewPorts':
     'The offer has too few free ports in the roles that the app accepts. Check the ports in the agent’s --resources.',
   'log.agents': 'the agents’ resources and attributes on the master’s page',
-  'advice.missingId': 'Marathon has stored instances, but no framework id. If the master still lists the framework, restore that id with the Marathon Storage Tool: under a new id its tasks would run twice. Purge the instances only if the master has removed the framework.',
-  'advice.masterChanged': 'Marathon exits on purpose when it is disconnected: the leading master changed, or stopped answering. Its supervisor starts it again, and running tasks go on.',
+  'advice.missingId':
+    'Marathon has stored instances, but no framework id. If the master still lists the framework, restore that id with the Marathon Storage Tool: under a new id its tasks would run twice. Purge the instances only if the master has removed the framework.',
+  'advice.masterChanged':
+    'Marathon exits on purpose when it is disconnected: the leading master changed, or stopped answering. Its supervisor starts it again, and running tasks go on.',
   'advice.notConfirmed': 'Marathon kills a task for which Mesos sends no status within --task_launch_confirm_timeout.',
-  'advice.portEnforced': 'The agent runs with --enforce_container_ports and killed the task. Listen on $PORT0, or request that port.',
-  'advice.oldMismatch': 'Marathon 0.8 prints this for any mismatch. Compare what the app needs with the offer in the following lines; only ports and constraints get a warning before it.',
-  'shortage': 'The quoted offer is short of {resource}: it has {offered}, and the app needs {needed}.',
+  'advice.portEnforced':
+    'The agent runs with --enforce_container_ports and killed the task. Listen on $PORT0, or request that port.',
+  'advice.oldMismatch':
+    'Marathon 0.8 prints this for any mismatch. Compare what the app needs with the offer in the following lines; only ports and constraints get a warning before it.',
+  shortage: 'The quoted offer is short of {resource}: it has {offered}, and the app needs {needed}.',
   'advice.locked': 'Status 409: the id exists already, or a running deployment locks the app.',
 } as const

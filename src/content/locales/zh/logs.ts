@@ -75,7 +75,8 @@ export default {
   'agent-start-failed': '代理节点在启动时退出',
   'why.agent-start-failed': '没有启动的代理节点不提供资源，也不运行任务。',
   'no-leader': '无法连接 ZooKeeper',
-  'why.no-leader': '没有 ZooKeeper 就无法选出或找到管理节点，各方都无法注册。请检查 zk:// 地址，并确认多数服务器在运行。',
+  'why.no-leader':
+    '没有 ZooKeeper 就无法选出或找到管理节点，各方都无法注册。请检查 zk:// 地址，并确认多数服务器在运行。',
   'scheduler-refused': '管理节点拒绝了调度器',
   'why.scheduler-refused': '未订阅的调度器收不到邀约。这一行写明了原因。',
   'image-pull-failed': '镜像拉取失败',
@@ -90,7 +91,8 @@ export default {
   'out-of-memory': '进程内存不足',
   'why.out-of-memory': '容器或主机的内存耗尽时，内核会终止进程。',
   'health-check-failed': '健康检查失败',
-  'why.health-check-failed': '连续失败 maxConsecutiveFailures 次后任务会被终止。在检查首次通过之前，gracePeriodSeconds 内的失败不计入。',
+  'why.health-check-failed':
+    '连续失败 maxConsecutiveFailures 次后任务会被终止。在检查首次通过之前，gracePeriodSeconds 内的失败不计入。',
   'command-failed': '命令出错结束',
   'why.command-failed': 'Mesos 已启动进程，是进程自己失败了。',
   'staging-timeout': '任务在 staging 状态停留过久',
@@ -138,7 +140,8 @@ export default {
   'disk-limit': '任务超出了磁盘限额',
   'why.disk-limit': '任务的文件超过 disk 时会被代理节点终止。请调高应用的 disk，或减少写入沙箱的内容（包括日志）。',
   'port-limit': '任务监听了未分配给它的端口',
-  'why.port-limit': '只有设置了 --enforce_container_ports（默认关闭），代理节点才会终止这样的任务；否则该端口可能被分给别的任务。请监听 $PORT0，或申请该端口。',
+  'why.port-limit':
+    '只有设置了 --enforce_container_ports（默认关闭），代理节点才会终止这样的任务；否则该端口可能被分给别的任务。请监听 $PORT0，或申请该端口。',
   'task-lost': 'Mesos 丢失或丢弃了任务',
   'why.task-lost': '任务没有到达执行器，或 Mesos 已不再知道它。调度器需要启动新的任务。',
   'master-unreachable': '没有到管理节点的连接',
@@ -173,7 +176,8 @@ export default {
   'advice.addressInUse': '另一个进程占用了该端口，可能是这个程序先前的实例。',
   'advice.hostname': '主机名和地址无法互相解析。请把它们加入 DNS 或 /etc/hosts，或显式设置两者。',
   'advice.libmesos': '调度器需要 libmesos。请在该主机安装 Mesos，并让 MESOS_NATIVE_JAVA_LIBRARY 指向该库。',
-  'advice.frameworkId': '管理节点已移除该框架并终止了它的任务，保存的 ID 不会再被接受。请停止调度器并删除该 ID（Marathon 把它存在 ZooKeeper 中）。从 Marathon 1.7.174 起，请使用 Marathon Storage Tool 并同时清除实例，否则它会拒绝启动。应用定义会保留。',
+  'advice.frameworkId':
+    '管理节点已移除该框架并终止了它的任务，保存的 ID 不会再被接受。请停止调度器并删除该 ID（Marathon 把它存在 ZooKeeper 中）。从 Marathon 1.7.174 起，请使用 Marathon Storage Tool 并同时清除实例，否则它会拒绝启动。应用定义会保留。',
   'advice.failedOver': '另一个调度器用相同的框架 ID 订阅，取代了这一个。',
   'advice.credentials': '认证失败或缺少认证。请对照管理节点的 --credentials 检查 principal 和密钥。',
   'advice.role': '请把该角色加入管理节点的 --roles，或使用其中已有的角色。',
@@ -186,7 +190,8 @@ export default {
   'advice.denied': '服务器拒绝访问。请检查凭据和名称：镜像不存在时仓库也会这样回答。',
   'advice.notFound': '服务器上没有它，或对没有凭据的客户端隐藏了它。请检查名称和版本。',
   'advice.containerizers': '代理节点没有能处理这种容器的容器化器。Docker 应用要求 --containerizers 中包含 docker。',
-  'advice.portInUse': '主机端口被 Mesos 不知道的进程占用，例如残留的容器。请先查明它是什么，再停止它或给应用换一个端口。',
+  'advice.portInUse':
+    '主机端口被 Mesos 不知道的进程占用，例如残留的容器。请先查明它是什么，再停止它或给应用换一个端口。',
   'advice.user': '任务的用户必须存在于代理节点上，且代理节点有权切换到该用户。',
   'advice.hostPath': '请在可能运行该应用的每个代理节点上创建卷的 hostPath。',
   'advice.noCommand': '找不到命令。请检查路径，并确认镜像或下载的文件中有它。',
@@ -212,11 +217,14 @@ export default {
   'advice.fixedPort': '端口已被占用，或不在代理节点的端口范围内（默认 31000–32000）。端口写 0 即可使用任意空闲端口。',
   'advice.fewPorts': '在应用接受的角色中，邀约的空闲端口太少。请检查代理节点 --resources 中的端口。',
   'log.agents': '管理节点页面上各代理节点的资源和属性',
-  'advice.missingId': 'Marathon 保存着实例，却没有框架 ID。如果管理节点仍列有该框架，请用 Marathon Storage Tool 恢复这个 ID：换用新 ID 会让任务重复运行。只有管理节点已移除该框架时，才应清除实例。',
-  'advice.masterChanged': 'Marathon 在连接断开时会主动退出：主导的管理节点已变更，或不再响应。监管进程会重新启动它，运行中的任务不受影响。',
+  'advice.missingId':
+    'Marathon 保存着实例，却没有框架 ID。如果管理节点仍列有该框架，请用 Marathon Storage Tool 恢复这个 ID：换用新 ID 会让任务重复运行。只有管理节点已移除该框架时，才应清除实例。',
+  'advice.masterChanged':
+    'Marathon 在连接断开时会主动退出：主导的管理节点已变更，或不再响应。监管进程会重新启动它，运行中的任务不受影响。',
   'advice.notConfirmed': '如果 Mesos 在 --task_launch_confirm_timeout 内没有发来任务的状态，Marathon 就会终止该任务。',
   'advice.portEnforced': '代理节点设置了 --enforce_container_ports，因此终止了该任务。请监听 $PORT0，或申请该端口。',
-  'advice.oldMismatch': '任何不匹配，Marathon 0.8 都会输出这一行。请把应用的需求与随后几行中的邀约比较；只有端口和约束会在它之前另有警告。',
-  'shortage': '引用的邀约缺少 {resource}：它有 {offered}，而应用需要 {needed}。',
+  'advice.oldMismatch':
+    '任何不匹配，Marathon 0.8 都会输出这一行。请把应用的需求与随后几行中的邀约比较；只有端口和约束会在它之前另有警告。',
+  shortage: '引用的邀约缺少 {resource}：它有 {offered}，而应用需要 {needed}。',
   'advice.locked': '状态码 409：该 ID 已存在，或应用被进行中的部署锁定。',
 } as const

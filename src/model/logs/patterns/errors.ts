@@ -1,4 +1,4 @@
-/** What marks a line as an error or a warning, whatever it says, and the errors that healthy clusters print too. */
+/** Patterns that mark any line as an error or a warning, and the harmless errors that healthy clusters print too. */
 import { line, type LinePattern } from './pattern.ts'
 
 /** Month and day; newer versions of glog put the year first. */

@@ -25,7 +25,7 @@ export interface LinePattern {
   readonly isGuess?: true
   /** Whether no later line ends this trouble, although others of its cause can be over. */
   readonly isFinal?: true
-  /** Number of such or confirming lines from which the guess counts: healthy clusters print fewer. */
+  /** Number of matching or confirming lines from which the guess is reported: healthy clusters print fewer. */
   readonly minLines?: number
 }
 

@@ -17,7 +17,9 @@ const HEALTHY = {
   schedulerCalled: ['Processing DECLINE call for offers: [ O1 ] for framework F1 (shop)'],
   agentRecovered: ['Finished recovery'],
   agentRegistered: ['Registered with master m@h; given agent ID S1'],
-  agentAdmitted: ['Re-registered', 'Reactivating re-registered', 'Re-registering'].map((verb) => `${verb} agent S1 at a@h (node-1)`),
+  agentAdmitted: ['Re-registered', 'Reactivating re-registered', 'Re-registering'].map(
+    (verb) => `${verb} agent S1 at a@h (node-1)`,
+  ),
   agentCalled: ['Received update of agent S1 at a@h (node-1)'],
   requestAccepted: ['"POST /v2/apps HTTP/1.1" 201 120'],
   delayReset: ['Task launch delay for [/shop - v}] reset to zero'],
@@ -69,7 +71,11 @@ it.each([
   ['another agent that registers', ['Agent S1 disconnected', 'Re-registered agent S10 at a@h'], 'agent-lost'],
   [
     'a check that passes after its task was killed for it',
-    [`Received health result: [Unhealthy(${ID},`, `Detected unhealthy ${ID}`, `Received health result: [Healthy(${ID},`],
+    [
+      `Received health result: [Unhealthy(${ID},`,
+      `Detected unhealthy ${ID}`,
+      `Received health result: [Healthy(${ID},`,
+    ],
     'health-check-failed',
   ],
 ])('reads %s', (_, lines, cause) => expect(report(lines).cause).toBe(cause))

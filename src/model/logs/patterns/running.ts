@@ -51,7 +51,11 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
       'Task [t] for app [/shop] was killed for failing too many health checks',
     ],
     // Before 1.1 a program of its own runs the check, and prints this when it has the task killed.
-    ['Health check failed (?!\\d+ times)(?<=main\\.cpp:\\d+\\] Health check failed )', 'health-check/main.cpp 1.0', 'main.cpp:387] Health check failed Health command check exited with status 7'],
+    [
+      'Health check failed (?!\\d+ times)(?<=main\\.cpp:\\d+\\] Health check failed )',
+      'health-check/main.cpp 1.0',
+      'main.cpp:387] Health check failed Health command check exited with status 7',
+    ],
   ]),
   ...stated('health-check-failed', null, [
     [
@@ -70,7 +74,11 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
       'Health check failed 3 times consecutively: HTTP health check failed',
     ],
     ['Received task health update, healthy: false', 'executor.cpp', 'Received task health update, healthy: false'],
-    ["Received task health update for task '(?<task>[^']+)', task is not healthy", 'default_executor.cpp', "Received task health update for task 't', task is not healthy"],
+    [
+      "Received task health update for task '(?<task>[^']+)', task is not healthy",
+      'default_executor.cpp',
+      "Received task health update for task 't', task is not healthy",
+    ],
     ['in health state unhealthy', 'messages.cpp', 'for task t in health state unhealthy of framework F1'],
   ]),
   ...stated('command-failed', null, [
@@ -87,16 +95,44 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
     ['Failed to execute command: ', 'mesos/launch.cpp 1.2', 'Failed to execute command: No such file or directory'],
   ]),
   ...final('agent-lost', null, [
-    ['Shutting down <A> .{0,300}health check time', 'master.cpp 0.28', 'Shutting down slave S1 due to health check timeout'],
-    ["because 'health check timed out", 'slave.cpp', "Slave asked to shut down by m@h because 'health check timed out'"],
+    [
+      'Shutting down <A> .{0,300}health check time',
+      'master.cpp 0.28',
+      'Shutting down slave S1 due to health check timeout',
+    ],
+    [
+      "because 'health check timed out",
+      'slave.cpp',
+      "Slave asked to shut down by m@h because 'health check timed out'",
+    ],
     ['attempted to re-?register after removal', 'master.cpp 0.28', 'Slave attempted to re-register after removal'],
-    ["(?:Agent has been marked gone|Operator initiated 'Machine DOWN'|Machine is `DOWN`)", 'master.cpp', 'Agent has been marked gone'],
-    ['is unreachable since \\S+ and will be expunged', 'ExpungeOverdueLostTasksActor.scala', 'Instance i is unreachable since 10:00 and will be expunged.'],
+    [
+      "(?:Agent has been marked gone|Operator initiated 'Machine DOWN'|Machine is `DOWN`)",
+      'master.cpp',
+      'Agent has been marked gone',
+    ],
+    [
+      'is unreachable since \\S+ and will be expunged',
+      'ExpungeOverdueLostTasksActor.scala',
+      'Instance i is unreachable since 10:00 and will be expunged.',
+    ],
   ]),
   ...stated('agent-lost', null, [
-    ['Marking agent <S> .{0,300}unreachable', 'master.cpp', 'Marking agent S1 (node-1) unreachable: health check timed out'],
-    ['(?:Agent|Slave) <S> .{0,300}did not re-?register within', 'master.cpp', 'Agent S1 (node-1) did not re-register within 10mins after master failover'],
-    ['(?:Agent|Slave) <S> (?:at \\S+ \\(\\S+\\) )?(?:removed|is unreachable|disconnected)', 'master.cpp', 'Agent node-1 disconnected'],
+    [
+      'Marking agent <S> .{0,300}unreachable',
+      'master.cpp',
+      'Marking agent S1 (node-1) unreachable: health check timed out',
+    ],
+    [
+      '(?:Agent|Slave) <S> .{0,300}did not re-?register within',
+      'master.cpp',
+      'Agent S1 (node-1) did not re-register within 10mins after master failover',
+    ],
+    [
+      '(?:Agent|Slave) <S> (?:at \\S+ \\(\\S+\\) )?(?:removed|is unreachable|disconnected)',
+      'master.cpp',
+      'Agent node-1 disconnected',
+    ],
     ['Reconciliation: Task is (?:unreachable|gone)', 'master.cpp', 'Reconciliation: Task is unreachable'],
     ['REASON_(?:SLAVE|AGENT)_(?:REMOVED|DISCONNECTED)', 'mesos.proto', 'job-1 TASK_LOST REASON_SLAVE_REMOVED'],
   ]),
@@ -168,7 +204,11 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
   // A slow shutdown gets a second kill too.
   ...guessedFrom(3, 'kill-unanswered', null, [
     ['Received (?:killTask|kill for task)', 'docker/executor.cpp', 'Received killTask for task t'],
-    ['Asked to kill task <I>(?<=slave\\.cpp:\\d+\\] .{1,300})', 'slave.cpp', 'slave.cpp:3571] Asked to kill task t of framework F1'],
+    [
+      'Asked to kill task <I>(?<=slave\\.cpp:\\d+\\] .{1,300})',
+      'slave.cpp',
+      'slave.cpp:3571] Asked to kill task t of framework F1',
+    ],
   ]),
   ...guessedFrom(2, 'docker-hangs', null, [
     [

@@ -34,7 +34,9 @@ export const STEP_PATTERNS: readonly LinePattern[] = [
   line('executor', '(?:Sending SIGTERM to process tree|Executor asked to shutdown)', { isKill: true }),
   line(null, '(?:Asked to kill|to kill|Processing KILL call for|Killing) task <I>', { isKill: true }),
   line('scheduler', '(?:Send kill request for|Process kill for) <I>', { isKill: true }),
-  line('executor', "Received task health update(?:, healthy: true| for task '(?<task>[^']+)', task is healthy)", { shows: 'taskHealthy' }),
+  line('executor', "Received task health update(?:, healthy: true| for task '(?<task>[^']+)', task is healthy)", {
+    shows: 'taskHealthy',
+  }),
   line(null, 'health check for task <I>. passed', { shows: 'taskHealthy' }),
   line('scheduler', 'Received health result.{0,300}?: \\[Healthy\\(<I>', { shows: 'taskHealthy' }),
   line('agent', 'Launching executor <E>'),
@@ -48,8 +50,14 @@ export const STEP_PATTERNS: readonly LinePattern[] = [
       step: 1,
     },
   ),
-  line('scheduler', '(?:Registered as \\S+ to master|Re-registered to id: )', { step: 1, shows: 'schedulerSubscribed' }),
-  line('scheduler', 'Framework (?:registered|re-registered|reregistered) with', { step: 1, shows: 'schedulerSubscribed' }),
+  line('scheduler', '(?:Registered as \\S+ to master|Re-registered to id: )', {
+    step: 1,
+    shows: 'schedulerSubscribed',
+  }),
+  line('scheduler', 'Framework (?:registered|re-registered|reregistered) with', {
+    step: 1,
+    shows: 'schedulerSubscribed',
+  }),
   line('master', 'Framework \\S+ .{0,300}failed over\\s*$', { shows: 'frameworkReconnected' }),
   line('master', '(?:Activated framework |Allowing framework )', { shows: 'frameworkReconnected' }),
   line('scheduler', 'Disconnected \\(mesosphere\\.marathon\\.MarathonScheduler', { isContext: true }),
@@ -73,7 +81,9 @@ export const STEP_PATTERNS: readonly LinePattern[] = [
   line(null, '(?:connected to ZooKeeper|ession establishment complete)', { shows: 'zookeeperConnected' }),
   line('agent', '(?:Registered|Re-registered) with master', { shows: 'agentRegistered' }),
   // An agent that was only disconnected is reactivated; before 1.5 the master logs only that it begins to do so.
-  line('master', '(?:Registered|Re-registered|Reregistered|Reactivating re-registered|Re-registering) <A> \\S', { shows: 'agentAdmitted' }),
+  line('master', '(?:Registered|Re-registered|Reregistered|Reactivating re-registered|Re-registering) <A> \\S', {
+    shows: 'agentAdmitted',
+  }),
   line('master', 'Received update of <A> \\S', { shows: 'agentCalled' }),
   line('agent', 'Finished recovery', { shows: 'agentRecovered' }),
   line('events', '"eventType": ?"'),

@@ -10,7 +10,10 @@ import type { ExecutorEntry, Termination } from './data.ts'
 
 export type Now = Pick<ActionApi, 'scenario' | 'now'>
 
-/** What fails in a launch of this command now, by its own environment or by the faults of the scenario. */
+/**
+ * The steps that fail if this command is launched now, because of its `MESOSCOPE_*` variables or a `failLaunches`
+ * action.
+ */
 export function failuresNow({ scenario, now }: Now, agent: string, command: CommandInfo | undefined) {
   return failuresOfLaunch(launchFaultsAt(scenario.actions, now), agent, command?.environment)
 }

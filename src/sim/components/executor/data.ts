@@ -42,9 +42,9 @@ export interface ExecutorTraits {
   readonly starting: boolean
   /** Whether its task is a Docker container. */
   readonly docker: boolean
-  /** Whether it runs task groups. */
+  /** Whether the executor runs task groups. */
   readonly groups: boolean
-  /** Whether it runs several tasks at a time, so that timer names must contain the task's id. */
+  /** Whether the executor runs several tasks at a time, so that timer names must contain the task's id. */
   readonly many: boolean
 }
 

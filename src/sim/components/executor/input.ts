@@ -23,7 +23,7 @@ export interface ExecutorInput {
   readonly frameworkInfo: FrameworkInfo
   readonly executorId: string
   readonly checkpoint: boolean
-  /** Whether it is the docker executor, whose driver stops when a terminal update is acknowledged. */
+  /** True for the docker executor, whose driver stops when a terminal update is acknowledged. */
   readonly docker: boolean
   /** Whether the executor uses the v1 API over HTTP. */
   readonly v1: boolean

@@ -9,7 +9,7 @@ import { openTaskIds } from './podState.ts'
 import type { KillReason } from '#model/trace/causes.ts'
 import { noteCause } from '../causes.ts'
 
-/** One kill: it waits until fewer are in flight, then is sent repeatedly. */
+/** The kill of one instance. It waits while `killChunkSize` kills are unanswered, then is sent repeatedly. */
 export const killMachine = chartWith<typeof KILL_EFFECTS>().createMachine({
   id: 'kill',
   context: {},

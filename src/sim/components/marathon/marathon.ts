@@ -1,4 +1,4 @@
-/** Definition of the Marathon component and of the machines on its data. */
+/** Definition of the Marathon component and of its child machines. */
 import { must } from '#base/assert.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { Definition, Effect, Effects } from '../../kernel/definition.ts'
@@ -167,7 +167,7 @@ export function marathonWith(code: PodCode | null): Definition {
 
 export const INSTANCE_EFFECTS = { changed, provision }
 
-/** Defines a kind of machine that works on Marathon's data. */
+/** Defines a kind of child machine, which shares Marathon's data. */
 function ofData(kind: string, machine: Definition['machine'], effects: MarathonEffects): Definition {
   return defineComponent<MarathonApi>({ kind: `marathon/${kind}`, machine, effects: settling(effects) })
 }

@@ -1,4 +1,4 @@
-/** Machines on the data of a BCS scheduler. Source: docs/reference/bcs.md#scheduler-states, #scheduler. */
+/** Child machines of a BCS scheduler. Source: docs/reference/bcs.md#scheduler-states, #scheduler. */
 import { chartWith } from '../../define.ts'
 import type { APP_EFFECTS, GROUP_EFFECTS, TRANSACTION_EFFECTS } from './scheduler.ts'
 
