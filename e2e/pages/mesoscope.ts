@@ -54,7 +54,7 @@ export class Mesoscope {
     await this.ready()
     if ((await this.state()).playing && !search.includes('lesson')) await this.goto(-1)
     const lesson = await LESSONS.find(({ id }) => id === new URLSearchParams(search).get('lesson'))?.load()
-    if (lesson?.view?.figure === 'overview') await expect(this.page.locator('[data-subject]')).toBeVisible()
+    if (lesson?.view?.figure === 'overview') await expect(this.page.locator('[data-subject]').first()).toBeVisible()
     else await this.drawn()
   }
 

@@ -1,16 +1,11 @@
-import type { LessonAction } from '#model/lesson/document.ts'
 import { bcsCluster, gameProcess } from '../scenarios/bcs.ts'
-import { acted, arrived, both, lesson, task } from './events.ts'
+import { acted, arrived, at, both, lesson, prediction, row, sent, task, ROW } from './events.ts'
 
 const GAME = gameProcess({ process: { startGracePeriod: 1, reloadCmd: './reload.sh' } })
 
-function submitLobby(simulate: { readonly startExitCode?: number }): LessonAction {
-  const process = gameProcess({ process: { startGracePeriod: 1 }, simulate })
-  return {
-    do: 'submitProcess',
-    framework: 'bcs',
-    process: { ...process, metadata: { name: 'lobby', namespace: 'play' } },
-  }
+const FAILING = {
+  ...gameProcess({ process: { startGracePeriod: 1 }, simulate: { startExitCode: 1 } }),
+  metadata: { name: 'lobby', namespace: 'play' },
 }
 
 /** Every method of BCS' interfaces `Executor` and `Manager`. Source: docs/reference/bcs.md#executor, #daemon, #design-and-code. */
@@ -31,7 +26,8 @@ export const BCS_PROCESS = lesson({
   parts: [
     {
       moment: arrived('POST /processes'),
-      view: { depth: 3 },
+      view: { depth: 2 },
+      subjects: [ROW, at('lane', 'executor'), at('lane', 'daemon')],
       title: both('A process is submitted', '提交一个进程'),
       text: both(
         'BCS, Tencent’s BlueKing Container Service, is a framework that also runs plain processes. Two programs on the agent do the work: process-executor, which talks to Mesos, and process-daemon, which manages processes as the Docker daemon manages containers.',
@@ -44,6 +40,7 @@ export const BCS_PROCESS = lesson({
     },
     {
       moment: arrived('launchTaskGroup'),
+      subjects: [row(sent('LAUNCH_GROUP')), ROW],
       title: both('LaunchTaskgroup', 'LaunchTaskgroup：启动任务组'),
       text: both(
         "The scheduler has accepted an offer, and the agent has started process-executor. The event LAUNCH_GROUP becomes the executor's call LaunchTaskgroup. Each task of the group describes one process.",
@@ -77,6 +74,7 @@ export const BCS_PROCESS = lesson({
     },
     {
       moment: arrived('acknowledged', { to: 'executor:*' }),
+      subjects: [row(sent('UPDATE', { to: 'node-1' })), ROW],
       title: both('AckTaskStatusMessage', 'AckTaskStatusMessage：确认状态更新'),
       text: both(
         'The agent has stored the update TASK_STARTING and acknowledged it. AckTaskStatusMessage tells the executor that it need not send this update again.',
@@ -107,6 +105,7 @@ export const BCS_PROCESS = lesson({
     },
     {
       moment: arrived('frameworkMessage', { to: 'executor:*' }),
+      subjects: [row(sent('MESSAGE', { to: 'master' })), ROW],
       title: both('ReloadTasks', 'ReloadTasks：重新加载'),
       text: both(
         'Mesos has no call for a reload. The scheduler sends a MESSAGE, which master and agent pass on unread, and the executor turns it into ReloadTasks. This too follows the design: the code does not handle such messages.',
@@ -119,6 +118,7 @@ export const BCS_PROCESS = lesson({
     },
     {
       moment: arrived('exit', { to: 'daemon:*' }),
+      subjects: [row(sent('ReloadCmd')), ROW],
       title: both('The reload command has finished', 'reloadCmd 执行完毕'),
       text: both(
         'The daemon ran reloadCmd, and this “exit” is the end of that command. The process itself kept running, and Mesos saw no change of the task.',
@@ -137,6 +137,7 @@ export const BCS_PROCESS = lesson({
     },
     {
       moment: arrived('frameworkMessage', { to: 'executor:*' }),
+      subjects: [row(sent('MESSAGE', { to: 'master' })), ROW],
       title: both('RestartTasks', 'RestartTasks：重启'),
       text: both(
         'Another MESSAGE takes the same path. The daemon will stop the process and start it again. The task keeps its id, its agent and its resources, so no offer is needed.',
@@ -149,6 +150,7 @@ export const BCS_PROCESS = lesson({
     },
     {
       moment: task('TASK_RUNNING', 'scheduler'),
+      subjects: [ROW, at('track', 'game')],
       title: both('Running again', '再次运行'),
       text: both(
         'The executor has seen the new process. Its TASK_RUNNING reaches the scheduler. The red gap in the timeline was the restart.',
@@ -167,6 +169,7 @@ export const BCS_PROCESS = lesson({
     },
     {
       moment: arrived('shutdown', { to: 'executor:*' }),
+      subjects: [row(sent('SHUTDOWN', { to: 'master' })), ROW],
       title: both('Shutdown', 'Shutdown：关闭执行器'),
       text: both(
         "BCS stops a process by shutting down its executor. This agent allows the executor one minute (executor_shutdown_grace_period) before it kills it; Mesos' default is 5 seconds.",
@@ -178,7 +181,8 @@ export const BCS_PROCESS = lesson({
       ),
     },
     {
-      moment: arrived('PUT /process/{id}/stop/{timeout}'),
+      moment: arrived('StopCmd'),
+      subjects: [row(sent('PUT /process/{id}/stop/{timeout}')), ROW],
       title: both('StopProcess', 'StopProcess：停止进程'),
       text: both(
         'The daemon runs StopCmd. If the process is still there after the timeout, 10 seconds here, it is killed.',
@@ -196,32 +200,27 @@ export const BCS_PROCESS = lesson({
         'The process has ended. The daemon forgets it, the executor exits, and the scheduler deletes its entry.',
         '进程已结束。process-daemon 删除它的记录，执行器退出，调度器也删除对应条目。',
       ),
-      question: {
+      question: prediction({
         text: both(
-          'Try a second process. Choose what its start command does.',
-          '再提交一个进程试试。请选择它的启动命令的结果。',
+          'You submit a second process, whose start command exits with code 1. How does process-executor find out?',
+          '你再提交一个进程，它的启动命令以退出码 1 结束。process-executor 如何得知？',
         ),
         answers: [
-          {
-            text: both('It succeeds', '执行成功'),
-            explanation: both(
-              'The process runs under a new process-executor and the same process-daemon.',
-              '进程由一个新的 process-executor 和同一个 process-daemon 管理，正常运行。',
-            ),
-            actions: [submitLobby({})],
-            moment: task('TASK_RUNNING', 'scheduler'),
-          },
-          {
-            text: both('It exits with code 1', '以退出码 1 结束'),
-            explanation: both(
-              'InspectProcessStatus finds that the process has stopped, and the executor reports TASK_FAILED.',
-              'InspectProcessStatus 查到进程已停止，执行器上报 TASK_FAILED。',
-            ),
-            actions: [submitLobby({ startExitCode: 1 })],
-            moment: task('TASK_FAILED', 'scheduler'),
-          },
+          both('process-daemon calls it back', 'process-daemon 回调它'),
+          both('By its next InspectProcessStatus', '通过下一次 InspectProcessStatus'),
+          both('The agent tells it', '代理节点通知它'),
         ],
-      },
+        correct: 1,
+        experiment: {
+          actions: [{ do: 'submitProcess', framework: 'bcs', process: FAILING }],
+          moment: task('TASK_FAILED', 'master'),
+          subjects: [row(sent('GET /process/{id}/status')), ROW],
+        },
+        explanation: both(
+          'The daemon never calls back. The executor asks, finds that the process has stopped, and reports TASK_FAILED.',
+          'process-daemon 从不回调。执行器主动查询，发现进程已停止，于是上报 TASK_FAILED。',
+        ),
+      }),
       notes: both(
         'List the ten methods again, and ask which program implements each.',
         '再列一遍十个方法，提问每个方法由哪个程序实现。',

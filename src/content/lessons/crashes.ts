@@ -1,5 +1,5 @@
 import { submitApp } from '../appActions.ts'
-import { acted, arrived, both, lesson } from './events.ts'
+import { acted, arrived, at, both, lesson, row, sent, ROW } from './events.ts'
 
 /**
  * Crashes of master and schedulers, and the components that survive them. Source: docs/reference/mesos.md#sequences,
@@ -30,6 +30,7 @@ export const CRASHES = lesson({
   parts: [
     {
       moment: arrived('201'),
+      subjects: [ROW, at('task', 'job')],
       title: both('An app and a job', '一个应用和一个作业'),
       text: both(
         'A small framework called batch is running a job, and Marathon has just been given {app}. Once both are running, you will crash the master and the schedulers.',
@@ -58,11 +59,15 @@ export const CRASHES = lesson({
     },
     {
       moment: { type: 'state', where: { of: 'agent-1' } },
-      subject: { kind: 'agent', id: 'agent-1' },
+      subjects: [
+        row({ type: 'timer', where: { of: 'agent-1', name: 'zkSessionTimeout', what: 'fired' } }),
+        row({ type: 'state', where: { of: 'marathon', to: 'abdicating' } }),
+        at('agent', 'agent-1'),
+      ],
       title: both('The tasks keep running', '任务继续运行'),
       text: both(
-        '{elapsed} after the crash, the master’s ZooKeeper session expires, and the agent starts looking for a new leader. Both tasks are still running, but nothing new can start.',
-        '崩溃 {elapsed}后，管理节点的 ZooKeeper 会话过期，代理节点开始寻找新的领导者。两个任务仍在运行，但无法启动新任务。',
+        'After {elapsed}, the master’s ZooKeeper session expires. The agent now looks for a new master, and Marathon exits on purpose, as it does whenever the master changes. Both tasks keep running.',
+        '{elapsed}后，管理节点的 ZooKeeper 会话过期。代理节点开始寻找新的管理节点；Marathon 则主动退出，每次管理节点变更它都会这样做。两个任务仍在运行。',
       ),
       task: {
         text: both('Start the master again.', '重新启动管理节点。'),
@@ -77,6 +82,7 @@ export const CRASHES = lesson({
     },
     {
       moment: arrived('SlaveReregisteredMessage'),
+      subjects: [ROW, at('agent', 'agent-1')],
       title: both('The agent reports its tasks', '代理节点上报任务'),
       text: both(
         'The new master has only stored a list of agents. It learns about tasks when each agent registers again and reports what it is running.',
@@ -88,12 +94,12 @@ export const CRASHES = lesson({
       ),
     },
     {
-      moment: { afterMs: 3000 },
-      subject: { kind: 'track', id: '/web' },
+      moment: { type: 'state', where: { of: 'marathon', to: 'leading.registered' } },
+      subjects: [row(sent('SUBSCRIBE', { from: 'driver:marathon' })), at('track', '/web')],
       title: both('The app never stopped', '应用从未中断'),
       text: both(
-        '{app} kept running the whole time. Now try a scheduler. Marathon registers with a failover timeout of one week.',
-        '{app} 自始至终都在运行。下面试试调度器。Marathon 注册时设置的故障转移超时是一周。',
+        'Marathon was restarted 15 seconds after its exit, and has subscribed to the new master. {app} ran the whole time. What if Marathon itself crashes and stays down?',
+        'Marathon 退出 15 秒后被重启，并向新的管理节点订阅。{app} 自始至终都在运行。如果 Marathon 自己崩溃了，而且没有恢复呢？',
       ),
       task: {
         text: both('Crash Marathon.', '让 Marathon 崩溃。'),
@@ -108,11 +114,11 @@ export const CRASHES = lesson({
     },
     {
       moment: { afterMs: 5000 },
-      subject: { kind: 'agent', id: 'agent-1' },
+      subjects: [row({ type: 'timer', where: { name: 'failoverTimeout', what: 'armed' } }), at('agent', 'agent-1')],
       title: both('A one-week timeout', '一周的超时时间'),
       text: both(
-        'The master has lost its connection to Marathon, but keeps the framework and its tasks for 604,800 seconds. If Marathon comes back in time, its app is still there.',
-        '管理节点与 Marathon 的连接断了，但会把框架及其任务保留 604,800 秒。只要 Marathon 及时回来，它的应用就还在。',
+        'The master has lost its connection to Marathon and starts the failover timeout that Marathon asked for: one week. Until it expires, the master keeps the framework and its tasks.',
+        '管理节点与 Marathon 的连接断了，于是启动 Marathon 申请的故障转移超时：一周。到期之前，管理节点会保留这个框架及其任务。',
       ),
       task: {
         text: both('Start Marathon again.', '重新启动 Marathon。'),
@@ -127,7 +133,7 @@ export const CRASHES = lesson({
     },
     {
       moment: { afterMs: 3000 },
-      subject: { kind: 'app', id: '/web' },
+      subjects: [row(sent('SUBSCRIBE', { from: 'driver:marathon' })), at('app', '/web')],
       title: both('Marathon is back in time', 'Marathon 及时恢复'),
       text: both(
         'Marathon subscribed with its stored framework id, which cancels the timeout, and found {app} running. batch never set a failover timeout, and the default is 0 seconds.',
@@ -146,6 +152,11 @@ export const CRASHES = lesson({
     },
     {
       moment: { afterMs: 1000 },
+      subjects: [
+        row({ type: 'timer', where: { name: 'failoverTimeout', what: 'fired' } }),
+        row(sent('ShutdownFrameworkMessage')),
+        ROW,
+      ],
       title: both('A zero timeout expires immediately', '零秒的超时立即到期'),
       text: both(
         'The master removes batch and tells the agent to shut down its executors, which kills a perfectly healthy job. The default killed it, not the crash.',
@@ -153,19 +164,20 @@ export const CRASHES = lesson({
       ),
       question: {
         text: both(
-          'Mesos and Marathon need an upgrade while /web is serving. Which is safe?',
-          '/web 正在提供服务，而 Mesos 和 Marathon 需要升级。哪种做法是安全的？',
+          'Mesos and Marathon need an upgrade while /web is serving. Which of these does /web survive?',
+          '/web 正在提供服务，而 Mesos 和 Marathon 需要升级。哪种做法不会中断 /web？',
         ),
         answers: [
           {
             text: both('Restart the master', '重启管理节点'),
             correct: true,
             explanation: both(
-              '/web keeps serving. About 10 seconds later the agent registers again and reports its tasks to the new master.',
-              '/web 继续服务。约 10 秒后代理节点重新注册，并把自己的任务告诉新的管理节点。',
+              '/web keeps serving. Marathon exits and will be restarted, and the agent reports its tasks to the new master.',
+              '/web 继续服务。Marathon 主动退出，稍后被重启；代理节点把自己的任务告诉新的管理节点。',
             ),
             actions: [{ do: 'crashMaster' }, { do: 'restartMaster' }],
             moment: { type: 'state', where: { of: 'agent-1', to: 'running' } },
+            subjects: [ROW, at('agent', 'agent-1')],
           },
           {
             text: both('Tear Marathon down and reinstall it', '拆除 Marathon 框架，再重新安装'),
@@ -191,8 +203,8 @@ export const CRASHES = lesson({
         '唯一的管理节点崩溃了。举出一件照常进行的事，和一件在它恢复之前不可能发生的事。',
       ),
       explanation: both(
-        'Tasks and executors keep running. Nothing new can be launched, because nobody offers resources.',
-        '任务和执行器照常运行。不能启动任何新任务：没有谁来发邀约。',
+        'Tasks and executors keep running. Nothing new can be launched: nobody offers resources, and Marathon exits until it is restarted.',
+        '任务和执行器照常运行。不能启动任何新任务：没有谁来发邀约，Marathon 也会退出，直到被重启。',
       ),
     },
     {

@@ -1,5 +1,5 @@
 import { submitApp } from '../appActions.ts'
-import { acted, arrived, both, lesson, sent, task } from './events.ts'
+import { acted, arrived, at, both, lesson, sent, task, ROW } from './events.ts'
 
 /** A machine is drained for repair, and with it both copies of an app. Source: docs/reference/mesos.md#agent-states. */
 export const DRAINING = lesson({
@@ -31,7 +31,7 @@ export const DRAINING = lesson({
     },
     {
       moment: { atMs: 10_000 },
-      subject: { kind: 'agent', id: 'node-1' },
+      subjects: [ROW, at('agent', 'node-1')],
       title: both('Both instances are on one agent', '两个实例在同一个代理节点上'),
       text: both(
         '{app} is up. The first offer had room for both instances, so Marathon put both on node-1.',
@@ -62,7 +62,7 @@ export const DRAINING = lesson({
     },
     {
       moment: { ...task('TASK_KILLED', 'client'), nth: 2 },
-      subject: { kind: 'track', id: '/shop' },
+      subjects: [ROW, at('track', '/shop')],
       title: both('The shop is down', '商店中断服务'),
       text: both(
         'Both bars end at the same moment, and {running:/shop} of 2 instances are running. Two instances only protect you if they run on different machines.',
@@ -72,7 +72,7 @@ export const DRAINING = lesson({
     },
     {
       moment: { ...task('TASK_RUNNING', 'client'), nth: 2 },
-      subject: { kind: 'track', id: '/shop' },
+      subjects: [at('track', '/shop'), at('agent', 'node-1'), at('agent', 'node-2')],
       title: both('It comes back on the other agent', '在另一个代理节点上恢复'),
       text: both(
         'The gap after the drain is the shop’s downtime. Both instances now run on {agent}; node-1 is empty and can be shut down.',
@@ -80,8 +80,8 @@ export const DRAINING = lesson({
       ),
       question: {
         text: both(
-          'node-1 is repaired, and node-2 is next. What do you do?',
-          'node-1 修好了，接下来是 node-2。你怎么做？',
+          'node-1 is repaired, and node-2 is next. Which way keeps the shop up?',
+          'node-1 修好了，接下来是 node-2。哪种做法不会让商店中断？',
         ),
         answers: [
           {

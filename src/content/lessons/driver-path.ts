@@ -1,4 +1,4 @@
-import { arrived, both, lesson } from './events.ts'
+import { arrived, both, lesson, prediction, row, sent, ROW } from './events.ts'
 
 /** The path of a task through the two drivers, with the names of the source. Source: sched.cpp, master.cpp, slave.cpp, exec.cpp. */
 export const DRIVER_PATH = lesson({
@@ -30,25 +30,24 @@ export const DRIVER_PATH = lesson({
     {
       moment: arrived('addFramework'),
       view: { depth: 2 },
+      subjects: [row(sent('SUBSCRIBE')), ROW],
       title: both('1. An event triggers an allocation', '1. 事件触发资源分配'),
       text: both(
-        'A framework is registering through its driver, the Mesos library that talks to the master for it. The master tells its allocator: addFramework. A new agent triggers an allocation too; resources that become free wait for the next periodic run, at most a second later.',
-        '一个框架通过驱动（替它与管理节点通信的 Mesos 库）发起注册。管理节点通过 addFramework 通知分配器。新的代理节点加入也会触发分配；释放出来的资源则等到下一个分配周期，最多一秒。',
+        'The scheduler registers through MesosSchedulerDriver, the Mesos library that talks to the master for it. The master tells its allocator: addFramework. That triggers an allocation, as a new agent would.',
+        '调度器通过 MesosSchedulerDriver（替它与管理节点通信的 Mesos 库）发起注册。管理节点通过 addFramework 通知分配器，从而触发一次分配；新的代理节点加入时也是如此。',
       ),
       notes: both(
-        'Point at the lanes: the scheduler and its SchedulerProcess are one OS process, as are the master and its allocator.',
-        '指出各列：调度器和它的 SchedulerProcess 在同一个操作系统进程中，管理节点和分配器也是。',
+        'Point at the lanes: the scheduler and MesosSchedulerDriver are one OS process, as are the master and its allocator.',
+        '指出各列：调度器和 MesosSchedulerDriver 在同一个操作系统进程中，管理节点和分配器也是。',
       ),
     },
     {
       moment: arrived('ResourceOffersMessage'),
-      title: both(
-        '2. ResourceOffersMessage reaches the SchedulerProcess',
-        '2. ResourceOffersMessage 到达 SchedulerProcess',
-      ),
+      subjects: [row(sent('offerCallback')), ROW],
+      title: both('2. ResourceOffersMessage reaches the driver', '2. ResourceOffersMessage 到达驱动'),
       text: both(
-        'The allocator has chosen this framework. The master sends the offer as protobuf, a compact binary format. It reaches the SchedulerProcess inside MesosSchedulerDriver. Despite its name that is an actor: an object that handles one message at a time. In today’s HTTP API this is the event OFFERS.',
-        '分配器选中了这个框架。管理节点用 protobuf（一种紧凑的二进制格式）发出邀约，送到 MesosSchedulerDriver 内部的 SchedulerProcess。它虽叫 Process，其实是一个 actor，即一次处理一条消息的对象。在如今的 HTTP API 中，这是 OFFERS 事件。',
+        'The allocator has chosen this framework: offerCallback. The master sends the offer to MesosSchedulerDriver. There the SchedulerProcess receives it, an actor that handles one message at a time.',
+        '分配器通过 offerCallback 选中了这个框架。管理节点把邀约发给 MesosSchedulerDriver，由其中的 SchedulerProcess 接收：它是一个 actor，一次只处理一条消息。',
       ),
       notes: both(
         '“Process” means an actor of libprocess here, not an OS process.',
@@ -57,7 +56,7 @@ export const DRIVER_PATH = lesson({
     },
     {
       moment: arrived('resourceOffers'),
-      title: both('3. The SchedulerProcess calls resourceOffers()', '3. SchedulerProcess 调用 resourceOffers()'),
+      title: both('3. The driver calls resourceOffers()', '3. 驱动调用 resourceOffers()'),
       text: both(
         "This is a function call within one process, into the scheduler that the framework's author wrote. The scheduler now decides which of its tasks fit the offer.",
         '这是同一进程内的函数调用，调用的是框架作者编写的调度器。调度器此时决定哪些任务可以放进这份邀约。',
@@ -81,10 +80,10 @@ export const DRIVER_PATH = lesson({
     },
     {
       moment: arrived('ACCEPT'),
-      title: both('5. LaunchTasksMessage, today ACCEPT', '5. LaunchTasksMessage，如今是 ACCEPT'),
+      title: both('5. ACCEPT, formerly LaunchTasksMessage', '5. ACCEPT，旧称 LaunchTasksMessage'),
       text: both(
-        "Early drivers sent the master a LaunchTasksMessage. Today's SchedulerProcess sends the call ACCEPT instead, which can also reserve resources and create volumes. The master checks the task against the offer.",
-        '早期的驱动向管理节点发送 LaunchTasksMessage。如今的 SchedulerProcess 改发 ACCEPT 调用，它还能预留资源和创建卷。管理节点会对照邀约校验任务。',
+        'Early drivers sent the master a LaunchTasksMessage. Today MesosSchedulerDriver sends the call ACCEPT instead, which can also reserve resources and create volumes. The master checks the task against the offer.',
+        '早期的驱动向管理节点发送 LaunchTasksMessage。如今的 MesosSchedulerDriver 改发 ACCEPT 调用，它还能预留资源和创建卷。管理节点会对照邀约校验任务。',
       ),
       notes: both(
         'Select the arrow and show the LAUNCH operation in its body.',
@@ -105,10 +104,11 @@ export const DRIVER_PATH = lesson({
     },
     {
       moment: arrived('RunTaskMessage', { to: 'execdriver:*' }),
-      title: both('7. The agent passes it to the ExecutorProcess', '7. 代理节点把它转给 ExecutorProcess'),
+      subjects: [row(sent('RegisterExecutorMessage')), ROW],
+      title: both('7. The agent passes it to the executor’s driver', '7. 代理节点把它转给执行器的驱动'),
       text: both(
-        'The ExecutorProcess is the actor inside MesosExecutorDriver. It has registered with the agent, and now gets the queued RunTaskMessage. An executor on the HTTP API gets the event LAUNCH instead.',
-        'ExecutorProcess 位于 MesosExecutorDriver 内部。它向代理节点注册之后，收到排队中的 RunTaskMessage。使用 HTTP API 的执行器收到的则是 LAUNCH 事件。',
+        'MesosExecutorDriver has registered with the agent. Its actor, the ExecutorProcess, now gets the queued RunTaskMessage. An executor on the HTTP API gets the event LAUNCH instead.',
+        'MesosExecutorDriver 已向代理节点注册。它的 actor ExecutorProcess 随即收到排队中的 RunTaskMessage。使用 HTTP API 的执行器收到的则是 LAUNCH 事件。',
       ),
       notes: both(
         "Point at the gap above: it is the start of the executor's container.",
@@ -117,39 +117,36 @@ export const DRIVER_PATH = lesson({
     },
     {
       moment: arrived('launchTask'),
-      title: both('8. The ExecutorProcess calls launchTask()', '8. ExecutorProcess 调用 launchTask()'),
+      title: both('8. The driver calls launchTask()', '8. 驱动调用 launchTask()'),
       text: both(
-        'The framework’s own executor starts the task. Its status updates return through the agent and the master. To see today’s names, switch the labels to HTTP in the View menu.',
-        '框架自己的执行器启动任务，状态更新经代理节点和管理节点返回。想看如今的名称，可在“视图”菜单中把标签切换为 HTTP。',
+        'MesosExecutorDriver calls the executor that the framework’s author wrote, and the executor starts the task.',
+        'MesosExecutorDriver 调用框架作者编写的执行器，由执行器启动任务。',
       ),
-      question: {
-        text: both('Give the framework a second task. Which size do you try?', '再给框架一个任务。你想试试多大的？'),
+      question: prediction({
+        text: both(
+          'The framework gets a second task for the same executor. What does its path leave out?',
+          '框架又得到一个任务，使用同一个执行器。它的路径会省去哪一步？',
+        ),
         answers: [
-          {
-            text: both('1 CPU', '1 个 CPU'),
-            explanation: both(
-              'It waits for the next offer, then takes the same path. Steps 6 to 8 are faster: its executor is already running.',
-              '它先等到下一份邀约，再走同样的路径。第 6 到 8 步更快，因为执行器已经在运行。',
-            ),
-            actions: [
-              { do: 'submitTasks', framework: 'batch', tasks: [{ id: 'next', cpus: 1, mem: 128, runMs: null }] },
-            ],
-            moment: arrived('launchTask'),
-          },
-          {
-            text: both('8 CPUs', '8 个 CPU'),
-            explanation: both(
-              'The path ends after step 3: the task fits no offer, so the scheduler calls declineOffer().',
-              '路径在第 3 步之后中断：没有邀约放得下这个任务，调度器于是调用 declineOffer()。',
-            ),
-            actions: [
-              { do: 'submitTasks', framework: 'batch', tasks: [{ id: 'next', cpus: 8, mem: 128, runMs: null }] },
-            ],
-            moment: arrived('declineOffer'),
-          },
+          both('The offer: the scheduler already knows the agent', '邀约：调度器已经认识这个代理节点'),
+          both('The master: the scheduler calls its executor directly', '管理节点：调度器直接调用自己的执行器'),
+          both('The start of the executor', '执行器的启动'),
         ],
-      },
-      notes: both('Count the hops that crossed the network: steps 2, 5 and 6.', '数一数跨主机的消息：第 2、5、6 步。'),
+        correct: 2,
+        experiment: {
+          actions: [{ do: 'submitTasks', framework: 'batch', tasks: [{ id: 'next', cpus: 1, mem: 128, runMs: null }] }],
+          moment: arrived('launchTask'),
+          subjects: [row(sent('ResourceOffersMessage')), row(sent('RunTaskMessage', { from: 'master' })), ROW],
+        },
+        explanation: both(
+          'It needs an offer and goes through the master again. But the executor is registered, so the agent passes RunTaskMessage on at once.',
+          '它仍然需要邀约，也仍然经过管理节点。但执行器已经注册，所以代理节点立即转发 RunTaskMessage。',
+        ),
+      }),
+      notes: both(
+        'Count the hops that crossed the network: steps 2, 5 and 6. The settings can switch the labels to the names of the HTTP API.',
+        '数一数跨主机的消息：第 2、5、6 步。在设置中可以把标签切换为 HTTP API 的名称。',
+      ),
     },
   ],
   review: [

@@ -1,5 +1,5 @@
-/** Short constructors for lessons, and for their texts and moments. */
-import type { Lesson, RecordPattern } from '#model/lesson/document.ts'
+/** Short constructors for lessons, and for their texts, moments and subjects. */
+import type { Answer, Lesson, Question, RecordPattern, Subject } from '#model/lesson/document.ts'
 import type { Bilingual } from '#model/lesson/text.ts'
 
 /** A built-in lesson opens in the Overview, unless it has a view of its own. */
@@ -38,4 +38,30 @@ export function filtered(framework: string, where = ''): RecordPattern {
 
 export function acted(action: string, where: Where = {}): RecordPattern {
   return { type: 'action', where: { do: action, ...where } }
+}
+
+/** The row of the part's moment. */
+export const ROW: Subject = { kind: 'row' }
+
+/** The row of the newest record that fits. */
+export function row(match: RecordPattern): Subject {
+  return { kind: 'row', match }
+}
+
+export function at(kind: Exclude<Subject['kind'], 'row'>, id: string): Subject {
+  return { kind, id }
+}
+
+interface Prediction {
+  readonly text: Bilingual
+  readonly answers: readonly Bilingual[]
+  /** Index of the correct answer. */
+  readonly correct: number
+  /** Runs after any answer, so that the learner sees what really happens. */
+  readonly experiment: Pick<Answer, 'actions' | 'moment' | 'subjects'>
+  readonly explanation: Bilingual
+}
+
+export function prediction({ text, answers, correct, experiment, explanation }: Prediction): Question {
+  return { text, answers: answers.map((one, n) => ({ text: one, correct: n === correct, ...experiment })), explanation }
 }

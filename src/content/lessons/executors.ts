@@ -1,4 +1,4 @@
-import { acted, arrived, both, lesson, sent, task } from './events.ts'
+import { acted, arrived, at, both, lesson, row, sent, task, ROW } from './events.ts'
 
 /** Command executor, custom executor, BCS process-executor with its daemon, and a stop with grace. Source: docs/reference/bcs.md#shutdown-grace, #timelines. */
 export const EXECUTORS = lesson({
@@ -56,6 +56,7 @@ export const EXECUTORS = lesson({
     },
     {
       moment: sent('launchTask'),
+      subjects: [row(sent('RegisterExecutorMessage')), ROW],
       title: both('The command executor', '命令执行器'),
       text: both(
         'The task only named a command. So the agent has started a command executor for it, in a container with 0.1 CPU and 32 MB extra. The task waited until that executor had registered.',
@@ -68,7 +69,7 @@ export const EXECUTORS = lesson({
     },
     {
       moment: task('TASK_RUNNING', 'scheduler', { task: 'job' }),
-      subject: { kind: 'task', id: 'job' },
+      subjects: [ROW, at('task', 'job')],
       title: both('One executor per task', '一个任务一个执行器'),
       text: both(
         '{task} is running. Its executor exits when the task ends, and the next command gets a new one.',
@@ -78,7 +79,7 @@ export const EXECUTORS = lesson({
     },
     {
       moment: { ...sent('launchTask'), nth: 2 },
-      subject: { kind: 'row' },
+      subjects: [row(sent('RegisterExecutorMessage')), ROW],
       title: both('A custom executor', '自定义执行器'),
       text: both(
         'The second framework brings its own executor. Both of its tasks were queued on the agent until that one executor had registered.',
@@ -104,7 +105,7 @@ export const EXECUTORS = lesson({
     },
     {
       moment: arrived('OFFERS', { to: 'driver:bcs' }),
-      subject: { kind: 'agent', id: 'agent-1' },
+      subjects: [ROW, at('agent', 'agent-1')],
       title: both('BCS holds on to its offers', 'BCS 会留着邀约'),
       text: both(
         'BCS has subscribed and been offered the rest of the agent. Unlike Marathon, it does not decline: it keeps offers for 240 seconds, so that work can start immediately.',
@@ -192,7 +193,7 @@ export const EXECUTORS = lesson({
       ),
     },
     {
-      moment: sent('StartCmd'),
+      moment: arrived('StartCmd'),
       title: both('The daemon starts the process', '常驻进程启动进程'),
       text: both(
         'The daemon has fetched the package and runs the start command. From now on the executor polls it for the status once a second.',
@@ -202,6 +203,7 @@ export const EXECUTORS = lesson({
     },
     {
       moment: task('TASK_RUNNING', 'scheduler', { framework: 'bcs' }),
+      subjects: [row(sent('StartCmd')), ROW],
       title: both('Running, reported late', '已在运行，但上报较晚'),
       text: both(
         'The daemon checks its processes only every few seconds, so TASK_RUNNING arrives {elapsed} after the start. Now stop the process. This one ignores its stop command.',
@@ -220,6 +222,7 @@ export const EXECUTORS = lesson({
     },
     {
       moment: arrived('PUT /process/{id}/stop/{timeout}'),
+      subjects: [row(sent('shutdown')), ROW],
       title: both('First, a graceful stop', '先尝试正常停止'),
       text: both(
         'The shutdown has reached the executor through the master and the agent. The executor asks the daemon to stop the process, with a grace period of 10 seconds.',
@@ -240,8 +243,8 @@ export const EXECUTORS = lesson({
       ),
       question: {
         text: both(
-          'One executor will crash. Which one would you rather lose?',
-          '有一个执行器会崩溃。你宁愿失去哪一个？',
+          'One executor crashes. Which crash ends fewer tasks?',
+          '有一个执行器要崩溃。哪个崩溃时结束的任务更少？',
         ),
         answers: [
           {

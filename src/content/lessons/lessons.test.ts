@@ -1,21 +1,18 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import { componentsOf, LaneRegistry } from '#derive/diagram/lanes.ts'
-import { diagramModel } from '#derive/diagram/model.ts'
+import { diagramOf } from '#derive/diagram/diagram.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { componentsUntil, workloadsUntil } from '#derive/history/steps.ts'
-import { machineOfSubject, shownRow, shownSubject, timelineTarget } from '#derive/lessons/lessonSubject.ts'
+import { diagramSubjects, machineOfSubject, type Shown, timelineTargets } from '#derive/lessons/lessonSubject.ts'
 import { termsOfParts } from '#derive/lessons/lessonTerms.ts'
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import { searchMoment } from '#derive/lessons/momentSearch.ts'
 import { partTexts } from '#derive/lessons/placeholders.ts'
-import { overviewOf } from '#derive/overview/overview.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
-import type { Lesson } from '#model/lesson/document.ts'
+import { type Lesson, subjectsOf } from '#model/lesson/document.ts'
 import { parseLesson } from '#model/lesson/parse.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { withAction } from '#model/scenario/edit.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
-import { recordAt } from '#model/trace/decode.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { simulate } from '#sim/simulate.ts'
 import { lessonRun, type LessonRun } from '#store/learning/lessonRun.ts'
@@ -43,8 +40,12 @@ async function played(lesson: Lesson): Promise<LessonRun> {
   return run
 }
 
-function modelOf(lesson: Lesson, trace: TraceStore, part = 0) {
-  return diagramModel(trace, scenarioOf(lesson.scenario), { ...DEFAULT_VIEW, ...viewOfPart(lesson, part) })
+const ENGLISH = makeWords('en', await loadDictionary('en'))
+
+function shownAt(lesson: Lesson, { trace, places, document }: LessonRun, part: number): Shown {
+  const [scenario, view] = [scenarioOf(document), { ...DEFAULT_VIEW, ...viewOfPart(lesson, part) }]
+  const model = diagramOf(trace, scenario, view, ENGLISH)
+  return { trace, scenario, model, cursor: places[part].stop.ordinal, isOverview: view.figure === 'overview' }
 }
 
 function textsOf({ title, subtitle, summary, parts, review = [] }: Lesson) {
@@ -60,7 +61,9 @@ function textsOf({ title, subtitle, summary, parts, review = [] }: Lesson) {
       ...(part.task ? [part.task.text, part.task.hint] : []),
     ]),
     ...questions.flatMap(({ text, answers, explanation }) =>
-      answers ? [text, ...answers.flatMap((answer) => [answer.text, answer.explanation])] : [text, explanation],
+      answers
+        ? [text, ...answers.flatMap((answer) => [answer.text, answer.explanation ?? explanation])]
+        : [text, explanation],
     ),
   ]
 }
@@ -90,63 +93,49 @@ describe.each(lessons)('lesson $id', (lesson) => {
     }
   })
 
-  it('hides and folds only existing lanes, and draws the message at which a part stops', () => {
-    const { trace, places } = run
-    for (const [n, { subject, title }] of lesson.parts.entries()) {
-      const { figure, hidden = [], folded = {}, depth = 1 } = viewOfPart(lesson, n)
-      if (figure === 'overview') continue
-      const components = componentsOf(scenarioOf(lesson.scenario))
-      const { lanes } = new LaneRegistry(components, { ...DEFAULT_VIEW, depth })
-      expect(lanes.map(({ id }) => id)).toEqual(expect.arrayContaining([...hidden]))
-      expect(lanes.map(({ group }) => group)).toEqual(expect.arrayContaining(Object.keys(folded)))
-      const { ordinal } = places[n].stop
-      if (subject || ordinal < 0 || !['sent', 'delivered', 'lost'].includes(trace.typeOf(ordinal))) continue
-      const entry = new LaneRegistry(components, { ...DEFAULT_VIEW, depth, hidden, folded })
-      const { from, to } = recordAt(trace, ordinal) as { readonly from: string; readonly to: string }
-      expect([entry.laneOf(from).hidden, entry.laneOf(to).hidden], title.en).toEqual([false, false])
-      expect(shownSubject(modelOf(lesson, trace, n), ordinal), title.en).toHaveProperty('sent')
-    }
-  })
-
-  it('opens on a picture, has a row in the Overview at each part, and a value for each placeholder', async () => {
-    const { trace, places, document } = run
-    expect(places[0].stop.ordinal).toBeGreaterThanOrEqual(0)
+  it('opens on a picture, and has a value for each placeholder', async () => {
+    expect(run.places[0].stop.ordinal).toBeGreaterThanOrEqual(0)
     for (const lang of ['en', 'zh'] as const) {
       const words = makeWords(lang, await loadDictionary(lang))
-      const overview = overviewOf(trace, scenarioOf(document), words)
-      for (const [n, { title, text, subject }] of lesson.parts.entries()) {
-        const say = partTexts(words, lesson, trace, n)
+      for (const [n, { title, text }] of lesson.parts.entries()) {
+        const say = partTexts(words, lesson, run.trace, n)
         expect(`${say(title)} ${say(text)}`).not.toMatch(/…|\{\w/)
-        if (viewOfPart(lesson, n).figure !== 'overview') continue
-        expect(shownRow(overview, trace, places[n].stop.ordinal, subject), title.en).toBeDefined()
       }
     }
   })
 
-  it('points only at tracks, bars and machines that its run has', () => {
-    const { trace, places, document } = run
-    const scenario = scenarioOf(document)
-    const history = historyOf({ trace, scenario })
-    for (const [n, { subject, title }] of lesson.parts.entries()) {
-      const { ordinal } = places[n].stop
-      const tracks = [...workloadsUntil(history, ordinal), ...componentsUntil(history, ordinal), { id: 'shares' }]
-      if (subject?.kind === 'track')
+  it('finds each row, lane, state, track and chart that it points at', () => {
+    for (const [n, part] of lesson.parts.entries()) {
+      const shown = shownAt(lesson, run, n)
+      const subjects = subjectsOf(part)
+      const ofKind = (...kinds: string[]) => subjects.filter(({ kind }) => kinds.includes(kind))
+      const { records, lanes, states } = diagramSubjects(shown, subjects)
+      expect([new Set(records).size, lanes.length, states.length], part.title.en).toEqual(
+        ['row', 'lane', 'state'].map((kind) => ofKind(kind).length),
+      )
+      const history = historyOf(shown)
+      const tracks = [
+        ...workloadsUntil(history, shown.cursor),
+        ...componentsUntil(history, shown.cursor),
+        { id: 'shares' },
+      ]
+      for (const { id } of ofKind('track'))
         expect(
-          tracks.map(({ id }) => id),
-          title.en,
-        ).toContain(subject.id)
-      if (subject?.kind === 'bar')
-        expect(timelineTarget({ trace, scenario }, ordinal, subject), title.en).not.toBeNull()
-      if (subject?.kind === 'chart') expect(machineOfSubject(trace, ordinal, subject.id), title.en).not.toBeNull()
+          tracks.map((track) => track.id),
+          part.title.en,
+        ).toContain(id)
+      expect(timelineTargets(shown, shown.cursor, subjects), part.title.en).toHaveLength(ofKind('track', 'bar').length)
+      for (const { id } of ofKind('chart')) expect(machineOfSubject(run.trace, shown.cursor, id)).not.toBeNull()
     }
   })
 
-  it('ends with a decision, whose answers each have their outcome in the run', () => {
+  it('ends with a prediction that can be wrong, whose answers each have their outcome in the run', () => {
     const { task, question } = lesson.parts.at(-1)
     const { stop } = run.places.at(-1)
     expect(task).toBeUndefined()
-    expect(question.answers.length).toBeGreaterThan(1)
-    for (const { text, actions, moment } of question.answers) {
+    expect(new Set(question.answers.map(({ correct }) => correct === true))).toEqual(new Set([true, false]))
+    // The answers of a prediction share one experiment.
+    for (const { text, actions = [], moment } of new Map(question.answers.map((one) => [one.moment, one])).values()) {
       let { document } = run
       for (const action of actions) document = withAction(document, { ...action, atMs: stop.at + 1 } as Action)
       const occursIn = (ms: number) => searchMoment(traceOf({ ...document, untilMs: stop.at + ms }), moment, stop)()
@@ -195,7 +184,7 @@ describe('the lessons', () => {
     expect(ids(first).slice(0, 8)).toEqual(
       expect.arrayContaining(['agent', 'client', 'executor', 'master', 'scheduler']),
     )
-    expect(first?.[2]?.map(({ id }) => id)).toEqual(['allocator', 'offer'])
+    expect(first?.[2]?.map(({ id }) => id)).toEqual(['allocator', 'framework', 'offer'])
     expect(ids(first)).toEqual(expect.arrayContaining(['accept', 'decline', 'filter', 'framework', 'status', 'task']))
     expect(ids(no)).toEqual(expect.arrayContaining(['filter', 'revive', 'suppress']))
     expect(ids(drf)).toEqual(expect.arrayContaining(['share', 'role']))
@@ -209,11 +198,16 @@ describe('the lessons', () => {
 describe('lesson bcs-process', () => {
   it('stops at every method of the interfaces Executor and Manager, and the arrow has its name', async () => {
     const lesson = lessons.find(({ id }) => id === 'bcs-process') as Lesson
-    const { trace, places } = await played(lesson)
-    const model = modelOf(lesson, trace)
-    const calls = lesson.parts.flatMap(({ title }, n) => {
-      const shown = shownSubject(model, places[n].stop.ordinal)
-      return 'sent' in shown && model.looks.withState(shown.sent).call === title.en ? [title.en] : []
+    const run = await played(lesson)
+    const calls = lesson.parts.flatMap((part, n) => {
+      const shown = shownAt(lesson, run, n)
+      const labels = diagramSubjects(shown, subjectsOf(part)).records.map((record) => {
+        const view = { ...DEFAULT_VIEW, ...viewOfPart(lesson, n), revealed: [record] }
+        const model = diagramOf(run.trace, shown.scenario, view, ENGLISH)
+        const body = model.bodyAt(model.chapterOf(record, shown.cursor), shown.cursor)
+        return body.slice(body.indexOf(record), body.indexOf(record) + 1)[0].label
+      })
+      return labels.some((label) => label.startsWith(`${part.title.en}()`)) ? [part.title.en] : []
     })
     expect(calls.join(' ')).toBe(
       'LaunchTaskgroup CreateProcess InspectProcessStatus AckTaskStatusMessage HeartBeat ReloadTasks RestartTasks Shutdown StopProcess DeleteProcess',

@@ -1,5 +1,5 @@
 import type { FrameworkDocument } from '#model/scenario/document.ts'
-import { acted, both, lesson, sent, task } from './events.ts'
+import { acted, arrived, at, both, lesson, row, sent, task, ROW } from './events.ts'
 
 const PATIENT = {
   kind: 'batch',
@@ -33,7 +33,7 @@ export const LOST_AND_FOUND = lesson({
   parts: [
     {
       moment: { atMs: 5000 },
-      subject: { kind: 'task', id: 'new' },
+      subjects: [at('task', 'new'), at('task', 'old')],
       title: both('Two frameworks, one agent', '两个框架，一个代理节点'),
       text: both(
         'The framework “aware” has told the master that it is partition-aware: it can handle a task that is out of reach for a while. The framework “unaware” has not. They run one task each: “new” and “old”, after the new and the old way of handling a partition.',
@@ -64,7 +64,7 @@ export const LOST_AND_FOUND = lesson({
     },
     {
       moment: { type: 'lost', where: { name: 'PingSlaveMessage' } },
-      subject: { kind: 'track', id: 'agent-1' },
+      subjects: [ROW, at('track', 'agent-1')],
       title: both('A ping goes unanswered', '一次 ping 没有回应'),
       text: both(
         'The agent’s track shows the cut, but the master has not noticed: one missed ping means nothing. It waits for five in a row, 15 seconds each, so it will not act for another 75 seconds.',
@@ -77,7 +77,7 @@ export const LOST_AND_FOUND = lesson({
     },
     {
       moment: { type: 'lost', where: { name: 'ReregisterSlaveMessage' } },
-      subject: { kind: 'chart', id: 'agent-1' },
+      subjects: [ROW, at('state', 'agent-1'), at('agent', 'agent-1')],
       title: both('The agent notices first', '代理节点先发现问题'),
       text: both(
         'The agent has had no ping for 75 seconds. It assumes that the master is gone and tries to register again, but cannot get through. Its tasks keep running.',
@@ -90,7 +90,11 @@ export const LOST_AND_FOUND = lesson({
     },
     {
       moment: { ...sent('slaveLost'), nth: 2 },
-      subject: { kind: 'agent', id: 'agent-1' },
+      subjects: [
+        row(arrived('StatusUpdateMessage', { to: 'driver:aware' })),
+        row(arrived('StatusUpdateMessage', { to: 'driver:unaware' })),
+        at('agent', 'agent-1'),
+      ],
       title: both('Lost does not mean dead', '丢失不等于已终止'),
       text: both(
         '{elapsed:2} after the cut, the master gives up on the agent. aware is told TASK_UNREACHABLE, and unaware TASK_LOST. Both only mean “I cannot see it”. Look at the agent: both processes are still alive.',
@@ -122,7 +126,11 @@ export const LOST_AND_FOUND = lesson({
     },
     {
       moment: task('TASK_RUNNING', 'scheduler', { task: 'old', reason: 'REASON_SLAVE_REREGISTERED' }),
-      subject: { kind: 'bar', id: 'old' },
+      subjects: [
+        row(arrived('StatusUpdateMessage', { to: 'driver:aware' })),
+        row(arrived('StatusUpdateMessage', { to: 'driver:unaware' })),
+        at('bar', 'old'),
+      ],
       title: both('The lost task is running', '丢失的任务仍在运行'),
       text: both(
         'The agent’s next attempt to register gets through, and it reports both tasks as running. For unaware, TASK_RUNNING follows TASK_LOST.',
@@ -130,8 +138,8 @@ export const LOST_AND_FOUND = lesson({
       ),
       question: {
         text: both(
-          'The agent needs an hour of maintenance. What do you do first?',
-          '代理节点需要维修一小时。你先做什么？',
+          'The agent needs an hour of maintenance. Which way tells its frameworks at once that their tasks have ended?',
+          '代理节点需要维护一小时。哪种做法能让框架立即知道任务已经结束？',
         ),
         answers: [
           {

@@ -1,6 +1,6 @@
 /** Opened by the story's "Crash the master": its run, with a crash while the first status update is on its way. */
 import { FIRST_APP } from '../scenarios/first-app.ts'
-import { lesson } from './events.ts'
+import { at, lesson, row, ROW } from './events.ts'
 
 const { untilMs: _untilMs, actions = [], ...cluster } = FIRST_APP
 
@@ -13,7 +13,7 @@ export const LOST_REPORT = lesson({
   parts: [
     {
       moment: { type: 'lost', where: { name: 'StatusUpdateMessage', to: 'master' } },
-      subject: { kind: 'lane', id: 'master' },
+      subjects: [ROW, at('lane', 'master')],
       title: { en: 'The report is lost', zh: '报告丢了' },
       text: {
         en: 'The master crashes just as the agent reports on /my-app. The process is running, but Marathon does not know it. The agent keeps the report until it is acknowledged.',
@@ -22,6 +22,7 @@ export const LOST_REPORT = lesson({
     },
     {
       moment: { type: 'delivered', where: { name: 'SlaveReregisteredMessage' } },
+      subjects: [row({ type: 'state', where: { of: 'marathon', to: 'abdicating' } }), ROW],
       title: { en: 'A new master takes over', zh: '新的管理节点接手' },
       text: {
         en: 'The new master knows no tasks. It learns about /my-app from the agent, which registers again. Marathon exits on purpose when the master changes, and is restarted 15 s later.',
@@ -30,7 +31,7 @@ export const LOST_REPORT = lesson({
     },
     {
       moment: { type: 'task', where: { state: 'TASK_RUNNING', seenBy: 'client' } },
-      subject: { kind: 'app', id: '/my-app' },
+      subjects: [ROW, at('app', '/my-app')],
       title: { en: 'Late, but not lost', zh: '报告迟到了，但没有丢' },
       text: {
         en: 'The agent sent its reports again, and at {time} Marathon knows that /my-app is running. The process never stopped: a master crash delays reports, but does not touch running tasks.',

@@ -1,5 +1,5 @@
 import { submitApp } from '../appActions.ts'
-import { acted, both, filtered, lesson, sent, task } from './events.ts'
+import { acted, at, both, filtered, lesson, prediction, row, sent, task, ROW } from './events.ts'
 
 const ROOM = 'cpus:8;mem:8192;ports:[31000-32000]'
 
@@ -37,7 +37,7 @@ export const OUTSIDE_MARATHON = lesson({
     },
     {
       moment: { ...task('TASK_RUNNING', 'client'), nth: 2 },
-      subject: { kind: 'app', id: '/web' },
+      subjects: [at('app', '/web'), at('agent', 'agent-1')],
       title: both('Only {running:/web} of 3 are running', '3 个实例只运行了 {running:/web} 个'),
       text: both(
         'So the app is valid and the agent works. Something else is blocking the third instance.',
@@ -50,6 +50,7 @@ export const OUTSIDE_MARATHON = lesson({
     },
     {
       moment: filtered('marathon', 'dev/agent-1'),
+      subjects: [row(sent('ResourceOffersMessage')), ROW, at('agent', 'agent-1')],
       title: both('An offer without CPUs', '没有 CPU 的邀约'),
       text: both(
         'Six CPUs are idle, yet the offer has none: the allocator trims offers to what the role’s limit allows. All Marathon can report is “insufficient CPUs”.',
@@ -61,7 +62,7 @@ export const OUTSIDE_MARATHON = lesson({
           'Enter cpus:4;mem:4096 as the limit, and leave the guarantee empty.',
           '上限填 cpus:4;mem:4096，保证量留空。',
         ),
-        event: acted('setQuota', { role: 'dev' }),
+        event: acted('setQuota', { role: 'dev', limits: 'cpus:4*' }),
         solution: { do: 'setQuota', role: 'dev', guarantees: '', limits: 'cpus:4;mem:4096' },
       },
       notes: both(
@@ -71,7 +72,7 @@ export const OUTSIDE_MARATHON = lesson({
     },
     {
       moment: { afterMs: 9000 },
-      subject: { kind: 'app', id: '/web' },
+      subjects: [at('app', '/web'), at('agent', 'agent-2')],
       title: both('All three are running', '三个实例都在运行'),
       text: both(
         'The filter did not get in the way: it only hides offers no larger than the declined one. A second agent has joined, too. Now take agent-1 off the network and see who notices.',
@@ -90,7 +91,7 @@ export const OUTSIDE_MARATHON = lesson({
     },
     {
       moment: sent('LostSlaveMessage'),
-      subject: { kind: 'track', id: '/web' },
+      subjects: [ROW, at('track', '/web')],
       title: both('Marathon is the last to know', 'Marathon 最后才知道'),
       text: both(
         'For {elapsed}, Marathon showed the app as running, because nobody had told it otherwise. It only finds out when the master gives up on the agent.',
@@ -103,39 +104,33 @@ export const OUTSIDE_MARATHON = lesson({
     },
     {
       moment: { afterMs: 3000 },
-      subject: { kind: 'agent', id: 'agent-2' },
+      subjects: [ROW, at('agent', 'agent-2')],
       title: both('Replaced on the other agent', '已在另一个代理节点上替换'),
       text: both(
         'Resources on the unreachable agent no longer count toward the limit, so there is room for three new instances on agent-2.',
         '不可达节点上的资源不再计入上限，所以 agent-2 上可以启动三个新实例。',
       ),
-      question: {
+      question: prediction({
         text: both(
-          'The lost agent only had a loose cable. What do you do?',
-          '失联的节点找到了：只是网线松了。你怎么做？',
+          'agent-1 only had a loose cable, and you plug it back in. What becomes of its three old instances?',
+          'agent-1 只是网线松了，你把它插好。它上面的三个旧实例会怎样？',
         ),
         answers: [
-          {
-            text: both('Plug it back in', '插好网线'),
-            explanation: both(
-              'The old instances come back, and now there are too many. Marathon kills the ones on the agent that returned.',
-              '旧实例回来了，现在实例过多：Marathon 终止了回归节点上的那些。',
-            ),
-            actions: [{ do: 'healLink', between: ['agent-1', 'master'] }],
-            moment: task('TASK_KILLED', 'scheduler'),
-            subject: { kind: 'row' },
-          },
-          {
-            text: both('Mark it as gone', '把它标记为永久消失'),
-            explanation: both(
-              'On your word, the master declares its tasks gone, although they still run. If the agent registers again, the master rejects it.',
-              '管理节点按你的指示宣布它的任务已消失，尽管它们仍在运行。节点再来注册时，管理节点会拒绝它。',
-            ),
-            actions: [{ do: 'markAgentGone', agent: 'agent-1' }],
-            moment: { afterMs: 1000 },
-          },
+          both('They ended during the outage', '它们在断网期间已经结束'),
+          both('They keep running beside the new ones', '它们和新实例一起继续运行'),
+          both('Marathon kills them', 'Marathon 终止它们'),
         ],
-      },
+        correct: 2,
+        experiment: {
+          actions: [{ do: 'healLink', between: ['agent-1', 'master'] }],
+          moment: { ...task('TASK_KILLED', 'scheduler'), nth: 3 },
+          subjects: [row(sent('KILL')), ROW],
+        },
+        explanation: both(
+          'They ran all along. Marathon has replaced them, so it kills them as soon as it hears of them again.',
+          '它们一直在运行。Marathon 已经替换了它们，所以一得知它们还在，就把它们终止。',
+        ),
+      }),
       notes: both(
         'In short: Marathon only knows what it is offered and what it is told.',
         '一句话总结：Marathon 只知道发给它的邀约和告诉它的消息。',

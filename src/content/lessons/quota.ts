@@ -1,4 +1,4 @@
-import { acted, arrived, both, lesson, sent, task } from './events.ts'
+import { acted, arrived, at, both, lesson, prediction, sent, task, ROW } from './events.ts'
 
 /**
  * Quota: guarantees are served first, resources are held back for them, and limits are enforced. Source:
@@ -35,7 +35,7 @@ export const QUOTA = lesson({
   parts: [
     {
       moment: { ...arrived('addSlave'), nth: 2 },
-      subject: { kind: 'agent', id: 'node-1' },
+      subjects: [at('agent', 'node-1'), at('agent', 'node-2')],
       title: both('Two roles share two agents', '两个角色共享两个代理节点'),
       text: both(
         'Mesos shares resources among roles. The role dev has an endless queue of four-second tasks. The role prod will have a few important tasks later.',
@@ -48,7 +48,7 @@ export const QUOTA = lesson({
     },
     {
       moment: { atMs: 950 },
-      subject: { kind: 'agent', id: 'node-1' },
+      subjects: [at('agent', 'node-1'), at('agent', 'node-2')],
       title: both('First come, first served', '先到先得'),
       text: both(
         'No other framework has registered yet, so dev gets every offer. It starts {tasks:dev} tasks, which take all {cpus:dev} CPUs.',
@@ -61,7 +61,7 @@ export const QUOTA = lesson({
     },
     {
       moment: sent('resourceOffers', { to: 'prod' }),
-      subject: { kind: 'row' },
+      subjects: [ROW, at('share', 'prod'), at('share', 'dev')],
       title: both('prod comes too late', 'prod 来晚了'),
       text: both(
         'prod has the lower share, but its offers contain no CPUs: dev is using all {cpus:dev}. An operator can set resources aside for prod with a quota.',
@@ -80,7 +80,7 @@ export const QUOTA = lesson({
     },
     {
       moment: { ...sent('resourceOffers', { to: 'prod' }), fromMs: 4500 },
-      subject: { kind: 'share', id: 'prod' },
+      subjects: [ROW, at('share', 'prod')],
       title: both('Guarantees are served first', '先满足保证量'),
       text: both(
         'dev’s tasks have ended. An allocation has two stages: first prod is offered the 4 CPUs that its guarantee lacks, and only then is the rest shared by DRF.',
@@ -93,7 +93,7 @@ export const QUOTA = lesson({
     },
     {
       moment: { type: 'allocation', where: { 'refusals.*.reason': 'Headroom' } },
-      subject: { kind: 'track', id: 'shares' },
+      subjects: [at('track', 'shares'), at('agent', 'node-1'), at('agent', 'node-2')],
       title: both('Guaranteed resources are held back', '保证的资源会被留出来'),
       text: both(
         'prod has no tasks yet and declines. Even so, dev only gets {cpus:dev} of the 8 CPUs: the allocator keeps enough free to meet the guarantee. This is called headroom, and it can look like waste.',
@@ -119,40 +119,33 @@ export const QUOTA = lesson({
     },
     {
       moment: { ...arrived('DECLINE', { from: 'driver:prod' }), fromMs: 21_000 },
-      subject: { kind: 'row' },
+      subjects: [ROW, at('app', 'prod')],
       title: both('The limit caps the role', '上限封住了角色的用量'),
       text: both(
         'prod has a third task, but with {cpus:prod} CPUs it has reached its limit. Its offers contain no more CPUs, even when some become free.',
         'prod 还有第三个任务，但 {cpus:prod} 个 CPU 已达上限。即使有 CPU 空出来，它的邀约里也不会再有。',
       ),
-      question: {
+      question: prediction({
         text: both(
-          'prod’s third task is still waiting. What do you change?',
-          'prod 的第三个任务还在等待。你会怎么调整？',
+          'You raise prod’s limit to 6 CPUs, but not its guarantee. When does the third task start?',
+          '你把 prod 的上限提高到 6 个 CPU，但保证量不变。第三个任务何时启动？',
         ),
         answers: [
-          {
-            text: both('Raise only the limit to 6 CPUs', '只把上限提高到 6 个 CPU'),
-            explanation: both(
-              'It runs, but late: CPUs above the guarantee are not held back for prod, so dev can take them first.',
-              '它会运行，但比较晚：超出保证量的 CPU 不会为 prod 预留，dev 可以先拿走。',
-            ),
-            actions: [{ do: 'setQuota', role: 'prod', guarantees: 'cpus:4;mem:2048', limits: 'cpus:6;mem:4096' }],
-            moment: task('TASK_RUNNING', 'scheduler', { task: 'p-2' }),
-            subject: { kind: 'row' },
-          },
-          {
-            text: both('Raise guarantee and limit to 6 CPUs', '把保证量和上限都提高到 6 个 CPU'),
-            explanation: both(
-              'It runs sooner: CPUs that dev’s tasks free up are held for prod until its guarantee is met.',
-              '它会更早运行：dev 的任务释放的 CPU 会留给 prod，直到满足保证量。',
-            ),
-            actions: [{ do: 'setQuota', role: 'prod', guarantees: 'cpus:6;mem:4096', limits: 'cpus:6;mem:4096' }],
-            moment: task('TASK_RUNNING', 'scheduler', { task: 'p-2' }),
-            subject: { kind: 'row' },
-          },
+          both('When it is prod’s turn by DRF', '等 DRF 轮到 prod 时'),
+          both('At once: a task of dev is killed', '立即：dev 的一个任务被终止'),
+          both('Never: the guarantee is used up', '永远不会：保证量已经用完'),
         ],
-      },
+        correct: 0,
+        experiment: {
+          actions: [{ do: 'setQuota', role: 'prod', guarantees: 'cpus:4;mem:2048', limits: 'cpus:6;mem:4096' }],
+          moment: task('TASK_RUNNING', 'scheduler', { task: 'p-2' }),
+          subjects: [ROW, at('track', 'shares')],
+        },
+        explanation: both(
+          'It runs, but late. CPUs above the guarantee are not held back for prod, so it competes with dev for those that become free.',
+          '它运行了，但晚了一些。超出保证量的 CPU 不会为 prod 留着，它得和 dev 竞争空出来的 CPU。',
+        ),
+      }),
       notes: both(
         'A guarantee is a floor and a limit is a ceiling. Raise the limit and keep playing.',
         '保证与上限是两回事：一个是承诺，一个是封顶。提高上限，继续播放。',

@@ -1,5 +1,5 @@
 import { submitApp } from '../appActions.ts'
-import { arrived, both, lesson, sent, task } from './events.ts'
+import { acted, arrived, at, both, lesson, sent, task, ROW } from './events.ts'
 
 /** Health, a rolling upgrade, and backoff. Source: docs/reference/marathon.md#apps, #backoff. */
 export const ROLLING_UPGRADES = lesson({
@@ -65,7 +65,7 @@ export const ROLLING_UPGRADES = lesson({
     },
     {
       moment: { ...task('TASK_RUNNING', 'client'), nth: 2 },
-      subject: { kind: 'app', id: '/web' },
+      subjects: [ROW, at('app', '/web')],
       title: both('Running is not the same as healthy', '运行中不等于健康'),
       text: both(
         'Mesos reports both tasks as running. But neither has passed its health check, so neither counts yet, and the deployment keeps waiting.',
@@ -78,7 +78,7 @@ export const ROLLING_UPGRADES = lesson({
     },
     {
       moment: arrived('deployment_success'),
-      subject: { kind: 'track', id: '/web' },
+      subjects: [ROW, at('track', '/web')],
       title: both('Both are healthy', '两个实例都健康'),
       text: both(
         'The pale bars were the wait for the health checks. Both have just passed, which completes the deployment. Now roll out a new release without downtime.',
@@ -110,6 +110,7 @@ export const ROLLING_UPGRADES = lesson({
     },
     {
       moment: { ...sent('killTask', { to: 'executor:*' }), nth: 2 },
+      subjects: [ROW, at('track', '/web')],
       title: both('The old instances are killed', '终止旧实例'),
       text: both(
         'For each new instance that becomes healthy, Marathon kills an old one. Like everything else, the kill goes through the master.',
@@ -128,7 +129,7 @@ export const ROLLING_UPGRADES = lesson({
       task: {
         text: both('Change the command of /web to “exit 1”.', '把 /web 的命令改为“exit 1”。'),
         hint: both('The command is a field of the same form.', '命令就在同一个表单里。'),
-        event: sent('200', { from: 'marathon' }),
+        event: acted('updateApp', { 'app.cmd': 'exit 1' }),
         solution: { do: 'updateApp', framework: 'marathon', app: { id: '/web', cmd: 'exit 1' } },
       },
       notes: both(
@@ -138,7 +139,7 @@ export const ROLLING_UPGRADES = lesson({
     },
     {
       moment: { ...task('TASK_FAILED', 'client'), nth: 2 },
-      subject: { kind: 'track', id: '/web' },
+      subjects: [ROW, at('track', '/web')],
       title: both('The new release fails', '新版本启动失败'),
       text: both(
         'The two crosses are the new processes: both started, and exited with code 1. The track still reads “2 of 2 serving”: the old instances stay, because no new one has become healthy.',
@@ -163,14 +164,14 @@ export const ROLLING_UPGRADES = lesson({
     },
     {
       moment: task('TASK_FAILED', 'client'),
-      subject: { kind: 'track', id: '/web' },
+      subject: at('track', '/web'),
       title: both('It fails again', '再次失败'),
       text: both(
         '{elapsed} later, the same release has failed again. That is longer than the backoff, because Marathon then needs a new offer, and asks for one at most every 5 seconds. This repeats until someone steps in.',
         '{elapsed}后，同一个版本再次失败。这比退避时间长，因为之后 Marathon 还需要新的邀约，而它最多每 5 秒请求一次。没有人干预的话，这会一直重复。',
       ),
       question: {
-        text: both('The new version keeps failing. What do you do?', '新版本一再失败。你怎么做？'),
+        text: both('Which of these ends the failures?', '哪种做法能让失败停止？'),
         answers: [
           {
             text: both('Reset the delay', '取消延迟'),

@@ -1,4 +1,4 @@
-import { arrived, both, filtered, lesson, sent, task } from './events.ts'
+import { arrived, at, both, filtered, lesson, row, sent, task, ROW } from './events.ts'
 
 /** Declines of 5 s and 120 s, revive and suppress. Source: docs/reference/mesos.md#filters, #misconceptions; docs/reference/marathon.md#rest-interface. */
 export const SAYING_NO = lesson({
@@ -32,6 +32,7 @@ export const SAYING_NO = lesson({
     },
     {
       moment: sent('resourceOffers'),
+      subjects: [ROW, at('agent', 'agent-1')],
       title: both('The whole agent is offered', '整个代理节点都在一份邀约里'),
       text: both(
         'A new agent triggers an allocation right away, and all of it is offered to batch. While an offer is outstanding, no other framework can be offered these resources.',
@@ -44,6 +45,7 @@ export const SAYING_NO = lesson({
     },
     {
       moment: filtered('batch'),
+      subjects: [ROW, at('agent', 'agent-1')],
       title: both('Declining is not free', '拒绝是有代价的'),
       text: both(
         'batch declines without a timeout, so Mesos applies its default: a filter that hides these resources from this framework for 5 seconds.',
@@ -56,7 +58,7 @@ export const SAYING_NO = lesson({
     },
     {
       moment: { type: 'allocation', where: { trigger: 'batch', 'refusals.0.reason': 'Filtered' } },
-      subject: { kind: 'agent', id: 'agent-1' },
+      subjects: [row(sent('DECLINE')), at('agent', 'agent-1')],
       title: both('The next allocation skips it', '下一次分配跳过了它'),
       text: both(
         'The allocator runs once a second. The agent is idle and nobody else wants it, yet batch gets no offer: its filter is still in force.',
@@ -69,7 +71,7 @@ export const SAYING_NO = lesson({
     },
     {
       moment: sent('resourceOffers'),
-      subject: { kind: 'row' },
+      subjects: [row(sent('DECLINE')), ROW],
       title: both('The wait is longer than 5 seconds', '等待不止 5 秒'),
       text: both(
         'The next offer arrives {elapsed:3} after the decline. The filter expired between two allocations, and nothing is offered until the next one.',
@@ -82,7 +84,7 @@ export const SAYING_NO = lesson({
     },
     {
       moment: filtered('batch'),
-      subject: { kind: 'row' },
+      subjects: [row(sent('DECLINE')), at('agent', 'agent-1')],
       title: both('What if work arrives now?', '如果现在来了任务呢？'),
       text: both(
         'batch still has nothing to run and declines for another 5 seconds. A scheduler that gets work in the meantime doesn’t have to wait: it can revive, which clears its filters.',
@@ -101,6 +103,7 @@ export const SAYING_NO = lesson({
     },
     {
       moment: filtered('batch'),
+      subjects: [row(sent('REVIVE')), row(sent('ResourceOffersMessage')), row(sent('DECLINE'))],
       title: both('Reviving works immediately', '重新接收邀约立即生效'),
       text: both(
         'REVIVE triggers an allocation of its own: this offer came and was declined within {elapsed}. A framework with nothing to run should stop the offers altogether.',
@@ -131,7 +134,7 @@ export const SAYING_NO = lesson({
     },
     {
       moment: filtered('marathon'),
-      subject: { kind: 'agent', id: 'agent-1' },
+      subjects: [row(sent('DECLINE')), at('agent', 'agent-1')],
       title: both('Marathon declines for two minutes', 'Marathon 一次拒绝两分钟'),
       text: both(
         'Marathon has joined. It declines what it cannot use for 120 seconds instead of 5, and then suppresses its offers too. So how does an app ever get one?',
@@ -157,6 +160,7 @@ export const SAYING_NO = lesson({
     },
     {
       moment: sent('resume'),
+      subjects: [row(sent('REVIVE')), ROW],
       title: both('The filter is gone', '过滤器已被清除'),
       text: both(
         'After {elapsed}, long before the two minutes are up, Marathon accepts an offer for {app}. It has revived its offers, which cleared the filter. The wait was its own: it revives at most every few seconds.',
@@ -164,8 +168,8 @@ export const SAYING_NO = lesson({
       ),
       question: {
         text: both(
-          'batch has suppressed its offers, and now it gets a task. What should it do?',
-          'batch 暂停了接收邀约，这时来了一个任务。它应该怎么做？',
+          'batch has suppressed its offers, and now it gets a task. Which of these gets the task running?',
+          'batch 暂停了接收邀约，这时来了一个任务。哪种做法能让任务运行起来？',
         ),
         answers: [
           {

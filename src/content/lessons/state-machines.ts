@@ -1,13 +1,14 @@
 import { submitApp } from '../appActions.ts'
-import type { RecordPattern, Subject } from '#model/lesson/document.ts'
-import { acted, both, lesson, sent } from './events.ts'
+import type { RecordPattern } from '#model/lesson/document.ts'
+import { acted, at, both, lesson, prediction, sent, ROW } from './events.ts'
 
-const IN_MARATHON = { kind: 'chart', id: 'marathon/instance:*' } as const satisfies Subject
-const IN_MASTER = { kind: 'chart', id: 'master/task:*' } as const satisfies Subject
-const ON_AGENT = { kind: 'chart', id: 'agent-1/executor:*' } as const satisfies Subject
+const IN_MARATHON = 'marathon/instance:*'
+const IN_MASTER = 'master/task:*'
+const ON_AGENT = 'agent-1/executor:*'
+const THREE_VIEWS = [IN_MARATHON, IN_MASTER, ON_AGENT].map((id) => at('state', id))
 
-function entered({ id }: { readonly id: string }, state: string): RecordPattern {
-  return { type: 'state', where: { of: id, to: state } }
+function entered(machine: string, state: string): RecordPattern {
+  return { type: 'state', where: { of: machine, to: state } }
 }
 
 /** One launch and one outage, in three machines. Source: docs/reference/mesos.md#lost-agent. */
@@ -40,7 +41,7 @@ export const STATE_MACHINES = lesson({
   parts: [
     {
       moment: { atMs: 10_500 },
-      subject: IN_MARATHON,
+      subjects: [at('chart', IN_MARATHON), at('state', IN_MARATHON)],
       title: both('A state machine', '状态机'),
       text: both(
         'You have submitted {app}. Marathon tracks its instance in a state machine: the instance is always in one state, the filled box, and only an event moves it along an arrow. “Scheduled” means that it waits for an offer.',
@@ -53,7 +54,7 @@ export const STATE_MACHINES = lesson({
     },
     {
       moment: entered(IN_MARATHON, 'Provisioned'),
-      subject: IN_MARATHON,
+      subjects: [at('chart', IN_MARATHON), at('state', IN_MARATHON)],
       title: both('Marathon moves first', 'Marathon 先行一步'),
       text: both(
         'An offer matches, and the bold arrow shows that step. “Provisioned” only records Marathon’s decision to launch a task. The master has not heard of it yet, and no process exists.',
@@ -66,7 +67,7 @@ export const STATE_MACHINES = lesson({
     },
     {
       moment: sent('RunTaskMessage'),
-      subject: IN_MASTER,
+      subjects: [at('chart', IN_MASTER), at('state', IN_MARATHON), at('state', IN_MASTER)],
       title: both('The master has its own machine', '管理节点有自己的状态机'),
       text: both(
         'This is another chart: the same task, as the master sees it. It calls the task “staging” as soon as it passes the launch on. From now on it only repeats what the agent reports.',
@@ -76,7 +77,7 @@ export const STATE_MACHINES = lesson({
     },
     {
       moment: entered(ON_AGENT, 'running'),
-      subject: ON_AGENT,
+      subjects: [at('chart', ON_AGENT), ...THREE_VIEWS],
       title: both('The agent does the work', '干活的是代理节点'),
       text: both(
         'The agent has a machine for the executor, the program that runs the task. Follow the blue path: it started a container, and waited until the executor had registered. Nobody else sees these states.',
@@ -89,20 +90,20 @@ export const STATE_MACHINES = lesson({
     },
     {
       moment: entered(IN_MARATHON, 'Running'),
-      subject: IN_MARATHON,
+      subjects: [ROW, ...THREE_VIEWS],
       title: both('All three agree', '三方一致'),
       text: both(
-        'Status updates went from the executor through agent and master to Marathon, and each moved its machine. They agree only because these messages arrived.',
-        '状态更新从执行器经代理节点和管理节点到达 Marathon，每条都推动了它的状态机。三方一致，只是因为这些消息送到了。',
+        'Each lifeline is headed by that program’s own view: Marathon’s instance, the master’s task and the agent’s executor are all running. They agree only because the status updates arrived.',
+        '每条生命线的顶端是该程序自己的看法：Marathon 的实例、管理节点的任务、代理节点的执行器都在运行。三方一致，只是因为状态更新送到了。',
       ),
       notes: both(
-        'Read the times in the boxes: most of the launch was the wait for an offer.',
-        '读一读方框中的时间：启动的大部分时间花在等待邀约上。',
+        'Click a state to open its chart: most of the launch was the wait for an offer.',
+        '点击一个状态可以打开它的状态图：启动的大部分时间花在等待邀约上。',
       ),
     },
     {
       moment: { afterMs: 2000 },
-      subject: { kind: 'track', id: '/web' },
+      subjects: [at('track', '/web'), ...THREE_VIEWS],
       title: both('What if messages stop?', '如果消息中断呢？'),
       text: both(
         '{app} is running. No machine can look into another one: each changes only when a message arrives or a timer expires.',
@@ -118,17 +119,17 @@ export const STATE_MACHINES = lesson({
     },
     {
       moment: { type: 'lost', where: { name: 'PingSlaveMessage' }, nth: 3 },
-      subject: IN_MASTER,
+      subjects: [ROW, ...THREE_VIEWS],
       title: both('A state is a belief', '状态只是一种认定'),
       text: both(
-        'The link has been cut for {elapsed}, and the master still says “running”. That was true when it last heard of the task. It would say the same if the agent had lost power.',
-        '链路已断开 {elapsed}，管理节点仍显示“运行中”。它上次听到消息时确实如此。就算代理节点已经断电，它也会这样显示。',
+        'The link has been cut for {elapsed}, and master and Marathon still say “running”. That was true when they last heard of the task. They would say the same if the agent had lost power.',
+        '链路已断开 {elapsed}，管理节点和 Marathon 仍显示“运行中”。它们上次听到消息时确实如此。就算代理节点已经断电，它们也会这样显示。',
       ),
-      notes: both('Look at “since”: the state is as old as the last update.', '看“自……”的时间：状态停留在上一次更新。'),
+      notes: both('Each state is as old as the last update that arrived.', '每个状态都停留在最后一次送达的更新上。'),
     },
     {
       moment: entered(IN_MARATHON, 'Unreachable'),
-      subject: IN_MARATHON,
+      subjects: [at('chart', IN_MARATHON), ...THREE_VIEWS],
       title: both('Marathon is told: unreachable', 'Marathon 得知：不可达'),
       text: both(
         'After five unanswered pings, the master gives up on the agent and sends TASK_UNREACHABLE. Marathon’s instance moves into the group “out of reach”. This app is set to wait five minutes before it is replaced.',
@@ -141,11 +142,11 @@ export const STATE_MACHINES = lesson({
     },
     {
       moment: { afterMs: 1000 },
-      subject: ON_AGENT,
+      subjects: [at('agent', 'agent-1'), ...THREE_VIEWS],
       title: both('The agent disagrees', '代理节点另有看法'),
       text: both(
-        'On the agent, the executor has been “running” since the launch, and so has the process. The views differ, and only this one is the fact.',
-        '在代理节点上，执行器从启动起一直“运行中”，进程也是。各方看法不一，只有这一个是事实。',
+        'Marathon and the master say “unreachable”. On the agent, the executor has been “running” since the launch, and so has the process. Only this view is the fact.',
+        'Marathon 和管理节点都说“不可达”。而在代理节点上，执行器从启动起一直“运行中”，进程也是。只有这一个看法是事实。',
       ),
       task: {
         text: both('Repair the link.', '恢复链路。'),
@@ -154,43 +155,39 @@ export const STATE_MACHINES = lesson({
         solution: { do: 'healLink', between: ['master', 'agent-1'] },
       },
       notes: both(
-        'Choose agent-1 itself in the list of machines: it has noticed that the master is gone.',
-        '在状态机列表中选择 agent-1 本身：它已经发现管理节点失联。',
+        'Click the head of the agent’s lane: it has noticed that the master is gone.',
+        '点击代理节点那一列的标题：它已经发现管理节点失联。',
       ),
     },
     {
       moment: entered(IN_MARATHON, 'Running'),
-      subject: IN_MARATHON,
+      subjects: [ROW, ...THREE_VIEWS],
       title: both('They agree again', '重新一致'),
       text: both(
         'The agent has registered again and reported its task. The instance is back in “running”, with the same process.',
         '代理节点重新注册并报告了任务。实例回到“运行中”，进程还是原来那个。',
       ),
-      question: {
-        text: both('Which way out of “running” do you want to see?', '你想看离开“运行中”的哪条路？'),
+      question: prediction({
+        text: both(
+          'You destroy the app. Whose machine is the first to say “killed”?',
+          '你销毁这个应用。谁的状态机最先显示“已终止”？',
+        ),
         answers: [
-          {
-            text: both('Destroy the app', '销毁应用'),
-            explanation: both(
-              'Marathon asks for the kill, but its instance only ends when TASK_KILLED comes back from the agent.',
-              'Marathon 发出终止请求，但要等 TASK_KILLED 从代理节点传回，实例才算结束。',
-            ),
-            actions: [{ do: 'destroyApp', framework: 'marathon', app: '/web' }],
-            moment: entered(IN_MARATHON, 'Killed'),
-            subject: IN_MARATHON,
-          },
-          {
-            text: both('Drain the agent', '排空代理节点'),
-            explanation: both(
-              'The agent kills the task, and Marathon learns of it last. It keeps the ended instance, and launches it again when an offer matches.',
-              '代理节点终止了任务，Marathon 最后才得知。它保留已结束的实例，等有邀约匹配时再次启动。',
-            ),
-            actions: [{ do: 'drainAgent', agent: 'agent-1' }],
-            moment: entered(IN_MARATHON, 'Killed'),
-            subject: IN_MARATHON,
-          },
+          both('Marathon’s, because it asks for the kill', 'Marathon 的，因为终止是它请求的'),
+          both('The master’s', '管理节点的'),
+          both('Both change at the same moment', '两者同时变化'),
         ],
-      },
+        correct: 1,
+        experiment: {
+          actions: [{ do: 'destroyApp', framework: 'marathon', app: '/web' }],
+          moment: entered(IN_MASTER, 'terminal.killed'),
+          subjects: [ROW, ...THREE_VIEWS],
+        },
+        explanation: both(
+          'Asking for a kill changes no state. TASK_KILLED comes from the executor and reaches the master first; Marathon hears last.',
+          '请求终止并不会改变状态。TASK_KILLED 从执行器发出，先到达管理节点，Marathon 最后才得知。',
+        ),
+      }),
       notes: both(
         'Afterwards, click the head of any lane to see its machine.',
         '之后可以点击任意一列的标题，查看它的状态机。',

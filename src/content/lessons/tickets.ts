@@ -1,5 +1,5 @@
 import { healthCheck, READINESS, submitApp } from '../appActions.ts'
-import { acted, arrived, both, filtered, lesson, sent, task } from './events.ts'
+import { acted, arrived, at, both, filtered, lesson, prediction, row, sent, task, ROW } from './events.ts'
 
 const PUBLIC = 'cpus(slave_public):4;mem(slave_public):4096;ports(slave_public):[80-80,31000-32000]'
 
@@ -56,7 +56,7 @@ export const TICKETS = lesson({
   parts: [
     {
       moment: { atMs: 1500 },
-      subject: { kind: 'agent', id: 'public-1' },
+      subjects: [at('agent', 'private'), at('agent', 'public-1')],
       title: both('Three tickets in one morning', '一上午的三张工单'),
       text: both(
         'This cluster has a private and a public agent. All resources of public agents are reserved for the role slave_public. The three tickets are real reports from Marathon users: try to find each cause before you read it.',
@@ -69,6 +69,7 @@ export const TICKETS = lesson({
     },
     {
       moment: { ...arrived('201'), fromMs: 3000 },
+      subjects: [at('app', '/api'), at('app', '/proxy')],
       title: both('Two apps are submitted', '提交两个应用'),
       text: both(
         '/api is small and internal. /proxy needs 2 CPUs and is meant to take public traffic.',
@@ -81,7 +82,7 @@ export const TICKETS = lesson({
     },
     {
       moment: filtered('marathon', 'slave_public/public-1'),
-      subject: { kind: 'row' },
+      subjects: [ROW, at('agent', 'public-1')],
       title: both('“/proxy is waiting, but 4 CPUs are free”', '“/proxy 在等待，可明明有 4 个 CPU 空闲”'),
       text: both(
         'They were offered, and Marathon declined: the app only accepts unreserved resources, and these are reserved for slave_public. The private agent is too small.',
@@ -133,7 +134,7 @@ export const TICKETS = lesson({
     },
     {
       moment: sent('LostSlaveMessage'),
-      subject: { kind: 'track', id: '/proxy' },
+      subjects: [ROW, at('track', '/proxy')],
       title: both('The master gives up on the node', '管理节点放弃这个节点'),
       text: both(
         'Five pings have gone unanswered. Only now, {elapsed} after the kill, can Marathon start a replacement. A health check detects a failure quickly, but cannot prove that a task is dead.',
@@ -159,7 +160,7 @@ export const TICKETS = lesson({
     },
     {
       moment: { atMs: 175_000 },
-      subject: { kind: 'app', id: '/api' },
+      subjects: [row({ type: 'lost', where: { from: 'marathon' } }), at('app', '/api')],
       title: both('“The deployment never finishes”', '“部署一直完成不了”'),
       text: both(
         'The new instance of /api is running, but a firewall drops Marathon’s readiness checks. Until one succeeds, the old instance has to stay.',
@@ -178,36 +179,33 @@ export const TICKETS = lesson({
     },
     {
       moment: arrived('deployment_success'),
-      subject: { kind: 'app', id: '/api' },
+      subjects: [ROW, at('app', '/api')],
       title: both('Resolved: the deployment has finished', '已解决：部署完成'),
       text: both(
         'The check passed, and the old instance was killed. Each time, something was waiting for an answer that could not come. So first ask who is waiting for whom.',
         '检查通过，旧实例已被终止。三次故障都是在等一个不会到来的答复。所以先问：谁在等谁？',
       ),
-      question: {
-        text: both('The node is back on the network. What do you do with it?', '节点重新连上了网络。你怎么处理它？'),
+      question: prediction({
+        text: both(
+          'Marathon killed the old instance of /proxy minutes ago. Now public-1 comes back. What does it report?',
+          'Marathon 几分钟前就终止了 /proxy 的旧实例。现在 public-1 回来了，它会报告什么？',
+        ),
         answers: [
-          {
-            text: both('Reconnect it to the master', '让它重新连上管理节点'),
-            explanation: both(
-              'The old instance comes back, which is one too many. Marathon kills it, and this time the kill arrives.',
-              '旧实例回来了，于是多出一个。Marathon 终止它，这次终止指令能送达了。',
-            ),
-            actions: [{ do: 'healLink', between: ['public-1', 'master'] }],
-            moment: task('TASK_KILLED', 'scheduler'),
-            subject: { kind: 'row' },
-          },
-          {
-            text: both('Mark it as gone', '把它标记为永久消失'),
-            explanation: both(
-              'Nobody waits for it any longer. If it registers again, the master rejects it.',
-              '不再有人等它。它再来注册时，管理节点会拒绝。',
-            ),
-            actions: [{ do: 'markAgentGone', agent: 'public-1' }],
-            moment: { afterMs: 1000 },
-          },
+          both('The old instance is still running', '旧实例仍在运行'),
+          both('The old instance was killed back then', '旧实例当时就被终止了'),
+          both('Nothing: the master rejects the agent', '什么都不报：管理节点拒绝这个节点'),
         ],
-      },
+        correct: 0,
+        experiment: {
+          actions: [{ do: 'healLink', between: ['public-1', 'master'] }],
+          moment: task('TASK_KILLED', 'scheduler'),
+          subjects: [row(arrived('ReregisterSlaveMessage')), ROW],
+        },
+        explanation: both(
+          'The kill never arrived. Marathon sends it again, and this time the old instance ends.',
+          '终止请求从未送达。Marathon 再发一次，这回旧实例才真正结束。',
+        ),
+      }),
       notes: both('Let the class say who was waiting for whom in each ticket.', '让大家说出每张工单里是谁在等谁。'),
     },
   ],

@@ -1,5 +1,5 @@
 import { FIRST_APP } from '../scenarios/first-app.ts'
-import { arrived, both, filtered, lesson, sent, task } from './events.ts'
+import { arrived, at, both, filtered, lesson, prediction, row, sent, task, ROW } from './events.ts'
 
 const { actions: _, untilMs: __, ...cluster } = FIRST_APP
 
@@ -27,20 +27,21 @@ export const TWELVE_STEPS = lesson({
     {
       title: both('1 · You find the scheduler', '1 · 你找到调度器'),
       text: both(
-        'Before anything can start, you need the scheduler’s address. You look it up, for example through Mesos-DNS. Meanwhile the scheduler registers with the master as a framework.',
-        '启动任何东西之前，你要先知道调度器的地址，例如通过 Mesos-DNS 查询。与此同时，调度器正以框架的身份向管理节点注册。',
+        'Before anything can start, you need the scheduler’s address. You look it up, for example through Mesos-DNS.',
+        '启动任何东西之前，你要先知道调度器的地址，例如通过 Mesos-DNS 查询。',
       ),
       notes: both(
-        'Step 1 is not a Mesos message. The registration that happens alongside it is.',
-        '第 1 步不是 Mesos 消息，与它同时进行的注册才是。',
+        'Step 1 is not a Mesos message. Mesos knows nothing about the client.',
+        '第 1 步不是 Mesos 消息，Mesos 对客户端一无所知。',
       ),
     },
     {
       moment: sent('resourceOffers'),
+      subjects: [row(sent('SUBSCRIBE')), ROW],
       title: both('2 · The master offers resources', '2 · 管理节点发出资源邀约'),
       text: both(
-        'Nobody asked for this: a scheduler never requests resources. The master’s allocator decides which framework is next and sends it an agent’s free resources as an offer. The master can still take the offer back.',
-        '没有人请求过它：调度器从不申请资源。管理节点的分配器决定轮到哪个框架，再把一个代理节点的空闲资源作为资源邀约发给它。管理节点仍可以收回邀约。',
+        'Marathon has subscribed as a framework, without saying what it needs. The master’s allocator decides which framework is next, and sends it an agent’s free resources as an offer.',
+        'Marathon 已经以框架的身份订阅，但没有说自己需要什么。管理节点的分配器决定轮到哪个框架，再把一个代理节点的空闲资源作为资源邀约发给它。',
       ),
       notes: both(
         'Misconception 1: “the scheduler asks for resources”. Let the class find where the arrow starts.',
@@ -49,10 +50,11 @@ export const TWELVE_STEPS = lesson({
     },
     {
       moment: filtered('marathon'),
+      subjects: [ROW, at('agent', 'agent-1')],
       title: both('3 · With nothing to run, the scheduler declines', '3 · 没有要运行的任务，调度器拒绝邀约'),
       text: both(
-        'Nobody has submitted an app yet. The decline includes a timeout, here 120 seconds, during which Marathon is not offered these resources again. Other frameworks can still get them.',
-        '还没有人提交应用。拒绝时带有一个时长，这里是 120 秒，在此期间这些资源不会再邀约给 Marathon，但其他框架仍可得到。',
+        'Nobody has submitted an app yet. The decline sets a filter: for 120 seconds, Marathon is not offered these resources again. Other frameworks can still get them.',
+        '还没有人提交应用。拒绝会设置一个过滤器：120 秒内，这些资源不会再邀约给 Marathon，但其他框架仍可得到。',
       ),
       task: {
         text: both('Submit an app.', '提交一个应用。'),
@@ -76,8 +78,8 @@ export const TWELVE_STEPS = lesson({
       moment: arrived('201'),
       title: both('4 · You submit an app', '4 · 你提交应用'),
       text: both(
-        'Marathon stores {app} and answers 201 right away, but nothing is running yet. It now needs an offer that fits. Its 120-second filter is in the way, so it will ask the master for offers again.',
-        'Marathon 保存 {app} 并立即返回 201，但此时还没有任何东西在运行。它需要一份合适的邀约。120 秒的过滤器挡住了邀约，所以它会请求管理节点重新发出。',
+        'Marathon stores {app} and answers right away, but nothing is running yet. It needs an offer that fits, and its own filter is in the way.',
+        'Marathon 保存 {app} 并立即应答，但此时还没有任何东西在运行。它需要一份合适的邀约，而它自己的过滤器挡住了邀约。',
       ),
       notes: both(
         '201 means stored, not running. Ask: what has to happen before anything can run?',
@@ -86,10 +88,11 @@ export const TWELVE_STEPS = lesson({
     },
     {
       moment: sent('resourceOffers'),
+      subjects: [row(sent('REVIVE')), ROW],
       title: both('5 · The master offers resources again', '5 · 管理节点再次发出资源邀约'),
       text: both(
-        '{elapsed} later, the agent is offered again. The wait is Marathon’s own: it clears its filters at most once every few seconds, and the allocator runs once a second.',
-        '{elapsed}之后，这个代理节点的资源再次出现在邀约中。等待来自 Marathon 自身：它每隔几秒才清除一次过滤器，而分配器每秒运行一次。',
+        'Marathon has sent REVIVE, which clears the filter. It still cannot say what it needs. The offer comes after {elapsed}, because Marathon revives at most every 5 seconds.',
+        'Marathon 发出了 REVIVE（重新接收邀约），过滤器随之清除，但它仍然不能说出自己需要什么。邀约在 {elapsed}后才到，因为 Marathon 最多每 5 秒请求一次。',
       ),
       notes: both(
         'The filter ended early, because Marathon revived its offers. Lesson 2 is about that.',
@@ -133,7 +136,11 @@ export const TWELVE_STEPS = lesson({
       ),
     },
     {
-      moment: arrived('StatusUpdateMessage', { from: 'execdriver:*' }),
+      moment: sent('StatusUpdateAcknowledgementMessage', { to: 'execdriver:*' }),
+      subjects: [
+        row(sent('StatusUpdateMessage', { from: 'execdriver:*', 'body.update.status.state': 'TASK_STARTING' })),
+        row(sent('StatusUpdateAcknowledgementMessage')),
+      ],
       title: both('9 · The executor reports the task’s state', '9 · 执行器上报任务状态'),
       text: both(
         'Whenever the task starts, runs or ends, the executor sends a status update to its agent. The agent stores the update so that it survives a restart, and acknowledges it.',
@@ -151,17 +158,15 @@ export const TWELVE_STEPS = lesson({
         'The agent forwards the update and keeps resending it until the scheduler acknowledges it. A lost message can delay an update, but cannot lose it.',
         '代理节点转发这条更新，并不断重发，直到调度器确认为止。消息丢失只会让更新迟到，不会让它丢失。',
       ),
-      notes: both(
-        'The detailed diagram also shows the acknowledgements. Lesson 5 drops one of these messages on purpose.',
-        '详细视图还会显示确认消息。第 5 课会故意丢弃其中一条消息。',
-      ),
+      notes: both('Lesson 5 drops one of these messages on purpose.', '第 5 课会故意丢弃其中一条消息。'),
     },
     {
-      moment: arrived('StatusUpdateMessage', { to: 'driver:marathon' }),
+      moment: sent('ACKNOWLEDGE'),
+      subjects: [row(arrived('StatusUpdateMessage', { to: 'driver:marathon' })), row(sent('ACKNOWLEDGE'))],
       title: both('11 · The master forwards it to the scheduler', '11 · 管理节点转发给调度器'),
       text: both(
-        'The master updates its own view and passes the update on to the framework that owns the task. The scheduler stores the new state and sends an acknowledgement back to the agent.',
-        '管理节点更新自己的记录，再把更新转发给任务所属的框架。调度器保存新状态，并向代理节点发回确认。',
+        'The master updates its own view and passes the update on to the framework that owns the task. The scheduler stores the new state and acknowledges it; the master passes that on to the agent.',
+        '管理节点更新自己的记录，再把更新转发给任务所属的框架。调度器保存新状态，并作出确认，管理节点再把确认转给代理节点。',
       ),
       notes: both(
         'The master only forwards; it decides nothing here. The acknowledgement takes the same path back.',
@@ -182,57 +187,42 @@ export const TWELVE_STEPS = lesson({
     },
     {
       moment: task('TASK_RUNNING', 'client'),
-      subject: { kind: 'agent', id: 'agent-1' },
+      subjects: [ROW, at('agent', 'agent-1')],
       title: both('Your app is running', '你的应用已在运行'),
       text: both(
-        '{app} is running on {agent}, and you are the last to know. From here on you can experiment: every change becomes a branch, so nothing is lost.',
-        '{app} 已在 {agent} 上运行，你是最后一个知道的。接下来可以随意尝试：每次改动都会成为一个分支，不会丢失任何内容。',
+        '{app} is running on {agent}, and you hear of it last.',
+        '{app} 已在 {agent} 上运行，你是最后一个知道的。',
       ),
-      question: {
+      question: prediction({
         text: both(
-          'A second app needs 1 CPU, and the agent has less than that left. What do you do?',
-          '第二个应用需要 1 个 CPU，而代理节点剩下的不够。你怎么做？',
+          'You submit a second app that needs the agent’s whole CPU. What happens to it?',
+          '你再提交一个应用，它需要代理节点的整个 CPU。它会怎样？',
         ),
         answers: [
-          {
-            text: both('Submit it and wait', '先提交，然后等待'),
-            explanation: both(
-              'It keeps waiting. The scheduler can only choose among offers, and no CPU is free to be offered. Mesos never moves running tasks to make room.',
-              '它会一直等待。调度器只能从邀约中选择，而现在没有空闲的 CPU 可供邀约。Mesos 不会挪动运行中的任务来腾地方。',
-            ),
-            actions: [
-              {
-                do: 'submitApp',
-                framework: 'marathon',
-                app: { id: '/another', cmd: 'sleep infinity', cpus: 1, mem: 64 },
-              },
-            ],
-            moment: { afterMs: 15_000 },
-            subject: { kind: 'app', id: '/another' },
-          },
-          {
-            text: both('Add an agent, then submit it', '先增加代理节点，再提交'),
-            correct: true,
-            explanation: both(
-              'It runs on the new agent. Nobody assigned it there: the agent registered, its resources were offered, and the scheduler accepted.',
-              '它在新的代理节点上运行。没有人为它指定位置：代理节点注册后，资源出现在邀约里，调度器接受了它。',
-            ),
-            actions: [
-              { do: 'addAgent', agent: { id: 'agent-2', resources: 'cpus:4;mem:4096;ports:[31000-32000]' } },
-              {
-                do: 'submitApp',
-                framework: 'marathon',
-                app: { id: '/another', cmd: 'sleep infinity', cpus: 1, mem: 64 },
-              },
-            ],
-            moment: task('TASK_RUNNING', 'client', { task: 'another*' }),
-            subject: { kind: 'agent', id: 'agent-2' },
-          },
+          both('Marathon rejects it', 'Marathon 拒绝它'),
+          both('It waits', '它一直等待'),
+          both('It replaces the first app', '它取代第一个应用'),
         ],
-      },
+        correct: 1,
+        experiment: {
+          actions: [
+            {
+              do: 'submitApp',
+              framework: 'marathon',
+              app: { id: '/another', cmd: 'sleep infinity', cpus: 1, mem: 64 },
+            },
+          ],
+          moment: { afterMs: 15_000 },
+          subjects: [ROW, at('app', '/another')],
+        },
+        explanation: both(
+          'Marathon stores it, but no offer has a whole CPU. Mesos never stops a running task to make room.',
+          'Marathon 保存了它，但没有哪份邀约含有一整个 CPU。Mesos 不会为了腾地方而终止运行中的任务。',
+        ),
+      }),
       notes: both(
-        'Go back to the guesses from the start. Then let the class submit a second app and ask why it is waiting.',
-        '回到开头的猜测。然后让大家再提交一个应用，讨论它为什么等待。',
+        'Go back to the guesses from the start. Then let the class vote on the question.',
+        '回到开头的猜测，然后让大家对这个问题投票。',
       ),
     },
   ],

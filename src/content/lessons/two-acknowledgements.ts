@@ -1,4 +1,4 @@
-import { acted, arrived, both, lesson, sent, task } from './events.ts'
+import { acted, arrived, at, both, lesson, row, sent, task, ROW } from './events.ts'
 
 /** Two loops of acknowledgement, lost news and a lost launch. Source: docs/reference/mesos.md#launch, #status-update-streams. */
 export const TWO_ACKNOWLEDGEMENTS = lesson({
@@ -23,16 +23,16 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       },
     ],
   },
-  view: { figure: 'sequence', hidden: ['client', 'allocator', 'observer'] },
+  view: { figure: 'sequence', hidden: ['client', 'allocator', 'observer', 'task'] },
   parts: [
     {
       moment: arrived('FrameworkRegisteredMessage'),
-      subject: { kind: 'lane', id: 'updates' },
       view: { depth: 3 },
+      subject: { kind: 'lane', id: 'updates' },
       title: both('Who acknowledges what?', '谁确认什么？'),
       text: both(
-        'Three tasks will run, one after the other. This lesson is about the wire, so the diagram shows every message. The agent’s status update manager has its own column.',
-        '三个任务将依次运行。本课讲的是网络上的消息，所以图中会显示每一条。代理节点的状态更新管理器单独占一列。',
+        'Three tasks will run, one after the other, and the diagram follows one at a time. The lane “updates” is the agent’s status update manager, which stores and retries.',
+        '三个任务将依次运行，图中每次只跟随一个。“更新”这一列是代理节点的状态更新管理器，负责保存和重发。',
       ),
       notes: both(
         'There are many columns. Ask the audience to watch only the executor, the agent and the scheduler at first.',
@@ -43,8 +43,8 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       moment: arrived('StatusUpdateMessage', { from: 'execdriver:first@agent-1' }),
       title: both('The executor reports', '执行器上报状态'),
       text: both(
-        'The first task is starting. The executor tells its agent, and keeps a copy of the update until the agent acknowledges it.',
-        '第一个任务正在启动。执行器通知代理节点，并保留这条更新的副本，直到代理节点确认。',
+        'The executor’s driver sends TASK_STARTING to the agent. It keeps a copy of the update until the agent acknowledges it.',
+        '执行器的驱动把 TASK_STARTING 发给代理节点，并保留这条更新的副本，直到代理节点确认。',
       ),
       notes: both(
         'Once the agent has the update, it is safe even if the executor dies.',
@@ -53,10 +53,14 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
     },
     {
       moment: arrived('StatusUpdateAcknowledgementMessage', { to: 'execdriver:first@agent-1' }),
+      subjects: [
+        row(sent('StatusUpdateMessage', { from: 'execdriver:*', 'body.update.status.state': 'TASK_STARTING' })),
+        ROW,
+      ],
       title: both('First acknowledgement: from the agent', '第一次确认：来自代理节点'),
       text: both(
-        'The agent has stored the update and acknowledges it to the executor. This says nothing about the scheduler, which has not seen the update yet.',
-        '代理节点保存了更新，并向执行器确认。这与调度器无关，它还没有收到这条更新。',
+        'The agent has stored TASK_STARTING and answers with a StatusUpdateAcknowledgementMessage. This says nothing about the scheduler, which has not seen the update yet.',
+        '代理节点保存了 TASK_STARTING，并回复 StatusUpdateAcknowledgementMessage。这与调度器无关，它还没有收到这条更新。',
       ),
       notes: both(
         'Misconception 6: “the scheduler acknowledges to the executor”. Ask who sent this one.',
@@ -65,10 +69,11 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
     },
     {
       moment: arrived('ACKNOWLEDGE', { from: 'driver:batch' }),
+      subjects: [row(sent('statusUpdate')), ROW],
       title: both('Second acknowledgement: from the scheduler', '第二次确认：来自调度器'),
       text: both(
-        'The scheduler has processed the update and acknowledges it to the master, which forwards that to the agent. The executor never sees it.',
-        '调度器处理完更新后向管理节点确认，管理节点再转给代理节点。执行器永远看不到它。',
+        'Once the scheduler’s statusUpdate() has returned, its driver sends ACKNOWLEDGE to the master, which will pass it on to the agent. The executor never sees it.',
+        '调度器的 statusUpdate() 返回后，它的驱动向管理节点发送 ACKNOWLEDGE，管理节点再转给代理节点。执行器永远看不到它。',
       ),
       notes: both(
         'Trace the second loop with a finger: scheduler, master, agent. It ends there.',
@@ -76,11 +81,16 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       ),
     },
     {
-      moment: sent('StatusUpdateMessage', { from: 'agent-1' }),
+      moment: arrived('StatusUpdateMessage', { from: 'agent-1' }),
+      subjects: [
+        row(arrived('StatusUpdateMessage', { to: 'agent-1' })),
+        row(sent('StatusUpdateAcknowledgementMessage', { from: 'master' })),
+        ROW,
+      ],
       title: both('One update at a time', '一次只发一条更新'),
       text: both(
-        'The agent already knew that the task is running, but held that update back. It sends a task’s next update only after the scheduler has acknowledged the previous one.',
-        '代理节点早已知道任务在运行，却压着这条更新没发。只有调度器确认了上一条，它才会发送同一任务的下一条更新。',
+        'TASK_RUNNING reached the agent long ago, and was queued. The agent sends a task’s next update only after the scheduler has acknowledged the previous one.',
+        'TASK_RUNNING 早已到达代理节点，却一直在排队。只有调度器确认了上一条，代理节点才会发送同一任务的下一条更新。',
       ),
       notes: both(
         'Waiting keeps the order: only one update per task is in flight at any time.',
@@ -89,6 +99,7 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
     },
     {
       moment: task('TASK_FINISHED', 'master'),
+      subjects: [ROW, at('agent', 'agent-1')],
       title: both('The resources are already free', '资源已经释放'),
       text: both(
         'The first task has finished. The master frees its resources as soon as this update arrives, before the scheduler has even seen it.',
@@ -101,6 +112,7 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
     },
     {
       moment: arrived('StatusUpdateAcknowledgementMessage', { from: 'master' }),
+      subjects: [row(sent('StatusUpdateMessage', { from: 'agent-1' })), row(sent('ACKNOWLEDGE')), ROW],
       title: both('Only the task’s record had to wait', '等待确认的只是任务记录'),
       text: both(
         'Acknowledging the final state removes the task from the master and closes its update stream on the agent. Now, what if an update gets lost?',
@@ -109,8 +121,8 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       task: {
         text: both('Drop the next update from the agent to the master.', '丢弃代理节点发给管理节点的下一条更新。'),
         hint: both(
-          'Open the menu of an earlier arrow with the number 10, and choose “{act}”.',
-          '打开之前某条编号为 10 的箭头的菜单，选择“{act}”。',
+          'Open the menu of the highlighted TASK_FINISHED from agent to master, and choose “{act}”.',
+          '打开代理节点发给管理节点的那条 TASK_FINISHED 的菜单，选择“{act}”。',
         ),
         event: acted('loseNext', { from: 'agent-1', name: 'StatusUpdateMessage' }),
         solution: { do: 'loseNext', from: 'agent-1', to: 'master', name: 'StatusUpdateMessage' },
@@ -131,6 +143,7 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
     },
     {
       moment: arrived('StatusUpdateMessage', { from: 'agent-1', to: 'master' }),
+      subjects: [row(sent('RunTaskMessage', { from: 'master' })), row({ type: 'lost' }), ROW],
       title: both('Late, but not lost', '迟到，但没有丢'),
       text: both(
         '{elapsed} later the agent has sent it again. It would keep retrying, at growing intervals of up to 10 minutes. Nobody retries a launch like that. Try it.',
@@ -139,8 +152,8 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       task: {
         text: both('Drop the next launch from the master to the agent.', '丢弃管理节点发给代理节点的下一条启动消息。'),
         hint: both(
-          'Open the menu of an earlier arrow with the number 7, and choose “{act}”.',
-          '打开之前某条编号为 7 的箭头的菜单，选择“{act}”。',
+          'Open the menu of the highlighted RunTaskMessage, and choose “{act}”.',
+          '打开高亮的 RunTaskMessage 的菜单，选择“{act}”。',
         ),
         event: acted('loseNext', { from: 'master', name: 'RunTaskMessage' }),
         solution: { do: 'loseNext', from: 'master', to: 'agent-1', name: 'RunTaskMessage' },
@@ -152,10 +165,11 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
     },
     {
       moment: { type: 'lost', where: { name: 'RunTaskMessage' } },
+      subjects: [row(sent('ACCEPT')), ROW],
       title: both('Nobody resends a launch', '启动消息不会重发'),
       text: both(
-        'The master is booking the third task, but the agent never gets it. The scheduler is waiting for an update that will never come. All it can do is ask.',
-        '管理节点正在登记第三个任务，代理节点却收不到它。调度器在等一条永远不会来的更新，它唯一能做的就是主动询问。',
+        'After ACCEPT the master counts the third task as staging, but its RunTaskMessage is lost. The scheduler waits for an update that will never come. All it can do is ask.',
+        '收到 ACCEPT 后，管理节点把第三个任务记为待启动，但它的 RunTaskMessage 丢了。调度器在等一条永远不会来的更新，它唯一能做的就是主动询问。',
       ),
       task: {
         text: both('Make the scheduler reconcile its tasks.', '让调度器核对任务状态。'),
@@ -170,16 +184,14 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
     },
     {
       moment: task('TASK_STAGING', 'scheduler'),
+      subjects: [row(sent('RECONCILE')), row(sent('StatusUpdateMessage'))],
       title: both('The master only knows what it sent', '管理节点只知道自己发过什么'),
       text: both(
         'The answer is TASK_STAGING: the master sent the launch and never learned that it was lost. A careful scheduler, such as Marathon, puts a timeout on every launch.',
         '答复是 TASK_STAGING：管理节点发出了启动消息，却不知道它已丢失。谨慎的调度器（如 Marathon）会为每次启动设置超时。',
       ),
       question: {
-        text: both(
-          'The third task will never start. What should its scheduler do?',
-          '第三个任务永远不会启动。它的调度器该怎么做？',
-        ),
+        text: both('Which of these gets the work done?', '哪种做法能让这项工作运行起来？'),
         answers: [
           {
             text: both('Reconcile again', '再核对一次'),

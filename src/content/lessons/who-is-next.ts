@@ -1,5 +1,5 @@
 import { TWO_FRAMEWORKS } from '../scenarios/two-frameworks.ts'
-import { acted, arrived, both, lesson, sent } from './events.ts'
+import { acted, arrived, at, both, lesson, prediction, sent, ROW } from './events.ts'
 
 const { untilMs: _, ...paper } = TWO_FRAMEWORKS
 
@@ -26,7 +26,7 @@ export const WHO_IS_NEXT = lesson({
     },
     {
       moment: sent('resourceOffers', { to: 'memory-hungry' }),
-      subject: { kind: 'share', id: 'memory-hungry' },
+      subjects: [ROW, at('share', 'memory-hungry'), at('share', 'cpu-hungry')],
       title: both('The name breaks the tie', '平局由名字决定'),
       text: both(
         'Both have a dominant share of {share:memory-hungry}, and neither has had an offer yet, so the role’s name decides: A before B. The offer is the whole agent, not one task’s worth. Fairness emerges over many offers.',
@@ -39,7 +39,7 @@ export const WHO_IS_NEXT = lesson({
     },
     {
       moment: sent('resourceOffers', { to: 'cpu-hungry' }),
-      subject: { kind: 'share', id: 'cpu-hungry' },
+      subjects: [ROW, at('share', 'memory-hungry'), at('share', 'cpu-hungry')],
       title: both('The lower share goes next', '份额低的先得到邀约'),
       text: both(
         'memory-hungry now uses {mem:memory-hungry} of 18 GB but only {cpus:memory-hungry} of 9 CPUs. Memory is its dominant resource, and its share is {share:memory-hungry}. cpu-hungry is at {share:cpu-hungry}, so it gets this offer.',
@@ -52,7 +52,7 @@ export const WHO_IS_NEXT = lesson({
     },
     {
       moment: sent('resourceOffers', { to: 'memory-hungry' }),
-      subject: { kind: 'share', id: 'memory-hungry' },
+      subjects: [ROW, at('share', 'memory-hungry'), at('share', 'cpu-hungry')],
       title: both('3 CPUs outweigh 4 GB', '3 个 CPU 比 4 GB 占比更大'),
       text: both(
         'cpu-hungry uses {cpus:cpu-hungry} of 9 CPUs, which is {share:cpu-hungry}. That is more than memory-hungry’s {share:memory-hungry}, so memory-hungry gets this offer.',
@@ -65,7 +65,7 @@ export const WHO_IS_NEXT = lesson({
     },
     {
       moment: sent('resourceOffers', { to: 'cpu-hungry' }),
-      subject: { kind: 'share', id: 'cpu-hungry' },
+      subjects: [ROW, at('share', 'memory-hungry'), at('share', 'cpu-hungry')],
       title: both('They take turns', '双方轮流'),
       text: both(
         'With {mem:memory-hungry} GB, memory-hungry is at {share:memory-hungry}, so cpu-hungry is lower again at {share:cpu-hungry}. Only the shares at the moment of the allocation count.',
@@ -78,7 +78,7 @@ export const WHO_IS_NEXT = lesson({
     },
     {
       moment: { type: 'allocation', where: { 'grants.0.framework': 'cpu-hungry', 'grants.0.resources': 'mem:4096*' } },
-      subject: { kind: 'track', id: 'shares' },
+      subjects: [at('track', 'shares'), at('agent', 'agent-1')],
       title: both('Three tasks and two', '三个任务对两个任务'),
       text: both(
         'The two shares have climbed in turns and meet at two thirds, as in the paper: memory-hungry has {tasks:memory-hungry} tasks and {mem:memory-hungry} of 18 GB, cpu-hungry {tasks:cpu-hungry} tasks and {cpus:cpu-hungry} of 9 CPUs. No CPU is left, so offers of the remaining memory are declined.',
@@ -91,7 +91,7 @@ export const WHO_IS_NEXT = lesson({
     },
     {
       moment: { type: 'allocation', where: { trigger: 'batch', 'grants.0.framework': 'memory-hungry' } },
-      subject: { kind: 'share', id: 'cpu-hungry' },
+      subject: at('share', 'cpu-hungry'),
       title: both('Roles can have weights', '角色可以有权重'),
       text: both(
         "A role's share is divided by its weight before the shares are compared. With weight 2, a role can use twice as much as another before it loses its turn.",
@@ -113,7 +113,7 @@ export const WHO_IS_NEXT = lesson({
     },
     {
       moment: { type: 'allocation', where: { trigger: 'batch' } },
-      subject: { kind: 'share', id: 'cpu-hungry' },
+      subjects: [at('share', 'cpu-hungry'), at('agent', 'agent-1')],
       title: both('A weight takes nothing away', '权重不会收回资源'),
       text: both(
         'cpu-hungry’s {share:cpu-hungry} now counts as {weighted:cpu-hungry}, but memory-hungry keeps its tasks: Mesos only shares out what is free. The weight matters once there is more room.',
@@ -132,43 +132,25 @@ export const WHO_IS_NEXT = lesson({
     },
     {
       moment: sent('ResourceOffersMessage', { to: 'driver:cpu-hungry', 'body.offers.*.resources': 'cpus:9*' }),
-      subject: { kind: 'share', id: 'cpu-hungry' },
+      subjects: [at('share', 'memory-hungry'), at('share', 'cpu-hungry')],
       title: both('Role B goes first', '角色 B 排在前面'),
       text: both(
         'The cluster has doubled, so both shares drop to {share:cpu-hungry}. Divided by its weight, cpu-hungry is at {weighted:cpu-hungry} and is offered the whole new agent.',
         '集群扩大了一倍，双方的份额都降到 {share:cpu-hungry}。除以权重后，cpu-hungry 只有 {weighted:cpu-hungry}，于是整个新代理节点都邀约给了它。',
       ),
-      question: {
+      question: prediction({
         text: both(
-          'A third agent is about to join. Do you change the weights first?',
-          '第三个代理节点即将加入。你会先改权重吗？',
+          'A task of cpu-hungry needs 3 CPUs, one of memory-hungry 1. How many of the new agent’s 9 CPUs will cpu-hungry get?',
+          'cpu-hungry 的任务需要 3 个 CPU，memory-hungry 的需要 1 个。新代理节点的 9 个 CPU 中，cpu-hungry 会得到几个？',
         ),
-        answers: [
-          {
-            text: both('No, leave them', '不，保持不变'),
-            explanation: both(
-              'Both get some of it. B goes first, until its weighted share passes A’s. Then it is A’s turn.',
-              '双方各得一部分。B 先得到邀约，直到它的加权份额超过 A，然后轮到 A。',
-            ),
-            actions: [{ do: 'addAgent', agent: { id: 'agent-3', resources: 'cpus:9;mem:18432' } }],
-            moment: { afterMs: 8000 },
-            subject: { kind: 'agent', id: 'agent-3' },
-          },
-          {
-            text: both('Yes: role B gets the weight 4', '是的：角色 B 的权重改为 4'),
-            explanation: both(
-              'B gets all of its CPUs, task by task. Its share now counts only a quarter, so it is offered resources until the weighted shares are equal.',
-              'B 一个任务接一个任务地得到了它的全部 CPU。B 的份额现在只按四分之一计算，所以在加权份额持平之前，邀约都归它。',
-            ),
-            actions: [
-              { do: 'setWeight', role: 'B', weight: 4 },
-              { do: 'addAgent', agent: { id: 'agent-3', resources: 'cpus:9;mem:18432' } },
-            ],
-            moment: { afterMs: 8000 },
-            subject: { kind: 'agent', id: 'agent-3' },
-          },
-        ],
-      },
+        answers: [both('Three', '3 个'), both('Six', '6 个'), both('All nine', '全部 9 个')],
+        correct: 1,
+        experiment: { moment: { afterMs: 8000 }, subjects: [at('agent', 'agent-2'), at('track', 'shares')] },
+        explanation: both(
+          'After two tasks its weighted share has caught up with memory-hungry’s. The offers then take turns, and too few CPUs are left for a third.',
+          '启动两个任务后，它的加权份额追平了 memory-hungry。此后邀约轮流发出，剩下的 CPU 不够它启动第三个。',
+        ),
+      }),
       notes: both(
         'One sixth against one third. Afterwards, give A the weight 4 and ask again.',
         '六分之一对三分之一。自由操作时把 A 的权重改为 4，再问一次。',

@@ -1,5 +1,5 @@
 import { submitApp } from '../appActions.ts'
-import { acted, arrived, both, filtered, lesson, sent, task } from './events.ts'
+import { acted, arrived, at, both, filtered, lesson, prediction, row, sent, task, ROW } from './events.ts'
 
 const ROOM = 'cpus:4;mem:4096;disk:10240;ports:[31000-32000]'
 
@@ -32,7 +32,7 @@ export const WHY_WAITING = lesson({
   parts: [
     {
       moment: { atMs: 2000 },
-      subject: { kind: 'agent', id: 'agent-1' },
+      subjects: [at('agent', 'agent-1'), at('agent', 'agent-2')],
       title: both('Eight CPUs are free', '八个 CPU 空闲'),
       text: both(
         'There are two agents with 4 CPUs each, and an app is about to ask for 6. Will it run?',
@@ -57,6 +57,7 @@ export const WHY_WAITING = lesson({
     },
     {
       moment: filtered('marathon', '*/agent-2'),
+      subjects: [row(sent('ResourceOffersMessage')), ROW],
       title: both('An offer covers one agent', '一份邀约只含一个代理节点'),
       text: both(
         'Each offer has 4 CPUs, and a task cannot span two agents. Marathon declines both for 120 seconds, and the app keeps waiting.',
@@ -68,7 +69,7 @@ export const WHY_WAITING = lesson({
           'Its first deployment is still in progress, so you have to force the change.',
           '第一次部署还在进行，修改必须强制执行。',
         ),
-        event: sent('200', { from: 'marathon' }),
+        event: acted('updateApp', { 'app.cpus': 2, force: true }),
         solution: { do: 'updateApp', framework: 'marathon', force: true, app: { id: '/web', cpus: 2 } },
       },
       notes: both(
@@ -78,6 +79,7 @@ export const WHY_WAITING = lesson({
     },
     {
       moment: task('TASK_RUNNING', 'client'),
+      subjects: [row(sent('REVIVE')), ROW],
       title: both('It runs without waiting for the filters', '无需等过滤器到期就运行了'),
       text: both(
         'The change made Marathon revive its offers, which cleared the 120-second filters. {app} was running on {agent} after {elapsed}.',
@@ -90,7 +92,7 @@ export const WHY_WAITING = lesson({
     },
     {
       moment: sent('resourceOffers', { to: 'hoarder' }),
-      subject: { kind: 'agent', id: 'agent-2' },
+      subjects: [row(sent('ResourceOffersMessage')), at('agent', 'agent-1'), at('agent', 'agent-2')],
       title: both('A framework sits on its offers', '有框架占着邀约不放'),
       text: both(
         'hoarder was offered everything that is free, and neither accepts nor declines. While its offers (hatched) are outstanding, no other framework can get these resources.',
@@ -99,7 +101,7 @@ export const WHY_WAITING = lesson({
       task: {
         text: both('Scale /web to three instances.', '把 /web 扩到三个实例。'),
         hint: both('Set the number of instances in the form.', '在表单中设置实例数。'),
-        event: sent('200', { from: 'marathon' }),
+        event: acted('scaleApp', { instances: 3 }),
         solution: { do: 'scaleApp', framework: 'marathon', app: '/web', instances: 3 },
       },
       notes: both(
@@ -109,7 +111,7 @@ export const WHY_WAITING = lesson({
     },
     {
       moment: { afterMs: 6000 },
-      subject: { kind: 'app', id: '/web' },
+      subjects: [at('app', '/web'), at('track', 'shares')],
       title: both('Nothing left to offer', '没有资源可以邀约'),
       text: both(
         '{elapsed} later, {running:/web} of 3 instances is running. CPUs are idle, but the allocator has nothing to hand out. The offers count toward hoarder’s share, now 100 % in the timeline, and by default they never expire.',
@@ -133,38 +135,27 @@ export const WHY_WAITING = lesson({
         'Removing hoarder returned its offers to the pool, and Marathon launched the missing instances. An offer timeout on the master would have prevented the wait.',
         '移除 hoarder 后，它的邀约退回资源池，Marathon 随即启动了缺少的实例。若管理节点设置了邀约超时，就不会有这段等待。',
       ),
-      question: {
+      question: prediction({
         text: both(
-          'Three instances of 2 CPUs each are running, and you need five. What do you do?',
-          '已有三个实例在运行，每个 2 个 CPU，现在需要五个。你怎么做？',
+          'Three instances of 2 CPUs each are running, and you scale to five. How many will run?',
+          '三个实例在运行，每个 2 个 CPU。你把它扩到五个，最终会运行几个？',
         ),
         answers: [
-          {
-            text: both('Scale to five', '扩到五个实例'),
-            explanation: both(
-              'One more fits, but the fifth keeps waiting: both agents are now full.',
-              '还能放下一个，第五个只能等待：两个代理节点都满了。',
-            ),
-            actions: [{ do: 'scaleApp', framework: 'marathon', app: '/web', instances: 5, force: true }],
-            moment: { afterMs: 15_000 },
-            subject: { kind: 'app', id: '/web' },
-          },
-          {
-            text: both('Add an agent, then scale', '先增加代理节点，再扩容'),
-            correct: true,
-            explanation: both(
-              'All five run. The new agent took what did not fit elsewhere.',
-              '五个实例都在运行，别处放不下的都放到了新的代理节点上。',
-            ),
-            actions: [
-              { do: 'addAgent', agent: { id: 'agent-3', resources: 'cpus:4;mem:4096;ports:[31000-32000]' } },
-              { do: 'scaleApp', framework: 'marathon', app: '/web', instances: 5, force: true },
-            ],
-            moment: { afterMs: 15_000 },
-            subject: { kind: 'app', id: '/web' },
-          },
+          both('Three: all five must fit, or none is added', '三个：五个都放得下才会扩容'),
+          both('Four', '四个'),
+          both('Five: they share the CPUs', '五个：它们共用 CPU'),
         ],
-      },
+        correct: 1,
+        experiment: {
+          actions: [{ do: 'scaleApp', framework: 'marathon', app: '/web', instances: 5, force: true }],
+          moment: { afterMs: 15_000 },
+          subjects: [at('app', '/web'), at('agent', 'agent-1'), at('agent', 'agent-2')],
+        },
+        explanation: both(
+          'Marathon launches what fits. Both agents are now full, so the fifth instance keeps waiting.',
+          'Marathon 能放下多少就启动多少。两个代理节点都满了，第五个实例只能继续等待。',
+        ),
+      }),
       notes: both(
         'In short: no offers, declined offers, or a launch in progress. Every wait is one of the three.',
         '一句话总结：没有邀约、邀约被拒绝，或尚未启动。每一次等待都是三者之一。',

@@ -1,102 +1,124 @@
-/** Finds what shows a part's subject: an arrow, a row, a track of the timeline or a state machine. */
-import type { Subject } from '#model/lesson/document.ts'
+/** Finds what shows the subjects of a part: rows, lanes and states of the diagram, tracks of the timeline, a chart. */
+import type { RecordPattern, Subject } from '#model/lesson/document.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import type { DiagramModel } from '../diagram/model.ts'
-import { SENT } from '../diagram/marks.ts'
+import type { DiagramBody, DiagramModel } from '../diagram/types.ts'
 import { historyOf } from '../history/history.ts'
 import { tasksUntil, workloadsUntil } from '../history/steps.ts'
-import type { Overview, Row } from '../overview/chapter.ts'
-import { stateIndex } from '../trace/stateIndex.ts'
 import type { TimelineTarget } from '../timeline/types.ts'
-import { matchesValue } from './recordPattern.ts'
+import { stateIndex } from '../trace/stateIndex.ts'
+import { matchesRecord, matchesValue } from './recordPattern.ts'
 
-/** A message that ended more marks ago than this may have scrolled out of view. */
-const NEAR_MARKS = 10
-
-/** Whether the diagram draws a message close to a record. */
-function isDrawnNear({ marks, axis }: DiagramModel, sent: number, ordinal: number): boolean {
-  const start = marks.markOf(sent)
-  if (start < 0 || marks.kind.at(start) !== SENT || axis.foldAt(start)) return false
-  const end = marks.mate.at(start)
-  return end < 0 || marks.ord.lastAtMost(ordinal) - end <= NEAR_MARKS
-}
-
-export type ShownSubject = { readonly sent: number } | { readonly lane: string }
-
-/** The message that a record belongs to or that led to it, if it is in view; else the lane of the record's component. */
-export function shownSubject(model: DiagramModel, ordinal: number): ShownSubject {
-  const { trace, lanes } = model
-  for (let i = ordinal; i >= 0; i = trace.cause[i] as number) {
-    const type = trace.typeOf(i)
-    const sent = type === 'delivered' || type === 'lost' ? (trace.link[i] as number) : i
-    if (trace.typeOf(sent) === 'sent' && isDrawnNear(model, sent, ordinal)) return { sent }
-    if (type === 'timer' && i !== ordinal) break
-  }
-  const type = ordinal < 0 ? null : trace.typeOf(ordinal)
-  const component = type === 'delivered' ? trace.to[ordinal] : trace.from[ordinal]
-  const hasComponent = type !== null && ['sent', 'delivered', 'lost', 'state', 'timer', 'exited'].includes(type)
-  const lane = hasComponent ? lanes.laneOfNumber(trace, component as number) : lanes.laneOf('allocator')
-  return { lane: lane.hidden ? 'master' : lane.id }
-}
-
-/** Number of the newest chapters in which a record's row is searched. */
-const MAX_CHAPTERS = 50
-/** A record stands for the messages that caused it within this virtual time. */
+/** A record without a row stands for the messages that caused it within this virtual time. */
 const CAUSE_MS = 20
+const MESSAGE_TYPES: readonly string[] = ['sent', 'delivered', 'lost']
 
-export interface ShownRow {
-  readonly chapter: string
-  readonly row: Row
-}
-
-function rowsOf(overview: Overview, chapter: string, cursor: number): readonly ShownRow[] {
-  // At a stop, the Overview leaves out the messages that are still under way.
-  const isAtStop = overview.previousStop(cursor + 1)?.ordinal === cursor
-  const { rows } = overview.bodyAt(chapter, cursor)
-  return rows.filter(({ stop }) => !isAtStop || stop <= cursor).map((row) => ({ chapter, row }))
-}
-
-function rowOf(rows: readonly ShownRow[], trace: TraceStore, ordinal: number): ShownRow | undefined {
-  const fromMs = (trace.at[ordinal] ?? 0) - CAUSE_MS
-  for (let i = ordinal; i >= 0 && (trace.at[i] as number) >= fromMs; i = trace.cause[i] as number) {
-    const sent = ['delivered', 'lost'].includes(trace.typeOf(i)) ? (trace.link[i] as number) : i
-    const found = rows.findLast(({ row }) => row.stop === i || row.records.includes(i) || row.records.includes(sent))
-    if (found) return found
+/** The newest record up to the cursor that fits a pattern, or -1. `nth` counts backwards. */
+function newestMatch(trace: TraceStore, cursor: number, pattern: RecordPattern): number {
+  let left = pattern.nth ?? 1
+  for (let i = cursor; i >= 0; i -= 1) {
+    if (matchesRecord(trace, i, pattern)) left -= 1
+    if (left === 0) return i
   }
-  return undefined
+  return -1
 }
 
-/**
- * The row for a subject at a cursor. A `row` subject is searched in all chapters; otherwise it is the row of the
- * cursor's record in the open chapter, or else its newest row.
- */
-export function shownRow(
-  overview: Overview,
-  trace: TraceStore,
-  cursor: number,
-  subject?: Subject,
-): ShownRow | undefined {
-  const open = overview.openAt(cursor)
-  const rows = open === null ? [] : rowsOf(overview, open, cursor)
-  if (subject?.kind !== 'row') return rowOf(rows, trace, cursor) ?? rows.at(-1)
-  const others = overview.chaptersAt(cursor).slice(-MAX_CHAPTERS)
-  const all = [...others.flatMap(({ id }) => (id === open ? [] : rowsOf(overview, id, cursor))), ...rows]
-  return rowOf(all, trace, Math.min(cursor, subject.ordinal ?? cursor)) ?? rows.at(-1)
+/** A run at a cursor, as the diagram shows it. */
+export interface Shown {
+  readonly trace: TraceStore
+  readonly scenario: Scenario
+  readonly model: DiagramModel
+  readonly isOverview: boolean
+  readonly cursor: number
 }
 
-/** What a `track` or `bar` subject frames in the timeline at a cursor; of several matching tasks, the newest. */
-export function timelineTarget(
+/** A record for which the diagram highlights this row. A note may cite the record of another row too. */
+export function recordOfRow(body: DiagramBody, index: number): number | undefined {
+  const records = body.slice(index, index + 1)[0]?.records ?? []
+  return records.findLast((record) => body.indexOf(record) === index) ?? records.at(-1)
+}
+
+/** The row that ends at a record, shows it, or shows a message that has just caused it; else the newest row. */
+function nearestRow({ trace, model, cursor }: Shown, record: number): number | undefined {
+  const chapters = new Set([model.openAt(record), model.chapterOf(record, cursor)])
+  const bodies = [...chapters].flatMap((id) => (id === null ? [] : model.bodyAt(id, cursor)))
+  const [open] = bodies
+  if (!open) return undefined
+  const newest = Math.max(0, open.newest)
+  if (open.slice(newest, newest + 1)[0]?.stop === record) return recordOfRow(open, newest)
+  const fromMs = (trace.at[record] ?? 0) - CAUSE_MS
+  for (let i = record; i >= 0 && (trace.at[i] as number) >= fromMs; i = trace.cause[i] as number) {
+    const body = bodies.find((one) => one.indexOf(i) >= 0)
+    if (body) return recordOfRow(body, body.indexOf(i))
+  }
+  return recordOfRow(open, newest)
+}
+
+/** The record that a `row` subject stands for; undefined if the run lacks it. */
+function recordOfSubject(shown: Shown, { match, ordinal }: Subject & { readonly kind: 'row' }): number | undefined {
+  const { trace, cursor, isOverview } = shown
+  const record = match ? newestMatch(trace, cursor, match) : Math.min(cursor, ordinal ?? cursor)
+  if (record < 0) return undefined
+  const type = trace.typeOf(record)
+  // The Overview retells messages in rows of its own, so it gets another row only for a record that a part names.
+  const isDrawnItself = match
+    ? type === 'timer' || MESSAGE_TYPES.includes(type)
+    : !isOverview && MESSAGE_TYPES.includes(type)
+  return isDrawnItself ? record : nearestRow(shown, record)
+}
+
+/** The lanes of the open chapter that an id names: `updates` names `updates:agent-1`. The Overview has one for each role. */
+function lanesOfSubject({ model, cursor, scenario, isOverview }: Shown, wanted: string): readonly string[] {
+  const [role = '', of = role] = wanted.split(':')
+  if (isOverview) {
+    if (scenario.frameworks.some(({ id }) => id === of)) return [`framework:${of}`]
+    if (/^(exec|task|daemon)/.test(role)) return ['executors']
+    return [role === 'client' ? role : /^(master|allocator|registry|observer)$/.test(role) ? 'master' : 'agents']
+  }
+  const chapter = model.openAt(cursor)
+  const ids = chapter === null ? [] : model.bodyAt(chapter, cursor).lanes.map(({ id }) => id)
+  return ids.filter((id) => matchesValue(wanted, id) || id === role || id.startsWith(`${wanted}:`))
+}
+
+/** What the diagram highlights. It adds a row for each record that its depth would hide. */
+export interface DiagramSubjects {
+  readonly records: readonly number[]
+  readonly lanes: readonly string[]
+  /** The `state` records that hold at the cursor. They may belong to earlier chapters. */
+  readonly states: readonly number[]
+}
+
+export function diagramSubjects(shown: Shown, subjects: readonly Subject[]): DiagramSubjects {
+  const { trace, cursor } = shown
+  const found = { records: [] as number[], lanes: [] as string[], states: [] as number[] }
+  const chart = subjects.find(({ kind }) => kind === 'chart')
+  for (const subject of subjects) {
+    if (subject.kind === 'row') found.records.push(...[recordOfSubject(shown, subject) ?? []].flat())
+    else if (subject.kind === 'lane') found.lanes.push(...lanesOfSubject(shown, subject.id))
+    // Only one chart is open at a time, so a further one is shown as its state.
+    else if (subject.kind === 'state' || (subject.kind === 'chart' && subject !== chart)) {
+      const state = stateIndex(trace).at(machineOfSubject(trace, cursor, subject.id) ?? '', cursor)
+      if (state) found.states.push(state.ordinal)
+      else found.lanes.push(...lanesOfSubject(shown, subject.id))
+    }
+  }
+  return found
+}
+
+/** What the `track` and `bar` subjects frame in the timeline at a cursor; of several matching tasks, the newest. */
+export function timelineTargets(
   run: { readonly trace: TraceStore; readonly scenario: Scenario },
   cursor: number,
-  subject: Subject,
-): TimelineTarget | null {
-  if (subject.kind !== 'track' && subject.kind !== 'bar') return null
-  const workloads = workloadsUntil(historyOf(run), cursor)
-  const isWanted = ({ id }: { readonly id: string }): boolean => matchesValue(subject.id, id)
-  if (subject.kind === 'track') return { track: workloads.findLast(isWanted)?.id ?? subject.id }
-  const task = workloads.flatMap((workload) => tasksUntil(workload, cursor)).findLast(isWanted)
-  return task ? { task: task.id } : null
+  subjects: readonly Subject[],
+): readonly TimelineTarget[] {
+  return subjects.flatMap((subject): readonly TimelineTarget[] => {
+    if (subject.kind !== 'track' && subject.kind !== 'bar') return []
+    const workloads = workloadsUntil(historyOf(run), cursor)
+    const isWanted = ({ id }: { readonly id: string }): boolean => matchesValue(subject.id, id)
+    if (subject.kind === 'track') return [{ track: workloads.findLast(isWanted)?.id ?? subject.id }]
+    const task = workloads.flatMap((workload) => tasksUntil(workload, cursor)).findLast(isWanted)
+    return task ? [{ task: task.id }] : []
+  })
 }
 
 /** The newest state machine at a cursor whose id matches that of a `chart` subject. */

@@ -26,11 +26,12 @@ export interface Unfolding {
 
 export const FOLDED: Unfolding = { chosen: {}, isSelected: () => false, spareRows: 0 }
 
-/** Returns whether a workload is the target, or has its task. */
-export function isTarget(target: TimelineTarget | null, { history }: SeenRun): (workload: Workload) => boolean {
-  if (target === null) return () => false
+/** Returns whether a workload is one of the targets, or has its task. */
+export function isTarget(targets: readonly TimelineTarget[], { history }: SeenRun): (workload: Workload) => boolean {
   return (workload) =>
-    'track' in target ? target.track === workload.id : history.task(target.task)?.workload === workload
+    targets.some((target) =>
+      'track' in target ? target.track === workload.id : history.task(target.task)?.workload === workload,
+    )
 }
 
 function plainRow(kind: TrackRow['kind'], track: string, name: string, content: () => RowContent): TrackRow {

@@ -51,8 +51,8 @@ export type Subject =
 
 /** What a part or an answer points at: `subject`, then all of `subjects`. Default: the row of the moment. */
 export interface Pointing {
-  readonly subject?: Subject
-  readonly subjects?: readonly Subject[]
+  readonly subject?: Subject | undefined
+  readonly subjects?: readonly Subject[] | undefined
 }
 
 export function subjectsOf({ subject, subjects = [] }: Pointing = {}): readonly Subject[] {
@@ -68,6 +68,12 @@ export interface LessonView {
   /** Labels of the arrows; default: the user's setting. */
   readonly dialect?: 'figure' | 'driver' | 'http'
   readonly scale?: 'gaps' | 'true' | 'order'
+  /** Whose rows the diagram shows; null: at Inside and Wire, the first instance of each chapter. */
+  readonly follow?:
+    | { readonly kind: 'all' }
+    | { readonly kind: 'app'; readonly owner: { readonly framework: string; readonly app: string | null } }
+    | { readonly kind: 'instance'; readonly id: string }
+    | null
   /** Ids of hidden lanes. */
   readonly hidden?: readonly string[]
   /** By group: whether it is folded into one lane. */

@@ -10,6 +10,7 @@ import {
   optional,
   ms,
   required,
+  nullable,
   number,
   object,
   text,
@@ -45,11 +46,21 @@ const SUBJECT = variants('kind', {
 
 const POINTING = { subject: optional(SUBJECT), subjects: optional(list(SUBJECT, MAX.subjects)) }
 
+const FOLLOW = variants('kind', {
+  all: object({ kind: required(constant('all')) }),
+  app: object({
+    kind: required(constant('app')),
+    owner: required(object({ framework: required(NAME), app: required(nullable(NAME)) })),
+  }),
+  instance: object({ kind: required(constant('instance')), id: required(NAME) }),
+})
+
 const VIEW = object({
   figure: optional(choice('overview', 'sequence', 'concept')),
   depth: optional(whole(1, 3)),
   dialect: optional(choice('figure', 'driver', 'http')),
   scale: optional(choice('gaps', 'true', 'order')),
+  follow: optional(nullable(FOLLOW)),
   hidden: optional(list(NAME)),
   folded: optional(map(NAME, boolean())),
 })

@@ -84,12 +84,12 @@ export function momentAt(trace: TraceStore, ordinal: number): NonNullable<Part['
 /** The cursor and the view as the place of a part. */
 export function placeNow(session: Session): Required<Pick<Part, 'moment' | 'view'>> {
   const { trace } = currentBranch(session)
-  const { figure, depth, scale, hidden, folded } = session.view
+  const { figure, depth, dialect, follow = null, hidden, folded } = session.view
   const ordinal = Math.min(session.cursor.ordinal, trace.count - 1)
   const atMs = Math.floor(session.cursor.at)
   const isBetween = atMs > (trace.at[ordinal] ?? 0) && trace.ordinalAt(atMs) === ordinal
   return {
     moment: ordinal < 0 ? { ordinal: -1 } : isBetween ? { ordinal, atMs } : momentAt(trace, ordinal),
-    view: figure === 'sequence' ? { figure, depth, scale, hidden, folded } : { figure },
+    view: figure === 'sequence' ? { figure, depth, dialect, follow, hidden, folded } : { figure },
   }
 }

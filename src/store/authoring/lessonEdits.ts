@@ -24,7 +24,7 @@ export function withPart(lesson: Lesson, n: number, changes: Changes<Part>): Les
 }
 
 /** A single subject is written as `subject`, which older releases also read. */
-export function pointingAt(subjects: readonly Subject[]): Changes<Pointing> {
+export function pointingAt(subjects: readonly Subject[]): Pointing {
   return subjects.length > 1 ? { subject: undefined, subjects } : { subject: subjects[0], subjects: undefined }
 }
 

@@ -91,7 +91,7 @@ export function beginLesson(app: App, lesson: Lesson, options: PlayOptions = {})
     const name = documentText(lesson.title, lang)
     const issues = intents.openDocument(lesson.scenario, { name, base: null })
     if (issues.length > 0) return issues
-    intents.setView({ depth: 1, dialect: settings.dialect, folded: {}, hidden: [], open: [] })
+    intents.setView({ depth: 1, dialect: settings.dialect, folded: {}, hidden: [], open: [], follow: null })
   }
   intents.setView({ figure: view.figure, ...viewOfPart(lesson, part) })
   intents.select(null)

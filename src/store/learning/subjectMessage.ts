@@ -1,27 +1,17 @@
+import type { DiagramSubjects } from '#derive/lessons/lessonSubject.ts'
 import type { Goal } from '#model/lesson/goal.ts'
 import { createStore } from 'zustand/vanilla'
 
-interface SubjectMessage {
-  /** The arrow of the detailed diagram, by its `sent` record. */
-  readonly sent: number | null
-  /** Records whose rows are highlighted, and shown even if the depth hides them. */
-  readonly records: readonly number[]
-  /** Ids of lanes or of their components. */
-  readonly lanes: readonly string[]
-  /** The newest `state` records of the machines that the part names. They may belong to earlier chapters. */
-  readonly states: readonly number[]
-  /** The chapter that has the rows. */
-  readonly chapter: string | null
-}
-
-/** The message that the open lesson points at. Global: the page has only one lesson. */
-export const subjectMessage = createStore<SubjectMessage>(() => ({
-  sent: null,
+/** `chapter`: the one to open, which has the last of the rows. */
+export const NO_SUBJECTS: DiagramSubjects & { readonly chapter: string | null } = {
   records: [],
   lanes: [],
   states: [],
   chapter: null,
-}))
+}
+
+/** What the open lesson points at in the diagram. Global: the page has only one lesson. */
+export const subjectMessage = createStore(() => NO_SUBJECTS)
 
 /** The text of the lesson's open task. Forms cover the lesson's card, so they repeat it. */
 export const openTask = createStore<string | null>(() => null)

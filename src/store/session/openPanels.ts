@@ -44,7 +44,7 @@ export interface OpenPanels {
   readonly lesson: Lesson | null
   readonly part: number
   /** The panels that the lesson's part wants open or closed; null: it has no wish. */
-  readonly lessonPanels: { readonly order?: boolean; readonly apps?: boolean; readonly cluster?: boolean } | null
+  readonly lessonPanels: Readonly<Record<'order' | 'apps' | 'cluster' | 'timeline', boolean>> | null
   /** Whether the run is being simulated up to that part. */
   readonly isSeekingPart: boolean
   readonly answer: ChosenAnswer | null

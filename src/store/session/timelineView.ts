@@ -13,7 +13,7 @@ export interface TimelineView {
   /** Rows that the user folded or unfolded, by their keys. */
   readonly chosen: Readonly<Record<string, boolean>>
   /** What a lesson points at. */
-  readonly target: TimelineTarget | null
+  readonly targets: readonly TimelineTarget[]
   /** The patterns on the screen, joined by spaces, for the key in the play bar. */
   readonly variants: string
 }
@@ -23,11 +23,11 @@ export const timelineView = createStore<TimelineView>(() => ({
   isFolded: false,
   heightPx: null,
   chosen: {},
-  target: null,
+  targets: [],
   variants: '',
 }))
 
-/** Unfolds a track, or the track of a task, scrolls to it and frames it. Null removes the frame. */
-export function pointAtTimeline(target: TimelineTarget | null): void {
-  timelineView.setState(target ? { target, isFolded: false, zoom: null, chosen: {} } : { target })
+/** Unfolds tracks, or the tracks of tasks, scrolls to them and frames them. */
+export function pointAtTimeline(targets: readonly TimelineTarget[]): void {
+  timelineView.setState(targets.length > 0 ? { targets, isFolded: false, zoom: null, chosen: {} } : { targets })
 }

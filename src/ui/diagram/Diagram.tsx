@@ -11,6 +11,7 @@ import { type ReactNode, useState } from 'react'
 import { useWords } from '../widgets/context.ts'
 import { emphasize, type Highlights } from './emphasis.ts'
 import { Footer } from './Footer.tsx'
+import { gatheredRows } from './gatheredRows.ts'
 import { type DiagramWords, laneStatuses, mergedLanes, overviewLanes, type Run } from './lanes.ts'
 import { Sequence } from './Sequence.tsx'
 
@@ -26,6 +27,8 @@ export interface DiagramProps extends Run, Highlights {
   readonly remarkOf?: ((chapter: Chapter) => string | undefined) | undefined
   /** For a picture: only the open chapter, with the rows up to the subjects or the newest one, and no controls. */
   readonly still?: { readonly width: number; readonly maxRows: number } | undefined
+  /** Number of rows that fit into the view. Between subjects that are further apart, rows are left out. */
+  readonly rowsInView?: number | undefined
   readonly flight?: Flight | null | undefined
   /** Ordinal of the `state` record that the open chart shows. */
   readonly transition?: number | null | undefined
@@ -61,7 +64,16 @@ function contentOf(props: DiagramProps, words: DiagramWords) {
   const id = props.chapter === undefined ? byDefault() : props.chapter
   const chapters = model.chaptersAt(ordinal)
   const open = chapters.find((chapter) => chapter.id === id) ?? null
-  return { model, chapters, open, body: open && model.bodyAt(open.id, ordinal) }
+  const bodyOf = (record: number): DiagramBody | null => {
+    const chapter = model.chapterOf(record, ordinal)
+    return chapter === null ? null : model.bodyAt(chapter, ordinal)
+  }
+  // A chapter that the user opened instead of the subjects' own is shown as it is.
+  const records = subject !== undefined && model.chapterOf(subject, ordinal) === id ? (subjects?.records ?? []) : []
+  const maxRows = props.still?.maxRows ?? props.rowsInView ?? Infinity
+  const gapLabel = (count: number): string => words.t('row.leftOut', { count })
+  const body = open && gatheredRows(model.bodyAt(open.id, ordinal), { records, maxRows, bodyOf, gapLabel })
+  return { model, chapters, open, body }
 }
 
 function lanesOf({ scenario, view }: DiagramProps, body: DiagramBody | null, words: DiagramWords): readonly Lane[] {

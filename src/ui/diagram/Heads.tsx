@@ -113,7 +113,7 @@ function ProgramHead({ head, ...props }: HeadsProps & { readonly head: Head }): 
             {props.states
               ?.filter((mark) => columns.x(mark.lane) === column.x)
               .map(({ ordinal, of, state }) => (
-                <em key={ordinal} data-subject>
+                <em key={ordinal} data-transition={ordinal} data-subject>
                   {of} <b>{state}</b>
                 </em>
               ))}

@@ -7,7 +7,7 @@ import { type Owner, ownerKey } from '#derive/trace/owners.ts'
 import { subjectMessage } from '#store/learning/subjectMessage.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { machineChoice, openMachine } from '#store/session/machineChoice.ts'
-import { type ReactNode, useEffect, useState } from 'react'
+import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { usePublishedCaption } from '../caption/captionState.ts'
 import { useHits } from '../shell/useMatches.ts'
@@ -15,6 +15,8 @@ import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
 import { markerName } from '../widgets/names.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
 import { useHighlight } from '../widgets/useHighlight.ts'
+import { useSize } from '../widgets/useSize.ts'
+import { NARROW_PX } from './columns.ts'
 import { Diagram, type DiagramProps } from './Diagram.tsx'
 import styles from './diagram.module.css'
 import { defaultChapter, openChapter } from './openChapter.ts'
@@ -75,7 +77,12 @@ function useHighlights(ordinal: number, isOverview: boolean) {
   } satisfies Partial<DiagramProps>
 }
 
+/** The height of a row, of one whose label wraps on a phone, and of the heads, the chapter's line and the key, px. */
+const PX = { row: 40, narrowRow: 52, frame: 140 }
+
 export function LiveDiagram(): ReactNode {
+  const element = useRef<HTMLDivElement>(null)
+  const { width, height } = useSize(element)
   const { playback, intents, panels } = useApp()
   const [trace, scenario] = [useBranch((branch) => branch.trace), useBranch((branch) => branch.scenario)]
   const view = useSession((session) => session.view)
@@ -100,12 +107,13 @@ export function LiveDiagram(): ReactNode {
   usePublishedCaption({ open: explained, pause, flight })
   useSharedOwner(chapter?.owner ?? null)
   return (
-    <div className={styles.live} data-drawing>
+    <div ref={element} className={styles.live} data-drawing>
       <Diagram
         {...{ trace, scenario, ordinal, view, flight }}
         {...highlights}
         chapter={isOverview ? chapter?.id : chosen?.id}
         selectedRow={isOverview ? explained?.selected?.id : null}
+        rowsInView={(height - PX.frame) / (width < NARROW_PX ? PX.narrowRow : PX.row)}
         hidesCauses={useHidesCauses()}
         isBusy={useSession(({ opening, replaying }) => opening || typeof replaying === 'number')}
         onOpenChapter={({ id }) => open(id)}

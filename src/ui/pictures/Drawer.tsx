@@ -37,9 +37,8 @@ export function Drawer({ shot, onDrawn }: DrawerProps): ReactNode {
     // The browser does not repaint before the theme is restored.
     const restoreTheme = switchToLight()
     try {
-      const picture = pictureOf([root])
-      const framed = shot.framed === undefined ? null : root.querySelector(shot.framed)
-      return framed ? withFrame(picture, root, framed) : picture
+      const framed = (shot.framed ?? []).flatMap((selector) => root.querySelector(selector) ?? [])
+      return framed.reduce((picture, element) => withFrame(picture, root, element), pictureOf([root]))
     } finally {
       restoreTheme()
     }

@@ -2,12 +2,14 @@
  * One moment laid out for paper: the newest rows of one chapter, optionally a panel beside them, and the timeline under
  * them. A shot of a state chart or of the timeline has only that.
  */
+import { diagramOf } from '#derive/diagram/diagram.ts'
+import { diagramSubjects } from '#derive/lessons/lessonSubject.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { type ReactNode, useMemo } from 'react'
 import { Diagram } from '../diagram/Diagram.tsx'
 import { Cluster } from '../panels/inspect/cluster/Cluster.tsx'
 import { Order } from '../panels/inspect/drf/Order.tsx'
-import { AppContext, useApp } from '../widgets/context.ts'
+import { AppContext, useApp, useWords } from '../widgets/context.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
 import { ChartShot } from './ChartShot.tsx'
 import styles from './drawer.module.css'
@@ -21,12 +23,15 @@ const WIDTH_PX = 860
 const PANEL_PX = 300
 
 function Rows({ shot, width }: { readonly shot: Shot; readonly width: number }): ReactNode {
-  const { trace, scenario, ordinal, record } = shot
+  const { trace, scenario, ordinal, subjects = [] } = shot
+  const words = useWords()
   const view = useMemo(() => ({ ...DEFAULT_VIEW, ...shot.view }), [shot])
+  const model = diagramOf(trace, scenario, view, words)
+  const shown = { trace, scenario, model, cursor: ordinal, isOverview: view.figure === 'overview' }
   return (
     <Diagram
       {...{ trace, scenario, ordinal, view }}
-      subjects={{ records: record === undefined ? [] : [record], lanes: [] }}
+      subjects={diagramSubjects(shown, subjects)}
       hidesCauses={useHidesCauses()}
       still={{ width, maxRows: MAX_ROWS }}
     />
@@ -40,8 +45,7 @@ export function Sheet({ shot }: { readonly shot: Shot }): ReactNode {
   return (
     <AppContext value={still}>
       <div className={styles.sheet}>
-        {machine === undefined ? null : <ChartShot shot={shot} machine={machine} />}
-        {shot.timeline || machine !== undefined ? null : (
+        {!shot.subjects && (shot.timeline || machine !== undefined) ? null : (
           <div className={styles.overview}>
             <Rows shot={shot} width={panel ? WIDTH_PX - PANEL_PX : WIDTH_PX} />
             {panel ? (
@@ -51,7 +55,11 @@ export function Sheet({ shot }: { readonly shot: Shot }): ReactNode {
             ) : null}
           </div>
         )}
-        {machine === undefined ? <TimelineShot shot={shot} width={WIDTH_PX} /> : null}
+        {machine === undefined ? (
+          <TimelineShot shot={shot} width={WIDTH_PX} />
+        ) : (
+          <ChartShot shot={shot} machine={machine} />
+        )}
       </div>
     </AppContext>
   )

@@ -20,8 +20,8 @@ const MAX_PX = { under: 100, alone: 320 }
 export function TimelineShot({ shot, width }: { readonly shot: Shot; readonly width: number }): ReactNode {
   const { current, cursor } = useApp().store.getState()
   const run = useSeenRun(current, cursor)
-  const target = shot.timeline ?? null
-  const unfolding = shot.timeline ? { ...FOLDED, spareRows: 12, isSelected: isTarget(target, run) } : FOLDED
+  const targets = shot.timeline ?? []
+  const unfolding = shot.timeline ? { ...FOLDED, spareRows: 12, isSelected: isTarget(targets, run) } : FOLDED
   const rows = rowsBetween(placeRows(rowsOf(run, unfolding)), 0, MAX_PX[shot.timeline ? 'alone' : 'under'])
   // Before the first workload there is nothing to show but the ruler.
   if (rows.length < 2 && !shot.timeline) return null
@@ -33,7 +33,7 @@ export function TimelineShot({ shot, width }: { readonly shot: Shot; readonly wi
     <>
       <div className={styles.timeline}>
         <Picture
-          {...{ scenes, context, width, target }}
+          {...{ scenes, context, width, targets }}
           left={LEFT_PX}
           height={heightOf(rows)}
           scrollTop={0}

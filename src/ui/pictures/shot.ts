@@ -1,6 +1,6 @@
 import type { TimelineTarget } from '#derive/timeline/types.ts'
 import type { ViewOptions } from '#derive/view.ts'
-import type { Lesson } from '#model/lesson/document.ts'
+import type { Lesson, Subject } from '#model/lesson/document.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 
@@ -13,14 +13,14 @@ export interface Shot {
   readonly view: Partial<ViewOptions>
   /** The part that the picture is for. As on the page, it withholds the causes that this part asks for. */
   readonly of?: { readonly lesson: Lesson; readonly part: number }
-  /** The record whose row is emphasized. */
-  readonly record?: number
+  /** What is highlighted in the diagram. */
+  readonly subjects?: readonly Subject[]
   /** Drawn beside the diagram. */
   readonly panel?: 'cluster' | 'order'
-  /** Makes the timeline the whole picture, with this target unfolded and framed. */
-  readonly timeline?: TimelineTarget
-  /** Makes the state chart of this machine the whole picture. */
+  /** Unfolded and framed in the timeline. Without `subjects`, the timeline is the whole picture. */
+  readonly timeline?: readonly TimelineTarget[]
+  /** Makes the state chart of this machine the picture; with `subjects`, it stands under the diagram. */
   readonly machine?: string
-  /** Selector of an element that gets a frame. */
-  readonly framed?: string
+  /** Selectors of the elements that get a frame. */
+  readonly framed?: readonly string[]
 }

@@ -89,8 +89,7 @@ function Centre({ compared, hasStrip, hasColumns }: CentreProps): ReactNode {
   const isShownLive = useSession((session) => shownIn !== null && isLive(session))
   const tab = useBeside((state) => state.tab)
   const { t } = useWords()
-  const presenting = useOpenPanels((s) => s.presenting)
-  const coveringTab = hasColumns || presenting || compared !== null ? null : tab
+  const coveringTab = hasColumns || compared !== null ? null : tab
   return (
     <main className={styles.main} aria-label={t('diagram.title')}>
       {hasStrip ? (
@@ -101,9 +100,7 @@ function Centre({ compared, hasStrip, hasColumns }: CentreProps): ReactNode {
         </div>
       ) : null}
       <div className={styles.view} data-covered-view={coveringTab !== null || undefined}>
-        <ErrorBoundary>
-          {compared === null ? <Stage key={presenting ? 'presented' : 'seen'} /> : <Compare other={compared} />}
-        </ErrorBoundary>
+        <ErrorBoundary>{compared === null ? <Stage /> : <Compare other={compared} />}</ErrorBoundary>
         {coveringTab ? <BesidePanel tab={coveringTab} /> : null}
         <Notices />
       </div>
@@ -125,6 +122,10 @@ export function Shell(): ReactNode {
   const hasWords = useOpenPanels(({ lesson }) => lesson !== null || isSingleRun) && !presenting
   const hasColumns = screenSize === 'desktop' && !embed && !presenting
   const hasSheet = screenSize !== 'desktop' && !embed && !presenting && isSingleRun
+  // Without the columns, a lesson shows the cluster only where it points at it.
+  const usesCluster = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster)
+  const hasStrip = isSingleRun && (presenting || screenSize !== 'desktop') && (usesCluster ?? !presenting)
+  const hasChart = useBeside(({ tab }) => tab === 'machine') && presenting && screenSize === 'desktop'
   if (empty) return <Opening />
   return (
     <>
@@ -141,14 +142,10 @@ export function Shell(): ReactNode {
             <LeftColumn />
           </OrEditor>
         ) : null}
-        <Centre
-          compared={compared}
-          hasStrip={screenSize !== 'desktop' && !presenting && isSingleRun}
-          hasColumns={hasColumns}
-        />
+        <Centre compared={compared} hasStrip={hasStrip} hasColumns={hasColumns || hasChart} />
         {hasWords && !hasColumns ? <WordsBox /> : null}
         <AfterDiagram>
-          {hasColumns && isSingleRun ? <RightColumn /> : null}
+          {(hasColumns || hasChart) && isSingleRun ? <RightColumn /> : null}
           {hasSheet ? <SheetPlace isPhone={screenSize === 'phone'} /> : null}
         </AfterDiagram>
         {presenting ? <Presentation /> : <Transport screenSize={screenSize} hasSheet={hasSheet} />}

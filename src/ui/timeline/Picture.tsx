@@ -46,20 +46,20 @@ interface PictureProps {
   readonly height: number
   readonly scrollTop: number
   readonly selected: string | null
-  readonly target: TimelineTarget | null
+  readonly targets: readonly TimelineTarget[]
 }
 
 export const Picture = memo(function Picture(props: PictureProps): ReactNode {
-  const { scenes, context, left, width, height, scrollTop, selected, target } = props
+  const { scenes, context, left, width, height, scrollTop, selected, targets } = props
   const ruler = useRef<SVGGElement>(null)
   const rows = useRef<SVGGElement>(null)
   const patterns = useId()
   const color = useOwnerColor()
   useLayoutEffect(() => void (ruler.current && drawRuler(ruler.current, context, height)), [context, height])
   useLayoutEffect(() => {
-    const subject = target && subjectArea(scenes, target, left, context.axis.width)
-    if (rows.current) drawRows(rows.current, { ...context, scenes, left, patterns, color, selected, subject })
-  }, [scenes, context, left, patterns, color, selected, target])
+    const subjects = targets.flatMap((target) => subjectArea(scenes, target, left, context.axis.width) ?? [])
+    if (rows.current) drawRows(rows.current, { ...context, scenes, left, patterns, color, selected, subjects })
+  }, [scenes, context, left, patterns, color, selected, targets])
   return (
     <svg className={styles.picture} width={width} height={RULER_PX + height} aria-hidden="true" data-picture>
       <Patterns id={patterns} />

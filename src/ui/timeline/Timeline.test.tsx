@@ -48,7 +48,7 @@ describe('the timeline', () => {
 
   it('unfolds and frames what a lesson points at, and shows markers', async () => {
     const { app } = await cutOffAt(20_000)
-    act(() => pointAtTimeline({ track: '/cache' }))
+    act(() => pointAtTimeline([{ track: '/cache' }]))
     await waitFor(() => expect(tracks('instance')).toEqual(['/cache', '/cache']))
     expect(document.querySelectorAll('[data-timeline-subject]')).toHaveLength(1)
     act(() => app.intents.setMarkers([{ ...app.store.getState().cursor, name: 'all is well' }]))

@@ -68,9 +68,9 @@ function Toggles({ rows, context, left }: Pick<TracksProps, 'rows' | 'context' |
 function useReveal(
   area: RefObject<HTMLElement | null>,
   rows: readonly PlacedRow[],
-  target: TimelineTarget | null,
+  targets: readonly TimelineTarget[],
 ): void {
-  const held = target ? rows.filter((row) => holdsTarget(row, target)) : []
+  const held = rows.filter((row) => targets.some((target) => holdsTarget(row, target)))
   const reveal = useEffectEvent(() => {
     const view = area.current
     if (!view || !held[0]) return
@@ -83,7 +83,7 @@ function useReveal(
 export function Tracks({ rows, sides, context, left, width, height }: TracksProps): ReactNode {
   const { highlight } = useApp()
   const { task: selected, owner, agent } = useHighlight()
-  const target = useStore(timelineView, (view) => view.target)
+  const targets = useStore(timelineView, (view) => view.targets)
   const area = useRef<HTMLDivElement>(null)
   const [scrolled, setScrolled] = useState(0)
   const scrollTop = Math.max(0, Math.min(scrolled, heightOf(rows) - height))
@@ -92,7 +92,7 @@ export function Tracks({ rows, sides, context, left, width, height }: TracksProp
     [rows, scrollTop, height, context],
   )
   const track = owner?.app ?? agent
-  useReveal(area, rows, target ?? (selected ? { task: selected } : track ? { track } : null))
+  useReveal(area, rows, targets.length > 0 ? targets : selected ? [{ task: selected }] : track ? [{ track }] : [])
   const variants = variantsOf(scenes).join(' ')
   useEffect(() => timelineView.setState({ variants }), [variants])
   const [hovered, setHovered] = useState<Pointed | null>(null)
@@ -114,7 +114,7 @@ export function Tracks({ rows, sides, context, left, width, height }: TracksProp
   })
   return (
     <>
-      <Picture {...{ scenes, context, left, width, height, scrollTop, selected, target }} />
+      <Picture {...{ scenes, context, left, width, height, scrollTop, selected, targets }} />
       <div
         ref={area}
         className={styles.tracks}

@@ -40,9 +40,9 @@ export interface Drawing extends SceneContext {
   /** Prefix of the patterns' ids. */
   readonly patterns: string
   readonly color: OwnerColor
-  /** The selected task, and the area that a lesson points at. */
+  /** The selected task, and the areas that a lesson points at. */
   readonly selected: string | null
-  readonly subject: Area | null
+  readonly subjects: readonly Area[]
 }
 
 interface Text extends Pick<Label, 'x' | 'y' | 'text'> {
@@ -207,8 +207,10 @@ function trackOf(scene: RowScene, drawing: Drawing): Drawn {
 
 /** The origin of `group` is the left edge of the plot. */
 export function drawRows(group: Element, drawing: Drawing): void {
-  const { scenes, subject } = drawing
+  const { scenes, subjects } = drawing
   const tracks = scenes.map((scene) => trackOf(scene, drawing))
-  const frame = subject && drawn('rect', { ...subject, rx: 2, 'data-variant': 'subject', 'data-timeline-subject': '' })
-  draw(group, [layer('tracks', tracks), layer('subject', frame ? [frame] : [])])
+  const frames = subjects.map((area) =>
+    drawn('rect', { ...area, rx: 2, 'data-subject': '', 'data-variant': 'subject', 'data-timeline-subject': '' }),
+  )
+  draw(group, [layer('tracks', tracks), layer('subject', frames)])
 }

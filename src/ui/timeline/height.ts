@@ -2,7 +2,7 @@
 import { timelineView } from '#store/session/timelineView.ts'
 import { useSyncExternalStore } from 'react'
 import { useStore } from 'zustand'
-import { useSession } from '../widgets/context.ts'
+import { useOpenPanels, useSession } from '../widgets/context.ts'
 import type { ScreenSize } from '../widgets/media.ts'
 
 export const RULER_PX = 24
@@ -21,5 +21,7 @@ export function useTracksHeight(screenSize: ScreenSize): number {
   const chosenPx = useStore(timelineView, ({ isFolded, heightPx }) => (isFolded ? 0 : heightPx))
   const embed = useSession((session) => session.embed)
   const widePx = useSyncExternalStore(onResize, () => Math.max(MIN_PX.wide, Math.round(innerHeight * SHARE)))
-  return chosenPx ?? (screenSize === 'phone' || embed ? MIN_PX.narrow : widePx)
+  // On a phone, a lesson needs the room unless it points at the timeline.
+  const isUnused = useOpenPanels(({ lessonPanels }) => lessonPanels?.timeline === false) && screenSize === 'phone'
+  return isUnused ? 0 : (chosenPx ?? (screenSize === 'phone' || embed ? MIN_PX.narrow : widePx))
 }

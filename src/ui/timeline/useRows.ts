@@ -22,7 +22,7 @@ function rowsOfSides(sides: readonly Side[], unfolding: (run: SeenRun) => Unfold
 /** `sides`: the current branch, and the compared one if there is one. */
 export function useRows(sides: readonly Side[], screenSize: ScreenSize, height: number): readonly PlacedRow[] {
   const chosen = useStore(timelineView, (view) => view.chosen)
-  const target = useStore(timelineView, (view) => view.target)
+  const targets = useStore(timelineView, (view) => view.targets)
   // A phone shows one side of a comparison, whose tracks come first.
   const isReversed = useStore(comparing, ({ side }) => screenSize === 'phone' && side === 'right')
   const { owner } = useHighlight()
@@ -36,7 +36,7 @@ export function useRows(sides: readonly Side[], screenSize: ScreenSize, height: 
       const unfolding = (run: SeenRun): Unfolding => ({
         chosen,
         spareRows,
-        isSelected: (workload) => ownerKey(ownerOf(workload)) === selectedKey || isTarget(target, run)(workload),
+        isSelected: (workload) => ownerKey(ownerOf(workload)) === selectedKey || isTarget(targets, run)(workload),
       })
       return placeRows(rowsOfSides(isReversed ? sides.toReversed() : sides, unfolding))
     }
@@ -45,5 +45,5 @@ export function useRows(sides: readonly Side[], screenSize: ScreenSize, height: 
     const opened = least.filter(({ row }) => row.kind === 'instance').length
     const spareRows = Math.floor((height - heightOf(least)) / INSTANCE_PX + opened)
     return unfoldsItself && spareRows > 0 ? place(spareRows) : least
-  }, [sides, isReversed, chosen, target, owner, embed, height, unfoldsItself])
+  }, [sides, isReversed, chosen, targets, owner, embed, height, unfoldsItself])
 }

@@ -10,7 +10,7 @@ export function useIsAsking(): boolean {
   })
 }
 
-/** Chapters and timeline also withhold a challenge's cause; the panels keep its evidence. */
+/** Also while a challenge's cause has not been revealed: the learner finds it behind "Why?". */
 export function useHidesCauses(): boolean {
   const goal = useOpenPanels(({ lesson, part }) => lesson?.parts[part]?.goal)
   const isExplained = useStore(explainedGoal) === goal

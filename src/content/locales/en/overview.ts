@@ -37,6 +37,7 @@ export default {
   'lane.unfold': 'expand {name}',
   'legend.state': 'state',
   'legend.state.whose': 'as that lane sees it',
+  'row.leftOut': '{count} rows are left out',
   'row.inFlight': 'in flight',
   follow: 'Follow: {what}',
   'follow.hidden': { one: '1 row hidden', other: '{count} rows hidden' },

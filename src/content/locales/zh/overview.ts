@@ -36,6 +36,7 @@ export default {
   'lane.unfold': '展开{name}',
   'legend.state': '状态',
   'legend.state.whose': '该泳道所知的状态',
+  'row.leftOut': '省略了 {count} 行',
   'row.inFlight': '传输中',
   follow: '跟踪：{what}',
   'follow.hidden': '已隐藏 {count} 行',

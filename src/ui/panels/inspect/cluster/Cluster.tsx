@@ -8,7 +8,7 @@ import { groups, sum } from 'd3'
 import { type CSSProperties, type ReactNode, useState } from 'react'
 import { useStore } from 'zustand'
 import { useApp } from '../../../widgets/context.ts'
-import { useIsAsking } from '../../../widgets/useHidesCauses.ts'
+import { useHidesCauses } from '../../../widgets/useHidesCauses.ts'
 import { cardsScene } from './cards.ts'
 import styles from './cluster.module.css'
 import { ownerName } from './clusterText.ts'
@@ -71,7 +71,7 @@ export function Cluster(): ReactNode {
   const moment = useShownMoment()
   const [open, setOpen] = useState<string | null>(null)
   const diagnosed = clusterModel(moment, style.highlight.owner ?? ofChapter)
-  const model = useIsAsking() ? { ...diagnosed, fit: null } : diagnosed
+  const model = useHidesCauses() ? { ...diagnosed, fit: null } : diagnosed
   const { agents } = model
   const present = agents.filter(({ status }) => !ABSENT.includes(status))
   const [used, total] = [sum(present, (agent) => agent.used.cpus), sum(present, (agent) => agent.total.cpus)]

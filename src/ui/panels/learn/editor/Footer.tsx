@@ -42,7 +42,13 @@ function AddPart({ lesson: { parts }, onForm }: FooterProps): ReactNode {
   })
   return (
     <>
-      {picked ? <p>{t('addAbout', { subject: subjectName(words, picked, subjectOptions(words, moment)) })}</p> : null}
+      {picked ? (
+        <p>
+          {t('addAbout', {
+            subject: subjectName(words, picked, subjectOptions(words, moment, app.store.getState().view)),
+          })}
+        </p>
+      ) : null}
       <Button
         name="addPart"
         variant={parts.length === 0 ? 'primary' : 'outline'}

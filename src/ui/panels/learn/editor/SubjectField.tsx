@@ -5,6 +5,7 @@ import { LESSON_LIMITS } from '#model/lesson/limits.ts'
 import { pointingAt } from '#store/authoring/lessonEdits.ts'
 import { type ReactNode, useMemo } from 'react'
 import { IconButton } from '../../../widgets/Button.tsx'
+import { useSession } from '../../../widgets/context.ts'
 import { SelectField } from '../../../widgets/Field.tsx'
 import { AddButton } from './fields.tsx'
 import styles from './form.module.css'
@@ -57,7 +58,8 @@ interface SubjectFieldsProps {
 
 export function SubjectFields({ part, moment, onChange }: SubjectFieldsProps): ReactNode {
   const words = useEditorWords()
-  const options = useMemo(() => (moment ? subjectOptions(words, moment) : []), [words, moment])
+  const view = useSession((session) => session.view)
+  const options = useMemo(() => (moment ? subjectOptions(words, moment, view) : []), [words, moment, view])
   const subjects = subjectsOf(part)
   const change = (next: readonly Subject[]): void => onChange(pointingAt(next))
   const add = (): void => {

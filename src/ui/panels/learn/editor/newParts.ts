@@ -1,6 +1,5 @@
 /** Parts that the editor makes: one at the cursor, or one for each of the twelve steps. */
 import type { Words } from '#content/locales/words.ts'
-import { shownRow } from '#derive/lessons/lessonSubject.ts'
 import { overviewOf } from '#derive/overview/overview.ts'
 import type { Part, Subject } from '#model/lesson/document.ts'
 import { LESSON_LIMITS } from '#model/lesson/limits.ts'
@@ -36,7 +35,9 @@ function headlineNow(words: Words, session: Session, subject: Subject | null): s
   const branch = currentBranch(session)
   const ordinal = Math.min(session.cursor.ordinal, branch.trace.count - 1)
   const overview = overviewOf(branch.trace, branch.scenario, words)
-  const row = subject?.kind === 'row' ? shownRow(overview, branch.trace, ordinal, subject)?.row : null
+  const record = subject?.kind === 'row' ? subject.ordinal : undefined
+  const rows = record === undefined ? [] : overview.bodyAt(overview.openAt(ordinal) ?? '', ordinal).rows
+  const row = rows.findLast(({ records }) => records.includes(record ?? -1))
   if (row) return row.caption.headline
   const chapter = overview.chaptersAt(ordinal).find(({ id }) => id === overview.openAt(ordinal))
   return chapter ? openChapter(overview, chapter, { ordinal }).caption.headline : ''

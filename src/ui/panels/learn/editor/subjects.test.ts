@@ -2,7 +2,7 @@ import { STATE_MACHINES } from '#content/lessons/state-machines.ts'
 import { LESSON_EDITOR_TEXTS } from '#content/locales/features/lessonEditor.ts'
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
-import { machineOfSubject, timelineTarget } from '#derive/lessons/lessonSubject.ts'
+import { machineOfSubject, timelineTargets } from '#derive/lessons/lessonSubject.ts'
 import { parseLesson } from '#model/lesson/parse.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
@@ -27,7 +27,9 @@ it('offers tracks, bars and charts that a lesson can hold and the player finds',
   for (const { subject } of options) {
     const { ordinal } = moment
     const found =
-      subject.kind === 'chart' ? machineOfSubject(trace, ordinal, subject.id) : timelineTarget(moment, ordinal, subject)
+      subject.kind === 'chart'
+        ? machineOfSubject(trace, ordinal, subject.id)
+        : (timelineTargets(moment, ordinal, [subject])[0] ?? null)
     expect(found, subjectKey(subject)).not.toBeNull()
     expect(parseLesson(JSON.stringify({ ...STATE_MACHINES, parts: [{ subject }] })).ok, subjectKey(subject)).toBe(true)
   }

@@ -3,11 +3,12 @@ import { agentViews } from '#derive/cluster/agents.ts'
 import { tasksOn } from '#derive/cluster/tasks.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { componentsUntil, tasksUntil, workloadsUntil } from '#derive/history/steps.ts'
-import type { Row } from '#derive/overview/chapter.ts'
-import { overviewOf } from '#derive/overview/overview.ts'
+import { diagramOf } from '#derive/diagram/diagram.ts'
+import { recordOfRow } from '#derive/lessons/lessonSubject.ts'
+import { DEFAULT_VIEW } from '#derive/view.ts'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import type { Subject } from '#model/lesson/document.ts'
+import type { LessonView, Subject } from '#model/lesson/document.ts'
 import { componentName, frameworkName, shortTask, stateText } from '../../../widgets/names.ts'
 import { choicesAt, machineName } from '../../inspect/machine/choices.ts'
 import type { EditorWords } from './useEditor.ts'
@@ -30,18 +31,23 @@ export function subjectKey(subject: Subject | undefined): string {
   return subject.ordinal === undefined ? '' : `row ${subject.ordinal}`
 }
 
-/** A row is named by the record at which it stops: its other records can belong to several rows. */
-export function rowSubject({ stop, records }: Row): Subject & { readonly kind: 'row' } {
-  return { kind: 'row', ordinal: Number.isFinite(stop) ? stop : (records[0] ?? 0) }
-}
-
-function rowOptions(words: EditorWords, { trace, scenario, ordinal }: TraceMoment): readonly SubjectOption[] {
-  const overview = overviewOf(trace, scenario, words)
-  const chapter = overview.openAt(ordinal)
-  const rows = chapter === null ? [] : overview.bodyAt(chapter, ordinal).rows.slice(-MAX_OPTIONS)
-  // Of rows that stop at the same record, the player shows the last.
-  const options = rows.map((row) => ({ subject: rowSubject(row), label: row.label }))
-  return [...new Map(options.map((option) => [option.subject.ordinal, option])).values()]
+/** The newest rows of the chapter that is open at a moment. */
+function rowOptions(
+  words: EditorWords,
+  { trace, scenario, ordinal }: TraceMoment,
+  view: LessonView,
+): readonly SubjectOption[] {
+  const model = diagramOf(trace, scenario, { ...DEFAULT_VIEW, figure: 'overview', ...view }, words)
+  const chapter = model.openAt(ordinal)
+  if (chapter === null) return []
+  const body = model.bodyAt(chapter, ordinal)
+  const first = Math.max(0, body.count - MAX_OPTIONS)
+  return body.slice(first, body.count).flatMap(({ label }, k): readonly SubjectOption[] => {
+    const record = recordOfRow(body, first + k)
+    return record !== undefined && body.indexOf(record) === first + k
+      ? [{ subject: { kind: 'row', ordinal: record }, label }]
+      : []
+  })
 }
 
 function plainName(words: EditorWords, subject: Subject): string {
@@ -71,7 +77,11 @@ function chartOptions(words: EditorWords, { trace, ordinal }: TraceMoment): read
     .map(({ id, name }) => ({ subject: { kind: 'chart', id }, label: words.t('subject.chart', { name }) }))
 }
 
-export function subjectOptions(words: EditorWords, moment: TraceMoment): readonly SubjectOption[] {
+export function subjectOptions(
+  words: EditorWords,
+  moment: TraceMoment,
+  view: LessonView = {},
+): readonly SubjectOption[] {
   const { trace, scenario, ordinal } = moment
   const agents = agentViews(moment).slice(0, MAX_OPTIONS)
   const named = (kind: 'app' | 'agent' | 'share' | 'track' | 'bar', things: readonly { readonly id: string }[]) =>
@@ -89,7 +99,7 @@ export function subjectOptions(words: EditorWords, moment: TraceMoment): readonl
   const tracks = [...componentsUntil(history, ordinal), ...workloads]
   const bars = workloads.flatMap((workload) => tasksUntil(workload, ordinal))
   return [
-    ...rowOptions(words, moment),
+    ...rowOptions(words, moment, view),
     ...named('app', apps),
     ...named('agent', agents),
     ...tasks.slice(0, MAX_OPTIONS),

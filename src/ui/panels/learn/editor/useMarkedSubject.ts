@@ -1,16 +1,16 @@
-import type { Lesson } from '#model/lesson/document.ts'
+import { type Lesson, subjectsOf } from '#model/lesson/document.ts'
 import { stopOfPart } from '#store/authoring/editorRun.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { useEffect } from 'react'
 import { useApp, useSession, useWords } from '../../../widgets/context.ts'
-import { markSubject } from '../lessons/markSubject.ts'
+import { markSubjects } from '../lessons/markSubject.ts'
 
-/** Highlights the subject of the open part as the player does, while the run stands at its moment. */
+/** Highlights the subjects of the open part as the player does, while the run stands at its moment. */
 export function useMarkedSubject(lesson: Lesson, n: number | null): void {
   const app = useApp()
   const words = useWords()
   const view = useSession((session) => session.view)
-  const subject = n === null ? undefined : lesson.parts[n]?.subject
+  const { subject, subjects } = (n === null ? undefined : lesson.parts[n]) ?? {}
   const ordinal = useSession((session) => {
     const stop = n === null || session.playing ? null : stopOfPart(lesson, currentBranch(session).trace, n)
     return stop?.ordinal === session.cursor.ordinal ? stop.ordinal : null
@@ -18,6 +18,6 @@ export function useMarkedSubject(lesson: Lesson, n: number | null): void {
   useEffect(() => {
     // Where the list of apps is hidden, a row would be marked in the app's place.
     const isHidden = subject?.kind === 'app' && document.querySelector('[data-app]') === null
-    return ordinal === null || isHidden ? undefined : markSubject(app, words, subject)
-  }, [app, words, subject, ordinal, view])
+    return ordinal === null || isHidden ? undefined : markSubjects(app, words, subjectsOf({ subject, subjects }))
+  }, [app, words, subject, subjects, ordinal, view])
 }

@@ -1,17 +1,18 @@
 /** What the user selects on the page becomes the subject of the open part, or away from its moment, of the next part. */
 import { allOf } from '#base/collections.ts'
-import type { Words } from '#content/locales/words.ts'
-import { overviewOf } from '#derive/overview/overview.ts'
-import type { Subject } from '#model/lesson/document.ts'
+import type { Shown } from '#derive/lessons/lessonSubject.ts'
+import { type Subject, subjectsOf } from '#model/lesson/document.ts'
+import { LESSON_LIMITS } from '#model/lesson/limits.ts'
 import type { App } from '#store/app.ts'
-import { stopOfPart } from '#store/authoring/editorRun.ts'
+import { placeNow, stopOfPart } from '#store/authoring/editorRun.ts'
 import { changeLesson, editorOf } from '#store/authoring/editorState.ts'
-import { withPart } from '#store/authoring/lessonEdits.ts'
+import { pointingAt, withPart, withPlace } from '#store/authoring/lessonEdits.ts'
 import type { Highlight } from '#store/session/highlight.ts'
 import { currentBranch, type Selection } from '#store/session/session.ts'
 import { useEffect } from 'react'
 import { useApp, useWords } from '../../../widgets/context.ts'
-import { rowSubject } from './subjects.ts'
+import { shownIn } from '../lessons/markSubject.ts'
+import { subjectKey } from './subjects.ts'
 
 function ofHighlight({ task, agent, owner }: Highlight): Subject | null {
   if (task !== null) return { kind: 'task', id: task }
@@ -37,11 +38,13 @@ function trackAt(y: number): Subject | null {
   return track && !['instance', 'rest', 'side'].includes(kind) ? { kind: 'track', id: track } : null
 }
 
-/** The subject for a click on a share, or on a state in a chart. */
+/** The subject for a click on a share, a lane's head, or a state in a chart. */
 function ofElement(target: Element): Subject | null {
   const valueOf = (name: string): string | undefined => target.closest(`[${name}]`)?.getAttribute(name) ?? undefined
   const [share, machine, state] = ['data-share', 'data-machine', 'data-chart-state'].map(valueOf)
   if (share) return { kind: 'share', id: share }
+  const lane = valueOf('data-lane')
+  if (lane && !target.closest('button')) return { kind: 'lane', id: lane }
   // A click on a group opens it.
   return machine && state && !target.closest('button') ? { kind: 'chart', id: machine, state } : null
 }
@@ -53,14 +56,26 @@ function ofSelection(selection: Selection | null): Subject | null {
   )
 }
 
-function pick(app: App, subject: Subject | null): void {
+/**
+ * The subject replaces the last one of the open part, or with `adds` joins them. A row that is a part's only subject
+ * takes the part to its `stop`, so that the picture does not show what comes later.
+ */
+function pick(app: App, subject: Subject | null, adds: boolean, stop = Infinity): void {
   const editor = editorOf(app)
   const { draft, part, run } = editor.getState()
   if (!draft || run === 'solution' || run === 'other') return
   const session = app.store.getState()
-  const stop = part === null ? null : stopOfPart(draft.lesson, currentBranch(session).trace, part)
-  if (!subject || part === null || stop?.ordinal !== session.cursor.ordinal) return editor.setState({ picked: subject })
-  changeLesson(app, (lesson) => withPart(lesson, part, { subject }))
+  const { cursor } = session
+  const isThere =
+    part !== null && stopOfPart(draft.lesson, currentBranch(session).trace, part)?.ordinal === cursor.ordinal
+  const others = isThere ? subjectsOf(draft.lesson.parts[part]).slice(0, adds ? LESSON_LIMITS.subjects - 1 : -1) : []
+  const goesBack = others.length === 0 && stop < cursor.ordinal
+  if (goesBack) app.playback.land(stop)
+  if (!subject || !isThere) return editor.setState({ picked: subject })
+  const subjects = [...others.filter((one) => subjectKey(one) !== subjectKey(subject)), subject]
+  changeLesson(app, (lesson) =>
+    withPart(goesBack ? withPlace(lesson, part, placeNow(app.store.getState())) : lesson, part, pointingAt(subjects)),
+  )
   // The subject's own frame takes over, and the inspector does not cover the cluster.
   queueMicrotask(() => {
     app.intents.select(null)
@@ -68,18 +83,16 @@ function pick(app: App, subject: Subject | null): void {
   })
 }
 
-/** The player shows the chapter of its cursor, so a row of another chapter takes the cursor with it. */
-function pickRow(app: App, words: Words, element: Element): void {
-  const { cursor } = app.store.getState()
-  const { trace, scenario } = currentBranch(app.store.getState())
-  const overview = overviewOf(trace, scenario, words)
-  const chapter = element.closest('[data-chapter]')?.getAttribute('data-chapter') ?? ''
-  const row = overview.bodyAt(chapter, cursor.ordinal).rows.find(({ id }) => id === element.getAttribute('data-row'))
-  if (!row) return
-  const subject = rowSubject(row)
-  const { ordinal = 0 } = subject
-  if (chapter !== overview.openAt(cursor.ordinal)) app.intents.seek({ ordinal, at: trace.at[ordinal] as number })
-  pick(app, subject)
+/** The subject for a row's element, and the record at which the row is complete. */
+function ofRow(
+  { model, cursor }: Shown,
+  element: Element,
+): { readonly subject: Subject; readonly stop: number } | null {
+  const records = (element.getAttribute('data-records') ?? '').split(' ').filter(Boolean).map(Number)
+  const body = model.bodyAt(element.closest('[data-chapter]')?.getAttribute('data-chapter') ?? '', cursor)
+  const rowOf = (record: number) => body.slice(body.indexOf(record), body.indexOf(record) + 1)[0]
+  const ordinal = records.findLast((record) => rowOf(record)?.id === element.getAttribute('data-row')) ?? records.at(-1)
+  return ordinal === undefined ? null : { subject: { kind: 'row', ordinal }, stop: rowOf(ordinal)?.stop ?? Infinity }
 }
 
 export function usePicking(): void {
@@ -88,21 +101,22 @@ export function usePicking(): void {
   useEffect(() => {
     const { store, highlight } = app
     editorOf(app).setState({ picked: ofSelection(store.getState().selection) ?? ofHighlight(highlight.getState()) })
+    let [isInTimeline, pressedX, adds] = [false, 0, false]
     // The page's own selection has no shares, and does not tell apart rows that have records in common.
     const onPress = (event: Event): void => {
       if (event instanceof KeyboardEvent && event.key !== 'Enter' && event.key !== ' ') return
       if (!(event.target instanceof Element)) return
       const subject = ofElement(event.target)
       const row = event.target.closest('main [data-chapter] [data-row]')
-      if (subject) pick(app, subject)
-      else if (row) pickRow(app, words, row)
+      const picked = subject ? { subject, stop: Infinity } : row && ofRow(shownIn(store.getState(), words), row)
+      if (picked) pick(app, picked.subject, adds, picked.stop)
     }
     const listening = new AbortController()
     const { signal } = listening
     for (const type of ['click', 'keydown']) document.addEventListener(type, onPress, { signal })
-    let [isInTimeline, pressedX] = [false, 0]
     const notePlace = (event: Event): void => {
       isInTimeline = event.target instanceof Element && event.target.closest('[data-timeline]') !== null
+      adds = event instanceof PointerEvent && event.shiftKey
       if (event instanceof PointerEvent) pressedX = event.clientX
     }
     for (const type of ['pointerdown', 'keydown']) document.addEventListener(type, notePlace, { capture: true, signal })
@@ -110,15 +124,14 @@ export function usePicking(): void {
     const onTracks = ({ target, clientX, clientY }: MouseEvent): void => {
       const isPlot = isInTimeline && target instanceof Element && !target.closest('button, [role]')
       const track = isPlot && Math.abs(clientX - pressedX) <= CLICK_PX && trackAt(clientY)
-      if (track) pick(app, track)
+      if (track) pick(app, track, adds)
     }
     document.addEventListener('click', onTracks, { signal })
     const stopHighlight = highlight.subscribe((now) =>
-      pick(app, isInTimeline ? inTimeline(ofHighlight(now)) : ofHighlight(now)),
+      pick(app, isInTimeline ? inTimeline(ofHighlight(now)) : ofHighlight(now), adds),
     )
-    const stopSelection = store.subscribe(({ selection, view }, before) => {
-      const isRow = view.figure === 'overview' && selection?.kind === 'record'
-      if (selection !== before.selection && !isRow) pick(app, ofSelection(selection))
+    const stopSelection = store.subscribe(({ selection }, before) => {
+      if (selection !== before.selection && selection?.kind !== 'record') pick(app, ofSelection(selection), adds)
     })
     return allOf(stopHighlight, stopSelection, () => listening.abort())
   }, [app, words])

@@ -4,21 +4,21 @@ import { LESSONS } from '#content/lessons/index.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { LessonProgress } from '#derive/lessons/lessonProgress.ts'
 import { termsOfParts } from '#derive/lessons/lessonTerms.ts'
-import type { Lesson, Part, Subject } from '#model/lesson/document.ts'
+import { type Lesson, type Part, type Subject, subjectsOf } from '#model/lesson/document.ts'
 import { learningOf } from '#store/learning/learning.ts'
 import { noteStep } from '#store/learning/learningNotes.ts'
 import { keepPace } from '#store/learning/lessonPace.ts'
 import { currentBranch } from '#store/session/session.ts'
-import { memo, type ReactNode, useCallback, useEffect, useState } from 'react'
+import { memo, type ReactNode, useCallback, useEffect, useLayoutEffect, useMemo, useState } from 'react'
 import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
 import { lazily } from '../../../widgets/lazily.tsx'
 import { Apart } from './Apart.tsx'
 import styles from './lesson.module.css'
 import { LessonButtons } from './LessonButtons.tsx'
 import { LessonHead } from './LessonHead.tsx'
-import { markSubject } from './markSubject.ts'
+import { markSubjects } from './markSubject.ts'
 import { QuestionBox } from './QuestionBox.tsx'
-import { SubjectPanel } from './SubjectPanel.tsx'
+import { SubjectPanels } from './SubjectPanel.tsx'
 import { TaskBox } from './TaskBox.tsx'
 import { usePartTexts, useProgress } from './useLesson.ts'
 
@@ -46,24 +46,38 @@ const Terms = memo(function Terms({ lesson, part }: { readonly lesson: Lesson; r
   )
 })
 
-/** Marks the subject of the part, or of the chosen answer's outcome, while the run stands there. Returns it. */
-function useSubject(lesson: Lesson, { part, places }: LessonProgress): Subject | undefined {
+/** Opens the panels that the part uses, and folds the others. A goal needs the whole page as evidence. */
+function usePanelsOf({ goal, task }: Part, subjects: readonly Subject[]): void {
+  const { panels } = useApp()
+  useLayoutEffect(() => {
+    const has = (...kinds: Subject['kind'][]): boolean => subjects.some(({ kind }) => kinds.includes(kind))
+    const apps = has('app') || task !== undefined
+    const used = { apps, order: has('share'), cluster: has('agent', 'task'), timeline: has('track', 'bar') }
+    panels.setState({ lessonPanels: goal ? null : used })
+    return () => panels.setState({ lessonPanels: null })
+  }, [panels, goal, task, subjects])
+}
+
+/** Marks the subjects of the part, or of the chosen answer's outcome, while the run stands there. Returns them. */
+function useSubjects(lesson: Lesson, { part, places }: LessonProgress): readonly Subject[] {
   const app = useApp()
   const words = useWords()
   const answer = useOpenPanels((panels) => panels.answer)
-  const { subject: own, question } = lesson.parts[part] as Part
-  const [stop, subject] = answer?.from
-    ? [answer.stop, question?.answers?.[answer.index]?.subject]
+  const own = lesson.parts[part] as Part
+  const [stop, pointing] = answer?.from
+    ? [answer.stop, own.question?.answers?.[answer.index]]
     : [places[part]?.stop, own]
+  const subjects = useMemo(() => subjectsOf(pointing), [pointing])
   const view = useSession((session) => session.view)
   const ordinal = useSession(({ cursor, playing }) =>
     !playing && cursor.ordinal === stop?.ordinal ? cursor.ordinal : null,
   )
+  usePanelsOf(own, subjects)
   useEffect(
-    () => (ordinal === null ? undefined : markSubject(app, words, subject)),
-    [app, words, subject, ordinal, view],
+    () => (ordinal === null ? undefined : markSubjects(app, words, subjects)),
+    [app, words, subjects, ordinal, view],
   )
-  return subject
+  return subjects
 }
 
 /** A flag that is cleared when the run is edited or the part changes. */
@@ -84,7 +98,7 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
   const { part } = progress
   const { title, text, task, question, goal } = lesson.parts[part] as Part
   const say = usePartTexts(lesson, part)
-  const subject = useSubject(lesson, progress)
+  const subjects = useSubjects(lesson, progress)
   const [isMissing, onMissing] = useFlag()
   const [isHeld, onHeld] = useFlag()
   useEffect(() => keepPace(app, lesson, onHeld), [app, lesson, onHeld])
@@ -104,7 +118,7 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
   )
   return (
     <>
-      <SubjectPanel subject={subject} />
+      <SubjectPanels subjects={subjects} />
       <section className={styles.lesson} aria-label={t('lesson.title')}>
         <LessonHead lesson={lesson} part={part} />
         <div className={styles.body} aria-live="polite">

@@ -1,99 +1,104 @@
-/** Highlights the subject of a lesson's part: its element gets `data-subject`, and `subject.css` dims the rest. */
+/** Brings the subjects of a lesson's part onto the screen, and highlights them: their elements get `data-subject`. */
 import type { Words } from '#content/locales/words.ts'
-import { shownRow, shownSubject } from '#derive/lessons/lessonSubject.ts'
-import { overviewOf } from '#derive/overview/overview.ts'
+import { diagramOf } from '#derive/diagram/diagram.ts'
+import { diagramSubjects, machineOfSubject, type Shown, timelineTargets } from '#derive/lessons/lessonSubject.ts'
 import type { Subject } from '#model/lesson/document.ts'
+import { allOf } from '#base/collections.ts'
 import type { App } from '#store/app.ts'
-import { modelOf } from '#store/commands/playCommands.ts'
-import { subjectMessage } from '#store/learning/subjectMessage.ts'
-import { currentBranch } from '#store/session/session.ts'
-import { attributeSelector } from './selectors.ts'
-import { showPicture } from './showPicture.ts'
+import { NO_SUBJECTS, subjectMessage } from '#store/learning/subjectMessage.ts'
+import { beside } from '#store/session/lowerPanel.ts'
+import { machineChoice, openMachine } from '#store/session/machineChoice.ts'
+import { currentBranch, type Session } from '#store/session/session.ts'
+import { pointAtTimeline } from '#store/session/timelineView.ts'
+import { panelSelector, stateSelector } from './selectors.ts'
 import './subject.css'
 
-/** The first visible element with an attribute such as `data-agent`. */
-function elementOf(kind: string, id: string): Element | undefined {
-  return [...document.querySelectorAll(attributeSelector(kind, id))].find(
-    (element) => element.getClientRects().length > 0,
-  )
-}
-
-function namedElement(subject: Subject): Element | undefined {
-  if (subject.kind === 'row' || subject.kind === 'chart') return undefined
-  const { kind, id } = subject
-  if (kind === 'app') return elementOf('app', id) ?? elementOf('framework', id)
-  if (kind !== 'state') return elementOf(kind, id)
-  // The state follows the name in a lane's head; a narrow lane has no room for it.
-  const lane = elementOf('lane', id)
-  return lane?.querySelector(':scope > span + span') ?? lane
-}
-
-/** Finds an element, or the `sent` record of an arrow, which the detailed diagram marks itself. */
-type Finder = () => Element | number | undefined
-
-/** The row, arrow or lane of the subject's record, or of the cursor's. Opens the chapter that has a `row` subject. */
-function recordFinder({ store }: App, words: Words, subject: Subject | undefined): Finder {
-  const session = store.getState()
+/** The run as the page's diagram shows it now. */
+export function shownIn(session: Session, words: Words): Shown {
   const { trace, scenario } = currentBranch(session)
+  const { view } = session
   const cursor = Math.min(session.cursor.ordinal, trace.count - 1)
-  if (session.view.figure === 'overview') {
-    const shown = shownRow(overviewOf(trace, scenario, words), trace, cursor, subject)
-    if (shown && subject?.kind === 'row') subjectMessage.setState({ chapter: shown.chapter })
-    return () =>
-      (shown && elementOf('row', shown.row.id)) ??
-      document.querySelector('[data-chapter] > [aria-expanded=true]') ??
-      elementOf('lane', 'master')
-  }
-  const ordinal = Math.min(cursor, (subject?.kind === 'row' ? subject.ordinal : undefined) ?? cursor)
-  return () => {
-    const shown = shownSubject(modelOf(store.getState()), ordinal)
-    return 'sent' in shown ? shown.sent : elementOf('lane', shown.lane)
+  return {
+    trace,
+    scenario,
+    cursor,
+    model: diagramOf(trace, scenario, view, words),
+    isOverview: view.figure === 'overview',
   }
 }
 
-/**
- * Marks the subject at the cursor. If the page does not show it, marks the row, arrow or lane of the cursor's record.
- * Returns a function that removes the mark.
- */
-export function markSubject(app: App, words: Words, subject?: Subject): () => void {
-  const { dataset } = document.documentElement
-  let marked: Element | undefined
-  const kind = subject?.kind ?? 'row'
-  const findRecord = recordFinder(app, words, subject)
-  const picture = showPicture(app, subject)
-  const findNamed = (): Element | null | undefined =>
-    picture ? document.querySelector(picture.selector) : subject && namedElement(subject)
-  // Lanes scroll with the diagram's camera, not with the browser; the timeline scrolls itself.
-  const reveal = (): void =>
-    marked?.closest('[data-lane], [data-timeline]') ? undefined : marked?.scrollIntoView({ block: 'nearest' })
+function showInDiagram(shown: Shown, subjects: readonly Subject[]): boolean {
+  const found = diagramSubjects(shown, subjects)
+  const last = found.records.at(-1)
+  subjectMessage.setState({ ...found, chapter: last === undefined ? null : shown.model.chapterOf(last, shown.cursor) })
+  return Object.values(found).some((list) => list.length > 0)
+}
+
+/** Returns a function that puts the right column back as it was. */
+function showChart(machine: string): () => void {
+  const [panel, choice] = [beside.getState(), machineChoice.getState()]
+  openMachine(machine)
+  return () => {
+    beside.setState(panel)
+    machineChoice.setState(choice)
+  }
+}
+
+const isVisible = (element: Element): boolean => element.getClientRects().length > 0
+
+/** Keeps the first visible element of each selector marked and in view. `onCount` hears how many there are. */
+function markElements(selectors: readonly string[], onCount: (count: number) => void): () => void {
+  let marked: readonly Element[] | undefined
+  const reveal = (): void => {
+    for (const element of marked ?? []) element.scrollIntoView({ block: 'nearest' })
+  }
+  const unmark = (): void => marked?.forEach((element) => element.removeAttribute('data-subject'))
   const sizes = new ResizeObserver(reveal)
   const update = (): void => {
-    const found = findNamed() ?? findRecord()
-    const [sent, element] = typeof found === 'number' ? [found, undefined] : [null, found]
-    if (subjectMessage.getState().sent !== sent) subjectMessage.setState({ sent })
-    // A drawing that reuses the element removes the attributes that it does not know.
-    element?.toggleAttribute('data-subject', true)
-    if (element === marked) return
-    marked?.removeAttribute('data-subject')
-    marked = element
-    // The subject moves when a panel of its column grows.
-    for (const panel of element?.closest('aside')?.querySelectorAll('section') ?? []) sizes.observe(panel)
+    const found = selectors.flatMap((selector) => [...document.querySelectorAll(selector)].find(isVisible) ?? [])
+    const isSame = found.length === marked?.length && found.every((element, n) => element === marked?.[n])
+    if (!isSame) unmark()
+    // A drawing that reuses an element removes the attributes that it does not know.
+    for (const element of found) element.toggleAttribute('data-subject', true)
+    if (isSame) return
+    marked = found
+    // A subject moves when a panel of its column grows.
+    for (const element of found)
+      for (const panel of element.closest('aside')?.querySelectorAll('section') ?? []) sizes.observe(panel)
     reveal()
+    onCount(found.length)
   }
-  // Panels load on demand and draw after the cursor has arrived; the lesson's card changes the diagram's height.
+  // Panels load on demand, and draw after the cursor has arrived.
   const changes = new MutationObserver(update)
   changes.observe(document.body, { childList: true, subtree: true, attributeFilter: ['data-subject'] })
-  for (const area of document.querySelectorAll('main > *')) sizes.observe(area)
-  // A goal dims nothing: the whole page is evidence.
-  const { lesson, part } = app.panels.getState()
-  if (!lesson?.parts[part]?.goal) dataset['pointsAt'] = kind
   update()
   return () => {
     changes.disconnect()
     sizes.disconnect()
-    picture?.hide()
-    marked?.removeAttribute('data-subject')
-    delete dataset['pointsAt']
-    subjectMessage.setState({ sent: null, chapter: null })
+    unmark()
   }
+}
+
+/**
+ * Marks the subjects at the cursor. If the page shows none of them, the row of the cursor's record takes their place.
+ * Returns a function that removes the marks.
+ */
+export function markSubjects({ store }: App, words: Words, subjects: readonly Subject[]): () => void {
+  const shown = shownIn(store.getState(), words)
+  const targets = timelineTargets(shown, shown.cursor, subjects)
+  pointAtTimeline(targets)
+  const chart = subjects.find((subject) => subject.kind === 'chart')
+  const machine = chart && machineOfSubject(shown.trace, shown.cursor, chart.id)
+  const hideChart = machine ? showChart(machine) : () => undefined
+  const inChart = machine ? [`[data-machine="${CSS.escape(machine)}"] ${stateSelector(chart.state)}`] : []
+  const isAnyShown = showInDiagram(shown, subjects) || targets.length > 0 || inChart.length > 0
+  const unmark = markElements([...subjects.flatMap((subject) => panelSelector(subject) ?? []), ...inChart], (count) => {
+    if (!isAnyShown) showInDiagram(shown, count > 0 ? [] : [{ kind: 'row' }])
+  })
+  return allOf(
+    unmark,
+    hideChart,
+    () => pointAtTimeline([]),
+    () => subjectMessage.setState(NO_SUBJECTS),
+  )
 }

@@ -1,11 +1,19 @@
 /** CSS selectors of subjects, for the page and for the handout's pictures. */
+import type { Subject } from '#model/lesson/document.ts'
 
 /** Selects by an attribute such as `data-agent`; a value that ends in `*` is a prefix. */
-export function attributeSelector(kind: string, id: string): string {
+function attributeSelector(kind: string, id: string): string {
   return `[data-${kind}${id.endsWith('*') ? '^' : ''}="${CSS.escape(id.replace(/\*$/, ''))}"]`
 }
 
 /** Selects a state of a chart; by default the current one. */
 export function stateSelector(state: string | undefined): string {
   return `[data-chart] ${state === undefined ? '[aria-current]' : `[data-chart-state~="${CSS.escape(state)}"]`}`
+}
+
+/** Selects a subject in the list of apps, the cluster or the order of offers; null for other subjects. */
+export function panelSelector(subject: Subject): string | null {
+  const { kind } = subject
+  if (kind === 'app') return `${attributeSelector('app', subject.id)}, ${attributeSelector('framework', subject.id)}`
+  return kind === 'agent' || kind === 'task' || kind === 'share' ? attributeSelector(kind, subject.id) : null
 }

@@ -1,16 +1,16 @@
 /** Simulates a lesson and says what to draw for each of its parts. */
 import { lessonPlaces } from '#derive/lessons/lessonProgress.ts'
-import { machineOfSubject, timelineTarget } from '#derive/lessons/lessonSubject.ts'
+import { machineOfSubject, timelineTargets } from '#derive/lessons/lessonSubject.ts'
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import type { Figure } from '#derive/view.ts'
-import type { Lesson, Subject } from '#model/lesson/document.ts'
+import { type Lesson, type Subject, subjectsOf } from '#model/lesson/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { stopOfPart } from '#store/authoring/editorRun.ts'
 import { lessonRun, type RunScenario } from '#store/learning/lessonRun.ts'
 import { sameDocument } from '#store/links/opening.ts'
 import { type Branch, currentBranch, type Session } from '#store/session/session.ts'
 import type { Shot } from '../../../pictures/shot.ts'
-import { attributeSelector, stateSelector } from '../../learn/lessons/selectors.ts'
+import { panelSelector, stateSelector } from '../../learn/lessons/selectors.ts'
 
 export type Played = Pick<Branch, 'trace' | 'scenario'>
 
@@ -24,24 +24,31 @@ export async function playedLesson(lesson: Lesson, session: Session, run: RunSce
   return played && parsed?.ok ? { trace: played.trace, scenario: parsed.value } : isOpen ? open : null
 }
 
-function pointing(subject: Subject, ordinal: number): Pick<Shot, 'record' | 'panel' | 'framed'> {
-  if (subject.kind === 'row') return { record: subject.ordinal ?? ordinal, framed: '[data-row][data-subject]' }
-  const { kind } = subject
-  if (kind === 'chart' || kind === 'track' || kind === 'bar') return {}
-  if (kind === 'app') return { panel: 'cluster' }
-  const framed = attributeSelector(kind === 'state' ? 'lane' : kind, subject.id)
-  return kind === 'lane' || kind === 'state' ? { framed } : { framed, panel: kind === 'share' ? 'order' : 'cluster' }
-}
-
 /** Null for a part before the first record, or one that the run lacks. `figure`: for parts that name none. */
 export function shotOf(lesson: Lesson, n: number, { trace, scenario }: Played, figure: Figure): Shot | null {
   const ordinal = stopOfPart(lesson, trace, n)?.ordinal ?? -1
-  const { subject = { kind: 'row' } } = lesson.parts[n] ?? {}
-  const view = { figure, ...viewOfPart(lesson, n) }
-  const shot = { trace, scenario, ordinal, view, of: { lesson, part: n } }
-  const timeline = timelineTarget({ trace, scenario }, ordinal, subject)
-  if (timeline) return { ...shot, timeline }
-  const machine = subject.kind === 'chart' && machineOfSubject(trace, ordinal, subject.id)
-  if (machine) return { ...shot, machine, framed: stateSelector(subject.state) }
-  return ordinal < 0 ? null : { ...shot, ...pointing(subject, ordinal) }
+  const subjects = subjectsOf(lesson.parts[n])
+  const has = (...kinds: Subject['kind'][]): boolean => subjects.some(({ kind }) => kinds.includes(kind))
+  const timeline = timelineTargets({ trace, scenario }, ordinal, subjects)
+  const chart = subjects.find((subject) => subject.kind === 'chart')
+  const machine = chart && machineOfSubject(trace, ordinal, chart.id)
+  const panel = has('share') ? 'order' : has('app', 'agent', 'task') ? 'cluster' : null
+  const isAlone = subjects.length === 1 && (timeline.length > 0 || Boolean(machine))
+  if (ordinal < 0 && !isAlone) return null
+  return {
+    trace,
+    scenario,
+    ordinal,
+    view: { figure, ...viewOfPart(lesson, n) },
+    of: { lesson, part: n },
+    ...(isAlone ? {} : { subjects }),
+    ...(timeline.length > 0 ? { timeline } : {}),
+    ...(machine ? { machine } : {}),
+    ...(panel ? { panel } : {}),
+    framed: [
+      '[data-row][data-subject]',
+      ...subjects.flatMap((subject) => panelSelector(subject) ?? []),
+      ...(machine ? [stateSelector(chart.state)] : []),
+    ],
+  }
 }

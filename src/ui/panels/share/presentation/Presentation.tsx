@@ -7,7 +7,8 @@ import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'rea
 import { createPortal } from 'react-dom'
 import { Button, IconButton, useChord } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
-import { PresentedCaption } from '../../../shell/later.tsx'
+import { PresentedCaption, Timeline } from '../../../shell/later.tsx'
+import { useScreenSize } from '../../../widgets/media.ts'
 import { LessonRunner } from '../../learn/lessons/LessonSlot.tsx'
 import { Notes } from './Notes.tsx'
 import { type NotesWindow, useNotesWindow } from './notesWindow.ts'
@@ -75,6 +76,8 @@ export function Presentation(): ReactNode {
   const app = useApp()
   const { t } = useWords(PRESENTATION_TEXTS)
   const lesson = useOpenPanels((panels) => panels.lesson)
+  const hasTimeline = useOpenPanels(({ lessonPanels }) => lessonPanels?.timeline === true)
+  const screenSize = useScreenSize()
   const [blank, setBlank] = useState(false)
   const [noted, setNoted] = useState(false)
   const [since] = useState(() => Date.now())
@@ -109,6 +112,11 @@ export function Presentation(): ReactNode {
         <div className={styles.scroll}>{lesson ? <LessonRunner lesson={lesson} /> : <PresentedCaption />}</div>
         <Bar notes={notes} noted={noted} onPress={onPress} onWindow={onWindow} />
       </aside>
+      {hasTimeline ? (
+        <div className={styles.timeline}>
+          <Timeline screenSize={screenSize} />
+        </div>
+      ) : null}
       {notes.blocked ? <output className={styles.blocked}>{t('blocked')}</output> : null}
       {noted || notes.blocked ? <div className={styles.over}>{page}</div> : null}
       {notes.other ? createPortal(page, notes.other.document.body) : null}

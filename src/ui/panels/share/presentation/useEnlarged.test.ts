@@ -8,16 +8,11 @@ describe('the enlargement of a presentation', () => {
       [1920, 1080],
       [3840, 2160],
     ] as const)
-      expect(width / enlargementFor(width, height)).toBeCloseTo(960)
-  })
-
-  it('is smaller if more lanes must be visible', () => {
-    expect((1440 * 0.7) / enlargementFor(1440, 900, 744)).toBeCloseTo(744)
-    expect(1440 / enlargementFor(1440, 900, 600)).toBeCloseTo(960)
+      expect(width / enlargementFor(width, height)).toBeCloseTo(1060)
   })
 
   it('keeps a minimum height in a wide, low window, and never shrinks the page', () => {
-    expect(900 / enlargementFor(2400, 900)).toBeCloseTo(520)
+    expect(900 / enlargementFor(2400, 900)).toBeCloseTo(580)
     expect(enlargementFor(390, 844)).toBe(1)
     expect(enlargementFor(1200, 400)).toBe(1)
   })

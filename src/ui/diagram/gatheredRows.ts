@@ -1,0 +1,102 @@
+/**
+ * Brings the rows that a lesson points at into one view. Rows of other chapters join the open one at their place in
+ * time, and the longest stretches between the subjects are left out until all fit. With room for 5 rows:
+ *
+ *     rows      0 [1] 2 3 4 5 6 [7] 8 [9] 10
+ *     shown     0 [1] "5 rows"  [7] 8 [9] 10
+ */
+import type { DiagramBody, DiagramRow } from '#derive/diagram/types.ts'
+import { mergedLanes } from './lanes.ts'
+
+/** A subject's row. It takes the place of the chapter's rows from `from` to before `to`: none if it is of another chapter. */
+interface Anchor {
+  readonly row: DiagramRow
+  readonly record: number
+  readonly from: number
+  readonly to: number
+}
+
+export interface Gathering {
+  readonly records: readonly number[]
+  readonly maxRows: number
+  /** The rows of the chapter that shows a record. */
+  readonly bodyOf: (record: number) => DiagramBody | null
+  readonly gapLabel: (count: number) => string
+}
+
+const rowAt = (body: DiagramBody, index: number): DiagramRow | undefined => body.slice(index, index + 1)[0]
+
+/** Number of the rows that are complete at a record. */
+function rowsUntil(body: DiagramBody, record: number): number {
+  let [low, high] = [0, body.count]
+  while (low < high) {
+    const middle = (low + high) >> 1
+    if ((rowAt(body, middle)?.stop ?? Infinity) <= record) low = middle + 1
+    else high = middle
+  }
+  return low
+}
+
+/** A slope starts at the index of a row, which no longer holds. */
+const level = (row: DiagramRow): DiagramRow => ({
+  ...row,
+  hops: row.hops.map(({ from, to, step, fate }) => ({ from, to, step, fate })),
+})
+
+function gapRow(from: number, label: string, stop: number): DiagramRow {
+  const blank = { hops: [], lane: null, owner: null, isTrouble: false, records: [], repeat: null }
+  return { ...blank, id: `gap-${from}`, shape: 'pause', label, shortLabel: label, stop }
+}
+
+export function gatheredRows(body: DiagramBody, { records, maxRows, bodyOf, gapLabel }: Gathering): DiagramBody {
+  let { lanes } = body
+  const anchors = records
+    .flatMap((record): readonly Anchor[] => {
+      const home = body.indexOf(record) >= 0 ? body : bodyOf(record)
+      const index = home?.indexOf(record) ?? -1
+      const row = home && index >= 0 ? rowAt(home, index) : undefined
+      if (!home || !row) return []
+      if (home === body) return [{ row, record, from: index, to: index + 1 }]
+      lanes = mergedLanes(lanes, home.lanes)
+      const place = rowsUntil(body, row.stop)
+      return [{ row, record, from: place, to: place }]
+    })
+    .toSorted((a, b) => a.from - b.from || a.to - b.to || a.row.stop - b.row.stop)
+  const distinct = anchors.filter(({ row }, n) => row.id !== anchors[n - 1]?.row.id)
+  const gaps = distinct.map(({ from }, n) => from - (distinct[n - 1]?.to ?? from))
+  let span = distinct.length + gaps.reduce((sum, gap) => sum + gap, 0)
+  const leftOut = new Set<number>()
+  for (const [n, gap] of [...gaps.entries()].toSorted((a, b) => b[1] - a[1])) {
+    if (span <= maxRows || gap < 2) break
+    leftOut.add(n)
+    span -= gap - 1
+  }
+  if (leftOut.size === 0 && distinct.every(({ from, to }) => to > from)) return body
+  const middle = distinct.flatMap(({ row, from }, n) => {
+    const gap = gaps[n] ?? 0
+    return [...(leftOut.has(n) ? [gapRow(from, gapLabel(gap), row.stop)] : body.slice(from - gap, from)), row]
+  })
+  const [first, end] = [distinct[0]?.from ?? 0, distinct.at(-1)?.to ?? 0]
+  const shift = first + middle.length - end
+  const placeOf = (row: DiagramRow | undefined): number => {
+    const k = middle.findIndex(({ id }) => id === row?.id)
+    return k < 0 ? -1 : first + k
+  }
+  const moved = (index: number): number =>
+    index < first ? index : index >= end ? index + shift : placeOf(rowAt(body, index))
+  return {
+    ...body,
+    lanes,
+    count: body.count + shift,
+    newest: moved(body.newest),
+    slice: (from, to) => [
+      ...body.slice(Math.min(from, first), Math.min(to, first)),
+      ...middle.slice(Math.max(0, from - first), Math.max(0, to - first)).map(level),
+      ...body.slice(Math.max(end, from - shift), Math.max(end, to - shift)).map(level),
+    ],
+    indexOf: (record) => {
+      const anchor = anchors.find((one) => one.record === record)
+      return anchor ? placeOf(anchor.row) : moved(body.indexOf(record))
+    },
+  }
+}
