@@ -46,19 +46,12 @@ async function long(browser, url) {
   return rows
 }
 
-/** Compact rows on a tall screen, with about 500 arrows in view. */
+/** The depth Wire on a tall screen. */
 async function dense(browser, url) {
-  const { context, page } = await open(browser, url, 4200, { density: 'compact' })
+  const { context, page } = await open(browser, url, 4200)
   await load(page, busyCluster(60_000), 20_000)
   await page.evaluate(() => window.mesoscope.goto(10_000))
-  await page.mouse.move(700, 450)
-  await page.keyboard.down('Control')
-  for (let k = 0; k < 60 && (await arrowsDrawn(page)) < 500; k += 1) {
-    await page.mouse.wheel(0, 240)
-    await page.evaluate(() => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve, 0))))
-  }
-  await page.keyboard.up('Control')
-  // Playing comes first, because scrolling moves most arrows out of view.
+  await page.getByRole('radio', { name: 'Wire' }).click()
   const rows = [
     row('tall screen: arrows in view', 'arrows', await arrowsDrawn(page)),
     row('tall screen, playing: frames over 17.5 ms', '%', await playing(page)),

@@ -8,6 +8,22 @@ import { serve } from './serve.mjs'
 
 const DOCUMENT = busyCluster(3_600_000)
 
+/** One app on so many agents that its launch does not wait. */
+const launch = (instances) => ({
+  version: 1,
+  agents: [{ id: 'node', count: 50, resources: 'cpus:64;mem:65536;disk:65536;ports:[31000-32000]' }],
+  frameworks: [{ id: 'marathon', kind: 'marathon' }],
+  actions: [
+    {
+      atMs: 10_000,
+      do: 'submitApp',
+      framework: 'marathon',
+      app: { id: '/web', cmd: 'sleep infinity', cpus: 0.1, mem: 32, instances },
+    },
+  ],
+  untilMs: 600_000,
+})
+
 async function built(outDir) {
   const { build } = await import('vite')
   const { default: react } = await import('@vitejs/plugin-react')
@@ -38,8 +54,24 @@ async function firstDrawings(page) {
   return rows
 }
 
+/** Only visible rows are built, so the size of a chapter should not matter. */
+async function chapters(page) {
+  const open = (messages) =>
+    page.evaluate(([given, asked]) => window.drawings.opening(given, asked), [launch(3000), messages])
+  const [small, large] = [await open(100), await open(100_000)]
+  const [one, other] = [small, large].map(({ times }) => quantile(times, 0.5))
+  return [
+    row('a chapter of 100 messages: median until in the DOM', 'ms', one),
+    row('a chapter of 100 messages: the very first', 'ms', small.times[0]),
+    row('a chapter of 100,000 messages: rows', 'rows', large.rows),
+    row('a chapter of 100,000 messages: median until in the DOM', 'ms', other),
+    row('a chapter of 100,000 messages: the very first', 'ms', large.times[0]),
+    row('a chapter of 100,000 messages against one of 100', '×', other / one),
+  ]
+}
+
 async function sideBySide(page) {
-  const { messages, ours, join, mermaid } = await page.evaluate((given) => window.drawings.whole(given), DOCUMENT)
+  const { messages, ours, join, mermaid } = await page.evaluate((given) => window.drawings.whole(given), launch(40))
   const [one, two, three] = [ours, join, mermaid].map(({ times }) => quantile(times, 0.5))
   return [
     row('all in view: messages', 'messages', messages),
@@ -60,7 +92,7 @@ export async function benchFirstDrawing(browser) {
   try {
     await page.goto(server.url)
     await page.waitForFunction(() => window.drawings !== undefined)
-    return [...(await firstDrawings(page)), ...(await sideBySide(page))]
+    return [...(await firstDrawings(page)), ...(await chapters(page)), ...(await sideBySide(page))]
   } finally {
     await page.close()
     server.close()

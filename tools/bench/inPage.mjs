@@ -39,19 +39,16 @@ export const busyCluster = (untilMs) => ({
   untilMs,
 })
 
-/**
- * Opens the detailed diagram in a new browser context, as for a returning user. `height`: px of a window 1440 wide; `settings`:
- * the user's settings.
- */
-export async function open(browser, url, height = 900, settings = {}) {
+/** Opens the depth Messages in a new browser context, as for a returning user. `height`: px of a window 1440 wide. */
+export async function open(browser, url, height = 900) {
   // A returning user's browser does not store the whole page for offline use in the middle of a measurement.
   const context = await browser.newContext({ viewport: { width: 1440, height }, locale: 'en', serviceWorkers: 'block' })
   const page = await context.newPage()
-  await page.addInitScript((kept) => {
-    localStorage.setItem('mesoscope.settings', JSON.stringify({ version: 1, ...kept }))
+  await page.addInitScript(() => {
+    localStorage.setItem('mesoscope.settings', JSON.stringify({ version: 1 }))
     localStorage.setItem('mesoscope.lab', '1')
     localStorage.setItem('mesoscope.view', 'sequence')
-  }, settings)
+  })
   await page.goto(url)
   await page.evaluate(async () => {
     while (!window.mesoscope) await new Promise((resolve) => setTimeout(resolve, 10))
@@ -105,13 +102,8 @@ export async function jumps(page, kind, count, records) {
   )
 }
 
-/** Number of drawn arrows: single ones with their own elements, and those of a crowd, which share elements. */
-export const arrowsDrawn = (page) =>
-  page.evaluate(() => {
-    const single = [...document.querySelectorAll('svg [data-phase]')].filter((one) => one.checkVisibility())
-    const crowds = [...document.querySelectorAll('svg [data-arrows]')].map(({ dataset }) => Number(dataset.arrows))
-    return crowds.reduce((sum, count) => sum + count, single.length)
-  })
+/** Number of rows with a message that are drawn. */
+export const arrowsDrawn = (page) => page.locator('[data-diagram] [data-phase]').count()
 
 /** Share of frames that took longer than 17.5 ms during an activity, in %. */
 export async function frames(page, seconds, act = async () => {}) {
@@ -146,12 +138,9 @@ export async function idleFrames(browser, seconds) {
   return share
 }
 
-/**
- * Turns the mouse wheel over the diagram, which scrolls it, or zooms while Control is held. `turn`: distance of each
- * turn.
- */
-export async function wheel(page, seconds, turn = () => 60) {
+/** Turns the mouse wheel over the diagram, up and down in turn. */
+export async function wheel(page, seconds) {
   await page.mouse.move(700, 450)
   const end = Date.now() + seconds * 1000
-  for (let k = 0; Date.now() < end; k += 1) await page.mouse.wheel(0, turn(k))
+  for (let k = 0; Date.now() < end; k += 1) await page.mouse.wheel(0, k % 80 < 40 ? -60 : 60)
 }

@@ -36,12 +36,6 @@ async function scrub(page, seconds) {
   await page.mouse.up()
 }
 
-async function zoom(page, seconds) {
-  await page.keyboard.down('Control')
-  await wheel(page, seconds, (k) => (k % 40 < 20 ? 40 : -40))
-  await page.keyboard.up('Control')
-}
-
 export async function benchLarge(browser, url) {
   const { context, page } = await open(browser, url)
   const loaded = await load(page, 'large', RECORDS - 1)
@@ -54,7 +48,6 @@ export async function benchLarge(browser, url) {
   await page.evaluate(() => window.mesoscope.goto(500_000))
   rows.push(await over('scrolling', () => wheel(page, SECONDS - 0.5)))
   rows.push(await over('scrubbing', () => scrub(page, SECONDS - 0.5)))
-  rows.push(await over('zooming', () => zoom(page, SECONDS - 0.5)))
   await page.evaluate(() => window.mesoscope.goto(500_000))
   await page.evaluate(() => window.mesoscope.play())
   rows.push(await over('playing'))

@@ -1,4 +1,4 @@
-// Main-thread time of a frame while playing: the Overview of 1,000 agents and 300 apps, and the detailed diagram at
+// Main-thread time of a frame while playing: the Overview of 1,000 agents and 300 apps, and the depth Messages at
 // 20,000 records.
 import { busyCluster, load, open } from './inPage.mjs'
 

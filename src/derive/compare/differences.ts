@@ -19,8 +19,10 @@ export interface ComparedRun extends TraceMoment {
 }
 
 export interface ComparedRow {
-  /** The label with its remark. */
-  readonly text: string
+  readonly label: string
+  readonly isLost: boolean
+  /** Such as "delayed by 4 s". */
+  readonly remark: string | undefined
   /** A record by which the diagram finds the row. */
   readonly record: number
   /** The record at which the row is complete, and its virtual time. */
@@ -60,10 +62,10 @@ function comparedRow({ trace, ordinal }: ComparedRun, row: DiagramRow): Compared
   const [record] = row.records
   if (record === undefined || row.shape === 'pause') return []
   const stop = Math.min(row.stop, ordinal)
-  const text = row.remark ? `${row.label} (${row.remark})` : row.label
+  const { label, remark } = row
   const hops = row.hops.map(({ from, to, fate }) => `${from}>${to}${fate === 'lost' ? ' lost' : ''}`)
-  const key = [text.replace(GENERATED, '#'), row.lane, ...hops].join(' ')
-  return [{ text, record, stop, atMs: trace.at[stop] as number, key }]
+  const key = [label.replace(GENERATED, '#'), remark, row.lane, ...hops].join(' ')
+  return [{ label, remark, isLost: row.hops.some(({ fate }) => fate === 'lost'), record, stop, atMs: trace.at[stop] as number, key }]
 }
 
 /** The fewest rows to skip on each side until the rows are equal again; null if no equal rows are near. */
@@ -108,6 +110,8 @@ export function differencesOf(
   sameUntilMs: number,
 ): Differences {
   const list: Difference[] = []
+  // One run may end earlier, which makes no difference.
+  const untilMs = Math.min(runs.left.at, runs.right.at)
   let budget = MAX_ROWS.run
   let isComplete = true
   for (const pair of pairs.toSorted((a, b) => Number(isSameOutcome(a)) - Number(isSameOutcome(b)))) {
@@ -123,7 +127,7 @@ export function differencesOf(
     })
     isComplete &&= count <= MAX_ROWS.chapter
     budget -= Math.min(count, MAX_ROWS.chapter) + 1
-    list.push(...differencesIn(pair, rows).filter(({ atMs }) => atMs >= sameUntilMs))
+    list.push(...differencesIn(pair, rows).filter(({ atMs }) => atMs >= sameUntilMs && atMs <= untilMs))
   }
   return { list: list.sort((a, b) => a.atMs - b.atMs), isComplete }
 }

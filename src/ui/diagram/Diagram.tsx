@@ -23,6 +23,8 @@ export interface DiagramProps extends Run, Highlights {
   readonly chapter?: string | null | undefined
   /** The other run of a comparison, so that both diagrams have the same lanes. */
   readonly alongside?: (Run & { readonly ordinal?: number; readonly chapter?: string | null }) | undefined
+  /** Further lines without rows, for chapters that only the other run has. */
+  readonly placeholders?: readonly Chapter[] | undefined
   /** Replaces the text at the right of a chapter's line. */
   readonly remarkOf?: ((chapter: Chapter) => string | undefined) | undefined
   /** For a picture: only the open chapter, with the rows up to the subjects or the newest one, and no controls. */
@@ -74,6 +76,10 @@ function contentOf(props: DiagramProps, words: DiagramWords) {
   const gapLabel = (count: number): string => words.t('row.leftOut', { count })
   const body = open && gatheredRows(model.bodyAt(open.id, ordinal), { records, maxRows, bodyOf, gapLabel })
   return { model, chapters, open, body }
+}
+
+function withPlaceholders(chapters: readonly Chapter[], { placeholders = [] }: DiagramProps): readonly Chapter[] {
+  return placeholders.length === 0 ? chapters : [...chapters, ...placeholders].sort((a, b) => a.fromMs - b.fromMs)
 }
 
 function lanesOf({ scenario, view }: DiagramProps, body: DiagramBody | null, words: DiagramWords): readonly Lane[] {
@@ -168,7 +174,7 @@ export function Diagram(props: DiagramProps): ReactNode {
   return (
     <Sequence
       name={isOverview ? words.t('title') : words.t('diagram.title')}
-      chapters={still ? chapters.filter((chapter) => chapter === open) : chapters}
+      chapters={still ? chapters.filter((chapter) => chapter === open) : withPlaceholders(chapters, props)}
       open={open?.id ?? null}
       lanes={sharedLanes(props, whole, open?.id ?? null, words)}
       folded={view.folded}

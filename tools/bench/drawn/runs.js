@@ -8,18 +8,18 @@ import { Run } from '#sim/kernel/run.ts'
 
 const EVENTS_AT_ONCE = 2000
 
-/** The beginning of a document's run, limited by a number of records or of messages. */
-export function runOf(document, { records = Infinity, messages = Infinity }) {
+/** The beginning of a document's run, limited by a number of records or of messages after `fromMs`. */
+export function runOf(document, { records = Infinity, messages = Infinity, fromMs = 0 }) {
   const parsed = parseScenario(document)
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.error))
   const run = Run.start(parsed.value, CLUSTER)
   const trace = new TraceStore()
   let sent = 0
   while (run.halted === null && trace.count < records && sent < messages) {
-    run.advance({ events: messages < Infinity ? 1 : EVENTS_AT_ONCE })
+    run.advance({ events: messages - sent < 10 * EVENTS_AT_ONCE ? 1 : EVENTS_AT_ONCE })
     const from = trace.count
     trace.append(run.takeChunk())
-    for (let i = from; i < trace.count; i += 1) if (trace.type[i] === RECORD.sent) sent += 1
+    for (let i = from; i < trace.count; i += 1) if (trace.type[i] === RECORD.sent && trace.at[i] >= fromMs) sent += 1
   }
   return { trace, scenario: parsed.value, components: componentsOf(parsed.value) }
 }

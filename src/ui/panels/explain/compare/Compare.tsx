@@ -59,7 +59,7 @@ function Column({ apps, comparison, navigation }: Props & { readonly navigation:
       <DifferenceSteps {...{ comparison, navigation }} />
       <Button onClick={() => compareWith(null)}>{t('close')}</Button>
       <Totals comparison={comparison} />
-      <div className={styles.steps}>
+      <div>
         {SIDES.map((one) => (
           <Button key={one} variant="bare" onClick={() => setCluster(one)}>
             {t('cluster', { side: t(one) })}

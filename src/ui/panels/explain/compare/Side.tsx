@@ -1,6 +1,6 @@
 /** One of the two runs: its name and its diagram. The context is that of its branch. */
 import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
-import { type Both, isSameOutcome, type SideName } from '#derive/compare/chapters.ts'
+import { anyChapter, type Both, type ChapterPair, isSameOutcome, type SideName } from '#derive/compare/chapters.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
 import { compareWith, comparing } from '#store/compare/comparing.ts'
 import { openMachine } from '#store/session/machineChoice.ts'
@@ -30,6 +30,12 @@ function BranchPicker({ ids }: Pick<SideProps, 'ids'>): ReactNode {
   return <SelectField label={t('with')} hidesLabel value={ids.right} {...{ options, nameOf }} onChange={compareWith} />
 }
 
+/** A chapter that only the other run has gets an empty line, so that the lines of both runs stay level. */
+function lineOf(pair: ChapterPair, side: SideName): Chapter {
+  const other = anyChapter(pair)
+  return pair[side] ?? { ...other, id: `absent ${other.id}`, owner: null, isTrouble: false }
+}
+
 export function Side({ side, ids, comparison, navigation, children }: SideProps): ReactNode {
   const { intents, panels } = useApp()
   const { t } = useWords(COMPARE_TEXTS)
@@ -39,11 +45,15 @@ export function Side({ side, ids, comparison, navigation, children }: SideProps)
   const ordinal = useSession(({ cursor }) => cursor.ordinal)
   usePast(ordinal)
   const selection = useSession((session) => (session.selection?.kind === 'record' ? session.selection.ordinal : null))
-  const pairById = useMemo(() => new Map(pairs.map((pair) => [pair[side]?.id, pair])), [pairs, side])
+  const lastBegun = useSession(({ cursor }) => pairs.findLastIndex((pair) => anyChapter(pair).fromMs <= cursor.at))
+  const pairById = useMemo(() => new Map(pairs.map((pair) => [lineOf(pair, side).id, pair])), [pairs, side])
+  const begun = pairs.slice(0, lastBegun + 1)
+  const placeholders = begun.filter((pair) => pair[side] === null).map((pair) => lineOf(pair, side))
   const record = navigation.marked?.[side]?.record
   const marked = useMemo(() => (record === undefined ? [] : [record]), [record])
   const remarkOf = (chapter: Chapter): string | undefined => {
     const pair = pairById.get(chapter.id)
+    if (pair?.[side] === null) return t('absent', { side: t(side) })
     return pair && pair !== navigation.open && isSameOutcome(pair) ? t('sameInBoth') : undefined
   }
   const otherSide = side === 'left' ? 'right' : 'left'
@@ -62,7 +72,7 @@ export function Side({ side, ids, comparison, navigation, children }: SideProps)
       </header>
       <div>
         <Diagram
-          {...{ trace, scenario, view, selection, marked, remarkOf }}
+          {...{ trace, scenario, view, selection, marked, remarkOf, placeholders }}
           ordinal={Math.min(ordinal, trace.count - 1)}
           alongside={{ ...runs[otherSide], chapter: navigation.open?.[otherSide]?.id ?? null }}
           chapter={navigation.open?.[side]?.id ?? null}

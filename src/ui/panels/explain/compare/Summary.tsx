@@ -37,7 +37,7 @@ export function DifferenceSteps(props: {
   const words = useWords(COMPARE_TEXTS)
   const { t } = words
   const { list, isComplete } = props.comparison.differences
-  const { marked, step, goTo } = props.navigation
+  const { marked, isChosen, step, goTo } = props.navigation
   const [next, previous] = [useChord('nextDifference'), useChord('previousDifference')]
   const count = list.length
   if (count === 0) return <p>{t(isComplete ? 'none' : 'noneSoFar')}</p>
@@ -49,7 +49,7 @@ export function DifferenceSteps(props: {
       <output>
         {marked ? (
           <>
-            <b>{t(isComplete ? 'place' : 'placeSoFar', { n: list.indexOf(marked) + 1, count })}</b>
+            <b>{isChosen ? t(isComplete ? 'place' : 'placeSoFar', { n: list.indexOf(marked) + 1, count }) : t('firstHere')}</b>
             {differenceText(words, marked)}
           </>
         ) : null}

@@ -39,7 +39,7 @@ function headlineOf({ t, duration }: CompareWords, { workload, aspect, left, rig
 
 /** "In B, /big has 0 of 2 instances running. It has waited for 48 s: no agent has 6 CPUs." */
 function sideSentences(words: CompareWords, moment: TraceMoment, comparison: WorkloadComparison, own: SideName) {
-  const { t, duration, seconds } = words
+  const { t, duration, number } = words
   const { aspect, [own]: outcome } = comparison
   const subject = { name: workloadName(comparison.workload), side: t(own) }
   if (!outcome) return [t('outcome.absent', subject)]
@@ -52,7 +52,7 @@ function sideSentences(words: CompareWords, moment: TraceMoment, comparison: Wor
       ? [t('outcome.none', subject)]
       : shortUntilMs === null
         ? [t('outcome.short', facts), why === null ? t('outcome.waited', { span }) : t('outcome.why', { span, why })]
-        : [t('outcome.running', { ...facts, s: seconds(shortUntilMs), span })]
+        : [t('outcome.running', { ...facts, s: number(shortUntilMs / 1000, 1), span })]
   return [
     ...state,
     counts.unconfirmed > 0 && t('outcome.unconfirmed', { count: counts.unconfirmed }),
@@ -125,12 +125,12 @@ export function editText(words: CompareWords, edits: Edits): string {
 
 export function differenceText({ t, seconds, gap }: CompareWords, difference: Difference): string {
   const { left, right, isMoved } = difference
-  if (left && right && isMoved)
-    return t('row.moved', { what: left.text, a: seconds(left.atMs), b: seconds(right.atMs) })
+  if (left && right && isMoved) return t('row.moved', { what: left.label, a: seconds(left.atMs), b: seconds(right.atMs) })
   return SIDES.flatMap((side) => {
     const row = difference[side]
-    return row
-      ? t(left && right ? 'row.changed' : 'row.only', { side: t(side), what: row.text, s: seconds(row.atMs) })
-      : []
+    if (!row) return []
+    const remark = row.remark ?? (row.isLost ? t('row.lost') : null)
+    const what = remark === null ? row.label : t('row.remark', { label: row.label, remark })
+    return t(left && right ? 'row.changed' : 'row.only', { side: t(side), what, s: seconds(row.atMs) })
   }).join(gap)
 }

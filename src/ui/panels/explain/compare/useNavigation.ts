@@ -11,6 +11,8 @@ export interface Navigation {
   readonly open: ChapterPair | null
   /** The difference that the user went to, else the first one in the open chapter. */
   readonly marked: Difference | null
+  /** Whether the user went to it. */
+  readonly isChosen: boolean
   readonly openChapter: (pair: ChapterPair) => void
   readonly goTo: (difference: Difference | undefined) => void
   readonly step: (by: 1 | -1) => void
@@ -60,5 +62,5 @@ export function useNavigation(comparison: Comparison): Navigation {
     comparing.setState({ go: (by) => onCommand(by) })
     return () => comparing.setState({ go: null })
   }, [])
-  return { open, marked, goTo, step, openChapter: (pair) => setChoice({ comparison, cursor, pair, difference: null }) }
+  return { open, marked, isChosen: marked === choice?.difference, goTo, step, openChapter: (pair) => setChoice({ comparison, cursor, pair, difference: null }) }
 }
