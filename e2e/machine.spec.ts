@@ -79,3 +79,18 @@ test('a lane head of the Overview opens its state chart', async ({ mesoscope, pa
   await page.locator('[data-lane=agents]').getByRole('button').click()
   await expect(page.getByRole('figure', { name: /of agent-1/ })).toBeVisible()
 })
+
+test('a state mark opens its chart beside the diagram at that transition, until the cursor moves', async ({ mesoscope, page }) => {
+  await mesoscope.open('#/s/first-app?v=1&at=0&view=overview')
+  await page.keyboard.press('End')
+  const mark = page.locator('[data-transition]', { hasText: 'provisioned' })
+  await mark.click()
+  const current = page.locator('[data-chart] [aria-current]')
+  await expect(current).toHaveAttribute('data-chart-state', 'Provisioned')
+  await expect(mark).toBeInViewport()
+  expect(await page.locator('[data-chart]').evaluate(flawsOf)).toEqual([])
+  await page.getByRole('button', { name: /^Go back to/ }).click()
+  const next = page.getByRole('button', { name: 'Next', exact: true })
+  for (let step = 0; step < 4; step += 1) await next.click()
+  await expect(current).toHaveAttribute('data-chart-state', 'Starting')
+})

@@ -6,7 +6,7 @@ import { diagramOf } from '../diagram/diagram.ts'
 import { DEFAULT_VIEW, type ViewOptions } from '../view.ts'
 import { type Both, both, isSameOutcome, pairChapters } from './chapters.ts'
 import { LOSE_UPDATE, marathonRun, submit } from './compare.fixture.ts'
-import { differencesOf } from './differences.ts'
+import { differencesOf, isInChapter } from './differences.ts'
 import { editsBetween } from './edits.ts'
 
 const words = makeWords('en', en)
@@ -19,7 +19,7 @@ function compared(moments: Both<typeof plain>, view: Partial<ViewOptions>) {
     return { ...moments[side], diagram }
   })
   const pairs = pairChapters(both((side) => runs[side].diagram.chaptersAt(runs[side].ordinal)))
-  return { pairs, ...differencesOf(runs, pairs, samePrefix(runs.left.document, runs.right.document)) }
+  return { pairs, ...differencesOf(runs, pairs, { isOverview: view.figure === 'overview', sameUntilMs: samePrefix(runs.left.document, runs.right.document) }) }
 }
 
 const VIEWS: readonly Partial<ViewOptions>[] = [
@@ -38,7 +38,7 @@ describe.each(VIEWS)('the differences in the view %o', (view) => {
     const { list, pairs } = compared({ left: plain, right: marathonRun([submit(9000, { id: '/db' })]) }, view)
     const only = pairs.find(({ right }) => right?.subject === '/db')
     expect(only?.left).toBeNull()
-    expect(list.find(({ pair }) => pair === only)).toMatchObject({ left: null, right: { atMs: expect.any(Number) } })
+    expect(list.some((difference) => only && isInChapter(difference, only))).toBe(true)
     expect(list[0]?.atMs).toBeGreaterThanOrEqual(9000)
     expect(pairs.find(({ left }) => left?.subject === '/web')?.right?.subject).toBe('/web')
   })
@@ -55,8 +55,17 @@ describe.each(VIEWS)('the differences in the view %o', (view) => {
 it('reports a delay once, not for every row that follows it', () => {
   const delay = { atMs: 2000, do: 'delayNext', from: 'master', to: 'agent-1', name: 'RunTaskMessage', byMs: 2000 }
   const { list } = compared({ left: marathonRun([delay]), right: plain }, { figure: 'overview' })
-  const moved = list.filter(({ isMoved, pair }) => isMoved && pair.left?.subject === '/web')
+  const moved = list.filter(({ left, right, pair }) => left?.key === right?.key && pair.left?.subject === '/web')
   expect(moved.map(({ left, right }) => Math.round(((left?.atMs ?? 0) - (right?.atMs ?? 0)) / 1000))).toEqual([2])
+})
+
+it('pairs the rows of a launch that a fault’s chapter interrupts in one run', () => {
+  const { trace } = plain
+  const sent = trace.name.findIndex((name, i) => trace.typeOf(i) === 'sent' && trace.text(name) === 'RunTaskMessage')
+  const crashed = marathonRun([{ atMs: (trace.at[sent] as number) + 1, do: 'crashAgent', agent: 'agent-1' }])
+  const { list } = compared({ left: crashed, right: plain }, { figure: 'sequence', depth: 1 })
+  const lost = list.find(({ left }) => left?.isLost)
+  expect([lost?.left?.label, lost?.right?.label]).toEqual(Array(2).fill(expect.stringContaining('RunTaskMessage')))
 })
 
 it('finds the actions and keys by which two documents differ', () => {

@@ -10,8 +10,9 @@
  *     25.037  retry                                         only in A
  */
 import type { DiagramModel, DiagramRow } from '../diagram/types.ts'
+import type { Chapter } from '../overview/chapter.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { type Both, both, type ChapterPair, isSameOutcome } from './chapters.ts'
+import { type Both, both, type ChapterPair, isSameOutcome, SIDES } from './chapters.ts'
 
 /** A run up to the end of the comparison, in the user's view. */
 export interface ComparedRun extends TraceMoment {
@@ -19,6 +20,8 @@ export interface ComparedRun extends TraceMoment {
 }
 
 export interface ComparedRow {
+  /** Id of the chapter that has the row. */
+  readonly chapter: string
   readonly label: string
   readonly isLost: boolean
   /** Such as "delayed by 4 s". */
@@ -28,13 +31,16 @@ export interface ComparedRow {
   /** The record at which the row is complete, and its virtual time. */
   readonly stop: number
   readonly atMs: number
-  /** Equal for rows that look the same. */
+  /** Equal for rows of the same message, even if it is late or lost in one run. */
   readonly key: string
 }
 
 /** A side is null if only the other run has the row. */
 export interface Difference extends Both<ComparedRow | null> {
+  /** For a chapter that only one run has, below the Overview: the pair whose rows it interrupts. */
   readonly pair: ChapterPair
+  /** The row itself, or else the row at whose place it is missing. */
+  readonly near: Both<ComparedRow | null>
   /** Whether the rows differ in their time alone. */
   readonly isMoved: boolean
   /** The earlier of the rows' times. */
@@ -49,7 +55,7 @@ export interface Differences {
 }
 
 /** Limits of the compared rows on each side, which keep a large run from blocking the page. */
-const MAX_ROWS = { chapter: 2000, run: 10_000 }
+const MAX_ROWS = { group: 2000, run: 10_000 }
 /** Number of differing rows after which the search for the next equal pair gives up. */
 const MAX_SKIPPED = 40
 /** A row is moved if it has gained or lost so much time since the last equal row. */
@@ -58,14 +64,14 @@ const MOVED_MS = 250
 /** The short uuid of a task, and the number of an offer. */
 const GENERATED = /(?<=\.)[0-9a-f]{4,}\b|\bO\d+\b/g
 
-function comparedRow({ trace, ordinal }: ComparedRun, row: DiagramRow): ComparedRow[] {
+function comparedRow({ trace, ordinal }: ComparedRun, chapter: string, row: DiagramRow): ComparedRow[] {
   const [record] = row.records
   if (record === undefined || row.shape === 'pause') return []
   const stop = Math.min(row.stop, ordinal)
   const { label, remark } = row
-  const hops = row.hops.map(({ from, to, fate }) => `${from}>${to}${fate === 'lost' ? ' lost' : ''}`)
-  const key = [label.replace(GENERATED, '#'), remark, row.lane, ...hops].join(' ')
-  return [{ label, remark, isLost: row.hops.some(({ fate }) => fate === 'lost'), record, stop, atMs: trace.at[stop] as number, key }]
+  const hops = row.hops.map(({ from, to }) => `${from}>${to}`)
+  const key = [label.replace(GENERATED, '#'), row.lane, ...hops].join(' ')
+  return [{ chapter, label, remark, isLost: row.hops.some(({ fate }) => fate === 'lost'), record, stop, atMs: trace.at[stop] as number, key }]
 }
 
 /** The fewest rows to skip on each side until the rows are equal again; null if no equal rows are near. */
@@ -80,9 +86,11 @@ function skipsAt(rows: Both<readonly ComparedRow[]>, at: Both<number>): Both<num
 
 function differencesIn(pair: ChapterPair, rows: Both<readonly ComparedRow[]>): readonly Difference[] {
   const found: Difference[] = []
-  const add = (left: ComparedRow | null, right: ComparedRow | null, isMoved: boolean): void =>
-    void found.push({ left, right, pair, isMoved, atMs: Math.min(left?.atMs ?? Infinity, right?.atMs ?? Infinity) })
   let at = { left: 0, right: 0 }
+  const add = (left: ComparedRow | null, right: ComparedRow | null, isMoved: boolean): void => {
+    const near = both((side) => ({ left, right })[side] ?? rows[side][at[side]] ?? rows[side].at(-1) ?? null)
+    found.push({ near, left, right, pair, isMoved, atMs: Math.min(left?.atMs ?? Infinity, right?.atMs ?? Infinity) })
+}
   let lagMs = 0
   while (at.left < rows.left.length || at.right < rows.right.length) {
     const skips = skipsAt(rows, at) ?? { left: 1, right: 1 }
@@ -90,7 +98,8 @@ function differencesIn(pair: ChapterPair, rows: Both<readonly ComparedRow[]>): r
     const taken = both((side) => rows[side].slice(at[side], at[side] + (isEqual ? 1 : skips[side])))
     const [left, right] = [taken.left[0], taken.right[0]]
     if (isEqual && left && right) {
-      if (Math.abs(left.atMs - right.atMs - lagMs) >= MOVED_MS) add(left, right, true)
+      if (left.isLost !== right.isLost || left.remark !== right.remark) add(left, right, false)
+      else if (Math.abs(left.atMs - right.atMs - lagMs) >= MOVED_MS) add(left, right, true)
       lagMs = left.atMs - right.atMs
     } else
       for (let k = 0; k < Math.max(taken.left.length, taken.right.length); k += 1)
@@ -101,33 +110,60 @@ function differencesIn(pair: ChapterPair, rows: Both<readonly ComparedRow[]>): r
 }
 
 /**
- * Chapters whose outcomes differ are compared first, so that they are within the limit. `sameUntilMs`: up to this time
- * the runs are equal, although later events can fold their rows differently.
+ * The chapters whose rows are compared together. Below the Overview a chapter ends where the next one begins, so the
+ * rows of a chapter that only one run has continue those of the chapter before it.
  */
-export function differencesOf(
-  runs: Both<ComparedRun>,
-  pairs: readonly ChapterPair[],
-  sameUntilMs: number,
-): Differences {
-  const list: Difference[] = []
+function groupsOf(pairs: readonly ChapterPair[], isOverview: boolean): readonly (readonly ChapterPair[])[] {
+  const groups: ChapterPair[][] = []
+  for (const pair of pairs) {
+    const before = isOverview || (pair.left && pair.right) ? undefined : groups.at(-1)
+    if (before) before.push(pair)
+    else groups.push([pair])
+  }
+  return groups
+}
+
+/** The first rows of some chapters, and whether these are all. */
+function rowsOf(run: ComparedRun, chapters: readonly Chapter[]) {
+  const rows: ComparedRow[] = []
+  for (const { id } of chapters) {
+    const body = run.diagram.bodyAt(id, run.ordinal)
+    const free = MAX_ROWS.group - rows.length
+    rows.push(...body.slice(0, Math.min(body.count, free)).flatMap((row) => comparedRow(run, id, row)))
+    if (body.count > free) return { rows, isAll: false }
+  }
+  return { rows, isAll: true }
+}
+
+interface Scope {
+  readonly isOverview: boolean
+  /** Up to this time the runs are equal, although later events can fold their rows differently. */
+  readonly sameUntilMs: number
+}
+
+/** Chapters whose outcomes differ are compared first, so that they are within the limit. */
+export function differencesOf(runs: Both<ComparedRun>, pairs: readonly ChapterPair[], scope: Scope): Differences {
   // One run may end earlier, which makes no difference.
   const untilMs = Math.min(runs.left.at, runs.right.at)
+  const isSame = (group: readonly ChapterPair[]): number => Number(group.every(isSameOutcome))
+  const list: Difference[] = []
   let budget = MAX_ROWS.run
   let isComplete = true
-  for (const pair of pairs.toSorted((a, b) => Number(isSameOutcome(a)) - Number(isSameOutcome(b)))) {
+  for (const group of groupsOf(pairs, scope.isOverview).toSorted((a, b) => isSame(a) - isSame(b))) {
     if (budget <= 0) {
       isComplete = false
       break
     }
-    const bodies = both((side) => pair[side] && runs[side].diagram.bodyAt(pair[side].id, runs[side].ordinal))
-    const count = Math.max(bodies.left?.count ?? 0, bodies.right?.count ?? 0)
-    const rows = both((side) => {
-      const first = bodies[side]?.slice(0, Math.min(bodies[side].count, MAX_ROWS.chapter)) ?? []
-      return first.flatMap((row) => comparedRow(runs[side], row))
-    })
-    isComplete &&= count <= MAX_ROWS.chapter
-    budget -= Math.min(count, MAX_ROWS.chapter) + 1
-    list.push(...differencesIn(pair, rows).filter(({ atMs }) => atMs >= sameUntilMs && atMs <= untilMs))
+    const { left, right } = both((side) => rowsOf(runs[side], group.flatMap((pair) => pair[side] ?? [])))
+    isComplete &&= left.isAll && right.isAll
+    budget -= Math.max(left.rows.length, right.rows.length, 1)
+    const found = differencesIn(group[0] as ChapterPair, { left: left.rows, right: right.rows })
+    list.push(...found.filter(({ atMs }) => atMs >= scope.sameUntilMs && atMs <= untilMs))
   }
   return { list: list.sort((a, b) => a.atMs - b.atMs), isComplete }
+}
+
+/** Whether a row of the difference is in one of two paired chapters. */
+export function isInChapter(difference: Difference, pair: ChapterPair): boolean {
+  return SIDES.some((side) => pair[side] !== null && difference[side]?.chapter === pair[side].id)
 }

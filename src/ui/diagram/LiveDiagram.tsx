@@ -72,6 +72,7 @@ function useHighlights(ordinal: number, isOverview: boolean) {
     subjects: useStore(subjectMessage),
     matches: useHits(),
     transition: useStore(machineChoice, ({ transition }) => transition),
+    anchor: useStore(machineChoice, ({ pinned, transition }) => (transition === null ? null : pinned)),
     markers: markers.map((marker, n) => ({ ...marker, name: markerName(words, marker, n) })),
     isDimmed: (owner) => owner !== null && highlighted !== null && !isHighlighted(highlighted, owner),
   } satisfies Partial<DiagramProps>

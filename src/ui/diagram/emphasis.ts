@@ -11,6 +11,8 @@ export interface Highlights {
   readonly selectedRow?: string | null | undefined
   /** The first difference of a comparison. */
   readonly marked?: readonly number[] | undefined
+  /** A record whose row is kept in view, such as the state whose chart the user has just opened. */
+  readonly anchor?: number | null | undefined
   /** What a lesson points at: rows, the ids of lanes, and `state` records, which the heads of their lanes show. */
   readonly subjects?:
     | { readonly records: readonly number[]; readonly lanes: readonly string[]; readonly states?: readonly number[] }
@@ -28,14 +30,14 @@ function indexesOf(body: DiagramBody, records: readonly number[] = []): readonly
 
 /** `isSelectionNew`: whether the selection has changed since the cursor last moved. */
 export function emphasize(body: DiagramBody, highlights: Highlights, isSelectionNew: boolean) {
-  const { selection, selectedRow, matches, related, isDimmed } = highlights
+  const { selection, selectedRow, anchor, matches, related, isDimmed } = highlights
   const [marked, subjects] = [indexesOf(body, highlights.marked), indexesOf(body, highlights.subjects?.records)]
   const [selected] = indexesOf(body, typeof selection === 'number' ? [selection] : [])
   const emphasisOf = (row: DiagramRow, index: number): Emphasis => {
     const isRelated = related !== undefined && row.records.some((record) => related.has(record))
     const isSelected = selectedRow ? row.id === selectedRow : index === selected
     return {
-      current: index === body.newest && marked.length === 0,
+      current: index === body.newest && highlights.marked === undefined,
       selected: isSelected,
       marked: marked.includes(index),
       subject: subjects.includes(index),
@@ -49,9 +51,11 @@ export function emphasize(body: DiagramBody, highlights: Highlights, isSelection
     return { from, to, align, key: `${from} ${to} ${body.count} ${align}` }
   }
   const targetNow = (): Target => {
+    const anchored = indexesOf(body, typeof anchor === 'number' ? [anchor] : [])
+    if (anchored.length > 0 && highlights.marked === undefined) return targetOf(anchored, 'nearest')
     if (selected !== undefined && isSelectionNew) return targetOf([selected], 'nearest')
     if (subjects.length > 0) return targetOf(subjects, 'middle')
-    if (marked.length > 0) return targetOf(marked.slice(0, 1), 'middle')
+    if (marked.length + anchored.length > 0) return targetOf([...marked, ...anchored].slice(0, 1), 'middle')
     // A few of the messages in flight stay in view under the newest row.
     const newest = targetOf([Math.max(0, body.newest), Math.min(body.count - 1, body.newest + 3)], 'bottom')
     return isSelectionNew ? { ...newest, align: 'nearest' } : newest

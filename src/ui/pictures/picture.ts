@@ -10,20 +10,27 @@ export interface Picture {
 }
 
 const CAPTION_GAP_PX = 12
+const NAME_PX = 32
 
 /** A picture of some elements side by side, after their caption. */
 export function pictureOf(roots: readonly HTMLElement[], caption: HTMLElement | null = null): Picture {
+  // The runs of a comparison have their names above them.
+  const nameOf = (root: HTMLElement) => root.closest('[data-run]')?.ariaLabel
+  const top = roots.some(nameOf) ? NAME_PX : 0
   let left = caption ? caption.offsetWidth + 2 * CAPTION_GAP_PX : 0
   const width = roots.reduce((sum, root) => sum + root.offsetWidth, left)
   const height = Math.max(
-    ...roots.map((root) => root.offsetHeight),
+    ...roots.map((root) => top + root.offsetHeight),
     caption ? caption.offsetHeight + 2 * CAPTION_GAP_PX : 0,
   )
   const picture = blank(width, height, roots[0] as HTMLElement)
   const paintAt = (element: HTMLElement, x: number, y: number): void =>
     painted(element, originOf(element), picture.appendChild(made('g', { transform: `translate(${x},${y})` })))
   for (const root of roots) {
-    paintAt(root, left, 0)
+    const { color, fontFamily } = getComputedStyle(root)
+    const font = { fill: color, 'font-family': fontFamily, 'font-size': 14, 'font-weight': 600 }
+    if (top > 0) picture.appendChild(made('text', { x: left + CAPTION_GAP_PX, y: 22, ...font })).append(nameOf(root) ?? '')
+    paintAt(root, left, top)
     left += root.offsetWidth
   }
   if (caption) paintAt(caption, CAPTION_GAP_PX, CAPTION_GAP_PX)

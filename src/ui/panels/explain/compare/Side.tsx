@@ -33,7 +33,7 @@ function BranchPicker({ ids }: Pick<SideProps, 'ids'>): ReactNode {
 /** A chapter that only the other run has gets an empty line, so that the lines of both runs stay level. */
 function lineOf(pair: ChapterPair, side: SideName): Chapter {
   const other = anyChapter(pair)
-  return pair[side] ?? { ...other, id: `absent ${other.id}`, owner: null, isTrouble: false }
+  return pair[side] ?? { ...other, id: `absent ${other.id}`, owner: null, isTrouble: false, isResultTrouble: false }
 }
 
 export function Side({ side, ids, comparison, navigation, children }: SideProps): ReactNode {
@@ -50,17 +50,18 @@ export function Side({ side, ids, comparison, navigation, children }: SideProps)
   const begun = pairs.slice(0, lastBegun + 1)
   const placeholders = begun.filter((pair) => pair[side] === null).map((pair) => lineOf(pair, side))
   const record = navigation.marked?.[side]?.record
-  const marked = useMemo(() => (record === undefined ? [] : [record]), [record])
+  const marked = navigation.marked ? [record ?? []].flat() : undefined
   const remarkOf = (chapter: Chapter): string | undefined => {
     const pair = pairById.get(chapter.id)
     if (pair?.[side] === null) return t('absent', { side: t(side) })
-    return pair && pair !== navigation.open && isSameOutcome(pair) ? t('sameInBoth') : undefined
+    return pair && chapter.id !== navigation.open[side] && isSameOutcome(pair) ? t('sameInBoth') : undefined
   }
   const otherSide = side === 'left' ? 'right' : 'left'
   const activate = (): void => comparing.setState({ side })
   return (
     <section
       className={styles.side}
+      data-run
       aria-label={t('name', { side: t(side), name })}
       onPointerDownCapture={activate}
       onFocusCapture={activate}
@@ -74,8 +75,9 @@ export function Side({ side, ids, comparison, navigation, children }: SideProps)
         <Diagram
           {...{ trace, scenario, view, selection, marked, remarkOf, placeholders }}
           ordinal={Math.min(ordinal, trace.count - 1)}
-          alongside={{ ...runs[otherSide], chapter: navigation.open?.[otherSide]?.id ?? null }}
-          chapter={navigation.open?.[side]?.id ?? null}
+          alongside={{ ...runs[otherSide], chapter: navigation.open[otherSide] }}
+          chapter={navigation.open[side]}
+          anchor={record === undefined ? navigation.marked?.near[side]?.record : undefined}
           onOpenChapter={({ id }) => {
             const pair = pairById.get(id)
             if (pair) navigation.openChapter(pair)

@@ -1,6 +1,6 @@
 /** Which chapter is open in both diagrams, which rows are marked, and the steps from difference to difference. */
-import type { ChapterPair } from '#derive/compare/chapters.ts'
-import type { Difference } from '#derive/compare/differences.ts'
+import { type Both, both, type ChapterPair } from '#derive/compare/chapters.ts'
+import { type Difference, isInChapter } from '#derive/compare/differences.ts'
 import type { Cursor } from '#derive/view.ts'
 import { comparing } from '#store/compare/comparing.ts'
 import { useEffect, useEffectEvent, useState } from 'react'
@@ -8,7 +8,8 @@ import { useApp, useSession } from '../../../widgets/context.ts'
 import type { Comparison } from './useComparison.ts'
 
 export interface Navigation {
-  readonly open: ChapterPair | null
+  /** Ids of the open chapters. They are a pair, unless the rows of a difference lie in other chapters. */
+  readonly open: Both<string | null>
   /** The difference that the user went to, else the first one in the open chapter. */
   readonly marked: Difference | null
   /** Whether the user went to it. */
@@ -41,8 +42,13 @@ export function useNavigation(comparison: Comparison): Navigation {
   const choice = last?.comparison === comparison && last.cursor === cursor ? last : null
   const isAtEnd = cursor.at >= runs.left.at
   const atCursor = isAtEnd ? null : runs.left.diagram.openAt(cursor.ordinal)
-  const open = choice?.pair ?? (isAtEnd ? lead : (pairs.find(({ left }) => left?.id === atCursor) ?? null))
-  const marked = choice?.difference ?? list.find(({ pair, atMs }) => pair === open && atMs <= cursor.at) ?? null
+  const pair = choice?.pair ?? (isAtEnd ? lead : (pairs.find(({ left }) => left?.id === atCursor) ?? null))
+  const isOpening = isAtEnd && choice === null
+  const isFirst = (one: Difference): boolean =>
+    pair !== null && one.atMs <= cursor.at && (isInChapter(one, pair) || (isOpening && one.pair === pair))
+  const marked = choice?.difference ?? list.find(isFirst) ?? null
+  const near = isOpening || choice?.difference ? marked?.near : undefined
+  const open = both((side) => near?.[side]?.chapter ?? pair?.[side]?.id ?? null)
   const goTo = (difference: Difference | undefined): void => {
     if (!difference) return
     const target = cursorAt(comparison, difference)
@@ -62,5 +68,5 @@ export function useNavigation(comparison: Comparison): Navigation {
     comparing.setState({ go: (by) => onCommand(by) })
     return () => comparing.setState({ go: null })
   }, [])
-  return { open, marked, isChosen: marked === choice?.difference, goTo, step, openChapter: (pair) => setChoice({ comparison, cursor, pair, difference: null }) }
+  return { open, marked, isChosen: marked === choice?.difference, goTo, step, openChapter: (other) => setChoice({ comparison, cursor, pair: other, difference: null }) }
 }

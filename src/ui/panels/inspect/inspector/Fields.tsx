@@ -11,6 +11,9 @@ const MAX_FIELDS = 24
 /** Maximum length of the JSON text: the JSON of a thousand offers would slow down the page. */
 const MAX_LETTERS = 20_000
 
+/** Fields that say nothing about a message's meaning. The JSON has them. */
+const PLUMBING = /(?:^|\.)(?:frameworkId|slaveId|executorId|uuid|timestamp|pid)$/
+
 type Field = readonly [name: string, value: string]
 
 function plain(value: unknown): string | null {
@@ -21,7 +24,7 @@ function plain(value: unknown): string | null {
 }
 
 /** Fields with dotted names; of long lists only the first elements, and no empty values. */
-export function fieldsOf(body: unknown): readonly Field[] {
+function fieldsOf(body: unknown): readonly Field[] {
   const fields: Field[] = []
   const walk = (value: unknown, path: string, deep: number): void => {
     if (fields.length >= MAX_FIELDS || value === undefined || deep > 4) return
@@ -59,7 +62,7 @@ function ShortName({ name }: { readonly name: string }): ReactNode {
  * Shortens ids: the master's uuid at the start of Mesos' ids becomes `…-O0`, and other uuids keep only their first
  * part.
  */
-export function shortIds(value: string): string {
+function shortIds(value: string): string {
   return value
     .replace(/\b[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}-([OS]?\d+)\b/g, '…-$1')
     .replace(/\b([0-9a-f]{8})-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}\b/g, '$1…')
@@ -67,7 +70,7 @@ export function shortIds(value: string): string {
 
 export function Fields({ body }: { readonly body: unknown }): ReactNode {
   const { t } = useWords(INSPECTOR_TEXTS)
-  const fields = fieldsOf(body)
+  const fields = fieldsOf(body).filter(([name]) => !PLUMBING.test(name))
   if (fields.length === 0) return null
   return (
     <section className={styles.section}>

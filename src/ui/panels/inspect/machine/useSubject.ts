@@ -46,7 +46,7 @@ function highlightedId(trace: TraceStore, { task, agent, owner }: Highlight, ord
 
 /**
  * Forgets the user's choice when another app, task or component is selected, or another scenario opens. Releases a
- * clicked transition when the cursor moves.
+ * clicked transition when the cursor or the selection changes.
  */
 function useChoice(): Pick<MachineChoice, 'id' | 'pinned'> {
   const { store, highlight } = useApp()
@@ -57,7 +57,7 @@ function useChoice(): Pick<MachineChoice, 'id' | 'pinned'> {
       store.subscribe((now, before) => {
         const isOther = now.selection !== before.selection && now.selection?.kind === 'component'
         if (isOther || now.workspace !== before.workspace) forget()
-        else if (now.cursor !== before.cursor || now.current !== before.current)
+        else if (now.cursor !== before.cursor || now.current !== before.current || now.selection !== before.selection)
           machineChoice.setState({ pinned: null })
       }),
     ]
