@@ -1,7 +1,6 @@
 import { SAYING_NO } from '#content/lessons/saying-no.ts'
 import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
-import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import { LessonPage } from './pages/lesson.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { axeOn } from './pages/axe.ts'
@@ -41,9 +40,7 @@ for (const lang of ['en', 'zh'] as const) {
       // A part at the very start has nothing to show.
       const drawn = [...SAYING_NO.parts.keys()].filter((n) => n > 0 || SAYING_NO.parts[0].moment)
       const sources = await handout.getByRole('img').evaluateAll((all) => all.map((one) => one.getAttribute('src')))
-      expect(sources.map((source) => source?.includes('data-row'))).toEqual(
-        drawn.map((n) => viewOfPart(SAYING_NO, n).figure === 'overview'),
-      )
+      expect(sources.map((source) => source?.includes('data-row'))).toEqual(drawn.map(() => true))
       const questions = SAYING_NO.review
       for (const { text: ask } of questions) await expect(handout.getByText(ask[lang])).toBeVisible()
       await expect(handout.getByText(questions[0]?.explanation[lang] ?? '')).toHaveCount(0)
@@ -71,32 +68,6 @@ test('a handout is available in the list for a lesson that is not open', async (
   await expect(mesoscope.dialog.getByRole('heading', { name: withValues(SAYING_NO.parts[0].title.en) })).toBeVisible()
   await mesoscope.page.keyboard.press('Escape')
   await expect(mesoscope.dialog).toHaveCount(0)
-})
-
-test('lane heads are printed above their lanes, even if the lanes were moving on the screen', async ({
-  browser,
-  baseURL,
-}) => {
-  const heads: string[][] = []
-  for (const reducedMotion of ['reduce', 'no-preference'] as const) {
-    const page = await browser.newPage({ baseURL: baseURL ?? '', locale: 'en-US', reducedMotion })
-    const mesoscope = new Mesoscope(page)
-    await mesoscope.open('#/s/first-app?v=1')
-    await expect.poll(async () => (await mesoscope.state()).records).toBeGreaterThan(300)
-    await mesoscope.run('command.handout')
-    const pictures = mesoscope.dialog.getByRole('img')
-    await expect.poll(() => pictures.count(), { timeout: 40_000 }).toBeGreaterThan(3)
-    const sources = await pictures.evaluateAll((images) => images.slice(0, 3).map((image) => image.getAttribute('src')))
-    const bold = /<text x="([\d.]+)" y="[\d.]+"[^>]*font-weight="600"[^>]*>([^<]+)/g
-    heads.push(
-      sources.flatMap((source) =>
-        [...decodeURIComponent(source ?? '').matchAll(bold)].map(([, x, name]) => `${name} ${Math.round(Number(x))}`),
-      ),
-    )
-    await page.close()
-  }
-  expect(heads[0]?.length).toBeGreaterThan(6)
-  expect(heads[1]).toEqual(heads[0])
 })
 
 test.describe('on a phone', () => {

@@ -80,7 +80,10 @@ test('a lane head of the Overview opens its state chart', async ({ mesoscope, pa
   await expect(page.getByRole('figure', { name: /of agent-1/ })).toBeVisible()
 })
 
-test('a state mark opens its chart beside the diagram at that transition, until the cursor moves', async ({ mesoscope, page }) => {
+test('a state mark opens its chart beside the diagram at that transition, until the cursor moves', async ({
+  mesoscope,
+  page,
+}) => {
   await mesoscope.open('#/s/first-app?v=1&at=0&view=overview')
   await page.keyboard.press('End')
   const mark = page.locator('[data-transition]', { hasText: 'provisioned' })

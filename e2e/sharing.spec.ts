@@ -105,20 +105,22 @@ test('hostile files, texts and links are reported as plain text and never become
 test('only scripts of the build are allowed to run', async ({ mesoscope, page }) => {
   await mesoscope.open()
   const blocked = await page.evaluate(async () => {
+    // The test's own server, under a name that makes it another origin.
+    const otherOrigin = `http://127.0.0.1:${location.port}`
     const found: string[] = []
     document.addEventListener('securitypolicyviolation', (event) => found.push(event.effectiveDirective))
     const inline = document.createElement('script')
     inline.textContent = 'window.hurt = 1'
     document.head.append(inline)
     const foreign = document.createElement('script')
-    foreign.src = 'https://example.org/hurt.js'
+    foreign.src = `${otherOrigin}/hurt.js`
     document.head.append(foreign)
     const button = document.createElement('button')
     button.setAttribute('onclick', 'window.hurt = 2')
     document.body.append(button)
     button.click()
     button.remove()
-    await fetch('https://example.org/').catch(() => undefined)
+    await fetch(otherOrigin).catch(() => undefined)
     await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)))
     return found
   })

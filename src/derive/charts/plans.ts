@@ -45,8 +45,8 @@ const MASTER_AGENT: Plan = {
     withheld: {
       states: 'deactivated draining drained disconnected',
       grid: [
-        'active active active comingBack',
-        'deactivated draining drained .',
+        'comingBack active active active',
+        '. deactivated draining drained',
         'disconnected disconnected disconnected disconnected',
       ],
     },
@@ -261,8 +261,8 @@ export const PLANS: Readonly<Record<string, Plan>> = {
   batch: PLAIN_SCHEDULER,
   external: { grid: ['connected subscribed', 'leaving closed'], frames: { running: 'connected subscribed' } },
   marathon: {
-    grid: ['starting registered disconnected', '. leaving .'],
-    frames: { leading: 'starting registered disconnected' },
+    grid: ['starting registered', 'leaving abdicating'],
+    frames: { leading: 'starting registered' },
   },
   'marathon/instance': INSTANCE,
   'marathon/launcher': { grid: ['idle idle .', 'matching backingOff removed'], fromAny: 'removed' },

@@ -19,7 +19,13 @@ function compared(moments: Both<typeof plain>, view: Partial<ViewOptions>) {
     return { ...moments[side], diagram }
   })
   const pairs = pairChapters(both((side) => runs[side].diagram.chaptersAt(runs[side].ordinal)))
-  return { pairs, ...differencesOf(runs, pairs, { isOverview: view.figure === 'overview', sameUntilMs: samePrefix(runs.left.document, runs.right.document) }) }
+  return {
+    pairs,
+    ...differencesOf(runs, pairs, {
+      isOverview: view.figure === 'overview',
+      sameUntilMs: samePrefix(runs.left.document, runs.right.document),
+    }),
+  }
 }
 
 const VIEWS: readonly Partial<ViewOptions>[] = [
@@ -55,7 +61,9 @@ describe.each(VIEWS)('the differences in the view %o', (view) => {
 it('reports a delay once, not for every row that follows it', () => {
   const delay = { atMs: 2000, do: 'delayNext', from: 'master', to: 'agent-1', name: 'RunTaskMessage', byMs: 2000 }
   const { list } = compared({ left: marathonRun([delay]), right: plain }, { figure: 'overview' })
-  const moved = list.filter(({ left, right, pair }) => left?.key === right?.key && pair.left?.subject === '/web')
+  const moved = list.filter(
+    ({ left, right, pair }) => left && right && left.atMs - right.atMs > 1000 && pair.left?.subject === '/web',
+  )
   expect(moved.map(({ left, right }) => Math.round(((left?.atMs ?? 0) - (right?.atMs ?? 0)) / 1000))).toEqual([2])
 })
 

@@ -71,7 +71,18 @@ function comparedRow({ trace, ordinal }: ComparedRun, chapter: string, row: Diag
   const { label, remark } = row
   const hops = row.hops.map(({ from, to }) => `${from}>${to}`)
   const key = [label.replace(GENERATED, '#'), row.lane, ...hops].join(' ')
-  return [{ chapter, label, remark, isLost: row.hops.some(({ fate }) => fate === 'lost'), record, stop, atMs: trace.at[stop] as number, key }]
+  return [
+    {
+      chapter,
+      label,
+      remark,
+      isLost: row.hops.some(({ fate }) => fate === 'lost'),
+      record,
+      stop,
+      atMs: trace.at[stop] as number,
+      key,
+    },
+  ]
 }
 
 /** The fewest rows to skip on each side until the rows are equal again; null if no equal rows are near. */
@@ -90,7 +101,7 @@ function differencesIn(pair: ChapterPair, rows: Both<readonly ComparedRow[]>): r
   const add = (left: ComparedRow | null, right: ComparedRow | null, isMoved: boolean): void => {
     const near = both((side) => ({ left, right })[side] ?? rows[side][at[side]] ?? rows[side].at(-1) ?? null)
     found.push({ near, left, right, pair, isMoved, atMs: Math.min(left?.atMs ?? Infinity, right?.atMs ?? Infinity) })
-}
+  }
   let lagMs = 0
   while (at.left < rows.left.length || at.right < rows.right.length) {
     const skips = skipsAt(rows, at) ?? { left: 1, right: 1 }
@@ -154,7 +165,12 @@ export function differencesOf(runs: Both<ComparedRun>, pairs: readonly ChapterPa
       isComplete = false
       break
     }
-    const { left, right } = both((side) => rowsOf(runs[side], group.flatMap((pair) => pair[side] ?? [])))
+    const { left, right } = both((side) =>
+      rowsOf(
+        runs[side],
+        group.flatMap((pair) => pair[side] ?? []),
+      ),
+    )
     isComplete &&= left.isAll && right.isAll
     budget -= Math.max(left.rows.length, right.rows.length, 1)
     const found = differencesIn(group[0] as ChapterPair, { left: left.rows, right: right.rows })

@@ -29,7 +29,8 @@ export function pictureOf(roots: readonly HTMLElement[], caption: HTMLElement | 
   for (const root of roots) {
     const { color, fontFamily } = getComputedStyle(root)
     const font = { fill: color, 'font-family': fontFamily, 'font-size': 14, 'font-weight': 600 }
-    if (top > 0) picture.appendChild(made('text', { x: left + CAPTION_GAP_PX, y: 22, ...font })).append(nameOf(root) ?? '')
+    if (top > 0)
+      picture.appendChild(made('text', { x: left + CAPTION_GAP_PX, y: 22, ...font })).append(nameOf(root) ?? '')
     paintAt(root, left, top)
     left += root.offsetWidth
   }

@@ -49,7 +49,11 @@ export function DifferenceSteps(props: {
       <output>
         {marked ? (
           <>
-            <b>{isChosen ? t(isComplete ? 'place' : 'placeSoFar', { n: list.indexOf(marked) + 1, count }) : t('firstHere')}</b>
+            <b>
+              {isChosen
+                ? t(isComplete ? 'place' : 'placeSoFar', { n: list.indexOf(marked) + 1, count })
+                : t('firstHere')}
+            </b>
             {differenceText(words, marked)}
           </>
         ) : null}

@@ -125,7 +125,8 @@ export function editText(words: CompareWords, edits: Edits): string {
 
 export function differenceText({ t, seconds, gap }: CompareWords, difference: Difference): string {
   const { left, right, isMoved } = difference
-  if (left && right && isMoved) return t('row.moved', { what: left.label, a: seconds(left.atMs), b: seconds(right.atMs) })
+  if (left && right && isMoved)
+    return t('row.moved', { what: left.label, a: seconds(left.atMs), b: seconds(right.atMs) })
   return SIDES.flatMap((side) => {
     const row = difference[side]
     if (!row) return []

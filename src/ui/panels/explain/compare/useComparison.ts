@@ -116,7 +116,10 @@ export function useComparison(ids: Both<string>): Comparison | null {
     const outcomes = outcomesOf(runs)
     const pairs = pairChapters(both((side) => runs[side].diagram.chaptersAt(runs[side].ordinal)))
     const edits = editsBetween(left.document, right.document)
-    const differences = differencesOf(runs, pairs, { isOverview: view.figure === 'overview', sameUntilMs: samePrefix(left.document, right.document) })
+    const differences = differencesOf(runs, pairs, {
+      isOverview: view.figure === 'overview',
+      sameUntilMs: samePrefix(left.document, right.document),
+    })
     return { runs, untilMs, view, edits, outcomes, pairs, lead: leadOf(pairs, outcomes), differences }
   }, [left, right, untilMs, chosenView, words])
 }

@@ -68,5 +68,12 @@ export function useNavigation(comparison: Comparison): Navigation {
     comparing.setState({ go: (by) => onCommand(by) })
     return () => comparing.setState({ go: null })
   }, [])
-  return { open, marked, isChosen: marked === choice?.difference, goTo, step, openChapter: (other) => setChoice({ comparison, cursor, pair: other, difference: null }) }
+  return {
+    open,
+    marked,
+    isChosen: marked === choice?.difference,
+    goTo,
+    step,
+    openChapter: (other) => setChoice({ comparison, cursor, pair: other, difference: null }),
+  }
 }

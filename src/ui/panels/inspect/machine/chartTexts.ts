@@ -10,7 +10,7 @@ import { groups } from 'd3'
 import { stateText } from '../../../widgets/names.ts'
 
 /** Two events share a label up to so many characters; beyond that it names the first. */
-const MAX_LABEL = 30
+const MAX_LABEL = 28
 
 /** Task states and HTTP statuses keep the names that logs and APIs have for them. */
 export function eventText(words: Words, event: string): string {

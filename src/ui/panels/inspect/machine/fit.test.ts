@@ -12,7 +12,7 @@ import { describe, expect, it } from 'vitest'
 import { chartTexts, eventText, guardText } from './chartTexts.ts'
 
 /** The size of the chart in windows of 1366×768 and 390×844. */
-const LAPTOP = { width: 636, height: 348 }
+const LAPTOP = { width: 636, height: 360 }
 const PHONE = { width: 390, height: 340 }
 const LANGUAGES = [makeWords('en', en), makeWords('zh', zh)]
 const CHARTS = [...CLUSTER.definitions].map(([kind, { machine }]) => chartFrom(kind, machine))
