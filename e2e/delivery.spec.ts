@@ -41,28 +41,17 @@ test.describe('a delivery', () => {
     expect((await mesoscope.state()).at).toBe(sentAt + 4000)
   })
 
-  test('is changed by dragging the head of its arrow, which Esc cancels', async ({ mesoscope, page }) => {
+  test('is changed from the menu of its row, which then slopes and says so', async ({ mesoscope, page }) => {
     const delivery = new DeliveryPage(mesoscope)
-    const { sentAt, arrivedAt } = await behindLaunch(mesoscope)
-    const head = await delivery.headOf(
-      mesoscope.message('launch task', { from: mesoscope.word('lane.master'), to: 'agent-1' }),
-    )
-    await page.mouse.move(head.x, head.y)
-    await page.mouse.down()
-    await page.mouse.move(head.x, head.y - 10, { steps: 3 })
-    await expect(page.getByText(/^arrives at .* after it was sent/)).toBeVisible()
-    await page.keyboard.press('Escape')
-    await page.mouse.up()
-    expect(await delivery.requests()).toEqual([])
-    await page.mouse.move(head.x, head.y)
-    await page.mouse.down()
-    await page.mouse.move(head.x, head.y - 10, { steps: 3 })
-    await page.mouse.up()
+    await behindLaunch(mesoscope)
+    await mesoscope.message('RunTaskMessage', { from: 'Master', to: 'agent-1' }).click({ button: 'right' })
+    await mesoscope.menuItem(new RegExp(`^${mesoscope.word('act.deliver')}`)).click()
+    await delivery.field('delay').fill('4000')
+    await delivery.send.click()
     await expect(page.getByRole('button', { name: /^Branch: Deliver launch task at/ })).toBeVisible()
-    const [request] = await delivery.requests()
-    expect(request?.atMs).toBe(sentAt)
-    expect(request?.deliverMs).toBeGreaterThanOrEqual(sentAt)
-    expect(request?.deliverMs).toBeLessThan(arrivedAt)
+    await mesoscope.goto(await mesoscope.find({ type: 'delivered', name: 'RunTaskMessage' }))
+    await expect(mesoscope.message('RunTaskMessage', { from: 'Master', to: 'agent-1' })).toContainText('delayed')
+    await expect(mesoscope.diagram.locator('.slope')).toHaveCount(1)
   })
 
   test('of a lost message cannot be changed, and the menu gives the reason', async ({ mesoscope, page }) => {
@@ -98,27 +87,5 @@ test.describe('a delivery', () => {
       await expect(mesoscope.notices).toContainText('秒送达')
       expect(await delivery.requests()).toHaveLength(1)
     })
-  })
-})
-
-test.describe('a delivery, by touch', () => {
-  test.use({ hasTouch: true, viewport: { width: 834, height: 1112 } })
-
-  test('is changed by dragging the head of the selected arrow', async ({ mesoscope, page }) => {
-    const delivery = new DeliveryPage(mesoscope)
-    await behindLaunch(mesoscope)
-    await mesoscope.diagram.focus()
-    await page.keyboard.press('ArrowUp')
-    const head = await delivery.headOf(
-      mesoscope.message('launch task', { from: mesoscope.word('lane.master'), to: 'agent-1' }),
-    )
-    // Uses Chromium's own protocol; other browsers run only the tests marked @everywhere.
-    const client = await page.context().newCDPSession(page)
-    const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', y: number): Promise<unknown> =>
-      client.send('Input.dispatchTouchEvent', { type, touchPoints: type === 'touchEnd' ? [] : [{ x: head.x, y }] })
-    await touch('touchStart', head.y)
-    for (const by of [3, 6, 9, 12]) await touch('touchMove', head.y - by)
-    await touch('touchEnd', head.y)
-    await expect.poll(async () => (await delivery.requests()).length).toBe(1)
   })
 })

@@ -3,12 +3,12 @@ import { expect, test } from './test.ts'
 
 test.use({ prefersDetails: true, contextOptions: { reducedMotion: 'reduce' }, hasTouch: true })
 
-/** Opens the lab after the launch of the task, and returns the middle of that arrow. */
+/** Opens the lab after the launch of the task, and returns the middle of that row. */
 async function launchArrow(mesoscope: Mesoscope): Promise<{ x: number; y: number }> {
   await mesoscope.open()
   await mesoscope.goto(await mesoscope.find({ type: 'delivered', name: 'RunTaskMessage' }))
   await mesoscope.drawn()
-  const box = await mesoscope.page.getByRole('option', { name: mesoscope.word('message.launchTask') }).boundingBox()
+  const box = await mesoscope.rowOf(await mesoscope.find({ type: 'sent', name: 'RunTaskMessage' })).boundingBox()
   if (!box) throw new Error('the launch is not drawn')
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 }
 }
@@ -24,7 +24,7 @@ test.describe('the menu of a message', () => {
     await expect(page.getByRole('menu')).toBeVisible()
     await page.keyboard.press('Escape')
     await expect(page.getByRole('menu')).toHaveCount(0)
-    await expect(page.getByRole('option', { selected: true })).toHaveCount(1)
+    await expect(mesoscope.diagram.getByRole('button', { pressed: true })).toHaveCount(1)
   })
 
   test('stays open after a long press, until a tap elsewhere', async ({ mesoscope, page }) => {

@@ -32,7 +32,7 @@ export class Overview {
   }
 
   get chapters(): Locator {
-    return this.region.getByRole('list', { name: this.word('chapters') }).locator('[aria-expanded]')
+    return this.mesoscope.page.getByRole('list', { name: this.word('chapters') }).locator('[aria-expanded]')
   }
 
   get rows(): Locator {

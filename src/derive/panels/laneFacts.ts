@@ -15,6 +15,8 @@ export interface LaneFacts {
   readonly agents: number
   /** Includes those that the master has given up, but whose processes still run. */
   readonly runningTasks: number
+  /** Those of them that the master has given up. */
+  readonly outOfContact: number
   /** Agents that are down, and lanes all of whose components are, with the record since which. */
   readonly agentsDown: number
   readonly down: ReadonlyMap<LaneId, number>
@@ -61,10 +63,12 @@ export function laneFacts(run: Run, ordinal: number): LaneFacts {
     const k = trace.pointAt(series, ordinal)
     if (series.values[k] === 1 && taskPoint(trace, series, k).state === 'TASK_RUNNING') runningTasks += 1
   }
+  const outOfContact = stillRunningAt(run, ordinal)
   return {
     master: stateIndex(trace).at('master', ordinal)?.state ?? null,
     agents,
-    runningTasks: runningTasks + stillRunningAt(run, ordinal),
+    runningTasks: runningTasks + outOfContact,
+    outOfContact,
     ...downAt(run, ordinal),
   }
 }

@@ -132,7 +132,7 @@ export function Heads(props: HeadsProps): ReactNode {
       className={styles.heads}
       style={{ paddingLeft: gutter }}
       aria-label={t('lanes')}
-      data-tight={step < 84 || undefined}
+      data-tight={(step < 84 && gutter === 0) || undefined}
     >
       {heads.map((head) => (
         <ProgramHead key={head.programs[0]?.program} {...props} head={head} />

@@ -57,6 +57,7 @@ export function Rows({ title, body, target, markers = [], area, height, times, .
     columns,
     times,
     widthOf: widthsIn('600 13px'),
+    plainWidthOf: widthsIn('500 13px'),
     smallWidthOf: widthsIn('600 12px'),
     timeText: (ms) => words.t('time.s', { s: times === 'all' ? words.seconds(ms) : words.number(ms / 1000, 0) }),
     markersAfter: (row) => markers.filter(({ ordinal }) => rowBefore(ordinal) === row).map(({ name }) => name),

@@ -56,7 +56,7 @@ interface Program {
 export const NARROW_PX = 560
 const GUTTER_PX = 62
 /** Least distance between columns: normally, in a narrow diagram, and for a program that the user unfolds. */
-const STEP_PX = { wide: 84, narrow: 66, requested: 52 }
+const STEP_PX = { wide: 74, narrow: 66, requested: 52 }
 /** Programs that are tried for a column of their own; a cluster may have thousands. */
 const MAX_CANDIDATES = 32
 
@@ -97,7 +97,7 @@ function allot(programs: readonly Program[], space: number, { width, folded, kep
     for (const count of [1, program.lanes.length]) give(program, count, STEP_PX.requested)
   const busiest = programs.toSorted((a, b) => b.rows - a.rows).slice(0, MAX_CANDIDATES)
   const isLeading = (program: Program): boolean =>
-    program.role === 'scheduler' || busiest.find(({ role }) => role === program.role) === program
+    program.role !== 'agent' || busiest.find(({ role }) => role === program.role) === program
   for (const rank of [busiest.filter(isLeading), busiest]) {
     rank.forEach(separate)
     rank.forEach(unfold)

@@ -47,6 +47,9 @@ function layer(root: Root, name: string) {
   return root.selectChildren<SVGGElement, string>(`.${name}`).data([name]).join('g').attr('class', name)
 }
 
+const isBold = ({ current, selected, marked, subject, related }: Emphasis = {}): boolean =>
+  Boolean(current || selected || marked || subject || related)
+
 const colorOfRow = (row: DiagramRow, { colorOf }: Scene): string =>
   row.isTrouble ? 'var(--trouble)' : colorOf(row.owner)
 
@@ -133,8 +136,8 @@ export function drawRows(svg: SVGSVGElement, scene: Scene): void {
   draw(layer(root, 'ground').attr('aria-hidden', true).node() as SVGGElement, ground(scene, emphases))
   const flag = (name: keyof Emphasis) => (_: PlacedRow, k: number) => (emphases[k]?.[name] ? '' : null)
   const classOf = ({ row }: PlacedRow, k: number): string => {
-    const names = Object.entries({ ...emphases[k], trouble: row.isTrouble }).flatMap(([name, isOn]) =>
-      isOn ? name : [],
+    const names = Object.entries({ ...emphases[k], trouble: row.isTrouble, bold: isBold(emphases[k]) }).flatMap(
+      ([name, isOn]) => (isOn ? name : []),
     )
     return ['row', row.shape, ...names].join(' ')
   }
@@ -160,5 +163,8 @@ export function drawRows(svg: SVGSVGElement, scene: Scene): void {
     .attr('aria-pressed', ({ row }, k) => (row.fold ? row.fold.isOpen : emphases[k]?.selected === true))
     .attr('transform', ({ top }) => `translate(0 ${top})`)
     .style('--kind', ({ row }) => colorOfRow(row, scene))
-    .each((placed, k, elements) => paintRow(elements[k] as SVGGElement, placed, scene))
+    .each((placed, k, elements) => {
+      const label = isBold(emphases[k]) ? { ...placed.label, plainWidth: placed.label.width } : placed.label
+      paintRow(elements[k] as SVGGElement, { ...placed, label }, scene)
+    })
 }

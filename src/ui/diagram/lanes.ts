@@ -73,6 +73,8 @@ export function laneStatuses(words: DiagramWords, run: Run, ordinal: number) {
     const since = facts.down.get(id as LaneId)
     if (since !== undefined && !isShared) return downSince(since)
     if (role === 'client') return { text: t('lane.client.detail') }
+    if (role === 'executor' && facts.outOfContact > 0)
+      return { text: t('lane.executors.outOfContact', { count: facts.runningTasks, some: facts.outOfContact }) }
     if (role === 'executor') return { text: t('lane.executors.detail', { count: facts.runningTasks }) }
     if (id === 'agents' && facts.agentsDown > 0)
       return { text: t('lane.agents.down', { count: facts.agentsDown }), down: 'some' }

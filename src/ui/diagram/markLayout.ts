@@ -10,11 +10,14 @@ const MARK_PADDING_PX = 7
 /** Shortest arrow that can be read, and the shortest one with a step's number. */
 const MIN_ARROW_PX = 16
 const MIN_NUMBERED_PX = 26
+/** How far a mark may stand beside the middle of its lifeline to stay on one line. */
+const MAX_OFFSET_PX = 14
 
 export interface Space {
   readonly columns: Columns
-  /** Widths of a label, and of the smaller text of a mark or a time. */
+  /** Widths of a label in bold, of a plain one, and of the smaller text of a mark or a time. */
   readonly widthOf: WidthOf
+  readonly plainWidthOf: WidthOf
   readonly smallWidthOf: WidthOf
 }
 
@@ -51,7 +54,7 @@ function sized(mark: StateMark, x: number, maxWidth: number, { smallWidthOf, col
           ...broken(`${of} `.trimStart()).map((line) => ({ of: line, state: '' })),
           ...broken(state).map((line) => ({ of: '', state: line })),
         ]
-  const padding = lines.length > 1 ? MARK_PADDING_PX - 3 : MARK_PADDING_PX
+  const padding = lines.length > 1 ? MARK_PADDING_PX - 2 : MARK_PADDING_PX
   const width = Math.max(...lines.map((line) => smallWidthOf((line.of + line.state).trim()))) + 2 * padding
   return { mark, x, lines, width, left: x - width / 2, height: lines.length * MARK_LINE_PX + 5 }
 }
@@ -91,11 +94,12 @@ export function placeMarks(row: DiagramRow, min: number, space: Space): readonly
   const lifelines = [...new Set([...ends, ...byColumn.keys()])].toSorted((a, b) => a - b)
   const roomAt = (at: number): number => {
     const side = (next: number | undefined, edge: number): number => {
-      if (next === undefined) return Math.min(step, Math.abs(edge - at))
-      return byColumn.has(next) ? Math.abs(next - at) / 2 - 18 : Math.min(step, Math.abs(next - at) - 36)
+      if (next === undefined) return Math.min(step - 10, Math.abs(edge - at))
+      return byColumn.has(next) ? Math.abs(next - at) / 2 - 18 : Math.min(step - 10, Math.abs(next - at) - 32)
     }
     const place = lifelines.indexOf(at)
-    return side(lifelines[place - 1], min) + side(lifelines[place + 1], width - 2)
+    const [left, right] = [side(lifelines[place - 1], min), side(lifelines[place + 1], width - 2)]
+    return Math.min(left + right, 2 * Math.min(left, right) + MAX_OFFSET_PX * 2)
   }
   const marks = [...byColumn].map(([at, mark]) => sized(mark, at, roomAt(at), space)).toSorted((a, b) => a.x - b.x)
   return spread(marks, lifelines, [min, width - 2])

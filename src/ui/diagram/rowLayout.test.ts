@@ -17,7 +17,7 @@ const LANES = [
   ...program('agent-3', 'agent', ['agent', 'updates'], 1),
   ...program('Executor', 'executor', ['driver', 'executor', 'task'], 2),
 ]
-const FIT = { width: 786, hasGutter: true, folded: {}, kept: [] }
+const FIT = { width: 700, hasGutter: true, folded: {}, kept: [] }
 const widthOf = (text: string): number => text.length * 7
 
 function headsOf(fit: object): readonly string[] {
@@ -86,7 +86,14 @@ it('keeps labels and marks inside their row and apart, and arrows pointing at th
   fc.assert(
     fc.property(fc.array(anyRow, { maxLength: 8 }), fc.integer({ min: 320, max: 1200 }), (rows, width) => {
       const columns = fitColumns(LANES, { ...FIT, width })
-      const layout = layoutRows(rows, { columns, widthOf, smallWidthOf: widthOf, times: 'all', timeText: String })
+      const layout = layoutRows(rows, {
+        columns,
+        widthOf,
+        plainWidthOf: widthOf,
+        smallWidthOf: widthOf,
+        times: 'all',
+        timeText: String,
+      })
       layout.rows.forEach(({ row, top, height, y, label, marks, hops }, k) => {
         const boxes = [
           { ...label, height: label.lines.length * 16 },

@@ -15,16 +15,20 @@ export const LINE_PX = 16
 export const SYMBOL_PX = 18
 /** Space that a label leaves to the edges. */
 const EDGE_PX = 8
-const MAX_LABEL_PX = 560
+/** A label is further from the row above it than from its own arrow. */
+const LABEL_TOP_PX = 4
+const MAX_LABEL_PX = 640
 /** Without a gutter, only a row that comes this long after the one above it has a time, virtual ms. */
 const LONG_GAP_MS = 5000
 
 export interface Label {
   /** `remark` is drawn in red. */
-  readonly lines: readonly { readonly text: string; readonly remark: string; readonly width: number }[]
+  readonly lines: readonly { readonly text: string; readonly remark: string }[]
   readonly left: number
   readonly top: number
+  /** Room for the label in bold, so that a row keeps its height when it is emphasized, and its width otherwise. */
   readonly width: number
+  readonly plainWidth: number
 }
 
 /** Positions within a row are relative to its top. */
@@ -70,19 +74,27 @@ export interface RowSpace extends Space {
 
 type Range = readonly [left: number, right: number]
 
-function labelIn([from, to]: Range, middle: number, [text, remark]: readonly string[], { widthOf }: Space): Label {
+function labelIn([from, to]: Range, middle: number, [text, remark]: readonly string[], space: Space): Label {
+  const { widthOf, plainWidthOf } = space
   const room = Math.min(MAX_LABEL_PX, to - from)
   const [main, red] = [remark ? `${text} ` : (text ?? ''), remark ?? '']
-  const parts =
+  const lines =
     widthOf(main + red) <= room
       ? [{ text: main, remark: red }]
       : [
           ...wrap(main, room, widthOf).map((line) => ({ text: line, remark: '' })),
           ...(red ? wrap(red, room, widthOf) : []).map((line) => ({ text: '', remark: line })),
         ]
-  const lines = parts.map((line) => ({ ...line, width: widthOf((line.text + line.remark).trimEnd()) }))
-  const width = max(lines, (line) => line.width) ?? 0
-  return { lines, width, top: 2, left: Math.max(from, Math.min(to - width, middle - width / 2)) }
+  const widest = (measure: typeof widthOf): number =>
+    max(lines, (line) => measure((line.text + line.remark).trim())) ?? 0
+  const width = widest(widthOf)
+  return {
+    lines,
+    width,
+    plainWidth: widest(plainWidthOf),
+    top: LABEL_TOP_PX,
+    left: Math.max(from, Math.min(to - width, middle - width / 2)),
+  }
 }
 
 /** The label and the remark. A column that several programs share does not tell which one is meant, so the label does. */
@@ -97,7 +109,7 @@ function textsOf(row: DiagramRow, { columns, widthOf }: Space): readonly string[
 
 function labelAbove(label: Label, marks: readonly PlacedMark[], least: number) {
   const half = Math.max(least, ...marks.map(({ height }) => height / 2))
-  const y = label.top + label.lines.length * LINE_PX + 2 + half
+  const y = label.top + label.lines.length * LINE_PX + half
   return { label, y, height: y + half + 1 }
 }
 
@@ -113,7 +125,7 @@ function arrowRow(texts: readonly string[], range: Range, parts: Pick<RowParts, 
   // The slope of a late message needs the middle.
   const aside = late && late.end + (Math.sign(late.to - late.from) * space.widthOf(texts.join(' '))) / 2
   const label = labelIn(range, aside ?? (left + right) / 2, texts, space)
-  return { ...parts, ...labelAbove(label, marks, hops.some(({ step }) => step !== null) ? BADGE_RADIUS : 6) }
+  return { ...parts, ...labelAbove(label, marks, hops.some(({ step }) => step !== null) ? BADGE_RADIUS : 5) }
 }
 
 /** A timer, a loop, or a note with a mark: the label stands on the side that has more room. */
@@ -150,7 +162,9 @@ function partsOf(row: DiagramRow, time: string, space: Space): RowParts {
   const isPlain = row.shape === 'note' && marks.length === 0
   if (x !== undefined && !isPlain && row.shape !== 'pause' && row.shape !== 'fold') {
     const standing = standingRow(row, x, range, marks, space)
-    const isUnderTime = standing.label.top > 2 && marks.some(({ left }) => left < afterTime - 4)
+    const isUnderTime =
+      standing.label.top + standing.label.lines.length * LINE_PX > standing.y &&
+      marks.some(({ left }) => left < afterTime - 4)
     // Without a gutter, the time stands on the line of the label.
     if (!isUnderTime) return standing
     return { ...standing, ...labelAbove(labelIn(range, x, textsOf(row, space), space), marks, SYMBOL_PX / 2) }

@@ -18,19 +18,28 @@ export interface MarkStates {
   readonly subjects?: readonly number[] | undefined
 }
 
+/** A line keeps the space at its end, so that the whole text can be read and searched; that must not move its letters. */
+const middleOf = (line: string, x: number): number => (line.endsWith(' ') ? x + 1.7 : x)
+
 /** A label on a plate, so that no lifeline shows between its words. */
 export function labelShapes(
-  { lines, left, top, width }: Label,
+  { lines, left, top, width, plainWidth }: Label,
   attributes: Drawn['attributes'] = {},
 ): readonly Drawn[] {
-  const spans = lines.flatMap(({ text, remark, width: own }, k) => {
-    const start = { x: left + (width - own) / 2, y: top + 12 + k * LINE_PX }
+  const spans = lines.flatMap(({ text, remark }, k) => {
+    const start = { x: middleOf(text + remark, left + width / 2), y: top + 12 + k * LINE_PX }
     return [
       ...(text ? [drawn('tspan', start, text)] : []),
       ...(remark ? [drawn('tspan', { class: 'remark', ...(text ? {} : start) }, remark)] : []),
     ]
   })
-  const plate = { x: left - 3, y: top, width: width + 6, height: lines.length * LINE_PX, rx: 3 }
+  const plate = {
+    x: left + (width - plainWidth) / 2 - 4,
+    y: top,
+    width: plainWidth + 8,
+    height: lines.length * LINE_PX,
+    rx: 3,
+  }
   return [
     drawn('rect', { key: 'plate', class: 'plate', ...plate }),
     drawn('text', { key: 'label', class: 'label', ...attributes }, spans),
@@ -68,7 +77,7 @@ function hopShape({ hop, from, to, start, end, step }: PlacedHop, y: number, par
 function markShape({ mark, left, width, height, lines }: PlacedMark, y: number, opacity: number, states: MarkStates) {
   const top = y - height / 2
   const spans = lines.flatMap(({ of, state }, k) => {
-    const start = { x: left + width / 2, y: top + 13 + k * MARK_LINE_PX }
+    const start = { x: middleOf(of + state, left + width / 2), y: top + 13 + k * MARK_LINE_PX }
     return [
       ...(of ? [drawn('tspan', { class: 'of', ...start }, of)] : []),
       ...(state ? [drawn('tspan', of ? {} : start, state)] : []),

@@ -15,8 +15,8 @@ const SPARE_ROWS = 5
 const ROW_PX = { least: 26, usual: 36 }
 /** Browsers limit the height of an element. */
 const MAX_HEIGHT_PX = 8_000_000
-/** Space under the row that is scrolled into view. */
-const BELOW_PX = 6
+/** Space above the open chapter's line. */
+const HEAD_GAP_PX = 3
 
 /** The rows to scroll into view whenever `key` changes. */
 export interface Target {
@@ -62,19 +62,20 @@ export function useRowWindow(count: number, viewHeight: number, target: Target):
 /** Position of an element within what the area scrolls. A presentation enlarges the page, so px of the screen differ. */
 function topIn(area: HTMLElement, element: Element): number {
   const view = area.getBoundingClientRect()
-  return (element.getBoundingClientRect().top - view.top) / (view.height / area.offsetHeight || 1) + area.scrollTop
+  const scale = view.height / area.offsetHeight || 1
+  return (element.getBoundingClientRect().top - view.top) / scale - area.clientTop + area.scrollTop
 }
 
 /** Height of the open chapter's line, which stays above its rows. */
 const headHeightOf = (area: HTMLElement): number =>
-  area.querySelector<HTMLElement>('[aria-expanded=true]')?.offsetHeight ?? 0
+  (area.querySelector<HTMLElement>('[aria-expanded=true]')?.offsetHeight ?? 0) + HEAD_GAP_PX
 
 function reveal(area: HTMLElement, svg: SVGSVGElement, layout: RowLayout, first: number, target: Target): void {
   const [origin, head, height] = [topIn(area, svg), headHeightOf(area), area.clientHeight]
   const [upper, lower] = [layout.rows[target.from - first], layout.rows[target.to - first]]
   const isLast = !lower || lower === layout.rows.at(-1)
   const latest = origin + (upper?.top ?? layout.height) - head
-  const earliest = origin + (isLast ? layout.height : lower.top + lower.height) + BELOW_PX - height
+  const earliest = origin + (isLast ? layout.height : lower.top + lower.height) - height
   if (target.align === 'nearest' && area.scrollTop >= earliest && area.scrollTop <= latest) return
   const wanted = { bottom: earliest, middle: (earliest + latest) / 2, nearest: Math.max(earliest, area.scrollTop) }
   const top = Math.min(latest, wanted[target.align])

@@ -1,4 +1,4 @@
-/** The Overview's frame: lanes, key and caption. The chapters' own texts are in `chapters.ts`. */
+/** The diagram's frame: lanes, key and caption. The chapters' own texts are in `chapters.ts`. */
 export default {
   title: 'Overview',
   chapters: 'Chapters',
@@ -17,12 +17,12 @@ export default {
   'lane.client.detail': 'the client',
   'lane.scheduler': 'scheduler',
   'lane.anyScheduler': 'Scheduler',
-  'lane.schedulers': '{count} schedulers',
   'lane.master': 'Master',
   'lane.agents': 'Agents',
   'lane.agents.detail': '{count} active',
   'lane.executors': 'Executors',
   'lane.executors.detail': { one: '1 task running', other: '{count} tasks running' },
+  'lane.executors.outOfContact': '{count} run, {some} out of contact',
   legend: 'Key',
   'legend.step': 'launch step, 1–12',
   'legend.message': 'message',
@@ -31,7 +31,7 @@ export default {
   'lane.agents.down': '{count} down',
   'lane.shared.scheduler': '{count} schedulers',
   'lane.shared.agent': '{count} agents',
-  'lane.shared.executor': '{count} executors',
+  'lane.shared.executor': '{count} programs',
   'lane.choose': 'show one',
   'lane.parts': '{count} parts',
   'lane.unfold': 'expand {name}',
