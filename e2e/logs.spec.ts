@@ -53,7 +53,8 @@ test('three pasted lines are placed on the twelve steps, and stay text and priva
   await expect(dialog.locator('[aria-current]')).toContainText('did not register within 1mins <img src=x>')
   await expect(dialog.getByRole('button', { name: /accepts \(no line\)/ })).toBeAttached()
 
-  const buffer = gzipSync(MASTER_LOG.join('\n'))
+  // One gzip member for each line, as `cat *.gz` gives: a browser's DecompressionStream reads only the first.
+  const buffer = Buffer.concat(MASTER_LOG.map((line) => gzipSync(`${line}\n`)))
   await dialog.locator('[type=file]').setInputFiles({ name: 'master.log.gz', mimeType: 'application/gzip', buffer })
   await dialog.getByRole('button', { name: /accepts · 12:00:00/ }).press('Enter')
   await expect(dialog.locator('[aria-current]')).toContainText('master.log.gz, line 2')

@@ -34,7 +34,7 @@ export class BulkApi {
 
   /**
    * Starts a child machine that shares this component's data. The trace calls it `family` + `index`, such as
-   * `master/offer:7`, but it cannot be looked up by that id.
+   * `master/offer:O7`, but it cannot be looked up by that id.
    */
   spawn(kind: string, family: string, index: number, input: unknown): Machine {
     return spawnAnonymous(this.sim, kind, family, index, this.self.home ?? this.self, input)

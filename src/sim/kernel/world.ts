@@ -29,7 +29,7 @@ export interface Instance {
   readonly id: string
   readonly kind: string
   readonly process: string
-  /** Id of the component that owns the machine: `master` for `master/offer:7`. A component owns itself. */
+  /** Id of the component that owns the machine: `master` for `master/offer:O7`. A component owns itself. */
   readonly owner: string
   /** Instance of `owner`: the component itself, or null if the owner did not exist. */
   home: Instance | null
