@@ -19,6 +19,7 @@ export function quoteOf({ line: { text }, offset }: { readonly line: LogLine; re
   const start = text.slice(0, offset).search(/\w{0,20}$/)
   const words = maskedText(text.slice(start))
     .replace(/\s*\((?:mesosphere|akka|org|com)\.[^)]*\)?\s*$|(?:\\n)?","\w+":.*$/, '')
+    .replace(/(?<=\)) : id \{.*/, '')
     .replace(/,? healthy: \w*\)$/, '')
     .replace(/('docker (?:-H \S+ )?run ).*(': exit)/, '$1…$2')
     .trim()

@@ -13,9 +13,6 @@ import { Icon } from '../../../widgets/Icon.tsx'
 import type { Doc } from './appForm.ts'
 import styles from './submit.module.css'
 
-/** The warnings stand above the dialog's buttons, and must leave space for the form. */
-const MAX_SHOWN = 3
-
 interface WarningsProps {
   readonly doc: Doc
   /** The app as Marathon would store it. */
@@ -33,23 +30,19 @@ export function Warnings({ doc, app, cluster }: WarningsProps): ReactNode {
     ...keyWarnings(doc, app.pod ? 'pod' : 'app'),
   ]
   const texts = [
-    ...warnings.slice(0, MAX_SHOWN).map((one) => `${one.path || app.id}: ${warningText(lang)(one)}`),
-    ...(warnings.length > MAX_SHOWN
-      ? [
-          warnings
-            .slice(MAX_SHOWN)
-            .map(({ path }) => path)
-            .join(', '),
-        ]
-      : []),
+    ...warnings.map((one) => `${one.path || app.id}: ${warningText(lang)(one)}`),
     ...releaseBugs(app).map((bug) => t(`release.${bug}`)),
   ]
-  return texts.map((text) => (
-    <div key={text} className={styles.room}>
-      <p>
-        <Icon name="warning" />
-        {text}
-      </p>
+  if (texts.length === 0) return null
+  return (
+    // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll it
+    <div className={styles.warnings} tabIndex={0}>
+      {[...new Set(texts)].map((text) => (
+        <p key={text}>
+          <Icon name="warning" />
+          {text}
+        </p>
+      ))}
     </div>
-  ))
+  )
 }
