@@ -112,12 +112,14 @@ describe('following an instance', () => {
     const { app, work } = playingApp()
     const app3 = { id: '/web', cmd: 'serve', cpus: 1, mem: 32, instances: 3 }
     const document = {
-      ...launching(2, 5000),
-      actions: [{ atMs: 2000, do: 'submitApp', framework: 'marathon', app: app3 }],
+      ...launching(2, 13_000),
+      actions: [{ atMs: 10_000, do: 'submitApp', framework: 'marathon', app: app3 }],
     }
     app.intents.openDocument(document, { name: '', base: null })
     app.intents.setView({ depth: 1 })
     app.intents.setSettings({ reducedMotion: true })
+    work()
+    app.playback.toEnd()
     work()
     const { trace, scenario } = currentBranch(app.store.getState())
     const body = () => {
@@ -131,7 +133,7 @@ describe('following an instance', () => {
   it.each([1, 2, 3] as const)('moves by one row with Next, and returns with Back, at depth %i', (depth) => {
     const { app, work, trace, body } = launched()
     app.intents.setView({ depth })
-    app.playback.land(trace.ordinalAt(2000))
+    app.playback.land(trace.ordinalAt(10_000))
     const arrived = () =>
       body()
         .slice(0, body().newest + 1)
