@@ -61,7 +61,7 @@ function startSession(world: AppWorld): Session {
     playing: false,
     playUntil: null,
     speed: 1,
-    view: { ...DEFAULT_VIEW, figure, dialect: settings.dialect, density: settings.density },
+    view: { ...DEFAULT_VIEW, figure, dialect: settings.dialect },
     selection: null,
     lang,
     settings,

@@ -8,6 +8,7 @@ import { eventOf } from './effects.ts'
 import type { LabelContext } from './labels.ts'
 import { lanesOf } from './laneHeads.ts'
 import { instanceOfId } from './parts.ts'
+import { isClientEvent } from './repetitions.ts'
 import { ROW, type RowList } from './rowList.ts'
 import { messageRow, rowAt, type RowContext, rowId } from './rows.ts'
 import type { Section, Sections } from './sections.ts'
@@ -53,13 +54,14 @@ function stable(list: RowList, lanes: readonly Lane[]): readonly Lane[] {
   return LANES.get(list) ?? lanes
 }
 
-/** The messages in flight that get a row. Pings do not, since they fold when they arrive. */
+/** The messages in flight that get a row. One that will fold on its arrival does not, unless the run ends before. */
 function flightsOf({ run, list, cursor, end, revealed }: RowContext): readonly number[] {
   if (cursor >= end) return []
   const isFlying = (i: number): boolean =>
     run.sentOf(i) === i && i <= cursor && !(run.endOf(i) >= 0 && run.endOf(i) <= cursor)
-  const isShown = (i: number): boolean =>
-    list.shows(i) && (!run.typeOf(i).isPeriodic || run.delayOf(i) > 0 || list.options.openFolds.length > 0)
+  const hasEnded = run.trace.typeOf(cursor) === 'halted'
+  const willFold = (i: number): boolean => (run.typeOf(i).isPeriodic || isClientEvent(run, i)) && run.delayOf(i) === 0
+  const isShown = (i: number): boolean => (hasEnded || !willFold(i)) && list.shows(i)
   const flights = new Set([...run.inFlight(cursor).filter(isShown), ...revealed.filter(isFlying)])
   const { due } = run.trace
   return [...flights].sort((a, b) => (due[a] as number) - (due[b] as number) || a - b)
@@ -91,7 +93,7 @@ export function detailBody(base: Context, view: ViewOptions, sections: Sections,
       if (record < 0 || record >= run.trace.count) return -1
       const flight = flights.indexOf(run.sentOf(record))
       if (flight >= 0) return newest + 1 + flight
-      const event = eventOf(run, record, view.depth)
+      const event = list.rowOf(record) >= 0 ? record : eventOf(run, record, view.depth)
       return event <= cursor ? list.rowOf(event) : -1
     },
     markOf: (state) => markOf(run, base.words, state, list.laneOf(run.from(state))),

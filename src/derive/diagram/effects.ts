@@ -85,6 +85,11 @@ export function eventOf(run: RunIndex, record: number, depth: Depth): number {
   return event < 0 ? record : event
 }
 
+/** The event that gets a row to show a record. A timer that is set or cancelled has one only then. */
+export function revealedEvent(run: RunIndex, record: number, depth: Depth): number {
+  return run.trace.type[record] === RECORD.timer ? record : eventOf(run, record, depth)
+}
+
 /** The `state` records that the row of a record caused in its receiver, inner calls included. */
 export function statesCausedBy(trace: TraceStore, scenario: Scenario, record: number): readonly number[] {
   const run = runIndex(trace, scenario)

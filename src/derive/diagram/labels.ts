@@ -4,6 +4,7 @@ import type { FeatureWords } from '#content/locales/words.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
 import { shortResource } from '#model/shortages.ts'
 import { answeredOffer, appNamesIn, refuseSecondsIn, reportedState, textsIn } from '#model/trace/messageParts.ts'
+import { appOfId } from '#model/taskOwner.ts'
 import { type OfferPoint, offerSeries } from '#model/trace/series.ts'
 import type { Series } from '#model/trace/store.ts'
 import { type DeclineReason, declineReasons } from '../declineReason.ts'
@@ -39,7 +40,9 @@ export function nameOf({ run, dialect }: Pick<LabelContext, 'run' | 'dialect'>, 
   const call = dialect === 'http' ? undefined : bcsCallOf(run.trace, sent)
   const shown = call ?? (dialect === 'figure' ? name : (entry?.[dialect] ?? name))
   const isCall = run.isInner(sent) && (CALLERS.has(run.from(sent).role) || CALLERS.has(run.to(sent).role))
-  return isCall || call !== undefined ? `${shown}()` : shown
+  // The library of the HTTP API has two functions for all calls and events.
+  const [type = ''] = name === 'send' || name === 'received' ? textsIn(run.trace, sent, 'type') : []
+  return isCall || call !== undefined ? `${shown}(${type})` : shown
 }
 
 function reasonText(words: RowWords, decline: DeclineReason): string {
@@ -101,7 +104,8 @@ function allocatorDetails(context: LabelContext, sent: number): string[] {
 
 function instanceDetails({ run, words, isOneInstance }: LabelContext, sent: number): string[] {
   const ids = instancesIn(run, sent)
-  if (ids.length > 1) return [words.t('instances', { count: ids.length })]
+  if (ids.length > 1)
+    return [words.t(appOfId(ids[0] as string) === null ? 'tasks' : 'instances', { count: ids.length })]
   return isOneInstance || instancesOf(run.trace).byId.size === 1 ? [] : ids.map(shortTask)
 }
 
@@ -147,13 +151,17 @@ export function messageLabel(context: LabelContext, sent: number, event: number)
   const { run, words, dialect } = context
   const { entry, kind, isStatusUpdate } = run.typeOf(sent)
   const name = nameOf(context, sent)
-  const state = kind === 'status' || kind === 'control' ? reportedState(run.trace, sent) : undefined
+  const state = kind === 'status' || run.isInner(sent) ? reportedState(run.trace, sent) : undefined
   const states = state?.startsWith('TASK_') ? [state] : []
   const isNamedByState = isStatusUpdate && dialect === 'figure' && states.length > 0
-  const step = dialect === 'figure' && entry?.step !== undefined && !isStatusUpdate
+  const gloss =
+    dialect === 'figure' && entry?.step !== undefined && !isStatusUpdate
+      ? words.maybe(`message.${entry.figure}`, {}, '')
+      : ''
   const head = isNamedByState ? (state as string) : name
   const details = [...(isNamedByState ? [] : states), ...detailsOf(context, sent, event)]
   const withDetails = (text: string): string => (details.length > 0 ? text + words.colon + words.series(details) : text)
-  const glossed = step ? words.t('glossed', { name, gloss: words.maybe(`message.${entry.figure}`, {}, name) }) : head
+  // "ACCEPT (accept offer)" would say nothing new.
+  const glossed = gloss === '' || gloss.toUpperCase().startsWith(name) ? head : words.t('glossed', { name, gloss })
   return { label: withDetails(glossed), shortLabel: withDetails(head) }
 }

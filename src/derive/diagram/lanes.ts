@@ -1,37 +1,27 @@
 /**
- * Lanes of the diagram: which lanes exist at a depth, their order, and the lane of each component. Order: client,
+ * Lanes of the text formats, the transcript and the search: which lanes exist at a depth, their order, and the lane of each component. Order: client,
  * schedulers with their drivers, master with allocator and observers, agents (the first four, and the rest as a
  * group), executors.
  */
 import { ownerOf, roleOf, type Role } from '#model/roles.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { ownerColorIndex } from '../trace/owners.ts'
 import type { ViewOptions } from '../view.ts'
 import { DRIVER_PROCESSES, isBcsExecutor, PROCESS_DAEMON, PROCESS_EXECUTOR } from './sourceNames.ts'
 
 /** Ids of frameworks and agents in the scenario. */
 export interface Components {
-  readonly frameworks: readonly { readonly id: string; readonly kind: string; readonly color?: number }[]
+  readonly frameworks: readonly { readonly id: string; readonly kind: string }[]
   readonly agents: readonly string[]
 }
 
 export function componentsOf(scenario: Scenario): Components {
   const added = scenario.actions.flatMap((action) => (action.do === 'addAgent' ? [action.agent.id] : []))
   return {
-    frameworks: scenario.frameworks.map(({ id, kind }) => ({
-      id,
-      kind,
-      color: ownerColorIndex(scenario, { framework: id, app: null }),
-    })),
+    frameworks: scenario.frameworks.map(({ id, kind }) => ({ id, kind })),
     agents: [...scenario.agents.map(({ id }) => id), ...added],
   }
 }
-
-/** The figure's five colours. Source: docs/reference/launch-steps.md#colours. */
-export type Tone = 'client' | 'scheduler' | 'master' | 'agent' | 'executor'
-
-export type LaneColor = Tone | `owner${1 | 2 | 3 | 4 | 5 | 6 | 7}`
 
 /** Component of a lane; `agents` is the group of agents without a lane of their own. */
 export type LaneRole = Role | 'agents'
@@ -43,9 +33,6 @@ export interface Lane {
   readonly role: LaneRole
   /** Its name in the source code, shown in place of the role's; else null. */
   readonly name: string | null
-  readonly tone: Tone
-  /** Its colour: the tone, or for a scheduler and its driver the framework's own, such as `owner7`. */
-  readonly color: LaneColor
   /** Group of lanes that can be folded into one. */
   readonly group: string
   /** Component that the lane represents, if it is a single one. */
@@ -53,32 +40,12 @@ export interface Lane {
   /** Number of agents in a group lane; 0 for other lanes. */
   readonly members: number
   readonly hidden: boolean
-  /** Whether the lane represents its whole group, or can be unfolded. */
-  readonly foldable: boolean
 }
 
 /** Number of agents with a lane of their own. */
-export const SHOWN_AGENTS = 4
+const SHOWN_AGENTS = 4
 /** Number of agent lanes when the group is unfolded. */
-export const UNFOLDED_AGENTS = 16
-
-const TONES: Readonly<Record<LaneRole, Tone>> = {
-  client: 'client',
-  scheduler: 'scheduler',
-  driver: 'scheduler',
-  master: 'master',
-  allocator: 'master',
-  observer: 'master',
-  agent: 'agent',
-  agents: 'agent',
-  updates: 'agent',
-  execdriver: 'executor',
-  executor: 'executor',
-  task: 'executor',
-  daemon: 'executor',
-  registry: 'executor',
-  process: 'executor',
-}
+const UNFOLDED_AGENTS = 16
 
 const EXECUTOR_ROLES: readonly LaneRole[] = ['execdriver', 'executor', 'task', 'daemon', 'registry', 'process']
 const OF_EXECUTOR: ReadonlySet<LaneRole> = new Set(EXECUTOR_ROLES)
@@ -111,8 +78,6 @@ interface Seat {
 export class LaneRegistry {
   /** In drawing order. */
   lanes: readonly Lane[] = []
-  /** Increases when lanes are added. */
-  version = 0
   private readonly byId = new Map<string, Lane>()
   private readonly byNumber: Lane[] = []
   private readonly ranks: number[] = []
@@ -147,16 +112,7 @@ export class LaneRegistry {
     return (reaching(this.laneOfString, number)[number] ??= this.laneOf(trace.text(number)))
   }
 
-  lane(n: number): Lane {
-    return this.byNumber[n] as Lane
-  }
-
-  get size(): number {
-    return this.byNumber.length
-  }
-
-  /** Whether the agent has its own lane, and thus its own column in the gutter. */
-  hasOwnLane(agent: string): boolean {
+  private hasOwnLane(agent: string): boolean {
     const index = this.agentIndex.get(agent)
     if (index === undefined) return false
     const shown = this.view.folded['agents'] === false ? UNFOLDED_AGENTS : SHOWN_AGENTS
@@ -183,12 +139,6 @@ export class LaneRegistry {
     if (id === PROCESS_EXECUTOR || (role === 'executor' && this.hasOnlyBcs)) return PROCESS_EXECUTOR
     const isDriver = role === 'driver' || role === 'execdriver'
     return isDriver && this.view.dialect === 'driver' ? DRIVER_PROCESSES[role] : null
-  }
-
-  private colorOf({ role, group }: Seat): LaneColor {
-    const index = TONES[role] === 'scheduler' ? this.frameworkIndex.get(group.split('~')[0] as string) : undefined
-    const color = this.components.frameworks[index ?? -1]?.color
-    return color === undefined ? TONES[role] : (`owner${color}` as LaneColor)
   }
 
   private detailOf(group: string): number {
@@ -278,19 +228,15 @@ export class LaneRegistry {
       id: seat.id,
       role: seat.role,
       name: this.nameOf(seat),
-      tone: TONES[seat.role],
-      color: this.colorOf(seat),
       group: seat.group,
       component: seat.component,
       members: seat.role === 'agents' ? this.components.agents.filter((id) => !this.hasOwnLane(id)).length : 0,
       hidden: this.hidden.has(seat.id),
-      foldable: seat.role !== 'client',
     }
     this.byId.set(seat.id, lane)
     this.byNumber.push(lane)
     this.ranks.push(seat.rank)
     this.lanes = this.byNumber.toSorted((a, b) => (this.ranks[a.n] as number) - (this.ranks[b.n] as number))
-    this.version += 1
     return lane
   }
 }

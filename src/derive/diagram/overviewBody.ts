@@ -1,4 +1,5 @@
 /** The Overview as a depth of the diagram: its rows, with their times, the states that they caused, and pauses. */
+import type { Role } from '#model/roles.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { LaneId, Row } from '../overview/chapter.ts'
 import type { ViewOptions } from '../view.ts'
@@ -6,9 +7,9 @@ import { effectsOf, eventBefore, eventOf } from './effects.ts'
 import type { LabelContext } from './labels.ts'
 import { type Part, TONES } from './parts.ts'
 import { RowList } from './rowList.ts'
-import { messageRow } from './rows.ts'
+import { eventRow, messageRow } from './rows.ts'
 import { markOf, marksOf, TELLING } from './stateMarks.ts'
-import { isRetried } from './statusUpdates.ts'
+import { isQueued, isRetried } from './statusUpdates.ts'
 import type { DiagramBody, DiagramRow, Lane } from './types.ts'
 
 type Context = Pick<LabelContext, 'run' | 'words' | 'cursor'>
@@ -45,28 +46,49 @@ function withMarks(context: Context, row: Row, revealed: readonly number[]): Dia
   const laneOf = (part: Part): string | null => (lanes.includes(overviewLane(part)) ? overviewLane(part) : null)
   const known = isAboutState ? states.filter((state) => state <= cursor) : []
   const marks = marksOf(run, words, known, { laneOf, minRank: TELLING, preferred: revealed })
-  const late = Math.max(0, ...sampleOf(row).map((record) => (run.sentOf(record) === record ? run.delayOf(record) : 0)))
-  return {
-    ...row,
-    marks,
-    ...(row.stop <= cursor ? { atMs: trace.at[row.stop] as number } : {}),
-    ...(late > 0 ? { remark: words.t('delayed', { span: words.duration(late) }) } : {}),
-  }
+  const sent = sampleOf(row).filter((record) => run.sentOf(record) === record)
+  const late = sent.findLast((i) => run.delayOf(i) > 0)
+  if (late === undefined) return { ...row, marks, ...arrival(context, row.stop), ...queueRemark(context, row, sent) }
+  // Next does not wait for a late message, but its row stands where it arrives.
+  const stop = run.endOf(late) >= 0 && run.endOf(late) <= cursor ? Math.max(row.stop, run.endOf(late)) : Infinity
+  const remark = words.t('delayed', { span: words.duration(run.delayOf(late)) })
+  return { ...row, marks, stop, remark, ...arrival(context, stop) }
 }
 
-/** A row of Messages between the Overview's lanes. */
-function addedRow(context: Context, view: ViewOptions, sent: number): DiagramRow {
+function arrival({ run, cursor }: Context, stop: number) {
+  return stop <= cursor ? { atMs: run.trace.at[stop] as number } : {}
+}
+
+/** For a status that waited in the agent's stream. */
+function queueRemark({ run, words }: Context, row: Row, sent: readonly number[]) {
+  const hopFrom = (role: Role) => sent.find((i) => run.from(i).role === role)
+  const [entered, left] = row.shape === 'status' ? [hopFrom('execdriver'), hopFrom('agent')] : []
+  if (entered === undefined || left === undefined || !isQueued(run, run.endOf(entered))) return {}
+  const ms = (run.trace.at[left] as number) - (run.trace.at[run.endOf(entered)] as number)
+  return ms >= PAUSE_MS ? { remark: words.t('queuedFor', { span: words.duration(ms) }) } : {}
+}
+
+/** The row that Messages has for a `sent` or `timer` record, between the Overview's lanes. */
+function addedRow(context: Context, view: ViewOptions, record: number): DiagramRow {
   const { run, cursor } = context
-  const list = new RowList(run, sent, { depth: 1, subject: null, hiddenLanes: [], openFolds: [], revealed: new Set() })
-  const end = run.endOf(sent) <= cursor ? run.endOf(sent) : -1
+  const list = new RowList(run, record, {
+    depth: 1,
+    subject: null,
+    hiddenLanes: [],
+    openFolds: [],
+    revealed: new Set(),
+  })
   const rowContext = { ...context, dialect: view.dialect, isOneInstance: false, list, end: Infinity, revealed: [] }
-  const row = messageRow(rowContext, sent, end < 0 ? [] : [end], end < 0 ? Infinity : end)
-  const [from, to] = [overviewLane(run.from(sent)), overviewLane(run.to(sent))]
-  return {
-    ...row,
-    hops: row.hops.map(({ step, fate }) => ({ from, to, step, fate })),
-    marks: row.marks?.map((mark) => ({ ...mark, lane: to })) ?? [],
+  const from = overviewLane(run.from(record))
+  const onLane = ({ marks = [] }: DiagramRow, lane: string) => marks.map((mark) => ({ ...mark, lane }))
+  if (run.sentOf(record) < 0) {
+    const row = eventRow(rowContext, record, record)
+    return { ...row, lane: from, marks: onLane(row, from) }
   }
+  const end = run.endOf(record) <= cursor ? run.endOf(record) : -1
+  const row = messageRow(rowContext, record, end < 0 ? [] : [end], end < 0 ? Infinity : end)
+  const to = overviewLane(run.to(record))
+  return { ...row, hops: row.hops.map(({ step, fate }) => ({ from, to, step, fate })), marks: onLane(row, to) }
 }
 
 /** The acknowledgements that ended the retries of an update, and so released one that was queued behind it. */
@@ -78,17 +100,44 @@ function releasingAcknowledgements({ run }: Context, rows: readonly Row[]): read
   })
 }
 
+/** Marks each state on its first row only. */
+function withUniqueMarks(rows: readonly DiagramRow[]): readonly DiagramRow[] {
+  const marked = new Set<number>()
+  return rows.map((row) => {
+    const marks = (row.marks ?? []).filter(({ ordinal }) => !marked.has(ordinal))
+    for (const { ordinal } of marks) marked.add(ordinal)
+    return { ...row, marks }
+  })
+}
+
+/** Lets a late message slope from the row after which it left. */
+function withSlopes({ run }: Context, rows: readonly DiagramRow[]): readonly DiagramRow[] {
+  return rows.map((row, k) => {
+    const [[hop, second], [sent = -1]] = [row.hops, row.records]
+    if (!hop || second || hop.fate === 'sent' || run.sentOf(sent) !== sent || run.delayOf(sent) === 0) return row
+    const leftMs = run.trace.at[sent] as number
+    const cause = run.sentOf(eventBefore(run, sent, 1))
+    const above = rows.slice(0, k)
+    const after = above.findLastIndex(({ records }) => records.includes(cause))
+    const sentAfter = after >= 0 ? after : above.findLastIndex(({ atMs = Infinity }) => atMs <= leftMs)
+    return { ...row, hops: [{ ...hop, sentAfter }] }
+  })
+}
+
 function withPauses({ run, words }: Context, rows: readonly DiagramRow[]): readonly DiagramRow[] {
-  return rows.flatMap((row, k) => {
+  const { trace } = run
+  // The note about the wait for an allocation round tells its length itself.
+  const isPause = (row: DiagramRow): boolean => row.shape === 'note' && row.id.includes('/round-')
+  return rows.flatMap((row, k): readonly DiagramRow[] => {
+    if (isPause(row)) return [{ ...row, shape: 'pause', marks: [] }]
     const before = rows[k - 1]
-    const began = Math.max(row.records[0] ?? 0, before?.stop ?? 0)
-    const ms = (run.trace.at[began] as number) - (before?.atMs ?? Infinity)
-    // A note beside a gap tells what is waited for; repetitions have their own frame.
-    if (!(ms >= PAUSE_MS) || row.shape === 'note' || before?.shape === 'note' || row.repeat || before?.repeat)
-      return [row]
+    const began = row.remark === undefined ? Math.max(row.records[0] ?? 0, before?.stop ?? 0) : row.stop
+    const ms = (trace.at[began] as number) - (before?.atMs ?? Infinity)
+    // Repetitions have their own frame.
+    if (!(ms >= PAUSE_MS) || row.repeat || before?.repeat) return [row]
     const label = words.duration(ms)
     const blank = { hops: [], lane: null, owner: null, isTrouble: false, records: [], repeat: null }
-    return [{ ...blank, id: `pause-${row.id}`, shape: 'pause', label, shortLabel: label, stop: row.stop } as const, row]
+    return [{ ...blank, id: `pause-${row.id}`, shape: 'pause', label, shortLabel: label, stop: row.stop }, row]
   })
 }
 
@@ -102,15 +151,16 @@ export function overviewBody(
   const { run, cursor } = context
   const shows = (row: DiagramRow, record: number): boolean =>
     row.records.includes(record) ||
-    row.records.includes(run.sentOf(eventOf(run, record, 1))) ||
+    (!isTimer(record) && row.records.includes(run.sentOf(eventOf(run, record, 1)))) ||
     (row.marks ?? []).some(({ ordinal }) => ordinal === record)
+  const isTimer = (record: number): boolean => run.trace.type[record] === RECORD.timer
   const own = told.map((row) => withMarks(context, row, revealed))
-  const wanted = [...releasingAcknowledgements(context, told), ...revealed.map((record) => run.sentOf(record))]
+  const wanted = [...releasingAcknowledgements(context, told), ...revealed.map((i) => (isTimer(i) ? i : run.sentOf(i)))]
   const added = [...new Set(wanted)]
     .filter((sent) => sent >= 0 && sent <= cursor && !own.some((row) => shows(row, sent)))
     .map((sent) => addedRow(context, view, sent))
   const sorted = [...own, ...added].sort((a, b) => (a.stop === b.stop ? 0 : a.stop - b.stop))
-  const rows = withPauses(context, sorted)
+  const rows = withSlopes(context, withPauses(context, withUniqueMarks(sorted)))
   return {
     count: rows.length,
     slice: (from, to) => rows.slice(Math.max(0, from), to),

@@ -19,9 +19,9 @@ interface Count {
   lastMs: number
 }
 
-/** Whether a record is the arrival of one of the many events that Marathon sends its client besides status updates. */
+/** Whether a record is of one of the many events that Marathon sends its client besides status updates. */
 export function isClientEvent(run: RunIndex, event: number): boolean {
-  if (run.trace.type[event] !== RECORD.delivered || run.to(event).role !== 'client') return false
+  if (run.sentOf(event) < 0 || run.trace.type[event] === RECORD.lost || run.to(event).role !== 'client') return false
   const { name, kind, isStatusUpdate } = run.typeOf(event)
   return name.includes('_') && kind !== 'fault' && !isStatusUpdate
 }
@@ -49,7 +49,7 @@ export class Repetitions {
   isRepeated(event: number): boolean {
     const { trace } = this.run
     const isLost = trace.type[event] === RECORD.lost
-    if (!isLost && this.run.typeOf(event).isPeriodic) return true
+    if (!isLost && this.isPeriodic(event)) return true
     // A collision of these hashes only folds a row one round early.
     const ends = Math.imul(trace.from[event] as number, 0x9e3779b1) ^ Math.imul(trace.to[event] as number, 0x85ebca6b)
     const key = (ends + (trace.name[event] as number) * 2 + Number(isLost)) & 0x3fffffff
@@ -59,6 +59,14 @@ export class Repetitions {
     if (now - seen.lastMs >= ROUND_MS) seen.count += 1
     seen.lastMs = now
     return seen.count > SHOWN_ROUNDS
+  }
+
+  /** The library of the HTTP API passes each heartbeat on to its scheduler. */
+  private isPeriodic(event: number): boolean {
+    const { run } = this
+    if (run.typeOf(event).isPeriodic) return true
+    const cause = run.from(event).role === 'driver' ? run.sentOf(run.trace.cause[run.sentOf(event)] as number) : -1
+    return cause >= 0 && run.typeOf(cause).isPeriodic
   }
 
   /** Counts a `delivered` record in its round. */

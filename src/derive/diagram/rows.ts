@@ -130,14 +130,25 @@ export function messageRow(context: RowContext, sent: number, events: readonly n
   }
 }
 
-function eventLabel({ run, words }: RowContext, event: number): string {
+function timerLabel({ run, words }: RowContext, event: number): string {
   const { trace } = run
-  const name = trace.text(trace.name[event] as number)
+  const { at, due, cause } = trace
+  // The name of a timer may end in the id of its task, or of its filter.
+  const [name = ''] = trace.text(trace.name[event] as number).split(/[ /]/, 1)
+  const [timer, what] = [timerName(words, name), trace.whatOf(event)]
+  if (what !== 'fired')
+    return words.t(what, { timer, span: words.duration((due[event] as number) - (at[event] as number)) })
+  const span = words.duration((at[event] as number) - (at[cause[event] as number] ?? 0))
+  const givesUp = effectsOf(run, event, 3).sent.some((sent) => run.typeOf(sent).name === 'markUnreachable')
+  return givesUp ? words.t('lastPing') : words.maybe(`fired.${name}`, { span }, words.t('fired', { timer, span }))
+}
+
+function eventLabel(context: RowContext, event: number): string {
+  const { run, words } = context
+  const { trace } = run
   switch (trace.typeOf(event)) {
-    case 'timer': {
-      const span = words.duration((trace.at[event] as number) - (trace.at[trace.cause[event] as number] ?? 0))
-      return words.maybe(`fired.${name}`, { span }, words.t('fired', { timer: timerName(words, name), span }))
-    }
+    case 'timer':
+      return timerLabel(context, event)
     case 'exited':
       return words.t('exited', { peer: componentName(words, trace.text(trace.to[event] as number)) })
     case 'action': {
@@ -153,7 +164,7 @@ function eventLabel({ run, words }: RowContext, event: number): string {
 }
 
 /** The row of a timer, an action or a broken connection. */
-function eventRow(context: RowContext, event: number, stop: number): DiagramRow {
+export function eventRow(context: RowContext, event: number, stop: number): DiagramRow {
   const { run, list } = context
   const [part] = list.partsOf(event)
   const lane = part ? list.laneOf(part) : null

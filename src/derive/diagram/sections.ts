@@ -6,7 +6,7 @@ import { firstNot } from '#base/search.ts'
 import type { ChapterStart } from '../overview/chapter.ts'
 import type { Owner } from '../trace/owners.ts'
 import type { Follow, ViewOptions } from '../view.ts'
-import { eventOf } from './effects.ts'
+import { revealedEvent } from './effects.ts'
 import { type ListOptions, ROW, RowList } from './rowList.ts'
 import type { RunIndex } from './runIndex.ts'
 import { followedOwner, includes, type Instance, instancesOf, Subject } from './subjects.ts'
@@ -30,7 +30,7 @@ function concerns(followed: Owner | null, { owner }: ChapterStart): boolean {
 export class Sections {
   private readonly run: RunIndex
   private readonly view: ViewOptions
-  /** Ascending by `first`. */
+  /** Ascending by `listed`. */
   private readonly chapters: readonly ChapterStart[]
   /** The app that the user follows, or whose instance. */
   private readonly followed: Owner | null
@@ -52,7 +52,7 @@ export class Sections {
   private endAfter(k: number, owner: Owner | null): number {
     let next = k + 1
     while (next < this.chapters.length && !concerns(owner, this.chapters[next] as ChapterStart)) next += 1
-    return this.chapters[next]?.first ?? Infinity
+    return this.chapters[next]?.listed ?? Infinity
   }
 
   /** The instances that are launched in a range of records, at most `limit`. */
@@ -70,9 +70,13 @@ export class Sections {
     const chapter = this.chapters[k] as ChapterStart
     if (view.follow?.kind === 'all') return EVERYTHING
     if (view.follow && followed && concerns(followed, chapter)) return view.follow
-    if (view.depth === 1 || !chapter.owner || instancesOf(run.trace).byId.size < 2) return EVERYTHING
-    const [instance] = this.launched(chapter.first, this.endAfter(k, chapter.owner), chapter.owner, 1)
-    return instance ? { kind: 'instance', id: instance.id } : EVERYTHING
+    const { owner, first } = chapter
+    const [instance] = owner ? this.launched(first, this.endAfter(k, owner), owner, 1) : []
+    if (!owner || !instance) return EVERYTHING
+    if (view.depth > 1 && instancesOf(run.trace).byId.size > 1) return { kind: 'instance', id: instance.id }
+    // Of two apps that are submitted together, the first would have no rows of its launch.
+    const isCutOff = this.launched(first, this.endAfter(k, null), owner, 1).length === 0
+    return isCutOff ? { kind: 'app', owner } : EVERYTHING
   }
 
   private section(k: number): Section | null {
@@ -90,8 +94,8 @@ export class Sections {
   /** The section of the newest chapter at a record that concerns what the user follows. */
   at(record: number): Section | null {
     const { chapters, pinned } = this
-    if (pinned && record >= pinned.chapter.first && record < pinned.end) return pinned
-    let k = Math.max(0, firstNot(0, chapters.length, (n) => (chapters[n] as ChapterStart).first <= record) - 1)
+    if (pinned && record >= pinned.chapter.listed && record < pinned.end) return pinned
+    let k = Math.max(0, firstNot(0, chapters.length, (n) => (chapters[n] as ChapterStart).listed <= record) - 1)
     while (k > 0 && !concerns(this.followed, chapters[k] as ChapterStart)) k -= 1
     return this.section(k)
   }
@@ -100,7 +104,7 @@ export class Sections {
   nextStart(record: number): number {
     if (this.pinned && this.at(record) === this.pinned) return this.pinned.end
     return (
-      this.chapters.find((chapter) => chapter.first > record && concerns(this.followed, chapter))?.first ?? Infinity
+      this.chapters.find((chapter) => chapter.listed > record && concerns(this.followed, chapter))?.listed ?? Infinity
     )
   }
 
@@ -111,13 +115,13 @@ export class Sections {
       event >= plain.first && event < section.end && plain.kinds.at(plain.rowOf(event)) !== ROW.events
     const known = (this.view.revealed ?? []).filter((record) => record >= 0 && record < this.run.trace.count)
     // Selecting a row reveals its record; that must not make the list again.
-    const missing = known.map((record) => eventOf(this.run, record, this.view.depth)).filter(isMissing)
+    const missing = known.map((record) => revealedEvent(this.run, record, this.view.depth)).filter(isMissing)
     return missing.length === 0 ? plain : this.cachedList(section, missing)
   }
 
   private cachedList({ chapter, end, follow }: Section, revealed: readonly number[]): RowList {
     const { run, view } = this
-    const first = chapter === this.chapters[0] ? 0 : chapter.first
+    const first = chapter === this.chapters[0] ? 0 : chapter.listed
     const openFolds = view.open.filter((ordinal) => ordinal >= first && ordinal < end)
     const key = JSON.stringify([first, view.depth, follow, view.hidden, openFolds, revealed])
     const lists = LISTS.get(run) ?? new Map<string, RowList>()

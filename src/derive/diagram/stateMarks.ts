@@ -8,12 +8,12 @@ import type { StateMark } from './types.ts'
 
 /** How much a change of each kind of machine tells; any other kind has `MINOR`. */
 const RANKS: Readonly<Record<string, number>> = {
+  framework: 10,
+  agent: 10,
   instance: 9,
   taskgroup: 9,
   task: 8,
   process: 8,
-  framework: 7,
-  agent: 7,
   master: 7,
   scheduler: 7,
   executor: 6,

@@ -99,8 +99,10 @@ export interface ChapterBody {
   readonly caption: Caption
 }
 
-/** The record from which a chapter is listed, and whose it is. */
-export type ChapterStart = Pick<Chapter, 'id' | 'first' | 'owner'>
+export interface ChapterStart extends Pick<Chapter, 'id' | 'first' | 'owner'> {
+  /** The record from which the chapter is listed; later than `first` if only later records show that it is one. */
+  readonly listed: number
+}
 
 /** A place where Back, Next and playing stop. */
 export interface Stop {

@@ -44,8 +44,13 @@ export function chapterStarts(trace: TraceStore, scenario: Scenario): readonly C
   const { chapters } = index.scanner.scan
   if (index.starts.length !== chapters.length)
     index.starts = chapters
-      .map((chapter) => ({ id: chapter.id, first: chapter.listed, owner: ownerOfChapter(chapter) }))
-      .sort((a, b) => a.first - b.first)
+      .map((chapter) => ({
+        id: chapter.id,
+        first: chapter.first,
+        listed: chapter.listed,
+        owner: ownerOfChapter(chapter),
+      }))
+      .sort((a, b) => a.listed - b.listed)
   return index.starts
 }
 

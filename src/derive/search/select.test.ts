@@ -1,9 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { futureOf, pastOf } from './cone.ts'
 import { LaneRegistry } from '../diagram/lanes.ts'
-import { DiagramModel } from '../diagram/model.ts'
 import { lostAcknowledgements, selectRecords, unansweredOffers } from './select.ts'
-import { nextMessage } from '../diagram/nextMessage.ts'
 import { CAST, firstApp, Story } from '../trace.fixture.ts'
 import { DEFAULT_VIEW } from '../view.ts'
 
@@ -63,7 +61,7 @@ describe('search', () => {
 })
 
 describe('causes', () => {
-  const { trace } = new DiagramModel(firstApp(0).into(), CAST, DEFAULT_VIEW)
+  const trace = firstApp(0).into()
   const sentOf = (name: string): number =>
     [...Array(trace.count).keys()].find(
       (i) => trace.typeOf(i) === 'sent' && trace.text(trace.name[i] as number) === name,
@@ -75,20 +73,5 @@ describe('causes', () => {
 
   it('are found from a message to its effects', () => {
     expect(futureOf(trace, sentOf('ACCEPT'), trace.count)).toContain(sentOf('RunTaskMessage'))
-  })
-})
-
-describe('stepping', () => {
-  const model = new DiagramModel(firstApp(6).into(), CAST, DEFAULT_VIEW)
-
-  it('treats a fold as one message, in both directions', () => {
-    const [fold] = model.axis.folds
-    const before = model.marks.ord.at((fold?.firstMark ?? 0) - 2)
-    const into = nextMessage(model, before, 1, model.trace.count)
-    expect(into).toBe(fold?.ordinal)
-    const behind = nextMessage(model, into ?? 0, 1, model.trace.count) ?? 0
-    expect(model.trace.text(model.trace.name[behind] as number)).toBe('POST /v2/apps')
-    expect(nextMessage(model, behind, -1, model.trace.count)).toBe(into)
-    expect(nextMessage(model, into ?? 0, -1, model.trace.count)).toBe(before)
   })
 })

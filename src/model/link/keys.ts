@@ -4,7 +4,7 @@ import { type LinkPosition, type LinkProblem, type LinkView, UNTIMED } from './t
 import { problem } from './pack.ts'
 
 const POSITION_KEYS = ['at', 't', 'n', 'r', 'k']
-const VIEW_KEYS = ['depth', 'lang', 'view', 'ts', 'sel', 'hide', 'm']
+const VIEW_KEYS = ['depth', 'lang', 'view', 'ts', 'sel', 'hide', 'follow', 'm']
 const BRIEFING_KEYS = ['title', 'note', 'ask', 'to']
 const LESSON_KEYS = ['lesson', 'p', 'l']
 /** Keys that this version knows; others are kept unchanged. */
@@ -45,13 +45,13 @@ export function readPosition(params: Params): LinkPosition | LinkProblem | null 
   }
 }
 
-export function viewKeys({ depth, lang, view, timeScale, selection, hidden = [], markers }: LinkView): Params {
+export function viewKeys({ depth, lang, view, timeScale, selection, hidden = [], follow, markers }: LinkView): Params {
   const hide = hidden.length === 0 ? undefined : hidden.join(',')
-  return paramsOf({ depth, lang, view, ts: timeScale, sel: selection, hide, m: markers || undefined })
+  return paramsOf({ depth, lang, view, ts: timeScale, sel: selection, hide, follow, m: markers || undefined })
 }
 
 export function readView(params: Params, problems: LinkProblem[]): LinkView {
-  const { depth, lang, view, ts, sel, hide, m } = params
+  const { depth, lang, view, ts, sel, hide, follow, m } = params
   const known = depth === '1' || depth === '2' || depth === '3'
   if (depth !== undefined && !known)
     problems.push(problem('view', 'depth', `there is no depth "${depth.slice(0, 20)}"`))
@@ -61,6 +61,7 @@ export function readView(params: Params, problems: LinkProblem[]): LinkView {
     ...textKey('view', view, problems),
     ...textKey('timeScale', ts, problems),
     ...textKey('selection', sel, problems),
+    ...textKey('follow', follow, problems),
     ...textKey('markers', m, problems),
     ...(hide ? { hidden: hide.slice(0, MAX_VALUE).split(',') } : {}),
   }

@@ -26,7 +26,9 @@ export interface LinkView {
   readonly depth?: 1 | 2 | 3
   readonly lang?: string
   readonly view?: string
+  /** Only in links of earlier releases; it has no effect. */
   readonly timeScale?: string
+  readonly follow?: string
   readonly selection?: string
   readonly hidden?: readonly string[]
   /** Markers of the user: `37@12104:name`, joined by `~`. */

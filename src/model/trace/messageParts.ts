@@ -15,6 +15,7 @@ type Key =
   | keyof Pick<StatusUpdateEvent, 'taskStatus'>
   | 'instanceId'
   | 'latestState'
+  | 'type'
 
 /** Matches a text under one of the keys, at any depth; of a list, its first entry. */
 function member(...keys: readonly Key[]): RegExp {
@@ -72,6 +73,7 @@ const TEXTS = {
   id: member('id'),
   latestState: member('latestState'),
   resources: member('resources'),
+  type: member('type'),
 }
 
 /** The texts under a key, at any depth. */

@@ -42,7 +42,7 @@ describe('going to a lane', () => {
 
   it('selects the lane itself if it has no message yet', () => {
     const { app } = opened()
-    app.intents.seek({ ordinal: -1, at: 0 })
+    app.intents.seek({ ordinal: 0, at: 0 })
     runCommand(app, 'goLane3')
     expect(app.store.getState().selection).toMatchObject({ kind: 'component' })
     expect(commandOf('goLane9').when?.(app)).toBe(false)

@@ -1,20 +1,14 @@
 /** Commands that move the cursor and the selection. */
-import { diagramModel, type DiagramModel } from '#derive/diagram/model.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { App } from '../app.ts'
 import { type Command, hasRun, inGroup } from './command.ts'
-import { causeOf, effectOf, headOf, neighbourOf, shownIn } from '../playback/follow.ts'
-import { currentBranch, type Cursor, type Session } from '../session/session.ts'
+import { causeOf, effectOf, headOf } from '../playback/follow.ts'
+import { currentBranch } from '../session/session.ts'
+import { shownBody, shownIn } from '../session/shownDiagram.ts'
 import { startAgain } from '../session/startAgain.ts'
 
 const SLOWEST = 1 / 16
 const FASTEST = 16
-
-/** The diagram model of the current run. */
-export function modelOf(session: Session): DiagramModel {
-  const { trace, scenario } = currentBranch(session)
-  return diagramModel(trace, scenario, session.view)
-}
 
 function selectedOrdinal({ store }: App): number {
   const { selection } = store.getState()
@@ -25,16 +19,16 @@ function choose({ intents }: App, ordinal: number): void {
   if (ordinal >= 0) intents.select({ kind: 'record', ordinal })
 }
 
-/**
- * Selects the next or previous message on the selected message's lane; without a selection, the last message before the
- * cursor. Messages after the cursor are not drawn yet and cannot be selected.
- */
+/** Selects the row below or above the selected one; without a selection, the newest row. */
 function along(app: App, by: 1 | -1): void {
-  const session = app.store.getState()
-  const from = selectedOrdinal(app)
-  const model = modelOf(session)
-  const found = from >= 0 ? neighbourOf(model, from, by) : neighbourOf(model, session.cursor.ordinal + 1, -1)
-  if (found <= session.cursor.ordinal) choose(app, found)
+  const body = shownBody(app.store.getState())
+  if (!body) return
+  const selected = body.indexOf(selectedOrdinal(app))
+  const direction = selected < 0 ? -1 : by
+  for (let k = selected < 0 ? body.newest : selected + by; k >= 0 && k < body.count; k += direction) {
+    const record = body.slice(k, k + 1).find(({ fold }) => !fold)?.records[0]
+    if (record !== undefined) return choose(app, record)
+  }
 }
 
 function follow(app: App, where: 'cause' | 'effect'): void {
@@ -42,7 +36,7 @@ function follow(app: App, where: 'cause' | 'effect'): void {
   const { trace } = currentBranch(session)
   const from = selectedOrdinal(app)
   if (from < 0 || from >= trace.count) return
-  const shown = shownIn(modelOf(session))
+  const shown = shownIn(session)
   const found = where === 'cause' ? causeOf(trace, from, shown) : effectOf(trace, from, shown)
   // If the effect is after the cursor, the cursor moves to it.
   if (found > session.cursor.ordinal) {
@@ -53,21 +47,16 @@ function follow(app: App, where: 'cause' | 'effect'): void {
 }
 
 const isSelected = (app: App): boolean => selectedOrdinal(app) >= 0
-/**
- * Moves the cursor to the arrival of the selected message; if it is already there, zooms to the span from sending to
- * arrival.
- */
+
+/** Moves the cursor to the arrival of the selected message. */
 function focus({ store, playback }: App): void {
   const session = store.getState()
   const { trace } = currentBranch(session)
-  const { selection, cursor } = session
+  const { selection } = session
   if (selection?.kind !== 'record') return
   const head = headOf(trace, selection.ordinal)
   const fate = trace.type[head] === RECORD.sent ? (trace.fate[head] as number) : head
-  const end = fate < 0 ? head : fate
-  if (cursor.ordinal !== end) return playback.land(end)
-  const place = (ordinal: number): Cursor => ({ ordinal, at: trace.at[ordinal] as number })
-  if (end > head) playback.lens?.show(place(head), place(end))
+  playback.land(fate < 0 ? head : fate)
 }
 
 export const PLAY_COMMANDS: readonly Command[] = [

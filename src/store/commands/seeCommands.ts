@@ -3,7 +3,7 @@ import { toggleBeside } from '../session/lowerPanel.ts'
 import type { App } from '../app.ts'
 import { type Command, hasRun, inGroup, opens } from './command.ts'
 import { isSingleRun } from './compareCommands.ts'
-import { markedSpan, markerHere, markersOf, momentOf, neighbour, without, withMarker } from '../session/markers.ts'
+import { markerHere, markersOf, momentOf, neighbour, without, withMarker } from '../session/markers.ts'
 import { currentBranch, type Marker } from '../session/session.ts'
 import { decisionsShown } from '../session/decisionsShown.ts'
 import { isPanelOpen, togglePanel } from '../session/sidePanels.ts'
@@ -59,18 +59,6 @@ export const SEE_COMMANDS: readonly Command[] = [
     },
     nextMarker: { keys: ['N'], ...jump(1) },
     previousMarker: { keys: ['B'], ...jump(-1) },
-  }),
-  ...inGroup('view', {
-    fitMarkers: {
-      keys: ['F'],
-      when: ({ store, playback }) => playback.lens !== null && markedSpan(store.getState()) !== null,
-      run: ({ store, playback }) => {
-        const span = markedSpan(store.getState())
-        if (span) playback.lens?.show(...span)
-      },
-    },
-  }),
-  ...inGroup('play', {
     markers: { when: hasRun, run: opens('markers') },
     until: { keys: ['r'], when: hasRun, run: opens('until') },
   }),

@@ -1,24 +1,26 @@
-/** Commands that change the view: zoom, depth, lanes, panels. */
+/** Commands that change the view: depth, lanes, panels. */
 import { LANGS } from '#content/locales/languages.ts'
-import { DENSITIES, DIALECTS, TIME_SCALES, type ViewOptions } from '#derive/view.ts'
+import type { Lane } from '#derive/diagram/types.ts'
+import { type Dialect, DIALECTS } from '#derive/view.ts'
 import type { App } from '../app.ts'
 import { type Command, inGroup, opens } from './command.ts'
 import { compareWith, comparing } from '../compare/comparing.ts'
 import { isSingleRun } from './compareCommands.ts'
-import { modelOf } from './playCommands.ts'
 import { preferredFigure } from '../links/preferredView.ts'
 import { copyText } from '../session/clipboard.ts'
 import { chooseLevel, type Level, levelOf } from '../session/level.ts'
 import { closeDialog } from '../session/openPanels.ts'
+import { shownBody } from '../session/shownDiagram.ts'
 import { togglePanel } from '../session/sidePanels.ts'
 
-const ZOOM_STEP = 1.25
+/** Number of the newest rows in which the commands for a lane look for its messages. */
+const NEAR_ROWS = 300
 export const THEMES = ['system', 'light', 'dark'] as const
 
-/** Changes the view, and keeps the change for later visits. */
-export function keepView({ intents }: App, change: Pick<ViewOptions, 'dialect'> | Pick<ViewOptions, 'density'>): void {
-  intents.setView(change)
-  intents.setSettings(change)
+/** Changes the dialect, and saves it for later visits. */
+export function chooseDialect({ intents }: App, dialect: Dialect): void {
+  intents.setView({ dialect })
+  intents.setSettings({ dialect })
 }
 
 /** The element after `value`; the first one after the last. */
@@ -26,48 +28,45 @@ function nextOf<T>(list: readonly T[], value: T): T {
   return list[(list.indexOf(value) + 1) % list.length] as T
 }
 
-const isDrawn = ({ playback }: App): boolean => playback.lens !== null
-
-/** Whether a detailed diagram is shown, alone or in a comparison. */
-const isDetailed = ({ store }: App): boolean =>
-  store.getState().view.figure === 'sequence' || comparing.getState().with !== null
+const isDetailed = ({ store }: App): boolean => store.getState().view.figure === 'sequence'
 
 const levelNow = ({ store }: App): Level => levelOf(store.getState())
 
-function lanesOf({ store }: App): readonly { readonly id: string; readonly hidden: boolean }[] {
-  return modelOf(store.getState()).lanes.lanes
+/** The lanes of the open chapter; `hidden` are left out. */
+function lanesOf({ store }: App, hidden: readonly string[] = []): readonly Lane[] {
+  return shownBody(store.getState(), { hidden })?.lanes ?? []
 }
 
 function toggleLane(app: App, n: number): void {
-  const lane = lanesOf(app)[n]
-  if (!lane) return
+  const id = lanesOf(app)[n]?.id
   const { hidden } = app.store.getState().view
-  const without = hidden.filter((id) => id !== lane.id)
-  app.intents.setView({ hidden: lane.hidden ? without : [...hidden, lane.id] })
+  if (id !== undefined)
+    app.intents.setView({ hidden: hidden.includes(id) ? hidden.filter((one) => one !== id) : [...hidden, id] })
 }
 
+/** Hides the lanes that exchange no message with a lane, or shows all again. */
 function soloLane(app: App, n: number): void {
-  const lanes = lanesOf(app)
-  const lane = lanes[n]
-  if (!lane) return
-  const others = lanes.filter(({ id }) => id !== lane.id).map(({ id }) => id)
-  const alone = !lane.hidden && lanes.every((other) => other.hidden === (other.id !== lane.id))
-  app.intents.setView({ hidden: alone ? [] : others })
+  const session = app.store.getState()
+  const body = shownBody(session, { hidden: [] })
+  const id = body?.lanes[n]?.id
+  if (!body || id === undefined) return
+  const hops = body.slice(body.count - NEAR_ROWS, body.count).flatMap((row) => row.hops)
+  const partners = new Set(hops.flatMap(({ from, to }) => (from === id || to === id ? [from, to] : [])))
+  const others = body.lanes.map((lane) => lane.id).filter((other) => other !== id && !partners.has(other))
+  app.intents.setView({ hidden: others.join() === session.view.hidden.join() ? [] : others })
 }
 
-/** Selects the last message of a lane before the cursor; the diagram scrolls to the selection. */
+/** Selects the newest row of a lane; the diagram scrolls to the selection. */
 function goToLane({ store, intents }: App, n: number): void {
-  const session = store.getState()
-  const { lanes, marks, trace } = modelOf(session)
-  const lane = lanes.lanes[n]
-  if (!lane) return
-  for (let k = marks.ord.lastAtMost(session.cursor.ordinal); k > 0; k -= 1) {
-    const sent = marks.message.at(k)
-    const ends = sent < 0 ? [] : [trace.from[sent] as number, trace.to[sent] as number]
-    if (ends.some((end) => lanes.laneOfNumber(trace, end) === lane))
-      return intents.select({ kind: 'record', ordinal: sent })
-  }
-  intents.select({ kind: 'component', id: lane.component ?? lane.id })
+  const body = shownBody(store.getState())
+  const lane = body?.lanes[n]
+  if (!body || !lane) return
+  const rows = body.slice(body.count - NEAR_ROWS, body.count)
+  const row = rows.findLast(({ hops }) => hops.some(({ from, to }) => from === lane.id || to === lane.id))
+  const ordinal = row?.records[0]
+  intents.select(
+    ordinal === undefined ? { kind: 'component', id: lane.component ?? lane.id } : { kind: 'record', ordinal },
+  )
 }
 
 /** Copies a link to the current moment and shows a notice. */
@@ -113,7 +112,7 @@ const LANES: readonly Command[] = Array.from({ length: 9 }, (_, n) =>
     lane: n + 1,
     group,
     keys: [`${prefix}code:Digit${n + 1}`],
-    when: (app) => isDetailed(app) && n < lanesOf(app).filter(({ hidden }) => !hidden || id !== 'goLane').length,
+    when: (app) => isDetailed(app) && n < lanesOf(app, id === 'goLane' ? app.store.getState().view.hidden : []).length,
     run: (app) => run(app, n),
   })),
 ).flat()
@@ -130,11 +129,6 @@ export const VIEW_COMMANDS: readonly Command[] = [
       when: (app) => levelNow(app) > 0,
       run: (app) => chooseLevel(app, (levelNow(app) - 1) as Level),
     },
-    timeScale: {
-      keys: ['t'],
-      when: isDetailed,
-      run: ({ intents, store }) => intents.setView({ scale: nextOf(TIME_SCALES, store.getState().view.scale) }),
-    },
     nextView: {
       keys: ['v'],
       when: isSingleRun,
@@ -143,16 +137,9 @@ export const VIEW_COMMANDS: readonly Command[] = [
         intents.setView({ figure: view.figure === 'concept' ? preferredFigure(opener.storage, embed) : 'concept' })
       },
     },
-    zoomIn: { keys: ['code:KeyW', '+'], when: isDrawn, run: ({ playback }) => playback.lens?.zoom(ZOOM_STEP) },
-    zoomOut: { keys: ['code:KeyS', '-'], when: isDrawn, run: ({ playback }) => playback.lens?.zoom(1 / ZOOM_STEP) },
-    zoomReset: { keys: ['0'], when: isDrawn, run: ({ playback }) => playback.lens?.fit() },
     dialect: {
       when: (app) => levelNow(app) > 0,
-      run: (app) => keepView(app, { dialect: nextOf(DIALECTS, app.store.getState().view.dialect) }),
-    },
-    density: {
-      when: isDetailed,
-      run: (app) => keepView(app, { density: nextOf(DENSITIES, app.store.getState().view.density) }),
+      run: (app) => chooseDialect(app, nextOf(DIALECTS, app.store.getState().view.dialect)),
     },
   }),
   ...LANES,

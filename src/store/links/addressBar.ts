@@ -24,7 +24,7 @@ function placeOf(session: Session): readonly unknown[] {
   // The document of a live cluster grows every second.
   const document = isLive(session) ? null : currentBranch(session).document
   const compared = comparedBranch(session, comparing.getState().with)
-  const seen = [view.depth, view.scale, view.figure, view.hidden.join()]
+  const seen = [view.depth, view.figure, view.hidden.join()]
   return [session.workspace, current, document, compared, ...seen]
 }
 

@@ -1,5 +1,5 @@
 /** Converts between the page's view and the view part of a link. */
-import { DEFAULT_VIEW, type Figure, FIGURES, TIME_SCALES, type ViewOptions } from '#derive/view.ts'
+import { DEFAULT_VIEW, type Figure, FIGURES, type Follow, type ViewOptions } from '#derive/view.ts'
 import type { LinkView, OpenedLink } from '#model/link/types.ts'
 import { markersOf, markersText } from '../session/markers.ts'
 import type { Selection, Session } from '../session/session.ts'
@@ -26,7 +26,7 @@ export function linkViewOf(session: Session): LinkView {
     ...(settings.lang === null ? {} : { lang }),
     // A link with a moment opens the detailed diagram without being told.
     ...(view.figure === 'sequence' && session.cursor.ordinal >= 0 ? {} : { view: view.figure }),
-    ...(view.scale === DEFAULT_VIEW.scale ? {} : { timeScale: view.scale }),
+    ...(view.follow?.kind === 'all' && view.depth > 1 ? { follow: 'all' } : {}),
     ...(selected === undefined ? {} : { selection: selected }),
     ...(view.hidden.length === 0 ? {} : { hidden: view.hidden }),
     ...(marked === '' ? {} : { markers: marked }),
@@ -39,13 +39,17 @@ function isDetailed({ view, position, compared, briefing }: OpenedLink): boolean
   return parts.some((part) => part !== undefined && part !== null)
 }
 
+/** A link says only whether everything is followed: its moment tells the instance. */
+export function followOf({ follow }: LinkView): Follow | null {
+  return follow === 'all' ? { kind: 'all' } : null
+}
+
 /** The view of a link, completed with defaults; invalid values are ignored. */
 export function viewOf(
   opened: OpenedLink,
   preferred: Figure,
-): Pick<ViewOptions, 'depth' | 'scale' | 'hidden' | 'figure'> {
+): Pick<ViewOptions, 'depth' | 'follow' | 'hidden' | 'figure'> {
   const link = opened.view
-  const scale = TIME_SCALES.find((name) => name === link.timeScale) ?? DEFAULT_VIEW.scale
   const figure = FIGURES.find((name) => name === link.view) ?? (isDetailed(opened) ? 'sequence' : preferred)
-  return { depth: link.depth ?? DEFAULT_VIEW.depth, scale, hidden: link.hidden ?? [], figure }
+  return { depth: link.depth ?? DEFAULT_VIEW.depth, follow: followOf(link), hidden: link.hidden ?? [], figure }
 }

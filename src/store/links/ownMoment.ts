@@ -2,7 +2,7 @@
  * The query of an address `#/kept/ID`: the moment and the view, for reload and Back. It consists of numbers and the
  * page's own words, and so tells nothing about the scenario.
  */
-import { DEFAULT_VIEW, FIGURES, TIME_SCALES, type ViewOptions } from '#derive/view.ts'
+import { DEFAULT_VIEW, FIGURES, type ViewOptions } from '#derive/view.ts'
 import { positionKeys, readPosition, readView, viewKeys } from '#model/link/keys.ts'
 import type { LinkPosition } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -10,13 +10,13 @@ import { isLive } from '../live/live.ts'
 import { comparedBranch, comparing } from '../compare/comparing.ts'
 import { hashOf } from '../persistence/workspace.ts'
 import { currentBranch, type Selection, type Session } from '../session/session.ts'
-import { linkViewOf, selectionOf } from './linkView.ts'
+import { followOf, linkViewOf, selectionOf } from './linkView.ts'
 import { ownAddress } from './ownAddress.ts'
 
 export interface OwnMoment {
   readonly position: LinkPosition | null
   /** Null for an address without a query, as released versions wrote it. */
-  readonly view: Pick<ViewOptions, 'depth' | 'scale' | 'figure'> | null
+  readonly view: Pick<ViewOptions, 'depth' | 'follow' | 'figure'> | null
   readonly selection: Selection | null
   /** Ids of the branch, and of the branch that it is compared with. */
   readonly branch: string | null
@@ -47,12 +47,12 @@ export function ownMomentIn(fragment: string): OwnMoment {
   const params = Object.fromEntries(new URLSearchParams(fragment.split('?')[1] ?? ''))
   const position = readPosition(params)
   const { b = null, doc, with: comparedWith = null } = params
-  const { depth = DEFAULT_VIEW.depth, timeScale, view, selection } = readView(params, [])
+  const linkView = readView(params, [])
+  const { depth = DEFAULT_VIEW.depth, view, selection } = linkView
   const figure = FIGURES.find((name) => name === view)
-  const scale = TIME_SCALES.find((name) => name === timeScale) ?? DEFAULT_VIEW.scale
   return {
     position: position && 'ordinal' in position ? position : null,
-    view: figure ? { depth, scale, figure } : null,
+    view: figure ? { depth, follow: followOf(linkView), figure } : null,
     selection: selectionOf(selection),
     branch: b,
     comparedWith,

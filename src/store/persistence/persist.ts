@@ -35,14 +35,13 @@ function panelsOf(value: unknown): PanelChoices {
 export function readSettings(store: Store): Settings {
   const saved = readVersioned(store, SETTINGS_KEY, VERSION)
   if (!saved) return DEFAULT_SETTINGS
-  const { theme, lang, shortcuts, keys, dialect, density, reducedMotion, invited, panels } = saved
+  const { theme, lang, shortcuts, keys, dialect, reducedMotion, invited, panels } = saved
   return {
     theme: oneOf(theme, ['system', 'light', 'dark'] as const, 'system'),
     lang: oneOf(lang, [...LANGS, null], null),
     shortcuts: shortcuts !== false,
     keys: keysOf(keys),
     dialect: oneOf(dialect, ['figure', 'driver', 'http'] as const, 'figure'),
-    density: oneOf(density, ['comfortable', 'compact', 'presentation'] as const, 'comfortable'),
     reducedMotion: oneOf(reducedMotion, [true, false, null] as const, null),
     invited: invited === true,
     panels: panelsOf(panels),

@@ -1,6 +1,6 @@
 /** Settings of the page. Stored in the browser (`versioned.ts`), never in a link. */
 import { type Lang, LANGS } from '#content/locales/languages.ts'
-import type { Density, Dialect } from '#derive/view.ts'
+import type { Dialect } from '#derive/view.ts'
 import type { PanelChoices } from '../session/sidePanels.ts'
 
 export type Theme = 'system' | 'light' | 'dark'
@@ -14,7 +14,6 @@ export interface Settings {
   /** Remapped keys by command id; an empty list removes the command's keys. */
   readonly keys: Readonly<Record<string, readonly string[]>>
   readonly dialect: Dialect
-  readonly density: Density
   /** Whether animations are off; null: as in the system's settings. */
   readonly reducedMotion: boolean | null
   /** Set by earlier releases only; it marks a returning user (`ui/shell/early.js`). */
@@ -29,7 +28,6 @@ export const DEFAULT_SETTINGS: Settings = {
   shortcuts: true,
   keys: {},
   dialect: 'figure',
-  density: 'comfortable',
   reducedMotion: null,
   invited: false,
   panels: {},

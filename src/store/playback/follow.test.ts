@@ -1,19 +1,18 @@
-import { componentsOf } from '#derive/diagram/lanes.ts'
-import { DiagramModel } from '#derive/diagram/model.ts'
+import { rowListAt } from '#derive/diagram/diagram.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { SCENARIOS } from '#content/scenarios/index.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { Depth } from '#model/trace/records.ts'
 import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
-import { causeOf, effectOf, shownIn } from './follow.ts'
+import { causeOf, effectOf } from './follow.ts'
 
 describe('following a message', () => {
   const parsed = parseScenario(SCENARIOS.find(({ id }) => id === 'first-app')?.document)
   if (!parsed.ok) throw new Error('the scenario is built in')
   const { trace } = simulate(parsed.value)
-  const shownAt = (depth: Depth) =>
-    shownIn(new DiagramModel(trace, componentsOf(parsed.value), { ...DEFAULT_VIEW, depth }))
+  const shownAt = (depth: Depth) => (i: number) =>
+    trace.typeOf(i) !== 'sent' || rowListAt(trace, parsed.value, { ...DEFAULT_VIEW, depth }, i).shows(i)
   const stepOf = (step: number): number => {
     for (let i = 0; i < trace.count; i += 1) if (trace.stepOf(i) === step) return i
     throw new Error(`no step ${step}`)

@@ -1,6 +1,4 @@
-/** Navigation between the messages of a run: to the cause, to the effect, and along a lane. */
-import type { DiagramModel } from '#derive/diagram/model.ts'
-import { SENT } from '#derive/diagram/marks.ts'
+/** Navigation between the messages of a run: to the cause and to the effect. */
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 
@@ -16,11 +14,6 @@ export function headOf(trace: TraceStore, ordinal: number): number {
 /** Whether a record is drawn. For a hidden one, its nearest drawn cause or effect is returned. */
 type Shown = (ordinal: number) => boolean
 const all: Shown = () => true
-
-/** Accepts the records that the view draws. */
-export function shownIn({ marks }: DiagramModel): Shown {
-  return (ordinal) => marks.markOf(ordinal) >= 0
-}
 
 /** The message or user action that caused a record and is shown; -1 if there is none. */
 export function causeOf(trace: TraceStore, ordinal: number, shown: Shown = all): number {
@@ -45,25 +38,6 @@ export function effectOf(trace: TraceStore, ordinal: number, shown: Shown = all)
     if (!roots.has(trace.cause[i] as number)) continue
     if (trace.type[i] === RECORD.sent && shown(i)) return i
     roots.add(i)
-  }
-  return -1
-}
-
-/** The next or previous shown message that starts or ends at the sender's lane; -1 at the end. */
-export function neighbourOf(model: DiagramModel, ordinal: number, by: 1 | -1): number {
-  const { trace, marks, lanes } = model
-  const head = ordinal < 0 ? -1 : headOf(trace, ordinal)
-  const lane =
-    head < 0 || trace.type[head] !== RECORD.sent ? null : lanes.laneOfNumber(trace, trace.from[head] as number)
-  let k = marks.ord.lastAtMost(head)
-  if (by === -1 && k >= 0 && marks.ord.at(k) >= head) k -= 1
-  else if (by === 1) k += 1
-  for (; k >= 0 && k < marks.length; k += by) {
-    if (marks.kind.at(k) !== SENT) continue
-    const i = marks.ord.at(k)
-    if (lane === null) return i
-    const touches = [trace.from[i], trace.to[i]].some((end) => lanes.laneOfNumber(trace, end as number) === lane)
-    if (touches) return i
   }
   return -1
 }

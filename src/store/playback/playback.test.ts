@@ -24,7 +24,8 @@ it('plays through the records of a millisecond in which the simulation has pause
   work()
   const branch = currentBranch(store.getState())
   const { trace } = branch
-  const ordinal = trace.at.findIndex((at, i) => i > 100 && i + 10 < trace.count && trace.at[i + 10] === at)
+  const isBeforeStep = (i: number): boolean => trace.typeOf(i + 1) === 'delivered' && trace.stepOf(i + 1) > 0
+  const ordinal = trace.at.findIndex((at, i) => i > 100 && trace.at[i + 1] === at && isBeforeStep(i))
   const at = trace.at[ordinal] as number
   expect(ordinal).toBeGreaterThan(100)
   intents.seek({ ordinal, at })
@@ -34,7 +35,7 @@ it('plays through the records of a millisecond in which the simulation has pause
   expect(store.getState().cursor.ordinal).toBeGreaterThan(ordinal)
 })
 
-it('plays on through a quiet time that is longer than what is simulated ahead', () => {
+it('plays on through a quiet time that is longer than what is simulated ahead', async () => {
   const { app, work } = playingApp()
   const { store, intents } = app
   const document = {
@@ -51,7 +52,7 @@ it('plays on through a quiet time that is longer than what is simulated ahead', 
   intents.setSpeed(16)
   intents.setPlaying(true)
   for (let frame = 0; frame < 5; frame += 1) {
-    vi.advanceTimersByTime(10_000)
+    await vi.advanceTimersByTimeAsync(10_000)
     work()
   }
   expect(store.getState().cursor.at).toBeGreaterThan(aheadMs)
@@ -110,9 +111,9 @@ describe('a followed live run', () => {
 describe('following an instance', () => {
   function launched() {
     const { app, work } = playingApp()
-    const app3 = { id: '/web', cmd: 'serve', cpus: 1, mem: 32, instances: 3 }
+    const app3 = { id: '/web', cmd: 'serve', cpus: 0.1, mem: 32, instances: 3 }
     const document = {
-      ...launching(2, 13_000),
+      ...launching(1, 13_000),
       actions: [{ atMs: 10_000, do: 'submitApp', framework: 'marathon', app: app3 }],
     }
     app.intents.openDocument(document, { name: '', base: null })

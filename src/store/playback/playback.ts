@@ -2,27 +2,16 @@
 import type { Stop } from '#derive/overview/chapter.ts'
 import { plannedEndMs } from '#derive/timeline/runEnd.ts'
 import type { Intents } from '../session/intents.ts'
-import { currentBranch, type Cursor, type SessionStore } from '../session/session.ts'
+import { currentBranch, type SessionStore } from '../session/session.ts'
 import { followCursor } from './followCursor.ts'
 import { makePace } from './pace.ts'
 import { type Host, RowPlayer, stopsIn } from './rowPlayer.ts'
-
-/** Zoom commands of the diagram that is on the screen. */
-export interface Lens {
-  /** Zooms in or out around the pointer, the selection or the cursor. */
-  readonly zoom: (factor: number) => void
-  /** Shows the whole run; if it is already shown, returns to a readable scale at the cursor. */
-  readonly fit: () => void
-  /** Zooms to the part of the axis between two moments. */
-  readonly show: (from: Cursor, to: Cursor) => void
-}
 
 /** Rows in which the next of the twelve steps is searched. */
 const MAX_ROWS = 500
 
 export class Playback {
   readonly pace = makePace()
-  lens: Lens | null = null
   private readonly player: RowPlayer
   private readonly store: SessionStore
   private readonly intents: Intents
@@ -32,12 +21,6 @@ export class Playback {
     this.intents = host.intents
     this.player = new RowPlayer({ ...host, playback: this })
   }
-
-  lookThrough(lens: Lens | null): void {
-    this.lens = lens
-  }
-
-  share(_model: unknown): void {}
 
   /** Plays whenever the session says so, until the returned function is called. */
   start(): () => void {

@@ -101,7 +101,9 @@ export class RowPlayer {
     else if ((before.playing && !session.playing) || isOtherDepth) this.finishFlight()
     const hasOpened = (before.opening && !session.opening) || (before.replaying ?? null) !== (session.replaying ?? null)
     if (isOtherDepth || hasOpened) followCursor(this.app.store.getState(), this.app.intents)
-    this.proceed()
+    // When the run grows, other subscribers may set the end of playing from the same records.
+    if (session.cursor === before.cursor && session.playing && before.playing) queueMicrotask(() => this.proceed())
+    else this.proceed()
   }
 
   private cancel(): void {

@@ -2,7 +2,7 @@
 import { firstHolding, type Condition } from '#derive/search/until.ts'
 import type { Halt } from '#model/protocol.ts'
 import type { App } from '../app.ts'
-import { modelOf } from '../commands/playCommands.ts'
+import { messagesOf } from '../session/shownDiagram.ts'
 import { currentBranch } from '../session/session.ts'
 
 /** Upper limit of the records that one search checks; the user can continue it. */
@@ -67,8 +67,7 @@ export async function searchAhead(app: App, { condition, from, signal, onLooked 
 
 /** Searches the trace slice by slice until a record matches or `BREATH_MS` has passed. */
 function scanned(app: App, condition: Condition, from: number): { readonly ordinal: number; readonly next: number } {
-  const { trace, lanes } = modelOf(app.store.getState())
-  const { scenario } = currentBranch(app.store.getState())
+  const { trace, scenario, lanes } = messagesOf(app.store.getState())
   const start = performance.now()
   let next = from
   while (next < trace.count && performance.now() - start < BREATH_MS) {

@@ -41,8 +41,7 @@ describe('searching the messages of a run', () => {
     const inBodies = searched(here, 'refuseseconds', label)
     const expected = sent.filter((i) => trace.bodyText(i).toLowerCase().includes('refuseseconds'))
     expect(inBodies.length).toBeGreaterThan(3)
-    // Messages within one lane are not drawn.
-    expect(inBodies.every((i) => expected.includes(i))).toBe(true)
+    expect(inBodies).toEqual(expected)
   })
 
   it('finds the names of the source code in every dialect', () => {

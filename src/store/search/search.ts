@@ -1,17 +1,17 @@
 /**
- * Search over the shown messages: words in names, labels, components and bodies; filters; patterns of faults. A long
+ * Search over all messages, shown or not: words in names, labels, components and bodies; filters; patterns of faults. A long
  * run is searched in slices from its start, and the search continues as the run grows.
  */
 import { getOrAdd } from '#base/collections.ts'
-import { SENT } from '#derive/diagram/marks.ts'
-import type { MessageLook } from '#derive/diagram/messages.ts'
-import type { DiagramModel } from '#derive/diagram/model.ts'
+import type { MessageLook, MessageLooks } from '#derive/diagram/messages.ts'
 import { sourceNameOf } from '#derive/diagram/sourceNames.ts'
 import { presetRecords, typedQuery } from '#derive/search/query.ts'
 import { recordTest } from '#derive/search/select.ts'
-import { modelOf } from '../commands/playCommands.ts'
+import { RECORD } from '#model/trace/records.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import { messagesOf } from '../session/shownDiagram.ts'
 import type { Found } from './found.ts'
-import { currentBranch, type Session } from '../session/session.ts'
+import type { Session } from '../session/session.ts'
 
 type Test = (ordinal: number) => boolean
 
@@ -19,22 +19,20 @@ type Test = (ordinal: number) => boolean
 export class Search {
   private readonly matches: number[] = []
   private readonly hits = new Set<number>()
-  private readonly model: DiagramModel
+  private readonly trace: TraceStore
   private readonly tests: readonly Test[]
   private read = 0
 
   /** `label`: returns the label of a message in the diagram. */
   constructor(session: Session, text: string, label: (look: MessageLook) => string) {
-    this.model = modelOf(session)
-    const { trace, lanes } = this.model
+    const { trace, scenario, lanes, looks } = messagesOf(session)
+    this.trace = trace
     const { words, query, presets } = typedQuery(text)
     const sets = presets.map((preset) => new Set(presetRecords(trace, preset, session.cursor.ordinal)))
     this.tests = [
       ...sets.map((set) => (i: number) => set.has(i)),
-      ...(Object.keys(query).length > 0
-        ? [recordTest({ trace, lanes, scenario: currentBranch(session).scenario }, query)]
-        : []),
-      ...(words.length > 0 ? [wordTest(this.model, words, label)] : []),
+      ...(Object.keys(query).length > 0 ? [recordTest({ trace, lanes, scenario }, query)] : []),
+      ...(words.length > 0 ? [wordTest(trace, looks, words, label)] : []),
     ]
   }
 
@@ -43,29 +41,29 @@ export class Search {
     return this.tests.length === 0
   }
 
-  /** Scans up to `most` further messages. Returns whether all were scanned. */
-  work(most: number): boolean {
-    const { marks } = this.model
-    const end = Math.min(marks.length, this.read + most)
+  /** Scans up to `limit` further records. Returns whether all were scanned. */
+  work(limit: number): boolean {
+    const { trace } = this
+    const end = Math.min(trace.count, this.read + limit)
     for (; this.read < end; this.read += 1) {
-      if (marks.kind.at(this.read) !== SENT) continue
-      const i = marks.ord.at(this.read)
-      if (!this.tests.every((test) => test(i))) continue
+      const i = this.read
+      if (trace.type[i] !== RECORD.sent || !this.tests.every((test) => test(i))) continue
       this.matches.push(i)
       this.hits.add(i)
     }
-    return this.read >= marks.length
+    return this.read >= trace.count
   }
 
   get found(): Found {
-    const { matches, hits, read, model } = this
-    return { matches, hits, part: model.marks.length === 0 ? 1 : read / model.marks.length }
+    const { matches, hits, read, trace } = this
+    return { matches, hits, part: trace.count === 0 ? 1 : read / trace.count }
   }
 }
 
 /** Tests a message for words, under its names in all dialects and in the source code. Each name is looked up once; bodies are read only for words that no name contains. */
 function wordTest(
-  { trace, looks }: DiagramModel,
+  trace: TraceStore,
+  looks: MessageLooks,
   words: readonly string[],
   label: (look: MessageLook) => string,
 ): Test {

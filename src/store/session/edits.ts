@@ -74,7 +74,10 @@ export function openDocument(
   const next = { document, scenario: parsed.value }
   const fresh = freshBranch('b0', opening.name, next, new TraceStore(), writer.nextEpoch())
   const branch = { ...fresh, markers: opening.markers ?? [] }
+  const { view } = writer.session
   writer.set({
+    // Instances and ordinals mean nothing in another run.
+    view: { ...view, follow: view.follow?.kind === 'all' ? view.follow : null, open: [] },
     branches: { b0: branch },
     order: ['b0'],
     current: 'b0',

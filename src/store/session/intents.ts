@@ -35,8 +35,7 @@ export interface Intents {
   /** Sets the names of branches, by their ids, after the language has changed. */
   readonly translateBranches: (names: Readonly<Record<string, string>>, lang: Lang) => void
   readonly closeBranch: (id: string) => void
-  /** `glides`: the diagram scrolls smoothly, so that the user can follow a single step. */
-  readonly seek: (cursor: Cursor, glides?: boolean) => void
+  readonly seek: (cursor: Cursor) => void
   /** Ends the replay up to a link's moment and stays at the last simulated record. */
   readonly stopReplaying: () => void
   readonly setPlaying: (playing: boolean) => void
@@ -55,11 +54,11 @@ export interface Intents {
   readonly dismiss: (n: number) => void
 }
 
-function seek(writer: SessionWriter, cursor: Cursor, glides: boolean): void {
+function seek(writer: SessionWriter, cursor: Cursor): void {
   const { branches } = writer.session
   const branch = currentBranch(writer.session)
   const seen = cursor.ordinal > branch.seen && { ...branches, [branch.id]: { ...branch, seen: cursor.ordinal } }
-  writer.set({ cursor, glides, branches: seen || branches })
+  writer.set({ cursor, branches: seen || branches })
   writer.lookAhead()
 }
 
@@ -67,7 +66,7 @@ function stopReplaying(writer: SessionWriter): void {
   const { trace } = currentBranch(writer.session)
   const ordinal = trace.count - 1
   writer.set({ replaying: null })
-  seek(writer, { ordinal, at: ordinal < 0 ? 0 : (trace.at[ordinal] as number) }, false)
+  seek(writer, { ordinal, at: ordinal < 0 ? 0 : (trace.at[ordinal] as number) })
 }
 
 /** Choosing a depth leaves the Overview. */
@@ -115,7 +114,7 @@ export function makeIntents(writer: SessionWriter): Intents {
     renameBranch: (id, name) => writer.setBranch(id, { name, isNamed: true, made: undefined }),
     translateBranches: (names, lang) => translateBranches(writer, names, lang),
     closeBranch: (id) => closeBranch(writer, id),
-    seek: (cursor, glides = false) => seek(writer, cursor, glides),
+    seek: (cursor) => seek(writer, cursor),
     stopReplaying: () => stopReplaying(writer),
     setPlaying: (playing) => writer.set({ playing, playUntil: null }),
     playUntil: (ordinal) => writer.set({ playing: true, playUntil: ordinal }),

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { TraceStore } from '#model/trace/store.ts'
-import { markedSpan, markersIn, markersText, momentOf, MAX_MARKERS, withMarker, withName, without } from './markers.ts'
-import type { Branch, Marker, Session } from './session.ts'
+import { markersIn, markersText, momentOf, MAX_MARKERS, withMarker, withName, without } from './markers.ts'
+import type { Branch, Marker } from './session.ts'
 
 const branch = (markers: readonly Marker[]): Branch => ({ markers }) as Branch
 const A = { ordinal: 3, at: 40, name: 'a' }
@@ -39,29 +39,5 @@ describe('markers', () => {
   it('are dropped if their text in a link is invalid', () => {
     expect(markersIn(undefined)).toEqual([])
     expect(markersIn('x~3@~3@40:a~-7@1:~1e9@2:q')).toEqual([A])
-  })
-})
-
-describe('the span between markers', () => {
-  const at = (...ordinals: readonly number[]): Marker[] => ordinals.map((ordinal) => ({ ordinal, at: 0, name: '' }))
-  const span = (markers: readonly Marker[], cursor: number): readonly number[] | null => {
-    const trace = { at: new Float64Array(100), count: 100, ordinalAt: () => 0 } as unknown as TraceStore
-    const here = { ...branch(markers), trace } as Branch
-    const session = { branches: { b0: here }, order: ['b0'], current: 'b0', cursor: { ordinal: cursor, at: 0 } }
-    return markedSpan(session as unknown as Session)?.map(({ ordinal }) => ordinal) ?? null
-  }
-
-  it('is the one around the cursor, else the nearest one', () => {
-    expect(span(at(10, 20, 30), 25)).toEqual([20, 30])
-    expect(span(at(10, 20, 30), 20)).toEqual([20, 30])
-    expect(span(at(10, 20, 30), 5)).toEqual([10, 20])
-    expect(span(at(10, 20, 30), 99)).toEqual([20, 30])
-  })
-
-  it('extends from the only marker to the cursor, in both directions', () => {
-    expect(span(at(10), 40)).toEqual([10, 40])
-    expect(span(at(10), 4)).toEqual([4, 10])
-    expect(span(at(10), 10)).toBeNull()
-    expect(span([], 10)).toBeNull()
   })
 })

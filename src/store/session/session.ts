@@ -105,8 +105,6 @@ export interface Session {
   readonly order: readonly string[]
   readonly current: string
   readonly cursor: Cursor
-  /** Whether the cursor moved by a single step, so that the diagram may scroll smoothly. */
-  readonly glides?: boolean
   readonly playing: boolean
   /** Ordinal of the record at which playing stops; null: playing does not stop. */
   readonly playUntil: number | null

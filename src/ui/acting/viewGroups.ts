@@ -1,22 +1,24 @@
 /** Menu entries of a lane or message that change only the view. */
 import type { Words } from '#content/locales/words.ts'
+import { instanceOf } from '#derive/diagram/subjects.ts'
 import type { App } from '#store/app.ts'
-import { modelOf } from '#store/commands/playCommands.ts'
-import { causeOf, effectOf, shownIn } from '#store/playback/follow.ts'
+import { shownBody, shownIn } from '#store/session/shownDiagram.ts'
+import { causeOf, effectOf } from '#store/playback/follow.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
 
 export function viewGroups(app: App, { t }: Words, id: string): readonly MenuGroup[] {
   const { view } = app.store.getState()
-  const lane = modelOf(app.store.getState()).lanes.lanes.find((other) => other.id === id)
+  const lanes = shownBody(app.store.getState())?.lanes ?? []
+  const lane = lanes.find((other) => other.id === id)
   if (!lane) return []
-  const folded = view.folded[lane.group]
-  const fold = (value: boolean): void => app.intents.setView({ folded: { ...view.folded, [lane.group]: value } })
+  const { [lane.program]: folded, ...others } = view.folded
+  const fold = (value: boolean): void => app.intents.setView({ folded: { ...others, [lane.program]: value } })
   const select = (): void => app.intents.select({ kind: 'component', id: lane.component ?? lane.id })
   const items: MenuAction[] = [{ label: t('laneMenu.select'), run: select }]
-  const isOpen = folded === false || (folded === undefined && view.depth > 1)
-  if (lane.foldable && isOpen) items.push({ label: t('laneMenu.fold'), run: () => fold(true) })
-  if (lane.foldable && folded !== false) items.push({ label: t('laneMenu.unfold'), run: () => fold(false) })
+  const hasParts = lanes.some((other) => other !== lane && other.program === lane.program)
+  if (hasParts && folded !== true) items.push({ label: t('laneMenu.fold'), run: () => fold(true) })
+  if (hasParts && folded !== false) items.push({ label: t('laneMenu.unfold'), run: () => fold(false) })
   items.push({ label: t('laneMenu.hide'), run: () => app.intents.setView({ hidden: [...view.hidden, lane.id] }) })
   if (view.hidden.length > 0)
     items.push({ label: t('command.showLanes'), run: () => app.intents.setView({ hidden: [] }) })
@@ -24,12 +26,18 @@ export function viewGroups(app: App, { t }: Words, id: string): readonly MenuGro
 }
 
 export function followGroups(app: App, { t }: Words, ordinal: number): readonly MenuGroup[] {
-  const { trace } = currentBranch(app.store.getState())
+  const { trace, scenario } = currentBranch(app.store.getState())
   const select = (i: number): void => app.intents.select({ kind: 'record', ordinal: i })
-  const shown = shownIn(modelOf(app.store.getState()))
+  const shown = shownIn(app.store.getState())
   const cause = causeOf(trace, ordinal, shown)
   const effect = effectOf(trace, ordinal, shown)
+  const id = instanceOf(trace, scenario, ordinal)
+  const follow = {
+    label: t('laneMenu.follow'),
+    run: () => id && app.intents.setView({ follow: { kind: 'instance', id } }),
+  }
   const items = [
+    ...(id !== null && app.store.getState().view.figure === 'sequence' ? [follow] : []),
     { label: t('inspector.goTo'), run: () => app.playback.land(ordinal) },
     { label: t('command.cause'), refused: cause < 0 ? t('refusal.noCause') : null, run: () => select(cause) },
     { label: t('command.effect'), refused: effect < 0 ? t('refusal.noEffect') : null, run: () => select(effect) },

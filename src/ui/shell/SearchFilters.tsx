@@ -1,9 +1,9 @@
 /** Menu of search filters: each adds its keyword to the search field or removes it. */
 import { SEARCH_TEXTS } from '#content/locales/features/search.ts'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
-import { PRESETS, toggledFilter, type Preset } from '#derive/search/query.ts'
+import { PRESETS, toggledFilter } from '#derive/search/query.ts'
 import { MESSAGE_KINDS } from '#model/messages/catalogue.ts'
-import { modelOf } from '#store/commands/playCommands.ts'
+import { messagesOf } from '#store/session/shownDiagram.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { Button } from '../widgets/Button.tsx'
@@ -16,31 +16,26 @@ import { laneDetail, laneName } from '../widgets/names.ts'
 const MAX_MENU_ITEMS = 12
 
 export function SearchFilters(): ReactNode {
-  const { panels, store, intents } = useApp()
+  const { panels, store } = useApp()
   const words = useWords(SEARCH_TEXTS)
   const { t } = words
-  const entry = (label: string, filter: string, then?: () => void): MenuAction => ({
+  const entry = (label: string, filter: string): MenuAction => ({
     label,
     note: filter,
     chosen: panels.getState().find.text.split(/\s+/).includes(filter),
     run: () => {
       const { text } = panels.getState().find
       panels.setState({ find: { open: true, text: toggledFilter(text, filter) } })
-      then?.()
     },
   })
-  /** Shows depth 3 for lost acknowledgements, which are not drawn at lower depths. */
-  const reveal = (preset: Preset): void => {
-    if (preset === 'lostAck') intents.setView({ depth: 3, folded: {} })
-  }
   const groups = (): readonly MenuGroup[] => {
     const session = store.getState()
-    const lanes = modelOf(session).lanes.lanes.filter(({ hidden }) => !hidden)
+    const lanes = messagesOf(session).lanes.lanes.filter(({ hidden }) => !hidden)
     const apps = appsAt(currentBranch(session).trace, session.cursor.ordinal).slice(0, MAX_MENU_ITEMS)
     return [
       {
         label: t('search.presets'),
-        items: PRESETS.map((preset) => entry(t(`search.${preset}`), `is:${preset}`, () => reveal(preset))),
+        items: PRESETS.map((preset) => entry(t(`search.${preset}`), `is:${preset}`)),
       },
       { label: t('search.kind'), items: MESSAGE_KINDS.map((kind) => entry(t(`kind.${kind}`), `kind:${kind}`)) },
       {

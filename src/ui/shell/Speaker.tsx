@@ -1,5 +1,5 @@
 /** Live region that announces the event at the cursor when the detailed diagram rests. The caption has its meaning. */
-import { modelOf } from '#store/commands/playCommands.ts'
+import { shownBody } from '#store/session/shownDiagram.ts'
 import { isOverviewShown } from '#store/session/overviewShown.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { type ReactNode, useEffect, useState } from 'react'
@@ -9,11 +9,10 @@ import { eventText } from './momentText.ts'
 /** Time, ms, that the cursor must rest before its event is announced. */
 const REST_MS = 250
 
-/** Ordinal of the last event at the cursor, or -1. */
+/** The last record of the newest row, or -1. */
 function newest(session: Session): number {
-  const { marks } = modelOf(session)
-  const k = marks.ord.lastAtMost(session.cursor.ordinal)
-  return k > 0 ? marks.ord.at(k) : -1
+  const body = shownBody({ ...session, selection: null })
+  return body?.slice(body.newest, body.newest + 1)[0]?.records.at(-1) ?? -1
 }
 
 function EventSpeaker(): ReactNode {

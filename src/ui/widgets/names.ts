@@ -1,10 +1,9 @@
 /** Translated names of components, lanes, messages and states. */
-import type { LaneState } from '#derive/diagram/laneState.ts'
 import type { Lane } from '#derive/diagram/lanes.ts'
 import { labelOf, type MessageLook } from '#derive/diagram/messages.ts'
 import type { Dialect } from '#derive/view.ts'
 import type { Words } from '#content/locales/words.ts'
-import { frameworkName, stateText } from '#derive/text/names.ts'
+import { frameworkName } from '#derive/text/names.ts'
 
 export { componentName, frameworkName, shortOffer, shortTask, stateText } from '#derive/text/names.ts'
 
@@ -35,21 +34,6 @@ export function laneDetail({ role, group, component }: Lane): string {
   const owner = component !== null && (role === 'driver' || role === 'updates') ? frameworkName(group) : ''
   // A longer name would push the role out of the lane's head; the lane beside it has that name.
   return owner.length > MAX_OWNER_LETTERS ? '' : owner
-}
-
-/** The state of a lane, followed by a shorter text if there is one. */
-export function laneStateTexts(words: Words, { lane, state, alive, cpus, isDown }: LaneState): readonly string[] {
-  const { t, number } = words
-  if (state === null) return [t('state.notStarted')]
-  if (isDown) return [t('state.down')]
-  if (state === '' || alive === 0) return [t('state.gone')]
-  if (cpus) {
-    const amounts = { used: number(cpus.used, 1), total: number(cpus.total, 1) }
-    return [t('state.cpus', amounts), t('stateShort.cpus', amounts), `${amounts.used}/${amounts.total}`]
-  }
-  if (alive > 1 && lane.component === null)
-    return [t('state.alive', { count: alive }), t('stateShort.alive', { count: alive })]
-  return state === 'leading' ? [t('state.leading'), t('stateShort.leading')] : [stateText(words, state)]
 }
 
 /** Name of a marker, or its number if it has none. */

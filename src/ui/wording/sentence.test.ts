@@ -3,8 +3,8 @@ import { SCENARIOS } from '#content/scenarios/index.ts'
 import { en } from '#content/locales/en/index.ts'
 import { zh } from '#content/locales/zh/index.ts'
 import { makeWords, type Words } from '#content/locales/words.ts'
-import { componentsOf } from '#derive/diagram/lanes.ts'
-import { DiagramModel } from '#derive/diagram/model.ts'
+import { componentsOf, LaneRegistry } from '#derive/diagram/lanes.ts'
+import { MessageLooks } from '#derive/diagram/messages.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
@@ -42,13 +42,13 @@ describe('the sentence of a message', () => {
     const parsed = parseScenario(SMALL.find((scenario) => scenario.id === id)?.document)
     if (!parsed.ok) throw new Error(id)
     const { trace } = simulate(parsed.value)
-    const model = new DiagramModel(trace, componentsOf(parsed.value), { ...DEFAULT_VIEW, depth: 3 })
+    const looks = new MessageLooks(trace, new LaneRegistry(componentsOf(parsed.value), DEFAULT_VIEW))
     const empty = new Set<string>()
     const words = noting(makeWords('en', en), empty)
     for (let ordinal = 0; ordinal < trace.count; ordinal += 1) {
       const record = recordAt(trace, ordinal)
       if (record.type !== 'sent') continue
-      sentenceOf({ words, record, look: model.looks.at(ordinal), body: record.body })
+      sentenceOf({ words, record, look: looks.at(ordinal), body: record.body })
     }
     expect([...empty]).toEqual([])
   })

@@ -1,4 +1,4 @@
-/** Details in the labels of the detailed diagram, and the bar of a highlighted app. */
+/** The rows of the diagram below the Overview, its lanes and its state marks. */
 export default {
   agents: '{count} agents',
   apps: '{count} apps',
@@ -29,7 +29,7 @@ export default {
   unhealthy: 'unhealthy',
   retry: 'sent again',
   latestState: 'latest state {state}',
-  queued: 'queued behind an unacknowledged update',
+  queued: 'queued behind the previous update',
   releases: 'releases the queued {state}',
   lost: 'lost',
   lostWhy: 'lost: {why}',
@@ -101,4 +101,19 @@ export default {
   'of.transaction': 'transaction',
   'of.app': 'app',
   'of.client': 'client',
+  armed: '{timer} timer is set to {span}',
+  cancelled: '{timer} timer is cancelled',
+  lastPing: 'too many pings have no answer: the master gives up',
+  'fired.zkSessionTimeout': 'the ZooKeeper session of the master expires, after {span}',
+  'fired.transactionLook': 'BCS looks at its transactions',
+  'fired.inspectLook': 'the executor checks on its processes',
+  'fired.fetch': 'the files are fetched, after {span}',
+  'fired.reap': 'the exit of the process is noticed',
+  'fired.selfExit': 'the executor exits',
+  'fired.killGrace': 'the grace period of {span} ends',
+  'fired.startCmd': 'the start command ends, after {span}',
+  'fired.stopCmd': 'the stop command ends, after {span}',
+  'fired.reloadCmd': 'the reload command ends, after {span}',
+  'fired.filter': 'a filter of {span} ends',
+  queuedFor: 'queued for {span}',
 } as const

@@ -118,6 +118,7 @@ export default {
   'laneMenu.select': 'Inspect',
   'laneMenu.fold': 'Collapse into one lane',
   'laneMenu.unfold': 'Expand',
+  'laneMenu.follow': 'Follow this instance',
   'laneMenu.hide': 'Hide this lane',
   'laneMenu.machine': 'State chart',
   'name.you': 'you',

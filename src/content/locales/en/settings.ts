@@ -14,12 +14,4 @@ export default {
   'settings.dialect.figure': 'Figure',
   'settings.dialect.driver': 'Driver',
   'settings.dialect.http': 'HTTP',
-  'settings.density': 'Row height',
-  'settings.density.comfortable': 'Comfortable',
-  'settings.density.compact': 'Compact',
-  'settings.density.presentation': 'Presentation',
-  'settings.scale': 'Time scale',
-  'settings.scale.gaps': 'Gaps compressed',
-  'settings.scale.true': 'Real time',
-  'settings.scale.order': 'Event order',
 } as const

@@ -117,6 +117,7 @@ export default {
   'laneMenu.select': '查看',
   'laneMenu.fold': '折叠成一条泳道',
   'laneMenu.unfold': '展开',
+  'laneMenu.follow': '跟踪这个实例',
   'laneMenu.hide': '隐藏此泳道',
   'laneMenu.machine': '状态图',
   'name.you': '你',

@@ -13,12 +13,4 @@ export default {
   'settings.dialect.figure': '示意图',
   'settings.dialect.driver': '驱动',
   'settings.dialect.http': 'HTTP',
-  'settings.density': '行高',
-  'settings.density.comfortable': '宽松',
-  'settings.density.compact': '紧凑',
-  'settings.density.presentation': '演示',
-  'settings.scale': '时间',
-  'settings.scale.gaps': '压缩空白',
-  'settings.scale.true': '真实时间',
-  'settings.scale.order': '事件顺序',
 }

@@ -3,7 +3,7 @@ import type { Words } from '#content/locales/words.ts'
 import { DELIVERY_TEXTS } from '#content/locales/features/delivery.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { App } from '#store/app.ts'
-import { modelOf } from '#store/commands/playCommands.ts'
+import { messagesOf } from '#store/session/shownDiagram.ts'
 import { deliverAt, withDelivery, type Delivery } from '#store/session/delivery.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { partBranch } from '../../../acting/branchName.ts'
@@ -14,7 +14,7 @@ export function messageNameOf(app: App, words: Words, sent: number): string {
   const session = app.store.getState()
   const record = recordAt(currentBranch(session).trace, sent)
   if (record.type !== 'sent') return ''
-  const message = messageText(words, modelOf(session).looks.at(sent), 'figure')
+  const message = messageText(words, messagesOf(session).looks.at(sent), 'figure')
   const [from, to] = [componentName(words, record.from), componentName(words, record.to)]
   return words.t('message.name', { message, from, to })
 }
@@ -23,7 +23,7 @@ export function messageNameOf(app: App, words: Words, sent: number): string {
 export function deliver(app: App, words: Words, delivery: Delivery, deliverMs: number): boolean {
   const session = app.store.getState()
   const action = deliverAt(delivery, deliverMs, session.cursor.at)
-  const look = modelOf(session).looks.at(delivery.sent)
+  const look = messagesOf(session).looks.at(delivery.sent)
   const message = { key: `message.${look.figure}` }
   const name = partBranch(words, DELIVERY_TEXTS, 'branch', { name: message, s: words.seconds(deliverMs) })
   const document = withDelivery(currentBranch(session).document, action)

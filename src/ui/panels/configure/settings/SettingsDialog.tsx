@@ -1,8 +1,8 @@
 /** Dialog for the page's settings, which are stored in this browser. */
 import { LANGS, LANGUAGES } from '#content/locales/languages.ts'
 import { SETTINGS_TEXTS } from '#content/locales/features/settings.ts'
-import { DENSITIES, DIALECTS, TIME_SCALES } from '#derive/view.ts'
-import { keepView, THEMES } from '#store/commands/viewCommands.ts'
+import { DIALECTS } from '#derive/view.ts'
+import { chooseDialect, THEMES } from '#store/commands/viewCommands.ts'
 import type { ComponentProps, ReactNode } from 'react'
 import { useApp, useSession, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
@@ -56,31 +56,14 @@ function Page(): ReactNode {
 function Drawing(): ReactNode {
   const app = useApp()
   const { t } = useWords(SETTINGS_TEXTS)
-  const { dialect, density, scale } = useSession((session) => session.view)
   return (
-    <>
-      <Line
-        label={t('settings.dialect')}
-        value={dialect}
-        options={DIALECTS}
-        nameOf={(value) => t(`settings.dialect.${value}`)}
-        onChange={(value) => keepView(app, { dialect: value })}
-      />
-      <Line
-        label={t('settings.density')}
-        value={density}
-        options={DENSITIES}
-        nameOf={(value) => t(`settings.density.${value}`)}
-        onChange={(value) => keepView(app, { density: value })}
-      />
-      <Line
-        label={t('settings.scale')}
-        value={scale}
-        options={TIME_SCALES}
-        nameOf={(value) => t(`settings.scale.${value}`)}
-        onChange={(value) => app.intents.setView({ scale: value })}
-      />
-    </>
+    <Line
+      label={t('settings.dialect')}
+      value={useSession((session) => session.view.dialect)}
+      options={DIALECTS}
+      nameOf={(value) => t(`settings.dialect.${value}`)}
+      onChange={(value) => chooseDialect(app, value)}
+    />
   )
 }
 
