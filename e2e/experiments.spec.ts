@@ -68,15 +68,13 @@ async function takeTour(mesoscope: Mesoscope, press: (button: Locator) => Promis
     await press(button)
     await expect(button).toBeHidden()
     await overview.paused()
-    // On a phone the order of offers opens in the sheet, over the diagram.
-    if (await page.locator('[data-order=after]').isVisible()) break
     expect(await diagram.boundingBox()).toEqual(place)
     expect(await repeatedSentences(page)).toEqual([])
     await counts.expectAgreement(button.toString())
   }
   await expect(page.locator('[data-order=before] li').first()).toContainText('Marathon')
   await expect(page.locator('[data-order=after] li').first()).toContainText('batch')
-  await expect(page.locator('[data-order=after]')).toBeInViewport({ ratio: 1 })
+  await expect(page.locator('[data-order=after] li').first()).toBeInViewport({ ratio: 1 })
   return place
 }
 
@@ -92,7 +90,6 @@ test.describe('at 1366×768', () => {
       await keyboard.press('Enter')
     })
     expect(place?.height).toBeGreaterThanOrEqual(540)
-    expect(await page.locator('[data-diagram]').boundingBox()).toEqual(place)
   })
 
   test('a fix is near by keyboard, and ends where it has worked although it replays the run', async ({

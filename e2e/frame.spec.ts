@@ -1,5 +1,7 @@
+import { axeOn, violationsOf } from './pages/axe.ts'
 import { Opening } from './pages/opening.ts'
 import { Overview } from './pages/overview.ts'
+import { settled } from './pages/settled.ts'
 import { expect, test } from './test.ts'
 
 test.use({ viewport: { width: 1366, height: 768 }, contextOptions: { reducedMotion: 'reduce' } })
@@ -33,6 +35,22 @@ test('“Submit your own app” leaves the focus in the form', async ({ mesoscop
   await page.getByText(opening.word('submit'), { exact: true }).press('Enter')
   await expect(new Overview(mesoscope).field('name')).toBeFocused()
 })
+
+for (const viewport of [{ width: 1366, height: 768 }, { width: 412, height: 823 }]) {
+  test(`a link to the playground shifts nothing, and names match their texts, at ${viewport.width} px`, async ({ mesoscope, page }) => {
+    await page.setViewportSize(viewport)
+    await new Overview(mesoscope).open()
+    await expect(page.locator('[data-timeline]')).toBeVisible()
+    await settled(page)
+    const shift = await page.evaluate(() => {
+      const observer = new PerformanceObserver(() => undefined)
+      observer.observe({ type: 'layout-shift', buffered: true })
+      return observer.takeRecords().reduce((sum, entry) => sum + (entry as unknown as { value: number }).value, 0)
+    })
+    expect(shift).toBeLessThan(0.02)
+    expect(await violationsOf(axeOn(page).withRules(['label-content-name-mismatch', 'target-size']))).toEqual([])
+  })
+}
 
 test.describe('with motion', () => {
   test.use({ contextOptions: { reducedMotion: 'no-preference' } })

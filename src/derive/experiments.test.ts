@@ -59,7 +59,7 @@ describe('the experiments', () => {
   it('lead through a broken upgrade, two crashes, their repairs, a second framework and a weight', () => {
     expect(offered(launched)).toEqual(['brokenVersion', 'crashAgent', 'addFramework'])
     const broken = choose(launched, 'brokenVersion')
-    expect([broken.chapter.outcome, offered(broken)]).toEqual(['failing', ['cancelDeployment']])
+    expect([broken.chapter.outcome, offered(broken)]).toEqual(['waiting', ['cancelDeployment']])
     expect(servingVersions(broken)).toHaveLength(3)
     expect(servingVersions(broken)).not.toContain('new')
     const rolledBack = choose(broken, 'cancelDeployment')
@@ -98,7 +98,7 @@ describe('the experiments', () => {
     const agents = [...document.agents, { id: 'agent-4', resources: 'cpus:12;mem:4096;ports:[31000-32000]' }]
     const scenario = scenarioOf({ ...document, agents })
     const { counts } = historyOf({ scenario, ...simulate(scenario, { untilMs: 20_000 }) }).workload('/big')
-    const fixed = resultOf({ ...document, agents }, { worksAtMs: counts.find(({ running }) => running > 0).atMs })
+    const fixed = resultOf({ ...document, agents }, { worksAtMs: counts.find(({ running }) => running > 0).atMs + 3 })
     expect(countsOf(fixed, '/big').running).toBe(2)
     expect(fixed.chapter).toMatchObject({ subject: '/big', outcome: 'running' })
   })

@@ -28,14 +28,8 @@ export type Experiment =
   | { readonly kind: 'weight' | 'limit'; readonly action: Repair; readonly name: string; readonly amount: number }
   | { readonly kind: 'addFramework' }
 
-/** A command check needs no port. With the default grace period, the first failure would count only after 5 minutes. */
-const HEALTH_CHECK = {
-  protocol: 'COMMAND',
-  command: { value: './healthy' },
-  gracePeriodSeconds: 10,
-  intervalSeconds: 5,
-  timeoutSeconds: 2,
-}
+/** A command check needs no port. Within its default grace period of 5 minutes, Marathon kills no instance. */
+const HEALTH_CHECK = { protocol: 'COMMAND', command: { value: './healthy' }, intervalSeconds: 5, timeoutSeconds: 2 }
 
 /** An update of the app that starts, but never passes its health check. */
 function brokenVersion({ trace, ordinal }: TraceMoment, { id, framework }: Workload): Experiment {

@@ -1,6 +1,7 @@
 /** Where playing pauses after a change by the user: at the first record that shows its result. */
 import { firstNot } from '#base/search.ts'
 import { TRAITS } from '#model/actions/traits.ts'
+import { least } from 'd3'
 import { SEARCH_MS, withoutOpenOffers } from './drf/change.ts'
 import { historyOf } from './history/history.ts'
 import { stepAt } from './history/steps.ts'
@@ -16,7 +17,7 @@ type Run = Omit<TraceMoment, 'ordinal'>
 
 /** After a fix's first instance, the others are awaited for this long. */
 const REST_OF_FIX_MS = 30_000
-/** The search for fixes and the history may date a launch a little differently. */
+/** The search for fixes dates a launch by the scheduler's knowledge, the history by the master's. */
 const LAUNCH_SLACK_MS = 5000
 /** Time in which a status update gets from the master to the client. */
 const REPORT_MS = 50
@@ -29,12 +30,12 @@ function fixOutcome(overview: Overview, run: Run, worksAtMs: number): number | n
   const firstAfter = (ms: number): number =>
     firstNot(0, events.length, (k) => (events[k] as HistoryEvent).step.atMs < ms)
   const rises = events
-    .slice(firstAfter(worksAtMs), firstAfter(worksAtMs + REST_OF_FIX_MS))
+    .slice(firstAfter(worksAtMs - LAUNCH_SLACK_MS), firstAfter(worksAtMs + REST_OF_FIX_MS))
     .filter((event) => event.kind === 'counts')
     .filter(({ step, workload }) => step.running > (stepAt(workload.counts, step.ordinal - 1)?.running ?? 0))
-  const [first] = rises
+  const first = least(rises, ({ step }) => Math.abs(step.atMs - worksAtMs))
   if (!first || first.step.atMs > worksAtMs + LAUNCH_SLACK_MS) return trace.ordinalAt(worksAtMs)
-  const own = rises.filter(({ workload }) => workload === first.workload)
+  const own = rises.slice(rises.indexOf(first)).filter(({ workload }) => workload === first.workload)
   const { step } = own.find((one) => one.step.running >= one.step.wanted) ?? own.at(-1) ?? first
   // The master knows first. The chapter ends when the client has heard too.
   const chapter = overview

@@ -6,6 +6,7 @@ import { TRAITS } from '#model/actions/traits.ts'
 import { agentViews, sumUsage } from '../cluster/agents.ts'
 import { historyOf } from '../history/history.ts'
 import { stepAt } from '../history/steps.ts'
+import type { Stamp } from '../history/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { type NextOffer, nextOffer } from './next.ts'
 import { orderNow } from './order.ts'
@@ -40,10 +41,15 @@ export function withoutOpenOffers(start: TraceMoment, direction: 1 | -1): TraceM
   return start
 }
 
-/** Null unless the user's latest action changed a weight or quota. */
-export function orderAroundChange(moment: TraceMoment): { before: NextOffer; after: NextOffer } | null {
+/** The user's latest action, if it changed a weight or quota. */
+export function latestRoleChange(moment: TraceMoment): Stamp | null {
   const change = stepAt(historyOf(moment).actions, moment.ordinal)
-  if (!change || TRAITS[change.action.do].subject !== 'role' || change.action.impossible !== undefined) return null
+  return change && TRAITS[change.action.do].subject === 'role' && change.action.impossible === undefined ? change : null
+}
+
+export function orderAroundChange(moment: TraceMoment): { before: NextOffer; after: NextOffer } | null {
+  const change = latestRoleChange(moment)
+  if (!change) return null
   const before = nextOffer(withoutOpenOffers({ ...moment, ordinal: change.ordinal - 1, at: change.atMs }, -1))
   // The allocator has the new setting a moment after the action.
   const at = Math.min(moment.at, change.atMs + STEP_MS)

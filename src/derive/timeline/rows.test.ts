@@ -36,7 +36,7 @@ describe('the rows of the timeline', () => {
   it('tell a failed upgrade and its rollback', () => {
     expect(read(upgrade)).toMatchInlineSnapshot(`
       "Your actions: submitApp | Update /shop (env) → v2 | Roll back /shop → v3
-      /shop: starting | 3 of 3 | 3 of the old version serving; new: 0 of 3 | 3 of 3 serving
+      /shop: not serving yet | 3 of 3 | 3 of the old version serving; new: 0 of 3 | 3 of 3 serving
         agent-1: v1 | v1 | replaced by a newer version
         agent-1: v1 | v1 | replaced by a newer version
         agent-1: v1 | v1 | replaced by a newer version

@@ -196,14 +196,12 @@ function barLabels(row: TrackRow, boxes: readonly Box[], covers: readonly Extent
 /** The newest numbers of a workload, to the right of a bar that is still too short for them. */
 function newestLabel(boxes: readonly Box[], labels: readonly Label[], context: SceneContext): Label[] {
   const box = boxes.find(({ bar }) => bar.toMs > context.seenMs)
-  if (!box || labels.some(({ x }) => x >= box.x)) return []
+  if (!box) return []
+  const texts = box.bar.text(context.seenMs - box.bar.fromMs).labels
+  const last = greatest(labels, ({ x }) => x)
+  if (last && (last.x >= box.x || texts.includes(last.text))) return []
   const at = { x: box.x + box.width + 2 * PAD_PX, y: box.y + box.height / 2, ground: 'plain' } as const
-  return fitted(
-    box.bar.text(context.seenMs - box.bar.fromMs).labels,
-    context.axis.width + 4 * PAD_PX - at.x,
-    at,
-    context,
-  )
+  return fitted(texts, context.axis.width + 4 * PAD_PX - at.x, at, context)
 }
 
 /** `Crash the master` gives `Crash the…` and `Crash…`. */

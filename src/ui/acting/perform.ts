@@ -23,25 +23,20 @@ import { actionLabel } from './actionLabel.ts'
 import { actionBranch } from './branchName.ts'
 
 /** Plays to the outcome of what the user did at `atMs`, and closes a sheet that would hide it. */
-export function showOutcome(app: App, atMs: number): void {
+export function showOutcome(app: App, atMs: number, isInOrder = false): void {
   const { sheet, editor, dialog } = app.panels.getState()
   if (dialog !== null) focusResultAfterDialog()
-  const hides = sheet.size === 'high' || (sheet.size === 'low' && editor === null && isPhone())
-  if (hides) app.panels.setState({ sheet: { ...sheet, size: 'closed' } })
+  const covers = sheet.size === 'high' || (sheet.size === 'low' && editor === null && isPhone())
+  if (covers && !(isInOrder && sheet.tab === 'cluster')) app.panels.setState({ sheet: { ...sheet, size: 'closed' } })
   playToOutcome(app, { atMs })
 }
 
-/** The result of a weight or quota is the order of offers, so that panel opens. */
+/** The result of a weight or quota is in the order of offers, so that becomes the subject of the right column. */
 function showOrder(app: App, atMs: number): void {
-  const { sheet, dialog } = app.panels.getState()
-  if (dialog !== null) focusResultAfterDialog()
   app.intents.select(null)
   openBeside(null)
   if (!isPanelOpen('shares', app.store.getState())) togglePanel(app, 'shares')
-  app.panels.setState({
-    sheet: { tab: 'cluster', size: isPhone() ? 'high' : sheet.size === 'closed' ? 'low' : sheet.size },
-  })
-  playToOutcome(app, { atMs })
+  showOutcome(app, atMs, true)
 }
 
 /** Waits until the run has reached an action that was just added at `atMs`, and tells the user if it is refused. */

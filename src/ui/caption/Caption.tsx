@@ -8,8 +8,8 @@ import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { lazily } from '../widgets/lazily.tsx'
 import styles from './caption.module.css'
 import { type CaptionState, useDiagramCaption } from './captionState.ts'
+import { WithTerms } from './Term.tsx'
 
-const WithTerms = lazily(async () => (await import('./Term.tsx')).WithTerms)
 const Experiments = lazily(async () => (await import('./Experiments.tsx')).Experiments)
 
 /** The app or framework that waits or fails in a chapter; null if there is nothing to fix. */
@@ -29,7 +29,7 @@ function Text({ open, pause, flight }: CaptionState): ReactNode {
       <div className={styles.text} aria-live="polite" aria-atomic="true" data-trouble={isTrouble || undefined}>
         <h2>{headline}</h2>
         <p>
-          <WithTerms text={sentences.join(gap)} fallback={sentences.join(gap)} />
+          <WithTerms text={sentences.join(gap)} />
         </p>
         {pause === null ? null : <small>{t(`paused.${pause}`)}</small>}
       </div>

@@ -2,6 +2,7 @@
 import { asObject, sameJson } from '#base/json.ts'
 import { CAPTION_TEXTS } from '#content/locales/features/caption.ts'
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
+import { latestRoleChange } from '#derive/drf/change.ts'
 import { experimentsAt } from '#derive/experiments.ts'
 import type { Repair } from '#derive/repairs.ts'
 import type { Fix, Subject } from '#model/questions.ts'
@@ -9,12 +10,14 @@ import { openDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useRef } from 'react'
 import { experimentEntries } from '../acting/experimentMenu.ts'
 import { Button } from '../widgets/Button.tsx'
-import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
+import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { useFocusKept } from '../widgets/focus.ts'
 import { lazily } from '../widgets/lazily.tsx'
+import { useScreenSize } from '../widgets/media.ts'
 import { useShownMoment } from '../widgets/moment.ts'
 import styles from './caption.module.css'
 
+const OrderChange = lazily(async () => (await import('../panels/inspect/drf/OrderChange.tsx')).OrderChange)
 const Fixes = lazily(async () => (await import('../panels/explain/why/Fixes.tsx')).Fixes)
 
 /** Whether a fix only adds the action of a repair. */
@@ -57,6 +60,9 @@ export function Experiments({ hasResult, subject }: ExperimentsProps): ReactNode
   const controls = useRef<HTMLDivElement>(null)
   // The buttons leave as soon as one of them starts playing.
   useFocusKept(controls)
+  // On a smaller screen the order of offers is in the sheet, which is usually closed.
+  const isSheetOnOrder = useOpenPanels(({ sheet }) => sheet.tab === 'cluster' && sheet.size !== 'closed')
+  const hasOrder = useScreenSize() !== 'desktop' && !isSheetOnOrder && latestRoleChange(moment) !== null
   const all = experimentsAt(moment)
   const repairs = all.filter((experiment) => experiment.kind === 'repair')
   // Without a repair, the fixes are the next thing to try; a job's queue is normal, and hides no experiment.
@@ -64,6 +70,7 @@ export function Experiments({ hasResult, subject }: ExperimentsProps): ReactNode
   const entries = experimentEntries(app, words, moment, isOnlyRepairs ? repairs : all, hasResult && !subject)
   return (
     <div ref={controls} className={styles.controls} data-controls>
+      {hasOrder ? <OrderChange moment={moment} /> : null}
       {entries.length === 0 ? null : (
         <fieldset className={styles.experiments}>
           <legend>{words.t('tryNext')}</legend>

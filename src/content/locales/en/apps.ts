@@ -54,5 +54,5 @@ export default {
   'instance.unhealthy': 'unhealthy',
   'instance.stopping': 'stopping',
   'instance.unreachable': 'unreachable',
-  newReady: '{running} of {wanted} new ready',
+  newReady: 'new version: {running} of {wanted} ready',
 } as const

@@ -55,7 +55,7 @@ export default {
   'fit.avoided': 'Avoided since it was lost',
   'fit.unlisted': 'Not on the master’s whitelist',
   'fit.maintenance': 'Maintenance is due, so {name} avoids it',
-  'waiting.title': 'Waiting for an agent',
+  'waiting.title': 'Waiting to launch',
   'waiting.each': '{name}, {amount} each',
   'waiting.size': 'one instance, to scale',
   'waiting.more': { one: 'and {count} more app', other: 'and {count} more apps' },

@@ -112,7 +112,7 @@ export default {
   tableEmpty: 'Nothing has happened yet.',
   actions: '{count} actions',
   foldedFor: 'quiet for {time}',
-  'count.starting': 'starting',
+  'count.starting': 'not serving yet',
   'count.old': '{old} of the old version serving; new: {running} of {wanted}',
   'count.oldShort': '{old} old serving',
   'count.doubtedShort': '{count} out of contact',

@@ -54,7 +54,7 @@ export default {
   'fit.avoided': '丢失后暂不使用',
   'fit.unlisted': '不在管理节点的白名单中',
   'fit.maintenance': '即将维护，{name} 会避开它',
-  'waiting.title': '等待放置',
+  'waiting.title': '等待启动',
   'waiting.each': '{name}，每个 {amount}',
   'waiting.size': '单个实例，按比例绘制',
   'waiting.more': '另有 {count} 个应用',

@@ -55,7 +55,9 @@ export function fitNote(words: ClusterWords, fit: Fit | null, agent: AgentView):
   const room = fit?.candidates.find((one) => one.agent === agent.id)
   if (!fit || !room || agent.status !== 'active') return null
   const fitsNowhere = fit.candidates.every(({ standing, misfits }) => standing !== 'active' || misfits.length > 0)
-  if (fit.owner.app === null && !fitsNowhere) return null
+  // If it fits everywhere, the agents are not what it waits for.
+  const fitsEverywhere = !fit.filtered?.length && fit.candidates.every(({ misfits }) => misfits.length === 0)
+  if (!fitsNowhere && (fit.owner.app === null || fitsEverywhere)) return null
   const name = ownerName(fit.owner)
   if (room.standing === 'active' && room.misfits.length === 0) {
     if (room.heldBy !== undefined) return null
