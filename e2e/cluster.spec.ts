@@ -108,7 +108,7 @@ test('the DRF picture explains the offer at the cursor, ends as the paper does, 
   await expect(order).toContainText('memory-hungry runs 3 tasks (67 %) and cpu-hungry runs 2 tasks (67 %)')
   await expect(page.locator('[data-track=shares]')).toContainText('67 %')
   expect(await violationsOf(axeOn(page))).toEqual([])
-  await cluster.controls('cpu-hungry').getByText(cluster.word('set.quotaAndTasks')).click()
+  await order.getByText(cluster.word('set.quotaAndTasks')).click()
   await cluster
     .controls('cpu-hungry')
     .getByRole('textbox', { name: cluster.word('set.cpus') })
@@ -151,7 +151,7 @@ test.describe('on a phone, in Chinese', () => {
     await expect(cluster.section('order.title')).toContainText('batch', { timeout: 40_000 })
     const label = cluster.word('set.weight', { name: 'batch' })
     await cluster
-      .controls('batch')
+      .section('order.title')
       .getByRole('button', { name: cluster.word('set.more', { label }) })
       .tap()
     await expect(cluster.section('order.title')).toContainText('权重 2', { timeout: 40_000 })

@@ -36,8 +36,14 @@ test('“Submit your own app” leaves the focus in the form', async ({ mesoscop
   await expect(new Overview(mesoscope).field('name')).toBeFocused()
 })
 
-for (const viewport of [{ width: 1366, height: 768 }, { width: 412, height: 823 }]) {
-  test(`a link to the playground shifts nothing, and names match their texts, at ${viewport.width} px`, async ({ mesoscope, page }) => {
+for (const viewport of [
+  { width: 1366, height: 768 },
+  { width: 412, height: 823 },
+]) {
+  test(`a link to the playground shifts nothing, and names match their texts, at ${viewport.width} px`, async ({
+    mesoscope,
+    page,
+  }) => {
     await page.setViewportSize(viewport)
     await new Overview(mesoscope).open()
     await expect(page.locator('[data-timeline]')).toBeVisible()

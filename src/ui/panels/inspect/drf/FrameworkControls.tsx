@@ -1,7 +1,8 @@
-/** Steppers for a framework's weight and quota, which act from now on, and for its tasks, which replay the run. */
+/** Steppers for the weights and quotas of frameworks, which act from now on, and for their tasks, which replay the run. */
 import {
   roleAction,
   type RoleSetting,
+  type Setting,
   settingsOf,
   TASK_SETTINGS,
   type TaskSetting,
@@ -14,66 +15,66 @@ import type { ReactNode } from 'react'
 import { editScenario } from '../../../acting/editScenario.ts'
 import { perform } from '../../../acting/perform.ts'
 import { Button } from '../../../widgets/Button.tsx'
-import { useApp, useBranch } from '../../../widgets/context.ts'
-import { frameworkName } from '../../../widgets/names.ts'
+import { useApp } from '../../../widgets/context.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
+import { frameworkName } from '../../../widgets/names.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
 import styles from './drf.module.css'
 import { useDrfWords } from './drfText.ts'
 import { SettingStepper } from './SettingStepper.tsx'
 
-function Controls({ spec }: { readonly spec: FrameworkSpec }): ReactNode {
+/** With more frameworks, the others have their controls only while they are selected. */
+const MAX_LISTED = 4
+const FOLDED_SETTINGS = ['guarantee', 'limit', ...TASK_SETTINGS] as const
+
+function isOfTasks(setting: Setting): setting is TaskSetting {
+  return TASK_SETTINGS.some((one) => one === setting)
+}
+
+export function FrameworkControls(): ReactNode {
   const app = useApp()
   const words = useDrfWords()
   const { t } = words
-  const settings = settingsOf(useShownMoment(), spec)
-  const [role = '*'] = spec.roles
-  const changeRole = (setting: RoleSetting, value: number | null): void =>
+  const moment = useShownMoment()
+  const selected = useHighlight().owner?.framework
+  const listed = moment.scenario.frameworks
+    .filter(({ id }, n) => n < MAX_LISTED || id === selected)
+    .map((spec) => ({ spec, name: frameworkName(spec.id), values: settingsOf(moment, spec) }))
+  const changeRole = ({ roles: [role = '*'] }: FrameworkSpec, setting: RoleSetting, value: number | null): void =>
     void perform(app, words, roleAction(shownMoment(app.store.getState()), role, setting, value))
-  const changeTasks = (setting: TaskSetting, value: number | null): void => {
+  const change = (spec: FrameworkSpec, setting: Setting, value: number | null): void => {
+    if (!isOfTasks(setting)) return changeRole(spec, setting, value)
     const { document } = currentBranch(app.store.getState())
     if (value !== null) editScenario(app, words, withTaskSetting(document, spec.id, setting, value))
   }
-  const settingLabel = (setting: RoleSetting | TaskSetting): string =>
-    setting === 'weight' ? t('set.weight', { name: frameworkName(spec.id) }) : t(`set.${setting}`)
-  const steppers = <S extends RoleSetting | TaskSetting>(
-    names: readonly S[],
-    change: (setting: S, value: number | null) => void,
-  ): ReactNode =>
-    names.map((setting) => {
-      const value = settings[setting]
-      if (value === undefined) return null
-      const label = settingLabel(setting)
-      return <SettingStepper key={setting} {...{ setting, label, value }} onChange={(next) => change(setting, next)} />
-    })
+  const stepper = ({ spec, name, values }: (typeof listed)[number], setting: Setting): ReactNode => {
+    const value = values[setting]
+    if (value === undefined) return null
+    const label = setting === 'weight' ? t('set.weight', { name }) : t(`set.${setting}`)
+    const onChange = (next: number | null): void => change(spec, setting, next)
+    return <SettingStepper key={`${spec.id} ${setting}`} {...{ setting, label, value, onChange }} />
+  }
+  const hasTasks = listed.some(({ values }) => values.count !== undefined)
   return (
-    <fieldset className={styles.controls} aria-label={t('set.title', { name: frameworkName(spec.id) })}>
-      <div>{steppers(['weight'], changeRole)}</div>
+    <div className={styles.controls}>
+      <div>{listed.map((one) => stepper(one, 'weight'))}</div>
       <details>
-        <summary>{t(settings.count === undefined ? 'set.quota' : 'set.quotaAndTasks')}</summary>
-        <div>{steppers(['guarantee', 'limit'], changeRole)}</div>
+        <summary>{t(hasTasks ? 'set.quotaAndTasks' : 'set.quota')}</summary>
+        {listed
+          .filter(({ values }) => FOLDED_SETTINGS.some((setting) => values[setting] !== undefined))
+          .map((one) => (
+            <fieldset key={one.spec.id}>
+              <legend>{t('set.title', { name: one.name })}</legend>
+              <div>{FOLDED_SETTINGS.map((setting) => stepper(one, setting))}</div>
+            </fieldset>
+          ))}
         <p>
+          {hasTasks ? t('set.replays') : null}{' '}
           <Button variant="bare" onClick={() => openDialog(app.panels, 'operate', 'setQuota')}>
             {t('set.others')}
           </Button>
         </p>
-        {settings.count === undefined ? null : (
-          <>
-            <div>{steppers(TASK_SETTINGS, changeTasks)}</div>
-            <p>{t('set.replays')}</p>
-          </>
-        )}
       </details>
-    </fieldset>
+    </div>
   )
-}
-
-/** With more frameworks, the others have their controls only while they are selected. */
-const MAX_LISTED = 4
-
-export function FrameworkControls(): ReactNode {
-  const frameworks = useBranch(({ scenario }) => scenario.frameworks)
-  const selected = useHighlight().owner?.framework
-  const listed = frameworks.filter(({ id }, n) => n < MAX_LISTED || id === selected)
-  return listed.map((spec) => <Controls key={spec.id} spec={spec} />)
 }

@@ -109,10 +109,10 @@ export function Order({ only }: { readonly only?: Time }): ReactNode {
           />
         )}
       </header>
+      {only ? null : <FrameworkControls />}
       {only ? null : <OrderChange moment={moment} />}
       {time === 'next' ? <Next moment={moment} /> : <Latest moment={moment} ordinal={ordinal} />}
       <PaperNote moment={moment} />
-      {only ? null : <FrameworkControls />}
       {only ? null : <Decisions trace={moment.trace} ordinal={ordinal} />}
     </section>
   )
