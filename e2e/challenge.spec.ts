@@ -76,7 +76,7 @@ test('on a phone, help comes step by step, and the sample solution does not coun
   await page.reload()
   await expect(card).toContainText('Which resource is missing')
   await press(mesoscope.word('goal.hint', { n: 2, total: 2 }))
-  const chapter = page.locator('[data-chapter]').filter({ hasText: 'the rest is waiting' })
+  const chapter = page.locator('[data-chapter]').filter({ hasText: 'waiting:' })
   await expect(chapter).toContainText('can you find out why?')
   await press(mesoscope.word('goal.showCause'))
   await expect(chapter).toContainText('quota limit')

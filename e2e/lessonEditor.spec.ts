@@ -50,7 +50,7 @@ async function writeLesson(mesoscope: Mesoscope): Promise<LessonEditor> {
 
   await editor.tab('tab.run').click()
   await overview.example('big')
-  await expect(overview.caption).toContainText('/too-big cannot start')
+  await expect(overview.caption).toContainText('/too-big is waiting')
   await editor.addPart(TEXTS[3])
   await editor.addPart(TEXTS[4])
   await expect(editor.field('part.title')).toHaveValue('')

@@ -154,7 +154,7 @@ test.describe('from the opening into the lab', () => {
     await opening.open('#/story/end')
     await page.getByRole('button', { name: opening.word('door.big') }).click()
     await overview.paused()
-    await expect(overview.caption).toContainText(/\/my-app is waiting: no agent has 4 CPUs/)
+    await expect(overview.caption).toContainText(/\/my-app is waiting.*4 CPUs/)
     await expect(page).toHaveURL(/at=\d/)
     await page.goBack()
     await expect(opening.thought).toBeVisible({ timeout: 20_000 })

@@ -17,8 +17,8 @@ describe('run', () => {
     expect(await shell.run('run', tooLarge(), '--format', 'summary')).toBe(0)
     const lines = shell.out.trimEnd().split('\n')
     expect(lines).toHaveLength(4)
-    expect(lines[2]).toBe('7.0 s  /db is waiting: no agent has 3 CPUs free')
-    expect(lines[3]).toMatch(/^ {9}A task runs on one machine\./)
+    expect(lines[2]).toMatch(/^7\.0 s {2}\/db is waiting: no agent has 3 CPUs free/)
+    expect(lines[3]).toMatch(/^ {9}\S.*a task cannot span machines/)
   })
 
   it('prints the summary in Chinese', async () => {

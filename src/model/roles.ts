@@ -33,3 +33,8 @@ export function agentOf(id: string): string | null {
 export function baseComponentOf(id: string): string {
   return id.replace(/^driver:/, '').replace(/~\d+$/, '')
 }
+
+/** Whether a name in an action on messages means a component. The name of a scheduler includes its driver. */
+export function namesComponent(name: unknown, component: string): boolean {
+  return name === component || (component.startsWith('driver:') && name === baseComponentOf(component))
+}

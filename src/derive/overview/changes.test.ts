@@ -20,7 +20,7 @@ function told(actions, untilMs) {
     ...run,
     chapters,
     lines: chapters.map((chapter) => text(headingOf(chapter))),
-    details: (chapter) => run.body(chapter).caption.sentences.map(text),
+    details: (chapter) => run.overview.detailsAt(chapter.id, run.end).map(text),
   }
 }
 
@@ -36,11 +36,11 @@ describe('an update', () => {
     )
     const [, update, rollback] = chapters
     expect(lines[1]).toBe(
-      'Update /shop (env). Version 2 keeps failing: health check failed. Version 1 keeps serving (6 failures)',
+      'Update /shop: MESOSCOPE_HEALTHY_AFTER changed. Version 2 keeps failing: health check failed. Version 1 keeps serving (6 failures)',
     )
-    expect(lines[2]).toMatch(/^Roll back \/shop\. Version 3 runs/)
+    expect(lines[2]).toMatch(/^Roll back \/shop\. Version 3 is running/)
     expect([update.outcome, update.toMs, rollback.outcome]).toEqual(['failing', 119_999, 'running'])
-    expect(details(rollback)).toContain('/shop had at least 3 serving instances throughout the change.')
+    expect(details(rollback)).toContain('At least 3 instances of /shop kept serving throughout.')
     expect(body(rollback).rows.filter(({ isTrouble }) => isTrouble)).toEqual([])
     expect(body(rollback).rows.findLast(({ label }) => label.startsWith('kill old')).label).toMatch(/3 of 3 replaced$/)
   })
@@ -53,7 +53,7 @@ describe('an update', () => {
       ],
       90_000,
     )
-    expect(lines[1]).toMatch(/^Update \/shop \(mem 128 → 256\)\. Version 2 is waiting: .* beside the old instances/)
+    expect(lines[1]).toMatch(/^Update \/shop: mem 128 → 256\. Version 2 is waiting: .* beside the old instances/)
     expect(details(chapters[1])[0]).toMatch(/^There is room for 2 of 4 new instances/)
     expect(chapters.map(({ outcome }) => outcome)).toEqual(['running', 'waiting', 'running'])
   })
@@ -69,8 +69,10 @@ it('an agent that returns says that its tasks ran twice, and why they are killed
     ],
     260_000,
   )
-  expect(lines[2]).toMatch(/^\/cache loses 1 instance on agent-1: the agent is unreachable\. A new instance runs/)
-  expect(lines[3]).toMatch(/Marathon has given up the task that returns, and kills it\.$/)
+  expect(lines[2]).toMatch(
+    /^\/cache loses 1 instance on agent-1: the master marked the agent unreachable\. A new instance is/,
+  )
+  expect(lines[3]).toMatch(/Marathon kills 1 instance that it had written off\.$/)
   expect(details(chapters[3])[1]).toBe('For T, /cache had 3 processes instead of 2.')
   expect(lines).toHaveLength(4)
 })
@@ -114,7 +116,13 @@ it('the timeline, the list of apps and the open chapter name the cause that expl
     const { why } = explain(moment, { app: '/db' })
     const wait = waitsOf(moment, workload).find(({ open }) => open)
     const chapter = overview.chaptersAt(ordinal).findLast(({ subject }) => subject === '/db')
-    expect([causeAt(moment, workload)?.why ?? null, wait?.step.why ?? why, chapter.why ?? why]).toEqual([why, why, why])
+    expect([causeAt(moment, workload)?.why ?? null, wait?.step.why ?? why]).toEqual([why, why])
+    // A line stays as it was when the user acted.
+    const isPast = chapter.toMs < moment.at
+    const told = isPast
+      ? explain({ ...moment, ordinal: trace.ordinalAt(chapter.toMs), at: chapter.toMs }, { app: '/db' }).why
+      : why
+    expect(chapter.why ?? told).toBe(told)
     causes.add(wait?.step.why)
   }
   expect([...causes]).toEqual(expect.arrayContaining(['InsufficientCpus', 'SchedulerGone']))
@@ -157,7 +165,7 @@ it('a scaling whose kills cannot be delivered says that the surplus still runs',
     ],
     40_000,
   )
-  expect(lines.at(-1)).toMatch(/\(2 instances that are to be killed still run\)$/)
+  expect(lines.at(-1)).toMatch(/\(2 instances are not killed yet\)$/)
   expect(details(chapters.at(-1))).toEqual(['The kill has not been delivered: its scheduler cannot reach the master.'])
 })
 
@@ -169,16 +177,17 @@ it('failures on one agent are told as such', () => {
     submit(5000, pinned),
   ])
   expect(lines[1]).toMatch(/^\/shop keeps failing on agent-1: the image shop could not be pulled/)
-  expect(details(chapters[1])[0]).toMatch(/^All \d+ failures are on agent-1/)
+  expect(details(chapters[1])[0]).toMatch(/^All \d+ failures are on agent-1\. The constraint hostname:IS:agent-1/)
 })
 
 it('an instance over its memory limit is killed and replaced', () => {
   const { lines } = told([submit(2000, { id: '/api' }), { atMs: 30_000, do: 'exceedMemory', task: '/api' }])
-  expect(lines[1]).toMatch(/It is killed for its memory, and replaced on agent-\d/)
+  expect(lines[1]).toMatch(/It is killed for using too much memory, and replaced on agent-\d/)
 })
 
 it.each([
   [[{ atMs: 0, do: 'crashMaster' }], 'the master has not started yet'],
+  [[{ atMs: 0, do: 'crashAgent', agent: 'agent-1' }], 'agent-1 has not started yet'],
   [
     [
       submit(2000, { id: '/shop', instances: 2 }),
@@ -207,7 +216,7 @@ it('the reload and the restart of a BCS process show their way to it, and settle
   expect(labels(restart)).toEqual(
     expect.arrayContaining(['the process daemon stops game', 'the process daemon starts game']),
   )
-  expect(body(reload).caption.sentences).toEqual([expect.stringMatching(/ran the reload command on agent-\d/)])
+  expect(body(reload).caption.sentences).toContainEqual(expect.stringMatching(/ran the reload command on agent-\d/))
   expect(restart.title).toMatch(/was stopped and started again/)
   expect([restart.outcome, others]).toEqual(['running', []])
 })

@@ -8,7 +8,7 @@ export type ChapterKind = 'start' | 'import' | 'launch' | 'change' | 'kill' | 'f
 /** `client`, `master`, `agents`, `executors`, or `framework:ID` for the scheduler of a framework. */
 export type LaneId = 'client' | 'master' | 'agents' | 'executors' | `framework:${string}`
 
-/** A headline, and sentences that explain it. */
+/** A headline, and at most three sentences that explain it. */
 export interface Caption {
   readonly headline: string
   readonly sentences: readonly string[]
@@ -91,6 +91,19 @@ export interface Chapter {
   readonly order?: readonly OrderEntry[]
 }
 
+/** The numbers that the texts of a workload's chapter are made from. They hold at the chapter's `toMs`. */
+export interface ChapterFacts {
+  readonly wanted: number
+  /** The agent of each instance that runs. */
+  readonly agents: readonly string[]
+  /** Instances of older versions that serve. */
+  readonly oldServing: number
+  /** The fewest instances that served during a replacement; null if the chapter tells none. */
+  readonly leastServing: number | null
+  /** Instances that the chapter has lost, or that have failed in it. */
+  readonly setbacks: number
+}
+
 /** The content of an open chapter, as at the cursor. */
 export interface ChapterBody {
   /** Ascending by `stop`. */
@@ -120,6 +133,10 @@ export interface Overview {
   readonly bodyAt: (chapter: string, cursor: number) => ChapterBody
   /** The caption of `bodyAt`, without the cost of the rows. */
   readonly captionAt: (chapter: string, cursor: number) => Caption
+  /** All sentences that explain a chapter's `title`. */
+  readonly detailsAt: (chapter: string, cursor: number) => readonly string[]
+  /** Null for a chapter without a workload. */
+  readonly factsAt: (chapter: string, cursor: number) => ChapterFacts | null
   /** Id of the chapter that is open unless the user selects another; at a stop, the chapter of that stop. */
   readonly openAt: (cursor: number) => string | null
   /** The nearest stop after or before the cursor; null if the trace has none so far. Repetitions have no stops. */

@@ -5,7 +5,7 @@ import { isTerminal } from '#model/taskState.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { appAt } from '../trace/seriesIndex.ts'
 import { explain } from '../why/explain.ts'
-import type { Chapter, Overview } from './chapter.ts'
+import type { Chapter, ChapterFacts, Overview } from './chapter.ts'
 
 interface Run {
   readonly scenario: Scenario
@@ -62,30 +62,24 @@ function fewestRunning({ trace }: Run, app: string, fromMs: number, toMs: number
   return fewest
 }
 
-/** Statements of a line that the scheduler's or the master's records contradict. */
-function falseStatements(run: Run, chapter: Chapter, sentences: string): readonly string[] {
-  const { title, remark, subject, toMs, fromMs } = chapter
-  const agents = servingAgents(run, chapter)
+/** Facts of a line that the scheduler's or the master's records contradict. */
+function falseFacts(run: Run, chapter: Chapter, facts: ChapterFacts): readonly string[] {
+  const { outcome, subject, toMs, fromMs } = chapter
+  const agents = servingAgents(run, chapter).toSorted().join()
   const { instances } = explainAt(run, subject as string, toMs)
-  const places = chapter.outcome === 'running' ? (/runs(?: again)?: (.*)/.exec(title)?.[1] ?? '') : ''
-  const on = (agent: string): number => agents.filter((one) => one === agent).length
-  const isEachRight = [...places.matchAll(/(\d+)(?: instances?)? on (agent-\d+)(?! and)/g)].every(
-    ([, count, agent = '']) => on(agent) === Number(count),
-  )
-  const wanted = /\d+ of (\d+) (?:replaced|running)/.exec(remark)?.[1]
-  const least = /had at least (\d+) serving/.exec(sentences)?.[1]
+  const isRunning = outcome === 'running'
   return [
-    !isEachRight && `runs on ${agents.join()}`,
-    wanted !== undefined && Number(wanted) !== instances.wanted && `wants ${instances.wanted}`,
-    /keeps? serving/.test(title) && !instances.old && 'has no old instance',
-    least !== undefined && fewestRunning(run, subject as string, fromMs, toMs) < Number(least) && 'had fewer',
+    isRunning && facts.agents.toSorted().join() !== agents && `runs on ${agents}, not ${facts.agents.join()}`,
+    facts.wanted !== instances.wanted && `wants ${instances.wanted}`,
+    !isRunning && outcome !== 'stopped' && facts.oldServing > 0 && !instances.old && 'has no old instance',
+    isRunning && fewestRunning(run, subject as string, fromMs, toMs) < (facts.leastServing ?? 0) && 'had fewer',
   ].filter((problem) => problem !== false)
 }
 
 /** Lines that differ at an earlier record at which they were finished. */
 function changedLines({ overview, trace }: Run, chapters: readonly Chapter[]): readonly string[] {
-  const lineOf = ({ title, remark, outcome, why, toMs }: Chapter): string =>
-    [title, remark, outcome, why, toMs].join(' | ')
+  const lineOf = ({ label, result, title, remark, outcome, why, toMs }: Chapter): string =>
+    [label, result, title, remark, outcome, why, toMs].join(' | ')
   const final = new Map(chapters.map((chapter) => [chapter.id, lineOf(chapter)]))
   const problems = new Set<string>()
   for (let at = 5000; at < (trace.at[trace.count - 1] as number); at += 20_000) {
@@ -98,7 +92,7 @@ function changedLines({ overview, trace }: Run, chapters: readonly Chapter[]): r
       const hasRun =
         chapter.outcome === 'running' &&
         at - chapter.toMs > BRIEF_RUN_MS &&
-        !/fail|ended|loses/.test(final.get(chapter.id) ?? '')
+        overview.factsAt(chapter.id, trace.count - 1)?.setbacks === 0
       if ((hasNext || hasRun) && final.get(chapter.id) !== lineOf(chapter))
         problems.add(`changes after ${at} ms: ${lineOf(chapter)} → ${final.get(chapter.id)}`)
     }
@@ -121,7 +115,7 @@ export function violations(run: Run): readonly string[] {
         !agrees(run, chapter, trace.at[end] as number) &&
         'is not the state at the end',
       outcome === 'waiting' && longestOtherCause(run, chapter) > MAX_OTHER_CAUSE_MS && 'has another lasting cause',
-      ...falseStatements(run, chapter, overview.captionAt(id, end).sentences.join(' ')),
+      ...falseFacts(run, chapter, overview.factsAt(id, end) as ChapterFacts),
     ]
     return found.flatMap((problem) => (problem === false ? [] : `${fromMs} ms, ${title}: ${problem}`))
   })

@@ -45,8 +45,8 @@ describe('the chapters of three apps', () => {
   it('have one line each', () => {
     expect(chapters.map(({ fromMs, title, outcome, why }) => [fromMs, title, outcome, why])).toEqual([
       [0, '3 agents and Marathon join. Marathon has nothing to run and declines the offers.', null, null],
-      [12_000, '/web runs: 3 instances on agent-1', 'running', null],
-      [25_000, '/api runs: 2 on agent-2, 1 on agent-3', 'running', null],
+      [12_000, '/web is running: 3 instances on agent-1', 'running', null],
+      [25_000, '/api is running: 2 on agent-2, 1 on agent-3', 'running', null],
       [45_000, '/db is waiting: no agent has 3 CPUs free', 'waiting', 'InsufficientCpus'],
     ])
     expect(of('/api')[0].remark).toMatch(/^took [\d.]+ s, mostly pulling nginx$/)
@@ -87,7 +87,7 @@ describe('the chapters of three apps', () => {
     const { rows, caption } = body(db)
     expect(rows.map(({ repeat }) => repeat?.count)).toEqual([undefined, undefined, 2, 2])
     expect(rows.at(-1).repeat.label).toMatch(/^2 times so far; the next offer is due by 171\.\d s$/)
-    expect(caption.headline).toBe('/db cannot start: the cluster has 3 CPUs free, but no single agent has 3 CPUs.')
+    expect(caption.sentences).toContain('The cluster has 3 CPUs free in total, but a task cannot span machines.')
     expect(overview.settledAt(db.id)).toBe(rows.at(-1).stop)
     expect(settled(db).outcome).toBe('waiting')
     expect(overview.nextStop(rows.at(-1).stop)).toBeNull()
@@ -159,7 +159,7 @@ describe('changes and faults', () => {
   it.each([
     [
       act(20_000, 'scaleApp', { app: '/web', instances: 3 }),
-      /^Scale \/web to 3\. It runs: 1 on agent-1, 1 on agent-2, 1 on agent-3/,
+      /^Scale \/web from 2 to 3\. It is running: 1 on agent-1, 1 on agent-2, 1 on agent-3/,
       'running',
     ],
     [
@@ -169,11 +169,11 @@ describe('changes and faults', () => {
     ],
     [
       act(20_000, 'request', { method: 'PUT', path: '/v2/apps/web', body: { instances: 0 } }),
-      /^Scale \/web to 0/,
+      /^Scale \/web from 2 to 0/,
       'stopped',
     ],
-    [act(20_000, 'restartApp', { app: '/web' }), /^Restart \/web\. It runs/, 'running'],
-    [act(20_000, 'destroyApp', { app: '/web' }), /^Destroy \/web\. It is removed/, 'stopped'],
+    [act(20_000, 'restartApp', { app: '/web' }), /^Restart \/web\. It is running/, 'running'],
+    [act(20_000, 'destroyApp', { app: '/web' }), /^Destroy \/web\. It is gone/, 'stopped'],
     [submit(20_000, { id: '/web' }), /Marathon rejects it: An app with id \[\/web\] already exists/, 'refused'],
   ])('%j', (action, title, outcome) => {
     const { of, settled } = after(action)
@@ -189,7 +189,9 @@ describe('changes and faults', () => {
     const { of: lost, overview } = after({ atMs: 20_000, do: 'cutLink', between: [agent, 'master'] })
     const [fault] = lost(agent)
     const [launch, recovery] = lost('/web')
-    expect(fault.title).toMatch(/1 task keeps running there\. After [\d.]+ s the master marks agent-\d unreachable\.$/)
+    expect(fault.title).toMatch(
+      /1 task is still running on that agent\. After [\d.]+ s the master marks agent-\d unreachable\.$/,
+    )
     expect([launch.outcome, recovery.kind, recovery.outcome]).toEqual(['running', 'recovery', 'running'])
     expect(overview.settledAt(fault.id)).toBe(overview.settledAt(recovery.id))
   })
@@ -252,14 +254,12 @@ it.each([
   ['idea-6-two-acknowledgements', /repeated a status update after 10 s/],
   ['idea-10-crashes', /After 10 s the master removes the framework/],
   ['bcs-orphan', /an orphan/],
-  ['half-the-cluster-free', /3 CPUs free, but no single agent has 2 CPUs/],
+  ['half-the-cluster-free', /3 CPUs free in total, but a task cannot span machines/],
   ['one-minute-pull', /its executor did not register in time/],
   ['sick-watchman', /\/shop loses 6 instances on .*health check failed/],
 ])('the chapters of %s tell its point', (id, point) => {
   const { chapters, overview, end } = overviewOfRun(INCIDENTS.find((one) => one.id === id)?.document ?? id)
-  const texts = chapters.map(({ id: chapter, title }) =>
-    [title, ...Object.values(overview.captionAt(chapter, end))].join(' '),
-  )
+  const texts = chapters.map(({ id: chapter, title }) => [title, ...overview.detailsAt(chapter, end)].join(' '))
   expect(texts.join('\n')).toMatch(point)
 })
 

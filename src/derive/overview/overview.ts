@@ -5,8 +5,9 @@ import { historyOf } from '../history/history.ts'
 import type { Formats } from '../text/whyText.ts'
 import type { Chapter, ChapterBody, ChapterStart, Overview } from './chapter.ts'
 import { Lines, ownerOfChapter } from './lines/lines.ts'
-import { Phrases } from './phrases.ts'
+import { Phrases, shortened } from './phrases.ts'
 import { rowsAt } from './rows/rows.ts'
+import type { Scan } from './scan/scan.ts'
 import { Scanner } from './scan/scanner.ts'
 import { Stops } from './stops.ts'
 
@@ -66,6 +67,19 @@ function wordingKey({ lang, hidesCauses }: Formats): string {
   return hidesCauses ? `${lang} without causes` : lang
 }
 
+/** The chapter of the last stop, until it has its outcome; then, or after a newer action, that of the newest action. */
+function openChapter(scan: Scan, stops: Stops, at: number): string | null {
+  const stop = stops.previous(at + 1)
+  const action = scan.chapters.findLast(
+    ({ origin, listed }) => listed <= at && (origin === 'action' || origin === 'start'),
+  )
+  const stopped = stop && scan.byId.get(stop.chapter)
+  if (!action || !stop || !stopped) return action?.id ?? stop?.chapter ?? null
+  const isPast = action.first > stopped.first && scan.ms(at) - scan.ms(stop.ordinal) >= LINGER_MS
+  const isOver = isPast && (stops.settledAt(stopped) ?? Infinity) <= at
+  return isOver || action.first > stop.ordinal ? action.id : stopped.id
+}
+
 function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Overview {
   const now = () => {
     const { scanner, stops, languages } = indexOf(trace, scenario)
@@ -76,6 +90,11 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
     return { scan, stops, ...own }
   }
   const within = (cursor: number): number => Math.min(cursor, trace.count - 1)
+  const lineAt = (id: string, cursor: number) => {
+    const { scan, lines } = now()
+    const chapter = scan.byId.get(id)
+    return chapter && chapter.listed <= within(cursor) ? lines.lineAt(chapter, within(cursor)) : null
+  }
   let shown: readonly Chapter[] = []
   return {
     chaptersAt: (cursor) => {
@@ -92,28 +111,18 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
       if (!chapter || chapter.listed > at) return NO_BODY
       return {
         rows: rowsAt({ scan, phrases, cursor: at }, chapter, stops.of(chapter).byRow),
-        caption: lines.lineAt(chapter, at).caption(),
+        caption: shortened(lines.lineAt(chapter, at).caption()),
       }
     },
-    captionAt: (id, cursor) => {
-      const { scan, lines } = now()
-      const chapter = scan.byId.get(id)
-      return chapter && chapter.listed <= within(cursor)
-        ? lines.lineAt(chapter, within(cursor)).caption()
-        : NO_BODY.caption
+    captionAt: (id, cursor) => shortened(lineAt(id, cursor)?.caption() ?? NO_BODY.caption),
+    detailsAt: (id, cursor) => {
+      const line = lineAt(id, cursor)
+      return (line?.details?.() ?? line?.caption().sentences ?? []).filter((one): one is string => Boolean(one))
     },
+    factsAt: (id, cursor) => lineAt(id, cursor)?.facts?.() ?? null,
     openAt: (cursor) => {
       const { scan, stops } = now()
-      const at = within(cursor)
-      const stop = stops.previous(at + 1)
-      const action = scan.chapters.findLast(
-        ({ origin, listed }) => listed <= at && (origin === 'action' || origin === 'start'),
-      )
-      const stopped = stop && scan.byId.get(stop.chapter)
-      if (!action || !stop || !stopped) return action?.id ?? stop?.chapter ?? null
-      const isPast = action.first > stopped.first && scan.ms(at) - scan.ms(stop.ordinal) >= LINGER_MS
-      const isOver = isPast && (stops.settledAt(stopped) ?? Infinity) <= at
-      return isOver || action.first > stop.ordinal ? action.id : stopped.id
+      return openChapter(scan, stops, within(cursor))
     },
     ...overviewStops(trace, scenario),
     settledAt: (id) => {

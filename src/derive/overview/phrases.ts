@@ -1,6 +1,7 @@
 /** The words of the Overview: sentences by key, and names, amounts and lists for their placeholders. */
 import { naturalOrder } from '#base/naturalOrder.ts'
 import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
+import { CHAPTER_LINES_TEXTS } from '#content/locales/features/chapterLines.ts'
 import { CHAPTER_ROWS_TEXTS } from '#content/locales/features/chapterRows.ts'
 import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
 import type { Params, Say, Sentence } from '#content/locales/words.ts'
@@ -19,11 +20,12 @@ type Counted<D> = {
   readonly [K in keyof D]: D[K] extends { readonly other: infer Text extends string } ? `${Text}{count}` : D[K] & string
 }
 
-type Texts = typeof CHAPTERS_TEXTS.en & typeof CHAPTER_ROWS_TEXTS.en
+type Texts = typeof CHAPTERS_TEXTS.en & typeof CHAPTER_LINES_TEXTS.en & typeof CHAPTER_ROWS_TEXTS.en
 
 /** Longer lists of names are cut. */
 const MAX_NAMES = 3
 const MAX_SHORT_LABEL = 36
+const MAX_SENTENCES = 3
 
 const SMALL_WORD = /^(?:the|a|an|its?|no|one|you|tasks?) /
 /** The texts that begin with such a word, up to their first placeholder: an agent may be named `a`, too. */
@@ -50,16 +52,24 @@ export function instancesOf(tasks: readonly Task[]): readonly Task[] {
   return [...new Map(tasks.map((task) => [`${task.framework} ${task.instance} ${task.accepted}`, task])).values()]
 }
 
+/** Cuts a caption to what the page shows. One text may hold several sentences; a quotation counts as none. */
+export function shortened({ headline, sentences }: Caption): Caption {
+  let count = 0
+  const fits = (text: string, k: number): boolean => {
+    count += text.replace(/“[^”]*”/g, '').match(/[.?!](?: |$)|[。？！]/g)?.length ?? 1
+    return k === 0 || count <= MAX_SENTENCES
+  }
+  return { headline, sentences: sentences.filter(fits) }
+}
+
 export class Phrases {
   readonly words: Formats
   readonly t: Say<Counted<Texts>>
-  private readonly lines: Readonly<Record<string, Sentence | undefined>>
-  private readonly rows: Readonly<Record<string, Sentence | undefined>>
+  private readonly tables: readonly Readonly<Record<string, Sentence | undefined>>[]
 
   constructor(words: Formats) {
     this.words = words
-    this.lines = CHAPTERS_TEXTS[words.lang]
-    this.rows = CHAPTER_ROWS_TEXTS[words.lang]
+    this.tables = [CHAPTERS_TEXTS[words.lang], CHAPTER_LINES_TEXTS[words.lang], CHAPTER_ROWS_TEXTS[words.lang]]
     this.t = (key, ...[params]) => this.optional(key, params ?? {})
   }
 
@@ -75,14 +85,18 @@ export class Phrases {
 
   /** For a text that only some kinds have; empty if there is none. Masks secrets: the Overview is shared as a picture. */
   optional(key: string, params: Params = {}): string {
-    const sentence = this.lines[key] ?? this.rows[key]
+    const sentence = this.tables.find((table) => key in table)?.[key]
     return sentence === undefined ? '' : maskCredentials(this.words.say(sentence, params))
   }
 
-  /** A label as a sentence. Names keep their case. */
-  sentence(label: string): string {
+  /** Begins a label with a capital. Names keep their case. */
+  capital(label: string): string {
     const isOwn = SMALL_WORD.test(label) && BEGINNINGS.some((beginning) => label.startsWith(beginning))
-    const text = isOwn ? label.charAt(0).toUpperCase() + label.slice(1) : label
+    return isOwn ? label.charAt(0).toUpperCase() + label.slice(1) : label
+  }
+
+  sentence(label: string): string {
+    const text = this.capital(label)
     return /[.?!。？！]”?$/.test(text) ? text : this.t('sentence', { text })
   }
 
@@ -92,7 +106,7 @@ export class Phrases {
   }
 
   caption(headline: string, ...sentences: readonly (string | false)[]): Caption {
-    return { headline: this.sentence(headline), sentences: sentences.filter((one): one is string => Boolean(one)) }
+    return { headline: this.capital(headline), sentences: sentences.filter((one): one is string => Boolean(one)) }
   }
 
   short(label: string): string {

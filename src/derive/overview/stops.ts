@@ -2,7 +2,7 @@
 import { TRAITS } from '#model/actions/traits.ts'
 import { lastAtMost } from '#base/search.ts'
 import type { Stop } from './chapter.ts'
-import { firstAt } from './context.ts'
+import { eventsUntil, firstAt } from './context.ts'
 import { countsAt } from './facts.ts'
 import { lastProgress, statusAt } from './lines/workloadStatus.ts'
 import { stopsOf } from './rows/arrivals.ts'
@@ -212,11 +212,11 @@ export class Stops {
     const { scan } = this
     const seen = new Set<string>()
     let last = chapter.listed
-    for (const [id, stop] of [...this.of(chapter).byRow].sort((a, b) => a[1] - b[1])) {
+    for (const stop of [...this.of(chapter).byRow.values()].sort((a, b) => a - b)) {
       if (stop === Infinity) return null
       if (scan.ms(stop) - scan.ms(last) > this.maxQuietMs(chapter, seen)) break
       last = Math.max(last, stop)
-      seen.add(id.slice(0, id.indexOf('-')))
+      for (const { kind } of eventsUntil(chapter.events, last)) seen.add(kind)
     }
     const end = scan.trace.count - 1
     if (scan.trace.typeOf(end) !== 'halted' && scan.ms(end) - scan.ms(last) < this.maxQuietMs(chapter, seen))

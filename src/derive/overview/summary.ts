@@ -1,8 +1,8 @@
 /** The chapters of a run for people and for programs (docs/overview.md). */
 import type { Chapter, OrderEntry, Outcome, Overview, Row } from './chapter.ts'
 
-/** The second line of a chapter ends with the sentence that makes it longer than this. */
-const DETAIL_LENGTH = 140
+/** A chapter that tells a longer period prints both its times. */
+const PERIOD_MS = 2500
 
 export interface RowRecord {
   readonly label: string
@@ -28,6 +28,9 @@ export interface ChapterRecord {
   readonly why: string | null
   readonly kind: Chapter['kind']
   readonly remark: string
+  /** The short line of the page. */
+  readonly label: string
+  readonly result: string
   readonly details: readonly string[]
   readonly rows: readonly RowRecord[]
   readonly order?: readonly OrderEntry[]
@@ -40,10 +43,11 @@ function rowRecord({ label, records, shape, agents, tasks, repeat, order, stage 
 
 /** The chapters at a record as plain data: the format `chapters`. */
 export function chapterRecords(overview: Overview, cursor: number): readonly ChapterRecord[] {
-  return overview.chaptersAt(cursor).map(({ id, fromMs, toMs, title, subject, outcome, why, kind, remark, order }) => {
-    const { rows, caption } = overview.bodyAt(id, cursor)
-    const head = { fromMs, toMs, title, subject, outcome, why, kind, remark, details: caption.sentences }
-    return { ...head, rows: rows.map(rowRecord), ...(order ? { order } : {}) }
+  return overview.chaptersAt(cursor).map((chapter) => {
+    const { id, fromMs, toMs, title, subject, outcome, why, kind, remark, label, result, order } = chapter
+    const head = { fromMs, toMs, title, subject, outcome, why, kind, remark, label, result }
+    const rows = overview.bodyAt(id, cursor).rows.map(rowRecord)
+    return { ...head, details: overview.detailsAt(id, cursor), rows, ...(order ? { order } : {}) }
   })
 }
 
@@ -55,9 +59,19 @@ export function headingOf({ title, remark }: Chapter): string {
     : `${title.replace(/\.$/, '')} (${remark})`
 }
 
+function seconds(ms: number): string {
+  return (Math.floor(ms / 100) / 10).toFixed(1)
+}
+
 /** Virtual time in seconds with one decimal. */
 export function startOf({ fromMs }: Chapter): string {
-  return `${(Math.floor(fromMs / 100) / 10).toFixed(1)} s`
+  return `${seconds(fromMs)} s`
+}
+
+/** ` [5.0–90.0 s]`: the line is dated by its start, but its facts are those of its end. */
+function periodOf({ fromMs, toMs, outcome, remark }: Chapter): string {
+  const isTold = remark !== '' && (outcome === 'running' || outcome === 'stopped' || outcome === 'finished')
+  return toMs - fromMs < PERIOD_MS || isTold ? '' : ` [${seconds(fromMs)}–${seconds(toMs)} s]`
 }
 
 /** One line for each chapter, and a second one with its cause or explanation; `gap` separates sentences. */
@@ -66,15 +80,14 @@ export function summaryLines(overview: Overview, cursor: number, gap: string): r
   const width = chapters.reduce((widest, chapter) => Math.max(widest, startOf(chapter).length), 0)
   const explained = new Set<string>()
   return chapters.flatMap((chapter) => {
-    let detail = ''
-    for (const sentence of overview.captionAt(chapter.id, cursor).sentences) {
+    const details = overview.detailsAt(chapter.id, cursor).filter((sentence) => {
       // A general rule is explained once.
       const isRule = chapter.why === null && chapter.kind !== 'launch' && !/\d/.test(sentence)
-      if (detail.length > DETAIL_LENGTH || (isRule && explained.has(sentence))) continue
+      const isKnown = isRule && explained.has(sentence)
       explained.add(sentence)
-      detail += (detail === '' ? '' : gap) + sentence
-    }
-    const heading = `${startOf(chapter).padStart(width)}  ${headingOf(chapter)}`
-    return detail === '' ? [heading] : [heading, `${' '.repeat(width + 4)}${detail}`]
+      return !isKnown
+    })
+    const heading = `${startOf(chapter).padStart(width)}  ${headingOf(chapter)}${periodOf(chapter)}`
+    return details.length === 0 ? [heading] : [heading, ' '.repeat(width + 4) + details.join(gap)]
   })
 }

@@ -1,6 +1,7 @@
 /** The row of the user's actions and markers. */
 import { TRAITS } from '#model/actions/traits.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
+import { changedFields } from '../history/changes.ts'
 import { countUntil, stepsUntil } from '../history/steps.ts'
 import type { UserAction } from '../history/types.ts'
 import type { ItemText, Mark, SeenRun } from './types.ts'
@@ -18,7 +19,7 @@ function versionLabels({ history, words, ordinal }: SeenRun, k: number): readonl
   if (!version || version.ordinal > Math.min(ordinal, history.actions[k + 1]?.ordinal ?? Infinity)) return null
   const { cause, number: n } = version
   if (cause === 'rollback') return [words.t('deed.rollback', { name, n }), words.t('deed.short.rollback')]
-  const fields = [...new Set(version.changes.map(({ path }) => path.split('.')[0] as string))]
+  const fields = changedFields(version).map((field) => field.name)
   if (cause !== 'update' || fields.length === 0) return null
   const changes = words.series(fields.slice(0, MAX_CHANGES)) + (fields.length > MAX_CHANGES ? '…' : '')
   return [words.t('deed.update', { name, changes, n }), words.t('deed.short.update')]

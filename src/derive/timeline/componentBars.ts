@@ -1,4 +1,4 @@
-/** The row of a component in trouble: what is the case, and what the master has made of it. */
+/** The row of a component with an outage: the actual state, and the master's view of it. */
 import { spansOf } from '../history/steps.ts'
 import type { Component, ComponentState, ComponentStep } from '../history/types.ts'
 import { lengthText } from './times.ts'

@@ -35,7 +35,7 @@ describe('the rows of the timeline', () => {
 
   it('tell a failed upgrade and its rollback', () => {
     expect(read(upgrade)).toMatchInlineSnapshot(`
-      "Your actions: submitApp | Update /shop (env) → v2 | Roll back /shop → v3
+      "Your actions: submitApp | Update /shop to v2: MESOSCOPE_HEALTHY_AFTER changed | Roll back /shop (v3)
       /shop: not serving yet | 3 of 3 | 3 of the old version serving; new: 0 of 3 | 3 of 3 serving
         agent-1: v1 | v1 | replaced by a newer version
         agent-1: v1 | v1 | replaced by a newer version
@@ -51,14 +51,14 @@ describe('the rows of the timeline', () => {
     expect(read(cutOff)).toMatchInlineSnapshot(`
       "Your actions: submit × 2 | cutLink | healLink
       agent-1: cut off; the master has not noticed · 76 s | cut off, marked unreachable · 64 s
-      /shop: 3 of 3 serving | 3 of 3 as the master believes; 1 cut off or dead | 2 of 3 for 69 s: UnfulfilledConstraint | 3 of 3 serving
-        agent-1: cut off but still running; the master counts it | unreachable, but still running | killed on return: Marathon gave it up
+      /shop: 3 of 3 serving | 3 of 3 as the master sees it; 1 out of contact | 2 of 3 for 69 s: UnfulfilledConstraint | 3 of 3 serving
+        agent-1: running, but out of contact; the master still counts it | marked unreachable, but still running | killed on its return: already written off
         agent-2:
         agent-3:
         agent-1:
-      /cache: 2 of 2 | 2 of 2 as the master believes; 2 cut off or dead | 2 of 2 serving
-        agent-1: cut off but still running; the master counts it | unreachable, but still running | killed on return: Marathon gave it up
-        agent-1: cut off but still running; the master counts it | unreachable, but still running | killed on return: Marathon gave it up
+      /cache: 2 of 2 | 2 of 2 as the master sees it; 2 out of contact | 2 of 2 serving
+        agent-1: running, but out of contact; the master still counts it | marked unreachable, but still running | killed on its return: already written off
+        agent-1: running, but out of contact; the master still counts it | marked unreachable, but still running | killed on its return: already written off
         agent-2:
         agent-2:"
     `)

@@ -4,6 +4,7 @@ import { greatest } from 'd3'
 import { countUntil, spansOf, tasksUntil } from '../history/steps.ts'
 import type { Counts, Span, Stamp, Wait, Workload } from '../history/types.ts'
 import { waitsOf } from '../history/waits.ts'
+import { counterOf } from './counter.ts'
 import { endMark, endOf } from './taskBars.ts'
 import { lengthText } from './times.ts'
 import type { Bar, BarVariant, ItemText, Mark, RowContent, SeenRun } from './types.ts'
@@ -78,7 +79,7 @@ function stretchText(
     return texts(detail, ...shorter, counted, running, String(serving))
   }
   if (count > 0) {
-    const params = { counted: short, count }
+    const params = { counted: short, count, who: counterOf(run) }
     return texts(t('count.unconfirmed', params), t('count.doubted', params), t('count.doubtedShort', params))
   }
   // The list of apps counts only the newest version.

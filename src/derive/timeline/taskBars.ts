@@ -2,6 +2,7 @@
 import { maskCredentials } from '#model/secrets/mask.ts'
 import { spansOf } from '../history/steps.ts'
 import type { EndStep, Task, TaskState, TaskStep } from '../history/types.ts'
+import { counterOf } from './counter.ts'
 import type { Bar, BarVariant, ItemText, Mark, SeenRun } from './types.ts'
 
 const VARIANTS: Readonly<Record<TaskState, BarVariant>> = {
@@ -19,9 +20,12 @@ function variantOf(step: TaskStep): BarVariant | null {
 }
 
 /** Longest first. */
-function stateTexts({ words: { t } }: SeenRun, { state, discrepancy }: TaskStep): readonly [string, ...string[]] {
+function stateTexts(run: SeenRun, { state, discrepancy }: TaskStep): readonly [string, ...string[]] {
+  const { t } = run.words
   if (state === 'ended') return [t('fact.lost'), t('fact.short.stillRunning')]
-  return discrepancy === null ? [t(`task.${state}`)] : [t(`fact.${discrepancy}`), t(`fact.short.${discrepancy}`)]
+  return discrepancy === null
+    ? [t(`task.${state}`)]
+    : [t(`fact.${discrepancy}`, { who: counterOf(run) }), t(`fact.short.${discrepancy}`)]
 }
 
 function detailOf({ words, names }: SeenRun, { id, version, agent }: Task, state: string): string {

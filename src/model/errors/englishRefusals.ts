@@ -62,6 +62,7 @@ export const ENGLISH_REFUSALS = {
   'refusal.alreadyRunning': '{id} already runs',
   'refusal.notRegistered': '{framework} is not registered',
   'refusal.notRunning': '{id} does not run',
+  'refusal.notStarted': '{id} has not started yet',
   'refusal.unsupported': 'nothing in this cluster carries out {action}',
   /** A message of Mesos itself or of a parser, which is quoted in every language. */
   'refusal.verbatim': '{message}',

@@ -4,6 +4,7 @@ import type { Filters } from '#model/messages/objects.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
 import type { ActionDefinition, SimEvent } from '../kernel/definition.ts'
 import { instanceOf } from './schedulerInstances.ts'
+import { refuseNotRunning } from './parts/notRunning.ts'
 
 export interface OfferAnswer {
   /** Ids of apps or tasks, one for each launch; empty: the offer is declined. */
@@ -35,7 +36,7 @@ export const ANSWER_OFFER: ActionDefinition<ActionOf<'answerOffer'>> = {
   possible: (api, { framework }) => {
     const spec = api.scenario.frameworks.find(({ id }) => id === framework)
     if (spec?.kind !== 'marathon' && spec?.kind !== 'batch') return refuse('answersOffersItself', { framework })
-    return api.stateOf(instanceOf(api, framework)) === null ? refuse('notRunning', { id: framework }) : null
+    return api.stateOf(instanceOf(api, framework)) === null ? refuseNotRunning(api, framework) : null
   },
   perform: (api, { framework, do: type, atMs: _atMs, ...keys }) =>
     void api.step(instanceOf(api, framework), { ...keys, type }),

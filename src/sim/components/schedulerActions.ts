@@ -5,6 +5,7 @@ import type { ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionTable } from '../kernel/definition.ts'
 import { frameworkProcess } from './frameworkProcess.ts'
 import { instanceOf, otherInstance, restartingInstance, runningInstances } from './schedulerInstances.ts'
+import { refuseNotRunning } from './parts/notRunning.ts'
 
 function restartRefusal(api: ActionApi, { framework, takeover }: ActionOf<'restartScheduler'>): ActionRefusal | null {
   const up = runningInstances(api, framework)
@@ -30,7 +31,7 @@ export const SCHEDULER_ACTIONS: ActionTable<'crashScheduler' | 'restartScheduler
     possible: (api, { framework }) =>
       runningInstances(api, framework).length > 0 || restartingInstance(api, framework)
         ? null
-        : refuse('notRunning', { id: framework }),
+        : refuseNotRunning(api, framework),
     perform: (api, { framework }) => api.endProcess(instanceOf(api, framework)),
   },
   restartScheduler: { possible: restartRefusal, perform: restart },

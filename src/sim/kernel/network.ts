@@ -8,7 +8,7 @@ import { getOrAdd } from '#base/collections.ts'
 import { makeRng, nextInt } from '#base/rng.ts'
 import type { MessageEntry } from '#model/messages/catalogue.ts'
 import type { Span } from '#model/scenario/types.ts'
-import type { Role } from '#model/roles.ts'
+import { namesComponent, type Role } from '#model/roles.ts'
 import type { Depth } from '#model/trace/records.ts'
 import { stepInstance } from './machines.ts'
 import { enqueue, enqueueFlight, hostOf, instanceOf, roleIn, type Sim } from './sim.ts'
@@ -75,7 +75,11 @@ function takeRule(sim: Sim, from: string, to: string, name: string): NextRule | 
   const { next } = sim.world.faults
   if (next.length === 0) return null
   const at = next.findIndex(
-    (rule) => rule.from === from && rule.to === to && (rule.name === null || rule.name === name) && rule.left > 0,
+    (rule) =>
+      namesComponent(rule.from, from) &&
+      namesComponent(rule.to, to) &&
+      (rule.name === null || rule.name === name) &&
+      rule.left > 0,
   )
   const rule = next[at]
   if (!rule) return null

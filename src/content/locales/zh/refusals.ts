@@ -28,7 +28,7 @@ export default {
   'refusal.processStopping': '{process} 正在停止',
   'refusal.noBcs': '没有 BCS 调度器，因此主机上没有 process-daemon',
   'refusal.schedulerDown': '{framework} 没有运行，请求无人响应',
-  'refusal.schedulerRestarting': '{framework} 因主导的管理节点变更而退出，尚未重启',
+  'refusal.schedulerRestarting': '{framework} 因主管理节点变更而退出，尚未重启',
   'refusal.noSchedulerToReplace': '{framework} 没有运行，无从接管',
   'refusal.daemonNotRunning': '{agent} 上的 process-daemon 没有运行',
   'refusal.daemonRunning': '{agent} 上的 process-daemon 已在运行',
@@ -58,6 +58,7 @@ export default {
   'refusal.alreadyRunning': '{id} 已在运行',
   'refusal.notRegistered': '{framework} 尚未注册',
   'refusal.notRunning': '{id} 没有运行',
+  'refusal.notStarted': '{id} 还没有启动',
   'refusal.unsupported': '这个集群中没有组件能执行 {action}',
   'refusal.verbatim': '{message}',
 }

@@ -5,11 +5,12 @@ import { refusalAt } from '#model/errors/refusal.ts'
 import type { Outcome } from '../chapter.ts'
 import { type Context, eventsUntil } from '../context.ts'
 import { unique } from '../phrases.ts'
-import { briefRefusal, refusalText, subjectsOf } from '../rows/clusterRows.ts'
+import { briefRefusal, explanationOf, refusalText, subjectsOf } from '../rows/clusterRows.ts'
 import { isFault } from '../scan/actions.ts'
-import { type ClusterEventKind, type EventKind, isKind } from '../scan/eventKinds.ts'
+import { type ClusterEventKind, type EventKind, isKind, TRAITS } from '../scan/eventKinds.ts'
+import { endOf } from '../scan/scan.ts'
 import type { ChapterLog, Event } from '../scan/types.ts'
-import { actionText } from './actionText.ts'
+import { actionText, paramsOf } from './actionText.ts'
 import type { Line } from './line.ts'
 import { doubledSentences, type Result, strandedResults, taskResults } from './outages.ts'
 import { joinText } from './startLine.ts'
@@ -22,6 +23,20 @@ const RESULTS: readonly (readonly (ClusterEventKind | 'sigkill')[])[] = [
   ['agentDrained', 'agentBack'],
   ['frameworkDisconnected', 'frameworkBack', 'frameworkRemoved', 'frameworkError'],
   ['lost', 'late', 'doubled', 'probe', 'readinessProbe', 'inverseDecline', 'sigkill'],
+]
+/** The line shows one result: the first of these, else the newest. */
+const MOST_TELLING: readonly Result['kind'][] = [
+  'frameworkRemoved',
+  'frameworkError',
+  'lateKills',
+  'agentUnreachable',
+  'agentGone',
+  'agentRemoved',
+  'agentDrained',
+  'taskEnds',
+  'dead',
+  'keepRunning',
+  'agentBack',
 ]
 /** A result that follows after this time is told with its delay. */
 const LATER_MS = 1000
@@ -51,13 +66,18 @@ export function refusedLine(context: Context, chapter: ChapterLog): Line | null 
   const title = phrases.paragraph([opening, result])
   const why = () => (chapter.kind === 'launch' && chapter.topic?.id ? 'NotDeployed' : null)
   const full = answer !== undefined && refusalText(context, answer)
+  const headline = phrases.t(answer === undefined ? 'head.impossible' : 'head.rejected', { scheduler })
   return {
+    label: opening,
+    result: phrases.t(answer === undefined ? 'brief.impossible' : 'brief.rejected'),
+    isResultTrouble: true,
     title,
     toMs: scan.ms(answer ?? (isLost ? end : chapter.first)),
     outcome: 'refused',
     why,
     isTrouble: true,
-    caption: () => phrases.caption(title, full !== false && !result.includes(full) && full),
+    caption: () => phrases.caption(headline, phrases.sentence(full || reason)),
+    details: () => [full !== false && !result.includes(full) && full],
   }
 }
 
@@ -93,8 +113,15 @@ function resultOf(
     message: last.kind === 'frameworkError' ? String(fieldOf(scan.trace.body(sent), 'message')) : '',
   }
   const later = ms >= LATER_MS && phrases.optional(`result.${kind}.later`, params)
+  // After a restart of the master, the news is who has not come back.
+  const isMissed = kind === 'agentUnreachable' && chapter.action?.do === 'restartMaster'
   return {
+    kind,
     text: later || phrases.optional(`result.${kind}`, params) || phrases.say(`row.${kind}`, params),
+    brief: phrases.optional(isMissed ? 'brief.agentMissed' : `brief.${kind}`, params),
+    headline: phrases.optional(`head.${kind}`, params),
+    explanation: explanationOf(context, last, params),
+    isTrouble: TRAITS[kind].isTrouble ?? false,
     at: last.at,
   }
 }
@@ -112,21 +139,28 @@ function together(lines: readonly Line[]): Pick<Line, 'outcome' | 'why' | 'isTro
 /** The line of a request about several apps, each of which has its own chapters. */
 function groupLine({ phrases }: Context, request: string, lines: readonly Line[]): Line {
   const done = lines.filter(({ outcome }) => outcome === 'running' || outcome === 'stopped').length
-  const title = phrases.paragraph([request, phrases.t('line.group', { done, count: lines.length })])
+  const result = phrases.t('line.group', { done, count: lines.length })
   const troubles = lines.filter(({ isTrouble }) => isTrouble).slice(0, 3)
+  const progress = troubles.length > 0 ? 'stuck' : done < lines.length ? 'underWay' : 'done'
   return {
-    title,
+    label: request,
+    result,
+    isResultTrouble: troubles.length > 0,
+    title: phrases.paragraph([request, result]),
     toMs: lines.reduce((last, { toMs = 0 }) => Math.max(last, toMs), 0),
     ...together(lines),
     isMoving: true,
-    caption: () => phrases.caption(title, ...troubles.map((line) => phrases.sentence(line.title))),
+    caption: () =>
+      phrases.caption(phrases.t(`head.group.${progress}`), ...troubles.map((line) => phrases.sentence(line.title))),
   }
 }
 
-/** The newest sequel of a chapter at a record, or the chapter itself. */
-function newestSequel(chapter: ChapterLog, cursor: number): ChapterLog {
+/** The chapter in which an app of a group gets its outcome: a sequel or a correction may have taken over. */
+function decidingChapter(chapter: ChapterLog, cursor: number): ChapterLog {
   const { next } = chapter
-  return next && next.at <= cursor && next.chapter.root ? newestSequel(next.chapter, cursor) : chapter
+  const isTakenOver =
+    next && next.at <= cursor && (next.chapter.root || endOf(chapter, cursor)?.state === 'interrupted')
+  return isTakenOver ? decidingChapter(next.chapter, cursor) : chapter
 }
 
 function openingText(context: Context, chapter: ChapterLog, events: readonly Event[]): string | null {
@@ -150,7 +184,7 @@ export function actionLine(context: Context, chapter: ChapterLog, lineOf: (child
     return groupLine(
       context,
       opening,
-      members.map((member) => lineOf(newestSequel(member, cursor))),
+      members.map((member) => lineOf(decidingChapter(member, cursor))),
     )
   const results = [
     ...strandedResults(context, chapter),
@@ -160,13 +194,30 @@ export function actionLine(context: Context, chapter: ChapterLog, lineOf: (child
   const title = phrases.paragraph([opening ?? [], results.map(({ text }) => text)].flat())
   const state = events[0]?.task ? events.findLast(({ kind }) => kind === 'status')?.status?.state : undefined
   const outcome = events.some(({ kind }) => kind === 'frameworkRemoved') ? 'stopped' : (OUTCOMES[state ?? ''] ?? null)
-  const scheduler = phrases.framework(String(action?.['framework']))
-  const about = action?.do !== 'teardown' && phrases.optional(`about.${action?.do}`, { scheduler })
+  const name = action?.do ?? chapter.origin
+  const params = action ? paramsOf(context, chapter, action) : {}
+  const about = name !== 'teardown' && phrases.optional(`about.${name}`, params)
+  const main = MOST_TELLING.flatMap((kind) => results.find((one) => one.kind === kind) ?? [])[0] ?? results.at(-1)
+  const others = results.filter((one) => one !== main).map(({ text }) => phrases.sentence(text))
+  const doubled = () => doubledSentences(context, events)
+  // Without an action, the first result is what began the chapter.
+  const label = opening ?? phrases.capital(results[0]?.text ?? phrases.framework(chapter.subject ?? ''))
+  const headline = main?.headline ?? phrases.optional(`after.${name}`, params)
   return {
+    label,
+    result: main?.brief ?? phrases.optional(`brief.${name}`, params),
+    isResultTrouble: main?.isTrouble ?? false,
     title,
     toMs: scan.ms(results.at(-1)?.at ?? chapter.first),
     outcome,
     isTrouble: isFault(chapter),
-    caption: () => phrases.caption(title, ...doubledSentences(context, events), about),
+    caption: () =>
+      phrases.caption(
+        headline || phrases.t('after.other'),
+        ...doubled(),
+        main?.explanation || about,
+        ...others.toReversed(),
+      ),
+    details: () => [...doubled(), about],
   }
 }

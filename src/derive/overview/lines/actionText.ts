@@ -1,9 +1,11 @@
 /** What an action does, in words. */
 import { fieldOf } from '#base/json.ts'
 import type { Params } from '#content/locales/words.ts'
+import { TRAITS } from '#model/actions/traits.ts'
+import { changedFields } from '../../history/changes.ts'
 import type { Context } from '../context.ts'
 import { eventsUntil } from '../context.ts'
-import { newVersionOf } from '../facts.ts'
+import { countsAt, newVersionOf } from '../facts.ts'
 import { endsOf } from '../scan/actions.ts'
 import { baseComponentOf } from '#model/roles.ts'
 import { appOfAction, groupOfAction } from '../scan/requests.ts'
@@ -11,6 +13,8 @@ import type { ActionBody, ChapterLog } from '../scan/types.ts'
 
 import { changesText } from './versions.ts'
 
+/** Length of the longest list of changes in a line. */
+const MAX_CHANGES = 36
 /** Marathon's defaults. */
 const DEFAULTS = { instances: 1, cpus: 1, mem: 128 }
 
@@ -44,7 +48,7 @@ function endName({ phrases, scan }: Context, component: string): string {
   return role === 'driver' || role === 'scheduler' ? phrases.framework(baseComponentOf(component)) : component
 }
 
-function paramsOf(context: Context, chapter: ChapterLog, action: ActionBody): Params {
+export function paramsOf(context: Context, chapter: ChapterLog, action: ActionBody): Params {
   const { phrases, scan, cursor } = context
   const plain = Object.entries(action).filter((entry): entry is [string, string | number] =>
     /^(?:string|number)$/.test(typeof entry[1]),
@@ -94,14 +98,37 @@ function variantOf({ events }: ChapterLog, action: ActionBody) {
   return action.do === 'crashExecutor' && !events[0]?.task ? 'do.crashExecutor.idle' : null
 }
 
-export function actionText(context: Context, chapter: ChapterLog): string {
-  const { phrases, cursor } = context
+/** The version that a chapter's own request made. A later request may have made one too. */
+function ownVersion({ cursor }: Context, chapter: ChapterLog) {
+  return newVersionOf(chapter, Math.min(cursor, (chapter.next?.chapter.first ?? Infinity) - 1))
+}
+
+/** The label of an action's row, which stands right under the line that names the action; empty if it has none. */
+export function actionRowText(context: Context, chapter: ChapterLog): string {
   const action = chapter.action as ActionBody
   const params = paramsOf(context, chapter, action)
-  // A later request may have made a version too.
-  const version = newVersionOf(chapter, Math.min(cursor, (chapter.next?.chapter.first ?? Infinity) - 1))
+  const version = ownVersion(context, chapter)
+  if (version && version.cause !== 'restart')
+    return context.phrases.say('row.do.version', { ...params, number: version.number })
+  const { fault } = TRAITS[action.do]
+  const isRestart = Object.values(TRAITS).some((other) => other.fault === 'crash' && other.repair === action.do)
+  const name = fault === 'crash' || fault === 'cut' ? fault : isRestart ? 'restart' : action.do
+  return context.phrases.optional(`row.do.${name}`, params)
+}
+
+/** `isBrief`: for the line on the page, which has no room for a long list of changes. */
+export function actionText(context: Context, chapter: ChapterLog, isBrief = false): string {
+  const { phrases } = context
+  const action = chapter.action as ActionBody
+  const params = paramsOf(context, chapter, action)
+  const version = ownVersion(context, chapter)
   if (version?.cause === 'rollback') return phrases.say('do.rollBack', params)
+  const before = chapter.topic && action.do === 'scaleApp' ? countsAt(chapter.topic, chapter.first)?.wanted : undefined
+  if (before !== undefined && before !== params['count']) return phrases.say('do.scaleApp.from', { ...params, before })
   const changes = version && action.do === 'updateApp' ? changesText(context, version) : ''
+  const count = version ? changedFields(version).length : 0
+  if (isBrief && count > 1 && changes.length > MAX_CHANGES)
+    return phrases.say('do.updateApp.many', { ...params, count })
   if (changes !== '') return phrases.say('do.updateApp.changes', { ...params, changes })
   return phrases.say(variantOf(chapter, action) ?? `do.${action.do}`, params)
 }

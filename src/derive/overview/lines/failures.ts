@@ -1,12 +1,18 @@
 /** The line of a chapter whose instances fail by themselves, and of one that begins with a loss. */
+import { asList, listOf } from '#base/json.ts'
+import { resourcesOf } from '#model/resources.ts'
 import { brokenText } from '../../text/failureText.ts'
 import { whyText } from '../../text/whyText.ts'
+import { shortScalars } from '../../why/demand.ts'
 import { diagnoseAt, eventsUntil, explainAt } from '../context.ts'
 import { causeIn, stepOf } from '../facts.ts'
 import { instancesOf, unique } from '../phrases.ts'
 import { quoted, stepText } from '../rows/endings.ts'
 import { delaysText } from '../rows/rows.ts'
+import { backoffText, definitionOf } from '../rows/rules.ts'
+import { demandAt, offersOf } from '../scan/offers.ts'
 import type { TaskNews } from '../scan/types.ts'
+import { isObstacle, isStep } from '../waits.ts'
 import type { Parts } from './line.ts'
 import { oldGoneText } from './versions.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
@@ -25,8 +31,17 @@ export function lossStep({ cursor }: WorkloadContext, { task, at }: TaskNews) {
   return first?.state !== 'unreachable' && causeIn(now) !== null ? now : first
 }
 
-/** `/web loses 2 instances on agent-1: the agent is unreachable`; null if the chapter has lost nothing. */
-export function lossText(own: WorkloadContext): string | null {
+interface Loss {
+  /** `/web loses 2 instances on agent-1` */
+  readonly label: string
+  /** `the master marked the agent unreachable`; empty while the instances only fail their health check. */
+  readonly cause: string
+  /** Both in one sentence. */
+  readonly text: string
+}
+
+/** Null if the chapter has lost nothing. */
+export function lossOf(own: WorkloadContext): Loss | null {
   const { phrases, chapter, topic, cursor } = own
   // Replacements that are lost in turn are told as failures.
   const losses = eventsUntil(chapter.losses, cursor).filter(({ task }) => task.accepted < chapter.first)
@@ -36,9 +51,11 @@ export function lossText(own: WorkloadContext): string | null {
   const cause = stepText(own, first.task, step)
   const tasks = losses.flatMap((loss) => (stepText(own, loss.task, lossStep(own, loss)) === cause ? [loss.task] : []))
   const params = { name: phrases.name(topic), agents: phrases.agents(tasks.map(({ agent }) => agent)) }
-  if (step?.state === 'unhealthy' && step.stopping === null) return phrases.t('line.unhealthy', params)
+  const unhealthy = step?.state === 'unhealthy' && step.stopping === null && phrases.t('line.unhealthy', params)
+  if (unhealthy) return { label: unhealthy, cause: '', text: unhealthy }
   const what = phrases.t(topic.id ? 'instances' : 'tasks', { count: instancesOf(unique(tasks)).length })
-  return phrases.t('line.loss', { ...params, what, cause })
+  const label = phrases.t('line.loss', { ...params, what })
+  return { label, cause, text: label + phrases.words.colon + cause }
 }
 
 /** The one agent on which all launches fail although the app is sound; null if there is no such pattern. */
@@ -50,6 +67,22 @@ function badAgent(own: WorkloadContext, failures: readonly TaskNews[]): string |
   return known && !known.broken && /^(?:pull|fetch|start|register)$/.test(known.kind) ? (agent ?? null) : null
 }
 
+/** Why the launches keep going to one agent: a constraint, the lack of other offers, or the scheduler's choice. */
+function sameAgentText(own: WorkloadContext, { task }: TaskNews): string {
+  const { scan, phrases, topic, events } = own
+  const { agent, accepted } = task
+  const demand = demandAt(scan, topic, accepted)
+  const constraints = listOf(definitionOf(own, topic, accepted), 'constraints').map((one) => asList(one).join(':'))
+  if (constraints.length > 0)
+    return phrases.t('tell.oneAgent.constraint', { constraints: phrases.words.list(constraints) })
+  const round = events.find(({ kind, at }) => kind === 'accept' && at === accepted)?.round
+  const hadChoice = (round ? offersOf(scan.trace, round) : []).some(
+    (offer) => offer.agent !== agent && demand && shortScalars(demand, resourcesOf(offer.resources)).length === 0,
+  )
+  const scheduler = phrases.framework(topic.framework)
+  return phrases.t(hadChoice ? 'tell.oneAgent.choice' : 'tell.oneAgent.only', { scheduler })
+}
+
 /** What comes next for a failing app, unless it is just the next launch. */
 function outlook(own: WorkloadContext): string | false {
   const { phrases, scan, topic, moment, isOver } = own
@@ -57,7 +90,8 @@ function outlook(own: WorkloadContext): string | false {
   if (why === null || isOver) return false
   if (why === 'Backoff' && facts['how'] !== 'over')
     return phrases.t('tell.nextLaunch', { at: phrases.moment(Number(facts['untilMs'])) })
-  return !/^(?:Backoff|Starting|NoOffers)$/.test(why) && whyText(phrases.words, why, facts, topic.framework)
+  const isTelling = isObstacle(why) || (isStep(why) && why !== 'Starting')
+  return isTelling && whyText(phrases.words, why, facts, topic.framework)
 }
 
 export function failing(own: WorkloadContext): Parts {
@@ -67,21 +101,23 @@ export function failing(own: WorkloadContext): Parts {
   const step = stepOf(last.task, last.at)
   const agent = badAgent(own, failures)
   const count = failures.length
+  const cause = failureText(own, last)
   const sentences = () => {
     const known = explainAt(scan, topic, moment).failures
-    const scheduler = phrases.framework(topic.framework)
     const delays = delaysText(own, chapter)
+    const where = agent !== null && phrases.t('tell.oneAgent', { count, agent })
     return [
-      agent !== null && phrases.t('tell.oneAgent', { count, agent, scheduler }),
+      where && where + phrases.words.gap + sameAgentText(own, last),
       // The message of a kill tells only the signal.
       step?.state === 'ended' &&
         step.end.status !== 'TASK_KILLED' &&
         quoted(own, { ...step.end, state: step.end.status }),
+      known !== null && known.broken && brokenText(phrases.words, known),
+      oldGoneText(own),
+      outlook(own),
       causeIn(step) === 'memory' && phrases.t('tell.memoryLimit'),
       delays !== '' && phrases.t('tell.delays', { delays }),
-      outlook(own),
-      oldGoneText(own),
-      known !== null && known.broken && brokenText(phrases.words, known),
+      delays !== '' && count > 1 && backoffText(own, topic, cursor),
     ]
   }
   const key =
@@ -93,7 +129,12 @@ export function failing(own: WorkloadContext): Parts {
           ? 'line.failing'
           : 'line.failed'
   return {
-    statement: (name) => phrases.t(key, { name, agent: agent ?? '', cause: failureText(own, last) }),
+    result: phrases.t(key === 'line.finishes' ? 'brief.finishes' : 'brief.failures', { count, cause }),
+    statement: (name) => phrases.t(key, { name, agent: agent ?? '', cause }),
+    headline: (name) =>
+      phrases.t(key === 'line.finishes' ? 'head.finishes' : key === 'line.failed' ? 'head.failed' : 'head.failing', {
+        name,
+      }),
     outcome: 'failing',
     why: () => diagnoseAt(scan, topic, moment).why,
     isTrouble: true,

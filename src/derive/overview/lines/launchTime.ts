@@ -10,6 +10,8 @@ import type { WorkloadContext } from './workloadStatus.ts'
 
 /** A shorter time needs no explanation. */
 export const NOTABLE_MS = 2500
+/** Two measurements of one launch differ by less than this. */
+const SAME_MS = 50
 
 /** The running tasks that a chapter has launched, the last to run last. */
 export function launchedTasks({ topic, chapter, cursor }: WorkloadContext): readonly Task[] {
@@ -34,7 +36,7 @@ function waitText(own: WorkloadContext, { fromMs, toMs }: Phase): string {
   return phrases.t(hasDeclined ? 'phase.fittingOffer' : 'phase.offer')
 }
 
-/** The phase of a task's launch that took more than a time, as `pulling nginx`. */
+/** The phase of a launch that took more than a time, as `pulling nginx`; empty if there is none. */
 function longPhase(own: WorkloadContext, task: Task, ms: number): string {
   const { scan, phrases, topic, chapter, moment } = own
   const launch = launchOfTask(momentAt(scan, moment), topic.framework, task.id)
@@ -47,14 +49,44 @@ function longPhase(own: WorkloadContext, task: Task, ms: number): string {
   return phrases.optional(`phase.${kind === 'starting' && topic.kind === 'process' ? 'process' : kind}`, { image })
 }
 
-/** `took 7.1 s, mostly pulling nginx`; empty if nothing was launched. */
-export function tookText(own: WorkloadContext): string {
-  const { scan, phrases, chapter, moment } = own
-  const last = launchedTasks(own).at(-1)
-  if (!last) return ''
+/** The time from the beginning of a chapter, or of the wait that it ends, until its last instance ran. */
+function launchMs({ scan, topic, chapter, moment }: WorkloadContext, last: Task): number {
   const ms = moment.at - scan.ms((chapter.root ?? chapter).first)
+  if (ms >= NOTABLE_MS) return ms
+  // The cluster's panel shows the same launch without the request's way to the scheduler. Both must give one figure.
+  const { phases = [] } =
+    launchOfTask(
+      momentAt(scan, moment),
+      topic.framework,
+      topic.tasks.findLast(({ accepted }) => accepted <= moment.ordinal)?.id ?? last.id,
+    ) ?? {}
+  const own = (phases.at(-1)?.toMs ?? 0) - (phases[0]?.fromMs ?? 0)
+  return Math.abs(own - ms) < SAME_MS ? own : ms
+}
+
+export interface LaunchTime {
+  /** `7.1 s` */
+  readonly time: string
+  /** For the title: `took 7.1 s, mostly pulling nginx`. */
+  readonly remark: string
+  /** For the caption: `Most of the time went into pulling nginx.` */
+  readonly sentence: () => string | false
+}
+
+/** Null if nothing was launched. */
+export function launchTime(own: WorkloadContext): LaunchTime | null {
+  const { phrases, chapter } = own
+  const last = launchedTasks(own).at(-1)
+  if (!last) return null
+  const ms = launchMs(own, last)
   const time = phrases.time(ms)
-  if (chapter.root) return phrases.t('remark.inAll', { time })
-  const mostly = ms < NOTABLE_MS || chapter.failures.length > 0 ? '' : longPhase(own, last, ms / 2)
-  return mostly === '' ? phrases.t('remark.took', { time }) : phrases.t('remark.mostly', { time, mostly })
+  if (chapter.root)
+    return { time, remark: phrases.t('remark.waited', { time }), sentence: () => phrases.t('tell.waited', { time }) }
+  const phase = (): string => (chapter.failures.length > 0 ? '' : longPhase(own, last, ms / 2))
+  const mostly = ms < NOTABLE_MS ? '' : phase()
+  const sentence = (): string | false => {
+    const text = mostly || phase()
+    return text !== '' && phrases.t('tell.mostly', { mostly: text })
+  }
+  return { time, remark: phrases.t(mostly === '' ? 'remark.took' : 'remark.mostly', { time, mostly }), sentence }
 }

@@ -1,10 +1,15 @@
 /** The part of a chapter that changes with the cursor. */
-import type { Caption, Chapter } from '../chapter.ts'
+import type { Caption, Chapter, ChapterFacts } from '../chapter.ts'
 
-export interface Line
-  extends Pick<Chapter, 'title'>, Partial<Pick<Chapter, 'toMs' | 'remark' | 'outcome' | 'isTrouble' | 'order'>> {
-  /** Computed on demand. */
+type Optional = 'toMs' | 'result' | 'isResultTrouble' | 'remark' | 'outcome' | 'isTrouble' | 'order'
+
+/** The functions are called on demand. */
+export interface Line extends Pick<Chapter, 'label' | 'title'>, Partial<Pick<Chapter, Optional>> {
+  /** Its sentences are ordered by importance: the page shows only the first three. */
   readonly caption: () => Caption
+  /** The sentences that follow `title` in the command's summary; by default those of the caption. */
+  readonly details?: () => readonly (string | false)[]
+  readonly facts?: () => ChapterFacts
   readonly why?: () => string | null
   /** Set if time alone can change the line. */
   readonly isMoving?: boolean
@@ -12,7 +17,12 @@ export interface Line
 
 /** What the state of a workload adds to its line. */
 export interface Parts extends Pick<Line, 'remark' | 'outcome' | 'isTrouble' | 'why'> {
-  /** `name` is the workload, its version, or a pronoun. */
+  readonly result: string
+  /** For the title. `name` is the workload, its version, or a pronoun. */
   readonly statement: (name: string) => string
+  /** For the caption; by default the statement. */
+  readonly headline?: (name: string) => string
+  /** Sentences that only the caption needs, because the title has their facts. */
+  readonly lead?: () => readonly (string | false)[]
   readonly sentences?: () => readonly (string | false)[]
 }

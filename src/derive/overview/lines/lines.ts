@@ -33,6 +33,8 @@ export function ownerOfChapter({ topic, kind, subject, origin, action }: Chapter
 
 function isSame(a: Chapter, b: Chapter): boolean {
   return (
+    a.label === b.label &&
+    a.result === b.result &&
     a.title === b.title &&
     a.toMs === b.toMs &&
     a.remark === b.remark &&
@@ -110,13 +112,13 @@ export class Lines {
         return Math.max(fromMs, line().toMs ?? fromMs)
       },
       get label() {
-        return line().title
+        return line().label
       },
       get result() {
-        return line().remark ?? ''
+        return line().result ?? ''
       },
       get isResultTrouble() {
-        return line().isTrouble ?? false
+        return line().isResultTrouble ?? false
       },
       get title() {
         return line().title

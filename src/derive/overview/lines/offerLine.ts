@@ -41,14 +41,14 @@ function usedKey({ scan }: Context, tasks: readonly Task[]) {
     const { down, cut = 'toMaster' } = stepAt(scan.history.component(agent)?.steps ?? [], accepted) ?? {}
     return down !== undefined || cut !== 'toMaster'
   }
-  return tasks.every(isLost) ? 'line.launchLost' : 'line.starts'
+  return tasks.every(isLost) ? 'launchLost' : 'starts'
 }
 
 /** What became of offers with which nothing has been launched. */
 function unusedKey({ scan: { trace }, cursor }: Context, round: Round) {
   const end = trace.fate[round.sent] ?? -1
-  if (end >= 0 && end <= cursor && trace.typeOf(end) === 'lost') return 'line.offerLost'
-  return openOffers(round, cursor) > 0 ? 'line.gets' : 'line.declines'
+  if (end >= 0 && end <= cursor && trace.typeOf(end) === 'lost') return 'offerLost'
+  return openOffers(round, cursor) > 0 ? 'gets' : 'declines'
 }
 
 /** `first`: the order for the allocation's first grant, which may go to another framework for its quota. */
@@ -78,20 +78,24 @@ function contestLine(
       count: others.length,
       tasks: phrases.t('tasks', { count: tasks.length - own.length }),
     })
-  const statement = phrases.t(own.length > 0 ? usedKey(context, own) : unusedKey(context, round), {
-    clause,
-    what: phrases.tasks(own),
-    agents: phrases.agents(own.map(({ agent }) => agent)),
-  })
+  const fate = own.length > 0 ? usedKey(context, own) : unusedKey(context, round)
+  const who = phrases.framework(round.framework)
+  const params = { clause, who, what: phrases.tasks(own), agents: phrases.agents(own.map(({ agent }) => agent)) }
+  const statement = phrases.say(`line.${fate}`, params)
   const isGuaranteed = first?.grant.stage === 1 && first.entries[first.winner]?.framework !== round.framework
   const guarantee = isGuaranteed && verdictOf(context, first).clause
   const title = phrases.paragraph([guarantee, statement, also].filter((part) => part !== false))
   const remark = order && own.length > 0 ? shareText(context, order, round) : ''
   return {
+    label: phrases.t('label.offer', { who }),
+    result: phrases.optional(`brief.${fate}`, params),
+    isResultTrouble: fate === 'launchLost' || fate === 'offerLost',
     title,
     remark,
     isMoving: own.length > 0 ? remark === '' : openOffers(round, cursor) > 0,
-    caption: () => phrases.caption(title, ...sentences),
+    caption: () =>
+      phrases.caption(clause || statement, ...sentences.slice(-2), remark !== '' && phrases.sentence(remark)),
+    details: () => sentences,
   }
 }
 
@@ -117,10 +121,13 @@ function idleLine({ phrases, cursor, scan }: Context, rounds: readonly Round[]):
   const title = parts.length === 0 ? phrases.t('line.offered', names(rounds)) : phrases.paragraph(parts)
   const takenBack = rounds.reduce((sum, { rescinds }) => sum + until(rescinds, cursor).length, 0)
   const remark = takenBack > 0 ? phrases.t('remark.takenBack', { count: takenBack }) : ''
+  const use = kept.length > 0 ? 'held' : 'idle'
   return {
+    label: phrases.t('label.idle'),
+    result: parts[0] ?? title,
     title,
     remark,
-    caption: () => phrases.caption(title, phrases.t(kept.length > 0 ? 'tell.held' : 'tell.idle')),
+    caption: () => phrases.caption(phrases.t(`head.${use}`), phrases.t(`tell.${use}`)),
   }
 }
 

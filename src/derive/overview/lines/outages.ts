@@ -1,12 +1,14 @@
 /** What a fault or its repair does to tasks, in words. */
 import { TRAITS } from '#model/actions/traits.ts'
-import { hasDied, stepsUntil } from '../../history/steps.ts'
-import type { Stamp, Task, TaskStep } from '../../history/types.ts'
+import { isTerminal } from '#model/taskState.ts'
+import { hasDied, isProcessRunning } from '../../history/steps.ts'
+import type { Task, TaskStep } from '../../history/types.ts'
 import { schedulerTrouble } from '../../why/moment.ts'
 import { type Context, eventsUntil, momentAt } from '../context.ts'
 import { countsAt, endCauseOf, isKilledOnReturn, stepOf } from '../facts.ts'
 import { countBy, instancesOf, unique } from '../phrases.ts'
 import { causeText, stateText } from '../rows/endings.ts'
+import type { EventKind } from '../scan/eventKinds.ts'
 import { rootOf } from '../scan/scan.ts'
 import { AT_ONCE_MS } from '../scan/taskSteps.ts'
 import type { ChapterLog, Event, Topic } from '../scan/types.ts'
@@ -16,9 +18,17 @@ import type { WorkloadContext } from './workloadStatus.ts'
 /** Apps whose doubled processes are told. */
 const MAX_DOUBLED = 2
 
-/** A statement, with the record of its newest fact. */
+/** One consequence of an action. */
 export interface Result {
+  readonly kind: EventKind | 'keepRunning' | 'dead' | 'lateKills' | 'taskEnds' | 'taskNews'
+  /** A sentence for the title, and a few words for the line. */
   readonly text: string
+  readonly brief: string
+  /** For the caption, which must not repeat the line. */
+  readonly headline?: string
+  readonly explanation?: string
+  readonly isTrouble?: boolean
+  /** The record of its newest fact. */
   readonly at: number
 }
 
@@ -35,13 +45,13 @@ export function strandedResults(
   const facts = steps.flatMap(({ state, discrepancy }) => (state === 'ended' ? [] : [discrepancy]))
   const dead = facts.filter((discrepancy) => discrepancy === 'dead').length
   const alive = facts.length - dead
-  return [
-    ...(alive > 0 ? [{ text: phrases.t('result.keepRunning', { count: alive }), at }] : []),
-    // Behind a cut link a task ends only by coincidence.
-    ...(dead > 0 && !(action && TRAITS[action.do].fault === 'cut')
-      ? [{ text: phrases.t('result.dead', { count: dead }), at }]
-      : []),
-  ]
+  const result = (kind: 'keepRunning' | 'dead', count: number): readonly Result[] => {
+    const [text, brief] = [phrases.t(`result.${kind}`, { count }), phrases.t(`brief.${kind}`, { count })]
+    return count > 0 ? [{ kind, text, brief, isTrouble: kind === 'dead', at }] : []
+  }
+  // Behind a cut link a task ends only by coincidence.
+  const isCut = action !== null && TRAITS[action.do].fault === 'cut'
+  return [...result('keepRunning', alive), ...result('dead', isCut ? 0 : dead)]
 }
 
 /** Kills of tasks that have come back after they were replaced. */
@@ -52,9 +62,13 @@ function lateKills(events: readonly Event[]): readonly Event[] {
 function killResult({ phrases }: Context, kills: readonly Event[]): Result | null {
   const last = kills.at(-1)
   if (!last?.task) return null
-  const params = { scheduler: phrases.framework(last.task.framework), count: kills.length }
+  const params = {
+    scheduler: phrases.framework(last.task.framework),
+    count: instancesOf(kills.flatMap(({ task }) => task ?? [])).length,
+  }
   const key = endCauseOf(last.task, last.at) === 'givenUp' ? 'result.givenUp' : 'result.surplus'
-  return { text: phrases.t(key, params), at: last.at }
+  const text = phrases.t(key, params)
+  return { kind: 'lateKills', text, headline: text, brief: phrases.t('brief.lateKills', params), at: last.at }
 }
 
 /** The newest news of each task: `t-0 is lost; 2 instances of /web are unreachable`. */
@@ -63,8 +77,10 @@ function newsResult(context: Context, chapter: ChapterLog, events: readonly Even
   const killed = new Set(lateKills(events).map(({ task }) => task))
   const isHeard = ({ messages }: Event): boolean =>
     messages.some((sent) => sent <= cursor && scan.trace.stepOf(sent) === 11)
+  // An end that the master only confirms is older than this chapter.
+  const isConfirmed = ({ kind, status }: Event): boolean => kind === 'confirm' && !isTerminal(status?.state ?? '')
   const isNews = (event: Event): boolean =>
-    event.kind === 'removedWith' || ((event.kind === 'status' || event.kind === 'confirm') && isHeard(event))
+    event.kind === 'removedWith' || ((event.kind === 'status' || isConfirmed(event)) && isHeard(event))
   // A task that returns may have been waiting for its kill.
   const stateOf = ({ status, task, at }: Event): string =>
     status?.state === 'TASK_RUNNING' && task && endCauseOf(task, at) === 'upgrade'
@@ -97,24 +113,40 @@ function newsResult(context: Context, chapter: ChapterLog, events: readonly Even
     const text = phrases.optional(`result.${state}`, params) || phrases.t('result.tasks', params)
     return cause === '' ? text : text + phrases.words.colon + cause
   })
-  return parts.length === 0 ? null : { text: parts.join(phrases.t('semicolon')), at }
+  const ends = newest.filter((event) => isTerminal(stateOf(event)))
+  const [first] = ends.length > 0 ? ends : newest
+  if (!first) return null
+  const state = stateOf(first)
+  const tasks = phrases.t('tasks', { count: newest.filter((event) => stateOf(event) === state).length })
+  return {
+    kind: ends.length > 0 ? 'taskEnds' : 'taskNews',
+    text: parts.join(phrases.t('semicolon')),
+    headline: parts[0] ?? '',
+    brief: phrases.t('brief.tasks', { tasks, state: stateText(context, state) }),
+    isTrouble: !/^TASK_(?:STAGING|STARTING|RUNNING|KILLING|KILLED|FINISHED)$/.test(state),
+    at,
+  }
 }
 
 export function taskResults(context: Context, chapter: ChapterLog, events: readonly Event[]): readonly Result[] {
   return [newsResult(context, chapter, events), killResult(context, lateKills(events))].filter((one) => one !== null)
 }
 
-/** `For 69 s, /cache had 4 processes instead of 2`, if lost tasks ran beside their replacements until a record. */
-function doubledText({ phrases, scan }: Context, topic: Topic, back: number): string | null {
-  const lost = topic.tasks.filter((task) => stepOf(task, back)?.discrepancy === 'stillRunning')
+/**
+ * `For 69 s, /cache had 4 processes instead of 2`, if lost tasks ran beside their replacements at the record `back`.
+ * The time runs from the start of the last replacement to the first end of a process after `back`, or to the cursor.
+ */
+function doubledText({ phrases, scan, cursor }: Context, topic: Topic, back: number): string | null {
+  const running = topic.tasks.filter((task) => isProcessRunning(task, back))
   const counts = countsAt(topic, back)
-  const count = instancesOf(lost).length + (counts?.serving ?? 0)
-  if (!counts || counts.old > 0 || lost.length === 0 || count <= counts.wanted || counts.wanted === 0) return null
-  const isSame = ({ serving, wanted }: typeof counts): boolean => serving === counts.serving && wanted === counts.wanted
-  const steps = stepsUntil(topic.workload?.counts ?? [], back)
-  const since = steps[steps.findLastIndex((step) => !isSame(step)) + 1] as Stamp
-  const time = phrases.time(scan.ms(back) - since.atMs)
-  return phrases.t('tell.doubled', { time, name: phrases.name(topic), count, wanted: counts.wanted })
+  const count = instancesOf(running).length
+  const hasLost = running.some((task) => stepOf(task, back)?.discrepancy === 'stillRunning')
+  if (!counts || counts.old > 0 || !hasLost || count <= counts.wanted || counts.wanted === 0) return null
+  const ordinals = ({ steps }: Task): readonly number[] => steps.map(({ ordinal }) => ordinal)
+  const starts = running.map((task) => ordinals(task).find((i) => isProcessRunning(task, i)) ?? back)
+  const ends = running.map((task) => ordinals(task).find((i) => i > back && !isProcessRunning(task, i)) ?? cursor)
+  const ms = scan.ms(ends.reduce((a, b) => Math.min(a, b), cursor)) - scan.ms(starts.reduce((a, b) => Math.max(a, b)))
+  return phrases.t('tell.doubled', { time: phrases.time(ms), name: phrases.name(topic), count, wanted: counts.wanted })
 }
 
 /** What became of the lost instances that a chapter has replaced, if they have come back meanwhile. */
@@ -141,9 +173,12 @@ export function undeliveredKills({ phrases, scan, topic, moment, cursor }: Workl
 
 /** Sentences about the apps that ran twice while an agent was unreachable. */
 export function doubledSentences(context: Context, events: readonly Event[]): readonly string[] {
-  const back = events.find(({ kind }) => kind === 'reregister')
-  if (!back || !events.some(({ kind }) => kind === 'agentBack')) return []
+  const isBack = ({ kind, subject }: Event): boolean =>
+    kind === 'reregister' && events.some((event) => event.kind === 'agentBack' && event.subject === subject)
+  const returns = events.filter(isBack)
   const topics = unique(events.flatMap(({ task }) => (task?.app ? [context.scan.logOf(task).topic] : [])))
-  const texts = topics.flatMap((topic) => doubledText(context, topic, back.at) ?? []).slice(0, MAX_DOUBLED)
+  const texts = topics
+    .flatMap((topic) => returns.flatMap(({ at }) => doubledText(context, topic, at) ?? []).slice(0, 1))
+    .slice(0, MAX_DOUBLED)
   return texts.length === 0 ? [] : [context.phrases.t('tell.neverStopped'), ...texts]
 }

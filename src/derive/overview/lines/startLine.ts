@@ -34,17 +34,23 @@ function importLine({ phrases, scan: { scenario } }: Context): Line {
   const free = phrases.words.series(
     ['cpus', 'mem'].map((name) => phrases.amount(name, Math.max(0, sum(agents, name) - sum(used, name)) / 1000)),
   )
-  const title = phrases.t('line.import', {
-    agents: phrases.t('agents', { count: agents.length }),
-    tasks: phrases.t('tasks', { count: tasks.length }),
-    free,
-  })
+  const result = phrases.words.series([
+    phrases.t('agents', { count: agents.length }),
+    phrases.t('tasks', { count: tasks.length }),
+  ])
   const total = phrases.room(agents.map(({ resources }) => formatResources(resources)))
   const frameworks = phrases.cut(scenario.frameworks.map(({ id }) => phrases.framework(id))) || phrases.t('none')
   return {
-    title,
+    label: phrases.t('label.import'),
+    result,
+    title: phrases.t('line.import', { contents: result, free }),
     remark: phrases.t('remark.simulated'),
-    caption: () => phrases.caption(title, phrases.t('tell.simulated'), phrases.t('tell.total', { total, frameworks })),
+    caption: () =>
+      phrases.caption(
+        phrases.t('head.import', { free }),
+        phrases.t('tell.simulated'),
+        phrases.t('tell.total', { total, frameworks }),
+      ),
   }
 }
 
@@ -52,12 +58,13 @@ export function startLine(context: Context, chapter: ChapterLog): Line {
   if (chapter.kind === 'import') return importLine(context)
   const { phrases, cursor, scan } = context
   const events = eventsUntil(chapter.events, cursor)
-  const joined = joinText(context, events) ?? phrases.t('line.start')
+  const label = phrases.t('line.start')
+  const joined = joinText(context, events)
   const round = events.find((event) => event.round && until(event.round.declines, cursor).length > 0)?.round
   const declines = round && phrases.t('line.nothingToRun', { scheduler: phrases.framework(round.framework) })
   const held = events.find((event) => scan.frameworks.get(event.round?.framework ?? '')?.kind === 'hoarder')?.round
   const holds = held && phrases.t('line.holds', { who: phrases.framework(held.framework), count: 1 })
-  const title = phrases.paragraph([joined, declines, holds].filter((part) => part !== undefined))
+  const title = phrases.paragraph([joined ?? label, declines, holds].filter((part) => part !== undefined))
   const [asker] = subjects(events, 'request')
   const asked = asker !== undefined && phrases.t('tell.asked', { scheduler: phrases.framework(asker) })
   const takenBack = held && until(held.rescinds, cursor)[0]
@@ -68,12 +75,15 @@ export function startLine(context: Context, chapter: ChapterLog): Line {
       scan.scenario.agents.filter(({ id }) => agents.has(id)).map(({ resources }) => formatResources(resources)),
     )
   const told = events.findLast(({ kind }) => kind === 'register' || kind === 'subscribe')?.at ?? 0
+  const idle = round && phrases.t('brief.nothingToRun', { scheduler: phrases.framework(round.framework) })
   return {
+    label,
+    result: holds ?? idle ?? joined ?? '',
     title,
     toMs: scan.ms(Math.max(told, round?.declines[0] ?? 0, held?.sent ?? 0)),
     caption: () =>
       agents.size > 0
         ? phrases.caption(phrases.t('head.cluster', { total: total() }), asked, timeout, phrases.t('tell.cluster'))
-        : phrases.caption(title, asked, timeout),
+        : phrases.caption(phrases.t('head.noAgents'), asked, timeout),
   }
 }

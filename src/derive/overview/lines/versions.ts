@@ -1,7 +1,8 @@
 /** Old and new versions of an app in words: what changed, how far the replacement is, and what served meanwhile. */
 import { shortResource } from '#model/shortages.ts'
+import { changedFields } from '../../history/changes.ts'
 import { countsDuring, servingOf } from '../../history/service.ts'
-import type { Task, Version } from '../../history/types.ts'
+import type { Counts, Task, Version } from '../../history/types.ts'
 import { pendingWorkloadOf } from '../../why/explain.ts'
 import { type Context, momentAt, subjectOf } from '../context.ts'
 import { isServing, newVersionOf, stepOf, versionAt } from '../facts.ts'
@@ -10,14 +11,15 @@ import { rootOf } from '../scan/scan.ts'
 import type { Topic } from '../scan/types.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
-/** `env, mem 128 → 256`. Values other than numbers are left out, because they may be secrets. */
-export function changesText({ phrases }: Context, { changes }: Version): string {
-  const parts = changes.map(({ path, from, to }) => {
-    const field = path.endsWith('.image') ? 'image' : (path.split('.')[0] as string)
-    const isAmount = field === path && typeof from === 'number' && typeof to === 'number'
-    return isAmount ? `${field} ${from} → ${to}` : field
-  })
-  return phrases.cut(unique(parts))
+/** `mem 128 → 256, MODE changed`. Values other than numbers are left out, because they may be secrets. */
+export function changesText({ phrases }: Context, version: Version): string {
+  const fields = changedFields(version)
+  const amounts = fields.flatMap(({ name, values }) => (values ? `${name} ${values.join(' → ')}` : []))
+  const others = fields.flatMap(({ name, values }) => (values ? [] : name))
+  return phrases.cut([
+    ...amounts,
+    ...(others.length > 0 ? [phrases.t('changed', { fields: phrases.cut(others) })] : []),
+  ])
 }
 
 /** Tasks of older versions than the newest at a record. */
@@ -32,7 +34,7 @@ function versionsText({ phrases }: Context, tasks: readonly Task[]) {
 }
 
 /** The tasks of older versions that serve, and that the master can reach. */
-function oldServing({ topic, cursor }: WorkloadContext): readonly Task[] {
+export function oldServing({ topic, cursor }: WorkloadContext): readonly Task[] {
   return oldTasks(topic, cursor).filter((task) => isServing(stepOf(task, cursor)) && !stepOf(task, cursor)?.discrepancy)
 }
 
@@ -50,14 +52,15 @@ export function versionInFocus(own: WorkloadContext): number | null {
   return version && version.cause !== 'restart' ? version.number : null
 }
 
+/** The instances that run. `explain` does not count those that the master or the scheduler is wrong about. */
+export function runningCount({ scan, topic, moment, state, counts }: WorkloadContext): number {
+  const pending = state === 'waiting' && topic.id ? pendingWorkloadOf(momentAt(scan, moment), subjectOf(topic)) : null
+  return pending?.serving ?? counts.running
+}
+
 /** `2 of 5 replaced`, or else `2 of 5 running`; empty if there is nothing to count. */
 export function progressText(own: WorkloadContext): string {
-  const { scan, topic, moment, state, counts } = own
-  const { wanted } = counts
-  // `explain` does not count what the master or the scheduler is wrong about.
-  const pendingWorkload =
-    state === 'waiting' && topic.id ? pendingWorkloadOf(momentAt(scan, moment), subjectOf(topic)) : null
-  const running = pendingWorkload?.serving ?? counts.running
+  const [running, wanted] = [runningCount(own), own.counts.wanted]
   if (instancesOf(replacedTasks(own)).length >= wanted) return own.phrases.t('remark.replaced', { running, wanted })
   return running > 0 ? own.phrases.t('remark.running', { running, wanted }) : ''
 }
@@ -88,14 +91,25 @@ export function roomText({ phrases, topic, cursor, counts, found }: WorkloadCont
   return count > 0 && phrases.t('tell.roomBeside', { count, wanted: counts.wanted })
 }
 
-/** How many instances served during a replacement, if any did before it. */
-function serviceText({ phrases, topic, chapter, moment }: WorkloadContext): string | false {
-  const during = topic.workload ? countsDuring(topic.workload, rootOf(chapter).first, moment.ordinal) : []
+/** The counts during the replacement that a chapter tells; empty if it tells none, or nothing served before it. */
+function countsOfReplacement({ topic, chapter, cursor }: WorkloadContext): readonly Counts[] {
+  const { workload } = topic
+  const during = workload && newVersionOf(chapter, cursor) ? countsDuring(workload, rootOf(chapter).first, cursor) : []
+  return during[0] && servingOf(during[0]) > 0 ? during : []
+}
+
+export function leastServing(own: WorkloadContext): number | null {
+  const served = countsOfReplacement(own).map(servingOf)
+  return served.length === 0 ? null : served.reduce((least, one) => Math.min(least, one))
+}
+
+/** How many instances served during a replacement, or for how long none did. */
+function serviceText(own: WorkloadContext): string | false {
+  const { phrases, topic, moment } = own
+  const [name, count] = [phrases.name(topic), leastServing(own)]
+  if (count !== 0) return count !== null && phrases.t('tell.keptServing', { name, count })
+  const during = countsOfReplacement(own)
   const served = during.map(servingOf)
-  const name = phrases.name(topic)
-  if (!served[0]) return false
-  const count = served.reduce((least, one) => Math.min(least, one))
-  if (count > 0) return phrases.t('tell.keptServing', { name, count })
   const ms = during.reduce((sum, { atMs }, k) => sum + (served[k] ? 0 : (during[k + 1]?.atMs ?? moment.at) - atMs), 0)
   return phrases.t('tell.outage', { name, time: phrases.time(ms) })
 }

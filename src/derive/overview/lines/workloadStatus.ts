@@ -1,4 +1,5 @@
 /** How a workload stands in a chapter: the state, and the moment at which it holds, without texts. */
+import { stepAt } from '../../history/steps.ts'
 import type { Counts } from '../../history/types.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
 import type { Diagnosis } from '../../why/explain.ts'
@@ -53,8 +54,8 @@ function hasDeclined({ trace }: Scan, chapter: ChapterLog, cursor: number): bool
 }
 
 /**
- * The wait of a chapter with a lasting cause. A final line tells the last moment at which that cause held; any other
- * tells the present, also in the seconds in which that has another cause.
+ * The wait of a chapter with a lasting cause. A final line, or one that the user has acted after, tells the last moment
+ * at which that cause held. Any other line tells the present, also in the seconds in which that has another cause.
  */
 function lastingWait(scan: Scan, chapter: ChapterLog, now: Moment, isOver: boolean): WorkloadStatus | null {
   const topic = chapter.topic as Topic
@@ -63,7 +64,13 @@ function lastingWait(scan: Scan, chapter: ChapterLog, now: Moment, isOver: boole
   const waiting = (moment: Moment) => ({ state: 'waiting', moment, found: diagnoseAt(scan, topic, moment) }) as const
   if (holds(now)) return waiting(now)
   const present = diagnoseAt(scan, topic, now).why
-  if (!isOver) return present === null || isStep(present) ? null : waiting(now)
+  const lastAction = stepAt(scan.history.actions, now.ordinal)?.ordinal ?? -1
+  const isPast =
+    lastAction > chapter.first &&
+    scan.ms(now.ordinal) - scan.ms(lastAction) < WAIT_MS &&
+    scan.trace.typeOf(now.ordinal) !== 'halted'
+  if (!isOver && (present === null || isStep(present))) return null
+  if (!isOver && !isPast) return waiting(now)
   const sampled = lastingWaits(scan, chapter, now).findLast((wait) => wait.why === why)?.seen
   const earlier = [sampled, seen].filter((one): one is Moment => one !== undefined && one.at < now.at && holds(one))
   const [latest] = earlier.sort((a, b) => b.at - a.at)

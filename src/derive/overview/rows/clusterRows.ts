@@ -1,6 +1,8 @@
 /** Texts of the rows about actions, requests, agents, frameworks and the master. */
 import { fieldOf } from '#base/json.ts'
+import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
 import { translatedRefusal } from '#content/locales/refusalText.ts'
+import type { Params } from '#content/locales/words.ts'
 import { actsOn } from '#model/actions/traits.ts'
 import { refusalAt } from '#model/errors/refusal.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
@@ -8,13 +10,14 @@ import { errorsOf } from '../../why/refused.ts'
 import type { LaneId } from '../chapter.ts'
 import type { Context } from '../context.ts'
 import { countsAt } from '../facts.ts'
-import { askedText, actionText } from '../lines/actionText.ts'
+import { actionRowText, actionText, askedText, paramsOf } from '../lines/actionText.ts'
 import { unique } from '../phrases.ts'
 import { endsOf, isFault } from '../scan/actions.ts'
 import { type ClusterEventKind, type EventKind, type OpeningEventKind, TRAITS } from '../scan/eventKinds.ts'
 import { baseComponentOf } from '#model/roles.ts'
-import type { ActionBody, Topic } from '../scan/types.ts'
+import type { ActionBody, Event, Topic } from '../scan/types.ts'
 import type { Draft, Drafters, RowContext } from './draft.ts'
+import { unreachableText } from './rules.ts'
 
 export function laneOf({ scan }: Context, component: string): LaneId {
   const role = scan.role(component)
@@ -41,20 +44,25 @@ function action(context: RowContext): Draft {
   const refusal = refusalAt(scan.trace, chapter.first)
   if (refusal) {
     const reason = translatedRefusal(phrases.words, refusal)
-    const caption = phrases.caption(text, phrases.t('tell.impossible', { reason }))
+    const caption = phrases.caption(phrases.t('head.impossible'), phrases.sentence(reason))
     return { label: phrases.t('row.impossible', { action: text }), caption, lane, isTrouble: true }
   }
   const asked = askedText(context, chapter)
   const scheduler = phrases.framework(String(body['framework']))
   const isFirstRequest = chapter.first === scan.firstSubmit
-  const headline = asked === null ? text : phrases.t('head.submit', { scheduler, what: asked })
+  const params = paramsOf(context, chapter, body)
+  const headline =
+    asked === null
+      ? phrases.optional(`after.${body.do}`, params) ||
+        phrases.t(typeof body['framework'] === 'string' ? 'head.request.sent' : 'after.other', { scheduler })
+      : phrases.t('head.submit', { scheduler, what: asked })
   const caption = phrases.caption(
     headline,
-    phrases.optional(`about.${body.do}`, { scheduler }),
+    phrases.optional(`about.${body.do}`, params),
     isFirstRequest && asked !== null && phrases.t('tell.scheduler', { scheduler }),
   )
   return {
-    label: asked === null ? text : phrases.t('row.submit', { what: asked }),
+    label: asked === null ? actionRowText(context, chapter) || text : phrases.t('row.submit', { what: asked }),
     caption,
     lane,
     isTrouble: isFault(chapter),
@@ -62,8 +70,8 @@ function action(context: RowContext): Draft {
 }
 
 /** The message of a refusal, or its list of errors. */
-export function refusalText({ scan }: Context, answer: number): string {
-  return maskCredentials(errorsOf(scan.trace, answer).message) || scan.name(answer)
+export function refusalText({ scan, phrases }: Context, answer: number): string {
+  return explainErrorKeys(phrases.words, maskCredentials(errorsOf(scan.trace, answer).message)) || scan.name(answer)
 }
 
 /** The first sentence of a refusal. */
@@ -89,18 +97,31 @@ function wants(context: RowContext): Draft {
   const count = countsAt(topic, Math.min(cursor, scan.trace.ordinalAt(scan.ms(first.at))))?.wanted ?? 1
   const what = askedText(context, chapter) ?? `${topic.id} × ${count}`
   const label = phrases.t('row.wants', { scheduler, what })
-  return { label, caption: phrases.caption(label, phrases.t('tell.wants')), lane: `framework:${topic.framework}` }
+  return {
+    label,
+    caption: phrases.caption(phrases.t('head.wants', { scheduler }), phrases.t('tell.wants')),
+    lane: `framework:${topic.framework}`,
+  }
 }
 
 function runsAgain({ phrases, chapter }: RowContext): Draft {
   const topic = chapter.topic as Topic
   const label = phrases.t('row.runsAgain', { name: phrases.name(topic) })
-  return { label, caption: phrases.caption(label), lane: `framework:${topic.framework}` }
+  return {
+    label,
+    caption: phrases.caption(phrases.t('head.runsAgain', { name: phrases.name(topic) })),
+    lane: `framework:${topic.framework}`,
+  }
 }
 
 /** The names in a row about agents or frameworks. */
 export function subjectsOf({ phrases }: Context, kind: EventKind, subjects: readonly string[]): string {
   return phrases.names(subjects, TRAITS[kind].about === 'framework' ? 'frameworks' : 'agents')
+}
+
+/** The sentences that explain an event of the cluster; empty if it needs none. */
+export function explanationOf(context: Context, { kind, at }: Event, params: Params): string {
+  return kind === 'agentUnreachable' ? unreachableText(context, at) : context.phrases.optional(`tell.${kind}`, params)
 }
 
 /** A row whose texts are found by its kind. */
@@ -124,7 +145,7 @@ export function clusterRow(context: RowContext<ClusterEventKind>): Draft {
   const label = phrases.t(`row.${kind}`, params)
   const own = kind === 'member' ? chapter.topic?.framework : kind === 'abdicates' ? first.subject : undefined
   const lane: LaneId = own === undefined ? 'master' : `framework:${own}`
-  const caption = phrases.caption(label, phrases.optional(`tell.${kind}`, params))
+  const caption = phrases.caption(phrases.t(`head.${kind}`, params), explanationOf(context, first, params))
   return { label, caption, lane, isTrouble, agents: about === undefined ? subjects : [] }
 }
 

@@ -39,10 +39,8 @@ function declinedOffers(context: Context, round: Round, declines: readonly numbe
 function wordsOf({ phrases }: Context, topic: Topic | null, reasons: readonly (DeclineReason | null)[]) {
   const [first] = reasons
   if (!first) return { brief: phrases.t('lack.other'), text: phrases.t('lack.other') }
-  if (first.kind === 'idle')
-    return topic
-      ? { brief: phrases.t('lack.placed'), text: phrases.t('no.placed', { name: phrases.name(topic) }) }
-      : { brief: phrases.t('lack.idle'), text: phrases.t('lack.idle') }
+  const idle = phrases.t(topic ? 'lack.placed' : 'lack.idle')
+  if (first.kind === 'idle') return { brief: idle, text: idle }
   const own = topic ? phrases.name(topic) : first.subject
   if (first.kind === 'backoff')
     return { brief: phrases.t('lack.backoff'), text: phrases.t('no.backoff', { name: own }) }
@@ -52,6 +50,8 @@ function wordsOf({ phrases }: Context, topic: Topic | null, reasons: readonly (D
   if (resource === undefined) return { brief, text: phrases.optional(`no.${first.reason}`, { name }) || brief }
   const most = reasons.reduce((best, one) => Math.max(best, Number((one?.kind === 'misfit' && one.offered) || 0)), 0)
   const [offered, needed] = [phrases.amount(resource, most), phrases.amount(resource, Number(first.needed))]
+  if (most === 0 && resource === 'cpus')
+    return { brief, text: phrases.t('no.cpus', { name, count: reasons.length, needed }) }
   return { brief, text: phrases.t('no.short', { name, count: reasons.length, offered, needed }) }
 }
 

@@ -66,7 +66,7 @@ function offerDraft(context: RowContext, framework: string, offers: readonly Off
     offers.length > 1 && offers.length < MAX_LISTED
       ? phrases.t('row.offers', { list: phrases.words.series(cpus) })
       : phrases.t('row.offer', params)
-  const listed = offers.length > 1 && offers.length <= MAX_LISTED && each.join(phrases.words.gap)
+  const listed = offers.length > 1 && offers.length <= MAX_LISTED && phrases.sentence(each.join(phrases.t('semicolon')))
   const caption = phrases.caption(
     phrases.t('head.offer', params),
     listed,
@@ -115,7 +115,11 @@ function decline(context: RowContext): Draft {
   )
   const ms = refuseMs(context, first.at)
   const filter = ms > 0 ? phrases.t('tell.filter', { scheduler, time: phrases.time(ms) }) : phrases.t('tell.noFilter')
-  const caption = phrases.caption(phrases.t('head.decline', params), ...(groups.length > 1 ? details : []), filter)
+  const caption = phrases.caption(
+    phrases.t('head.decline', params),
+    ...(groups.length > 1 ? details.slice(0, 2) : []),
+    filter,
+  )
   const shortLabel = phrases.t('short.decline', { reason: briefs[0] ?? '' })
   const each = groups.map((group) =>
     phrases.t('offer.part', { agent: phrases.agents(group.agents), amount: group.brief }),
@@ -145,7 +149,7 @@ function wait(context: RowContext): Draft {
   const name = phrases.name(topic)
   if (plan.kind === 'round' && ms <= interval * 1.1) {
     const label = phrases.t('row.round', { time: phrases.time(ms) })
-    const headline = phrases.t('head.round', { name, time: phrases.time(ms) })
+    const headline = phrases.t('head.round', { name })
     return {
       label,
       caption: phrases.caption(headline, phrases.t('tell.round', { time: phrases.time(interval) })),
@@ -165,7 +169,7 @@ function wait(context: RowContext): Draft {
     const rule = phrases.t('tell.reviveInterval', { time: phrases.time(spec.flags.minReviveOffersIntervalMs) })
     return {
       label: phrases.t('row.reviveWait', params),
-      caption: phrases.caption(phrases.t('head.reviveWait', { ...params, name }), rule),
+      caption: phrases.caption(phrases.t('head.reviveWait', { name }), rule),
       lane,
     }
   }
@@ -177,7 +181,10 @@ function wait(context: RowContext): Draft {
   const sentence = found.why !== null && whyText(phrases.words, found.why, found.facts, topic.framework)
   return {
     label,
-    caption: phrases.caption(phrases.t('line.waiting', { name, why }), sentence),
+    caption: phrases.caption(
+      phrases.t(plan.kind === 'wait' ? 'head.waiting' : 'head.waited', { name }),
+      plan.kind === 'wait' && sentence,
+    ),
     lane,
   }
 }
@@ -185,13 +192,17 @@ function wait(context: RowContext): Draft {
 function kept({ phrases, first, scan }: RowContext): Draft {
   const { framework, sent } = first.round as Round
   const label = phrases.t('row.kept', { scheduler: phrases.framework(framework), at: phrases.moment(scan.ms(sent)) })
-  return { label, caption: phrases.caption(label, phrases.t('tell.kept')), lane: `framework:${framework}` }
+  return {
+    label,
+    caption: phrases.caption(phrases.t('head.kept'), phrases.t('tell.kept')),
+    lane: `framework:${framework}`,
+  }
 }
 
 function timeout({ phrases, first, plan }: RowContext): Draft {
   const count = plan.events.reduce((sum, { messages }) => sum + messages.length, 0)
   const label = phrases.t('row.rescind', { who: phrases.framework((first.round as Round).framework), count })
-  return { label, caption: phrases.caption(label, phrases.t('tell.rescind')) }
+  return { label, caption: phrases.caption(phrases.t('head.rescind', { count }), phrases.t('tell.rescind')) }
 }
 
 export const OFFER_ROWS: Drafters<Exclude<OfferEventKind, 'offer'>> = {

@@ -18,6 +18,9 @@ const MAX_ALIKE = 4
 /** The failure at which an app counts as failing for good. */
 export const MAX_ATTEMPTS = 3
 
+/** The master's acceptance of a registration is told by the row of that registration. */
+const ANSWERS: Partial<Record<EventKind, EventKind>> = { agentBack: 'reregister', frameworkBack: 'subscribe' }
+
 /** Why events are folded: declined offers, failed launches, or more of the same. */
 export type Fold = 'declines' | 'retries' | 'more'
 
@@ -194,6 +197,10 @@ class Planner {
   }
 
   add(event: Event): void {
+    const request = ANSWERS[event.kind]
+    const answered =
+      request && this.named.has(`${request} ${event.subject}`) && this.plans.findLast(({ kind }) => kind === request)
+    if (answered) return void answered.events.push(event)
     const key = keyOf(this.chapter, event, this.cursor)
     const alike = this.alike.get(key) ?? []
     const last = alike.at(-1)

@@ -3,7 +3,7 @@ import { lastAtMost } from '#base/search.ts'
 import type { Hop, Row } from '../chapter.ts'
 import type { Owner } from '../../trace/owners.ts'
 import { type Context, eventsUntil, until } from '../context.ts'
-import { ownerOf, type Phrases, unique } from '../phrases.ts'
+import { ownerOf, type Phrases, shortened, unique } from '../phrases.ts'
 import { isClusterKind, isKind, TRAITS } from '../scan/eventKinds.ts'
 import type { Event, ChapterLog } from '../scan/types.ts'
 import { stopsOf } from './arrivals.ts'
@@ -157,10 +157,11 @@ function rowsOfPlan(
     lane: shape === 'note' ? lane : null,
     isTrouble: isTrouble || isLost,
     agents: unique(agents ?? tasks.map(({ agent }) => agent)),
-    caption:
+    caption: shortened(
       isLost && !isKind(plan.kind, 'lost', 'ping', 'probe', 'readinessProbe')
         ? { ...caption, sentences: [phrases.t('tell.neverArrives'), ...caption.sentences] }
         : caption,
+    ),
   }))
 }
 

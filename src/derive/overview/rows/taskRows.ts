@@ -8,6 +8,7 @@ import { type TaskEventKind, TRAITS } from '../scan/eventKinds.ts'
 import type { ChapterLog, Event, Status } from '../scan/types.ts'
 import type { Draft, Drafters, RowContext } from './draft.ts'
 import { causeText, quoted, reportOf, stateText, stepText, stepWith } from './endings.ts'
+import { backoffText, unhealthyText } from './rules.ts'
 
 /** Kinds whose texts need only the tasks and their agents. */
 type PlainKind = Exclude<
@@ -23,10 +24,13 @@ function ageOf({ chapter, first: { at, task } }: RowContext): 'old' | 'new' | nu
 }
 
 function placesOf(context: RowContext) {
-  const { phrases, tasks, first } = context
+  const { phrases, tasks, first, scan } = context
+  const [task] = tasks
+  const isOneOfMany =
+    task?.app && instancesOf(tasks).length === 1 && (countsAt(scan.logOf(task).topic, first.at)?.wanted ?? 0) > 1
   return {
     what: phrases.tasks(tasks, ageOf(context)),
-    who: phrases.subject(tasks),
+    who: isOneOfMany ? phrases.t('instancesOf', { count: 1, name: task.app }) : phrases.subject(tasks),
     agents: phrases.agents(tasks.map(({ agent }) => agent)),
     scheduler: phrases.framework(tasks[0]?.framework ?? ''),
     count: instancesOf(tasks).length,
@@ -38,8 +42,11 @@ function plain(context: RowContext<PlainKind>, more: Partial<Draft> = {}): Draft
   const { phrases, kind } = context
   const places = placesOf(context)
   const label = phrases.t(`row.${kind}`, places)
-  const headline = phrases.optional(`head.${kind}`, places) || label
-  const caption = phrases.caption(headline, phrases.optional(`tell.${kind}`, places))
+  const rule =
+    kind === 'unhealthy'
+      ? unhealthyText(context, context.scan.logOf(context.tasks[0] as Task).topic, context.first.at)
+      : phrases.optional(`tell.${kind}`, places)
+  const caption = phrases.caption(phrases.t(`head.${kind}`, places), rule)
   const isTrouble = TRAITS[kind].isTrouble ?? false
   return { label, shortLabel: phrases.optional(`short.${kind}`, places), caption, isTrouble, ...more }
 }
@@ -55,8 +62,8 @@ function kill(context: RowContext<'kill'>): Draft {
   const { running = 0, wanted = 0 } = countsAt(context.scan.logOf(task).topic, (plan.events.at(-1) as Event).at) ?? {}
   const reason = phrases.t(`end.${cause}`)
   const brief = cause === 'upgrade' && running > 0 ? phrases.t('remark.replaced', { running, wanted }) : reason
-  const headline = phrases.t('head.kill', placesOf(context)) + phrases.words.colon + reason
-  const caption = phrases.caption(headline, ...draft.caption.sentences)
+  const why = brief !== reason && phrases.sentence(reason)
+  const caption = phrases.caption(draft.caption.headline, why, ...draft.caption.sentences)
   return { ...draft, label: draft.label + phrases.words.colon + brief, caption }
 }
 
@@ -95,7 +102,7 @@ function pull(context: RowContext<'pull' | 'fetch'>): Draft {
   const label = phrases.t(`row.${context.kind}`, places)
   const [least, most] = [phrases.time(Math.min(...ends)), phrases.time(Math.max(...ends))]
   const time = least === most ? most : phrases.t('range', { least, most })
-  const caption = phrases.caption(label, phrases.t(`tell.${context.kind}`))
+  const caption = phrases.caption(phrases.t(`head.${context.kind}`), phrases.t(`tell.${context.kind}`))
   return {
     label: isOver ? label + phrases.words.colon + time : label,
     caption,
@@ -152,7 +159,7 @@ function status(context: RowContext): Draft {
   const withCause = (text: string): string => (cause === '' ? text : text + phrases.words.colon + cause)
   const isTrouble = !isPlanned(context, first)
   const hint = phrases.optional(`tell.${state}`, places) || (isTerminal(state) && phrases.t('tell.ended'))
-  const caption = phrases.caption(withCause(headline), quoted(context, reportOf(context, update)), hint)
+  const caption = phrases.caption(headline, quoted(context, reportOf(context, update)), hint)
   // The row of the kill has told the reason of a planned stop.
   const label =
     isTrouble || (context.scan.logOf(first.task as Task).kill?.[0] ?? Infinity) > first.at ? withCause(brief) : brief
@@ -175,7 +182,7 @@ function failedAgain(context: RowContext): Draft {
   const waited = delayMs > 0 && phrases.t(offerMs >= 100 ? 'tell.failedAgain.offer' : 'tell.failedAgain', times)
   const report = step?.state === 'ended' && quoted(context, { ...step.end, state: step.end.status })
   const lane = `framework:${task.framework}` as const
-  return { label, caption: phrases.caption(label, waited, report), lane, isTrouble: true }
+  return { label, caption: phrases.caption(phrases.t('head.failedAgain'), waited, report), lane, isTrouble: true }
 }
 
 /** Length of the delay whose timer is armed at a record. */
@@ -194,7 +201,13 @@ function backoff(context: RowContext): Draft {
     scheduler: phrases.framework(framework),
     time: phrases.time(delayOf(context, timer)),
   })
-  return { label, caption: phrases.caption(label, phrases.t('tell.backoff')), lane: `framework:${framework}` }
+  const rule = chapter.topic !== null && backoffText(context, chapter.topic, timer)
+  const caption = phrases.caption(
+    phrases.t('head.backoff', { scheduler: phrases.framework(framework) }),
+    phrases.t('tell.backoff'),
+    rule,
+  )
+  return { label, caption, lane: `framework:${framework}` }
 }
 
 const onScheduler = (context: RowContext<PlainKind>): Draft =>

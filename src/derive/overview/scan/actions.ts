@@ -2,7 +2,7 @@
 import { fieldOf, listOf } from '#base/json.ts'
 import { actsOn, TRAITS } from '#model/actions/traits.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
-import { agentOf, baseComponentOf } from '#model/roles.ts'
+import { agentOf, baseComponentOf, namesComponent } from '#model/roles.ts'
 import { submittedTasks } from '#model/scenario/action.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
 import type { Task } from '../../history/types.ts'
@@ -196,13 +196,11 @@ export function scanAnswer(scan: Scan, i: number): void {
 
 /** Gives a message to the action that loses, repeats or delays it. */
 export function scanTrapped(scan: Scan, i: number): void {
-  const isEnd = (named: unknown, component: string): boolean =>
-    named === component || named === baseComponentOf(component) || (named !== 'master' && named === agentOf(component))
   const index = scan.traps.findIndex(({ chapter: { action } }) =>
     action?.do === 'deliverAt'
       ? action['message'] === scan.trace.messageId(i)
-      : isEnd(action?.['from'], scan.from(i)) &&
-        isEnd(action?.['to'], scan.to(i)) &&
+      : namesComponent(action?.['from'], scan.from(i)) &&
+        namesComponent(action?.['to'], scan.to(i)) &&
         (action?.['name'] ?? scan.name(i)) === scan.name(i),
   )
   const trap = scan.traps[index]

@@ -115,6 +115,7 @@ export class Progress {
 
   private follow(event: HistoryEvent, i: number): void {
     const { scan } = this
+    if (event.kind === 'action') this.keepWaits(i)
     if (event.kind === 'component') for (const topic of this.underWay) scan.touched.add(topic)
     if (event.kind === 'task') {
       const { task, step } = event
@@ -131,6 +132,27 @@ export class Progress {
     if (!topic.chapter) return
     scan.mark(topic.chapter, i)
     if (endOf(topic.chapter) && !this.changed.has(topic)) this.changed.set(topic, i)
+  }
+
+  /** An obstacle that a line names before an action on the cluster stays in that line, however short it has lasted. */
+  private keepWaits(i: number): void {
+    const { scan } = this
+    if (scan.lastAction?.first !== i || scan.lastAction.topic || this.load() > 1) return
+    const seen = { ordinal: scan.trace.ordinalAt(scan.ms(i) - 1), at: scan.ms(i) - 1 }
+    for (const topic of this.underWay) {
+      const chapter = topic.chapter as ChapterLog
+      if (chapter.wait || chapter.failures.length > 0 || endOf(chapter) || chapter.first > seen.ordinal) continue
+      const { why } = diagnoseAt(scan, topic, seen)
+      const isOnlyCause = lastingWaits(scan, chapter, seen).every((wait) => wait.why === why)
+      if (why === null || !isObstacle(why) || !isOnlyCause) continue
+      chapter.wait = { at: i, why, seen }
+      scan.mark(chapter, i)
+    }
+  }
+
+  /** Above 1, there are too many agents and launches to diagnose every short wait. */
+  private load(): number {
+    return (this.scan.scenario.agents.length * this.underWay.size) / MAX_LOAD
   }
 
   /** The last task of a job has ended after all had run. A short job stays one chapter. */
@@ -232,9 +254,9 @@ export class Progress {
   private checkWait(topic: Topic, i: number, moment: Moment): void {
     const { scan } = this
     const current = topic.chapter as ChapterLog
-    const load = (scan.scenario.agents.length * this.underWay.size) / MAX_LOAD
+
     if (moment.at - scan.ms(current.first) >= WAIT_MS - 2 * TICK_MS)
-      current.diagnoseAfterMs ??= WAIT_MS * Math.max(1, load)
+      current.diagnoseAfterMs ??= WAIT_MS * Math.max(1, this.load())
     const failure = current.failures.at(-1)
     if (failure && moment.at - scan.ms(failure.at) < proofMs(scan, current, i)) return
     const wait = lastingWaits(scan, current, moment).at(-1)
@@ -257,7 +279,9 @@ export class Progress {
     const earlier = other?.seen ?? current.wait?.seen
     const isOther = (one: Moment): boolean => diagnoseAt(scan, current.topic as Topic, one).why !== why
     const sinceMs =
-      last?.why === why && last.isOpen ? last.fromMs : earlier && lastMoment(scan, earlier, moment, isOther).at + 1
+      last?.why === why && last.isOpen && last.fromMs > (current.wait?.seen.at ?? -1)
+        ? last.fromMs
+        : earlier && lastMoment(scan, earlier, moment, isOther).at + 1
     const fromMs = Math.max(sinceMs ?? moment.at, scan.ms(failure?.at ?? current.first) + 1)
     return this.beginWait(current, 'sequel', i, fromMs)
   }

@@ -2,6 +2,7 @@
 
 import { pushTo } from '#base/collections.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
+import { hasEnded, versionAt } from '../facts.ts'
 import { joined } from './cluster.ts'
 import { type Scan, rootOf } from './scan.ts'
 import { baseComponentOf } from '#model/roles.ts'
@@ -31,7 +32,11 @@ export function scanLauncher(scan: Scan, i: number): void {
 export function scanBackoff(scan: Scan, i: number): void {
   const topic = scan.trace.whatOf(i) === 'armed' ? appOf(scan, i) : null
   const chapter = topic && scan.current(topic, i)
-  if (chapter) scan.add(chapter, { at: i, kind: 'backoff' })
+  if (!chapter) return
+  // Each version has its own delay, and that of a replaced version delays nothing.
+  const newest = versionAt(topic, i)?.number
+  const isOwn = topic.tasks.findLast((task) => task.version === newest && hasEnded(task, i)) !== undefined
+  if (isOwn) scan.add(chapter, { at: i, kind: 'backoff' })
 }
 
 /** BCS looks for offers again after a task group has failed. */

@@ -49,7 +49,9 @@ export class StatusScan {
         : taskIn(scan, i, step === 9 ? scan.to(i) : scan.from(i), id)
     if (!task) return
     // An agent holds an update back until the one before is acknowledged, and repeats one that is not.
-    const same = step === 10 ? scan.logOf(task).statuses.filter((status) => status.state === state) : []
+    const isSame = (status: Status): boolean =>
+      status.state === state && scan.trace.stepOf(status.messages[0] as number) < 11
+    const same = step === 10 ? scan.logOf(task).statuses.filter(isSame) : []
     const held = same.find((status) => status.step === 9)
     const isResent = same.at(-1)?.messages.some((sent) => scan.trace.stepOf(sent) === 10) ?? false
     if (held) this.extend(task, held, i, step)
@@ -74,13 +76,22 @@ export class StatusScan {
     const isNews = isFromMaster
       ? state !== reportedState && state !== 'TASK_STAGING'
       : isRestarted || !statuses.some((one) => one.state === state)
-    const kind = isResent ? 'resend' : isNews ? 'status' : isFromMaster ? 'confirm' : 'health'
+    const isHealthy = this.scan.trace.flag(i, 'healthy')
+    // An update that repeats a state is the result of a health check only if it says so.
+    const repeated = isFromMaster
+      ? 'confirm'
+      : isHealthy === undefined
+        ? 'resend'
+        : isHealthy
+          ? 'health'
+          : 'healthFails'
+    const kind = isResent ? 'resend' : isNews ? 'status' : repeated
     const status: Status = { state, messages: [], step, chapters: [] }
     statuses.push(status)
     this.extend(task, status, i, step)
     const event: NewEvent = { at: i, kind, messages: status.messages, task, status }
-    const isFailed = kind === 'health' && this.scan.trace.flag(i, 'healthy') === false
-    status.chapters.push(...this.file(task, isFailed ? { ...event, kind: 'healthFails' } : event, status))
+
+    status.chapters.push(...this.file(task, event, status))
   }
 
   private file(task: Task, event: NewEvent, { state, step }: Status): readonly ChapterLog[] {

@@ -7,6 +7,7 @@ import { resourcesIn } from '../resourceText.ts'
 import { agentProcess } from './agent.ts'
 import { orFailLaunch } from './launchActions.ts'
 import { exceedMemory } from './memory.ts'
+import { refuseNotRunning } from '../parts/notRunning.ts'
 
 /** Spec of an agent from the scenario, or of one added later, with the resources of its last restart. */
 function specOf({ scenario, now }: ActionApi, agent: string): AgentSpec | undefined {
@@ -64,7 +65,7 @@ const restartAgent: ActionDefinition<ActionOf<'restartAgent'>> = {
 const unregisterAgent: ActionDefinition<ActionOf<'unregisterAgent'>> = {
   possible: (api, { agent }) => {
     const state = api.stateOf(agent)
-    if (state === null) return refuse('notRunning', { id: agent })
+    if (state === null) return refuseNotRunning(api, agent)
     if (state.startsWith('recovering')) return refuse('agentRecovering', { agent })
     return state === 'terminating' ? refuse('agentTerminating', { agent }) : null
   },
@@ -111,7 +112,7 @@ export const MESOS_TASK_ACTIONS: ActionTable<'finishTask' | 'failTask' | 'exceed
 export const AGENT_ACTIONS = {
   addAgent,
   crashAgent: {
-    possible: (api, { agent }) => (api.processUp(agent) ? null : refuse('notRunning', { id: agent })),
+    possible: (api, { agent }) => (api.processUp(agent) ? null : refuseNotRunning(api, agent)),
     perform: (api, { agent }) => api.endProcess(agent),
   },
   restartAgent,

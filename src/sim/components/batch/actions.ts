@@ -5,12 +5,13 @@ import type { ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
 import { instanceOf, tellScheduler } from '../schedulerInstances.ts'
 import type { BatchData } from './data.ts'
+import { refuseNotRunning } from '../parts/notRunning.ts'
 
 type Call = ActionOf<'killTask' | 'suppress' | 'revive' | 'reconcile'>
 
 function notRegistered(api: ActionApi, { framework }: Call): ActionRefusal | null {
   const state = api.stateOf(instanceOf(api, framework))
-  if (state === null) return refuse('notRunning', { id: framework })
+  if (state === null) return refuseNotRunning(api, framework)
   return state === 'running.registered' || state === 'hoarding' ? null : refuse('notRegistered', { framework })
 }
 
@@ -25,7 +26,7 @@ function notLaunched(api: ActionApi, { framework, task }: ActionOf<'killTask'>):
 const submitTasks: ActionDefinition<ActionOf<'submitTasks'>> = {
   possible: (api, { framework }) => {
     const state = api.stateOf(instanceOf(api, framework))
-    if (state === null) return refuse('notRunning', { id: framework })
+    if (state === null) return refuseNotRunning(api, framework)
     return state.startsWith('running') ? null : refuse('frameworkLeaving', { framework })
   },
   perform: (api, action) =>

@@ -13,13 +13,14 @@ import {
 import { daemonId, processId } from './info.ts'
 import { daemonProcess } from './processes.ts'
 import type { BcsData } from './scheduler/data.ts'
+import { refuseNotRunning } from '../parts/notRunning.ts'
 
 export function usesBcs(api: Pick<ActionApi, 'scenario'>): boolean {
   return api.scenario.frameworks.some(({ kind }) => kind === 'bcs')
 }
 
 function notRegistered(api: ActionApi, { framework }: OnFramework): ActionRefusal | null {
-  if (runningInstances(api, framework).length === 0) return refuse('notRunning', { id: framework })
+  if (runningInstances(api, framework).length === 0) return refuseNotRunning(api, framework)
   return api.stateOf(instanceOf(api, framework)) === 'running.registered'
     ? null
     : refuse('notRegistered', { framework })

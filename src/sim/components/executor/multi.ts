@@ -148,6 +148,8 @@ function sayEndedOfGroup(api: ExecutorApi, { body }: Received<'executor', 'exit'
 }
 
 function killSibling(api: ExecutorApi, task: SupervisedTask): void {
+  // A task that is being killed already ends for that reason.
+  if (task.killed) return
   noteCause(api, { note: 'kill', framework: api.data.input.framework, task: task.info.taskId, reason: 'sibling' })
   watch.kill(api, task, watch.ownGrace(api, task))
 }

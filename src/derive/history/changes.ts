@@ -1,0 +1,26 @@
+/** What a version changed, by the names that a user knows. */
+import { isPlainObject } from '#base/json.ts'
+import type { FieldChange } from '#model/trace/causes.ts'
+import type { Version } from './types.ts'
+
+export interface ChangedField {
+  /** A member of the definition, `image`, or the name of an environment variable. */
+  readonly name: string
+  /** The old and the new value of a number. Other values may be secrets. */
+  readonly values?: readonly [from: number, to: number]
+}
+
+function fieldsOf({ path, from, to }: FieldChange): readonly ChangedField[] {
+  const [member = path, key] = path.split('.')
+  if (path.endsWith('.image')) return [{ name: 'image' }]
+  if (member === 'env') {
+    const whole = [from, to].flatMap((env) => (isPlainObject(env) ? Object.keys(env) : []))
+    return (key ? [key] : whole.length > 0 ? whole : [member]).map((name) => ({ name }))
+  }
+  const isNumber = key === undefined && typeof from === 'number' && typeof to === 'number'
+  return [isNumber ? { name: member, values: [from, to] } : { name: member }]
+}
+
+export function changedFields({ changes }: Version): readonly ChangedField[] {
+  return [...new Map(changes.flatMap(fieldsOf).map((field) => [field.name, field])).values()]
+}

@@ -1,0 +1,64 @@
+/** The line and the caption of a chapter whose workload waits. */
+import { quantities, resourcesOf } from '#model/resources.ts'
+import { shortResource } from '#model/shortages.ts'
+import { NO_MATCH_REASONS } from '#model/trace/series.ts'
+import { agentsAt } from '../../trace/seriesIndex.ts'
+import { whyText } from '../../text/whyText.ts'
+import type { Diagnosis } from '../../why/explain.ts'
+import { type Context, explainAt } from '../context.ts'
+import { launchedTasks } from './launchTime.ts'
+import type { Parts } from './line.ts'
+import { progressText, roomText, runningCount } from './versions.ts'
+import { shortWhy } from './why.ts'
+import type { WorkloadContext } from './workloadStatus.ts'
+
+/** The unused amount of a resource on all agents, in its own unit. */
+function freeOf({ scan, cursor }: Context, resource: string): number {
+  const amount = (text: string): number => quantities(resourcesOf(text)).get(resource) ?? 0
+  const free = agentsAt(scan.trace, cursor, Infinity).map(({ active, point }) =>
+    active ? Object.values(point.used).reduce((rest, used) => rest - amount(used), amount(point.total)) : 0,
+  )
+  return free.reduce((sum, milli) => sum + milli, 0) / 1000
+}
+
+/** The sentences that explain a wait. */
+function waitSentences(own: WorkloadContext): readonly (string | false)[] {
+  const { phrases, scan, topic, moment, isOver } = own
+  const found = explainAt(scan, topic, moment)
+  const { why, facts, filters, agents } = found
+  const due = filters.reduce((first, { untilMs }) => Math.min(first, untilMs), Infinity)
+  const isDeclined = why === 'ClusterFull' || NO_MATCH_REASONS.some((reason) => reason === why)
+  const isDue = !isOver && isDeclined && due < Infinity
+  const next = isDue && phrases.t('tell.due', { at: phrases.moment(due) })
+  const resource = facts.near === undefined && facts.oldOn === undefined ? shortResource(why ?? '') : undefined
+  const [free, needed] = [resource === undefined ? 0 : freeOf(own, resource), Number(facts['needed'])]
+  const amount = (value: number): string => phrases.amount(resource ?? '', value)
+  const isScattered = resource !== undefined && free >= needed && agents.every(({ closed }) => closed === '')
+  return [
+    roomText(own),
+    why !== null && whyText(phrases.words, why, facts, topic.framework),
+    isScattered && !phrases.words.hidesCauses && phrases.t('tell.scattered', { free: amount(free) }),
+    next,
+  ]
+}
+
+export function waiting(own: WorkloadContext, found: Diagnosis): Parts {
+  const { phrases, chapter, counts, topic } = own
+  const why = shortWhy(phrases, found, topic)
+  const running = runningCount(own)
+  const isUnmanaged = found.why === 'SchedulerGone' && counts.running >= counts.wanted
+  // The cause may be the chapter's own launches, and then did not hold at its start.
+  const isPartial = chapter.kind === 'launch' && !chapter.root && running > 0 && launchedTasks(own).length > 0
+  const state = isUnmanaged ? 'unmanaged' : !isPartial ? 'waiting' : topic.id ? 'restWaits' : 'restOfJobWaits'
+  const params = { why, count: running, wanted: counts.wanted }
+  return {
+    result: chapter.events[0]?.kind === 'wait' ? why : phrases.t('brief.waiting', { why }),
+    statement: (name) => phrases.t(`line.${state}`, { name, ...params }),
+    headline: (name) => phrases.t(`head.${state}`, { name, ...params }),
+    outcome: 'waiting',
+    why: () => found.why,
+    isTrouble: true,
+    remark: isPartial ? '' : progressText(own),
+    sentences: () => waitSentences(own),
+  }
+}
