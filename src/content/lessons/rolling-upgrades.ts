@@ -1,5 +1,5 @@
 import { submitApp } from '../appActions.ts'
-import { acted, arrived, at, both, lesson, sent, task, ROW } from './events.ts'
+import { acted, arrived, at, both, lesson, row, sent, task, ROW } from './events.ts'
 
 /** Health, a rolling upgrade, and backoff. Source: docs/reference/marathon.md#apps, #backoff. */
 export const ROLLING_UPGRADES = lesson({
@@ -152,6 +152,7 @@ export const ROLLING_UPGRADES = lesson({
     },
     {
       moment: arrived('instance_changed_event'),
+      subject: row({ type: 'timer', where: { name: 'backoff*', what: 'armed' } }),
       title: both('Marathon backs off', 'Marathon 开始退避'),
       text: both(
         'After a failure, Marathon delays the next launch by 1 second. Each further failure makes the delay 1.15 times as long, up to 300 seconds. Here two instances have failed, which makes 1.15 seconds, shown as 1.2.',

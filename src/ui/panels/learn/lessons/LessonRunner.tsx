@@ -46,16 +46,16 @@ const Terms = memo(function Terms({ lesson, part }: { readonly lesson: Lesson; r
   )
 })
 
-/** Opens the panels that the part uses, and folds the others. A goal needs the whole page as evidence. */
-function usePanelsOf({ goal, task }: Part, subjects: readonly Subject[]): void {
+/** Opens the panels that the part uses, and folds the others. Its apps stand in the card, so that Next keeps its place. A
+ * goal needs the whole page as evidence. */
+function usePanelsOf({ goal }: Part, subjects: readonly Subject[]): void {
   const { panels } = useApp()
   useLayoutEffect(() => {
     const has = (...kinds: Subject['kind'][]): boolean => subjects.some(({ kind }) => kinds.includes(kind))
-    const apps = has('app') || task !== undefined
-    const used = { apps, order: has('share'), cluster: has('agent', 'task'), timeline: has('track', 'bar') }
+    const used = { apps: false, order: has('share'), cluster: has('agent', 'task'), timeline: has('track', 'bar') }
     panels.setState({ lessonPanels: goal ? null : used })
     return () => panels.setState({ lessonPanels: null })
-  }, [panels, goal, task, subjects])
+  }, [panels, goal, subjects])
 }
 
 /** Marks the subjects of the part, or of the chosen answer's outcome, while the run stands there. Returns them. */
@@ -117,8 +117,6 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
     </>
   )
   return (
-    <>
-      <SubjectPanels subjects={subjects} />
       <section className={styles.lesson} aria-label={t('lesson.title')}>
         <LessonHead lesson={lesson} part={part} />
         <div className={styles.body} aria-live="polite">
@@ -133,11 +131,11 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
             <Apart lesson={lesson} progress={progress} isOver={isMissing && progress.next === null} />
           </div>
         </div>
+        <SubjectPanels subjects={subjects} part={lesson.parts[part] as Part} />
         <div className={styles.foot}>
           {goal ? null : <Terms key={part} lesson={lesson} part={part} />}
           <LessonButtons lesson={lesson} progress={progress} onMissing={onMissing} />
         </div>
       </section>
-    </>
   )
 }
