@@ -35,8 +35,16 @@ async function writeLesson(mesoscope: Mesoscope): Promise<LessonEditor> {
 
   await editor.tab('tab.run').click()
   await overview.example('plain')
+  const { record } = await mesoscope.state()
   await overview.rows.filter({ hasText: /^offers/ }).click()
   await editor.addPart(TEXTS[1])
+  // The part ends with the clicked row, and Shift adds a second subject.
+  await expect(overview.rows.filter({ hasText: /^accepts/ })).toHaveCount(0)
+  await page.locator('[data-agent="agent-1"]').click({ position: { x: 8, y: 8 }, modifiers: ['Shift'] })
+  await expect(editor.region.getByRole('combobox', { name: editor.word('subject.nth', { n: 2 }) })).toHaveValue(
+    'agent agent-1',
+  )
+  await mesoscope.goto(record)
   await editor.addPart(TEXTS[2])
   await page.locator('[data-task]').first().click()
   await editor.button('question.add').click()
@@ -99,7 +107,7 @@ test('a trainer writes a lesson, and its link plays in a fresh browser', async (
   await expect(subject).toHaveAttribute('data-agent', 'agent-2')
   await lesson.next()
   await expect(lesson.player).toContainText(TEXTS[1])
-  await expect(subject).toContainText(/^offers/)
+  await expect(subject).toContainText([/^offers/, 'agent-1'])
   await lesson.next()
   await expect(subject).toHaveAttribute('data-task', /hello/)
   await lesson.player.getByRole('button', { name: 'The master', exact: true }).click()
@@ -173,7 +181,7 @@ for (const lang of ['en', 'zh'] as const) {
     await expect(paper).toContainText(MARKUP)
     await expect(paper).toContainText(HANDOUT_TEXTS[lang].local)
     const sources = await paper.getByRole('img').evaluateAll((all) => all.map((one) => one.getAttribute('src') ?? ''))
-    expect(sources.map((source) => source.includes('data-row'))).toEqual([true, false])
+    expect(sources.map((source) => source.includes('data-row'))).toEqual([true, true])
     await mesoscope.dialog.getByRole('textbox').fill('https://example.org/')
     await expect(paper.getByRole('link')).toHaveAttribute('href', /^https:\/\/example\.org\/#.*&l=/)
     await expect(paper).not.toContainText(HANDOUT_TEXTS[lang].local)

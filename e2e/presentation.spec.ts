@@ -112,7 +112,6 @@ test('text, lanes and buttons have the same size on the wall at every resolution
   ]) {
     const page = await browser.newPage({ viewport, baseURL: baseURL ?? '', locale: 'en-US', reducedMotion: 'reduce' })
     const mesoscope = new Mesoscope(page)
-    // A lesson in the detailed diagram, whose lanes have menus.
     const lesson = new LessonPage(
       mesoscope,
       TWO_ACKNOWLEDGEMENTS,
@@ -123,10 +122,9 @@ test('text, lanes and buttons have the same size on the wall at every resolution
     await expect(page.locator('[data-lane][data-subject]')).toBeVisible()
     await settled(page)
     await mesoscope.drawn()
-    const menu = mesoscope.word('lane.menu', { name: mesoscope.word('lane.master') })
     const read = [
       lesson.headline(0),
-      page.getByRole('button', { name: new RegExp(`^${menu}`) }),
+      page.locator('[data-lane=master]'),
       bar(mesoscope).getByRole('button', { name: mesoscope.word('transport.play'), exact: true }),
       mesoscope.diagram,
     ]
@@ -144,10 +142,10 @@ test('a message is selected at its visible position, although the page is enlarg
   // The diagram is laid out again once it has noticed the enlargement.
   await settled(page)
   await mesoscope.drawn()
-  const offer = page.getByRole('option', { name: new RegExp(`^${mesoscope.word('message.acceptOffer')}`) }).last()
+  const offer = mesoscope.diagram.getByRole('button', { name: mesoscope.word('message.acceptOffer') }).last()
   const box = await offer.boundingBox()
   await page.mouse.click((box?.x ?? 0) + (box?.width ?? 0) / 2, (box?.y ?? 0) + (box?.height ?? 0) / 2)
-  await expect(offer).toHaveAttribute('aria-selected', 'true')
+  await expect(offer).toHaveAttribute('aria-pressed', 'true')
 })
 
 test('without a lesson, the twelve steps are presented, from the palette', async ({ mesoscope, page }) => {

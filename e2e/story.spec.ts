@@ -30,14 +30,7 @@ test.describe('a user', () => {
     await page.keyboard.press('h')
     await expect(mesoscope.inspector).toContainText('resource offer')
     await page.keyboard.press('f')
-    await expect(
-      mesoscope
-        .message(mesoscope.word('message.resourceOffer'), {
-          from: mesoscope.word('lane.master'),
-          to: 'Marathon',
-        })
-        .and(page.getByRole('option', { selected: true })),
-    ).toBeAttached()
+    await expect(mesoscope.diagram.getByRole('button', { name: /resource offer/, pressed: true })).toBeInViewport()
   })
 
   test('finds a lost acknowledgement and the repeated update', async ({ mesoscope, page }) => {

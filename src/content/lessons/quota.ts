@@ -119,7 +119,7 @@ export const QUOTA = lesson({
     },
     {
       moment: { ...arrived('DECLINE', { from: 'driver:prod' }), fromMs: 21_000 },
-      subjects: [ROW, at('app', 'prod')],
+      subjects: [ROW, at('share', 'prod')],
       title: both('The limit caps the role', '上限封住了角色的用量'),
       text: both(
         'prod has a third task, but with {cpus:prod} CPUs it has reached its limit. Its offers contain no more CPUs, even when some become free.',

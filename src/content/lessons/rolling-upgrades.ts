@@ -55,8 +55,8 @@ export const ROLLING_UPGRADES = lesson({
       subject: { kind: 'track', id: '/web' },
       title: both('The deployment begins', '部署开始'),
       text: both(
-        'The track shows how many instances serve, of the two that are wanted: none so far. Until this deployment has brought up both, Marathon rejects any other change to the app unless you force it.',
-        '轨道显示所需的两个实例中有几个在提供服务：目前还没有。在这次部署让两个都就绪之前，Marathon 会拒绝对这个应用的其他变更，除非强制执行。',
+        'The track of {app} is pale: no instance serves yet. Until this deployment has brought up both, Marathon rejects any other change to the app unless you force it.',
+        '{app} 的轨道是浅色的：还没有实例在提供服务。在这次部署启动两个实例之前，除非强制执行，Marathon 会拒绝对该应用的任何其他变更。',
       ),
       notes: both(
         'Ask what a second change would get now: 409, the app is locked by one or more deployments.',
@@ -142,8 +142,8 @@ export const ROLLING_UPGRADES = lesson({
       subjects: [ROW, at('track', '/web')],
       title: both('The new release fails', '新版本启动失败'),
       text: both(
-        'The two crosses are the new processes: both started, and exited with code 1. The track still reads “2 of 2 serving”: the old instances stay, because no new one has become healthy.',
-        '两个叉号是新进程：它们都启动了，随后以退出码 1 结束。轨道上仍有两个实例在提供服务：由于没有新实例变为健康，旧实例保留不动。',
+        'Both new processes started, and exited with code 1. The track of {app} stays solid: the old instances keep serving, because no new one has become healthy.',
+        '两个新进程都启动了，又都以退出码 1 结束。{app} 的轨道仍是实色：没有新实例变得健康，所以旧实例继续提供服务。',
       ),
       notes: both(
         'The safety net is the old release: it stays until a new instance is healthy.',

@@ -45,7 +45,7 @@ export const SAYING_NO = lesson({
     },
     {
       moment: filtered('batch'),
-      subjects: [ROW, at('agent', 'agent-1')],
+      subjects: [row(sent('DECLINE')), row(filtered('batch'))],
       title: both('Declining is not free', '拒绝是有代价的'),
       text: both(
         'batch declines without a timeout, so Mesos applies its default: a filter that hides these resources from this framework for 5 seconds.',
@@ -58,7 +58,7 @@ export const SAYING_NO = lesson({
     },
     {
       moment: { type: 'allocation', where: { trigger: 'batch', 'refusals.0.reason': 'Filtered' } },
-      subjects: [row(sent('DECLINE')), at('agent', 'agent-1')],
+      subjects: [row(filtered('batch')), at('agent', 'agent-1')],
       title: both('The next allocation skips it', '下一次分配跳过了它'),
       text: both(
         'The allocator runs once a second. The agent is idle and nobody else wants it, yet batch gets no offer: its filter is still in force.',
@@ -71,7 +71,7 @@ export const SAYING_NO = lesson({
     },
     {
       moment: sent('resourceOffers'),
-      subjects: [row(sent('DECLINE')), ROW],
+      subjects: [row(filtered('batch')), ROW],
       title: both('The wait is longer than 5 seconds', '等待不止 5 秒'),
       text: both(
         'The next offer arrives {elapsed:3} after the decline. The filter expired between two allocations, and nothing is offered until the next one.',
@@ -84,7 +84,7 @@ export const SAYING_NO = lesson({
     },
     {
       moment: filtered('batch'),
-      subjects: [row(sent('DECLINE')), at('agent', 'agent-1')],
+      subjects: [row(sent('DECLINE')), row(filtered('batch'))],
       title: both('What if work arrives now?', '如果现在来了任务呢？'),
       text: both(
         'batch still has nothing to run and declines for another 5 seconds. A scheduler that gets work in the meantime doesn’t have to wait: it can revive, which clears its filters.',
@@ -137,8 +137,8 @@ export const SAYING_NO = lesson({
       subjects: [row(sent('DECLINE')), at('agent', 'agent-1')],
       title: both('Marathon declines for two minutes', 'Marathon 一次拒绝两分钟'),
       text: both(
-        'Marathon has joined. It declines what it cannot use for 120 seconds instead of 5, and then suppresses its offers too. So how does an app ever get one?',
-        'Marathon 加入了。用不上的资源它一拒就是 120 秒，而不是 5 秒，随后还会暂停接收邀约。那么应用怎样才能得到邀约？',
+        'Marathon has joined. It declines what it cannot use for 120 seconds instead of 5. So how does an app ever get one?',
+        'Marathon 加入了。用不上的资源它一拒就是 120 秒，而不是 5 秒。那么应用怎样才能得到邀约？',
       ),
       task: {
         text: both('Submit an app to Marathon.', '向 Marathon 提交一个应用。'),

@@ -50,7 +50,7 @@ export const TWELVE_STEPS = lesson({
     },
     {
       moment: filtered('marathon'),
-      subjects: [ROW, at('agent', 'agent-1')],
+      subjects: [row(sent('DECLINE')), row(filtered('marathon'))],
       title: both('3 · With nothing to run, the scheduler declines', '3 · 没有要运行的任务，调度器拒绝邀约'),
       text: both(
         'Nobody has submitted an app yet. The decline sets a filter: for 120 seconds, Marathon is not offered these resources again. Other frameworks can still get them.',

@@ -59,8 +59,8 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       ],
       title: both('First acknowledgement: from the agent', '第一次确认：来自代理节点'),
       text: both(
-        'The agent has stored TASK_STARTING and answers with a StatusUpdateAcknowledgementMessage. This says nothing about the scheduler, which has not seen the update yet.',
-        '代理节点保存了 TASK_STARTING，并回复 StatusUpdateAcknowledgementMessage。这与调度器无关，它还没有收到这条更新。',
+        'The agent has stored TASK_STARTING and acknowledges it to the executor’s driver. This says nothing about the scheduler, which has not seen the update yet.',
+        '代理节点保存了 TASK_STARTING，并向执行器的驱动确认。这与调度器无关，它还没有收到这条更新。',
       ),
       notes: both(
         'Misconception 6: “the scheduler acknowledges to the executor”. Ask who sent this one.',
@@ -89,7 +89,7 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       ],
       title: both('One update at a time', '一次只发一条更新'),
       text: both(
-        'TASK_RUNNING reached the agent long ago, and was queued. The agent sends a task’s next update only after the scheduler has acknowledged the previous one.',
+        'TASK_RUNNING reached the agent earlier, and was queued. The agent sends a task’s next update only after the scheduler has acknowledged the previous one.',
         'TASK_RUNNING 早已到达代理节点，却一直在排队。只有调度器确认了上一条，代理节点才会发送同一任务的下一条更新。',
       ),
       notes: both(
@@ -133,8 +133,8 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       moment: { type: 'lost', where: { name: 'StatusUpdateMessage', from: 'agent-1' } },
       title: both('Lost on the way', '消息中途丢失'),
       text: both(
-        'The second task has started, but only the agent knows. There is no error and no callback. The agent still has the update, though, and has set a 10-second timer.',
-        '第二个任务已经启动，但只有代理节点知道。没有报错，也没有回调。不过代理节点还留着这条更新，并设了一个 10 秒的定时器。',
+        'The second task has started, but only the agent knows. There is no error and no callback. The agent still has the update, though, and waits for its acknowledgement.',
+        '第二个任务已经启动，但只有代理节点知道。没有报错，也没有回调。不过代理节点还留着这条更新，在等它的确认。',
       ),
       notes: both(
         'Pause for a moment. Ten seconds of virtual time pass before anything happens.',
@@ -143,7 +143,11 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
     },
     {
       moment: arrived('StatusUpdateMessage', { from: 'agent-1', to: 'master' }),
-      subjects: [row(sent('RunTaskMessage', { from: 'master' })), row({ type: 'lost' }), ROW],
+      subjects: [
+        row(sent('RunTaskMessage', { from: 'master' })),
+        row({ type: 'timer', where: { name: 'statusUpdateRetry*', what: 'fired' } }),
+        ROW,
+      ],
       title: both('Late, but not lost', '迟到，但没有丢'),
       text: both(
         '{elapsed} later the agent has sent it again. It would keep retrying, at growing intervals of up to 10 minutes. Nobody retries a launch like that. Try it.',

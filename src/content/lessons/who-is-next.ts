@@ -1,5 +1,5 @@
 import { TWO_FRAMEWORKS } from '../scenarios/two-frameworks.ts'
-import { acted, arrived, at, both, lesson, prediction, sent, ROW } from './events.ts'
+import { acted, arrived, at, both, lesson, prediction, row, sent, ROW } from './events.ts'
 
 const { untilMs: _, ...paper } = TWO_FRAMEWORKS
 
@@ -132,7 +132,7 @@ export const WHO_IS_NEXT = lesson({
     },
     {
       moment: sent('ResourceOffersMessage', { to: 'driver:cpu-hungry', 'body.offers.*.resources': 'cpus:9*' }),
-      subjects: [at('share', 'memory-hungry'), at('share', 'cpu-hungry')],
+      subjects: [row(sent('ResourceOffersMessage')), at('share', 'memory-hungry'), at('share', 'cpu-hungry')],
       title: both('Role B goes first', '角色 B 排在前面'),
       text: both(
         'The cluster has doubled, so both shares drop to {share:cpu-hungry}. Divided by its weight, cpu-hungry is at {weighted:cpu-hungry} and is offered the whole new agent.',

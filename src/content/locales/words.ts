@@ -196,10 +196,14 @@ export function makeWords(lang: Lang, dictionary: Dictionary): Words {
   }
 }
 
+const DAY_MS = 86_400_000
+
 function durationText(ms: number, number: (value: number, digits?: number) => string, dictionary: Dictionary): string {
   const size = Math.abs(ms)
-  const say = (key: 'unit.ms' | 'unit.s' | 'unit.min', n: string): string => filled(dictionary[key] as string, { n })
+  const say = (key: 'unit.ms' | 'unit.s' | 'unit.min' | 'unit.days', n: string): string =>
+    filled(dictionary[key] as string, { n })
   if (size < 1000) return say('unit.ms', number(ms, 0))
   if (size < 120_000) return say('unit.s', number(ms / 1000, size < 10_000 ? 2 : 1))
-  return say('unit.min', number(ms / 60_000, 1))
+  if (size < 2 * DAY_MS) return say('unit.min', number(ms / 60_000, 1))
+  return say('unit.days', number(ms / DAY_MS, 1))
 }

@@ -136,8 +136,10 @@ function timerLabel({ run, words }: RowContext, event: number): string {
   // The name of a timer may end in the id of its task, or of its filter.
   const [name = ''] = trace.text(trace.name[event] as number).split(/[ /]/, 1)
   const [timer, what] = [timerName(words, name), trace.whatOf(event)]
-  if (what !== 'fired')
-    return words.t(what, { timer, span: words.duration((due[event] as number) - (at[event] as number)) })
+  if (what !== 'fired') {
+    const params = { timer, span: words.duration((due[event] as number) - (at[event] as number)) }
+    return words.maybe(`${what}.${name}`, params, words.t(what, params))
+  }
   const span = words.duration((at[event] as number) - (at[cause[event] as number] ?? 0))
   const givesUp = effectsOf(run, event, 3).sent.some((sent) => run.typeOf(sent).name === 'markUnreachable')
   return givesUp ? words.t('lastPing') : words.maybe(`fired.${name}`, { span }, words.t('fired', { timer, span }))

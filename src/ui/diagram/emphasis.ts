@@ -37,7 +37,8 @@ export function emphasize(body: DiagramBody, highlights: Highlights, isSelection
     const isRelated = related !== undefined && row.records.some((record) => related.has(record))
     const isSelected = selectedRow ? row.id === selectedRow : index === selected
     return {
-      current: index === body.newest && highlights.marked === undefined,
+      current:
+        subjects.length > 0 ? subjects.includes(index) : index === body.newest && highlights.marked === undefined,
       selected: isSelected,
       marked: marked.includes(index),
       subject: subjects.includes(index),

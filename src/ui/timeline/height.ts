@@ -22,6 +22,7 @@ export function useTracksHeight(screenSize: ScreenSize): number {
   const embed = useSession((session) => session.embed)
   const widePx = useSyncExternalStore(onResize, () => Math.max(MIN_PX.wide, Math.round(innerHeight * SHARE)))
   // On a phone, a lesson needs the room unless it points at the timeline.
-  const isUnused = useOpenPanels(({ lessonPanels }) => lessonPanels?.timeline === false) && screenSize === 'phone'
-  return isUnused ? 0 : (chosenPx ?? (screenSize === 'phone' || embed ? MIN_PX.narrow : widePx))
+  const isUsed = useOpenPanels(({ lessonPanels }) => lessonPanels?.timeline)
+  if (screenSize === 'phone' && isUsed !== undefined) return isUsed ? MIN_PX.wide : 0
+  return chosenPx ?? (screenSize === 'phone' || embed ? MIN_PX.narrow : widePx)
 }

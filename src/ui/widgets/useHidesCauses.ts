@@ -6,7 +6,10 @@ import { useOpenPanels } from './context.ts'
 /** Whether a lesson waits for the answer to a question that has a correct one. A prediction is about what is yet to run. */
 export function useIsAsking(): boolean {
   return useOpenPanels(({ lesson, part, answer }) => {
-    return answer === null && lesson?.parts[part]?.question?.answers?.some(({ correct, moment }) => correct && !moment) === true
+    return (
+      answer === null &&
+      lesson?.parts[part]?.question?.answers?.some(({ correct, moment }) => correct && !moment) === true
+    )
   })
 }
 

@@ -88,6 +88,7 @@ export default {
   'phase.pulling': 'Pulling the image',
   'phase.fetching': 'Fetching files',
   'phase.starting': 'Starting the container',
+  'phase.process': 'Starting the process',
   'phase.health': 'Health check',
   'phase.readiness': 'Readiness check',
   'phase.reporting': 'Reporting back',

@@ -3,6 +3,7 @@ export default {
   'unit.ms': '{n} ms',
   'unit.s': '{n} s',
   'unit.min': '{n} min',
+  'unit.days': '{n} days',
   'unit.cpus': { one: '{count} CPU', other: '{count} CPUs' },
   'unit.gpus': { one: '{count} GPU', other: '{count} GPUs' },
   'unit.ports': { one: '{count} port', other: '{count} ports' },

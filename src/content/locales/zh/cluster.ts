@@ -87,6 +87,7 @@ export default {
   'phase.pulling': '拉取镜像',
   'phase.fetching': '下载文件',
   'phase.starting': '启动容器',
+  'phase.process': '启动进程',
   'phase.health': '健康检查',
   'phase.readiness': '就绪检查',
   'phase.reporting': '回报状态',

@@ -157,6 +157,7 @@ function Instance({ moment, launch }: { readonly moment: TraceMoment; readonly l
   const { words, highlight } = style
   const { t } = words
   const { id: task, owner, phases, progress, reason } = launch
+  const isProcess = kindOf(moment.scenario, owner.framework) === 'bcs'
   const isSelected = highlight.task === task
   const { health, version, discrepancy, isStopping } = marksOf(moment, launch)
   const hasEnded = isTerminal(launch.states.at(-1) ?? '')
@@ -188,7 +189,7 @@ function Instance({ moment, launch }: { readonly moment: TraceMoment; readonly l
       {isSelected && !hasEnded ? <TaskActions launch={launch} /> : null}
       {isSelected && phases.length > 0 ? <h3>{t(`launch.${progress}`, { time })}</h3> : null}
       {phases.length > 0 ? (
-        <SceneView label={t('launch.title')} layout={(width) => phasesScene(launch, { ...style, width })} />
+        <SceneView label={t('launch.title')} layout={(width) => phasesScene(launch, { ...style, width }, isProcess)} />
       ) : null}
     </section>
   )

@@ -16,8 +16,9 @@ export function phaseTime({ duration, number, t }: Style['words'], ms: number): 
   return ms < 1000 ? t('unit.s', { n: number(ms / 1000, 1) }) : duration(Math.round(ms / TENTH_MS) * TENTH_MS)
 }
 
-export function phasesScene({ id, phases, owner }: Launch, { words, color, width }: Style): Scene {
-  const names = phases.map(({ kind }) => words.t(`phase.${kind}`))
+/** `isProcess`: of BCS, which runs without a container. */
+export function phasesScene({ id, phases, owner }: Launch, { words, color, width }: Style, isProcess = false): Scene {
+  const names = phases.map(({ kind }) => words.t(`phase.${kind === 'starting' && isProcess ? 'process' : kind}`))
   const [from, to] = [phases[0]?.fromMs ?? 0, phases.at(-1)?.toMs ?? 0]
   const x = scaleLinear([from, Math.max(to, from + 1)], [(max(names, textWidth) ?? 0) + 8, width - TIME_WIDTH])
   const longest = greatest(phases, ({ fromMs, toMs }) => toMs - fromMs)

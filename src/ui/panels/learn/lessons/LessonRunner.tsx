@@ -117,25 +117,25 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
     </>
   )
   return (
-      <section className={styles.lesson} aria-label={t('lesson.title')}>
-        <LessonHead lesson={lesson} part={part} />
-        <div className={styles.body} aria-live="polite">
-          <div key={`${lesson.id} ${part}`} className={styles.part}>
-            {goal ? (
-              <GoalPanel lesson={lesson} goal={goal}>
-                {content}
-              </GoalPanel>
-            ) : (
-              content
-            )}
-            <Apart lesson={lesson} progress={progress} isOver={isMissing && progress.next === null} />
-          </div>
+    <section className={styles.lesson} aria-label={t('lesson.title')}>
+      <LessonHead lesson={lesson} part={part} />
+      <div className={styles.body} aria-live="polite">
+        <div key={`${lesson.id} ${part}`} className={styles.part}>
+          {goal ? (
+            <GoalPanel lesson={lesson} goal={goal}>
+              {content}
+            </GoalPanel>
+          ) : (
+            content
+          )}
+          <Apart lesson={lesson} progress={progress} isOver={isMissing && progress.next === null} />
         </div>
-        <SubjectPanels subjects={subjects} part={lesson.parts[part] as Part} />
-        <div className={styles.foot}>
-          {goal ? null : <Terms key={part} lesson={lesson} part={part} />}
-          <LessonButtons lesson={lesson} progress={progress} onMissing={onMissing} />
-        </div>
-      </section>
+      </div>
+      <SubjectPanels subjects={subjects} part={lesson.parts[part] as Part} />
+      <div className={styles.foot}>
+        {goal ? null : <Terms key={part} lesson={lesson} part={part} />}
+        <LessonButtons lesson={lesson} progress={progress} onMissing={onMissing} />
+      </div>
+    </section>
   )
 }

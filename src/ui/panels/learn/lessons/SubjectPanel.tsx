@@ -10,7 +10,13 @@ const Apps = lazily(async () => (await import('../../inspect/apps/Apps.tsx')).Ap
 const Order = lazily(async () => (await import('../../inspect/drf/Order.tsx')).Order)
 const Strip = lazily(async () => (await import('../../inspect/cluster/ClusterStrip.tsx')).ClusterStrip)
 
-export function SubjectPanels({ subjects, part }: { readonly subjects: readonly Subject[]; readonly part: Part }): ReactNode {
+export function SubjectPanels({
+  subjects,
+  part,
+}: {
+  readonly subjects: readonly Subject[]
+  readonly part: Part
+}): ReactNode {
   const isDesktop = useScreenSize() === 'desktop'
   const isEmbedded = useSession((session) => session.embed)
   const presenting = useOpenPanels((panels) => panels.presenting)
@@ -23,10 +29,16 @@ export function SubjectPanels({ subjects, part }: { readonly subjects: readonly 
   if (isSheetOpen) return null
   const apps = subjects.flatMap((subject) => (subject.kind === 'app' ? subject.id : []))
   // The buttons for a process of BCS are on its row.
-  const hasButtons = hasColumns && part.task !== undefined && 'process' in part.task.solution && part.task.solution.do !== 'submitProcess'
+  const hasButtons =
+    hasColumns &&
+    part.task !== undefined &&
+    'process' in part.task.solution &&
+    part.task.solution.do !== 'submitProcess'
   const hasList = hasColumns && part.goal !== undefined
   const panels = {
-    app: (apps.length > 0 || hasButtons) && !hasList && <Apps only={apps.length === 1 && !isEmbedded ? apps[0] : undefined} />,
+    app: (apps.length > 0 || hasButtons) && !hasList && (
+      <Apps only={apps.length === 1 && !isEmbedded ? apps[0] : undefined} />
+    ),
     share: has('share') && !hasRight && <Order only="latest" />,
     agent: has('agent', 'task') && !hasCluster && <Strip />,
   }
