@@ -1,6 +1,5 @@
 /** The sequence diagram at all depths. */
 import { BUILT_IN } from '#content/scenarios/index.ts'
-import type { Page } from '@playwright/test'
 import { diagramProblems } from './pages/diagram.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { expect, test } from './test.ts'
@@ -30,7 +29,6 @@ async function afterLaunch(mesoscope: Mesoscope, depth: 1 | 2 | 3): Promise<void
   await expect(mesoscope.diagram).toBeVisible()
 }
 
-const lanesOf = (page: Page) => page.locator('[data-diagram] [data-lane]')
 
 for (const [width, height, lang] of [
   [1366, 768, 'en'],
@@ -52,7 +50,7 @@ for (const [width, height, lang] of [
 
 test('a state mark is a record of the trace, and opens its chart beside the diagram', async ({ mesoscope, page }) => {
   await afterLaunch(mesoscope, 1)
-  const mark = mesoscope.diagram.locator('[data-transition]').filter({ hasText: 'task starting' }).last()
+  const mark = mesoscope.diagram.locator('[data-transition]').filter({ hasText: 'task running' }).last()
   const ordinal = Number(await mark.getAttribute('data-transition'))
   const record: unknown = JSON.parse(await page.evaluate((n) => window.mesoscope.lines(n, n), ordinal))
   expect(record).toMatchObject({ type: 'state', of: expect.stringMatching(/^master\/task:/) })
@@ -84,15 +82,18 @@ test('Inside follows one instance; all rows are reached by scrolling, though few
 
 test('a folded program unfolds instead of another, and a lane can be hidden', async ({ mesoscope, page }) => {
   await afterLaunch(mesoscope, 3)
-  await page.getByRole('button', { name: /parts: expand Executor/ }).click()
-  await expect(lanesOf(page).and(page.locator('[data-lane=execdriver]'))).toBeVisible()
-  await expect(page.getByRole('button', { name: /parts: expand/ }).first()).toBeVisible()
-  await page.locator('[data-lane=execdriver]').getByRole('button').click()
+  const folded = page.getByRole('button', { name: /parts: expand/ })
+  const name = String(await folded.first().getAttribute('aria-label'))
+  await folded.first().click()
+  await expect(page.getByRole('button', { name })).toHaveCount(0)
+  await expect(folded.first()).toBeVisible()
+  await page.locator('small[data-lane]').first().getByRole('button').click()
+  const lane = page.locator(`[data-lane="${await page.locator('small[data-lane]').first().getAttribute('data-lane')}"]`)
   await mesoscope.menuItem(mesoscope.word('laneMenu.hide')).click()
-  await expect(page.locator('[data-lane=execdriver]')).toHaveCount(0)
+  await expect(lane).toHaveCount(0)
   await page.getByRole('button', { name: /^Follow/ }).click()
   await mesoscope.menuItem(mesoscope.word('command.showLanes')).click()
-  await expect(page.locator('[data-lane=execdriver]')).toBeVisible()
+  await expect(lane).toBeVisible()
 })
 
 test('rows are selected and visited by keyboard, and show causes, matches and markers', async ({ mesoscope, page }) => {

@@ -1,4 +1,4 @@
-/** Draws a message as a horizontal or vertical arrow, in flight or delivered, with the number of its step. */
+/** Draws a message of the story as a horizontal or vertical arrow, in flight or delivered, with the number of its step. */
 import type { MessageKind } from '#model/messages/catalogue.ts'
 import { type Drawn, drawn } from './nodes.ts'
 
@@ -16,8 +16,6 @@ export interface Arrow {
   readonly turn?: number
   /** Distance by which the number is moved up from the middle of the line, px. */
   readonly lift?: number
-  /** Whether the number stands on the sender instead of in the middle. */
-  readonly isNumberAtSender?: boolean
 }
 
 /** Arrow heads point to the right, with their tips at 0. `room`: distance between the end of the line and the tip. */
@@ -37,9 +35,9 @@ const HEADS: Readonly<
  * head.
  */
 function numberMark(shown: Arrow, [dx, dy]: readonly [number, number], room: number): Drawn {
-  const { number: n, radius, lift = 0, isNumberAtSender = false } = shown
+  const { number: n, radius, lift = 0 } = shown
   const length = Math.hypot(dx, dy)
-  const back = isNumberAtSender ? 0.5 : Math.max(0, radius + room + 1 - length / 2) / length
+  const back = Math.max(0, radius + room + 1 - length / 2) / length
   const style = `transform: translate(${-dx * back}px, ${-dy * back - lift}px)`
   return drawn('g', { class: 'n', key: 'n', style }, [
     drawn('circle', { r: radius }),

@@ -6,7 +6,7 @@ import { easeSinInOut, interrupt, local, select, type Selection, transition } fr
 import type { Column, Columns } from './columns.ts'
 import { draw, type Drawn, drawn } from './nodes.ts'
 import type { PlacedRow, RowLayout } from './rowLayout.ts'
-import { HEAD_PX, labelShapes, type MarkStates, rowShapes } from './rowShapes.ts'
+import { HEAD_PX, labelShapes, type MarkStates, type NamedRow, rowShapes } from './rowShapes.ts'
 
 /** Why a row stands out, or steps back. */
 export interface Emphasis {
@@ -101,7 +101,7 @@ function ground(scene: Scene, emphases: readonly Emphasis[]): readonly Drawn[] {
 }
 
 /** Paints a row. A travelling one gets a transition; a redraw on the way continues it, anything else ends it. */
-function paintRow(element: SVGGElement, placed: PlacedRow, scene: Scene): void {
+function paintRow(element: SVGGElement, placed: NamedRow, scene: Scene): void {
   const paintAt = (progress: number): void => draw(element, rowShapes(placed, scene.columns, progress, scene))
   const flight = scene.flight?.stop.row === placed.row.id ? scene.flight : null
   if (!flight) {
@@ -159,12 +159,11 @@ export function drawRows(svg: SVGSVGElement, scene: Scene): void {
     .attr('data-phase', ({ row }) => phaseOf(row))
     .attr('data-marked', flag('marked'))
     .attr('data-subject', flag('subject'))
-    .attr('aria-label', ({ row }) => scene.nameOf(row))
     .attr('aria-pressed', ({ row }, k) => (row.fold ? row.fold.isOpen : emphases[k]?.selected === true))
     .attr('transform', ({ top }) => `translate(0 ${top})`)
     .style('--kind', ({ row }) => colorOfRow(row, scene))
     .each((placed, k, elements) => {
       const label = isBold(emphases[k]) ? { ...placed.label, plainWidth: placed.label.width } : placed.label
-      paintRow(elements[k] as SVGGElement, { ...placed, label }, scene)
+      paintRow(elements[k] as SVGGElement, { ...placed, label, name: scene.nameOf(placed.row) }, scene)
     })
 }

@@ -69,8 +69,8 @@ export function laneStatuses(words: DiagramWords, run: Run, ordinal: number) {
   const { t } = words
   const facts = laneFacts(run, ordinal)
   const downSince = (since: number): LaneStatus => ({ text: t('state.down'), down: 'all', downSince: since })
-  return ({ id, role, component }: Lane, isShared: boolean): LaneStatus => {
-    const since = facts.down.get(id as LaneId)
+  return ({ id, role, program, component }: Lane, isShared: boolean): LaneStatus => {
+    const since = facts.down.get(id as LaneId) ?? facts.down.get(`framework:${program}`)
     if (since !== undefined && !isShared) return downSince(since)
     if (role === 'client') return { text: t('lane.client.detail') }
     if (role === 'executor' && facts.outOfContact > 0)

@@ -12,6 +12,9 @@ const REACH: Readonly<Record<DiagramHop['fate'], number>> = { arrived: 1, unseen
 const TRAVEL = 0.75
 export const HEAD_PX = 9
 
+/** With its name for screen readers. */
+export type NamedRow = PlacedRow & { readonly name: string }
+
 export interface MarkStates {
   /** Ordinals of the `state` records whose chart is open, and that a lesson points at. */
   readonly transition?: number | null | undefined
@@ -67,7 +70,7 @@ function hopShape({ hop, from, to, start, end, step }: PlacedHop, y: number, par
   const x = isSloped ? end : interpolateNumber(least, end)(part * REACH[hop.fate])
   const fate = hop.fate === 'lost' && part < 1 ? 'arrived' : hop.fate
   const line = `M${start},${y}H${fate === 'lost' ? x : x - direction * HEAD_PX}`
-  return drawn('g', { key: `hop ${from} ${to}`, class: `hop ${hop.fate}` }, [
+  return drawn('g', { key: `hop ${from} ${to}`, class: hop.fate === 'unseen' ? 'hop assumed' : 'hop' }, [
     ...(isSloped ? [] : [drawn('path', { key: 'line', class: 'line', d: line })]),
     tipShape(x, y, direction, fate),
     ...(step === null || isSloped ? [] : [badgeShape(start, y, step)]),
@@ -107,7 +110,7 @@ function symbolShapes({ row, symbol, y }: PlacedRow): readonly Drawn[] {
 }
 
 /** `progress`: 0 when the message leaves, 1 when it has arrived and its state is shown. */
-export function rowShapes(placed: PlacedRow, columns: Columns, progress: number, states: MarkStates): readonly Drawn[] {
+export function rowShapes(placed: NamedRow, columns: Columns, progress: number, states: MarkStates): readonly Drawn[] {
   const { row, label, height, y, hops, marks, time } = placed
   const { width, gutter } = columns
   // The hops of a status update travel one after the other.
@@ -125,13 +128,18 @@ export function rowShapes(placed: PlacedRow, columns: Columns, progress: number,
   const isLine = row.shape === 'pause' || row.shape === 'fold'
   const ruleStart = time === '' ? 8 : Math.max(gutter, 60) + 8
   const timeY = gutter > 0 ? y + 4 : label.top + 12
-  return [
-    drawn('rect', { key: 'target', class: 'target', x: 3, width: Math.max(0, width - 6), height, rx: 6 }),
+  const target = { key: 'target', class: 'target', x: 3, width: Math.max(0, width - 6), height, rx: 6 }
+  const shapes = [
     ...(isLine ? [drawn('path', { key: 'rule', class: 'rule', d: `M${ruleStart},${y}H${width - 8}` })] : []),
     ...(time === '' ? [] : [drawn('text', { key: 'time', class: 'time', x: 8, y: timeY }, time)]),
     ...labelShapes(label, { 'data-row-label': '' }),
     ...arrows,
     ...symbolShapes(placed),
     ...marks.map((mark) => markShape(mark, y, opacityOf(mark), states)),
+  ]
+  // Screen readers get one sentence instead of the scattered texts.
+  return [
+    drawn('rect', { ...target, role: 'img', 'aria-label': placed.name }),
+    ...shapes.map((shape) => ({ ...shape, attributes: { ...shape.attributes, 'aria-hidden': 'true' } })),
   ]
 }
