@@ -29,7 +29,6 @@ async function afterLaunch(mesoscope: Mesoscope, depth: 1 | 2 | 3): Promise<void
   await expect(mesoscope.diagram).toBeVisible()
 }
 
-
 for (const [width, height, lang] of [
   [1366, 768, 'en'],
   [1366, 768, 'zh'],
@@ -81,6 +80,7 @@ test('Inside follows one instance; all rows are reached by scrolling, though few
 })
 
 test('a folded program unfolds instead of another, and a lane can be hidden', async ({ mesoscope, page }) => {
+  await page.setViewportSize({ width: 1280, height: 768 })
   await afterLaunch(mesoscope, 3)
   const folded = page.getByRole('button', { name: /parts: expand/ })
   const name = String(await folded.first().getAttribute('aria-label'))

@@ -146,14 +146,16 @@ test.describe('without motion', () => {
     await overview.open()
     await overview.example('plain')
     const texts = [
-      await overview.rows.first().locator('text').first().textContent(),
+      await overview.rows.first().locator('[data-row-label]').textContent(),
       await overview.caption.getByRole('heading').textContent(),
     ]
     await mesoscope.run('command.share')
     const download = page.waitForEvent('download')
     await mesoscope.dialog.getByRole('button', { name: /SVG/ }).click()
     const svg = await readFile(await (await download).path(), 'utf8')
-    for (const text of texts) expect(svg).toContain(text)
+    // A text may be broken into lines.
+    const letters = svg.replaceAll(/<[^>]*>|\s/g, '')
+    for (const text of texts) expect(letters).toContain(String(text).replaceAll(/\s/g, ''))
     expect(svg).not.toContain('var(--')
   })
 
@@ -171,6 +173,7 @@ test.describe('without motion', () => {
       await expect(overview.caption.getByRole('heading')).toBeInViewport({ ratio: 1 })
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width)
       expect(await violationsOf(axeOn(page))).toEqual([])
+      await page.keyboard.press('Tab')
       await overview.region
         .getByRole('button', { name: overview.word('lane.executors'), exact: true })
         .first()
