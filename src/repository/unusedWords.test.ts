@@ -12,7 +12,7 @@ const FILES = import.meta.glob<object>(['../content/locales/en/*.ts', '!**/index
 /** Text of all source files of the page and the command, without translations and tests. */
 function sources(folder: string): readonly string[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((file) => /\.tsx?$/.test(file) && !/\.(test|bench)\./.test(file) && !/locales.(?!words)/.test(file))
+    .filter((file) => /\.tsx?$/.test(file) && !/\.(test|bench)\./.test(file) && !/locales.(?:en|zh)\b/.test(file))
     .map((file) => readFileSync(path.join(folder, file), 'utf8'))
 }
 
