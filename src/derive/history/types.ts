@@ -66,7 +66,7 @@ export interface Counts extends Stamp {
 export type TaskState = 'launching' | 'checking' | 'running' | 'unhealthy' | 'stopping' | 'unreachable'
 
 /**
- * Where the fact differs from the master's belief.
+ * How the actual state of a task differs from the master's view of it.
  *
  * - `cutOff`: its agent is cut off or down, and the master has not marked it unreachable; its process runs
  * - `dead`: its process ended while the master could not hear of it, and the master does not know yet
@@ -75,10 +75,15 @@ export type TaskState = 'launching' | 'checking' | 'running' | 'unhealthy' | 'st
 export type Discrepancy = 'cutOff' | 'dead' | 'stillRunning'
 
 /**
- * Why a task ended. Beside a scheduler's kills: `finished` and `failed` by itself or in its launch; `memory`: over its
- * limit; `drain`: its agent was drained; `maintenance`: its machine was taken down; `lost`: with its agent; `teardown`:
- * its framework was removed; `sibling`: another container of its pod ended; `invalid`: the master refused the launch;
- * `killed`: by a scheduler that gives no reason.
+ * Why a task ended: a scheduler's reason for killing it, or one of these.
+ *
+ * - `finished`, `failed`: it exited by itself, or its launch failed
+ * - `memory`: it exceeded its limit
+ * - `drain`, `maintenance`, `lost`: its agent was drained, taken down for maintenance, or lost
+ * - `teardown`: its framework was removed
+ * - `sibling`: another container of its pod ended
+ * - `invalid`: the master refused the launch
+ * - `killed`: by a scheduler that gives no reason
  */
 export type EndCause =
   | KillReason
@@ -130,7 +135,7 @@ export interface Task {
   readonly framework: string
   /** Id of its app, pod or process; empty for a task of any other scheduler. */
   readonly app: string
-  /** Ordinal of its ACCEPT; -1 for a task that ran before the scenario began, which lacks the next three values. */
+  /** Ordinal of its ACCEPT; -1 for a task that ran before the scenario began, whose next three values are empty. */
   readonly accepted: number
   /** The master's id of its framework. */
   readonly frameworkId: string
@@ -150,7 +155,7 @@ export interface Task {
 }
 
 /**
- * Facts: `down`, `cutOff` (from the master). The master's view: `disconnected` (it noticed a broken connection),
+ * The actual state: `down`, `cutOff` (from the master). The master's view: `disconnected` (it noticed a broken connection),
  * `unreachable`, `deactivated`, `draining` (also once drained), `maintenance`, `removed`.
  */
 export type ComponentState =
@@ -164,7 +169,7 @@ export type ComponentState =
   | 'removed'
 
 export interface ComponentStep extends Stamp {
-  /** All that hold, in the order of `ComponentState`; empty if the trouble is over. */
+  /** All states that hold, in the order of `ComponentState`; empty once the outage is over. */
   readonly states: readonly ComponentState[]
   /** With `cutOff`: the direction in which messages are lost. */
   readonly cut?: 'both' | 'toMaster' | 'fromMaster'
@@ -177,7 +182,7 @@ export interface ComponentStep extends Stamp {
   readonly down?: 'crash' | 'shutdown' | 'recovering' | 'restarting'
 }
 
-/** The master, an agent or a scheduler (by its framework's id) that has had trouble. */
+/** The master, an agent or a scheduler (by its framework's id) that has had an outage. */
 export interface Component {
   readonly id: string
   readonly kind: 'master' | 'agent' | 'scheduler'

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { historyOf } from '../history/history.ts'
 import { act, cluster, read, submit } from './chapters.fixture.ts'
+import { violations } from './laws.fixture.ts'
 import { summaryLines } from './summary.ts'
 
 const on = (atMs, name, keys) => ({ atMs, do: name, ...keys })
@@ -72,6 +73,21 @@ it('a line keeps its cause when a later fault brings another', () => {
   const whyAt = (ms) => overview.chaptersAt(trace.ordinalAt(ms)).find(({ subject }) => subject === '/big').why
   expect([11_999, 14_000, 30_000].map(whyAt)).toEqual(Array(3).fill('InsufficientCpus'))
   expect(of('/big').slice(1)).toMatchObject([{ why: 'MasterGone', fromMs: 12_000 }])
+})
+
+it('a deployment that hangs on an old instance gets a chapter, and playing ends there', () => {
+  const app = { id: '/ledger', cmd: "trap '' TERM; sleep 9000", taskKillGracePeriodSeconds: 60 }
+  const update = act(15_000, 'updateApp', { app: { id: '/ledger', mem: 256 } })
+  const run = read(cluster([submit(2000, app), update], 100_000))
+  const [, change, hang] = run.of('/ledger')
+  expect(run.of('/ledger').map(({ why, outcome }) => why ?? outcome)).toEqual([
+    'running',
+    'running',
+    'KillUnanswered',
+    'running',
+  ])
+  expect(run.overview.settledAt(change.id)).toBe(run.overview.settledAt(hang.id))
+  expect(violations(run)).toEqual([])
 })
 
 it('the summary prints both times of a wait', () => {

@@ -16,11 +16,11 @@ const PATIENCE_MS = 70_000
 /** The consequences of an action are over after this time without one; a restart takes longer. */
 const QUIET_MS = 2500
 const RESTART_QUIET_MS = 15_000
-/** The rest of a status update's way, after the scheduler knows. */
+/** Time for a status update to get from the scheduler to the user. */
 const REPORT_MS = 200
 
 interface Known {
-  /** The length of the trace, and the number of the chapter's marks, for which this holds. */
+  /** These stops were computed for this length of the trace, and this number of the chapter's marks. */
   readonly count: number
   readonly marks: number
   readonly isFinal: boolean
@@ -53,7 +53,7 @@ export class Stops {
     if (known && (known.count === count || (known.isFinal && known.marks === marks))) return known
     const all = this.rowsOf(chapter, count - 1)
     const { next, listed } = chapter
-    // Until the next chapter is listed, this one has its rows.
+    // Until the next chapter is listed, the rows that it takes over are shown in this one.
     if (next && next.from < next.at) {
       const kept = new Set(all.map(({ plan }) => plan.id))
       all.push(...this.rowsOf(chapter, next.at - 1).filter(({ plan, stop }) => stop < next.at && !kept.has(plan.id)))
@@ -91,7 +91,7 @@ export class Stops {
     )
   }
 
-  /** Of chapters with a stop at the same record, the later one has it. */
+  /** If several chapters have a stop at the same record, the latest chapter wins. */
   next(cursor: number): Stop | null {
     let best: Stop | null = null
     for (const chapter of this.scan.chapters) {
@@ -150,12 +150,13 @@ export class Stops {
     return null
   }
 
-  /** A replacement is over when the old instances have ended too. */
+  /** A replacement is over when the old instances have ended too, or when it hangs on one of them. */
   private overAt(chapter: ChapterLog): number | null {
     const { topic, ends, next } = chapter
     const known = ends.at(-1)?.at as number
     const { scan } = this
     if (!topic || endOf(chapter)?.state !== 'running' || !countsAt(topic, known)?.deploying) return known
+    if (next?.chapter.root && next.chapter.wait) return this.settledAt(next.chapter)
     const done = topic.workload?.counts.find(({ ordinal, deploying }) => ordinal > known && !deploying)?.ordinal
     const at = Math.min(done ?? Infinity, (next?.at ?? Infinity) - 1, firstAt(scan, scan.ms(known) + PATIENCE_MS))
     return at < scan.trace.count ? Math.max(at, known) : null
@@ -240,7 +241,7 @@ export class Stops {
     )
   }
 
-  /** Where a chapter has an outcome after a record; one that had waited has it at its last row. */
+  /** Where a chapter has an outcome after a record. A chapter that was already waiting then has it at its last row. */
   private outcomeAfter(chapter: ChapterLog, after: number): number | null {
     const at = this.settledAt(chapter)
     if (at === null || at > after) return at

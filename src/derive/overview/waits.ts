@@ -8,7 +8,7 @@ import { eventsUntil, momentAt } from './context.ts'
 import { type Scan, WAIT_MS } from './scan/scan.ts'
 import type { ChapterLog, Moment, TaskNews, Topic } from './scan/types.ts'
 
-/** A cause that holds for less is only a moment. */
+/** A cause that holds for a shorter time gets no chapter. */
 const LASTING_MS = 3000
 /** An app that fails within this time of running has not reached its outcome: its chapter goes on. */
 const BRIEF_RUN_MS = 15_000
@@ -80,7 +80,7 @@ export function lastingWaits(scan: Scan, chapter: ChapterLog, moment: Moment): r
   })
 }
 
-/** How long the instances of a chapter must run before a failure counts as a new matter. */
+/** How long the instances of a chapter must run before a failure begins a new chapter. */
 export function proofMs(scan: Scan, { failures }: ChapterLog, cursor: number): number {
   const last = eventsUntil(failures, cursor).at(-1)
   const lifeMs = last && last.task.accepted >= 0 ? scan.ms(last.at) - scan.ms(last.task.accepted) : 0

@@ -205,7 +205,7 @@ export default {
   'share.quota': '{who} is served first for the quota of role {role}',
   'share.quotaFirst': 'quota comes first',
   'share.nothing': '{who} holds nothing.',
-  'share.part': '{share} of the cluster’s {resource}',
+  'share.part': '{share} of the {resource}',
   'share.holds': '{who} holds {parts}, counting open offers: {resource} is its dominant resource.',
   'share.skipped': '{other} is ahead, but is skipped: {reason}.',
   'skip.Filtered': 'it declined this agent earlier',

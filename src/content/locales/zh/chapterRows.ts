@@ -180,7 +180,7 @@ export default {
   'share.quota': '{who} 因角色 {role} 的配额而优先',
   'share.quotaFirst': '配额优先',
   'share.nothing': '{who} 没有占用任何资源。',
-  'share.part': '集群 {share} 的{resource}',
+  'share.part': '{share} 的{resource}',
   'share.holds': '{who} 占用{parts}（含未答复的邀约）：{resource}是它的主导资源。',
   'share.skipped': '{other} 排在前面，但被跳过：{reason}。',
   'skip.Filtered': '它此前拒绝过这个代理节点',

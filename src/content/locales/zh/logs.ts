@@ -220,7 +220,7 @@ export default {
   'advice.missingId':
     'Marathon 保存着实例，却没有框架 ID。如果管理节点仍列有该框架，请用 Marathon Storage Tool 恢复这个 ID：换用新 ID 会让任务重复运行。只有管理节点已移除该框架时，才应清除实例。',
   'advice.masterChanged':
-    'Marathon 在连接断开时会主动退出：主导的管理节点已变更，或不再响应。监管进程会重新启动它，运行中的任务不受影响。',
+    'Marathon 在连接断开时会主动退出：主管理节点已变更，或不再响应。监管进程会重新启动它，运行中的任务不受影响。',
   'advice.notConfirmed': '如果 Mesos 在 --task_launch_confirm_timeout 内没有发来任务的状态，Marathon 就会终止该任务。',
   'advice.portEnforced': '代理节点设置了 --enforce_container_ports，因此终止了该任务。请监听 $PORT0，或申请该端口。',
   'advice.oldMismatch':

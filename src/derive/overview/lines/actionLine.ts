@@ -118,7 +118,9 @@ function resultOf(
   return {
     kind,
     text: later || phrases.optional(`result.${kind}`, params) || phrases.say(`row.${kind}`, params),
-    brief: phrases.optional(isMissed ? 'brief.agentMissed' : `brief.${kind}`, params),
+    brief:
+      (ms >= LATER_MS && phrases.optional(`brief.${kind}.later`, params)) ||
+      phrases.optional(isMissed ? 'brief.agentMissed' : `brief.${kind}`, params),
     headline: phrases.optional(`head.${kind}`, params),
     explanation: explanationOf(context, last, params),
     isTrouble: TRAITS[kind].isTrouble ?? false,
@@ -200,12 +202,13 @@ export function actionLine(context: Context, chapter: ChapterLog, lineOf: (child
   const main = MOST_TELLING.flatMap((kind) => results.find((one) => one.kind === kind) ?? [])[0] ?? results.at(-1)
   const others = results.filter((one) => one !== main).map(({ text }) => phrases.sentence(text))
   const doubled = () => doubledSentences(context, events)
+  const hasJoined = name === 'addAgent' && events.some(({ kind }) => kind === 'register')
   // Without an action, the first result is what began the chapter.
   const label = opening ?? phrases.capital(results[0]?.text ?? phrases.framework(chapter.subject ?? ''))
   const headline = main?.headline ?? phrases.optional(`after.${name}`, params)
   return {
     label,
-    result: main?.brief ?? phrases.optional(`brief.${name}`, params),
+    result: main?.brief ?? phrases.optional(hasJoined ? 'brief.joined' : `brief.${name}`, params),
     isResultTrouble: main?.isTrouble ?? false,
     title,
     toMs: scan.ms(results.at(-1)?.at ?? chapter.first),

@@ -18,8 +18,8 @@ function keepsOffers({ frameworks }: Scan, { framework }: Round): boolean {
   return /^(?:hoarder|bcs|external)$/.test(frameworks.get(framework)?.kind ?? '')
 }
 
-/** `its share: 22 % → 44 %`, once the master has taken back what the launch left of the round's offers. */
-function shareText({ scan, phrases, cursor }: Context, { grant, entries, winner }: GrantOrder, round: Round): string {
+/** The winner's share before and after its launch; null until the master has taken back the rest of the offers. */
+function shareChange({ scan, phrases, cursor }: Context, { grant, entries, winner }: GrantOrder, round: Round) {
   const { trace } = scan
   const series = trace.series.get(shareSeries(grant.role, grant.framework))
   const answers = [round.accepts, keepsOffers(scan, round) ? [] : round.declines]
@@ -27,12 +27,12 @@ function shareText({ scan, phrases, cursor }: Context, { grant, entries, winner 
   const after = arrival < 0 ? Infinity : trace.ordinalAt(scan.ms(arrival))
   const share = series?.values[trace.pointAt(series, after)]
   const hasMovedOn = after < cursor && scan.ms(cursor) > scan.ms(arrival)
-  if (!hasMovedOn || share === undefined) return ''
-  return phrases.t('remark.share', {
+  if (!hasMovedOn || share === undefined) return null
+  return {
     who: phrases.framework(entries[winner]?.framework ?? ''),
     before: phrases.percent(entries[winner]?.share ?? 0),
     after: phrases.percent(share),
-  })
+  }
 }
 
 /** A master offers an agent until it marks it unreachable, although no launch arrives there. */
@@ -85,17 +85,18 @@ function contestLine(
   const isGuaranteed = first?.grant.stage === 1 && first.entries[first.winner]?.framework !== round.framework
   const guarantee = isGuaranteed && verdictOf(context, first).clause
   const title = phrases.paragraph([guarantee, statement, also].filter((part) => part !== false))
-  const remark = order && own.length > 0 ? shareText(context, order, round) : ''
+  const change = order && own.length > 0 ? shareChange(context, order, round) : null
+  const remark = change ? phrases.t('remark.share', change) : ''
   return {
     label: phrases.t('label.offer', { who }),
-    result: phrases.optional(`brief.${fate}`, params),
+    result:
+      phrases.optional(`brief.${fate}`, params) +
+      (change ? phrases.t('semicolon') + phrases.t('brief.share', change) : ''),
     isResultTrouble: fate === 'launchLost' || fate === 'offerLost',
     title,
     remark,
     isMoving: own.length > 0 ? remark === '' : openOffers(round, cursor) > 0,
-    caption: () =>
-      phrases.caption(clause || statement, ...sentences.slice(-2), remark !== '' && phrases.sentence(remark)),
-    details: () => sentences,
+    caption: () => phrases.caption(clause || statement, ...sentences),
   }
 }
 

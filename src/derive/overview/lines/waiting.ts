@@ -6,8 +6,10 @@ import { agentsAt } from '../../trace/seriesIndex.ts'
 import { whyText } from '../../text/whyText.ts'
 import type { Diagnosis } from '../../why/explain.ts'
 import { type Context, explainAt } from '../context.ts'
+import { unhealthyText } from '../rows/rules.ts'
 import { launchedTasks } from './launchTime.ts'
 import type { Parts } from './line.ts'
+import { tasksIn } from './tasks.ts'
 import { progressText, roomText, runningCount } from './versions.ts'
 import { shortWhy } from './why.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
@@ -33,7 +35,8 @@ function waitSentences(own: WorkloadContext): readonly (string | false)[] {
   const resource = facts.near === undefined && facts.oldOn === undefined ? shortResource(why ?? '') : undefined
   const [free, needed] = [resource === undefined ? 0 : freeOf(own, resource), Number(facts['needed'])]
   const amount = (value: number): string => phrases.amount(resource ?? '', value)
-  const isScattered = resource !== undefined && free >= needed && agents.every(({ closed }) => closed === '')
+  const isScattered =
+    resource !== undefined && resource !== 'disk' && free >= needed && agents.every(({ closed }) => closed === '')
   return [
     roomText(own),
     why !== null && whyText(phrases.words, why, facts, topic.framework),
@@ -49,16 +52,26 @@ export function waiting(own: WorkloadContext, found: Diagnosis): Parts {
   const isUnmanaged = found.why === 'SchedulerGone' && counts.running >= counts.wanted
   // The cause may be the chapter's own launches, and then did not hold at its start.
   const isPartial = chapter.kind === 'launch' && !chapter.root && running > 0 && launchedTasks(own).length > 0
-  const state = isUnmanaged ? 'unmanaged' : !isPartial ? 'waiting' : topic.id ? 'restWaits' : 'restOfJobWaits'
+  const hangs = found.facts.how === 'stuck'
+  const partial = topic.id ? 'restWaits' : 'restOfJobWaits'
+  const state = isUnmanaged ? 'unmanaged' : hangs ? 'hangs' : isPartial ? partial : 'waiting'
+  const isUnhealthy = found.why === 'Unhealthy' && tasksIn(own, 'unhealthy').length > 0
   const params = { why, count: running, wanted: counts.wanted }
   return {
-    result: chapter.events[0]?.kind === 'wait' ? why : phrases.t('brief.waiting', { why }),
+    result: isUnhealthy
+      ? phrases.t('brief.failsCheck')
+      : chapter.events[0]?.kind === 'wait'
+        ? why
+        : phrases.t('brief.waiting', { why }),
     statement: (name) => phrases.t(`line.${state}`, { name, ...params }),
-    headline: (name) => phrases.t(`head.${state}`, { name, ...params }),
+    headline: (name) => phrases.t(isUnhealthy ? 'head.notServing' : `head.${state}`, { name, ...params }),
     outcome: 'waiting',
     why: () => found.why,
     isTrouble: true,
-    remark: isPartial ? '' : progressText(own),
-    sentences: () => waitSentences(own),
+    remark: isPartial || hangs ? '' : progressText(own),
+    sentences: () => [
+      ...waitSentences(own),
+      isUnhealthy && !phrases.words.hidesCauses && unhealthyText(own, topic, own.cursor),
+    ],
   }
 }

@@ -252,8 +252,8 @@ function isAnswerTo({ trace, rounds }: Scan, { action, events, first }: ChapterL
 }
 
 /**
- * Next stops for an offer in the chapter of the user's own action, and otherwise in that of the competing frameworks.
- * It does not stop for a workload that has declined before while the user follows another one.
+ * Whether Next skips an offer in an app's chapter. It does while the user follows another app and this one has had offers
+ * before, and when the offer's stop is in the chapter of the competing frameworks.
  */
 function nextSkips(scan: Scan, chapter: ChapterLog, { contest, sent }: Round): boolean {
   const { lastAction: last } = scan

@@ -10,15 +10,13 @@
 import { pushTo } from '#base/collections.ts'
 import type { Why } from '#model/questions.ts'
 import { RECORD } from '#model/trace/records.ts'
-import { componentsUntil } from '../../history/steps.ts'
 import type { HistoryEvent, Task } from '../../history/types.ts'
-import { appAt, servedAt, servingSince } from '../../trace/seriesIndex.ts'
-import { pendingWorkloadOf } from '../../why/explain.ts'
+import { appAt, servingSince } from '../../trace/seriesIndex.ts'
 import { isLooping } from '../../why/failures.ts'
-import { isWaiting } from '../../why/instances.ts'
-import { diagnoseAt, firstAt, momentAt, seriesOf, subjectOf } from '../context.ts'
+import { diagnoseAt, firstAt, momentAt, seriesOf } from '../context.ts'
 import { countsAt, isServing, isShort, stepOf } from '../facts.ts'
 import { failureRounds, isObstacle, isStep, lastingWaits, lastMoment, proofMs } from '../waits.ts'
+import { hangsSince, isExplainedAsWaiting } from './explained.ts'
 import { endOf, type Scan, WAIT_MS } from './scan.ts'
 import { newsBegin, scanTaskStep } from './taskSteps.ts'
 import type { ChapterLog, End, Moment, Topic } from './types.ts'
@@ -27,19 +25,6 @@ import type { ChapterLog, End, Moment, Topic } from './types.ts'
 const TICK_MS = 1000
 /** A cause needs a look at every agent. Above this product of agents and launches, short waits go without one. */
 const MAX_LOAD = 1000
-
-/** Whether `explain` says that an app waits. Its scheduler learns later than the master that instances run. */
-function isExplainedAsWaiting(scan: Scan, topic: Topic, when: Moment | number): boolean {
-  if (topic.id === '') return false
-  const moment = momentAt(scan, when)
-  // Without trouble in the cluster the scheduler's counts decide, which are read without parsing its instances.
-  const series = componentsUntil(scan.history, moment.ordinal).length === 0 ? seriesOf(scan, topic) : undefined
-  const k = series ? scan.trace.pointAt(series, moment.ordinal) : -1
-  const served = series && k >= 0 ? servedAt(scan.trace, series, k) : null
-  if (served) return served.serving < served.wanted
-  const pendingWorkload = pendingWorkloadOf(moment, subjectOf(topic))
-  return pendingWorkload === null || isWaiting(moment, topic.framework, pendingWorkload)
-}
 
 /** The offer with which the newest launch of a chapter began, if that was after a record. */
 function lastLaunchBegin({ events }: ChapterLog, after: number): number | null {
@@ -52,25 +37,27 @@ export class Progress {
   /** Number of the history's events that are read. */
   private read = 0
   private nextTickMs = 0
-  /** Workloads whose chapter has not ended. */
+  /** Topics whose chapter has not ended. */
   private readonly underWay = new Set<Topic>()
+  /** Topics that run, but whose deployment has not ended. */
+  private readonly deploying = new Set<Topic>()
   /** Chapters whose apps have failed repeatedly, although all their instances have run since. */
   private readonly loops = new Set<ChapterLog>()
-  /** Workloads by the record of their scheduler's next point. */
+  /** Topics to look at again, by the record at which their scheduler next reports on them. */
   private readonly due = new Map<number, Topic[]>()
-  /** Workloads whose counts changed after their chapter's end, with the record of the change. */
+  /** Topics whose counts changed after their chapter's end, with the record of the change. */
   private readonly changed = new Map<Topic, number>()
 
   constructor(scan: Scan) {
     this.scan = scan
   }
 
-  /** The trace has grown, and may have further points. */
+  /** Called when the trace has grown: the schedulers may have reported since. */
   resume(i: number): void {
     for (const topic of this.underWay) this.awaitPoint(topic, i - 1)
   }
 
-  /** The time before a record has passed. */
+  /** Called before a record is filed: the time up to it may have made a wait lasting. */
   before(i: number): void {
     const { scan } = this
     const ms = scan.ms(i)
@@ -79,10 +66,11 @@ export class Progress {
     if (i === 0) return
     const moment = { ordinal: i - 1, at: ms - 1 }
     this.beginUnannounced(i)
+    this.beginHanging(i, moment)
     for (const topic of this.underWay) if (!this.finish(topic, i, moment)) this.checkWait(topic, i, moment)
   }
 
-  /** A record has been filed. */
+  /** Called after a record is filed: reads the history's events up to it. */
   after(i: number): void {
     const { scan, due } = this
     const { events } = scan.history
@@ -177,6 +165,20 @@ export class Progress {
     this.changed.clear()
   }
 
+  /** Begins a sequel for each app that runs, but whose deployment hangs. */
+  private beginHanging(i: number, moment: Moment): void {
+    const { scan } = this
+    for (const topic of this.deploying) {
+      const current = topic.chapter as ChapterLog
+      const end = endOf(current)
+      if (end?.state !== 'running' || !countsAt(topic, moment.ordinal)?.deploying) this.deploying.delete(topic)
+      const sinceMs = end?.state === 'running' ? hangsSince(scan, topic, moment) : null
+      if (!end || sinceMs === null || diagnoseAt(scan, topic, moment).why !== 'KillUnanswered') continue
+      const chapter = this.beginWait(current, 'sequel', i, Math.max(sinceMs, end.at + 1))
+      chapter.wait = { at: i, why: 'KillUnanswered', seen: moment }
+    }
+  }
+
   /** Ends the chapter of a workload that runs or has stopped. Returns whether the chapter is over. */
   private finish(topic: Topic, i: number, moment: Moment, isLast = false): boolean {
     const chapter = topic.chapter as ChapterLog
@@ -187,6 +189,7 @@ export class Progress {
       else this.scan.setEnd(chapter, i, { ...moment, state })
     }
     this.underWay.delete(topic)
+    if (countsAt(topic, i)?.deploying) this.deploying.add(topic)
     return true
   }
 
@@ -298,6 +301,7 @@ export class Progress {
     const { scan } = this
     const moment = { ordinal: i, at: scan.ms(i) }
     this.beginUnannounced(i)
+    this.beginHanging(i, moment)
     for (const topic of [...scan.apps.values(), ...scan.jobs]) {
       if (!topic.chapter) continue
       const wasOver = endOf(topic.chapter) !== null

@@ -34,13 +34,16 @@ export class Scan {
   readonly noted = new Map<number, ChapterLog>()
   /** Chapters of actions that wait for a message to lose, repeat or delay. */
   readonly traps: { readonly chapter: ChapterLog; left: number }[] = []
+  /** By `FRAMEWORK ID`. */
   readonly apps = new Map<string, Topic>()
   readonly jobs: Topic[] = []
   /** The newest job with a spec, by `FRAMEWORK SPEC`. */
   private readonly jobParts = new Map<string, readonly [Topic, JobPart]>()
   /** Topics that have changed or got a chapter since `Progress` last looked. */
   readonly touched = new Set<Topic>()
+  /** The topics that need offers, by framework. */
   readonly wanting = new Map<string, Set<Topic>>()
+  /** By framework. */
   readonly rounds = new Map<string, Round[]>()
   /** REVIVE calls, by framework. */
   readonly revives = new Map<string, number[]>()
@@ -187,8 +190,12 @@ export class Scan {
   }
 
   /**
-   * Lets a chapter get the events of its workload, also those that came since the record `from`. The chapter before
-   * it ends with the millisecond before its start, unless it has ended earlier.
+   * Makes a chapter the one that gets the events of its topic, and ends the chapter before it. A chapter may be decided
+   * at the record `i`, but begin at an earlier record `from`. It then takes over the events in between:
+   *
+   *     record     100 … 180     200     205      207
+   *     event      declines      offer   accept   the master has the task: the wait is over
+   *     chapter    |- waiting -| |- sequel, from = 200, i = 207 -…
    */
   takeOver(chapter: ChapterLog, i: number, from = i): void {
     const { topic } = chapter
@@ -208,7 +215,7 @@ export class Scan {
     this.touched.add(topic)
   }
 
-  /** The chapter of a workload, or null. A scheduler that acts on a request has accepted it. */
+  /** The topic's chapter, or null. An event about the topic shows that a pending request was accepted. */
   current(topic: Topic, i: number): ChapterLog | null {
     if (topic.pending) this.takeOver(topic.pending, i)
     return topic.chapter
@@ -230,7 +237,7 @@ export class Scan {
     else all.delete(topic)
   }
 
-  /** The nearest `sent` record among the causes of a record that has an entry. */
+  /** Follows the causes of a record back to the first one that is in `entries`, and returns its entry. */
   causeIn<T>(i: number, entries: ReadonlyMap<number, T>): T | undefined {
     const { cause } = this.trace
     for (let k = cause[i] as number, left = 10; k >= 0 && left > 0; k = cause[k] as number, left -= 1) {

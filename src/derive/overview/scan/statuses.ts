@@ -1,4 +1,12 @@
-/** Follows status updates, kills and commands on their way, and files them under their workload and their fault. */
+/**
+ * Follows status updates, kills and commands on their way, and files them under their topic and their fault. The hops of
+ * one update become one event, whose kind says what is new about it:
+ *
+ *     executor → agent → master → scheduler   TASK_RUNNING                `status`: the first with this state
+ *                agent → master → scheduler   TASK_RUNNING                `resend`: no acknowledgement came
+ *     executor → agent → master → scheduler   TASK_RUNNING, healthy       `health`: the result of a check
+ *                        master → scheduler   TASK_RUNNING                `confirm`: the answer to a reconciliation
+ */
 import type { Task } from '../../history/types.ts'
 import { faultOf } from './faults.ts'
 import { hasEnded, isKilledOnReturn } from '../facts.ts'
@@ -15,7 +23,7 @@ export function addNews(scan: Scan, task: Task, event: NewEvent, fault: ChapterL
   const { topic, target } = scan.logOf(task)
   const cause = target && !target.topic ? target : fault
   const current = scan.current(topic, event.at) ?? (cause ? null : scan.begin(topic, event.at, 'loss'))
-  // A task that was given up concerns only the agent that brings it back.
+  // A task that its scheduler has written off belongs in the chapter of the returning agent, not in its app's.
   const isStray = cause && current && endOf(current) && isKilledOnReturn(task, event.at)
   const own = isStray ? null : current
   if (own) scan.add(own, event, cause !== null)

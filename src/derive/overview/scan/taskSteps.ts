@@ -19,7 +19,7 @@ export const AT_ONCE_MS = 1000
 const REQUESTED: ReadonlySet<EndCause | null> = new Set(['upgrade', 'scale', 'destroy', 'user', 'givenUp', 'surplus'])
 const FAILURES: ReadonlySet<EndCause | null> = new Set(['failed', 'memory', 'health', 'overdue', 'invalid', 'finished'])
 
-/** The record with which the news of a task began: its first message may be older than the master's knowledge. */
+/** The first record that tells of a task's end or failed check. The master, and so the history, hears of it later. */
 export function newsBegin(scan: Scan, chapter: ChapterLog | null, task: Task, i: number): number {
   const earliest = Math.max(firstAt(scan, scan.ms(i) - WAIT_MS), chapter?.ends.at(-1)?.at ?? chapter?.first ?? 0)
   let begin = i
@@ -62,7 +62,7 @@ function scanLoss(scan: Scan, task: Task, step: TaskStep): void {
   const i = step.ordinal
   const link = step.state === 'unhealthy' ? scan.watcher(`link:agent:${task.agent} framework:${topic.framework}`) : null
   const fault = link?.kind === 'fault' ? link : faultOf(scan, task, i)
-  // The chapter of the action or the fault tells it, if the task is not replaced.
+  // A batch task is not replaced, so the chapter of the action or the fault tells all there is.
   if (topic.id === '' && (target !== null || (fault !== null && !topic.chapter))) return
   const chapter = chapterForLoss(scan, task, step, fault)
   chapter.losses.push({ at: i, task })
@@ -73,15 +73,15 @@ function scanLoss(scan: Scan, task: Task, step: TaskStep): void {
 function scanFailure(scan: Scan, task: Task, i: number): void {
   const { topic } = scan.logOf(task)
   const current = scan.current(topic, i)
-  // A scheduler that does not hear of the failure has that as its trouble.
+  // While the scheduler is down or cut off, that outage is the app's problem, not the failure.
   if (!current || endOf(current) || schedulerTrouble(momentAt(scan, i), topic.framework)) return
   const chapter = current.wait ? scan.begin(topic, i, 'sequel', newsBegin(scan, current, task, i)) : current
   chapter.failures.push({ at: i, task })
   scan.mark(chapter, i)
 }
 
-/** The master is wrong about a task, or no longer: the fault that took its agent away tells that. */
-function scanFact(scan: Scan, task: Task, { ordinal, atMs }: TaskStep, before: TaskStep | undefined): void {
+/** A task goes out of contact, dies unnoticed or is heard of again. This belongs to the fault that hit its agent. */
+function scanDiscrepancy(scan: Scan, task: Task, { ordinal, atMs }: TaskStep, before: TaskStep | undefined): void {
   const fault = scan.watcher(`agent:${task.agent}`)
   if (fault?.kind !== 'fault' || !fault.action) return
   const trouble = stepAt(scan.history.component(task.agent)?.steps ?? [], ordinal)
@@ -96,7 +96,7 @@ export function scanTaskStep(scan: Scan, task: Task, step: TaskStep): void {
   const cause = causeIn(step)
   const endsNow = step.state === 'ended' && before?.state !== 'ended'
 
-  if (step.discrepancy !== (before?.discrepancy ?? null)) scanFact(scan, task, step, before)
+  if (step.discrepancy !== (before?.discrepancy ?? null)) scanDiscrepancy(scan, task, step, before)
   const isDone = step.state === 'ended' && cause === 'finished' && step.end.planned
   const isRequested = REQUESTED.has(cause) && target === null
   // A state that did not last a millisecond was only a step of the master's bookkeeping.

@@ -1,0 +1,30 @@
+/** Whether `explain` would say that an app waits, answered without its cost where that is possible. */
+import { appHead } from '#model/trace/appPoints.ts'
+import { componentsUntil } from '../../history/steps.ts'
+import { servedAt } from '../../trace/seriesIndex.ts'
+import { pendingWorkloadOf } from '../../why/explain.ts'
+import { isWaiting, STUCK_MS } from '../../why/instances.ts'
+import { momentAt, seriesOf, subjectOf } from '../context.ts'
+import { countsAt } from '../facts.ts'
+import type { Scan } from './scan.ts'
+import type { Moment, Topic } from './types.ts'
+
+/** The time since which a deployment hangs because an old instance does not stop; null if it does not hang. */
+export function hangsSince(scan: Scan, topic: Topic, { ordinal, at }: Moment): number | null {
+  const series = countsAt(topic, ordinal)?.deploying ? seriesOf(scan, topic) : undefined
+  const sinceMs = series && appHead(scan.trace, series, scan.trace.pointAt(series, ordinal))?.stopSinceMs
+  return sinceMs !== undefined && sinceMs + STUCK_MS <= at ? sinceMs + STUCK_MS : null
+}
+
+/** `explain` follows the scheduler, which learns later than the master that instances run. */
+export function isExplainedAsWaiting(scan: Scan, topic: Topic, when: Moment | number): boolean {
+  if (topic.id === '') return false
+  const moment = momentAt(scan, when)
+  // Without trouble in the cluster the scheduler's counts decide, which are read without parsing its instances.
+  const series = componentsUntil(scan.history, moment.ordinal).length === 0 ? seriesOf(scan, topic) : undefined
+  const k = series ? scan.trace.pointAt(series, moment.ordinal) : -1
+  const served = series && k >= 0 ? servedAt(scan.trace, series, k) : null
+  if (served) return served.serving < served.wanted || hangsSince(scan, topic, moment) !== null
+  const pendingWorkload = pendingWorkloadOf(moment, subjectOf(topic))
+  return pendingWorkload === null || isWaiting(moment, topic.framework, pendingWorkload)
+}
