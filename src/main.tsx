@@ -29,6 +29,18 @@ async function startSimulator({ client }: App, records: Promise<string | null> |
   client.startWith(parseFirstRecords(text), import('./ui/diagram/LiveDiagram.tsx'))
 }
 
+/** Ms after which a frame is no longer awaited: a tab in the background has none. */
+const MAX_FRAME_MS = 500
+
+async function nextPicture(): Promise<void> {
+  // The diagram reports its own failure to load.
+  await import('./ui/diagram/LiveDiagram.tsx').catch(() => null)
+  await new Promise((resolve) => {
+    requestAnimationFrame(() => requestAnimationFrame(resolve))
+    setTimeout(resolve, MAX_FRAME_MS)
+  })
+}
+
 async function run(app: App, world: AppWorld, arrival: Arrival | null): Promise<void> {
   const { lang, embed } = app.store.getState()
   const arriving = async (from: Arrival): Promise<void> => (await import('#store/session/arrival.ts')).arrive(app, from)
@@ -54,7 +66,7 @@ async function run(app: App, world: AppWorld, arrival: Arrival | null): Promise<
  * link. Loading this file has no effect.
  */
 export function openLab(arrival: Arrival | null, records: Promise<string | null> | null = null): Page {
-  const world: AppWorld = { makeWorker: takeSimulator, storage: storage(), window }
+  const world: AppWorld = { makeWorker: takeSimulator, storage: storage(), window, nextPicture }
   const app = makeApp(world)
   // Extends the object of the first script, because programs may already hold a reference to it.
   window.mesoscope = Object.assign(window.mesoscope ?? {}, app.page)

@@ -8,10 +8,11 @@ const LAB = /\/src\/main\.tsx$/
 /** The codec of links, which the lab imports on demand. */
 const LINK = /\/src\/store\/links\/link\.ts$/
 const DIAGRAM = /\/src\/ui\/diagram\/LiveDiagram\.tsx$/
-/** What follows the view at every visit: the timeline, the cluster on a phone, the panels in a wide window, and saving. */
+/** What every visit loads besides: the cluster (on a phone as a strip), and after the first chapter the rest. */
 const TIMELINE = /\/src\/ui\/timeline\/Timeline\.tsx$/
 const STRIP = /\/ClusterStrip\.tsx$/
-const PANELS = /\/src\/ui\/.*\/(Apps|NewApp|ClusterColumn|BreakMenu)\.tsx$/
+const CLUSTER = /\/ClusterColumn\.tsx$/
+const PANELS = /\/src\/ui\/.*\/(Apps|NewApp|BreakMenu|Caption)\.tsx$/
 const SAVING = /\/src\/store\/.*\/(addressBar|autosave|workspaceStore|indexedDb|offline)\.ts$/
 /** Later parts of the lab that share a module with the story, and must not load the rest of it. */
 const SHARING = /\/DropPlace\.tsx$|\/locales\/\w+\/index\.ts$/
@@ -52,8 +53,7 @@ function chunk(name, ...conditions) {
   return { name: (id, build) => (isIn(id, build) ? name : null) }
 }
 
-const [inLab, inView, inWorker] = [neededBy(LAB, LINK), neededBy(DIAGRAM), neededBy(SIMULATOR)]
-const AFTER_VIEW = [TIMELINE, STRIP, PANELS, SAVING]
+const AFTER_VIEW = [TIMELINE, STRIP, CLUSTER, PANELS, SAVING]
 
 /**
  * Groups for `codeSplitting`: earlier ones take their modules first. Whatever the worker uses comes first, so that no
@@ -62,10 +62,10 @@ const AFTER_VIEW = [TIMELINE, STRIP, PANELS, SAVING]
 export const CHUNKS = [
   { name: 'start', test: BEFORE },
   chunk('base', usedBy(SIMULATOR), neededBy(STORY)),
-  chunk('model', usedBy(SIMULATOR), (id, build) => inLab(id, build) || (inWorker(id, build) && inView(id, build))),
+  chunk('model', neededBy(SIMULATOR), neededBy(LAB, LINK, DIAGRAM)),
   chunk('appModel', neededBy(SIMULATOR), usedBy(PAGE)),
   chunk('workerCore', neededBy(SIMULATOR)),
-  chunk('history', usedBy(SIMULATOR), neededBy(DIAGRAM)),
+  chunk('history', usedBy(SIMULATOR), neededBy(LAB, LINK, DIAGRAM, STRIP, CLUSTER)),
   chunk('panelModel', usedBy(SIMULATOR), neededBy(...AFTER_VIEW)),
   chunk('common', neededBy(STORY), neededBy(LAB, LINK, DIAGRAM, SHARING, SCENARIOS, ...AFTER_VIEW)),
   chunk('story', neededBy(STORY)),
@@ -73,9 +73,10 @@ export const CHUNKS = [
   chunk('first', neededBy(LAB, LINK)),
   chunk('scenarios', neededBy(SCENARIOS)),
   chunk('diagram', neededBy(DIAGRAM)),
+  chunk('strip', neededBy(STRIP)),
+  chunk('cluster', neededBy(CLUSTER)),
   chunk('timeline', neededBy(TIMELINE)),
   chunk('saving', neededBy(SAVING)),
-  chunk('strip', neededBy(STRIP)),
   chunk('panels', neededBy(PANELS)),
 ].map((group, place, all) => ({ ...group, priority: all.length - place }))
 

@@ -30,6 +30,8 @@ export interface App {
   readonly client: SimClient
   readonly opener: Opener
   readonly page: Page
+  /** Resolves when the first chapter is on the screen. Downloads that can wait start then. */
+  readonly drawn: Promise<void>
   /** Creates another simulation worker, for runs that are not on the screen. */
   readonly makeWorker: () => Worker
   /** Whether animations are off, by the page's setting or the system's. */
@@ -43,6 +45,8 @@ export interface AppWorld {
   /** Absent: the browser's IndexedDB. */
   readonly entryStorage?: KeyValueStorage
   readonly window: Window
+  /** Resolves when the diagram is loaded and has had a frame to draw in. */
+  readonly nextPicture?: () => Promise<void>
 }
 
 /** An upright tablet has room for the diagram and the open sheet. */
@@ -91,8 +95,9 @@ export function makeApp(world: AppWorld): App {
   const reducedMotion = (): boolean => store.getState().settings.reducedMotion ?? system.matches
   const playback = new Playback({ store, intents, opener, reducedMotion })
   const page = makePage(opener, playback)
+  const drawn = page.ready.then(world.nextPicture)
   const [highlight, { makeWorker }] = [makeHighlight(store), world]
-  const app = { store, panels, highlight, intents, playback, client, opener, page, makeWorker, reducedMotion }
+  const app = { store, panels, highlight, intents, playback, client, opener, page, drawn, makeWorker, reducedMotion }
   return app
 }
 
@@ -128,8 +133,8 @@ export async function startApp(app: App, world: AppWorld, arrive: (() => Promise
     const trouble = writeSettings(world.storage, session.settings)
     if (trouble) opener.persistence.tell(trouble)
   })
-  // Loaded after the first records: nothing has to be stored before the user does something.
-  await app.page.ready
+  // Loaded after the first chapter: nothing has to be stored before the user does something.
+  await app.drawn
   const [{ AddressBar }, { startAutosave }, { keepThroughReload }, workspaceStore] = await Promise.all([
     import('./links/addressBar.ts'),
     import('./persistence/autosave.ts'),

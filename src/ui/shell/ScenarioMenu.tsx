@@ -57,11 +57,8 @@ export function ScenarioMenu(): ReactNode {
   const document = useBranch((branch) => branch.document)
   const title = titleOf(document, lang) || t('scenario.untitled')
   const [builtIns, setBuiltIns] = useState<readonly BuiltInScenario[]>([])
-  // Loaded after the first records, so that it does not delay them.
-  const opening = useSession((session) => session.opening)
-  useEffect(() => {
-    if (!opening) void loadBuiltIn().then(setBuiltIns)
-  }, [opening])
+  // Loaded after the first chapter, so that they do not delay it.
+  useEffect(() => void app.drawn.then(loadBuiltIn).then(setBuiltIns), [app])
   const [runs, readRuns] = useRecentRuns()
   const groups = (): readonly MenuGroup[] => [
     ...(runs.length === 0 ? [] : [recentGroup(app, words, runs)]),

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import { lazily } from '../widgets/lazily.tsx'
 import type { ScreenSize } from '../widgets/media.ts'
 import type { Closing } from '../widgets/CloseButton.tsx'
-import { onceReady } from './onceReady.tsx'
+import { onceDrawn } from './onceDrawn.tsx'
 
 export const Inspector = lazily<Closing>(
   async () => (await import('../panels/inspect/inspector/Inspector.tsx')).Inspector,
@@ -12,25 +12,25 @@ export const Inspector = lazily<Closing>(
 export const BesidePanel = lazily<{ readonly tab: BesideTab }>(
   async () => (await import('../panels/inspect/dock/Beside.tsx')).BesidePanel,
 )
-export const Apps = lazily(async () => (await import('../panels/inspect/apps/Apps.tsx')).Apps)
+export const Apps = onceDrawn(async () => (await import('../panels/inspect/apps/Apps.tsx')).Apps)
 export const ClusterColumn = lazily(
   async () => (await import('../panels/inspect/cluster/ClusterColumn.tsx')).ClusterColumn,
 )
 export const ClusterStrip = lazily(
   async () => (await import('../panels/inspect/cluster/ClusterStrip.tsx')).ClusterStrip,
 )
-export const Caption = lazily(async () => (await import('../caption/Caption.tsx')).Caption)
+export const Caption = onceDrawn(async () => (await import('../caption/Caption.tsx')).Caption)
 export const PresentedCaption = lazily(async () => (await import('../caption/PresentedCaption.tsx')).PresentedCaption)
 export const LiveDiagram = lazily(async () => (await import('../diagram/LiveDiagram.tsx')).LiveDiagram)
-export const Timeline = lazily<{ readonly screenSize: ScreenSize }>(
+export const Timeline = onceDrawn<{ readonly screenSize: ScreenSize }>(
   async () => (await import('../timeline/Timeline.tsx')).Timeline,
 )
-export const InlineKey = lazily(async () => (await import('../timeline/Timeline.tsx')).InlineKey)
-export const NewApp = lazily(async () => (await import('../panels/act/submit/NewApp.tsx')).NewApp)
-export const BreakMenu = lazily(async () => (await import('../panels/act/buttons/BreakMenu.tsx')).BreakMenu)
+export const InlineKey = onceDrawn(async () => (await import('../timeline/Timeline.tsx')).InlineKey)
+export const NewApp = onceDrawn(async () => (await import('../panels/act/submit/NewApp.tsx')).NewApp)
+export const BreakMenu = onceDrawn(async () => (await import('../panels/act/buttons/BreakMenu.tsx')).BreakMenu)
 export const PlaceMenu = lazily(async () => (await import('../acting/PlaceMenu.tsx')).PlaceMenu)
 export const Sheet = lazily(async () => (await import('./Sheet.tsx')).Sheet)
-export const DropPlace = onceReady(async () => (await import('./DropPlace.tsx')).DropPlace)
+export const DropPlace = onceDrawn(async () => (await import('./DropPlace.tsx')).DropPlace)
 export const Replaying = lazily(async () => (await import('./Replaying.tsx')).Replaying)
 export const SearchBar = lazily(async () => (await import('./SearchBar.tsx')).SearchBar)
 export const Concept = lazily(async () => (await import('../panels/inspect/concept/Concept.tsx')).Concept)
@@ -38,8 +38,8 @@ export const Compare = lazily<{ readonly other: string }>(
   async () => (await import('../panels/explain/compare/Compare.tsx')).Compare,
 )
 export const LiveBar = lazily(async () => (await import('./LiveBar.tsx')).LiveBar)
-export const Speaker = onceReady(async () => (await import('./Speaker.tsx')).Speaker)
-export const Tips = onceReady<{ readonly chordText: (chord: string) => string }>(
+export const Speaker = onceDrawn(async () => (await import('./Speaker.tsx')).Speaker)
+export const Tips = onceDrawn<{ readonly chordText: (chord: string) => string }>(
   async () => (await import('../widgets/Tip.tsx')).Tips,
 )
 export const LessonEditor = lazily<{ readonly children: ReactNode }>(
