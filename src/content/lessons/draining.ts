@@ -118,7 +118,7 @@ export const DRAINING = lesson({
               },
             ],
             moment: arrived('deployment_success'),
-            subject: { kind: 'track', id: '/shop' },
+            subjects: [at('agent', 'node-1'), at('agent', 'node-2')],
           },
         ],
       },

@@ -179,7 +179,6 @@ export const TICKETS = lesson({
     },
     {
       moment: arrived('deployment_success'),
-      subjects: [ROW, at('app', '/api')],
       title: both('Resolved: the deployment has finished', '已解决：部署完成'),
       text: both(
         'The check passed, and the old instance was killed. Each time, something was waiting for an answer that could not come. So first ask who is waiting for whom.',
