@@ -70,7 +70,7 @@ test('on a phone, help comes step by step, and the sample solution does not coun
   await page.setViewportSize({ width: 390, height: 844 })
   const card = await open(mesoscope, 'quota-is-a-limit')
   const press = (name: string) => card.getByRole('button', { name, exact: true }).click()
-  await expect(card).not.toContainText(/limit|quota/i)
+  await expect(page.locator('body')).not.toContainText(/limit|quota/i)
   expect((await card.boundingBox())?.height, 'the card leaves room for the run').toBeLessThan(844 / 3)
   await press(mesoscope.word('goal.hint', { n: 1, total: 2 }))
   await page.reload()
@@ -96,9 +96,11 @@ test('on a phone, help comes step by step, and the sample solution does not coun
   await expect(mesoscope.dialog).toContainText(mesoscope.word('gallery.progress', { solved: 0, total: 17 }))
 })
 
-test('a link that the scenario has cut is in view, and can be healed from the menu', async ({ mesoscope }) => {
+test('a link that the scenario has cut is named only once the learner has looked, and is healed from the menu', async ({ mesoscope }) => {
   const card = await open(mesoscope, 'never-ready')
-  await expect(mesoscope.page.getByText(/^The link between .* is cut\./)).toBeInViewport()
+  await expect(mesoscope.page.locator('body')).not.toContainText(/\bcut\b/i)
+  await mesoscope.page.getByRole('button', { name: /Something happens/ }).click()
+  await expect(mesoscope.page.getByText(/^The link between .* is cut/).first()).toBeInViewport()
   await mesoscope.page.locator('[data-command=break]').click()
   await mesoscope.menuItem(/^(Heal|Reconnect)/).click()
   await expect(card.getByRole('status')).toHaveText(mesoscope.word('goal.solved'))

@@ -26,7 +26,7 @@ export const BCS_PROCESS = lesson({
   parts: [
     {
       moment: arrived('POST /processes'),
-      view: { depth: 2 },
+      view: { depth: 2, follow: { kind: 'app', owner: { framework: 'bcs', app: 'game' } } },
       subjects: [ROW, at('lane', 'executor'), at('lane', 'daemon')],
       title: both('A process is submitted', '提交一个进程'),
       text: both(
@@ -192,6 +192,7 @@ export const BCS_PROCESS = lesson({
     },
     {
       moment: arrived('DELETE /process/{id}'),
+      view: { follow: null },
       title: both('DeleteProcess', 'DeleteProcess：删除进程'),
       text: both(
         'The process has ended. The daemon forgets it, the executor exits, and the scheduler deletes its entry.',

@@ -29,7 +29,7 @@ export const DRIVER_PATH = lesson({
   parts: [
     {
       moment: arrived('addFramework'),
-      view: { depth: 2 },
+      view: { depth: 2, follow: { kind: 'instance', id: 'job' } },
       subjects: [row(sent('SUBSCRIBE')), ROW],
       title: both('1. An event triggers an allocation', '1. 事件触发资源分配'),
       text: both(
@@ -117,6 +117,7 @@ export const DRIVER_PATH = lesson({
     },
     {
       moment: arrived('launchTask'),
+      view: { follow: null },
       title: both('8. The driver calls launchTask()', '8. 驱动调用 launchTask()'),
       text: both(
         'MesosExecutorDriver calls the executor that the framework’s author wrote, and the executor starts the task.',

@@ -125,3 +125,7 @@ export function takesDown(action: { readonly do: ActionName }): boolean {
   const { kind } = TRAITS[action.do]
   return kind === 'fault' || kind === 'kill'
 }
+
+export function isNetworkFault(action: { readonly do: ActionName }): boolean {
+  return TRAITS[action.do].kind === 'fault' && actsOn(action, 'link', 'message')
+}

@@ -6,6 +6,7 @@ import { Phrases } from '#derive/overview/phrases.ts'
 import type { Names, SeenRun, TimelineWords } from '#derive/timeline/types.ts'
 import type { Cursor } from '#derive/view.ts'
 import type { TraceStore } from '#model/trace/store.ts'
+import { isNetworkFault } from '#model/actions/traits.ts'
 import { comparedBranch, comparing } from '#store/compare/comparing.ts'
 import { type Branch, currentBranch, type Session } from '#store/session/session.ts'
 import { START } from '#store/session/sessionWriter.ts'
@@ -49,7 +50,8 @@ function useNames(words: TimelineWords): Names {
     () => ({
       component: (id) => componentName(words, id),
       task: shortTask,
-      action: (action) => actionLabel(words, action),
+      action: (action) =>
+        hidesCauses && isNetworkFault(action) ? new Phrases(words).t('fault.hidden') : actionLabel(words, action),
       cause: (wait, workload) => (hidesCauses ? null : shortWhy(new Phrases(words), wait, workload)),
     }),
     [words, hidesCauses],

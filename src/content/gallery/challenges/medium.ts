@@ -45,9 +45,8 @@ const NEVER_READY = challenge('medium', {
     en: 'The upgrade of /web began at 25 s. The new instance is running beside the old one, but the deployment does not finish. Finish it without downtime.',
     zh: '/web 从第 25 秒开始升级。新实例已经和旧实例一起运行，部署却迟迟不结束。请在不中断服务的前提下完成升级。',
   },
-  // The evidence is in the chapter of the lost checks, not in that of the upgrade.
   moment: { type: 'lost', fromMs: 40_000 },
-  subject: { kind: 'row' },
+  subject: { kind: 'app', id: '/web' },
   variant: upgraded,
   goal: {
     conditions: [

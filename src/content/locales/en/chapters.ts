@@ -262,6 +262,8 @@ export default {
   'tell.held': 'Nobody else gets them until the framework answers or the master takes the offer back.',
   'tell.idle': 'The master does not know what a framework needs, so it offers again whenever a decline expires.',
   // Causes of waiting, in a few words
+  'fault.hidden': 'Something happens',
+  'fault.open': 'open it to find out what',
   'why.hidden': 'can you find out why?',
   'why.short': 'no agent has {needed} free',
   'why.short.old': 'no agent has {needed} free beside the old instances',

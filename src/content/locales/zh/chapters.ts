@@ -224,6 +224,8 @@ export default {
   'tell.scattered': '集群共空闲 {free}，但一个任务不能跨机器运行。',
   'tell.held': '在框架答复或管理节点收回邀约之前，其他框架都得不到这些资源。',
   'tell.idle': '管理节点不知道框架需要什么，拒绝一过期就会再次发出邀约。',
+  'fault.hidden': '发生了一件事',
+  'fault.open': '展开看看是什么',
   'why.hidden': '你能找出原因吗？',
   'why.short': '没有代理节点空闲 {needed}',
   'why.short.old': '旧实例之外，没有代理节点空闲 {needed}',

@@ -1,5 +1,6 @@
 /** The lines of all chapters at a record, memoized: a line is computed again only if something that it shows has changed. */
 import { lastAtMost } from '#base/search.ts'
+import { isNetworkFault } from '#model/actions/traits.ts'
 import type { Chapter } from '../chapter.ts'
 import type { Owner } from '../../trace/owners.ts'
 import { ownerOf, type Phrases } from '../phrases.ts'
@@ -65,9 +66,11 @@ export class Lines {
     if (chapter.kind === 'offer') return offerLine(context, chapter)
     const refused = chapter.action && refusedLine(context, chapter)
     if (refused) return refused
-    return chapter.topic
-      ? workloadLine(context, chapter)
-      : actionLine(context, chapter, (child) => this.lineAt(child, cursor))
+    if (chapter.topic) return workloadLine(context, chapter)
+    const line = actionLine(context, chapter, (child) => this.lineAt(child, cursor))
+    // A fault of the network may be the cause that a challenge asks for. The chapter's rows still show it.
+    const isWithheld = this.phrases.words.hidesCauses && chapter.action && isNetworkFault(chapter.action)
+    return isWithheld ? { ...line, label: this.phrases.t('fault.hidden'), result: this.phrases.t('fault.open') } : line
   }
 
   private memoAt(chapter: ChapterLog, cursor: number): Memo {

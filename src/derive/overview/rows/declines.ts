@@ -41,6 +41,7 @@ function wordsOf({ phrases }: Context, topic: Topic | null, reasons: readonly (D
   if (!first) return { brief: phrases.t('lack.other'), text: phrases.t('lack.other') }
   const idle = phrases.t(topic ? 'lack.placed' : 'lack.idle')
   if (first.kind === 'idle') return { brief: idle, text: idle }
+  if (phrases.words.hidesCauses) return { brief: phrases.t('why.hidden'), text: phrases.t('why.hidden') }
   const own = topic ? phrases.name(topic) : first.subject
   if (first.kind === 'backoff')
     return { brief: phrases.t('lack.backoff'), text: phrases.t('no.backoff', { name: own }) }
@@ -69,7 +70,8 @@ export function declinedIn(
     const reasonFor = declineReasons(momentAt(scan, at), round.framework, candidate)
     for (const offer of declinedOffers(context, round, declines)) {
       const reason = reasonFor(offer)
-      const key = reason?.kind === 'misfit' ? reason.reason : (reason?.kind ?? '')
+      const isTold = reason?.kind === 'misfit' && !context.phrases.words.hidesCauses
+      const key = isTold ? reason.reason : (reason?.kind ?? '')
       const group = groups.get(key) ?? { agents: [], reasons: [] }
       groups.set(key, group)
       group.agents.push(offer.agent)

@@ -12,6 +12,7 @@ import { group, sum } from 'd3'
 import type { ReactNode } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'
+import { useHidesCauses } from '../../../widgets/useHidesCauses.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
 import styles from './apps.module.css'
 import { type AppStatus, schedulerTrouble } from '#derive/history/appState.ts'
@@ -31,7 +32,7 @@ function hasOwnRow({ kind }: Workload): boolean {
   return kind !== 'job' && kind !== 'tasks'
 }
 
-function statusOf(words: Words, { spec, workloads, moment }: RowProps): { standing: AppStatus; text: string } {
+function statusOf(words: Words, { spec, workloads, moment }: RowProps, hidesCause: boolean): { standing: AppStatus; text: string } {
   const { t } = words.with(APP_TEXTS)
   const countOf = ({ counts }: Workload, name: keyof Pick<Counts, 'serving' | 'wanted'>): number =>
     stepAt(counts, moment.ordinal)?.[name] ?? 0
@@ -47,7 +48,7 @@ function statusOf(words: Words, { spec, workloads, moment }: RowProps): { standi
   }
   const short = workloads.find((one) => !hasOwnRow(one) && countOf(one, 'serving') < countOf(one, 'wanted'))
   if (!short) return { standing: running > 0 ? 'runs' : 'stopped', text: first }
-  const cause = causeText(words, moment, short)
+  const cause = hidesCause ? null : causeText(words, moment, short)
   return { standing: 'waits', text: cause === null ? first : t('and', { first, rest: t('waitsFor', { cause }) }) }
 }
 
@@ -56,7 +57,7 @@ function Row(props: RowProps): ReactNode {
   const drf = useWords(DRF_TEXTS)
   const owner = { framework: spec.id, app: null }
   const isSelected = isHighlighted(useHighlight().owner, owner)
-  const { standing, text } = statusOf(useWords(), props)
+  const { standing, text } = statusOf(useWords(), props, useHidesCauses())
   const framework = frameworkName(spec.id)
   const asksWhy = spec.kind === 'batch' && (standing === 'waits' || standing === 'sick')
   return (
