@@ -96,7 +96,9 @@ test('on a phone, help comes step by step, and the sample solution does not coun
   await expect(mesoscope.dialog).toContainText(mesoscope.word('gallery.progress', { solved: 0, total: 17 }))
 })
 
-test('a link that the scenario has cut is named only once the learner has looked, and is healed from the menu', async ({ mesoscope }) => {
+test('a link that the scenario has cut is named only once the learner has looked, and is healed from the menu', async ({
+  mesoscope,
+}) => {
   const card = await open(mesoscope, 'never-ready')
   await expect(mesoscope.page.locator('body')).not.toContainText(/\bcut\b/i)
   await mesoscope.page.getByRole('button', { name: /Something happens/ }).click()

@@ -72,7 +72,7 @@ export function mannerIn(environment: Environment = {}): Environment | undefined
   return present.length === 0 ? undefined : Object.fromEntries(present.map((name) => [name, environment[name] ?? '']))
 }
 
-/** Command for a task of a plain framework. `processOf` parses it back to the same script. */
+/** Command for a task of a batch framework. `processOf` parses it back to the same script. */
 export function commandOf(script: ProcessScript): string {
   const trap = script.ignoresSigterm ? "trap '' TERM; " : ''
   const sleep = script.runMs === null ? 'sleep infinity' : `sleep ${script.runMs / 1000}`

@@ -9,7 +9,7 @@ export const SIMPLIFIED = {
     'a healthy process answers 200 (TCP: connected), an unhealthy one 503 (TCP: refused), an ended one not at all',
   bcsApi: 'the scheduler includes the API and the driver of BCS; the path is an addition of Mesoscope',
   resizeDelay: 'a container gets its new resources after 1 ms',
-  plainFrameworks: 'a rule of the plain frameworks of Mesoscope, not of Mesos',
+  batchFrameworks: 'a rule of the batch frameworks of Mesoscope, not of Mesos',
   slowCallback: 'the SchedulerProcess receives messages during a slow callback',
   bcsHealthCheck: 'from the design: the code has only an interface; HTTP, TCP and command checks use the same message',
   bcsMessageRoute: 'from the design: the code does not dispatch MESSAGE; the route is an addition of Mesoscope',

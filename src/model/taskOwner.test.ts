@@ -18,6 +18,6 @@ it.each([
   expect(appOfId(id)).toBe(app)
 })
 
-it('a task of a plain framework has no app, whatever its id looks like', () => {
+it('a task of a batch framework has no app, whatever its id looks like', () => {
   expect(ownerOfTaskId(`web.${UUID}`, 'batch')).toBeNull()
 })

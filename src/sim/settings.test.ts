@@ -134,7 +134,7 @@ describe('rules for links', () => {
   })
 })
 
-describe('offers to a plain framework', () => {
+describe('offers to a batch framework', () => {
   const AGENTS = [
     { id: 'small', resources: 'cpus:1;mem:64;ports:[]', attributes: { rack: 'x' } },
     { id: 'large', resources: 'cpus:4;mem:64;ports:[]', attributes: { rack: 'y1' } },

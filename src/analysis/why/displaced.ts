@@ -1,4 +1,4 @@
-/** The price of a fix: apps with fewer instances, and plain frameworks with fewer tasks, than in the unchanged run. */
+/** The price of a fix: apps with fewer instances, and batch frameworks with fewer tasks, than in the unchanged run. */
 import { taskPoint } from '#derive/trace/seriesIndex.ts'
 import type { Fix } from '#model/questions.ts'
 import { ownerOfTaskId } from '#model/taskOwner.ts'
@@ -13,13 +13,13 @@ const CONFIRM_AFTER_MS = [0, 5000, 20_000, 60_000, 130_000]
 /** Launches this close together come from the same round of offers. */
 const SAME_ROUND_MS = 1000
 const PLACED: ReadonlySet<string> = new Set(['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING'])
-/** A plain framework launches each task once, so that one which ran to its end counts too. */
+/** A batch framework launches each task once, so that one which ran to its end counts too. */
 const PLACED_OR_DONE: ReadonlySet<string> = new Set([...PLACED, 'TASK_FINISHED', 'TASK_FAILED'])
 
-/** The instances of an app, or the tasks of a plain framework, that got an agent, as the master sees them. */
+/** The instances of an app, or the tasks of a batch framework, that got an agent, as the master sees them. */
 interface Holding {
   readonly framework: string
-  /** Null for a plain framework. */
+  /** Null for a batch framework. */
   readonly app: string | null
   /** Virtual time of the launch, by instance. */
   readonly launches: Map<string, number>

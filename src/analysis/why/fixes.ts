@@ -125,7 +125,7 @@ interface Plan {
   readonly of: Case
   readonly goal: Goal
   readonly budget: Budget
-  /** The subject's app or plain framework, and the app that its deployment waits for, by `ownerKey`. */
+  /** The subject's app or batch framework, and the app that its deployment waits for, by `ownerKey`. */
   readonly helped: readonly string[]
   readonly tries: readonly Candidate[]
   /** Number of changes that the budget excludes. */
@@ -232,7 +232,7 @@ function* searchChanges(
   { budget = budgetOf(moment.scenario), begun, paused }: SearchOptions,
 ): Generator<Remedies | void, Remedies> {
   const of = explanation.waiting || explanation.failures ? caseOf(document, moment, explanation) : null
-  // A plain framework does not launch a failed task again.
+  // A batch framework does not launch a failed task again.
   if (!of || (!explanation.waiting && !of.pending.point)) return NOTHING
   const plan = planOf(of, budget)
   const { subject, at } = plan.goal

@@ -89,7 +89,7 @@ describe('a change that harms another app', () => {
   })
 })
 
-describe('a change that harms a plain framework', () => {
+describe('a change that harms a batch framework', () => {
   const withQueue = (task: object) => {
     const frameworks = [
       { id: 'marathon', kind: 'marathon' },
@@ -134,7 +134,7 @@ it('a pod without an executable gets no fix, although its last task in a test ru
   expect([failures?.broken, fixes]).toEqual([true, []])
 })
 
-describe('the failures of a plain framework', () => {
+describe('the failures of a batch framework', () => {
   const queue = (tasks: readonly object[], actions: readonly object[] = []) =>
     cluster([{ ...AGENT, resources: 'cpus:4;mem:4096' }], actions, {
       frameworks: [{ id: 'queue', kind: 'batch', tasks }],

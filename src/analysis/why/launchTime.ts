@@ -107,7 +107,7 @@ function stepsOf({ trace }: Run, framework: string): readonly (readonly [at: num
   return steps.sort((a, b) => a[0] - b[0])
 }
 
-/** Like `appTime` for a plain framework. Tasks that have all ended by then ran earlier. */
+/** Like `appTime` for a batch framework. Tasks that have all ended by then ran earlier. */
 function taskTime(run: Run, baseline: Baseline): number | null {
   const { pending, since, at: asked } = baseline
   const steps = stepsOf(run, pending.framework)

@@ -120,7 +120,10 @@ export const BCS_PROCESS = lesson({
       moment: arrived('exit', { to: 'daemon:*' }),
       subjects: [row(sent('ReloadCmd')), ROW],
       title: both('The reload command has finished', 'reloadCmd 执行完毕'),
-      text: both('The daemon ran ReloadCmd, and this “exit” is the end of that command. The process itself kept running, so Mesos only hears TASK_RUNNING once more.', 'process-daemon 执行了 ReloadCmd，这里的 exit 是这条命令的结束。进程本身一直在运行，所以 Mesos 只是又收到一次 TASK_RUNNING。'),
+      text: both(
+        'The daemon ran ReloadCmd, and this “exit” is the end of that command. The process itself kept running, so Mesos only hears TASK_RUNNING once more.',
+        'process-daemon 执行了 ReloadCmd，这里的 exit 是这条命令的结束。进程本身一直在运行，所以 Mesos 只是又收到一次 TASK_RUNNING。',
+      ),
       task: {
         text: both('Restart the process game.', '重启进程 game。'),
         hint: both('Press “Restart” on its row in the list of apps.', '在应用列表中它所在的行点击“重启”。'),

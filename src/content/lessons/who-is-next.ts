@@ -139,12 +139,26 @@ export const WHO_IS_NEXT = lesson({
         '集群扩大了一倍，双方的份额都降到 {share:cpu-hungry}。除以权重后，cpu-hungry 只有 {weighted:cpu-hungry}，于是整个新代理节点都邀约给了它。',
       ),
       question: prediction({
- text: both('You raise B’s weight to 4. How many of the new agent’s 9 CPUs will cpu-hungry get?', '你把 B 的权重提高到 4。新代理节点的 9 个 CPU 中，cpu-hungry 会得到几个？'),
- answers: [both('Three: the offers take turns', '3 个：邀约轮流发出'), both('Six: one task is left for each role', '6 个：每个角色至少得到一个任务'), both('All nine', '全部 9 个')],
- correct: 2,
- experiment: { actions: [{ do: 'setWeight', role: 'B', weight: 4 }], moment: { afterMs: 8000 }, subjects: [at('agent', 'agent-2'), at('track', 'shares')] },
- explanation: both('Divided by 4, its share stays below memory-hungry’s after each task. So it gets every offer until the CPUs are gone.', '除以 4 之后，它每启动一个任务，份额仍然低于 memory-hungry，所以在 CPU 用完之前，邀约都先归它。'),
-}),
+        text: both(
+          'You raise B’s weight to 4. How many of the new agent’s 9 CPUs will cpu-hungry get?',
+          '你把 B 的权重提高到 4。新代理节点的 9 个 CPU 中，cpu-hungry 会得到几个？',
+        ),
+        answers: [
+          both('Three: the offers take turns', '3 个：邀约轮流发出'),
+          both('Six: one task is left for each role', '6 个：每个角色至少得到一个任务'),
+          both('All nine', '全部 9 个'),
+        ],
+        correct: 2,
+        experiment: {
+          actions: [{ do: 'setWeight', role: 'B', weight: 4 }],
+          moment: { afterMs: 8000 },
+          subjects: [at('agent', 'agent-2'), at('track', 'shares')],
+        },
+        explanation: both(
+          'Divided by 4, its share stays below memory-hungry’s after each task. So it gets every offer until the CPUs are gone.',
+          '除以 4 之后，它每启动一个任务，份额仍然低于 memory-hungry，所以在 CPU 用完之前，邀约都先归它。',
+        ),
+      }),
       notes: both(
         'One sixth against one third. Afterwards, give A the weight 4 and ask again.',
         '六分之一对三分之一。自由操作时把 A 的权重改为 4，再问一次。',

@@ -41,7 +41,7 @@ class HistoryReader extends Log implements History {
   private readonly agents = new Set<string>()
   /** `SUBJECT` by the number of a machine's id among the trace's strings. */
   private subjects = new Uint8Array(1024)
-  /** Plain frameworks that left because all their tasks had ended. That is not an outage. */
+  /** Batch frameworks that left because all their tasks had ended. That is not an outage. */
   private readonly done = new Set<string>()
   /** Numbers of these calls' names among the trace's strings. */
   private calls = { accept: -1, subscribe: -1 }

@@ -112,7 +112,7 @@ export class TaskWriter {
     return undefined
   }
 
-  /** Whether a plain framework has had tasks, and all of them have ended. */
+  /** Whether a batch framework has had tasks, and all of them have ended. */
   isDone(framework: string): boolean {
     const writers = [...this.entryOf(framework).workloads.values()]
     const hasEnded = ({ workload }: WorkloadWriter): boolean => workload.counts.at(-1)?.wanted === 0

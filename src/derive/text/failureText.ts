@@ -17,7 +17,7 @@ function historyKey({ reported, launched, count }: Failures): Key {
   return launched === undefined ? 'failures' : launched === count ? 'failures.allTasks' : 'failures.tasks'
 }
 
-/** Whether a plain framework waits for nothing only because its tasks have ended, some by failing. */
+/** Whether a batch framework waits for nothing only because its tasks have ended, some by failing. */
 export function hasNoTasksLeft({ waiting, instances, failures }: Findings): boolean {
   return !waiting && instances.wanted === 0 && failures?.launched !== undefined
 }

@@ -207,7 +207,7 @@ const CAUSES: readonly Row[] = [
     { resource: 'cpus', needed: '2', offered: '1' },
   ],
   [
-    'the limit of a plain framework’s role is reached',
+    'the limit of a batch framework’s role is reached',
     cluster(ONE, [], { roles: { dev: { quota: { limits: 'cpus:1' } } }, frameworks: [jobs({ roles: ['dev'] })] }),
     { framework: 'jobs' },
     30,

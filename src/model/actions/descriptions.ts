@@ -28,7 +28,7 @@ export const ACTION_GROUPS = {
     request: 'Any other POST, PUT, PATCH or DELETE request to Marathon. `list` is a body that is a JSON list.',
     cancelDeployment:
       'DELETE /v2/deployments/{id} for the deployment of the app: restores the previous state, or with force stops without restoring it.',
-    submitTasks: 'Gives a plain framework more tasks.',
+    submitTasks: 'Gives a batch framework more tasks.',
     submitProcess: 'Submits a BCS Process.',
     stopProcess: 'Stops a BCS Process.',
     reloadProcess: 'Runs the reload command of a BCS Process. No effect with `asImplemented`.',

@@ -1,4 +1,4 @@
-/** Messages that drivers (v0), libraries (v1) and the plain frameworks send. */
+/** Messages that drivers (v0), libraries (v1) and the batch frameworks send. */
 import { SIMPLIFIED } from '../simplifications.ts'
 import { lines } from './lines.ts'
 

@@ -109,7 +109,7 @@ export const ABOUT: Readonly<Record<string, string>> = {
   'agent.flags.authenticationBackoffFactorMs': 'Delay before an authentication. No effect here.',
   frameworks: 'The frameworks of the cluster.',
   'framework.kind':
-    'marathon, batch (a plain framework), hoarder (keeps offers without an answer), bcs, or external (a program that connects to the live cluster).',
+    'marathon, batch (launches each of its tasks once), hoarder (keeps offers without an answer), bcs, or external (a program that connects to the live cluster).',
   'framework.id': 'Name of the framework and of its scheduler.',
   'framework.role': 'Role of the framework; "*" if no role is set.',
   'framework.roles': 'Roles of the framework, if there are several.',

@@ -56,7 +56,7 @@ describe('a minimal scenario', () => {
     expect(agent?.flags).toMatchObject({ executorShutdownGracePeriodMs: 5000, recoveryTimeoutMs: 900_000 })
   })
 
-  it("has Marathon's default flags and the plain framework's filter of five seconds", () => {
+  it("has Marathon's default flags and the batch framework's filter of five seconds", () => {
     const [marathon, batch] = scenario.frameworks
     expect(marathon).toMatchObject({
       roles: ['*'],

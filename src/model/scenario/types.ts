@@ -27,7 +27,7 @@ export type BatchSpec = SpecOf<'batch'>
 export type HoarderSpec = SpecOf<'hoarder'>
 export type BcsSpec = SpecOf<'bcs'>
 
-/** Tasks of a plain framework: `id-0` … `id-(count-1)`, or a single task `id` without a count. */
+/** Tasks of a batch framework: `id-0` … `id-(count-1)`, or a single task `id` without a count. */
 export type TaskSpec = Parsed<typeof TASK>
 
 export interface Scenario extends Omit<ScenarioRead, 'agents' | 'frameworks'> {

@@ -63,7 +63,7 @@ export interface EndNote extends Omit<EndStatus, 'state'> {
 
 export type Note =
   | WorkloadNote
-  /** Tasks of a plain framework became due; `unlaunched` includes earlier ones with the same id. */
+  /** Tasks of a batch framework became due; `unlaunched` includes earlier ones with the same id. */
   | { readonly note: 'job'; readonly id: string; readonly unlaunched: number }
   /** The scheduler starts without the state of an earlier one. */
   | { readonly note: 'fresh' }

@@ -18,7 +18,7 @@ const builtIn = (name: string) => parseScenario(BUILT_IN.find(({ id }) => id ===
 const SCENARIOS = {
   Marathon: userRun(40).scenario,
   BCS: builtIn('bcs-stop'),
-  'plain frameworks': builtIn('two-frameworks'),
+  'batch frameworks': builtIn('two-frameworks'),
 }
 
 describe.each(Object.entries(SCENARIOS))('in a run of %s', (_name, scenario) => {

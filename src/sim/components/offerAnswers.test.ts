@@ -40,7 +40,7 @@ describe('an answer in place of Marathon’s', () => {
   })
 })
 
-it('launches as many tasks of a plain framework as the answer names', () => {
+it('launches as many tasks of a batch framework as the answer names', () => {
   const agents = ['a', 'b'].map((id) => ({ id, resources: 'cpus:4;mem:4096;ports:[31000-31009]' }))
   const tasks = [{ id: 't', cpus: 1, mem: 64, count: 3, runMs: null }]
   const document: ScenarioDocument = { version: 1, seed: 4, agents, frameworks: [{ id: 'f', kind: 'batch', tasks }] }

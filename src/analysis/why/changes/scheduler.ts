@@ -11,7 +11,7 @@ function flagSetting(of: Case, flag: string, value: unknown) {
   return setting(of.document, ['frameworks', frameworkIn(of).index, 'flags', flag], value)
 }
 
-/** Shortens the declines: a plain framework has a key for this, Marathon a flag. */
+/** Shortens the declines: a batch framework has a key for this, Marathon a flag. */
 function shorterDecline(of: Case): readonly Change[] {
   const { pending, moment } = of
   const spec = moment.scenario.frameworks.find(({ id }) => id === pending.framework)

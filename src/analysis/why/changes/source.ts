@@ -72,7 +72,7 @@ export function sourceOfApp(
   return { values, pathOf: (key) => [...(said.get(key) ?? first.path), key] }
 }
 
-/** The first tasks of a plain framework, by id, of which some are not launched. */
+/** The first tasks of a batch framework, by id, of which some are not launched. */
 export function sourceOfTasks(document: ScenarioDocument, framework: string, task: string): AppSource | null {
   const index = document.frameworks.findIndex(({ id }) => id === framework)
   const spec = document.frameworks[index]

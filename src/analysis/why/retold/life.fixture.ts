@@ -148,7 +148,7 @@ export const LIFE = [
     { how: 'launching' },
   ),
   row(
-    'a large image for a plain framework',
+    'a large image for a batch framework',
     cluster(
       [agents(1, undefined, { imagePullMs: 200_000 })],
       [],

@@ -29,7 +29,7 @@ export const MIXED = [
     { how: 'unheard', does: 'restartApp' },
   ),
   row(
-    'the answer of a plain framework is lost, and it believes that its task was launched',
+    'the answer of a batch framework is lost, and it believes that its task was launched',
     cluster(
       [agents(2)],
       [act(0, 'loseNext', { from: 'driver:jobs', to: 'master', name: 'ACCEPT' })],

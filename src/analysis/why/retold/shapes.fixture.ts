@@ -266,7 +266,7 @@ export const SHAPES = [
     { how: 'removed', does: 'restartAnewAndSubmit' },
   ),
   row(
-    'a plain framework that an operator tore down',
+    'a batch framework that an operator tore down',
     cluster(
       [agents(1)],
       [act(5000, 'teardown', { framework: 'jobs' })],

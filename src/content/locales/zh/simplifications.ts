@@ -4,7 +4,7 @@ export default {
   healthAnswer: '健康的进程答 200（TCP：connected），不健康的答 503（TCP：refused）；已不在的进程不作答',
   bcsApi: 'BCS 的 API 与转换用的 driver 并入调度器；路径是我们自定的',
   resizeDelay: '容器在 1 毫秒后得到新的资源',
-  plainFrameworks: '我们的普通框架如此等待；Mesos 对此没有规定',
+  batchFrameworks: '我们的批处理框架如此等待；Mesos 对此没有规定',
   slowCallback: '回调进行期间，SchedulerProcess 仍继续接收消息',
   bcsHealthCheck: '出自设计：代码中只有接口；HTTP、TCP 与命令检查使用同一种消息',
   bcsMessageRoute: '出自设计：代码不分发 MESSAGE；路由是我们自定的',

@@ -1,4 +1,4 @@
-/** Users' actions on a plain framework, a batch or a hoarder: when each is possible, and its effect. */
+/** Users' actions on a batch framework or a hoarder: when each is possible, and its effect. */
 import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import { submittedTasks } from '#model/scenario/action.ts'
 import type { ActionOf } from '#model/scenario/types.ts'

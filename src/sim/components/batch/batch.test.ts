@@ -53,7 +53,7 @@ function said(records: readonly TraceRecord[], from = 'driver:fw'): readonly str
 const ACKNOWLEDGED = 'StatusUpdateAcknowledgementMessage'
 const SHORT = { id: 't', cpus: 1, mem: 64, runMs: 100 }
 
-describe('a plain framework', () => {
+describe('a batch framework', () => {
   it('declines offers without a waiting task, each time the filter has expired', () => {
     expect(said(recordsOf({ framework: { refuseMs: 2000 } }))).toEqual([
       '1000 SUBSCRIBE',
@@ -156,7 +156,7 @@ describe('a plain framework', () => {
   })
 })
 
-describe('a plain framework with tasks that need reservations', () => {
+describe('a batch framework with tasks that need reservations', () => {
   const KEPT = { ...SHORT, reserve: true, runMs: 1500 }
   const operationsOf = (records: readonly TraceRecord[]) =>
     records.flatMap((record) =>

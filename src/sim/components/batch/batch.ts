@@ -1,4 +1,4 @@
-/** Definition of the plain framework's component. */
+/** Definition of the batch framework's component. */
 import { devolve } from '#model/dialects.ts'
 import type { InverseOffer, Offer, TaskStatus } from '#model/messages/objects.ts'
 import type { Scenario, TaskSpec } from '#model/scenario/types.ts'

@@ -1,4 +1,4 @@
-/** A plain framework's calls to Mesos: methods of the v0 driver, or calls through the v1 library. */
+/** A batch framework's calls to Mesos: methods of the v0 driver, or calls through the v1 library. */
 import { evolve } from '#model/dialects.ts'
 import type { Filters, Operation, TaskStatus } from '#model/messages/objects.ts'
 import type { SentBy } from '#model/messages/channels.ts'

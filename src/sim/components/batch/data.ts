@@ -1,4 +1,4 @@
-/** Data of a plain framework. */
+/** Data of a batch framework. */
 import type { SentBy } from '#model/messages/channels.ts'
 import type { Filters } from '#model/messages/objects.ts'
 import type { AgentSpec, BatchSpec, TaskSpec } from '#model/scenario/types.ts'

@@ -1,5 +1,5 @@
 /**
- * Scheduler of the plain framework, over either API: registers, answers every offer at once, receives status updates,
+ * Scheduler of the batch framework, over either API: registers, answers every offer at once, receives status updates,
  * leaves. Callbacks: include/mesos/scheduler.hpp.
  */
 import { chartWith } from '../define.ts'

@@ -1,5 +1,5 @@
 /**
- * Reservations of a plain framework. A task with `reserve` gets a RESERVE before its LAUNCH in the same ACCEPT.
+ * Reservations of a batch framework. A task with `reserve` gets a RESERVE before its LAUNCH in the same ACCEPT.
  * Reservations that are not needed any more are released by UNRESERVE from the next offer that contains them. Source:
  * docs/reference/mesos.md#operations, #quota-and-reservations; Mesos' example framework for dynamic reservations.
  */

@@ -1,4 +1,4 @@
-/** Protobufs of a plain framework's launches. */
+/** Protobufs of a batch framework's launches. */
 import { NANOS_PER_MS } from '#base/units.ts'
 import type { ExecutorInfo, FrameworkInfo, Operation, TaskInfo } from '#model/messages/objects.ts'
 import { commandOf } from '#model/process.ts'

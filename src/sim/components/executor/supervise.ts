@@ -37,7 +37,7 @@ function processId(api: ExecutorApi, taskId: string): string {
   return api.isUp(id) ? `${id}~${api.data.input.framework}` : id
 }
 
-/** Command of a task. A custom executor gets it as `data`: text from plain frameworks, base64 over the HTTP API. */
+/** Command of a task. A custom executor gets it as `data`: text from batch frameworks, base64 over the HTTP API. */
 function commandOf({ command, container, data }: TaskInfo): string {
   // Only an image can supply a missing executable. Source: containerizer/mesos/launch.cpp.
   if (command && command.value === undefined && container?.image === undefined) return 'exit 1'

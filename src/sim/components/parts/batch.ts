@@ -1,4 +1,4 @@
-/** The plain frameworks. */
+/** The batch frameworks. */
 import { BATCH } from '../batch/batch.ts'
 import { HOARDER } from '../batch/hoarder.ts'
 

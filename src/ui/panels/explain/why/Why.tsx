@@ -95,7 +95,7 @@ function Failures({ explanation: { failures, facts } }: { readonly explanation: 
   )
 }
 
-/** A plain framework does not launch a failed task again. */
+/** A batch framework does not launch a failed task again. */
 function mayHaveFixes({ waiting, failures, why }: Explanation): boolean {
   return waiting ? why !== 'NotDeployed' : failures !== null && failures.launched === undefined
 }

@@ -32,7 +32,11 @@ function hasOwnRow({ kind }: Workload): boolean {
   return kind !== 'job' && kind !== 'tasks'
 }
 
-function statusOf(words: Words, { spec, workloads, moment }: RowProps, hidesCause: boolean): { standing: AppStatus; text: string } {
+function statusOf(
+  words: Words,
+  { spec, workloads, moment }: RowProps,
+  hidesCause: boolean,
+): { standing: AppStatus; text: string } {
   const { t } = words.with(APP_TEXTS)
   const countOf = ({ counts }: Workload, name: keyof Pick<Counts, 'serving' | 'wanted'>): number =>
     stepAt(counts, moment.ordinal)?.[name] ?? 0
@@ -41,7 +45,7 @@ function statusOf(words: Words, { spec, workloads, moment }: RowProps, hidesCaus
   const first =
     wanted + running === 0 ? t('noTasks') : t('tasksRunning', { running, wanted: Math.max(running, wanted) })
   const trouble = schedulerTrouble(moment, spec.id)
-  // A plain framework leaves by itself once its tasks are done.
+  // A batch framework leaves by itself once its tasks are done.
   if (trouble !== null && (wanted > 0 || spec.kind !== 'batch')) {
     const rest = t(`scheduler.${trouble}`, { framework: frameworkName(spec.id) })
     return { standing: 'sick', text: t('and', { first, rest }) }
