@@ -2,31 +2,24 @@ import { expect, test } from './test.ts'
 
 test.use({ prefersDetails: true, contextOptions: { reducedMotion: 'reduce' } })
 
-test.describe('a lane', () => {
-  test('unfolds and folds separately at the depth of the twelve steps, and can be hidden', async ({ mesoscope }) => {
-    await mesoscope.open()
-    await mesoscope.goto(await mesoscope.find({ type: 'sent', step: 7 }))
-    const head = (key: 'lane.master' | 'lane.allocator' | 'lane.driver') =>
-      mesoscope.page.getByRole('button', {
-        name: new RegExp(`^${mesoscope.word('lane.menu', { name: mesoscope.word(key) })}`),
-      })
-    await expect(head('lane.allocator')).toHaveCount(0)
-    await head('lane.master').click()
-    await mesoscope.menuItem(mesoscope.word('laneMenu.unfold')).click()
-    await expect(head('lane.allocator')).toBeVisible()
-    await expect(head('lane.driver')).toHaveCount(0)
-    await head('lane.allocator').click()
-    await mesoscope.menuItem(mesoscope.word('laneMenu.fold')).click()
-    await expect(head('lane.allocator')).toHaveCount(0)
-    await head('lane.master').click()
-    await mesoscope.menuItem(mesoscope.word('laneMenu.hide')).click()
-    await expect(head('lane.master')).toHaveCount(0)
-    // Messages through the hidden lane are still drawn, between the remaining lanes.
-    await expect(
-      mesoscope.message(mesoscope.word('message.launchTask'), {
-        from: 'Marathon',
-        to: 'agent-1',
-      }),
-    ).toBeAttached()
-  })
+test('a program folds into one lane and unfolds, and a lane can be hidden', async ({ mesoscope, page }) => {
+  await mesoscope.open()
+  await mesoscope.goto(await mesoscope.find({ type: 'delivered', name: 'ACCEPT' }))
+  await page.keyboard.press('P')
+  await mesoscope.drawn()
+  const heads = page.locator('[data-diagram]')
+  const menu = heads.getByRole('button', { name: `allocator: ${mesoscope.word('lane.menu', { name: 'Master' })}` })
+  const unfold = heads.getByRole('button', { name: /^2 parts: .*Master/ })
+  const call = mesoscope.rows.filter({ hasText: 'offerCallback' })
+  if (await unfold.isVisible()) await unfold.click()
+  await menu.click()
+  await mesoscope.menuItem(mesoscope.word('laneMenu.fold')).click()
+  await expect(menu).toHaveCount(0)
+  await expect(call).toHaveCount(1)
+  await unfold.click()
+  await menu.click()
+  await mesoscope.menuItem(mesoscope.word('laneMenu.hide')).click()
+  await expect(menu).toHaveCount(0)
+  await expect(call).toHaveCount(0)
+  await expect(mesoscope.message('ACCEPT', { from: 'Marathon', to: 'Master' })).toBeAttached()
 })

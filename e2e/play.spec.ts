@@ -16,23 +16,23 @@ test.describe('playing the first app', () => {
   test('draws each step between the figure’s lanes', async ({ mesoscope }) => {
     await mesoscope.open()
     const figure = [
-      [1, 'message.init', 'You', 'Marathon'],
-      [2, 'message.resourceOffer', 'Master', 'Marathon'],
-      [3, 'message.declineOffer', 'Marathon', 'Master'],
-      [4, 'message.launchProcess', 'You', 'Marathon'],
-      [5, 'message.resourceOffer', 'Master', 'Marathon'],
-      [6, 'message.acceptOffer', 'Marathon', 'Master'],
-      [7, 'message.launchTask', 'Master', 'agent-1'],
-      [8, 'message.launchTask', 'agent-1', 'Executor'],
-      [9, 'message.statusUpdate', 'Executor', 'agent-1'],
-      [10, 'message.statusUpdate', 'agent-1', 'Master'],
-      [11, 'message.statusUpdate', 'Master', 'Marathon'],
-      [12, 'message.statusUpdate', 'Marathon', 'You'],
+      [1, 'GET /v2/info', 'You', 'Marathon'],
+      [2, 'ResourceOffersMessage', 'Master', 'Marathon'],
+      [3, 'DECLINE', 'Marathon', 'Master'],
+      [4, 'POST /v2/apps', 'You', 'Marathon'],
+      [5, 'ResourceOffersMessage', 'Master', 'Marathon'],
+      [6, 'ACCEPT', 'Marathon', 'Master'],
+      [7, 'RunTaskMessage', 'Master', 'agent-1'],
+      [8, 'RunTaskMessage', 'agent-1', 'Executor'],
+      [9, 'TASK_STARTING', 'Executor', 'agent-1'],
+      [10, 'TASK_STARTING', 'agent-1', 'Master'],
+      [11, 'TASK_STARTING', 'Master', 'Marathon'],
+      [12, 'TASK_STARTING', 'Marathon', 'You'],
     ] as const
     for (const [step, label, from, to] of figure) {
       await mesoscope.goto(await mesoscope.find({ type: 'sent', step }))
       await mesoscope.drawn()
-      await expect(mesoscope.message(mesoscope.word(label), { from, to }).first(), `step ${step}`).toBeAttached()
+      await expect(mesoscope.message(label, { from, to }).first(), `step ${step}`).toBeAttached()
     }
   })
 

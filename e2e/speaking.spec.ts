@@ -29,7 +29,7 @@ test('the messages in view are listed while a run plays', async ({ page, mesosco
   await mesoscope.open()
   await mesoscope.goto(await mesoscope.find({ type: 'sent', step: 5 }))
   await page.clock.pauseAt(Date.now() + 60_000)
-  const names = mesoscope.diagram.getByRole('option')
+  const names = mesoscope.rows
   const listed = () => names.evaluateAll((all) => all.map((name) => name.getAttribute('aria-label')))
   const before = await listed()
   await page.evaluate(() => window.mesoscope.play())

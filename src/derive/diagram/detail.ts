@@ -55,14 +55,17 @@ function stable(list: RowList, lanes: readonly Lane[]): readonly Lane[] {
 }
 
 /** The messages in flight that get a row. One that will fold on its arrival does not, unless the run ends before. */
-function flightsOf({ run, list, cursor, end, revealed }: RowContext): readonly number[] {
+function flightsOf({ run, list, cursor, end, revealed }: RowContext, newest: number): readonly number[] {
   if (cursor >= end) return []
+  // A link may stop at the very record that sends a call. Next stops there only if that record ends a step.
+  const isAtStop = newest >= 0 && list.stopOf(newest, end) === cursor
+  const leaving = !isAtStop && run.sentOf(cursor) === cursor && list.shows(cursor) ? [cursor] : []
   const isFlying = (i: number): boolean =>
     run.sentOf(i) === i && i <= cursor && !(run.endOf(i) >= 0 && run.endOf(i) <= cursor)
   const hasEnded = run.trace.typeOf(cursor) === 'halted'
   const willFold = (i: number): boolean => (run.typeOf(i).isPeriodic || isClientEvent(run, i)) && run.delayOf(i) === 0
   const isShown = (i: number): boolean => (hasEnded || !willFold(i)) && list.shows(i)
-  const flights = new Set([...run.inFlight(cursor).filter(isShown), ...revealed.filter(isFlying)])
+  const flights = new Set([...run.inFlight(cursor).filter(isShown), ...leaving, ...revealed.filter(isFlying)])
   const { due } = run.trace
   return [...flights].sort((a, b) => (due[a] as number) - (due[b] as number) || a - b)
 }
@@ -74,7 +77,7 @@ export function detailBody(base: Context, view: ViewOptions, sections: Sections,
   const revealed = (view.revealed ?? []).filter((record) => record < run.trace.count)
   const context = { ...base, dialect: view.dialect, isOneInstance: follow.kind === 'instance', list, end, revealed }
   const newest = list.rowAt(Math.min(cursor, end - 1))
-  const flights = flightsOf(context)
+  const flights = flightsOf(context, newest)
   const uses = new Map(list.lanes)
   const states = revealed.filter((record) => run.trace.typeOf(record) === 'state')
   for (const part of [...flights, ...states].flatMap((record) => list.partsOf(record)))

@@ -155,3 +155,9 @@ it('folds the declines of a large cluster, and lets most of its agents share a l
   const start = run.diagram({ depth: 1 }).bodyAt(run.diagram({}).chaptersAt(run.end)[0].id, run.end)
   expect(start.lanes.length).toBeLessThan(20)
 })
+
+it('shows at every depth that Marathon exits and is started again while no master leads', () => {
+  const run = runOf(cluster([submit('/web', 1), { atMs: 20_000, do: 'crashMaster' }], 60_000))
+  for (const view of [{ figure: 'overview' }, { depth: 1 }, { depth: 3 }] as const)
+    expect(run.rows(view).map(rowText).join('\n')).toMatch(/\[master down\][^]*its supervisor starts it again \[scheduler/)
+})

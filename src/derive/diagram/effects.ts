@@ -1,6 +1,6 @@
 /**
  * What an event caused inside its program, and what caused it. An event is a `delivered` or `lost` record, a fired
- * timer, an `exited` record or an action; the records of its step follow it directly.
+ * timer, an `exited` record, an action or a restart; the records of its step follow it directly.
  *
  * At Messages, the arrival of an offer at Marathon's driver has these effects, since the inner call has no row:
  *
@@ -38,10 +38,14 @@ export function effectsOf(run: RunIndex, event: number, depth: Depth): Effects {
   const sent: number[] = []
   const events = [event]
   let last = event
-  for (const root of events) {
-    last = Math.max(last, root)
+  for (const start of events) {
+    const isState = type[start] === RECORD.state
+    if (isState) states.push(start)
+    // The records of a restart have the exit as their cause.
+    const root = isState && run.restarts.has(start) ? cause[start] : start
+    last = Math.max(last, start)
     // A message that is lost as it leaves has its `lost` record within the sender's step.
-    for (let i = root + 1; i < count && (cause[i] === root || isLostAtOnce(run, i)); i += 1) {
+    for (let i = start + 1; i < count && (cause[i] === root || isLostAtOnce(run, i)); i += 1) {
       if (cause[i] !== root) continue
       last = Math.max(last, i)
       if (type[i] === RECORD.state) states.push(i)
@@ -65,6 +69,8 @@ function isLostAtOnce({ trace }: RunIndex, i: number): boolean {
 export function eventBefore(run: RunIndex, record: number, depth: Depth): number {
   const { type, cause, link } = run.trace
   let event = cause[record] as number
+  if (event >= 0 && run.trace.at[event] !== run.trace.at[record])
+    event = [...run.restarts].find((restart) => cause[restart] === event && restart <= record) ?? event
   for (;;) {
     if (type[event] === RECORD.delivered && isFoldedCall(run, link[event] as number, depth))
       event = cause[link[event] as number] as number

@@ -8,6 +8,7 @@ import type { LabelContext } from './labels.ts'
 import { type Part, TONES } from './parts.ts'
 import { RowList } from './rowList.ts'
 import { eventRow, messageRow } from './rows.ts'
+import { SHORT_TIMER_MS } from './runIndex.ts'
 import { markOf, marksOf, TELLING } from './stateMarks.ts'
 import { isQueued, isRetried } from './statusUpdates.ts'
 import type { DiagramBody, DiagramRow, Lane } from './types.ts'
@@ -48,6 +49,7 @@ function withMarks(context: Context, row: Row, revealed: readonly number[]): Dia
   const marks = marksOf(run, words, known, { laneOf, minRank: TELLING, preferred: revealed })
   const sent = sampleOf(row).filter((record) => run.sentOf(record) === record)
   const late = sent.findLast((i) => run.delayOf(i) > 0)
+  if (row.shape === 'status' && row.hops.some(({ fate }) => fate === 'lost')) return { ...row, marks, ...arrival(context, row.stop), remark: words.t('lost') }
   if (late === undefined) return { ...row, marks, ...arrival(context, row.stop), ...queueRemark(context, row, sent) }
   // Next does not wait for a late message, but its row stands where it arrives.
   const stop = run.endOf(late) >= 0 && run.endOf(late) <= cursor ? Math.max(row.stop, run.endOf(late)) : Infinity
@@ -68,7 +70,7 @@ function queueRemark({ run, words }: Context, row: Row, sent: readonly number[])
   return ms >= PAUSE_MS ? { remark: words.t('queuedFor', { span: words.duration(ms) }) } : {}
 }
 
-/** The row that Messages has for a `sent` or `timer` record, between the Overview's lanes. */
+/** The row that Messages has for a message, a timer or a restart, between the Overview's lanes. */
 function addedRow(context: Context, view: ViewOptions, record: number): DiagramRow {
   const { run, cursor } = context
   const list = new RowList(run, record, {
@@ -98,6 +100,14 @@ function releasingAcknowledgements({ run }: Context, rows: readonly Row[]): read
     const causes = updates.map((sent) => run.sentOf(eventBefore(run, sent, 1)))
     return causes.filter((i) => i >= 0 && run.typeOf(i).isAcknowledgement && isRetried(run, i)).slice(0, 1)
   })
+}
+
+/** The restarts of the schedulers whose exits the rows tell. */
+function restartsAfter({ run }: Context, rows: readonly Row[]): readonly number[] {
+  const { at, cause } = run.trace
+  const isExit = ({ lane, stop }: Row, restart: number): boolean =>
+    lane === overviewLane(run.from(restart)) && Math.abs((at[stop] as number) - (at[cause[restart] as number] as number)) <= SHORT_TIMER_MS
+  return [...run.restarts].filter((restart) => rows.some((row) => isExit(row, restart)))
 }
 
 /** Marks each state on its first row only. */
@@ -151,11 +161,11 @@ export function overviewBody(
   const { run, cursor } = context
   const shows = (row: DiagramRow, record: number): boolean =>
     row.records.includes(record) ||
-    (!isTimer(record) && row.records.includes(run.sentOf(eventOf(run, record, 1)))) ||
+    (!isTimer(record) && !run.restarts.has(record) && row.records.includes(run.sentOf(eventOf(run, record, 1)))) ||
     (row.marks ?? []).some(({ ordinal }) => ordinal === record)
   const isTimer = (record: number): boolean => run.trace.type[record] === RECORD.timer
   const own = told.map((row) => withMarks(context, row, revealed))
-  const wanted = [...releasingAcknowledgements(context, told), ...revealed.map((i) => (isTimer(i) ? i : run.sentOf(i)))]
+  const wanted = [...restartsAfter(context, told), ...releasingAcknowledgements(context, told), ...revealed.map((i) => (isTimer(i) ? i : run.sentOf(i)))]
   const added = [...new Set(wanted)]
     .filter((sent) => sent >= 0 && sent <= cursor && !own.some((row) => shows(row, sent)))
     .map((sent) => addedRow(context, view, sent))

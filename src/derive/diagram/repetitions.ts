@@ -3,7 +3,7 @@
  * - a ping or a heartbeat that arrives;
  * - an event for the client, except a status update and trouble;
  * - a message or timer in its third or a later round since a task, an agent or a framework last changed its state;
- * - within one round, a message about no task that five of its type precede, such as the declines of 1,000 offers.
+ * - within one round, a message about no task, or an agent's timer to register, that five of its type precede, such as the declines of 1,000 offers.
  */
 import { RECORD } from '#model/trace/records.ts'
 import type { MessageType, RunIndex } from './runIndex.ts'
@@ -29,7 +29,7 @@ export function isClientEvent(run: RunIndex, event: number): boolean {
 export class Repetitions {
   private readonly run: RunIndex
   private readonly rounds = new Map<number, Count>()
-  private readonly bursts = new Map<MessageType, Count>()
+  private readonly bursts = new Map<MessageType | number, Count>()
 
   constructor(run: RunIndex) {
     this.run = run
@@ -69,12 +69,20 @@ export class Repetitions {
     return cause >= 0 && run.typeOf(cause).isPeriodic
   }
 
-  /** Counts a `delivered` record in its round. */
+  /** What a `delivered` or `timer` record is counted as in its round; null if each of its kind has a row. */
+  private burstOf(event: number): MessageType | number | null {
+    const { run } = this
+    if (run.sentOf(event) < 0) return run.trace.text(run.trace.name[event] as number) === 'registrationBackoff' ? (run.trace.name[event] as number) : null
+    const type = run.typeOf(event)
+    return type.kind === 'decline' || run.to(event).role === 'allocator' || type.name.includes('Slave') ? type : null
+  }
+
+  /** Counts a `delivered` or `timer` record in its round. */
   isOneOfMany(event: number): boolean {
     const { run } = this
-    const type = run.typeOf(event)
     if (isClientEvent(run, event)) return true
-    if (type.kind !== 'decline' && run.to(event).role !== 'allocator' && !type.name.includes('Slave')) return false
+    const type = this.burstOf(event)
+    if (type === null) return false
     const now = run.trace.at[event] as number
     const burst = this.bursts.get(type) ?? { count: 0, lastMs: now }
     this.bursts.set(type, burst)

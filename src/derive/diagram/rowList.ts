@@ -80,7 +80,7 @@ export class RowList {
       if (revealed.size > 0 && revealed.has(i) && type[i] !== RECORD.sent) this.add(i, false)
       else if (type[i] === RECORD.delivered || type[i] === RECORD.lost) this.readMessage(i)
       else if (type[i] === RECORD.action) this.readAction(i)
-      else if (type[i] === RECORD.exited) this.readEvent(i)
+      else if (type[i] === RECORD.exited || (type[i] === RECORD.state && this.run.restarts.has(i))) this.readEvent(i)
       else if (type[i] === RECORD.timer && this.run.trace.whatOf(i) === 'fired') this.readEvent(i)
     }
     return this
@@ -169,7 +169,7 @@ export class RowList {
     if (sent === undefined || this.run.from(sent).role !== 'client') this.add(event, false)
   }
 
-  /** A timer or a broken connection has a row if it leads to a message or a state that is shown. */
+  /** A timer, a broken connection or a restart has a row if it leads to a message or a state that is shown. */
   private readEvent(event: number): void {
     const { run, repetitions } = this
     const { depth } = this.options
@@ -186,7 +186,8 @@ export class RowList {
     if (this.isLaneHidden(part) || shown.length + marked.length === 0) return this.hidden.push(event)
     const isRepeated = (i: number): boolean => run.endOf(i) >= 0 && repetitions.isRepeated(run.endOf(i))
     const isNews = marked.some((state) => repetitions.isNews(state))
-    this.add(event, isTimer && !isNews && shown.length > 0 && shown.every(isRepeated))
+    const isRoutine = !isNews && shown.length > 0 && shown.every(isRepeated)
+    this.add(event, isTimer && (isRoutine || repetitions.isOneOfMany(event)))
   }
 
   private add(event: number, isRepetition: boolean): void {

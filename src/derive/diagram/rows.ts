@@ -27,13 +27,22 @@ export function rowId(event: number): string {
   return `row-${event}`
 }
 
-function texts(label: string) {
+type Texts = Pick<DiagramRow, 'label' | 'shortLabel'>
+
+function texts(label: string): Texts {
   return { label, shortLabel: label }
+}
+
+/** Names the agent of a row on the lane that many agents share. */
+function withAgent({ list, words }: RowContext, event: number, { label, shortLabel }: Texts): Texts {
+  const gloss = list.partsOf(event).find((part) => list.laneOf(part) === 'agents')?.program
+  const named = (name: string): string => (gloss === undefined ? name : words.t('glossed', { name, gloss }))
+  return { label: named(label), shortLabel: named(shortLabel) }
 }
 
 function marksAt(context: RowContext, event: number, lane: string | null): readonly StateMark[] {
   const { run, words, list, cursor, revealed } = context
-  const states = run.trace.type[event] === RECORD.state ? [event] : effectsOf(run, event, list.options.depth).states
+  const states = effectsOf(run, event, list.options.depth).states
   return marksOf(
     run,
     words,
@@ -115,7 +124,7 @@ export function messageRow(context: RowContext, sent: number, events: readonly n
   const remark = remarkOf(context, sent, event)
   return {
     ...BLANK,
-    ...messageLabel(context, sent, event),
+    ...withAgent(context, event < 0 ? sent : event, messageLabel(context, sent, event)),
     id: rowId(event < 0 ? Math.max(sent, run.endOf(sent)) : event),
     shape: kind === 'decline' || kind === 'status' ? kind : 'message',
     hops,
@@ -161,7 +170,7 @@ function eventLabel(context: RowContext, event: number): string {
       return ends.length > 0 ? action + words.colon + ends.join(' → ') : action
     }
     default:
-      return words.t('starts')
+      return words.t(run.restarts.has(event) ? 'restarts' : 'starts')
   }
 }
 
@@ -172,7 +181,7 @@ export function eventRow(context: RowContext, event: number, stop: number): Diag
   const lane = part ? list.laneOf(part) : null
   return {
     ...BLANK,
-    ...texts(eventLabel(context, event)),
+    ...withAgent(context, event, texts(eventLabel(context, event))),
     id: rowId(event),
     shape: run.trace.type[event] === RECORD.timer ? 'timer' : 'note',
     lane,

@@ -49,6 +49,8 @@ export class RunIndex {
   scenario!: Scenario
   /** The `fired` record of each short timer, by its `armed` record. */
   readonly shortTimers = new Map<number, number>()
+  /** The first `state` record of each scheduler that its supervisor starts again, some time after its exit. */
+  readonly restarts = new Set<number>()
   private agents: ReadonlySet<string> = new Set()
   private readonly parts: (Part | undefined)[] = []
   private readonly types = new Map<number, MessageType>()
@@ -78,7 +80,10 @@ export class RunIndex {
       if (type[i] === RECORD.sent) {
         if ((due[i] as number) > (this.latestDue[block] as number)) this.latestDue[block] = due[i] as number
       } else if (type[i] === RECORD.delivered || type[i] === RECORD.lost) this.noteEnd(link[i] as number)
-      else if (type[i] === RECORD.timer && this.trace.whatOf(i) === 'fired') {
+      else if (type[i] === RECORD.state) {
+        const exit = cause[i] as number
+        if (exit >= 0 && at[exit] !== at[i] && cause[i - 1] !== exit) this.restarts.add(i)
+      } else if (type[i] === RECORD.timer && this.trace.whatOf(i) === 'fired') {
         const armed = cause[i] as number
         if ((at[i] as number) - (at[armed] as number) <= SHORT_TIMER_MS) this.shortTimers.set(armed, i)
       }

@@ -14,8 +14,6 @@ const RANKS: Readonly<Record<string, number>> = {
   taskgroup: 9,
   task: 8,
   process: 8,
-  master: 7,
-  scheduler: 7,
   executor: 6,
   offer: 5,
   update: 4,
@@ -25,6 +23,9 @@ const RANKS: Readonly<Record<string, number>> = {
   execdriver: 3,
 }
 const MINOR = 2
+const PROGRAMS: ReadonlySet<string> = new Set(['master', 'agent', 'scheduler'])
+const PROGRAM_STATE = 7
+const START_OR_END = 11
 /** The least rank that the Overview marks, and that gives a timer a row below Wire. */
 export const TELLING = 5
 
@@ -46,8 +47,10 @@ export function rankOf(run: RunIndex, state: number): number {
   const to = shownPath(run, trace.to[state] as number)
   if (to === shownPath(run, trace.link[state] as number) || to === 'absent') return 0
   // A machine is removed after its last state; only the end of a whole program is news.
-  if (to === '' && (key !== '' || !['master', 'agent', 'scheduler', 'executor'].includes(role))) return 0
-  return RANKS[kind] ?? MINOR
+  if (to === '' && (key !== '' || !(PROGRAMS.has(role) || role === 'executor'))) return 0
+  const isProgram = key === '' && PROGRAMS.has(role)
+  if (!isProgram) return RANKS[kind] ?? MINOR
+  return to === '' || trace.text(trace.link[state] as number) === '' ? START_OR_END : PROGRAM_STATE
 }
 
 /** `isOneOfMany`: whether the row changes several such machines, so that the mark names none of them. */
@@ -83,8 +86,8 @@ export function marksOf(run: RunIndex, words: Words, states: readonly number[], 
     const lane = rank < options.minRank ? null : options.laneOf(run.from(state))
     if (lane === null) continue
     const rival = best.get(lane)
-    const isSequel = rank === rival?.rank && run.trace.from[state] === run.trace.from[rival.state]
-    if (!rival || rank > rival.rank || isSequel) best.set(lane, { state, rank })
+    const isSequel = rival !== undefined && rival.rank < Infinity && run.trace.from[state] === run.trace.from[rival.state]
+    if (!rival || rank > rival.rank || isSequel) best.set(lane, { state, rank: Math.max(rank, rival?.rank ?? 0) })
   }
   const hasPeers = (state: number): boolean =>
     states.some((other) => run.from(other) !== run.from(state) && run.from(other).kind === run.from(state).kind)

@@ -9,10 +9,13 @@ import { eventText } from './momentText.ts'
 /** Time, ms, that the cursor must rest before its event is announced. */
 const REST_MS = 250
 
-/** The last record of the newest row, or -1. */
+/** The message that has left at the cursor, or else the last one of the newest row; -1 if there is none. */
 function newest(session: Session): number {
+  const { ordinal } = session.cursor
   const body = shownBody({ ...session, selection: null })
-  return body?.slice(body.newest, body.newest + 1)[0]?.records.at(-1) ?? -1
+  const row = body?.slice(body.newest, body.newest + 1)[0]
+  const hasLeft = row?.stop !== ordinal && (body?.indexOf(ordinal) ?? -1) > (body?.newest ?? -1)
+  return hasLeft ? ordinal : (row?.records.at(-1) ?? -1)
 }
 
 function EventSpeaker(): ReactNode {

@@ -119,4 +119,5 @@ export default {
   'fired.reloadCmd': 'the reload command ends, after {span}',
   'fired.filter': 'a filter of {span} ends',
   queuedFor: 'queued for {span}',
+  restarts: 'its supervisor starts it again',
 } as const
