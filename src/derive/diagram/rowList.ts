@@ -58,6 +58,8 @@ export class RowList {
   read: number
   private readonly repetitions: Repetitions
   private readonly agents = new Set<string>()
+  /** Answers of `shows`, which is asked about the same messages in flight at each step. */
+  private readonly followed = new Map<number, boolean>()
   /** The first event of the fold that the last row belongs to, or -1. */
   private fold = -1
 
@@ -127,7 +129,8 @@ export class RowList {
 
   /** Whether a message has a row once it has arrived. */
   shows(sent: number): boolean {
-    return this.isAtDepth(sent) && this.isFollowed(sent)
+    if (!this.isAtDepth(sent)) return false
+    return this.options.subject ? getOrAdd(this.followed, sent, () => this.isFollowed(sent)) : this.isFollowed(sent)
   }
 
   /** Whether the states of a machine are marked. */

@@ -1,9 +1,10 @@
 /** Makes the rows of a `RowList` that are on the screen: hops, labels, marks and folds. */
+import { getOrAdd } from '#base/collections.ts'
 import { RECORD } from '#model/trace/records.ts'
-import { componentName, timerName } from '../text/names.ts'
 import type { Owner } from '../trace/owners.ts'
 import { effectsOf } from './effects.ts'
-import { type LabelContext, messageLabel, nameOf } from './labels.ts'
+import { eventLabel, foldLabel, pauseLabel } from './eventLabels.ts'
+import { type LabelContext, messageLabel } from './labels.ts'
 import { messageOwners } from './messageOwners.ts'
 import { isClientEvent } from './repetitions.ts'
 import { ROW, type RowList } from './rowList.ts'
@@ -38,6 +39,19 @@ function withAgent({ list, words }: RowContext, event: number, { label, shortLab
   const gloss = list.partsOf(event).find((part) => list.laneOf(part) === 'agents')?.program
   const named = (name: string): string => (gloss === undefined ? name : words.t('glossed', { name, gloss }))
   return { label: named(label), shortLabel: named(shortLabel) }
+}
+
+const LABELS = new WeakMap<RowList, Map<string, Texts>>()
+const MAX_LABELS = 500
+
+/** Cached, since a label may take reading an offer of a thousand agents. Only that of an offer depends on the time. */
+function labelOf(context: RowContext, sent: number, event: number): Texts {
+  const { run, list, words, dialect, cursor } = context
+  const labels = getOrAdd(LABELS, list, () => new Map<string, Texts>())
+  if (labels.size > MAX_LABELS) labels.clear()
+  const moment = run.typeOf(sent).kind === 'offer' ? run.trace.at[cursor] : ''
+  const key = [sent, event, moment, words.lang, words.hidesCauses, dialect, instancesOf(run.trace).byId.size > 1].join()
+  return getOrAdd(labels, key, () => withAgent(context, sent, messageLabel(context, sent, event)))
 }
 
 function marksAt(context: RowContext, event: number, lane: string | null): readonly StateMark[] {
@@ -124,7 +138,7 @@ export function messageRow(context: RowContext, sent: number, events: readonly n
   const remark = remarkOf(context, sent, event)
   return {
     ...BLANK,
-    ...withAgent(context, event < 0 ? sent : event, messageLabel(context, sent, event)),
+    ...labelOf(context, sent, event),
     id: rowId(event < 0 ? Math.max(sent, run.endOf(sent)) : event),
     shape: kind === 'decline' || kind === 'status' ? kind : 'message',
     hops,
@@ -136,41 +150,6 @@ export function messageRow(context: RowContext, sent: number, events: readonly n
     marks: events.flatMap((i, k) => (hops[k]?.fate === 'arrived' ? marksAt(context, i, hops[k].to) : [])),
     ...(event < 0 ? {} : { atMs: run.trace.at[event] as number }),
     ...(remark === '' ? {} : { remark }),
-  }
-}
-
-function timerLabel({ run, words }: RowContext, event: number): string {
-  const { trace } = run
-  const { at, due, cause } = trace
-  // The name of a timer may end in the id of its task, or of its filter.
-  const [name = ''] = trace.text(trace.name[event] as number).split(/[ /]/, 1)
-  const [timer, what] = [timerName(words, name), trace.whatOf(event)]
-  if (what !== 'fired') {
-    const params = { timer, span: words.duration((due[event] as number) - (at[event] as number)) }
-    return words.maybe(`${what}.${name}`, params, words.t(what, params))
-  }
-  const span = words.duration((at[event] as number) - (at[cause[event] as number] ?? 0))
-  const givesUp = effectsOf(run, event, 3).sent.some((sent) => run.typeOf(sent).name === 'markUnreachable')
-  return givesUp ? words.t('lastPing') : words.maybe(`fired.${name}`, { span }, words.t('fired', { timer, span }))
-}
-
-function eventLabel(context: RowContext, event: number): string {
-  const { run, words } = context
-  const { trace } = run
-  switch (trace.typeOf(event)) {
-    case 'timer':
-      return timerLabel(context, event)
-    case 'exited':
-      return words.t('exited', { peer: componentName(words, trace.text(trace.to[event] as number)) })
-    case 'action': {
-      const body = trace.body(event) as Readonly<Record<string, unknown>>
-      const [agent, from, to] = [body['agent'], body['from'], body['to']]
-      const ends = [agent, from, to].filter((id) => typeof id === 'string').map((id) => componentName(words, id))
-      const action = words.maybe(`action.${String(body['do'])}`, {}, String(body['do']))
-      return ends.length > 0 ? action + words.colon + ends.join(' → ') : action
-    }
-    default:
-      return words.t(run.restarts.has(event) ? 'restarts' : 'starts')
   }
 }
 
@@ -194,37 +173,24 @@ export function eventRow(context: RowContext, event: number, stop: number): Diag
   }
 }
 
-function pauseRow({ run, words, list }: RowContext, row: number): DiagramRow {
-  const { trace } = run
+function pauseRow(context: RowContext, row: number): DiagramRow {
+  const { run, words, list } = context
+  const { at } = run.trace
   const k = list.starts.at(row)
   const next = list.events.at(k)
-  const ms = (trace.at[next] as number) - (trace.at[k > 0 ? list.events.at(k - 1) : list.first] as number)
-  const span = words.duration(ms)
-  const isLate = run.sentOf(next) >= 0 && run.delayOf(run.sentOf(next)) > 0
-  const timer = trace.type[next] === RECORD.timer ? trace.text(trace.name[next] as number) : ''
-  const label = isLate ? words.t('pause.late', { span }) : words.maybe(`pause.${timer}`, { span }, span)
-  return { ...BLANK, label, shortLabel: span, id: `pause-${next}`, shape: 'pause', stop: next }
+  const span = words.duration((at[next] as number) - (at[k > 0 ? list.events.at(k - 1) : list.first] as number))
+  return { ...BLANK, label: pauseLabel(context, next, span), shortLabel: span, id: `pause-${next}`, shape: 'pause', stop: next }
 }
 
 function foldRow(context: RowContext, events: Int32Array, isOpen: boolean, stop: number): DiagramRow {
-  const { run, words } = context
+  const { run } = context
   const { at, type } = run.trace
   const [first, last] = [events[0] as number, events.at(-1) as number]
   const sample = [...events.subarray(0, FOLD_SAMPLE)]
-  const messages = sample.filter((event) => run.sentOf(event) >= 0)
-  const between = messages.filter((event) => !run.isInner(event))
-  const named = (event: number): string => {
-    const name = nameOf(context, run.sentOf(event))
-    return type[event] === RECORD.lost ? words.t('lostName', { name }) : name
-  }
-  const names = [...new Set((between.length > 0 ? between : messages).map(named))]
-  const what =
-    names.length > 0 ? words.series(names.slice(0, 3)) + (names.length > 3 ? ' …' : '') : eventLabel(context, first)
-  const ms = (at[last] as number) - (at[first] as number)
   const count = events.reduce((sum, event) => sum + Number(type[event] !== RECORD.timer), 0) || events.length
   return {
     ...BLANK,
-    ...texts(words.t(ms >= 1000 ? 'foldSpan' : 'fold', { what, count, span: words.duration(ms) })),
+    ...texts(foldLabel(context, sample, count, (at[last] as number) - (at[first] as number))),
     id: isOpen ? `fold-${first}` : rowId(first),
     shape: 'fold',
     isTrouble: sample.some((event) => type[event] === RECORD.lost),

@@ -96,6 +96,8 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
     return chapter && chapter.listed <= within(cursor) ? lines.lineAt(chapter, within(cursor)) : null
   }
   let shown: readonly Chapter[] = []
+  /** The newest body: the diagram and the caption ask for the same one. */
+  let known: { readonly key: readonly unknown[]; readonly body: ChapterBody } | null = null
   return {
     chaptersAt: (cursor) => {
       const { scan, lines } = now()
@@ -109,10 +111,11 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
       const chapter = scan.byId.get(id)
       const at = within(cursor)
       if (!chapter || chapter.listed > at) return NO_BODY
-      return {
-        rows: rowsAt({ scan, phrases, cursor: at }, chapter, stops.of(chapter).byRow),
-        caption: shortened(lines.lineAt(chapter, at).caption()),
-      }
+      const key = [chapter, at, trace.count]
+      if (known?.key.every((part, k) => part === key[k])) return known.body
+      const rows = rowsAt({ scan, phrases, cursor: at }, chapter, stops.of(chapter).byRow)
+      known = { key, body: { rows, caption: shortened(lines.lineAt(chapter, at).caption()) } }
+      return known.body
     },
     captionAt: (id, cursor) => shortened(lineAt(id, cursor)?.caption() ?? NO_BODY.caption),
     detailsAt: (id, cursor) => {

@@ -23,6 +23,9 @@ export interface Position {
   readonly clickedRow?: string | null
 }
 
+/** In a longer chapter, making the Overview's rows just for a caption would slow down each of the finer steps. */
+const MAX_RECORDS = 20_000
+
 function isAtStop(overview: Overview, ordinal: number): boolean {
   return overview.previousStop(ordinal + 1)?.ordinal === ordinal
 }
@@ -50,6 +53,8 @@ function explainedRow(chapter: Chapter, rows: readonly Row[], position: Position
 
 export function openChapter(overview: Overview, chapter: Chapter, position: Position): OpenChapter {
   const { ordinal } = position
+  if (position.hasFinerSteps && ordinal - chapter.first > MAX_RECORDS)
+    return { chapter, rows: [], current: null, selected: null, caption: overview.captionAt(chapter.id, ordinal) }
   const body = overview.bodyAt(chapter.id, ordinal)
   // At a stop, messages that are still under way are the next steps.
   const rows = isAtStop(overview, ordinal) ? body.rows.filter(({ stop }) => stop <= ordinal) : body.rows

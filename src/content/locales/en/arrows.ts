@@ -120,4 +120,5 @@ export default {
   'fired.filter': 'a filter of {span} ends',
   queuedFor: 'queued for {span}',
   restarts: 'its supervisor starts it again',
+  foldTimers: '{what} × {count}',
 } as const

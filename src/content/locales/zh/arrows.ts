@@ -119,4 +119,5 @@ export default {
   'fired.filter': '{span} 的过滤结束',
   queuedFor: '排队了 {span}',
   restarts: '守护进程重新启动了它',
+  foldTimers: '{what} × {count}',
 }

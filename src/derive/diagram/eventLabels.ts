@@ -1,0 +1,66 @@
+/** The labels of the rows that show no single message: timers, actions, pauses and folds. */
+import { RECORD } from '#model/trace/records.ts'
+import { componentName, timerName } from '../text/names.ts'
+import { effectsOf } from './effects.ts'
+import { type LabelContext, nameOf } from './labels.ts'
+
+function timerLabel({ run, words }: LabelContext, event: number): string {
+  const { trace } = run
+  const { at, due, cause } = trace
+  // The name of a timer may end in the id of its task, or of its filter.
+  const [name = ''] = trace.text(trace.name[event] as number).split(/[ /]/, 1)
+  const [timer, what] = [timerName(words, name), trace.whatOf(event)]
+  if (what !== 'fired') {
+    const params = { timer, span: words.duration((due[event] as number) - (at[event] as number)) }
+    return words.maybe(`${what}.${name}`, params, words.t(what, params))
+  }
+  const span = words.duration((at[event] as number) - (at[cause[event] as number] ?? 0))
+  const givesUp = effectsOf(run, event, 3).sent.some((sent) => run.typeOf(sent).name === 'markUnreachable')
+  return givesUp ? words.t('lastPing') : words.maybe(`fired.${name}`, { span }, words.t('fired', { timer, span }))
+}
+
+export function eventLabel(context: LabelContext, event: number): string {
+  const { run, words } = context
+  const { trace } = run
+  switch (trace.typeOf(event)) {
+    case 'timer':
+      return timerLabel(context, event)
+    case 'exited':
+      return words.t('exited', { peer: componentName(words, trace.text(trace.to[event] as number)) })
+    case 'action': {
+      const body = trace.body(event) as Readonly<Record<string, unknown>>
+      const [agent, from, to] = [body['agent'], body['from'], body['to']]
+      const ends = [agent, from, to].filter((id) => typeof id === 'string').map((id) => componentName(words, id))
+      const action = words.maybe(`action.${String(body['do'])}`, {}, String(body['do']))
+      return ends.length > 0 ? action + words.colon + ends.join(' → ') : action
+    }
+    default:
+      return words.t(run.restarts.has(event) ? 'restarts' : 'starts')
+  }
+}
+
+/** `next`: the event that ends the pause, and so tells what was waited for. */
+export function pauseLabel({ run, words }: LabelContext, next: number, span: string): string {
+  const { trace } = run
+  if (run.sentOf(next) >= 0 && run.delayOf(run.sentOf(next)) > 0) return words.t('pause.late', { span })
+  const timer = trace.type[next] === RECORD.timer ? trace.text(trace.name[next] as number) : ''
+  return words.maybe(`pause.${timer}`, { span }, span)
+}
+
+/** Names of messages that the label of a fold lists. */
+const MAX_NAMES = 3
+
+/** `sample`: the first events of a fold of `count` messages, which lasts `ms`. */
+export function foldLabel(context: LabelContext, sample: readonly number[], count: number, ms: number): string {
+  const { run, words } = context
+  const messages = sample.filter((event) => run.sentOf(event) >= 0)
+  if (messages.length === 0) return words.t('foldTimers', { what: eventLabel(context, sample[0] as number), count })
+  const between = messages.filter((event) => !run.isInner(event))
+  const named = (event: number): string => {
+    const name = nameOf(context, run.sentOf(event))
+    return run.trace.type[event] === RECORD.lost ? words.t('lostName', { name }) : name
+  }
+  const names = [...new Set((between.length > 0 ? between : messages).map(named))]
+  const what = words.series(names.slice(0, MAX_NAMES)) + (names.length > MAX_NAMES ? ' …' : '')
+  return words.t(ms >= 1000 && count > 1 ? 'foldSpan' : 'fold', { what, count, span: words.duration(ms) })
+}
