@@ -7,7 +7,7 @@ const STORY = /\/src\/story\.ts$/
 const LAB = /\/src\/main\.tsx$/
 /** The codec of links, which the lab imports on demand. */
 const LINK = /\/src\/store\/links\/link\.ts$/
-const DIAGRAM = /\/src\/ui\/diagram\/LiveDiagram\.tsx$/
+const DIAGRAM = /\/src\/ui\/diagram\/LiveDiagram\.tsx$|\/shownDiagram\.ts$/
 /** What every visit loads besides: the cluster (on a phone as a strip), and after the first chapter the rest. */
 const TIMELINE = /\/src\/ui\/timeline\/Timeline\.tsx$/
 const STRIP = /\/ClusterStrip\.tsx$/

@@ -5,6 +5,10 @@ import { RunManager } from '#worker/runManager.ts'
 import { onTestFinished } from 'vitest'
 import { makeApp, type App, type AppWorld } from './app.ts'
 import { memoryStorage } from './persistence/storage.fixture.ts'
+import { setDiagramCode } from './session/diagramCode.ts'
+import * as shownDiagram from './session/shownDiagram.ts'
+
+setDiagramCode(shownDiagram)
 
 export interface NearApp {
   readonly app: App

@@ -45,7 +45,18 @@ describe('a launch of three instances', () => {
   const run = lastChapter(cluster([submit('/web', 3)], 12_000))
 
   it('has states on the rows of the Overview', () => {
-    expect(run.text({ figure: 'overview' })).toMatchSnapshot()
+    const rows = run.rows({ figure: 'overview' })
+    expect(rows.map(({ shape, marks }) => marks.map(({ of, state }) => `${of} ${state}`).join(', ') || shape)).toEqual([
+      'instance scheduled',
+      'pause',
+      'instance provisioned',
+      'task staging',
+      'offer declined',
+      'executor registering',
+      'process running',
+      'task starting, instance starting',
+      'task running, instance running',
+    ])
   })
 
   it('follows one instance Inside, with the messages that it shares', () => {
@@ -159,5 +170,7 @@ it('folds the declines of a large cluster, and lets most of its agents share a l
 it('shows at every depth that Marathon exits and is started again while no master leads', () => {
   const run = runOf(cluster([submit('/web', 1), { atMs: 20_000, do: 'crashMaster' }], 60_000))
   for (const view of [{ figure: 'overview' }, { depth: 1 }, { depth: 3 }] as const)
-    expect(run.rows(view).map(rowText).join('\n')).toMatch(/\[master down\][^]*its supervisor starts it again \[scheduler/)
+    expect(run.rows(view).map(rowText).join('\n')).toMatch(
+      /\[master down\][^]*its supervisor starts it again \[scheduler/,
+    )
 })

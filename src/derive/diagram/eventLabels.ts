@@ -12,7 +12,7 @@ function timerLabel({ run, words }: LabelContext, event: number): string {
   const [timer, what] = [timerName(words, name), trace.whatOf(event)]
   if (what !== 'fired') {
     const params = { timer, span: words.duration((due[event] as number) - (at[event] as number)) }
-    return words.maybe(`${what}.${name}`, params, words.t(what, params))
+    return words.maybe(what === 'armed' ? `armed.${name}` : what, params, words.t(what, params))
   }
   const span = words.duration((at[event] as number) - (at[cause[event] as number] ?? 0))
   const givesUp = effectsOf(run, event, 3).sent.some((sent) => run.typeOf(sent).name === 'markUnreachable')

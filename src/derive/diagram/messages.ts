@@ -1,7 +1,6 @@
 /** Appearance and labels of a message: from its catalogue entry, or from its name if it has none. */
 import type { MessageEntry, MessageKind } from '#model/messages/catalogue.ts'
 import { messageEntry } from '#model/messages/index.ts'
-import { reportedState } from '#model/trace/messageParts.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { LaneRegistry } from './lanes.ts'
 import { bcsCallOf } from './sourceNames.ts'
@@ -19,8 +18,6 @@ export interface MessageLook {
   readonly driver: string
   readonly http: string
   readonly entry: MessageEntry | undefined
-  /** Task state such as `TASK_RUNNING`, if the label of a status update contains it. */
-  readonly state?: string
   /** The method of BCS that the message calls, such as `CreateProcess`. */
   readonly call?: string
 }
@@ -65,8 +62,6 @@ interface KnownLook {
 /** Appearance of the messages of one trace, cached by name and by the roles of both ends. */
 export class MessageLooks {
   private readonly known = new Map<number, KnownLook[]>()
-  /** Cache by the ordinal of the `sent` record. */
-  private readonly updates = new Map<number, MessageLook>()
   private readonly calls = new Map<string, MessageLook>()
   private readonly trace: TraceStore
   private readonly lanes: LaneRegistry
@@ -90,22 +85,9 @@ export class MessageLooks {
     return look
   }
 
-  /**
-   * Appearance of a `sent` record. For a status update it includes the reported state, to distinguish consecutive
-   * updates; for a call within BCS, the name of the method.
-   */
-  withState(sent: number): MessageLook {
-    const look = this.at(sent)
-    if (look.figure !== 'statusUpdate') return this.withCall(look, bcsCallOf(this.trace, sent))
-    const known = this.updates.get(sent)
-    if (known) return known
-    const state = reportedState(this.trace, sent)
-    const shown = state === undefined ? look : { ...look, state }
-    this.updates.set(sent, shown)
-    return shown
-  }
-
-  private withCall(look: MessageLook, call: string | undefined): MessageLook {
+  /** For a `sent` record; with the name of the method if it is a call within BCS. */
+  withCall(sent: number): MessageLook {
+    const [look, call] = [this.at(sent), bcsCallOf(this.trace, sent)]
     if (call === undefined) return look
     if (!this.calls.has(call)) this.calls.set(call, { ...look, call })
     return this.calls.get(call) as MessageLook

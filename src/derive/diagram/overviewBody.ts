@@ -49,7 +49,8 @@ function withMarks(context: Context, row: Row, revealed: readonly number[]): Dia
   const marks = marksOf(run, words, known, { laneOf, minRank: TELLING, preferred: revealed })
   const sent = sampleOf(row).filter((record) => run.sentOf(record) === record)
   const late = sent.findLast((i) => run.delayOf(i) > 0)
-  if (row.shape === 'status' && row.hops.some(({ fate }) => fate === 'lost')) return { ...row, marks, ...arrival(context, row.stop), remark: words.t('lost') }
+  if (row.shape === 'status' && row.hops.some(({ fate }) => fate === 'lost'))
+    return { ...row, marks, ...arrival(context, row.stop), remark: words.t('lost') }
   if (late === undefined) return { ...row, marks, ...arrival(context, row.stop), ...queueRemark(context, row, sent) }
   // Next does not wait for a late message, but its row stands where it arrives.
   const stop = run.endOf(late) >= 0 && run.endOf(late) <= cursor ? Math.max(row.stop, run.endOf(late)) : Infinity
@@ -106,7 +107,8 @@ function releasingAcknowledgements({ run }: Context, rows: readonly Row[]): read
 function restartsAfter({ run }: Context, rows: readonly Row[]): readonly number[] {
   const { at, cause } = run.trace
   const isExit = ({ lane, stop }: Row, restart: number): boolean =>
-    lane === overviewLane(run.from(restart)) && Math.abs((at[stop] as number) - (at[cause[restart] as number] as number)) <= SHORT_TIMER_MS
+    lane === overviewLane(run.from(restart)) &&
+    Math.abs((at[stop] as number) - (at[cause[restart] as number] as number)) <= SHORT_TIMER_MS
   return [...run.restarts].filter((restart) => rows.some((row) => isExit(row, restart)))
 }
 
@@ -165,7 +167,11 @@ export function overviewBody(
     (row.marks ?? []).some(({ ordinal }) => ordinal === record)
   const isTimer = (record: number): boolean => run.trace.type[record] === RECORD.timer
   const own = told.map((row) => withMarks(context, row, revealed))
-  const wanted = [...restartsAfter(context, told), ...releasingAcknowledgements(context, told), ...revealed.map((i) => (isTimer(i) ? i : run.sentOf(i)))]
+  const wanted = [
+    ...restartsAfter(context, told),
+    ...releasingAcknowledgements(context, told),
+    ...revealed.map((i) => (isTimer(i) ? i : run.sentOf(i))),
+  ]
   const added = [...new Set(wanted)]
     .filter((sent) => sent >= 0 && sent <= cursor && !own.some((row) => shows(row, sent)))
     .map((sent) => addedRow(context, view, sent))

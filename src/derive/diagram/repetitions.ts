@@ -72,7 +72,10 @@ export class Repetitions {
   /** What a `delivered` or `timer` record is counted as in its round; null if each of its kind has a row. */
   private burstOf(event: number): MessageType | number | null {
     const { run } = this
-    if (run.sentOf(event) < 0) return run.trace.text(run.trace.name[event] as number) === 'registrationBackoff' ? (run.trace.name[event] as number) : null
+    if (run.sentOf(event) < 0)
+      return run.trace.text(run.trace.name[event] as number) === 'registrationBackoff'
+        ? (run.trace.name[event] as number)
+        : null
     const type = run.typeOf(event)
     return type.kind === 'decline' || run.to(event).role === 'allocator' || type.name.includes('Slave') ? type : null
   }

@@ -179,7 +179,14 @@ function pauseRow(context: RowContext, row: number): DiagramRow {
   const k = list.starts.at(row)
   const next = list.events.at(k)
   const span = words.duration((at[next] as number) - (at[k > 0 ? list.events.at(k - 1) : list.first] as number))
-  return { ...BLANK, label: pauseLabel(context, next, span), shortLabel: span, id: `pause-${next}`, shape: 'pause', stop: next }
+  return {
+    ...BLANK,
+    label: pauseLabel(context, next, span),
+    shortLabel: span,
+    id: `pause-${next}`,
+    shape: 'pause',
+    stop: next,
+  }
 }
 
 function foldRow(context: RowContext, events: Int32Array, isOpen: boolean, stop: number): DiagramRow {

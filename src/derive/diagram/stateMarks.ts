@@ -86,7 +86,8 @@ export function marksOf(run: RunIndex, words: Words, states: readonly number[], 
     const lane = rank < options.minRank ? null : options.laneOf(run.from(state))
     if (lane === null) continue
     const rival = best.get(lane)
-    const isSequel = rival !== undefined && rival.rank < Infinity && run.trace.from[state] === run.trace.from[rival.state]
+    const isSequel =
+      rival !== undefined && rival.rank < Infinity && run.trace.from[state] === run.trace.from[rival.state]
     if (!rival || rank > rival.rank || isSequel) best.set(lane, { state, rank: Math.max(rank, rival?.rank ?? 0) })
   }
   const hasPeers = (state: number): boolean =>

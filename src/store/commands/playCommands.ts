@@ -4,7 +4,7 @@ import type { App } from '../app.ts'
 import { type Command, hasRun, inGroup } from './command.ts'
 import { causeOf, effectOf, headOf } from '../playback/follow.ts'
 import { currentBranch } from '../session/session.ts'
-import { shownBody, shownIn } from '../session/shownDiagram.ts'
+import { diagramCode } from '../session/diagramCode.ts'
 import { startAgain } from '../session/startAgain.ts'
 
 const SLOWEST = 1 / 16
@@ -21,7 +21,7 @@ function choose({ intents }: App, ordinal: number): void {
 
 /** Selects the row below or above the selected one; without a selection, the newest row. */
 function along(app: App, by: 1 | -1): void {
-  const body = shownBody(app.store.getState())
+  const body = diagramCode()?.shownBody(app.store.getState())
   if (!body) return
   const selected = body.indexOf(selectedOrdinal(app))
   const direction = selected < 0 ? -1 : by
@@ -36,7 +36,7 @@ function follow(app: App, where: 'cause' | 'effect'): void {
   const { trace } = currentBranch(session)
   const from = selectedOrdinal(app)
   if (from < 0 || from >= trace.count) return
-  const shown = shownIn(session)
+  const shown = diagramCode()?.shownIn(session)
   const found = where === 'cause' ? causeOf(trace, from, shown) : effectOf(trace, from, shown)
   // If the effect is after the cursor, the cursor moves to it.
   if (found > session.cursor.ordinal) {

@@ -10,7 +10,7 @@ import { preferredFigure } from '../links/preferredView.ts'
 import { copyText } from '../session/clipboard.ts'
 import { chooseLevel, type Level, levelOf } from '../session/level.ts'
 import { closeDialog } from '../session/openPanels.ts'
-import { shownBody } from '../session/shownDiagram.ts'
+import { diagramCode } from '../session/diagramCode.ts'
 import { togglePanel } from '../session/sidePanels.ts'
 
 /** Number of the newest rows in which the commands for a lane look for its messages. */
@@ -34,7 +34,7 @@ const levelNow = ({ store }: App): Level => levelOf(store.getState())
 
 /** The lanes of the open chapter; `hidden` are left out. */
 function lanesOf({ store }: App, hidden: readonly string[] = []): readonly Lane[] {
-  return shownBody(store.getState(), { hidden })?.lanes ?? []
+  return diagramCode()?.shownBody(store.getState(), { hidden })?.lanes ?? []
 }
 
 function toggleLane(app: App, n: number): void {
@@ -47,7 +47,7 @@ function toggleLane(app: App, n: number): void {
 /** Hides the lanes that exchange no message with a lane, or shows all again. */
 function soloLane(app: App, n: number): void {
   const session = app.store.getState()
-  const body = shownBody(session, { hidden: [] })
+  const body = diagramCode()?.shownBody(session, { hidden: [] })
   const id = body?.lanes[n]?.id
   if (!body || id === undefined) return
   const hops = body.slice(body.count - NEAR_ROWS, body.count).flatMap((row) => row.hops)
@@ -58,7 +58,7 @@ function soloLane(app: App, n: number): void {
 
 /** Selects the newest row of a lane; the diagram scrolls to the selection. */
 function goToLane({ store, intents }: App, n: number): void {
-  const body = shownBody(store.getState())
+  const body = diagramCode()?.shownBody(store.getState())
   const lane = body?.lanes[n]
   if (!body || !lane) return
   const rows = body.slice(body.count - NEAR_ROWS, body.count)

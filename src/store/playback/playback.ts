@@ -1,40 +1,47 @@
 /** Moves the cursor: playing, single steps, the twelve steps, and jumps. */
 import type { Stop } from '#derive/overview/chapter.ts'
 import { plannedEndMs } from '#derive/timeline/runEnd.ts'
+import { diagramCode, withDiagram } from '../session/diagramCode.ts'
 import type { Intents } from '../session/intents.ts'
 import { currentBranch, type SessionStore } from '../session/session.ts'
-import { followCursor } from './followCursor.ts'
 import { makePace } from './pace.ts'
-import { type Host, RowPlayer, stopsIn } from './rowPlayer.ts'
+import { type Host, RowPlayer } from './rowPlayer.ts'
 
 /** Rows in which the next of the twelve steps is searched. */
 const MAX_ROWS = 500
 
 export class Playback {
   readonly pace = makePace()
-  private readonly player: RowPlayer
+  private player: RowPlayer | null = null
+  private readonly host: Host
   private readonly store: SessionStore
   private readonly intents: Intents
 
   constructor(host: Omit<Host, 'playback'>) {
     this.store = host.store
     this.intents = host.intents
-    this.player = new RowPlayer({ ...host, playback: this })
+    this.host = { ...host, playback: this }
+  }
+
+  private withPlayer(run: (player: RowPlayer) => void): void {
+    withDiagram((diagram) => run((this.player ??= new RowPlayer(this.host, diagram))))
   }
 
   /** Plays whenever the session says so, until the returned function is called. */
   start(): () => void {
-    return this.player.start()
+    let stop: (() => void) | undefined
+    this.withPlayer((player) => (stop = player.start()))
+    return () => this.withPlayer(() => stop?.())
   }
 
   /** Moves by one row of what is followed, and stops playing. */
   step(by: 1 | -1): void {
-    this.player.step(by)
+    this.withPlayer((player) => player.step(by))
   }
 
   /** Plays the last step again. */
   replay(): void {
-    this.player.replay()
+    this.withPlayer((player) => player.replay())
   }
 
   toStart(): void {
@@ -63,7 +70,8 @@ export class Playback {
   /** The stop of the next or previous row that is one of the twelve steps; null if none is simulated. */
   launchStep(by: 1 | -1): Stop | null {
     const session = this.store.getState()
-    const stops = stopsIn(session)
+    const stops = diagramCode()?.stopsIn(session)
+    if (!stops) return null
     const beyond = (ordinal: number): Stop | null => (by === 1 ? stops.nextStop(ordinal) : stops.previousStop(ordinal))
     let stop = beyond(session.cursor.ordinal)
     for (let n = 0; stop?.step === 0 && n < MAX_ROWS; n += 1) stop = beyond(stop.ordinal)
@@ -82,7 +90,7 @@ export class Playback {
 
   previousLaunchStep(): void {
     if (this.store.getState().view.figure === 'overview') this.step(-1)
-    else this.land(this.launchStep(-1)?.ordinal ?? -1)
+    else withDiagram(() => this.land(this.launchStep(-1)?.ordinal ?? -1))
   }
 
   /** Moves the cursor to a record and stops playing. */
@@ -91,7 +99,7 @@ export class Playback {
     this.intents.setPlaying(false)
     const to = Math.max(-1, Math.min(ordinal, trace.count - 1))
     this.intents.seek({ ordinal: to, at: to < 0 ? 0 : (trace.at[to] as number) })
-    followCursor(this.store.getState(), this.intents)
+    diagramCode()?.followCursor(this.store.getState(), this.intents)
   }
 
   /** Returns to the start if the cursor is at the end of a finished run, so that Play replays it. */

@@ -1,11 +1,9 @@
 /** Plays and steps through a run by the rows of the diagram, at any depth. */
-import { stopsOf } from '#derive/diagram/diagram.ts'
-import type { DiagramStops } from '#derive/diagram/types.ts'
 import type { Stop } from '#derive/overview/chapter.ts'
 import type { App } from '../app.ts'
 import { isLive, live } from '../live/live.ts'
+import type { DiagramCode } from '../session/diagramCode.ts'
 import { currentBranch, type Cursor, type Session } from '../session/session.ts'
-import { followCursor } from './followCursor.ts'
 
 /** Real ms at speed 1 in the Overview: a message travels, then its row rests. */
 export const FLIGHT_MS = 700
@@ -25,12 +23,6 @@ export type Host = Pick<App, 'store' | 'intents' | 'playback' | 'opener' | 'redu
 /** Whether the user follows a live run: its end moves on, so playing waits there instead of stopping. */
 export function isFollowed(session: Session): boolean {
   return live.getState().follows && isLive(session)
-}
-
-/** The rows of the current run in the current view. */
-export function stopsIn(session: Session): DiagramStops {
-  const { trace, scenario } = currentBranch(session)
-  return stopsOf(trace, scenario, session.view)
 }
 
 /**
@@ -56,16 +48,18 @@ export class RowPlayer {
   private isSeeking = false
   private searchedFrom: Cursor | null = null
   private readonly app: Host
+  private readonly diagram: DiagramCode
 
-  constructor(app: Host) {
+  constructor(app: Host, diagram: DiagramCode) {
     this.app = app
+    this.diagram = diagram
   }
 
   /** Plays whenever the session says so, until the returned function is called. */
   start(): () => void {
     const { store, intents } = this.app
     const unsubscribe = store.subscribe((session, before) => this.onChange(session, before))
-    followCursor(store.getState(), intents)
+    this.diagram.followCursor(store.getState(), intents)
     this.proceed()
     return () => {
       unsubscribe()
@@ -79,14 +73,14 @@ export class RowPlayer {
     this.isStepPending = by === 1
     if (by === 1) return this.proceed()
     const session = this.app.store.getState()
-    this.seek(stopsIn(session).previousStop(session.cursor.ordinal)?.ordinal ?? -1)
+    this.seek(this.diagram.stopsIn(session).previousStop(session.cursor.ordinal)?.ordinal ?? -1)
   }
 
   replay(): void {
     this.app.intents.setPlaying(false)
     this.finishFlight()
     const session = this.app.store.getState()
-    const stops = stopsIn(session)
+    const stops = this.diagram.stopsIn(session)
     const stop = stops.previousStop(session.cursor.ordinal + 1)
     if (!stop) return
     this.seek(stops.previousStop(stop.ordinal)?.ordinal ?? -1)
@@ -100,7 +94,7 @@ export class RowPlayer {
     if (session.cursor !== before.cursor || session.current !== before.current || isEdited) this.cancel()
     else if ((before.playing && !session.playing) || isOtherDepth) this.finishFlight()
     const hasOpened = (before.opening && !session.opening) || (before.replaying ?? null) !== (session.replaying ?? null)
-    if (isOtherDepth || hasOpened) followCursor(this.app.store.getState(), this.app.intents)
+    if (isOtherDepth || hasOpened) this.diagram.followCursor(this.app.store.getState(), this.app.intents)
     // When the run grows, other subscribers may set the end of playing from the same records.
     if (session.cursor === before.cursor && session.playing && before.playing) queueMicrotask(() => this.proceed())
     else this.proceed()
@@ -157,7 +151,7 @@ export class RowPlayer {
     const { trace, halted, aheadMs } = currentBranch(session)
     const isKnown = (ordinal: number): boolean =>
       ordinal < trace.count && (halted !== null || (trace.at[ordinal] as number) <= aheadMs)
-    const found = stopsIn(session).nextStop(cursor.ordinal)
+    const found = this.diagram.stopsIn(session).nextStop(cursor.ordinal)
     const stop = found && isKnown(found.ordinal) ? found : null
     if (playing && playUntil !== null && isKnown(playUntil) && (stop?.ordinal ?? Infinity) > playUntil)
       return this.app.playback.land(Math.max(playUntil, cursor.ordinal))
@@ -172,7 +166,7 @@ export class RowPlayer {
 
   /** The stops from `stop` up to a record, as far as they matter for the speed. */
   private backlog(stop: Stop | null, until: number): readonly Stop[] {
-    const stops = stopsIn(this.app.store.getState())
+    const stops = this.diagram.stopsIn(this.app.store.getState())
     const found: Stop[] = []
     for (
       let next = stop;

@@ -2,7 +2,7 @@
 import { firstHolding, type Condition } from '#derive/search/until.ts'
 import type { Halt } from '#model/protocol.ts'
 import type { App } from '../app.ts'
-import { messagesOf } from '../session/shownDiagram.ts'
+import { messagesOf } from '../session/messagesOf.ts'
 import { currentBranch } from '../session/session.ts'
 
 /** Upper limit of the records that one search checks; the user can continue it. */

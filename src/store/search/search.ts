@@ -9,7 +9,7 @@ import { presetRecords, typedQuery } from '#derive/search/query.ts'
 import { recordTest } from '#derive/search/select.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { messagesOf } from '../session/shownDiagram.ts'
+import { messagesOf } from '../session/messagesOf.ts'
 import type { Found } from './found.ts'
 import type { Session } from '../session/session.ts'
 
@@ -75,7 +75,7 @@ function wordTest(
     getOrAdd(labels, look, () => [label(look), look.driver, look.http, look.call].join(' ').toLowerCase())
   return (i) => {
     const names = [trace.name, trace.from, trace.to].map((column) => textOf(column[i] as number))
-    const shown = labelOf(looks.at(i).figure === 'statusUpdate' ? looks.at(i) : looks.withState(i))
+    const shown = labelOf(looks.withCall(i))
     const left = words.filter((word) => !shown.includes(word) && !names.some((name) => name.includes(word)))
     if (left.length === 0) return true
     const body = trace.bodyText(i).toLowerCase()

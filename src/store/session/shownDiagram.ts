@@ -1,11 +1,11 @@
-/** The diagram of the current run and view, for commands and menus that work on its rows and lanes. */
+/** The diagram of the current run and view, for the player, commands and menus. The first script uses it through `diagramCode.ts`. */
+import { sameJson } from '#base/json.ts'
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
-import { diagramOf, rowListAt } from '#derive/diagram/diagram.ts'
-import { componentsOf, LaneRegistry } from '#derive/diagram/lanes.ts'
-import { MessageLooks } from '#derive/diagram/messages.ts'
-import type { DiagramBody } from '#derive/diagram/types.ts'
+import { diagramOf, followAt, rowListAt, stopsOf } from '#derive/diagram/diagram.ts'
+import type { DiagramBody, DiagramStops } from '#derive/diagram/types.ts'
 import type { ViewOptions } from '#derive/view.ts'
+import type { Intents } from './intents.ts'
 import { currentBranch, type Session, shownMoment } from './session.ts'
 
 /** No caller shows the texts, and English is always loaded. */
@@ -29,9 +29,21 @@ export function shownIn(session: Session): (ordinal: number) => boolean {
     trace.typeOf(ordinal) !== 'sent' || (rowListAt(trace, scenario, view, ordinal)?.shows(ordinal) ?? true)
 }
 
-/** The names of the current run's messages, and the lanes of its components at the view's depth. */
-export function messagesOf(session: Session) {
+/** Where Next and Back go. */
+export function stopsIn(session: Session): DiagramStops {
   const { trace, scenario } = currentBranch(session)
-  const lanes = new LaneRegistry(componentsOf(scenario), session.view)
-  return { trace, scenario, lanes, looks: new MessageLooks(trace, lanes) }
+  return stopsOf(trace, scenario, session.view)
+}
+
+/**
+ * Unless the user has chosen what to follow, follows the instance that the cursor is at. Call it after a jump or a
+ * change of the depth; steps keep their instance, also on rows that it shares.
+ */
+export function followCursor(session: Session, intents: Intents): void {
+  const { view, cursor, order } = session
+  const isChosen = view.follow && (view.follow.kind !== 'instance' || view.follow.chapter === undefined)
+  if (isChosen || order.length === 0) return
+  const { trace, scenario } = currentBranch(session)
+  const follow = followAt(trace, scenario, view, cursor.ordinal)
+  if (!sameJson(follow, view.follow ?? null)) intents.setView({ follow })
 }
