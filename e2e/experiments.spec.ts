@@ -69,7 +69,7 @@ async function takeTour(mesoscope: Mesoscope, press: (button: Locator) => Promis
     await expect(button).toBeHidden()
     await overview.paused()
     expect(await diagram.boundingBox()).toEqual(place)
-    expect(await repeatedSentences(page)).toEqual([])
+    expect.soft(await repeatedSentences(page)).toEqual([])
     await counts.expectAgreement(button.toString())
   }
   await expect(page.locator('[data-order=before] li').first()).toContainText('Marathon')

@@ -107,6 +107,9 @@ export function experimentsAt(moment: TraceMoment): readonly Experiment[] {
   // A rollback needs a working Marathon, so restarts and reconnections come before it.
   const first = [...repairs, ...rollbacks].map((action): Experiment => ({ kind: 'repair', action }))
   const isBlocked = repairs.some((repair) => repair.do === 'restartMaster' || repair.do === 'restartScheduler')
-  const others = isBlocked || rollbacks.length > 0 ? [] : newExperiments(moment, repairs.length > 0)
+  const latest = stepAt(historyOf(moment).actions, moment.ordinal)?.action
+  // Right after an update, its rollback is the only thing to try.
+  const awaitsRollback = rollbacks.length > 0 && latest?.do === 'updateApp'
+  const others = isBlocked || awaitsRollback ? [] : newExperiments(moment, first.length > 0)
   return [...first, ...others].slice(0, MAX_EXPERIMENTS)
 }
