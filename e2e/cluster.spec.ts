@@ -126,7 +126,7 @@ test.describe('on a phone, in Chinese', () => {
     await strip.getByRole('button').first().tap()
     await cluster.button('do.crashAgent').tap()
     await expect(page.getByRole('tabpanel')).toBeHidden()
-    await expect(page.locator('[data-overview] .row.trouble').first()).toBeInViewport()
+    await expect(page.locator('[data-diagram] .row.trouble').first()).toBeInViewport()
   })
 
   test('a competing framework is added, and its weight is doubled', async ({ page }) => {

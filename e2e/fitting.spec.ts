@@ -45,7 +45,7 @@ const CASES = [
 ] as const
 
 for (const { lang, viewport, prefersDetails } of CASES) {
-  test.describe(`${prefersDetails ? '12 steps' : 'Overview'}, ${viewport.width} px, ${lang}`, () => {
+  test.describe(`${prefersDetails ? 'Messages' : 'Overview'}, ${viewport.width} px, ${lang}`, () => {
     const locale = lang === 'zh' ? 'zh-CN' : 'en-US'
     test.use({ viewport, locale, prefersDetails, contextOptions: { reducedMotion: 'reduce' } })
 

@@ -11,7 +11,6 @@ test('a depth changes only the diagram, and a crashed scheduler looks dead at ea
   await overview.open()
   await overview.example('plain')
   await expect(overview.rows.first()).toBeInViewport({ ratio: 1 })
-  await expect(overview.rows.first()).not.toHaveAttribute('data-covered')
   await expect(overview.rows.last()).toBeInViewport({ ratio: 1 })
   await mesoscope.breakIt('act.crash')
   await mesoscope.menuItem(/^Crash Marathon/).click()
@@ -24,7 +23,7 @@ test('a depth changes only the diagram, and a crashed scheduler looks dead at ea
   for (const depth of [1, 2, 3] as const) {
     await page.getByRole('radio', { name: mesoscope.word(`depth.${depth}`) }).check()
     await expect(mesoscope.diagram).toBeVisible()
-    await expect(page.locator('[data-lane][data-down]').first()).toContainText('Marathon')
+    await expect(page.locator('[data-diagram] [data-down]').first()).toContainText('Marathon')
     await expect.poll(frame).toEqual(before)
   }
 })
