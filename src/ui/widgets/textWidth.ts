@@ -38,11 +38,6 @@ export function widthOf(text: string, font: string): number {
   return widthsIn(font)(text)
 }
 
-/** Measures the labels within an element of the diagram; they are larger in a presentation. */
-export function labelWidths(element: Element): WidthOf {
-  return widthsIn(`500 ${getComputedStyle(element).fontSize || '12px'}`)
-}
-
 /** Width at 12 px with tabular figures, which are all as wide as a zero. */
 export function textWidth(text: string): number {
   return widthOf(text.replaceAll(/\d/g, '0'), '12px')
