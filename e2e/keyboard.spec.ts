@@ -103,12 +103,12 @@ test.describe('by keyboard alone', () => {
     await mesoscope.open()
     await page.keyboard.press('/')
     for (const [text, name] of [
-      ['accept', /accept ?offer/i],
-      ['kind:decline', /decline ?offer/i],
+      ['accept', 'message.acceptOffer'],
+      ['kind:decline', 'message.declineOffer'],
     ] as const) {
       await page.getByRole('search').getByRole('searchbox').fill(text)
       await page.keyboard.press('Enter')
-      await expect(mesoscope.inspector.getByRole('heading').first()).toContainText(name)
+      await expect(mesoscope.inspector.getByRole('heading').first()).toContainText(mesoscope.word(name))
     }
   })
 
@@ -118,7 +118,7 @@ test.describe('by keyboard alone', () => {
     await page.keyboard.type('accept')
     await expect(page.getByRole('search')).toContainText(/of [1-9]\d* message/)
     await page.keyboard.press('Enter')
-    await expect(mesoscope.inspector).toContainText(/accept ?offer/i)
+    await expect(mesoscope.inspector).toContainText(mesoscope.word('message.acceptOffer'))
     await page.keyboard.press('Escape')
     await expect(page.getByRole('search')).toBeHidden()
   })

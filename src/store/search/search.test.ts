@@ -56,6 +56,15 @@ describe('searching the messages of a run', () => {
     expect(names('ExecutorProcess')).toContain('RunTaskMessage')
   })
 
+  it('finds deeper messages only if none of the current depth matches', () => {
+    const here = session()
+    const { trace } = currentBranch(here)
+    const depths = (text: string) =>
+      new Set(searched({ ...here, view: { ...here.view, depth: 1 } }, text, label).map((i) => trace.depthOf(i)))
+    expect(depths('decline')).toEqual(new Set([1]))
+    expect(depths('recoverResources')).toEqual(new Set([2]))
+  })
+
   it('requires all words, each anywhere in the message', () => {
     const here = session()
     const both = searched(here, 'red refuseseconds', label)

@@ -1,6 +1,7 @@
 /**
- * Search over all messages, shown or not: words in names, labels, components and bodies; filters; patterns of faults. A long
- * run is searched in slices from its start, and the search continues as the run grows.
+ * Search over the messages of the current depth, or over all if none of those matches: words in names, labels,
+ * components and bodies; filters; patterns of faults. A long run is searched in slices from its start, and the search
+ * continues as the run grows.
  */
 import { getOrAdd } from '#base/collections.ts'
 import type { MessageLook, MessageLooks } from '#derive/diagram/messages.ts'
@@ -22,18 +23,22 @@ export class Search {
   private readonly trace: TraceStore
   private readonly tests: readonly Test[]
   private read = 0
+  private depth: number
 
   /** `label`: returns the label of a message in the diagram. */
   constructor(session: Session, text: string, label: (look: MessageLook) => string) {
     const { trace, scenario, lanes, looks } = messagesOf(session)
     this.trace = trace
+    this.depth = session.view.depth
     const { words, query, presets } = typedQuery(text)
     const sets = presets.map((preset) => new Set(presetRecords(trace, preset, session.cursor.ordinal)))
-    this.tests = [
+    const isAtDepth = (i: number): boolean => lanes.depthOf(trace, i) <= this.depth
+    const tests = [
       ...sets.map((set) => (i: number) => set.has(i)),
       ...(Object.keys(query).length > 0 ? [recordTest({ trace, lanes, scenario }, query)] : []),
       ...(words.length > 0 ? [wordTest(trace, looks, words, label)] : []),
     ]
+    this.tests = tests.length > 0 ? [isAtDepth, ...tests] : []
   }
 
   /** Whether the query is empty. */
@@ -51,7 +56,11 @@ export class Search {
       this.matches.push(i)
       this.hits.add(i)
     }
-    return this.read >= trace.count
+    if (this.read < trace.count) return false
+    if (this.matches.length > 0 || this.depth === 3) return true
+    this.depth = 3
+    this.read = 0
+    return this.work(limit)
   }
 
   get found(): Found {
