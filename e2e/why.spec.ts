@@ -15,6 +15,47 @@ async function faults(mesoscope: Mesoscope): Promise<readonly string[]> {
   return violations.map(({ id, nodes }) => `${id} ${nodes[0]?.html}`)
 }
 
+const STRATEGY = { inactiveAfterSeconds: 60, expungeAfterSeconds: 60 }
+const CUT_OFF = {
+  version: 1,
+  agents: [{ id: 'agent', count: 2, resources: 'cpus:4;mem:4096' }],
+  frameworks: [{ id: 'marathon', kind: 'marathon' }],
+  actions: [
+    {
+      atMs: 5000,
+      do: 'submitApp',
+      framework: 'marathon',
+      app: { id: '/pay', cmd: 'serve', cpus: 3, instances: 2, unreachableStrategy: STRATEGY },
+    },
+    { atMs: 20_000, do: 'cutLink', between: ['agent-1', 'master'] },
+    { atMs: 30_000, do: 'addAgent', agent: { id: 'agent-3', resources: 'cpus:4;mem:4096' } },
+  ],
+  untilMs: 200_000,
+}
+
+for (const [title, later] of [
+  ['extends the run', []],
+  ['branches if a later action is in the way', [{ atMs: 250_000, do: 'crashMaster' }]],
+] as const)
+  test(`the button of what happens next goes there, and ${title}`, async ({ page }) => {
+    const mesoscope = new Mesoscope(page, 'en')
+    await mesoscope.open('#/s/playground?v=1')
+    await page.evaluate((scenario) => window.mesoscope.load(scenario), {
+      ...CUT_OFF,
+      actions: [...CUT_OFF.actions, ...later],
+    })
+    await page.evaluate(() => window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER))
+    await mesoscope.goto((await mesoscope.state()).records - 1)
+    await page.keyboard.press('u')
+    await expect(mesoscope.dialog).toContainText('its next reconciliation, at 615 s', { timeout: 20_000 })
+    if (process.env['SHOT']) await page.screenshot({ path: `${process.env['SHOT']}-a.png` })
+    await mesoscope.dialog.getByRole('button', { name: /^Wait until 616/ }).click()
+    await expect(mesoscope.apps).toContainText('2 of 2 running', { timeout: 20_000 })
+    if (process.env['SHOT']) await page.screenshot({ path: `${process.env['SHOT']}-b.png` })
+    expect(JSON.stringify((await mesoscope.state()).scenario)).not.toContain('crashMaster')
+    await expect(page.getByText('Nobody acts after 200 s').first()).toBeVisible({ visible: later.length > 0 })
+  })
+
 for (const lang of ['en', 'zh'] as const) {
   const word = (key: keyof typeof WHY_TEXTS.en): string => String(WHY_TEXTS[lang][key])
   test(`the reason why an app waits is shown, and a fix opens as a branch in which the app runs (${lang}) @smoke`, async ({

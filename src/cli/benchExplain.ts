@@ -1,12 +1,21 @@
-/** Compares `explain` with `state` on imported clusters with ten tasks on each agent. Each command is a new process. */
+/**
+ * Compares `explain` with `state` on imported clusters with ten tasks on each agent; each command is a new process. On
+ * three agents, compares `next` with a tried fix.
+ */
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import path from 'node:path'
+import { FULL_BUDGET } from '#analysis/why/budget.ts'
+import { findFixes } from '#analysis/why/fixes.ts'
+import { explain as explainMoment } from '#derive/why/explain.ts'
 import { gathered } from '#model/import/gather.ts'
 import { recognise } from '#model/import/recognise.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { simulate } from '#sim/simulate.ts'
 import type { BenchRow } from './bench.ts'
 import { Problem } from './problem.ts'
+import { parsedScenario } from './scenario.ts'
 
 const TASKS_PER_AGENT = 10
 const INSTANCES_PER_APP = 5
@@ -73,10 +82,48 @@ function rowsOf(agents: number, file: string): readonly BenchRow[] {
   return figures.map(([name, unit, value]) => ({ bench: 'explain', case: `${agents} agents: ${name}`, unit, value }))
 }
 
+const REPEATS = 20
+
+/** Mean processor time in ms, after a first call that compiles the code. */
+function cpuMs(work: () => unknown): number {
+  work()
+  const before = process.cpuUsage()
+  for (let k = 0; k < REPEATS; k += 1) work()
+  return process.cpuUsage(before).user / 1000 / REPEATS
+}
+
+/** Three agents, and an app that fits on none. Nothing ever changes, so `next` has to run the whole hour. */
+function smallRows(file: string): readonly BenchRow[] {
+  const app = { id: '/big', cmd: 'sleep 999', cpus: 6, mem: 1024 }
+  const document: ScenarioDocument = {
+    version: 1,
+    agents: [{ id: 'agent', count: 3, resources: 'cpus:4;mem:4096' }],
+    frameworks: [{ id: 'marathon', kind: 'marathon' }],
+    actions: [{ atMs: 10_000, do: 'submitApp', framework: 'marathon', app }],
+    untilMs: 60_000,
+  }
+  writeFileSync(file, JSON.stringify(document))
+  const scenario = parsedScenario(document)
+  const { trace } = simulate(scenario)
+  const moment = { trace, scenario, ordinal: trace.count - 1, at: 60_000 }
+  const asked = explainMoment(moment, { app: app.id })
+  const search = (nextEvents: number) => findFixes(document, moment, asked, { ...FULL_BUDGET, nextEvents })
+  const [withoutNext, withNext] = [cpuMs(() => search(0)), cpuMs(() => search(FULL_BUDGET.nextEvents))]
+  const oneFix = withoutNext / search(0).changesTried
+  const figures = [
+    ['explain, processor time', 's', measure('explain', file, '--app', app.id).seconds],
+    ['one tried fix', 'ms', oneFix],
+    ['next, a whole hour', 'ms', withNext - withoutNext],
+    ['time of next to one tried fix', '×', (withNext - withoutNext) / oneFix],
+  ] as const
+  return figures.map(([name, unit, value]) => ({ bench: 'explain', case: `3 agents: ${name}`, unit, value }))
+}
+
 export function benchExplain(): readonly BenchRow[] {
   const folder = mkdtempSync(path.join(tmpdir(), 'mesoscope-'))
   try {
-    return [200, 2000].flatMap((agents) => rowsOf(agents, path.join(folder, 'scenario.json')))
+    const file = path.join(folder, 'scenario.json')
+    return [...smallRows(file), ...[200, 2000].flatMap((agents) => rowsOf(agents, file))]
   } finally {
     rmSync(folder, { recursive: true, force: true })
   }

@@ -48,7 +48,7 @@ export const BENCH_PARTS: Readonly<Record<string, BenchPart>> = {
     run: benchKernel,
     headlines: matching(/^(first-app|large, with timelines): whole run/, /for 5 s: (whole run|most memory)/),
   },
-  explain: { run: benchExplain, headlines: matching(/of explain to state/) },
+  explain: { run: benchExplain, headlines: matching(/of explain to state/, /of next to/) },
   chapters: { run: benchChapters, headlines: matching(/^1000 agents.*(÷|per record)/, /^250 agents.*per record/) },
   logs: { run: benchLogs, headlines: matching(/ratio/) },
   live: { run: benchLive, headlines: matching(/^GET \/v2\/apps/, /× 100,/) },

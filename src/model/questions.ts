@@ -231,6 +231,7 @@ export const DEEDS = [
   'restartScheduler',
   'restartMaster',
   'restartAgent',
+  'restartDaemon',
   'reactivateAgent',
   'cancelMaintenance',
   'endMaintenance',

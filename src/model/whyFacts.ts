@@ -75,6 +75,8 @@ export type WhyFacts = Readonly<{
   policy?: string
   maxtimes?: number
   state?: string
+  /** The instance that waits for an offer was queued before the app was changed, and has the older definition. */
+  outdated?: true
   /** BCS has stopped looking for offers. */
   gaveUp?: true
 
@@ -87,7 +89,7 @@ export type WhyFacts = Readonly<{
   region?: string
   /** Marathon's reason for the agent that fits best, if it differs from the cause. */
   near?: string
-  /** Resources of which every offered agent lacks at least one, as Mesos prints them; `ports` stands for the ports. */
+  /** Resources of which every offered agent lacks at least one, as Mesos prints them; also `ports`, and `mount:MB` or `path:MB` for a disk. */
   together?: string
   /** An agent that has more of the missing resource, but does not offer it to this workload. */
   withheld?: string

@@ -56,7 +56,7 @@ function beginning(run: Run, fromMs: number, helpsMs: number, isHelp: (at: numbe
   return last < 0 ? fromMs : firstNot(before[last] as number, before[last + 1] ?? helpsMs, (ms) => !isHelp(ms))
 }
 
-function helpIn(run: Run, baseline: Baseline): (at: number) => boolean {
+export function helpIn(run: Run, baseline: Baseline): (at: number) => boolean {
   return (at) => helps(baseline, { ...run, ordinal: run.trace.ordinalAt(at), at })
 }
 

@@ -153,6 +153,7 @@ export function* searchNext(
 ): Generator<void, Pick<Remedies, 'next'>> {
   const watch = new Watch(replay, asked)
   const fromMs = Math.floor(asked.at)
+  if (budget.nextEvents === 0) return {}
   yield* replay.advance(fromMs)
   const lastEvent = replay.events + budget.nextEvents
   let [toMs, sliceMs] = [fromMs, LASTING_MS]

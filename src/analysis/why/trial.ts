@@ -3,7 +3,7 @@ import { appAt } from '#derive/trace/seriesIndex.ts'
 import { actsOn, takesDown } from '#model/actions/traits.ts'
 import type { Action } from '#model/scenario/types.ts'
 import type { AppFailures } from '#model/trace/series.ts'
-import { type Baseline, launchTime } from './launchTime.ts'
+import { type Baseline, helpIn, launchTime } from './launchTime.ts'
 import type { Replay } from './replay.ts'
 
 export interface Goal extends Baseline {
@@ -74,7 +74,8 @@ export class Trial {
     // A lost task is not the app's own failure, but may hide one.
     let last = lastBy(until)
     while (last?.kind === 'lost' && last.atMs > launchMs) last = lastBy(last.atMs - 1)
-    if (!last || last.atMs <= launchMs) return true
+    // After a relapse, silence is not enough: the agent may have been cut off before the next failure.
+    if (!last || last.atMs <= launchMs) return this.relapse === null || helpIn(replay, goal)(until)
     this.relapse = last
     const serving = Math.min(pending.serving, Math.max(0, pending.wanted - 1))
     this.goal = {

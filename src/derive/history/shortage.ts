@@ -32,7 +32,7 @@ const PRECISION_MS = 500
 export function isShort(counts: Counts | undefined, scheduler: ComponentStep | undefined): boolean {
   if (!counts || counts.wanted === 0) return false
   const isGone = scheduler?.states.some((state) => state === 'down' || state === 'removed') ?? false
-  return isGone || counts.running - counts.unconfirmed < counts.wanted
+  return isGone || counts.confirmed < counts.wanted
 }
 
 /** Start of the period without a break in which a workload has too few instances; null if it has enough. */

@@ -51,6 +51,8 @@ export interface Counts extends Stamp {
   readonly serving: number
   /** The part of `serving` that the master is wrong about (`TaskStep.discrepancy`): cut off, or dead. */
   readonly unconfirmed: number
+  /** `running` without those that the master is wrong about. */
+  readonly confirmed: number
   /** Instances of older versions that have not ended, are not unreachable and are not stopping. */
   readonly old: number
   /** Whether a deployment changes the workload. */

@@ -7,8 +7,8 @@ import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 
-const pick = <T>(rng: RngState, items: readonly T[]): T => items[nextInt(rng, 0, items.length - 1)] as T
-const chance = (rng: RngState, percent: number): boolean => nextInt(rng, 1, 100) <= percent
+export const pick = <T>(rng: RngState, items: readonly T[]): T => items[nextInt(rng, 0, items.length - 1)] as T
+export const chance = (rng: RngState, percent: number): boolean => nextInt(rng, 1, 100) <= percent
 
 const framework = 'marathon'
 const CHECK = { path: '/', gracePeriodSeconds: 20, intervalSeconds: 5, maxConsecutiveFailures: 2 }

@@ -19,7 +19,13 @@ export const NO_TALLY: Tally = { open: false, active: false, serving: false, unc
 
 function sameCounts(a: Counts, b: Counts): boolean {
   const sameInstances = a.wanted === b.wanted && a.running === b.running && a.serving === b.serving && a.old === b.old
-  return sameInstances && a.unconfirmed === b.unconfirmed && a.deploying === b.deploying && a.presence === b.presence
+  return (
+    sameInstances &&
+    a.unconfirmed === b.unconfirmed &&
+    a.confirmed === b.confirmed &&
+    a.deploying === b.deploying &&
+    a.presence === b.presence
+  )
 }
 
 export class WorkloadWriter {
@@ -38,7 +44,7 @@ export class WorkloadWriter {
   private readonly numbers = new Map<number, number>()
   private readonly sums = { open: 0, active: 0, serving: 0, unconfirmed: 0 }
   /** Sums over the instances of the newest version. */
-  private newest = { active: 0, running: 0 }
+  private newest = { active: 0, running: 0, confirmed: 0 }
 
   constructor(log: Log, framework: string, id: string, kind: WorkloadKind) {
     this.log = log
@@ -77,7 +83,7 @@ export class WorkloadWriter {
     const restores = restoredKey === undefined ? undefined : this.numbers.get(restoredKey)
     const step = { ordinal: log.ordinal, atMs: log.atMs, number, cause, changes, ...(restores && { restores }) }
     this.numbers.set(key, number)
-    if (number > 1) this.newest = { active: 0, running: 0 }
+    if (number > 1) this.newest = { active: 0, running: 0, confirmed: 0 }
     workload.versions.push(step)
     log.events.push({ kind: 'version', step, workload })
   }
@@ -92,6 +98,7 @@ export class WorkloadWriter {
     if (version !== this.versionOf()) return
     if (active) newest.active += sign
     if (serving && !leaving) newest.running += sign
+    if (serving && !leaving && !unconfirmed) newest.confirmed += sign
   }
 
   /** Appends a step if a count has changed. */
@@ -104,6 +111,7 @@ export class WorkloadWriter {
       running: newest.running,
       serving: sums.serving,
       unconfirmed: sums.unconfirmed,
+      confirmed: newest.confirmed,
       old: sums.active - newest.active,
       deploying: intent.deploying,
       presence: intent.presence,

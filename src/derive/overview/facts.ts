@@ -40,6 +40,7 @@ export const NO_COUNTS: TopicCounts = {
   running: 0,
   serving: 0,
   unconfirmed: 0,
+  confirmed: 0,
   old: 0,
   deploying: false,
   presence: 'present',

@@ -48,7 +48,7 @@ function factAmount(words: Naming, name: string, resource: string, value: number
 
 /** Converts facts to the placeholder values of a sentence. */
 export function placesOf(words: Naming, facts: FixFacts | WhyFacts): Params {
-  const { resource, used, untilMs } = facts
+  const { resource, used } = facts
   const shown = Object.entries(facts).map(([name, value]): readonly [string, string | number] => {
     if (name === 'agent' || name === 'busy' || name === 'leftOn')
       return [name, words.names?.agent(String(value)) ?? String(value)]
@@ -57,18 +57,17 @@ export function placesOf(words: Naming, facts: FixFacts | WhyFacts): Params {
     if (name === 'resources') return ['amount', roomText(words, String(value))]
     if (name === 'mb') return ['amount', roomText(words, `mem:${value}`)]
     if (name === 'ms') return ['s', Number(value) / 1000]
-    if (name === 'revivesAtMs') return ['revives', words.seconds(Number(value))]
+    if (name === 'revivesAtMs') return ['revives', words.number(Number(value) / 1000, 1)]
     if (name === 'fromMs') return ['from', words.number(Number(value) / 1000, 1)]
     if (name === 'timeoutMs') return ['timeout', Number(value) / 1000]
-    if (name === 'untilMs') return ['until', words.seconds(Number(value))]
+    if (name === 'untilMs') return ['until', words.number(Number(value) / 1000, 1)]
     if (resource !== undefined && AMOUNTS.has(name))
       return [name, factAmount(words, name, String(resource), Number(value))]
     return [name, typeof value === 'number' ? value : String(value)]
   })
   // “1 CPU is in use”, “2 are in use”.
   const inUnits = Number(used) / (resource === 'mem' || resource === 'disk' ? MB_PER_GB : 1)
-  const to = untilMs === undefined ? {} : { to: words.number(Number(untilMs) / 1000, 1) }
-  return { ...(used === undefined ? {} : { count: inUnits }), ...to, ...Object.fromEntries(shown) }
+  return { ...(used === undefined ? {} : { count: inUnits }), ...Object.fromEntries(shown) }
 }
 
 /** Fixed ports of a demand such as `8080, 2 × any`, and the number of arbitrary ports. */
@@ -86,20 +85,26 @@ function portText(words: Naming, part: string, places: Params): string {
 /** `cpus:2;mem:2048` becomes `2 CPUs and 2 GB together`. */
 export function togetherText(words: Naming, together: string): string {
   const say = sayer(words)
-  const needs = together.split(';').map((part) => (part === 'ports' ? say('needs.ports') : roomText(words, part)))
+  const needs = together.split(';').map((part) => {
+    const [name = '', mb] = part.split(':')
+    if (name === 'mount' || name === 'path')
+      return say('needs.disk', { disk: name, size: roomText(words, `mem:${mb}`) })
+    return part === 'ports' ? say('needs.ports') : roomText(words, part)
+  })
   return needs.length === 1 ? words.list(needs) : say('needs.together', { all: words.list(needs) })
 }
 
 /** Describes the agent that comes closest to fitting, if agents lack different things. */
 function nearText(words: Naming, near: string, places: Params): string {
   if (near === 'InsufficientPorts') return portText(words, 'near.InsufficientPorts', places)
+  if (near === 'InsufficientDisk' && 'disk' in places) return sayer(words)('near.InsufficientDisk.typed', places)
   const key = shortResource(near) ? 'near.Insufficient' : `near.${near}`
   return sayer(words)(key in WHY_TEXTS.en ? key : `why.${near}`, places)
 }
 
 /** Facts with a sentence of their own. Of those that say what takes the room, only the first is told. */
 const OCCUPANTS = ['oldOn', 'orphaned', 'abandoned', 'busy'] as const
-const FURTHER_FACTS = ['unaccepted', 'excluded', 'unreachable', 'factor', 'gaveUp', 'reported'] as const
+const FURTHER_FACTS = ['unaccepted', 'excluded', 'unreachable', 'outdated', 'factor', 'gaveUp', 'reported'] as const
 
 /** A cause in sentences. `framework`: the waiting framework, used if the cause does not name another one. */
 export function whyText(words: Naming, why: Why, facts: WhyFacts, framework: string): string {

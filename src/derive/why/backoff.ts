@@ -7,6 +7,8 @@ import type { PendingWorkload } from './pendingWorkload.ts'
 
 /** Time from a revive to a launch: an allocation run and the answer to its offer. */
 const ROUND_MS = 2000
+/** Interval at which BCS looks for an offer to reschedule a taskgroup. */
+const BCS_LOOK_MS = 3000
 
 /** End of the newest delay of instances that wait for an offer. One that ended before `fromMs` may be missed. */
 function delayEnd(
@@ -27,7 +29,7 @@ function delayEnd(
 export function backoff(moment: TraceMoment, pending: PendingWorkload, isOver = false): Cause | null {
   const { at, scenario } = moment
   const spec = scenario.frameworks.find(({ id }) => id === pending.framework)
-  const reviveMs = spec?.kind === 'marathon' ? spec.flags.minReviveOffersIntervalMs : 0
+  const reviveMs = spec?.kind === 'marathon' ? spec.flags.minReviveOffersIntervalMs : BCS_LOOK_MS
   const fromMs = isOver ? at - reviveMs - ROUND_MS : Infinity
   const untilMs = delayEnd(moment, pending, fromMs)
   if (untilMs === null || untilMs > at === isOver || (isOver && untilMs < fromMs)) return null

@@ -262,15 +262,7 @@ function candidateOf(
  * Agents as the master counts them, in the scenario's order. `whenNew`: standing of an agent that has not registered
  * yet.
  */
-export function candidatesOf(
-  moment: TraceMoment,
-  framework: string,
-  whenNew: AgentAvailability | null = null,
-): readonly Candidate[] {
-  return allCandidates(moment, framework, whenNew)
-}
-
-const allCandidates = perMoment((moment, framework: string, whenNew: AgentAvailability | null) =>
+export const candidatesOf = perMoment((moment, framework: string, whenNew: AgentAvailability | null) =>
   usagesAt(moment).flatMap((usage) => candidateOf(moment, usage, framework, whenNew) ?? []),
 )
 

@@ -1,12 +1,11 @@
 /** The cause of a wait in which no agent fits, named as Marathon names its reasons. Every agent is checked. */
-import { attributeText, fieldAttribute } from '#model/marathon/constraints.ts'
-import { hostsAt } from '#model/marathon/hosts.ts'
+import { hostsAt, valuesOf } from '#model/marathon/hosts.ts'
 import type { Misfit, WhyFacts } from '#model/questions.ts'
 import { portRanges, toMilli } from '#model/resources.ts'
 import { type ScalarName, shortResource } from '#model/shortages.ts'
 import { NO_MATCH_REASONS, type NoMatchReason } from '#model/trace/series.ts'
 import { openTo } from './candidates.ts'
-import { constraintText, plainAmount, shortScalars } from './demand.ts'
+import { constraintText, countsInstances, plainAmount, shortScalars } from './demand.ts'
 import type { Cause } from './moment.ts'
 import { isActive, lackOf, type Search, type Trial } from './search.ts'
 
@@ -21,9 +20,9 @@ export function obstaclesOf({ fit, demand }: Search, { candidate, returned }: Tr
   return role ? [role, ...fit(candidate, returned.free, { ...demand, accepted: null })] : returned.misfits
 }
 
-/** Whether an agent would take an instance if no task ran on it. */
-function fitsWhenEmpty({ fit, demand, pending }: Search, { candidate }: Trial): boolean {
-  const constraints = demand.constraints.filter(({ operator }) => !/^(?:UNIQUE|MAX_PER|GROUP_BY)$/.test(operator))
+/** Whether an agent would take an instance if no task ran on it; `isSpread`: the app's instances still count. */
+function fitsWhenEmpty({ fit, demand, pending }: Search, { candidate }: Trial, isSpread = false): boolean {
+  const constraints = demand.constraints.filter((one) => isSpread || !countsInstances(one))
   return fit(candidate, openTo(pending.roles, candidate.total), { ...demand, constraints }).length === 0
 }
 
@@ -67,7 +66,8 @@ function nearFacts(reason: NoMatchReason, trials: readonly Trial[]): WhyFacts {
   const near = others.toSorted((a, b) => lackOf(a) - lackOf(b))[0]
   const [first] = near?.returned.misfits ?? []
   if (!near || !first) return {}
-  return { agent: near.candidate.agent, near: first.reason, needed: first.needed ?? '', offered: first.offered ?? '' }
+  const { reason: other, ...amounts } = first
+  return { agent: near.candidate.agent, near: other, needed: '', offered: '', ...amounts }
 }
 
 /** Facts of an agent on which only a port in use is missing. */
@@ -87,13 +87,9 @@ function takenPort(trials: readonly Trial[]): WhyFacts | null {
  * An agent that has room without its running tasks. Marathon gives an offer to the waiting apps in random order, so
  * that small instances can take an agent that was added for a large one. Source: docs/reference/marathon.md#matching-offers.
  */
-function busyAgent({ trials, pending, demand, fit }: Search): WhyFacts {
-  const found = trials.find(
-    ({ candidate }) =>
-      candidate.standing === 'active' &&
-      shortScalars(demand, candidate.total).length === 0 &&
-      fit(candidate, openTo(pending.roles, candidate.total)).length === 0,
-  )
+function busyAgent(search: Search, trials: readonly Trial[]): WhyFacts {
+  const isLarge = ({ candidate }: Trial): boolean => shortScalars(search.demand, candidate.total).length === 0
+  const found = trials.find((trial) => isActive(trial) && isLarge(trial) && fitsWhenEmpty(search, trial, true))
   return found ? { busy: found.candidate.agent } : {}
 }
 
@@ -125,7 +121,11 @@ export function missingTogether(trials: readonly Trial[]): WhyFacts {
   }
   const parts = NO_MATCH_REASONS.flatMap((reason) => {
     const resource = shortResource(reason)
-    return named.has(reason) ? (resource ? `${resource}:${named.get(reason)?.needed}` : 'ports') : []
+    return named.has(reason)
+      ? resource
+        ? `${named.get(reason)?.disk ?? resource}:${named.get(reason)?.needed}`
+        : 'ports'
+      : []
   })
   return {
     ...(parts.length > 0 && { together: parts.join(';') }),
@@ -151,17 +151,16 @@ function constraintFacts({ demand, moment, trials: all }: Search, trials: readon
       /^(?:CLUSTER|IS|LIKE)$/.test(one.operator) &&
       all.every((trial) => misfitOf(trial, 'UnfulfilledConstraint')?.needed?.includes(constraintText(one))),
   )
-  const hosts = hostsAt(moment.scenario, moment.at)
-  const values = (unmetByAll ? all : []).flatMap(({ candidate: { site } }) => {
-    const value = fieldAttribute(unmetByAll?.field ?? '', {
-      ...site,
-      hostname: hosts.get(site.hostname) ?? site.hostname,
-    })
-    return value ? attributeText(value) : []
-  })
-  const distinct = [...new Set(values)]
+  const { field } = unmetByAll ?? {}
+  const distinct = field
+    ? valuesOf(
+        field,
+        all.map(({ candidate }) => candidate.site),
+        hostsAt(moment.scenario, moment.at),
+      )
+    : []
   const shown = [...distinct.slice(0, MAX_VALUES), ...(distinct.length > MAX_VALUES ? ['…'] : [])].join(', ')
-  return { ...(needed && { needed }), ...(unmetByAll && { field: unmetByAll.field, values: shown }) }
+  return { ...(needed && { needed }), ...(field && { field, values: shown }) }
 }
 
 function shortageFacts(search: Search, why: NoMatchReason, trials: readonly Trial[], best: WhyFacts): WhyFacts {
@@ -171,7 +170,7 @@ function shortageFacts(search: Search, why: NoMatchReason, trials: readonly Tria
     ...((why === 'InsufficientPorts' ? takenPort(trials) : null) ?? nearFacts(why, trials)),
     ...(!isEverywhere && missingTogether(trials)),
     ...(isEverywhere && resource && !best.disk && withheldFacts(search, resource, best.offered ?? '0')),
-    ...(resource && busyAgent(search)),
+    ...(resource && busyAgent(search, trials)),
     ...unacceptedAgent(search, trials),
   }
 }

@@ -172,6 +172,11 @@ export function constraintText({ field, operator, value }: PreparedConstraint): 
   return [field, operator, ...(value === null ? [] : [value])].join(':')
 }
 
+/** Whether a constraint depends on where the other instances are. */
+export function countsInstances({ operator, value }: PreparedConstraint): boolean {
+  return operator === 'CLUSTER' ? value === null || value === '' : /^(?:UNIQUE|GROUP_BY|MAX_PER)$/.test(operator)
+}
+
 function misplaced({ constraints, instances }: Demand, place: PlacementSite): readonly Misfit[] {
   const unmet = unmetConstraints(constraints, place, instances)
   return unmet.length === 0 ? [] : [{ reason: 'UnfulfilledConstraint', needed: unmet.map(constraintText).join(', ') }]

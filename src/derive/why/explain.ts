@@ -79,7 +79,9 @@ function ownCheck(moment: TraceMoment, pending: PendingWorkload): Cause | null {
   const isOwn = healthChecks.every(({ protocol }) => /^(?:HTTPS?|TCP)$/.test(protocol))
   const cause = unhealthy(moment, pending) ?? notReady(moment, pending)
   const { check } = cause?.facts ?? {}
-  return (cause?.why === 'NotReady' ? check === undefined : isOwn && check === 'silent') ? cause : null
+  return (cause?.why === 'NotReady' ? check === undefined : isOwn && (check === 'silent' || check === 'fails'))
+    ? cause
+    : null
 }
 
 function causeOf(moment: TraceMoment, pending: PendingWorkload, search: Search | null): Cause {
@@ -92,7 +94,7 @@ function causeOf(moment: TraceMoment, pending: PendingWorkload, search: Search |
   }
   return (
     deploymentWaits(moment, pending) ??
-    (pending.serving < pending.wanted ? notRescheduled(pending) : stuckStop(pending)) ??
+    (pending.serving < pending.wanted ? notRescheduled(pending) : stuckStop(moment, pending)) ??
     (search && offerCause(search)) ??
     placedCause(moment, pending) ??
     noOffers(moment, pending, search)
@@ -154,6 +156,7 @@ function diagnosisOf(moment: TraceMoment, pending: PendingWorkload, assessment =
     ...(point && failureFacts(moment, { framework, point })),
     ...cause?.facts,
     ...(search && { ...leftoverFacts(search), ...oldInstanceFacts(search) }),
+    ...(search && point?.outdated && ({ outdated: true } as const)),
   }
   return { why: cause?.why ?? null, facts }
 }

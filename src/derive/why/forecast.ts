@@ -95,9 +95,7 @@ function withinQuota(
 }
 
 /** Agents at a moment, including those that are registering. Can be reused for several forecasts. */
-export function forecastCandidates(moment: TraceMoment, framework: string): readonly Candidate[] {
-  return candidatesOf(moment, framework, 'active')
-}
+export const forecastCandidates = (moment: TraceMoment, framework: string) => candidatesOf(moment, framework, 'active')
 
 export interface Asked {
   readonly framework: string

@@ -1,10 +1,10 @@
 /** Instances of an app and tasks of a plain framework that have an agent, and the number that serve. */
 import { submittedTasks } from '#model/scenario/action.ts'
-import type { BatchSpec, Scenario, TaskSpec } from '#model/scenario/types.ts'
+import type { BatchSpec, TaskSpec } from '#model/scenario/types.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { type AppPoint, type AppTask, taskSeries, type TaskPoint } from '#model/trace/series.ts'
 import { historyOf } from '../history/history.ts'
-import { stepAt, taskAt } from '../history/steps.ts'
+import { stepAt, stepsUntil, taskAt } from '../history/steps.ts'
 import type { TaskStep } from '../history/types.ts'
 import { type AppAt, taskPoint } from '../trace/seriesIndex.ts'
 import { beginOf, registrationAt } from './registrations.ts'
@@ -109,6 +109,9 @@ export function stepOfTask(moment: TraceMoment, framework: string, task: string)
 /** Whether the processes of an instance have ended, and the master does not know. One container of a pod may finish. */
 function isDeadUnnoticed(moment: TraceMoment, framework: string, { task }: Placed): boolean {
   const own = historyOf(moment).task(task, framework)
+  // The master has just heard of the end, and its update is on the way to the scheduler.
+  const [before, last] = stepsUntil(own?.steps ?? [], moment.ordinal).slice(-2)
+  if (last?.state === 'ended' && before?.discrepancy === 'dead') return true
   if (!own || !stepAt(own.workload.counts, moment.ordinal)?.unconfirmed) return false
   const tasks =
     own.workload.kind === 'pod' ? own.workload.tasks.filter(({ instance }) => instance === own.instance) : [own]
@@ -185,26 +188,6 @@ function idsOf({ id, count }: TaskSpec): readonly string[] {
   return count === null ? [id] : Array.from({ length: count }, (_, n) => `${id}-${n}`)
 }
 
-/**
- * Cache by scenario: tasks that ran on agents before it began, by framework. A cluster has thousands of agents, and
- * the result is needed at each step.
- */
-const BEFORE = new WeakMap<Scenario, ReadonlyMap<string, readonly string[]>>()
-
-function tasksBefore({ scenario }: TraceMoment, framework: string): readonly string[] {
-  let known = BEFORE.get(scenario)
-  if (!known) {
-    const found = new Map<string, string[]>()
-    for (const { framework: owner, id } of scenario.agents.flatMap(({ tasks }) => tasks)) {
-      const ids = found.get(owner)
-      if (ids) ids.push(id)
-      else found.set(owner, [id])
-    }
-    BEFORE.set(scenario, (known = found))
-  }
-  return known.get(framework) ?? []
-}
-
 function placedTask({ task, agent, state }: TaskPoint): Placed {
   const isLost = state === 'TASK_UNREACHABLE' || state === 'TASK_UNKNOWN'
   const isRunning = state === 'TASK_RUNNING' || state === 'TASK_KILLING'
@@ -226,10 +209,11 @@ export function tasksOf(moment: TraceMoment, spec: BatchSpec, job?: string): Tas
     const count = points.filter((point) => point === null).length
     return count === 0 ? [] : [{ task, count }]
   })
-  const known = [
-    ...due.flatMap(({ points }) => points),
-    ...(job === undefined ? tasksBefore(moment, spec.id) : []).map(seen),
-  ]
+  // The history also has the tasks that ran on agents before the scenario began.
+  const launched = job === undefined ? historyOf(moment).workloads.filter(({ framework }) => framework === spec.id) : []
+  const dueIds = new Set(launched.length === 0 ? [] : due.flatMap(({ task }) => idsOf(task)))
+  const before = launched.flatMap(({ tasks }) => tasks.flatMap(({ id }) => (dueIds.has(id) ? [] : (seen(id) ?? []))))
+  const known = [...due.flatMap(({ points }) => points), ...before]
   const placed = known.flatMap((point) => (point && !isTerminal(point.state) ? [placedTask(point)] : []))
   const running = placed.filter(({ stage }) => stage === 'running')
   const waiting = missing.reduce((sum, { count }) => sum + count, 0)

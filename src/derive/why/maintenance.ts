@@ -1,4 +1,5 @@
 /** The maintenance that operators have scheduled for agents' machines. */
+import type { WhyFacts } from '#model/questions.ts'
 import type { MarathonSpec } from '#model/scenario/types.ts'
 import { historyOf } from '../history/history.ts'
 import { stepAt } from '../history/steps.ts'
@@ -10,6 +11,11 @@ const NONE = { window: null, isDown: false }
 export function maintenanceOf(moment: TraceMoment, agent: string): Pick<MaintenanceStep, 'window' | 'isDown'> {
   const steps = historyOf(moment).maintenance.get(agent)
   return (steps && stepAt(steps, moment.ordinal)) ?? NONE
+}
+
+export function windowFacts(moment: TraceMoment, agent: string): WhyFacts {
+  const [fromMs = 0, untilMs = Infinity] = maintenanceOf(moment, agent).window ?? []
+  return { fromMs, ...(untilMs < Infinity && { untilMs }), ...(fromMs > moment.at && { how: 'soon' }) }
 }
 
 /**

@@ -14,6 +14,11 @@ export interface Cause {
   readonly since?: number
 }
 
+/** The result of the first check that finds a cause. */
+export function firstCause<A extends unknown[]>(checks: readonly ((...args: A) => Cause | null)[], ...args: A) {
+  return checks.reduce<Cause | null>((found, check) => found ?? check(...args), null)
+}
+
 const MASTER = ['master'] as const
 /** Maximum duration of a registration; after it, a scheduler without one is considered disconnected. */
 const PATIENCE_MS = 1000

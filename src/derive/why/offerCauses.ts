@@ -2,18 +2,17 @@
  * Finds the reason why a waiting instance gets no suitable offer: the first cause that applies, in the order of
  * `WHYS`. Each function checks one kind of cause.
  */
-import type { WhyFacts } from '#model/questions.ts'
 import { withoutLabels } from '#model/reservations.ts'
-import { withoutVolumes, addResources, formatMilli, quantities, type Resources } from '#model/resources.ts'
+import { withoutVolumes, addResources, formatMilli, type Resources } from '#model/resources.ts'
 import { SCALARS } from '#model/shortages.ts'
 import { backoff } from './backoff.ts'
-import { shortScalars } from './demand.ts'
+import { plainAmount, shortScalars } from './demand.ts'
 import { declined, missingTogether, withheldFacts } from './declined.ts'
-import { type Cause, stateOf } from './moment.ts'
-import { maintenanceOf } from './maintenance.ts'
+import { type Cause, firstCause, stateOf } from './moment.ts'
+import { windowFacts } from './maintenance.ts'
 import { filtersOn, isReviveLost, isSuppressed, reviveFacts } from './refusals.ts'
 import { openTo, returningAgent } from './candidates.ts'
-import { isActive, isReady, type Search, type Trial } from './search.ts'
+import { isActive, isReady, type Search } from './search.ts'
 
 /** Cause if the scheduler itself holds the launch back. */
 export function ownRules({ moment, pending }: Search): Cause | null {
@@ -41,18 +40,14 @@ function returning({ moment, trials }: Search): Cause | null {
 
 /** Cause if no agent has room, but one would if other frameworks returned their offers. */
 function heldByOthers(search: Search): Cause | null {
-  const { trials } = search
-  if (trials.some(isReady)) return null
-  const found = trials.find((trial) => {
-    const { candidate, returned } = trial
-    if (candidate.standing !== 'active' || candidate.held.length === 0) return false
-    return returned.misfits.length === 0 && !stopAt(search, { ...trial, free: returned.free })
-  })
-  if (!found) return null
-  return { why: 'HeldByOthers', facts: { agent: found.candidate.agent, framework: found.candidate.holders.join(', ') } }
+  if (search.trials.some(isReady)) return null
+  const held = search.trials.filter((trial) => isActive(trial) && trial.returned.misfits.length === 0)
+  const { agent, holders = [] } = held.find(({ returned }) => !stopAt(search, returned.free))?.candidate ?? {}
+  return agent ? { why: 'HeldByOthers', facts: { agent, framework: holders.join(', ') } } : null
 }
 
-function stopAt({ quotaStop, pending, demand }: Search, { free }: Trial): Cause | null {
+/** The quota that keeps free resources from the framework in each of its roles. */
+function stopAt({ quotaStop, pending, demand }: Search, free: Resources): Cause | null {
   const stops = pending.roles.map((role) => quotaStop(role, demand, free))
   return stops.every((stop) => stop !== null) ? (stops[0] ?? null) : null
 }
@@ -61,7 +56,7 @@ function filtered(search: Search): Cause | null {
   const { moment, pending, trials } = search
   for (const trial of trials) {
     const { agent } = trial.candidate
-    if (!isReady(trial) || stopAt(search, trial) || search.hardRefusal(agent)) continue
+    if (!isReady(trial) || stopAt(search, trial.free) || search.hardRefusal(agent)) continue
     const [filter] = pending.roles.flatMap((role) => filtersOn(moment, pending.framework, role, agent))
     if (!filter) continue
     const { framework, role, untilMs } = filter
@@ -78,8 +73,8 @@ const SPREADS = /:(?:UNIQUE|MAX_PER|GROUP_BY)\b/
  * whether it returns; if a constraint that spreads instances excludes an agent with room, that is the cause.
  */
 function agentsUnavailable({ moment, trials, pending }: Search): Cause | null {
-  if (trials.some(isReady)) return null
-  const able = trials.filter((trial) => !isActive(trial) && trial.returned.misfits.length === 0)
+  const able = trials.filter(({ returned }) => returned.misfits.length === 0)
+  if (able.some(isActive)) return null
   const first = able.find(({ candidate }) => candidate.standing !== 'unreachable') ?? able[0]
   if (!first) return null
   const { agent, standing } = first.candidate
@@ -89,18 +84,11 @@ function agentsUnavailable({ moment, trials, pending }: Search): Cause | null {
   const needed = rest.constraint ?? ''
   if (excluded && standing === 'unreachable' && SPREADS.test(needed))
     return { why: 'UnfulfilledConstraint', facts: { agent: excluded.candidate.agent, needed, unreachable: agent } }
-  const [fromMs, untilMs = Infinity] = (standing === 'maintenance' && maintenanceOf(moment, agent).window) || []
-  const facts: WhyFacts = {
-    ...(fromMs !== undefined && {
-      fromMs,
-      ...(untilMs < Infinity && { untilMs }),
-      ...(fromMs > moment.at && { how: 'soon' }),
-    }),
-    ...(excluded && { excluded: excluded.candidate.agent }),
-  }
+  const facts = { agent, standing, framework: pending.framework, count: able.length, ...rest }
+  const window = standing === 'maintenance' && windowFacts(moment, agent)
   return {
     why: 'AgentsUnavailable',
-    facts: { agent, standing, framework: pending.framework, count: able.length, ...facts, ...rest },
+    facts: { ...facts, ...window, ...(excluded && { excluded: excluded.candidate.agent }) },
   }
 }
 
@@ -114,14 +102,14 @@ function reservationMissing({ pending: { bound, point }, trials: [trial] }: Sear
 function otherRole({ trials, demand, pending, fit }: Search): Cause | null {
   if (trials.some(isReady)) return null
   const anyRole = { ...demand, accepted: null, sparesGpus: false, staysInRegion: false }
-  const found = trials.find(({ candidate, free }) => {
+  const found = trials.find(({ candidate, free, returned }) => {
     if (candidate.held.length === 0 && free.length === candidate.unused.length) return false
     // Offered resources are included, because their owners may return them.
     const unused = addResources(candidate.unused, candidate.held).filter(({ revocable }) => !revocable)
     // Labelled reservations of the pending workload's own roles are held for its other instances.
     const own = openTo(pending.roles, unused, true)
     const all = withoutVolumes(withoutLabels(unused.filter((entry) => !entry.labels || !own.includes(entry))))
-    const isRoomy = shortScalars(demand, free).length === 0
+    const isRoomy = shortScalars(demand, returned.free).length === 0
     return candidate.standing === 'active' && !isRoomy && fit(candidate, all, anyRole).length === 0
   })
   if (!found) return null
@@ -135,26 +123,16 @@ function otherRole({ trials, demand, pending, fit }: Search): Cause | null {
 /** Cause if one resource is short on every agent, and some agent would have enough of it without its tasks. */
 function clusterFull(search: Search): Cause | null {
   const { trials, demand, pending } = search
-  if (pending.kind !== 'batch') return null
-  const active = trials.filter(isActive)
-  const amount = (resources: Resources, name: string): number => quantities(resources).get(name) ?? 0
-  // Offers to others are returned, so only the resources of tasks are counted as used.
-  const left = ({ returned }: Trial, name: string): number => amount(returned.free, name)
-  const short = SCALARS.find((name) => {
-    const need = demand.scalars[name]
-    if (need === 0 || active.length === 0) return false
-    const isUsedUp = active.every((trial) => left(trial, name) < need)
-    return isUsedUp && active.some(({ candidate }) => amount(openTo(pending.roles, candidate.total), name) >= need)
-  })
-  if (short === undefined) return null
-  const offered = formatMilli(Math.max(...active.map((trial) => left(trial, short))))
-  const needed = formatMilli(demand.scalars[short])
-  return { why: 'ClusterFull', facts: { resource: short, needed, offered, ...withheldFacts(search, short, offered) } }
-}
-
-function hardFacts({ pending }: Search, { candidate }: Trial): WhyFacts {
-  const { region } = candidate.site
-  return { agent: candidate.agent, framework: pending.framework, ...(region === null ? {} : { region }) }
+  const active = pending.kind === 'batch' ? trials.filter(isActive) : []
+  const resource = SCALARS.find(
+    (name) =>
+      active.every(({ returned }) => plainAmount(returned.free, name) < demand.scalars[name]) &&
+      active.some(({ candidate }) => plainAmount(openTo(pending.roles, candidate.total), name) >= demand.scalars[name]),
+  )
+  if (resource === undefined) return null
+  const offered = formatMilli(Math.max(...active.map(({ returned }) => plainAmount(returned.free, resource))))
+  const facts = { resource, needed: formatMilli(demand.scalars[resource]), offered }
+  return { why: 'ClusterFull', facts: { ...facts, ...withheldFacts(search, resource, offered) } }
 }
 
 /**
@@ -165,42 +143,29 @@ function refused(search: Search): Cause | null {
   const { trials, demand, pending } = search
   for (const trial of trials) {
     if (!isActive(trial) || shortScalars(demand, trial.returned.free).length > 0) continue
-    const { agent } = trial.candidate
+    const { agent, site } = trial.candidate
+    const facts = { agent, framework: pending.framework, ...(site.region !== null && { region: site.region }) }
     const hard = search.hardRefusal(agent)
-    if (hard) return { why: hard, facts: hardFacts(search, trial) }
-    const stop = stopAt(search, trial)
+    if (hard) return { why: hard, facts }
+    const stop = stopAt(search, trial.returned.free)
     if (stop) return { ...stop, facts: { ...stop.facts, agent } }
-    const [only, ...more] = trial.misfits
-    if (only?.reason === 'Region' && more.length === 0)
-      return { why: 'Region', facts: { agent, framework: pending.framework, region: only.offered ?? '' } }
+    if (trial.misfits.length === 1 && trial.misfits[0]?.reason === 'Region') return { why: 'Region', facts }
   }
-  return limitReached(search)
-}
-
-/** Cause if no agent has room and the role's limit would not allow its use either. */
-function limitReached({ quotaStop, pending, demand }: Search): Cause | null {
-  const stops = pending.roles.map((role) => quotaStop(role, demand, []))
-  return stops.every((stop) => stop?.why === 'QuotaLimit') ? (stops[0] ?? null) : null
+  // No agent has room, and the role's limit would not allow its use either.
+  const stop = stopAt(search, [])
+  return stop?.why === 'QuotaLimit' ? stop : null
 }
 
 /** Causes that remain when the scheduler requests offers again. */
 const LASTING = [heldByOthers, agentsUnavailable, otherRole, clusterFull, refused, declined]
 const CAUSES = [paused, ownRules, returning, reservationMissing, heldByOthers, filtered, ...LASTING.slice(1)]
 
-function firstCause(search: Search, causes: typeof CAUSES): Cause | null {
-  for (const causeOf of causes) {
-    const cause = causeOf(search)
-    if (cause) return cause
-  }
-  return null
-}
-
 /** Causes that end when the scheduler requests offers again. */
 const PASSING: ReadonlySet<string> = new Set(['OffersSuppressed', 'Filtered'])
 
 /** Cause for missing offers, or null if nothing prevents the next one from being used. */
 export function offerCause(search: Search): Cause | null {
-  const cause = firstCause(search, CAUSES)
+  const cause = firstCause(CAUSES, search)
   const isAboutVolume = cause?.why === 'AgentsUnavailable' || cause?.why === 'UnfulfilledConstraint'
   if (isAboutVolume && search.pending.bound) return { ...cause, facts: { ...cause.facts, how: 'volume' } }
   if (cause && !PASSING.has(cause.why)) return cause
@@ -211,5 +176,5 @@ export function offerCause(search: Search): Cause | null {
 
 /** Cause that no request for offers would end, as for an app that is not submitted yet. */
 export function lastingCause(search: Search): Cause | null {
-  return firstCause(search, LASTING)
+  return firstCause(LASTING, search)
 }

@@ -1,10 +1,10 @@
 /** Places the instances of an app on the agents as Marathon would, to find out how many fit. */
-import type { PreparedConstraint, Site } from '#model/marathon/constraints.ts'
+import type { Site } from '#model/marathon/constraints.ts'
 import { matchDisks } from '#model/marathon/disks.ts'
 import { hostsAt, unmetConstraints } from '#model/marathon/hosts.ts'
 import { countRanges, normalise, portRanges, type Resources, scalarMilli, subtractResources } from '#model/resources.ts'
 import { SCALARS } from '#model/shortages.ts'
-import { type Demand, usableOf } from './demand.ts'
+import { countsInstances, type Demand, usableOf } from './demand.ts'
 import type { Candidate } from './candidates.ts'
 import { isReady, type Search, type Trial } from './search.ts'
 
@@ -49,11 +49,6 @@ function isOffered(search: Search, { candidate }: Trial): boolean {
   return !isSpared && search.hardRefusal(candidate.agent) !== 'OfferConstraints'
 }
 
-/** Whether a constraint depends on where the other instances are. */
-function counts({ operator, value }: PreparedConstraint): boolean {
-  return operator === 'CLUSTER' ? value === null || value === '' : /^(?:UNIQUE|GROUP_BY|MAX_PER)$/.test(operator)
-}
-
 interface Slot {
   readonly candidate: Candidate
   readonly capacity: number
@@ -63,7 +58,7 @@ interface Slot {
 const MAX_CHECKED = 1000
 
 function packInOrder({ demand, moment }: Search, slots: readonly Slot[]): Packing {
-  const constraints = demand.constraints.filter(counts)
+  const constraints = demand.constraints.filter(countsInstances)
   const hosts = hostsAt(moment.scenario, moment.at)
   const packing = new Map<Candidate, number>()
   const placed: Site[] = []
@@ -110,7 +105,7 @@ export function packings(search: Search): { readonly worst: Packing; readonly be
   const slots = trials
     .filter((trial) => isReady(trial) && isOffered(search, trial))
     .map(({ candidate, free }) => ({ candidate, capacity: capacityOf(demand, free) }))
-  const orders = demand.constraints.some(counts) ? ordersOf(slots) : [slots]
+  const orders = demand.constraints.some(countsInstances) ? ordersOf(slots) : [slots]
   const all = orders.map((order) => packInOrder(search, order)).toSorted((a, b) => sizeOf(a) - sizeOf(b))
   return { worst: all[0] ?? new Map(), best: all.at(-1) ?? new Map() }
 }

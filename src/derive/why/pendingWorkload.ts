@@ -25,27 +25,14 @@ export interface PendingWorkload extends Instances {
 
 /** A framework without tasks. */
 export function idlePendingWorkload({ id, kind, roles }: FrameworkSpec): PendingWorkload {
-  return {
-    framework: id,
-    kind,
-    roles,
-    wanted: 0,
-    serving: 0,
-    running: 0,
-    current: 0,
-    old: 0,
-    placed: [],
-    unmatched: 0,
-    demand: null,
-    firstTask: null,
-    point: null,
-  }
+  const instances = { wanted: 0, serving: 0, running: 0, current: 0, old: 0, placed: [] }
+  return { ...instances, framework: id, kind, roles, unmatched: 0, demand: null, firstTask: null, point: null }
 }
 
 export function appPendingWorkload(moment: TraceMoment, app: AppAt): PendingWorkload {
   const { framework, point } = app
   const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
-  const document = point.app as { readonly role?: string } | undefined
+  const document = (point.outdated?.document ?? point.app) as { readonly role?: string } | undefined
   const instances = instancesOf(moment, app)
   // BCS gives up a launch after a while; what was missing then may still be the cause.
   const givenUp = point.gaveUp ? point.wanted - new Set(point.tasks.map(({ instance }) => instance)).size : 0
@@ -61,7 +48,7 @@ export function appPendingWorkload(moment: TraceMoment, app: AppAt): PendingWork
     demand:
       spec?.kind === 'bcs'
         ? demandOfProcess(moment, framework, point.id)
-        : demandOfApp(point.app, spec?.kind === 'marathon' ? spec.flags : null),
+        : demandOfApp(document, spec?.kind === 'marathon' ? spec.flags : null),
     firstTask: null,
     point,
   }
@@ -84,7 +71,8 @@ export function batchPendingWorkload(moment: TraceMoment, spec: BatchSpec, job?:
 }
 
 /** Sites of the instances that count for the constraints of the next one; an UnreachableInactive one still does. */
-export function sitesOf({ placed }: PendingWorkload, sites: ReadonlyMap<string, Site>): readonly Site[] {
+export function sitesOf({ placed, point }: PendingWorkload, sites: ReadonlyMap<string, Site>): readonly Site[] {
+  if (point?.outdated) return point.outdated.placedOn.flatMap((agent) => sites.get(agent) ?? [])
   return placed.flatMap(({ agent, stage, leaves, hold }) =>
     leaves || (stage === 'lost' && hold !== 'expunge') ? [] : (sites.get(agent) ?? []),
   )

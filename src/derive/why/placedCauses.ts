@@ -8,7 +8,7 @@ import { historyOf } from '../history/history.ts'
 import { hasDied } from '../history/steps.ts'
 import { type StateAt, stateIndex } from '../trace/stateIndex.ts'
 import { registrationTimeoutFacts } from './failures.ts'
-import { type Cause, masterViewOf, stateOf, unreachableSince } from './moment.ts'
+import { type Cause, firstCause, masterViewOf, stateOf, unreachableSince } from './moment.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { type Placed, STUCK_MS, stepOfTask } from './instances.ts'
 import { slowestContainer } from './nested.ts'
@@ -175,11 +175,12 @@ export function notRescheduled({ point }: PendingWorkload): Cause | null {
 }
 
 /** All wanted instances serve, and the deployment waits for another one to stop. */
-export function stuckStop({ placed, point, isStuck }: PendingWorkload): Cause | null {
+export function stuckStop(moment: TraceMoment, { placed, point, isStuck }: PendingWorkload): Cause | null {
   const fromMs = point?.stopSinceMs
   if (!isStuck || fromMs === undefined) return null
   const { agent = '', task = '' } = placed.find(({ leaves, stage }) => leaves && stage !== 'lost') ?? {}
-  return { why: 'KillUnanswered', facts: { agent, task, how: 'stuck', fromMs }, since: fromMs + STUCK_MS }
+  const check = unreachableSince(moment, agent) !== null && ({ check: 'cutOff' } as const)
+  return { why: 'KillUnanswered', facts: { agent, task, how: 'stuck', fromMs, ...check }, since: fromMs + STUCK_MS }
 }
 
 /** Cause for a KILL without an update that the task has ended. */
@@ -199,35 +200,16 @@ function oldVersion(_moment: TraceMoment, { point, old, unmatched }: PendingWork
   return old > 0 && unmatched === 0 && point?.deployments.length === 0 ? { why: 'OldVersion', facts: {} } : null
 }
 
-/** Cause after the repair of a link: the scheduler replaces no instance that it believes to run. */
-function missedUpdate(_moment: TraceMoment, { missedEnd, framework, unmatched }: PendingWorkload): Cause | null {
-  if (!missedEnd || unmatched > 0) return null
-  const { agent, task } = missedEnd
-  return { why: 'MasterUnreachable', facts: { framework, agent, task, how: 'missed' } }
+/** Cause after the repair of a link or the master's restart: the scheduler replaces no instance that it believes to run. */
+function missedUpdate(_moment: TraceMoment, pending: PendingWorkload): Cause | null {
+  const { missedEnd, unnoticedEnd, framework, unmatched } = pending
+  const { agent, task } = missedEnd ?? unnoticedEnd ?? {}
+  if (!agent || !task || unmatched > 0) return null
+  return { why: missedEnd ? 'MasterUnreachable' : 'Unreachable', facts: { framework, agent, task, how: 'missed' } }
 }
 
-/** Cause after the repair of an agent's link, or the master's restart: nobody else knows that a process has ended. */
-function unnoticedEnd(_moment: TraceMoment, { unnoticedEnd: found, unmatched }: PendingWorkload): Cause | null {
-  if (!found || unmatched > 0) return null
-  return { why: 'Unreachable', facts: { agent: found.agent, task: found.task, how: 'missed' } }
-}
-
-const CAUSES = [
-  launching,
-  stopsProcess,
-  unhealthy,
-  notReady,
-  unreachable,
-  killUnanswered,
-  oldVersion,
-  missedUpdate,
-  unnoticedEnd,
-]
+const CAUSES = [launching, stopsProcess, unhealthy, notReady, unreachable, killUnanswered, oldVersion, missedUpdate]
 
 export function placedCause(moment: TraceMoment, pending: PendingWorkload): Cause | null {
-  for (const causeOf of CAUSES) {
-    const cause = causeOf(moment, pending)
-    if (cause) return cause
-  }
-  return null
+  return firstCause(CAUSES, moment, pending)
 }

@@ -5,7 +5,7 @@ import { type FilterPoint, filterSeries, reviveSeries, suppressedSeries } from '
 import { baseComponentOf } from '#model/roles.ts'
 import { stateOf } from './moment.ts'
 import { perMoment, type TraceMoment } from '../trace/moment.ts'
-import type { WhyFacts } from '#model/questions.ts'
+import type { Findings, WhyFacts } from '#model/questions.ts'
 
 /**
  * Maximum number of past allocation runs that are searched: between two batches, which consider every agent, there
@@ -13,11 +13,7 @@ import type { WhyFacts } from '#model/questions.ts'
  */
 const MAX_RUNS = 30
 
-export interface Refused {
-  readonly agent: string
-  readonly at: number
-  readonly reason: string
-}
+type Refused = Findings['refusals'][number]
 
 /** The newest runs, back to the last batch. Their bodies may be megabytes long, and all frameworks read the same ones. */
 const newestRuns = perMoment(({ trace, ordinal }) => {

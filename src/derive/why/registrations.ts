@@ -2,6 +2,7 @@
  * Registrations of frameworks and agents in the master. A component that returns without its id gets a new one, and
  * the master then has `F~0003` in addition to `F`, or `A~S7` in addition to `A`.
  */
+import { pushTo } from '#base/collections.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { type StateAt, stateIndex } from '../trace/stateIndex.ts'
 import { perTrace } from '../trace/perTrace.ts'
@@ -10,30 +11,18 @@ type Kind = 'framework' | 'agent'
 
 const MACHINE = /^master\/(?:framework|agent):[^~]+/
 
-class RegistrationIndex {
-  private readonly machines = new Map<string, string[]>()
-  private read = 0
-  private readonly trace: TraceStore
-
-  constructor(trace: TraceStore) {
-    this.trace = trace
-  }
-
-  grow(): void {
-    const { ids } = stateIndex(this.trace)
-    for (; this.read < ids.length; this.read += 1) {
-      const machine = ids[this.read] as string
-      const [first] = MACHINE.exec(machine) ?? []
-      if (first !== undefined) this.machines.set(first, [...(this.machines.get(first) ?? []), machine])
+/** The master's machines of each component, by the id of the first. */
+const registrationIndex = perTrace((trace) => {
+  const machines = new Map<string, string[]>()
+  let read = 0
+  const grow = (): void => {
+    for (const { ids } = stateIndex(trace); read < ids.length; read += 1) {
+      const [first] = MACHINE.exec(ids[read] as string) ?? []
+      if (first !== undefined) pushTo(machines, first, ids[read] as string)
     }
   }
-
-  of(first: string): readonly string[] {
-    return this.machines.get(first) ?? []
-  }
-}
-
-const registrationIndex = perTrace((trace) => new RegistrationIndex(trace))
+  return { machines, grow }
+})
 
 export interface Registration {
   /** Name of the registration in the series of a framework's tasks. */
@@ -47,7 +36,7 @@ const CONNECTED = /^(?:registered\.)?connected/
 export function registrationAt(trace: TraceStore, kind: Kind, name: string, ordinal: number): Registration | null {
   const prefix = `master/${kind}:`
   let newest: Registration | null = null
-  for (const machine of registrationIndex(trace).of(prefix + name)) {
+  for (const machine of registrationIndex(trace).machines.get(prefix + name) ?? []) {
     const now = stateIndex(trace).at(machine, ordinal)
     if (!now) continue
     newest = { key: machine.slice(prefix.length), now }

@@ -1,9 +1,11 @@
 /** The search for room: each agent, and whether one more waiting instance would fit on it. */
 import { once } from '#base/once.ts'
 import { hostsAt } from '#model/marathon/hosts.ts'
-import type { Misfit, Why } from '#model/questions.ts'
+import type { Findings, Misfit, Why } from '#model/questions.ts'
 import { addResources, type Resources } from '#model/resources.ts'
 import { type Demand, misfitsOf } from './demand.ts'
+import { historyOf } from '../history/history.ts'
+import { stepAt } from '../history/steps.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { type QuotaStop, quotaStops } from './quota.ts'
 import { refusalsOf } from './refusals.ts'
@@ -34,6 +36,16 @@ export interface Search {
 
 /** The allocator's reasons that a user can remove; the others follow from calls of the framework itself. */
 const HARD = ['Gpus', 'Region', 'OfferConstraints', 'MinAllocatable', 'AgentCapability', 'Incapable'] as const
+
+/** What was too little for an offer at the allocator's last run may be enough once a task has ended. */
+function hardReason(moment: TraceMoment, refusal: Findings['refusals'][number] | undefined): Why | undefined {
+  const why = HARD.find((reason) => reason === refusal?.reason)
+  if (!refusal || why !== 'MinAllocatable') return why
+  const steps = historyOf(moment)
+    .tasksOn(refusal.agent)
+    .map((task) => stepAt(task.steps, moment.ordinal))
+  return steps.some((step) => step?.state === 'ended' && step.atMs >= refusal.at) ? undefined : why
+}
 
 /** An instance with a reservation has its resources already; only its constraints are checked again. */
 function onReservation(demand: Demand): Demand {
@@ -69,13 +81,13 @@ export function searchOf(
   given?: readonly Candidate[],
 ): Search {
   const demand = pending.bound ? onReservation(asks) : asks
-  const candidates = once(() => given ?? candidatesOf(moment, pending.framework))
+  const candidates = once(() => given ?? candidatesOf(moment, pending.framework, null))
   const placed = once(() => sitesOf(pending, new Map(candidates().map(({ agent, site }) => [agent, site]))))
   const mastersRegion = moment.scenario.master.domain?.region ?? null
   const hosts = once(() => hostsAt(moment.scenario, moment.at))
   const excluded = new Map(Object.entries(pending.point?.excluded ?? {}))
   const trials = once(() => trialsOf(candidates(), search))
-  const refusals = once(() => new Map(refusalsOf(moment, pending.framework).map((one) => [one.agent, one.reason])))
+  const refusals = once(() => new Map(refusalsOf(moment, pending.framework).map((one) => [one.agent, one])))
   const quotaStop = once(() => quotaStops(moment, candidates()))
   const search: Search = {
     moment,
@@ -84,9 +96,10 @@ export function searchOf(
     fit: ({ agent, site }, free, asked = demand) => {
       const misfits = misfitsOf(asked, free, { site, placed: placed(), hosts: hosts(), mastersRegion })
       const needed = excluded.get(agent)
-      return needed === undefined ? misfits : [{ reason: 'UnfulfilledConstraint', needed }, ...misfits]
+      const isNew = needed !== undefined && misfits.every(({ reason }) => reason !== 'UnfulfilledConstraint')
+      return isNew ? [{ reason: 'UnfulfilledConstraint', needed }, ...misfits] : misfits
     },
-    hardRefusal: (agent) => HARD.find((reason) => reason === refusals().get(agent)),
+    hardRefusal: (agent) => hardReason(moment, refusals().get(agent)),
     quotaStop: (...args) => quotaStop()(...args),
     get trials() {
       return trials()

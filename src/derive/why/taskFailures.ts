@@ -1,7 +1,6 @@
 /** The failures of a plain framework's tasks or of a BCS process, which their schedulers do not count. */
 import { failureKind } from '#model/failureKind.ts'
 import type { Findings } from '#model/questions.ts'
-import { TASK_STATES } from '#model/taskState.ts'
 import { historyOf } from '../history/history.ts'
 import { stepAt, tasksUntil } from '../history/steps.ts'
 import type { EndCause, EndStep, Task } from '../history/types.ts'
@@ -9,16 +8,13 @@ import { registrationTimeoutFacts } from './failures.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 
 const FAILED: ReadonlySet<EndCause> = new Set(['failed', 'memory', 'health', 'lost', 'invalid'])
-/** Without one of these states no task has failed, and the history need not be read. */
-const BAD_STATE = /^TASK_(?:FAILED|ERROR|LOST|DROPPED|GONE|UNKNOWN|KILLED)/
 
 export function taskFailuresAt(
   moment: TraceMoment,
   framework: string,
   process?: string,
 ): Pick<Findings, 'failures' | 'facts'> | null {
-  const { trace, ordinal } = moment
-  if (!TASK_STATES.some((state) => BAD_STATE.test(state) && trace.numberOf(state) >= 0)) return null
+  const { ordinal } = moment
   const tasks = historyOf(moment)
     .workloads.filter((workload) => workload.framework === framework && workload.id === (process ?? workload.id))
     .flatMap((workload) => tasksUntil(workload, ordinal))

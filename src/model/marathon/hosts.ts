@@ -5,7 +5,7 @@
 import { getOrAdd } from '#base/collections.ts'
 import { addedAgent } from '../scenario/action.ts'
 import type { Scenario } from '../scenario/types.ts'
-import { meetsConstraint, type PreparedConstraint, type Site } from './constraints.ts'
+import { attributeText, fieldAttribute, meetsConstraint, type PreparedConstraint, type Site } from './constraints.ts'
 
 /** Host names by agent id, of the agents whose host name is not their id. */
 export type Hosts = ReadonlyMap<string, string>
@@ -60,6 +60,14 @@ export function namedId(constraint: PreparedConstraint, hosts: Hosts): string | 
     cache.set(key, [...hosts.values()].some(isNamed) ? null : ([...hosts.keys()].find(isNamed) ?? null))
   }
   return cache.get(key) ?? null
+}
+
+/** The distinct values that agents have for the field of a constraint. The `hostname` of the sites is the agent's id. */
+export function valuesOf(field: string, sites: readonly Site[], hosts: Hosts): readonly string[] {
+  const values = sites.map((site) =>
+    fieldAttribute(field, { ...site, hostname: hosts.get(site.hostname) ?? site.hostname }),
+  )
+  return [...new Set(values.flatMap((value) => (value ? attributeText(value) : [])))]
 }
 
 /** The constraints that one more instance at `site` would violate. The `hostname` of the given sites is the agent's id. */

@@ -183,11 +183,13 @@ export interface AppPoint {
   readonly deployments: readonly string[]
   /** Marathon: time since which all wanted instances serve, and the deployment waits only for others to stop. */
   readonly stopSinceMs?: number
+  /** BCS: what one taskgroup takes from an offer, with its executor. */
+  readonly needs?: Readonly<Record<'cpus' | 'mem' | 'disk' | 'ports', number>>
   /** BCS: the restart policy, as the document has it. */
   readonly restartPolicy?: { readonly policy: string; readonly maxtimes: number }
   /** BCS: set if the launch found no fitting offer in time, and is not tried again. */
   readonly gaveUp?: true
-  /** BCS: the agents whose offers failed a constraint at the last attempt, with that constraint. */
+  /** The agents whose offers failed a constraint at the last attempt, with that constraint. */
   readonly excluded?: Readonly<Record<string, string>>
   /** BCS: the agents that it did not use at the last attempt, because they were lost a short while ago. */
   readonly avoided?: readonly string[]
@@ -207,6 +209,8 @@ export interface AppPoint {
   readonly tasksOmitted: number
   /** Absent if no task of the current configuration has failed. */
   readonly failures?: AppFailures
+  /** Set if only instances of an older definition wait: that definition, and the agents that count for its constraints. */
+  readonly outdated?: { readonly document: unknown; readonly placedOn: readonly string[] }
   /** Whether the app was deleted and no task of it runs. Instances with a reservation may be left. */
   readonly gone?: boolean
 }

@@ -1,6 +1,6 @@
 /** Proposes changes of an instance's demand: fewer resources, other ports, other constraints. */
 import { agentsOf, siteOf } from '#derive/why/candidates.ts'
-import { attributeText, fieldAttribute } from '#model/marathon/constraints.ts'
+import { hostsAt, valuesOf } from '#model/marathon/hosts.ts'
 import { listAt } from '#model/import/dump/values.ts'
 import type { DiskNeed } from '#model/marathon/disks.ts'
 import type { Misfit } from '#model/questions.ts'
@@ -134,12 +134,9 @@ function correctConstraints({ document, moment, explanation }: Case, source: App
   const [, operator] = constraintsOf(source)[k] ?? []
   if (field === undefined || operator === undefined) return []
   const roomy = new Set(explanation.agents.flatMap(({ agent, misfits }) => (misfits.length === 1 ? agent : [])))
-  const values = agentsOf(moment).flatMap((spec) => {
-    const value = roomy.has(spec.id) && fieldAttribute(field, { ...siteOf(spec), hostname: spec.hostname ?? spec.id })
-    return value ? attributeText(value) : []
-  })
+  const sites = agentsOf(moment).flatMap((spec) => (roomy.has(spec.id) ? siteOf(spec) : []))
   const path = [...source.pathOf('constraints'), k, source.podPath ? 'value' : 2]
-  return [...new Set(values)]
+  return valuesOf(field, sites, hostsAt(moment.scenario, moment.at))
     .slice(0, MAX_CORRECTIONS)
     .map((value) =>
       change(

@@ -76,7 +76,7 @@ function maintenanceEnds(of: Case, agent: string): readonly Change[] {
 function agentRepairs(of: Case): readonly Change[] {
   const { moment, pending, document } = of
   const used = new Set(pending.placed.map(({ agent }) => agent))
-  return candidatesOf(moment, pending.framework).flatMap(({ agent, standing }): readonly Change[] => {
+  return candidatesOf(moment, pending.framework, null).flatMap(({ agent, standing }): readonly Change[] => {
     if (pending.unmatched === 0 && !used.has(agent)) return []
     if (standing === 'deactivated' || standing === 'draining')
       return [actionChange(of, 'reactivateAgent', { do: 'reactivateAgent', agent })]
@@ -100,6 +100,14 @@ function comebacks(of: Case): readonly Change[] {
   })
 }
 
+/** Restarts the crashed daemons of BCS, without which no process starts on their agents. */
+function daemonRestarts(of: Case): readonly Change[] {
+  const down = agentsOf(of.moment).filter(
+    ({ id }) => of.pending.kind === 'bcs' && stateOf(of.moment, `daemon:${id}`).state === '',
+  )
+  return down.map(({ id }) => actionChange(of, 'restartDaemon', { do: 'restartDaemon', agent: id }))
+}
+
 /** All repairs, which are tried before other changes. */
 export function repairs(of: Case): readonly Change[] {
   const { moment, pending, explanation } = of
@@ -121,5 +129,6 @@ export function repairs(of: Case): readonly Change[] {
     ...(explanation.why === 'MasterUnreachable' || isUnanswered ? registerAgain(of) : []),
     ...relaunches(of),
     ...comebacks(of),
+    ...daemonRestarts(of),
   ]
 }

@@ -322,11 +322,14 @@ export default {
   'why.Starting.restarts': 'its process on {agent} is restarting',
   'why.Unhealthy': 'it has not passed its health check',
   'why.Unhealthy.fails': 'it fails its health check',
-  'why.Unhealthy.cutOff': 'it is not known to be healthy, and {agent} is unreachable',
+  'why.Unhealthy.cutOff': 'it is not known to be healthy, and {agent} is out of contact',
   'why.NotReady': 'it has not passed its readiness check',
-  'why.Unreachable': 'an instance is on {agent}, which is unreachable',
+  'why.Unreachable': {
+    one: '1 instance is on {agent}, which is out of contact',
+    other: '{count} instances are on {agent}, which is out of contact',
+  },
   'why.Unreachable.unreported': '{framework} does not know that the master gave up on {agent}',
-  'why.Unreachable.launching': 'it was sent to {agent}, which is unreachable',
+  'why.Unreachable.launching': 'it was sent to {agent}, which is out of contact',
   'why.Unreachable.missed': 'the master has missed the end of its process on {agent}',
   'why.Unreachable.ended': '{framework} has not replaced the instance that was lost with {agent}',
   'why.KillUnanswered': 'the old instance on {agent} has not ended',
@@ -432,10 +435,7 @@ export default {
   // The command explain
   'explain.running': '{name} does not wait: {running} of {wanted} running at {at}.',
   'explain.waiting': '{name} has been waiting since {since}: {running} of {wanted} running at {at}.',
-  'explain.old': {
-    one: '{count} instance of an older version is still running.',
-    other: '{count} instances of an older version are still running.',
-  },
+  'explain.old': { one: '{count} old instance is still running.', other: '{count} old instances are still running.' },
   'explain.unready': {
     one: '{count} instance is up, but has not passed its checks.',
     other: '{count} instances are up, but have not passed their checks.',

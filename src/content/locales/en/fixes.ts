@@ -88,6 +88,7 @@ export default {
   'fix.restartScheduler': 'Restart {framework}',
   'fix.restartMaster': 'Restart the master',
   'fix.restartAgent': 'Restart {agent}',
+  'fix.restartDaemon': 'Restart the process daemon on {agent}',
   'fix.reactivateAgent': 'Reactivate {agent}',
   'fix.cancelMaintenance': 'Cancel maintenance for {agent} and restart {app}',
   'fix.endMaintenance': 'End maintenance for {agent} and start it',

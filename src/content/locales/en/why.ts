@@ -11,7 +11,7 @@ export default {
   'why.SchedulerGone.restarting':
     '{framework} exited on purpose when the leading master changed. Its supervisor restarts it at {until} s.',
   'why.SchedulerGone.removed': 'The master has removed {framework} and killed its tasks.',
-  'why.MasterGone': 'There is no leading master, so no offers are made.',
+  'why.MasterGone': 'There is no leading master, so {framework} gets neither offers nor status updates.',
   'why.MasterUnreachable.cut': 'The link between {framework} and the master is cut.',
   'why.MasterUnreachable.toMaster': 'The messages of {framework} do not reach the master.',
   'why.MasterUnreachable.fromMaster': 'The messages of the master do not reach {framework}.',
@@ -31,7 +31,8 @@ export default {
   'why.Backoff.over': 'Its last task ended, and it will relaunch with the next offer.',
   'why.factor': 'Each failure multiplies the delay by {factor} (backoffFactor).',
   'why.Backoff.overMessage': 'It failed: “{message}”. It will relaunch with the next offer.',
-  'why.LaunchTokens': '{framework} is out of launch tokens until the tasks it already launched are running.',
+  'why.LaunchTokens':
+    '{framework} is out of launch tokens. It gets more as launched tasks start running, and at its next refresh.',
   'why.OffersSuppressed': '{framework} has suppressed offers, so the master sends it none.',
   'why.OffersSuppressed.revives': '{framework} has suppressed offers, and asks for them again only at {revives} s.',
   'why.OffersSuppressed.lost':
@@ -50,7 +51,7 @@ export default {
     '{agent} has room, but {framework} avoids that agent during its maintenance, which began at {from} s.',
   'why.AgentsUnavailable.soon':
     '{agent} has room, but its maintenance begins at {from} s, and {framework} avoids an agent beforehand (draining_seconds).',
-  'why.maintenanceEnds': 'The maintenance ends at {to} s.',
+  'why.maintenanceEnds': 'The maintenance ends at {until} s.',
   'why.AgentsUnavailable.avoided':
     '{agent} has room, but {framework} does not use an agent for three minutes after it was lost.',
   'why.AgentsUnavailable.volume': 'An instance has its volume on {agent} and can run nowhere else, but {standing}.',
@@ -98,6 +99,7 @@ export default {
   'why.together.others.constraint': 'No other agent that satisfies {constraint} offers {needs}.',
   'needs.together': '{all} together',
   'needs.ports': 'the requested ports',
+  'needs.disk': 'a {disk} disk of {size}',
   'why.orphaned':
     'On {leftOn}, unused resources are still reserved for role {orphaned}, which no running framework has.',
   'why.abandoned': 'On {leftOn}, tasks of {abandoned} take the room, although its scheduler is down.',
@@ -141,6 +143,7 @@ export default {
   'broken.finished': 'Marathon restarts every process that ends. The command must keep running in the foreground.',
   'why.reported': 'The real Marathon reported: {reported}.',
   'why.oldOn': 'It fits on {oldOn} only after its own old instances there have stopped.',
+  'why.outdated': 'The waiting instance was queued before the last change, and still has the older definition.',
   'why.unaccepted': '{unaccepted} has room, but only in a role that the app does not accept.',
   'why.excluded': '{excluded} has room, but is ruled out by the constraint {constraint}.',
   'why.unreachable': 'An instance would fit on {unreachable}, which the master cannot reach.',
@@ -153,6 +156,7 @@ export default {
   },
   'near.Insufficient': '{agent} comes closest: it has {offered} free, of the {needed} needed.',
   'near.InsufficientPorts': '{agent} comes closest, but port {needed} is not free there.',
+  'near.InsufficientDisk.typed': '{agent} comes closest, but has no suitable {disk} disk.',
   'near.InsufficientPorts.any': '{agent} comes closest, but has too few free ports.',
   'near.UnfulfilledConstraint': '{agent} comes closest, but does not satisfy the constraint {needed}.',
   'why.DeclinedScarceResources': '{agent} has GPUs and is kept for apps that need them.',
@@ -179,11 +183,11 @@ export default {
   'why.Unreachable.unreported':
     '{instances} on {agent}. The master gave up on that agent at {from} s, but {framework} has not been told.',
   'why.Unreachable.strategy':
-    '{instances} on {agent} and unreachable. {framework} knows, and by the app’s unreachable strategy starts no replacement before {to} s.',
+    '{instances} on {agent} and unreachable. {framework} knows, and by the app’s unreachable strategy starts no replacement before {until} s.',
   'why.Unreachable.overdue':
-    '{instances} on {agent} and unreachable. The time of the app’s unreachable strategy ran out at {to} s, but {framework} checks that only from time to time.',
+    '{instances} on {agent} and unreachable. The time of the app’s unreachable strategy ran out at {until} s, but {framework} checks that only from time to time.',
   'why.Unreachable.expunge':
-    '{instances} on {agent} and unreachable. During a deployment, {framework} starts no replacement before {to} s (expungeAfterSeconds).',
+    '{instances} on {agent} and unreachable. During a deployment, {framework} starts no replacement before {until} s (expungeAfterSeconds).',
   'why.Unreachable.forever':
     '{instances} on {agent} and unreachable. The app’s unreachable strategy is disabled, so {framework} never starts a replacement.',
   'why.Unreachable.volume':
@@ -200,6 +204,8 @@ export default {
   'why.KillUnanswered.slow': 'The old instance on {agent} must stop first, and is still shutting down.',
   'why.KillUnanswered.stuck':
     'The old instance on {agent} was told to stop and has not, so the deployment has been hanging since {from} s. Until it ends, the app is locked against changes.',
+  'why.KillUnanswered.cutOff':
+    'The old instance on {agent} must stop, but the master cannot reach that agent, so the deployment has been hanging since {from} s. Until it ends, the app is locked against changes.',
   'why.OldVersion':
     'Its update was interrupted. Old instances keep running, and nothing replaces them until it is restarted.',
   'why.NoOffers.recovers': 'The master has restarted, and makes no offers until most agents are back.',
@@ -219,10 +225,10 @@ export default {
   isWell: '{name} is not waiting: {running} of {wanted} running.',
   nobodyWaits: 'There are no apps or frameworks yet.',
   since: 'Waiting since {s} s; {running} of {wanted} running.',
-  sinceOld: 'Waiting since {s} s; {running} of {wanted} running, plus {old} on the old version.',
+  sinceOld: 'Waiting since {s} s; {running} of {wanted} running, plus {old} to be replaced or stopped.',
   sinceUnready: 'Waiting since {s} s; {all} of {wanted} running, {running} of them healthy and ready.',
   sinceUnreadyOld:
-    'Waiting since {s} s; {all} of {wanted} running, {running} of them healthy and ready, plus {old} on the old version.',
+    'Waiting since {s} s; {all} of {wanted} running, {running} of them healthy and ready, plus {old} to be replaced or stopped.',
   nothing: 'nothing',
   fixes: 'What would help',
   fixesHidden: 'Suggested fixes are hidden during a challenge.',

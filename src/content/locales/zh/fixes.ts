@@ -87,6 +87,7 @@ export default {
   'fix.restartScheduler': '重启 {framework}',
   'fix.restartMaster': '重启管理节点',
   'fix.restartAgent': '重启 {agent}',
+  'fix.restartDaemon': '重启 {agent} 上的进程守护程序',
   'fix.reactivateAgent': '重新启用 {agent}',
   'fix.cancelMaintenance': '取消 {agent} 的维护并重启 {app}',
   'fix.endMaintenance': '结束 {agent} 的维护并启动它',

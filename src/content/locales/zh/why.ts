@@ -6,7 +6,7 @@ export default {
   'why.SchedulerGone.ended': '{framework} 没有运行。它的任务可能仍在运行，但已无人管理。',
   'why.SchedulerGone.restarting': '主导的管理节点变更时，{framework} 主动退出了。它的监管进程将在 {until} 秒重启它。',
   'why.SchedulerGone.removed': '管理节点已移除 {framework}，并结束了它的任务。',
-  'why.MasterGone': '当前没有担任 leader 的管理节点，因此不会发出邀约。',
+  'why.MasterGone': '当前没有主管理节点，{framework} 既收不到邀约，也收不到状态更新。',
   'why.MasterUnreachable.cut': '{framework} 与管理节点之间的链路已断开。',
   'why.MasterUnreachable.toMaster': '{framework} 的消息到不了管理节点。',
   'why.MasterUnreachable.fromMaster': '管理节点的消息到不了 {framework}。',
@@ -23,7 +23,7 @@ export default {
   'why.Backoff.over': '上一个任务已结束，将在下一个邀约到来时重新启动。',
   'why.factor': '每失败一次，延迟就乘以 {factor}（backoffFactor）。',
   'why.Backoff.overMessage': '它失败了：“{message}”。它将在下一个邀约到来时重新启动。',
-  'why.LaunchTokens': '{framework} 没有启动令牌了：要等已启动的任务运行起来。',
+  'why.LaunchTokens': '{framework} 没有启动令牌了：要等已启动的任务运行起来，或等下一次补充。',
   'why.OffersSuppressed': '{framework} 已暂停接收邀约，管理节点不会向它发送。',
   'why.OffersSuppressed.revives': '{framework} 已暂停接收邀约，要到 {revives} 秒才会重新请求。',
   'why.OffersSuppressed.lost': '{framework} 已重新请求邀约，但该消息丢失了：管理节点仍认为它暂停了邀约。',
@@ -40,7 +40,7 @@ export default {
   'why.AgentsUnavailable.maintenance': '{agent} 有空间，但它从 {from} 秒起处于维护期，{framework} 不使用该节点。',
   'why.AgentsUnavailable.soon':
     '{agent} 有空间，但它将从 {from} 秒起维护，{framework} 会提前避开该节点（draining_seconds）。',
-  'why.maintenanceEnds': '维护在 {to} 秒结束。',
+  'why.maintenanceEnds': '维护在 {until} 秒结束。',
   'why.AgentsUnavailable.avoided': '{agent} 有空间，但代理节点丢失后的三分钟内，{framework} 不会使用它。',
   'why.AgentsUnavailable.volume': '有一个实例的卷在 {agent} 上，不能在别处运行，而{standing}。',
   'standing.deactivated': '该节点已停用',
@@ -81,6 +81,7 @@ export default {
   'why.together.others.constraint': '其他满足 {constraint} 的代理节点都不能提供 {needs}。',
   'needs.together': '{all}（须同时满足）',
   'needs.ports': '所需的端口',
+  'needs.disk': '{size} 的 {disk} 磁盘',
   'why.orphaned': '{leftOn} 上仍有空闲资源预留给角色 {orphaned}，而已没有运行中的框架使用该角色。',
   'why.abandoned': '{leftOn} 上的空间被 {abandoned} 的任务占着，而它的调度器已经停止。',
   'why.InsufficientDisk.typed': '它的卷需要一块 {size} 的 {disk} 磁盘，而没有代理节点提供合适的磁盘。',
@@ -120,6 +121,7 @@ export default {
   'broken.finished': 'Marathon 会重启每个结束的进程，命令必须一直在前台运行。',
   'why.reported': '真实的 Marathon 报告的原因：{reported}。',
   'why.oldOn': '要等它自己在 {oldOn} 上的旧实例停止后，那里才放得下。',
+  'why.outdated': '正在等待的实例在最近一次修改之前就已排队，仍使用旧的定义。',
   'why.unaccepted': '{unaccepted} 有空闲资源，但属于该应用不接受的角色。',
   'why.excluded': '{excluded} 有空间，但被约束 {constraint} 排除。',
   'why.unreachable': '{unreachable} 本来放得下，但管理节点连不上它。',
@@ -129,6 +131,7 @@ export default {
   'why.InsufficientPorts.any': '它需要 {count} 个空闲端口，而 {agent} 没有这么多。',
   'near.Insufficient': '{agent} 最接近：需要 {needed}，空闲 {offered}。',
   'near.InsufficientPorts': '{agent} 最接近，但其端口 {needed} 不可用。',
+  'near.InsufficientDisk.typed': '{agent} 最接近，但没有合适的 {disk} 磁盘。',
   'near.InsufficientPorts.any': '{agent} 最接近，但空闲端口太少。',
   'near.UnfulfilledConstraint': '{agent} 最接近，但不满足约束 {needed}。',
   'why.DeclinedScarceResources': '{agent} 带有 GPU，留给需要 GPU 的应用。',
@@ -150,11 +153,11 @@ export default {
   'why.Unreachable.unreported':
     '{instances}位于 {agent} 上。管理节点已在 {from} 秒放弃该节点，但 {framework} 还不知情。',
   'why.Unreachable.strategy':
-    '{instances}位于 {agent} 上，已不可达。{framework} 已知情，按应用的不可达策略，{to} 秒之前不会另启实例。',
+    '{instances}位于 {agent} 上，已不可达。{framework} 已知情，按应用的不可达策略，{until} 秒之前不会另启实例。',
   'why.Unreachable.overdue':
-    '{instances}位于 {agent} 上，已不可达。应用的不可达策略已在 {to} 秒到期，但 {framework} 只是定期检查这一点。',
+    '{instances}位于 {agent} 上，已不可达。应用的不可达策略已在 {until} 秒到期，但 {framework} 只是定期检查这一点。',
   'why.Unreachable.expunge':
-    '{instances}位于 {agent} 上，已不可达。部署期间，{framework} 在 {to} 秒之前不会另启实例（expungeAfterSeconds）。',
+    '{instances}位于 {agent} 上，已不可达。部署期间，{framework} 在 {until} 秒之前不会另启实例（expungeAfterSeconds）。',
   'why.Unreachable.forever':
     '{instances}位于 {agent} 上，已不可达。应用的不可达策略已禁用，{framework} 永远不会另启实例。',
   'why.Unreachable.volume': '{instances}位于 {agent} 上，已不可达。卷也在该节点上，因此 {framework} 要等它恢复。',
@@ -167,6 +170,8 @@ export default {
   'why.KillUnanswered.slow': '{agent} 上的旧实例必须先结束，目前仍在关闭中。',
   'why.KillUnanswered.stuck':
     '{agent} 上的旧实例收到停止指令后仍未结束，部署从 {from} 秒起一直卡住。部署结束之前，应用被锁定，无法修改。',
+  'why.KillUnanswered.cutOff':
+    '{agent} 上的旧实例必须停止，但管理节点连不上该节点，部署从 {from} 秒起一直卡住。部署结束之前，应用被锁定，无法修改。',
   'why.OldVersion': '它的更新被中断。旧实例继续运行，重启应用之前不会被替换。',
   'why.NoOffers.recovers': '管理节点已重启，在大多数代理节点恢复之前不发出邀约。',
   'why.NoOffers.returning': '管理节点已重启，{agent} 尚未向它注册。',
@@ -184,9 +189,9 @@ export default {
   isWell: '{name} 没有在等待：{running}/{wanted} 个运行中。',
   nobodyWaits: '还没有应用或框架。',
   since: '自 {s} 秒起等待；{running}/{wanted} 个运行中。',
-  sinceOld: '自 {s} 秒起等待；{running}/{wanted} 个运行中，另有 {old} 个旧版本实例。',
+  sinceOld: '自 {s} 秒起等待；{running}/{wanted} 个运行中，另有 {old} 个旧实例。',
   sinceUnready: '自 {s} 秒起等待；{all}/{wanted} 个运行中，其中 {running} 个健康且就绪。',
-  sinceUnreadyOld: '自 {s} 秒起等待；{all}/{wanted} 个运行中，其中 {running} 个健康且就绪，另有 {old} 个旧版本实例。',
+  sinceUnreadyOld: '自 {s} 秒起等待；{all}/{wanted} 个运行中，其中 {running} 个健康且就绪，另有 {old} 个旧实例。',
   nothing: '无',
   fixes: '怎么改才能跑',
   fixesHidden: '挑战期间不显示建议的解决办法。',

@@ -47,8 +47,16 @@ export function shortWhy(
   if (cause === 'NoOffers' && facts.agent === undefined && facts.how === undefined) return phrases.t('why.noAgent')
   const others = String(facts['framework'] ?? pendingWorkload.framework).split(', ')
   const framework = phrases.names(others, 'frameworks')
-  const { gaveUp: _gaveUp, ...rest } = facts
-  const params = { agent: '', role: '', others: '', ...rest, needed, framework, count: others.length }
+  const { gaveUp: _gaveUp, outdated: _outdated, ...rest } = facts
+  const params = {
+    agent: '',
+    role: '',
+    others: '',
+    ...rest,
+    needed,
+    framework,
+    count: cause === 'Unreachable' ? (facts.count ?? 1) : others.length,
+  }
   const variant = facts.direction ?? facts.check ?? facts.how
   return phrases.optional(`why.${cause}.${variant}`, params) || phrases.say(`why.${cause}`, params)
 }

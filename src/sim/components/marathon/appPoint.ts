@@ -17,6 +17,7 @@ import {
 import type { InstanceRecord, RunSpec } from './store.ts'
 import { isHealthy, isLive, isOutOfTheWay, isScheduled } from './conditions.ts'
 import { failuresOf } from './failures.ts'
+import { placedOf } from './fit.ts'
 import { funnelSteps, lastOffersFunnel } from './funnel.ts'
 import { isBecomingReady } from './readiness.ts'
 
@@ -159,6 +160,29 @@ function queueMembers(entry: LauncherEntry | undefined): Pick<AppPoint, 'funnel'
   }
 }
 
+/** The definition that offers are matched with, if only instances of an older one wait. */
+function outdatedQueue(data: MarathonData, app: string): Pick<AppPoint, 'outdated'> {
+  const specs = [...(data.launchers.get(app)?.versions.values() ?? [])].map(({ spec }) => spec)
+  const [spec] = specs
+  if (!spec || specs.some(({ configVersion }) => configVersion === data.store.apps.get(app)?.configVersion)) return {}
+  const placedOn = placedOf(data, spec).flatMap(({ task }) => task?.placement.agent ?? [])
+  return { outdated: { document: documentOf(spec), placedOn } }
+}
+
+/**
+ * The agents that failed a constraint since an instance last changed. Only with the bugs of Marathon's last release can
+ * this differ from what the constraints say.
+ */
+function excludedByBugs(data: MarathonData, app: string): Pick<AppPoint, 'excluded'> {
+  if (!data.spec.asImplemented) return {}
+  const changedAt = instancesOf(data, app).reduce((last, { since }) => Math.max(last, since), 0)
+  const unmet = [...(data.launchers.get(app)?.unused.values() ?? [])].flatMap(({ agent, at, reasons }) => {
+    const needed = reasons.find(({ reason }) => reason === 'UnfulfilledConstraint')?.needed
+    return at >= changedAt && needed?.includes('GROUP_BY') ? [[agent, needed] as const] : []
+  })
+  return unmet.length === 0 ? {} : { excluded: Object.fromEntries(unmet) }
+}
+
 function firstOf<T>(values: Iterable<T>, most: number): readonly T[] {
   const first: T[] = []
   for (const value of values) {
@@ -219,6 +243,7 @@ function appPoint(api: MarathonApi, id: string): AppPoint {
     tasks: firstOf(instances?.values() ?? [], shown).map((instance) => shownTask(api, instance)),
     tasksOmitted: Math.max(0, total - shown),
     ...(failures ? { failures } : {}),
+    ...(shown === 0 ? {} : { ...outdatedQueue(data, id), ...excludedByBugs(data, id) }),
   }
 }
 

@@ -60,7 +60,7 @@ export function siteOf({ agent, region, zone, attributes }: Placement): Site {
 }
 
 /** Instances of the app that count for its constraints. Source: docs/reference/marathon.md#constraints. */
-function placedOf(data: MarathonData, { app, configVersion }: RunSpec): readonly InstanceRecord[] {
+export function placedOf(data: MarathonData, { app, configVersion }: RunSpec): readonly InstanceRecord[] {
   if (app.constraints.length === 0) return []
   return instancesOf(data, app.id).filter((instance) => {
     // The launcher does not treat UnreachableInactive as lost. Source: Condition.scala, isLost.

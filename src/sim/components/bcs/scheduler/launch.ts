@@ -13,8 +13,10 @@ import {
   ports as portResource,
   type Resources,
   resourcesOf,
+  scalarMilli,
   subtractResources,
 } from '#model/resources.ts'
+import type { AppPoint } from '#model/trace/series.ts'
 import { take } from '../../batch/fit.ts'
 import { resourcesIn } from '../../resourceText.ts'
 import { encodeData } from '../executor/data.ts'
@@ -63,6 +65,15 @@ function choosePorts(api: BcsApi, template: ProcessTemplate, free: number[]): Re
 function claimed({ ports }: ProcessTemplate, chosen: Readonly<Record<string, number>>): Resources {
   const asked = ports.filter(({ hostPort }) => hostPort === 0).map(({ name }) => chosen[name] ?? 0)
   return asked.length === 0 ? NO_RESOURCES : [portResource(asked.sort((a, b) => a - b).map((port) => [port, port]))]
+}
+
+/** What a taskgroup and its executor take from an offer. */
+export function needsOf({ processes }: ProcessSpec): NonNullable<AppPoint['needs']> {
+  const executor = resourcesOf(EXECUTOR_RESOURCES)
+  const own = (name: string): number => scalarMilli(executor, name) / 1000
+  const sum = (name: 'cpus' | 'mem'): number => processes.reduce((all, one) => all + one[name], own(name))
+  const ports = processes.flatMap((one) => one.ports).filter(({ hostPort }) => hostPort === 0).length
+  return { cpus: sum('cpus'), mem: sum('mem'), disk: own('disk'), ports }
 }
 
 /** Whether the group and its executor fit the offer. Draws no random port. */

@@ -1,6 +1,7 @@
 /** Computes the status of an application and writes its timeline. Source: docs/reference/bcs.md#scheduler-states. */
 import { type AppPoint, type AppTask, appSeries, MAX_TASKS_SHOWN } from '#model/trace/series.ts'
 import { appMachineOf, type BcsApi, groupMachineOf, groupsOf, type Taskgroup } from './data.ts'
+import { needsOf } from './launch.ts'
 import { appStatus, isOver } from './status.ts'
 import { noteCause } from '../../causes.ts'
 import type { WorkloadNote } from '#model/trace/causes.ts'
@@ -77,6 +78,7 @@ export function pointOf(api: BcsApi, name: string): void {
     since: waiting.length === 0 ? null : Math.min(...waiting.map(({ createdAt }) => createdAt)),
     tokens: 0,
     deployments: [],
+    needs: needsOf(app.spec),
     restartPolicy: { policy, maxtimes },
     ...(app.gaveUp ? { gaveUp: true } : {}),
     ...app.passedOver,

@@ -8,7 +8,8 @@ import type { MarathonData } from '#sim/components/marathon/data.ts'
 import type { InstanceRecord } from '#sim/components/marathon/store.ts'
 import type { MasterData, TaskRecord } from '#sim/components/master/data.ts'
 import type { WorldView } from '#sim/kernel/definition.ts'
-import type { ComponentState, History, Task, TaskStep, Workload } from './types.ts'
+import type { ComponentState, History, Task, TaskStep, Workload } from '../types.ts'
+import { isAlive as lives } from './world.fixture.ts'
 
 /** Collects what is false, as sentences. */
 type Expect = (holds: boolean, claim: string) => void
@@ -71,15 +72,15 @@ function checkMaster(view: WorldView, history: History, expect: Expect): void {
 
 function checkFacts(view: WorldView, cuts: ReadonlySet<string>, history: History, expect: Expect): void {
   const isCut = (id: string): boolean => cuts.has(`${id}>master`) || cuts.has(`master>${id}`)
-  for (const { id } of [...view.scenario.agents, ...view.scenario.frameworks]) {
+  for (const { id, startAtMs } of [...view.scenario.agents, ...view.scenario.frameworks]) {
     const states = statesOf(history, id)
     expect(states.includes('cutOff') === isCut(id), `${id} is ${states.join()}; cut: ${isCut(id)}`)
     if (states.includes('down')) expect(view.stateOf(id) === null, `${id} is down`)
-    else if (id !== 'batch') expect(view.stateOf(id) !== null, `${id} runs`)
+    else if (startAtMs < view.now && !/^(?:batch|jobs)/.test(id)) expect(view.stateOf(id) !== null, `${id} runs`)
   }
   for (const task of history.workloads.flatMap(({ tasks }) => tasks)) {
     const { state, discrepancy } = stepOf(task)
-    const isAlive = view.stateOf(`task:${task.id}`) === 'running'
+    const isAlive = lives(view, task.id)
     const isAway = isCut(task.agent) || view.stateOf(task.agent) === null
     const claim = `${task.id} is ${state}, ${discrepancy}; alive: ${isAlive}, its agent is away: ${isAway}`
     if (state === 'unreachable') expect((discrepancy === 'stillRunning') === isAlive, claim)
@@ -107,7 +108,8 @@ function checkInstance({ store }: MarathonData, instance: InstanceRecord, task: 
   const step = stepOf(task)
   const newest = store.apps.get(spec.app.id)
   const isNewest = task.version === task.workload.versions.length
-  if (newest)
+  // An instance with a volume gets its next definition while it still has its last task.
+  if (newest && !(instance.reservation && condition === 'Scheduled'))
     expect(isNewest === (spec.configVersion === newest.configVersion), `${task.id} has version ${task.version}`)
   expect(task.workload.id === spec.app.id, `${task.id} belongs to ${task.workload.id}`)
   if (step.state === 'ended') return

@@ -1,0 +1,152 @@
+// @module-tag long
+import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
+import { wordsFor } from '#content/locales/words.ts'
+import { explanationLines } from '#derive/overview/explanation.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { describe, expect, it } from 'vitest'
+import { FULL_BUDGET } from './budget.ts'
+import { appSubject, explainWithFixes } from './explainWithFixes.ts'
+import { cluster, momentOf, submit } from './incidents.fixture.ts'
+import { act, agents, ask, frameworks, marathon } from './retold/table.fixture.ts'
+
+const web = (app: object = {}) => submit(5000, { id: '/web', cmd: 'serve', cpus: 1, mem: 256, ...app })
+const UNIQUE = { instances: 2, constraints: [['hostname', 'UNIQUE']] }
+const VOLUME = {
+  container: { type: 'MESOS', volumes: [{ containerPath: 'data', mode: 'RW', persistent: { size: 100 } }] },
+}
+const DISK = 'cpus:4;mem:4096;disk:1000'
+const DATA = frameworks(marathon({ role: 'data' }))
+
+function bcs(restartPolicy: object, simulate: object, ...actions: readonly object[]): ScenarioDocument {
+  const spec = { procName: 'game', startCmd: './start.sh', pidFile: '/run/game.pid', simulate }
+  const process = { kind: 'process', metadata: { name: 'game' }, restartPolicy, spec }
+  const submitted = act(5000, 'submitProcess', { framework: 'bcs', process })
+  return cluster([agents(1, DISK)], [submitted, ...actions], frameworks({ id: 'bcs', kind: 'bcs' }))
+}
+
+function answerAt(document: ScenarioDocument, seconds: number, id = '/web', budget = FULL_BUDGET) {
+  const ending = { ...document, untilMs: seconds * 1000 }
+  const [moment, subject] = [momentOf(ending, seconds * 1000), appSubject(id, document)]
+  const answer = explainWithFixes(ending, moment, subject, budget)
+  return {
+    ...answer,
+    text: explanationLines(wordsFor('en', CHAPTERS_TEXTS), moment.scenario, subject, answer).join('\n'),
+  }
+}
+
+describe('what happens next', () => {
+  const strategy = { ...UNIQUE, unreachableStrategy: { inactiveAfterSeconds: 120, expungeAfterSeconds: 240 } }
+  const cut = [
+    web(strategy),
+    act(20_000, 'cutLink', { between: ['n-1', 'master'] }),
+    act(30_000, 'addAgent', { agent: { id: 'spare' } }),
+  ]
+
+  it('is the reconciliation, long after the strategy’s time is over, whatever the scenario does later', () => {
+    const healed = act(410_000, 'healLink', { between: ['n-1', 'master'] })
+    const { since, facts, next, text } = answerAt(cluster([agents(2)], [...cut, healed]), 400)
+    expect([since, facts.how]).toEqual([20_000, 'overdue'])
+    expect(next).toMatchObject({ why: null, event: 'reconciliation', eventAtMs: 615_000 })
+    expect(text).toContain('If nobody acts, Marathon finds out at its next reconciliation, at 615 s.')
+  })
+
+  it('is absent if the budget ends first', () => {
+    expect(
+      answerAt(cluster([agents(2)], cut), 40, '/web', { ...FULL_BUDGET, maxRuns: 0, nextEvents: 50 }),
+    ).not.toHaveProperty('next')
+  })
+
+  it('is another cause if a filter outlasts the maintenance', () => {
+    const window = act(3000, 'scheduleMaintenance', { agent: 'n', startMs: 40_000, durationMs: 20_000 })
+    const { facts, next } = answerAt(
+      cluster([agents(1)], [window, web()], frameworks(marathon({ flags: { drainingSeconds: 300 } }))),
+      20,
+    )
+    expect(facts).toMatchObject({ how: 'soon', fromMs: 40_000, untilMs: 60_000 })
+    expect(next).toMatchObject({ atMs: 60_001, why: 'Filtered', event: 'maintenanceEnds' })
+  })
+
+  it('is not the news of an end that the master had missed, but the launch after it', () => {
+    const oneWay = [
+      act(20_000, 'cutOneWay', { from: 'n', to: 'master' }),
+      act(50_000, 'healLink', { between: ['n', 'master'] }),
+    ]
+    const { next } = answerAt(cluster([agents(1)], [web({ cmd: 'sleep 25; exit 1' }), ...oneWay]), 55)
+    expect((next?.atMs ?? 0) - (next?.eventAtMs ?? 0)).toBeGreaterThan(500)
+  })
+
+  it('is null for an app that runs', () => expect(answerAt(cluster([agents(1)], [web()]), 20).next).toBeNull())
+})
+
+describe('the scheduler’s own reason', () => {
+  it('is the volume of an instance whose agent is drained', () => {
+    const pinned = web({ ...VOLUME, cpus: 3, instances: 2 })
+    const { text, fixes } = answerAt(
+      cluster([agents(2, DISK)], [pinned, act(20_000, 'drainAgent', { agent: 'n-1' })], DATA),
+      40,
+    )
+    expect(text).toContain(
+      'An instance has its volume on n-1 and can run nowhere else, but that agent is being drained.',
+    )
+    expect(fixes[0]?.does).toBe('reactivateAgent')
+  })
+
+  it('is a restart policy that is used up, and nothing changes', () => {
+    const answer = answerAt(bcs({ policy: 'OnFailure', maxtimes: 1 }, { runMs: 5000, exitCode: 2 }), 60, 'game')
+    expect(answer).toMatchObject({
+      why: 'NotRescheduled',
+      facts: { how: 'maxtimes' },
+      failures: { count: 2 },
+      next: null,
+    })
+    expect(answer.text).toContain('nothing changes within an hour')
+  })
+
+  it('is an old instance that does not stop, although the new one serves', () => {
+    const stubborn = web({ cmd: "trap '' TERM; sleep 9000", taskKillGracePeriodSeconds: 100 })
+    const answer = answerAt(cluster([agents(1)], [stubborn, ask(15_000, 'restartApp', { app: '/web' })]), 60)
+    expect(answer).toMatchObject({
+      waiting: true,
+      why: 'KillUnanswered',
+      instances: { running: 1, old: 1 },
+      next: { event: 'killGraceEnds' },
+    })
+  })
+
+  it('is a failed check, not the grace period, if the instance had been healthy', () => {
+    const healthChecks = [{ protocol: 'HTTP', gracePeriodSeconds: 15, intervalSeconds: 5, maxConsecutiveFailures: 1 }]
+    const { text } = answerAt(
+      cluster([agents(1)], [web({ healthChecks }), act(30_000, 'setHealth', { task: '/web', healthy: false })]),
+      60,
+    )
+    expect(text).toContain('it had been healthy')
+  })
+})
+
+describe('a fix', () => {
+  const quick = { ...FULL_BUDGET, nextEvents: 0 }
+  const kindsAt = (document: ScenarioDocument, seconds: number) =>
+    answerAt(document, seconds, '/web', quick).fixes.map(({ does, also = [] }) =>
+      [does, ...also.map((part) => part.does)].join(),
+    )
+
+  it('restarts a scheduler that is down before it repairs anything else', () => {
+    const faults = [ask(20_000, 'crashScheduler', {}), act(25_000, 'cutLink', { between: ['n-1', 'master'] })]
+    expect(kindsAt(cluster([agents(2)], [web(UNIQUE), ...faults]), 40)).toEqual(['restartScheduler,healLink'])
+  })
+
+  it('raises the timeout that is going to abort a pull', () => {
+    const image = { container: { type: 'DOCKER', docker: { image: 'model:1' } } }
+    expect(kindsAt(cluster([agents(1, DISK, { imagePullMs: 100_000 })], [web(image)]), 20)).toEqual([
+      'longerRegistration',
+    ])
+  })
+
+  it('accepts the role of an agent whose ports are unreserved', () => {
+    const reserved = cluster([agents(1, 'cpus(data):4;mem(data):4096')], [web({ acceptedResourceRoles: ['*'] })], DATA)
+    expect(answerAt(reserved, 20, '/web', quick)).toMatchObject({
+      facts: { unaccepted: 'n' },
+      fixes: [{ does: 'anyRole' }, { change: [{ value: { id: 'agent-2' } }] }],
+    })
+  })
+})

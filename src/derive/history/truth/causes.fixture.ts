@@ -1,0 +1,278 @@
+/** What each cause of a wait claims, with its facts, checked against the simulator's own state. */
+import { valuesIn } from '#base/window.ts'
+import type { AgentAvailability, Why, WhyFacts } from '#model/questions.ts'
+import { resourcesOf, scalarMilli, toMilli } from '#model/resources.ts'
+import { shortResource } from '#model/shortages.ts'
+import type { NoMatchReason } from '#model/trace/series.ts'
+import { type AgentData, executorMachine, executorsOf } from '#sim/components/agent/data.ts'
+import type { AllocatorData } from '#sim/components/allocator/data.ts'
+import { delayedUntil } from '#sim/components/marathon/backoff.ts'
+import { isLive, isScheduled } from '#sim/components/marathon/conditions.ts'
+import { isAlive, type World } from './world.fixture.ts'
+
+type Claim = (world: World, facts: WhyFacts) => boolean
+
+/** Causes that no generated run has, with the reason. */
+export const NEVER = {
+  AgentCapability: 'simulated agents have all the capabilities that the allocator checks',
+  Incapable: 'simulated agents have no revocable resources',
+  AgentMaintenance: 'an agent that Marathon avoids is told as AgentsUnavailable',
+} as const satisfies Partial<Record<Why, string>>
+
+const amount = (text = ''): number => toMilli(Number(text))
+const recordOf = ({ master }: World, agent = '') => master.agentAt.get(agent)
+const instanceWith = ({ instances }: World, task?: string) => instances.find((one) => one.task?.id === task)
+
+/** No agent fits, and the scheduler would give this reason on the named one. */
+function isDeclined(world: World, reason: NoMatchReason, { agent }: WhyFacts): boolean {
+  const record = recordOf(world, agent)
+  const reasons = record && world.reasonsOn(record)
+  // Marathon looks at ports only if all else fits, and BCS and batch frameworks give no reasons for resources.
+  const isGiven =
+    reasons?.some((one) => one.reason === reason || reason === 'InsufficientPorts') || reasons?.length === 0
+  return world.fitsNowhere && (record === undefined ? !world.isReachable(agent) : isGiven)
+}
+
+/** Each usable agent lacks one of the resources that are named together, or fails the constraint. */
+function isShortOfAll(world: World, { together, constraint }: WhyFacts): boolean {
+  const needs = resourcesOf(together?.replace(/;?ports/, '') ?? '')
+  return world.agents.every((agent) => {
+    const reasons = world.reasonsOn(agent)?.map(({ reason }) => reason)
+    const isRuledOut =
+      reasons?.includes(constraint ? 'UnfulfilledConstraint' : 'UnfulfilledRole') ||
+      reasons?.includes('DeclinedScarceResources')
+    const lacks =
+      needs.some(({ name, milli }) =>
+        name === 'mount' || name === 'path' ? reasons?.includes('InsufficientDisk') : world.freeOn(agent, name) < milli,
+      ) ||
+      (together?.includes('ports') === true && reasons !== undefined)
+    const isAbroad = reasons?.length === 0 && world.marathon !== null
+    return (
+      !world.isUsable(agent.name) ||
+      lacks ||
+      isRuledOut === true ||
+      isAbroad ||
+      (reasons?.includes('NoCorrespondingReservationFound') ?? false)
+    )
+  })
+}
+
+function isShort(world: World, resource: string, facts: WhyFacts): boolean {
+  const { agent, offered, near, together, withheld, disk, oldOn } = facts
+  if (!world.fitsNowhere || (oldOn && !world.instances.some(({ task }) => task?.placement.agent === oldOn)))
+    return false
+  const named = recordOf(world, agent)
+  const compared = near === undefined ? resource : shortResource(near)
+  if (named && compared && !disk && world.freeOn(named, compared) !== amount(offered)) return false
+  if (together ?? near) return together !== undefined && isShortOfAll(world, facts)
+  if (disk) return true
+  // Unless an agent is named that withholds more, the sentence is about every agent and every role.
+  return world.agents.every((one) =>
+    withheld
+      ? !world.isUsable(one.name) || world.freeOn(one, resource) <= amount(offered)
+      : scalarMilli(
+          world.unusedOn(one).filter(({ source }) => !source),
+          resource,
+        ) <= amount(offered),
+  )
+}
+
+const STANDINGS: Readonly<Record<AgentAvailability, (world: World, agent: string, facts: WhyFacts) => boolean>> = {
+  active: () => false,
+  deactivated: (world, agent) => world.masterState(agent).endsWith('deactivated'),
+  draining: (world, agent) => world.masterState(agent).includes('drain'),
+  down: ({ view }, agent) =>
+    view.stateOf(agent) === null ||
+    view.scenario.actions.some((one) => one.do === 'startMaintenance' && one.agent === agent),
+  unreachable: (world, agent) => !world.isReachable(agent),
+  unlisted: ({ view }, agent) => view.scenario.master.whitelist?.includes(agent) === false,
+  avoided: (world, agent) => world.bcs?.lost.has(agent) === true,
+  maintenance: (world, agent, { how, fromMs, untilMs = Infinity }) => {
+    const [startMs = NaN, endMs] = world.windowOf(agent) ?? []
+    return (
+      world.avoids(agent) &&
+      fromMs === startMs &&
+      untilMs === endMs &&
+      (how === 'volume' || (how === 'soon') === startMs > world.now)
+    )
+  },
+}
+
+const isBoundTo = ({ waiting }: World, agent?: string): boolean =>
+  waiting.some(({ reservation }) => reservation?.agent === agent)
+
+/** Whether an instance that has not passed a check is rightly said to run, to have ended, or to be out of reach. */
+function isTrueCheck(world: World, { agent, task, check }: WhyFacts): boolean {
+  return check === 'cutOff' ? !world.isReachable(agent) : isAlive(world.view, task) === (check !== 'ended')
+}
+
+function isUnreachable(world: World, { agent = '', how, task, untilMs = 0 }: WhyFacts): boolean {
+  const { lostSince = null, reservation, spec } = instanceWith(world, task) ?? {}
+  const strategy = spec?.app.unreachableStrategy
+  const isGivenUp =
+    [...world.master.unreachable.keys(), ...world.master.gone].some((id) => world.master.names.get(id) === agent) &&
+    !recordOf(world, agent)
+  if (how === 'missed') return !isAlive(world.view, task)
+  if (how === 'unreported') return !world.isReachable(agent) && !recordOf(world, agent) && lostSince === null
+  if (how === undefined || how === 'launching') return !world.isReachable(agent) && !isGivenUp && lostSince === null
+  if (how === 'lost') return world.marathon === null
+  if (lostSince === null || strategy === undefined) return false
+  if (strategy === 'disabled') return how === (reservation ? 'volume' : 'forever')
+  const ends = [strategy.inactiveAfterSeconds, strategy.expungeAfterSeconds].map(
+    (seconds) => lostSince + seconds * 1000,
+  )
+  return ends.includes(untilMs) && (how === 'overdue') === untilMs <= world.now
+}
+
+/** The states of the executors on an agent that have a task. */
+function executorStates({ view }: World, { agent = '', task = '' }: WhyFacts): readonly string[] {
+  const data = view.dataOf(agent) as AgentData | null
+  const own = [...(data ? executorsOf(data) : [])].filter(
+    ({ queued, launched }) => queued.has(task) || launched.has(task),
+  )
+  return own.map(({ key }) => view.stateOf(executorMachine(key, agent)) ?? '')
+}
+
+const CLAIMS: Readonly<Record<Exclude<Why, keyof typeof NEVER>, Claim>> = {
+  NotDeployed: ({ marathon, workload }) => marathon?.store.apps.has(workload.id) !== true,
+  SchedulerGone: (world, { how }) =>
+    how === 'removed'
+      ? !world.master?.frameworks || world.registration === undefined
+      : world.view.stateOf(world.workload.framework) === null,
+  MasterGone: ({ view }) => view.stateOf('master') !== 'leading',
+  MasterUnreachable: ({ cuts, workload: { framework } }, { how, direction }) => {
+    const [toMaster, fromMaster] = [cuts.has(`${framework}>master`), cuts.has(`master>${framework}`)]
+    if (how !== 'cut') return !toMaster && !fromMaster
+    return toMaster === (direction !== 'fromMaster') && fromMaster === (direction !== 'toMaster')
+  },
+  DeploymentWaits: ({ marathon, workload }, { app }) => {
+    const acting = [...(marathon?.progress.values() ?? [])].flatMap(({ open }) => [...open])
+    return marathon?.store.locks.has(workload.id) === true && (!app || acting.includes(app))
+  },
+  NotRescheduled: ({ bcs, workload, groups }, { how, agent, state, maxtimes = 0 }) => {
+    const app = bcs?.store.apps.get(workload.id)
+    if (how === 'gaveUp') return app?.gaveUp === true
+    const isLeft = groups.some((group) => group.agent === agent && group.status === state && !group.replaced)
+    const policy = app?.spec.restartPolicy.policy
+    const isCovered =
+      policy === 'Always' ? state !== 'killed' && state !== 'error' : policy === 'OnFailure' && state === 'fail'
+    return isLeft && (how === 'maxtimes' ? isCovered && app?.times === maxtimes : !isCovered)
+  },
+  Backoff: ({ marathon, bcs, instances, now }, { how, untilMs = 0 }) => {
+    if ((how === 'over') !== untilMs <= now) return false
+    if (bcs)
+      return [...bcs.store.transactions.values()].some(({ createdAt, delayMs }) => createdAt + delayMs === untilMs)
+    // Marathon may forget a delay that is over.
+    return instances.some(
+      (one) => marathon && isScheduled(one) && (how === 'over' || delayedUntil(marathon, one.spec) === untilMs),
+    )
+  },
+  LaunchTokens: ({ marathon }) => marathon !== null && marathon.tokens <= 0,
+  OffersSuppressed: ({ registration, role }) => registration?.suppressed.includes(role) === true,
+  HeldByOthers: (world, { agent, framework = '', how }) => {
+    const { offer, furtherOffers } = recordOf(world, agent) ?? {}
+    const isHeld = [offer, ...(furtherOffers ?? [])].some(
+      (one) => one && framework.split(', ').includes(one.framework.name),
+    )
+    return world.isUsable(agent) && world.fitsOn(agent) && (isHeld || how === 'passed')
+  },
+  Filtered: (world, { agent }) => {
+    const filters = (world.view.dataOf('allocator') as AllocatorData).filters.get(world.registration?.id ?? '')
+    return (
+      world.isUsable(agent) &&
+      world.fitsOn(agent) &&
+      filters !== undefined &&
+      valuesIn(filters).some((one) => one.agent === agent)
+    )
+  },
+  AgentsUnavailable: (world, facts) => {
+    const { agent = '', standing = 'active', how, together } = facts
+    const isTrueRest = how === 'volume' ? isBoundTo(world, agent) : together === undefined || isShortOfAll(world, facts)
+    const hasRoom = !recordOf(world, agent) || world.fitsOn(agent) || how === 'volume'
+    return STANDINGS[standing](world, agent, facts) && hasRoom && world.fitsNowhere && isTrueRest
+  },
+  OtherRole: (world, { agent, others = '' }) => {
+    const record = recordOf(world, agent)
+    return (
+      world.fitsNowhere &&
+      record !== undefined &&
+      world.unusedOn(record).some(({ role }) => others.split(', ').includes(role))
+    )
+  },
+  ClusterFull: (world, facts) => world.batch !== null && isShort(world, facts.resource ?? '', facts),
+  QuotaLimit: (world, { role, resource, limit, used, needed }) =>
+    role === world.role &&
+    world.quota(role, 'limits', resource) === amount(limit) &&
+    amount(used) + amount(needed) > amount(limit),
+  Headroom: (world, { others, resource = '', kept, needed }) => {
+    const spare = world.agents.reduce(
+      (sum, one) =>
+        sum +
+        scalarMilli(
+          world.unusedOn(one).filter(({ role }) => role === '*'),
+          resource,
+        ),
+      0,
+    )
+    return world.quota(others, 'guarantees', resource) === amount(kept) && spare - amount(kept) < amount(needed)
+  },
+  Gpus: (world, { agent }) =>
+    scalarMilli(recordOf(world, agent)?.total ?? [], 'gpus') > 0 &&
+    !JSON.stringify(world.registration?.info).includes('GPU_RESOURCES'),
+  Region: (world, { agent, region }) =>
+    recordOf(world, agent)?.domain?.region === region && region !== world.view.scenario.master.domain?.region,
+  OfferConstraints: ({ registration }) => Object.keys(registration?.constraints ?? {}).length > 0,
+  MinAllocatable: (world, { agent }) => {
+    const record = recordOf(world, agent)
+    const isBelow = (least: string): boolean =>
+      resourcesOf(least).some(({ name, milli }) => record && scalarMilli(world.openOn(record), name) < milli)
+    const isPartlyOffered = Boolean(record?.offer)
+    return isPartlyOffered || world.view.scenario.master.minAllocatableResources.every(isBelow)
+  },
+  UnfulfilledRole: (world, facts) => isDeclined(world, 'UnfulfilledRole', facts),
+  UnfulfilledConstraint: (world, facts) =>
+    isDeclined(world, 'UnfulfilledConstraint', facts) &&
+    (facts.how === 'volume') === isBoundTo(world, facts.agent) &&
+    (facts.unreachable === undefined || !world.isReachable(facts.unreachable)),
+  NoCorrespondingReservationFound: (world, { agent }) => isBoundTo(world, agent) && !world.fitsOn(agent),
+  InsufficientCpus: (world, facts) => isShort(world, 'cpus', facts),
+  InsufficientMemory: (world, facts) => isShort(world, 'mem', facts),
+  InsufficientDisk: (world, facts) => isShort(world, 'disk', facts),
+  InsufficientGpus: (world, facts) => isShort(world, 'gpus', facts),
+  InsufficientPorts: (world, facts) =>
+    isDeclined(world, 'InsufficientPorts', facts) && (!facts.together || isShortOfAll(world, facts)),
+  DeclinedScarceResources: (world, facts) => isDeclined(world, 'DeclinedScarceResources', facts),
+  Pulling: (world, facts) =>
+    !isAlive(world.view, facts.task) &&
+    (world.bcs !== null || executorStates(world, facts).some((state) => /pulling|fetching/.test(state))),
+  Starting: (world, { task, how }) =>
+    how === 'restarts' ||
+    (world.marathon
+      ? /^(?:Provisioned|Staging|Starting)$/.test(instanceWith(world, task)?.condition ?? '')
+      : world.registration?.tasks.get(task ?? '')?.state !== 'TASK_RUNNING' || world.bcs !== null),
+  Unhealthy: (world, facts) => instanceWith(world, facts.task)?.healthy !== true && isTrueCheck(world, facts),
+  NotReady: (world, facts) => world.marathon?.ready.has(facts.task ?? '') === false && isTrueCheck(world, facts),
+  Unreachable: isUnreachable,
+  KillUnanswered: (world, { task, how }) => {
+    const instance = instanceWith(world, task)
+    if (!world.marathon) return world.groups.some(({ status }) => status === 'killing')
+    return (
+      instance !== undefined &&
+      isLive(instance) &&
+      (how !== 'stuck' || world.marathon.store.locks.has(world.workload.id))
+    )
+  },
+  OldVersion: ({ marathon, workload: { id }, instances }) =>
+    marathon?.store.locks.has(id) === false &&
+    instances.some(({ spec }) => spec.configVersion !== marathon.store.apps.get(id)?.configVersion),
+  NoOffers: (world, { agent, how }) => {
+    if (how === 'unscheduled') return !world.instances.some(isScheduled)
+    if (how === 'recovers') return /aused/.test(world.view.stateOf('allocator') ?? '')
+    if (agent === undefined) return world.agents.every(({ name }) => !world.isUsable(name))
+    return how === 'returning' ? !world.isUsable(agent) : world.fitsOn(agent)
+  },
+}
+
+export function isTrueCause(world: World, why: Why, facts: WhyFacts): boolean {
+  return !(why in NEVER) && CLAIMS[why as keyof typeof CLAIMS](world, facts)
+}

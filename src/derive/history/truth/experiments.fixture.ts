@@ -1,0 +1,178 @@
+/** Proves an answer of `explain` by further runs from the start, which share nothing with the search that gave it. */
+import { FULL_BUDGET } from '#analysis/why/budget.ts'
+import { findFixes } from '#analysis/why/fixes.ts'
+import type { Next } from '#model/next.ts'
+import { applyPatch } from '#model/patch.ts'
+import type { Explanation, Fix, Subject, Why, WhyFacts } from '#model/questions.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { parseScenario } from '#model/scenario/parse.ts'
+import { simulate } from '#sim/simulate.ts'
+import type { TraceMoment } from '../../trace/moment.ts'
+import { explain } from '../../why/explain.ts'
+
+/** One change is tried, and `next` is looked for in the first minutes. */
+const BUDGET = { ...FULL_BUDGET, maxRuns: 1, horizonMs: 30_000, nextEvents: 600 }
+/** Time in which the removal of a cause must have an effect: Marathon asks for offers every 5 s at most. */
+const EFFECT_MS = 20_000
+const LASTING_MS = 4000
+
+type Answers = (atMs: number) => Explanation
+
+function answersOf(document: ScenarioDocument, subject: Subject, untilMs: number): Answers {
+  const scenario = parseScenario({ ...document, untilMs: untilMs + 1 })
+  if (!scenario.ok) throw new Error(JSON.stringify(scenario.error))
+  const { trace } = simulate(scenario.value, { bodies: false })
+  return (at) => explain({ trace, scenario: scenario.value, ordinal: trace.ordinalAt(at), at }, subject)
+}
+
+type Removal = (
+  facts: WhyFacts,
+  asked: Explanation,
+  actions: NonNullable<ScenarioDocument['actions']>,
+) => object | false
+
+const HUGE = 'cpus:64;mem:65536;disk:100000;ports:[80-80,31000-32000]'
+const addAgent: Removal = ({ together, disk, gaveUp }, { agents }) =>
+  !together &&
+  !disk &&
+  !gaveUp &&
+  agents.every(({ misfits }) => misfits.length === 1) && { do: 'addAgent', agent: { id: 'huge', resources: HUGE } }
+
+/** The action that removes a cause; null where it lies in a definition or ends by itself, which fixes and `next` cover. */
+const REMOVALS: Readonly<Record<Why, Removal | null>> = {
+  SchedulerGone: ({ framework, how }) => how === 'ended' && { do: 'restartScheduler', framework },
+  // A master that was restarted already waits for its election.
+  MasterGone: (_facts, _asked, actions) =>
+    actions.findLast((one) => one.do.endsWith('Master'))?.do === 'crashMaster' && { do: 'restartMaster' },
+  MasterUnreachable: ({ framework, how }) => how === 'cut' && { do: 'healLink', between: [framework, 'master'] },
+  Backoff: ({ how, untilMs = 0 }, asked) =>
+    'app' in asked &&
+    asked.scheduler === 'marathon' &&
+    how !== 'over' &&
+    untilMs > asked.at + 7000 && { do: 'resetDelay', framework: 'marathon', app: asked.app },
+  HeldByOthers: ({ framework = '', how }) =>
+    how !== 'passed' && !framework.includes(',') && { do: 'teardown', framework },
+  AgentsUnavailable: ({ agent, standing }) => standing === 'deactivated' && { do: 'reactivateAgent', agent },
+  QuotaLimit: ({ role }) => ({ do: 'setQuota', role, guarantees: '', limits: 'cpus:1000' }),
+  Headroom: ({ others: role }) => ({ do: 'setQuota', role, guarantees: '', limits: 'cpus:1000' }),
+  ClusterFull: addAgent,
+  InsufficientCpus: addAgent,
+  InsufficientMemory: addAgent,
+  InsufficientDisk: addAgent,
+  InsufficientPorts: addAgent,
+  NotDeployed: null,
+  DeploymentWaits: null,
+  NotRescheduled: null,
+  LaunchTokens: null,
+  OffersSuppressed: null,
+  Filtered: null,
+  OtherRole: null,
+  Gpus: null,
+  Region: null,
+  OfferConstraints: null,
+  MinAllocatable: null,
+  AgentCapability: null,
+  Incapable: null,
+  UnfulfilledRole: null,
+  UnfulfilledConstraint: null,
+  NoCorrespondingReservationFound: null,
+  AgentMaintenance: null,
+  InsufficientGpus: null,
+  DeclinedScarceResources: null,
+  Pulling: null,
+  Starting: null,
+  Unhealthy: null,
+  NotReady: null,
+  Unreachable: null,
+  KillUnanswered: null,
+  OldVersion: null,
+  NoOffers: null,
+}
+
+const isBetter = (now: Explanation, asked: Explanation): boolean =>
+  !now.waiting || now.instances.running > asked.instances.running
+
+function times(fromMs: number, toMs: number, count: number): readonly number[] {
+  return Array.from({ length: count }, (_, k) => Math.round(fromMs + ((k + 1) * (toMs - fromMs)) / count))
+}
+
+/** At its time the change has happened, and at no time before. */
+function isTrueNext({ atMs, why }: Next, asked: Explanation, alone: Answers): boolean {
+  const holdsFrom = (fromMs: number, cause: Why | null): boolean =>
+    [fromMs, ...times(fromMs, fromMs + LASTING_MS, 8)].every((ms) => alone(ms).why === cause)
+  const hasChanged = (ms: number): boolean => {
+    const now = alone(ms)
+    return isBetter(now, asked) || (now.why !== asked.why && holdsFrom(ms, now.why))
+  }
+  return (
+    alone(atMs).why === why &&
+    hasChanged(atMs) &&
+    !times(asked.at, atMs - 1, 8).some((ms) => ms > asked.at && hasChanged(ms))
+  )
+}
+
+/** A cause that names its end does not end earlier with a launch, and does not last beyond it. */
+function keepsPromise(asked: Explanation, alone: Answers): boolean {
+  const { why, facts } = asked
+  const { untilMs = 0, how } = facts
+  const after = alone(untilMs + 1)
+  const isOver = after.why !== why || after.facts.how !== how || after.facts.untilMs !== untilMs
+  const before = alone(untilMs - 1)
+  const isOnlyCause = why === 'Backoff' && asked.instances.wanted === 1
+  return isOver && !(isOnlyCause && isBetter(before, asked))
+}
+
+/** More instances run from the stated millisecond on, unless they did so from the start of the wait. */
+function isTrueFix(
+  document: ScenarioDocument,
+  subject: Subject,
+  asked: Explanation,
+  { change, launchesAtMs }: Fix,
+): boolean {
+  const patched = applyPatch(document, change)
+  if (!patched.ok) return false
+  const changed = answersOf(patched.value as ScenarioDocument, subject, launchesAtMs)
+  const helps = (now: Explanation): boolean =>
+    isBetter(now, asked) &&
+    now.why !== 'NotDeployed' &&
+    !(now.why === 'SchedulerGone' && now.facts.how !== 'restarting')
+  return helps(changed(launchesAtMs)) && (launchesAtMs <= (asked.since ?? 0) || !helps(changed(launchesAtMs - 1)))
+}
+
+export function failedExperiments(
+  document: ScenarioDocument,
+  moment: TraceMoment,
+  subject: Subject,
+): readonly string[] {
+  const asked = explain(moment, subject)
+  const { at, why, facts } = asked
+  if (why === null) return []
+  const { next, fixes } = findFixes(document, moment, asked, BUDGET)
+  const actions = document.actions?.filter(({ atMs = 0 }) => atMs <= at) ?? []
+  const promisedMs = (facts.untilMs ?? 0) > at && (facts.untilMs ?? 0) < at + 130_000 ? facts.untilMs : undefined
+  const untilMs = Math.max(at + EFFECT_MS, (next?.atMs ?? 0) + LASTING_MS, (promisedMs ?? 0) + 1)
+  const alone = answersOf({ ...document, actions }, subject, untilMs)
+  const removal = REMOVALS[why]?.(facts, asked, actions)
+  const without =
+    removal &&
+    answersOf(
+      { ...document, actions: [...actions, { atMs: at + 1, ...removal }] } as ScenarioDocument,
+      subject,
+      at + EFFECT_MS,
+    )
+  const differs = (one: Explanation, other: Explanation): boolean =>
+    one.why !== other.why || one.facts.how !== other.facts.how || one.instances.running !== other.instances.running
+  return [
+    next && !isTrueNext(next, asked, alone) && `next is not ${JSON.stringify(next)}`,
+    next === null && isBetter(alone(untilMs), asked) && 'next is not null',
+    promisedMs !== undefined && !keepsPromise(asked, alone) && `it does not end at ${promisedMs} ms`,
+    without &&
+      !times(at, at + EFFECT_MS, 20).some((ms) => differs(without(ms), alone(ms))) &&
+      `${JSON.stringify(removal)} changes nothing`,
+    fixes[0] &&
+      !isTrueFix(document, subject, asked, fixes[0]) &&
+      `${fixes[0].does} does not help at ${fixes[0].launchesAtMs} ms`,
+  ].flatMap((problem) =>
+    problem ? `${at} ms: ${JSON.stringify(subject)} waits for ${why} ${JSON.stringify(facts)}, but ${problem}` : [],
+  )
+}

@@ -1,0 +1,32 @@
+/** All that the test of truth checks for one seed. */
+import type { Why } from '#model/questions.ts'
+import { violations } from '../../overview/laws.fixture.ts'
+import { overviewIn } from '../../overview/overview.fixture.ts'
+import type { userRun } from '../userRuns.fixture.ts'
+import { checkedRun, subjectOf } from './checkedRun.fixture.ts'
+import { failedExperiments } from './experiments.fixture.ts'
+
+export interface Verdict {
+  readonly problems: readonly string[]
+  /** The causes that the run had, and that were checked. */
+  readonly causes: ReadonlySet<Why>
+}
+
+/** After the checked run, `then` checks its chapters, or makes the experiments at a moment with one of its causes. */
+export function verdictOf(
+  { document, scenario }: ReturnType<typeof userRun>,
+  then?: 'chapters' | 'experiments',
+): Verdict {
+  const { trace, checked, found } = checkedRun(scenario)
+  const causes = new Set(checked.map(({ why }) => why))
+  if (found.length > 0 || then === undefined) return { problems: found, causes }
+  const { seed } = scenario
+  if (then === 'chapters')
+    return { problems: violations({ trace, scenario, overview: overviewIn('en', trace, scenario) }), causes }
+  const why = [...causes].filter((one) => one !== 'NotDeployed').at(seed % (causes.size || 1))
+  const all = checked.filter((one) => one.why === why)
+  const chosen = all[Math.min(seed % 3, all.length - 1)]
+  if (!chosen) return { problems: [], causes }
+  const moment = { trace, scenario, ordinal: trace.ordinalAt(chosen.atMs), at: chosen.atMs }
+  return { problems: failedExperiments(document, moment, subjectOf(chosen.workload)), causes }
+}

@@ -1,0 +1,49 @@
+// @module-tag long
+/** `SEEDS=2000` runs more seeds, and `FIRST_SEED` others. */
+import { getOrAdd } from '#base/collections.ts'
+import { WHYS } from '#model/questions.ts'
+import { NO_MATCH_REASONS } from '#model/trace/series.ts'
+import { simulate } from '#sim/simulate.ts'
+import { describe, expect, it } from 'vitest'
+import { timelineOf } from '../timeline.ts'
+import { userRun } from '../userRuns.fixture.ts'
+import { NEVER } from './causes.fixture.ts'
+import { checkedRun } from './checkedRun.fixture.ts'
+import { type Verdict, verdictOf } from './seed.fixture.ts'
+import { variedRun } from './variedRuns.fixture.ts'
+
+const DEFAULT_SEEDS = 200
+const FIRST = Number(process.env['FIRST_SEED'] ?? 1)
+const SEEDS = Array.from({ length: Number(process.env['SEEDS'] ?? DEFAULT_SEEDS) }, (_, k) => FIRST + k)
+
+/** Once false, or not confirmed: causes in step with the samples, a restarted master without agents, a check at 0 ms. */
+const FOUND = [993, 4442, 5508, 5683, 6169, 6456, 10_000]
+
+/** Each costs as much as the checked run itself, so the seeds take turns: four of nine get one. */
+const FURTHER_CHECKS = ['chapters', 'experiments', 'chapters', 'experiments'] as const
+const TURNS = 9
+
+const verdicts = new Map<number, Verdict>()
+const verdict = (seed: number): Verdict =>
+  getOrAdd(verdicts, seed, () => verdictOf(variedRun(seed), FURTHER_CHECKS[seed % TURNS]))
+
+describe('a generated run', () => {
+  it.each(SEEDS)('is told as the simulator had it, and as further runs confirm: seed %i', (seed) => {
+    expect(verdict(seed).problems).toEqual([])
+  })
+
+  it.each(FOUND)('that was once told wrongly is told truly: seed %i', (seed) => {
+    expect(verdictOf(userRun(seed), 'chapters').problems).toEqual([])
+  })
+
+  it.runIf(SEEDS.length >= DEFAULT_SEEDS)('has each cause in one of the seeds, except those that cannot occur', () => {
+    const seen = new Set(SEEDS.flatMap((seed) => [...verdict(seed).causes]))
+    const missing = [...WHYS, ...NO_MATCH_REASONS].filter((why) => !seen.has(why))
+    expect(missing.toSorted()).toEqual(Object.keys(NEVER).toSorted())
+  })
+
+  it.each([1, 2, 3, 4, 5])('has the same history whether the trace grows or is complete: seed %i', (seed) => {
+    const grown = checkedRun(variedRun(seed).scenario)
+    expect(timelineOf(grown)).toEqual(timelineOf({ ...grown, trace: simulate(grown.scenario).trace }))
+  })
+})

@@ -1,0 +1,214 @@
+/**
+ * The simulator's own state, as the claims about a wait need it. Whether an instance fits is asked of the scheduler's own
+ * matching code. Nothing here reads the trace.
+ */
+import { makeRng } from '#base/rng.ts'
+import type { Offer } from '#model/messages/objects.ts'
+import { forAnyTask, withoutLabels } from '#model/reservations.ts'
+import { formatResources, type Resources, resourcesOf, scalarMilli, subtractResources } from '#model/resources.ts'
+import type { NoMatch } from '#model/trace/series.ts'
+import { type BatchData, sizeOf } from '#sim/components/batch/data.ts'
+import { firstFit } from '#sim/components/batch/fit.ts'
+import { unmetConstraint } from '#sim/components/bcs/scheduler/constraints.ts'
+import { type BcsData, type Offer as BcsOffer, groupsOf } from '#sim/components/bcs/scheduler/data.ts'
+import { fits } from '#sim/components/bcs/scheduler/launch.ts'
+import { LOST_AGENT_MS } from '#sim/components/bcs/scheduler/pool.ts'
+import { isOver } from '#sim/components/bcs/scheduler/status.ts'
+import { isScheduled } from '#sim/components/marathon/conditions.ts'
+import { instancesOf, type MarathonApi, type MarathonData } from '#sim/components/marathon/data.ts'
+import { placementOf, type Round, tryFit } from '#sim/components/marathon/fit.ts'
+import { isResident, residentTurn } from '#sim/components/marathon/resident.ts'
+import type { AgentRecord, MasterData } from '#sim/components/master/data.ts'
+import type { WorldView } from '#sim/kernel/definition.ts'
+import type { Run } from '#sim/kernel/run.ts'
+import type { Workload } from '../types.ts'
+
+/** The directions of links on which the kernel drops messages. */
+export const cutsOf = (run: Run): ReadonlySet<string> => run['sim'].world.faults.cuts
+
+/** Whether the process of a task lives; that of BCS has three such states. */
+export function isAlive(view: WorldView, task = ''): boolean {
+  return (
+    view.stateOf(`task:${task}`) === 'running' ||
+    /^(?:running|launching|foreground)$/.test(view.stateOf(`process:${task}`) ?? '')
+  )
+}
+
+export class World {
+  readonly view: WorldView
+  readonly cuts: ReadonlySet<string>
+  readonly workload: Pick<Workload, 'id' | 'framework' | 'kind'>
+  /** The time of the question; `view.now` is that of the last event. */
+  readonly now: number
+
+  constructor(run: Run, workload: World['workload'], now: number) {
+    this.view = run.view()
+    this.cuts = cutsOf(run)
+    this.workload = workload
+    this.now = now
+  }
+
+  get master(): MasterData {
+    return this.view.dataOf('master') as MasterData
+  }
+
+  /** The scheduler's data, if it is of this kind and runs. */
+  get marathon(): MarathonData | null {
+    return this.workload.kind === 'app' || this.workload.kind === 'pod'
+      ? (this.view.dataOf(this.workload.framework) as MarathonData | null)
+      : null
+  }
+
+  get bcs(): BcsData | null {
+    return this.workload.kind === 'process' ? (this.view.dataOf(this.workload.framework) as BcsData | null) : null
+  }
+
+  get batch(): BatchData | null {
+    return this.workload.kind === 'job' ? (this.view.dataOf(this.workload.framework) as BatchData | null) : null
+  }
+
+  /** The master's newest record of the framework. */
+  get registration() {
+    return [...this.master.frameworks.values()].findLast(({ name }) => name === this.workload.framework)
+  }
+
+  get role(): string {
+    return this.view.scenario.frameworks.find(({ id }) => id === this.workload.framework)?.roles[0] ?? '*'
+  }
+
+  get instances() {
+    return this.marathon ? instancesOf(this.marathon, this.workload.id) : []
+  }
+
+  get groups() {
+    return this.bcs ? groupsOf(this.bcs, this.workload.id) : []
+  }
+
+  /** Marathon's instances of the newest definition that wait for an offer; of those, the ones without a reservation if there are any. */
+  get waiting() {
+    const version = this.marathon?.store.apps.get(this.workload.id)?.configVersion
+    const scheduled = this.instances.filter(isScheduled)
+    const newest = scheduled.filter(({ spec }) => spec.configVersion === version)
+    const all = newest.length > 0 ? newest : scheduled
+    return all.some(({ reservation }) => reservation === null)
+      ? all.filter(({ reservation }) => reservation === null)
+      : all.slice(0, 1)
+  }
+
+  get agents(): readonly AgentRecord[] {
+    return [...this.master.agentAt.values()]
+  }
+
+  isCut(id: string): boolean {
+    return this.cuts.has(`${id}>master`) || this.cuts.has(`master>${id}`)
+  }
+
+  /** The state of the master's machine of an agent. */
+  masterState(agent: string): string {
+    return this.view.stateOf(`master/agent:${this.master.agentAt.get(agent)?.key}`) ?? ''
+  }
+
+  isReachable(agent = ''): boolean {
+    return (
+      this.masterState(agent).startsWith('registered.connected') &&
+      this.view.stateOf(agent) !== null &&
+      !this.isCut(agent)
+    )
+  }
+
+  /** The agent's maintenance window in virtual ms. */
+  windowOf(agent: string): readonly [number, number] | null {
+    const machine = this.master.machines.get(agent)
+    return machine ? [machine.startMs, machine.startMs + (machine.durationMs ?? Infinity)] : null
+  }
+
+  /** Whether the scheduler stays away from an agent that it is offered. */
+  avoids(agent: string): boolean {
+    if (this.bcs) return this.now - (this.bcs.lost.get(agent) ?? -Infinity) < LOST_AGENT_MS
+    const [startMs = Infinity, endMs = 0] = this.windowOf(agent) ?? []
+    return (
+      this.marathon !== null &&
+      this.now > startMs - this.marathon.spec.flags.drainingSeconds * 1000 &&
+      this.now <= endMs
+    )
+  }
+
+  isUsable(agent = ''): boolean {
+    const isListed = this.view.scenario.master.whitelist?.includes(agent) ?? true
+    return this.isReachable(agent) && this.masterState(agent).endsWith('.active') && isListed && !this.avoids(agent)
+  }
+
+  /** What no task uses, in any role. */
+  unusedOn({ total, used }: AgentRecord): Resources {
+    return [...used.values()].reduce(subtractResources, total)
+  }
+
+  /** What the allocator could offer in the framework's role. */
+  openOn(agent: AgentRecord): Resources {
+    return this.unusedOn(agent).filter(({ role }) => role === '*' || role === this.role)
+  }
+
+  /** Thousandths of a resource that a new instance could take on an agent. */
+  freeOn(agent: AgentRecord, resource: string): number {
+    const app = this.waiting[0]?.spec.app
+    const accepted = app && isResident(app) ? ['*'] : app?.acceptedResourceRoles
+    const open = this.openOn(agent).filter(
+      ({ role, labels, source }) => !labels && !source && (accepted?.includes(role) ?? true),
+    )
+    return scalarMilli(open, resource)
+  }
+
+  /** The scheduler's reasons against an offer of all that is free on an agent; null if it would use the offer. */
+  reasonsOn(agent: AgentRecord): readonly NoMatch[] | null {
+    const offered = this.openOn(agent)
+    const { marathon, bcs, batch, workload, now } = this
+    if (marathon) return this.marathonReasons(marathon, agent, offered)
+    if (batch) {
+      const job = batch.store.batches.filter((one) => one.spec.id === workload.id && one.next < sizeOf(one.spec))
+      return firstFit(job, formatResources(offered), now).length > 0 ? null : []
+    }
+    const spec = bcs?.store.apps.get(workload.id)?.spec
+    if (!spec) return []
+    const placeOf = (hostname: string) => ({
+      hostname,
+      attributes: this.view.scenario.agents.find(({ id }) => id === hostname)?.attributes ?? {},
+    })
+    const placed = this.groups.flatMap(({ status, app, agent: host }) =>
+      isOver(status) ? [] : { ...placeOf(host), app, labels: {} },
+    )
+    const needed = unmetConstraint(spec, placeOf(agent.name), placed)
+    if (needed !== null) return [{ reason: 'UnfulfilledConstraint', needed }]
+    return fits(spec, { resources: formatResources(offered) } as BcsOffer) ? null : []
+  }
+
+  private marathonReasons(data: MarathonData, { name, id, domain, attributes }: AgentRecord, rest: Resources) {
+    const [first] = this.waiting
+    if (!first) return []
+    const api = { data, scenario: this.view.scenario, now: this.now, rng: makeRng(1, 'ports') } as MarathonApi
+    const round = {
+      offer: {} as Offer,
+      rest,
+      placement: placementOf({ hostname: name, slaveId: id, domain, attributes } as Offer),
+    } as Round
+    if (isResident(first.spec.app)) {
+      const turn = residentTurn(api, round, this.waiting)
+      return turn.kind === 'none' ? turn.result.reasons : null
+    }
+    const result = tryFit(api, round, first, { offered: withoutLabels(forAnyTask(rest)) })
+    return result.fits ? null : result.reasons
+  }
+
+  fitsOn(agent = ''): boolean {
+    const record = this.master.agentAt.get(agent)
+    return record !== undefined && this.reasonsOn(record) === null
+  }
+
+  get fitsNowhere(): boolean {
+    return this.agents.every(({ name }) => !this.isUsable(name) || !this.fitsOn(name))
+  }
+
+  /** Thousandths of a resource in a quota of a role. */
+  quota(role = '', part: 'limits' | 'guarantees', resource = ''): number {
+    return scalarMilli(resourcesOf(this.master.quotas.get(role)?.[part] ?? ''), resource)
+  }
+}
