@@ -1,5 +1,6 @@
 /** The history of a trace: derived once, extended as the trace grows, and rebuilt after a cut. */
 import { fieldOf } from '#base/json.ts'
+import { firstNot } from '#base/search.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import { addedAgent } from '#model/scenario/action.ts'
 import type { FrameworkSpec, Scenario } from '#model/scenario/types.ts'
@@ -25,10 +26,11 @@ const ALIVE: ReadonlySet<string> = new Set(['running', 'launching', 'foreground'
 const AGENT_VIEW = 'master/agent:'
 const FRAMEWORK_VIEW = 'master/framework:'
 
-/** The tasks of a list that were launched up to a record. */
-function launchedUntil(tasks: readonly Task[] | undefined, ordinal: number): readonly Task[] {
+/** The tasks of a list that were launched up to a record. Lists are in order of launch. */
+function launchedUntil(tasks: readonly Task[] = [], ordinal = 0): readonly Task[] {
   const firstOf = ({ accepted, steps }: Task): number => (accepted < 0 ? (steps[0]?.ordinal ?? 0) : accepted)
-  return tasks?.filter((task) => firstOf(task) <= ordinal) ?? []
+  const count = firstNot(0, tasks.length, (k) => firstOf(tasks[k] as Task) <= ordinal)
+  return count === tasks.length ? tasks : tasks.slice(0, count)
 }
 
 /** Reads each record and each point of the timeline `causes` once, in order, and passes it to the writers. */
@@ -43,8 +45,6 @@ class HistoryReader extends Log implements History {
   private subjects = new Uint8Array(1024)
   /** Batch frameworks that left because all their tasks had ended. That is not an outage. */
   private readonly done = new Set<string>()
-  /** Numbers of these calls' names among the trace's strings. */
-  private calls = { accept: -1, subscribe: -1 }
   private recordsRead = 0
   private causesRead = 0
 
@@ -79,7 +79,7 @@ class HistoryReader extends Log implements History {
   }
 
   tasksOfExecutor(executor: string, ordinal: number): readonly Task[] {
-    return launchedUntil(this.byExecutor.get(executor), ordinal)
+    return launchedUntil(this.byExecutor.get(executor) ?? this.byId.get(executor), ordinal)
   }
 
   frameworkWithName(name: string): string {
@@ -98,8 +98,6 @@ class HistoryReader extends Log implements History {
       for (const { id } of scenario.agents) this.agents.add(id)
     }
     const { trace } = this
-    if (this.recordsRead < trace.count)
-      this.calls = { accept: trace.numberOf('ACCEPT'), subscribe: trace.numberOf('SUBSCRIBE') }
     const causes = trace.series.get(causesSeries())
     for (; causes && this.causesRead < causes.ordinals.length; this.causesRead += 1) {
       this.readRecords((causes.ordinals[this.causesRead] as number) + 1)
@@ -118,8 +116,9 @@ class HistoryReader extends Log implements History {
     const { type, name } = this.trace
     for (let i = this.recordsRead; i < end; i += 1) {
       if (type[i] === RECORD.sent) {
-        if (name[i] === this.calls.accept) this.readAccept(i)
-        else if (name[i] === this.calls.subscribe) this.readSubscribe(i)
+        const call = this.trace.text(name[i] as number)
+        if (call === 'ACCEPT') this.readAccept(i)
+        else if (call === 'SUBSCRIBE') this.readSubscribe(i)
       } else if (type[i] === RECORD.state) this.readState(i)
       else if (type[i] === RECORD.task) this.readTask(i)
       else if (type[i] === RECORD.action) this.readAction(i)

@@ -11,6 +11,7 @@ export class Log {
   readonly byAgent = new Map<string, Task[]>()
   readonly byAccept = new Map<number, Task[]>()
   readonly byId = new Map<string, Task[]>()
+  /** Without the executors that have the id of their task. */
   readonly byExecutor = new Map<string, Task[]>()
   /** Names of outside schedulers' frameworks, by id. */
   readonly names = new Map<string, string>()

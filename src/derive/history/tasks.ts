@@ -134,13 +134,19 @@ export class TaskWriter {
   }
 
   private create(framework: string, request: LaunchRequest): NewTask {
-    const { id, executor } = request
+    const { id, agent, accepted, frameworkId, resources, image, executor } = request
     const owner = ownerOfTaskId(id, this.kindOf(framework))
     const kind = this.kindOf(framework) === 'bcs' ? 'process' : owner && 'container' in owner ? 'pod' : 'app'
     const writer = owner ? this.writerOf(framework, owner.app, kind) : this.jobOf(framework, id)
     const notes = this.entryOf(framework).early.get(id)
     const task: Growing<Task> = {
-      ...request,
+      id,
+      agent,
+      accepted,
+      frameworkId,
+      resources,
+      image,
+      executor,
       workload: writer.workload,
       framework: this.idOf(framework),
       app: owner?.app ?? '',
@@ -150,7 +156,7 @@ export class TaskWriter {
       records: [],
     }
     pushTo(this.log.byId, id, task)
-    pushTo(this.log.byExecutor, executor, task)
+    if (executor !== id) pushTo(this.log.byExecutor, executor, task)
     return { task, writer, launchKey: owner && kind !== 'app' ? `${owner.instance} ${owner.incarnation}` : null }
   }
 
@@ -171,7 +177,7 @@ export class TaskWriter {
     entry.accepted.delete(id)
     entry.early.delete(id)
     // An ACCEPT with an invalid offer names no agent.
-    if (agent !== '') Object.assign(task, { agent })
+    if (agent !== '' && agent !== task.agent) Object.assign(task, { agent })
     if (writer.list().unlaunched > 0) writer.unlaunched -= 1
     const launch = (launchKey === null ? null : entry.launches.get(launchKey)) ?? { tasks: [], tally: NO_TALLY }
     if (launchKey !== null) entry.launches.set(launchKey, launch)

@@ -64,8 +64,8 @@ export default {
     other: 'they offer at most {offered}, {name} needs {needed}',
   },
   'no.cpus': {
-    one: 'it has no free CPUs, {name} needs {needed}',
-    other: 'they have no free CPUs, {name} needs {needed}',
+    one: 'it offers no CPUs, {name} needs {needed}',
+    other: 'they offer no CPUs, {name} needs {needed}',
   },
   'no.backoff': 'the launch of {name} is delayed after a failure',
   'no.InsufficientPorts': 'the ports that {name} needs are not offered',

@@ -52,7 +52,7 @@ export default {
   'tell.noFilter': '这些资源在下一轮就可以再次提供。',
   'no.oldVersion': '{name} 的旧版本',
   'no.short': '最多提供 {offered}，而 {name} 需要 {needed}',
-  'no.cpus': '没有空闲的 CPU，而 {name} 需要 {needed}',
+  'no.cpus': '邀约中没有 CPU，而 {name} 需要 {needed}',
   'no.backoff': '{name} 的启动因失败而被推迟',
   'no.InsufficientPorts': '没有 {name} 需要的端口',
   'no.UnfulfilledRole': '{name} 不接受该角色的资源',

@@ -52,7 +52,7 @@ function longPhase(own: WorkloadContext, task: Task, ms: number): string {
 /** The time from the beginning of a chapter, or of the wait that it ends, until its last instance ran. */
 function launchMs({ scan, topic, chapter, moment }: WorkloadContext, last: Task): number {
   const ms = moment.at - scan.ms((chapter.root ?? chapter).first)
-  if (ms >= NOTABLE_MS) return ms
+  if (ms >= NOTABLE_MS || scan.scenario.agents.length > SMALL_CLUSTER) return ms
   // The cluster's panel shows the same launch without the request's way to the scheduler. Both must give one figure.
   const { phases = [] } =
     launchOfTask(

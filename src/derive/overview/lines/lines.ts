@@ -104,6 +104,7 @@ export class Lines {
   private chapterOf(log: ChapterLog, line: () => Line): Chapter {
     const { id, kind, first, subject } = log
     const fromMs = this.scan.ms(first)
+    let label: string | undefined
     const chapter = {
       id,
       kind,
@@ -115,7 +116,7 @@ export class Lines {
         return Math.max(fromMs, line().toMs ?? fromMs)
       },
       get label() {
-        return line().label
+        return (label ??= line().label)
       },
       get result() {
         return line().result ?? ''

@@ -177,7 +177,9 @@ export function workloadLine({ scan, phrases, cursor }: Context, chapter: Chapte
   }
   return {
     ...rest,
-    label: labelOf(own, nameOf(own, null)),
+    get label() {
+      return labelOf(own, nameOf(own, null))
+    },
     result: state === 'asked' || (isEarly && state !== 'failing') ? '' : rest.result,
     isResultTrouble: rest.isTrouble ?? false,
     title,

@@ -18,8 +18,8 @@ export function taskIn(scan: Scan, i: number, agent: string, id = scan.trace.mem
   const all = scan.history.tasksWithId(id ?? '', i)
   if (all.length <= 1) return all[0]
   const frameworkId = scan.trace.member(i, 'frameworkId')
-  const there = all.filter((task) => task.agent === agent)
-  return there.findLast((task) => task.frameworkId === frameworkId) ?? there.at(-1)
+  const isThere = (task: Task): boolean => task.agent === agent
+  return all.findLast((task) => isThere(task) && task.frameworkId === frameworkId) ?? all.findLast(isThere)
 }
 
 /** Adds an event of a task's launch to the chapter of its workload, and to that of the offer. */
