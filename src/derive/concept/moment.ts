@@ -5,9 +5,8 @@ import { cpusOf } from '../trace/agentCpus.ts'
 import type { Box, ConceptComponents } from './components.ts'
 import { executionsOf } from '../trace/executions.ts'
 import type { MessageLook } from '../diagram/messages.ts'
-import { Holdings } from '../diagram/holdings.ts'
+import { holdingsOf } from './holdings.ts'
 import type { Transcript } from '../panels/transcript.ts'
-import { perTrace } from '../trace/perTrace.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 import type { Cursor } from '../view.ts'
 
@@ -117,8 +116,6 @@ export interface BoxState {
 
 const NOTHING = { state: null, taskState: null, alive: 0, newest: null, cpus: null, waiting: 0, offers: 0 } as const
 
-const holdingsOf = perTrace((trace) => new Holdings(trace))
-
 export function boxStates(trace: TraceStore, components: ConceptComponents, ordinal: number): BoxState[] {
   return components.boxes.map((box) => boxState(trace, box, ordinal))
 }
@@ -137,15 +134,7 @@ function boxState(trace: TraceStore, box: Box, ordinal: number): BoxState {
     const cpus = cpusOf(trace, box.component, ordinal)
     return { ...shared, cpus, waiting: holdings.updatesWaiting(box.component, ordinal) }
   }
-  return box.role === 'master' ? { ...shared, offers: offersOut(holdings, ordinal) } : shared
-}
-
-function offersOut(holdings: Holdings, ordinal: number): number {
-  let out = 0
-  holdings.offers.all.overlapping(ordinal, ordinal, (_, __, end) => {
-    if (end > ordinal) out += 1
-  })
-  return out
+  return box.role === 'master' ? { ...shared, offers: holdings.openOffers(ordinal) } : shared
 }
 
 /** Maximum number of tasks that are searched for one box. */

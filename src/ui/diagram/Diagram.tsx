@@ -23,6 +23,8 @@ export interface DiagramProps extends Run, Highlights {
   readonly chapter?: string | null | undefined
   /** The other run of a comparison, so that both diagrams have the same lanes. */
   readonly alongside?: (Run & { readonly ordinal?: number; readonly chapter?: string | null }) | undefined
+  /** Replaces the name that a screen reader says. */
+  readonly name?: string | undefined
   /** Further lines without rows, for chapters that only the other run has. */
   readonly placeholders?: readonly Chapter[] | undefined
   /** Replaces the text at the right of a chapter's line. */
@@ -173,7 +175,7 @@ export function Diagram(props: DiagramProps): ReactNode {
   const marks = { transition, subjects: [...(subjects?.records ?? []), ...states], onState, onSeek: props.onSeek }
   return (
     <Sequence
-      name={isOverview ? words.t('title') : words.t('diagram.title')}
+      name={props.name ?? words.t(isOverview ? 'title' : 'diagram.title')}
       chapters={still ? chapters.filter((chapter) => chapter === open) : withPlaceholders(chapters, props)}
       open={open?.id ?? null}
       lanes={sharedLanes(props, whole, open?.id ?? null, words)}

@@ -15,7 +15,7 @@ const NAME_PX = 32
 /** A picture of some elements side by side, after their caption. */
 export function pictureOf(roots: readonly HTMLElement[], caption: HTMLElement | null = null): Picture {
   // The runs of a comparison have their names above them.
-  const nameOf = (root: HTMLElement) => root.closest('[data-run]')?.ariaLabel
+  const nameOf = (root: HTMLElement) => root.closest('[data-run]') && root.ariaLabel
   const top = roots.some(nameOf) ? NAME_PX : 0
   let left = caption ? caption.offsetWidth + 2 * CAPTION_GAP_PX : 0
   const width = roots.reduce((sum, root) => sum + root.offsetWidth, left)

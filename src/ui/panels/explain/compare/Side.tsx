@@ -59,10 +59,9 @@ export function Side({ side, ids, comparison, navigation, children }: SideProps)
   const otherSide = side === 'left' ? 'right' : 'left'
   const activate = (): void => comparing.setState({ side })
   return (
-    <section
+    <div
       className={styles.side}
       data-run
-      aria-label={t('name', { side: t(side), name })}
       onPointerDownCapture={activate}
       onFocusCapture={activate}
     >
@@ -74,6 +73,7 @@ export function Side({ side, ids, comparison, navigation, children }: SideProps)
       <div>
         <Diagram
           {...{ trace, scenario, view, selection, marked, remarkOf, placeholders }}
+          name={t('name', { side: t(side), name })}
           ordinal={Math.min(ordinal, trace.count - 1)}
           alongside={{ ...runs[otherSide], chapter: navigation.open[otherSide] }}
           chapter={navigation.open[side]}
@@ -89,6 +89,6 @@ export function Side({ side, ids, comparison, navigation, children }: SideProps)
           onMenu={(menu) => panels.setState({ menu })}
         />
       </div>
-    </section>
+    </div>
   )
 }

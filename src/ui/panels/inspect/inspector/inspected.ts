@@ -2,14 +2,14 @@
 import type { Words } from '#content/locales/words.ts'
 import { diagramOf } from '#derive/diagram/diagram.ts'
 import { statesCausedBy } from '#derive/diagram/effects.ts'
-import { componentsOf, LaneRegistry } from '#derive/diagram/lanes.ts'
-import { type MessageLook, MessageLooks } from '#derive/diagram/messages.ts'
+import type { MessageLook } from '#derive/diagram/messages.ts'
 import type { DiagramRow } from '#derive/diagram/types.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { stepsUntil } from '#derive/history/steps.ts'
 import { stateOf, type StateAt } from '#derive/trace/stateIndex.ts'
 import { causeOf, headOf } from '#store/playback/follow.ts'
 import { type Branch, currentBranch, type Session } from '#store/session/session.ts'
+import { messagesOf } from '#store/session/shownDiagram.ts'
 import type { Receipt } from '#model/messages/catalogue.ts'
 import { recordReceipt, refusalReceipt, taskReasonReceipt, timerReceipt } from '#model/receipts.ts'
 import type { Role } from '#model/roles.ts'
@@ -75,8 +75,7 @@ export function inspectedAt(session: Session, words: Words, cursor: number): Ins
   const messages = (row?.records ?? []).filter((i) => trace.typeOf(i) === 'sent').slice(0, MAX_SIBLINGS)
   const ordinal = chosen ?? messages[0] ?? row?.records[0] ?? cursor
   if (ordinal < 0) return null
-  const lanes = new LaneRegistry(componentsOf(branch.scenario), session.view)
-  const looks = new MessageLooks(trace, lanes)
+  const { lanes, looks } = messagesOf(session)
   const named = (i: number): Named => ({
     record: recordAt(trace, i),
     look: trace.typeOf(i) === 'sent' ? looks.at(i) : null,

@@ -1,5 +1,5 @@
 /**
- * Intervals that are found by overlap: offers, filters, update streams. They are sorted by begin. An end may become
+ * Intervals such as offers, added in order of their begin. An end may become
  * known later, so it is read when needed. A block whose intervals have all ended is skipped by its latest end.
  */
 import { lastAtMost } from '#base/search.ts'
@@ -8,7 +8,7 @@ const BLOCK_BITS = 6
 const BLOCK = 1 << BLOCK_BITS
 
 export class Intervals<T> {
-  readonly items: T[] = []
+  private readonly items: T[] = []
   private readonly starts: number[] = []
   /** Latest end within each block, or NaN while one of its intervals has no end. */
   private readonly latest: number[] = []
@@ -19,32 +19,21 @@ export class Intervals<T> {
     this.endOf = endOf
   }
 
-  /** Begin of the i-th interval. */
-  start(i: number): number {
-    return this.starts[i] as number
-  }
-
   add(start: number, item: T): void {
     if (this.items.length % BLOCK === 0) this.latest.push(Number.NaN)
     this.items.push(item)
     this.starts.push(start)
   }
 
-  /**
-   * Calls `found` for each interval that overlaps [from, to], in order of begin, until it returns `false`. Cost:
-   * blocks before `to` + hits.
-   */
-  overlapping(from: number, to: number, found: (item: T, start: number, end: number, index: number) => unknown): void {
-    const stop = this.firstAfter(to)
-    for (let block = 0; block << BLOCK_BITS < stop; block += 1) {
-      if (this.latestEnd(block) < from) continue
-      const last = Math.min(stop, (block + 1) << BLOCK_BITS)
-      for (let i = block << BLOCK_BITS; i < last; i += 1) {
-        const item = this.items[i] as T
-        const end = this.endOf(item)
-        if (end >= from && found(item, this.starts[i] as number, end, i) === false) return
-      }
+  /** The items that have begun at a point and end after it. Cost: the blocks before the point, and the hits. */
+  at(point: number): readonly T[] {
+    const stop = lastAtMost(this.starts, point) + 1
+    const found: T[] = []
+    for (let first = 0; first < stop; first += BLOCK) {
+      if (this.latestEnd(first >> BLOCK_BITS) <= point) continue
+      found.push(...this.items.slice(first, Math.min(stop, first + BLOCK)).filter((item) => this.endOf(item) > point))
     }
+    return found
   }
 
   private latestEnd(block: number): number {
@@ -57,9 +46,5 @@ export class Intervals<T> {
       latest = Math.max(latest, this.endOf(this.items[i] as T))
     if (latest < Infinity) this.latest[block] = latest
     return latest
-  }
-
-  private firstAfter(value: number): number {
-    return lastAtMost(this.starts, value) + 1
   }
 }
