@@ -2,7 +2,10 @@ import { expect, it } from 'vitest'
 import { Intervals } from './intervals.ts'
 
 it('finds the intervals at a point as a plain search does, also after one of them has ended', () => {
-  const items = Array.from({ length: 500 }, (_, start) => ({ start, end: start === 7 ? Infinity : start + (start % 9) }))
+  const items = Array.from({ length: 500 }, (_, start) => ({
+    start,
+    end: start === 7 ? Infinity : start + (start % 9),
+  }))
   const intervals = new Intervals<(typeof items)[number]>(({ end }) => end)
   for (const item of items) intervals.add(item.start, item)
   const points = Array.from({ length: 520 }, (_, k) => k - 1)

@@ -59,12 +59,7 @@ export function Side({ side, ids, comparison, navigation, children }: SideProps)
   const otherSide = side === 'left' ? 'right' : 'left'
   const activate = (): void => comparing.setState({ side })
   return (
-    <div
-      className={styles.side}
-      data-run
-      onPointerDownCapture={activate}
-      onFocusCapture={activate}
-    >
+    <div className={styles.side} data-run onPointerDownCapture={activate} onFocusCapture={activate}>
       <header>
         <b>{t(side)}</b>
         {side === 'left' ? <span>{name}</span> : <BranchPicker ids={ids} />}

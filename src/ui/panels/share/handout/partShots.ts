@@ -46,7 +46,6 @@ export function shotOf(lesson: Lesson, n: number, { trace, scenario }: Played, f
     ...(machine ? { machine } : {}),
     ...(panel ? { panel } : {}),
     framed: [
-      '[data-row][data-subject]',
       ...subjects.flatMap((subject) => panelSelector(subject) ?? []),
       ...(machine ? [stateSelector(chart.state)] : []),
     ],
