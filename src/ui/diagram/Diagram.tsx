@@ -175,7 +175,7 @@ export function Diagram(props: DiagramProps): ReactNode {
   const marks = { transition, subjects: [...(subjects?.records ?? []), ...states], onState, onSeek: props.onSeek }
   return (
     <Sequence
-      name={props.name ?? words.t(isOverview ? 'title' : 'diagram.title')}
+      name={props.name ?? (isOverview ? words.t('title') : words.t('diagram.title'))}
       chapters={still ? chapters.filter((chapter) => chapter === open) : withPlaceholders(chapters, props)}
       open={open?.id ?? null}
       lanes={sharedLanes(props, whole, open?.id ?? null, words)}
