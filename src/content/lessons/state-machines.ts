@@ -62,7 +62,7 @@ export const STATE_MACHINES = lesson({
       ),
       notes: both(
         'Marathon stores the state before it accepts, so that a new leader knows of the launch.',
-        'Marathon 先保存状态再接受邀约，这样新的领导者也能知道这次启动。',
+        'Marathon 先保存状态再接受邀约，这样接任的 Marathon 也能知道这次启动。',
       ),
     },
     {

@@ -32,7 +32,7 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       title: both('Who acknowledges what?', '谁确认什么？'),
       text: both(
         'Three tasks will run, one after the other, and the diagram follows one at a time. The lane “updates” is the agent’s status update manager, which stores and retries.',
-        '三个任务将依次运行，图中每次只跟随一个。“更新”这一列是代理节点的状态更新管理器，负责保存和重发。',
+        '三个任务将依次运行，图中每次只跟随一个。“状态更新”这一列是代理节点的状态更新管理器，负责保存和重发。',
       ),
       notes: both(
         'There are many columns. Ask the audience to watch only the executor, the agent and the scheduler at first.',

@@ -132,7 +132,7 @@ export const WHO_IS_NEXT = lesson({
     },
     {
       moment: sent('ResourceOffersMessage', { to: 'driver:cpu-hungry', 'body.offers.*.resources': 'cpus:9*' }),
-      subjects: [row(sent('ResourceOffersMessage')), at('share', 'memory-hungry'), at('share', 'cpu-hungry')],
+      subjects: [row(sent('ResourceOffersMessage')), at('share', 'cpu-hungry')],
       title: both('Role B goes first', '角色 B 排在前面'),
       text: both(
         'The cluster has doubled, so both shares drop to {share:cpu-hungry}. Divided by its weight, cpu-hungry is at {weighted:cpu-hungry} and is offered the whole new agent.',

@@ -124,8 +124,11 @@ export function Shell(): ReactNode {
   const hasSheet = screenSize !== 'desktop' && !embed && !presenting && isSingleRun
   // Without the columns, a lesson shows the cluster only where it points at it.
   const usesCluster = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster)
-  const hasStrip = isSingleRun && (presenting || screenSize !== 'desktop') && (usesCluster ?? !presenting)
-  const hasChart = useBeside(({ tab }) => tab === 'machine') && presenting && screenSize === 'desktop'
+  const usesOrder = useOpenPanels(({ lessonPanels }) => lessonPanels?.order === true)
+  const hasChart = useBeside(({ tab }) => tab === 'machine')
+  const hasRight = hasColumns || (presenting && screenSize === 'desktop' && (hasChart || usesOrder))
+  const isClusterElsewhere = hasRight ? !hasChart || hasColumns : screenSize === 'desktop' && !presenting
+  const hasStrip = isSingleRun && !isClusterElsewhere && (usesCluster ?? !presenting)
   if (empty) return <Opening />
   return (
     <>
@@ -142,10 +145,10 @@ export function Shell(): ReactNode {
             <LeftColumn />
           </OrEditor>
         ) : null}
-        <Centre compared={compared} hasStrip={hasStrip} hasColumns={hasColumns || hasChart} />
+        <Centre compared={compared} hasStrip={hasStrip} hasColumns={hasRight} />
         {hasWords && !hasColumns ? <WordsBox /> : null}
         <AfterDiagram>
-          {(hasColumns || hasChart) && isSingleRun ? <RightColumn /> : null}
+          {hasRight && isSingleRun ? <RightColumn /> : null}
           {hasSheet ? <SheetPlace isPhone={screenSize === 'phone'} /> : null}
         </AfterDiagram>
         {presenting ? <Presentation /> : <Transport screenSize={screenSize} hasSheet={hasSheet} />}

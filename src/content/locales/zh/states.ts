@@ -63,7 +63,7 @@ export default {
   'state.idle': '空闲',
   'state.active': '活动',
   'state.inactive': '停用',
-  'state.leading': '已当选（leader）',
+  'state.leading': '已当选',
   'state.contending': '等待当选',
   'state.recovering': '恢复中',
   'state.recovered': '已恢复',

@@ -125,7 +125,7 @@ function idleLine({ phrases, cursor, scan }: Context, rounds: readonly Round[]):
   const use = kept.length > 0 ? 'held' : 'idle'
   return {
     label: phrases.t('label.idle'),
-    result: parts[0] ?? title,
+    result: phrases.words.hidesCauses ? phrases.t('fault.open') : (parts[0] ?? title),
     title,
     remark,
     caption: () => phrases.caption(phrases.t(`head.${use}`), phrases.t(`tell.${use}`)),

@@ -10,7 +10,7 @@ import { explainedGoal } from '#store/learning/subjectMessage.ts'
 import { canUndoOrRedo } from '#store/session/undo.ts'
 import { type ReactNode, type Ref, useEffect, useRef, useState } from 'react'
 import { Button, CommandButton } from '../../../widgets/Button.tsx'
-import { useApp, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
+import { useApp, useSession, useWords } from '../../../widgets/context.ts'
 import styles from './challenge.module.css'
 import { Checklist } from './Checklist.tsx'
 import { Diagnosis, type GoalProps } from './Diagnosis.tsx'
@@ -123,7 +123,6 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
   const watch = useSample({ lesson, goal }, attempt)
   const panel = useOpeningFocus(lesson)
   const canUndo = useSession((session) => canUndoOrRedo(session, 'undo'))
-  const isEditing = useOpenPanels(({ dialog }) => dialog?.name === 'editor')
   const [revealed, setRevealed] = useState(() => revealedHelp(goal))
   const [isBroken, setBroken] = useState(false)
   const { outcome, verdict } = attempt
@@ -140,7 +139,7 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
   const labels = { cause: t('goal.showCause'), solution: t('goal.watch') }
   const hint = t('goal.hint', { n: revealed + 1, total: goal.hints?.length ?? 0 })
   return (
-    <div ref={panel} tabIndex={-1} className={styles.goal} data-beside-editor={isEditing || undefined}>
+    <div ref={panel} tabIndex={-1} className={styles.goal}>
       <div className={styles.story}>
         {children}
         <HelpList shown={shown} />

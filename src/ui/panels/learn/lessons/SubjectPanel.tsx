@@ -24,7 +24,7 @@ export function SubjectPanels({
   const hasColumns = isDesktop && !isEmbedded && !presenting
   const has = (...kinds: Subject['kind'][]): boolean => subjects.some(({ kind }) => kinds.includes(kind))
   // A chart takes the right column. Small screens and presentations have the cluster above the diagram.
-  const hasRight = hasColumns && !has('chart')
+  const hasRight = (hasColumns || (isDesktop && presenting)) && !has('chart')
   const hasCluster = hasRight || !isDesktop || presenting
   if (isSheetOpen) return null
   const apps = subjects.flatMap((subject) => (subject.kind === 'app' ? subject.id : []))
