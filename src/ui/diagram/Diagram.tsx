@@ -66,7 +66,10 @@ function contentOf(props: DiagramProps, words: DiagramWords) {
   const subject = subjects?.records.findLast((record) => record <= ordinal)
   const byDefault = () => (subject === undefined ? null : model.chapterOf(subject, ordinal)) ?? model.openAt(ordinal)
   const id = props.chapter === undefined ? byDefault() : props.chapter
-  const chapters = model.chaptersAt(ordinal)
+  // The line of a fault that a challenge withholds names it once the learner has opened it.
+  const told = (one: Chapter): Chapter =>
+    one.id === id && one.kind === 'fault' ? { ...one, label: one.title, result: '' } : one
+  const chapters = hidesCauses ? model.chaptersAt(ordinal).map(told) : model.chaptersAt(ordinal)
   const open = chapters.find((chapter) => chapter.id === id) ?? null
   const bodyOf = (record: number): DiagramBody | null => {
     const chapter = model.chapterOf(record, ordinal)

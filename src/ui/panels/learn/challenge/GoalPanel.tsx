@@ -55,7 +55,7 @@ function HelpList({ shown }: { readonly shown: readonly Help[] }): ReactNode {
     if (count > 0) last.current?.scrollIntoView({ block: 'nearest' })
   }, [count])
   return shown.map(({ kind, text }, i) => (
-    <p key={i} ref={i === count - 1 ? last : null} className={styles.help}>
+    <p key={i} ref={i === count - 1 ? last : null} className={styles.help} data-help>
       <b>{`${kind === 'hint' ? t('goal.hintLabel', { n: i + 1 }) : t(`goal.${kind}`)}${colon}`}</b>
       {documentText(text, lang)}
     </p>
