@@ -4,17 +4,18 @@ import type { Stop } from '../overview/chapter.ts'
 import { frameworkName, shortTask } from '../text/names.ts'
 import { ownerKey } from '../trace/owners.ts'
 import type { Follow, ViewOptions } from '../view.ts'
-import { eventOf } from './effects.ts'
+import { effectsOf, eventOf } from './effects.ts'
 import type { LabelContext } from './labels.ts'
 import { lanesOf } from './laneHeads.ts'
 import { instanceOfId } from './parts.ts'
 import { isClientEvent } from './repetitions.ts'
 import { ROW, type RowList } from './rowList.ts'
 import { messageRow, rowAt, type RowContext, rowId } from './rows.ts'
+import type { RunIndex } from './runIndex.ts'
 import type { Section, Sections } from './sections.ts'
 import { markOf } from './stateMarks.ts'
 import { followedOwner } from './subjects.ts'
-import type { DiagramBody, FollowChoice, Lane } from './types.ts'
+import type { DiagramBody, FollowChoice, Lane, LaunchStop } from './types.ts'
 
 type Context = Pick<LabelContext, 'run' | 'words' | 'cursor'>
 
@@ -112,8 +113,7 @@ function stopAt(list: RowList, row: number, { chapter }: Section, end: number): 
   const first = list.events.at(list.starts.at(row))
   if (first >= end || kind === ROW.pause || kind === ROW.heading) return null
   if (kind === ROW.fold && row === list.starts.length - 1 && end === Infinity) return null
-  const step = kind === ROW.events ? list.run.trace.stepOf(first) : 0
-  return { ordinal: list.stopOf(row, end), chapter: chapter.id, row: rowId(first), step }
+  return { ordinal: list.stopOf(row, end), chapter: chapter.id, row: rowId(first) }
 }
 
 export function nextDetailStop(sections: Sections, cursor: number): Stop | null {
@@ -146,6 +146,25 @@ export function previousDetailStop(sections: Sections, cursor: number): Stop | n
       if (stop && stop.ordinal < cursor) return stop
     }
     start = list.first - 1
+  }
+  return null
+}
+
+/** Records in which the next of the twelve steps is searched. */
+const MAX_SEARCHED = 100_000
+
+/** Stops at the next or previous of the twelve steps that has a row: after its arrival, and before the next one leaves. */
+export function launchStop(run: RunIndex, sections: Sections, cursor: number, by: 1 | -1): LaunchStop | null {
+  const { trace } = run
+  for (let i = Math.min(cursor + by, trace.count - 1), n = 0; i >= 0 && i < trace.count && n < MAX_SEARCHED; i += by, n += 1) {
+    const section = trace.typeOf(i) === 'delivered' && trace.stepOf(i) > 0 ? sections.at(i) : null
+    const list = section && sections.listOf(section)
+    if (!list || list.kinds.at(list.rowOf(i)) !== ROW.events) continue
+    const { last, sent } = effectsOf(run, i, list.options.depth)
+    const leaves = sent.find((record) => trace.stepOf(record) > 0) ?? Infinity
+    const k = list.events.lastAtMost(i) + 1
+    const ordinal = Math.min(last, leaves - 1, k < list.events.length ? list.events.at(k) - 1 : Infinity)
+    if ((ordinal - cursor) * by > 0) return { ordinal, step: trace.stepOf(i) }
   }
   return null
 }

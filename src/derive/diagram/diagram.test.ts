@@ -126,6 +126,10 @@ describe('a late launch and a lost update', () => {
     expect(run.text(view)).toMatch(/queued (for 10 s|behind)/)
   })
 
+  it("says in the Overview why the master's mark is ahead of the repeated update", () => {
+    expect(run.text({ figure: 'overview' })).toMatch(/starting \(latest state running\) \[task running\] \[instance starting\]/)
+  })
+
   it('lets two messages slope that cross', () => {
     expect(run.text({ depth: 3 })).toMatch(/execdriver ↘ agent-1 TASK_RUNNING.*\nagent-1 ↘ execdriver StatusUpdateAck/)
   })

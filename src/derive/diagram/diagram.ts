@@ -7,14 +7,14 @@ import type { Overview } from '../overview/chapter.ts'
 import { chapterStarts, overviewOf, overviewStops } from '../overview/overview.ts'
 import type { Formats } from '../text/whyText.ts'
 import type { Follow, ViewOptions } from '../view.ts'
-import { detailBody, nextDetailStop, previousDetailStop } from './detail.ts'
+import { detailBody, launchStop, nextDetailStop, previousDetailStop } from './detail.ts'
 import { eventOf } from './effects.ts'
 import { overviewBody } from './overviewBody.ts'
 import type { RowList } from './rowList.ts'
 import { runIndex } from './runIndex.ts'
 import { Sections } from './sections.ts'
 import { instancesAt } from './subjects.ts'
-import type { DiagramBody, DiagramModel, DiagramStops } from './types.ts'
+import type { DiagramBody, DiagramModel, DiagramStops, LaunchStop } from './types.ts'
 
 /** Number of the newest chapters in which the Overview's row of a record is searched. */
 const MAX_SEARCHED = 30
@@ -30,6 +30,11 @@ export function stopsOf(trace: TraceStore, scenario: Scenario, view: ViewOptions
     nextStop: (cursor) => nextDetailStop(sectionsOf(trace, scenario, view), Math.min(cursor, trace.count - 1)),
     previousStop: (cursor) => previousDetailStop(sectionsOf(trace, scenario, view), Math.min(cursor, trace.count)),
   }
+}
+
+/** Where "Next of the 12 steps" and "Previous of the 12 steps" go below the Overview. */
+export function launchStopAt(trace: TraceStore, scenario: Scenario, view: ViewOptions, cursor: number, by: 1 | -1): LaunchStop | null {
+  return launchStop(runIndex(trace, scenario), sectionsOf(trace, scenario, view), cursor, by)
 }
 
 /** The instance to follow at a cursor, if it is not the one that Inside and Wire follow there by default; else null. */

@@ -43,13 +43,6 @@ describe('lanes of a depth', () => {
     expect(names(CAST)).toEqual([])
   })
 
-  it('can be folded and unfolded individually', () => {
-    expect(ids({ depth: 1, folded: { marathon: false } })).toContain('driver:marathon')
-    expect(ids({ depth: 2, folded: { marathon: true } })).not.toContain('driver:marathon')
-    expect(ids({ depth: 1, folded: { agents: false } }, MANY)).toContain('agent-7')
-    expect(ids({ depth: 1, folded: { 'agent-1': false } })).toEqual(expect.arrayContaining(['updates:agent-1']))
-  })
-
   it('give a second instance of a scheduler its own lane next to the first', () => {
     const entry = new LaneRegistry(CAST, DEFAULT_VIEW)
     expect(entry.laneOf('driver:marathon~2').id).toBe('marathon~2')

@@ -1,7 +1,6 @@
 /**
- * Lanes of the text formats, the transcript and the search: which lanes exist at a depth, their order, and the lane of each component. Order: client,
- * schedulers with their drivers, master with allocator and observers, agents (the first four, and the rest as a
- * group), executors.
+ * The lanes of the text formats, the transcript and the search at a depth. Their order: client, schedulers with their
+ * drivers, master with allocator and observers, agents (the first four, and the rest as a group), executors.
  */
 import { ownerOf, roleOf, type Role } from '#model/roles.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -33,7 +32,7 @@ export interface Lane {
   readonly role: LaneRole
   /** Its name in the source code, shown in place of the role's; else null. */
   readonly name: string | null
-  /** Group of lanes that can be folded into one. */
+  /** The program that the lane is a part of. */
   readonly group: string
   /** Component that the lane represents, if it is a single one. */
   readonly component: string | null
@@ -44,8 +43,6 @@ export interface Lane {
 
 /** Number of agents with a lane of their own. */
 const SHOWN_AGENTS = 4
-/** Number of agent lanes when the group is unfolded. */
-const UNFOLDED_AGENTS = 16
 
 const EXECUTOR_ROLES: readonly LaneRole[] = ['execdriver', 'executor', 'task', 'daemon', 'registry', 'process']
 const OF_EXECUTOR: ReadonlySet<LaneRole> = new Set(EXECUTOR_ROLES)
@@ -113,10 +110,7 @@ export class LaneRegistry {
   }
 
   private hasOwnLane(agent: string): boolean {
-    const index = this.agentIndex.get(agent)
-    if (index === undefined) return false
-    const shown = this.view.folded['agents'] === false ? UNFOLDED_AGENTS : SHOWN_AGENTS
-    return index < shown
+    return (this.agentIndex.get(agent) ?? Infinity) < SHOWN_AGENTS
   }
 
   roleOf(component: string): Role {
@@ -141,16 +135,10 @@ export class LaneRegistry {
     return isDriver && this.view.dialect === 'driver' ? DRIVER_PROCESSES[role] : null
   }
 
-  private detailOf(group: string): number {
-    const folded = this.view.folded[group]
-    if (folded === undefined) return this.view.depth
-    return folded ? 1 : 3
-  }
-
   private expected(): string[] {
     const { frameworks, agents } = this.components
     const schedulers = frameworks.flatMap(({ id }) => [id, `driver:${id}`])
-    const own = agents.slice(0, UNFOLDED_AGENTS + 1).flatMap((id) => [id, `updates:${id}`])
+    const own = agents.slice(0, SHOWN_AGENTS + 1).flatMap((id) => [id, `updates:${id}`])
     const bcs = this.hasBcs ? [SOME_BCS_EXECUTOR, 'daemon:', 'registry', 'process:'] : []
     const task = this.hasOnlyBcs ? [] : ['task:']
     const master = ['master', 'allocator', 'observer:']
@@ -173,17 +161,17 @@ export class LaneRegistry {
     const [base, instance] = framework.split('~')
     const index = this.frameworkIndex.get(base as string) ?? this.frameworkIndex.size
     const rank = 10 + index * 100 + Number(instance ?? 1) * 2
-    const split = role === 'driver' && this.detailOf(framework) >= 2
+    const split = role === 'driver' && this.view.depth >= 2
     if (!split) return { id: framework, role: 'scheduler', group: framework, rank, component: framework }
     return { id, role, group: framework, rank: rank + 1, component: id }
   }
 
   private masterSeat(role: 'master' | 'allocator' | 'observer'): Seat {
-    const detail = this.detailOf('master')
-    if (role === 'allocator' && detail >= 2) {
+    const { depth } = this.view
+    if (role === 'allocator' && depth >= 2) {
       return { id: role, role, group: 'master', rank: 100_001, component: role }
     }
-    if (role === 'observer' && detail >= 3) {
+    if (role === 'observer' && depth >= 3) {
       return { id: 'observer', role, group: 'master', rank: 100_002, component: null }
     }
     return { id: 'master', role: 'master', group: 'master', rank: 100_000, component: 'master' }
@@ -195,27 +183,16 @@ export class LaneRegistry {
   }
 
   private updatesSeat(agent: string): Seat {
-    const own = this.agentSeat(agent)
-    const folded = this.view.folded[agent]
-    if (folded === false && own.component !== null) {
-      return {
-        id: `updates:${agent}`,
-        role: 'updates',
-        group: agent,
-        rank: own.rank + 1,
-        component: `updates:${agent}`,
-      }
-    }
-    if (folded === true || this.view.depth < 3) return own
+    if (this.view.depth < 3) return this.agentSeat(agent)
     return { id: 'updates', role: 'updates', group: 'updates', rank: 300_001, component: null }
   }
 
   /** The daemon of BCS has a lane at every depth; next to other frameworks, so has its executor. */
   private executorSeat(role: Role, isOfBcs: boolean): Seat {
-    const folded = OF_DAEMON.has(role) && this.view.folded['executor'] !== true ? 'daemon' : 'executor'
-    const shown = this.detailOf('executor') >= 2 ? role : folded
+    const folded = OF_DAEMON.has(role) ? 'daemon' : 'executor'
+    const shown = this.view.depth >= 2 ? role : folded
     const seat = { role: shown, group: 'executor', component: null }
-    if (shown === 'executor' && isOfBcs && !this.hasOnlyBcs && this.view.folded['executor'] !== true)
+    if (shown === 'executor' && isOfBcs && !this.hasOnlyBcs)
       return { ...seat, id: PROCESS_EXECUTOR, rank: 400_000 + EXECUTOR_ROLES.indexOf('daemon') - 0.5 }
     return { ...seat, id: shown, rank: 400_000 + EXECUTOR_ROLES.indexOf(shown) }
   }
@@ -243,7 +220,5 @@ export class LaneRegistry {
 
 /** Whether a message between two lanes is shown at this depth, regardless of hidden lanes. */
 export function isShown(view: ViewOptions, depth: number, from: Lane, to: Lane): boolean {
-  if (from === to) return false
-  if (depth <= view.depth) return true
-  return from.group === to.group && view.folded[from.group] === false
+  return from !== to && depth <= view.depth
 }

@@ -1,5 +1,6 @@
 /** The Overview as a depth of the diagram: its rows, with their times, the states that they caused, and pauses. */
 import type { Role } from '#model/roles.ts'
+import { reportedState, textsIn } from '#model/trace/messageParts.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { LaneId, Row } from '../overview/chapter.ts'
 import type { ViewOptions } from '../view.ts'
@@ -32,21 +33,39 @@ function sampleOf({ records }: Row): readonly number[] {
   return records.length <= 2 * SAMPLE ? records : [...records.slice(0, SAMPLE), ...records.slice(-SAMPLE)]
 }
 
-function withMarks(context: Context, row: Row, revealed: readonly number[]): DiagramRow {
+/**
+ * The master marks a task with the latest state that its agent knows, which may be ahead of the update. Prefers a task
+ * whose state is the row's; if there is none, the label tells the latest state.
+ */
+function withStatus({ run, words }: Context, row: Row, states: readonly number[]) {
+  const { trace } = run
+  const status = row.shape === 'status' ? reportedState(trace, row.records[0] as number) : undefined
+  const forwarded = sampleOf(row).filter((i) => run.sentOf(i) === i && run.from(i).role === 'agent')
+  const latestOf = (sent: number) => textsIn(trace, sent, 'latestState')[0] ?? status
+  const ahead = status === undefined ? [] : forwarded.filter((sent) => latestOf(sent) !== status)
+  if (ahead[0] === undefined) return { row, states }
+  if (ahead.length < forwarded.length)
+    return { row, states: states.filter((state) => !ahead.includes(run.sentOf(trace.cause[state] as number))) }
+  const gloss = words.t('latestState', { state: words.maybe(`task.${latestOf(ahead[0])}`, {}, '') })
+  const glossed = (name: string): string => words.t('glossed', { name, gloss })
+  return { row: { ...row, label: glossed(row.label), shortLabel: glossed(row.shortLabel) }, states }
+}
+
+function withMarks(context: Context, told: Row, revealed: readonly number[]): DiagramRow {
   const { run, words, cursor } = context
   const { trace } = run
-  const events = sampleOf(row)
+  const events = sampleOf(told)
     .map((record) => eventOf(run, record, 1))
     .filter((event) => event <= cursor && trace.type[event] !== RECORD.sent)
   // A note about a state shows that one, and not all that its step has changed.
-  const told = sampleOf(row).filter((record) => trace.type[record] === RECORD.state)
-  const states = row.lane && told.length > 0 ? told : events.flatMap((event) => effectsOf(run, event, 1).states)
-  const lanes = row.lane ? [row.lane] : row.hops.filter(({ fate }) => fate === 'arrived').map(({ to }) => to)
+  const cited = sampleOf(told).filter((record) => trace.type[record] === RECORD.state)
+  const caused = told.lane && cited.length > 0 ? cited : events.flatMap((event) => effectsOf(run, event, 1).states)
+  const lanes = told.lane ? [told.lane] : told.hops.filter(({ fate }) => fate === 'arrived').map(({ to }) => to)
   const isAboutState =
-    !row.lane || told.length > 0 || row.records.some((record) => trace.type[record] === RECORD.action)
+    !told.lane || cited.length > 0 || told.records.some((record) => trace.type[record] === RECORD.action)
   const laneOf = (part: Part): string | null => (lanes.includes(overviewLane(part)) ? overviewLane(part) : null)
-  const known = isAboutState ? states.filter((state) => state <= cursor) : []
-  const marks = marksOf(run, words, known, { laneOf, minRank: TELLING, preferred: revealed })
+  const { row, states } = withStatus(context, told, isAboutState ? caused.filter((state) => state <= cursor) : [])
+  const marks = marksOf(run, words, states, { laneOf, minRank: TELLING, preferred: revealed })
   const sent = sampleOf(row).filter((record) => run.sentOf(record) === record)
   const late = sent.findLast((i) => run.delayOf(i) > 0)
   if (row.shape === 'status' && row.hops.some(({ fate }) => fate === 'lost'))

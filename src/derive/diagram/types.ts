@@ -101,6 +101,12 @@ export interface DiagramStops {
   readonly previousStop: (cursor: number) => Stop | null
 }
 
+/** The record at which one of the twelve steps has arrived. */
+export interface LaunchStop {
+  readonly ordinal: number
+  readonly step: number
+}
+
 /** One run in one view. It reads records as the trace grows. */
 export interface DiagramModel extends DiagramStops {
   readonly chaptersAt: (cursor: number) => readonly Chapter[]

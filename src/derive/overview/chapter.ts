@@ -122,8 +122,6 @@ export interface Stop {
   readonly ordinal: number
   readonly chapter: string
   readonly row: string
-  /** Below the Overview: which of the twelve steps the row is, or 0. */
-  readonly step?: number
 }
 
 /** The chapters of one trace. It reads records as the trace grows; no answer for a cursor reveals a later record. */

@@ -95,7 +95,7 @@ const KNOWN = new WeakMap<TraceStore, { key: string; scenario: Scenario; transcr
 
 /** The transcript of a run in a view. The last one of each trace is memoized, and extended with new records. */
 export function transcriptOf(trace: TraceStore, scenario: Scenario, view: ViewOptions): Transcript {
-  const key = JSON.stringify([trace.cuts, view.depth, view.hidden, view.folded, view.dialect])
+  const key = JSON.stringify([trace.cuts, view.depth, view.hidden, view.dialect])
   let known = KNOWN.get(trace)
   if (known?.key !== key || known.scenario !== scenario) {
     known = { key, scenario, transcript: new Transcript(trace, componentsOf(scenario), view) }

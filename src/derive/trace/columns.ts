@@ -38,29 +38,6 @@ export class IntColumn {
   }
 }
 
-export class FloatColumn {
-  data: Float64Array
-  length = 0
-
-  constructor(room = 1024) {
-    this.data = new Float64Array(room)
-  }
-
-  push(value: number): void {
-    if (this.length === this.data.length) this.data = grown(this.data, this.data.length * 2)
-    this.data[this.length] = value
-    this.length += 1
-  }
-
-  at(i: number): number {
-    return this.data[i] as number
-  }
-
-  cut(length: number): void {
-    if (length < this.length) this.length = length
-  }
-}
-
 export class ByteColumn {
   data: Uint8Array
   length = 0
@@ -77,9 +54,5 @@ export class ByteColumn {
 
   at(i: number): number {
     return this.data[i] as number
-  }
-
-  cut(length: number): void {
-    if (length < this.length) this.length = length
   }
 }

@@ -22,9 +22,7 @@ function member(...keys: readonly Key[]): RegExp {
   return new RegExp(`"(?:${keys.join('|')})":\\[?"([^"]+)"`, 'g')
 }
 
-const TASK = member('taskId')
 const TASK_OR_HOLDER = member('taskId', 'executorId', 'instanceId')
-const AGENT = member('hostname', 'agent')
 const STATE = member('state', 'taskStatus')
 const OFFER = member('offerId', 'offerIds')
 /** Places where requests, responses and events name an app or a BCS process. */
@@ -39,11 +37,6 @@ function all(pattern: RegExp, text: string): string[] {
 function first(pattern: RegExp, text: string): string | undefined {
   pattern.lastIndex = 0
   return pattern.exec(text)?.[1]
-}
-
-/** Ids of the tasks that a message names. */
-export function taskIdsIn(trace: Readable, sent: number): readonly string[] {
-  return all(TASK, trace.bodyText(sent))
 }
 
 /** Ids of the tasks, executors and Marathon instances that a message names. The app can be read from each id. */
@@ -84,13 +77,6 @@ export function textsIn(trace: Readable, sent: number, key: keyof typeof TEXTS):
 /** The duration of the filter that a call asks for, in seconds; 0 if it names none. */
 export function refuseSecondsIn(trace: Readable, sent: number): number {
   return Number(first(/"refuseSeconds":([\d.e+]+)/, trace.bodyText(sent)) ?? 0)
-}
-
-/** Task and state, or else the agent, that a message is about; empty if it names none. */
-export function subjectOf(trace: Readable, sent: number): string {
-  const text = trace.bodyText(sent)
-  const task = first(TASK_OR_HOLDER, text)
-  return task === undefined ? (first(AGENT, text) ?? '') : `${task} ${first(STATE, text) ?? ''}`
 }
 
 /** Whether the body of a record has exactly this text, under any key. */

@@ -1,14 +1,10 @@
 /** Moves the cursor: playing, single steps, the twelve steps, and jumps. */
-import type { Stop } from '#derive/overview/chapter.ts'
 import { plannedEndMs } from '#derive/timeline/runEnd.ts'
 import { diagramCode, withDiagram } from '../session/diagramCode.ts'
 import type { Intents } from '../session/intents.ts'
 import { currentBranch, type SessionStore } from '../session/session.ts'
 import { makePace } from './pace.ts'
 import { type Host, RowPlayer } from './rowPlayer.ts'
-
-/** Rows in which the next of the twelve steps is searched. */
-const MAX_ROWS = 500
 
 export class Playback {
   readonly pace = makePace()
@@ -68,14 +64,8 @@ export class Playback {
   }
 
   /** The stop of the next or previous row that is one of the twelve steps; null if none is simulated. */
-  launchStep(by: 1 | -1): Stop | null {
-    const session = this.store.getState()
-    const stops = diagramCode()?.stopsIn(session)
-    if (!stops) return null
-    const beyond = (ordinal: number): Stop | null => (by === 1 ? stops.nextStop(ordinal) : stops.previousStop(ordinal))
-    let stop = beyond(session.cursor.ordinal)
-    for (let n = 0; stop?.step === 0 && n < MAX_ROWS; n += 1) stop = beyond(stop.ordinal)
-    return stop
+  launchStep(by: 1 | -1) {
+    return diagramCode()?.launchStep(this.store.getState(), by) ?? null
   }
 
   /** Plays to the next of the twelve steps and stops there; a second call on the way jumps to it. */

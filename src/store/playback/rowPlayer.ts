@@ -153,6 +153,10 @@ export class RowPlayer {
       ordinal < trace.count && (halted !== null || (trace.at[ordinal] as number) <= aheadMs)
     const found = this.diagram.stopsIn(session).nextStop(cursor.ordinal)
     const stop = found && isKnown(found.ordinal) ? found : null
+    // An end of playing within the effects of the next row is still animated.
+    const endsInRow = playUntil !== null && playUntil > cursor.ordinal && session.view.figure !== 'overview'
+    if (playing && endsInRow && stop && stop.ordinal > playUntil && trace.at[stop.ordinal] === trace.at[playUntil])
+      return this.fly({ ...stop, ordinal: playUntil }, paceOf(session))
     if (playing && playUntil !== null && isKnown(playUntil) && (stop?.ordinal ?? Infinity) > playUntil)
       return this.app.playback.land(Math.max(playUntil, cursor.ordinal))
     if (isFollowed(session) && playing) return this.followLive(stop)

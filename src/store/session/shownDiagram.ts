@@ -2,7 +2,7 @@
 import { sameJson } from '#base/json.ts'
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
-import { diagramOf, followAt, rowListAt, stopsOf } from '#derive/diagram/diagram.ts'
+import { diagramOf, followAt, launchStopAt, rowListAt, stopsOf } from '#derive/diagram/diagram.ts'
 import type { DiagramBody, DiagramStops } from '#derive/diagram/types.ts'
 import type { ViewOptions } from '#derive/view.ts'
 import type { Intents } from './intents.ts'
@@ -33,6 +33,14 @@ export function shownIn(session: Session): (ordinal: number) => boolean {
 export function stopsIn(session: Session): DiagramStops {
   const { trace, scenario } = currentBranch(session)
   return stopsOf(trace, scenario, session.view)
+}
+
+/** The next or previous of the twelve steps. In the Overview every row counts, and its step is not told. */
+export function launchStep(session: Session, by: 1 | -1): { readonly ordinal: number; readonly step?: number } | null {
+  const { trace, scenario } = currentBranch(session)
+  const { view, cursor } = session
+  if (view.figure !== 'overview') return launchStopAt(trace, scenario, view, cursor.ordinal, by)
+  return stopsIn(session)[by === 1 ? 'nextStop' : 'previousStop'](cursor.ordinal)
 }
 
 /**

@@ -6,10 +6,10 @@ import { asList, asObject, asText, type Fields } from '#base/json.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { MessageLook } from '#derive/diagram/messages.ts'
 import type { TraceRecord } from '#model/trace/records.ts'
+import { timerName } from '#derive/text/names.ts'
 import { resourcesText } from '#derive/text/amounts.ts'
 import { componentName, messageText, shortOffer, shortTask, stateText } from '../widgets/names.ts'
 import { actionName } from './actionName.ts'
-import { timerName } from './timerName.ts'
 
 const object = (value: unknown): Fields => asObject(value) ?? {}
 const items = (value: unknown): readonly Fields[] => asList(value).map(object)

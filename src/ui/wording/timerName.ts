@@ -1,1 +1,0 @@
-export { timerName } from '#derive/text/names.ts'
