@@ -156,7 +156,11 @@ const MAX_SEARCHED = 100_000
 /** Stops at the next or previous of the twelve steps that has a row: after its arrival, and before the next one leaves. */
 export function launchStop(run: RunIndex, sections: Sections, cursor: number, by: 1 | -1): LaunchStop | null {
   const { trace } = run
-  for (let i = Math.min(cursor + by, trace.count - 1), n = 0; i >= 0 && i < trace.count && n < MAX_SEARCHED; i += by, n += 1) {
+  for (
+    let i = Math.min(cursor + by, trace.count - 1), n = 0;
+    i >= 0 && i < trace.count && n < MAX_SEARCHED;
+    i += by, n += 1
+  ) {
     const section = trace.typeOf(i) === 'delivered' && trace.stepOf(i) > 0 ? sections.at(i) : null
     const list = section && sections.listOf(section)
     if (!list || list.kinds.at(list.rowOf(i)) !== ROW.events) continue

@@ -127,7 +127,9 @@ describe('a late launch and a lost update', () => {
   })
 
   it("says in the Overview why the master's mark is ahead of the repeated update", () => {
-    expect(run.text({ figure: 'overview' })).toMatch(/starting \(latest state running\) \[task running\] \[instance starting\]/)
+    expect(run.text({ figure: 'overview' })).toMatch(
+      /starting \(latest state running\) \[task running\] \[instance starting\]/,
+    )
   })
 
   it('lets two messages slope that cross', () => {

@@ -33,7 +33,13 @@ export function stopsOf(trace: TraceStore, scenario: Scenario, view: ViewOptions
 }
 
 /** Where "Next of the 12 steps" and "Previous of the 12 steps" go below the Overview. */
-export function launchStopAt(trace: TraceStore, scenario: Scenario, view: ViewOptions, cursor: number, by: 1 | -1): LaunchStop | null {
+export function launchStopAt(
+  trace: TraceStore,
+  scenario: Scenario,
+  view: ViewOptions,
+  cursor: number,
+  by: 1 | -1,
+): LaunchStop | null {
   return launchStop(runIndex(trace, scenario), sectionsOf(trace, scenario, view), cursor, by)
 }
 

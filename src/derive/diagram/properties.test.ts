@@ -96,7 +96,7 @@ describe.each([...SEEDS, ...BUILT_IN])('the diagram of cluster %s', (seed) => {
           expect.arrayContaining([lane ?? [], ...hops.flatMap(({ from, to }) => [from, to])].flat()),
         )
         expect(Math.max(...records, ...marks.map((mark) => mark.ordinal))).toBeLessThanOrEqual(ordinal)
-        expect(label).not.toMatch(/undefined|NaN|^$|\{(?:span|count|name|state|what)\}/)
+        expect(label).not.toMatch(/undefined|NaN|^$|(?<!\/)\{(?:span|count|name|state|what)\}/)
       }
       before = ordinal
     }

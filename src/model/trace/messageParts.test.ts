@@ -3,7 +3,7 @@ import { userRun } from '#derive/history/userRuns.fixture.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
-import { answeredOffer, appNamesIn, mentions, reportedState, subjectOf, taskIdsIn, workIdsIn } from './messageParts.ts'
+import { answeredOffer, appNamesIn, mentions, reportedState, textsIn, workIdsIn } from './messageParts.ts'
 
 /** The texts under some keys of a parsed body, in the order of its JSON; of a list, its first entry. */
 function textsUnder(value: unknown, ...keys: readonly string[]): string[] {
@@ -27,21 +27,19 @@ describe.each(Object.entries(SCENARIOS))('in a run of %s', (_name, scenario) => 
 
   it('the parts of every message equal those of its parsed body', () => {
     const read = messages.map((i) => ({
-      tasks: taskIdsIn(trace, i),
+      agents: textsIn(trace, i, 'agent'),
       work: workIdsIn(trace, i),
       state: reportedState(trace, i),
       offer: answeredOffer(trace, i),
-      subject: subjectOf(trace, i),
     }))
     const parsed = messages.map((i) => {
       const under = (...keys: string[]) => textsUnder(trace.body(i), ...keys)
       const work = under('taskId', 'executorId', 'instanceId')
       const [state] = under('state', 'taskStatus')
-      const subject = work.length > 0 ? `${work[0]} ${state ?? ''}` : (under('hostname', 'agent')[0] ?? '')
-      return { tasks: under('taskId'), work, state, offer: under('offerId', 'offerIds')[0], subject }
+      return { agents: under('agent'), work, state, offer: under('offerId', 'offerIds')[0] }
     })
     expect(read).toEqual(parsed)
-    expect(read.some(({ state, tasks }) => state === 'TASK_RUNNING' && tasks.length > 0)).toBe(true)
+    expect(read.some(({ state, work }) => state === 'TASK_RUNNING' && work.length > 0)).toBe(true)
   })
 
   it('a message mentions a whole id, but not its beginning', () => {
