@@ -49,7 +49,7 @@ export function hasDied(step: TaskStep | undefined): boolean {
 /** Whether the process of a task runs at a record, whoever knows it. */
 export function isProcessRunning({ steps }: Task, ordinal: number): boolean {
   // A kill changes nothing by itself, and may be aimed at a task that never started.
-  const step = stepsUntil(steps, ordinal).findLast((one) => one.state !== 'stopping' || one.discrepancy !== null)
+  const step = steps.findLast((one) => one.ordinal <= ordinal && (one.state !== 'stopping' || one.discrepancy !== null))
   if (step?.discrepancy) return step.discrepancy !== 'dead'
   return step?.state === 'checking' || step?.state === 'running' || step?.state === 'unhealthy'
 }

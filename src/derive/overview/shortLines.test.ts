@@ -12,7 +12,7 @@ const check = (maxConsecutiveFailures) => ({
 const LINES = [
   'The cluster starts | Marathon declines the offers: nothing to run',
   'Submit /shop | running after 1.1 s',
-  'Update /shop: 3 changes | 8 failures: health check failed',
+  'Update /shop: portDefinitions and 2 more changed | 8 failures: health check failed',
   'Roll back /shop | running after 1.1 s',
   'agent-2 crashes | marked unreachable after 80 s',
   '/shop loses 4 instances on agent-2 | replaced on agent-1',
@@ -42,7 +42,7 @@ describe.each(['en', 'zh'])('an upgrade, a rollback, two crashes and their repai
       const { rows, caption } = overview.bodyAt(stop.chapter, stop.ordinal)
       expect(`${label} ${result}`.length, label).toBeLessThan(100)
       const shown = [label, result, ...rows.map((row) => row.label)].map((text) => text.toLowerCase())
-      expect(shown.slice(2)).not.toContain(shown[0])
+      expect(shown.slice(2).filter((text) => text === shown[0] || text === shown[1])).toEqual([])
       for (const { headline, sentences } of [caption, ...rows.map((row) => row.caption)]) {
         expect(headline).toMatch(/^[^{}]+[^.。{}]$/)
         expect(shown).not.toContain(headline.toLowerCase())

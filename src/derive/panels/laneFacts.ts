@@ -1,11 +1,11 @@
 /** What the heads of the Overview's lanes say at a record. */
 import type { Scenario } from '#model/scenario/types.ts'
-import type { TraceStore } from '#model/trace/store.ts'
+import type { Series, TraceStore } from '#model/trace/store.ts'
 import { componentsOf } from '../diagram/lanes.ts'
 import { historyOf } from '../history/history.ts'
-import { componentsUntil, stepAt } from '../history/steps.ts'
+import { componentsUntil, isProcessRunning, stepAt, tasksUntil } from '../history/steps.ts'
 import type { LaneId } from '../overview/chapter.ts'
-import { seriesIndex, taskPoint } from '../trace/seriesIndex.ts'
+import { seriesIndex } from '../trace/seriesIndex.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 
 export interface LaneFacts {
@@ -13,12 +13,12 @@ export interface LaneFacts {
   readonly master: string | null
   /** Registered and active agents, as the master knows them. */
   readonly agents: number
-  /** Includes those that the master has given up, but whose processes still run. */
+  /** Tasks whose processes run, whatever the master believes. */
   readonly runningTasks: number
   /** Those of them that the master has given up. */
   readonly outOfContact: number
-  /** Agents that are down, and lanes all of whose components are, with the record since which. */
   readonly agentsDown: number
+  /** Lanes whose components are all down, with the ordinal at which the last one went down. */
   readonly down: ReadonlyMap<LaneId, number>
 }
 
@@ -44,31 +44,15 @@ function downAt(run: Run, ordinal: number): Pick<LaneFacts, 'agentsDown' | 'down
   return { agentsDown: agents.length, down }
 }
 
-function stillRunningAt(run: Run, ordinal: number): number {
-  const history = historyOf(run)
-  if (history.components.length === 0) return 0
-  return history.workloads.reduce(
-    (count, { tasks }) =>
-      count + tasks.filter(({ steps }) => stepAt(steps, ordinal)?.discrepancy === 'stillRunning').length,
-    0,
-  )
-}
-
 export function laneFacts(run: Run, ordinal: number): LaneFacts {
   const { trace } = run
-  const index = seriesIndex(trace)
-  let [agents, runningTasks] = [0, 0]
-  for (const series of index.of('agent')) if (series.values[trace.pointAt(series, ordinal)] === 1) agents += 1
-  for (const series of index.of('task')) {
-    const k = trace.pointAt(series, ordinal)
-    if (series.values[k] === 1 && taskPoint(trace, series, k).state === 'TASK_RUNNING') runningTasks += 1
-  }
-  const outOfContact = stillRunningAt(run, ordinal)
+  const isActive = (series: Series): boolean => series.values[trace.pointAt(series, ordinal)] === 1
+  const running = tasksUntil(historyOf(run), ordinal).filter((task) => isProcessRunning(task, ordinal))
   return {
     master: stateIndex(trace).at('master', ordinal)?.state ?? null,
-    agents,
-    runningTasks: runningTasks + outOfContact,
-    outOfContact,
+    agents: seriesIndex(trace).of('agent').filter(isActive).length,
+    runningTasks: running.length,
+    outOfContact: running.filter(({ steps }) => stepAt(steps, ordinal)?.discrepancy === 'stillRunning').length,
     ...downAt(run, ordinal),
   }
 }

@@ -24,6 +24,8 @@ export default {
   'brief.awaitsOffer': 'waiting for an offer',
   'brief.awaitsKill': 'waiting for a kill',
   'brief.failsCheck': 'failing its health check',
+  'brief.Unhealthy': '{running} of {wanted} healthy',
+  'brief.NotReady': '{running} of {wanted} ready',
   'brief.unfinished': 'still launching',
   'brief.notKilled': 'not killed yet',
   'brief.running': 'running after {time}',
@@ -152,5 +154,5 @@ export default {
   'tell.placesOfAll': '{all}: {places}.',
   'tell.mostly': 'Most of the launch was spent {mostly}.',
   'tell.waited': 'It had to wait {time}.',
-  'tell.loss': 'Cause of the loss: {cause}.',
+  'tell.loss': 'It lost {what} when {cause}.',
 } as const

@@ -32,6 +32,7 @@ export default {
   'head.round': '{name} waits for the allocator',
   'tell.round': 'The master hands out free resources in rounds, every {time}.',
   'row.wait': 'waiting: {why}',
+  'row.stalled': 'no progress',
   'row.waited': 'waited {time}: {why}',
   'row.reviveWait': '{time} until {scheduler} turns offers back on',
   'head.reviveWait': '{name} had to wait for offers to resume',

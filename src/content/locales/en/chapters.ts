@@ -346,7 +346,7 @@ export default {
   'do.submitApp': 'Submit {name}',
   'do.updateApp': 'Update {name}',
   'do.updateApp.changes': 'Update {name}: {changes}',
-  'do.updateApp.many': 'Update {name}: {count} changes',
+  'do.updateApp.many': 'Update {name}: {first} and {count} more changed',
   'do.submitGroup': 'Submit the group {name}',
   'do.scaleApp': 'Scale {name} to {count}',
   'do.scaleApp.from': 'Scale {name} from {before} to {count}',

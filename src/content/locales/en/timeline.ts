@@ -28,7 +28,7 @@ export default {
   'count.job': '{serving} running, {waiting} waiting',
   'count.running': '{serving} running',
   'count.unconfirmed': '{counted} as {who} sees it; {count} out of contact',
-  'count.doubted': '{counted} for the master; {count} out of contact',
+  'count.doubted': '{counted} for {who}; {count} out of contact',
   'count.unique': 'one per host (hostname:UNIQUE)',
   'counter.master': 'the master',
   'counter.scheduler': 'its scheduler',

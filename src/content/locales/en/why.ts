@@ -166,14 +166,14 @@ export default {
   'why.Starting': 'An offer was accepted, and it is starting on {agent}.',
   'why.Starting.unheard': 'An offer was accepted, but the launch was lost on its way to {agent}.',
   'why.Starting.restarts': 'Its process on {agent} is being stopped and started again.',
-  'why.Unhealthy.fails': 'It is running on {agent}, but failing its health check.',
+  'why.Unhealthy.fails': 'An instance on {agent} is running, but failing its health check.',
   'why.Unhealthy.cutOff':
     '{framework} does not have it as healthy, and the master cannot reach {agent}: the node may be down.',
   'why.Unhealthy.unseen': 'Its health check is failing: {framework} cannot reach {agent}, where it is running.',
-  'why.Unhealthy.silent': 'It is running on {agent}, but has not passed a health check yet.',
+  'why.Unhealthy.silent': 'An instance on {agent} is running, but has not passed a health check yet.',
   'why.Unhealthy.ended':
     'Its process on {agent} has ended. {framework} does not know yet, and waits for its health check.',
-  'why.NotReady': 'It is running on {agent}, but has not passed its readiness check.',
+  'why.NotReady': 'An instance on {agent} is running, but has not passed its readiness check.',
   'why.NotReady.cutOff':
     'It has not passed its readiness check, and the master cannot reach {agent}: the node may be down.',
   'why.NotReady.ended':

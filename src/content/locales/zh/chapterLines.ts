@@ -18,6 +18,8 @@ export default {
   'brief.awaitsOffer': '等待邀约',
   'brief.awaitsKill': '等待实例终止',
   'brief.failsCheck': '健康检查未通过',
+  'brief.Unhealthy': '{wanted} 个中 {running} 个健康',
+  'brief.NotReady': '{wanted} 个中 {running} 个就绪',
   'brief.unfinished': '尚未启动完',
   'brief.notKilled': '尚未终止',
   'brief.running': '{time}后运行',
@@ -136,5 +138,5 @@ export default {
   'tell.placesOfAll': '共 {all}：{places}。',
   'tell.mostly': '启动时间主要花在{mostly}。',
   'tell.waited': '它前后等了 {time}。',
-  'tell.loss': '损失的原因：{cause}。',
+  'tell.loss': '{cause}，它因此失去了 {what}。',
 }

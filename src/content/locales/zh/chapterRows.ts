@@ -27,6 +27,7 @@ export default {
   'head.round': '{name} 在等分配器',
   'tell.round': '管理节点每隔 {time}分配一轮空闲资源。',
   'row.wait': '等待：{why}',
+  'row.stalled': '没有进展',
   'row.waited': '等了 {time}：{why}',
   'row.reviveWait': '等待 {time}，直到 {scheduler} 恢复接收邀约',
   'head.reviveWait': '{name} 要等邀约恢复',

@@ -301,7 +301,7 @@ export default {
   'do.submitApp': '提交 {name}',
   'do.updateApp': '更新 {name}',
   'do.updateApp.changes': '更新 {name}：{changes}',
-  'do.updateApp.many': '更新 {name}：{count} 处改动',
+  'do.updateApp.many': '更新 {name}：{first} 和另外 {count} 处有改动',
   'do.submitGroup': '提交应用组 {name}',
   'do.scaleApp': '将 {name} 扩缩到 {count} 个实例',
   'do.scaleApp.from': '将 {name} 从 {before} 个实例调整为 {count} 个',

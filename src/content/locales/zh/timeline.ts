@@ -25,7 +25,7 @@ export default {
   'count.job': '{serving} 个在运行，{waiting} 个在等待',
   'count.running': '{serving} 个在运行',
   'count.unconfirmed': '在{who}看来是 {counted}；其中 {count} 个已失联',
-  'count.doubted': '管理节点认为是 {counted}；{count} 个失联',
+  'count.doubted': '{who}认为是 {counted}；{count} 个失联',
   'count.unique': '每台主机一个（hostname:UNIQUE）',
   'counter.master': '管理节点',
   'counter.scheduler': '调度器',

@@ -14,7 +14,7 @@ import type { ActionBody, ChapterLog } from '../scan/types.ts'
 import { changesText } from './versions.ts'
 
 /** Length of the longest list of changes in a line. */
-const MAX_CHANGES = 36
+const MAX_CHANGES = 46
 /** Marathon's defaults. */
 const DEFAULTS = { instances: 1, cpus: 1, mem: 128 }
 
@@ -126,9 +126,9 @@ export function actionText(context: Context, chapter: ChapterLog, isBrief = fals
   const before = chapter.topic && action.do === 'scaleApp' ? countsAt(chapter.topic, chapter.first)?.wanted : undefined
   if (before !== undefined && before !== params['count']) return phrases.say('do.scaleApp.from', { ...params, before })
   const changes = version && action.do === 'updateApp' ? changesText(context, version) : ''
-  const count = version ? changedFields(version).length : 0
-  if (isBrief && count > 1 && changes.length > MAX_CHANGES)
-    return phrases.say('do.updateApp.many', { ...params, count })
+  const [first, ...others] = version ? changedFields(version) : []
+  if (isBrief && first && others.length > 0 && changes.length > MAX_CHANGES)
+    return phrases.say('do.updateApp.many', { ...params, first: first.name, count: others.length })
   if (changes !== '') return phrases.say('do.updateApp.changes', { ...params, changes })
   return phrases.say(variantOf(chapter, action) ?? `do.${action.do}`, params)
 }

@@ -1,6 +1,7 @@
 /** The line of a chapter whose instances fail by themselves, and of one that begins with a loss. */
 import { asList, listOf } from '#base/json.ts'
 import { resourcesOf } from '#model/resources.ts'
+import type { EndCause } from '../../history/types.ts'
 import { brokenText } from '../../text/failureText.ts'
 import { whyText } from '../../text/whyText.ts'
 import { shortScalars } from '../../why/demand.ts'
@@ -19,6 +20,8 @@ import type { WorkloadContext } from './workloadStatus.ts'
 
 /** From this number on, failures that are all on one agent are no coincidence. */
 const MIN_PATTERN = 3
+/** Ends that a task has not brought about itself. */
+const FROM_OUTSIDE: ReadonlySet<EndCause | null> = new Set(['drain', 'maintenance', 'lost', 'teardown', 'sibling'])
 
 /** `exited with code 1` */
 export function failureText(own: WorkloadContext, { task, at }: TaskNews): string {
@@ -34,9 +37,9 @@ export function lossStep({ cursor }: WorkloadContext, { task, at }: TaskNews) {
 interface Loss {
   /** `/web loses 2 instances on agent-1` */
   readonly label: string
-  /** `the master marked the agent unreachable`; empty while the instances only fail their health check. */
-  readonly cause: string
-  /** Both in one sentence. */
+  /** Why, for the caption; empty while the instances only fail their health check. */
+  readonly sentence: string
+  /** The label with the cause, for the title. */
   readonly text: string
 }
 
@@ -52,10 +55,12 @@ export function lossOf(own: WorkloadContext): Loss | null {
   const tasks = losses.flatMap((loss) => (stepText(own, loss.task, lossStep(own, loss)) === cause ? [loss.task] : []))
   const params = { name: phrases.name(topic), agents: phrases.agents(tasks.map(({ agent }) => agent)) }
   const unhealthy = step?.state === 'unhealthy' && step.stopping === null && phrases.t('line.unhealthy', params)
-  if (unhealthy) return { label: unhealthy, cause: '', text: unhealthy }
+  if (unhealthy) return { label: unhealthy, sentence: '', text: unhealthy }
   const what = phrases.t(topic.id ? 'instances' : 'tasks', { count: instancesOf(unique(tasks)).length })
   const label = phrases.t('line.loss', { ...params, what })
-  return { label, cause, text: label + phrases.words.colon + cause }
+  const isFromOutside = step?.state === 'unreachable' || FROM_OUTSIDE.has(causeIn(step))
+  const sentence = isFromOutside ? phrases.t('tell.loss', { what, cause }) : phrases.t('tell.failedBefore', { cause })
+  return { label, sentence, text: label + phrases.words.colon + cause }
 }
 
 /** The one agent on which all launches fail although the app is sound; null if there is no such pattern. */

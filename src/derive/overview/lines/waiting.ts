@@ -57,12 +57,12 @@ export function waiting(own: WorkloadContext, found: Diagnosis): Parts {
   const state = isUnmanaged ? 'unmanaged' : hangs ? 'hangs' : isPartial ? partial : 'waiting'
   const isUnhealthy = found.why === 'Unhealthy' && tasksIn(own, 'unhealthy').length > 0
   const params = { why, count: running, wanted: counts.wanted }
+  // A row tells the wait for a check, so the line tells how far it has come.
+  const progress = phrases.words.hidesCauses
+    ? ''
+    : phrases.optional(`brief.${found.why}`, { running, wanted: counts.wanted })
   return {
-    result: isUnhealthy
-      ? phrases.t('brief.failsCheck')
-      : chapter.events[0]?.kind === 'wait'
-        ? why
-        : phrases.t('brief.waiting', { why }),
+    result: progress || (chapter.events[0]?.kind === 'wait' ? why : phrases.t('brief.waiting', { why })),
     statement: (name) => phrases.t(`line.${state}`, { name, ...params }),
     headline: (name) => phrases.t(isUnhealthy ? 'head.notServing' : `head.${state}`, { name, ...params }),
     outcome: 'waiting',

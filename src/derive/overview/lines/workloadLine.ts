@@ -166,12 +166,12 @@ export function workloadLine({ scan, phrases, cursor }: Context, chapter: Chapte
   const title = isEarly ? before : phrases.paragraph([before, statement(subject), old].filter((part) => part !== null))
   const caption = () => {
     if (state === 'asked') return phrases.caption(phrases.t('head.asked', { name }))
-    const cause = chapter.origin === 'loss' && state !== 'failing' ? lossOf(own)?.cause : ''
+    const loss = chapter.origin === 'loss' && state !== 'failing' ? lossOf(own) : null
     const [first = '', ...others] = [
       ...lead(),
       ...sentences().filter((one) => one && (one.length <= MAX_SENTENCE || !one.includes('“'))),
     ]
-    const context = [cause ? phrases.t('tell.loss', { cause }) : '', old === null ? '' : phrases.sentence(old)]
+    const context = [loss?.sentence ?? '', old === null ? '' : phrases.sentence(old)]
     const text = isUnhealthy && chapter.origin === 'loss' ? phrases.t('head.notServing', { name }) : headline(name)
     return phrases.caption(text, first, ...context, ...others)
   }

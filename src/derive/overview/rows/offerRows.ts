@@ -12,6 +12,7 @@ import { shortWhy } from '../lines/why.ts'
 import type { OfferEventKind } from '../scan/eventKinds.ts'
 import { offersOf } from '../scan/offers.ts'
 import type { Offered, Round, Topic } from '../scan/types.ts'
+import { isObstacle } from '../waits.ts'
 import { declinedIn, refuseMs } from './declines.ts'
 import type { Draft, Drafters, RowContext } from './draft.ts'
 import { entriesOf, grantsOf, orderFor, verdictOf } from './shares.ts'
@@ -176,8 +177,12 @@ function wait(context: RowContext): Draft {
   const ordinal = plan.kind === 'wait' ? first.at : Math.min(first.at, firstAt(scan, scan.ms(first.at) - ms / 2))
   const found = diagnoseAt(scan, topic, ordinal)
   const why = shortWhy(phrases, found, topic)
+  // An obstacle is named by the chapter's line, unless that tells of failures.
+  const isInLine = found.why !== null && isObstacle(found.why) && (chapter.failures[0]?.at ?? Infinity) > first.at
   const label =
-    plan.kind === 'wait' ? phrases.t('row.wait', { why }) : phrases.t('row.waited', { why, time: phrases.time(ms) })
+    plan.kind === 'wait'
+      ? phrases.t(isInLine ? 'row.stalled' : 'row.wait', { why })
+      : phrases.t('row.waited', { why, time: phrases.time(ms) })
   const sentence = found.why !== null && whyText(phrases.words, found.why, found.facts, topic.framework)
   return {
     label,
