@@ -70,6 +70,16 @@ describe('health checks of Marathon', () => {
     expect(run.sent('KILL')).toEqual([])
   })
 
+  it('time out one by one if the timeout is longer than the interval', () => {
+    const app = {
+      ...APP,
+      healthChecks: [{ ...CHECK, intervalSeconds: 5, timeoutSeconds: 20, maxConsecutiveFailures: 0 }],
+    }
+    const cut = { atMs: 20_000, do: 'cutLink', between: ['marathon', 'agent-1'] }
+    const run = runMarathon({ actions: [submit(7000, app), cut], untilMs: 55_000 })
+    expect(run.times('failed_health_check_event').map((at) => Math.floor(at / 1000))).toEqual([42, 47, 52])
+  })
+
   it('end with the app', () => {
     const run = runMarathon({
       actions: [submit(7000, APP), { atMs: 15_000, do: 'destroyApp', framework: 'marathon', app: '/web' }],

@@ -20,6 +20,7 @@ import { noteUnhealthyKill } from './failures.ts'
 
 /** Maximum delay of the first round. */
 const FIRST_ROUND_MS = 5000
+const MAX_OPEN_PROBES = 100
 
 export const healthChart = chartWith<typeof HEALTH_EFFECTS>().createMachine({
   id: 'health',
@@ -115,6 +116,12 @@ function portOf({ task }: InstanceRecord, check: HealthCheck): number | null {
   return check.port ?? task?.hostPorts[check.portIndex ?? 0] ?? null
 }
 
+/** Names for the timeouts of a task's probes. With a timeout above the interval, several probes wait at once. */
+function timeoutNames({ timeoutSeconds, intervalSeconds }: HealthCheck, task: string): readonly string[] {
+  const length = Math.min(MAX_OPEN_PROBES, Math.floor(timeoutSeconds / Math.max(1, intervalSeconds)) + 1)
+  return Array.from({ length }, (_, k) => `healthTimeout/${task}${k === 0 ? '' : `/${k}`}`)
+}
+
 /** Sends a probe over the network from the leader to each running task of the version. */
 function probeAll(api: MarathonApi): void {
   const entry = entryOf(api)
@@ -126,7 +133,8 @@ function probeAll(api: MarathonApi): void {
     const probe = { port: portOf(instance, entry.check), check: api.id }
     if (protocol === 'TCP') api.send(`task:${task}`, 'connect', { path: null, ...probe })
     else api.send(`task:${task}`, 'GET {path}', { path: path ?? '/', ...probe })
-    api.arm(`healthTimeout/${task}`, timeoutSeconds * 1000, { type: 'probeTimeout', task }, { periodic: true })
+    const free = timeoutNames(entry.check, task).find((name) => api.dueAt(name) === null)
+    if (free) api.arm(free, timeoutSeconds * 1000, { type: 'probeTimeout', task }, { periodic: true })
   }
 }
 
@@ -170,8 +178,12 @@ export const HEALTH_EFFECTS = {
   probeAll,
   noteResult: (api: MarathonApi, event: SimEvent) => {
     const task = event['task'] as string
-    if (api.dueAt(`healthTimeout/${task}`) === null) return
-    api.cancel(`healthTimeout/${task}`)
+    const check = entryOf(api)?.check
+    const open = (check ? timeoutNames(check, task) : []).filter((name) => api.dueAt(name) !== null)
+    // A response is taken for that of the newest probe.
+    const [newest] = open.sort((a, b) => Number(api.dueAt(b)) - Number(api.dueAt(a)))
+    if (newest === undefined) return
+    api.cancel(newest)
     take(api, task, CAUSES[event['status'] as string] ?? null)
   },
   noteTimeout: (api: MarathonApi, event: SimEvent) => {
