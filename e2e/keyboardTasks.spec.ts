@@ -53,7 +53,9 @@ test.describe('by keyboard alone', () => {
 
   test('a message is lost through its menu', async ({ mesoscope, page }) => {
     const keyboard = await opened(mesoscope)
+    // The newest complete row is the allocation round; the offer below it is in flight.
     await keyboard.press('k')
+    await keyboard.press('j')
     await keyboard.press('x')
     await expect(page.getByRole('menu')).toBeVisible()
     await keyboard.press('Escape')

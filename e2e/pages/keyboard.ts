@@ -63,13 +63,13 @@ export class Keyboard {
         return pseudo ? content !== 'none' && (outlined || borderStyle !== 'none') : outlined
       }
       const around = element.parentElement?.closest('label, li, tr')
-      // A field's ring includes its steppers, and a drawn element has a thick stroke instead.
+      // A field's ring includes its steppers, and a drawn element has a thicker stroke than at rest or when selected.
       const frame = element.matches('input') ? element.closest('[class*=stepper]') : null
       const shape = element.querySelector(':scope > rect')
       const marks = [
         ...[element, around, frame].map((one) => (one ? looks(one) : false)),
         looks(element, '::after'),
-        shape !== null && parseFloat(getComputedStyle(shape).strokeWidth) >= 3,
+        shape !== null && parseFloat(getComputedStyle(shape).strokeWidth) >= (shape.matches('.target') ? 2 : 3),
       ]
       const box = element.getBoundingClientRect()
       const area = element.closest('header, main, aside, footer, section[aria-label]')

@@ -3,6 +3,7 @@ import { makeRng, nextInt, type RngState } from '#base/rng.ts'
 import { expect, type Locator } from '@playwright/test'
 import { CountCheck } from './counts.ts'
 import type { Mesoscope } from './mesoscope.ts'
+import { Overview } from './overview.ts'
 import { settled } from './settled.ts'
 
 const CONTROLS = ':is(button, [role=tab], [role=radio], input[type=radio]):not(:disabled, [aria-disabled=true])'
@@ -37,7 +38,7 @@ export class RandomUser {
   async start(): Promise<void> {
     await this.mesoscope.open('#/s/playground?v=1')
     await this.expectCalmPage()
-    await this.mesoscope.button('act.submit').click()
+    await new Overview(this.mesoscope).formButton('submit').click()
   }
 
   /** Clicks one of the controls of an area, and returns false if it has none. */

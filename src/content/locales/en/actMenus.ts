@@ -1,10 +1,7 @@
 /** Menus of actions, and why an entry is disabled. */
 export default {
   'act.title': 'Act',
-  'act.submit': 'Submit app',
   'act.app': 'App',
-  'act.faults': 'Faults',
-  'refusal.nothing': 'Nothing to undo',
   'act.crash': 'Crash…',
   'act.cut': 'Cut link…',
   'act.lose': 'Drop next…',

@@ -24,7 +24,6 @@ export default {
   'import.drop': 'Drop a scenario, an app definition or a link',
   'inspector.title': 'Inspector',
   'inspector.at': 'at {s} s',
-  'inspector.span': '{from} to {to} s',
   'inspector.goTo': 'Go to this moment',
   'machine.loading': 'Laying out the chart…',
   'marker.default': 'Marker {n}',

@@ -1,9 +1,6 @@
 export default {
   'act.title': '操作',
-  'act.submit': '提交应用',
   'act.app': '新应用',
-  'act.faults': '故障',
-  'refusal.nothing': '没有可以撤销的操作',
   'act.crash': '崩溃…',
   'act.cut': '断开链路…',
   'act.lose': '丢失消息…',

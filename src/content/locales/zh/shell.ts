@@ -23,7 +23,6 @@ export default {
   'import.drop': '把场景、应用定义或链接拖到这里',
   'inspector.title': '详情',
   'inspector.at': '{s} 秒',
-  'inspector.span': '{from} 到 {to} 秒',
   'inspector.goTo': '转到这一时刻',
   'machine.loading': '正在排布状态图…',
   'marker.default': '标记 {n}',
