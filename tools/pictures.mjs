@@ -18,12 +18,12 @@ const PICTURES = [
   ['submit', [1440, 900], 'light', submit],
   ['phone', [390, 844], 'light', (page) => jump(page, 'RunTaskMessage')],
   ['why', [1440, 900], 'light', why],
-  ['lesson', [1440, 900], 'light', (page) => beats(page, 3), '?lesson=who-is-next'],
+  ['lesson', [1440, 900], 'light', (page) => parts(page, 3), '?lesson=who-is-next'],
   ['presentation', [1280, 720], 'dark', present, '?lesson=twelve-steps'],
 ]
 
-/** Steps through the lesson beat by beat. */
-async function beats(page, count) {
+/** Steps through the parts of the lesson. */
+async function parts(page, count) {
   await page.getByRole('region', { name: 'Lesson', exact: true }).waitFor()
   for (let n = 0; n < count; n += 1) {
     await page.keyboard.press('PageDown')
@@ -33,12 +33,12 @@ async function beats(page, count) {
 }
 
 async function present(page) {
-  await beats(page, 0)
+  await parts(page, 0)
   await page.keyboard.press('Control+k')
   await page.getByRole('dialog').getByRole('searchbox').fill('Present: full')
   await page.keyboard.press('Enter')
   await page.getByRole('toolbar', { name: 'Presentation' }).waitFor()
-  await beats(page, 2)
+  await parts(page, 2)
   await page.keyboard.press('s')
 }
 
@@ -92,7 +92,7 @@ async function jump(page, name, keys = '') {
 /** Takes a picture at each row of a launch in the playground, and of the crash of its agent. */
 async function playground() {
   const page = await browser.newPage({
-    viewport: { width: 1280, height: 760 },
+    viewport: { width: 1366, height: 768 },
     locale: 'en-US',
     reducedMotion: 'reduce',
   })
