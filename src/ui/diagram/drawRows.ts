@@ -43,6 +43,9 @@ type Root = Selection<SVGSVGElement, unknown, null, undefined>
 /** The flight that a row's element animates, and how far it is. */
 const flights = local<{ readonly flight: Flight; progress: number; paint: () => void }>()
 
+/** What a row's element shows, so that a step paints only the rows that have changed. */
+const painted = local<string>()
+
 function layer(root: Root, name: string) {
   return root.selectChildren<SVGGElement, string>(`.${name}`).data([name]).join('g').attr('class', name)
 }
@@ -71,11 +74,14 @@ function slopes(scene: Scene): readonly Drawn[] {
     hops.flatMap(({ hop, from, to, end }) => {
       if (hop.sentAfter === undefined || hop.fate !== 'arrived') return []
       const sender = rows[hop.sentAfter - scene.first]
-      const [y0, y1] = [sender ? sender.top + sender.height + 1 : 0, top + y]
+      // It leaves from the state in which it was sent, or else under that row.
+      const mark = sender?.marks.find(({ x }) => x === from)
+      const x0 = mark ? mark.left + (to > from ? mark.width : 0) : from
+      const [y0, y1] = [sender ? sender.top + (mark ? sender.y : sender.height + 1) : 0, top + y]
       const x1 = end - Math.sign(to - from) * HEAD_PX
-      const middle = (from + x1) / 2
-      const line = drawn('path', { class: 'line', d: `M${from},${y0}C${middle},${y0} ${middle},${y1} ${x1},${y1}` })
-      const start = drawn('circle', { class: 'tip', cx: from, cy: y0, r: 3 })
+      const middle = (x0 + x1) / 2
+      const line = drawn('path', { class: 'line', d: `M${x0},${y0}C${middle},${y0} ${middle},${y1} ${x1},${y1}` })
+      const start = drawn('circle', { class: 'tip', cx: x0, cy: y0, r: 3 })
       const attributes = { key: `${row.id} ${from}`, class: `slope ${row.shape}` }
       return [drawn('g', { ...attributes, style: `--kind: ${colorOfRow(row, scene)}` }, [line, start])]
     }),
@@ -107,8 +113,13 @@ function paintRow(element: SVGGElement, placed: NamedRow, scene: Scene): void {
   if (!flight) {
     interrupt(element, 'flight')
     flights.remove(element)
-    return paintAt(1)
+    const { row, top: _, ...parts } = placed
+    const { width, gutter } = scene.columns
+    const content = JSON.stringify([parts, row.shape, row.hops[0], width, gutter, scene.transition, scene.subjects])
+    if (painted.get(element) !== content) paintAt(1)
+    return void painted.set(element, content)
   }
+  painted.remove(element)
   const running = flights.get(element)
   const state = running?.flight === flight ? running : { flight, progress: 0, paint: () => undefined }
   state.paint = () => void paintAt(state.progress)

@@ -69,10 +69,12 @@ export function laneStatuses(words: DiagramWords, run: Run, ordinal: number) {
   const { t } = words
   const facts = laneFacts(run, ordinal)
   const downSince = (since: number): LaneStatus => ({ text: t('state.down'), down: 'all', downSince: since })
-  return ({ id, role, program, component }: Lane, isShared: boolean): LaneStatus => {
+  return ({ id, name, role, program, component }: Lane, isShared: boolean): LaneStatus => {
     const since = facts.down.get(id as LaneId) ?? facts.down.get(`framework:${program}`)
     if (since !== undefined && !isShared) return downSince(since)
     if (role === 'client') return { text: t('lane.client.detail') }
+    // The daemon and the registry of BCS have no tasks of their own.
+    if (/^(?:daemon|process|registry)$/.test(id)) return { text: name }
     if (role === 'executor' && facts.outOfContact > 0)
       return { text: t('lane.executors.outOfContact', { count: facts.runningTasks, some: facts.outOfContact }) }
     if (role === 'executor') return { text: t('lane.executors.detail', { count: facts.runningTasks }) }

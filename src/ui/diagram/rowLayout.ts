@@ -77,7 +77,7 @@ type Range = readonly [left: number, right: number]
 function labelIn([from, to]: Range, middle: number, [text, remark]: readonly string[], space: Space): Label {
   const { widthOf, plainWidthOf } = space
   const room = Math.min(MAX_LABEL_PX, to - from)
-  const [main, red] = [remark ? `${text} ` : (text ?? ''), remark ?? '']
+  const [main, red] = [remark ? `${text} · ` : (text ?? ''), remark ?? '']
   const lines =
     widthOf(main + red) <= room
       ? [{ text: main, remark: red }]

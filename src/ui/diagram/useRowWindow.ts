@@ -11,8 +11,8 @@ const WHOLE_CHAPTER = 48
 /** The same while the diagram is exported as a picture. */
 const WHOLE_EXPORT = 400
 /** Rows that are drawn beyond the edge of the view. */
-const SPARE_ROWS = 5
-const ROW_PX = { least: 26, usual: 36 }
+const SPARE_ROWS = 4
+const ROW_PX = { least: 30, usual: 36 }
 /** Browsers limit the height of an element. */
 const MAX_HEIGHT_PX = 8_000_000
 /** Space above the open chapter's line. */
@@ -75,12 +75,14 @@ function reveal(area: HTMLElement, svg: SVGSVGElement, layout: RowLayout, first:
   const [upper, lower] = [layout.rows[target.from - first], layout.rows[target.to - first]]
   const isLast = !lower || lower === layout.rows.at(-1)
   const latest = origin + (upper?.top ?? layout.height) - head
-  const earliest = origin + (isLast ? layout.height : lower.top + lower.height) - height
+  const lines = [...area.querySelectorAll('[data-chapter]')].map((line) => topIn(area, line))
+  // Under the last row, the next chapter's line comes into view too.
+  const next = isLast ? (svg.parentElement?.nextElementSibling?.clientHeight ?? 0) : 0
+  const earliest = origin + next + (isLast ? layout.height : lower.top + lower.height) - height
   if (target.align === 'nearest' && area.scrollTop >= earliest && area.scrollTop <= latest) return
   const wanted = { bottom: earliest, middle: (earliest + latest) / 2, nearest: Math.max(earliest, area.scrollTop) }
   const top = Math.min(latest, wanted[target.align])
   // The view starts with a whole line or row.
-  const lines = [...area.querySelectorAll('[data-chapter]')].map((line) => topIn(area, line))
   const edges = [0, ...lines.filter((y) => y < origin), ...layout.rows.map((row) => origin + row.top - head)]
   area.scrollTop = Math.min(latest, edges.find((edge) => edge >= top - 1) ?? top)
 }
