@@ -211,6 +211,8 @@ export class Mesoscope {
     }
     const close = this.button('beside.close')
     if (await close.isVisible()) await close.click()
+    // Else the pointer would rest on the next panel's button, and show its tooltip.
+    await this.page.mouse.move(0, 0)
   }
 
   async setSpeed(speed: string): Promise<void> {

@@ -66,7 +66,8 @@ export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode 
       style={fixedWidth === undefined ? undefined : { width }}
       aria-label={name}
       aria-busy={isBusy || width === 0}
-      tabIndex={-1}
+      // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- a closing dialog gives the focus to a tab stop
+      tabIndex={0}
       onKeyDown={enterRows}
       data-diagram
       data-overview={!hasGutter || undefined}
