@@ -1,4 +1,5 @@
 /** The diagram at Messages, Inside and Wire: a row for each message. */
+import { getOrAdd } from '#base/collections.ts'
 import { sameJson } from '#base/json.ts'
 import type { Stop } from '../overview/chapter.ts'
 import { frameworkName, shortTask } from '../text/names.ts'
@@ -47,14 +48,6 @@ function followOf({ run, words }: Context, sections: Sections, section: Section)
   return { current: choiceOf(follow, follow.kind === 'instance' ? launched() : []), choices }
 }
 
-const LANES = new WeakMap<RowList, readonly Lane[]>()
-
-/** Returns the same array for as long as the lanes of a list are equal. */
-function stable(list: RowList, lanes: readonly Lane[]): readonly Lane[] {
-  if (!sameJson(LANES.get(list), lanes)) LANES.set(list, lanes)
-  return LANES.get(list) ?? lanes
-}
-
 /** The messages in flight that get a row. One that will fold on its arrival does not, unless the run ends before. */
 function flightsOf({ run, list, cursor, end, revealed }: RowContext, newest: number): readonly number[] {
   if (cursor >= end) return []
@@ -71,6 +64,36 @@ function flightsOf({ run, list, cursor, end, revealed }: RowContext, newest: num
   return [...flights].sort((a, b) => (due[a] as number) - (due[b] as number) || a - b)
 }
 
+interface Outline {
+  readonly key: string
+  readonly flights: readonly number[]
+  readonly lanes: readonly Lane[]
+}
+
+const OUTLINES = new WeakMap<RowList, Outline>()
+
+/**
+ * The messages in flight and the lanes at a cursor. A large cluster has thousands in flight, so the newest result is
+ * cached. Equal lanes stay the same array.
+ */
+function outlineOf(context: RowContext, newest: number): Outline {
+  const { run, list, cursor, end, revealed, words, dialect } = context
+  const key = [cursor, end, run.trace.count, words.lang, dialect, ...revealed].join()
+  const known = OUTLINES.get(list)
+  if (known?.key === key) return known
+  const flights = flightsOf(context, newest)
+  const uses = new Map(list.lanes)
+  // A message that arrives within the chapter has its lanes already.
+  const isBeyond = (sent: number): boolean => list.kinds.at(list.rowOf(run.endOf(sent))) !== ROW.events
+  const states = revealed.filter((record) => run.trace.typeOf(record) === 'state')
+  for (const record of [...flights.filter(isBeyond), ...states])
+    for (const part of list.partsOf(record)) getOrAdd(uses, list.laneOf(part), () => ({ part, rows: 0 }))
+  const lanes = lanesOf(context, run.scenario, uses)
+  const outline = { key, flights, lanes: known && sameJson(known.lanes, lanes) ? known.lanes : lanes }
+  OUTLINES.set(list, outline)
+  return outline
+}
+
 export function detailBody(base: Context, view: ViewOptions, sections: Sections, section: Section): DiagramBody {
   const { run, cursor } = base
   const { end, follow } = section
@@ -78,11 +101,7 @@ export function detailBody(base: Context, view: ViewOptions, sections: Sections,
   const revealed = (view.revealed ?? []).filter((record) => record < run.trace.count)
   const context = { ...base, dialect: view.dialect, isOneInstance: follow.kind === 'instance', list, end, revealed }
   const newest = list.rowAt(Math.min(cursor, end - 1))
-  const flights = flightsOf(context, newest)
-  const uses = new Map(list.lanes)
-  const states = revealed.filter((record) => run.trace.typeOf(record) === 'state')
-  for (const part of [...flights, ...states].flatMap((record) => list.partsOf(record)))
-    if (!uses.has(list.laneOf(part))) uses.set(list.laneOf(part), { part, rows: 0 })
+  const { flights, lanes } = outlineOf(context, newest)
   const count = newest + 1 + flights.length
   const rowOf = (k: number) =>
     k <= newest ? rowAt(context, k) : messageRow(context, flights[k - newest - 1] as number, [], Infinity)
@@ -102,7 +121,7 @@ export function detailBody(base: Context, view: ViewOptions, sections: Sections,
     },
     markOf: (state) => markOf(run, base.words, state, list.laneOf(run.from(state))),
     hidden: list.hidden.lastAtMost(cursor) + 1,
-    lanes: stable(list, lanesOf(context, run.scenario, uses)),
+    lanes,
     follow: followOf(base, sections, section),
   }
 }
