@@ -252,6 +252,12 @@ describe('a constraint on hostname', () => {
 
   it('that no agent meets is cured by an agent with that host name', () => {
     const result = ask(cluster(agents, [web({ constraints: [['hostname', 'CLUSTER', 'db1.example']] })]), 30)
-    expect([result.why, ...deeds(result)]).toEqual(['UnfulfilledConstraint', 'dropConstraint', 'addAgentNamed'])
+    expect([result.why, ...deeds(result)]).toEqual([
+      'UnfulfilledConstraint',
+      'correctConstraint',
+      'correctConstraint',
+      'dropConstraint',
+      'addAgentNamed',
+    ])
   })
 })

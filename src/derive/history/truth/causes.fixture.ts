@@ -266,7 +266,7 @@ const CLAIMS: Readonly<Record<Exclude<Why, keyof typeof NEVER>, Claim>> = {
     marathon?.store.locks.has(id) === false &&
     instances.some(({ spec }) => spec.configVersion !== marathon.store.apps.get(id)?.configVersion),
   NoOffers: (world, { agent, how }) => {
-    if (how === 'unscheduled') return !world.instances.some(isScheduled)
+    if (how === 'unscheduled') return world.bcs === null && !world.instances.some(isScheduled)
     if (how === 'recovers') return /aused/.test(world.view.stateOf('allocator') ?? '')
     if (agent === undefined) return world.agents.every(({ name }) => !world.isUsable(name))
     return how === 'returning' ? !world.isUsable(agent) : world.fitsOn(agent)
