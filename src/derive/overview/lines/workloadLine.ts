@@ -20,8 +20,8 @@ import { waiting } from './waiting.ts'
 import { shortWhy } from './why.ts'
 import { statusAt, type WorkloadContext } from './workloadStatus.ts'
 
-/** A longer quotation of Mesos is left to the row that has it. */
-const MAX_SENTENCE = 170
+/** Of a message of more than 100 characters a caption quotes only the end, which has the cause. Its row has all of it. */
+const LONG_QUOTATION = /“(?=[^”]{100})[^”]*? ([^”]{1,60})”/
 
 function stopped(own: WorkloadContext): Parts {
   const { phrases, scan, chapter, counts, moment, topic, cursor } = own
@@ -169,7 +169,7 @@ export function workloadLine({ scan, phrases, cursor }: Context, chapter: Chapte
     const loss = chapter.origin === 'loss' && state !== 'failing' ? lossOf(own) : null
     const [first = '', ...others] = [
       ...lead(),
-      ...sentences().filter((one) => one && (one.length <= MAX_SENTENCE || !one.includes('“'))),
+      ...sentences().flatMap((one) => (one ? one.replace(LONG_QUOTATION, '“… $1”') : [])),
     ]
     const context = [loss?.sentence ?? '', old === null ? '' : phrases.sentence(old)]
     const text = isUnhealthy && chapter.origin === 'loss' ? phrases.t('head.notServing', { name }) : headline(name)
