@@ -30,6 +30,8 @@ export interface ComparedRow {
   readonly record: number
   /** The record at which the row is complete, and its virtual time. */
   readonly stop: number
+  readonly stopMs: number
+  /** The time that the diagram shows for it. */
   readonly atMs: number
   /** Equal for rows of the same message, even if it is late or lost in one run. */
   readonly key: string
@@ -68,6 +70,7 @@ function comparedRow({ trace, ordinal }: ComparedRun, chapter: string, row: Diag
   const [record] = row.records
   if (record === undefined || row.shape === 'pause') return []
   const stop = Math.min(row.stop, ordinal)
+  const stopMs = trace.at[stop] as number
   const { label, remark } = row
   const hops = row.hops.map(({ from, to }) => `${from}>${to}`)
   const key = [label.replace(GENERATED, '#'), row.lane, ...hops].join(' ')
@@ -79,7 +82,8 @@ function comparedRow({ trace, ordinal }: ComparedRun, chapter: string, row: Diag
       isLost: row.hops.some(({ fate }) => fate === 'lost'),
       record,
       stop,
-      atMs: trace.at[stop] as number,
+      stopMs,
+      atMs: row.atMs ?? stopMs,
       key,
     },
   ]

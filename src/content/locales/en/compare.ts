@@ -55,7 +55,7 @@ export default {
   'trouble.removed': 'removed',
   'edit.actions': {
     one: '{branch} has one more action: {what}, at {s} s.',
-    other: '{branch} has {count} more actions, starting with {what}, at {s} s.',
+    other: '{branch} has {count} more actions, starting with “{what}”, at {s} s.',
   },
   'edit.other': '{what}, at {s} s, is different in B.',
   'edit.keys': 'The scenarios differ from the start: {keys}.',

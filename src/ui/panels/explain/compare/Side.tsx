@@ -3,8 +3,9 @@ import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
 import { anyChapter, type Both, type ChapterPair, isSameOutcome, type SideName } from '#derive/compare/chapters.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
 import { compareWith, comparing } from '#store/compare/comparing.ts'
-import { openMachine } from '#store/session/machineChoice.ts'
+import { machineChoice, openMachine } from '#store/session/machineChoice.ts'
 import { type ReactNode, useMemo } from 'react'
+import { useStore } from 'zustand'
 import { Diagram } from '../../../diagram/Diagram.tsx'
 import { useBranchName } from '../../../shell/BranchMenu.tsx'
 import { useApp, useSession, useSessionShallow, useWords } from '../../../widgets/context.ts'
@@ -46,6 +47,8 @@ export function Side({ side, ids, comparison, navigation, children }: SideProps)
   usePast(ordinal)
   const selection = useSession((session) => (session.selection?.kind === 'record' ? session.selection.ordinal : null))
   const lastBegun = useSession(({ cursor }) => pairs.findLastIndex((pair) => anyChapter(pair).fromMs <= cursor.at))
+  const isActive = useStore(comparing, (state) => state.side === side)
+  const transition = useStore(machineChoice, (choice) => (isActive ? choice.transition : null))
   const pairById = useMemo(() => new Map(pairs.map((pair) => [lineOf(pair, side).id, pair])), [pairs, side])
   const begun = pairs.slice(0, lastBegun + 1)
   const placeholders = begun.filter((pair) => pair[side] === null).map((pair) => lineOf(pair, side))
@@ -67,7 +70,7 @@ export function Side({ side, ids, comparison, navigation, children }: SideProps)
       </header>
       <div>
         <Diagram
-          {...{ trace, scenario, view, selection, marked, remarkOf, placeholders }}
+          {...{ trace, scenario, view, selection, transition, marked, remarkOf, placeholders }}
           name={t('name', { side: t(side), name })}
           ordinal={Math.min(ordinal, trace.count - 1)}
           alongside={{ ...runs[otherSide], chapter: navigation.open[otherSide] }}

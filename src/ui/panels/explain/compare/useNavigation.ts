@@ -29,8 +29,8 @@ interface Choice {
 
 /** The first moment at which both diagrams show the rows of a difference. */
 function cursorAt({ runs }: Comparison, { left, right }: Difference): Cursor {
-  const at = Math.max(left?.atMs ?? 0, right?.atMs ?? 0)
-  return { ordinal: left?.atMs === at ? left.stop : runs.left.trace.ordinalAt(at), at }
+  const at = Math.max(left?.stopMs ?? 0, right?.stopMs ?? 0)
+  return { ordinal: left?.stopMs === at ? left.stop : runs.left.trace.ordinalAt(at), at }
 }
 
 export function useNavigation(comparison: Comparison): Navigation {
