@@ -5,7 +5,8 @@ import type { Sentence, Words } from './words.ts'
 export function explainErrorKeys({ lang, say }: Pick<Words, 'lang' | 'say'>, text: string): string {
   const texts = JSON_ERRORS_TEXTS[lang]
   return text.replace(/(?<![\w./-])error\.([a-zA-Z]+(?:\.[a-z]+)*)/g, (key, name: string) => {
-    const meaning: Sentence = Object.hasOwn(texts, name) ? texts[name as keyof typeof texts] : texts.other
+    const meanings: Readonly<Record<string, Sentence | undefined>> = texts
+    const meaning = meanings[`meaning.${name}`] ?? texts.other
     return say(texts.explained, { meaning: say(meaning, {}), key })
   })
 }

@@ -33,9 +33,9 @@ describe('the submit dialog', () => {
       link: '#/s/first-app?v=1&at=240',
     })
     fill(field('CPUs'), 'much')
-    expect(descriptionOf(field('CPUs'))).toMatch(/^error\.expected\.jsnumber/)
+    expect(descriptionOf(field('CPUs'))).toMatch(/^Enter a number.*must be a number \(error\.expected\.jsnumber\)/)
     fill(field('CPUs'), '-1')
-    expect(descriptionOf(field('CPUs'))).toMatch(/^error\.min/)
+    expect(descriptionOf(field('CPUs'))).toMatch(/too small \(error\.min\)/)
     expect(dialogText()).toContain('422')
     await user.click(screen.getByRole('button', { name: 'Submit anyway' }))
     work()

@@ -43,10 +43,10 @@ it.each([
   ['waits: 2 of 3 running; waiting: no agent has 1.5 CPUs free', scale(3), 30_000],
   ['stopped: stopped (0 instances)', scale(0), 10_000],
   [null, { do: 'destroyApp', framework, app: '/web' }, 10_000],
-  ['sick: 2 of 2 running; 1 is cut off from the master', CUT, 5000],
+  ['sick: 2 of 2 running; the master still counts 1 that is cut off', CUT, 5000],
   ['sick: 2 of 2 running; Marathon is down', { do: 'crashScheduler', framework }, 5000],
   [
-    'starts: 0 of 2 ready; 2 are up, but have not passed their checks yet; 2 old instances still running',
+    'starts: new version: 0 of 2 ready; 2 are up, but have not passed their checks yet; 2 old instances are serving',
     update({ cpus: 0.1, ...FAILING }),
     10_000,
   ],
