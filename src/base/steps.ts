@@ -1,8 +1,5 @@
 /** Work that is split into steps of one or two ms, so that the page can draw, or the worker answer, in between. */
 
-/** Yields between steps and returns the result at the end. */
-export type Steps<T> = Generator<void, T>
-
 /** Runs all steps at once. */
 export function atOnce<T>(steps: Generator<unknown, T>): T {
   for (;;) {
