@@ -66,8 +66,10 @@ function causeOf(known: TaskKnowledge, agent: readonly ComponentState[]): EndCau
   if (status === 'TASK_FAILED') return kind === 'memory' ? 'memory' : 'failed'
   // An executor stops its checks when a kill arrives, so a kill for health came first.
   if (status === 'TASK_KILLED' && endNote?.healthy === false) return 'health'
-  if (status === 'TASK_KILLED' && kill !== null) return kill
-  if ((endNote?.reason ?? reason) === 'REASON_SLAVE_DRAINING') return 'drain'
+  const isDrained = (endNote?.reason ?? reason) === 'REASON_SLAVE_DRAINING'
+  // In a drain, a pod's first container may end before the kill of the next one has arrived.
+  if (status === 'TASK_KILLED' && kill !== null && !(isDrained && kill === 'sibling')) return kill
+  if (isDrained) return 'drain'
   if (status === 'TASK_KILLED' && isKillReceived) return 'killed'
   return agent.includes('maintenance') ? 'maintenance' : 'lost'
 }

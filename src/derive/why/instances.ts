@@ -12,7 +12,7 @@ import { isSchedulerGone, schedulerTrouble, unreachableSince } from './moment.ts
 import type { TraceMoment } from '../trace/moment.ts'
 
 /** An instance that has an agent. */
-export interface Placed extends Pick<AppTask, 'hold' | 'holdUntilMs'> {
+export interface Placed extends Pick<AppTask, 'hold' | 'holdUntilMs' | 'keepsPlace'> {
   readonly task: string
   /** Id of the instance that the task belongs to; the executor of a task group has the same id. */
   readonly instance?: string

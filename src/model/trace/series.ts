@@ -263,6 +263,8 @@ export interface AppTask {
    * instances.
    */
   readonly leaves?: true
+  /** Set if it leaves, but has the newest configuration, and so still counts for the constraints of the next one. */
+  readonly keepsPlace?: true
   /** Check that a running task has not passed yet. */
   readonly lacks?: 'health' | 'readiness'
   readonly hold?: Hold

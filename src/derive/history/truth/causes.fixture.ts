@@ -214,7 +214,12 @@ const CLAIMS: Readonly<Record<Exclude<Why, keyof typeof NEVER>, Claim>> = {
         ),
       0,
     )
-    return world.quota(others, 'guarantees', resource) === amount(kept) && spare - amount(kept) < amount(needed)
+    const offers = world.agents.flatMap(({ offer, furtherOffers }) => [offer ?? [], furtherOffers ?? []].flat())
+    const held = offers.reduce(
+      (sum, one) => sum + (one.framework === world.registration ? 0 : scalarMilli(one.resources, resource)),
+      0,
+    )
+    return world.quota(others, 'guarantees', resource) === amount(kept) && spare - held - amount(kept) < amount(needed)
   },
   Gpus: (world, { agent }) =>
     scalarMilli(recordOf(world, agent)?.total ?? [], 'gpus') > 0 &&

@@ -135,7 +135,10 @@ function awaitsStop(data: MarathonData, app: string): boolean {
 function shownTask(api: MarathonApi, instance: InstanceRecord): AppTask {
   const { id, task, condition, healthy, reservation } = instance
   const lacks = lackOf(api, instance)
+  const { goal, spec } = instance
+  const keepsPlace = goal !== 'Running' && spec.configVersion === api.data.store.apps.get(spec.app.id)?.configVersion
   return {
+    ...(keepsPlace ? { keepsPlace } : {}),
     ...(isLeaving(api.data, instance) ? { leaves: true } : {}),
     ...(lacks === undefined ? {} : { lacks }),
     ...holdOf(instance),

@@ -11,7 +11,7 @@ import { type App, appMachineOf, type BcsApi, groupMachineOf, groupsOf, ownGroup
 import * as calls from './calls.ts'
 import { noteProcess, pointOf, settleApp } from './settle.ts'
 import { isOver, taskState, worstOf } from './status.ts'
-import { openTransaction, stopApp } from './transactions.ts'
+import { notePassedOver, openTransaction, stopApp } from './transactions.ts'
 
 type HttpEvent = MessageEvent<string, HttpRequest>
 
@@ -44,6 +44,7 @@ export function submitProcess(api: BcsApi, event: HttpEvent): void {
   noteProcess(api, name, instance, 'present')
   openTransaction(api, { kind: 'launch', app: name, left: Array.from({ length: instance }, (_, index) => index) })
   api.spawn('bcs/app', appMachineOf(api, name), { id: name })
+  notePassedOver(api, made)
 }
 
 function answer(api: BcsApi, event: HttpEvent, status: AnswerStatus, body: unknown): void {

@@ -83,7 +83,7 @@ function placed(api: BcsApi): readonly Placed[] {
 }
 
 /** Records which agents the application cannot use, however much they offer. */
-function notePassedOver(api: BcsApi, app: App): void {
+export function notePassedOver(api: BcsApi, app: App): void {
   const { agents, actions } = api.scenario
   const added = actions.flatMap((action) =>
     action.do === 'addAgent' && action.atMs <= api.now ? addedAgent(action) : [],
