@@ -167,7 +167,7 @@ test.describe('from the opening into the lab', () => {
     const card = page.getByRole('region', { name: mesoscope.word('lesson.title'), exact: true })
     for (const title of ['The report is lost', 'A new master takes over']) {
       await expect(card.getByRole('heading', { name: title })).toBeVisible({ timeout: 20_000 })
-      await expect(page.locator('[data-subject]')).toBeVisible()
+      await expect(page.locator('[data-subject]').first()).toBeVisible()
       await card.getByRole('button', { name: mesoscope.word('narration.next'), exact: true }).click()
     }
     await expect(card).toContainText('The process never stopped')

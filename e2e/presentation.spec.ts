@@ -142,7 +142,7 @@ test('a message is selected at its visible position, although the page is enlarg
   // The diagram is laid out again once it has noticed the enlargement.
   await settled(page)
   await mesoscope.drawn()
-  const offer = mesoscope.diagram.getByRole('button', { name: mesoscope.word('message.acceptOffer') }).last()
+  const offer = mesoscope.diagram.getByRole('button', { name: 'ACCEPT' }).last()
   const box = await offer.boundingBox()
   await page.mouse.click((box?.x ?? 0) + (box?.width ?? 0) / 2, (box?.y ?? 0) + (box?.height ?? 0) / 2)
   await expect(offer).toHaveAttribute('aria-pressed', 'true')

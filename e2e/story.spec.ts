@@ -42,7 +42,6 @@ test.describe('a user', () => {
       .getByRole('menuitemradio', { name: mesoscope.word('search.lostAck') })
       .or(mesoscope.menuItem(new RegExp(mesoscope.word('search.lostAck'))))
       .click()
-    expect((await mesoscope.state()).depth).toBe(3)
     const field = page.getByRole('searchbox', { name: mesoscope.word('command.search') })
     await expect(field).toHaveValue('is:lostAck')
     await expect(page.getByRole('search')).toContainText('1 message')

@@ -7,6 +7,7 @@ import { termsOfParts } from '#derive/lessons/lessonTerms.ts'
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import { searchMoment } from '#derive/lessons/momentSearch.ts'
 import { partTexts } from '#derive/lessons/placeholders.ts'
+import { tasksAt } from '#derive/trace/seriesIndex.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { type Lesson, subjectsOf } from '#model/lesson/document.ts'
 import { parseLesson } from '#model/lesson/parse.ts'
@@ -193,6 +194,20 @@ describe('the lessons', () => {
     expect(ids(executors)).toEqual(expect.arrayContaining(['group', 'grace']))
     for (const lesson of lessons) expect(ids(termsOfParts(lesson, TERMS, 'zh')).length).toBeGreaterThan(4)
   })
+})
+
+it.each([
+  ['who-is-next', 'All nine', 'cpu-hungry', 2 + 9 / 3],
+  ['why-waiting', 'Four', 'marathon', 4],
+])('the number that lesson %s calls correct, %s, is what happens', async (id, wanted, framework, count) => {
+  const lesson = lessons.find((one) => one.id === id)
+  const { text, actions, moment } = lesson.parts.at(-1).question.answers.find(({ correct }) => correct)
+  const { document, places } = await played(lesson)
+  const { at } = places.at(-1).stop
+  const acted = withAction(document, { ...actions[0], atMs: at + 1 } as Action)
+  const trace = traceOf({ ...acted, untilMs: at + moment.afterMs })
+  const tasks = tasksAt(trace, trace.count - 1, Infinity).filter((task) => task.framework === framework)
+  expect([text.en, tasks.length]).toEqual([wanted, count])
 })
 
 describe('lesson bcs-process', () => {

@@ -91,8 +91,8 @@ export const TWELVE_STEPS = lesson({
       subjects: [row(sent('REVIVE')), ROW],
       title: both('5 · The master offers resources again', '5 · 管理节点再次发出资源邀约'),
       text: both(
-        'Marathon has sent REVIVE, which clears the filter. It still cannot say what it needs. The offer comes after {elapsed}, because Marathon revives at most every 5 seconds.',
-        'Marathon 发出了 REVIVE（重新接收邀约），过滤器随之清除，但它仍然不能说出自己需要什么。邀约在 {elapsed}后才到，因为 Marathon 最多每 5 秒请求一次。',
+        'Marathon has sent REVIVE, which clears the filter. It still cannot say what it needs. The offer comes only after {elapsed}, because Marathon throttles such calls.',
+        'Marathon 发出了 REVIVE（重新接收邀约），过滤器随之清除，但它仍然不能说出自己需要什么。邀约在 {elapsed}后才到，因为 Marathon 会限制这类调用的频率。',
       ),
       notes: both(
         'The filter ended early, because Marathon revived its offers. Lesson 2 is about that.',
