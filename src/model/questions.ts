@@ -143,7 +143,7 @@ export interface Closest extends Pick<AgentCapacity, 'agent' | 'free'> {
 }
 
 export interface Failures extends AppFailures {
-  /** Only for a plain framework: the number of tasks that it has launched. */
+  /** Only for a batch framework: the number of tasks that it has launched. */
   readonly launched?: number
   /** Whether the app failed repeatedly and has not stayed up since. */
   readonly looping: boolean
@@ -174,7 +174,7 @@ export interface Findings {
   readonly obstacles: readonly NoMatchReason[]
   /** Null if no instance waits for an offer, or there is no agent. */
   readonly closest: Closest | null
-  /** Failures of a plain framework's tasks, or of the app's current version, also while an instance runs; null if there are none. */
+  /** Failures of a batch framework's tasks, or of the app's current version, also while an instance runs; null if there are none. */
   readonly failures: Failures | null
   readonly funnel: readonly FunnelStep[]
   readonly funnelLastOffers: readonly FunnelStep[]
@@ -300,7 +300,7 @@ export interface Fix extends FixLabel {
   readonly fromMs: number
   /** Ids of the apps that have fewer instances because of it. */
   readonly displaces: readonly string[]
-  /** Ids of the plain frameworks that run fewer tasks because of it. */
+  /** Ids of the batch frameworks that run fewer tasks because of it. */
   readonly displacesTasksOf: readonly string[]
 }
 

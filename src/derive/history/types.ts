@@ -13,7 +13,7 @@ export interface Stamp {
   readonly atMs: number
 }
 
-/** `job`: tasks of a plain framework. `tasks`: of a scheduler whose intentions are unknown, such as an outside one. */
+/** `job`: tasks of a batch framework. `tasks`: of a scheduler whose intentions are unknown, such as an outside one. */
 export type WorkloadKind = 'app' | 'pod' | 'job' | 'process' | 'tasks'
 
 /** An app, pod, job or process. One that is destroyed and submitted again stays the same workload. */

@@ -273,7 +273,7 @@ export function diagnose(moment: TraceMoment, subject: Subject): Diagnosis {
   return pending ? diagnosisOf(moment, pending) : missing(moment, subject)
 }
 
-/** As `diagnose`; of a plain framework only the tasks of one job count. Nothing is known of other frameworks' wishes. */
+/** As `diagnose`; of a batch framework only the tasks of one job count. Nothing is known of other frameworks' wishes. */
 export function diagnoseWorkload(moment: TraceMoment, { id, framework, kind }: Workload): Diagnosis {
   const spec = moment.scenario.frameworks.find((one) => one.id === framework)
   if (spec?.kind === 'batch' && kind === 'job') return diagnosisOf(moment, batchPendingWorkload(moment, spec, id))

@@ -1,4 +1,4 @@
-/** Instances of an app and tasks of a plain framework that have an agent, and the number that serve. */
+/** Instances of an app and tasks of a batch framework that have an agent, and the number that serve. */
 import { submittedTasks } from '#model/scenario/action.ts'
 import type { BatchSpec, TaskSpec } from '#model/scenario/types.ts'
 import { isTerminal } from '#model/taskState.ts'
@@ -44,7 +44,7 @@ export interface Instances {
   readonly placed: readonly Placed[]
   /** Whether all wanted instances serve, but the deployment hangs because another one does not stop. */
   readonly isStuck?: boolean
-  /** Whether all tasks of a plain framework have finished successfully. */
+  /** Whether all tasks of a batch framework have finished successfully. */
   readonly isDone?: boolean
   /** An instance that the scheduler counts as serving, because the news of its end was lost on a cut link. */
   readonly missedEnd?: Placed
@@ -199,7 +199,7 @@ export interface Tasks extends Instances {
   readonly missing: readonly { readonly task: TaskSpec; readonly count: number }[]
 }
 
-/** Tasks of a plain framework that are due and have not ended; with `job`, only those with this id. */
+/** Tasks of a batch framework that are due and have not ended; with `job`, only those with this id. */
 export function tasksOf(moment: TraceMoment, spec: BatchSpec, job?: string): Tasks {
   const seen = masterTaskLookup(moment, spec.id)
   const due = dueTasks(moment, spec)

@@ -1,4 +1,4 @@
-/** Common form of an app and of a plain framework's tasks. */
+/** Common form of an app and of a batch framework's tasks. */
 import type { Site } from '#model/marathon/constraints.ts'
 import type { BatchSpec, FrameworkSpec } from '#model/scenario/types.ts'
 import type { AppPoint, AppTask } from '#model/trace/series.ts'
@@ -15,11 +15,11 @@ export interface PendingWorkload extends Instances {
   /** Number of instances that wait for an offer; `demand` is that of each. */
   readonly unmatched: number
   readonly demand: Demand | null
-  /** Id of the plain framework's tasks with this `demand`. */
+  /** Id of the batch framework's tasks with this `demand`. */
   readonly firstTask: string | null
   /** An instance that waits for its own reservation, if all that wait for an offer do. */
   readonly bound?: AppTask
-  /** Newest point of the app's timeline; null for a plain framework. */
+  /** Newest point of the app's timeline; null for a batch framework. */
   readonly point: AppPoint | null
 }
 
@@ -54,7 +54,7 @@ export function appPendingWorkload(moment: TraceMoment, app: AppAt): PendingWork
   }
 }
 
-/** A plain framework. Ended tasks are not wanted any more; those that the master does not know wait for an offer. */
+/** A batch framework. Ended tasks are not wanted any more; those that the master does not know wait for an offer. */
 export function batchPendingWorkload(moment: TraceMoment, spec: BatchSpec, job?: string): PendingWorkload {
   const { missing, ...instances } = tasksOf(moment, spec, job)
   const [first] = missing

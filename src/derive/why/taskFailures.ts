@@ -1,4 +1,4 @@
-/** The failures of a plain framework's tasks or of a BCS process, which their schedulers do not count. */
+/** The failures of a batch framework's tasks or of a BCS process, which their schedulers do not count. */
 import { failureKind } from '#model/failureKind.ts'
 import type { Findings } from '#model/questions.ts'
 import { historyOf } from '../history/history.ts'
