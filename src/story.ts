@@ -14,7 +14,9 @@ import { StoryPage } from './ui/story/storyPage.ts'
 /** Delay before the lab's files are loaded, so that they do not slow down the first messages. */
 const LAB_AFTER_MS = 4000
 
-/** A moment of the story opens in the detailed diagram, which has the same arrows; what the user starts, in the Overview. */
+/**
+ * A moment of the story opens at Messages, which has the same arrows. A run that the user starts opens in the Overview.
+ */
 function labAddress({ isPlayground, record, actionAtMs, lesson }: Arrival): string {
   if (isPlayground) return '#/s/playground?v=1&view=overview'
   const view = record !== undefined ? '&view=sequence' : actionAtMs !== undefined || lesson ? '&view=overview' : ''

@@ -44,7 +44,7 @@ export function latestChange(trace: TraceStore, ordinal: number): StateAt | null
   return null
 }
 
-/** Lanes that stand for several components, in the detailed diagram and in the Overview. */
+/** Lanes that stand for several components. */
 const LANE_ROLES: ReadonlyMap<string, Role> = new Map([
   ...(['observer', 'updates', 'execdriver', 'executor', 'task', 'daemon', 'process'] as const).map(
     (role) => [role, role] as const,

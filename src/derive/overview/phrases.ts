@@ -78,7 +78,7 @@ export class Phrases {
     return this.optional(key, params)
   }
 
-  /** One of Marathon's reasons, in the words of the detailed diagram: `too few CPUs`. */
+  /** One of Marathon's reasons, in the words of a row's label: `too few CPUs`. */
   reason(reason: NoMatchReason): string {
     return ARROW_TEXTS[this.words.lang][reason]
   }

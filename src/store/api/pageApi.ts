@@ -21,7 +21,7 @@ export interface PageState {
   readonly records: number
   /** Virtual ms. */
   readonly at: number
-  /** `sequence`: the detailed diagram at `depth`. */
+  /** `sequence`: the diagram at `depth`. */
   readonly view: Figure
   readonly depth: Depth
   readonly playing: boolean

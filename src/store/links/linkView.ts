@@ -24,7 +24,7 @@ export function linkViewOf(session: Session): LinkView {
   return {
     ...(view.depth === DEFAULT_VIEW.depth ? {} : { depth: view.depth }),
     ...(settings.lang === null ? {} : { lang }),
-    // A link with a moment opens the detailed diagram without being told.
+    // A link with a moment opens `sequence` without naming that view.
     ...(view.figure === 'sequence' && session.cursor.ordinal >= 0 ? {} : { view: view.figure }),
     ...(view.follow?.kind === 'all' && view.depth > 1 ? { follow: 'all' } : {}),
     ...(selected === undefined ? {} : { selection: selected }),
@@ -33,7 +33,7 @@ export function linkViewOf(session: Session): LinkView {
   }
 }
 
-/** Whether a link says anything about the detailed diagram: a moment, a depth, lanes, a selection, a comparison. */
+/** Whether a link has a key that implies the view `sequence`: a moment, a depth, lanes, a selection, a comparison. */
 function isDetailed({ view, position, compared, briefing }: OpenedLink): boolean {
   const parts = [position, compared, briefing, view.depth, view.timeScale, view.hidden, view.selection, view.markers]
   return parts.some((part) => part !== undefined && part !== null)

@@ -1,4 +1,4 @@
-/** The level of detail: the Overview, or a depth of the detailed diagram. */
+/** The level of detail: the Overview, Messages, Inside or Wire. */
 import type { Depth } from '#model/trace/records.ts'
 import type { App } from '../app.ts'
 import { savePreferredFigure } from '../links/preferredView.ts'

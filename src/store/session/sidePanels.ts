@@ -7,7 +7,7 @@ export const SIDE_PANELS = ['inspector', 'capacity', 'shares'] as const
 export type SidePanel = (typeof SIDE_PANELS)[number]
 
 const CHOICE_KEY = { inspector: 'inspector', capacity: 'cluster', shares: 'drf' } as const
-/** Keys of the stored choices. The last three have no effect; earlier releases used them beside the detailed diagram. */
+/** Keys of the stored choices. The last three have no effect, but earlier releases stored them. */
 export const CHOICE_KEYS = [...Object.values(CHOICE_KEY), 'narration', 'capacity', 'shares'] as const
 
 /** The user's choice by panel; a panel without a choice opens automatically. */

@@ -1,4 +1,4 @@
-/** Live region that announces the event at the cursor when the detailed diagram rests. The caption has its meaning. */
+/** Live region that announces the event at the cursor, from Messages on. The caption has the event's meaning. */
 import { shownBody } from '#store/session/shownDiagram.ts'
 import { isOverviewShown } from '#store/session/overviewShown.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'

@@ -1,6 +1,4 @@
-/**
- * Translated name of an action, for the time axis and sentences; an unknown action of a later version keeps its key.
- */
+/** Translated name of an action; an unknown action of a later version keeps its key. */
 import type { Words } from '#content/locales/words.ts'
 
 export function actionName({ maybe }: Pick<Words, 'maybe'>, name: string): string {

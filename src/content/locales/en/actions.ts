@@ -1,8 +1,10 @@
 /**
- * Actions of a scenario. `action.X` names one in lists and on the time axis. `actionLabel.X` is its menu entry and
+ * Actions of a scenario. `action.X` names one in lists and on the timeline. `actionLabel.X` is its menu entry and
  * the name of the branch that it creates, with the placeholders `name` (of the framework, agent, app, task or
  * message), `a` and `b` (ends of a link), `count`, `by` and `s`.
  */
+import type { ActionName } from '#model/actions/actions.ts'
+
 export default {
   'action.submitApp': 'submit app',
   'action.updateApp': 'update app',
@@ -114,4 +116,4 @@ export default {
   'actionLabel.restartDaemon': 'Restart the process-daemon of {name}',
   'actionLabel.setWeight': 'Set the weight of role {name}',
   'actionLabel.setQuota': 'Set the quota of role {name}',
-} as const
+} as const satisfies Record<`action.${ActionName}`, string> & Record<string, unknown>

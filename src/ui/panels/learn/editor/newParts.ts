@@ -22,7 +22,7 @@ export function stepRecords(trace: TraceStore): readonly number[] {
     .toSorted((a, b) => a - b)
 }
 
-/** The steps are numbered arrows of the detailed diagram. */
+/** The steps are the numbered arrows of the depth Messages. */
 export function stepParts(words: Words, trace: TraceStore): readonly Part[] {
   return stepRecords(trace).map((ordinal) => ({
     moment: momentAt(trace, ordinal),
