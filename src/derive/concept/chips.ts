@@ -28,7 +28,7 @@ const AWAY = 13
 const STEP = CHIP_PX + 4
 
 const NEAR = [0] as const
-const FAR = [0, STEP, 2 * STEP, 3 * STEP] as const
+const FAR = [0, 1, 2, 3, -1, -2, -3].map((steps) => steps * STEP)
 
 interface Room {
   readonly width: number

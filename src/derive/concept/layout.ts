@@ -193,7 +193,7 @@ export function wireNamePlace({ points, labelAt: { x, y } }: Wire): XY & { reado
 const NAME_PX = 104
 
 /** Areas that labels of messages avoid: boxes, and the names of the interfaces. */
-export function obstacles({ rects, wires, narrow }: ConceptLayout): readonly Rect[] {
+export function obstacles({ rects, wires, bands, narrow }: ConceptLayout): readonly Rect[] {
   const names = narrow ? [] : wires.filter(({ label }) => label !== null).map(wireNamePlace)
   const named = names.map(({ x, y, anchor }) => ({
     x: anchor === 'start' ? x : x - NAME_PX / 2,
@@ -201,7 +201,9 @@ export function obstacles({ rects, wires, narrow }: ConceptLayout): readonly Rec
     width: NAME_PX,
     height: 17,
   }))
-  return [...rects.values(), ...named]
+  // A narrow figure has the name of each band in its corner.
+  const corners = narrow ? bands.map(({ y }) => ({ x: 8, y: y + 5, width: 64, height: 16 })) : []
+  return [...rects.values(), ...named, ...corners]
 }
 
 /** Path of a message between boxes, on the right-hand side of a line; straight if the figure has no line. */
