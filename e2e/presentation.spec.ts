@@ -144,7 +144,8 @@ test('a message is selected at its visible position, although the page is enlarg
   await mesoscope.drawn()
   const offer = mesoscope.diagram.getByRole('button', { name: 'ACCEPT' }).last()
   const box = await offer.boundingBox()
-  await page.mouse.click((box?.x ?? 0) + (box?.width ?? 0) / 2, (box?.y ?? 0) + (box?.height ?? 0) / 2)
+  // In the middle of the row is a state, which would open its chart.
+  await page.mouse.click((box?.x ?? 0) + (box?.width ?? 0) / 10, (box?.y ?? 0) + (box?.height ?? 0) / 2)
   await expect(offer).toHaveAttribute('aria-pressed', 'true')
 })
 

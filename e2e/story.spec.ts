@@ -62,7 +62,8 @@ test.describe('a user', () => {
           line.includes('"type":"sent"'),
       )
     expect(again).toBeDefined()
-    await mesoscope.goto(JSON.parse(again as string).i as number)
+    // The inspector describes the row at the cursor, and a row is complete when its message has arrived.
+    await mesoscope.goto((JSON.parse(again as string).i as number) + 1)
     await mesoscope.show('inspector')
     await expect(mesoscope.inspector).toContainText('task status update')
   })
