@@ -12,17 +12,17 @@ export interface Verdict {
   readonly causes: ReadonlySet<Why>
 }
 
-/** After the checked run, `then` checks its chapters, or makes the experiments at a moment with one of its causes. */
+/** Checks the run and the laws of its chapters. `experiments`: also makes the experiments at a moment with one of its causes. */
 export function verdictOf(
   { document, scenario }: ReturnType<typeof userRun>,
-  then?: 'chapters' | 'experiments',
+  experiments = false,
 ): Verdict {
   const { trace, checked, found } = checkedRun(scenario)
   const causes = new Set(checked.map(({ why }) => why))
-  if (found.length > 0 || then === undefined) return { problems: found, causes }
+  if (found.length > 0) return { problems: found, causes }
   const { seed } = scenario
-  if (then === 'chapters')
-    return { problems: violations({ trace, scenario, overview: overviewIn('en', trace, scenario) }), causes }
+  const broken = violations({ trace, scenario, overview: overviewIn('en', trace, scenario) })
+  if (broken.length > 0 || !experiments) return { problems: broken, causes }
   const why = [...causes].filter((one) => one !== 'NotDeployed').at(seed % (causes.size || 1))
   const all = checked.filter((one) => one.why === why)
   const chosen = all[Math.min(seed % 3, all.length - 1)]

@@ -19,13 +19,12 @@ const SEEDS = Array.from({ length: Number(process.env['SEEDS'] ?? DEFAULT_SEEDS)
 /** Once false, or not confirmed: causes in step with the samples, a restarted master without agents, a check at 0 ms. */
 const FOUND = [993, 4442, 5508, 5683, 6169, 6456, 10_000]
 
-/** Each costs as much as the checked run itself, so the seeds take turns: four of nine get one. */
-const FURTHER_CHECKS = ['chapters', 'experiments', 'chapters', 'experiments'] as const
-const TURNS = 9
+/** Experiments cost as much as the checked run itself, so two seeds of nine get them. */
+const hasExperiments = (seed: number): boolean => seed % 9 === 1 || seed % 9 === 3
 
 const verdicts = new Map<number, Verdict>()
 const verdict = (seed: number): Verdict =>
-  getOrAdd(verdicts, seed, () => verdictOf(variedRun(seed), FURTHER_CHECKS[seed % TURNS]))
+  getOrAdd(verdicts, seed, () => verdictOf(variedRun(seed), hasExperiments(seed)))
 
 describe('a generated run', () => {
   it.each(SEEDS)('is told as the simulator had it, and as further runs confirm: seed %i', (seed) => {
@@ -33,7 +32,7 @@ describe('a generated run', () => {
   })
 
   it.each(FOUND)('that was once told wrongly is told truly: seed %i', (seed) => {
-    expect(verdictOf(userRun(seed), 'chapters').problems).toEqual([])
+    expect(verdictOf(userRun(seed)).problems).toEqual([])
   })
 
   it.runIf(SEEDS.length >= DEFAULT_SEEDS)('has each cause in one of the seeds, except those that cannot occur', () => {
