@@ -20,6 +20,8 @@ export interface TaskKnowledge {
   /** Details of its end on the agent. */
   endNote: EndNote | null
   process: 'notStarted' | 'alive' | 'dead'
+  /** Whether the executor ignored the kill of a drain, because it was still launching the pod's containers. */
+  hasSurvivedDrain: boolean
   /** Whether its process ended while its agent was down, or with the reboot of its host. */
   diedUnattended: boolean
 }

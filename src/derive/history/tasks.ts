@@ -192,6 +192,7 @@ export class TaskWriter {
       scheduler: 'passed',
       kill: null,
       isKillReceived: false,
+      hasSurvivedDrain: false,
       isKilledAlive: false,
       endNote: null,
       diedUnattended: false,
@@ -266,6 +267,8 @@ export class TaskWriter {
     })
     if (entry) {
       entry.process = process
+      const isDraining = this.components.statesOf(entry.task.agent).includes('draining')
+      if (process === 'alive') entry.hasSurvivedDrain = isDraining && entry.task.workload.kind === 'pod'
       entry.diedUnattended = process === 'dead' && this.components.wasDownUntilNow(entry.task.agent)
       this.settle(entry)
     } else if (process === 'alive') this.unclaimed.set(task, process)
@@ -324,7 +327,7 @@ export class TaskWriter {
     }
     // The order to drain does not reach an agent that is away.
     const isTold = !isAway || (last?.state === 'stopping' && last.stopping === 'drain')
-    const isDrained = state !== 'unreachable' && states.includes('draining') && isTold
+    const isDrained = state !== 'unreachable' && states.includes('draining') && isTold && !entry.hasSurvivedDrain
     const stopping = entry.kill ?? (isDrained ? 'drain' : entry.isKillReceived ? 'killed' : null)
     return { ordinal, atMs, state: isDrained ? 'stopping' : state, discrepancy, stopping }
   }

@@ -16,7 +16,7 @@ function playingApp() {
   return near
 }
 
-it('plays through the records of a millisecond in which the simulation has paused', () => {
+it('plays through the records of a millisecond in which the simulation has paused', async () => {
   const { app, work } = playingApp()
   const { store, intents } = app
   intents.openDocument(launching(20, 30_000), { name: '', base: null })
@@ -31,7 +31,7 @@ it('plays through the records of a millisecond in which the simulation has pause
   intents.seek({ ordinal, at })
   store.setState({ branches: { [branch.id]: { ...branch, aheadMs: at, halted: null } } })
   intents.setPlaying(true)
-  vi.advanceTimersByTime(2000)
+  await vi.advanceTimersByTimeAsync(2000)
   expect(store.getState().cursor.ordinal).toBeGreaterThan(ordinal)
 })
 
@@ -76,7 +76,7 @@ const launching = (agents: number, untilMs: number): ScenarioDocument => ({
 
 describe('a followed live run', () => {
   /** Number of records that the cursor passes while the page plays for 3 s. */
-  function played(agents: number, { follows = true, reducedMotion = false, untilMs = 30_000 } = {}): number {
+  async function played(agents: number, { follows = true, reducedMotion = false, untilMs = 30_000 } = {}): Promise<number> {
     const { app, work } = playingApp()
     const { store, intents } = app
     intents.setSettings({ reducedMotion })
@@ -91,20 +91,20 @@ describe('a followed live run', () => {
     intents.seek({ ordinal, at: 1000 })
     intents.setPlaying(true)
     for (let passed = 0; passed < 3000; passed += 100) {
-      vi.advanceTimersByTime(100)
+      await vi.advanceTimersByTimeAsync(100)
       work()
     }
     return store.getState().cursor.ordinal - ordinal
   }
 
-  it('catches up if it has more messages than can be watched', () => {
-    const usual = played(60, { follows: false })
-    expect(played(60)).toBeGreaterThan(10 * usual)
-    expect(played(60, { reducedMotion: true })).toBeGreaterThan(10 * usual)
+  it('catches up if it has more messages than can be watched', async () => {
+    const usual = await played(60, { follows: false })
+    expect(await played(60)).toBeGreaterThan(10 * usual)
+    expect(await played(60, { reducedMotion: true })).toBeGreaterThan(10 * usual)
   })
 
-  it('plays at the chosen speed if its messages can be watched', () => {
-    expect(played(1, { untilMs: 14_000 })).toBe(played(1, { untilMs: 14_000, follows: false }))
+  it('plays at the chosen speed if its messages can be watched', async () => {
+    expect(await played(1, { untilMs: 14_000 })).toBe(await played(1, { untilMs: 14_000, follows: false }))
   })
 })
 
@@ -152,7 +152,7 @@ describe('following an instance', () => {
     }
   })
 
-  it('keeps the moment when the depth changes, and follows the instance at the cursor', () => {
+  it('keeps the moment when the depth changes, and follows the instance at the cursor', async () => {
     const { app, trace, body } = launched()
     const last = trace.type.findLastIndex(
       (_, i) => i < trace.count && trace.typeOf(i) === 'delivered' && trace.stepOf(i) === 7,

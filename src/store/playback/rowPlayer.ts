@@ -95,8 +95,8 @@ export class RowPlayer {
     else if ((before.playing && !session.playing) || isOtherDepth) this.finishFlight()
     const hasOpened = (before.opening && !session.opening) || (before.replaying ?? null) !== (session.replaying ?? null)
     if (isOtherDepth || hasOpened) this.diagram.followCursor(this.app.store.getState(), this.app.intents)
-    // When the run grows, other subscribers may set the end of playing from the same records.
-    if (session.cursor === before.cursor && session.playing && before.playing) queueMicrotask(() => this.proceed())
+    // Other subscribers come first: a lesson may refuse to play on, or set the end of playing from new records.
+    if (session.cursor === before.cursor && session.playing) queueMicrotask(() => this.proceed())
     else this.proceed()
   }
 
