@@ -130,5 +130,6 @@ export const TEXTS: Readonly<Record<string, Readonly<Record<string, string>>>> =
     'Aggregated offers must be allocated to the same role. Offer': 'master/validation.cpp: validateAllocationRole',
     'Aggregated offers must belong to one single agent. Offer': 'master/validation.cpp: validateSlave',
     'Task launched with invalid offers:': 'master.cpp: accept',
+    'is invalid: Invalid ranges resource: overlapping ranges': 'resources.cpp: validate',
   },
 }

@@ -76,7 +76,10 @@ const launching = (agents: number, untilMs: number): ScenarioDocument => ({
 
 describe('a followed live run', () => {
   /** Number of records that the cursor passes while the page plays for 3 s. */
-  async function played(agents: number, { follows = true, reducedMotion = false, untilMs = 30_000 } = {}): Promise<number> {
+  async function played(
+    agents: number,
+    { follows = true, reducedMotion = false, untilMs = 30_000 } = {},
+  ): Promise<number> {
     const { app, work } = playingApp()
     const { store, intents } = app
     intents.setSettings({ reducedMotion })

@@ -87,7 +87,7 @@ describe('an action at the cursor', () => {
     expect(linesOf(near)).toEqual(freshLines(near))
   })
 
-  it('pauses playing until the new run has arrived', () => {
+  it('pauses playing until the new run has arrived', async () => {
     const near = inTheMiddle()
     const { app } = near
     app.intents.setPlaying(true)
@@ -97,6 +97,7 @@ describe('an action at the cursor', () => {
     const stop = app.playback.start()
     expect(app.store.getState().cursor).toEqual(cursor)
     near.work()
+    await Promise.resolve()
     stop()
     expect(app.store.getState().cursor.at).toBeGreaterThan(cursor.at)
   })

@@ -13,10 +13,7 @@ export interface Verdict {
 }
 
 /** Checks the run and the laws of its chapters. `experiments`: also makes the experiments at a moment with one of its causes. */
-export function verdictOf(
-  { document, scenario }: ReturnType<typeof userRun>,
-  experiments = false,
-): Verdict {
+export function verdictOf({ document, scenario }: ReturnType<typeof userRun>, experiments = false): Verdict {
   const { trace, checked, found } = checkedRun(scenario)
   const causes = new Set(checked.map(({ why }) => why))
   if (found.length > 0) return { problems: found, causes }
