@@ -4,10 +4,11 @@ import { describe, expect, it } from 'vitest'
 import { cloneData } from '#base/platform.ts'
 import { addResources, formatResources } from '#model/resources.ts'
 import { compare } from './compare.fixture.ts'
-import { OPERATIONS, act, doUpdateAgent, makePair, pick } from './pair.fixture.ts'
+import { type Choice, OPERATIONS, act, doUpdateAgent, makePair, pick } from './pair.fixture.ts'
 import { REASONS } from './plan.ts'
 import { queueBatch } from './queue.ts'
 import { runAllocation } from './run.ts'
+import { roleOrder } from './views.fixture.ts'
 import { agentUsage } from './views.ts'
 
 const number = fc.nat({ max: 5039 })
@@ -26,6 +27,23 @@ describe('the allocator, compared with the slow reference allocator', () => {
       }),
       { numRuns: 100 },
     )
+  })
+
+  it('applies the weight of a parent role that is set after a run without agents', () => {
+    const operations: Choice[] = [
+      [2, 0, 2472, 0], // Framework f1 subscribes to a/b/c and q/x.
+      [2314, 0, 0, 0], // A run without agents.
+      [5030, 0, 3811, 2349], // Role a gets the weight 2.
+      [0, 0, 0, 172], // Agent a1, where role q uses 4 cpus.
+      [0, 61, 229, 0], // Agent a2, where f2 uses 2 cpus.
+      [464, 1, 2, 609], // Framework f2 subscribes to a.
+      [3282, 0, 0, 0], // A run gives the only GPU to role a. Every run is compared with the reference.
+    ]
+    const pair = makePair(323, [])
+    // No `compare` between the operations: it sorts the roles, and sorting caches their weights.
+    for (const operation of operations) act(pair, operation)
+    compare(pair)
+    expect(roleOrder(pair.fast).find(({ name }) => name === 'a')?.share).toBe(0.5)
   })
 })
 

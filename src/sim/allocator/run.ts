@@ -46,9 +46,7 @@ export function runAllocation(state: AllocatorState, rng: RngState): AllocationP
   if (state.paused) return null
   state.runs += 1
   const agents = offerable(state)
-  // Sorting also fixes the weights of new nodes, so it is done even if no agent is visited.
-  for (const role of sortedTags(state.roleSorter))
-    refresh(must(roleAt(state, role).sorter, 'a sorted role has frameworks'))
+  if (agents.length > 0) sortAll(state)
   const run: Run = {
     state,
     notes: new Notes(),
@@ -60,6 +58,15 @@ export function runAllocation(state: AllocatorState, rng: RngState): AllocationP
   shuffle(rng, agents)
   for (const agent of agents) serveFairly(run, agent)
   return finishPlan(state, run.notes, triggers)
+}
+
+/**
+ * Sorts the roles and their frameworks, which caches the weights of new nodes. Mesos sorts once per candidate agent:
+ * also for an agent without free resources, but not in a run without agents.
+ */
+function sortAll(state: AllocatorState): void {
+  for (const role of sortedTags(state.roleSorter))
+    refresh(must(roleAt(state, role).sorter, 'a sorted role has frameworks'))
 }
 
 /** Candidate agents that are active and whitelisted. */
