@@ -38,6 +38,10 @@ export default {
   'version.new': 'new',
   'note.offered': 'On offer to {framework}: {amount}',
   'note.declined': '{framework} declined {agent}',
+  'note.updates': {
+    one: '{count} status update is not acknowledged yet',
+    other: '{count} status updates are not acknowledged yet',
+  },
   'note.reserved': 'Dotted: reserved for role {role}',
   'note.pulling': 'Pulling {image}: {time} so far',
   'note.imageOf': 'the image of {name}',

@@ -1,8 +1,9 @@
-/** The notes on an agent's card: its trouble, its offers, its downloads, and why a waiting instance does not fit. */
+/** The notes on an agent's card: its trouble, its offers, its downloads, its overdue updates, and why a waiting instance does not fit. */
 import type { AgentStatus, AgentView } from '#derive/cluster/agents.ts'
 import { imageOf } from '#derive/cluster/apps.ts'
 import { declinedBy } from '#derive/cluster/declines.ts'
 import { downloadOn, marksOf } from '#derive/cluster/tasks.ts'
+import { overdueUpdates } from '#derive/cluster/updates.ts'
 import type { AgentCapacity, Misfit } from '#model/questions.ts'
 import { amountText } from '#derive/text/amounts.ts'
 import { shortResource } from '#model/shortages.ts'
@@ -90,7 +91,9 @@ function statusNotes({ t }: ClusterWords, { moment, tasksOf }: ClusterModel, age
 
 export function notesOf(words: ClusterWords, model: ClusterModel, agent: AgentView): readonly Note[] {
   const { t } = words
-  if (agent.status !== 'active') return statusNotes(words, model, agent)
+  const count = overdueUpdates(model.moment, agent.id)
+  const updates = count > 0 ? [{ text: t('note.updates', { count }), isTrouble: false }] : []
+  if (agent.status !== 'active') return [...statusNotes(words, model, agent), ...updates]
   const fit = fitNote(words, model.fit, agent)
   const offers = agent.offeredTo.map(([framework, amounts]) =>
     t('note.offered', { amount: offerText(words, amounts), framework: frameworkName(framework) }),
@@ -107,5 +110,5 @@ export function notesOf(words: ClusterWords, model: ClusterModel, agent: AgentVi
   if (reserved !== null && texts.length === 0 && !fit) texts.push(t('note.reserved', { role: reserved }))
   // An offer says more than that there is room.
   const isRedundant = fit?.isTrouble === false && (offers.length > 0 || download !== null)
-  return [...(fit && !isRedundant ? [fit] : []), ...texts.map((text) => ({ text, isTrouble: false }))]
+  return [...(fit && !isRedundant ? [fit] : []), ...texts.map((text) => ({ text, isTrouble: false })), ...updates]
 }

@@ -1,0 +1,32 @@
+/** Status updates that an agent keeps because their acknowledgement is overdue. */
+import { updatesSeries } from '#model/trace/series.ts'
+import type { Series } from '#model/trace/store.ts'
+import { historyOf } from '../history/history.ts'
+import { stepsUntil } from '../history/steps.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import { seriesIndex } from '../trace/seriesIndex.ts'
+
+/** In an ordinary launch, an acknowledgement takes a few milliseconds. */
+const OVERDUE_MS = 1000
+
+/** A stream is a queue: if it held 3 updates a second ago and 1 has left since, 2 are overdue. */
+function overdueIn({ values, ats }: Series, last: number, at: number): number {
+  let [k, left] = [last, 0]
+  for (; k >= 0 && at - (ats[k] as number) <= OVERDUE_MS; k -= 1)
+    left += Math.max(0, (values[k - 1] ?? 0) - (values[k] as number))
+  return Math.max(0, (values[k] ?? 0) - left)
+}
+
+export function overdueUpdates(moment: TraceMoment, agent: string): number {
+  const { trace, ordinal, at } = moment
+  const prefix = updatesSeries(agent, '')
+  // A stream ends with the agent's process. One that is restored after a restart gets a new point.
+  const steps = stepsUntil(historyOf(moment).component(agent)?.steps ?? [], ordinal)
+  const endedAt = steps.findLast(({ down }) => down !== undefined)?.ordinal ?? -1
+  let count = 0
+  for (const series of seriesIndex(trace).of('updates')) {
+    const last = series.name.startsWith(prefix) ? trace.pointAt(series, ordinal) : -1
+    if (last >= 0 && (series.ordinals[last] as number) > endedAt) count += overdueIn(series, last, at)
+  }
+  return count
+}
