@@ -197,7 +197,7 @@ export default {
   'chartGuard.isDeactivated': '它已停用',
   'chartGuard.marksGone': '要标记为消失',
   'chartGuard.hasId': '它有 ID',
-  'chartGuard.leads': '有管理节点领导',
+  'chartGuard.leads': '有主管理节点',
   'chartGuard.fromMaster': '来自主管理节点',
   'chartGuard.isFirstId': '它还没有 ID',
   'chartGuard.isOwnId': 'ID 是它自己的',

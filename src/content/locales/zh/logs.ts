@@ -165,7 +165,7 @@ export default {
   'advice.diskFull': '磁盘已满。请先释放空间，但要保留 Mesos 自己的状态：--work_dir 中的 meta 和 replicated_log。',
   'advice.quorum':
     '注册表未达到法定数量：互相连通的管理节点少于 --quorum。请确认它们在运行、--quorum 是其中的多数，并检查各自的 --ip。',
-  'advice.leadership': '主节点失去领导权时会主动退出，通常是因为 ZooKeeper 会话过期。需要由进程管理器重新启动它。',
+  'advice.leadership': '主管理节点失去领导权时会主动退出，通常是因为 ZooKeeper 会话过期。需要由进程管理器重新启动它。',
   'advice.agentChanged':
     '代理节点的资源、属性或主机名与上次运行不同。请恢复原值，或删除 --work_dir 下的 meta/slaves/latest（这会结束它的任务）。',
   'advice.dockerDown': 'Docker 守护进程没有响应。请确认它在运行，且代理节点有权使用它的套接字。',

@@ -4,7 +4,7 @@ export default {
   'why.NotDeployed.refused': '{framework} 拒绝了它：{message}',
   'why.NotDeployed.unheard': '它不存在：提交它时 {framework} 没有运行。',
   'why.SchedulerGone.ended': '{framework} 没有运行。它的任务可能仍在运行，但已无人管理。',
-  'why.SchedulerGone.restarting': '主导的管理节点变更时，{framework} 主动退出了。它的监管进程将在 {until} 秒重启它。',
+  'why.SchedulerGone.restarting': '主管理节点变更时，{framework} 主动退出了。它的监管进程将在 {until} 秒重启它。',
   'why.SchedulerGone.removed': '管理节点已移除 {framework}，并结束了它的任务。',
   'why.MasterGone': '当前没有主管理节点，{framework} 既收不到邀约，也收不到状态更新。',
   'why.MasterUnreachable.cut': '{framework} 与管理节点之间的链路已断开。',
