@@ -36,3 +36,8 @@ export function failureKind({ state, reason, message, healthy }: EndStatus): Fai
   if (found) return found[0]
   return /^TASK_(?:LOST|GONE|DROPPED|UNKNOWN|UNREACHABLE)/.test(state) ? 'lost' : 'other'
 }
+
+/** Whether a step of the launch failed, so that the task's command never ran. */
+export function isLaunchFailure(kind: FailureKind): kind is 'pull' | 'fetch' | 'start' | 'register' {
+  return kind === 'pull' || kind === 'fetch' || kind === 'start' || kind === 'register'
+}

@@ -1,4 +1,5 @@
 /** The label of a message's row: its real name, and then what distinguishes it from others of that name. */
+import { fieldOf } from '#base/json.ts'
 import type { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
@@ -34,11 +35,18 @@ const MAX_NAMES = 3
 const OPEN_OFFER_MS = 500
 const CALLERS: ReadonlySet<string> = new Set(['driver', 'execdriver'])
 
+/** `GET {path}` becomes `GET /health`, `PUT /v2/apps/{id}` `PUT /v2/apps/web`. A route whose body has no path stays. */
+function withPath({ trace }: RunIndex, sent: number, name: string): string {
+  const path = name.includes('{') ? fieldOf(trace.body(sent), 'path') : undefined
+  if (typeof path !== 'string') return name
+  return name.slice(0, name.indexOf(name.endsWith('{path}') ? '{' : '/')) + maskCredentials(path)
+}
+
 /** The name in a dialect. The figure has words of its own only for its steps; `nameOf` is the name on the wire there. */
 export function nameOf({ run, dialect }: Pick<LabelContext, 'run' | 'dialect'>, sent: number): string {
   const { name, entry } = run.typeOf(sent)
   const call = dialect === 'http' ? undefined : bcsCallOf(run.trace, sent)
-  const shown = call ?? (dialect === 'figure' ? name : (entry?.[dialect] ?? name))
+  const shown = call ?? withPath(run, sent, dialect === 'figure' ? name : (entry?.[dialect] ?? name))
   const isCall = run.isInner(sent) && (CALLERS.has(run.from(sent).role) || CALLERS.has(run.to(sent).role))
   // The library of the HTTP API has two functions for all calls and events.
   const [type = ''] = name === 'send' || name === 'received' ? textsIn(run.trace, sent, 'type') : []
@@ -121,7 +129,7 @@ function statusDetails({ run, words, cursor }: LabelContext, sent: number, event
   if (!run.typeOf(sent).isStatusUpdate) return []
   const { role } = run.from(sent)
   const [latest] = role === 'agent' ? textsIn(trace, sent, 'latestState') : []
-  const reason = trace.member(sent, 'reason')
+  const reason = words.hidesCauses ? undefined : trace.member(sent, 'reason')
   const health = trace.flag(sent, 'healthy')
   return [
     reason !== undefined &&
@@ -138,8 +146,10 @@ function statusDetails({ run, words, cursor }: LabelContext, sent: number, event
 
 function detailsOf(context: LabelContext, sent: number, event: number): string[] {
   const { run } = context
-  const { kind } = run.typeOf(sent)
+  const { kind, name } = run.typeOf(sent)
   if (run.to(sent).role === 'allocator') return allocatorDetails(context, sent)
+  // The path of such a request names its subject already.
+  if (run.from(sent).role === 'client' && name.includes('{')) return []
   if (run.from(sent).role === 'client') return appNamesIn(run.trace, sent).slice(0, 1).map(maskCredentials)
   const offer = kind === 'control' || kind === 'status' ? undefined : answeredOffer(run.trace, sent)
   if (offer !== undefined) return [...answerDetails(context, sent, offer), ...instanceDetails(context, sent)]

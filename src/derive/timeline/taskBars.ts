@@ -71,10 +71,10 @@ export function endOf({ steps }: Task, ordinal: number): EndStep | undefined {
 }
 
 /** Why a task ended; for a failure with Mesos' message. */
-export function endText({ words }: Pick<SeenRun, 'words'>, { end }: EndStep): string {
+export function endText({ words, names }: Pick<SeenRun, 'words' | 'names'>, { end }: EndStep): string {
   const cause = words.t(`end.${end.cause}`)
   const hasMessage = end.message !== '' && (end.cause === 'failed' || end.cause === 'invalid')
-  return hasMessage ? `${cause}${words.colon}${maskCredentials(end.message)}` : cause
+  return hasMessage && !names.hidesCauses ? `${cause}${words.colon}${maskCredentials(end.message)}` : cause
 }
 
 export function endMark(run: SeenRun, task: Task): readonly Mark[] {

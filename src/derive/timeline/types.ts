@@ -96,6 +96,8 @@ export interface Names {
   readonly action: (action: Action) => string
   /** Null if the cause must not be given away. */
   readonly cause: (wait: Wait, workload: Workload) => string | null
+  /** Whether Mesos' message about a failure must not be given away either. */
+  readonly hidesCauses?: boolean
 }
 
 /** A run up to the furthest moment that the user has seen. */

@@ -53,6 +53,7 @@ function useNames(words: TimelineWords): Names {
       action: (action) =>
         hidesCauses && isNetworkFault(action) ? new Phrases(words).t('fault.hidden') : actionLabel(words, action),
       cause: (wait, workload) => (hidesCauses ? null : shortWhy(new Phrases(words), wait, workload)),
+      hidesCauses,
     }),
     [words, hidesCauses],
   )

@@ -80,6 +80,7 @@ export default {
   'end.givenUp': 'written off while its agent was away',
   'end.killed': 'its scheduler killed it',
   'end.finished': 'it finished',
+  'end.hidden': 'the reason is hidden for now',
   'end.failed': 'it failed',
   'end.invalid': 'the master rejected the launch',
   'end.sibling': 'another container of the pod ended',

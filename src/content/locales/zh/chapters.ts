@@ -78,6 +78,7 @@ export default {
   'end.givenUp': '代理节点失联期间已被放弃',
   'end.killed': '被调度器终止',
   'end.finished': '已运行结束',
+  'end.hidden': '原因暂不显示',
   'end.failed': '运行失败',
   'end.invalid': '启动被管理节点驳回',
   'end.sibling': 'Pod 中的另一个容器已结束',

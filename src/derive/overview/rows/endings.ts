@@ -1,5 +1,5 @@
 /** Why a task ended or is being stopped, in words. */
-import { failureKind } from '#model/failureKind.ts'
+import { failureKind, isLaunchFailure } from '#model/failureKind.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
 import { stepsUntil } from '../../history/steps.ts'
 import type { EndCause, Task, TaskStep } from '../../history/types.ts'
@@ -49,14 +49,19 @@ function agentText({ scan, phrases }: Context, { agent }: Task, ordinal: number)
   return step?.states.includes('unreachable') ? phrases.t('end.unreachable') : ''
 }
 
+/** The reason of a failed launch is a cause that a learner may have to find. An exit code is only a symptom. */
+function isWithheld({ words }: Context['phrases'], report: Report): boolean {
+  return words.hidesCauses === true && isLaunchFailure(failureKind(report))
+}
+
 /** What a report says beyond its state: `exited with code 1`. */
 function reportText(context: Context, task: Task, report: Report, ordinal: number): string {
   const { phrases } = context
   const { state } = report
   const [reason, message] = [report.reason?.replace('_AGENT_', '_SLAVE_') ?? '', report.message ?? '']
   const kind = failureKind({ state, reason, message })
-  const isStep = kind === 'pull' || kind === 'fetch' || kind === 'start' || kind === 'register' || kind === 'memory'
-  if (isStep) return phrases.t(`end.${kind}`, { image: task.image ?? '' })
+  if (isWithheld(phrases, report)) return phrases.t('end.hidden')
+  if (isLaunchFailure(kind) || kind === 'memory') return phrases.t(`end.${kind}`, { image: task.image ?? '' })
   const known =
     (reason === 'REASON_SLAVE_REMOVED' && agentText(context, task, ordinal)) || phrases.optional(`end.${reason}`)
   if (known !== '') return known
@@ -88,11 +93,15 @@ export function causeText(context: Context, task: Task, status: Status): string 
   const step = stepWith(context, task, status)
   const cause = status.state === 'TASK_KILLED' ? causeIn(step) : null
   if (cause !== null && cause !== 'killed' && !needsReport(cause)) return context.phrases.t(`end.${cause}`)
-  return reportText(context, task, reportOf(context, status), until(status.messages, context.cursor).at(-1) ?? 0)
+  const report = reportOf(context, status)
+  if (isWithheld(context.phrases, report)) return ''
+  return reportText(context, task, report, until(status.messages, context.cursor).at(-1) ?? 0)
 }
 
 /** The state, reason and message as Mesos sends them. */
-export function quoted({ phrases }: Context, { state, reason, message }: Report): string {
+export function quoted({ phrases }: Context, report: Report): string {
+  const { state, reason, message } = report
+  if (isWithheld(phrases, report)) return phrases.t('mesos.state', { what: state })
   const what = reason ? `${state} (${reason})` : state
   const text = message?.split('\n')[0]
   return text ? phrases.t('mesos.message', { what, message: text }) : phrases.t('mesos.state', { what })
