@@ -162,9 +162,10 @@ function partsOf(row: DiagramRow, time: string, space: Space): RowParts {
   const isPlain = row.shape === 'note' && marks.length === 0
   if (x !== undefined && !isPlain && row.shape !== 'pause' && row.shape !== 'fold') {
     const standing = standingRow(row, x, range, marks, space)
+    const leftEdges = [...marks.map(({ left }) => left), ...(gutter === 0 && time !== '' ? [x - SYMBOL_PX] : [])]
     const isUnderTime =
       standing.label.top + standing.label.lines.length * LINE_PX > standing.y &&
-      marks.some(({ left }) => left < afterTime - 4)
+      leftEdges.some((left) => left < afterTime - 4)
     // Without a gutter, the time stands on the line of the label.
     if (!isUnderTime) return standing
     return { ...standing, ...labelAbove(labelIn(range, x, textsOf(row, space), space), marks, SYMBOL_PX / 2) }
