@@ -1,5 +1,4 @@
 import { APP_TEXTS } from '#content/locales/features/apps.ts'
-import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
 import { written } from './pages/words.ts'
 import { expect, test } from './test.ts'
@@ -59,13 +58,28 @@ test('without a framework that takes work, a job brings its own', async ({ mesos
     .toContain('TASK_RUNNING')
 })
 
-test('a selected app can be shown alone, and arrows name it @smoke', async ({ mesoscope, page }) => {
+test('an app can be followed alone, and its accept names it @smoke', async ({ mesoscope, page }) => {
+  const submit = (id: string, atMs: number) => ({
+    atMs,
+    do: 'submitApp',
+    framework: 'marathon',
+    app: { id, cmd: 'serve', cpus: 1, mem: 32, constraints: [['hostname', 'IS', id.slice(1)]] },
+  })
   await mesoscope.open('#/s/first-app?v=1&at=261')
-  await expect(mesoscope.diagram.getByText(/accept.*: \/my-app/)).toBeVisible()
-  const declines = page.getByRole('option', { name: mesoscope.word('message.declineOffer') })
-  await expect(declines).not.toHaveCount(0)
-  await page.locator('[data-app="/my-app"]').click()
-  await page.getByRole('button', { name: written('en', ARROW_TEXTS.en.alone) }).click()
-  await expect(declines).toHaveCount(0)
-  await expect(page.getByRole('option', { name: mesoscope.word('message.acceptOffer') })).toHaveCount(1)
+  await page.evaluate((document) => window.mesoscope.load(document), {
+    version: 1,
+    agents: [{ id: 'web' }, { id: 'api' }],
+    frameworks: [{ id: 'marathon', kind: 'marathon' }],
+    actions: [submit('/web', 10_000), submit('/api', 10_001)],
+    untilMs: 12_000,
+  })
+  await page.getByRole('radiogroup', { name: 'Depth' }).getByText('Messages').click()
+  await mesoscope.goto((await mesoscope.find({ type: 'sent', step: 8 })) - 1)
+  const accept = (app: string) => mesoscope.diagram.getByText(new RegExp(`ACCEPT: .*${app}`))
+  await expect(accept('/web')).toBeVisible()
+  await expect(accept('/api')).toBeVisible()
+  await page.getByRole('button', { name: 'Follow: everything' }).click()
+  await page.getByRole('menuitemradio', { name: '/api', exact: true }).click()
+  await expect(accept('/web')).toHaveCount(0)
+  await expect(accept('/api')).toBeVisible()
 })

@@ -110,6 +110,10 @@ function allocatorDetails(context: LabelContext, sent: number): string[] {
   return [agent, ...cpus.slice(0, 1), ...filterText(context, sent)]
 }
 
+function launchedApps(run: RunIndex, sent: number): string[] {
+  return [...new Set(instancesIn(run, sent).flatMap((id) => appOfId(id) ?? []))].slice(0, MAX_NAMES)
+}
+
 function instanceDetails({ run, words, isOneInstance }: LabelContext, sent: number): string[] {
   const ids = instancesIn(run, sent)
   if (ids.length > 1)
@@ -152,7 +156,8 @@ function detailsOf(context: LabelContext, sent: number, event: number): string[]
   if (run.from(sent).role === 'client' && name.includes('{')) return []
   if (run.from(sent).role === 'client') return appNamesIn(run.trace, sent).slice(0, 1).map(maskCredentials)
   const offer = kind === 'control' || kind === 'status' ? undefined : answeredOffer(run.trace, sent)
-  if (offer !== undefined) return [...answerDetails(context, sent, offer), ...instanceDetails(context, sent)]
+  if (offer !== undefined)
+    return [...answerDetails(context, sent, offer), ...launchedApps(run, sent), ...instanceDetails(context, sent)]
   if (kind === 'offer') return offerDetails(context, sent)
   return [...instanceDetails(context, sent), ...(kind === 'status' ? statusDetails(context, sent, event) : [])]
 }
