@@ -9,6 +9,7 @@ import {
   detached,
   FAILED_STATES,
   type Finding,
+  isTerminal,
   type LogCause,
   type LogFile,
   type LoggedTask,
@@ -68,6 +69,8 @@ export class LogCollector {
   private readonly errors = new UnexplainedErrors()
   private readonly steps: StepLines = {}
   private hasMoreTasks = false
+  /** Acknowledgements are frequent, so their tasks are looked up only after an agent has resent an update. */
+  private hasResentUpdate = false
   /**
    * State of the current file: the last line of each step that names no task, each task's last state, and the task of
    * a sandbox's log.
@@ -198,9 +201,10 @@ export class LogCollector {
       tasks.some((task) => task.isKilled) ||
       text.includes('TASK_KILLED')
     if (isKilled && isExit(finding)) return
-    const subject = groups['subject'] ?? (rule.cause === 'update-unacknowledged' ? undefined : id)
+    const subject = groups['subject'] ?? id
+    this.hasResentUpdate ||= cause === 'update-unacknowledged'
     if (tasks.length === 0)
-      this.findings.addLoose(
+      this.findings.addUnattributed(
         this.withSubscription(finding),
         subject === undefined ? null : detached(subject),
         rule.minLines,
@@ -224,6 +228,7 @@ export class LogCollector {
     const { step, shows } = rule
     const { line } = entry
     if (rule.isKill || shows === 'taskHealthy' || shows === 'taskEnded') return this.readAboutTask(rule, groups, entry)
+    if (shows === 'acknowledged') return this.hasResentUpdate ? this.readAboutTask(rule, groups, entry) : []
     if (shows) this.findings.end(shows, entry, [])
     if (rule.isContext) this.context = line().text
     else if (shows === 'schedulerSubscribed') this.context = undefined
@@ -247,11 +252,11 @@ export class LogCollector {
     return tasks
   }
 
-  /** A kill, a passed health check or the end of a process. Such a line makes no task of its own. */
+  /** Reads a kill, an acknowledgement, a passed health check or the end of a process. These lines add no new task. */
   private readAboutTask(rule: LinePattern, groups: Groups, entry: Entry): readonly LoggedTask[] {
     const id = idIn(entry.text, groups)
     const tasks = id === undefined && this.started ? [this.started] : this.tasksNamed(id)
-    // The executor does not name its task.
+    // An executor's line has no id; it is about the task that the same log has started.
     if (rule.shows) this.findings.end(rule.shows, { file: entry.file, text: id ?? null }, tasks)
     if (!rule.isKill) return tasks
     for (const task of tasks) task.isKilled ||= !task.updates.some(({ state }) => FAILED_STATES.has(state))
@@ -288,10 +293,10 @@ export class LogCollector {
     else if (step !== undefined) update.steps[step] ??= line()
     if (step === 11 && text.includes('Sending status update') && !update.steps[10] && !update.steps[9])
       update.origin = 11
-    if (state === 'TASK_RUNNING') this.findings.running(task)
+    if (state === 'TASK_RUNNING') this.findings.running(task, file)
     const isHealthy =
       state === 'TASK_RUNNING' && (text.includes('health state healthy') || text.includes('healthy: true'))
-    if (isHealthy || stateRank(state) === 5)
+    if (isHealthy || isTerminal(state))
       this.findings.end(isHealthy ? 'taskHealthy' : 'taskEnded', { file, text: task.id }, [task])
   }
 

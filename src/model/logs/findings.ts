@@ -5,35 +5,35 @@ import {
   FAILED_STATES,
   type Finding,
   findingRank,
+  isTerminal,
   LOG_CAUSES,
   type LogCause,
   type LoggedTask,
   type LogLine,
   type LogReport,
   MARATHON_ID,
-  stateRank,
   type StepLines,
 } from './report.ts'
 
 const MAX_EVIDENCE = 5
 /** Troubles without a task that are kept for each cause: one for each app or subject. */
-const MAX_LOOSE = 50
+const MAX_UNATTRIBUTED = 50
 /** A trouble without a task explains a failure that follows within so many lines. */
 const NEAR_LINES = 40
 /** Marathon names the app within so many lines after its reason for declining. */
 const SAME_OFFER_LINES = 5
 
-const OF_A_TASK = LOG_CAUSES.filter((cause) => CAUSES[cause].failsTask)
+const TASK_FAILURES = LOG_CAUSES.filter((cause) => CAUSES[cause].failsTask)
 
-/** Causes that a state alone tells. */
+/** Causes that follow from a task's state, whatever the status message says. */
 const BY_STATE: Readonly<Record<string, LogCause>> = {
   TASK_ERROR: 'invalid-task',
   TASK_UNREACHABLE: 'agent-lost',
   TASK_GONE_BY_OPERATOR: 'agent-lost',
 }
 
-/** Troubles that only follow from others, if the logs state one of those. */
-const FOLLOWS: Partial<Record<LogCause, readonly LogCause[]>> = {
+/** A cause is not reported if the logs also state one of its root causes, which are listed here. */
+const CONSEQUENCE_OF: Partial<Record<LogCause, readonly LogCause[]>> = {
   'scheduler-gone': ['scheduler-not-registered'],
   'scheduler-disconnected': ['scheduler-not-registered', 'scheduler-gone', 'scheduler-refused', 'scheduler-exited'],
   'scheduler-exited': ['scheduler-refused'],
@@ -43,13 +43,13 @@ const FOLLOWS: Partial<Record<LogCause, readonly LogCause[]>> = {
 }
 
 /** A trouble that belongs to no known task. */
-interface Loose {
+interface Unattributed {
   readonly finding: Finding
   /** The task, agent or framework that its line names. */
   readonly subject: string | null
   /** Number of further matching lines after which the guess is reported. */
   missing: number
-  /** Whether one of its lines is final. */
+  /** Whether one of the trouble's lines matched a pattern with `isFinal`, so that no later line ends it. */
   isFinal: boolean
 }
 
@@ -63,7 +63,7 @@ interface Ending {
 const byRank = (a: Finding, b: Finding): number => findingRank(a) - findingRank(b)
 
 const hasEndedWell = ({ updates }: LoggedTask): boolean =>
-  updates.some(({ state }) => stateRank(state) === 5 && !FAILED_STATES.has(state))
+  updates.some(({ state }) => isTerminal(state) && !FAILED_STATES.has(state))
 
 /** Whether a text names a subject: agent `S1` is not `S10`, and Marathon's instance has the UUID of its task. */
 function names(text: string, subject: string): boolean {
@@ -73,20 +73,23 @@ function names(text: string, subject: string): boolean {
   return false
 }
 
-const isOfStart = ({ cause }: Finding): boolean => CAUSES[cause].step === 8
+const isStartFailure = ({ cause }: Finding): boolean => CAUSES[cause].step === 8
 
 /** Whether a task's trouble is better explained by a later line than by the known one. */
 function replaces(later: Finding, { finding: known, updates }: LoggedTask): boolean {
   // An executor ends after its task did; that is not why the task ended.
-  const hasEnded = updates.some(({ state, first }) => stateRank(state) === 5 && first !== later.line)
+  const hasEnded = updates.some(({ state, first }) => isTerminal(state) && first !== later.line)
   if (later.cause === 'executor-exited' && hasEnded) return false
   if (!known) return true
   // A launch that fails or is aborted ends its executor too, whichever log comes first.
-  if ((later.cause === 'executor-exited') !== (known.cause === 'executor-exited') && [later, known].every(isOfStart))
+  if (
+    (later.cause === 'executor-exited') !== (known.cause === 'executor-exited') &&
+    [later, known].every(isStartFailure)
+  )
     return known.cause === 'executor-exited'
   // After a timeout the launch is aborted, so that its current step fails too.
   const isAborted = !known.isGuess && (known.cause === 'executor-timeout' || known.cause === 'staging-timeout')
-  if (isAborted && known.line.file === later.line.file && isOfStart(later)) return false
+  if (isAborted && known.line.file === later.line.file && isStartFailure(later)) return false
   // A task that ends without a kill did not end for its health check.
   if (known.cause === 'health-check-failed' && later.cause === 'command-failed') return true
   return byRank(later, known) < 0
@@ -94,35 +97,33 @@ function replaces(later: Finding, { finding: known, updates }: LoggedTask): bool
 
 export class Findings {
   /** By cause, then by app and subject. */
-  private readonly loose = new Map<LogCause, Map<string, Loose>>()
+  private readonly unattributed = new Map<LogCause, Map<string, Unattributed>>()
   /** The last line of each trouble without a task that can explain a failure. */
-  private readonly latest = new Map<LogCause, Loose>()
+  private readonly latest = new Map<LogCause, Unattributed>()
   private readonly ended = new Map<LogCause, Finding>()
-  private readonly unacknowledged = new Set<LoggedTask>()
   /** The last reason for declining that named no app. */
   private unnamed: Finding | null = null
 
   addToTask(task: LoggedTask, finding: Finding): void {
-    if (finding.cause === 'update-unacknowledged') this.unacknowledged.add(task)
     if (replaces(finding, task)) task.finding = finding
   }
 
-  addLoose(given: Finding, subject: string | null, minLines = 1): void {
+  addUnattributed(given: Finding, subject: string | null, minLines = 1): void {
     const finding = CAUSES[given.cause].isDecline ? this.withApp(given) : given
     const { cause, app, isGuess, line } = finding
     if (cause === 'command-failed') this.drop('health-check-failed', (one) => one.finding.line.file === line.file)
-    const all = this.loose.get(cause) ?? new Map<string, Loose>()
-    this.loose.set(cause, all)
+    const all = this.unattributed.get(cause) ?? new Map<string, Unattributed>()
+    this.unattributed.set(cause, all)
     const key = `${app} ${isGuess} ${subject}`
-    const loose = { finding, subject, missing: minLines - 1, isFinal: finding.isFinal === true }
+    const unattributed = { finding, subject, missing: minLines - 1, isFinal: finding.isFinal === true }
     const known = all.get(key)
     if (known)
       Object.assign(known, {
-        missing: Math.min(known.missing - 1, loose.missing),
-        isFinal: known.isFinal || loose.isFinal,
+        missing: Math.min(known.missing - 1, unattributed.missing),
+        isFinal: known.isFinal || unattributed.isFinal,
       })
-    else if (all.size < MAX_LOOSE) all.set(key, loose)
-    if (CAUSES[cause].failsTask) this.latest.set(cause, loose)
+    else if (all.size < MAX_UNATTRIBUTED) all.set(key, unattributed)
+    if (CAUSES[cause].failsTask) this.latest.set(cause, unattributed)
   }
 
   /** Marathon gives its reason for declining an offer in one line, and names the app in the next. */
@@ -156,27 +157,32 @@ export class Findings {
 
   /** A line that makes guessed causes more likely. */
   confirm(causes: readonly LogCause[]): void {
-    for (const cause of causes) for (const loose of this.loose.get(cause)?.values() ?? []) loose.missing -= 1
+    for (const cause of causes)
+      for (const unattributed of this.unattributed.get(cause)?.values() ?? []) unattributed.missing -= 1
   }
 
-  private drop(cause: LogCause, isOver: (loose: Loose) => boolean): void {
-    const all = this.loose.get(cause)
+  private drop(cause: LogCause, isOver: (unattributed: Unattributed) => boolean): void {
+    const all = this.unattributed.get(cause)
     if (!all) return
-    for (const [key, loose] of all) if (isOver(loose)) all.delete(key)
-    if (all.size === 0) this.loose.delete(cause)
+    for (const [key, unattributed] of all) if (isOver(unattributed)) all.delete(key)
+    if (all.size === 0) this.unattributed.delete(cause)
   }
 
-  /** Only a line of the same log ends a trouble: another log may be older, or of another host. */
+  /**
+   * Only a line of the same log ends a trouble: another log may be older, or of another host. The exception is the end
+   * of a task, which comes after all of its troubles.
+   */
   end(recovery: Recovery, { file, text }: Ending, tasks: readonly LoggedTask[]): void {
     for (const cause of causesEndedBy(recovery)) {
-      for (const task of cause === 'update-unacknowledged' ? this.unacknowledged : tasks) {
+      for (const task of tasks) {
+        if (task.finding?.cause !== cause || task.finding.isFinal) continue
+        if (task.finding.line.file !== file && recovery !== 'taskEnded') continue
         // A check that passes does not save a task whose kill has begun.
-        if (task.finding?.cause !== cause || (recovery === 'taskHealthy' && task.isKilled)) continue
+        if (recovery === 'taskHealthy' && task.isKilled) continue
         this.noteEnded(task.finding)
         task.finding = null
       }
-      if (cause === 'update-unacknowledged') this.unacknowledged.clear()
-      if (!this.loose.has(cause)) continue
+      if (!this.unattributed.has(cause)) continue
       this.drop(cause, ({ finding, subject, isFinal }) => {
         const isOver =
           !isFinal && finding.line.file === file && (subject === null || text === null || names(text, subject))
@@ -192,7 +198,7 @@ export class Findings {
 
   /** A new task takes over the troubles of earlier lines that named only its executor. */
   adopt(task: LoggedTask): void {
-    for (const cause of OF_A_TASK)
+    for (const cause of TASK_FAILURES)
       this.drop(cause, ({ finding, subject }) => {
         if (subject === task.id) this.addToTask(task, finding)
         return subject === task.id
@@ -205,24 +211,28 @@ export class Findings {
       this.drop(cause, ({ finding }) => app === null || (finding.app ?? app) === app)
   }
 
-  running(task: LoggedTask): void {
+  running(task: LoggedTask, file: number): void {
     for (const cause of causesEndedBy('taskRunning'))
       this.drop(cause, ({ finding }) => task.app === null || (finding.app ?? task.app) === task.app)
-    const isBack = task.finding && causesEndedBy('taskBack').includes(task.finding.cause)
-    if (isBack && task.updates.every(({ state }) => stateRank(state) < 5)) task.finding = null
+    if (task.finding && !task.updates.some(({ state }) => isTerminal(state)))
+      this.end('taskBack', { file, text: task.id }, [task])
   }
 
   conclude(
     tasks: readonly LoggedTask[],
     steps: StepLines,
   ): Pick<LogReport, 'findings' | 'cause' | 'evidence' | 'ended'> {
-    for (const task of tasks) if (hasEndedWell(task) && task.finding && isExit(task.finding)) task.finding = null
+    for (const task of tasks)
+      if (task.finding && hasEndedWell(task) && (isExit(task.finding) || isRepeatedKill(task.finding)))
+        task.finding = null
     const ofTasks = tasks.flatMap(({ finding }) => finding ?? [])
-    const counted = [...this.loose.values()].flatMap((all) => [...all.values()]).filter(({ missing }) => missing <= 0)
-    const holds = ({ finding: { cause }, subject }: Loose): boolean => {
+    const counted = [...this.unattributed.values()]
+      .flatMap((all) => [...all.values()])
+      .filter(({ missing }) => missing <= 0)
+    const holds = ({ finding: { cause }, subject }: Unattributed): boolean => {
       if (cause.endsWith('-not-registered')) return subject !== null || tasks.length === 0
       if (cause === 'no-agents') return steps[1] !== undefined && tasks.length === 0
-      // The bare state, in a line about a failure that another line tells better.
+      // A line that has only a failed state adds nothing if another line gives the reason.
       if (cause === 'task-failed')
         return ofTasks.length === 0 && !counted.some(({ finding }) => explainsFailure(finding))
       if (cause === 'scheduler-gone' || cause === 'scheduler-disconnected' || cause === 'executor-exited')
@@ -230,17 +240,26 @@ export class Findings {
       return true
     }
     const held = counted.filter(holds).map(({ finding }) => finding)
-    const loose = held.filter((one) => !held.some(({ cause }) => FOLLOWS[one.cause]?.includes(cause))).sort(byRank)
-    const all = [...ofTasks, ...loose].sort(byRank)
+    const unattributed = held
+      .filter((one) => !held.some(({ cause }) => CONSEQUENCE_OF[one.cause]?.includes(cause)))
+      .sort(byRank)
+    const all = [...ofTasks, ...unattributed].sort(byRank)
     const cause = all[0]?.cause ?? null
     const lines = new Map(
       all.filter((one) => one.cause === cause).map((one) => [`${one.line.file} ${one.line.line}`, one]),
     )
     const causes = new Set(all.map((one) => one.cause))
     const ended = [...this.ended.values()].filter((one) => !causes.has(one.cause))
-    return { findings: distinct(loose, ofTasks), cause, evidence: [...lines.values()].slice(0, MAX_EVIDENCE), ended }
+    return {
+      findings: distinct(unattributed, ofTasks),
+      cause,
+      evidence: [...lines.values()].slice(0, MAX_EVIDENCE),
+      ended,
+    }
   }
 }
+
+const isRepeatedKill = ({ cause, isGuess }: Finding): boolean => cause === 'kill-unanswered' && isGuess
 
 const explainsFailure = ({ cause }: Finding): boolean => CAUSES[cause].failsTask || CAUSES[cause].step === 7
 
@@ -251,10 +270,10 @@ export function isExit({ cause, isGuess }: Pick<Finding, 'cause' | 'isGuess'>): 
 }
 
 /** Filters the troubles without a task: one that repeats an earlier trouble, or that of a task, is dropped. */
-function distinct(loose: readonly Finding[], ofTasks: readonly Finding[]): readonly Finding[] {
+function distinct(unattributed: readonly Finding[], ofTasks: readonly Finding[]): readonly Finding[] {
   const shown = [...new Map(ofTasks.map((one) => [`${one.cause} ${one.app}`, one])).values()]
   const start = shown.length
-  for (const one of loose) {
+  for (const one of unattributed) {
     const covers = (other: Finding): boolean => {
       if (one.app !== null && other.app !== null && one.app !== other.app) return false
       if (one.isGuess && CAUSES[one.cause].isDecline && CAUSES[other.cause].isDecline) return true

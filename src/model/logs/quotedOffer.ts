@@ -1,4 +1,4 @@
-/** Marathon up to 0.8 names no reason for declining an offer, but prints the whole offer. Source: TaskBuilder.scala. */
+/** Marathon up to 0.9 names no reason for declining an offer, but prints the whole offer. Source: TaskBuilder.scala. */
 
 export interface Shortage {
   readonly resource: string

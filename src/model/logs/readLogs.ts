@@ -111,19 +111,19 @@ export async function readLogs(inputs: readonly Input[], onProgress?: (part: num
   }
   const { logs, skipped } = await logInputs(inputs, attempt)
   const total = logs.reduce((sum, { size }) => sum + size, 0)
-  let [done, room] = [0, MAX_LOGS_MB * MB]
+  let [done, bytesLeft] = [0, MAX_LOGS_MB * MB]
   for (const input of logs)
     await attempt(input, async () => {
       const tooLarge = new UnreadableFile({
-        why: room === MAX_LOGS_MB * MB ? 'tooLarge' : 'noRoom',
+        why: bytesLeft === MAX_LOGS_MB * MB ? 'tooLarge' : 'noRoom',
         limit: MAX_LOGS_MB,
       })
-      if (input.size > room) throw tooLarge
+      if (input.size > bytesLeft) throw tooLarge
       const write = collector.addFile(input.name)
       let post = input.isInside || input.size > MAX_POST ? null : ''
       try {
         for await (const text of textsOf(input, MB, (count) => onProgress?.((done += count) / total))) {
-          if ((room -= text.length) < 0) throw tooLarge
+          if ((bytesLeft -= text.length) < 0) throw tooLarge
           write(text, false)
           if (post !== null && post.length <= MAX_POST) post += text
         }

@@ -1,6 +1,6 @@
 /** What logs tell about launches, as plain data. */
 
-/** All troubles, the one that explains most first. */
+/** All causes in order of priority: of those that logs state, the first one is the main cause. */
 const TABLE = {
   'master-exited': { step: 1, nextLog: 'masters' },
   'agent-start-failed': { step: 2, nextLog: 'agent' },
@@ -16,9 +16,9 @@ const TABLE = {
   'executor-timeout': { step: 8, nextLog: 'sandbox', failsTask: true },
   'out-of-memory': { step: 0, nextLog: 'kernel', failsTask: true, isInSandbox: true },
   'disk-limit': { step: 0, nextLog: 'sandbox', failsTask: true },
-  'port-limit': { step: 0, nextLog: 'sandbox', failsTask: true },
   'health-check-failed': { step: 0, nextLog: 'sandbox', isInSandbox: true },
   'command-failed': { step: 0, nextLog: 'sandbox', failsTask: true, isInSandbox: true },
+  'port-limit': { step: 0, nextLog: 'sandbox', failsTask: true },
   'staging-timeout': { step: 9, nextLog: 'agent' },
   'invalid-task': { step: 7, nextLog: 'master' },
   'stale-offer': { step: 7, nextLog: 'master' },
@@ -172,6 +172,8 @@ export function stateRank(state: string | null): number {
   return rank < 0 ? 5 : rank
 }
 
+export const isTerminal = (state: string): boolean => stateRank(state) === 5
+
 const FIRST_UNKNOWN = LOG_CAUSES.indexOf('task-failed')
 
 /** Lower numbers explain more. A guess comes after every stated cause of a failure. */
@@ -186,7 +188,7 @@ export function isProven({ cause, isGuess }: Finding): boolean {
   return !isGuess && cause !== 'task-failed' && cause !== 'reason-not-logged'
 }
 
-/** A copy that does not keep the chunk alive of which the text is a part. */
+/** Copies a substring. V8 keeps the whole chunk of a file in memory for as long as a slice of it is referenced. */
 export const detached = (text: string): string => ` ${text}`.slice(1)
 
 /** The id of a task or an instance of Marathon: the app with `_` for `/`, then a UUID. */

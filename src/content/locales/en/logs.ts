@@ -11,7 +11,7 @@ export default {
   moreTasks: 'The logs name more than {count} tasks; the later ones are left out.',
   notLog: '{name} has no line of Mesos, Marathon or the kernel’s OOM killer.',
   nothing:
-    'Mesoscope found no launch in these lines, and none that it knows to state a trouble; that does not rule one out. Add the lines around the task’s id, from Marathon, the master and the agent.',
+    'Mesoscope found no launch in these lines, and no lasting trouble that it knows; that does not rule one out. Add the lines around the task’s id, from Marathon, the master and the agent.',
   add: 'Add a log…',
   addHow: 'You can also paste or drop more lines.',
   failed: 'The logs could not be read: {why}',
@@ -55,7 +55,7 @@ export default {
     'Paste or drop logs of Marathon, a master, an agent or a sandbox here. A few lines are enough, and a whole post works too.',
   read: 'Read the lines',
   clear: 'Clear',
-  ended: 'Over by a later line: {trouble} ({place}).',
+  ended: 'A later line shows that this is over: {trouble} ({place}).',
   posted: 'The document {id} ({place}) is no part of the log; an import reads it.',
   someApp: 'An app',
   someTask: 'A task',
@@ -187,13 +187,13 @@ export default {
     'The driver aborts after an error from the master, or when a callback of the scheduler throws an exception.',
   'advice.masterAddress': 'The master’s address has to be HOST:PORT or zk://HOST:PORT/PATH.',
   'advice.diskFull':
-    'The disk is full. Free space on it first, but keep Mesos’ own state: meta and replicated_log in the --work_dir.',
+    'The disk is full. Free space on it first, but keep Mesos’ own state and the persistent volumes: meta, replicated_log and volumes in the --work_dir.',
   'advice.quorum':
     'The registrar got no quorum: fewer than --quorum masters reach each other. Check that they run, that --quorum is a majority of them, and their --ip.',
   'advice.leadership':
     'A leader exits on purpose when it loses the leadership, usually because its ZooKeeper session expired. Its supervisor has to start it again.',
   'advice.agentChanged':
-    'The agent’s resources, attributes or host name differ from its last run. Restore them, or remove meta/slaves/latest in its --work_dir, which ends its tasks.',
+    'The agent’s resources, attributes or host name differ from its last run. Restore them; since Mesos 1.5, --reconfiguration_policy=additive accepts added resources and attributes. Otherwise remove meta/slaves/latest in its --work_dir, which ends its tasks.',
   'advice.dockerDown': 'The Docker daemon does not answer. Check that it runs, and that the agent may use its socket.',
   'advice.noDocker':
     'The agent cannot run the docker program: it is missing, or a library of it is. Install it where the agent runs, or take docker out of --containerizers.',
@@ -205,7 +205,7 @@ export default {
   'advice.libmesos':
     'The scheduler needs libmesos. Install Mesos on its host, and point MESOS_NATIVE_JAVA_LIBRARY to the library.',
   'advice.frameworkId':
-    'The master has removed this framework and killed its tasks, and never accepts its stored id again. Stop the scheduler and delete the id; Marathon keeps it in ZooKeeper. From Marathon 1.7.174 on, use the Marathon Storage Tool and purge the instances too, or it refuses to start. The apps stay defined.',
+    'The master has removed this framework and killed its tasks, and never accepts its stored id again. Stop the scheduler and delete the id; Marathon keeps it in ZooKeeper. From Marathon 1.7.174 on, use the Marathon Storage Tool and purge the instances too, or it refuses to start. The apps stay defined, but do not get their old reservations and persistent volumes back.',
   'advice.failedOver': 'Another scheduler has subscribed with the same framework id and replaced this one.',
   'advice.credentials':
     'Authentication failed or is missing. Compare the principal and the secret with the master’s --credentials.',
@@ -245,6 +245,9 @@ export default {
   'advice.pings':
     'The agent did not answer the master’s pings in time (75 s by default). Its tasks count as lost or unreachable.',
   'advice.tooLate': 'The agent did not register again in time. Its tasks count as lost or unreachable.',
+  'advice.agentDisconnected':
+    'The connection to the agent broke, as it does at a restart. Tasks of frameworks with checkpointing, such as Marathon, are kept if the agent is back in time (75 s by default); others are lost.',
+  'advice.noExecutor': 'The executor’s program, or a library that it needs, was not found.',
   'advice.operator': 'An operator took the agent out of the cluster, which ends its tasks.',
   'advice.checkRefused':
     'Nothing answered on the checked port. Check that the app listens on it, and give a slow app a longer gracePeriodSeconds.',
@@ -270,7 +273,7 @@ export default {
   'advice.portEnforced':
     'The agent runs with --enforce_container_ports and killed the task. Listen on $PORT0, or request that port.',
   'advice.oldMismatch':
-    'Marathon 0.8 prints this for any mismatch. Compare what the app needs with the offer in the following lines; only ports and constraints get a warning before it.',
+    'Marathon up to 0.9 prints this for any mismatch. Compare what the app needs with the offer in the following lines; only ports and constraints get a warning before it.',
   shortage: 'The quoted offer is short of {resource}: it has {offered}, and the app needs {needed}.',
   'advice.locked': 'Status 409: the id exists already, or a running deployment locks the app.',
 } as const

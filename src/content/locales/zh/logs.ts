@@ -7,7 +7,7 @@ export default {
   moreTasks: '日志中的任务超过 {count} 个，之后的任务已略去。',
   notLog: '{name} 中没有 Mesos、Marathon 或内核 OOM killer 的日志行。',
   nothing:
-    'Mesoscope 在这些日志中没有找到启动过程，也没有认出表明问题的行，但这不能排除问题。请补充 Marathon、管理节点和代理节点日志中含任务 ID 的行。',
+    'Mesoscope 在这些日志中没有找到启动过程，也没有认出仍在持续的问题，但这不能排除问题。请补充 Marathon、管理节点和代理节点日志中含任务 ID 的行。',
   add: '添加日志…',
   addHow: '也可以继续粘贴或拖入日志。',
   failed: '无法读取日志：{why}',
@@ -162,12 +162,13 @@ export default {
   'why.scheduler-disconnected': '调度器已停止，或管理节点无法访问它的地址。重新订阅之前它收不到邀约。',
   'advice.aborted': '收到管理节点的错误，或调度器的回调抛出异常时，驱动会中止。',
   'advice.masterAddress': '管理节点的地址必须是 HOST:PORT 或 zk://HOST:PORT/PATH。',
-  'advice.diskFull': '磁盘已满。请先释放空间，但要保留 Mesos 自己的状态：--work_dir 中的 meta 和 replicated_log。',
+  'advice.diskFull':
+    '磁盘已满。请先释放空间，但要保留 Mesos 自己的状态和持久卷：--work_dir 中的 meta、replicated_log 和 volumes。',
   'advice.quorum':
     '注册表未达到法定数量：互相连通的管理节点少于 --quorum。请确认它们在运行、--quorum 是其中的多数，并检查各自的 --ip。',
   'advice.leadership': '主管理节点失去领导权时会主动退出，通常是因为 ZooKeeper 会话过期。需要由进程管理器重新启动它。',
   'advice.agentChanged':
-    '代理节点的资源、属性或主机名与上次运行不同。请恢复原值，或删除 --work_dir 下的 meta/slaves/latest（这会结束它的任务）。',
+    '代理节点的资源、属性或主机名与上次运行不同。请恢复原值；从 Mesos 1.5 起，--reconfiguration_policy=additive 允许增加资源和属性。否则请删除 --work_dir 下的 meta/slaves/latest（这会结束它的任务）。',
   'advice.dockerDown': 'Docker 守护进程没有响应。请确认它在运行，且代理节点有权使用它的套接字。',
   'advice.noDocker':
     '代理节点无法运行 docker 程序：缺少该程序或它依赖的库。请在代理节点的运行环境中安装它，或从 --containerizers 中去掉 docker。',
@@ -177,7 +178,7 @@ export default {
   'advice.hostname': '主机名和地址无法互相解析。请把它们加入 DNS 或 /etc/hosts，或显式设置两者。',
   'advice.libmesos': '调度器需要 libmesos。请在该主机安装 Mesos，并让 MESOS_NATIVE_JAVA_LIBRARY 指向该库。',
   'advice.frameworkId':
-    '管理节点已移除该框架并终止了它的任务，保存的 ID 不会再被接受。请停止调度器并删除该 ID（Marathon 把它存在 ZooKeeper 中）。从 Marathon 1.7.174 起，请使用 Marathon Storage Tool 并同时清除实例，否则它会拒绝启动。应用定义会保留。',
+    '管理节点已移除该框架并终止了它的任务，保存的 ID 不会再被接受。请停止调度器并删除该 ID（Marathon 把它存在 ZooKeeper 中）。从 Marathon 1.7.174 起，请使用 Marathon Storage Tool 并同时清除实例，否则它会拒绝启动。应用定义会保留，但不会再使用原有的预留和持久卷。',
   'advice.failedOver': '另一个调度器用相同的框架 ID 订阅，取代了这一个。',
   'advice.credentials': '认证失败或缺少认证。请对照管理节点的 --credentials 检查 principal 和密钥。',
   'advice.role': '请把该角色加入管理节点的 --roles，或使用其中已有的角色。',
@@ -206,6 +207,9 @@ export default {
   'advice.agentRestart': '代理节点停止或重启后，执行器没有重新连上。只有启用检查点且代理节点及时恢复，任务才能保留。',
   'advice.pings': '代理节点没有按时响应管理节点的 ping（默认 75 秒）。它的任务被视为丢失或不可达。',
   'advice.tooLate': '代理节点没有及时重新注册。它的任务被视为丢失或不可达。',
+  'advice.agentDisconnected':
+    '与代理节点的连接已断开，重启时也会如此。如果它及时恢复（默认 75 秒），启用检查点的框架（如 Marathon）的任务会保留；其他任务会丢失。',
+  'advice.noExecutor': '找不到执行器程序或它依赖的库。',
   'advice.operator': '运维人员把该代理节点移出了集群，它的任务因此结束。',
   'advice.checkRefused': '被检查的端口没有应答。请确认应用监听该端口；启动慢的应用需要更长的 gracePeriodSeconds。',
   'advice.checkTimeout': '健康检查在 timeoutSeconds 内没有得到响应。',
@@ -224,7 +228,7 @@ export default {
   'advice.notConfirmed': '如果 Mesos 在 --task_launch_confirm_timeout 内没有发来任务的状态，Marathon 就会终止该任务。',
   'advice.portEnforced': '代理节点设置了 --enforce_container_ports，因此终止了该任务。请监听 $PORT0，或申请该端口。',
   'advice.oldMismatch':
-    '任何不匹配，Marathon 0.8 都会输出这一行。请把应用的需求与随后几行中的邀约比较；只有端口和约束会在它之前另有警告。',
+    '任何不匹配，Marathon 0.9 及更早版本都会输出这一行。请把应用的需求与随后几行中的邀约比较；只有端口和约束会在它之前另有警告。',
   shortage: '引用的邀约缺少 {resource}：它有 {offered}，而应用需要 {needed}。',
   'advice.locked': '状态码 409：该 ID 已存在，或应用被进行中的部署锁定。',
 } as const

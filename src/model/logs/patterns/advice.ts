@@ -53,6 +53,7 @@ export const ADVICE = [
   ['portInUse', START, /port is already allocated|address already in use/i],
   ['user', [...START, 'fetch-failed'], /[ug]id of user|change user|No such user|get user information|os::su/],
   ['hostPath', START, /HOST_PATH volume does not exist/],
+  ['noExecutor', ['executor-exited'], /with status 127\b/],
   ['noCommand', [...START, ...EXIT], /with status 127\b|executable file not found|execute command: No such file/],
   ['dockerRun', START, /with status 125\b/],
   ['notExecutable', EXIT, /with status 126\b/],
@@ -65,6 +66,7 @@ export const ADVICE = [
   ['pings', ['agent-lost'], /health check time/],
   ['tooLate', ['agent-lost'], /after removal|did not re-?register within/],
   ['operator', ['agent-lost'], /marked gone|BY_OPERATOR|Machine (?:is `)?DOWN/],
+  ['agentDisconnected', ['agent-lost'], / disconnected\s*$/],
   ['checkRefused', ['health-check-failed'], /Connection refused|ConnectionAttemptFailed|Failed to connect/i],
   ['checkTimeout', ['health-check-failed'], /timed out|TimeoutException/],
   ['overOffer', ['invalid-task'], /than available/],
@@ -87,13 +89,14 @@ export function adviceFor({ cause, line, context = '' }: Finding): LogAdvice | n
   return row?.[0] ?? null
 }
 
-/** Lines of Marathon 0.8, whose /v2/queue does not list unused offers. */
-const BEFORE_UNUSED_OFFERS = /No matching offer|did not satisfy constraints|App ports are not available/
+/** Wording and dates of Marathon before 1.4 (February 2017), whose /v2/queue does not list unused offers. */
+const BEFORE_UNUSED_OFFERS = /No matching offer|App ports are not|for app \[|\bcpu (?:NOT|SAT|not)|\[201[3-6]-\d\d-/
 
-/** The log or page that tells more. */
+/** The log or page at which the user should look next. */
 export function nextLogFor(finding: Finding) {
   const advice = adviceFor(finding)
   if (advice === 'dockerRun') return 'sandbox'
   if (advice === 'masterChanged') return 'master'
-  return BEFORE_UNUSED_OFFERS.test(finding.line.text) ? 'agents' : CAUSES[finding.cause].nextLog
+  const { nextLog } = CAUSES[finding.cause]
+  return nextLog === 'queue' && BEFORE_UNUSED_OFFERS.test(finding.line.text) ? 'agents' : nextLog
 }

@@ -111,7 +111,7 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
   ]),
   ...stated('scheduler-refused', null, [
     [
-      'Refusing (?:subscription|registration|re-registration)(?: request)? of framework',
+      "Refusing (?:subscription|registration|re-registration)(?: request)? of framework(?: '<S>)?",
       'master.cpp',
       "Refusing subscription of framework 'shop': Role 'x' is not present",
     ],
@@ -149,7 +149,7 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
       'Mesos Master version 1.0.0 does not meet minimum required version 1.5.0',
     ],
     [
-      '(?:Lost leadership; crashing|Terminating after loss of leadership)',
+      '(?:Lost leadership; crashing|Terminating after loss of leadership|Terminating due to leadership abdication)',
       'ElectionService.scala',
       'Lost leadership; crashing',
     ],
@@ -178,7 +178,7 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
   ]),
   ...stated('agent-refused', null, [
     [
-      'Refusing (?:registration|re-registration) of <A> ',
+      'Refusing (?:registration|re-registration) of <A> (?:(?:\\S+ )?at <PID>)?',
       'master.cpp',
       'Refusing registration of agent at a@h because it is not authenticated',
     ],
@@ -188,7 +188,7 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
       'Agent attempted to reregister with different IP / hostname',
     ],
     [
-      'Ignoring (?:registration|re-registration) attempt from old agent',
+      'Ignoring (?:registration|re-registration) attempt from old agent(?: at <PID>)?',
       'master.cpp',
       'Ignoring registration attempt from old agent at a@h',
     ],

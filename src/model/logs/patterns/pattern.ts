@@ -36,7 +36,11 @@ export interface TroublePattern extends LinePattern {
   readonly example: string
 }
 
-/** The group `subject` names an agent or a framework: only a line with that name ends the trouble. */
+/**
+ * Abbreviations in patterns: a task, a task or a task group, a task or an instance, an executor, a status update, an
+ * app, a subject, a subject's address, the word for an agent, a number above 0. The subject is an agent or a framework;
+ * only a line that names it ends the trouble.
+ */
 const PLACEHOLDERS: Readonly<Record<string, string>> = {
   '<T>': `'?(?<task>[^\\s',]+?)'?(?=[\\s,]|$)`,
   '<TS>': `task(?: group containing tasks \\[ (?<tasks>[^\\]]{1,2000}) \\]| '?(?<task>[^\\s']+)'?)`,
@@ -45,6 +49,7 @@ const PLACEHOLDERS: Readonly<Record<string, string>> = {
   '<U>': `(?<state>TASK_[A-Z_]+) (?:\\([^)]{0,80}\\) )?for task '?(?<task>[^\\s']+)['\\s]`,
   '<APP>': `\\[?(?<app>/?[^\\s\\]]+)`,
   '<S>': `(?<subject>[^\\s']+)`,
+  '<PID>': `(?<subject>\\S+@\\S*\\w)`,
   '<A>': `(?:agent|slave)`,
   '<N>': `[1-9]\\d*`,
 }

@@ -12,7 +12,7 @@ const HEALTHY = {
   registryRead: ['Successfully recovered registrar'],
   offersSent: ['Sending offers [ O1 ] to framework F1 (shop)'],
   schedulerSubscribed: ['Framework registered with F1', "Registered as F1 to master 'm'"],
-  frameworkAdded: ['Added framework F1'],
+  frameworkAdded: ['Adding framework F1 (shop) at s@h', "Subscribing framework 'shop' with checkpointing enabled"],
   frameworkReconnected: ['Framework F1 (shop) at s@h failed over', 'Activated framework F1'],
   schedulerCalled: ['Processing DECLINE call for offers: [ O1 ] for framework F1 (shop)'],
   agentRecovered: ['Finished recovery'],
@@ -42,7 +42,9 @@ const SUBSCRIBE = "Received SUBSCRIBE call for framework 'shop'"
 describe.each(TROUBLE_PATTERNS)('$cause: $example', ({ cause, example, minLines = 1, isFinal }) => {
   const trouble = [...(cause === 'no-agents' ? [SUBSCRIBE] : []), ...Array(minLines).fill(example)]
   const causeAfter = (...lines) => report([...trouble, ...lines].map((line) => glog('main', line))).cause
-  const enders = isFinal ? [] : ENDED_BY[cause]
+  // A refusal in the master's log is not followed by lines of the refused program's own log.
+  const ofOtherLogs = /^(?:Refusing \w+ of|Ignoring) /.test(example) ? ['schedulerSubscribed', 'agentRegistered'] : []
+  const enders = isFinal ? [] : ENDED_BY[cause].filter((recovery) => !ofOtherLogs.includes(recovery))
 
   if (enders.length > 0)
     it('is over after each line that ends it', () => {
@@ -68,6 +70,26 @@ it.each([
   ['a kill that an executor gets twice', kills(2), null],
   ['a kill that an executor gets again and again', kills(3), 'kill-unanswered'],
   ['a repeated kill that ends the command', [...kills(3), 'Command terminated with signal Killed (pid: 7)'], null],
+  [
+    'a refused agent, and another that registers',
+    ['Refusing registration of agent at a@h:1', 'Registered agent S2 at a@i:1'],
+    'agent-refused',
+  ],
+  [
+    'a refused framework, and another that subscribes',
+    ["Refusing subscription of framework 'shop'", 'Adding framework F2 (spark)', 'Added framework F2'],
+    'scheduler-refused',
+  ],
+  [
+    'a resent update, and the acknowledgement of another task',
+    ['Resending status update TASK_RUNNING for task u of framework F2', ...HEALTHY.acknowledged],
+    'update-unacknowledged',
+  ],
+  [
+    'a failed command beside a port that is not enforced',
+    ['Container c is listening on unallocated port(s): [1-1]', 'Command exited with status 3'],
+    'command-failed',
+  ],
   ['another agent that registers', ['Agent S1 disconnected', 'Re-registered agent S10 at a@h'], 'agent-lost'],
   [
     'a check that passes after its task was killed for it',
@@ -79,3 +101,16 @@ it.each([
     'health-check-failed',
   ],
 ])('reads %s', (_, lines, cause) => expect(report(lines).cause).toBe(cause))
+
+it.each([
+  ['an unreachable task that runs in another log', update('TASK_UNREACHABLE'), update('TASK_RUNNING'), 'agent-lost'],
+  [
+    'a failed check of a task that is healthy in another log',
+    ['Starting task t', 'Received task health update, healthy: false'],
+    HEALTHY.taskHealthy[3],
+    'health-check-failed',
+  ],
+  ['a repeated kill that is answered in another log', kills(3), HEALTHY.taskEnded[0], null],
+])('reads %s, in both orders', (_, first, second, cause) =>
+  expect([report(first, second).cause, report(second, first).cause]).toEqual([cause, cause]),
+)

@@ -62,7 +62,7 @@ export const STEP_PATTERNS: readonly LinePattern[] = [
   line('master', '(?:Activated framework |Allowing framework )', { shows: 'frameworkReconnected' }),
   line('scheduler', 'Disconnected \\(mesosphere\\.marathon\\.MarathonScheduler', { isContext: true }),
   line('scheduler', 'Task launch delay for .{1,300} reset to zero', { shows: 'delayReset' }),
-  line('master', 'Added framework \\S', { shows: 'frameworkAdded' }),
+  line('master', '(?:Added|Adding|Subscribing|Registering) framework \\S', { shows: 'frameworkAdded' }),
   line('master', 'Sending (?:\\d+ )?offers ', { step: 5, shows: 'offersSent' }),
   line('scheduler', 'Processing offer: ', { step: 5, shows: 'schedulerSubscribed' }),
   line('master', 'Processing DECLINE call', { step: 3, shows: 'schedulerCalled' }),

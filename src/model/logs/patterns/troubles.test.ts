@@ -4,7 +4,7 @@ import { captionOf, logChapters } from '#derive/logs/cases.ts'
 import { expect, it } from 'vitest'
 import { glog, report } from '../logs.fixture.ts'
 import { beginningsOf, looksLikeLog, matchLine } from '../matchLine.ts'
-import { adviceFor } from './advice.ts'
+import { adviceFor, nextLogFor } from './advice.ts'
 import { ERROR_PATTERNS } from './errors.ts'
 import { STEP_PATTERNS } from './steps.ts'
 import { TROUBLE_PATTERNS } from './troubles.ts'
@@ -46,7 +46,24 @@ it.each([
   ['Command exited with status 1', null],
   ['Command exited with status 127', 'noCommand'],
   ['Out of memory: Kill process 7 (node)', 'hostMemory'],
-  ['Agent node-1 disconnected', null],
+  ['Agent node-1 disconnected', 'agentDisconnected'],
+  ["Executor 'e' of framework F1 exited with status 127", 'noExecutor'],
   ["Executor 'timeout-check' of framework F1 exited with status 2", null],
   ['Detected unhealthy task TimeoutService on host h', null],
 ])('gives for "%s" the advice %s', (line, advice) => expect(adviceFor(report(line).evidence[0])).toBe(advice))
+
+it.each([
+  ['Offer [O1]. Constraints for app [/shop] not satisfied.', 'agents'],
+  ['Not all basic resources satisfied: cpu NOT SATISFIED (8.0 > 2.0)', 'agents'],
+  ['[2016-10-01 10:00:00,000] INFO Constraints for run spec [/shop] not satisfied.', 'agents'],
+  ['[2020-10-01 10:00:00,000] INFO Constraints for run spec [/shop] not satisfied.', 'queue'],
+  ['[2016-10-01 10:00:00,000] INFO Detected unhealthy task t on host h', 'sandbox'],
+])('points after "%s" to: %s', (line, next) => expect(nextLogFor(report(line).evidence[0])).toBe(next))
+
+it('reads the exit of Marathon 1.5 after a change of the master', () => {
+  const log = [
+    'Disconnected (mesosphere.marathon.MarathonScheduler:1)',
+    'Terminating due to leadership abdication or failure',
+  ]
+  expect(adviceFor(report(log).evidence[0])).toBe('masterChanged')
+})
