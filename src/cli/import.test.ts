@@ -126,6 +126,15 @@ describe('app --check', () => {
     ])
   })
 
+  it('warns about the keys of a group, and about the apps of a scenario', async () => {
+    const app = { id: 'web', cmd: './run' }
+    const group = { id: '/shop', apps: [app], pods: [], groups: [{ id: 'empty', dependences: [] }] }
+    const frameworks = [{ id: 'marathon', kind: 'marathon', apps: [{ ...app, instance: 2 }] }]
+    const scenario = { version: 1, agents: [{ id: 'a' }], frameworks }
+    expect(await printed('app', '--check', shell.file('g.json', group), shell.file('s.json', scenario))).toBe('')
+    expect(notes().match(/(?<=warning: )[^:]+/g)).toEqual(['/groups/0/dependences', '/frameworks/0/apps/0/instance'])
+  })
+
   it('reports an error of a YAML app at its line', async () => {
     expect(await shell.run('app', '--check', shell.file('a.yaml', '# web\nid: /web\ncmd: ./run\n\ncpus: "1"\n'))).toBe(
       1,

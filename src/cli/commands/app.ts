@@ -8,11 +8,22 @@ import { textOfBytes } from '#model/import/bytes.ts'
 import { DCOS_FLAGS, DCOS_ROLE } from '#model/import/dcos.ts'
 import { type ReadFile, readPasted } from '#model/import/files.ts'
 import { type Judged, type JudgedApp, judgeText, type AppError } from '#model/import/judge.ts'
+import { type Member, membersOf } from '#model/import/members.ts'
 import { lineOf, offsetsIn } from '#model/import/places.ts'
 import { releaseBugs } from '#model/marathon/releaseBugs.ts'
 import { answerPostApp, type ClusterView, EMPTY_CLUSTER } from '#model/marathon/answer.ts'
 import { pointerParts } from '#model/pointer.ts'
-import { dependencyWarnings, knownIds, type Member, membersOf } from '#model/warnings/definition.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { parseScenario } from '#model/scenario/parse.ts'
+import { appWarnings } from '#model/warnings/apps.ts'
+import {
+  below,
+  definitionWarnings,
+  dependencyWarnings,
+  keyWarnings,
+  type KnownIds,
+  knownIds,
+} from '#model/warnings/definition.ts'
 import type { Warning } from '#model/warnings/warning.ts'
 import type { Args } from '../args.ts'
 import { readNamedFiles, unreadLine } from '../namedFiles.ts'
@@ -65,23 +76,37 @@ function unknownDocumentErrors(file: string, found: Judged['found']): readonly s
 }
 
 /** Prints what Marathon accepts, but probably is not meant. */
-function printWarnings(
-  { name, text, lineAt }: ReadFile,
-  apps: readonly JudgedApp[],
-  ofDependencies: readonly Warning[],
-): void {
-  const printAt = (offset: number, subject: string, one: Warning): void =>
-    printNote(`${name}:${lineAt?.(offset) ?? lineOf(text, offset)}: warning: ${subject}: ${warningText('en')(one)}`)
-  for (const { id, app, warnings } of apps) {
-    for (const one of warnings) {
-      const portAt =
-        one.code === 'servicePort' ? text.search(new RegExp(`"ports?"[^"]*?\\b${one.params['port']}\\b`)) : -1
-      printAt(portAt < 0 ? one.offset : portAt, one.path || id, one)
-    }
+function printWarnings(file: ReadFile, apps: readonly JudgedApp[], known: KnownIds): void {
+  const { name, text, lineAt } = file
+  const offsetOf = offsetsIn(text)
+  /** `base`: the path of the app to which the warning's path is relative. */
+  const printWarning = (one: Warning, base = '', id = ''): void => {
+    const portAt =
+      one.code === 'servicePort' ? text.search(new RegExp(`"ports?"[^"]*?\\b${one.params['port']}\\b`)) : -1
+    const offset = portAt < 0 ? offsetOf(pointerParts(base + one.path) ?? []) : portAt
+    printNote(
+      `${name}:${lineAt?.(offset) ?? lineOf(text, offset)}: warning: ${one.path || id}: ${warningText('en')(one)}`,
+    )
+  }
+  for (const { id, app, member } of apps) {
+    const { document, kind, path } = member
+    for (const one of [...keyWarnings(document, kind), ...definitionWarnings(document, app)])
+      printWarning(one, path, id)
     for (const bug of app ? releaseBugs(app) : []) printNote(`${name}: note: ${id}: ${say(`release.${bug}`)}`)
   }
-  const offsetOf = ofDependencies.length > 0 ? offsetsIn(text) : () => 0
-  for (const one of ofDependencies) printAt(offsetOf(pointerParts(one.path) ?? []), one.path, one)
+  const members = membersIn(file)
+  // Marathon's saved answers list pods in their groups, and an import submits them.
+  const ofGroups = members.flatMap(({ kind, path, document: { pods: _pods, ...own } }) =>
+    kind === 'group' ? below(path, keyWarnings(own, kind)) : [],
+  )
+  for (const one of [...ofGroups, ...dependencyWarnings(members, known), ...scenarioAppWarnings(file)])
+    printWarning(one)
+}
+
+function scenarioAppWarnings({ found }: ReadFile): Iterable<Warning> {
+  if (found.kind !== 'scenario') return []
+  const scenario = parseScenario(found.value)
+  return scenario.ok ? appWarnings(found.value as unknown as ScenarioDocument, scenario.value) : []
 }
 
 function membersIn({ text, found }: ReadFile): readonly Member[] {
@@ -99,13 +124,14 @@ async function checkApps(args: Args, cluster: ClusterView, place: CliContext): P
     const problems = [...own, ...apps.flatMap((app) => app.problems)].sort((a, b) => a.line - b.line)
     for (const line of new Set([...unknownDocumentErrors(name, found), ...problems.map((one) => errorLine(file, one))]))
       errors.push(line)
-    printWarnings(file, apps, [...dependencyWarnings(membersIn(file), known)])
+    printWarnings(file, apps, known)
     if (['scenario', 'cluster', 'run'].includes(found.kind))
-      printNote(`${name}: note: not checked, since it is no app or group`)
+      printNote(`${name}: note: not checked for errors, since it is no app or group`)
     checked += apps.length
   }
   printNotes(read)
-  if (checked === 0 && errors.length === 0) printNote('note: no app was found, so nothing was checked')
+  if (checked === 0 && errors.length === 0 && read.files.every(({ found }) => found.kind !== 'scenario'))
+    printNote('note: no app was found, so nothing was checked')
   for (const line of errors) await print(`${escapeControls(line)}\n`)
   return errors.length === 0 ? 0 : 1
 }

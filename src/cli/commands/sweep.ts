@@ -97,7 +97,7 @@ export const SWEEP: Command = {
   options: {
     seeds: { value: 'A..B', about: 'seeds from A to B, both included; required' },
     find: { value: 'PREDICATE', about: 'the condition; required' },
-    vary: { value: 'KNOB=A..B,…', about: 'further values to vary' },
+    vary: { value: 'NAME=A..B,…', about: 'further values to vary' },
     shard: { value: 'I/N', about: 'only every N-th seed, the I-th of them' },
     distinct: { about: 'list similar runs only once' },
     shrink: { about: 'reduce each matching scenario to its necessary parts' },

@@ -8,7 +8,7 @@ import { isPodDocument } from '../marathon/podDocument.ts'
 import type { ForeignDocument } from '../scenario/document.ts'
 
 /** Members of an answer that describe the app's state, not its definition. Source: app.raml, AppInfo. */
-const ANSWERED = new Set([
+const STATUS_KEYS = new Set([
   'version',
   'versionInfo',
   'tasks',
@@ -25,10 +25,10 @@ const ANSWERED = new Set([
 
 /** App without its state and without the `ports` that older answers repeat in addition to `portDefinitions`. */
 export function asWritten(app: ForeignDocument): ForeignDocument {
-  const isBoth = 'portDefinitions' in app || isPlainObject(app['container'])
-  const isShown = 'versionInfo' in app || 'tasksStaged' in app
+  const hasOtherPorts = 'portDefinitions' in app || isPlainObject(app['container'])
+  const isAnswer = 'versionInfo' in app || 'tasksStaged' in app
   return Object.fromEntries(
-    Object.entries(app).filter(([key]) => !ANSWERED.has(key) && !(isShown && isBoth && key === 'ports')),
+    Object.entries(app).filter(([key]) => !STATUS_KEYS.has(key) && !(isAnswer && hasOtherPorts && key === 'ports')),
   )
 }
 

@@ -101,11 +101,11 @@ class FileCollector implements ReadFiles {
   readonly unreadable: UnreadFile[] = []
   readonly unneeded: string[] = []
   readonly #limitMb: number
-  #room: number
+  #bytesLeft: number
 
   constructor(limitMb: number) {
     this.#limitMb = limitMb
-    this.#room = limitMb * MB
+    this.#bytesLeft = limitMb * MB
   }
 
   /** Runs `read`, and lists the file if it turns out unreadable. */
@@ -131,8 +131,8 @@ class FileCollector implements ReadFiles {
   }
 
   async #read({ name, size, isInside, bytes: read }: Input): Promise<void> {
-    const stored = size > this.#room ? null : await read(0, size)
-    const bytes = stored && startsWith(stored, 0x1f, 0x8b) ? await gunzip(stored, this.#room) : stored
+    const stored = size > this.#bytesLeft ? null : await read(0, size)
+    const bytes = stored && startsWith(stored, 0x1f, 0x8b) ? await gunzip(stored, this.#bytesLeft) : stored
     const isAlone = this.files.length === 0 || size > this.#limitMb * MB
     if (!bytes) throw new UnreadableFile({ why: isAlone ? 'tooLarge' : 'noRoom', limit: this.#limitMb })
     const text = textOfBytes(bytes)
@@ -141,7 +141,7 @@ class FileCollector implements ReadFiles {
     const isGuess = isInside && !DOCUMENT_NAME.test(name) && !VAGUE_NAME.test(name)
     if (isGuess && !files.some(({ found }) => ['apps', 'group', 'cluster'].includes(found.kind)))
       return void this.unneeded.push(name)
-    this.#room -= bytes.length
+    this.#bytesLeft -= bytes.length
     for (const file of files) this.files.push(file)
   }
 }

@@ -13,7 +13,8 @@ it('gives each member of joined files its own stream, wherever the chunks end', 
   vi.stubGlobal('DecompressionStream', opened)
   const files = fc.array(fc.string({ maxLength: 200 }), { minLength: 1, maxLength: 4 })
   const property = fc.asyncProperty(files, fc.integer({ min: 1, max: 60 }), async (texts, size) => {
-    const joined = Buffer.concat(texts.map((text) => gzipSync(text)))
+    // Every second member has the flag FTEXT.
+    const joined = Buffer.concat(texts.map((text, k) => gzipSync(text).fill(k % 2, 3, 4)))
     const chunks = Array.from({ length: Math.ceil(joined.length / size) }, (_, k) =>
       joined.subarray(k * size, (k + 1) * size),
     )

@@ -33,7 +33,7 @@ const SYSTEMS = [0, 3, 7, 10, 11, 19, 255]
 function isMemberStart(bytes: Uint8Array, at: number): boolean {
   if (bytes[at + 1] !== 0x8b || bytes[at + 2] !== 8) return false
   const [flags = 0, , , , time = 0, level = 0, system = 0] = bytes.subarray(at + 3, at + HEADER)
-  return flags < 32 && (flags & 3) === 0 && time < 128 && [0, 2, 4].includes(level) && SYSTEMS.includes(system)
+  return flags < 32 && time < 128 && [0, 2, 4].includes(level) && SYSTEMS.includes(system)
 }
 
 /** The bytes of a stream, with null between two members. */

@@ -2,21 +2,19 @@
  * Checks documents by Marathon's rules and reports each error with its line and advice. Used for pull requests and
  * by the page.
  */
-import { asList, isPlainObject } from '#base/json.ts'
+import { asList } from '#base/json.ts'
 import { type ClusterView, EMPTY_CLUSTER } from '../marathon/answer.ts'
 import type { MarathonError } from '../marathon/errors.ts'
 import { describeJsonError, parseJson } from '../marathon/jsonText.ts'
 import { parseRunSpec } from '../marathon/pod.ts'
-import { isPodDocument } from '../marathon/podDocument.ts'
 import type { App } from '../marathon/shape.ts'
 import { pointerParts, valueAt } from '../pointer.ts'
 import type { ForeignDocument } from '../scenario/document.ts'
-import { definitionWarnings, keyWarnings } from '../warnings/definition.ts'
-import type { Warning } from '../warnings/warning.ts'
 import { type Advice, adviceFor } from './advice.ts'
 import { asWritten } from './apps.ts'
 import { DCOS_FEATURES } from './dcos.ts'
 import { findJsonDeviations, repairJson, type Near } from './jsonDeviations.ts'
+import { type Member, membersOf } from './members.ts'
 import { lineOf, offsetsIn, pathParts } from './places.ts'
 import { type Recognised, recogniseText } from './recognise.ts'
 
@@ -35,8 +33,7 @@ export interface JudgedApp {
   /** The parsed app, or null if it is refused. */
   readonly app: App | null
   readonly problems: readonly AppError[]
-  /** With the offset of the value that each is about. */
-  readonly warnings: readonly (Warning & { readonly offset: number })[]
+  readonly member: Member
 }
 
 export interface Judged {
@@ -46,57 +43,22 @@ export interface Judged {
   readonly apps: readonly JudgedApp[]
 }
 
-/** An app of a document, with the keys and indexes that lead to it. */
-interface Placed {
-  readonly app: ForeignDocument
-  readonly at: readonly string[]
-}
-
-/** The status of a pod has its document in `spec`. */
-function placed(app: ForeignDocument, at: readonly string[]): Placed {
-  return isPodDocument(app['spec']) ? { app: app['spec'], at: [...at, 'spec'] } : { app, at }
-}
-
 function hasRunSpecs(found: Recognised): boolean {
   return found.kind === 'apps' || found.kind === 'group' || 'pods' in found
-}
-
-/** All apps and pods in a value: in lists, saved answers and nested groups. */
-function appsIn(value: unknown, at: readonly string[], base: string): readonly Placed[] {
-  if (Array.isArray(value))
-    return value.flatMap((item, i) => (isPlainObject(item) ? [placed(item, [...at, String(i)])] : []))
-  if (!isPlainObject(value)) return []
-  if (isPlainObject(value['app']) && !('id' in value)) return [{ app: value['app'], at: [...at, 'app'] }]
-  const isGroup = ['groups', 'apps', 'pods'].some((key) => Array.isArray(value[key]))
-  if (!isGroup) return [placed(value, at)]
-  const id = joined(base, typeof value['id'] === 'string' ? value['id'] : '')
-  const members = ['apps', 'pods'].flatMap((key) => appsIn(value[key], [...at, key], id))
-  const own = members.map(({ app, at: path }) => ({
-    app:
-      typeof app['id'] === 'string' && (id !== '/' || isPodDocument(app)) ? { ...app, id: joined(id, app['id']) } : app,
-    at: path,
-  }))
-  const groups = asList(value['groups'])
-  return [...own, ...groups.flatMap((group, i) => appsIn(group, [...at, 'groups', String(i)], id))]
-}
-
-function joined(base: string, id: string): string {
-  if (id.startsWith('/') || id === '') return id || base
-  return base === '/' || base === '' ? `/${id}` : `${base}/${id}`
 }
 
 /** Checks all apps of a text. `cluster`: state of the cluster to which they are posted one after the other. */
 export function judgeText(given: string, cluster: ClusterView = EMPTY_CLUSTER): Judged {
   const text = given.startsWith('\uFEFF') ? given.slice(1) : given
   const found = recogniseText(text)
-  if (found.kind === 'notJson') return judgeNear(text, found, cluster)
+  if (found.kind === 'notJson') return judgeInvalidJson(text, found, cluster)
   return { found, problems: [], apps: hasRunSpecs(found) ? judgeApps(text, cluster) : [] }
 }
 
 const NO_BREAK_SPACE: Advice = { key: 'noBreakSpace', params: {} }
 
 /** Checks a text that is nearly JSON: reports comments and stray commas, then checks the apps without them. */
-function judgeNear(text: string, found: Extract<Recognised, { kind: 'notJson' }>, cluster: ClusterView): Judged {
+function judgeInvalidJson(text: string, found: Extract<Recognised, { kind: 'notJson' }>, cluster: ClusterView): Judged {
   const parsed = parseJson(text)
   const fault = parsed.ok ? null : parsed.error
   const words = fault ? `Invalid JSON: ${describeJsonError(fault)}` : found.fault
@@ -126,26 +88,23 @@ function judgeApps(text: string, cluster: ClusterView): readonly JudgedApp[] {
   const taken: App[] = [...cluster.apps]
   const pods = [...cluster.pods]
   const offsetOf = offsetsIn(text)
-  return appsIn(JSON.parse(text), [], '/').map(({ app, at }): JudgedApp => {
+  const members = membersOf(JSON.parse(text)).filter(({ kind }) => kind !== 'group')
+  return members.map((member): JudgedApp => {
+    const { document: app, path } = member
     const read = parseRunSpec(asWritten(app), { ...cluster, apps: taken, pods })
     if (read.ok && read.value.pod) pods.push(read.value.id)
     else if (read.ok) taken.push(read.value)
     const id = typeof app['id'] === 'string' ? app['id'] : ''
-    const found = [
-      ...keyWarnings(app, isPodDocument(app) ? 'pod' : 'app'),
-      ...definitionWarnings(app, read.ok ? read.value : null),
-    ]
-    const warnings = found.map((one) => ({ ...one, offset: offsetOf([...at, ...(pointerParts(one.path) ?? [])]) }))
-    if (read.ok) return { id: read.value.id, app: read.value, problems: [], warnings }
+    if (read.ok) return { id: read.value.id, app: read.value, problems: [], member }
     const problems = appErrorsOf(read.error, app, cluster).map(({ parts, ...problem }) => {
-      const offset = offsetOf([...at, ...parts])
+      const offset = offsetOf([...(pointerParts(path) ?? []), ...parts])
       return { ...problem, offset, line: lineOf(text, offset) }
     })
-    return { id, app: null, problems, warnings }
+    return { id, app: null, problems, member }
   })
 }
 
-type Unplaced = Omit<AppError, 'line' | 'offset'> & { readonly parts: readonly string[] }
+type ErrorAtPath = Omit<AppError, 'line' | 'offset'> & { readonly parts: readonly string[] }
 
 /** Marathon quotes the whole object in which a key is missing, with any passwords in it. */
 function withoutQuotedObject(error: string): string {
@@ -153,7 +112,7 @@ function withoutQuotedObject(error: string): string {
 }
 
 /** Marathon's errors about an app, one by one, with advice. A refusal that depends only on settings is marked. */
-export function appErrorsOf(error: MarathonError, app: ForeignDocument, cluster: ClusterView): readonly Unplaced[] {
+export function appErrorsOf(error: MarathonError, app: ForeignDocument, cluster: ClusterView): readonly ErrorAtPath[] {
   const { details, message } = error.body
   const setting = settingFor(app, cluster) === null ? null : ({ key: 'setting', params: {} } as const)
   if (!Array.isArray(details)) {
@@ -181,7 +140,7 @@ export interface Setting {
 /** Features that DC/OS enables in its Marathon. */
 const FEATURES = DCOS_FEATURES.toSorted()
 
-function takes(app: ForeignDocument, cluster: ClusterView, role: string, features: Iterable<string>): boolean {
+function isAccepted(app: ForeignDocument, cluster: ClusterView, role: string, features: Iterable<string>): boolean {
   return parseRunSpec(app, { ...cluster, defaultRole: role, features: new Set(features) }).ok
 }
 
@@ -193,16 +152,18 @@ export function settingFor(app: ForeignDocument, cluster: ClusterView): Setting 
     (role): role is string => typeof role === 'string' && role !== '*',
   )
   const role = wanted ?? 'slave_public'
-  if (takes(app, cluster, defaultRole, all)) return { features: fewest(app, cluster, defaultRole) }
-  if (defaultRole !== role && takes(app, cluster, role, features)) return { role }
-  return defaultRole !== role && takes(app, cluster, role, all) ? { role, features: fewest(app, cluster, role) } : null
+  if (isAccepted(app, cluster, defaultRole, all)) return { features: neededFeatures(app, cluster, defaultRole) }
+  if (defaultRole !== role && isAccepted(app, cluster, role, features)) return { role }
+  return defaultRole !== role && isAccepted(app, cluster, role, all)
+    ? { role, features: neededFeatures(app, cluster, role) }
+    : null
 }
 
-function fewest(app: ForeignDocument, cluster: ClusterView, role: string): readonly string[] {
+function neededFeatures(app: ForeignDocument, cluster: ClusterView, role: string): readonly string[] {
   const missing = FEATURES.filter((feature) => !cluster.features.has(feature))
   const needed = missing.filter((feature) => {
     const others = missing.filter((one) => one !== feature)
-    return !takes(app, cluster, role, [...cluster.features, ...others])
+    return !isAccepted(app, cluster, role, [...cluster.features, ...others])
   })
   return needed.length > 0 ? needed : missing
 }

@@ -94,12 +94,7 @@ function homeOf(document: unknown, path: readonly string[], kind: 'app' | 'pod')
 export function unknownKeysOf(document: unknown, kind: Kind): readonly UnknownKey[] {
   return [...accessesOf(document, kind)].flatMap(([value, { path, asked, isListed }]) => {
     if (isListed || asked.size === 0) return []
-    // In a group, the keys that lead to the app.
-    const start = kind === 'group' ? path.lastIndexOf('apps') + 2 : 0
-    const belongs = (key: string): string | null =>
-      start === 1
-        ? null
-        : homeOf(valueAt(document, path.slice(0, start)), [...path.slice(start), key], kind === 'pod' ? kind : 'app')
+    const belongs = (key: string): string | null => (kind === 'group' ? null : homeOf(document, [...path, key], kind))
     const unknown = Object.keys(value).filter((key) => !asked.has(key))
     return unknown.map((key) => ({ path: [...path, key], meant: closest(key, [...asked]), belongs: belongs(key) }))
   })

@@ -1,8 +1,8 @@
 /** Warnings about the apps in a scenario: Marathon refuses them, ignores a key, or a `MESOSCOPE_*` variable is wrong. */
-import { isPlainObject } from '#base/json.ts'
-import { appsInGroup } from '../import/apps.ts'
+import { asList, isPlainObject } from '#base/json.ts'
 import { docAt, listAt } from '../import/dump/values.ts'
 import { appErrorsOf } from '../import/judge.ts'
+import { groupMembers, membersOf } from '../import/members.ts'
 import { CONTAINER_STEPS, FAILURE_VARIABLES, failuresIn } from '../launchFailures.ts'
 import { type ClusterView, EMPTY_CLUSTER, mergeAppUpdate } from '../marathon/answer.ts'
 import { type Hosts, hostsAt } from '../marathon/hosts.ts'
@@ -15,7 +15,7 @@ import { MANNER_VARIABLES } from '../process.ts'
 import { closest } from '../scenario/closest.ts'
 import type { ForeignDocument, ScenarioDocument } from '../scenario/document.ts'
 import type { MarathonSpec, Scenario } from '../scenario/types.ts'
-import { below, definitionWarnings, dependencyWarnings, keyWarnings, knownIds, membersOf } from './definition.ts'
+import { below, definitionWarnings, dependencyWarnings, keyWarnings, knownIds } from './definition.ts'
 import { hostWarnings } from './hosts.ts'
 import { meant, warning, type Warning } from './warning.ts'
 
@@ -35,26 +35,20 @@ const VARIABLES = new Map<string, readonly [isValid: (value: string) => boolean,
   [FAILURE_VARIABLES.memory, [(value) => NUMBER.test(value) || /^\s*leak\s*$/i.test(value), '"900", "leak"']],
 ])
 
-/** `path`: of the app, or of its group. */
-function* variableWarnings({ env }: ForeignDocument, path: (name: string) => string): Generator<Warning> {
+function* variableWarnings(env: unknown, path: string): Generator<Warning> {
   for (const [name, value] of Object.entries(isPlainObject(env) ? env : {})) {
     if (!/^MESOSCOPE_/i.test(name) || typeof value !== 'string') continue
     const [isValid, examples = ''] = VARIABLES.get(name) ?? []
-    if (!isValid) yield warning('unknownVariable', path(name), { name, ...meant(closest(name, [...VARIABLES.keys()])) })
-    else if (!isValid(value)) yield warning('badVariable', path(name), { name, examples })
+    if (!isValid)
+      yield warning('unknownVariable', path + pointer(name), { name, ...meant(closest(name, [...VARIABLES.keys()])) })
+    else if (!isValid(value)) yield warning('badVariable', path + pointer(name), { name, examples })
   }
 }
 
-/** A pull or fetch can fail only if the app has one. */
-function* stepWarnings(app: ForeignDocument, path: string): Generator<Warning> {
-  const { env, container, fetch, uris } = app
-  const { steps } = failuresIn(isPlainObject(env) ? env : {})
-  const needs = (step: 'pull' | 'fetch', key: string) =>
-    warning('needs', path + pointer('env', FAILURE_VARIABLES[step]), { key })
-  if (steps.includes('pull') && !(isPlainObject(container) && container['docker']))
-    yield needs('pull', 'container.docker.image')
-  if (steps.includes('fetch') && ![fetch, uris].some((list) => Array.isArray(list) && list.length > 0))
-    yield needs('fetch', 'fetch')
+/** Warns if a variable asks for the failure of a step that the launch does not have without `key`. */
+function* missingStepWarnings(env: unknown, path: string, step: 'pull' | 'fetch', key: string): Generator<Warning> {
+  if (failuresIn(isPlainObject(env) ? env : {}).steps.includes(step))
+    yield warning('needs', path + pointer(FAILURE_VARIABLES[step]), { key })
 }
 
 /** `old`: the app that the document updates. Returns the app that Marathon stores, or null. */
@@ -92,19 +86,18 @@ function* podWarnings(pod: ForeignDocument, path: string, settings: ClusterView,
   yield* validationWarnings({ containers: [], ...pod }, path, settings)
   yield* below(path, keyWarnings(pod, 'pod'))
   for (const keys of unsimulatedKeys(pod)) yield warning('notSimulated', path + pointer(...keys))
-  yield* variableWarnings({ env: pod['environment'] }, (name) => path + pointer('environment', name))
+  yield* variableWarnings(pod['environment'], `${path}/environment`)
   for (const [k, { environment: env, image, artifacts }] of listAt(pod, 'containers').entries()) {
-    const at = (name: string): string => path + pointer('containers', k, 'environment', name)
-    yield* variableWarnings({ env }, at)
-    const { steps } = failuresIn(isPlainObject(env) ? env : {})
-    if (steps.includes('pull') && !image) yield warning('needs', at(FAILURE_VARIABLES.pull), { key: 'image' })
-    if (steps.includes('fetch') && !artifacts) yield warning('needs', at(FAILURE_VARIABLES.fetch), { key: 'artifacts' })
+    const at = path + pointer('containers', k, 'environment')
+    yield* variableWarnings(env, at)
+    if (!image) yield* missingStepWarnings(env, at, 'pull', 'image')
+    if (!artifacts) yield* missingStepWarnings(env, at, 'fetch', 'artifacts')
   }
   yield* below(path, hostWarnings(pod, hosts))
 }
 
-/** `old`: null for an update of an app that is not known. */
-function* ownWarnings(
+/** `old`: undefined for a new app; for an update, the stored app, or null if that is not known. */
+function* singleAppWarnings(
   app: ForeignDocument,
   path: string,
   settings: ClusterView,
@@ -113,21 +106,23 @@ function* ownWarnings(
 ): Generator<Warning, App | null> {
   const stored = yield* validationWarnings(app, path, settings, old)
   yield* below(path, keyWarnings(app, 'app'))
-  yield* variableWarnings(app, (name) => path + pointer('env', name))
-  if (old === undefined) yield* stepWarnings(app, path)
+  yield* variableWarnings(app['env'], `${path}/env`)
+  if (old === undefined && !docAt(app, 'container')['docker'])
+    yield* missingStepWarnings(app['env'], `${path}/env`, 'pull', 'container.docker.image')
+  if (old === undefined && [...asList(app['fetch']), ...asList(app['uris'])].length === 0)
+    yield* missingStepWarnings(app['env'], `${path}/env`, 'fetch', 'fetch')
   yield* below(path, hostWarnings(app, hosts))
   return stored
 }
 
 function* groupWarnings(group: ForeignDocument, path: string, settings: ClusterView, hosts: Hosts): Generator<Warning> {
-  const paths = new Map(membersOf(group, path).map((member) => [member.id, member.path]))
-  for (const app of appsInGroup(group)) {
-    const own = paths.get(String(app['id'])) ?? path
-    for (const one of validationWarnings(app, own, settings)) yield one.code === 'appRefused' ? { ...one, path } : one
-    yield* below(own, hostWarnings(app, hosts))
-    yield* variableWarnings(app, () => path)
+  for (const { kind, id, document, path: own } of groupMembers(group, path)) {
+    if (kind === 'group') yield* below(own, keyWarnings(document, kind))
+    if (kind !== 'app') continue
+    // One invalid app makes Marathon refuse the whole group.
+    for (const one of singleAppWarnings('id' in document ? { ...document, id } : document, own, settings, hosts))
+      yield one.code === 'appRefused' ? { ...one, path } : one
   }
-  yield* below(path, keyWarnings(group, 'group'))
 }
 
 /** A dependency may name whatever the same Marathon has at any time of the run. */
@@ -160,7 +155,7 @@ export function* appWarnings(document: ScenarioDocument, scenario: Scenario): Ge
         const [path, id] = [`/frameworks/${i}/${key}/${n}`, idOf(app)]
         if (apps.has(id)) yield warning('appRepeated', path, { id })
         if (key === 'pods') yield* podWarnings(app, path, settings, hosts)
-        apps.set(id, key === 'pods' ? null : yield* ownWarnings(app, path, settings, hosts))
+        apps.set(id, key === 'pods' ? null : yield* singleAppWarnings(app, path, settings, hosts))
       }
     yield* dependenciesIn(document, spec, `/frameworks/${i}`)
   }
@@ -173,6 +168,6 @@ export function* appWarnings(document: ScenarioDocument, scenario: Scenario): Ge
     if (action.do === 'submitGroup') yield* groupWarnings(action.group, `/actions/${i}/group`, settings, hosts)
     if (action.do !== 'submitApp' && action.do !== 'updateApp') continue
     const old = action.do === 'updateApp' ? (apps.get(idOf(action.app)) ?? null) : undefined
-    apps.set(idOf(action.app), yield* ownWarnings(action.app, `/actions/${i}/app`, settings, hosts, old))
+    apps.set(idOf(action.app), yield* singleAppWarnings(action.app, `/actions/${i}/app`, settings, hosts, old))
   }
 }

@@ -2,11 +2,11 @@
  * Warnings about a definition that Marathon accepts in silence, although it does not do what it seems to say. They are
  * the same in a scenario, in `app --check` and in the form. Paths are relative to the given document.
  */
-import { asObjects, asTexts, fieldOf, isPlainObject, listOf } from '#base/json.ts'
+import { asObjects, asTexts, fieldOf, listOf } from '#base/json.ts'
 import { asWritten } from '../import/apps.ts'
+import type { Member } from '../import/members.ts'
 import { canonicalPath, groupsAbove } from '../marathon/ids.ts'
 import { isHostMode } from '../marathon/migrate.ts'
-import { isPodDocument } from '../marathon/podDocument.ts'
 import { servicePortOnly } from '../marathon/servicePorts.ts'
 import type { App } from '../marathon/shape.ts'
 import { repeatedHostPort } from '../marathon/task.ts'
@@ -16,8 +16,10 @@ import { closest } from '../scenario/closest.ts'
 import type { ForeignDocument } from '../scenario/document.ts'
 import { meant, warning, type Warning } from './warning.ts'
 
-export function keyWarnings(document: ForeignDocument, kind: 'app' | 'group' | 'pod'): readonly Warning[] {
-  return unknownKeysOf(asWritten(document), kind).map((key) =>
+/** For a group, only its own keys are checked, not those of its apps and subgroups. */
+export function keyWarnings(document: ForeignDocument, kind: Member['kind']): readonly Warning[] {
+  const own = kind === 'group' ? { ...document, apps: [], groups: [] } : document
+  return unknownKeysOf(asWritten(own), kind).map((key) =>
     warning('unknownKey', pointer(...key.path), key.belongs === null ? meant(key.meant) : { belongs: key.belongs }),
   )
 }
@@ -55,38 +57,19 @@ export function definitionWarnings(document: ForeignDocument, app: App | null): 
   return [...(app ? portWarnings(document, app) : []), ...checkWarnings(document)]
 }
 
-/** An app or a group in a document. */
-export interface Member {
-  readonly id: string
-  readonly isGroup: boolean
-  readonly document: ForeignDocument
-  readonly path: string
-  /** The group to which its dependencies are relative. */
-  readonly base: string
-}
-
-/** The apps and groups of an app, a group, a list or a saved answer. */
-export function membersOf(value: unknown, path = '', parent = '/'): readonly Member[] {
-  if (Array.isArray(value)) return value.flatMap((item, k) => membersOf(item, path + pointer(k), parent))
-  if (!isPlainObject(value) || isPodDocument(value)) return []
-  if (!('id' in value) && isPlainObject(value['app'])) return membersOf(value['app'], `${path}/app`, parent)
-  const id = canonicalPath(typeof value['id'] === 'string' ? value['id'] : '', parent)
-  const lists = ['apps', 'groups', 'pods'].filter((key) => Array.isArray(value[key]))
-  const isGroup = lists.length > 0 || /\/groups\/\d+$/.test(path)
-  const own = { id, isGroup, document: value, path, base: isGroup ? id : parent }
-  return [own, ...lists.flatMap((key) => membersOf(value[key], path + pointer(key), id))]
-}
-
 /** What a dependency can name. */
 export interface KnownIds {
   readonly apps: ReadonlySet<string>
   readonly groups: ReadonlySet<string>
 }
 
-export function knownIds(members: readonly { readonly id: string; readonly isGroup?: boolean }[]): KnownIds {
+export function knownIds(members: readonly { readonly id: string; readonly kind?: Member['kind'] }[]): KnownIds {
   return {
-    apps: new Set(members.flatMap(({ id, isGroup }) => (isGroup ? [] : id))),
-    groups: new Set(['/', ...members.flatMap(({ id, isGroup }) => [...groupsAbove(id), ...(isGroup ? [id] : [])])]),
+    apps: new Set(members.flatMap(({ id, kind = 'app' }) => (kind === 'app' ? id : []))),
+    groups: new Set([
+      '/',
+      ...members.flatMap(({ id, kind }) => [...groupsAbove(id), ...(kind === 'group' ? [id] : [])]),
+    ]),
   }
 }
 
@@ -95,10 +78,10 @@ const MAX_SUGGESTED = 2000
 
 /** An app can depend on apps and groups, a group only on groups. Source: RootGroup.scala, applicationDependencies. */
 export function* dependencyWarnings(members: readonly Member[], { apps, groups }: KnownIds): Generator<Warning> {
-  for (const member of members)
+  for (const member of members.filter(({ kind }) => kind !== 'pod'))
     for (const [k, given] of asTexts(member.document['dependencies']).entries()) {
       const id = canonicalPath(given, member.base)
-      if (groups.has(id) || (apps.has(id) && !member.isGroup)) continue
+      if (groups.has(id) || (apps.has(id) && member.kind === 'app')) continue
       const path = member.path + pointer('dependencies', k)
       const others = apps.size > MAX_SUGGESTED ? [] : [...apps, ...groups].filter((other) => other !== member.id)
       yield apps.has(id)
@@ -107,7 +90,7 @@ export function* dependencyWarnings(members: readonly Member[], { apps, groups }
     }
 }
 
-/** The warnings with their paths below that of their document. */
+/** Prefixes the warnings' paths with the path of their document. */
 export function below(path: string, warnings: Iterable<Warning>): readonly Warning[] {
   return Array.from(warnings, (one) => ({ ...one, path: path + one.path }))
 }

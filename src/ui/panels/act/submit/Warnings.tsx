@@ -1,11 +1,12 @@
 /** What Marathon accepts although it is probably not meant, and the bugs of its last release that affect the app. */
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { warningText } from '#content/locales/warningText.ts'
+import { membersOf } from '#model/import/members.ts'
 import type { ClusterView } from '#model/marathon/answer.ts'
 import { hostsAt } from '#model/marathon/hosts.ts'
 import { releaseBugs } from '#model/marathon/releaseBugs.ts'
 import type { App } from '#model/marathon/shape.ts'
-import { definitionWarnings, dependencyWarnings, keyWarnings, knownIds, membersOf } from '#model/warnings/definition.ts'
+import { definitionWarnings, dependencyWarnings, keyWarnings, knownIds } from '#model/warnings/definition.ts'
 import { hostWarnings } from '#model/warnings/hosts.ts'
 import type { ReactNode } from 'react'
 import { useBranch, useWords } from '../../../widgets/context.ts'

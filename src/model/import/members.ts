@@ -1,0 +1,59 @@
+/** Lists the apps, pods and groups of a document, each with its place in it, for errors and warnings. */
+import { asList, isPlainObject } from '#base/json.ts'
+import { canonicalPath } from '../marathon/ids.ts'
+import { isPodDocument } from '../marathon/podDocument.ts'
+import type { ForeignDocument } from '../scenario/document.ts'
+
+export interface Member {
+  readonly kind: 'app' | 'pod' | 'group'
+  /** Absolute and canonical. */
+  readonly id: string
+  /** An app or pod in a group has its absolute id here, so that it can be validated alone. */
+  readonly document: ForeignDocument
+  /** JSON pointer. */
+  readonly path: string
+  /** The id of the group to which its dependencies are relative. */
+  readonly base: string
+}
+
+/** Unlike `canonicalPath`, this keeps the mistakes in an id, such as `//`, which validation must see. */
+function absoluteId({ id }: ForeignDocument, parent: string): string {
+  if (typeof id !== 'string' || id === '') return parent
+  if (id.startsWith('/')) return id
+  return parent === '/' ? `/${id}` : `${parent}/${id}`
+}
+
+/** `group`: the id of the group that lists the value, if one does. */
+function appOrPod(value: unknown, path: string, group?: string): readonly Member[] {
+  if (!isPlainObject(value)) return []
+  // The status of a pod has its document in `spec`.
+  if (isPodDocument(value['spec'])) return appOrPod(value['spec'], `${path}/spec`, group)
+  const kind = isPodDocument(value) ? 'pod' : 'app'
+  const base = group ?? '/'
+  const id = absoluteId(value, base)
+  const isRenamed = typeof value['id'] === 'string' && group !== undefined && (group !== '/' || kind === 'pod')
+  return [{ kind, id: canonicalPath(id), document: isRenamed ? { ...value, id } : value, path, base }]
+}
+
+/** A group, followed by everything in it. */
+export function groupMembers(group: unknown, path: string, parent = '/'): readonly Member[] {
+  if (!isPlainObject(group)) return []
+  const id = absoluteId(group, parent)
+  const list = (key: string, read: typeof appOrPod): readonly Member[] =>
+    asList(group[key]).flatMap((item, k) => read(item, `${path}/${key}/${k}`, id))
+  return [
+    { kind: 'group', id: canonicalPath(id), document: group, path, base: id },
+    ...list('apps', appOrPod),
+    ...list('pods', appOrPod),
+    ...list('groups', groupMembers),
+  ]
+}
+
+/** `value`: an app, a pod, a group, a list or a saved answer of Marathon. */
+export function membersOf(value: unknown, path = ''): readonly Member[] {
+  if (Array.isArray(value)) return value.flatMap((item, k) => appOrPod(item, `${path}/${k}`))
+  if (!isPlainObject(value)) return []
+  if (isPlainObject(value['app']) && !('id' in value)) return appOrPod(value['app'], `${path}/app`)
+  const isGroup = ['apps', 'pods', 'groups'].some((key) => Array.isArray(value[key]))
+  return isGroup ? groupMembers(value, path) : appOrPod(value, path)
+}
