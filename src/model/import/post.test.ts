@@ -17,6 +17,8 @@ it.each([
   ['Jira', `My app:\r\n{code:json}\r\n${JSON_TEXT}\r\n{code}`, 3],
   ['no fence', `我的应用：\n${JSON_TEXT}`, 2],
   ['prose after it', `${JSON_TEXT}\nWhat am I missing?`, 1],
+  ['a mention', `@ops\n${JSON_TEXT}`, 2],
+  ['a numbered list', `1. ${JSON_TEXT}`, 1],
   ['a mail quote', `You wrote:\n${JSON_TEXT.replace(/^/gm, '> ')}`, 2],
   ['curl', `curl -X POST http://example.com/v2/apps -d '${JSON_TEXT}'`, 1],
   ['a blog', `My app\n${JSON_TEXT.replaceAll('  ', '\u00A0 ').replace(/"([^"]*)"/g, '“$1”')}`, 2],

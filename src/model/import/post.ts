@@ -25,8 +25,8 @@ const LOGGED = /\d\d:\d\d:\d\d|^data: /
 /** A line that no JSON file has: it begins with words, or with the time of a log entry. */
 const PROSE = /^[ \t]*(?:\p{L}[^\s"]* +\S|\p{L}+[,:]\s*$|[^\p{ASCII}\s]|\[?\d{4}-\d\d-\d\d)/mu
 
-/** Before a document, even one word is prose. */
-const GREETING = /^\s*\p{L}{2}/u
+/** Before the first document, even one word, a mention or the number of a list item is prose. */
+const GREETING = /^\s*(?:[@*]*\p{L}{2}|\d+[.)] )/u
 
 /** Undoes what web pages and mail programs do to a document. Spaces in strings stay. */
 function plain(post: string): string {

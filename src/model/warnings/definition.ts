@@ -46,7 +46,7 @@ function* checkWarnings(document: ForeignDocument): Generator<Warning> {
     warning('killsAtOnce', pointer(...keys, 'maxConsecutiveFailures'))
   const isZero = (check: unknown): boolean => fieldOf(check, 'maxConsecutiveFailures') === 0
   for (const [k, check] of listOf(document, 'healthChecks').entries())
-    if (isZero(check) && /^(?:COMMAND|MESOS_)/.test(String(fieldOf(check, 'protocol'))))
+    if (isZero(check) && /^(?:COMMAND|MESOS_)/i.test(String(fieldOf(check, 'protocol'))))
       yield killsAtOnce('healthChecks', k)
   for (const [k, container] of listOf(document, 'containers').entries())
     if (isZero(fieldOf(container, 'healthCheck'))) yield killsAtOnce('containers', k, 'healthCheck')
@@ -76,17 +76,26 @@ export function knownIds(members: readonly { readonly id: string; readonly kind?
 /** Among more ids than this, the search for a similar one would take too long. */
 const MAX_SUGGESTED = 2000
 
+/** An id with a similar spelling, else one with the same name in another group: `/shop/db` for `/db`. */
+function similarId(id: string, dependent: Member, { apps, groups }: KnownIds): string | null {
+  if (apps.size > MAX_SUGGESTED) return null
+  // A dependency on itself or on one of its own groups would be a cycle.
+  const others = [...apps, ...groups].filter((other) => other !== '/' && !`${dependent.id}/`.startsWith(`${other}/`))
+  const name = id.slice(id.lastIndexOf('/'))
+  return closest(id, others) ?? others.find((other) => other.endsWith(name)) ?? null
+}
+
 /** An app can depend on apps and groups, a group only on groups. Source: RootGroup.scala, applicationDependencies. */
-export function* dependencyWarnings(members: readonly Member[], { apps, groups }: KnownIds): Generator<Warning> {
+export function* dependencyWarnings(members: readonly Member[], known: KnownIds): Generator<Warning> {
+  const { apps, groups } = known
   for (const member of members.filter(({ kind }) => kind !== 'pod'))
     for (const [k, given] of asTexts(member.document['dependencies']).entries()) {
       const id = canonicalPath(given, member.base)
       if (groups.has(id) || (apps.has(id) && member.kind === 'app')) continue
       const path = member.path + pointer('dependencies', k)
-      const others = apps.size > MAX_SUGGESTED ? [] : [...apps, ...groups].filter((other) => other !== member.id)
       yield apps.has(id)
         ? warning('dependencyOnApp', path, { id })
-        : warning('unknownDependency', path, { id, ...meant(closest(id, others)) })
+        : warning('unknownDependency', path, { id, ...meant(similarId(id, member, known)) })
     }
 }
 

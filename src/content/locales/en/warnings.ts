@@ -18,7 +18,7 @@ export default {
   'warning.portMappedTwice':
     'host port {port} is mapped twice, so the master rejects every task; for both protocols write one mapping with "protocol": "udp,tcp"',
   'warning.mappingsDropped':
-    'Marathon deletes port mappings with host networking; to keep them, write "networks": [{"mode": "container/bridge"}]',
+    'Marathon deletes port mappings with host networking; to keep them, replace the host network by "networks": [{"mode": "container/bridge"}]',
   'warning.unknownDependency': 'no app or group here has the id "{id}", and Marathon ignores a dependency on nothing',
   'warning.dependencyOnApp':
     'Marathon ignores this dependency: "{id}" is an app, and a group can depend only on groups',

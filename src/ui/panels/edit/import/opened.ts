@@ -24,7 +24,7 @@ import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch, type Notice } from '#store/session/session.ts'
 import { openLogs } from '../../explain/logs/openLogs.ts'
 import { notifyOfWarnings } from './warnings.ts'
-import { submitAll, submitOptionsOf, type SubmitOptions } from './submitting.ts'
+import { submitAll, submissionsOf, type Submissions } from './submitting.ts'
 
 /** `alone`: the user has not opened anything yet, so imported apps get a cluster of their own. */
 export interface Arrival {
@@ -186,41 +186,45 @@ function openApps(
   if (alone) return openInDcos(app, apps, unknownFiles)
   const act = { label: 'notice.import.dcos', run: () => openInDcos(app, apps, unknownFiles) } as const
   if (!marathon) return app.intents.notify({ key: 'notice.import.noMarathon', params: {}, tone: 'error', act })
-  const submissions = submitOptionsOf(app.store.getState(), marathon.id, apps)
+  const submissions = submissionsOf(app.store.getState(), marathon.id, apps)
   const { at } = app.store.getState().cursor
   markImported(app.opener.writer)
   if (!submitAll(app, words, marathon.id, submissions)) return
   notifyOfWarnings(app)
-  show(app, submissions, { elsewhere: act.run, changedAtMs: at, unknownFiles })
+  showOutcome(app, submissions, { elsewhere: act.run, changedAtMs: at, unknownFiles })
   const [only] = submissions.all
-  // An app that was already running is described in the plan instead.
-  if (only && !only.isChange && submissions.all.length + submissions.refused.length + unknownFiles.length === 1)
+  // The plan lists updated apps, and the apps of a larger group.
+  if (
+    only &&
+    only.ids.length <= 1 &&
+    !only.isChange &&
+    submissions.all.length + submissions.refused.length + unknownFiles.length === 1
+  )
     app.intents.notify({ key: 'notice.import.submitted', params: { name: only.ids[0] ?? '/' }, tone: 'info', act })
 }
 
-/** Notices whose button opened the cluster. */
-const OFFERS: ReadonlySet<string> = new Set(['notice.import.submitted', 'notice.import.noMarathon'])
+const NOTICES_WITH_DCOS_BUTTON: ReadonlySet<string> = new Set(['notice.import.submitted', 'notice.import.noMarathon'])
 
 /** Opens a standard DC/OS cluster and submits the apps one after the other. */
 function openInDcos(app: App, files: readonly ReadFile[], unknownFiles: readonly UnknownFile[]): void {
   if (openAnything(app.opener, DCOS_CLUSTER).length > 0) return
-  const submissions = submitOptionsOf(app.store.getState(), 'marathon', files)
+  const submissions = submissionsOf(app.store.getState(), 'marathon', files)
   const submits = submissions.all.map(({ submit }) => submit)
   if (submits.length > 0) openAnything(app.opener, withSubmits(DCOS_CLUSTER, submits))
   markImported(app.opener.writer)
   app.intents.setPlaying(submits.length > 0)
-  for (const { n, key } of app.store.getState().notices) if (OFFERS.has(key)) app.intents.dismiss(n)
+  for (const { n, key } of app.store.getState().notices) if (NOTICES_WITH_DCOS_BUTTON.has(key)) app.intents.dismiss(n)
   notifyOfWarnings(app)
-  show(app, submissions, { elsewhere: null, changedAtMs: 0, unknownFiles })
+  showOutcome(app, submissions, { elsewhere: null, changedAtMs: 0, unknownFiles })
 }
 
 /**
  * Shows the outcome of an import: a single refused app opens in a dialog; several apps, and updated ones, are listed in
  * the plan.
  */
-function show(
+function showOutcome(
   { intents, panels }: App,
-  { all, refused }: SubmitOptions,
+  { all, refused }: Submissions,
   rest: Pick<Planned, 'elsewhere' | 'changedAtMs' | 'unknownFiles'>,
 ): void {
   const changed = new Set(all.flatMap(({ ids, isChange }) => (isChange ? ids : [])))

@@ -36,7 +36,7 @@ export interface Submission {
 
 type Outcome = Submission | RefusedApp
 
-export interface SubmitOptions {
+export interface Submissions {
   readonly all: readonly Submission[]
   readonly refused: readonly RefusedApp[]
 }
@@ -46,7 +46,7 @@ function idOf(app: ForeignDocument): string {
 }
 
 /** Requests for imported files, validated one after the other in the order in which Marathon would receive them. */
-export function submitOptionsOf(session: Session, framework: string, files: readonly ReadFile[]): SubmitOptions {
+export function submissionsOf(session: Session, framework: string, files: readonly ReadFile[]): Submissions {
   const cluster = clusterOf(session, framework)
   const outcomes = files.flatMap((file) => [
     ...appOutcomes(file, cluster),
@@ -95,8 +95,7 @@ function podOutcome({ name }: ReadFile, pod: ForeignDocument, cluster: ClusterVi
 }
 
 /**
- * Submits a group as a whole if Marathon accepts all its apps and has none of them yet; else submits the valid apps
- * separately.
+ * Submits a group as a whole if Marathon accepts all its apps; else submits the valid apps separately.
  */
 function groupOutcomes({ name, text }: ReadFile, group: ForeignDocument, cluster: ClusterView): readonly Outcome[] {
   const pods = new Set(podsInGroup(group).map(idOf))
@@ -120,7 +119,7 @@ function actionOf({ submit, isChange }: Submission, framework: string): Omit<Act
 }
 
 /** Adds all requests in one edit, one millisecond after the cursor; returns false if the scenario refuses it. */
-export function submitAll(app: App, words: Words, framework: string, { all }: SubmitOptions): boolean {
+export function submitAll(app: App, words: Words, framework: string, { all }: Submissions): boolean {
   if (all.length === 0) return true
   const { store, intents } = app
   const { cursor } = store.getState()

@@ -1,4 +1,4 @@
-/** The launches of logs as the Overview's chapters, with the lines behind each arrow beside them. */
+/** Draws the launches in logs as chapters of the diagram, beside the log lines of each row. */
 import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import { simulatedFailure } from '#content/scenarios/simulatedFailures.ts'
@@ -51,7 +51,7 @@ function Verdict({ report, one }: { readonly report: LogReport; readonly one: Lo
   )
 }
 
-function Shown({ report, chapters }: { report: LogReport; chapters: readonly LogChapter[] }): ReactNode {
+function LaunchDiagram({ report, chapters }: { report: LogReport; chapters: readonly LogChapter[] }): ReactNode {
   const { t } = useWords(LOGS_TEXTS)
   const [choice, setChoice] = useState({ id: mainChapter(chapters)?.id, task: 0, row: 'cause' })
   const chapter = chapters.find(({ id }) => id === choice.id) as LogChapter
@@ -116,7 +116,7 @@ export function Launches({ report }: { readonly report: LogReport }): ReactNode 
   return (
     <div className={styles.answer}>
       {errors?.isFirst ? <Unexplained errors={errors} /> : null}
-      {chapters.length > 0 ? <Shown report={report} chapters={chapters} /> : null}
+      {chapters.length > 0 ? <LaunchDiagram report={report} chapters={chapters} /> : null}
       {errors?.isFirst === false ? <Unexplained errors={errors} /> : null}
     </div>
   )
