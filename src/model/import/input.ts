@@ -27,7 +27,7 @@ export class UnreadableFile extends Error {
   }
 }
 
-/** Hidden files and `node_modules`, which folders and archives are read without. */
+/** Hidden files and `node_modules` are skipped in folders and archives. */
 export function isHiddenPath(path: string): boolean {
   return /(?:^|[/\\])(?:\.[^./\\]|node_modules[/\\])/.test(path)
 }

@@ -170,8 +170,7 @@ export const ABOUT: Readonly<Record<string, string>> = {
   'flags.taskLostExpungeInitialDelayMs': 'Delay of the first search for lost tasks to delete.',
   'flags.taskLostExpungeIntervalMs': 'Interval between two such searches.',
   'flags.mesosHeartbeatIntervalMs': 'Expected interval between heartbeats of the master. No effect here.',
-  'flags.mesosHeartbeatFailureThreshold':
-    'Number of missed heartbeats after which Marathon reconnects. No effect here.',
+  'flags.mesosHeartbeatFailureThreshold': 'Number of missed heartbeats after which Marathon exits. No effect here.',
   'flags.storageCompactionIntervalMs': 'Interval between two compactions of the store. No effect here.',
   'flags.failoverTimeoutMs': 'Time for which Mesos keeps the tasks of a disconnected Marathon. Marathon: 1 week.',
   'flags.localPortMin': 'First service port.',

@@ -83,7 +83,7 @@ export class RunWarnings {
   }
 }
 
-/** Both lists together. The refusal of an invalid app is reported once, with its reason. */
+/** Merges the warnings about a document and about its run. The refusal of an invalid app is reported once, with its reason. */
 export function mergeWarnings(ofScenario: readonly Warning[], ofRun: readonly Warning[]): readonly Warning[] {
   const invalid = new Set(
     ofScenario.flatMap(({ code, path }) => (code === 'appRefused' ? [path.replace(/\/\w+$/, '')] : [])),

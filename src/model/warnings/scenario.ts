@@ -1,4 +1,4 @@
-/** Finds the keys of a valid scenario that have no effect, without running it. docs/scenarios.md lists the cases. */
+/** Finds the keys of a valid scenario that have no effect, without running it. docs/import.md#warnings has the list. */
 import { MESSAGE_ENTRIES } from '../messages/index.ts'
 import { expandedIds } from '../scenario/agent.ts'
 import { closest } from '../scenario/closest.ts'
@@ -77,7 +77,7 @@ function* addedAgentWarnings(agent: AgentDocument, path: string, context: Contex
       yield warning('needs', `${path}/${key}`, { key: 'agentId' })
     return
   }
-  // Without an id from before, a framework registers anew and does not own what the agent brings.
+  // Without a `frameworkId`, a framework registers as a new one, and does not own the tasks of the agent.
   for (const key of ['tasks', 'executors'] as const)
     for (const [n, { framework }] of (agent[key] ?? []).entries()) {
       const i = context.scenario.frameworks.findIndex(({ id }) => id === framework)

@@ -50,7 +50,7 @@ export default {
   'unread.binary': '{name} is not a text file. Scenarios, app documents and links are text.',
   'unread.encoding':
     '{name} was saved in another encoding than UTF-8 (it looks like {encoding}, first in line {line}). Save it as UTF-8.',
-  'unread.damaged': '{name} is damaged and was not read.',
+  'unread.damaged': '{name} is damaged, and could not be read to its end.',
   'unread.checksum': '{name} is damaged and was not read: its checksum (CRC-32) is wrong.',
   'unread.password': '{name} is encrypted with a password and was not read. Unpack the archive first.',
   'unread.method':

@@ -34,7 +34,7 @@ export default {
   'unread.yaml': '{name} 第 {line} 行不是有效的 YAML：{error}',
   'unread.binary': '{name} 不是文本；可以导入的是场景、应用文档或链接。',
   'unread.encoding': '{name} 不是以 UTF-8 保存的（看起来是 {encoding}，始于第 {line} 行）。请另存为 UTF-8。',
-  'unread.damaged': '{name} 已损坏，未读取。',
+  'unread.damaged': '{name} 已损坏，无法完整读取。',
   'unread.checksum': '{name} 已损坏，未读取：校验和（CRC-32）不符。',
   'unread.password': '{name} 有密码保护，未读取。请先解压。',
   'unread.method': '{name} 使用了不支持的压缩方式（{method}），未读取。请先解压。',
