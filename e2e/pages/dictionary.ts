@@ -4,24 +4,18 @@ import { ALLOCATION_TEXTS } from '#content/locales/features/allocation.ts'
 import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import { BESIDE_TEXTS } from '#content/locales/features/beside.ts'
 import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
-import { CONCEPT_TEXTS } from '#content/locales/features/concept.ts'
+import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import { EDITOR_TEXTS } from '#content/locales/features/editor.ts'
 import { GALLERY_TEXTS } from '#content/locales/features/gallery.ts'
-import { HELP_TEXTS } from '#content/locales/features/help.ts'
-import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
+import { DIALOGS_TEXTS } from '#content/locales/features/dialogs.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { LIVE_TEXTS } from '#content/locales/features/live.ts'
 import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
-import { MARKERS_TEXTS } from '#content/locales/features/markers.ts'
-import { PALETTE_TEXTS } from '#content/locales/features/palette.ts'
 import { RUNS_TEXTS } from '#content/locales/features/runs.ts'
 import { SCALE_TEXTS } from '#content/locales/features/scale.ts'
 import { SEARCH_TEXTS } from '#content/locales/features/search.ts'
-import { SETTINGS_TEXTS } from '#content/locales/features/settings.ts'
 import { SHARE_TEXTS } from '#content/locales/features/share.ts'
 import { SUBMIT_TEXTS } from '#content/locales/features/submit.ts'
-import { TRANSCRIPT_TEXTS } from '#content/locales/features/transcript.ts'
-import { UNTIL_TEXTS } from '#content/locales/features/until.ts'
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import type { Lang, Sentence } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
@@ -31,24 +25,18 @@ const FEATURES = [
   APP_TEXTS,
   BESIDE_TEXTS,
   CHALLENGE_TEXTS,
-  CONCEPT_TEXTS,
+  INSPECTOR_TEXTS,
   EDITOR_TEXTS,
   GALLERY_TEXTS,
-  HELP_TEXTS,
-  INSPECTOR_TEXTS,
+  DIALOGS_TEXTS,
   LESSON_TEXTS,
   LIVE_TEXTS,
   MACHINE_TEXTS,
-  MARKERS_TEXTS,
-  PALETTE_TEXTS,
   RUNS_TEXTS,
   SCALE_TEXTS,
   SEARCH_TEXTS,
-  SETTINGS_TEXTS,
   SHARE_TEXTS,
   SUBMIT_TEXTS,
-  TRANSCRIPT_TEXTS,
-  UNTIL_TEXTS,
   WHY_TEXTS,
 ] as const
 

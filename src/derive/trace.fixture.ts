@@ -1,4 +1,5 @@
 /** Handwritten traces for tests and the diagram's own page: a clock, messages, series. */
+import { parseScenario } from '#model/scenario/parse.ts'
 import type { OfferEnd } from '#model/trace/series.ts'
 import { agentSeries, appSeries, filterSeries, offerSeries, shareSeries, updatesSeries } from '#model/trace/series.ts'
 import type { Depth } from '#model/trace/records.ts'
@@ -202,3 +203,10 @@ export function firstApp(rounds = 6): Story {
   update(story, 'TASK_RUNNING', -1)
   return story
 }
+
+/** A scenario with the components of `CAST`. */
+export const SCENARIO = parseScenario({
+  version: 1,
+  agents: [{ id: 'agent', count: 2, resources: 'cpus:4;mem:4096' }],
+  frameworks: [{ id: 'marathon', kind: 'marathon' }],
+}).value

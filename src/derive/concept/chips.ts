@@ -14,7 +14,7 @@ export interface ChipRequest {
   readonly uy: number
   readonly width: number
   /** Whether the label belongs to an older message: it is omitted if there is no room next to its path. */
-  readonly modest: boolean
+  readonly isOptional: boolean
 }
 
 export interface Chip {
@@ -24,28 +24,28 @@ export interface Chip {
 }
 
 export const CHIP_PX = 26
-const AWAY = 13
+const GAP_PX = 13
 const STEP = CHIP_PX + 4
 
 const NEAR = [0] as const
 const FAR = [0, 1, 2, 3, -1, -2, -3].map((steps) => steps * STEP)
 
-interface Room {
+interface Area {
   readonly width: number
   readonly height: number
   readonly boxes: readonly Rect[]
 }
 
 /** Places labels in order of importance; a later label without room is omitted. */
-export function placedChips(requests: readonly ChipRequest[], room: Room): Chip[] {
+export function placedChips(requests: readonly ChipRequest[], area: Area): Chip[] {
   const taken: Rect[] = []
   const chips: Chip[] = []
   for (const request of requests) {
-    const free = candidates(request, room, request.modest ? NEAR : FAR).filter((rect) =>
+    const free = candidates(request, area, request.isOptional ? NEAR : FAR).filter((rect) =>
       taken.every((other) => !meets(rect, other)),
     )
-    const clear = free.find((rect) => room.boxes.every((box) => !meets(rect, box)))
-    const found = clear ?? (request.modest ? undefined : free[0])
+    const clear = free.find((rect) => area.boxes.every((box) => !meets(rect, box)))
+    const found = clear ?? (request.isOptional ? undefined : free[0])
     if (!found) continue
     taken.push(found)
     chips.push({ key: request.key, left: found.x, top: found.y })
@@ -54,18 +54,18 @@ export function placedChips(requests: readonly ChipRequest[], room: Room): Chip[
 }
 
 /** Candidate positions: first to the right of the direction, then to the left, then further away. */
-function candidates({ x, y, ux, uy, width }: ChipRequest, room: Room, steps: readonly number[]): Rect[] {
-  const upright = Math.abs(uy) > Math.abs(ux)
+function candidates({ x, y, ux, uy, width }: ChipRequest, area: Area, steps: readonly number[]): Rect[] {
+  const isVertical = Math.abs(uy) > Math.abs(ux)
   const away = (side: number, more: number): Rect => {
-    const distance = AWAY + (upright ? width : CHIP_PX) / 2
+    const distance = GAP_PX + (isVertical ? width : CHIP_PX) / 2
     const cx = x - uy * side * distance
-    const cy = y + ux * side * (distance + more) + (upright ? more * Math.sign(side) : 0)
-    return within({ x: cx - width / 2, y: cy - CHIP_PX / 2, width, height: CHIP_PX }, room)
+    const cy = y + ux * side * (distance + more) + (isVertical ? more * Math.sign(side) : 0)
+    return within({ x: cx - width / 2, y: cy - CHIP_PX / 2, width, height: CHIP_PX }, area)
   }
   return steps.flatMap((more) => [away(1, more), away(-1, more)])
 }
 
-function within(rect: Rect, { width, height }: Room): Rect {
+function within(rect: Rect, { width, height }: Area): Rect {
   return {
     ...rect,
     x: Math.min(Math.max(4, rect.x), Math.max(4, width - rect.width - 4)),

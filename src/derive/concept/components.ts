@@ -5,7 +5,6 @@
  */
 import { agentOf, ownerOf, roleOf, type Role } from '#model/roles.ts'
 import type { Components } from '../diagram/lanes.ts'
-import type { Tone } from '../diagram/types.ts'
 
 /** From top to bottom. */
 export const LAYERS = ['application', 'service', 'core'] as const
@@ -13,15 +12,15 @@ export type Layer = (typeof LAYERS)[number]
 
 /** The place and colour of the boxes of each role. */
 const ROLES = {
-  client: { layer: 'application', side: 'control', tone: 'client' },
-  scheduler: { layer: 'service', side: 'control', tone: 'scheduler' },
-  schedulers: { layer: 'service', side: 'control', tone: 'scheduler' },
-  master: { layer: 'core', side: 'control', tone: 'master' },
-  task: { layer: 'application', side: 'execution', tone: 'executor' },
-  executor: { layer: 'service', side: 'execution', tone: 'executor' },
-  agent: { layer: 'core', side: 'execution', tone: 'agent' },
-  agents: { layer: 'core', side: 'execution', tone: 'agent' },
-  registry: { layer: 'service', side: 'execution', tone: 'executor' },
+  client: { layer: 'application', side: 'control', color: '--lane-client' },
+  scheduler: { layer: 'service', side: 'control', color: '--owner-7' },
+  schedulers: { layer: 'service', side: 'control', color: '--owner-7' },
+  master: { layer: 'core', side: 'control', color: '--lane-master' },
+  task: { layer: 'application', side: 'execution', color: '--lane-executor' },
+  executor: { layer: 'service', side: 'execution', color: '--lane-executor' },
+  agent: { layer: 'core', side: 'execution', color: '--lane-agent' },
+  agents: { layer: 'core', side: 'execution', color: '--lane-agent' },
+  registry: { layer: 'service', side: 'execution', color: '--lane-executor' },
 } as const
 
 export interface Box {
@@ -31,7 +30,8 @@ export interface Box {
   readonly side: 'control' | 'execution'
   /** Column within its side; -1 if the box spans all of them. */
   readonly column: number
-  readonly tone: Tone
+  /** A token of `tokens.css`. */
+  readonly color: string
   /** Component or agent that the box represents, if it is a single one. */
   readonly component: string | null
   /** Agent of a box on the execution side; null for the group of the remaining agents. */

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest'
 import { CHIP_PX, meets, placedChips, type ChipRequest } from './chips.ts'
 import { ConceptComponents, type Box } from './components.ts'
 import { alongWay, beside, columnsThatFit, conceptLayout, wayBetween, type ConceptLayout } from './layout.ts'
-import { boxStates, flightsOf, momentDuring } from './moment.ts'
+import { flightsOf, momentDuring } from './moment.ts'
 import { Transcript } from '../panels/transcript.ts'
 import type { Components } from '../diagram/lanes.ts'
-import { CAST, firstApp, Story } from '../trace.fixture.ts'
+import { CAST, firstApp, SCENARIO, Story } from '../trace.fixture.ts'
 import { DEFAULT_VIEW } from '../view.ts'
 
 function someComponents(frameworks: number, agents: number, kind = 'batch'): Components {
@@ -158,14 +158,14 @@ describe('the path of a message', () => {
 
 describe('labels of messages', () => {
   const room = { width: 600, height: 400, boxes: [{ x: 200, y: 100, width: 200, height: 80 }] }
-  const request = (key: number, x: number, y: number, modest = false): ChipRequest => ({
+  const request = (key: number, x: number, y: number, isOptional = false): ChipRequest => ({
     key,
     x,
     y,
     ux: 0,
     uy: 1,
     width: 110,
-    modest,
+    isOptional,
   })
 
   it('do not overlap and stay inside the figure', () => {
@@ -186,7 +186,7 @@ describe('labels of messages', () => {
 
 describe('the figure at a moment', () => {
   const story = firstApp(0)
-  const model = new Transcript(story.into(), CAST, DEFAULT_VIEW)
+  const model = new Transcript(story.into(), SCENARIO, DEFAULT_VIEW)
   const components = new ConceptComponents(CAST, { columns: 10, expanded: [] })
   const { trace } = model
   const step = (n: number, type: string): number => {
@@ -219,18 +219,8 @@ describe('the figure at a moment', () => {
     lost.state('master', 'running')
     lost.wait(2)
     const ordinal = lost.lose('driver:marathon', 'master', 'ACCEPT')
-    const broken = new Transcript(lost.into(), CAST, DEFAULT_VIEW)
+    const broken = new Transcript(lost.into(), SCENARIO, DEFAULT_VIEW)
     const { flights } = flightsOf(broken, components, { ordinal, at: 2 })
     expect(flights).toMatchObject([{ phase: 'lost', part: 0.6, from: { id: 'marathon' } }])
-  })
-
-  it('has the state of each box', () => {
-    const of = (ordinal: number, id: string) => boxStates(trace, components, ordinal).find(({ box }) => box.id === id)
-    const end = trace.count - 1
-    expect(of(0, 'executor@agent-1')).toMatchObject({ state: null, alive: 0 })
-    expect(of(end, 'executor@agent-1')).toMatchObject({ state: 'running', alive: 1, newest: 'executor:t1@agent-1' })
-    expect(of(end, 'agent-1')).toMatchObject({ state: 'running', cpus: { used: 1, total: 4 }, waiting: 0 })
-    expect(of(step(11, 'sent'), 'agent-1')?.waiting).toBe(1)
-    expect(of(step(5, 'sent'), 'master')?.offers).toBe(2)
   })
 })

@@ -2,14 +2,10 @@
  * Positions of the concept figure's boxes and the paths of messages between them. All in px from the figure's top
  * left corner.
  */
+import type { Point } from '../charts/geometry.ts'
 import { LAYERS, type Box, type ConceptComponents, type Layer } from './components.ts'
 
-export interface XY {
-  readonly x: number
-  readonly y: number
-}
-
-export interface Rect extends XY {
+export interface Rect extends Point {
   readonly width: number
   readonly height: number
 }
@@ -18,12 +14,12 @@ export interface Rect extends XY {
 export interface Wire {
   readonly a: string
   readonly b: string
-  readonly points: readonly XY[]
+  readonly points: readonly Point[]
   readonly dashed: boolean
   readonly logical: boolean
   /** Key of the interface's name; set only on the first line of its kind. */
   readonly label: WireLabel | null
-  readonly labelAt: XY
+  readonly labelAt: Point
 }
 
 export type WireLabel = 'rest' | 'schedulerApi' | 'bash' | 'executorApi' | 'internalApi'
@@ -62,11 +58,11 @@ const LEAST_ROW = 98
 /** Number of columns of both sides together that fit with readable boxes. */
 export function columnsThatFit(width: number): number {
   const sizes = width < NARROW_BELOW ? NARROW : WIDE
-  const room = width - sizes.names - 2 * sizes.edge - sizes.leastGap
-  return Math.max(2, Math.floor(room / sizes.least))
+  const available = width - sizes.names - 2 * sizes.edge - sizes.leastGap
+  return Math.max(2, Math.floor(available / sizes.least))
 }
 
-interface Frame {
+interface Grid {
   readonly sizes: Sizes
   readonly column: number
   readonly gap: number
@@ -87,18 +83,18 @@ export function conceptLayout(components: ConceptComponents, widthPx: number, he
   // The figure is centred in the room beside the names.
   const left = sizes.names + sizes.edge + Math.max(0, (width - used) / 2)
   const row = Math.max(LEAST_ROW, (heightPx - sizes.foot) / LAYERS.length)
-  const frame = { sizes, column, gap, left, row }
-  const rects = new Map(components.boxes.map((box) => [box.id, rectOf(box, components, frame)]))
+  const grid = { sizes, column, gap, left, row }
+  const rects = new Map(components.boxes.map((box) => [box.id, rectOf(box, components, grid)]))
   const height = Math.max(heightPx, row * LAYERS.length + sizes.foot)
   const bands = LAYERS.map((layer, i) => ({
     layer,
     y: i * row,
     height: i === LAYERS.length - 1 ? height - i * row : row,
   }))
-  return { narrow, width, height, bands, rects, wires: wiresOf(components, rects, frame), nameWidth: sizes.names }
+  return { narrow, width, height, bands, rects, wires: wiresOf(components, rects, grid), nameWidth: sizes.names }
 }
 
-function rectOf(box: Box, components: ConceptComponents, { sizes, column, gap, left, row }: Frame): Rect {
+function rectOf(box: Box, components: ConceptComponents, { sizes, column, gap, left, row }: Grid): Rect {
   const height = Math.min(96, Math.max(62, row * 0.46))
   const y = LAYERS.indexOf(box.layer) * row + (row - height) / 2 + (sizes.names === 0 ? 6 : 0)
   const first = box.side === 'control' ? left : left + components.controlColumns * column + gap
@@ -113,7 +109,7 @@ function middle(rect: Rect): number {
 }
 
 /** Vertical line between two boxes of one column, from edge to edge. */
-function upright(upper: Rect, lower: Rect): readonly XY[] {
+function verticalLine(upper: Rect, lower: Rect): readonly Point[] {
   const x = upper.width > lower.width ? middle(lower) : middle(upper)
   return [
     { x, y: upper.y + upper.height },
@@ -121,7 +117,7 @@ function upright(upper: Rect, lower: Rect): readonly XY[] {
   ]
 }
 
-function level(left: Rect, right: Rect): readonly XY[] {
+function horizontalLine(left: Rect, right: Rect): readonly Point[] {
   return [
     { x: left.x + left.width, y: left.y + left.height / 2 },
     { x: right.x, y: right.y + right.height / 2 },
@@ -129,10 +125,10 @@ function level(left: Rect, right: Rect): readonly XY[] {
 }
 
 /** Line to one of several agents: down beside the master, along below the row, and up. */
-function around(master: Rect, agent: Rect, frame: Frame): readonly XY[] {
+function around(master: Rect, agent: Rect, grid: Grid): readonly Point[] {
   const y = master.y + master.height / 2
-  const x = master.x + master.width + frame.gap * 0.36
-  const below = master.y + master.height + Math.min(26, (frame.row - master.height) * 0.28)
+  const x = master.x + master.width + grid.gap * 0.36
+  const below = master.y + master.height + Math.min(26, (grid.row - master.height) * 0.28)
   const up = middle(agent)
   return [
     { x: master.x + master.width, y },
@@ -143,28 +139,29 @@ function around(master: Rect, agent: Rect, frame: Frame): readonly XY[] {
   ]
 }
 
-function wiresOf(components: ConceptComponents, rects: ReadonlyMap<string, Rect>, frame: Frame): Wire[] {
+function wiresOf(components: ConceptComponents, rects: ReadonlyMap<string, Rect>, grid: Grid): Wire[] {
   const at = (id: string): Rect => rects.get(id) as Rect
   const labelled = new Set<WireLabel>()
   const wires: Wire[] = []
-  const add = (a: string, b: string, points: readonly XY[], label: WireLabel | null, dashed = false): void => {
-    const said = label !== null && !labelled.has(label) ? label : null
-    if (said) labelled.add(said)
-    wires.push({ a, b, points, dashed, logical: dashed && label === null, label: said, labelAt: centreOf(points) })
+  const add = (a: string, b: string, points: readonly Point[], label: WireLabel | null, dashed = false): void => {
+    const shown = label !== null && !labelled.has(label) ? label : null
+    if (shown) labelled.add(shown)
+    wires.push({ a, b, points, dashed, logical: dashed && label === null, label: shown, labelAt: centreOf(points) })
   }
   const agents = components.boxes.filter(({ layer, side }) => layer === 'core' && side === 'execution')
   for (const box of components.boxes) {
     if (box.layer === 'service' && box.side === 'control') {
-      add('client', box.id, upright(at('client'), at(box.id)), 'rest')
-      add(box.id, 'master', upright(at(box.id), at('master')), 'schedulerApi')
+      add('client', box.id, verticalLine(at('client'), at(box.id)), 'rest')
+      add(box.id, 'master', verticalLine(at(box.id), at('master')), 'schedulerApi')
     }
   }
   for (const agent of agents) {
     const name = agent.agent ?? '*'
     const [task, executor] = [`task@${name}`, `executor@${name}`]
-    add(task, executor, upright(at(task), at(executor)), 'bash')
-    add(executor, agent.id, upright(at(executor), at(agent.id)), 'executorApi')
-    const way = agents.length === 1 ? level(at('master'), at(agent.id)) : around(at('master'), at(agent.id), frame)
+    add(task, executor, verticalLine(at(task), at(executor)), 'bash')
+    add(executor, agent.id, verticalLine(at(executor), at(agent.id)), 'executorApi')
+    const way =
+      agents.length === 1 ? horizontalLine(at('master'), at(agent.id)) : around(at('master'), at(agent.id), grid)
     add('master', agent.id, way, 'internalApi', true)
   }
   // Logical lines between the sides of the upper layers; the actual messages go down, across and up again.
@@ -172,19 +169,19 @@ function wiresOf(components: ConceptComponents, rects: ReadonlyMap<string, Rect>
   for (const layer of ['application', 'service'] as const) {
     const left = components.boxes.findLast((box) => box.layer === layer && box.side === 'control')
     const right = components.boxes.find((box) => box.layer === layer && box.side === 'execution')
-    if (left && right) add(left.id, right.id, level(at(left.id), at(right.id)), null, true)
+    if (left && right) add(left.id, right.id, horizontalLine(at(left.id), at(right.id)), null, true)
   }
   return wires
 }
 
 /** Middle of a straight line, or of the first vertical part of one with corners. */
-function centreOf(points: readonly XY[]): XY {
-  const [p, q] = (points.length > 2 ? points.slice(1, 3) : points) as [XY, XY]
+function centreOf(points: readonly Point[]): Point {
+  const [p, q] = (points.length > 2 ? points.slice(1, 3) : points) as [Point, Point]
   return { x: (p.x + q.x) / 2, y: (p.y + q.y) / 2 }
 }
 
 /** Position of an interface's name: above a horizontal line, or beside a vertical one and above the border of the bands. */
-export function wireNamePlace({ points, labelAt: { x, y } }: Wire): XY & { readonly anchor: 'start' | 'middle' } {
+export function wireNamePlace({ points, labelAt: { x, y } }: Wire): Point & { readonly anchor: 'start' | 'middle' } {
   const [p, q] = points
   const isLevel = points.length === 2 && p?.y === q?.y
   return isLevel ? { x, y: y - 26, anchor: 'middle' } : { x: x + 15, y: y - 6, anchor: 'start' }
@@ -207,7 +204,7 @@ export function obstacles({ rects, wires, bands, narrow }: ConceptLayout): reado
 }
 
 /** Path of a message between boxes, on the right-hand side of a line; straight if the figure has no line. */
-export function wayBetween(layout: ConceptLayout, from: Box, to: Box): readonly XY[] {
+export function wayBetween(layout: ConceptLayout, from: Box, to: Box): readonly Point[] {
   const a = layout.rects.get(from.id) as Rect
   if (from.id === to.id) return loop(a)
   const wire = layout.wires.find(
@@ -221,7 +218,7 @@ export function wayBetween(layout: ConceptLayout, from: Box, to: Box): readonly 
 }
 
 /** Path within one box: out at its upper edge and in again. */
-function loop({ x, y, width }: Rect): readonly XY[] {
+function loop({ x, y, width }: Rect): readonly Point[] {
   const right = x + width - 18
   return [
     { x: right, y },
@@ -231,12 +228,12 @@ function loop({ x, y, width }: Rect): readonly XY[] {
   ]
 }
 
-function centre({ x, y, width, height }: Rect): XY {
+function centre({ x, y, width, height }: Rect): Point {
   return { x: x + width / 2, y: y + height / 2 }
 }
 
 /** Point at which the line from a box's centre to a point crosses the edge. */
-function edgeTowards(rect: Rect, to: XY): XY {
+function edgeTowards(rect: Rect, to: Point): Point {
   const from = centre(rect)
   const dx = to.x - from.x
   const dy = to.y - from.y
@@ -249,8 +246,8 @@ function edgeTowards(rect: Rect, to: XY): XY {
 }
 
 /** A path shifted to the right of its direction; corners stay right angles. */
-export function beside(points: readonly XY[], by: number): readonly XY[] {
-  const normals = points.slice(1).map((q, i) => normalOf(points[i] as XY, q))
+export function beside(points: readonly Point[], by: number): readonly Point[] {
+  const normals = points.slice(1).map((q, i) => normalOf(points[i] as Point, q))
   return points.map(({ x, y }, i) => {
     const before = normals[i - 1]
     const after = normals[i]
@@ -262,29 +259,29 @@ export function beside(points: readonly XY[], by: number): readonly XY[] {
   })
 }
 
-function normalOf(p: XY, q: XY): XY {
+function normalOf(p: Point, q: Point): Point {
   const length = Math.hypot(q.x - p.x, q.y - p.y) || 1
   return { x: (p.y - q.y) / length, y: (q.x - p.x) / length }
 }
 
-export interface Along extends XY {
+export interface Along extends Point {
   /** Direction as a unit vector. */
   readonly ux: number
   readonly uy: number
   /** Corners of the part that is already travelled. */
-  readonly done: readonly XY[]
+  readonly done: readonly Point[]
 }
 
 /** Position at a fraction, 0..1, of a path's length. */
-export function alongWay(points: readonly XY[], part: number): Along {
-  const lengths = points.slice(1).map((q, i) => Math.hypot(q.x - (points[i] as XY).x, q.y - (points[i] as XY).y))
+export function alongWay(points: readonly Point[], part: number): Along {
+  const lengths = points.slice(1).map((q, i) => Math.hypot(q.x - (points[i] as Point).x, q.y - (points[i] as Point).y))
   let left = Math.min(1, Math.max(0, part)) * lengths.reduce((sum, length) => sum + length, 0)
   let i = 0
   while (i < lengths.length - 1 && left > (lengths[i] as number)) {
     left -= lengths[i] as number
     i += 1
   }
-  const [p, q] = [points[i] as XY, points[i + 1] as XY]
+  const [p, q] = [points[i] as Point, points[i + 1] as Point]
   const length = lengths[i] || 1
   const [ux, uy] = [(q.x - p.x) / length, (q.y - p.y) / length]
   const at = { x: p.x + ux * left, y: p.y + uy * left }

@@ -1,11 +1,14 @@
 /** State of the concept figure at a moment: the state of each box, and the messages in flight between boxes. */
-import type { TaskPoint } from '#model/trace/series.ts'
-import type { Series, TraceStore } from '#model/trace/store.ts'
-import { cpusOf } from '../trace/agentCpus.ts'
+import { resourcesOf, scalarMilli } from '#model/resources.ts'
+import { agentSeries, updatesSeries, type AgentPoint } from '#model/trace/series.ts'
+import type { Series } from '#model/trace/store.ts'
+import { historyOf } from '../history/history.ts'
+import { tasksUntil } from '../history/steps.ts'
+import type { Task } from '../history/types.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import { pointOf, seriesIndex, taskPoint } from '../trace/seriesIndex.ts'
 import type { Box, ConceptComponents } from './components.ts'
-import { executionsOf } from '../trace/executions.ts'
 import type { MessageLook } from '../diagram/messages.ts'
-import { holdingsOf } from './holdings.ts'
 import type { Transcript } from '../panels/transcript.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 import type { Cursor } from '../view.ts'
@@ -40,12 +43,12 @@ const LOST_PART = 0.6
 /** An arrived message is no longer drawn after this time, unless it is the newest. */
 const RECENT_MS = 200
 /** Number of rows before the cursor that are searched for messages in flight. */
-const MAX_LOOK = 2000
+const MAX_SEARCHED_ROWS = 2000
 
 /** The `sent` records of the last messages up to a record, oldest first. */
 function sentUntil(transcript: Transcript, ordinal: number): readonly number[] {
   const end = transcript.rowAt(ordinal) + 1
-  const from = Math.max(0, end - MAX_LOOK)
+  const from = Math.max(0, end - MAX_SEARCHED_ROWS)
   const rows = Array.from({ length: end - from }, (_, k) => transcript.ordinals.at(from + k))
   return rows.filter((row) => transcript.trace.typeOf(row) === 'sent')
 }
@@ -86,13 +89,13 @@ export function momentDuring(transcript: Transcript, cursor: Cursor, stop: numbe
 
 /** Empty if an end of the message has no box. */
 function flightOf(
-  { trace, looks }: Transcript,
+  { trace, scenario, looks }: Transcript,
   components: ConceptComponents,
   progress: Pick<Flight, 'sent' | 'part' | 'phase' | 'age'>,
 ): Flight[] {
   const { sent } = progress
   const [from, to] = [trace.text(trace.from[sent] as number), trace.text(trace.to[sent] as number)]
-  const agentOfTask = (task: string): string | null => executionsOf(trace).agentOfTask(task)
+  const agentOfTask = (task: string): string | null => historyOf({ trace, scenario }).task(task)?.agent ?? null
   const [a, b] = [components.boxOf(from, to, agentOfTask), components.boxOf(to, from, agentOfTask)]
   return a && b ? [{ look: looks.at(sent), step: trace.stepOf(sent), from: a, to: b, ...progress }] : []
 }
@@ -116,59 +119,60 @@ export interface BoxState {
 
 const NOTHING = { state: null, taskState: null, alive: 0, newest: null, cpus: null, waiting: 0, offers: 0 } as const
 
-export function boxStates(trace: TraceStore, components: ConceptComponents, ordinal: number): BoxState[] {
-  return components.boxes.map((box) => boxState(trace, box, ordinal))
+export function boxStates(moment: TraceMoment, components: ConceptComponents): BoxState[] {
+  return components.boxes.map((box) => ({ ...NOTHING, box, ...boxState(moment, box) }))
 }
 
-function boxState(trace: TraceStore, box: Box, ordinal: number): BoxState {
-  const holdings = holdingsOf(trace)
-  const nothing = { ...NOTHING, box }
-  if (box.role === 'task') return taskState(trace, box, ordinal)
-  if (box.role === 'executor') return executorState(trace, box, ordinal)
-  if (box.component === null) return nothing
-  const found = stateIndex(trace).at(box.component, ordinal)
-  if (!found) return nothing
-  const alive = found.state === '' ? 0 : 1
-  const shared = { ...nothing, state: found.state, alive }
-  if (box.role === 'agent') {
-    const cpus = cpusOf(trace, box.component, ordinal)
-    return { ...shared, cpus, waiting: holdings.updatesWaiting(box.component, ordinal) }
-  }
-  return box.role === 'master' ? { ...shared, offers: holdings.openOffers(ordinal) } : shared
+function boxState(moment: TraceMoment, { role, agent, component }: Box): Partial<BoxState> {
+  const { trace, ordinal } = moment
+  if (agent !== null && role === 'task') return taskState(moment, agent)
+  if (agent !== null && role === 'executor') return executorState(moment, agent)
+  const found = component !== null && stateIndex(trace).at(component, ordinal)
+  if (!found) return {}
+  const shared = { state: found.state, alive: found.state === '' ? 0 : 1 }
+  if (role === 'master') return { ...shared, offers: sumAt(moment, seriesIndex(trace).of('offer')) }
+  if (agent === null) return shared
+  const streams = new Set(tasksOn(moment, agent).flatMap(({ id }) => trace.series.get(updatesSeries(agent, id)) ?? []))
+  return { ...shared, cpus: cpusOf(moment, agent), waiting: sumAt(moment, [...streams]) }
 }
 
-/** Maximum number of tasks that are searched for one box. */
-const MAX_TASKS = 200
-
-function taskState(trace: TraceStore, box: Box, ordinal: number): BoxState {
-  const nothing = { ...NOTHING, box }
-  if (box.agent === null) return nothing
-  const tasks = executionsOf(trace).tasksOf(box.agent)
-  let newest: TaskPoint | null = null
-  let alive = 0
-  for (let n = tasks.length - 1; n >= Math.max(0, tasks.length - MAX_TASKS); n -= 1) {
-    const series = tasks[n] as Series
-    const k = trace.pointAt(series, ordinal)
-    if (k < 0) continue
-    newest ??= trace.pointBody(series, k) as TaskPoint
-    if ((series.values[k] as number) > 0) alive += 1
-  }
-  if (!newest) return nothing
-  return { ...nothing, state: alive > 0 ? 'running' : '', taskState: newest.state, alive, newest: newest.task }
+function sumAt({ trace, ordinal }: Pick<TraceMoment, 'trace' | 'ordinal'>, all: readonly Series[]): number {
+  return all.reduce((sum, series) => sum + (series.values[trace.pointAt(series, ordinal)] ?? 0), 0)
 }
 
-function executorState(trace: TraceStore, box: Box, ordinal: number): BoxState {
-  const nothing = { ...NOTHING, box }
-  if (box.agent === null) return nothing
-  const executors = executionsOf(trace).executorsOf(box.agent)
-  const states = stateIndex(trace)
-  let newest: { readonly of: string; readonly state: string } | null = null
-  let alive = 0
-  for (let n = executors.length - 1; n >= Math.max(0, executors.length - MAX_TASKS); n -= 1) {
-    const found = states.at(executors[n] as string, ordinal)
-    if (!found) continue
-    if (found.state !== '') alive += 1
-    if (!newest || (newest.state === '' && found.state !== '')) newest = { of: found.of, state: found.state }
-  }
-  return newest ? { ...nothing, state: newest.state, alive, newest: newest.of } : nothing
+/** The CPUs of an agent as the master counts them; null unless the agent is registered and active. */
+function cpusOf({ trace, ordinal }: TraceMoment, agent: string): BoxState['cpus'] {
+  const series = trace.series.get(agentSeries(agent))
+  const point = series && pointOf<AgentPoint>(trace, series, ordinal)
+  if (!point?.value) return null
+  const cpusIn = (...texts: string[]): number =>
+    scalarMilli(
+      texts.flatMap((text) => resourcesOf(text)),
+      'cpus',
+    ) / 1000
+  return { used: cpusIn(...Object.values(point.body.used)), total: cpusIn(point.body.total) }
+}
+
+function tasksOn(moment: TraceMoment, agent: string): readonly Task[] {
+  return tasksUntil({ tasks: historyOf(moment).tasksOn(agent) }, moment.ordinal)
+}
+
+/** The tasks of an agent as the master sees them. */
+function taskState({ trace, ordinal }: TraceMoment, agent: string): Partial<BoxState> {
+  const isOwn = (series: Series) => trace.pointAt(series, ordinal) >= 0 && taskPoint(trace, series, 0).agent === agent
+  const tasks = seriesIndex(trace).of('task').filter(isOwn)
+  const newest = tasks.at(-1)
+  if (!newest) return {}
+  const { task, state } = taskPoint(trace, newest, trace.pointAt(newest, ordinal))
+  const alive = sumAt({ trace, ordinal }, tasks)
+  return { state: alive > 0 ? 'running' : '', taskState: state, alive, newest: task }
+}
+
+/** BCS' daemon shares the box of the executors. */
+function executorState(moment: TraceMoment, agent: string): Partial<BoxState> {
+  const ids = new Set(tasksOn(moment, agent).map(({ executor }) => `executor:${executor}@${agent}`))
+  const started = [`daemon:${agent}`, ...ids].flatMap((id) => stateIndex(moment.trace).at(id, moment.ordinal) ?? [])
+  const alive = started.filter(({ state }) => state !== '')
+  const newest = alive.at(-1) ?? started.at(-1)
+  return newest ? { state: newest.state, alive: alive.length, newest: newest.of } : {}
 }

@@ -1,10 +1,10 @@
 /** What the heads of the Overview's lanes say at a record. */
-import type { Scenario } from '#model/scenario/types.ts'
-import type { Series, TraceStore } from '#model/trace/store.ts'
+import type { Series } from '#model/trace/store.ts'
 import { componentsOf } from '../diagram/lanes.ts'
 import { historyOf } from '../history/history.ts'
 import { componentsUntil, isProcessRunning, stepAt, tasksUntil } from '../history/steps.ts'
 import type { LaneId } from '../overview/chapter.ts'
+import type { TraceMoment } from '../trace/moment.ts'
 import { seriesIndex } from '../trace/seriesIndex.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 
@@ -15,17 +15,14 @@ export interface LaneFacts {
   readonly agents: number
   /** Tasks whose processes run, whatever the master believes. */
   readonly runningTasks: number
-  /** Those of them that the master has given up. */
+  /** Running tasks that the master has given up. */
   readonly outOfContact: number
   readonly agentsDown: number
   /** Lanes whose components are all down, with the ordinal at which the last one went down. */
   readonly down: ReadonlyMap<LaneId, number>
 }
 
-interface Run {
-  readonly trace: TraceStore
-  readonly scenario: Scenario
-}
+type Run = Pick<TraceMoment, 'trace' | 'scenario'>
 
 function downAt(run: Run, ordinal: number): Pick<LaneFacts, 'agentsDown' | 'down'> {
   const down = new Map<LaneId, number>()

@@ -1,44 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { CAST, Story } from '../trace.fixture.ts'
-import { markdownTable, rowWindow, scrollTo, Transcript } from './transcript.ts'
-import { DEFAULT_VIEW } from '../view.ts'
-
-function aRun() {
-  const story = new Story()
-  story.pass('client', 'marathon', 'POST /v2/apps', 5, { step: 1 })
-  story.wait(10)
-  const offer = story.pass('master', 'driver:marathon', 'ResourceOffersMessage', 4, { step: 2 })
-  story.lose('driver:marathon', 'master', 'DECLINE', { cause: offer, step: 3 })
-  story.pass('master', 'agent-1', 'PingSlaveMessage', 2, { depth: 3 })
-  return story
-}
-
-function transcript(depth: 1 | 2 | 3) {
-  const table = new Transcript(aRun().into(), CAST, { ...DEFAULT_VIEW, depth })
-  return { table, rows: Array.from({ length: table.length }, (_, k) => table.row(k)) }
-}
-
-describe('the transcript', () => {
-  it('has a row for each message that the view shows, with its arrival or loss', () => {
-    const { rows } = transcript(1)
-    expect(rows.map(({ step, from, to, at, endedAt, isLost }) => [step, from, to, at, endedAt, isLost])).toEqual([
-      [1, 'client', 'marathon', 0, 5, false],
-      [2, 'master', 'marathon', 15, 19, false],
-      [3, 'marathon', 'master', 19, 19, true],
-    ])
-  })
-
-  it('has more rows at depth 3', () => {
-    expect(transcript(3).rows.map(({ to }) => to)).toContain('agent-1')
-  })
-
-  it('finds the row of a moment', () => {
-    const { table, rows } = transcript(1)
-    expect(table.rowAt(-1)).toBe(-1)
-    expect(table.rowAt((rows[1]?.ordinal as number) + 1)).toBe(1)
-    expect(table.rowAt(10_000)).toBe(2)
-  })
-})
+import { markdownTable, rowWindow, scrollTo } from './transcript.ts'
 
 describe('the visible rows', () => {
   it('are exact to the pixel while the table is short', () => {

@@ -2,37 +2,24 @@
 import type { Scenario } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { type Components, componentsOf, isShown, LaneRegistry } from '../diagram/lanes.ts'
+import { componentsOf, isShown, LaneRegistry } from '../diagram/lanes.ts'
 import { MessageLooks } from '../diagram/messages.ts'
 import { IntColumn } from '../trace/columns.ts'
 import type { ViewOptions } from '../view.ts'
-
-export interface TranscriptRow {
-  readonly ordinal: number
-  /** Virtual ms. */
-  readonly at: number
-  readonly isMessage: boolean
-  /** 1 to 12, or 0. */
-  readonly step: number
-  /** Components of the sender's and receiver's lanes; empty if the lane represents several. */
-  readonly from: string
-  readonly to: string
-  /** Virtual ms of the arrival or loss; null if it is unknown. */
-  readonly endedAt: number | null
-  readonly isLost: boolean
-}
 
 /** Ordinals of the rows of one view, ascending. */
 export class Transcript {
   readonly ordinals = new IntColumn()
   readonly trace: TraceStore
+  readonly scenario: Scenario
   readonly lanes: LaneRegistry
   readonly looks: MessageLooks
   private read = 0
 
-  constructor(trace: TraceStore, components: Components, view: ViewOptions) {
+  constructor(trace: TraceStore, scenario: Scenario, view: ViewOptions) {
     this.trace = trace
-    this.lanes = new LaneRegistry(components, view)
+    this.scenario = scenario
+    this.lanes = new LaneRegistry(componentsOf(scenario), view)
     this.looks = new MessageLooks(trace, this.lanes)
     this.grow()
   }
@@ -61,44 +48,16 @@ export class Transcript {
   rowAt(ordinal: number): number {
     return this.ordinals.lastAtMost(ordinal)
   }
-
-  row(k: number): TranscriptRow {
-    const { trace, lanes } = this
-    const ordinal = this.ordinals.at(k)
-    const type = trace.typeOf(ordinal)
-    const isMessage = type === 'sent'
-    const end = isMessage ? endOf(trace, ordinal) : null
-    const stands = (number: number): string =>
-      number < 0 ? '' : (lanes.laneOfNumber(trace, number).component ?? trace.text(number))
-    const hasEnds = isMessage || type === 'exited'
-    return {
-      ordinal,
-      at: trace.at[ordinal] as number,
-      isMessage,
-      step: isMessage ? trace.stepOf(ordinal) : 0,
-      from: hasEnds ? stands(trace.from[ordinal] as number) : '',
-      to: hasEnds ? stands(trace.to[ordinal] as number) : '',
-      endedAt: end?.at ?? null,
-      isLost: end?.isLost ?? false,
-    }
-  }
 }
 
-function endOf(trace: TraceStore, sent: number): { at: number; isLost: boolean } | null {
-  const fate = trace.fate[sent] as number
-  if (fate >= 0) return { at: trace.at[fate] as number, isLost: trace.type[fate] === RECORD.lost }
-  const due = trace.due[sent] as number
-  return Number.isNaN(due) ? null : { at: due, isLost: false }
-}
-
-const KNOWN = new WeakMap<TraceStore, { key: string; scenario: Scenario; transcript: Transcript }>()
+const KNOWN = new WeakMap<TraceStore, { key: string; transcript: Transcript }>()
 
 /** The transcript of a run in a view. The last one of each trace is memoized, and extended with new records. */
 export function transcriptOf(trace: TraceStore, scenario: Scenario, view: ViewOptions): Transcript {
   const key = JSON.stringify([trace.cuts, view.depth, view.hidden, view.dialect])
   let known = KNOWN.get(trace)
-  if (known?.key !== key || known.scenario !== scenario) {
-    known = { key, scenario, transcript: new Transcript(trace, componentsOf(scenario), view) }
+  if (known?.key !== key || known.transcript.scenario !== scenario) {
+    known = { key, transcript: new Transcript(trace, scenario, view) }
     KNOWN.set(trace, known)
   }
   known.transcript.grow()
@@ -125,9 +84,9 @@ export interface RowWindow {
 export function rowWindow(count: number, rowPx: number, viewPx: number, scrollPx: number): RowWindow {
   const height = Math.min(count * rowPx, MAX_PX)
   const exact = count * rowPx
-  const room = Math.max(1, height - viewPx)
-  const scroll = Math.max(0, Math.min(scrollPx, room))
-  const offset = exact <= height ? scroll : (scroll / room) * (exact - viewPx)
+  const maxScroll = Math.max(1, height - viewPx)
+  const scroll = Math.max(0, Math.min(scrollPx, maxScroll))
+  const offset = exact <= height ? scroll : (scroll / maxScroll) * (exact - viewPx)
   const first = Math.max(0, Math.floor(offset / rowPx))
   const end = Math.min(count, Math.ceil((offset + viewPx) / rowPx))
   return { height, first, end, top: scroll - (offset - first * rowPx) }

@@ -1,21 +1,21 @@
 /** Causes and effects of a record, by the `cause` column. */
 import type { TraceStore } from '#model/trace/store.ts'
 
+const MAX_CAUSES = 2000
+const MAX_SEARCHED = 50_000
+
 /** Ordinals of the record and all its causes, newest first. A record has one cause, so this is a path. */
-export function pastOf(trace: TraceStore, ordinal: number, most = 2000): number[] {
+export function pastOf(trace: TraceStore, ordinal: number): number[] {
   const path: number[] = []
-  for (let i = ordinal; i >= 0 && path.length < most; i = trace.cause[i] as number) path.push(i)
+  for (let i = ordinal; i >= 0 && path.length < MAX_CAUSES; i = trace.cause[i] as number) path.push(i)
   return path
 }
 
-/**
- * Ordinals of the record and all its effects up to the record `until`, ascending. Cost: the records in between, at
- * most `within`.
- */
-export function futureOf(trace: TraceStore, ordinal: number, until: number, within = 50_000): number[] {
+/** Ordinals of the record and all its effects up to the record `until`, ascending. */
+export function futureOf(trace: TraceStore, ordinal: number, until: number): number[] {
   const found = [ordinal]
   const known = new Set(found)
-  const last = Math.min(trace.count - 1, until, ordinal + within)
+  const last = Math.min(trace.count - 1, until, ordinal + MAX_SEARCHED)
   for (let i = ordinal + 1; i <= last; i += 1) {
     if (!known.has(trace.cause[i] as number)) continue
     known.add(i)

@@ -1,10 +1,11 @@
 /** Selects records by content: search text, filters, and presets for faults. */
-import type { MessageKind } from '#model/messages/catalogue.ts'
+import { ACKNOWLEDGEMENTS, type MessageKind } from '#model/messages/catalogue.ts'
 import { mentions } from '#model/trace/messageParts.ts'
 import type { RecordType } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { LaneRegistry } from '../diagram/lanes.ts'
 import { MessageLooks } from '../diagram/messages.ts'
+import { seriesIndex } from '../trace/seriesIndex.ts'
 import { type Matcher, type Searched, workloadOfId } from './matchers.ts'
 import { historyOf } from '../history/history.ts'
 import { safePath } from '#model/marathon/ids.ts'
@@ -118,8 +119,7 @@ function textTest(trace: TraceStore, text: string): Matcher {
 /** Unanswered offers at a moment: ordinals of the `sent` records that carry them. */
 export function unansweredOffers(trace: TraceStore, ordinal: number): number[] {
   const found = new Set<number>()
-  for (const series of trace.series.values()) {
-    if (!series.name.startsWith('offer/')) continue
+  for (const series of seriesIndex(trace).of('offer')) {
     const k = trace.pointAt(series, ordinal)
     if (k < 0 || (series.values[k] as number) === 0) continue
     const sent = carrierOf(trace, series.name.slice('offer/'.length), series.ordinals[0] as number)
@@ -136,12 +136,6 @@ function carrierOf(trace: TraceStore, offer: string, from: number): number | nul
   }
   return null
 }
-
-const ACKNOWLEDGEMENTS: ReadonlySet<string> = new Set([
-  'ACKNOWLEDGE',
-  'ACKNOWLEDGED',
-  'StatusUpdateAcknowledgementMessage',
-])
 
 /** Acknowledgements that never arrived: ordinals of their `sent` records, up to a moment. */
 export function lostAcknowledgements(trace: TraceStore, ordinal: number): number[] {

@@ -2,11 +2,11 @@
 import { ByteText } from '#base/byteText.ts'
 import { grown } from '#base/collections.ts'
 
-const FIRST_ROOM = 1 << 12
+const FIRST_CAPACITY = 1 << 12
 
 export class ByteNames {
   /** All formatted strings, concatenated. */
-  readonly out = new ByteText(FIRST_ROOM)
+  readonly out = new ByteText(FIRST_CAPACITY)
   private readonly strings: readonly string[]
   private readonly format: (text: string) => string
   /** Offset of each string, plus 1; 0 if it is not formatted yet. */
@@ -38,9 +38,9 @@ export class ByteNames {
   }
 
   private grow(): void {
-    const room = Math.max(FIRST_ROOM, this.strings.length + (this.strings.length >> 1))
-    this.starts = grown(this.starts, room)
-    this.lengths = grown(this.lengths, room)
+    const capacity = Math.max(FIRST_CAPACITY, this.strings.length + (this.strings.length >> 1))
+    this.starts = grown(this.starts, capacity)
+    this.lengths = grown(this.lengths, capacity)
   }
 }
 

@@ -28,7 +28,7 @@ const COMMA = 44
 const END = 125
 const LINE_END = 10
 /** Room for the fixed texts and numbers of a line, without names and body. */
-const ROOM = 256
+const RESERVED_BYTES = 256
 
 export class JsonWriter {
   /** All lines so far, each with its line end. The caller resets `used` after writing them. */
@@ -59,7 +59,7 @@ export class JsonWriter {
     ) {
       out.text(JSON.stringify(recordAt(trace, i)))
     } else {
-      out.reserve(ROOM)
+      out.reserve(RESERVED_BYTES)
       I.put(out)
       out.number(i)
       AT.put(out)
@@ -100,7 +100,7 @@ export class JsonWriter {
   }
 
   private copy({ arena }: TraceChunk, start: number, end: number): void {
-    this.out.reserve(end - start + ROOM)
+    this.out.reserve(end - start + RESERVED_BYTES)
     this.out.stretch(arena, start, end)
   }
 
@@ -115,7 +115,7 @@ export class JsonWriter {
     const { out, trace, names } = this
     ID.put(out)
     this.inner.put(out, trace.from[sent] as number)
-    out.reserve(ROOM)
+    out.reserve(RESERVED_BYTES)
     out.byte(HASH)
     out.number(trace.link[sent] as number)
     out.byte(QUOTE)
@@ -125,7 +125,7 @@ export class JsonWriter {
     names.put(out, trace.to[i] as number)
     NAME.put(out)
     names.put(out, trace.name[i] as number)
-    out.reserve(ROOM)
+    out.reserve(RESERVED_BYTES)
   }
 
   private state(i: number): void {
@@ -141,7 +141,7 @@ export class JsonWriter {
     this.text(OF, trace.from[i] as number)
     this.text(NAME, trace.name[i] as number)
     ;(WHATS[TIMER_WHATS.indexOf(trace.whatOf(i))] as Phrase).put(out)
-    out.reserve(ROOM)
+    out.reserve(RESERVED_BYTES)
     this.orNull(trace.due[i] as number)
   }
 

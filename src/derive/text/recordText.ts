@@ -67,15 +67,15 @@ const GRANT =
 function allocationText(json: string): string {
   const first = json.indexOf(GRANTS) + GRANTS.length
   const given: string[] = []
-  const tell = granter(given)
+  const addGrant = grantWriter(given)
   let end = first
   GRANT.lastIndex = first
   for (let match = GRANT.exec(json); match; match = GRANT.exec(json)) {
-    tell(match[1] as string, match[2] as string, match[3] as string, match[4] as string)
+    addGrant(match[1] as string, match[2] as string, match[3] as string, match[4] as string)
     end = GRANT.lastIndex
   }
   const rest = JSON.parse(json.slice(0, first) + json.slice(end)) as AllocationRecord
-  for (const { framework, role, agent, resources } of rest.grants) tell(framework, role, agent, resources)
+  for (const { framework, role, agent, resources } of rest.grants) addGrant(framework, role, agent, resources)
   const reasons = new Map<string, number>()
   for (const { reason } of rest.refusals) reasons.set(reason, (reasons.get(reason) ?? 0) + 1)
   if (rest.refusalsOmitted > 0) reasons.set('omitted', rest.refusalsOmitted)
@@ -85,7 +85,7 @@ function allocationText(json: string): string {
 }
 
 /** Caches the text of resources: equal agents are granted equal amounts. */
-function granter(given: string[]): (framework: string, role: string, agent: string, resources: string) => void {
+function grantWriter(given: string[]): (framework: string, role: string, agent: string, resources: string) => void {
   let newest = ''
   let short = ''
   return (framework, role, agent, resources) => {

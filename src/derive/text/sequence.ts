@@ -17,46 +17,8 @@ export interface SequenceOptions {
   /** Labels of the figure's dialect by key; without it the keys are printed. */
   readonly words?: (figure: string) => string
   readonly laneName?: (lane: Lane) => string
-  readonly from?: number
   /** Ordinal after the last record. */
   readonly to?: number
-}
-
-export interface SequenceMessage {
-  readonly ordinal: number
-  readonly at: number
-  readonly from: Lane
-  readonly to: Lane
-  readonly label: string
-  readonly isLost: boolean
-}
-
-/** The messages, and the lanes that take part in them, in order. */
-export function sequence(trace: TraceStore, options: SequenceOptions) {
-  const { components, depth = 3, dialect, words = (key) => key, from = 0, to = trace.count } = options
-  const entry = new LaneRegistry(components, { ...DEFAULT_VIEW, depth })
-  const looks = new MessageLooks(trace, entry)
-  const messages: SequenceMessage[] = []
-  const used = new Set<Lane>()
-  for (let i = from; i < Math.min(to, trace.count); i += 1) {
-    if (trace.type[i] !== RECORD.sent) continue
-    const sender = entry.laneOfNumber(trace, trace.from[i] as number)
-    const receiver = entry.laneOfNumber(trace, trace.to[i] as number)
-    if (!isShown(entry.view, trace.depthOf(i), sender, receiver)) continue
-    used.add(sender).add(receiver)
-    const text = textOf(looks.at(i), dialect, words)
-    const step = trace.stepOf(i)
-    const fate = trace.fate[i] as number
-    messages.push({
-      ordinal: i,
-      at: trace.at[i] as number,
-      from: sender,
-      to: receiver,
-      label: step > 0 ? `${step} ${text}` : text,
-      isLost: fate >= 0 && trace.type[fate] === RECORD.lost,
-    })
-  }
-  return { lanes: entry.lanes.filter((lane) => used.has(lane)), messages }
 }
 
 function textOf(look: MessageLook, dialect: Dialect | undefined, words: (figure: string) => string): string {
@@ -70,20 +32,26 @@ function textOf(look: MessageLook, dialect: Dialect | undefined, words: (figure:
  * departure.
  */
 export function sequenceDiagram(format: ExportFormat, trace: TraceStore, options: SequenceOptions): string {
-  const dialect = EXPORT_DIALECTS[format]
-  const { lanes, messages } = sequence(trace, options)
-  const ids = new Map(lanes.map((lane, k) => [lane, `p${k}`]))
-  const idOf = (lane: Lane): string => ids.get(lane) ?? ''
-  return diagramOf(dialect, [
-    // The prefix of an id makes Mermaid's keywords harmless.
-    ...lanes.map((lane) => dialect.lane(idOf(lane), dialect.escaped(options.laneName?.(lane) ?? lane.id))),
-    ...messages.map(({ ordinal, at, from, to, label, isLost }) =>
-      dialect.arrow(
-        idOf(from),
-        idOf(to),
-        { isDashed: false, isLost },
-        `[${ordinal}] ${at} ms ${dialect.escaped(label)}`,
-      ),
-    ),
-  ])
+  const { components, depth = 3, dialect, words = (key) => key, to = trace.count } = options
+  const syntax = EXPORT_DIALECTS[format]
+  const registry = new LaneRegistry(components, { ...DEFAULT_VIEW, depth })
+  const looks = new MessageLooks(trace, registry)
+  const sender = (i: number): Lane => registry.laneOfNumber(trace, trace.from[i] as number)
+  const receiver = (i: number): Lane => registry.laneOfNumber(trace, trace.to[i] as number)
+  const messages: number[] = []
+  for (let i = 0; i < Math.min(to, trace.count); i += 1)
+    if (trace.type[i] === RECORD.sent && isShown(registry.view, trace.depthOf(i), sender(i), receiver(i)))
+      messages.push(i)
+  const used = new Set([...messages.map(sender), ...messages.map(receiver)])
+  const lanes = registry.lanes.filter((lane) => used.has(lane))
+  // Numbered ids cannot collide with Mermaid's keywords.
+  const idOf = (lane: Lane): string => `p${lanes.indexOf(lane)}`
+  const heads = lanes.map((lane) => syntax.lane(idOf(lane), syntax.escaped(options.laneName?.(lane) ?? lane.id)))
+  const arrows = messages.map((i) => {
+    const text = textOf(looks.at(i), dialect, words)
+    const label = syntax.escaped(trace.stepOf(i) > 0 ? `${trace.stepOf(i)} ${text}` : text)
+    const line = { isDashed: false, isLost: trace.type[trace.fate[i] as number] === RECORD.lost }
+    return syntax.arrow(idOf(sender(i)), idOf(receiver(i)), line, `[${i}] ${trace.at[i]} ms ${label}`)
+  })
+  return diagramOf(syntax, [...heads, ...arrows])
 }

@@ -88,10 +88,6 @@ describe('a trace as text', () => {
     )
   })
 
-  it('has only the messages of a name if one is given', () => {
-    expect(traceText(described().into(), 'DECLINE')).toBe('6 ms  driver:marathon -> master  DECLINE  step 3')
-  })
-
   it('omits deeper records and keeps the ordinals', () => {
     const text = traceText(described().into(), { depth: 1, ordinals: true, components: CAST })
     expect(text.split('\n').map((line) => line.trim().split(' ')[0])).toEqual(['0', '2', '3', '4', '5', '6', '7'])

@@ -1,10 +1,11 @@
 /** A trace as text with a line per record, for tests, golden files and the command line. */
+import { getOrAdd } from '#base/collections.ts'
 import { decodeText } from '#base/platform.ts'
 import { roleOf, type Role } from '#model/roles.ts'
 import { TracePiece } from '#model/trace/piece.ts'
 import type { Readable } from '#model/trace/readable.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
-import { RECORD, type Depth, type RecordType } from '#model/trace/records.ts'
+import type { Depth } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { Components } from '../diagram/lanes.ts'
 import { LineWriter, type LineOptions } from './lineWriter.ts'
@@ -12,23 +13,18 @@ import { recordDepth } from './recordDepth.ts'
 import type { Widths } from './recordText.ts'
 
 export interface TextOptions extends LineOptions {
-  /** Only `sent` records of messages with this name. */
-  readonly name?: string
-  readonly types?: readonly RecordType[]
   /** Omits records of greater depth; default 3: everything. */
   readonly depth?: Depth
   /** Ids of agents; without them every unknown component counts as a scheduler. */
   readonly components?: Components
-  readonly from?: number
   /** Ordinal after the last record. */
   readonly to?: number
 }
 
-/** Lines joined by line ends, without one at the end. A string as `options` is the name of a message. */
-export function traceText(trace: TraceStore, options: TextOptions | string = {}): string {
-  const chosen = typeof options === 'string' ? { name: options } : options
-  const text = new Chosen(chosen)
-  text.note(trace, 0, trace.count)
+/** Lines joined by line ends, without one at the end.  */
+export function traceText(trace: TraceStore, options: TextOptions = {}): string {
+  const text = new RecordSelection(options)
+  text.measure(trace, 0, trace.count)
   const writer = text.writer(trace.strings)
   text.write(trace, 0, 0, trace.count, writer)
   return decodeText(writer.out.bytes, 0, Math.max(0, writer.out.used - 1))
@@ -48,14 +44,14 @@ const LONG = { ordinal: 7, at: 6 } as const
 /** Prints a run chunk by chunk while it is computed, so that a large one is never stored completely. */
 export class TextLog {
   private readonly strings: string[] = []
-  private readonly text: Chosen
+  private readonly text: RecordSelection
   /** Chunks that wait until the column widths are known. */
-  private early: TracePiece[] = []
+  private pending: TracePiece[] = []
   private count = 0
   private writer: LineWriter | null = null
 
   constructor(options: TextOptions = {}) {
-    this.text = new Chosen(options)
+    this.text = new RecordSelection(options)
   }
 
   /**
@@ -67,21 +63,21 @@ export class TextLog {
     const piece = new TracePiece(chunk, this.strings)
     const { writer } = this
     if (writer) return yield* this.lines(piece, writer)
-    this.text.note(piece, piece.first, Math.min(piece.count, FITTED - this.count))
-    this.early.push(piece)
+    this.text.measure(piece, piece.first, Math.min(piece.count, FITTED - this.count))
+    this.pending.push(piece)
     this.count += piece.count
-    if (this.count > FITTED) yield* this.tellEarly(LONG)
+    if (this.count > FITTED) yield* this.flushPending(LONG)
   }
 
   /** Yields the remaining lines at the end of the run. */
   *end(): Generator<Uint8Array> {
-    if (this.writer === null) yield* this.tellEarly({})
+    if (this.writer === null) yield* this.flushPending({})
   }
 
-  private *tellEarly(widths: Partial<Widths>): Generator<Uint8Array> {
+  private *flushPending(widths: Partial<Widths>): Generator<Uint8Array> {
     this.writer = this.text.writer(this.strings, widths)
-    const pieces = this.early
-    this.early = []
+    const pieces = this.pending
+    this.pending = []
     for (const piece of pieces) yield* this.lines(piece, this.writer)
   }
 
@@ -99,10 +95,9 @@ export class TextLog {
 const WIDEST = 28
 
 /** Selected records, and their column widths. */
-class Chosen {
+class RecordSelection {
   private readonly options: TextOptions
   private readonly roles: (component: string) => Role
-  private readonly all: boolean
   private from = 0
   private to = 0
   private last = 0
@@ -111,22 +106,15 @@ class Chosen {
   constructor(options: TextOptions) {
     this.options = options
     this.roles = rolesOf(options.components)
-    const { name, types, depth = 3, from, to } = options
-    this.all = (name ?? types ?? from ?? to) === undefined && depth === 3
   }
 
   private has(trace: Readable, i: number, ordinal: number): boolean {
-    if (this.all) return true
-    const { name, types, depth = 3, from = 0, to = Number.POSITIVE_INFINITY } = this.options
-    if (ordinal < from || ordinal >= to) return false
-    if (name !== undefined && (trace.type[i] !== RECORD.sent || trace.text(trace.name[i] as number) !== name))
-      return false
-    if (types && !types.includes(trace.typeOf(i))) return false
-    return depth === 3 || recordDepth(trace, i, this.roles) <= depth
+    const { depth = 3, to = Infinity } = this.options
+    return ordinal < to && (depth === 3 || recordDepth(trace, i, this.roles) <= depth)
   }
 
   /** Updates the widths for the first `count` records. `first`: ordinal of the first one. */
-  note(trace: Readable, first: number, count: number): void {
+  measure(trace: Readable, first: number, count: number): void {
     let { from, to, last } = this
     for (let i = 0; i < count; i += 1) {
       if (!this.has(trace, i, first + i)) continue
@@ -160,9 +148,5 @@ class Chosen {
 function rolesOf(components: Components | undefined): (component: string) => Role {
   const agents = new Set(components?.agents ?? [])
   const known = new Map<string, Role>()
-  return (component) => {
-    const role = known.get(component) ?? roleOf(component, (id) => agents.has(id))
-    known.set(component, role)
-    return role
-  }
+  return (component) => getOrAdd(known, component, () => roleOf(component, (id) => agents.has(id)))
 }

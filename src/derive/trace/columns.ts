@@ -8,8 +8,8 @@ export class IntColumn {
   data: Int32Array
   length = 0
 
-  constructor(room = 1024) {
-    this.data = new Int32Array(room)
+  constructor(capacity = 1024) {
+    this.data = new Int32Array(capacity)
   }
 
   push(value: number): void {
@@ -42,8 +42,8 @@ export class ByteColumn {
   data: Uint8Array
   length = 0
 
-  constructor(room = 1024) {
-    this.data = new Uint8Array(room)
+  constructor(capacity = 1024) {
+    this.data = new Uint8Array(capacity)
   }
 
   push(value: number): void {

@@ -2,6 +2,7 @@
  * Assigns colours to apps and frameworks in the order of their first appearance in the scenario, so that a later
  * arrival or departure changes no earlier colour.
  */
+import { getOrAdd } from '#base/collections.ts'
 import { fieldOf, listOf } from '#base/json.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import type { Action, Scenario } from '#model/scenario/types.ts'
@@ -94,8 +95,7 @@ const assigned = new WeakMap<Scenario, ReadonlyMap<string, number>>()
 
 /** Colour of an owner, 1 to `OWNER_COLORS`. The jobs of a framework without apps have the framework's colour. */
 export function ownerColorIndex(scenario: Scenario, owner: Owner): number {
-  const colors = assigned.get(scenario) ?? assignColors(scenario)
-  assigned.set(scenario, colors)
+  const colors = getOrAdd(assigned, scenario, () => assignColors(scenario))
   const key = ownerKey(owner)
   return colors.get(key) ?? colors.get(ownerKey({ ...owner, app: null })) ?? hashedColor(key)
 }

@@ -1,4 +1,5 @@
 /** Index of a trace's series by topic (`model/trace/series.ts`). Extended with the trace. */
+import { getOrAdd } from '#base/collections.ts'
 import { type AgentPoint, type AppPoint, appSeries, type TaskPoint } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import { perTrace } from './perTrace.ts'
@@ -137,12 +138,9 @@ const TASK_POINTS = new WeakMap<Series, Map<number, TaskPoint>>()
 
 /** The k-th point of a task's series. */
 export function taskPoint(trace: TraceStore, series: Series, k: number): TaskPoint {
-  let decoded = TASK_POINTS.get(series)
-  if (!decoded) TASK_POINTS.set(series, (decoded = new Map<number, TaskPoint>()))
+  const decoded = getOrAdd(TASK_POINTS, series, () => new Map<number, TaskPoint>())
   const number = series.points[k] as number
-  let point = decoded.get(number)
-  if (!point) decoded.set(number, (point = trace.pointBody(series, k) as TaskPoint))
-  return point
+  return getOrAdd(decoded, number, () => trace.pointBody(series, k) as TaskPoint)
 }
 
 /** Tasks of all frameworks as the master sees them, newest first; at most `most`. */

@@ -47,44 +47,44 @@ export class StateIndex {
     for (let i = this.read; i < trace.count; i += 1) {
       if (trace.type[i] !== RECORD.state) continue
       const number = trace.from[i] as number
-      const line = this.byNumber.get(number) ?? this.begin(number)
-      line.push(i)
+      const ordinals = this.byNumber.get(number) ?? this.begin(number)
+      ordinals.push(i)
     }
     this.read = trace.count
   }
 
   private begin(number: number): number[] {
     const id = this.trace.text(number)
-    const line = this.byComponent.get(id) ?? []
-    if (line.length === 0) this.ids.push(id)
-    this.byComponent.set(id, line)
-    this.byNumber.set(number, line)
-    return line
+    const ordinals = this.byComponent.get(id) ?? []
+    if (ordinals.length === 0) this.ids.push(id)
+    this.byComponent.set(id, ordinals)
+    this.byNumber.set(number, ordinals)
+    return ordinals
   }
 
   /** Last transition at or before a record, or null. */
   at(of: string, ordinal: number): StateAt | null {
-    const line = this.byComponent.get(of)
-    const k = line ? lastAtMost(line, ordinal) : -1
-    return line && k >= 0 ? stateOf(this.trace, line[k] as number) : null
+    const ordinals = this.byComponent.get(of)
+    const k = ordinals ? lastAtMost(ordinals, ordinal) : -1
+    return ordinals && k >= 0 ? stateOf(this.trace, ordinals[k] as number) : null
   }
 
   /** The last transitions up to a record, newest first. */
   history(of: string, ordinal: number, most: number): readonly StateAt[] {
-    const line = this.byComponent.get(of)
-    if (!line) return []
+    const ordinals = this.byComponent.get(of)
+    if (!ordinals) return []
     const found: StateAt[] = []
-    for (let k = lastAtMost(line, ordinal); k >= 0 && found.length < most; k -= 1)
-      found.push(stateOf(this.trace, line[k] as number))
+    for (let k = lastAtMost(ordinals, ordinal); k >= 0 && found.length < most; k -= 1)
+      found.push(stateOf(this.trace, ordinals[k] as number))
     return found
   }
 
   /** Live components at a record, in order of first appearance; at most `most`. */
   components(ordinal: number, most: number): readonly string[] {
     const found: string[] = []
-    for (const [id, line] of this.byComponent) {
-      const k = id.includes('/') ? -1 : lastAtMost(line, ordinal)
-      if (k >= 0 && stateOf(this.trace, line[k] as number).state !== '') found.push(id)
+    for (const [id, ordinals] of this.byComponent) {
+      const k = id.includes('/') ? -1 : lastAtMost(ordinals, ordinal)
+      if (k >= 0 && stateOf(this.trace, ordinals[k] as number).state !== '') found.push(id)
       if (found.length >= most) break
     }
     return found
@@ -108,15 +108,7 @@ export class StateIndex {
 
   /** Live machines within a component's state (`OWNER/…`: offers, tasks and so on) at a record. */
   dataOf(owner: string, ordinal: number, most: number): readonly StateAt[] {
-    const found: StateAt[] = []
-    for (const [id, line] of this.byComponent) {
-      if (!id.startsWith(`${owner}/`)) continue
-      const k = lastAtMost(line, ordinal)
-      if (k < 0) continue
-      const state = stateOf(this.trace, line[k] as number)
-      if (state.state !== '') found.push(state)
-    }
-    return found.sort((a, b) => b.ordinal - a.ordinal).slice(0, most)
+    return this.within(new Set([owner]), ordinal, most).flatMap((id) => this.at(id, ordinal) ?? [])
   }
 }
 

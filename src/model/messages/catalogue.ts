@@ -42,3 +42,5 @@ export interface MessageEntry<From extends Role = Role, To extends Role = Role, 
   readonly step?: number | 'offer'
   readonly receipt: Receipt
 }
+
+export const ACKNOWLEDGEMENTS = new Set(['ACKNOWLEDGE', 'ACKNOWLEDGED', 'StatusUpdateAcknowledgementMessage'])

@@ -28,9 +28,9 @@ function shownAt(element: HTMLElement): Shown {
 
 function acrossAt({ left, right }: DOMRect): CSSProperties {
   const middle = (left + right) / 2
-  const room = HALF_PX + SIDE_PX
-  if (middle < room) return { left: Math.max(SIDE_PX, left), translate: 'none' }
-  if (middle > innerWidth - room) return { right: Math.max(SIDE_PX, innerWidth - right), translate: 'none' }
+  const margin = HALF_PX + SIDE_PX
+  if (middle < margin) return { left: Math.max(SIDE_PX, left), translate: 'none' }
+  if (middle > innerWidth - margin) return { right: Math.max(SIDE_PX, innerWidth - right), translate: 'none' }
   return { left: middle }
 }
 

@@ -40,3 +40,11 @@ export function laneDetail({ role, group, component }: Lane): string {
 export function markerName({ t }: Words, { name }: { readonly name: string }, n: number): string {
   return name.trim() === '' ? t('marker.default', { n: n + 1 }) : name
 }
+
+/** The options of `sequenceDiagram` that translate its messages and lanes. */
+export function labelsIn(words: Words) {
+  return {
+    words: (figure: string) => words.maybe(`message.${figure}`, {}, figure),
+    laneName: (lane: Lane) => `${laneName(words, lane)} ${laneDetail(lane)}`.trim(),
+  }
+}

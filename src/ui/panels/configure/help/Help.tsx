@@ -1,5 +1,5 @@
 /** Dialog with the keyboard shortcuts, which can be switched off, changed and reset here. */
-import { HELP_TEXTS } from '#content/locales/features/help.ts'
+import { DIALOGS_TEXTS } from '#content/locales/features/dialogs.ts'
 import type { Command } from '#store/commands/command.ts'
 import { COMMAND_GROUPS } from '#store/commands/command.ts'
 import { COMMANDS, keysOf } from '#store/commands/commands.ts'
@@ -15,7 +15,7 @@ const MODIFIERS = new Set(['Shift', 'Control', 'Alt', 'Meta', 'Tab'])
 
 function KeyOf({ command }: { readonly command: Command }): ReactNode {
   const { intents, store } = useApp()
-  const { t } = useWords(HELP_TEXTS)
+  const { t } = useWords(DIALOGS_TEXTS)
   const settings = useSession((session) => session.settings)
   const [listening, setListening] = useState(false)
   const keys = keysOf(command, settings)
@@ -47,7 +47,7 @@ function KeyOf({ command }: { readonly command: Command }): ReactNode {
 }
 
 function Keys(): ReactNode {
-  const { t } = useWords(HELP_TEXTS)
+  const { t } = useWords(DIALOGS_TEXTS)
   const changed = useSession((session) => session.settings.keys)
   // Of the commands for lanes 1 to 9 only the first is listed, and those whose keys the user has changed.
   const isListed = ({ id, lane = 1 }: Command): boolean => lane === 1 || changed[id] !== undefined
@@ -70,7 +70,7 @@ function Keys(): ReactNode {
 
 export function Help(): ReactNode {
   const { intents } = useApp()
-  const { t } = useWords(HELP_TEXTS)
+  const { t } = useWords(DIALOGS_TEXTS)
   const { shortcuts, keys } = useSession((session) => session.settings)
   return (
     <DialogFrame title={t('command.help')} size="wide">

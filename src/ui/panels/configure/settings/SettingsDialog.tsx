@@ -1,6 +1,6 @@
 /** Dialog for the page's settings, which are stored in this browser. */
 import { LANGS, LANGUAGES } from '#content/locales/languages.ts'
-import { SETTINGS_TEXTS } from '#content/locales/features/settings.ts'
+import { DIALOGS_TEXTS } from '#content/locales/features/dialogs.ts'
 import { DIALECTS } from '#derive/view.ts'
 import { chooseDialect, THEMES } from '#store/commands/viewCommands.ts'
 import type { ComponentProps, ReactNode } from 'react'
@@ -20,14 +20,15 @@ function Line<T extends string>(props: ComponentProps<typeof Segmented<T>>): Rea
 
 const MOTIONS = ['system', 'on', 'off'] as const
 
-function Page(): ReactNode {
-  const { intents } = useApp()
-  const { t } = useWords(SETTINGS_TEXTS)
+export function SettingsDialog(): ReactNode {
+  const app = useApp()
+  const { intents } = app
+  const { t } = useWords(DIALOGS_TEXTS)
   const { theme, reducedMotion } = useSession((session) => session.settings)
   const lang = useSession((session) => session.lang)
   const motion = reducedMotion === null ? 'system' : reducedMotion ? 'off' : 'on'
   return (
-    <>
+    <DialogFrame title={t('settings.title')}>
       <Line
         label={t('settings.language')}
         value={lang}
@@ -49,30 +50,13 @@ function Page(): ReactNode {
         nameOf={(value) => t(`settings.motion.${value}`)}
         onChange={(value) => intents.setSettings({ reducedMotion: value === 'system' ? null : value === 'off' })}
       />
-    </>
-  )
-}
-
-function Drawing(): ReactNode {
-  const app = useApp()
-  const { t } = useWords(SETTINGS_TEXTS)
-  return (
-    <Line
-      label={t('settings.dialect')}
-      value={useSession((session) => session.view.dialect)}
-      options={DIALECTS}
-      nameOf={(value) => t(`settings.dialect.${value}`)}
-      onChange={(value) => chooseDialect(app, value)}
-    />
-  )
-}
-
-export function SettingsDialog(): ReactNode {
-  const { t } = useWords(SETTINGS_TEXTS)
-  return (
-    <DialogFrame title={t('settings.title')}>
-      <Page />
-      <Drawing />
+      <Line
+        label={t('settings.dialect')}
+        value={useSession((session) => session.view.dialect)}
+        options={DIALECTS}
+        nameOf={(value) => t(`settings.dialect.${value}`)}
+        onChange={(value) => chooseDialect(app, value)}
+      />
     </DialogFrame>
   )
 }

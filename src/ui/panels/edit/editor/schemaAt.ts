@@ -7,52 +7,52 @@ import { scenarioSchema, type JsonSchema } from '#model/scenario/schema.ts'
 
 const SCHEMA = scenarioSchema()
 
-const sub = (value: unknown): JsonSchema | null => asObject(value) ?? null
+const asSchema = (value: unknown): JsonSchema | null => asObject(value) ?? null
 
 /**
  * Resolves references, and returns those alternatives of `anyOf` and `oneOf` that the current value does not exclude.
  */
-function ways(schema: JsonSchema, value: unknown): readonly JsonSchema[] {
+function alternatives(schema: JsonSchema, value: unknown): readonly JsonSchema[] {
   const name = typeof schema['$ref'] === 'string' ? schema['$ref'].replace('#/$defs/', '') : null
   if (name !== null) {
-    const target = sub(sub(SCHEMA['$defs'])?.[name])
-    return target ? ways(target, value) : []
+    const target = asSchema(asSchema(SCHEMA['$defs'])?.[name])
+    return target ? alternatives(target, value) : []
   }
   const choices = [...asObjects(schema['anyOf']), ...asObjects(schema['oneOf'])]
   if (choices.length === 0) return [schema]
-  const fitting = choices.filter((choice) => mayBe(choice, value))
-  return (fitting.length > 0 ? fitting : choices).flatMap((choice) => ways(choice, value))
+  const fitting = choices.filter((choice) => fits(choice, value))
+  return (fitting.length > 0 ? fitting : choices).flatMap((choice) => alternatives(choice, value))
 }
 
 /** Whether a value fits an alternative: none of its constants, such as `kind` or `do`, is contradicted. */
-function mayBe(schema: JsonSchema, value: unknown): boolean {
-  const given = sub(value)
-  const properties = sub(schema['properties'])
+function fits(schema: JsonSchema, value: unknown): boolean {
+  const given = asSchema(value)
+  const properties = asSchema(schema['properties'])
   if (!given || !properties) return true
   return Object.entries(properties).every(([key, property]) => {
-    const constant = sub(property)?.['const']
+    const constant = asSchema(property)?.['const']
     return constant === undefined || given[key] === undefined || given[key] === constant
   })
 }
 
-function step(schema: JsonSchema, part: string): JsonSchema | null {
-  const property = sub(sub(schema['properties'])?.[part])
+function childSchema(schema: JsonSchema, part: string): JsonSchema | null {
+  const property = asSchema(asSchema(schema['properties'])?.[part])
   if (property) return property
   if (/^\d+$/.test(part)) {
-    const item = asObjects(schema['prefixItems'])[Number(part)] ?? sub(schema['items'])
+    const item = asObjects(schema['prefixItems'])[Number(part)] ?? asSchema(schema['items'])
     if (item) return item
   }
-  return sub(schema['additionalProperties'])
+  return asSchema(schema['additionalProperties'])
 }
 
 /** All schemas that may apply at a path. `document`: the current value, as far as it can be parsed. */
 export function schemasAt(path: readonly string[], document: unknown): readonly JsonSchema[] {
-  let schemas = ways(SCHEMA, document)
+  let schemas = alternatives(SCHEMA, document)
   for (const [depth, part] of path.entries()) {
     const value = memberAt(document, path.slice(0, depth + 1))
     schemas = schemas.flatMap((schema) => {
-      const found = step(schema, part)
-      return found ? ways(found, value) : []
+      const found = childSchema(schema, part)
+      return found ? alternatives(found, value) : []
     })
   }
   return schemas
@@ -92,8 +92,8 @@ export function keyProposals(
 ): readonly Proposal[] {
   const found = new Map<string, Proposal>()
   for (const schema of schemasAt(path, document)) {
-    for (const [key, property] of Object.entries(sub(schema['properties']) ?? {})) {
-      const of = sub(property)
+    for (const [key, property] of Object.entries(asSchema(schema['properties']) ?? {})) {
+      const of = asSchema(property)
       if (!of || present.includes(key) || found.has(key)) continue
       const info = typeof of['description'] === 'string' ? of['description'] : ''
       found.set(key, { label: key, text: `${JSON.stringify(key)}: ${sample(of)}`, detail: typeOf(of), info })
@@ -121,6 +121,6 @@ function withoutLast(path: readonly string[], document: unknown): unknown {
   if (Array.isArray(document)) {
     return document.map((one: unknown, i) => (String(i) === part ? withoutLast(rest, one) : one))
   }
-  const object = sub(document)
+  const object = asSchema(document)
   return object ? { ...object, [part]: withoutLast(rest, object[part]) } : document
 }

@@ -4,7 +4,6 @@ import type { BoxState } from '#derive/concept/moment.ts'
 import type { CSSProperties, ReactNode } from 'react'
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
 import styles from './concept.module.css'
-import tones from './tones.module.css'
 import { boxDetail, boxLabel, DETAIL_PX, boxName, boxText, type Naming } from './words.ts'
 
 interface BoxProps {
@@ -16,9 +15,9 @@ interface BoxProps {
   readonly onChoose: (state: BoxState) => void
 }
 
-function moodOf({ box, state, taskState }: BoxState): string | undefined {
+function statusOf({ box, state, taskState }: BoxState): string | undefined {
   if (box.members > 0) return 'group'
-  if (state === null) return 'unborn'
+  if (state === null) return 'notStarted'
   if (state !== '') return undefined
   return taskState === 'TASK_FINISHED' ? 'ended' : 'gone'
 }
@@ -27,6 +26,7 @@ export function BoxButton({ state, rect, naming, narrow, selected, onChoose }: B
   const { box, cpus, waiting, offers } = state
   const { t } = naming.words
   const colorOf = useOwnerColor()
+  const color = box.role === 'scheduler' ? colorOf({ framework: box.id, app: null }) : `var(${box.color})`
   const text = boxText(naming, state)
   const detailText = boxDetail(naming, state)
   const tight = rect.width < DETAIL_PX
@@ -38,13 +38,11 @@ export function BoxButton({ state, rect, naming, narrow, selected, onChoose }: B
     <li style={place}>
       <button
         type="button"
-        className={`${styles.box} ${tones[box.tone]}`}
-        style={
-          box.role === 'scheduler' ? ({ '--tone': colorOf({ framework: box.id, app: null }) } as CSSProperties) : {}
-        }
+        className={styles.box}
+        style={{ '--tone': color } as CSSProperties}
         data-layer={box.layer}
         data-tight={tight || undefined}
-        data-mood={moodOf(state)}
+        data-status={statusOf(state)}
         aria-pressed={group ? undefined : selected}
         aria-expanded={group ? false : undefined}
         aria-label={boxLabel(naming, state)}

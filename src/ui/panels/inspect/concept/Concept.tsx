@@ -2,7 +2,8 @@
  * The concept figure: Application, Service and Core, drawn from the trace at the cursor. React renders bands, boxes and
  * lines when they change; messages move in a separate group with every frame (ADR 0004).
  */
-import { CONCEPT_TEXTS } from '#content/locales/features/concept.ts'
+import { allOf } from '#base/collections.ts'
+import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import { must } from '#base/assert.ts'
 import { ConceptComponents } from '#derive/concept/components.ts'
 import { columnsThatFit, conceptLayout, type ConceptLayout } from '#derive/concept/layout.ts'
@@ -13,7 +14,7 @@ import { runCommand } from '#store/commands/commands.ts'
 import { headOf } from '#store/playback/follow.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { timer, type Timer } from 'd3'
-import { type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react'
+import { useEffectEvent, useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react'
 import { useSize } from '../../../widgets/useSize.ts'
 import { Button, IconButton } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useSession, useWords } from '../../../widgets/context.ts'
@@ -21,7 +22,7 @@ import { useMoment } from '../../../widgets/moment.ts'
 import { messageText } from '../../../widgets/names.ts'
 import { BoxButton } from './BoxButton.tsx'
 import styles from './concept.module.css'
-import { ConceptDrawing } from './drawing.ts'
+import { drawMessages } from './drawing.ts'
 import { Ground } from './Ground.tsx'
 import { dockerTasks, nameOfEnd, type Naming } from './words.ts'
 
@@ -42,7 +43,7 @@ function useFigure(width: number, height: number) {
 
 export function Concept(): ReactNode {
   const app = useApp()
-  const words = useWords(CONCEPT_TEXTS)
+  const words = useWords(INSPECTOR_TEXTS)
   const { t } = words
   const body = useRef<HTMLDivElement>(null)
   const { width, height } = useSize(body)
@@ -56,7 +57,7 @@ export function Concept(): ReactNode {
   const { trace } = currentBranch(session)
   const ordinal = Math.min(moment.ordinal, session.cursor.ordinal)
   const naming: Naming = { words, scenario, docker: dockerTasks(trace, ordinal) }
-  const states = boxStates(trace, components, ordinal)
+  const states = boxStates({ trace, scenario, ordinal, at: moment.at }, components)
   const { group, chips } = useMoving({ components, layout, naming })
   const choose = (state: BoxState): void => {
     const { role } = state.box
@@ -91,7 +92,7 @@ export function Concept(): ReactNode {
           <section className={styles.chips} aria-label={t('concept.messages')} ref={chips} />
         </div>
       </div>
-      <Now naming={naming} components={components} />
+      <Notes naming={naming} components={components} />
       <div className={styles.buttons}>
         {expanded.length > 0 ? <Button onClick={() => setExpanded([])}>{t('concept.fold')}</Button> : null}
         <IconButton icon="cross" label={t('concept.close')} onClick={() => runCommand(app, 'nextView')} />
@@ -101,7 +102,7 @@ export function Concept(): ReactNode {
 }
 
 /** Notes below the figure about what it leaves out. */
-function Now({ naming: { words, docker }, components }: Omit<Moving, 'layout'>): ReactNode {
+function Notes({ naming: { words, docker }, components }: Omit<Moving, 'layout'>): ReactNode {
   const session = useApp().store.getState()
   const { trace, scenario } = currentBranch(session)
   const { more } = flightsOf(transcriptOf(trace, scenario, session.view), components, session.cursor)
@@ -135,53 +136,31 @@ interface Moving {
 
 /** Draws the moving messages, without React, whenever the cursor or the data changes and while a step is played. */
 function useMoving(moving: Moving) {
-  const app = useApp()
+  const { store, intents, playback } = useApp()
   const group = useRef<SVGGElement>(null)
   const chips = useRef<HTMLElement>(null)
-  const drawing = useRef<ConceptDrawing>(null)
-  const latest = useRef(moving)
-  const redraw = useRef<() => void>(null)
-  const { store, intents, playback } = app
-  useLayoutEffect(() => {
-    const made = new ConceptDrawing(
-      must(group.current, 'the group is mounted'),
-      must(chips.current, 'the chips are mounted'),
-      (ordinal) => intents.select({ kind: 'record', ordinal }),
-    )
-    drawing.current = made
-    const { current } = group
-    return () => {
-      made.destroy()
-      current?.replaceChildren()
-      drawing.current = null
-    }
-  }, [intents])
-  useLayoutEffect(() => {
-    latest.current = moving
-    redraw.current?.()
+  const step = useRef<StepUnderWay | null>(null)
+  const draw = useEffectEvent((): void => {
+    const session = store.getState()
+    if (!group.current || !chips.current || moving.layout.width === 0 || session.order.length === 0) return
+    const onSelect = (ordinal: number): void => intents.select({ kind: 'record', ordinal })
+    drawMessages(group.current, chips.current, { ...pictureOf(moving, session, step.current), onSelect })
   })
+  useLayoutEffect(() => draw())
   useLayoutEffect(() => {
-    let step: StepUnderWay | null = null
     let animation: Timer | undefined
-    const draw = (): void => paint(drawing.current, latest.current, store.getState(), step)
     const stopFlights = playback.pace.subscribe(({ flight }, before) => {
       if (flight === before.flight) return
       animation?.stop()
-      step = null
+      step.current = null
       if (!flight) return draw()
       animation = timer((elapsedMs) => {
-        step = { stop: flight.stop.ordinal, part: Math.min(1, elapsedMs / flight.durationMs) }
+        step.current = { stop: flight.stop.ordinal, part: Math.min(1, elapsedMs / flight.durationMs) }
         draw()
       })
     })
-    const stopSession = store.subscribe(draw)
-    redraw.current = draw
-    draw()
-    return () => {
-      animation?.stop()
-      stopFlights()
-      stopSession()
-    }
+    const stopSession = store.subscribe(() => draw())
+    return allOf(stopFlights, stopSession, () => animation?.stop())
   }, [store, playback])
   return { group, chips }
 }
@@ -192,13 +171,7 @@ interface StepUnderWay {
   readonly part: number
 }
 
-function paint(
-  drawing: ConceptDrawing | null,
-  { components, layout, naming }: Moving,
-  session: Session,
-  step: StepUnderWay | null,
-): void {
-  if (!drawing || layout.width === 0 || session.order.length === 0) return
+function pictureOf({ components, layout, naming }: Moving, session: Session, step: StepUnderWay | null) {
   const { selection, view, cursor } = session
   const { trace, scenario } = currentBranch(session)
   const transcript = transcriptOf(trace, scenario, view)
@@ -216,5 +189,5 @@ function paint(
     const description = naming.words.t('message.name', { message: label(flight), from, to })
     return flight.phase === 'delivered' ? description : `${description}, ${naming.words.t(`phase.${flight.phase}`)}`
   }
-  drawing.draw({ layout, flights, selected: chosen, label, name })
+  return { layout, flights, selected: chosen, label, name }
 }

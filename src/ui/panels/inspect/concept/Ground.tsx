@@ -1,20 +1,14 @@
 /** Background of the concept figure: bands with their names, and lines with the names of the interfaces. */
-import { CONCEPT_TEXTS } from '#content/locales/features/concept.ts'
+import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import { wireNamePlace, type ConceptLayout } from '#derive/concept/layout.ts'
-import type { ReactNode } from 'react'
+import type { PropsWithChildren, ReactNode } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import styles from './concept.module.css'
 import { path } from './drawing.ts'
 
 /** `children`: the group of the moving messages. */
-export function Ground({
-  layout,
-  children,
-}: {
-  readonly layout: ConceptLayout
-  readonly children: ReactNode
-}): ReactNode {
-  const { t } = useWords(CONCEPT_TEXTS)
+export function Ground({ layout, children }: PropsWithChildren<{ readonly layout: ConceptLayout }>): ReactNode {
+  const { t } = useWords(INSPECTOR_TEXTS)
   const { width, height, bands, wires, nameWidth, narrow } = layout
   return (
     <>

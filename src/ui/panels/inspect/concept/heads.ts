@@ -1,5 +1,6 @@
 /** The arrowheads of the concept figure. The shape tells the kind of a message, as does its colour. */
-import type { Along, XY } from '#derive/concept/layout.ts'
+import type { Point } from '#derive/charts/geometry.ts'
+import type { Along } from '#derive/concept/layout.ts'
 import type { Glyph } from '#derive/diagram/messages.ts'
 
 const KITE = 'M-14 0L-10 -5.5L1 0L-10 5.5Z'
@@ -25,6 +26,6 @@ export function headPath(glyph: Glyph, { x, y, ux, uy }: Along): string {
   return HEADS[glyph].replace(/(-?[\d.]+) (-?[\d.]+)/g, (_, dx, dy) => turned(Number(dx), Number(dy)))
 }
 
-export function crossAt({ x, y }: XY): string {
+export function crossAt({ x, y }: Point): string {
   return `M${x - 5} ${y - 5}l10 10m-10 0l10 -10`
 }

@@ -1,6 +1,6 @@
 /** Names of the concept figure's boxes: generic ones, or those of the example if the scenario has its components. */
 import { memberAt } from '#base/json.ts'
-import type { CONCEPT_TEXTS } from '#content/locales/features/concept.ts'
+import type { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
 import type { Box } from '#derive/concept/components.ts'
 import type { BoxState } from '#derive/concept/moment.ts'
@@ -20,7 +20,7 @@ export function dockerTasks(trace: TraceStore, ordinal: number): ReadonlySet<str
 }
 
 export interface Naming {
-  readonly words: FeatureWords<typeof CONCEPT_TEXTS.en>
+  readonly words: FeatureWords<typeof INSPECTOR_TEXTS.en>
   readonly scenario: Scenario
   readonly docker: ReadonlySet<string>
 }

@@ -1,16 +1,16 @@
 /** Copies the run as shown in the view: as a Markdown table, text, or a Mermaid diagram. */
-import { TRANSCRIPT_TEXTS } from '#content/locales/features/transcript.ts'
+import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { componentsOf } from '#derive/diagram/lanes.ts'
 import { sequenceDiagram } from '#derive/text/sequence.ts'
 import { traceText } from '#derive/text/text.ts'
 import { markdownTable, type Transcript } from '#derive/panels/transcript.ts'
-import type { FeatureWords } from '#content/locales/words.ts'
+import type { Words } from '#content/locales/words.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
-import { laneDetail, laneName } from '../../../widgets/names.ts'
+import { labelsIn } from '../../../widgets/names.ts'
 import { useCopy } from '../../../widgets/useCopy.ts'
 import { COLUMNS, cellsOf } from './cells.ts'
 import styles from './transcript.module.css'
@@ -21,12 +21,7 @@ type Format = (typeof FORMATS)[number]
 /** Upper limit of copied rows, for documents and tickets; the command line prints all. */
 export const MAX_ROWS = 5000
 
-function textOf(
-  format: Format,
-  words: FeatureWords<typeof TRANSCRIPT_TEXTS.en>,
-  session: Session,
-  table: Transcript,
-): string {
+function textOf(format: Format, words: Words, session: Session, table: Transcript): string {
   const { trace, scenario, document } = currentBranch(session)
   const { depth, dialect } = session.view
   const components = componentsOf(scenario)
@@ -37,29 +32,21 @@ function textOf(
     // Only the lines of actions contain documents.
     return redactForSharing(document).document === document ? text : text.replace(/( ms {2}action .*?=)[[{].*/g, '$1…')
   }
-  if (format === 'mermaid') {
-    return sequenceDiagram('mermaid', trace, {
-      components,
-      depth,
-      dialect,
-      to,
-      words: (figure) => words.maybe(`message.${figure}`, {}, figure),
-      laneName: (lane) => `${laneName(words, lane)} ${laneDetail(lane)}`.trim(),
-    })
-  }
+  if (format === 'mermaid')
+    return sequenceDiagram(format, trace, { components, depth, dialect, to, ...labelsIn(words) })
   const cells = Array.from({ length: rows }, (_, k) => {
-    const row = cellsOf(words, session, table.row(k))
+    const row = cellsOf(words, table, k)
     return COLUMNS.map((column) => row[column])
   })
   return markdownTable(
-    COLUMNS.map((column) => words.t(`transcript.${column}`)),
+    COLUMNS.map((column) => words.with(INSPECTOR_TEXTS).t(`transcript.${column}`)),
     cells,
   )
 }
 
 export function CopyRun({ table }: { readonly table: Transcript }): ReactNode {
   const { store } = useApp()
-  const words = useWords(TRANSCRIPT_TEXTS)
+  const words = useWords(INSPECTOR_TEXTS)
   const { t } = words
   const [copied, copy] = useCopy<Format>()
   return (

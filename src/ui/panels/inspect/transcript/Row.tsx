@@ -25,15 +25,15 @@ interface RowProps {
 }
 
 export function Row({ table, k, top, selected, now, stop, takesFocus, onKeyDown }: RowProps): ReactNode {
-  const { intents, playback, store } = useApp()
+  const { intents, playback } = useApp()
   const words = useWords()
   const button = useRef<HTMLButtonElement>(null)
   useEffect(() => {
     if (takesFocus?.()) button.current?.focus({ preventScroll: true })
   })
-  const row = table.row(k)
-  const cells = cellsOf(words, store.getState(), row)
-  const ends = row.from === '' ? cells.message : words.t('message.name', { ...cells, message: cells.message })
+  const ordinal = table.ordinals.at(k)
+  const { isLost, ...cells } = cellsOf(words, table, k)
+  const ends = cells.from === '' ? cells.message : words.t('message.name', cells)
   return (
     <tr
       className={styles.row}
@@ -41,7 +41,7 @@ export function Row({ table, k, top, selected, now, stop, takesFocus, onKeyDown 
       aria-rowindex={k + 2}
       aria-current={now ? 'step' : undefined}
       data-selected={selected || undefined}
-      data-lost={row.isLost || undefined}
+      data-lost={isLost || undefined}
     >
       {COLUMNS.map((column) => (
         <td key={column} data-column={column}>
@@ -53,8 +53,8 @@ export function Row({ table, k, top, selected, now, stop, takesFocus, onKeyDown 
               tabIndex={stop ? 0 : -1}
               aria-pressed={selected}
               aria-label={`${cells.event}: ${cells.time}, ${ends}`}
-              onClick={() => intents.select({ kind: 'record', ordinal: row.ordinal })}
-              onDoubleClick={() => playback.land(row.ordinal)}
+              onClick={() => intents.select({ kind: 'record', ordinal })}
+              onDoubleClick={() => playback.land(ordinal)}
               onKeyDown={onKeyDown}
             >
               {cells.event}

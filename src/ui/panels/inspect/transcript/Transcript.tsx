@@ -2,7 +2,7 @@
  * The run as a table with a row for each event, in which the selection and the cursor are highlighted. Usable by
  * pointer and keyboard.
  */
-import { TRANSCRIPT_TEXTS } from '#content/locales/features/transcript.ts'
+import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import { rowWindow, scrollTo, transcriptOf, type Transcript as Table } from '#derive/panels/transcript.ts'
 import { headOf } from '#store/playback/follow.ts'
 import { currentBranch } from '#store/session/session.ts'
@@ -78,7 +78,7 @@ function useKeys(table: Table, here: number) {
 }
 
 export function Transcript(): ReactNode {
-  const { t } = useWords(TRANSCRIPT_TEXTS)
+  const { t } = useWords(INSPECTOR_TEXTS)
   const list = useRef<HTMLDivElement>(null)
   const { table, selected, now } = useRows()
   const count = table.length

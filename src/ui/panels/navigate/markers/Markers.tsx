@@ -1,5 +1,5 @@
 /** List of the branch's markers: go to one, rename or remove it, add one at the cursor. */
-import { MARKERS_TEXTS } from '#content/locales/features/markers.ts'
+import { DIALOGS_TEXTS } from '#content/locales/features/dialogs.ts'
 import { goToMarker } from '#store/commands/seeCommands.ts'
 import { markerHere, momentOf, without, withMarker, withName } from '#store/session/markers.ts'
 import { currentBranch, type Marker } from '#store/session/session.ts'
@@ -15,7 +15,7 @@ import styles from './markers.module.css'
 
 export function Markers(): ReactNode {
   const { intents, store } = useApp()
-  const { t, seconds } = useWords(MARKERS_TEXTS)
+  const { t, seconds } = useWords(DIALOGS_TEXTS)
   const markers = useBranch((branch) => branch.markers)
   const cursor = useSession((session) => session.cursor)
   const here = useSession((session) => markerHere(session) !== null)
@@ -39,7 +39,7 @@ export function Markers(): ReactNode {
 
 function Row({ marker, n }: { readonly marker: Marker; readonly n: number }): ReactNode {
   const app = useApp()
-  const words = useWords(MARKERS_TEXTS)
+  const words = useWords(DIALOGS_TEXTS)
   const { t, seconds } = words
   const branch = useBranch((b) => b)
   const name = markerName(words, marker, n)

@@ -1,5 +1,5 @@
 /** The command palette: searches the commands and the menus' entries by name. */
-import { PALETTE_TEXTS } from '#content/locales/features/palette.ts'
+import { DIALOGS_TEXTS } from '#content/locales/features/dialogs.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { type FormEvent, type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react'
 import { Kbd } from '../../../widgets/Button.tsx'
@@ -25,7 +25,7 @@ function moveFocus(event: KeyboardEvent): void {
 /** `about`: text that was typed before the palette was loaded; Enter is stored as a line break. */
 export function Palette({ about }: { readonly about: string | null }): ReactNode {
   const app = useApp()
-  const words = useWords(PALETTE_TEXTS)
+  const words = useWords(DIALOGS_TEXTS)
   const { t } = words
   const [query, setQuery] = useState(about?.replaceAll('\n', '') ?? '')
   const [commands] = useState(() => commandEntries(app, words))

@@ -2,7 +2,7 @@
  * Dialog “Run until”: the condition and its subject, the progress of the search, and options if the condition is never
  * met.
  */
-import { UNTIL_TEXTS } from '#content/locales/features/until.ts'
+import { DIALOGS_TEXTS } from '#content/locales/features/dialogs.ts'
 import { CONDITIONS, type Condition } from '#derive/search/until.ts'
 import { MESSAGE_KINDS, type MessageKind } from '#model/messages/catalogue.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -55,7 +55,7 @@ function launchables({ actions, frameworks }: Scenario): readonly string[] {
 }
 
 export function UntilDialog(): ReactNode {
-  const { t } = useWords(UNTIL_TEXTS)
+  const { t } = useWords(DIALOGS_TEXTS)
   const scenario = useBranch((branch) => branch.scenario)
   const draft = useFieldsDraft('until', () => FIRST)
   const conditionForm = fitting(draft.fields, scenario)
@@ -109,7 +109,7 @@ interface FieldsProps {
 }
 
 function Fields({ conditionForm, change, scenario }: FieldsProps): ReactNode {
-  const { t } = useWords(UNTIL_TEXTS)
+  const { t } = useWords(DIALOGS_TEXTS)
   const { kind } = conditionForm
   const field = binder(conditionForm, change)
   if (kind === 'broken') return <p className="muted">{t('until.brokenHint')}</p>
@@ -143,7 +143,7 @@ function Fields({ conditionForm, change, scenario }: FieldsProps): ReactNode {
 }
 
 function Outcome({ until, condition }: { readonly until: Until; readonly condition: Condition | null }): ReactNode {
-  const { t, number, seconds } = useWords(UNTIL_TEXTS)
+  const { t, number, seconds } = useWords(DIALOGS_TEXTS)
   const { running, looked, ended } = until
   const reach = (of: Looked | null) => ({ n: number(of?.records ?? 0), s: seconds(of?.at ?? 0) })
   const how = ended?.how === 'halted' ? (ended.why === 'until' ? 'ended' : 'never') : ended?.how

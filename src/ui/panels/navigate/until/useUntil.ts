@@ -2,7 +2,7 @@
  * Runs the dialog's search: reports its progress, moves the cursor to the result, and can continue after the search
  * limit.
  */
-import { UNTIL_TEXTS } from '#content/locales/features/until.ts'
+import { DIALOGS_TEXTS } from '#content/locales/features/dialogs.ts'
 import type { Condition } from '#derive/search/until.ts'
 import { searchAhead, type Ended, type Looked } from '#store/playback/until.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
@@ -13,7 +13,7 @@ export type Until = ReturnType<typeof useUntil>
 
 export function useUntil() {
   const app = useApp()
-  const { t, seconds } = useWords(UNTIL_TEXTS)
+  const { t, seconds } = useWords(DIALOGS_TEXTS)
   const stopper = useRef<AbortController | null>(null)
   const [looked, setLooked] = useState<Looked | null>(null)
   const [running, setRunning] = useState(false)

@@ -17,7 +17,7 @@ import { titleOf } from '#store/links/builtIn.ts'
 import { type ReactNode, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
-import { laneDetail, laneName } from '../../../widgets/names.ts'
+import { labelsIn } from '../../../widgets/names.ts'
 import { SelectField, TextField } from '../../../widgets/Field.tsx'
 import { Copy } from './Copy.tsx'
 import { sharedApps } from './curl.ts'
@@ -60,8 +60,7 @@ function diagramText(format: 'mermaid' | 'plantuml', session: Session, words: Wo
     depth: view.depth,
     dialect: view.dialect,
     to: cursor.ordinal + 1,
-    words: (key) => words.maybe(`message.${key}`, {}, key),
-    laneName: (lane) => [laneName(words, lane), laneDetail(lane)].filter((part) => part !== '').join(' '),
+    ...labelsIn(words),
   })
 }
 
