@@ -1,4 +1,5 @@
 /** Text assembled as UTF-8 bytes. Faster than strings when millions of lines are printed, because most pieces repeat. */
+import { grown } from './collections.ts'
 import { encodeText } from './platform.ts'
 import { writeUtf8 } from './utf8.ts'
 
@@ -13,17 +14,15 @@ export class ByteText {
   bytes: Uint8Array
   used = 0
 
-  constructor(room: number) {
-    this.bytes = new Uint8Array(room)
+  constructor(capacity: number) {
+    this.bytes = new Uint8Array(capacity)
   }
 
   /** Reserves room for `size` more bytes. Must be called before `piece`, `stretch` and `number`. */
   reserve(size: number): void {
     const need = this.used + size
     if (need <= this.bytes.length) return
-    const room = new Uint8Array(Math.max(need, this.bytes.length * 2))
-    room.set(this.bytes.subarray(0, this.used))
-    this.bytes = room
+    this.bytes = grown(this.bytes.subarray(0, this.used), Math.max(need, this.bytes.length * 2))
   }
 
   byte(value: number): void {

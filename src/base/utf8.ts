@@ -1,4 +1,5 @@
 /** UTF-8 for short texts, where a loop is faster than a call of the platform's encoder (`platform.ts`). */
+import { decodeText } from './platform.ts'
 
 /**
  * Writes `text` at `offset` and returns the offset after it. The target must have room: at most 3 bytes per UTF-16
@@ -28,37 +29,13 @@ export function writeUtf8(target: Uint8Array, offset: number, text: string): num
   return o
 }
 
-/** Number of bytes that `writeUtf8` needs for a text. */
-export function utf8Length(text: string): number {
-  let bytes = 0
-  for (const letter of text) {
-    const c = letter.codePointAt(0) as number
-    bytes += c < 0x80 ? 1 : c < 0x800 ? 2 : c < 0x10000 ? 3 : 4
-  }
-  return bytes
-}
+/** Above this length in bytes, the platform's decoder is faster than the loop. */
+const SHORT = 32
 
-/** Reads UTF-8 written by `writeUtf8`. */
+/** Reads UTF-8 between two offsets. Nearly all short texts are ASCII; the platform decodes the others. */
 export function readUtf8(source: Uint8Array, start: number, end: number): string {
-  let out = ''
-  let run: number[] = []
-  for (let i = start; i < end;) {
-    const b = source[i++] as number
-    if (b < 0x80) run.push(b)
-    else if (b < 0xe0) run.push(((b & 0x1f) << 6) | ((source[i++] as number) & 0x3f))
-    else if (b < 0xf0) {
-      const second = source[i++] as number
-      run.push(((b & 0x0f) << 12) | ((second & 0x3f) << 6) | ((source[i++] as number) & 0x3f))
-    } else {
-      const rest = (((source[i] as number) & 0x3f) << 12) | (((source[i + 1] as number) & 0x3f) << 6)
-      const c = (((b & 0x07) << 18) | rest | ((source[i + 2] as number) & 0x3f)) - 0x10000
-      i += 3
-      run.push(0xd800 + (c >> 10), 0xdc00 + (c & 0x3ff))
-    }
-    if (run.length >= 4096) {
-      out += String.fromCharCode(...run)
-      run = []
-    }
-  }
-  return out + String.fromCharCode(...run)
+  if (end - start > SHORT) return decodeText(source, start, end)
+  const codes: number[] = []
+  for (let i = start; i < end; i += 1) codes.push(source[i] as number)
+  return codes.every((code) => code < 0x80) ? String.fromCharCode(...codes) : decodeText(source, start, end)
 }

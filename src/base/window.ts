@@ -60,10 +60,5 @@ export function removeFrom<T>(window: Window<T>, number: number): void {
 
 /** All values of the window, oldest first. The result is a copy: values may be removed while iterating. */
 export function valuesIn<T>({ entries, over }: Window<T>): T[] {
-  const there: T[] = []
-  for (let place = over; place < entries.length; place += 1) {
-    const value = entries[place] as T | null
-    if (value !== null) there.push(value)
-  }
-  return there
+  return entries.slice(over).filter((value) => value !== null)
 }

@@ -12,7 +12,7 @@ import type { ActionRequest, Refusal, Session } from './session.ts'
  * Timeout of the client in virtual ms, equal to Marathon's own request timeout. Source: MarathonConf.scala,
  * zk_timeout.
  */
-const PATIENCE_MS = 10_000
+const TIMEOUT_MS = 10_000
 
 export interface Answered {
   readonly status: number
@@ -51,6 +51,6 @@ export function ask(
   }
   const done = session.perform(actionRequest, watch)
   if (!done.ok) return done
-  session.advanceUntil(() => outcome !== undefined, PATIENCE_MS, watch)
+  session.advanceUntil(() => outcome !== undefined, TIMEOUT_MS, watch)
   return ok(outcome ?? null)
 }

@@ -18,7 +18,7 @@ export class Growth {
   /** Actions that add agents, to which later actions may refer. */
   readonly addedAgents: Action[]
   /** Characters that may still be added. */
-  room: number
+  capacity: number
 
   constructor(start: ScenarioDocument) {
     const { frameworks, actions = [] } = start
@@ -26,18 +26,18 @@ export class Growth {
     this.frameworks = [...frameworks]
     this.addedAgents = actions.filter((action) => action.do === 'addAgent')
     // A number in `repeats` takes at least two characters.
-    this.room = Math.min(MAX_GROWTH, 2 * (MAX_REPEAT_NUMBERS - repeatNumbers(actions)))
+    this.capacity = Math.min(MAX_GROWTH, 2 * (MAX_REPEAT_NUMBERS - repeatNumbers(actions)))
   }
 
   add(change: Change): void {
     this.changes.push(change)
     if ('framework' in change) {
       this.frameworks.push(change.framework)
-      this.room -= JSON.stringify(change.framework).length + 1
+      this.capacity -= JSON.stringify(change.framework).length + 1
       return
     }
     this.log.add(change)
-    this.room -= sizeOf(change)
+    this.capacity -= sizeOf(change)
     if ('action' in change && change.action.do === 'addAgent') this.addedAgents.push(change.action)
   }
 
@@ -46,7 +46,7 @@ export class Growth {
     const added = entries.filter((entry) => 'action' in entry).length
     const kept = this.frameworks.filter(({ kind }) => kind === 'external').length
     const count = (this.start.actions?.length ?? 0) + this.log.actions.length + added + kept
-    return (added === 0 || count <= MAX_ACTIONS) && entries.reduce((sum, one) => sum + sizeOf(one), 0) <= this.room
+    return (added === 0 || count <= MAX_ACTIONS) && entries.reduce((sum, one) => sum + sizeOf(one), 0) <= this.capacity
   }
 
   document(): ScenarioDocument {

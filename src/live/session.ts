@@ -15,7 +15,7 @@ import { Launches } from './launches.ts'
 import { LiveRun, type RecordWatcher } from './run.ts'
 
 /** Remaining characters below which a session is full even before it has refused an action. */
-const MIN_ROOM = 200
+const MIN_CAPACITY = 200
 
 export const FULL = 'this session is as long as it may get; POST /live/reset begins a new one'
 
@@ -80,7 +80,7 @@ export class Session extends LiveRun {
 
   /** Whether the session refuses changes because of its size. */
   get isFull(): boolean {
-    return this.isOver || this.wasRefused || this.growth.room < MIN_ROOM
+    return this.isOver || this.wasRefused || this.growth.capacity < MIN_CAPACITY
   }
 
   /** The session up to now as a scenario. */
@@ -98,7 +98,7 @@ export class Session extends LiveRun {
     // A repetition is valid, because the call that it repeats was.
     const read = 'repeat' in entry ? ok([action]) : this.read(action)
     if (!read.ok) return read
-    const refusal = this.roomFor([entry]) ?? this.whyNotAll(read.value)
+    const refusal = this.refusalIfFull([entry]) ?? this.whyNotAll(read.value)
     if (refusal) return err(refusal)
     this.wasRefused = false
     return ok(this.commit(entry, action, read.value, watch))
@@ -111,7 +111,7 @@ export class Session extends LiveRun {
       const read = this.read(action)
       if (!read.ok) return read.error
     }
-    return this.roomFor(actions.map((action) => ({ action })))
+    return this.refusalIfFull(actions.map((action) => ({ action })))
   }
 
   /** Why an action would be refused now, or null. */
@@ -145,7 +145,7 @@ export class Session extends LiveRun {
     return { atMs: this.now + 1, ...request } as unknown as Action
   }
 
-  private roomFor(entries: readonly LogEntry[]): Refusal | null {
+  private refusalIfFull(entries: readonly LogEntry[]): Refusal | null {
     if (!this.isOver && this.growth.fits(entries)) return null
     // An action that would not fit into an empty session says nothing about this one.
     if (entries.every((entry) => sizeOf(entry) <= MAX_GROWTH)) this.wasRefused = true

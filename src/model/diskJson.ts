@@ -1,5 +1,5 @@
 /** The source of a disk in Mesos' JSON, and in the form of `Resource.source`. Source: mesos.proto, DiskInfo.Source. */
-import { isPlainObject } from '#base/json.ts'
+import { fieldOf, isPlainObject } from '#base/json.ts'
 
 export function sourceJson(source: string | undefined) {
   if (source === undefined) return {}
@@ -9,9 +9,8 @@ export function sourceJson(source: string | undefined) {
 
 /** Source of a resource's `disk`; undefined for a root disk, or if the text form cannot hold it. */
 export function sourceIn(disk: unknown): string | undefined {
-  const source = isPlainObject(disk) ? disk['source'] : undefined
+  const source = fieldOf(disk, 'source')
   if (!isPlainObject(source) || (source['type'] !== 'MOUNT' && source['type'] !== 'PATH')) return undefined
-  const place = source[source['type'].toLowerCase()]
-  const root = isPlainObject(place) ? place['root'] : undefined
+  const root = fieldOf(source[source['type'].toLowerCase()], 'root')
   return typeof root === 'string' && /^[^\s,;[\]]+$/.test(root) ? `${source['type']}:${root}` : undefined
 }

@@ -31,7 +31,7 @@ export function processOf(command: string): ProcessScript {
 }
 
 /** Behaviour of a process that its environment variables set. */
-export interface ProcessManner {
+export interface ProcessBehaviour {
   /** Ms from the start until health checks succeed, and until readiness checks succeed; null for never. */
   readonly healthyAfterMs: number | null
   readonly readyAfterMs: number | null
@@ -59,7 +59,7 @@ function msIn(environment: Environment, name: string): number | null {
  * Parses the variables. By default a process is healthy at once, ends immediately after SIGTERM, and is ready as
  * soon as it is healthy.
  */
-export function mannerOf(environment: Environment = {}): ProcessManner {
+export function mannerOf(environment: Environment = {}): ProcessBehaviour {
   const { healthyAfter, readyAfter, shutdown } = MANNER_VARIABLES
   const healthyAfterMs = msIn(environment, healthyAfter)
   const readyAfterMs = readyAfter in environment ? msIn(environment, readyAfter) : healthyAfterMs
@@ -67,7 +67,7 @@ export function mannerOf(environment: Environment = {}): ProcessManner {
 }
 
 /** The subset of the environment that sets the behaviour, or undefined if there is none. */
-export function mannerIn(environment: Environment = {}): Environment | undefined {
+export function behaviourVariablesIn(environment: Environment = {}): Environment | undefined {
   const present = Object.values(MANNER_VARIABLES).filter((name) => name in environment)
   return present.length === 0 ? undefined : Object.fromEntries(present.map((name) => [name, environment[name] ?? '']))
 }

@@ -108,12 +108,12 @@ export function subtractRanges(from: readonly Range[], taken: readonly Range[]):
 }
 
 export function containsRanges(whole: readonly Range[], part: readonly Range[]): boolean {
-  const rooms = sorted(whole)
+  const candidates = sorted(whole)
   let at = 0
   return sorted(part).every(([low, high]) => {
-    while (at < rooms.length && (rooms[at] as Range)[1] < low) at += 1
-    const room = rooms[at]
-    return room !== undefined && room[0] <= low && high <= room[1]
+    while (at < candidates.length && (candidates[at] as Range)[1] < low) at += 1
+    const candidate = candidates[at]
+    return candidate !== undefined && candidate[0] <= low && high <= candidate[1]
   })
 }
 
@@ -162,9 +162,9 @@ export function subtractResources(from: Resources, taken: Resources): Resources 
 export function containsResources(whole: Resources, part: Resources): boolean {
   if (whole === part) return true
   return part.every((entry) => {
-    const room = whole.find((other) => sameKey(other, entry))
-    if (!room) return false
-    return entry.ranges ? containsRanges(room.ranges ?? [], entry.ranges) : room.milli >= entry.milli
+    const candidate = whole.find((other) => sameKey(other, entry))
+    if (!candidate) return false
+    return entry.ranges ? containsRanges(candidate.ranges ?? [], entry.ranges) : candidate.milli >= entry.milli
   })
 }
 

@@ -2,7 +2,7 @@
  * The app, pod or BCS process that an id belongs to. Only Marathon and BCS put it into their ids; for a task of any
  * framework, ask the history. Source: docs/reference/marathon.md#names, docs/reference/bcs.md#ids.
  */
-import { appOfSafePath, parsePodTaskId, parseTaskId } from './marathon/ids.ts'
+import { appOfSafePath, parsePodTaskId, parseTaskId, type TaskName } from './marathon/ids.ts'
 import type { FrameworkSpec } from './scenario/types.ts'
 
 /** `TIME.N.INDEX.NAME.NAMESPACE.CLUSTER`, for the N-th process of a taskgroup. */
@@ -12,17 +12,8 @@ const BCS_GROUP = /^\d+\.([^.]+)\..*\.\d{19}$/
 const MARATHON_INSTANCE = /^(.+)\.(?:instance|marathon)-[0-9a-f-]{36}$/
 const POD_EXECUTOR = /^instance-(.+)\.[0-9a-f-]{36}$/
 
-export interface TaskOwner {
-  /** Id of the app, pod or process. */
-  readonly app: string
-  /** Marathon's instance, or BCS' taskgroup. */
-  readonly instance: string
-  /** Number of the instance's launch, from 1. */
-  readonly incarnation: number
-}
-
 /** Null for an id of another form. With `kind`, only the form of that kind of framework counts. */
-export function ownerOfTaskId(id: string, kind?: FrameworkSpec['kind']): TaskOwner | null {
+export function ownerOfTaskId(id: string, kind?: FrameworkSpec['kind']): TaskName | null {
   const name = (kind ?? 'marathon') === 'marathon' ? (parseTaskId(id) ?? parsePodTaskId(id)) : null
   if (name) return name
   const [, time, group, app] = ((kind ?? 'bcs') === 'bcs' && BCS_TASK.exec(id)) || []

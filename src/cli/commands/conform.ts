@@ -5,19 +5,13 @@
 import path from 'node:path'
 import { jsonError } from '#base/json.ts'
 import { runAllocatorCase } from '#verification/conform/allocatorCase.ts'
-import { EXPECT_FILE, runMarathonFolder } from '#verification/conform/marathonCase.ts'
+import { EXPECT_FILE, runMarathonFolder, type CaseResult } from '#verification/conform/marathonCase.ts'
 import type { Args } from '../args.ts'
 import type { Command } from '../command.ts'
 import { Problem } from '../problem.ts'
 import { filesBelow, isFile, isFolder, print, readText, type CliContext } from '../world.ts'
 
-interface Outcome {
-  readonly name: string
-  /** Null if the case passed. */
-  readonly difference: string | null
-}
-
-function allocatorOutcome(place: CliContext, file: string): Outcome | null {
+function allocatorOutcome(place: CliContext, file: string): CaseResult | null {
   let text = ''
   let json: unknown
   try {
@@ -33,7 +27,7 @@ function allocatorOutcome(place: CliContext, file: string): Outcome | null {
   return { name: path.basename(file, '.json'), difference: outcome.ok ? null : outcome.difference }
 }
 
-function marathonOutcomes(place: CliContext, folder: string, files: readonly string[]): Outcome[] {
+function marathonOutcomes(place: CliContext, folder: string, files: readonly string[]): CaseResult[] {
   const own = files.filter((file) => path.dirname(file) === folder)
   const texts = Object.fromEntries(own.map((file) => [path.basename(file), readText(place, file)]))
   return runMarathonFolder(texts).map(({ name, difference }) => ({
@@ -46,7 +40,7 @@ function marathonOutcomes(place: CliContext, folder: string, files: readonly str
  * Results of every case under a path. A folder with `_expect.json` contains Marathon documents; other JSON files are
  * searched for allocator cases.
  */
-function outcomesOf(place: CliContext, where: string): Outcome[] {
+function outcomesOf(place: CliContext, where: string): CaseResult[] {
   if (isFile(place, where)) {
     const outcome = allocatorOutcome(place, where)
     if (!outcome) throw new Problem(`${where}: not a case that \`conform\` knows`)
@@ -75,7 +69,7 @@ async function conform(args: Args, place: CliContext): Promise<number> {
   const missing = [...(only ?? [])]
     .filter((name) => !known.has(name))
     .map((name) => ({ name, difference: 'not found under the paths' }))
-  const results: readonly Outcome[] = [...chosen, ...missing]
+  const results: readonly CaseResult[] = [...chosen, ...missing]
   const failed = results.filter(({ difference }) => difference !== null).length
   for (const { name, difference } of results)
     await print(difference === null ? `ok ${name}\n` : `FAIL ${name}: ${difference}\n`)

@@ -48,7 +48,7 @@ async function printRun(args: Args, place: CliContext): Promise<number> {
   const ofOverview = overviewFormat(args, format)
   const depth = Number(choiceOption(args, 'depth', ['1', '2', '3'], '3')) as Depth
   const lang = choiceOption(args, 'lang', LANGS, 'en')
-  const speech = args.options.has('lang') ? await translatedLabels(lang) : null
+  const labels = args.options.has('lang') ? await translatedLabels(lang) : null
   const scenario = parsedScenario(optionsIn(given.document, args))
   const refused = new RunWarnings(given.document)
   const run = chunksOf(scenario, { recordsSeries: ofOverview !== null, bodies: format !== 'text', strings: false })
@@ -56,9 +56,9 @@ async function printRun(args: Args, place: CliContext): Promise<number> {
   const shown = { depth, components: componentsOf(scenario) }
   if (ofOverview)
     await printFitting(overviewText(ofOverview, await whole(chunks), scenario, lang), format, 'an earlier --until')
-  else if (format === 'text') await printText(chunks, shown, speech)
+  else if (format === 'text') await printText(chunks, shown, labels)
   else if (format === 'jsonl') await printJson(chunks, shown)
-  else if (format === 'mermaid' || format === 'plantuml') await printFigure(chunks, format, shown, speech)
+  else if (format === 'mermaid' || format === 'plantuml') await printFigure(chunks, format, shown, labels)
   printWarnings(given.document, scenario, refused.found)
   return 0
 }
@@ -81,8 +81,8 @@ interface Shown {
   readonly components: Components
 }
 
-async function printText(chunks: Chunks, shown: Shown, speech: TranslatedLabels | null): Promise<void> {
-  const log = new TextLog({ ...shown, ordinals: true, ...(speech ? { stepText: speech.step } : {}) })
+async function printText(chunks: Chunks, shown: Shown, labels: TranslatedLabels | null): Promise<void> {
+  const log = new TextLog({ ...shown, ordinals: true, ...(labels ? { stepText: labels.step } : {}) })
   for await (const chunk of chunks) for (const block of log.add(chunk)) await print(block)
   for (const block of log.end()) await print(block)
 }
@@ -123,10 +123,14 @@ async function printFigure(
   chunks: Chunks,
   format: ExportFormat,
   shown: Shown,
-  speech: TranslatedLabels | null,
+  labels: TranslatedLabels | null,
 ): Promise<void> {
-  const spoken = speech ? ({ dialect: 'figure', words: speech.words, laneName: speech.laneName } as const) : {}
-  await printFitting(sequenceDiagram(format, await whole(chunks), { ...shown, ...spoken }), format, 'a lower --depth')
+  const translated = labels ? ({ dialect: 'figure', words: labels.words, laneName: labels.laneName } as const) : {}
+  await printFitting(
+    sequenceDiagram(format, await whole(chunks), { ...shown, ...translated }),
+    format,
+    'a lower --depth',
+  )
 }
 
 export const RUN: Command = {

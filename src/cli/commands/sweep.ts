@@ -66,7 +66,7 @@ async function sweep(args: Args, place: CliContext): Promise<number> {
     return found(trace)
   }
   const parameters = parametersOf(args, document)
-  const stories = new Set<string>()
+  const hitGroups = new Set<string>()
   let hits = 0
   let impossible = 0
   let tried = 0
@@ -78,15 +78,15 @@ async function sweep(args: Args, place: CliContext): Promise<number> {
     if (hit === 'impossible') impossible += 1
     if (typeof hit !== 'object') continue
     hits += 1
-    const isKnown = stories.has(hit.likeness)
-    stories.add(hit.likeness)
+    const isKnown = hitGroups.has(hit.likeness)
+    hitGroups.add(hit.likeness)
     if (isKnown && args.flags.has('distinct')) continue
     progress.clear()
     await tell(given, args.flags.has('shrink') ? atOnce(shrinkingHit(hit, predicate)) : hit)
   }
   progress.clear()
   for (const word of words.unknown()) printNote(`note: --find: no run has ${word}`)
-  const summary = { runs: tried, hits, distinct: stories.size, ...(impossible > 0 ? { impossible } : {}) }
+  const summary = { runs: tried, hits, distinct: hitGroups.size, ...(impossible > 0 ? { impossible } : {}) }
   await print(`${JSON.stringify(summary)}\n`)
   return 0
 }

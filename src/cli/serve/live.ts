@@ -17,7 +17,7 @@ const LIMITS = { body: 10 * 1024 * 1024, streams: 500, requests: 1000 }
  * Interval of heartbeats in an event stream; readers with a timeout would otherwise close it. Source: Jetty,
  * EventSourceServlet, heartBeatPeriod.
  */
-const BEAT_MS = 10_000
+const KEEP_ALIVE_MS = 10_000
 /** Maximum number of unsent bytes for a slow reader; above it the stream is closed. */
 const MAX_BEHIND = 4 * 1024 * 1024
 
@@ -206,9 +206,9 @@ export class LiveServer {
     }
     const stop = open(sink)
     const isEvents = headers['content-type']?.startsWith('text/event-stream') ?? false
-    const beat = isEvents ? setInterval(() => sink.write('\r\n'), BEAT_MS) : undefined
+    const keepAlive = isEvents ? setInterval(() => sink.write('\r\n'), KEEP_ALIVE_MS) : undefined
     response.once('close', () => {
-      clearInterval(beat)
+      clearInterval(keepAlive)
       this.streams -= 1
       stop()
     })

@@ -2,6 +2,7 @@
  * Maintenance over HTTP. A machine is an agent, found by its host name. Source: master/http.cpp,
  * _getMaintenanceSchedule, _getMaintenanceStatus, _startMaintenance, _stopMaintenance; master/maintenance.cpp.
  */
+import { getOrAdd } from '#base/collections.ts'
 import { asObject, asObjects, asText, type Fields } from '#base/json.ts'
 import { err, ok, type Result } from '#base/result.ts'
 import { EPOCH_MS } from '#base/units.ts'
@@ -23,8 +24,10 @@ export function maintenanceSchedule(view: MasterView): object {
   const windows = new Map<string, { machine_ids: object[]; unavailability: object }>()
   for (const [agent, machine] of view.data.machines) {
     const key = `${machine.startMs} ${machine.durationMs}`
-    const window = windows.get(key) ?? { machine_ids: [], unavailability: unavailabilityJson(unavailability(machine)) }
-    windows.set(key, window)
+    const window = getOrAdd(windows, key, () => ({
+      machine_ids: [],
+      unavailability: unavailabilityJson(unavailability(machine)),
+    }))
     window.machine_ids.push(machineId(view, agent))
   }
   return windows.size === 0 ? {} : { windows: [...windows.values()] }

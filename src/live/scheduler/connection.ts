@@ -2,7 +2,7 @@
  * Open stream of a scheduler: each event is a record with its length and JSON. Source: common/recordio.hpp; docs of
  * the scheduler HTTP API.
  */
-import { utf8Length } from '#base/utf8.ts'
+import { bytesOfText } from '#base/platform.ts'
 import type { MasterInfo } from '#model/messages/objects.ts'
 import { eventJson, masterInfoJson } from '#model/scheduler/events.ts'
 import { containerStatus, type Served } from '#sim/components/served.ts'
@@ -11,7 +11,7 @@ import type { Sink } from '../http.ts'
 
 export function recordOf(event: object): string {
   const text = JSON.stringify(event)
-  return `${utf8Length(text)}\n${text}`
+  return `${bytesOfText(text).length}\n${text}`
 }
 
 /** The parts of an event that depend on the server. */

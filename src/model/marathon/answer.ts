@@ -5,7 +5,6 @@
  */
 import { type Result, err } from '#base/result.ts'
 import { hashText, makeRng, nextUuid } from '#base/rng.ts'
-import { type SimTime } from '#base/units.ts'
 import { Findings, type MarathonError, notValid, refusal } from './errors.ts'
 import type { GroupDependencies } from './dependencies.ts'
 import { canonicalPath, segments } from './ids.ts'
@@ -96,11 +95,11 @@ export interface Answer {
  * Complete answer to `POST /v2/apps`. The deployment's id is derived from the text, so that the same document gives
  * the same answer.
  */
-export function answerPostApp(text: string, cluster: ClusterView = EMPTY_CLUSTER, at: SimTime = 0): Answer {
+export function answerPostApp(text: string, cluster: ClusterView = EMPTY_CLUSTER): Answer {
   const app = parseApp(text, cluster)
   if (!app.ok) return { status: app.error.status, body: app.error.body, app: null }
   const deployment = nextUuid(makeRng(hashText(text), 'deployment'))
-  return { status: 201, body: createdApp(app.value, at, deployment), app: app.value }
+  return { status: 201, body: createdApp(app.value, 0, deployment), app: app.value }
 }
 
 /** Stages 1 and 2: the JSON syntax, then the types that `read` checks. */

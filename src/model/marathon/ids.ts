@@ -95,8 +95,11 @@ export function taskId(instance: string, incarnation: number): string {
 }
 
 export interface TaskName {
+  /** Id of the app, pod or process. */
   readonly app: string
+  /** Marathon's instance, or BCS' taskgroup. */
   readonly instance: string
+  /** Number of the instance's launch, from 1. */
   readonly incarnation: number
 }
 

@@ -64,10 +64,7 @@ function firstTooDeep(text: string): number | null {
   return null
 }
 
-interface Trouble {
-  readonly offset: number
-  readonly what: string
-}
+type Trouble = Pick<JsonParseError, 'offset' | 'what'>
 
 const EXPECTED: Readonly<Record<JsonSyntaxError['expected'], string>> = {
   end: 'end-of-input',

@@ -27,8 +27,7 @@ interface Access {
 
 function observed(value: unknown, path: readonly string[], accesses: Map<object, Access>): unknown {
   if (typeof value !== 'object' || value === null) return value
-  const access = accesses.get(value) ?? { path, asked: new Set(), isListed: Array.isArray(value) }
-  accesses.set(value, access)
+  const access = getOrAdd(accesses, value, () => ({ path, asked: new Set<string>(), isListed: Array.isArray(value) }))
   // The target is a copy, because a proxy must return the very members of a frozen object.
   return new Proxy(Array.isArray(value) ? [...value] : { ...value }, {
     get(target, key) {

@@ -18,13 +18,13 @@ export const MAX_TEXT = MAX_TEXT_MB * 1024 * 1024
 
 /** Description of the first part that JSON cannot represent, or null. */
 export function plainDataError(root: unknown): CodedError | null {
-  let left = MAX_VALUES
-  let room = MAX_TEXT
+  let valuesLeft = MAX_VALUES
+  let charactersLeft = MAX_TEXT
   const problem = (value: unknown, depth: number): CodedError | null => {
-    left -= 1
-    if (left < 0) return coded('tooManyValues', { max: MAX_VALUES })
-    if (typeof value === 'string') room -= value.length
-    if (room < 0) return coded('documentTooLong', { max: MAX_TEXT_MB })
+    valuesLeft -= 1
+    if (valuesLeft < 0) return coded('tooManyValues', { max: MAX_VALUES })
+    if (typeof value === 'string') charactersLeft -= value.length
+    if (charactersLeft < 0) return coded('documentTooLong', { max: MAX_TEXT_MB })
     if (value === null || typeof value === 'string' || typeof value === 'boolean' || value === undefined) return null
     if (typeof value === 'number') return Number.isFinite(value) ? null : coded('notFinite')
     if (typeof value !== 'object') return coded('notJsonType', { type: typeof value })
@@ -32,7 +32,7 @@ export function plainDataError(root: unknown): CodedError | null {
     const kind: unknown = Object.getPrototypeOf(value)
     if (!Array.isArray(value) && kind !== null && Object.getPrototypeOf(kind) !== null) return coded('notPlain')
     for (const [key, part] of Object.entries(value)) {
-      if (!Array.isArray(value)) room -= key.length
+      if (!Array.isArray(value)) charactersLeft -= key.length
       const found = problem(part, depth + 1)
       if (found !== null) return found
     }

@@ -11,7 +11,8 @@ import { uuidToBytes } from './bytes.ts'
 import { present } from './reader.ts'
 import { resourcesProtobuf } from './resources.ts'
 
-const value = (text: string) => ({ value: text })
+/** An id as a protobuf. */
+export const value = (text: string) => ({ value: text })
 
 /** Placeholder address, because simulated machines have only names. */
 const IP = '127.0.0.1'

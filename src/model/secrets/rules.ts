@@ -83,12 +83,12 @@ export const APP_ID = new TextRule('credential', withoutCredentials, 'apps')
 export const URI = new TextRule('credential', (text, placeholders) => placeholders.uri(text), 'uris')
 export const IMAGE = new TextRule('credential', (text, placeholders) => placeholders.image(text), 'images')
 
-/** Stays if it passes the test; otherwise `rule` applies. */
+/** Keeps a text that passes the test; otherwise `rule` applies. */
 export function keptIf(test: (text: string) => boolean, rule: TextRule = OTHER): TextRule {
   return new TextRule(rule.kind, (text, placeholders) => (test(text) ? text : rule.clean(text, placeholders)))
 }
 
-/** Stays if it is one of the words, in any case. */
+/** Keeps a text that is one of the words, in any case. */
 export function oneOf(...words: readonly string[]): TextRule {
   const known = new Set(words.map((word) => word.toLowerCase()))
   return keptIf((text) => known.has(text.toLowerCase()))

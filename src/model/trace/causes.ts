@@ -1,5 +1,5 @@
 /**
- * Causes and intentions that the simulator knows and no message shows. They are the bodies of the timeline `causes`
+ * Causes and intentions that the simulator knows and no message shows. They are the bodies of the series `causes`
  * (`series.ts`), from which `derive/history` reads them.
  */
 import type { EndStatus } from '../failureKind.ts'
@@ -79,5 +79,5 @@ export type Note =
   | { readonly note: 'dropped'; readonly task: string }
   | EndNote
 
-/** A point of the timeline `causes`. `framework` is the id in the scenario. */
+/** A point of the series `causes`. `framework` is the id in the scenario. */
 export type CausePoint = Note & { readonly framework: string }

@@ -42,7 +42,7 @@ export interface TraceChunk {
 }
 
 /**
- * Series: points of named series. A value is valid from the point's record until the next point of
+ * Points of named series. A value is valid from the point's record until the next point of
  * the series. `series.ts` lists the names of the series.
  */
 export interface PointChunk {

@@ -6,7 +6,7 @@ function orNull(value: number): number | null {
   return Number.isNaN(value) ? null : value
 }
 
-interface Row {
+interface Columns {
   readonly trace: TraceStore
   readonly i: number
   readonly from: string
@@ -15,27 +15,33 @@ interface Row {
   readonly link: number
 }
 
-function messageKeys({ trace, i, from, to, name }: Row): object {
+function messageKeys({ trace, i, from, to, name }: Columns): object {
   return { id: trace.messageId(i), from, to, name }
 }
 
-function sentKeys(row: Row): object {
-  const { trace, i } = row
+function sentKeys(columns: Columns): object {
+  const { trace, i } = columns
   const step = trace.stepOf(i)
   const arrivesAt = orNull(trace.due[i] as number)
-  return { ...messageKeys(row), arrivesAt, depth: trace.depthOf(i), ...(step > 0 ? { step } : {}), body: trace.body(i) }
+  return {
+    ...messageKeys(columns),
+    arrivesAt,
+    depth: trace.depthOf(i),
+    ...(step > 0 ? { step } : {}),
+    body: trace.body(i),
+  }
 }
 
-function taskKeys({ trace, i, from, to, name, link }: Row): object {
+function taskKeys({ trace, i, from, to, name, link }: Columns): object {
   const { seenBy, reason } = trace.body(i) as { seenBy: SeenBy; reason: string | null }
   return { framework: from, task: to, agent: trace.text(link), state: name, seenBy, reason }
 }
 
 /** Keys of each type of record, after the common `i`, `at`, `type` and `cause`, in the order of the JSON lines. */
-const KEYS: { readonly [T in RecordType]: (row: Row) => object } = {
+const KEYS: { readonly [T in RecordType]: (columns: Columns) => object } = {
   sent: sentKeys,
   delivered: messageKeys,
-  lost: (row) => ({ ...messageKeys(row), why: (row.trace.body(row.i) as { why: string }).why }),
+  lost: (columns) => ({ ...messageKeys(columns), why: (columns.trace.body(columns.i) as { why: string }).why }),
   state: ({ trace, from, to, name, link }) => ({ of: from, from: trace.text(link), to, event: name }),
   allocation: ({ trace, i }) => trace.body(i) as object,
   exited: ({ from, to }) => ({ of: from, peer: to }),
@@ -54,7 +60,7 @@ const KEYS: { readonly [T in RecordType]: (row: Row) => object } = {
 export function recordAt(trace: TraceStore, i: number): TraceRecord {
   const type = trace.typeOf(i)
   const cause = trace.cause[i] as number
-  const row: Row = {
+  const columns: Columns = {
     trace,
     i,
     from: trace.text(trace.from[i] as number),
@@ -63,7 +69,7 @@ export function recordAt(trace: TraceStore, i: number): TraceRecord {
     link: trace.link[i] as number,
   }
   const base = { i, at: trace.at[i] as number, type, cause: cause < 0 ? null : cause }
-  return { ...base, ...KEYS[type](row) } as TraceRecord
+  return { ...base, ...KEYS[type](columns) } as TraceRecord
 }
 
 /** One line of the JSON lines format, without the line end. Equal to `JSON.stringify(recordAt(trace, i))`, but most records skip the object. */

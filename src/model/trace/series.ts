@@ -19,7 +19,7 @@
  * | `causes` | 1 | `CausePoint` (`causes.ts`): every point counts, also several at one record |
  */
 import type { FailureKind } from '../failureKind.ts'
-import type { Grant } from './records.ts'
+import type { Grant, TaskRecord } from './records.ts'
 
 export const shareSeries = (role: string, framework?: string): string =>
   framework === undefined ? `share/${role}` : `share/${role}/${framework}`
@@ -107,12 +107,7 @@ export interface AgentPoint {
   readonly offered: Readonly<Record<string, string>>
 }
 
-export interface TaskPoint {
-  readonly task: string
-  readonly framework: string
-  readonly agent: string
-  readonly state: string
-  readonly reason: string | null
+export interface TaskPoint extends Pick<TaskRecord, 'task' | 'framework' | 'agent' | 'state' | 'reason'> {
   readonly resources: string
 }
 
@@ -263,7 +258,7 @@ export interface AppTask {
    * instances.
    */
   readonly leaves?: true
-  /** Set if it leaves, but has the newest configuration, and so still counts for the constraints of the next one. */
+  /** Set if a leaving instance has the newest configuration, and so still counts in placement constraints. */
   readonly keepsPlace?: true
   /** Check that a running task has not passed yet. */
   readonly lacks?: 'health' | 'readiness'

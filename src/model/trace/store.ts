@@ -4,7 +4,6 @@
  */
 import { assert } from '#base/assert.ts'
 import { growColumns } from '#base/collections.ts'
-import { decodeText } from '#base/platform.ts'
 import { firstNot, lastAtMost } from '#base/search.ts'
 import { readUtf8 } from '#base/utf8.ts'
 import { RECORD, type SeenBy } from './records.ts'
@@ -12,15 +11,7 @@ import { RECORD_COLUMNS, type TraceChunk } from './chunk.ts'
 import { type FlagKey, memberFlag, memberText, type TextKey } from './memberText.ts'
 import { Readable } from './readable.ts'
 
-/** Below this length, in bytes, decoding in a loop is faster than `TextDecoder`. */
-const SHORT = 32
-
-interface Arena {
-  readonly first: number
-  readonly count: number
-  readonly bodyStart: Uint32Array
-  readonly arena: Uint8Array
-}
+type Arena = Pick<TraceChunk, 'first' | 'count' | 'bodyStart' | 'arena'>
 
 /** Points of one series, ascending by ordinal. */
 export interface Series {
@@ -195,15 +186,6 @@ export class TraceStore extends Readable {
     return this.member(i, 'seenBy') as SeenBy | undefined
   }
 
-  /** Whether a record of another trace has an equal body. Constant time if both traces share the arena. */
-  hasBodyOf(i: number, other: TraceStore, j: number): boolean {
-    const [one, two] = [bodyAt(this.arenas, i), bodyAt(other.arenas, j)]
-    if (one.arena === two.arena && one.from === two.from) return true
-    if (one.to - one.from !== two.to - two.from) return false
-    for (let k = one.from, m = two.from; k < one.to; k += 1, m += 1) if (one.arena[k] !== two.arena[m]) return false
-    return true
-  }
-
   /** Releases the bodies of all records so far; they read as null from now on. Saves memory after printing them. */
   forgetBodies(): void {
     for (; this.forgotten < this.arenas.length; this.forgotten += 1) {
@@ -265,6 +247,5 @@ function bodyAt(arenas: readonly Arena[], i: number): BodyBytes {
 
 function arenaText(arenas: readonly Arena[], i: number, maxBytes = Infinity): string {
   const { arena, from, to: end } = bodyAt(arenas, i)
-  const to = Math.min(end, from + maxBytes)
-  return to - from < SHORT ? readUtf8(arena, from, to) : decodeText(arena, from, to)
+  return readUtf8(arena, from, Math.min(end, from + maxBytes))
 }

@@ -15,13 +15,6 @@ import { queueBatch } from './queue.ts'
 import { runAllocation } from './run.ts'
 import { type AllocatorState, agentRow, clientOf, frameworkRow, makeAllocator, roleOf } from './state.ts'
 
-export interface BenchRow {
-  readonly bench: 'allocator'
-  readonly case: string
-  readonly unit: 'ms'
-  readonly value: number
-}
-
 const AGENTS = [1000, 5000, 10_000, 50_000]
 const FRAMEWORKS = [50, 200]
 const REPEATS = 7
@@ -88,7 +81,7 @@ function timeRuns({ state }: BenchCluster, nowMs: () => number, repeats: number)
   return median(times)
 }
 
-function row(name: string, value: number): BenchRow {
+function row(name: string, value: number) {
   return { bench: 'allocator', case: name, unit: 'ms', value: Math.round(value * 1000) / 1000 }
 }
 
@@ -102,9 +95,9 @@ function warmUp(nowMs: () => number): void {
 }
 
 /** Measures all cases, in about 15 seconds. The caller passes the clock: this layer has none. */
-export function benchAllocator(nowMs: () => number): readonly BenchRow[] {
+export function benchAllocator(nowMs: () => number) {
   warmUp(nowMs)
-  const rows: BenchRow[] = []
+  const rows = []
   for (const agents of AGENTS) {
     for (const frameworks of FRAMEWORKS) {
       const cluster = makeBenchCluster(agents, frameworks)

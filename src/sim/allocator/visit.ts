@@ -144,11 +144,11 @@ function guarantee(visit: Visit, candidate: Candidate): boolean {
  * Applies the role's limits: reduces the part above the guarantee to the limit minus the consumed quota, guaranteed
  * part included.
  */
-function limitTo(visit: Visit, candidate: Candidate, room: (column: number) => number): void {
+function limitTo(visit: Visit, candidate: Candidate, allowed: (column: number) => number): void {
   for (let s = 0; s < candidate.plain.length; s += 1) {
     const sure = visit.stage === 1 ? (candidate.guaranteed[s] as number) : 0
     const extra = (candidate.plain[s] as number) - sure
-    candidate.plain[s] = sure + Math.min(extra, Math.max(0, room(s) - sure))
+    candidate.plain[s] = sure + Math.min(extra, Math.max(0, allowed(s) - sure))
   }
 }
 

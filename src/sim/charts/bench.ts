@@ -19,13 +19,6 @@ export interface BenchCase {
   readonly tracks: readonly Track[]
 }
 
-export interface BenchRow {
-  readonly bench: 'machines'
-  readonly case: string
-  readonly unit: string
-  readonly value: number
-}
-
 export interface BenchSize {
   /** Components of each case, default 1,000. */
   readonly components?: number
@@ -42,15 +35,15 @@ export interface BenchSize {
  * includes the share of events that were taken, because ignored events cost next to nothing. The caller provides the
  * clock: this layer has none.
  */
-export function benchCharts(cases: readonly BenchCase[], nowMs: () => number, size: BenchSize = {}): BenchRow[] {
+export function benchCharts(cases: readonly BenchCase[], nowMs: () => number, size: BenchSize = {}) {
   const { components = 1_000, steps = 1_000_000, repetitions = 3 } = size
   return cases.flatMap((one) => {
     const compiled = best(repetitions, () => perSecond(steps, nowMs, () => replay(one, COMPILED, components, steps)))
     const oracleSteps = Math.max(1, Math.floor(steps / 50))
     const oracle = best(repetitions, () =>
-      perSecond(oracleSteps, nowMs, () => replay(one, ORACLE, components, oracleSteps)),
+      perSecond(oracleSteps, nowMs, () => replay(one, XSTATE, components, oracleSteps)),
     )
-    const row = (what: string, unit: string, value: number): BenchRow => ({
+    const row = (what: string, unit: string, value: number) => ({
       bench: 'machines',
       case: `${one.name}, ${what}`,
       unit,
@@ -78,12 +71,12 @@ function perSecond(steps: number, nowMs: () => number, prepare: () => () => void
 }
 
 /** Initial state of a stepper, and the state after an event. States are never changed in place. */
-interface Grade<S> {
+interface Engine<S> {
   begin(stepper: Stepper, input: unknown): S
   step(stepper: Stepper, state: S, event: ChartEvent): S
 }
 
-const COMPILED: Grade<ChartState> = {
+const COMPILED: Engine<ChartState> = {
   begin: (stepper, input) => stepper.initial(input).state,
   step: (stepper, state, event) => stepper.step(state, event).state,
 }
@@ -95,7 +88,7 @@ export function nestedValue(value: string): StateValue {
   return keys.slice(0, -1).reduceRight<StateValue>((inner, key) => ({ [key]: inner }), keys.at(-1) as string)
 }
 
-const ORACLE: Grade<AnyMachineSnapshot> = {
+const XSTATE: Engine<AnyMachineSnapshot> = {
   begin: ({ machine, initial }, input) => {
     const { value, context } = initial(input).state
     return machine.resolveState({ value: nestedValue(value), context }) as AnyMachineSnapshot
@@ -113,14 +106,14 @@ interface Player<S> {
   state: S
 }
 
-function playersOf<S>({ compiled, tape }: Track, grade: Grade<S>, count: number): Player<S>[] {
-  const births = tape.map(({ birth }) => (birth === null ? null : grade.begin(compiled, birth.input)))
+function playersOf<S>({ compiled, tape }: Track, engine: Engine<S>, count: number): Player<S>[] {
+  const births = tape.map(({ birth }) => (birth === null ? null : engine.begin(compiled, birth.input)))
   const before: S[] = []
   let state = births[0] as S
   for (const [k, { event }] of tape.entries()) {
     state = births[k] ?? state
     before.push(state)
-    state = grade.step(compiled, state, event)
+    state = engine.step(compiled, state, event)
   }
   const events = tape.map(({ event }) => event)
   return Array.from({ length: count }, (_, k) => {
@@ -130,22 +123,22 @@ function playersOf<S>({ compiled, tape }: Track, grade: Grade<S>, count: number)
 }
 
 /** Creates the components of each track, at least one. */
-function allPlayers<S>({ tracks }: BenchCase, grade: Grade<S>, components: number): Player<S>[] {
+function allPlayers<S>({ tracks }: BenchCase, engine: Engine<S>, components: number): Player<S>[] {
   const events = tracks.reduce((sum, { tape }) => sum + tape.length, 0)
   return tracks.flatMap((track) =>
-    playersOf(track, grade, Math.max(1, Math.round((components * track.tape.length) / events))),
+    playersOf(track, engine, Math.max(1, Math.round((components * track.tape.length) / events))),
   )
 }
 
 /** Returns a function that steps the components in turn, each from its own position on the track. */
-function replay<S>(one: BenchCase, grade: Grade<S>, components: number, steps: number): () => void {
-  const players = allPlayers(one, grade, components)
+function replay<S>(one: BenchCase, engine: Engine<S>, components: number, steps: number): () => void {
+  const players = allPlayers(one, engine, components)
   return () => {
     for (let done = 0; done < steps;) {
       for (let k = 0; k < players.length && done < steps; k += 1, done += 1) {
         const player = players[k] as Player<S>
         const { at, events } = player
-        player.state = grade.step(player.stepper, player.births[at] ?? player.state, events[at] as ChartEvent)
+        player.state = engine.step(player.stepper, player.births[at] ?? player.state, events[at] as ChartEvent)
         player.at = at + 1 === events.length ? 0 : at + 1
       }
     }

@@ -1,11 +1,11 @@
-/** Writes the timeline `causes`. */
+/** Writes the series `causes`. */
 import type { CausePoint } from '#model/trace/causes.ts'
 import { causesSeries } from '#model/trace/series.ts'
 import type { Api } from '../kernel/definition.ts'
 
 type Writer = Pick<Api<object>, 'point' | 'recordsSeries' | 'focus'>
 
-/** Nobody reads the history of a run that tries a fix: its focus has a number of instances to exceed. */
+/** A run that only tries a fix (its `focus` has a `serving` target) records no causes, because nobody reads them. */
 export function recordsCauses({ recordsSeries, focus }: Writer): boolean {
   return recordsSeries && (focus === null || focus.serving < 0)
 }

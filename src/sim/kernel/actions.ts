@@ -5,15 +5,12 @@ import type { ActionApi, ActionDefinition } from './definition.ts'
 import { stepInstance } from './machines.ts'
 import { NETWORK_ACTIONS } from './networkActions.ts'
 import { endProcess, startProcess } from './processes.ts'
-import { instanceOf, type Sim } from './sim.ts'
+import { instanceOf, viewOf, type Sim } from './sim.ts'
 
 function actionApi(sim: Sim): ActionApi {
   return {
-    now: sim.world.now,
-    scenario: sim.scenario,
+    ...viewOf(sim),
     has: (id) => instanceOf(sim, id) !== undefined,
-    stateOf: (id) => instanceOf(sim, id)?.state.value ?? null,
-    dataOf: (id) => instanceOf(sim, id)?.data ?? null,
     step: (id, event) => {
       const instance = instanceOf(sim, id)
       return instance ? stepInstance(sim, instance, event) : false

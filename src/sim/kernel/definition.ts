@@ -8,7 +8,7 @@ import type { SimTime } from '#base/units.ts'
 import type { MessageEntry } from '#model/messages/catalogue.ts'
 import type { Role } from '#model/roles.ts'
 import type { Action, ActionName, ActionOf, Scenario } from '#model/scenario/types.ts'
-import type { SeenBy } from '#model/trace/records.ts'
+import type { TaskRecord } from '#model/trace/records.ts'
 import type { AnyStateMachine } from 'xstate'
 import type { BulkApi, Machine } from './bulk.ts'
 
@@ -31,7 +31,7 @@ export type Effect<A> = (api: A, event: SimEvent, params: unknown) => void
 export type Effects<A> = Readonly<Record<string, Effect<A>>>
 
 export interface Definition<A extends Api<unknown> = never> {
-  /** Unique name. Machines that work on another machine's data has the owner's kind as prefix: `master/offer`. */
+  /** Unique name. Machines that work on another machine's data have the owner's kind as prefix: `master/offer`. */
   readonly kind: string
   readonly machine: AnyStateMachine
   readonly effects: Effects<A>
@@ -76,14 +76,7 @@ export interface AllocationEntry {
   readonly json: readonly string[]
 }
 
-export interface TaskEntry {
-  readonly framework: string
-  readonly task: string
-  readonly agent: string
-  readonly state: string
-  readonly seenBy: SeenBy
-  readonly reason: string | null
-}
+export type TaskEntry = Omit<TaskRecord, 'i' | 'at' | 'type' | 'cause'>
 
 /** Bodies by message name. `SentBy[ROLE]` types the messages of a component; the default accepts every message. */
 export type Bodies = Readonly<Record<string, unknown>>
@@ -168,19 +161,15 @@ export interface Api<B, Sent = Bodies> {
   readonly recordsSeries: boolean
   /** Restriction of the apps' series, or null. */
   readonly focus: Focus | null
-  /** Writes a point of a timeline (`#model/trace/series.ts`). */
+  /** Writes a point of a series (`#model/trace/series.ts`). */
   point(series: string | number, value: number, body?: unknown): void
   /** Writes a point whose body is JSON already. */
   pointOfJson(series: string, value: number, json: string): void
 }
 
 /** The kernel's functions for performing a user's action. */
-export interface ActionApi {
-  readonly now: SimTime
-  readonly scenario: Scenario
+export interface ActionApi extends WorldView {
   has(id: string): boolean
-  stateOf(id: string): string | null
-  dataOf(id: string): object | null
   /** Steps a component with an event. Returns false if it ignored the event. */
   step(id: string, event: SimEvent): boolean
   startProcess(plan: ProcessPlan): void

@@ -1,6 +1,7 @@
 /**
  * Typed messages for the receiving side: a handler declares the messages that it handles and gets their typed bodies.
  */
+import { getOrAdd } from '#base/collections.ts'
 import type { ReceivedBy } from '#model/messages/channels.ts'
 import type { Role } from '#model/roles.ts'
 import type { Effect, SimEvent } from './definition.ts'
@@ -42,8 +43,7 @@ export function receiver<A, To extends Role>(): <Name extends keyof ReceivedBy[T
 }
 
 function declare(handler: object, types: Iterable<string>): void {
-  const known = declared.get(handler) ?? new Set()
-  declared.set(handler, known)
+  const known = getOrAdd(declared, handler, () => new Set())
   for (const type of types) known.add(type)
 }
 

@@ -65,9 +65,7 @@ class Arena {
   addText(text: string): void {
     const need = this.used + text.length * 3
     if (need > this.bytes.length) {
-      const room = new Uint8Array(Math.max(need, this.bytes.length * 2))
-      room.set(this.bytes.subarray(0, this.used))
-      this.bytes = room
+      this.bytes = grown(this.bytes.subarray(0, this.used), Math.max(need, this.bytes.length * 2))
     }
     this.used = (text.length < SHORT ? writeUtf8 : encodeText)(this.bytes, this.used, text)
   }
@@ -97,9 +95,9 @@ class Columns {
   arena = new Arena()
 
   grow(): void {
-    const room = this.at.length * 2
-    growColumns(this, RECORD_COLUMNS, room)
-    this.bodyStart = grown(this.bodyStart, room + 1)
+    const capacity = this.at.length * 2
+    growColumns(this, RECORD_COLUMNS, capacity)
+    this.bodyStart = grown(this.bodyStart, capacity + 1)
   }
 }
 
@@ -113,9 +111,9 @@ class PointColumns {
   arena = new Arena()
 
   grow(): void {
-    const room = this.at.length * 2
-    growColumns(this, POINT_COLUMNS, room)
-    this.bodyStart = grown(this.bodyStart, room + 1)
+    const capacity = this.at.length * 2
+    growColumns(this, POINT_COLUMNS, capacity)
+    this.bodyStart = grown(this.bodyStart, capacity + 1)
   }
 }
 

@@ -1,4 +1,5 @@
 /** The list of all commands, from which keys, palette, help, tooltips and tests are derived. */
+import { must } from '#base/assert.ts'
 import type { App } from '../app.ts'
 import type { Command } from './command.ts'
 import { ACT_COMMANDS } from './actCommands.ts'
@@ -21,9 +22,7 @@ export const COMMANDS: readonly Command[] = [
 const BY_ID: ReadonlyMap<string, Command> = new Map(COMMANDS.map((command) => [command.id, command]))
 
 export function commandOf(id: string): Command {
-  const command = BY_ID.get(id)
-  if (!command) throw new Error(`Broken assumption: there is a command '${id}'`)
-  return command
+  return must(BY_ID.get(id), `there is a command '${id}'`)
 }
 
 /** Keys of a command under the user's settings: remapped keys, and no single keys if those are off. */

@@ -20,7 +20,7 @@ function choose({ intents }: App, ordinal: number): void {
 }
 
 /** Selects the row below or above the selected one; without a selection, the newest row. */
-function along(app: App, by: 1 | -1): void {
+function selectNeighbour(app: App, by: 1 | -1): void {
   const body = diagramCode()?.shownBody(app.store.getState())
   if (!body) return
   const selected = body.indexOf(selectedOrdinal(app))
@@ -100,8 +100,8 @@ export const PLAY_COMMANDS: readonly Command[] = [
     goOn: { when: runEnded, run: ({ intents }) => intents.goOn() },
   }),
   ...inGroup('select', {
-    selectNext: { keys: ['ArrowDown', 'j'], when: hasRun, run: (app) => along(app, 1) },
-    selectPrevious: { keys: ['ArrowUp', 'k'], when: hasRun, run: (app) => along(app, -1) },
+    selectNext: { keys: ['ArrowDown', 'j'], when: hasRun, run: (app) => selectNeighbour(app, 1) },
+    selectPrevious: { keys: ['ArrowUp', 'k'], when: hasRun, run: (app) => selectNeighbour(app, -1) },
     effect: { keys: ['l'], when: isSelected, run: (app) => follow(app, 'effect') },
     cause: { keys: ['h'], when: isSelected, run: (app) => follow(app, 'cause') },
     focus: { keys: ['f'], when: isSelected, run: focus },

@@ -1,4 +1,4 @@
-/** Commands for markers, for the panel below the diagram, and for running until a condition holds. */
+/** Commands for markers, for the panel beside the diagram, and for running until a condition holds. */
 import { toggleBeside } from '../session/lowerPanel.ts'
 import type { App } from '../app.ts'
 import { type Command, hasRun, inGroup, opens } from './command.ts'

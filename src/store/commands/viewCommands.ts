@@ -157,7 +157,7 @@ export const VIEW_COMMANDS: readonly Command[] = [
     theme: {
       run: ({ intents, store }) => intents.setSettings({ theme: nextOf(THEMES, store.getState().settings.theme) }),
     },
-    language: { run: ({ intents, store }) => intents.setLang(LANGS[LANGS.indexOf(store.getState().lang) + 1] ?? 'en') },
+    language: { run: ({ intents, store }) => intents.setLang(nextOf(LANGS, store.getState().lang)) },
     palette: { keys: ['Mod+k', 'F1'], run: opens('palette') },
     help: { keys: ['?'], run: opens('help') },
     learn: { run: opens('learn') },

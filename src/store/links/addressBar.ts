@@ -56,7 +56,7 @@ export class AddressBar {
   /** Whether the next fragment is written as a new history entry. */
   private push = false
   /** Whether another scenario was opened whose first records have not arrived. */
-  private isOther = false
+  private awaitsNewScenario = false
   /** The user went back or forward in the history; the entry is being opened. */
   private following = false
   private timer: ReturnType<typeof setTimeout> | null = null
@@ -67,7 +67,7 @@ export class AddressBar {
   private left: Left | null = null
   /** The lesson in the address, with its workspace: the player ends it before this class hears of another scenario. */
   private played: { readonly workspace: string; readonly lesson: PlayingLesson }
-  private turn = 0
+  private writeCount = 0
   private readonly unsubscribe: () => void
   private readonly store: SessionStore
   private readonly page: Window
@@ -84,16 +84,16 @@ export class AddressBar {
     const { signal } = listening
     for (const name of ['popstate', 'hashchange']) page.addEventListener(name, () => this.onPop(), { signal })
     this.unsubscribe = allOf(
-      store.subscribe((session, before) => this.hear(session, before)),
-      comparing.subscribe(() => this.hear(store.getState(), store.getState())),
+      store.subscribe((session, before) => this.onSessionChange(session, before)),
+      comparing.subscribe(() => this.onSessionChange(store.getState(), store.getState())),
       panels.subscribe((now, before) => {
-        if (now.lesson !== before.lesson || now.part !== before.part) this.hearLesson(ownLesson(now))
+        if (now.lesson !== before.lesson || now.part !== before.part) this.onLessonChange(ownLesson(now))
       }),
       () => listening.abort(),
     )
     // The workspace id is stored at once, so that a reload finds the workspace.
     page.history.replaceState({ workspace: store.getState().workspace }, '')
-    this.hear(store.getState(), since)
+    this.onSessionChange(store.getState(), since)
     this.hidePrivate()
   }
 
@@ -106,7 +106,7 @@ export class AddressBar {
   settle(): void {
     const session = this.store.getState()
     this.push = false
-    this.isOther = false
+    this.awaitsNewScenario = false
     this.following = false
     this.place = placeOf(session)
     this.workspace = session.workspace
@@ -124,7 +124,7 @@ export class AddressBar {
     this.schedule()
   }
 
-  private hearLesson(lesson: PlayingLesson): void {
+  private onLessonChange(lesson: PlayingLesson): void {
     const { workspace } = this.store.getState()
     if (lesson === null && this.lessonOf(workspace) === null) return
     this.played = { workspace, lesson }
@@ -135,23 +135,23 @@ export class AddressBar {
     return this.played.workspace === workspace ? this.played.lesson : null
   }
 
-  private hear(session: Session, before: Session): void {
+  private onSessionChange(session: Session, before: Session): void {
     if (session.order.length === 0) return
     const isLeft = session.workspace !== before.workspace && before.order.length > 0
     if (isLeft && this.timer !== null && !this.following)
       this.left ??= { session: before, lesson: this.lessonOf(before.workspace), push: this.push }
     const next = placeOf(session)
     // If only the id of the workspace changed, its branches are the same objects.
-    this.isOther ||= next[0] !== this.place[0] && session.branches !== before.branches
+    this.awaitsNewScenario ||= next[0] !== this.place[0] && session.branches !== before.branches
     // Another scenario adds its history entry once its first records have arrived, regardless of other changes until
     // then.
-    if (session.opening && this.isOther) return
-    const { isOther } = this
-    this.isOther = false
+    if (session.opening && this.awaitsNewScenario) return
+    const { awaitsNewScenario } = this
+    this.awaitsNewScenario = false
     const moved = next.some((part, i) => i > 0 && part !== this.place[i])
     this.place = next
     if (session.opening || this.following) return
-    this.push ||= isOther || (moved && !before.opening)
+    this.push ||= awaitsNewScenario || (moved && !before.opening)
     if (moved || isRewritten(session, before)) this.schedule()
   }
 
@@ -166,8 +166,8 @@ export class AddressBar {
 
   private async write(): Promise<void> {
     this.timer = null
-    this.turn += 1
-    const mine = this.turn
+    this.writeCount += 1
+    const thisWrite = this.writeCount
     const session = this.store.getState()
     if (session.opening) return this.schedule()
     const { left } = this
@@ -175,14 +175,14 @@ export class AddressBar {
     if (left) {
       const { workspace } = left.session
       const last = await addressOf(left.session, left.lesson)
-      if (mine !== this.turn) return
+      if (thisWrite !== this.writeCount) return
       this.push = left.push
       if (last !== null) this.put(last, workspace)
       this.push = true
     }
     const link = await addressOf(session, this.lessonOf(session.workspace))
     const isNew = link !== this.written || this.workspace !== session.workspace
-    if (mine === this.turn && isNew && link !== null) this.put(link, session.workspace)
+    if (thisWrite === this.writeCount && isNew && link !== null) this.put(link, session.workspace)
   }
 
   private put(link: string, workspace: string): void {
@@ -199,7 +199,7 @@ export class AddressBar {
     const { hash } = this.page.location
     const there = workspaceIn(this.page.history.state)
     if (hash === this.written && (there ?? this.workspace) === this.workspace) return
-    this.turn += 1
+    this.writeCount += 1
     this.left = null
     this.written = hash
     this.workspace = there ?? ''

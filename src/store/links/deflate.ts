@@ -1,4 +1,5 @@
 /** Compression of links with the browser's raw deflate. */
+import { joinBytes } from '#model/import/input.ts'
 
 async function piped(bytes: Uint8Array, through: GenericTransformStream, limit: number): Promise<Uint8Array> {
   const reader = new Blob([bytes as BlobPart]).stream().pipeThrough<Uint8Array<ArrayBuffer>>(through).getReader()
@@ -12,13 +13,7 @@ async function piped(bytes: Uint8Array, through: GenericTransformStream, limit: 
     }
     parts.push(read.value)
   }
-  const whole = new Uint8Array(size)
-  let at = 0
-  for (const part of parts) {
-    whole.set(part, at)
-    at += part.length
-  }
-  return whole
+  return joinBytes(parts)
 }
 
 export function deflate(bytes: Uint8Array): Promise<Uint8Array> {

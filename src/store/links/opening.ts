@@ -184,20 +184,21 @@ async function goTo(opener: Opener, link: OpenedLink, { document, base }: Opened
   const isHere = order.length > 0 && writer.session.base === base && (visit.workspace ?? workspace) === workspace
   // The view comes first, so that only the view of the link is loaded.
   intents.setView(viewOf(link, preferredFigure(opener.storage, writer.session.embed)))
-  if (!isHere || !stand(opener, document, at ?? startOf(base))) await openFresh(opener, { document, base, at, visit })
+  if (!isHere || !switchTo(opener, document, at ?? startOf(base)))
+    await openFresh(opener, { document, base, at, visit })
   if (view.markers !== undefined)
     intents.setMarkers(joined(currentBranch(writer.session).markers, markersIn(view.markers)))
   const lang = LANGS.find((one) => one === view.lang)
   if (lang) intents.setLang(lang)
   intents.select(selectionOf(view.selection))
-  compareWith(link.compared ? besideOf(opener, link.compared) : null)
+  compareWith(link.compared ? comparedBranchOf(opener, link.compared) : null)
   opener.openLesson(link, position ? settle(opener, position) : null)
   const isPlain = !(position ?? link.lesson ?? link.briefing ?? link.compared ?? view.selection)
   if (visit.plays && isPlain) playFromStart(opener)
 }
 
 /** Id of the branch that a link compares with: an existing one or a new one. Null if it is the current branch. */
-function besideOf({ writer, intents }: Opener, { document, names: [own, other] }: LinkCompared): string | null {
+function comparedBranchOf({ writer, intents }: Opener, { document, names: [own, other] }: LinkCompared): string | null {
   const { isNamed, parent, id } = currentBranch(writer.session)
   if (own !== null && parent === null && isNamed !== true) intents.renameBranch(id, own)
   const known = branchWith(writer.session, document)
@@ -205,7 +206,7 @@ function besideOf({ writer, intents }: Opener, { document, names: [own, other] }
 }
 
 /** Switches to a document within the open workspace: to its branch, or by undo and redo. */
-function stand({ writer, intents }: Opener, document: ScenarioDocument, at: Cursor): boolean {
+function switchTo({ writer, intents }: Opener, document: ScenarioDocument, at: Cursor): boolean {
   const known = branchWith(writer.session, document)
   if (known !== null) switchBranch(writer, known)
   else if (!undoOrRedoTo(writer, (other) => sameDocument(other, document))) return false
@@ -226,7 +227,7 @@ async function openFresh(opener: Opener, { document, base, at, visit }: Fresh): 
   const left = workspace ? await (await persistence.workspaceStore()).open(workspace) : null
   if (left && openWorkspace(writer, left, null)) {
     const isNewer = isReload && !sameDocument(currentBranch(writer.session).document, document)
-    if (isNewer || stand(opener, document, at ?? startOf(base))) return
+    if (isNewer || switchTo(opener, document, at ?? startOf(base))) return
   }
   const kept = restore ? await storedWorkspace(opener, document, base) : null
   if (kept && openWorkspace(writer, kept, at)) return

@@ -69,7 +69,7 @@ export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStor
     dueMs = wanted
     timer = setTimeout(() => void flush(), wanted - Date.now())
   }
-  const hear = (session: Session, before: Session): void => {
+  const onChange = (session: Session, before: Session): void => {
     if (session.order.length === 0) return
     if (session.workspace !== before.workspace) {
       if (workspaceStore.nowOf(before.workspace) === session.workspace) return
@@ -87,9 +87,9 @@ export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStor
   workspaceStore.adopt(store.getState())
   if (store.getState().order.length > 0) schedule(0)
   if (store.getState().isImported) askToPersist(store.getState())
-  const unwatch = store.subscribe(hear)
+  const unwatch = store.subscribe(onChange)
   workspaceStore.readsAfter(flush)
-  const deaf = listen(page, () => {
+  const stopListening = listen(page, () => {
     workspaceStore.leave(store.getState())
     void flush()
   })
@@ -98,7 +98,7 @@ export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStor
     stop: () => {
       unwatch()
       clearTimeout(timer)
-      deaf()
+      stopListening()
     },
   }
 }

@@ -24,30 +24,30 @@ export function keepOffline({ navigator }: Window, intents: Intents, moment: () 
   const { serviceWorker } = navigator
   let tries = 0
   let isWatched = false
-  const again = (): void => {
-    if (tries < MAX_TRIES) setTimeout(ask, AGAIN_MS)
+  const retry = (): void => {
+    if (tries < MAX_TRIES) setTimeout(register, AGAIN_MS)
   }
-  const ask = (): void => {
+  const register = (): void => {
     tries += 1
     serviceWorker.register('./sw.js', { scope: './' }).then((registration) => {
       if (!isWatched) watch(registration, serviceWorker, intents)
       isWatched = true
-      whenInstallFails(registration, again)
-    }, again)
+      whenInstallFails(registration, retry)
+    }, retry)
   }
-  const askWhenQuiet = (before: string, waits: number): void => {
+  const registerWhenQuiet = (before: string, waits: number): void => {
     const now = moment()
-    if (now === before || waits === MAX_WAITS) ask()
-    else setTimeout(askWhenQuiet, QUIET_MS, now, waits + 1)
+    if (now === before || waits === MAX_WAITS) register()
+    else setTimeout(registerWhenQuiet, QUIET_MS, now, waits + 1)
   }
-  setTimeout(() => setTimeout(askWhenQuiet, QUIET_MS, moment(), 0), AFTER_MS - QUIET_MS)
+  setTimeout(() => setTimeout(registerWhenQuiet, QUIET_MS, moment(), 0), AFTER_MS - QUIET_MS)
 }
 
-/** Calls `again` if the first installation failed because a file could not be loaded. */
-function whenInstallFails({ installing, active }: ServiceWorkerRegistration, again: () => void): void {
+/** Calls `retry` if the first installation failed because a file could not be loaded. */
+function whenInstallFails({ installing, active }: ServiceWorkerRegistration, retry: () => void): void {
   if (active) return
   installing?.addEventListener('statechange', () => {
-    if (installing.state === 'redundant') again()
+    if (installing.state === 'redundant') retry()
   })
 }
 
@@ -70,13 +70,13 @@ function takeOver(registration: ServiceWorkerRegistration, container: ServiceWor
 
 function watch(registration: ServiceWorkerRegistration, container: ServiceWorkerContainer, intents: Intents): void {
   const act = { label: 'notice.fresh.use', run: () => takeOver(registration, container) } as const
-  const say = (): void => intents.notify({ key: 'notice.fresh', params: {}, tone: 'info', act })
-  if (registration.waiting && container.controller) say()
+  const announceUpdate = (): void => intents.notify({ key: 'notice.fresh', params: {}, tone: 'info', act })
+  if (registration.waiting && container.controller) announceUpdate()
   registration.addEventListener('updatefound', () => {
     const coming = registration.installing
     coming?.addEventListener('statechange', () => {
       // The very first version is no update and causes no notice.
-      if (coming.state === 'installed' && container.controller) say()
+      if (coming.state === 'installed' && container.controller) announceUpdate()
     })
   })
 }

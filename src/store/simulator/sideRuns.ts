@@ -20,7 +20,7 @@ export class SideRuns {
 
   constructor(makeWorker: () => Worker) {
     this.worker = makeWorker()
-    this.worker.onmessage = (event: MessageEvent<FromWorker>) => this.hear(event.data)
+    this.worker.onmessage = (event: MessageEvent<FromWorker>) => this.onMessage(event.data)
   }
 
   /** Returns the complete trace once the run has ended, or null if the scenario cannot be run. */
@@ -44,7 +44,7 @@ export class SideRuns {
     this.worker.postMessage(message)
   }
 
-  private hear(message: FromWorker): void {
+  private onMessage(message: FromWorker): void {
     if (!('run' in message)) return
     const waiting = this.waiting.get(message.run)
     if (!waiting) return

@@ -59,7 +59,7 @@ export class SimClient {
   private silentMs = 0
   private lookedAt = 0
   private waitingPing = false
-  private hasSpoken = false
+  private hasAnswered = false
   /** Run, epoch and record at which the worker hung last; `restarts` counts the restarts there. */
   private place = ''
   private restarts = 0
@@ -82,8 +82,8 @@ export class SimClient {
     this.silentMs = 0
     this.lookedAt = this.nowMs()
     this.waitingPing = false
-    this.hasSpoken = false
-    worker.onmessage = (event: MessageEvent<FromWorker>) => this.hear(event.data)
+    this.hasAnswered = false
+    worker.onmessage = (event: MessageEvent<FromWorker>) => this.onMessage(event.data)
     worker.onerror = () => this.restart()
     worker.onmessageerror = () => this.restart()
     this.timer ??= setInterval(() => this.watch(), PING_MS)
@@ -162,8 +162,8 @@ export class SimClient {
   }
 
   private deliver(run: string, epoch: number, { chunk, aheadMs }: FirstRecords): void {
-    this.hearRun({ type: 'chunk', run, epoch, chunk })
-    this.hearRun({ type: 'progress', run, epoch, aheadMs, records: chunk.count, halted: null })
+    this.onRunMessage({ type: 'chunk', run, epoch, chunk })
+    this.onRunMessage({ type: 'progress', run, epoch, aheadMs, records: chunk.count, halted: null })
   }
 
   /** Opens a run that is not the watched one. */
@@ -212,7 +212,7 @@ export class SimClient {
     const elapsed = now - this.lookedAt
     this.lookedAt = now
     if (this.waitingPing && elapsed < LATE_MS) this.silentMs += elapsed
-    if (this.silentMs > (this.hasSpoken ? SILENCE_MS : FIRST_WORD_MS)) return this.restart()
+    if (this.silentMs > (this.hasAnswered ? SILENCE_MS : FIRST_WORD_MS)) return this.restart()
     if (this.waitingPing) return
     this.waitingPing = true
     this.silentMs = 0
@@ -226,9 +226,9 @@ export class SimClient {
     return known && known.epoch === epoch ? known : null
   }
 
-  private hear(message: FromWorker): void {
+  private onMessage(message: FromWorker): void {
     this.silentMs = 0
-    this.hasSpoken = true
+    this.hasAnswered = true
     switch (message.type) {
       case 'pong':
         this.waitingPing = false
@@ -241,11 +241,11 @@ export class SimClient {
       case 'part':
         return
       default:
-        this.hearRun(message)
+        this.onRunMessage(message)
     }
   }
 
-  private hearRun(message: Exclude<FromWorker, { type: 'pong' | 'answer' | 'part' }>): void {
+  private onRunMessage(message: Exclude<FromWorker, { type: 'pong' | 'answer' | 'part' }>): void {
     const known = this.known(message.run, message.epoch)
     if (!known) return
     switch (message.type) {

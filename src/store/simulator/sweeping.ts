@@ -1,5 +1,5 @@
 /**
- * “Find me a run where…”: distributes seeds over a pool of workers and groups the hits by group of hits. The page's counterpart
+ * “Find me a run where…”: distributes seeds over a pool of workers and groups the hits that have the same steps. The page's counterpart
  * of `mesoscope sweep`.
  */
 import type { Question, QuestionKind, Reply } from '#model/questions.ts'
@@ -60,14 +60,14 @@ function withAnswer(found: Found, hitGroups: Map<string, HitGroup>, { tried, imp
 }
 
 /**
- * Runs all seeds, with `workers` questions at a time. Calls `tell` with the progress; checks `stopped` between
+ * Runs all seeds, with `workers` questions at a time. Calls `onProgress` with the progress; checks `stopped` between
  * questions.
  */
 export async function sweep(
   { document, find, vary, from, to }: Sweep,
   pool: Answerer,
   workers: number,
-  tell: (found: Found) => void,
+  onProgress: (found: Found) => void,
   stopped: () => boolean,
 ): Promise<void> {
   const text = printScenario(withEnd(document))
@@ -94,7 +94,7 @@ export async function sweep(
     found = reply.ok
       ? withAnswer(found, hitGroups, reply.answer)
       : { ...found, tried: found.tried + 1, failed: found.failed + 1 }
-    tell(found)
+    onProgress(found)
   }
   await Promise.all(Array.from({ length: workers }, work))
 }

@@ -8,21 +8,21 @@ import type { Question, QuestionKind, QuestionMap, Reply } from '#model/question
 interface Job {
   readonly question: Question
   readonly done: (reply: Reply) => void
-  readonly hearPart: ((answer: unknown) => void) | undefined
+  readonly onPartialAnswer: ((answer: unknown) => void) | undefined
   tries: number
 }
 
-interface Lane {
+interface Slot {
   worker: Worker
   job: Job | null
   /** Pings since the worker's last message. */
-  unheard: number
+  missedPings: number
 }
 
 /** Workers that one question may crash before it is rejected. */
 const MAX_TRIES = 2
 const PING_MS = 2000
-const MAX_UNHEARD = 8
+const MAX_MISSED_PINGS = 8
 /** Upper limit: more workers would only compete for memory bandwidth. */
 const MAX_WORKERS = 8
 
@@ -32,7 +32,7 @@ export function poolSize(hardwareConcurrency: number | undefined): number {
 }
 
 export class WorkerPool {
-  private readonly lanes: Lane[] = []
+  private readonly slots: Slot[] = []
   private readonly waiting: Job[] = []
   private timer: ReturnType<typeof setInterval> | null = null
   private readonly makeWorker: () => Worker
@@ -44,19 +44,19 @@ export class WorkerPool {
     this.size = size
   }
 
-  /** Never rejects; after `stop`, the reply has `ok: false`. `hearPart` gets what is known of the answer before it is complete. */
+  /** Never rejects; after `stop`, the reply has `ok: false`. `onPartialAnswer` gets what is known of the answer before it is complete. */
   ask<Kind extends QuestionKind>(
     question: Question<Kind>,
-    hearPart?: (answer: QuestionMap[Kind]['answer']) => void,
+    onPartialAnswer?: (answer: QuestionMap[Kind]['answer']) => void,
   ): Promise<Reply<Kind>> {
     return new Promise((done) => {
       this.waiting.push({
         question: question as Question,
         done: done as Job['done'],
-        hearPart: hearPart as Job['hearPart'],
+        onPartialAnswer: onPartialAnswer as Job['onPartialAnswer'],
         tries: 0,
       })
-      this.hand()
+      this.dispatch()
     })
   }
 
@@ -64,74 +64,74 @@ export class WorkerPool {
   stop(): void {
     this.stopped = true
     if (this.timer !== null) clearInterval(this.timer)
-    const jobs = [...this.lanes.flatMap(({ job }) => job ?? []), ...this.waiting]
-    for (const { worker } of this.lanes) worker.terminate()
-    this.lanes.length = 0
-    this.waiting.length = 0
-    for (const { done } of jobs) done({ ok: false, answer: 'stopped' })
+    for (const { worker, job } of this.slots.splice(0)) {
+      worker.terminate()
+      if (job) this.waiting.unshift(job)
+    }
+    this.dispatch()
   }
 
   /** Assigns queued questions to idle workers; starts workers on demand. */
-  private hand(): void {
+  private dispatch(): void {
     if (this.stopped) {
       for (const { done } of this.waiting.splice(0)) done({ ok: false, answer: 'stopped' })
       return
     }
     while (this.waiting.length > 0) {
-      const lane = this.lanes.find(({ job }) => job === null) ?? this.newLane()
-      if (!lane) return
+      const slot = this.slots.find(({ job }) => job === null) ?? this.newSlot()
+      if (!slot) return
       const job = this.waiting.shift() as Job
       job.tries += 1
-      lane.job = job
-      lane.unheard = 0
-      lane.worker.postMessage({ type: 'ask', n: 1, question: job.question } satisfies ToWorker)
+      slot.job = job
+      slot.missedPings = 0
+      slot.worker.postMessage({ type: 'ask', n: 1, question: job.question } satisfies ToWorker)
     }
   }
 
-  private newLane(): Lane | null {
-    if (this.lanes.length >= this.size) return null
-    const lane: Lane = { worker: this.makeWorker(), job: null, unheard: 0 }
-    this.lanes.push(lane)
-    this.listen(lane)
+  private newSlot(): Slot | null {
+    if (this.slots.length >= this.size) return null
+    const slot: Slot = { worker: this.makeWorker(), job: null, missedPings: 0 }
+    this.slots.push(slot)
+    this.listen(slot)
     this.timer ??= setInterval(() => this.watch(), PING_MS)
-    return lane
+    return slot
   }
 
-  private listen(lane: Lane): void {
-    const { worker } = lane
+  private listen(slot: Slot): void {
+    const { worker } = slot
     worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
-      lane.unheard = 0
-      if (data.type === 'part') lane.job?.hearPart?.(data.answer)
-      if (data.type !== 'answer' || !lane.job) return
-      const { done } = lane.job
-      lane.job = null
+      slot.missedPings = 0
+      if (data.type === 'part') slot.job?.onPartialAnswer?.(data.answer)
+      if (data.type !== 'answer' || !slot.job) return
+      const { done } = slot.job
+      slot.job = null
       done(data)
-      this.hand()
+      this.dispatch()
     }
-    worker.onerror = () => this.replace(lane)
-    worker.onmessageerror = () => this.replace(lane)
+    worker.onerror = () => this.replace(slot)
+    worker.onmessageerror = () => this.replace(slot)
   }
 
-  private replace(lane: Lane): void {
-    const { job } = lane
-    lane.worker.terminate()
-    lane.job = null
-    lane.unheard = 0
-    lane.worker = this.makeWorker()
-    this.listen(lane)
+  private replace(slot: Slot): void {
+    const { job } = slot
+    slot.worker.terminate()
+    slot.job = null
+    slot.missedPings = 0
+    slot.worker = this.makeWorker()
+    this.listen(slot)
     if (!job) return
     if (job.tries < MAX_TRIES) this.waiting.unshift(job)
     else job.done({ ok: false, answer: 'the simulator stopped on it twice' })
-    this.hand()
+    this.dispatch()
   }
 
   private watch(): void {
-    for (const lane of this.lanes) {
-      if (!lane.job) continue
-      if (lane.unheard >= MAX_UNHEARD) this.replace(lane)
+    for (const slot of this.slots) {
+      if (!slot.job) continue
+      if (slot.missedPings >= MAX_MISSED_PINGS) this.replace(slot)
       else {
-        lane.unheard += 1
-        lane.worker.postMessage({ type: 'ping', n: 0 } satisfies ToWorker)
+        slot.missedPings += 1
+        slot.worker.postMessage({ type: 'ping', n: 0 } satisfies ToWorker)
       }
     }
   }

@@ -2,7 +2,7 @@
  * Runs folders of Marathon app documents with their expected answers in `_expect.json`: values of the app for valid
  * documents, Marathon's error for invalid ones.
  */
-import { type Fields, isPlainObject, sameJson } from '#base/json.ts'
+import { isPlainObject, parseOrUndefined, sameJson, type Fields } from '#base/json.ts'
 import { type ClusterView, EMPTY_CLUSTER, answerPostApp } from '#model/marathon/answer.ts'
 import type { ErrorDetail } from '#model/marathon/errors.ts'
 import type { App } from '#model/marathon/shape.ts'
@@ -57,14 +57,10 @@ function assumed(assumes: unknown): ClusterView {
 function parseExpectations(files: Readonly<Record<string, string>>): Sidecar | string {
   const text = Object.hasOwn(files, EXPECT_FILE) ? files[EXPECT_FILE] : undefined
   if (text === undefined) return `there is no ${EXPECT_FILE}`
-  try {
-    const parsed: unknown = JSON.parse(text)
-    if (isPlainObject(parsed) && Array.isArray(parsed['cases']))
-      return { cases: parsed['cases'], cluster: assumed(parsed['assumes']) }
-  } catch {
-    return 'is not JSON'
-  }
-  return 'has no list of cases'
+  const parsed = parseOrUndefined(text)
+  if (parsed === undefined) return 'is not JSON'
+  if (!isPlainObject(parsed) || !Array.isArray(parsed['cases'])) return 'has no list of cases'
+  return { cases: parsed['cases'], cluster: assumed(parsed['assumes']) }
 }
 
 function runCase(expected: Fields, text: string, cluster: ClusterView): string | null {

@@ -4,9 +4,10 @@
  */
 import { popDue, pushDue } from '#base/heap.ts'
 import { type RngState, makeRng } from '#base/rng.ts'
-import { type Resources, addResources } from '#model/resources.ts'
+import { addResources } from '#model/resources.ts'
 import { expireFilter } from '#sim/allocator/filters.ts'
 import { type Recovery, recoverResources } from '#sim/allocator/frameworks.ts'
+import type { Grant } from '#sim/allocator/plan.ts'
 import { queueBatch } from '#sim/allocator/queue.ts'
 import { runAllocation } from '#sim/allocator/run.ts'
 import { type AllocatorOptions, type AllocatorState, makeAllocator } from '#sim/allocator/state.ts'
@@ -18,12 +19,7 @@ interface Timer {
   readonly filter: number | null
 }
 
-export interface Offer {
-  readonly framework: string
-  readonly role: string
-  readonly agent: string
-  readonly resources: Resources
-}
+export type Offer = Omit<Grant, 'stage'>
 
 export interface Play {
   readonly state: AllocatorState

@@ -52,22 +52,22 @@ const forgottenReservation: Sequence = (rng, document) => {
  * Time after which the master removes an agent that does not answer its pings, ms, including the phase of the last
  * ping.
  */
-function patienceMs({ master }: ScenarioDocument): number {
+function unreachableAfterMs({ master }: ScenarioDocument): number {
   return (master?.agentPingTimeoutMs ?? 15_000) * ((master?.maxAgentPingTimeouts ?? 5) + 1)
 }
 
 /** Agents are removed and their instances forgotten; when they return, Marathon does not know their tasks. */
 const unknownTasks: Sequence = (rng, document) => {
   const ids = idsOf(document, 'marathon')
-  const patience = patienceMs(document)
-  if (ids.length === 0 || patience > 20_000) return []
+  const timeoutMs = unreachableAfterMs(document)
+  if (ids.length === 0 || timeoutMs > 20_000) return []
   const framework = pick(rng, ids)
   const app = { id: '/lost', cmd: 'sleep 600', cpus: 0.1, mem: 32, instances: nextInt(rng, 1, 3) }
   const between = document.agents.map(({ id }: AgentDocument) => ['master', id])
   const [first, ...rest] = between.map((ends) => step(rng, NOW, 'healLink', { between: ends }))
   const cuts = between.map((ends) => step(rng, NOW, 'cutLink', { between: ends }))
   const begin = cuts.map((cut, k): Step => (k === 0 ? { ...cut, afterMs: nextInt(rng, 4000, 7000) } : cut))
-  const back = first ? [{ ...first, afterMs: nextInt(rng, patience, patience + 8000) }, ...rest] : []
+  const back = first ? [{ ...first, afterMs: nextInt(rng, timeoutMs, timeoutMs + 8000) }, ...rest] : []
   return [step(rng, NOW, 'submitApp', { framework, app }), ...begin, ...back]
 }
 

@@ -10,7 +10,7 @@ import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { withoutLastCall, withoutLateShutdowns } from './lastCall.ts'
 import { matched, type Difference, type Sides } from './matching.ts'
-import { componentsOf, type Chances, OWN_NAMES, translate, withOwners } from './names.ts'
+import { componentsOf, type Pairing, OWN_NAMES, translate, withOwners } from './names.ts'
 import { recordedLog } from './recorded.ts'
 import { simulatedLog } from './simulated.ts'
 import type { EventLog } from './eventLog.ts'
@@ -23,8 +23,8 @@ export function compareRecording(trace: TraceStore, scenario: Scenario, recordin
   if (!read.ok) return [read.error]
   const theirs = withOwners(withoutLateShutdowns(withoutLastCall(read.value)))
   const ours = withOwners(withoutLateShutdowns(withoutLastCall(simulatedLog(trace, scenario), theirs.endMs)))
-  const differences = fewest([...componentsOf(theirs).tasks.keys()], (chances) =>
-    differencesOf(trace, scenario, sidesOf(theirs, ours, chances)),
+  const differences = fewest([...componentsOf(theirs).tasks.keys()], (pairing) =>
+    differencesOf(trace, scenario, sidesOf(theirs, ours, pairing)),
   )
   return [...differences].sort((a, b) => a.at - b.at).map(({ text }) => text)
 }
@@ -35,34 +35,34 @@ export function compareRecording(trace: TraceStore, scenario: Scenario, recordin
  */
 function fewest(
   frameworks: readonly string[],
-  differencesBy: (chances: Chances) => readonly Difference[],
+  differencesBy: (pairing: Pairing) => readonly Difference[],
 ): readonly Difference[] {
-  let chances: Chances = { byEnding: new Set(), byTasks: false }
-  let least = differencesBy(chances)
+  let pairing: Pairing = { byEnding: new Set(), byTasks: false }
+  let least = differencesBy(pairing)
   const changes = [
-    (): Chances => ({ ...chances, byTasks: true }),
-    ...frameworks.map((framework) => (): Chances => ({
-      ...chances,
-      byEnding: new Set([...chances.byEnding, framework]),
+    (): Pairing => ({ ...pairing, byTasks: true }),
+    ...frameworks.map((framework) => (): Pairing => ({
+      ...pairing,
+      byEnding: new Set([...pairing.byEnding, framework]),
     })),
   ]
   for (const change of changes) {
     if (least.length === 0) break
     const other = change()
     const differences = differencesBy(other)
-    if (differences.length < least.length) [least, chances] = [differences, other]
+    if (differences.length < least.length) [least, pairing] = [differences, other]
   }
   return least
 }
 
-function sidesOf(theirs: EventLog, ours: EventLog, chances: Chances): Sides {
-  const theirCast = componentsOf(theirs)
-  const ourCast = componentsOf(ours)
-  const translated = translate(theirCast, ourCast, chances)
+function sidesOf(theirs: EventLog, ours: EventLog, pairing: Pairing): Sides {
+  const theirComponents = componentsOf(theirs)
+  const ourComponents = componentsOf(ours)
+  const translated = translate(theirComponents, ourComponents, pairing)
   const ownNames = { ...OWN_NAMES, tellsInstances: translated.tellsInstances }
   return {
-    theirs: { log: theirs, components: theirCast, names: translated },
-    ours: { log: ours, components: ourCast, names: ownNames },
+    theirs: { log: theirs, components: theirComponents, names: translated },
+    ours: { log: ours, components: ourComponents, names: ownNames },
   }
 }
 
@@ -81,7 +81,7 @@ function differencesOf(trace: TraceStore, scenario: Scenario, sides: Sides): rea
  */
 export const OTHER_SEEDS = [1, 2, 3, 4, 5, 6, 7, 8]
 
-/** End of a recording's recording in ms since its start; null if it cannot be parsed. */
+/** End of a recording in ms since its start; null if it cannot be parsed. */
 export function recordingEnd(recording: string): number | null {
   const read = recordedLog(recording)
   return read.ok ? read.value.endMs : null

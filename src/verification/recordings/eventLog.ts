@@ -1,3 +1,5 @@
+import { ACKNOWLEDGEMENTS } from '#model/messages/catalogue.ts'
+
 /**
  * Common form of a recording and a simulated run: the events between the processes of a cluster. Names are those of
  * the source; `names.ts` matches them.
@@ -87,11 +89,6 @@ export function anItem(
 }
 
 const UPDATES: ReadonlySet<string> = new Set(['StatusUpdateMessage', 'UPDATE'])
-const ACKNOWLEDGEMENTS: ReadonlySet<string> = new Set([
-  'ACKNOWLEDGE',
-  'StatusUpdateAcknowledgementMessage',
-  'ACKNOWLEDGED',
-])
 const OFFERS: ReadonlySet<string> = new Set(['ResourceOffersMessage', 'OFFERS'])
 
 export function isUpdate({ name }: Pick<Item, 'name'>): boolean {

@@ -25,7 +25,7 @@ export function withoutLastCall({ items, endMs }: EventLog, untilMs = endMs): Ev
 }
 
 /** An executor ends 1 s after its last task; because of latencies the agent may see it slightly earlier. */
-const LAST_BREATH_MS = 900
+const SELF_EXIT_MS = 900
 const SHUTDOWNS: ReadonlySet<string> = new Set(['ShutdownExecutorMessage', 'SHUTDOWN'])
 
 /**
@@ -37,7 +37,7 @@ export function withoutLateShutdowns({ items, endMs }: EventLog): EventLog {
   const isLate = ({ from, to, name, state, at }: Item): boolean => {
     if (from.role === 'executor' && isUpdate({ name }) && isTerminal(state ?? '')) ended.set(`${from.id}@${to.id}`, at)
     if (to.role !== 'executor' || !SHUTDOWNS.has(name)) return false
-    return at - (ended.get(`${to.id}@${from.id}`) ?? at) >= LAST_BREATH_MS
+    return at - (ended.get(`${to.id}@${from.id}`) ?? at) >= SELF_EXIT_MS
   }
   return { items: items.filter((item) => !isLate(item)), endMs }
 }

@@ -1,5 +1,5 @@
 /** Reads the lines of a recording, their ends and their names. README.md describes the format. */
-import { isPlainObject } from '#base/json.ts'
+import { isPlainObject, parseOrUndefined } from '#base/json.ts'
 import { err, ok, type Result } from '#base/result.ts'
 import type { Actor } from './eventLog.ts'
 
@@ -33,21 +33,17 @@ export function actorOf(label: unknown, other: unknown): Actor | null {
 
 /** The verb of a call, the type of an event, or the message's name without its package. */
 export function nameOf(line: Line): string | null {
-  const said = text(line['call']) ?? text(line['event']) ?? text(line['type']) ?? text(line['msg'])
-  return said && said.slice(said.lastIndexOf('.') + 1)
+  const name = text(line['call']) ?? text(line['event']) ?? text(line['type']) ?? text(line['msg'])
+  return name && name.slice(name.lastIndexOf('.') + 1)
 }
 
 export function readLines(source: string): Result<readonly Line[], string> {
   const lines: Line[] = []
   for (const [at, row] of source.split('\n').entries()) {
     if (row.trim() === '') continue
-    try {
-      const line: unknown = JSON.parse(row)
-      if (!isPlainObject(line)) throw new Error('no object')
-      lines.push(line)
-    } catch {
-      return err(`the recording's line ${at + 1} is no JSON object`)
-    }
+    const line = parseOrUndefined(row)
+    if (!isPlainObject(line)) return err(`the recording's line ${at + 1} is no JSON object`)
+    lines.push(line)
   }
   const back = lines.findIndex((line, at) => (number(line['t']) ?? 0) < (number(lines[at - 1]?.['t']) ?? 0))
   if (back > 0) return err(`the recording's line ${back + 1} is earlier than the line before it`)

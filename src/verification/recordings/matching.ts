@@ -1,4 +1,5 @@
 /** Pairs the messages of a recording with those of a simulated run, and lists the messages without a counterpart. */
+import { median } from '#base/collections.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { align } from './align.ts'
@@ -66,14 +67,13 @@ export function words({ strand, key }: TopicItem): string {
 }
 
 /**
- * Median delay of the simulated messages relative to the recorded ones; below 0 if the simulated recording ends earlier.
+ * Median delay of the simulated messages relative to the recorded ones; below 0 if the simulated run ends earlier.
  */
 function shiftOf(pairs: readonly Pair[]): number {
-  const shifts = pairs.map(({ theirs, ours }) => ours.item.at - theirs.item.at).sort((a, b) => a - b)
-  return shifts[shifts.length >> 1] ?? 0
+  return median(pairs.map(({ theirs, ours }) => ours.item.at - theirs.item.at)) || 0
 }
 
-interface Loose {
+interface Unmatched {
   readonly theirs: readonly TopicItem[]
   readonly ours: readonly TopicItem[]
 }
@@ -81,14 +81,14 @@ interface Loose {
 function compareStrand(
   theirs: readonly TopicItem[],
   ours: readonly TopicItem[],
-): { readonly pairs: readonly Pair[]; readonly loose: Loose } {
+): { readonly pairs: readonly Pair[]; readonly unmatched: Unmatched } {
   const { both, onlyFirst, onlySecond } = align(
     theirs.map(({ key }) => key),
     ours.map(({ key }) => key),
   )
   return {
     pairs: both.map(([a, b]) => ({ theirs: theirs[a] as TopicItem, ours: ours[b] as TopicItem })),
-    loose: {
+    unmatched: {
       theirs: onlyFirst.map((at) => theirs[at] as TopicItem),
       ours: onlySecond.map((at) => ours[at] as TopicItem),
     },
@@ -96,7 +96,7 @@ function compareStrand(
 }
 
 /** One difference for each message without a counterpart; two with the same name count as one difference. */
-function strandDifferences({ theirs, ours }: Loose): readonly Difference[] {
+function strandDifferences({ theirs, ours }: Unmatched): readonly Difference[] {
   const rest = [...ours]
   const differences = theirs.map((described): Difference => {
     const same = rest.findIndex(({ key }) => key === described.key)
@@ -117,13 +117,17 @@ function strandDifferences({ theirs, ours }: Loose): readonly Difference[] {
 }
 
 /** Removes simulated messages at the end of a strand that are later than the recording's end. */
-function withoutTail(loose: Loose, strand: readonly TopicItem[], isLate: (described: TopicItem) => boolean): Loose {
+function withoutTail(
+  unmatched: Unmatched,
+  strand: readonly TopicItem[],
+  isLate: (described: TopicItem) => boolean,
+): Unmatched {
   const late = new Set<TopicItem>()
   for (const described of [...strand].reverse()) {
-    if (!loose.ours.includes(described) || !isLate(described)) break
+    if (!unmatched.ours.includes(described) || !isLate(described)) break
     late.add(described)
   }
-  return { theirs: loose.theirs, ours: loose.ours.filter((described) => !late.has(described)) }
+  return { theirs: unmatched.theirs, ours: unmatched.ours.filter((described) => !late.has(described)) }
 }
 
 function receptionDifferences(pairs: readonly Pair[], endMs: number, ourEndMs: number): readonly Difference[] {
@@ -161,7 +165,7 @@ export function matched(trace: TraceStore, { theirs, ours }: Sides, scenario: Sc
   })
   const pairs = strands.flatMap((strand) => strand.pairs)
   const isLate = lateness(trace, scenario, theirs.log.endMs + Math.min(0, shiftOf(pairs)))
-  const differences = strands.flatMap(({ loose, own }) => strandDifferences(withoutTail(loose, own, isLate)))
+  const differences = strands.flatMap(({ unmatched, own }) => strandDifferences(withoutTail(unmatched, own, isLate)))
   return {
     pairs,
     breaks: matchedBreaks(theirs, ours),

@@ -194,7 +194,7 @@ function tasksPaired(
 }
 
 /** Alternative pairings of equal agents and tasks, tried if the usual order leads to differences. */
-export interface Chances {
+export interface Pairing {
   /** Frameworks whose tasks are paired in the order in which they ended. */
   readonly byEnding: ReadonlySet<string>
   /** Whether agents with the same resources are paired by their tasks instead of by their registration. */
@@ -224,7 +224,7 @@ function agentsPaired(
   return map
 }
 
-export function translate(theirs: Components, ours: Components, { byEnding, byTasks }: Chances): Names {
+export function translate(theirs: Components, ours: Components, { byEnding, byTasks }: Pairing): Names {
   const frameworks = paired(theirs.frameworks, ours.frameworks, (id) => [id, ...(theirs.instances.get(id) ?? [])])
   const tasks = tasksPaired(theirs, ours, frameworks, byEnding)
   const taskOf = (key: string): string => `${frameworks.get(key.split('/', 1)[0] ?? '') ?? ''}/${tasks.get(key) ?? ''}`

@@ -1,4 +1,5 @@
 /** Records the events that the components of some runs received, by chart, for replay in benchmarks. */
+import { getOrAdd } from '#base/collections.ts'
 import type { BenchCase, Track } from '#sim/charts/bench.ts'
 import { compiledStepper } from '#sim/charts/compile.ts'
 import type { ChartEvent, ChartState, Stepper } from '#sim/charts/stepper.ts'
@@ -21,8 +22,7 @@ const MAX_EVENTS = 4000
 function listening(lives: Map<string, Life[]>): MakeStepper {
   return (machine) => {
     const stepper = compiledStepper(machine)
-    const known = lives.get(machine.id) ?? []
-    lives.set(machine.id, known)
+    const known = getOrAdd(lives, machine.id, () => [])
     const lifeOf = new WeakMap<ChartState, Life>()
     const heard: Stepper = {
       machine,

@@ -33,7 +33,7 @@ export class ExecutorEntry {
   readonly executorId: string
   /** Short name of machine, driver and process: the executor's id, made unique on this agent. */
   readonly key: string
-  /** Ids of its machine on the agent, of its driver, and of the process of its container. */
+  /** Ids of the agent's state machine for this executor, of the executor's driver, and of its container's process. */
   readonly machine: string
   readonly driver: string
   readonly process: string

@@ -103,7 +103,7 @@ function tellNotLaunched(api: AgentApi, frameworkId: string, { launchExecutor, e
 
 type Why = Pick<OwnStatus, 'reason' | 'message' | 'executorId'>
 
-function sayDropped(api: AgentApi, framework: FrameworkEntry, { tasks }: Launch, why: Why): void {
+function reportDropped(api: AgentApi, framework: FrameworkEntry, { tasks }: Launch, why: Why): void {
   const state = stateFor(framework.info, 'TASK_DROPPED')
   for (const { taskId } of tasks) {
     noteState(api, framework.info.name, { taskId, state, reason: why.reason })
@@ -117,7 +117,8 @@ function check(api: AgentApi, framework: FrameworkEntry, launch: Launch): void {
   const { executorId } = launch.executor
   const executor = framework.executors.get(executorId)
   const phase = executor ? phaseOf(api, executor) : null
-  const drop = (reason: string, message: string) => sayDropped(api, framework, launch, { reason, message, executorId })
+  const drop = (reason: string, message: string) =>
+    reportDropped(api, framework, launch, { reason, message, executorId })
   const unknown = unknownResources(api, launch, executor)
   if (api.data.draining !== null) {
     drop('REASON_SLAVE_DRAINING', 'Task was received while agent was already draining')
@@ -136,7 +137,7 @@ function check(api: AgentApi, framework: FrameworkEntry, launch: Launch): void {
     drop('REASON_EXECUTOR_TERMINATED', 'No executor is expected to launch and there is none running')
   } else if (phase === 'terminating' || phase === 'terminated') {
     // The update does not name an executor that is ending.
-    sayDropped(api, framework, launch, { reason: 'REASON_EXECUTOR_TERMINATED', message: `Executor ${phase}` })
+    reportDropped(api, framework, launch, { reason: 'REASON_EXECUTOR_TERMINATED', message: `Executor ${phase}` })
   } else queue(api, framework, launch, executor)
 }
 

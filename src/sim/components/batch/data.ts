@@ -10,7 +10,7 @@ import type { OfferAnswers } from '../offerAnswers.ts'
 export interface Batch {
   readonly spec: TaskSpec
   next: number
-  /** Set once the timeline `causes` has the batch. */
+  /** Set once the series `causes` has the batch. */
   isNoted?: true
 }
 

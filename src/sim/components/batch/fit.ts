@@ -101,8 +101,8 @@ function fitSome(offered: Resources, spec: TaskSpec, most: number): Fitted {
 /** Fits all tasks of a group together with their executor, or none. */
 function fitGroup(offered: Resources, spec: TaskSpec, left: number): Fitted {
   const executor = resourcesOf(GROUP_EXECUTOR)
-  const room = subtractResources(offered, executor)
-  const fitted = fitSome(room, spec, left)
+  const capacity = subtractResources(offered, executor)
+  const fitted = fitSome(capacity, spec, left)
   return fitted.resources.length === left ? fitted : { rest: offered, resources: [] }
 }
 

@@ -40,7 +40,7 @@ export class SupervisedTask {
 export interface ExecutorTraits {
   /** Whether the executor sends TASK_STARTING first. */
   readonly starting: boolean
-  /** Whether its task is a Docker container. */
+  /** Whether the executor's task is a Docker container. */
   readonly docker: boolean
   /** Whether the executor runs task groups. */
   readonly groups: boolean

@@ -6,7 +6,7 @@ import type { Effects, SimEvent } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
 import { chartWith } from '../define.ts'
 import { type ExecutorApi, onlyTask, type SupervisedTask, withTask, defineExecutor } from './data.ts'
-import * as watch from './supervise.ts'
+import * as supervise from './supervise.ts'
 import { checkHealth } from './verdict.ts'
 
 /**
@@ -38,7 +38,7 @@ export const dockerMachine = chartWith<typeof EFFECTS>().createMachine({
     // Kills and the container's end are handled after the inspection.
     inspecting: {
       on: {
-        dockerInspect: { target: 'running', actions: 'sayRunning' },
+        dockerInspect: { target: 'running', actions: 'reportRunning' },
         killTask: { actions: 'postpone' },
         shutdown: { actions: 'postpone' },
         maxCompletionTime: { actions: ['noteOverdue', 'postpone'] },
@@ -52,7 +52,7 @@ export const dockerMachine = chartWith<typeof EFFECTS>().createMachine({
         maxCompletionTime: { target: 'stopping', actions: 'stopOverdue' },
         healthCheck: { actions: 'checkHealth' },
         unhealthy: { target: 'stopping', actions: 'retryLater' },
-        exit: { target: 'ended', actions: 'sayEnded' },
+        exit: { target: 'ended', actions: 'reportEnd' },
       },
     },
     stopping: {
@@ -61,7 +61,7 @@ export const dockerMachine = chartWith<typeof EFFECTS>().createMachine({
         shutdown: { actions: 'stopAgainInShutdown' },
         killRetry: { actions: 'retry' },
         killGrace: { actions: ['killHard', 'forgetRetry'] },
-        exit: { target: 'ended', actions: 'sayEnded' },
+        exit: { target: 'ended', actions: 'reportEnd' },
       },
       exit: 'forgetRetry',
     },
@@ -72,8 +72,8 @@ export const dockerMachine = chartWith<typeof EFFECTS>().createMachine({
 })
 
 function run(api: ExecutorApi, { body }: Received<'executor', 'launchTask'>): void {
-  watch.say(api, body.task.taskId, 'TASK_STARTING')
-  watch.armCompletion(api, watch.start(api, body.task))
+  supervise.sendStatus(api, body.task.taskId, 'TASK_STARTING')
+  supervise.armCompletion(api, supervise.start(api, body.task))
   api.arm('dockerInspect', INSPECT_MS, { type: 'dockerInspect' })
 }
 
@@ -89,20 +89,20 @@ function postponeEnd({ data }: ExecutorApi, event: SimEvent): void {
  * Sends TASK_RUNNING, unless the task has exceeded its `max_completion_time`, then handles the events that arrived
  * during `docker inspect`. Source: launchTask.
  */
-function sayRunning(api: ExecutorApi): void {
+function reportRunning(api: ExecutorApi): void {
   const task = onlyTask(api)
-  if (task && !task.overdue) watch.sayUp(api, task)
+  if (task && !task.overdue) supervise.reportRunningAndCheck(api, task)
   for (const event of api.data.postponed.splice(0)) api.step(api.id, event)
 }
 
 function shutdownGrace({ data }: ExecutorApi): number {
-  return Math.max(0, watch.wholeSeconds(data.input.shutdownGraceMs - SHUTDOWN_MARGIN_MS))
+  return Math.max(0, supervise.wholeSeconds(data.input.shutdownGraceMs - SHUTDOWN_MARGIN_MS))
 }
 
 /** Sends SIGTERM again with another `docker stop`. The earlier one continues in the Docker daemon. */
 function stopAgain(api: ExecutorApi, task: SupervisedTask, graceMs: number): void {
   api.send(task.process, 'SIGTERM', {})
-  watch.shortenGrace(api, task, graceMs)
+  supervise.shortenGrace(api, task, graceMs)
   if (task.unhealthy) retryLater(api)
 }
 
@@ -115,20 +115,20 @@ const EFFECTS = {
   postpone: (api, event) => void api.data.postponed.push(event),
   postponeEnd,
   noteOverdue: withTask(({ data }, task) => void (task.overdue = !data.postponed.some(({ type }) => type === 'exit'))),
-  sayRunning,
-  stop: watch.onKill(watch.kill),
-  stopInShutdown: withTask((api, task) => watch.kill(api, task, shutdownGrace(api))),
-  stopOverdue: withTask(watch.killOverdue),
-  stopAgain: watch.onKill(stopAgain),
+  reportRunning,
+  stop: supervise.onKill(supervise.kill),
+  stopInShutdown: withTask((api, task) => supervise.kill(api, task, shutdownGrace(api))),
+  stopOverdue: withTask(supervise.killOverdue),
+  stopAgain: supervise.onKill(stopAgain),
   stopAgainInShutdown: withTask((api, task) => stopAgain(api, task, shutdownGrace(api))),
   retryLater,
-  retry: withTask((api, task) => stopAgain(api, task, watch.graceOf(api, task))),
+  retry: withTask((api, task) => stopAgain(api, task, supervise.graceOf(api, task))),
   forgetRetry: (api) => api.cancel('killRetry'),
-  killHard: withTask(watch.killHard),
+  killHard: withTask(supervise.killHard),
   checkHealth: withTask(checkHealth),
-  sayEnded: watch.onExit,
+  reportEnd: supervise.onExit,
   waitForDriver: (api) => api.arm('selfExit', FAIL_SAFE_MS, { type: 'selfExit' }),
-  stopDriver: watch.stopDriver,
+  stopDriver: supervise.stopDriver,
 } satisfies Effects<ExecutorApi>
 
 export const DOCKER_EXECUTOR = defineExecutor('docker-executor', dockerMachine, EFFECTS, { docker: true })

@@ -32,7 +32,7 @@ export interface ExecutorInput {
   readonly shutdownGraceMs: number
   /** Minimum and maximum time until the agent has launched a nested container. */
   readonly containerLaunchMs: Span
-  /** Likewise, to fetch one of its uris. */
+  /** Minimum and maximum time to fetch one URI of a nested container. */
   readonly fetchMs: Span
   readonly pulls?: readonly NestedPull[]
   /** Upper limit of a v1 executor's random wait before it reconnects. */

@@ -37,8 +37,8 @@ export const libraryMachine = wire.wireChart<typeof EFFECTS>().createMachine({
       },
     },
     subscribed: {
-      entry: 'startBeating',
-      exit: 'stopBeating',
+      entry: 'armHeartbeat',
+      exit: 'cancelHeartbeat',
       on: {
         sendStatusUpdate: { actions: 'sendUpdate' },
         sendFrameworkMessage: { actions: 'sendMessage' },
@@ -49,7 +49,7 @@ export const libraryMachine = wire.wireChart<typeof EFFECTS>().createMachine({
         MESSAGE: { actions: 'callMessage' },
         HEARTBEAT: {},
         202: {},
-        heartbeat: { actions: 'beat' },
+        heartbeat: { actions: 'sendHeartbeat' },
         exited: [
           { guard: and(['isAgent', 'checkpoints']), target: 'disconnected' },
           { guard: 'isAgent', target: 'shuttingDown' },
@@ -146,14 +146,14 @@ function sendMessage(api: WireApi, event: Received<'execdriver', 'sendFrameworkM
   api.send(agent, 'MESSAGE', { frameworkId, executorId, data })
 }
 
-function startBeating(api: WireApi): void {
+function armHeartbeat(api: WireApi): void {
   api.arm('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { periodic: true })
 }
 
-function beat(api: WireApi): void {
+function sendHeartbeat(api: WireApi): void {
   const { agent, frameworkId, executorId } = api.data.input
   api.send(agent, 'HEARTBEAT', { frameworkId, executorId })
-  startBeating(api)
+  armHeartbeat(api)
 }
 
 const EFFECTS = {
@@ -170,9 +170,9 @@ const EFFECTS = {
   keepUpdate: on('sendStatusUpdate', wire.keepUpdate),
   sendUpdate: on('sendStatusUpdate', sendUpdate),
   sendMessage: on('sendFrameworkMessage', sendMessage),
-  startBeating,
-  stopBeating: (api) => api.cancel('heartbeat'),
-  beat,
+  armHeartbeat,
+  cancelHeartbeat: (api) => api.cancel('heartbeat'),
+  sendHeartbeat,
   ...wire.WIRE_EFFECTS,
 } satisfies Effects<WireApi>
 

@@ -49,27 +49,27 @@ describe('the v1 library of an executor', () => {
   it.each([
     ['connecting', 'subscribing: subscribe', { type: 'connected' }],
     ['subscribing', 'subscribing: subscribe', { type: 'subscribeRetry' }],
-    ['subscribing', 'subscribed: stopSubscribing callRegistered startBeating', { type: 'SUBSCRIBED' }],
+    ['subscribing', 'subscribed: stopSubscribing callRegistered armHeartbeat', { type: 'SUBSCRIBED' }],
     ['subscribing', '-', { type: 'LAUNCH' }],
     ['subscribing', 'subscribing: keepUpdate', { type: 'sendStatusUpdate' }],
     ['subscribing', '-', { type: '503' }],
     ['subscribed', 'subscribed: callLaunchGroup', { type: 'LAUNCH_GROUP' }],
     ['subscribed', 'subscribed: callAcknowledged', { type: 'ACKNOWLEDGED' }],
     ['subscribed', 'subscribed: sendUpdate', { type: 'sendStatusUpdate' }],
-    ['subscribed', 'subscribed: beat', { type: 'heartbeat' }],
-    ['subscribed', 'disconnected: stopBeating waitForAgent connect', left],
+    ['subscribed', 'subscribed: sendHeartbeat', { type: 'heartbeat' }],
+    ['subscribed', 'disconnected: cancelHeartbeat waitForAgent connect', left],
     ['disconnected', 'disconnected: connect', { type: 'connectDelay' }],
     ['disconnected', 'disconnected: waitToConnect', { type: 'refused' }],
     ['disconnected', 'subscribing: stopWaiting stopConnecting subscribe', { type: 'connected' }],
     ['disconnected', 'shuttingDown: stopWaiting stopConnecting callShutdown', { type: 'recoveryTimeout' }],
-    ['subscribed', 'shuttingDown: stopBeating callShutdown', { type: 'SHUTDOWN' }],
+    ['subscribed', 'shuttingDown: cancelHeartbeat callShutdown', { type: 'SHUTDOWN' }],
     ['shuttingDown', 'shuttingDown: callAcknowledged', { type: 'ACKNOWLEDGED' }],
   ])('of a checkpointing framework in %s: %s', (state, next, event) => {
     expect(keeping(state, event)).toBe(next)
   })
 
   it('without checkpoints ends with its agent', () => {
-    expect(ending('subscribed', left)).toBe('shuttingDown: stopBeating callShutdown')
+    expect(ending('subscribed', left)).toBe('shuttingDown: cancelHeartbeat callShutdown')
   })
 })
 
@@ -84,10 +84,10 @@ describe('executors', () => {
     ['running', 'killing: killInShutdown', { type: 'shutdown' }],
     ['running', 'killing: killOverdue', { type: 'maxCompletionTime' }],
     ['running', 'killing:', { type: 'unhealthy' }],
-    ['running', 'ended: sayEnded waitToGo', { type: 'exit' }],
+    ['running', 'ended: reportEnd waitToExit', { type: 'exit' }],
     ['killing', 'killing: shorten', { type: 'killTask' }],
     ['killing', 'killing: killHard', { type: 'killGrace' }],
-    ['killing', 'ended: sayEnded waitToGo', { type: 'exit' }],
+    ['killing', 'ended: reportEnd waitToExit', { type: 'exit' }],
     ['ended', 'gone: stopDriver', { type: 'selfExit' }],
     ['ended', '-', { type: 'killTask' }],
   ])('of one task in %s: %s', (state, next, event) => {
@@ -98,7 +98,7 @@ describe('executors', () => {
   const pod = rows(defaultMachine)
   it('of several tasks run until their shutdown; the default executor ends with its last task', () => {
     expect(custom('serving', { type: 'lastEnded' })).toBe('-')
-    expect(pod('serving', { type: 'lastEnded' })).toBe('leaving: waitToGo')
+    expect(pod('serving', { type: 'lastEnded' })).toBe('leaving: waitToExit')
     expect(custom('serving', { type: 'shutdown' })).toBe('shuttingDown: killAll')
     expect(custom('shuttingDown', { type: 'lastEnded' })).toBe('-')
     expect(custom('serving', { type: 'launchTaskGroup' })).toBe('-')

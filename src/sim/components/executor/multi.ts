@@ -9,7 +9,7 @@ import { chartWith } from '../define.ts'
 import { type ExecutorApi, type SupervisedTask, defineExecutor } from './data.ts'
 import { resumeChecks } from './health.ts'
 import { beginNestedLaunch, endNestedLaunch } from './nested.ts'
-import * as watch from './supervise.ts'
+import * as supervise from './supervise.ts'
 import { checkHealth } from './verdict.ts'
 import { noteCause } from '../causes.ts'
 
@@ -41,11 +41,11 @@ export const customMachine = multi.createMachine({
         ...supervised,
         launchTask: { actions: 'launch' },
         frameworkMessage: { actions: 'echo' },
-        exit: { actions: 'sayEnded' },
+        exit: { actions: 'reportEnd' },
         shutdown: 'shuttingDown',
       },
     },
-    shuttingDown: { entry: 'killAll', on: { ...supervised, exit: { actions: 'sayEnded' } } },
+    shuttingDown: { entry: 'killAll', on: { ...supervised, exit: { actions: 'reportEnd' } } },
   },
 })
 
@@ -63,16 +63,16 @@ export const defaultMachine = multi.createMachine({
         registered: { actions: 'resumeChecks' },
         launchTaskGroup: { actions: 'launchGroup' },
         containerLaunch: { actions: 'runGroup' },
-        exit: { actions: 'sayEndedOfGroup' },
+        exit: { actions: 'reportEndInGroup' },
         lastEnded: 'leaving',
         shutdown: 'shuttingDown',
       },
     },
     shuttingDown: {
       entry: 'killAll',
-      on: { ...supervised, exit: { actions: 'sayEnded' }, lastEnded: 'leaving' },
+      on: { ...supervised, exit: { actions: 'reportEnd' }, lastEnded: 'leaving' },
     },
-    leaving: { entry: 'waitToGo', on: { selfExit: 'gone', settled: 'gone' } },
+    leaving: { entry: 'waitToExit', on: { selfExit: 'gone', settled: 'gone' } },
     gone,
   },
 })
@@ -91,7 +91,7 @@ function withTask(act: (api: ExecutorApi, task: SupervisedTask, event: SimEvent)
  */
 function launchGroup(api: ExecutorApi, event: Received<'executor', 'launchTaskGroup'>): void {
   const { tasks } = event.body.taskGroup
-  for (const { taskId } of tasks) watch.say(api, taskId, 'TASK_STARTING')
+  for (const { taskId } of tasks) supervise.sendStatus(api, taskId, 'TASK_STARTING')
   const launches = tasks.map((task) => beginNestedLaunch(api, task))
   const errors = launches.map(({ error }) => error)
   const slowest = Math.max(...launches.map(({ ms }) => ms))
@@ -110,57 +110,57 @@ function runGroup(api: ExecutorApi, event: SimEvent): void {
   api.data.launching -= tasks.length
   const ids = tasks.map(({ taskId }) => taskId)
   const errors = event['errors'] as readonly (string | null)[]
-  const started = tasks.flatMap((info, k) => (errors[k] === null ? [watch.start(api, info, ids)] : []))
-  for (const task of started) watch.sayRunning(api, task)
+  const started = tasks.flatMap((info, k) => (errors[k] === null ? [supervise.start(api, info, ids)] : []))
+  for (const task of started) supervise.reportRunning(api, task)
   if (started.length === tasks.length) return
   for (const [k, message] of errors.entries())
-    if (message !== null) watch.say(api, ids[k] ?? '', 'TASK_FAILED', { message })
+    if (message !== null) supervise.sendStatus(api, ids[k] ?? '', 'TASK_FAILED', { message })
   for (const task of started) killSibling(api, task)
-  goWithLast(api)
+  exitIfNoTasks(api)
 }
 
-function goWithLast(api: ExecutorApi): void {
+function exitIfNoTasks(api: ExecutorApi): void {
   if (api.data.tasks.size + api.data.launching === 0) api.step(api.id, { type: 'lastEnded' })
 }
 
-function sayEnded(api: ExecutorApi, { body }: Received<'executor', 'exit'>): void {
+function reportEnd(api: ExecutorApi, { body }: Received<'executor', 'exit'>): void {
   const task = api.data.tasks.get(body.taskId)
   if (!task) return
-  watch.sayEnded(api, task, body)
-  goWithLast(api)
+  supervise.reportEnd(api, task, body)
+  exitIfNoTasks(api)
 }
 
 /**
  * Handles the end of a task. If it failed or was killed, with any exit status, the other tasks of its group are killed
  * too. Source: default_executor.cpp, waited.
  */
-function sayEndedOfGroup(api: ExecutorApi, { body }: Received<'executor', 'exit'>): void {
+function reportEndInGroup(api: ExecutorApi, { body }: Received<'executor', 'exit'>): void {
   const task = api.data.tasks.get(body.taskId)
   if (!task) return
-  const state = watch.sayEnded(api, task, body)
+  const state = supervise.reportEnd(api, task, body)
   if (state !== 'TASK_FINISHED') {
     for (const taskId of task.group ?? []) {
       const other = api.data.tasks.get(taskId)
       if (other) killSibling(api, other)
     }
   }
-  goWithLast(api)
+  exitIfNoTasks(api)
 }
 
 function killSibling(api: ExecutorApi, task: SupervisedTask): void {
   // A task that is being killed already ends for that reason.
   if (task.killed) return
   noteCause(api, { note: 'kill', framework: api.data.input.framework, task: task.info.taskId, reason: 'sibling' })
-  watch.kill(api, task, watch.ownGrace(api, task))
+  supervise.kill(api, task, supervise.ownGrace(api, task))
 }
 
 function launch(api: ExecutorApi, { body }: Received<'executor', 'launchTask'>): void {
-  if (!watch.finishAtOnce(api, body.task)) watch.launch(api, body.task)
+  if (!supervise.finishAtOnce(api, body.task)) supervise.launch(api, body.task)
 }
 
 function kill(api: ExecutorApi, { body }: Received<'executor', 'killTask'>): void {
   const task = api.data.tasks.get(body.taskId)
-  if (task) watch.kill(api, task, watch.graceOf(api, task, body.killPolicy))
+  if (task) supervise.kill(api, task, supervise.graceOf(api, task, body.killPolicy))
 }
 
 /** Returns a framework message to its sender, as Mesos' example executors do. */
@@ -176,8 +176,8 @@ function echo(api: ExecutorApi, event: Received<'executor', 'frameworkMessage'>)
 function killAll(api: ExecutorApi): void {
   const { traits, input } = api.data
   if (traits.groups && !api.isUp(input.agent)) return void api.step(api.id, { type: 'lastEnded' })
-  for (const task of api.data.tasks.values()) watch.kill(api, task, watch.ownGrace(api, task))
-  goWithLast(api)
+  for (const task of api.data.tasks.values()) supervise.kill(api, task, supervise.ownGrace(api, task))
+  exitIfNoTasks(api)
 }
 
 const EFFECTS = {
@@ -186,16 +186,16 @@ const EFFECTS = {
   runGroup,
   echo: on('frameworkMessage', echo),
   kill: on('killTask', kill),
-  killHard: withTask(watch.killHard),
-  killOverdue: withTask(watch.killOverdue),
+  killHard: withTask(supervise.killHard),
+  killOverdue: withTask(supervise.killOverdue),
   killAll,
   checkHealth: withTask(checkHealth),
   resumeChecks,
-  sayEnded: on('exit', sayEnded),
-  sayEndedOfGroup: on('exit', sayEndedOfGroup),
-  waitToGo: watch.waitToGo,
-  countAcknowledged: watch.countAcknowledged,
-  stopDriver: watch.stopDriver,
+  reportEnd: on('exit', reportEnd),
+  reportEndInGroup: on('exit', reportEndInGroup),
+  waitToExit: supervise.waitToExit,
+  countAcknowledged: supervise.countAcknowledged,
+  stopDriver: supervise.stopDriver,
 } satisfies Effects<ExecutorApi>
 
 export const CUSTOM_EXECUTOR = defineExecutor('custom-executor', customMachine, EFFECTS, {

@@ -3,7 +3,7 @@ import type { Effects } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
 import { chartWith } from '../define.ts'
 import { type ExecutorApi, withTask, defineExecutor } from './data.ts'
-import * as watch from './supervise.ts'
+import * as supervise from './supervise.ts'
 import { checkHealth } from './verdict.ts'
 
 /**
@@ -28,7 +28,7 @@ export const singleMachine = chartWith<typeof EFFECTS>().createMachine({
         maxCompletionTime: { target: 'killing', actions: 'killOverdue' },
         healthCheck: { actions: 'checkHealth' },
         unhealthy: 'killing',
-        exit: { target: 'ended', actions: 'sayEnded' },
+        exit: { target: 'ended', actions: 'reportEnd' },
       },
     },
     killing: {
@@ -36,16 +36,16 @@ export const singleMachine = chartWith<typeof EFFECTS>().createMachine({
         killTask: { actions: 'shorten' },
         shutdown: { actions: 'shortenInShutdown' },
         killGrace: { actions: 'killHard' },
-        exit: { target: 'ended', actions: 'sayEnded' },
+        exit: { target: 'ended', actions: 'reportEnd' },
       },
     },
-    ended: { entry: 'waitToGo', on: { selfExit: 'gone', settled: 'gone' } },
+    ended: { entry: 'waitToExit', on: { selfExit: 'gone', settled: 'gone' } },
     gone: { type: 'final', entry: 'stopDriver' },
   },
 })
 
 function launch(api: ExecutorApi, event: Received<'executor', 'launchTask'>): void {
-  watch.launch(api, event.body.task)
+  supervise.launch(api, event.body.task)
 }
 
 /** Grace period of the task in a shutdown: shorter than the agent's grace period for the executor. */
@@ -55,17 +55,17 @@ function shutdownGrace(api: ExecutorApi): number {
 
 const EFFECTS = {
   launch: on('launchTask', launch),
-  kill: watch.onKill(watch.kill),
-  killInShutdown: withTask((api, task) => watch.kill(api, task, shutdownGrace(api))),
-  killOverdue: withTask(watch.killOverdue),
-  shorten: watch.onKill(watch.shortenGrace),
-  shortenInShutdown: withTask((api, task) => watch.shortenGrace(api, task, shutdownGrace(api))),
-  killHard: withTask(watch.killHard),
+  kill: supervise.onKill(supervise.kill),
+  killInShutdown: withTask((api, task) => supervise.kill(api, task, shutdownGrace(api))),
+  killOverdue: withTask(supervise.killOverdue),
+  shorten: supervise.onKill(supervise.shortenGrace),
+  shortenInShutdown: withTask((api, task) => supervise.shortenGrace(api, task, shutdownGrace(api))),
+  killHard: withTask(supervise.killHard),
   checkHealth: withTask(checkHealth),
-  sayEnded: watch.onExit,
-  waitToGo: watch.waitToGo,
-  countAcknowledged: watch.countAcknowledged,
-  stopDriver: watch.stopDriver,
+  reportEnd: supervise.onExit,
+  waitToExit: supervise.waitToExit,
+  countAcknowledged: supervise.countAcknowledged,
+  stopDriver: supervise.stopDriver,
 } satisfies Effects<ExecutorApi>
 
 export const COMMAND_EXECUTOR = defineExecutor('command-executor', singleMachine, EFFECTS)

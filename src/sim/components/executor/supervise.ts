@@ -5,7 +5,7 @@
 import { EPOCH_MS, NANOS_PER_MS } from '#base/units.ts'
 import type { TaskInfo, TaskStatus } from '#model/messages/objects.ts'
 import type { KillPolicy, TaskExit } from '#model/messages/executorBodies.ts'
-import { mannerIn, processOf } from '#model/process.ts'
+import { behaviourVariablesIn, processOf } from '#model/process.ts'
 import { textFromBytes } from '#model/scheduler/bytes.ts'
 import type { Effect } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
@@ -17,17 +17,17 @@ import type { TaskProcessInput } from './task.ts'
 type StatusDetails = Pick<TaskStatus, 'message' | 'reason' | 'healthy'>
 
 /** Passes a status to the driver, which adds uuid and timestamp. */
-export function say(api: ExecutorApi, taskId: string, state: string, said: StatusDetails = {}): void {
+export function sendStatus(api: ExecutorApi, taskId: string, state: string, details: StatusDetails = {}): void {
   const { driver, framework, agent } = api.data.input
   const status: TaskStatus = {
     taskId,
     state,
     source: 'SOURCE_EXECUTOR',
     timestamp: (EPOCH_MS + api.now) / 1000,
-    ...said,
+    ...details,
   }
   api.data.unacknowledged += 1
-  api.task({ framework, task: taskId, agent, state, seenBy: 'executor', reason: said.reason ?? null })
+  api.task({ framework, task: taskId, agent, state, seenBy: 'executor', reason: details.reason ?? null })
   api.send(driver, 'sendStatusUpdate', { status })
 }
 
@@ -55,8 +55,8 @@ const UNTIL_KILLED = 'sleep infinity'
 export function finishAtOnce(api: ExecutorApi, info: TaskInfo): boolean {
   const { runMs, exitCode } = processOf(commandOf(info))
   if (runMs !== 0) return false
-  say(api, info.taskId, 'TASK_RUNNING')
-  say(api, info.taskId, exitCode === 0 ? 'TASK_FINISHED' : 'TASK_FAILED')
+  sendStatus(api, info.taskId, 'TASK_RUNNING')
+  sendStatus(api, info.taskId, exitCode === 0 ? 'TASK_FINISHED' : 'TASK_FAILED')
   return true
 }
 
@@ -69,19 +69,19 @@ export function start(api: ExecutorApi, info: TaskInfo, group: readonly string[]
   const ends = { ...(exit ? { exit } : {}), ...(killMs === null ? {} : { memoryKillMs: killMs }) }
   const input: TaskProcessInput = { taskId: info.taskId, parent: api.id, ...ends }
   api.spawn('task', process, input)
-  const environment = mannerIn(info.command?.environment)
+  const environment = behaviourVariablesIn(info.command?.environment)
   api.send(process, 'fork', { command: commandOf(info), ...(environment === undefined ? {} : { environment }) })
   return task
 }
 
 /** Reports TASK_RUNNING and starts the health checks. */
-export function sayUp(api: ExecutorApi, task: SupervisedTask): void {
-  say(api, task.info.taskId, 'TASK_RUNNING')
+export function reportRunningAndCheck(api: ExecutorApi, task: SupervisedTask): void {
+  sendStatus(api, task.info.taskId, 'TASK_RUNNING')
   startChecks(api, task)
 }
 
-export function sayRunning(api: ExecutorApi, task: SupervisedTask): void {
-  sayUp(api, task)
+export function reportRunning(api: ExecutorApi, task: SupervisedTask): void {
+  reportRunningAndCheck(api, task)
   armCompletion(api, task)
 }
 
@@ -97,8 +97,8 @@ export function armCompletion(api: ExecutorApi, task: SupervisedTask): void {
 
 /** Launches a task: sends TASK_STARTING if the executor does, then TASK_RUNNING at once. */
 export function launch(api: ExecutorApi, info: TaskInfo): void {
-  if (api.data.traits.starting) say(api, info.taskId, 'TASK_STARTING')
-  sayRunning(api, start(api, info))
+  if (api.data.traits.starting) sendStatus(api, info.taskId, 'TASK_STARTING')
+  reportRunning(api, start(api, info))
 }
 
 /** Source: launcher/executor.cpp, kill; default_executor.cpp, kill. */
@@ -147,7 +147,7 @@ export function kill(api: ExecutorApi, task: SupervisedTask, graceMs: number): v
   stopChecks(api, task)
   api.cancel(timerOf(api, task, 'maxCompletionTime'))
   if (!task.overdue && api.data.input.frameworkInfo.capabilities.includes('TASK_KILLING_STATE'))
-    say(api, taskId, 'TASK_KILLING')
+    sendStatus(api, taskId, 'TASK_KILLING')
   api.send(task.process, 'SIGTERM', {})
   task.killedAt = api.now
   armGrace(api, task, graceMs)
@@ -212,7 +212,7 @@ function limitationOf({ info }: SupervisedTask, end: TaskExit): StatusDetails & 
  * Called when the task's process was reaped: reports the final state and returns it. Source: launcher/executor.cpp,
  * reaped.
  */
-export function sayEnded(api: ExecutorApi, task: SupervisedTask, end: TaskExit): string {
+export function reportEnd(api: ExecutorApi, task: SupervisedTask, end: TaskExit): string {
   const { taskId } = task.info
   stopChecks(api, task)
   api.cancel(timerOf(api, task, 'killGrace'))
@@ -220,7 +220,7 @@ export function sayEnded(api: ExecutorApi, task: SupervisedTask, end: TaskExit):
   api.data.tasks.delete(taskId)
   api.remove(task.process)
   const { state = stateAtEnd(task, end.exitCode), ...limitation } = limitationOf(task, end)
-  say(api, taskId, state, {
+  sendStatus(api, taskId, state, {
     message: api.data.traits.docker ? containerText(end) : commandText(end),
     ...(task.overdue ? { reason: 'REASON_MAX_COMPLETION_TIME_REACHED' } : {}),
     ...(task.unhealthy || (api.data.unhealthy && api.data.traits.groups) ? { healthy: false } : {}),
@@ -232,7 +232,7 @@ export function sayEnded(api: ExecutorApi, task: SupervisedTask, end: TaskExit):
 /** The effect of the end of an executor's only task. */
 export const onExit = on(
   'exit',
-  withTask((api, task, { body }: Received<'executor', 'exit'>) => sayEnded(api, task, body)),
+  withTask((api, task, { body }: Received<'executor', 'exit'>) => reportEnd(api, task, body)),
 )
 
 /**
@@ -245,7 +245,7 @@ const SELF_EXIT_MS = 1000
  */
 const FAIL_SAFE_MS = 60_000
 
-export function waitToGo(api: ExecutorApi): void {
+export function waitToExit(api: ExecutorApi): void {
   if (!api.data.input.v1) return api.arm('selfExit', SELF_EXIT_MS, { type: 'selfExit' })
   api.arm('selfExit', FAIL_SAFE_MS, { type: 'selfExit' })
   if (api.data.unacknowledged === 0) api.step(api.id, { type: 'settled' })

@@ -3,7 +3,7 @@ import type { SentBy } from '#model/messages/channels.ts'
 import { assign } from 'xstate'
 import { nextInt } from '#base/rng.ts'
 import type { ProcessExit } from '#model/launchFailures.ts'
-import { mannerOf, processOf } from '#model/process.ts'
+import { mannerOf, processOf, type ProcessBehaviour } from '#model/process.ts'
 import type { Api, Definition, Effects } from '../../kernel/definition.ts'
 import { isMessage, on, type Received } from '../../kernel/handlers.ts'
 import { defineComponent, chartWith } from '../define.ts'
@@ -19,7 +19,7 @@ export interface TaskProcessInput {
 }
 
 /** State of the process, read by its executor's health checks and by actions. */
-export interface TaskProcess extends TaskProcessInput {
+export interface TaskProcess extends TaskProcessInput, ProcessBehaviour {
   readonly runMs: number | null
   readonly exitCode: number | null
   readonly signal: string | null
@@ -27,10 +27,6 @@ export interface TaskProcess extends TaskProcessInput {
   readonly healthy: boolean
   /** Whether readiness checks succeed. */
   readonly ready: boolean
-  /** Time from the start until the process is healthy (`readyAfterMs`: ready), ms; null: never. */
-  readonly healthyAfterMs: number | null
-  readonly readyAfterMs: number | null
-  readonly shutdownMs: number
   readonly outOfMemory?: true
 }
 
@@ -41,12 +37,12 @@ const task = chartWith<typeof EFFECTS, TaskProcess, TaskProcessInput>().extend({
   actions: {
     readCommand: assign(({ context: { exit }, event }) => {
       if (!isMessage(event, 'task', 'fork')) return {}
-      const manner = mannerOf(event.body.environment)
-      const [healthy, ready] = [manner.healthyAfterMs === 0, manner.readyAfterMs === 0]
+      const behaviour = mannerOf(event.body.environment)
+      const [healthy, ready] = [behaviour.healthyAfterMs === 0, behaviour.readyAfterMs === 0]
       const script = processOf(event.body.command)
       const forced =
         exit && exit.afterMs < (script.runMs ?? Infinity) ? { runMs: exit.afterMs, exitCode: exit.exitCode } : {}
-      return { ...script, ...forced, ...manner, healthy, ready }
+      return { ...script, ...forced, ...behaviour, healthy, ready }
     }),
     endWith: assign({ exitCode: ({ event }) => event['exitCode'] as number, signal: null }),
     terminate: assign({ exitCode: null, signal: 'Terminated' }),
@@ -96,7 +92,7 @@ export const taskMachine = task.createMachine({
         shutDown: { target: 'ended', actions: 'terminate' },
         SIGKILL: { target: 'ended', actions: 'kill' },
         memoryLimit: { target: 'ended', actions: 'noteMemoryLimit' },
-        setHealth: { actions: ['noteHealth', 'forgetManner'] },
+        setHealth: { actions: ['noteHealth', 'cancelHealthTimers'] },
         healthy: { actions: 'becomeHealthy' },
         ready: { actions: 'becomeReady' },
         'GET {path}': { actions: 'answerProbe' },
@@ -120,7 +116,7 @@ function startClock(api: TaskApi): void {
 }
 
 /** Called when an action has set the health: cancels the timers that would change it. */
-function forgetManner(api: TaskApi): void {
+function cancelHealthTimers(api: TaskApi): void {
   for (const name of ['run healthy', 'run ready']) api.cancel(name)
 }
 
@@ -145,19 +141,19 @@ function tellParent(api: TaskApi): void {
 function answerProbe(api: TaskApi, event: Received<'task', 'GET {path}' | 'connect'>): void {
   const { healthy, ready } = api.context as TaskProcess
   const { check } = event.body
-  const isWell = check.includes('/readiness:') ? ready : healthy
-  const [well, ill] = event.type === 'connect' ? (['connected', 'refused'] as const) : (['200', '503'] as const)
-  api.send(event.from ?? '', isWell ? well : ill, { check })
+  const passes = check.includes('/readiness:') ? ready : healthy
+  const [success, failure] = event.type === 'connect' ? (['connected', 'refused'] as const) : (['200', '503'] as const)
+  api.send(event.from ?? '', passes ? success : failure, { check })
 }
 
 const EFFECTS = {
   startClock,
   stopClock: (api) => {
     for (const name of ['run', 'run shutdown', 'memoryGrowth']) api.cancel(name)
-    forgetManner(api)
+    cancelHealthTimers(api)
   },
   shutDown,
-  forgetManner,
+  cancelHealthTimers,
   reap,
   tellParent,
   answerProbe: on(['GET {path}', 'connect'], answerProbe),

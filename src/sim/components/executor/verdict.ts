@@ -2,7 +2,7 @@
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { ExecutorApi, SupervisedTask } from './data.ts'
 import { check } from './health.ts'
-import { graceOf, kill, say } from './supervise.ts'
+import { graceOf, kill, sendStatus } from './supervise.ts'
 
 const REASON = 'REASON_TASK_HEALTH_CHECK_STATUS_UPDATED'
 
@@ -11,7 +11,7 @@ export function checkHealth(api: ExecutorApi, task: SupervisedTask, event: SimEv
   const verdict = check(api, task, event['series'] as number)
   if (verdict === 'silent') return
   const { taskId } = task.info
-  say(api, taskId, 'TASK_RUNNING', { reason: REASON, healthy: verdict === 'healthy' })
+  sendStatus(api, taskId, 'TASK_RUNNING', { reason: REASON, healthy: verdict === 'healthy' })
   if (verdict !== 'kill') return
   task.unhealthy = true
   api.data.unhealthy = true

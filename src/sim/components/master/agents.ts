@@ -106,7 +106,7 @@ type Registering = Pick<
   'slave' | 'agentCapabilities' | 'checkpointedResources'
 >
 
-/** Adds an agent to the data. Its machine `master/agent` is registered already, or will be at once. */
+/** Adds an agent to the master's data. Its machine `master/agent` is registered already, or will be at once. */
 export function register(api: MasterApi, name: string, body: Registering): AgentRecord {
   const { data } = api
   const { slave: info, agentCapabilities: capabilities, checkpointedResources } = body

@@ -1,5 +1,5 @@
 /**
- * The master's data. A crash deletes them, except for the data that the registrar wrote to disk (`registrar.ts`).
+ * The master's data. A crash deletes everything except what the registrar wrote to disk (`registrar.ts`).
  * Source: src/master/master.hpp.
  */
 import type { SentBy } from '#model/messages/channels.ts'
@@ -40,7 +40,7 @@ export class FrameworkRecord {
   readonly unreachable = new Map<string, TaskRecord>()
   /** Ended tasks, newest last. The number is limited. */
   readonly completed = new Map<string, TaskRecord>()
-  /** Number of its offers, which are in `offers` of the data. */
+  /** Number of outstanding offers; the offers themselves are in `MasterData.offers`. */
   offers = 0
   /**
    * Virtual time in ms at which this master first knew the framework, at which it last subscribed, and at which it was
@@ -91,7 +91,7 @@ export interface AgentRecord {
   readonly killed: Map<string, Set<string>>
   /** Uuids of operations whose result the agent has not reported. */
   operations: Set<string>
-  /** Resources of its tasks and executors, by framework id. */
+  /** Resources of the agent's tasks and executors, by framework id. */
   readonly used: Map<string, Resources>
   /** Whether the agent is registered. */
   registered: boolean
@@ -101,7 +101,7 @@ export interface AgentRecord {
    */
   readonly registeredAt: number
   reregisteredAt: number | null
-  /** String number of its timeline's name; -1 before the first point. */
+  /** String number of the name of its series; -1 before the first point. */
   series: number
   /** Cached reference to its machine. */
   machine: Machine | null
@@ -125,7 +125,7 @@ export interface TaskRecord {
   /** Role that its resources are allocated to. */
   readonly role: string
   readonly resources: Resources
-  /** Whether its resources count as used on the agent, which is the case while its machine is in a live state. */
+  /** Whether the task's resources count as used on its agent: true while the task is in a live state. */
   held: boolean
   /** Newest known state: the agent's `latest_state`. */
   state: string
@@ -154,7 +154,7 @@ export interface OfferRecord {
   readonly role: string
   readonly resources: Resources
   readonly text: string
-  /** String number of its timeline's name; -1 before the first point. */
+  /** String number of the name of its series; -1 before the first point. */
   series: number
   /** Null until its machine has started. */
   machine: Machine | null
@@ -218,7 +218,7 @@ export class MasterData {
   readonly quotas = new Map<string, QuotaRecord>()
   /** Virtual ms at which the rate limit next permits to mark an agent unreachable (agent_removal_rate_limit). */
   nextPermitMs = 0
-  /** Slave ids of agents whose timeline must be written at the end of the event. */
+  /** Slave ids of agents whose series must be written at the end of the event. */
   readonly touched = new Set<string>()
   /** Number of calls to the allocator, and of handled callbacks; for the invariants. */
   callsToAllocator = 0

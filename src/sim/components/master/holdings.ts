@@ -92,7 +92,7 @@ export function writeGone(api: MasterApi, agent: AgentRecord): void {
 }
 
 /**
- * Writes a change of a task's record: a point of its timeline and, if state or reason are new, a `task` record.
+ * Writes a change of a task's record: a point of its series and, if state or reason are new, a `task` record.
  * Statuses that the master only sends to a scheduler are not recorded.
  */
 export function writeTask(api: MasterApi, task: TaskRecord, live: boolean): void {

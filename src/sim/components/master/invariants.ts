@@ -1,4 +1,4 @@
-/** Invariants of the master's data and the allocator's. */
+/** Invariants of the master and the allocator. */
 import { valuesIn } from '#base/window.ts'
 import { addResources, containsResources, equalResources, NO_RESOURCES, subtractResources } from '#model/resources.ts'
 import type { Grant } from '../../allocator/plan.ts'

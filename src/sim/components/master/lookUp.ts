@@ -1,4 +1,4 @@
-/** Names of the master's machines, and the objects that its data has under a name. */
+/** Ids of the master's child machines, and look-ups of the frameworks, agents and offers behind them. */
 import { valueAt, valuesIn } from '#base/window.ts'
 import type { Resources } from '#model/resources.ts'
 import type { SimEvent } from '../../kernel/definition.ts'

@@ -65,7 +65,7 @@ function makeOffer(
   return messageOf(api, record, info)
 }
 
-/** Writes the first point of an offer's timeline. Its name is interned by number, like that of its machine. */
+/** Writes the first point of an offer's series. Its name is interned by number, like that of its machine. */
 function writeOpen(api: MasterApi, number: number, offer: OfferRecord): void {
   const known = api.bulk.nameNumber('offer/O', number)
   offer.series = known >= 0 ? known : api.bulk.addName('offer/O', number, offerSeries(offer.key))
@@ -100,7 +100,7 @@ function watch(api: MasterApi, event: SimEvent): void {
   if (offerTimeoutMs !== null) api.arm('offerTimeout', offerTimeoutMs, { type: 'offerTimeout', id: event.body })
 }
 
-/** Removes an offer from the data. The caller releases its resources. */
+/** Removes an offer from the master's data. The caller releases its resources. */
 function removeOffer(api: MasterApi, offer: OfferRecord, end: OfferEnd): void {
   const { data } = api
   const { agent, machine } = offer

@@ -7,7 +7,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { deliveredBody, fromAt, nameAt, toAt } from './records.ts'
 
 /** Maximum time in virtual ms that a scheduler needs besides its callback: Marathon stores the update first. */
-const PATIENCE_MS = 2000
+const TIMEOUT_MS = 2000
 
 interface Update {
   readonly framework: string
@@ -97,7 +97,7 @@ function noteState(trace: TraceStore, entry: Entry, i: number): void {
  * have ended, failed over, or lost its master.
  */
 function overdue(entry: Entry, callbackMs: number, now: number): string | null {
-  const late = entry.owed.filter(({ at }) => at + callbackMs + PATIENCE_MS < now)
+  const late = entry.owed.filter(({ at }) => at + callbackMs + TIMEOUT_MS < now)
   if (late.length === 0) return null
   const left = new Set(late)
   entry.owed = entry.owed.filter((update) => !left.has(update))

@@ -43,10 +43,9 @@ export function frameworkSummary(view: MasterView, framework: FrameworkRecord): 
 }
 
 function executorsOf({ data }: MasterView, id: string): readonly Json[] {
-  const found: Json[] = []
-  for (const agent of data.agents.values())
-    for (const executor of agent.executors.get(id)?.values() ?? []) found.push(executorJson(executor, agent.id))
-  return found
+  return [...data.agents.values()].flatMap((agent) =>
+    Array.from(agent.executors.get(id)?.values() ?? [], (executor) => executorJson(executor, agent.id)),
+  )
 }
 
 /** The framework's roles: a list with MULTI_ROLE, else a single role. */

@@ -14,29 +14,21 @@ const NAMES = ['cpus', 'mem', 'disk', 'gpus'] as const
 
 type Metrics = Record<string, number>
 
-/** Number of members whose state begins with `state`, and number of all others. */
-function split(states: readonly (string | null)[], state: string): readonly [number, number] {
+/** Two gauges: `inside` counts the members whose state begins with `state`, `outside` all others. */
+function split(inside: string, outside: string, states: readonly (string | null)[], state: string): Metrics {
   const count = states.filter((one) => one?.startsWith(state)).length
-  return [count, states.length - count]
+  return { [`master/${inside}`]: count, [`master/${outside}`]: states.length - count }
 }
 
 function memberMetrics({ data, stateOf }: MasterView): Metrics {
   const agents = [...data.agents.values()].map((agent: AgentRecord) => stateOf(agentMachine(agent)))
   const frameworks = [...data.frameworks.values()].map((one: FrameworkRecord) => stateOf(frameworkMachine(one)))
-  const [slavesConnected, slavesDisconnected] = split(agents, 'registered.connected')
-  const [slavesActive, slavesInactive] = split(agents, 'registered.connected.active')
-  const [connected, disconnected] = split(frameworks, 'connected')
-  const [active, inactive] = split(frameworks, 'connected.active')
   return {
-    'master/slaves_connected': slavesConnected,
-    'master/slaves_disconnected': slavesDisconnected,
-    'master/slaves_active': slavesActive,
-    'master/slaves_inactive': slavesInactive,
+    ...split('slaves_connected', 'slaves_disconnected', agents, 'registered.connected'),
+    ...split('slaves_active', 'slaves_inactive', agents, 'registered.connected.active'),
     'master/slaves_unreachable': data.unreachable.size,
-    'master/frameworks_connected': connected,
-    'master/frameworks_disconnected': disconnected,
-    'master/frameworks_active': active,
-    'master/frameworks_inactive': inactive,
+    ...split('frameworks_connected', 'frameworks_disconnected', frameworks, 'connected'),
+    ...split('frameworks_active', 'frameworks_inactive', frameworks, 'connected.active'),
     'master/outstanding_offers': [...data.frameworks.values()].reduce((sum, { offers }) => sum + offers, 0),
   }
 }

@@ -4,7 +4,7 @@
  */
 import { EPOCH_MS, NANOS_PER_MS, type SimTime } from '#base/units.ts'
 import type { AgentInfo } from '#model/messages/objects.ts'
-import { attributeJson, masterInfoJson } from '#model/scheduler/events.ts'
+import { attributeJson, masterInfoJson, value } from '#model/scheduler/events.ts'
 import { resourcesProtobuf } from '#model/scheduler/resources.ts'
 import { resourcesIn, sumOf } from '../../resourceText.ts'
 import type { AgentRecord, FrameworkRecord } from '../data.ts'
@@ -15,7 +15,6 @@ import { rolesAnswer } from './roles.ts'
 import { domainJson, secondsAt } from './values.ts'
 import { addressOf, masterInfoOf, type MasterView } from './view.ts'
 
-const value = (text: string) => ({ value: text })
 const timeAt = (at: SimTime) => ({ nanoseconds: (EPOCH_MS + at) * NANOS_PER_MS })
 
 function agentInfo(view: MasterView, id: string, info: AgentInfo): object {

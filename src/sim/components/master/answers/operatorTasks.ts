@@ -3,14 +3,13 @@
  * include/mesos/v1/master/master.proto, Response.
  */
 import { uuidToBytes } from '#model/scheduler/bytes.ts'
+import { value } from '#model/scheduler/events.ts'
 import { present } from '#model/scheduler/reader.ts'
 import { resourcesProtobuf } from '#model/scheduler/resources.ts'
 import type { StoredStatus } from '../../seenStatuses.ts'
 import type { FrameworkRecord, TaskRecord } from '../data.ts'
 import { containerStatusOf } from './tasks.ts'
 import { type MasterView, allFrameworks } from './view.ts'
-
-const value = (text: string) => ({ value: text })
 
 export function statusResponse(view: MasterView, task: TaskRecord, status: StoredStatus): object {
   const { state, timestamp, healthy, message, source, reason, executorId, uuid } = status
