@@ -8,8 +8,8 @@ import type { ItemText, Mark, SeenRun } from './types.ts'
 
 const MAX_CHANGES = 3
 
-/** Labels of an update or rollback that name the version which it made; null for other actions. */
-function versionLabels({ history, words, ordinal }: SeenRun, k: number): readonly string[] | null {
+/** The text of an update or rollback, with the version which it made; null for other actions. */
+function versionText({ history, words, ordinal }: SeenRun, k: number): ItemText | null {
   const { action, ordinal: from } = history.actions[k] as UserAction
   if (action.do !== 'updateApp' && action.do !== 'cancelDeployment') return null
   const name = canonicalPath(String(typeof action.app === 'string' ? action.app : action.app['id']))
@@ -18,20 +18,21 @@ function versionLabels({ history, words, ordinal }: SeenRun, k: number): readonl
   // A version after the next action may be the result of that one.
   if (!version || version.ordinal > Math.min(ordinal, history.actions[k + 1]?.ordinal ?? Infinity)) return null
   const { cause, number: n } = version
-  if (cause === 'rollback') return [words.t('deed.rollback', { name, n }), words.t('deed.short.rollback')]
+  if (cause !== 'update' && cause !== 'rollback') return null
+  const what = words.t(`mark.${cause}`, { name, n })
   const fields = changedFields(version).map((field) => field.name)
-  if (cause !== 'update' || fields.length === 0) return null
   const changes = words.series(fields.slice(0, MAX_CHANGES)) + (fields.length > MAX_CHANGES ? '…' : '')
-  return [words.t('deed.update', { name, changes, n }), words.t('deed.short.update')]
+  const detail = cause === 'update' && fields.length > 0 ? words.t('mark.changes', { what, changes }) : what
+  return { labels: [what, words.t(`mark.short.${cause}`)], detail }
 }
 
 function actionText(run: SeenRun, k: number): ItemText {
   const { action } = run.history.actions[k] as UserAction
   const what = run.names.action(action)
-  const short = TRAITS[action.do].kind === 'launch' ? [run.words.t('deed.short.submit')] : []
+  const short = TRAITS[action.do].kind === 'launch' ? [run.words.t('mark.short.submit')] : []
   const isDone = action.impossible === undefined
-  const labels = isDone ? (versionLabels(run, k) ?? [what, ...short]) : [run.words.t('deed.noEffect', { what })]
-  return { labels, detail: labels[0] as string }
+  const labels = isDone ? [what, ...short] : [run.words.t('mark.noEffect', { what })]
+  return (isDone && versionText(run, k)) || { labels, detail: labels[0] as string }
 }
 
 export function actionMarks(run: SeenRun): readonly Mark[] {

@@ -30,7 +30,8 @@ function textOf({ words }: SeenRun, step: ComponentStep, variant: BarVariant, du
         ? t('trouble.short.unreachable')
         : (texts[0] ?? '')
   const detail = `${full} · ${time}`
-  return { detail, labels: [detail, `${short} · ${time}`, short, time] }
+  // Playing pauses where an outage begins, and “down · 0 ms” would read as if it were over.
+  return { detail, labels: durationMs < 1000 ? [full, short] : [detail, `${short} · ${time}`, short] }
 }
 
 export function componentBars(run: SeenRun, component: Component): readonly Bar[] {

@@ -1,9 +1,12 @@
 /** Who counts a task that is out of contact. */
-import { stepAt } from '../history/steps.ts'
 import type { SeenRun } from './types.ts'
 
-/** A master that has crashed has forgotten all tasks, and its successor knows only those of agents that returned. */
-export function counterOf({ history, ordinal, words }: SeenRun): string {
-  const hasFailedOver = stepAt(history.component('master')?.steps ?? [], ordinal) !== undefined
+/**
+ * A master that has crashed has forgotten all tasks, and its successor knows only those of agents that returned.
+ * `toMs`: the end of the bar, whose label a later crash must not change.
+ */
+export function counterOf({ history, ordinal, words }: SeenRun, toMs: number): string {
+  const crash = history.component('master')?.steps[0]
+  const hasFailedOver = crash !== undefined && crash.ordinal <= ordinal && crash.atMs < toMs
   return words.t(hasFailedOver ? 'counter.scheduler' : 'counter.master')
 }

@@ -35,8 +35,8 @@ describe('the rows of the timeline', () => {
 
   it('tell a failed upgrade and its rollback', () => {
     expect(read(upgrade)).toMatchInlineSnapshot(`
-      "Your actions: submitApp | Update /shop to v2: MESOSCOPE_HEALTHY_AFTER changed | Roll back /shop (v3)
-      /shop: not serving yet | 3 of 3 | 3 of the old version serving; new: 0 of 3 | 3 of 3 serving
+      "Your actions: submitApp | Update /shop to v2 | Roll back /shop (v3)
+      /shop: not serving yet | 3 of 3 | old version: 3 serving; new: 0 of 3 | 3 of 3 serving
         agent-1: v1 | v1 | replaced by a newer version
         agent-1: v1 | v1 | replaced by a newer version
         agent-1: v1 | v1 | replaced by a newer version
@@ -49,14 +49,14 @@ describe('the rows of the timeline', () => {
 
   it('tell an outage as it was, and as the master saw it', () => {
     expect(read(cutOff)).toMatchInlineSnapshot(`
-      "Your actions: submit × 2 | cutLink | healLink
+      "Your actions: Submit × 2 | cutLink | healLink
       agent-1: cut off; the master has not noticed · 76 s | cut off, marked unreachable · 64 s
-      /shop: 3 of 3 serving | 3 of 3 as the master sees it; 1 out of contact | 2 of 3 for 69 s: UnfulfilledConstraint | 3 of 3 serving
+      /shop: 3 of 3 serving | the master counts 3 of 3; 1 out of contact | 2 of 3 for 69 s: UnfulfilledConstraint | 3 of 3 serving
         agent-1: running, but out of contact; the master still counts it | marked unreachable, but still running | killed on its return: already written off
         agent-2:
         agent-3:
         agent-1:
-      /cache: 2 of 2 | 2 of 2 as the master sees it; 2 out of contact | 2 of 2 serving
+      /cache: 2 of 2 | the master counts 2 of 2; 2 out of contact | 2 of 2 serving
         agent-1: running, but out of contact; the master still counts it | marked unreachable, but still running | killed on its return: already written off
         agent-1: running, but out of contact; the master still counts it | marked unreachable, but still running | killed on its return: already written off
         agent-2:
@@ -82,6 +82,24 @@ describe('the rows of the timeline', () => {
     const kinds = (...given: Parameters<typeof rowsOf>) => rowsOf(...given).map(({ kind }) => kind)
     expect(kinds(seenUntil(upgrade, 25_000), { ...FOLDED, isSelected: () => true })).toContain('instance')
     expect(kinds(upgrade, { ...ROOMY, chosen: { 'workload marathon /shop': false } })).not.toContain('instance')
+  })
+
+  it('unfold by themselves only if all instances fit', () => {
+    expect([5, 6].map((spareRows) => rowsOf(upgrade, { ...FOLDED, spareRows }).length)).toEqual([2, 8])
+  })
+
+  it('put an outage that is over below the apps when they overflow', () => {
+    const tracks = (run: SeenRun) => rowsOf(run, { ...FOLDED, spareRows: -1 }).map(({ track }) => track)
+    expect(tracks(seenUntil(cutOff, 100_000))).toEqual(['actions', 'agent-1', '/shop', '/cache'])
+    expect(tracks(cutOff)).toEqual(['actions', '/shop', '/cache', 'agent-1'])
+  })
+
+  it('label the newest count at once, and keep past labels when the master crashes', () => {
+    const run = seenRun({ ...CUT_OFF, actions: [...CUT_OFF.actions, { atMs: 160_000, do: 'crashMaster' }] })
+    const replaced = run.history.workload('/cache').counts.findLast(({ atMs }) => atMs < 160_000)
+    expect(read(seenUntil(run, replaced.atMs))).toMatch(/^\/cache: .* 2 of 2 serving$/m)
+    expect(read(seenUntil(run, 160_000))).toMatch(/^master: down$/m)
+    expect(read(run)).toContain('the master counts 2 of 2')
   })
 
   it('put apps in trouble first, and the rest on one line that unfolds', () => {

@@ -1,7 +1,7 @@
 /** Chooses the rows of the timeline and their order. Nothing here depends on a record that the user has not seen. */
 import { once } from '#base/once.ts'
 import { componentsUntil, ownerOf, stepAt, tasksUntil, workloadsUntil } from '../history/steps.ts'
-import type { Workload } from '../history/types.ts'
+import type { Component, Workload } from '../history/types.ts'
 import { actionMarks } from './actionMarks.ts'
 import { componentBars } from './componentBars.ts'
 import { outlineOf } from './outline.ts'
@@ -20,7 +20,7 @@ export interface Unfolding {
   readonly chosen: Readonly<Record<string, boolean>>
   /** Whether a workload is selected, or a lesson points at it. */
   readonly isSelected: (workload: Workload) => boolean
-  /** Number of instance rows that may unfold by themselves, for an upgrade or a fault. */
+  /** Number of instance rows that may unfold by themselves, for an upgrade or a fault. Negative if the tracks overflow. */
   readonly spareRows: number
 }
 
@@ -85,17 +85,22 @@ function namedAndRest(run: SeenRun, { isSelected, chosen }: Unfolding): readonly
   return [[...named], all.filter((workload) => !named.has(workload))]
 }
 
+/** The components above and below the workloads. Where the tracks overflow, only the newest lasting outage stays above. */
+function splitComponents({ history, ordinal }: SeenRun, { spareRows }: Unfolding): readonly (readonly Component[])[] {
+  const all = componentsUntil(history, ordinal)
+  if (spareRows >= 0) return [all, []]
+  const above = all.filter(({ steps }) => stepAt(steps, ordinal)?.states.length).slice(-1)
+  return [above, all.filter((component) => !above.includes(component))]
+}
+
 export function rowsOf(run: SeenRun, unfolding: Unfolding): readonly TrackRow[] {
   const { history, ordinal, words, names } = run
   const outline = outlineOf(history)
   const [named, rest] = namedAndRest(run, unfolding)
-  // The instances of the last track push no other track out of view.
-  const last = rest.length === 0 && !run.hasShares ? named.at(-1) : undefined
   let { spareRows } = unfolding
   const workloadRows = (workload: Workload): readonly TrackRow[] => {
     const key = keyOf(workload)
-    const fits = (): boolean =>
-      outline.lanesUntil(workload, ordinal).length <= spareRows || (spareRows > 0 && workload === last)
+    const fits = (): boolean => outline.lanesUntil(workload, ordinal).length <= spareRows
     const isOpen =
       unfolding.chosen[key] ?? (unfolding.isSelected(workload) || (outline.isEventful(workload, ordinal) && fits()))
     const instances = isOpen ? instanceRows(run, workload) : []
@@ -106,16 +111,18 @@ export function rowsOf(run: SeenRun, unfolding: Unfolding): readonly TrackRow[] 
   const sum = plainRow('rest', 'rest', words.t('track.rest', { count: rest.length }), () => sumContent(run, rest))
   const isRestOpen = unfolding.chosen[REST_KEY] ?? false
   const shares = plainRow('shares', 'shares', words.t('track.shares'), () => ({ lines: shareLines(run) }))
+  const [above = [], below = []] = splitComponents(run, unfolding).map((components) =>
+    components.map((one) =>
+      plainRow('component', one.id, names.component(one.id), () => ({ bars: componentBars(run, one) })),
+    ),
+  )
   return [
     plainRow('actions', 'actions', words.t('track.actions'), () => ({ marks: actionMarks(run) })),
-    ...componentsUntil(history, ordinal).map((component) =>
-      plainRow('component', component.id, names.component(component.id), () => ({
-        bars: componentBars(run, component),
-      })),
-    ),
+    ...above,
     ...named.flatMap(workloadRows),
     ...(rest.length > 0 ? [{ ...sum, isOpen: isRestOpen }] : []),
     ...(isRestOpen ? rest.flatMap(workloadRows) : []),
+    ...below,
     ...(run.hasShares ? [shares] : []),
   ]
 }

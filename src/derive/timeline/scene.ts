@@ -20,6 +20,7 @@ const MIN_PX = 3
 /** Marks that are closer than this are drawn as one. */
 const MARK_PX = 8
 const PAD_PX = 4
+const MAX_NAMED_ACTIONS = 3
 export const INSTANCE_PX = 16
 
 const HEIGHTS: Readonly<Record<TrackRow['kind'], number>> = {
@@ -194,14 +195,15 @@ function barLabels(row: TrackRow, boxes: readonly Box[], covers: readonly Extent
 }
 
 /** The newest numbers of a workload, to the right of a bar that is still too short for them. */
-function newestLabel(boxes: readonly Box[], labels: readonly Label[], context: SceneContext): Label[] {
-  const box = boxes.find(({ bar }) => bar.toMs > context.seenMs)
-  if (!box) return []
-  const texts = box.bar.text(context.seenMs - box.bar.fromMs).labels
+function newestLabel(bars: readonly Bar[], band: Band, labels: readonly Label[], context: SceneContext): Label[] {
+  const { axis, seenMs } = context
+  const bar = bars.find(({ toMs }) => toMs > seenMs)
+  if (!bar || seenMs < axis.window[0]) return []
+  const texts = bar.text(seenMs - bar.fromMs).labels
   const last = greatest(labels, ({ x }) => x)
-  if (last && (last.x >= box.x || texts.includes(last.text))) return []
-  const at = { x: box.x + box.width + 2 * PAD_PX, y: box.y + box.height / 2, ground: 'plain' } as const
-  return fitted(texts, context.axis.width + 4 * PAD_PX - at.x, at, context)
+  if (last && (last.x >= axis.x(bar.fromMs) || texts.includes(last.text))) return []
+  const at = { x: axis.x(seenMs) + 2 * PAD_PX, y: band.y + band.height / 2, ground: 'plain' } as const
+  return fitted(texts, axis.width + 4 * PAD_PX - at.x, at, context)
 }
 
 /** `Crash the master` gives `Crash the…` and `Crash…`. */
@@ -209,7 +211,21 @@ function beginnings(text: string): readonly string[] {
   return [...text.matchAll(/ /g)].map(({ index }) => `${text.slice(0, index)}…`).reverse()
 }
 
-/** Labels to the right of marks. Actions of one kind that had no room are counted in the label of the last one. */
+/** The labels of actions that share one place, longest first. */
+function actionTexts(marks: readonly Mark[], { t, series }: TimelineWords): readonly string[] {
+  const count = marks.length
+  if (count > MAX_NAMED_ACTIONS) return [t('actions', { count })]
+  const labels = marks.map((mark) => mark.text(0).labels)
+  const [long, short] = [labels.map((one) => one[0] ?? ''), labels.map((one) => one.at(-1) ?? '')]
+  if (count === 1) return [...long, ...short, ...long.flatMap(beginnings)]
+  return [
+    series(long),
+    new Set(short).size === 1 ? t('times', { what: short[0] ?? '', count }) : series(short),
+    t('actions', { count }),
+  ]
+}
+
+/** Labels to the right of marks. An action that has no room for its label is named with the next one. */
 function markLabels(row: TrackRow, glyphs: readonly Glyph[], boxes: readonly Box[], context: SceneContext): Label[] {
   let unlabelled: readonly Mark[] = []
   return glyphs.flatMap(({ x: left, y, width, height, mark, marks }, k) => {
@@ -220,18 +236,10 @@ function markLabels(row: TrackRow, glyphs: readonly Glyph[], boxes: readonly Box
     const version = mark.task?.version ?? 1
     if (row.kind === 'workload')
       return version > 1 ? fitted([`v${version}`], room, { ...at, ground: 'pattern' }, context) : []
-    const { labels } = mark.text(0)
-    if (row.kind === 'instance') return fitted(labels, Math.min(room, nextBar - at.x), at, context)
-    const isLike = (other: Mark): boolean => other.text(0).labels.at(-1) === labels.at(-1)
-    const all = [...(unlabelled.slice(-1).every(isLike) ? unlabelled : []), ...marks]
-    const isOneKind = [all[0], all.at(-1)].every((one) => isLike(one as Mark))
-    const names = all.map((one) => one.text(0).labels.at(-1) ?? '')
-    const counted = isOneKind
-      ? [context.words.t('times', { what: labels.at(-1) ?? '', count: all.length })]
-      : [context.words.series(names), context.words.t('actions', { count: all.length })]
-    const texts = all.length === 1 ? labels : counted
-    const found = fitted([...texts, ...(all.length === 1 ? beginnings(texts[0] ?? '') : [])], room, at, context)
-    unlabelled = found.length === 0 && isOneKind ? all : []
+    if (row.kind === 'instance') return fitted(mark.text(0).labels, Math.min(room, nextBar - at.x), at, context)
+    const all = [...unlabelled, ...marks]
+    const found = fitted(actionTexts(all, context.words), room, at, context)
+    unlabelled = found.length === 0 ? all : []
     return found
   })
 }
@@ -287,7 +295,7 @@ export function rowScene(placed: PlacedRow, context: SceneContext): RowScene {
     ...barLabels(row, boxes, [...glyphs, ...beside.map(({ x, width }) => ({ x, width: width + PAD_PX }))], context),
     ...shareLabels(lines, band, context),
   ]
-  if (row.kind === 'workload' || row.kind === 'component') labels.push(...newestLabel(boxes, labels, context))
+  if (row.kind === 'workload' || row.kind === 'component') labels.push(...newestLabel(bars, band, labels, context))
   return { ...placed, boxes, glyphs, labels, curves: shareCurves(lines, band, context) }
 }
 

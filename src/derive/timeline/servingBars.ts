@@ -1,6 +1,5 @@
 /** The row of a workload, or of several together: how many instances serve, of how many that are wanted. */
 import type { Why } from '#model/questions.ts'
-import { greatest } from 'd3'
 import { countUntil, spansOf, tasksUntil } from '../history/steps.ts'
 import type { Counts, Span, Stamp, Wait, Workload } from '../history/types.ts'
 import { waitsOf } from '../history/waits.ts'
@@ -26,8 +25,6 @@ const ORDINARY: ReadonlySet<Why | null> = new Set([
   'Unhealthy',
   'NotReady',
 ] as const)
-
-const NOTED_WAIT_MS = 10_000
 
 function isSame(a: Stretch, b: Stretch): boolean {
   return (['wanted', 'running', 'serving', 'unconfirmed', 'wait'] as const).every((key) => a[key] === b[key])
@@ -79,8 +76,8 @@ function stretchText(
     return texts(detail, ...shorter, counted, running, String(serving))
   }
   if (count > 0) {
-    const params = { counted: short, count, who: counterOf(run) }
-    return texts(t('count.unconfirmed', params), t('count.doubted', params), t('count.doubtedShort', params))
+    const params = { counted: short, count, who: counterOf(run, stretch.toMs) }
+    return texts(t('count.doubted', params), t('count.doubtedShort', params))
   }
   // The list of apps counts only the newest version.
   const versions = { old: serving - newest, running: newest, wanted }
@@ -134,25 +131,13 @@ function failuresNote({ words: { t }, ordinal }: SeenRun, workload: Workload, fa
   return hasVersion ? [t('failures.version', { failures: note, n: first.version }), note] : [note]
 }
 
-/** The longest wait for an obstacle: its bar may be too narrow for the cause. */
-function waitNote(run: SeenRun, workload: Workload, stretches: readonly Stretch[]): readonly string[] {
-  const lengthOf = ({ atMs, toMs }: Stretch): number => Math.min(toMs, run.at) - atMs
-  const longest = greatest(
-    stretches.filter(({ wait }) => !ORDINARY.has(wait?.why ?? null)),
-    lengthOf,
-  )
-  if (!longest || lengthOf(longest) < NOTED_WAIT_MS) return []
-  const waited = run.words.t('waited', { time: lengthText(run.words, lengthOf(longest)) })
-  return causeTexts(run, longest.wait, workload).map((cause) => waited + run.words.colon + cause)
-}
-
 export function workloadContent(run: SeenRun, workload: Workload): RowContent {
   const stretches = stretchesOf(run, workload.counts, waitsOf(run, workload))
   const failures = tasksUntil(workload, run.ordinal)
     .flatMap((task) => endMark(run, task))
     .filter(({ variant }) => variant === 'failed')
     .sort((a, b) => a.ordinal - b.ordinal)
-  const notes = [...failuresNote(run, workload, failures), ...waitNote(run, workload, stretches)]
+  const notes = failuresNote(run, workload, failures)
   return { bars: barsOf(run, stretches, workload, failures), marks: failures, notes }
 }
 

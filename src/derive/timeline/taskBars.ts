@@ -20,12 +20,12 @@ function variantOf(step: TaskStep): BarVariant | null {
 }
 
 /** Longest first. */
-function stateTexts(run: SeenRun, { state, discrepancy }: TaskStep): readonly [string, ...string[]] {
+function stateTexts(run: SeenRun, { state, discrepancy }: TaskStep, toMs: number): readonly [string, ...string[]] {
   const { t } = run.words
   if (state === 'ended') return [t('fact.lost'), t('fact.short.stillRunning')]
   return discrepancy === null
     ? [t(`task.${state}`)]
-    : [t(`fact.${discrepancy}`, { who: counterOf(run) }), t(`fact.short.${discrepancy}`)]
+    : [t(`fact.${discrepancy}`, { who: counterOf(run, toMs) }), t(`fact.short.${discrepancy}`)]
 }
 
 function detailOf({ words, names }: SeenRun, { id, version, agent }: Task, state: string): string {
@@ -37,8 +37,8 @@ function versionLabel({ ordinal }: SeenRun, { workload, version }: Task): string
   return (workload.versions[1]?.ordinal ?? Infinity) <= ordinal ? `v${version}` : null
 }
 
-function barText(run: SeenRun, task: Task, step: TaskStep): ItemText {
-  const states = stateTexts(run, step)
+function barText(run: SeenRun, task: Task, step: TaskStep, durationMs: number): ItemText {
+  const states = stateTexts(run, step, step.atMs + durationMs)
   const version = versionLabel(run, task)
   const said = variantOf(step) === 'serving' ? [] : states
   // A short text would hide the pattern, and the bar before has named the version.
@@ -58,7 +58,7 @@ export function taskBars(run: SeenRun, task: Task): readonly Bar[] {
     const isSame = before?.state === step.state && before.discrepancy === step.discrepancy
     if (variant && isSame) bars.push({ ...(bars.pop() as Bar), toMs })
     else if (variant)
-      bars.push({ variant, fromMs, toMs, ordinal: step.ordinal, task, text: () => barText(run, task, step) })
+      bars.push({ variant, fromMs, toMs, ordinal: step.ordinal, task, text: (ms) => barText(run, task, step, ms) })
   }
   return bars
 }

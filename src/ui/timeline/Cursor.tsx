@@ -44,7 +44,9 @@ export function CursorLine({ axis, left, width, at, seenMs = at }: CursorProps &
     <div ref={element} className={styles.cursor} aria-hidden="true">
       <svg className={styles.after} style={moved(left + Math.min(Math.max(0, x), width))} data-picture>
         <rect width={Math.max(0, Math.round(axis.x(seenMs) - Math.max(0, x)))} height="100%" data-after-cursor />
-        {isVisible ? <rect width="1.5" height="100%" /> : null}
+        {/* The line is faint in the first track, where it crosses the label of the latest action. */}
+        {isVisible ? <rect width="1.5" height="20" fillOpacity="0.2" /> : null}
+        {isVisible ? <rect width="1.5" y="20" height="100%" /> : null}
       </svg>
       {isVisible ? <b style={{ ...moved(pillX), width: pillPx }}>{text}</b> : null}
     </div>

@@ -98,13 +98,11 @@ function rowPatches({ row, boxes, labels }: RowScene, { patterns, selected }: Dr
   const radius = row.isOpen === undefined ? 2 : 0
   return [
     ...boxes.flatMap(({ bar, ...area }) => patchesOf(area, bar, patterns)).map((patch) => ({ ...patch, radius })),
-    ...plates.map(({ x, y, width, ground }) => ({
-      x: x - 3,
-      y: y - 7.5,
-      width: width + 6,
-      height: 15,
-      variant: ground === 'dots' ? 'serving' : 'plate',
-    })),
+    ...plates.map(({ x, y, width, ground }) => {
+      // Dots above and below a text would blur it.
+      const [variant, height] = ground === 'dots' ? ['serving', boxes[0]?.height ?? 0] : ['plate', 15]
+      return { x: x - 3, y: y - height / 2, width: width + 6, height, variant }
+    }),
     ...boxes.filter(({ bar }) => bar.task?.id === selected).map((box) => ({ ...box, variant: 'selected' })),
   ]
 }

@@ -44,6 +44,6 @@ export function useRows(sides: readonly Side[], screenSize: ScreenSize, height: 
     const least = place(0)
     const opened = least.filter(({ row }) => row.kind === 'instance').length
     const spareRows = Math.floor((height - heightOf(least)) / INSTANCE_PX + opened)
-    return unfoldsItself && spareRows > 0 ? place(spareRows) : least
+    return spareRows < 0 || (unfoldsItself && spareRows > 0) ? place(spareRows) : least
   }, [sides, isReversed, chosen, targets, owner, embed, height, unfoldsItself])
 }
