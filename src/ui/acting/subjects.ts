@@ -12,6 +12,9 @@ import { fitsKind, kindOf } from './fitting.ts'
 export type Subject = Readonly<Record<string, unknown>>
 type Finder = (cluster: Cluster, name: ActionName) => readonly Subject[]
 
+/** A reservation or quota creates its role, so it is possible in a cluster that has only the default role. */
+const NEW_ROLE = 'new-role'
+
 const frameworks: Finder = ({ scenario, down, at }, name) =>
   scenario.frameworks
     .filter(({ kind, startAtMs }) => fitsKind(name, kind) && startAtMs <= at)
@@ -58,8 +61,7 @@ const DAEMON = ['crashDaemon', 'restartDaemon'] as const
 
 const agentsWithRoom: Finder = (cluster) =>
   cluster.registered.flatMap(({ agent, point }) => {
-    // A reservation creates its role.
-    const role = rolesOf(cluster).find((name) => name !== '*') ?? 'new-role'
+    const role = rolesOf(cluster).find((name) => name !== '*') ?? NEW_ROLE
     const unreserved = (text: string): number =>
       scalarMilli(
         resourcesOf(text).filter(({ role }) => role === '*'),
@@ -116,7 +118,7 @@ const FINDERS: Readonly<Partial<Record<ActionName, Finder>>> = {
   startMaintenance: agentsAfter(MAINTENANCE, ['scheduleMaintenance']),
   stopMaintenance: agentsAfter(MAINTENANCE, ['startMaintenance']),
   setWeight: (cluster) => rolesOf(cluster).map((role) => ({ role })),
-  setQuota: (cluster) => rolesOf(cluster).flatMap((role) => (takesQuota(role) ? [{ role }] : [])),
+  setQuota: (cluster) => [...rolesOf(cluster).filter(takesQuota), NEW_ROLE].map((role) => ({ role })),
   reserve: agentsWithRoom,
   unreserve: reservations,
   addAgent: () => [{}],

@@ -20,3 +20,9 @@ it('reports an invalid value at its field, and performs no action', async () => 
   }
   expect(branch().document).toBe(before)
 })
+
+it('opens on the quota in a cluster that has only the default role', async () => {
+  const { user, branch } = await renderInApp(<OperateDialog about="setQuota" />, { link: '#/s/playground?v=1' })
+  await user.click(screen.getByRole('button', { name: 'Run' }))
+  expect(branch().document.actions).toMatchObject([{ do: 'setQuota', role: 'new-role' }])
+})

@@ -79,7 +79,7 @@ describe.each(Object.entries(CLUSTERS))('with a %s framework, the prefilled form
     if (before.length > 0) expect(draftOf(document, name, start.cluster), 'not offered yet').toBeNull()
     const prepared = before.reduce((last, other, k) => submitted(last, other, NOW + k * 500) ?? last, document)
     const acted = submitted(prepared, name, NOW + before.length * 500, before.length === 0 ? start.cluster : undefined)
-    const lacksSubject = (kind === 'external' && name === 'teardown') || (kind !== 'batch' && name === 'setQuota')
+    const lacksSubject = kind === 'external' && name === 'teardown'
     const isPossible = (hasTasks || !ON_TASKS.includes(name)) && !lacksSubject
     expect(acted !== null).toBe(isPossible)
   })
