@@ -1,20 +1,35 @@
 /** After an action of the user, plays the run until the action has its outcome, and pauses there. */
 import { loadDictionary } from '#content/locales/index.ts'
-import { makeWords } from '#content/locales/words.ts'
+import { type Lang, makeWords } from '#content/locales/words.ts'
 import type { Change } from '#derive/outcome.ts'
-import type { Overview } from '#derive/overview/chapter.ts'
 import type { App } from '../app.ts'
 import { isLive, live } from '../live/live.ts'
 import { currentBranch } from '../session/session.ts'
 
+async function loadCode(lang: Lang) {
+  const [{ overviewOf }, { outcomeOf }, dictionary] = await Promise.all([
+    import('#derive/overview/overview.ts'),
+    import('#derive/outcome.ts'),
+    loadDictionary(lang),
+  ])
+  return { overviewOf, outcomeOf, words: makeWords(lang, dictionary) }
+}
+
+type Code = Awaited<ReturnType<typeof loadCode>>
+
+/** Kept, because on a busy page even a repeated import can take longer than fast playing needs to pass the outcome. */
+let loaded: Code | null = null
+
 /** Sets the end of playing once it is simulated. Ends when playing stops or the scenario is edited again. */
-function watch(app: App, overviewNow: () => Overview, outcomeNow: () => number | null, epoch: number): void {
+function watch(app: App, { overviewOf, outcomeOf, words }: Code, change: Change, epoch: number): void {
   const { store, intents, playback } = app
   let goal: number | null = null
   let revision = -1
   const check = (): void => {
     const session = store.getState()
     const branch = currentBranch(session)
+    const { trace, scenario, halted, aheadMs } = branch
+    const overview = overviewOf(trace, scenario, words)
     if (!session.playing || branch.epoch !== epoch) {
       unsubscribe()
       const reached = branch.epoch === epoch ? goal : null
@@ -22,14 +37,14 @@ function watch(app: App, overviewNow: () => Overview, outcomeNow: () => number |
       queueMicrotask(() => {
         const { cursor } = store.getState()
         // A row that was under way when the outcome became known ends a little later.
-        const stops = reached === null ? [] : [reached, overviewNow().nextStop(reached)?.ordinal]
+        const stops = reached === null ? [] : [reached, overview.nextStop(reached)?.ordinal]
         if (stops.includes(cursor.ordinal)) playback.pace.setState({ pause: { reason: 'outcome', cursor } })
       })
       return
     }
     if (goal !== null || branch.revision === revision) return
     revision = branch.revision
-    const settled = outcomeNow()
+    const settled = outcomeOf(overview, { trace, scenario, at: halted === null ? aheadMs : Infinity }, change)
     if (settled === null) return
     goal = Math.max(settled, session.cursor.ordinal)
     intents.playUntil(goal)
@@ -52,18 +67,9 @@ export function playToOutcome(
   if (isLive(store.getState())) return live.setState({ follows: true })
   const { epoch } = currentBranch(store.getState())
   const { lang } = store.getState()
-  void Promise.all([import('#derive/overview/overview.ts'), import('#derive/outcome.ts'), loadDictionary(lang)]).then(
-    ([{ overviewOf }, { outcomeOf }, dictionary]) => {
-      const words = makeWords(lang, dictionary)
-      const overviewNow = (): Overview => {
-        const { trace, scenario } = currentBranch(store.getState())
-        return overviewOf(trace, scenario, words)
-      }
-      const outcomeNow = (): number | null => {
-        const { trace, scenario, halted, aheadMs } = currentBranch(store.getState())
-        return outcomeOf(overviewNow(), { trace, scenario, at: halted === null ? aheadMs : Infinity }, change)
-      }
-      watch(app, overviewNow, outcomeNow, epoch)
-    },
-  )
+  if (loaded?.words.lang === lang) return watch(app, loaded, change, epoch)
+  void loadCode(lang).then((code) => {
+    loaded = code
+    watch(app, code, change, epoch)
+  })
 }
