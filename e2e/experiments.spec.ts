@@ -48,10 +48,11 @@ const TOUR = [
   'Raise the weight of batch',
 ]
 
-/** Sentences of five words or more that the caption shares with the rest of the page. */
+/** Sentences and clauses of five words or more that the left column shares with the rest of the page. */
 async function repeatedSentences(page: Page): Promise<readonly string[]> {
   const whole = await page.locator('body').innerText()
-  const sentences = (await page.locator('[data-caption]').innerText()).split(/\.\s|\.$|\n/m).map((one) => one.trim())
+  const texts = await page.locator('[data-caption], [data-app], [data-framework]').allInnerTexts()
+  const sentences = texts.flatMap((text) => text.split(/[.;]\s|\.$|\n/m)).map((one) => one.trim())
   return sentences.filter((one) => one.split(' ').length >= 5 && whole.split(one).length > 2)
 }
 
@@ -69,6 +70,7 @@ async function takeTour(mesoscope: Mesoscope, press: (button: Locator) => Promis
     await expect(button).toBeHidden()
     await overview.paused()
     expect(await diagram.boundingBox()).toEqual(place)
+    await expect(page.locator('[data-timeline] [data-track="/web"]').first()).toBeAttached()
     expect.soft(await repeatedSentences(page)).toEqual([])
     await counts.expectAgreement(button.toString())
   }
@@ -104,6 +106,7 @@ test.describe('at 1366×768', () => {
     await keyboard.press('Enter')
     const fix = overview.caption.getByRole('button', { name: /Add an agent/ })
     await expect(fix).toBeVisible({ timeout: 40_000 })
+    expect(await repeatedSentences(page)).toEqual([])
     await keyboard.tabTo(fix, 'Tab', 10)
     await keyboard.press('Enter')
     await expect(page.locator('[data-app="/web"]')).toContainText('3 of 3 running')

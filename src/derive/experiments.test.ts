@@ -6,7 +6,7 @@ import { agentViews, sumUsage } from './cluster/agents.ts'
 import { withFramework } from './cluster/additions.ts'
 import { marksOf, tasksOn } from './cluster/tasks.ts'
 import { orderAroundChange } from './drf/change.ts'
-import { experimentsAt } from './experiments.ts'
+import { experimentsAt, subjectToFix } from './experiments.ts'
 import { historyOf } from './history/history.ts'
 import { stepAt } from './history/steps.ts'
 import { outcomeOf } from './outcome.ts'
@@ -87,6 +87,12 @@ describe('the experiments', () => {
       { share: 0.5, weight: 1, dominant: 'cpus' },
       { share: 0.5, weight: 2, dominant: 'cpus' },
     ])
+  })
+
+  it('come with fixes in the chapter of an outage only if an app waits', () => {
+    const waiting = { ...act(launched, submit('/big', 6, 1)), at: 30_000 }
+    const crashes = [launched, waiting].map((moment) => act(moment, { do: 'crashMaster' }))
+    expect(crashes.map((moment) => subjectToFix(moment, moment.chapter))).toEqual([null, { app: '/big' }])
   })
 
   it('offer nothing while nothing runs', () => {

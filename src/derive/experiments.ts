@@ -8,11 +8,14 @@
  */
 import { asList, asObject } from '#base/json.ts'
 import { MANNER_VARIABLES } from '#model/process.ts'
+import type { Subject } from '#model/questions.ts'
 import { type Order, orderNow } from './drf/order.ts'
 import { roleAction, takesQuota } from './drf/settings.ts'
 import { historyOf } from './history/history.ts'
-import { stepAt, stepsUntil, workloadsUntil } from './history/steps.ts'
+import { ownerOf, stepAt, stepsUntil, workloadsUntil } from './history/steps.ts'
 import type { Workload } from './history/types.ts'
+import { waitsOf } from './history/waits.ts'
+import type { Chapter } from './overview/chapter.ts'
 import { type Repair, repairsAt, rollbacksAt } from './repairs.ts'
 import type { TraceMoment } from './trace/moment.ts'
 import { appAt } from './trace/seriesIndex.ts'
@@ -112,4 +115,12 @@ export function experimentsAt(moment: TraceMoment): readonly Experiment[] {
   const awaitsRollback = rollbacks.length > 0 && latest?.do === 'updateApp'
   const others = isBlocked || awaitsRollback ? [] : newExperiments(moment, first.length > 0)
   return [...first, ...others].slice(0, MAX_EXPERIMENTS)
+}
+
+/** The workload that waits or fails in a chapter. A chapter about an outage has none of its own, and takes the newest that waits. */
+export function subjectToFix(moment: TraceMoment, { owner, outcome, isTrouble }: Chapter): Subject | null {
+  if (owner ? outcome !== 'waiting' && outcome !== 'failing' : !isTrouble) return null
+  const isWaiting = (one: Workload): boolean => ownerOf(one).app !== null && waitsOf(moment, one).at(-1)?.open === true
+  const app = owner ? owner.app : workloadsUntil(historyOf(moment), moment.ordinal).findLast(isWaiting)?.id
+  return app ? { app } : owner && { framework: owner.framework }
 }

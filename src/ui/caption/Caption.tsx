@@ -1,7 +1,5 @@
 /** The caption: what the current row or outcome means, then tested fixes or the next experiments. */
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
-import type { Chapter } from '#derive/overview/chapter.ts'
-import type { Subject } from '#model/questions.ts'
 import type { ReactNode } from 'react'
 import { useCaptionState } from '../diagram/useOverview.ts'
 import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
@@ -11,12 +9,6 @@ import { type CaptionState, useDiagramCaption } from './captionState.ts'
 import { WithTerms } from './Term.tsx'
 
 const Experiments = lazily(async () => (await import('./Experiments.tsx')).Experiments)
-
-/** The app or framework that waits or fails in a chapter; null if there is nothing to fix. */
-function subjectToFix({ outcome, owner }: Chapter): Subject | null {
-  if (!owner || (outcome !== 'waiting' && outcome !== 'failing')) return null
-  return owner.app === null ? { framework: owner.framework } : { app: owner.app }
-}
 
 function Text({ open, pause, flight }: CaptionState): ReactNode {
   const { t, gap } = useWords(OVERVIEW_TEXTS)
@@ -34,10 +26,7 @@ function Text({ open, pause, flight }: CaptionState): ReactNode {
         {pause === null ? null : <small>{t(`paused.${pause}`)}</small>}
       </div>
       {open && open.chapter.kind !== 'start' && isResting && !isHeld && !flight ? (
-        <Experiments
-          hasResult={open.current === null || open.chapter.outcome !== null}
-          subject={open.current === null ? subjectToFix(open.chapter) : null}
-        />
+        <Experiments chapter={open.chapter} isAtRow={open.current !== null} />
       ) : null}
     </>
   )

@@ -3,7 +3,8 @@ import { asObject, sameJson } from '#base/json.ts'
 import { CAPTION_TEXTS } from '#content/locales/features/caption.ts'
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import { latestRoleChange } from '#derive/drf/change.ts'
-import { experimentsAt } from '#derive/experiments.ts'
+import { experimentsAt, subjectToFix } from '#derive/experiments.ts'
+import type { Chapter } from '#derive/overview/chapter.ts'
 import type { Repair } from '#derive/repairs.ts'
 import type { Fix, Subject } from '#model/questions.ts'
 import { openDialog } from '#store/session/openPanels.ts'
@@ -47,13 +48,12 @@ function TestedFixes({ subject, repairs }: { readonly subject: Subject; readonly
 }
 
 interface ExperimentsProps {
-  /** False in the middle of a chapter, where only repairs are offered. */
-  readonly hasResult: boolean
-  /** The workload that waits or fails. */
-  readonly subject: Subject | null
+  readonly chapter: Chapter
+  /** Whether the caption explains one row instead of the whole chapter. */
+  readonly isAtRow: boolean
 }
 
-export function Experiments({ hasResult, subject }: ExperimentsProps): ReactNode {
+export function Experiments({ chapter, isAtRow }: ExperimentsProps): ReactNode {
   const app = useApp()
   const words = useWords(CAPTION_TEXTS)
   const moment = useShownMoment()
@@ -63,11 +63,15 @@ export function Experiments({ hasResult, subject }: ExperimentsProps): ReactNode
   // On a smaller screen the order of offers is in the sheet, which is usually closed.
   const isSheetOnOrder = useOpenPanels(({ sheet }) => sheet.tab === 'cluster' && sheet.size !== 'closed')
   const hasOrder = useScreenSize() !== 'desktop' && !isSheetOnOrder && latestRoleChange(moment) !== null
+  const hasResult = !isAtRow || chapter.outcome !== null
+  const subject = isAtRow ? null : subjectToFix(moment, chapter)
   const all = experimentsAt(moment)
   const repairs = all.filter((experiment) => experiment.kind === 'repair')
-  // Without a repair, the fixes are the next thing to try; a job's queue is normal, and hides no experiment.
+  // Without a repair, the fixes are the next thing to try, except for a job, whose queue is normal.
   const isOnlyRepairs = !hasResult || (subject !== null && 'app' in subject && repairs.length === 0)
-  const entries = experimentEntries(app, words, moment, isOnlyRepairs ? repairs : all, hasResult && !subject)
+  // Fixes and more than one experiment would push the apps out of sight.
+  const shown = isOnlyRepairs ? repairs : subject ? all.slice(0, repairs.length + 1) : all
+  const entries = experimentEntries(app, words, moment, shown, hasResult && !subject)
   return (
     <div ref={controls} className={styles.controls} data-controls>
       {hasOrder ? <OrderChange moment={moment} /> : null}

@@ -119,7 +119,7 @@ export default {
     other: '{count} tasks have died; the master does not know yet',
   },
   'fit.filtered': 'Has room for {name}, but is withheld after an earlier decline',
-  'newest.done': 'The latest launch of {name} took {time}',
-  'newest.underWay': '{name} has been launching for {time}',
-  'newest.failed': 'The latest launch of {name} failed after {time}',
+  'newest.done': 'The newest instance took {time} to start',
+  'newest.underWay': 'The newest instance: {time} so far',
+  'newest.failed': 'The newest instance failed after {time}',
 } as const

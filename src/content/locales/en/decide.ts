@@ -14,7 +14,7 @@ export default {
   'offer.of': 'free on {agent}',
   free: 'free',
   'left.amount': 'Still free: {amount}.',
-  hatched: 'The hatched area is used up.',
+  hatched: 'Hatched: used up.',
   'accept.empty': 'Accept',
   'accept.first': 'Put an app into the offer first.',
   accept: 'Accept: run {apps}',

@@ -41,7 +41,7 @@ export default {
   'skip.other': 'Skipped: {reason}',
   'more.ahead': '{count} more ahead, all skipped',
   'more.behind': '{count} more behind',
-  turn: 'Offer {n} of {count} in this round; each is sorted anew',
+  turn: 'Offer {n} of {count} in this round; the order is recomputed for each',
   'turn.previous': 'Previous offer of this round',
   'turn.next': 'Next offer of this round',
   paper: 'This is the example of the DRF paper (Ghodsi et al., NSDI 2011).',

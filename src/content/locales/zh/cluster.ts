@@ -109,7 +109,7 @@ export default {
   'tasks.stillRunning': '{count} 个任务仍在运行，但管理节点已不再计入',
   'tasks.dead': '{count} 个任务已退出，管理节点还不知道',
   'fit.filtered': '放得下 {name}，但因先前被拒绝而暂不邀约',
-  'newest.done': '{name} 最近一次启动用时 {time}',
-  'newest.underWay': '{name} 已启动 {time}，尚未完成',
-  'newest.failed': '{name} 最近一次启动在 {time} 后失败',
+  'newest.done': '最新实例启动用时 {time}',
+  'newest.underWay': '最新实例仍在启动，已用 {time}',
+  'newest.failed': '最新实例在 {time}后启动失败',
 }

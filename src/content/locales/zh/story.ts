@@ -53,7 +53,7 @@ export default {
   'said.starting': '正在启动。',
   'said.running': '跑起来了。',
   'said.last': '正在启动…跑起来了。',
-  'tell.finds': '你先找到 Marathon，它是你要找的调度器。',
+  'tell.finds': '你先找到 Marathon，应用要交给这个调度器来跑。',
   'tell.offers': '管理节点给 Marathon 发邀约：空着 {amount} 内存。',
   'tell.offersAgain': '管理节点又发邀约了，它并不知道你要跑什么。',
   'tell.nothingWaits': '还没有程序要跑，Marathon 就拒绝了。',

@@ -72,7 +72,7 @@ function List({ fixes, ...asked }: Asked & { readonly fixes: readonly Fix[] }): 
   return (
     <section className={styles.part} aria-label={t('fixes')}>
       <h3 className={styles.sub}>
-        {t('fixes')} <small>{t('fixesNote')}</small>
+        {t('fixes')} <small>· {t('fixesNote')}</small>
       </h3>
       <ul className={styles.fixes}>
         {fixes.map((fix) => (

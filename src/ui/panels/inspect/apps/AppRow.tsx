@@ -15,13 +15,13 @@ import { Button, IconButton } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { MenuButton, type MenuGroup } from '../../../widgets/Menu.tsx'
 import { frameworkName } from '../../../widgets/names.ts'
-import { useHidesCauses, useIsAsking } from '../../../widgets/useHidesCauses.ts'
+import { useIsAsking } from '../../../widgets/useHidesCauses.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
 import { appName } from './appName.ts'
 import styles from './apps.module.css'
 import { type AppState, countIn, statusOf } from '#derive/history/appState.ts'
 import { clauseOf } from './clause.ts'
-import { BreakableName, OwnerRow, WhyButton } from './OwnerRow.tsx'
+import { BreakableName, OwnerRow, useShowsCause, WhyButton } from './OwnerRow.tsx'
 import { Tasks } from './Tasks.tsx'
 
 const PROCESS_ACTIONS = ['reloadProcess', 'restartProcess', 'stopProcess'] as const
@@ -82,7 +82,7 @@ export function AppRow({ row, state, cause }: AppRowProps): ReactNode {
   const standing = statusOf(state)
   // A check may never pass, so an app that waits for one has the button too.
   const asksWhy = standing === 'waits' || standing === 'sick' || countIn(state, 'checking') > 0
-  const [isAsking, hidesCause] = [useIsAsking(), useHidesCauses()]
+  const [isAsking, showsCause] = [useIsAsking(), useShowsCause(owner)]
   const needs = needsOf(words, point)
   const groups = (): readonly MenuGroup[] => [{ items: appActions(app, words, row) }]
   return (
@@ -97,7 +97,7 @@ export function AppRow({ row, state, cause }: AppRowProps): ReactNode {
               <BreakableName text={say('inPath', { path })} />
             </small>
           )}{' '}
-          {clauseOf(words, state, { framework: frameworkName(framework), cause: hidesCause ? null : cause })}
+          {clauseOf(words, state, { framework: frameworkName(framework), cause: showsCause ? cause : null })}
         </p>
         {asksWhy && !isAsking ? <WhyButton id={point.id} /> : null}
       </div>

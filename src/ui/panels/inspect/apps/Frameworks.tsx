@@ -12,12 +12,11 @@ import { group, sum } from 'd3'
 import type { ReactNode } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'
-import { useHidesCauses } from '../../../widgets/useHidesCauses.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
 import styles from './apps.module.css'
 import { type AppStatus, schedulerTrouble } from '#derive/history/appState.ts'
 import { causeText } from './causeText.ts'
-import { OwnerRow, WhyButton } from './OwnerRow.tsx'
+import { OwnerRow, useShowsCause, WhyButton } from './OwnerRow.tsx'
 
 interface RowProps {
   readonly spec: FrameworkSpec
@@ -35,7 +34,7 @@ function hasOwnRow({ kind }: Workload): boolean {
 function statusOf(
   words: Words,
   { spec, workloads, moment }: RowProps,
-  hidesCause: boolean,
+  showsCause: boolean,
 ): { standing: AppStatus; text: string } {
   const { t } = words.with(APP_TEXTS)
   const countOf = ({ counts }: Workload, name: keyof Pick<Counts, 'serving' | 'wanted'>): number =>
@@ -52,7 +51,7 @@ function statusOf(
   }
   const short = workloads.find((one) => !hasOwnRow(one) && countOf(one, 'serving') < countOf(one, 'wanted'))
   if (!short) return { standing: running > 0 ? 'runs' : 'stopped', text: first }
-  const cause = hidesCause ? null : causeText(words, moment, short)
+  const cause = showsCause ? causeText(words, moment, short) : null
   return { standing: 'waits', text: cause === null ? first : t('and', { first, rest: t('waitsFor', { cause }) }) }
 }
 
@@ -61,7 +60,7 @@ function Row(props: RowProps): ReactNode {
   const drf = useWords(DRF_TEXTS)
   const owner = { framework: spec.id, app: null }
   const isSelected = isHighlighted(useHighlight().owner, owner)
-  const { standing, text } = statusOf(useWords(), props, useHidesCauses())
+  const { standing, text } = statusOf(useWords(), props, useShowsCause(owner))
   const framework = frameworkName(spec.id)
   const asksWhy = spec.kind === 'batch' && (standing === 'waits' || standing === 'sick')
   return (

@@ -1,9 +1,12 @@
 /** What the rows of apps and of frameworks share: the symbol of the state, the name that selects them, and “Why?”. */
 import type { Owner } from '#derive/trace/owners.ts'
+import { isHighlighted } from '#store/session/highlight.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { type ComponentProps, type CSSProperties, Fragment, type ReactNode } from 'react'
+import { useStore } from 'zustand'
 import { Button, useChord } from '../../../widgets/Button.tsx'
-import { useApp, useWords } from '../../../widgets/context.ts'
+import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
+import { useHidesCauses } from '../../../widgets/useHidesCauses.ts'
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
 import { breakable } from './appName.ts'
 import styles from './apps.module.css'
@@ -47,6 +50,13 @@ export function WhyButton({ id, name = id }: { readonly id: string; readonly nam
       {t('apps.why')}
     </Button>
   )
+}
+
+/** Whether a row says why it waits: not if a lesson hides the cause, or the open chapter and its caption are about it. */
+export function useShowsCause(owner: Owner): boolean {
+  const isInCaption = useStore(useApp().playback.pace, (pace) => isHighlighted(pace.owner, owner))
+  const hasCaption = useOpenPanels(({ lesson }) => lesson === null)
+  return !useHidesCauses() && !(hasCaption && isInCaption)
 }
 
 interface OwnerRowProps extends ComponentProps<'li'> {

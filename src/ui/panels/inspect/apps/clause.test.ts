@@ -45,11 +45,7 @@ it.each([
   [null, { do: 'destroyApp', framework, app: '/web' }, 10_000],
   ['sick: 2 of 2 running; the master still counts 1 that is cut off', CUT, 5000],
   ['sick: 2 of 2 running; Marathon is down', { do: 'crashScheduler', framework }, 5000],
-  [
-    'starts: new version: 0 of 2 ready; 2 are up, but have not passed their checks yet; 2 old instances are serving',
-    update({ cpus: 0.1, ...FAILING }),
-    10_000,
-  ],
+  ['starts: new version: 0 of 2 ready; 2 old instances are serving', update({ cpus: 0.1, ...FAILING }), 10_000],
 ])('reads “%s” after %j', (text, action, afterMs) => {
   expect(rowAfter(action, afterMs)).toBe(text)
 })

@@ -37,10 +37,12 @@ function missingText(words: Words, state: AppState, cause: string | null): strin
 
 function troubleText(words: Words, state: AppState, { framework, cause }: Names): string | null {
   const { t } = words.with(APP_TEXTS)
-  const { running, wanted } = state.counts
+  const { running, serving, wanted } = state.counts
   if (state.scheduler !== null) return t(`scheduler.${state.scheduler}`, { framework })
   if (state.isLooping) return t('failing')
-  return doubtText(words, state) ?? (running < wanted ? missingText(words, state, cause) : null)
+  // During an upgrade, “new version: 0 of 4 ready” already says that the new instances await their checks.
+  const checking = serving > running ? countIn(state, 'checking') : 0
+  return doubtText(words, state) ?? (running + checking < wanted ? missingText(words, state, cause) : null)
 }
 
 export function clauseOf(words: Words, state: AppState, names: Names): string {

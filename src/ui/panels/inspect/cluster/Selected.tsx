@@ -173,7 +173,7 @@ function Instance({ moment, launch }: { readonly moment: TraceMoment; readonly l
   if (!isSelected && phases.length === 0) return null
   return (
     <section className={styles.section} aria-label={t('selected.title')}>
-      <Head title={isSelected ? title : t(`newest.${progress}`, { name, time })} isSelected={isSelected} />
+      <Head title={isSelected ? title : t(`newest.${progress}`, { time })} isSelected={isSelected} />
       {isSelected ? (
         <>
           <p>{facts.filter(Boolean).join(' · ')}</p>
@@ -204,6 +204,6 @@ export function Selected(): ReactNode {
   const launch =
     owner && task !== null
       ? launchOfTask(moment, owner.framework, task)
-      : newestLaunch(moment, (one) => (shown ? isHighlighted(shown, one) : one.app !== null))
+      : shown && newestLaunch(moment, (one) => isHighlighted(shown, one))
   return launch ? <Instance moment={moment} launch={launch} /> : null
 }
