@@ -8,7 +8,7 @@ import { endMark, endOf } from './taskBars.ts'
 import { lengthText } from './times.ts'
 import type { Bar, BarVariant, ItemText, Mark, RowContent, SeenRun } from './types.ts'
 
-type Level = Stamp & Pick<Counts, 'wanted' | 'running' | 'serving' | 'unconfirmed'>
+type Level = Stamp & Pick<Counts, 'wanted' | 'running' | 'serving' | 'unconfirmed' | 'old'>
 
 /** A period with the same numbers and the same cause. */
 interface Stretch extends Level {
@@ -81,8 +81,8 @@ function stretchText(
   }
   // The list of apps counts only the newest version.
   const versions = { old: serving - newest, running: newest, wanted }
-  if (serving > newest) return texts(t('count.old', versions), t('count.oldShort', versions))
-  if (serving > wanted) return texts(t('count.surplus', { serving, wanted }), short)
+  if (serving > newest && stretch.old > 0) return texts(t('count.old', versions), t('count.oldShort', versions))
+  if (serving > Math.min(newest, wanted)) return texts(t('count.surplus', { serving, wanted }))
   if (serving === wanted) return texts(t('count.serving', { serving, wanted }), short)
   // “0 of 4” would look like the present beside a list that says “4 of 4”.
   if (serving === 0 && variant === 'starting') return texts(t('count.starting'))
@@ -155,7 +155,7 @@ export function sumContent(run: SeenRun, workloads: readonly Workload[]): RowCon
     wanted += step.wanted - (before?.wanted ?? 0)
     unconfirmed += step.unconfirmed - (before?.unconfirmed ?? 0)
     if (levels.at(-1)?.atMs === step.atMs) levels.pop()
-    levels.push({ ordinal: step.ordinal, atMs: step.atMs, wanted, running: serving, serving, unconfirmed })
+    levels.push({ ordinal: step.ordinal, atMs: step.atMs, wanted, running: serving, serving, unconfirmed, old: 0 })
   }
   return { bars: barsOf(run, stretchesOf(run, levels, []), null, []) }
 }

@@ -45,6 +45,7 @@ export default {
     other: 'the master still counts {count} that have died',
   },
   old: { one: '{count} old instance is serving', other: '{count} old instances are serving' },
+  leaving: '{count} more about to be stopped',
   frameworks: 'Frameworks',
   tasksRunning: '{running} of {wanted} tasks running',
   noTasks: 'no tasks running',

@@ -35,6 +35,7 @@ export default {
   cutOff: '管理节点仍计入 {count} 个已断开的实例',
   dead: '管理节点仍计入 {count} 个已退出的实例',
   old: '{count} 个旧实例在服务',
+  leaving: '另有 {count} 个即将停止',
   frameworks: '框架',
   tasksRunning: '{wanted} 个任务中 {running} 个在运行',
   noTasks: '没有任务在运行',

@@ -79,14 +79,14 @@ export function AppRow({ row, state, cause }: AppRowProps): ReactNode {
   const owner = { framework, app: point.id }
   const isSelected = isHighlighted(useHighlight().owner, owner)
   const isProcess = useBranch((branch) => kindOf(branch.scenario, framework) === 'bcs')
-  const standing = statusOf(state)
+  const status = statusOf(state)
   // A check may never pass, so an app that waits for one has the button too.
-  const asksWhy = standing === 'waits' || standing === 'sick' || countIn(state, 'checking') > 0
+  const asksWhy = status === 'waits' || status === 'sick' || countIn(state, 'checking') > 0
   const [isAsking, showsCause] = [useIsAsking(), useShowsCause(owner)]
   const needs = needsOf(words, point)
   const groups = (): readonly MenuGroup[] => [{ items: appActions(app, words, row) }]
   return (
-    <OwnerRow ref={forwardClicks} data-app={point.id} name={title} {...{ owner, standing, isSelected }}>
+    <OwnerRow ref={forwardClicks} data-app={point.id} name={title} {...{ owner, status, isSelected }}>
       {isProcess ? null : (
         <MenuButton trigger={<IconButton icon="more" label={say('apps.menu', { name: point.id })} />} groups={groups} />
       )}

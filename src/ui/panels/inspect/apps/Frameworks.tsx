@@ -35,7 +35,7 @@ function statusOf(
   words: Words,
   { spec, workloads, moment }: RowProps,
   showsCause: boolean,
-): { standing: AppStatus; text: string } {
+): { status: AppStatus; text: string } {
   const { t } = words.with(APP_TEXTS)
   const countOf = ({ counts }: Workload, name: keyof Pick<Counts, 'serving' | 'wanted'>): number =>
     stepAt(counts, moment.ordinal)?.[name] ?? 0
@@ -47,12 +47,12 @@ function statusOf(
   // A batch framework leaves by itself once its tasks are done.
   if (trouble !== null && (wanted > 0 || spec.kind !== 'batch')) {
     const rest = t(`scheduler.${trouble}`, { framework: frameworkName(spec.id) })
-    return { standing: 'sick', text: t('and', { first, rest }) }
+    return { status: 'sick', text: t('and', { first, rest }) }
   }
   const short = workloads.find((one) => !hasOwnRow(one) && countOf(one, 'serving') < countOf(one, 'wanted'))
-  if (!short) return { standing: running > 0 ? 'runs' : 'stopped', text: first }
+  if (!short) return { status: running > 0 ? 'runs' : 'stopped', text: first }
   const cause = showsCause ? causeText(words, moment, short) : null
-  return { standing: 'waits', text: cause === null ? first : t('and', { first, rest: t('waitsFor', { cause }) }) }
+  return { status: 'waits', text: cause === null ? first : t('and', { first, rest: t('waitsFor', { cause }) }) }
 }
 
 function Row(props: RowProps): ReactNode {
@@ -60,11 +60,11 @@ function Row(props: RowProps): ReactNode {
   const drf = useWords(DRF_TEXTS)
   const owner = { framework: spec.id, app: null }
   const isSelected = isHighlighted(useHighlight().owner, owner)
-  const { standing, text } = statusOf(useWords(), props, useShowsCause(owner))
+  const { status, text } = statusOf(useWords(), props, useShowsCause(owner))
   const framework = frameworkName(spec.id)
-  const asksWhy = spec.kind === 'batch' && (standing === 'waits' || standing === 'sick')
+  const asksWhy = spec.kind === 'batch' && (status === 'waits' || status === 'sick')
   return (
-    <OwnerRow data-framework={spec.id} name={framework} {...{ owner, standing, isSelected }}>
+    <OwnerRow data-framework={spec.id} name={framework} {...{ owner, status, isSelected }}>
       <div className={styles.state}>
         <p>
           {text}{' '}

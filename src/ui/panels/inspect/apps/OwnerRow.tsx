@@ -13,13 +13,13 @@ import styles from './apps.module.css'
 import type { AppStatus } from '#derive/history/appState.ts'
 
 /** Dashed ring if it waits, triangle if in trouble, disc if it runs, ring if it starts or is stopped. */
-function Mark({ standing }: { readonly standing: AppStatus }): ReactNode {
+function Mark({ status }: { readonly status: AppStatus }): ReactNode {
   return (
-    <svg className={styles.mark} data-standing={standing} viewBox="0 0 20 20" aria-hidden="true">
-      {standing === 'sick' ? (
+    <svg className={styles.mark} data-status={status} viewBox="0 0 20 20" aria-hidden="true">
+      {status === 'sick' ? (
         <path d="M10 3.5l7 12.5H3zM10 8.5v3.5M10 14.2v.2" />
       ) : (
-        <circle cx="10" cy="10" r={standing === 'runs' ? 5 : 5.5} />
+        <circle cx="10" cy="10" r={status === 'runs' ? 5 : 5.5} />
       )}
     </svg>
   )
@@ -62,16 +62,16 @@ export function useShowsCause(owner: Owner): boolean {
 interface OwnerRowProps extends ComponentProps<'li'> {
   readonly owner: Owner
   readonly name: string
-  readonly standing: AppStatus
+  readonly status: AppStatus
   readonly isSelected: boolean
 }
 
-export function OwnerRow({ owner, name, standing, isSelected, children, ...row }: OwnerRowProps): ReactNode {
+export function OwnerRow({ owner, name, status, isSelected, children, ...row }: OwnerRowProps): ReactNode {
   const { highlight } = useApp()
   const style = { '--owner': useOwnerColor()(owner) } as CSSProperties
   return (
     <li {...row} className={styles.app} style={style} data-selected={isSelected || undefined}>
-      <Mark standing={standing} />
+      <Mark status={status} />
       <button
         type="button"
         className={styles.name}

@@ -53,3 +53,8 @@ it.each([
 it('says “stopping” between the request and the end of the last task', () => {
   expect([10, 20, 40, 80].map((afterMs) => rowAfter(scale(0), afterMs))).toContain('stopped: stopping')
 })
+
+it('does not take a surplus instance for an old version', () => {
+  const state = { counts: { wanted: 2, running: 2, serving: 3, old: 0, unconfirmed: 0 }, tasks: [], scheduler: null }
+  expect(clauseOf(words, state, { cause: null })).toBe('2 of 2 running; 1 more about to be stopped')
+})

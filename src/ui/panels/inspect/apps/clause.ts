@@ -37,24 +37,25 @@ function missingText(words: Words, state: AppState, cause: string | null): strin
 
 function troubleText(words: Words, state: AppState, { framework, cause }: Names): string | null {
   const { t } = words.with(APP_TEXTS)
-  const { running, serving, wanted } = state.counts
+  const { running, old, wanted } = state.counts
   if (state.scheduler !== null) return t(`scheduler.${state.scheduler}`, { framework })
   if (state.isLooping) return t('failing')
   // During an upgrade, “new version: 0 of 4 ready” already says that the new instances await their checks.
-  const checking = serving > running ? countIn(state, 'checking') : 0
+  const checking = old > 0 ? countIn(state, 'checking') : 0
   return doubtText(words, state) ?? (running + checking < wanted ? missingText(words, state, cause) : null)
 }
 
 export function clauseOf(words: Words, state: AppState, names: Names): string {
   const { t } = words.with(APP_TEXTS)
-  const { wanted, running, serving } = state.counts
+  const { wanted, running, serving, old } = state.counts
   if (wanted === 0) return t(state.tasks.length > 0 ? 'stopping' : 'stopped')
-  const old = serving > running ? t('old', { count: serving - running }) : null
-  const remarks = [troubleText(words, state, names), old].filter((remark) => remark !== null)
+  // An instance that is about to be killed still serves, but need not be of an old version.
+  const uncounted = serving > running ? t(old > 0 ? 'old' : 'leaving', { count: serving - running }) : null
+  const remarks = [troubleText(words, state, names), uncounted].filter((remark) => remark !== null)
   const [only, ...others] = agentsIn(state, 'running')
   // Instances that fail or await a check run too, but are not counted.
   const ownVersion = countIn(state, 'checking') + countIn(state, 'unhealthy') > 0 ? 'ready' : 'running'
-  const counted = old === null ? ownVersion : 'newReady'
+  const counted = old > 0 && uncounted !== null ? 'newReady' : ownVersion
   if (remarks.length > 0 || only === undefined)
     return remarks.reduce((first, rest) => t('and', { first, rest }), t(counted, { running, wanted }))
   if (others.length === 0) return t('runningOn', { running, wanted, agent: only })
