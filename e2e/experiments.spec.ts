@@ -48,10 +48,12 @@ const TOUR = [
   'Raise the weight of batch',
 ]
 
-/** Sentences and clauses of five words or more that the left column shares with the rest of the page. */
+/** Sentences and clauses of five words or more that the left column shares with the page. Two fixes may have the same timing. */
 async function repeatedSentences(page: Page): Promise<readonly string[]> {
   const whole = await page.locator('body').innerText()
-  const texts = await page.locator('[data-caption], [data-app], [data-framework]').allInnerTexts()
+  const texts = await page
+    .locator('[data-caption] :is(h2, p, small, fieldset), [data-app], [data-framework]')
+    .allInnerTexts()
   const sentences = texts.flatMap((text) => text.split(/[.;]\s|\.$|\n/m)).map((one) => one.trim())
   return sentences.filter((one) => one.split(' ').length >= 5 && whole.split(one).length > 2)
 }

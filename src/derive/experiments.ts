@@ -117,9 +117,9 @@ export function experimentsAt(moment: TraceMoment): readonly Experiment[] {
   return [...first, ...others].slice(0, MAX_EXPERIMENTS)
 }
 
-/** The workload that waits or fails in a chapter. A chapter about an outage has none of its own, and takes the newest that waits. */
-export function subjectToFix(moment: TraceMoment, { owner, outcome, isTrouble }: Chapter): Subject | null {
-  if (owner ? outcome !== 'waiting' && outcome !== 'failing' : !isTrouble) return null
+/** The workload that waits or fails in a chapter. During an outage, a chapter without one takes the newest app that waits. */
+export function subjectToFix(moment: TraceMoment, { owner, outcome }: Chapter): Subject | null {
+  if (owner ? outcome !== 'waiting' && outcome !== 'failing' : repairsAt(moment).length === 0) return null
   const isWaiting = (one: Workload): boolean => ownerOf(one).app !== null && waitsOf(moment, one).at(-1)?.open === true
   const app = owner ? owner.app : workloadsUntil(historyOf(moment), moment.ordinal).findLast(isWaiting)?.id
   return app ? { app } : owner && { framework: owner.framework }

@@ -238,7 +238,8 @@ function markLabels(row: TrackRow, glyphs: readonly Glyph[], boxes: readonly Box
       return version > 1 ? fitted([`v${version}`], room, { ...at, ground: 'pattern' }, context) : []
     if (row.kind === 'instance') return fitted(mark.text(0).labels, Math.min(room, nextBar - at.x), at, context)
     const all = [...unlabelled, ...marks]
-    const found = fitted(actionTexts(all, context.words), room, at, context)
+    // The plate keeps the edges of a fold out of the text.
+    const found = fitted(actionTexts(all, context.words), room, { ...at, ground: 'pattern' }, context)
     unlabelled = found.length === 0 ? all : []
     return found
   })

@@ -62,11 +62,12 @@ export function experimentEntries(
 ): readonly MenuAction[] {
   const entries = experiments.map((one) => entryOf(app, words, moment, one))
   const comparison = mayCompare ? comparisonEntries(app, words, moment) : []
-  // After a fix or a fault that is over, the comparison shows what that has changed, and takes the place of a crash.
+  // After a fix or a fault that is over, the comparison shows what that has changed, and takes the place of an experiment.
   const { made, undo, parent } = currentBranch(app.store.getState())
   const isOver = parent === null ? experiments[0]?.kind !== 'repair' : made?.from.is === 'fix' && undo.length === 0
   const isFull = entries.length + comparison.length > MAX_EXPERIMENTS
-  const dropped = isOver && isFull ? experiments.findIndex(({ kind }) => kind === 'crash') : -1
+  const dropped =
+    isOver && isFull ? experiments.findLastIndex(({ kind }) => kind !== 'addFramework' && kind !== 'repair') : -1
   const kept = entries.filter((_, n) => n !== dropped)
   return [...kept, ...comparison].slice(0, MAX_EXPERIMENTS)
 }

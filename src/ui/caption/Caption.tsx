@@ -4,6 +4,7 @@ import type { ReactNode } from 'react'
 import { useCaptionState } from '../diagram/useOverview.ts'
 import { useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { lazily } from '../widgets/lazily.tsx'
+import { Unbroken } from '../widgets/Unbroken.tsx'
 import styles from './caption.module.css'
 import { type CaptionState, useDiagramCaption } from './captionState.ts'
 import { WithTerms } from './Term.tsx'
@@ -19,7 +20,9 @@ function Text({ open, pause, flight }: CaptionState): ReactNode {
   return (
     <>
       <div className={styles.text} aria-live="polite" aria-atomic="true" data-trouble={isTrouble || undefined}>
-        <h2>{headline}</h2>
+        <h2>
+          <Unbroken text={headline} />
+        </h2>
         <p>
           <WithTerms text={sentences.join(gap)} />
         </p>

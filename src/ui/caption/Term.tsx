@@ -2,6 +2,7 @@
 import { termPatterns, TERMS } from '#content/glossary/terms.ts'
 import { Fragment, type ReactNode, useId, useState } from 'react'
 import { useWords } from '../widgets/context.ts'
+import { Unbroken } from '../widgets/Unbroken.tsx'
 import styles from './term.module.css'
 
 /** Half of the definition's greatest width, with its margin to the window, px. */
@@ -67,11 +68,11 @@ export function WithTerms({ text }: { readonly text: string }): ReactNode {
     <>
       {found.map(({ id, start, end }, k) => (
         <Fragment key={id}>
-          {text.slice(found[k - 1]?.end ?? 0, start)}
+          <Unbroken text={text.slice(found[k - 1]?.end ?? 0, start)} />
           <Term id={id}>{text.slice(start, end)}</Term>
         </Fragment>
       ))}
-      {text.slice(found.at(-1)?.end ?? 0)}
+      <Unbroken text={text.slice(found.at(-1)?.end ?? 0)} />
     </>
   )
 }

@@ -4,6 +4,7 @@ import {
   itemAt,
   variantsOf,
   type PlacedRow,
+  type RowScene,
   rowScene,
   rowsBetween,
   type SceneContext,
@@ -80,6 +81,12 @@ function useReveal(
   useEffect(() => reveal(), [key])
 }
 
+/** A row that lies mostly below `bottom` gets no labels, because the edge would cut them. */
+function sceneAbove(bottom: number, row: PlacedRow, context: SceneContext): RowScene {
+  const scene = rowScene(row, context)
+  return row.top + 0.7 * row.height > bottom ? { ...scene, labels: [] } : scene
+}
+
 export function Tracks({ rows, sides, context, left, width, height }: TracksProps): ReactNode {
   const { highlight } = useApp()
   const { task: selected, owner, agent } = useHighlight()
@@ -88,7 +95,7 @@ export function Tracks({ rows, sides, context, left, width, height }: TracksProp
   const [scrolled, setScrolled] = useState(0)
   const scrollTop = Math.max(0, Math.min(scrolled, heightOf(rows) - height))
   const scenes = useMemo(
-    () => rowsBetween(rows, scrollTop, scrollTop + height).map((row) => rowScene(row, context)),
+    () => rowsBetween(rows, scrollTop, scrollTop + height).map((row) => sceneAbove(scrollTop + height, row, context)),
     [rows, scrollTop, height, context],
   )
   const track = owner?.app ?? agent

@@ -88,6 +88,7 @@ export default {
   'actionLabel.restartScheduler': 'Restart {name}',
   'actionLabel.crashMaster': 'Crash the master',
   'actionLabel.restartMaster': 'Restart the master',
+  'actionLabel.addAgent': 'Add {name}',
   'actionLabel.unregisterAgent': 'Shut down {name} gracefully',
   'actionLabel.crashAgent': 'Crash {name}',
   'actionLabel.restartAgent': 'Restart {name}',

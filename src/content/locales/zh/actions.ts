@@ -81,6 +81,7 @@ export default {
   'actionLabel.restartScheduler': '重启 {name}',
   'actionLabel.crashMaster': '使管理节点崩溃',
   'actionLabel.restartMaster': '重启管理节点',
+  'actionLabel.addAgent': '添加 {name}',
   'actionLabel.unregisterAgent': '优雅关闭 {name}',
   'actionLabel.crashAgent': '使 {name} 崩溃',
   'actionLabel.restartAgent': '重启 {name}',

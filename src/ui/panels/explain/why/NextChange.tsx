@@ -8,6 +8,7 @@ import type { ReactNode } from 'react'
 import { partBranch } from '../../../acting/branchName.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
+import { Unbroken } from '../../../widgets/Unbroken.tsx'
 import styles from './why.module.css'
 
 /** `atMs`: the moment of the question. */
@@ -21,7 +22,9 @@ export function NextChange({ next, atMs }: { readonly next: Next | null; readonl
   }
   return (
     <div className={styles.next} data-next={next?.event ?? 'nothing'}>
-      <p>{nextText(words, next)}</p>
+      <p>
+        <Unbroken text={nextText(words, next)} />
+      </p>
       {next ? <Button onClick={() => go(next.atMs)}>{words.t('next.go', { at: seconds(next.atMs) })}</Button> : null}
     </div>
   )

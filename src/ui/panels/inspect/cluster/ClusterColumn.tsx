@@ -43,6 +43,7 @@ export function ClusterColumn(): ReactNode {
   const isChosen = useSession((session) => panelChoice('shares', session) === true)
   // A lesson shows the order only where its part is about it.
   const lessonChoice = useOpenPanels(({ lesson, lessonPanels }) => (lesson === null ? undefined : lessonPanels?.order))
+  const isInLesson = useOpenPanels(({ lessonPanels }) => lessonPanels !== null)
   const showsShares = isChosen || (lessonChoice ?? isOrderOpen)
   return (
     <div className={styles.column}>
@@ -51,7 +52,7 @@ export function ClusterColumn(): ReactNode {
       {isSelected ? <Selected /> : null}
       {showsShares && !isOrderShort ? <Order /> : null}
       <Additions />
-      {isSelected ? null : <Selected />}
+      {isSelected || isInLesson ? null : <Selected />}
     </div>
   )
 }

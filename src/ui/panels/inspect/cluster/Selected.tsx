@@ -55,7 +55,7 @@ function Head({ title, isSelected }: { readonly title: string; readonly isSelect
 function AgentActions({ moment, agent }: { readonly moment: TraceMoment; readonly agent: string }): ReactNode {
   const app = useApp()
   const { words } = useStyle()
-  const standing = clusterStatusAt(moment)
+  const status = clusterStatusAt(moment)
   const between = ['master', agent] as const
   const drafts = [
     { do: 'drainAgent', agent },
@@ -68,7 +68,7 @@ function AgentActions({ moment, agent }: { readonly moment: TraceMoment; readonl
   return (
     <div className={styles.actions}>
       {drafts
-        .filter((draft) => refusalOf(draft, standing) === null)
+        .filter((draft) => refusalOf(draft, status) === null)
         .map((draft) => (
           <Action key={draft.do} draft={draft}>
             {words.t(`do.${draft.do}`)}

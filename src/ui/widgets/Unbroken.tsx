@@ -1,0 +1,16 @@
+/** A text whose lines break neither in a name such as agent-2, nor between a number and its unit. */
+import type { ReactNode } from 'react'
+
+const UNBREAKABLE = /(\b[a-z]{1,12}-\d+\b|\d (?:ms|s|min|MB|GB|CPUs?)\b)/
+
+export function Unbroken({ text }: { readonly text: string }): ReactNode {
+  return text.split(UNBREAKABLE).map((part, k) =>
+    k % 2 === 0 ? (
+      part
+    ) : (
+      <span key={k} style={{ whiteSpace: 'nowrap' }}>
+        {part}
+      </span>
+    ),
+  )
+}
