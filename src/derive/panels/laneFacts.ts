@@ -1,16 +1,17 @@
 /** What the heads of the Overview's lanes say at a record. */
-import type { Series } from '#model/trace/store.ts'
+import { getOrAdd } from '#base/collections.ts'
+import { lastAtMost } from '#base/search.ts'
 import { componentsOf } from '../diagram/lanes.ts'
 import { historyOf } from '../history/history.ts'
-import { componentsUntil, isProcessRunning, stepAt, tasksUntil } from '../history/steps.ts'
+import { componentsUntil, isProcessRunning, stepAt } from '../history/steps.ts'
+import type { History, Task, TaskStep } from '../history/types.ts'
 import type { LaneId } from '../overview/chapter.ts'
 import type { TraceMoment } from '../trace/moment.ts'
+import { IntColumn } from '../trace/columns.ts'
+import { perTrace } from '../trace/perTrace.ts'
 import { seriesIndex } from '../trace/seriesIndex.ts'
-import { stateIndex } from '../trace/stateIndex.ts'
 
 export interface LaneFacts {
-  /** State of the master; null before its start, empty while it is down. */
-  readonly master: string | null
   /** Registered and active agents, as the master knows them. */
   readonly agents: number
   /** Tasks whose processes run, whatever the master believes. */
@@ -41,15 +42,58 @@ function downAt(run: Run, ordinal: number): Pick<LaneFacts, 'agentsDown' | 'down
   return { agentsDown: agents.length, down }
 }
 
+/** The numbers of running tasks after each step of a task. Counting 50,000 tasks at each move of the cursor is too slow. */
+class TaskCounts {
+  private readonly ordinals = new IntColumn()
+  private readonly columns = { running: new IntColumn(), outOfContact: new IntColumn() }
+  private readonly running = new Set<Task>()
+  private readonly outOfContact = new Set<Task>()
+  private eventsRead = 0
+
+  at({ events }: History, ordinal: number): Pick<LaneFacts, 'runningTasks' | 'outOfContact'> {
+    for (let event; (event = events[this.eventsRead]) && event.step.ordinal <= ordinal; this.eventsRead += 1)
+      if (event.kind === 'task') this.count(event.task, event.step)
+    const k = this.ordinals.lastAtMost(ordinal)
+    if (k < 0) return { runningTasks: 0, outOfContact: 0 }
+    return { runningTasks: this.columns.running.at(k), outOfContact: this.columns.outOfContact.at(k) }
+  }
+
+  private count(task: Task, { ordinal, discrepancy }: TaskStep): void {
+    this.running[isProcessRunning(task, ordinal) ? 'add' : 'delete'](task)
+    this.outOfContact[discrepancy === 'stillRunning' ? 'add' : 'delete'](task)
+    this.ordinals.push(ordinal)
+    this.columns.running.push(this.running.size)
+    this.columns.outOfContact.push(this.outOfContact.size)
+  }
+}
+
+const COUNTS = new WeakMap<History, TaskCounts>()
+
+/** The ordinals at which an agent becomes active, and those at which one stops being so; both ascending. */
+const agentChanges = perTrace((trace) => ({
+  read: 0,
+  joins: [] as number[],
+  leaves: [] as number[],
+  grow(): void {
+    if (this.read === trace.count) return
+    const added = seriesIndex(trace)
+      .of('agent')
+      .filter(({ ordinals }) => (ordinals.at(-1) as number) >= this.read)
+      .flatMap(({ ordinals, values }) =>
+        ordinals.map((ordinal, k) => ({ ordinal, by: Number(values[k] === 1) - Number(values[k - 1] === 1) })),
+      )
+    for (const { ordinal, by } of added.sort((a, b) => a.ordinal - b.ordinal))
+      if (ordinal >= this.read && by !== 0) this[by > 0 ? 'joins' : 'leaves'].push(ordinal)
+    this.read = trace.count
+  },
+}))
+
 export function laneFacts(run: Run, ordinal: number): LaneFacts {
-  const { trace } = run
-  const isActive = (series: Series): boolean => series.values[trace.pointAt(series, ordinal)] === 1
-  const running = tasksUntil(historyOf(run), ordinal).filter((task) => isProcessRunning(task, ordinal))
+  const { joins, leaves } = agentChanges(run.trace)
+  const history = historyOf(run)
   return {
-    master: stateIndex(trace).at('master', ordinal)?.state ?? null,
-    agents: seriesIndex(trace).of('agent').filter(isActive).length,
-    runningTasks: running.length,
-    outOfContact: running.filter(({ steps }) => stepAt(steps, ordinal)?.discrepancy === 'stillRunning').length,
+    agents: lastAtMost(joins, ordinal) - lastAtMost(leaves, ordinal),
+    ...getOrAdd(COUNTS, history, () => new TaskCounts()).at(history, ordinal),
     ...downAt(run, ordinal),
   }
 }

@@ -3,13 +3,13 @@ import { diagramOf } from '#derive/diagram/diagram.ts'
 import type { DiagramModel } from '#derive/diagram/types.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
 import { futureOf, pastOf } from '#derive/search/cone.ts'
-import { type Owner, ownerKey } from '#derive/trace/owners.ts'
+import { ownerKey } from '#derive/trace/owners.ts'
 import { subjectMessage } from '#store/learning/subjectMessage.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { machineChoice, openMachine } from '#store/session/machineChoice.ts'
-import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { memo, type ReactNode, useEffect, useRef, useState } from 'react'
 import { useStore } from 'zustand'
-import { usePublishedCaption } from '../caption/captionState.ts'
+import { type CaptionState, usePublishedCaption } from '../caption/captionState.ts'
 import { useHits } from '../shell/useMatches.ts'
 import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
 import { markerName } from '../widgets/names.ts'
@@ -20,17 +20,27 @@ import { NARROW_PX } from './columns.ts'
 import { Diagram, type DiagramProps } from './Diagram.tsx'
 import styles from './diagram.module.css'
 import { defaultChapter, openChapter } from './openChapter.ts'
-import { useChaptersAt, usePauseReason, useSelectedRecord } from './useOverview.ts'
+import { useCaptionState, useChaptersAt, usePauseReason, useSelectedRecord } from './useOverview.ts'
 
-/** Tells the cluster beside the diagram whose chapter is open. */
-function useSharedOwner(owner: Owner | null): void {
+/** Tells the caption what to explain, and the cluster beside the diagram whose chapter is open. */
+function PublishedCaption(state: CaptionState): null {
   const { pace } = useApp().playback
-  const { framework, app = null } = owner ?? {}
+  const { framework, app = null } = state.open?.chapter.owner ?? {}
+  usePublishedCaption(state)
   useEffect(() => {
     pace.setState({ owner: framework === undefined ? null : { framework, app } })
     return () => pace.setState({ owner: null })
   }, [pace, framework, app])
+  return null
 }
+
+/** Below the Overview the caption needs rows that the diagram does not draw, so it follows the cursor as a panel does. */
+const PacedCaption = memo(
+  ({ opened, flight }: Pick<CaptionState, 'flight'> & { readonly opened: string | undefined }) => {
+    const { open, pause } = useCaptionState(opened)
+    return <PublishedCaption open={open} pause={flight ? null : pause} flight={flight} />
+  },
+)
 
 /**
  * The chapter that the user opened: by a click, or by selecting its app or one of its records. It stays open until the
@@ -94,26 +104,28 @@ export function LiveDiagram(): ReactNode {
   const model = diagramOf(trace, scenario, view, useWords())
   const highlights = useHighlights(ordinal, isOverview)
   const [opened, open] = useOpenedChapter(model, chapters, ordinal, isOverview)
-  const atCursor = defaultChapter(overview, chapters, ordinal)
-  const lessonChapter = chapters.find(({ id }) => id === highlights.subjects.chapter)
-  const chosen = opened ?? lessonChapter
+  const chosen = opened ?? chapters.find(({ id }) => id === highlights.subjects.chapter)
   const pauseReason = usePauseReason()
   const pause = flight ? null : pauseReason
   const [clickedRow, setClickedRow] = useState<string | null>(null)
-  const position = { ordinal, clickedRow, selectedRecord: highlights.selection, hasFinerSteps: !isOverview }
-  const chapter = chosen ?? atCursor
-  const explained = chapter
-    ? openChapter(overview, chapter, { ...position, isFlying: flight !== null, isPaused: pause !== null })
-    : null
-  usePublishedCaption({ open: explained, pause, flight })
-  useSharedOwner(chapter?.owner ?? null)
+  const position = { ordinal, clickedRow, selectedRecord: highlights.selection }
+  const chapter = isOverview ? (chosen ?? defaultChapter(overview, chapters, ordinal)) : chosen
+  const explained =
+    isOverview && chapter
+      ? openChapter(overview, chapter, { ...position, isFlying: flight !== null, isPaused: pause !== null })
+      : null
   return (
     <div ref={element} className={styles.live} data-drawing>
+      {isOverview ? (
+        <PublishedCaption open={explained} {...{ pause, flight }} />
+      ) : (
+        <PacedCaption opened={chosen?.id} flight={flight} />
+      )}
       <Diagram
         {...{ trace, scenario, ordinal, view, flight }}
         {...highlights}
-        chapter={isOverview ? chapter?.id : chosen?.id}
-        selectedRow={isOverview ? explained?.selected?.id : null}
+        chapter={chapter?.id}
+        selectedRow={explained?.selected?.id}
         rowsInView={(height - PX.frame) / (width < NARROW_PX ? PX.narrowRow : PX.row)}
         hidesCauses={useHidesCauses()}
         isBusy={useSession(({ opening, replaying }) => opening || typeof replaying === 'number')}

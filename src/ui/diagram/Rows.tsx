@@ -1,10 +1,9 @@
 /** The rows of the open chapter. React owns the `<svg>`, D3 everything inside it (ADR 0004). */
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
-import type { DiagramBody, DiagramRow } from '#derive/diagram/types.ts'
+import type { DiagramBody, DiagramRow, Lane } from '#derive/diagram/types.ts'
 import { type ReactNode, type RefObject, useLayoutEffect, useRef } from 'react'
 import { useWords } from '../widgets/context.ts'
 import { widthsIn } from '../widgets/textWidth.ts'
-import type { Columns } from './columns.ts'
 import { drawRows, type Scene } from './drawRows.ts'
 import type { DiagramWords } from './lanes.ts'
 import { layoutRows, type RowSpace } from './rowLayout.ts'
@@ -24,9 +23,8 @@ export interface RowsProps extends Omit<Scene, 'layout' | 'first' | 'nameOf'>, P
 }
 
 /** `Marathon to Master: accepts agent-1, task staging` */
-function rowName(words: DiagramWords, columns: Columns, row: DiagramRow): string {
+function rowName(words: DiagramWords, lanes: readonly Lane[], row: DiagramRow): string {
   const laneName = (id: string): string => {
-    const lanes = columns.all.flatMap((column) => column.lanes)
     const lane = lanes.find((one) => one.id === id)
     const isPart = lanes.some((other) => other !== lane && other.program === lane?.program)
     return lane && isPart ? `${lane.programName} (${lane.name})` : (lane?.programName ?? id)
@@ -63,7 +61,8 @@ export function Rows({ title, body, target, markers = [], area, height, times, .
     markersAfter: (row) => markers.filter(({ ordinal }) => rowBefore(ordinal) === row).map(({ name }) => name),
   })
   useLayoutEffect(() => {
-    if (svg.current) drawRows(svg.current, { ...scene, layout, first, nameOf: (row) => rowName(words, columns, row) })
+    const lanes = columns.all.flatMap((column) => column.lanes)
+    if (svg.current) drawRows(svg.current, { ...scene, layout, first, nameOf: (row) => rowName(words, lanes, row) })
   })
   const events = useRowEvents(scene)
   useScrolling({ area, svg, layout, rows: drawn, target })

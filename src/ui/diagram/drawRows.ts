@@ -2,9 +2,9 @@
 import type { DiagramRow } from '#derive/diagram/types.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import type { Flight } from '#store/playback/pace.ts'
-import { easeSinInOut, interrupt, local, select, type Selection, transition } from 'd3'
+import { easeSinInOut, local, select, type Selection, timer } from 'd3'
 import type { Column, Columns } from './columns.ts'
-import { draw, type Drawn, drawn } from './nodes.ts'
+import { draw, type Drawn, drawn, setAttributes } from './nodes.ts'
 import type { PlacedRow, RowLayout } from './rowLayout.ts'
 import { HEAD_PX, labelShapes, type MarkStates, type NamedRow, rowShapes } from './rowShapes.ts'
 
@@ -47,7 +47,8 @@ const flights = local<{ readonly flight: Flight; progress: number; paint: () => 
 const painted = local<string>()
 
 function layer(root: Root, name: string) {
-  return root.selectChildren<SVGGElement, string>(`.${name}`).data([name]).join('g').attr('class', name)
+  const found = root.selectChild<SVGGElement>(`.${name}`)
+  return found.empty() ? root.append('g').attr('class', name) : found
 }
 
 const isBold = ({ current, selected, marked, subject, related }: Emphasis = {}): boolean =>
@@ -106,12 +107,11 @@ function ground(scene: Scene, emphases: readonly Emphasis[]): readonly Drawn[] {
   )
 }
 
-/** Paints a row. A travelling one gets a transition; a redraw on the way continues it, anything else ends it. */
+/** Paints a row. A travelling one is animated; a redraw on the way continues it, anything else ends it. */
 function paintRow(element: SVGGElement, placed: NamedRow, scene: Scene): void {
   const paintAt = (progress: number): void => draw(element, rowShapes(placed, scene.columns, progress, scene))
   const flight = scene.flight?.stop.row === placed.row.id ? scene.flight : null
   if (!flight) {
-    interrupt(element, 'flight')
     flights.remove(element)
     const { row, top: _, ...parts } = placed
     const { width, gutter } = scene.columns
@@ -126,12 +126,12 @@ function paintRow(element: SVGGElement, placed: NamedRow, scene: Scene): void {
   state.paint()
   if (state === running) return
   flights.set(element, state)
-  select(element)
-    .transition(transition('flight').duration(flight.durationMs).ease(easeSinInOut))
-    .tween('progress', () => (progress) => {
-      state.progress = progress
-      state.paint()
-    })
+  const frames = timer((elapsedMs) => {
+    if (flights.get(element) !== state || !element.isConnected) return frames.stop()
+    state.progress = elapsedMs < flight.durationMs ? easeSinInOut(elapsedMs / flight.durationMs) : 1
+    state.paint()
+    if (state.progress === 1) frames.stop()
+  })
 }
 
 function phaseOf({ hops, fold }: DiagramRow): string {
@@ -140,41 +140,42 @@ function phaseOf({ hops, fold }: DiagramRow): string {
   return hops.some(({ fate }) => fate === 'sent') ? 'flying' : 'delivered'
 }
 
+function attributesOf({ row, top }: PlacedRow, emphasis: Emphasis, scene: Scene) {
+  const flags = Object.entries({ ...emphasis, trouble: row.isTrouble, bold: isBold(emphasis) })
+  return {
+    role: 'button',
+    class: ['row', row.shape, ...flags.filter(([, isOn]) => isOn).map(([name]) => name)].join(' '),
+    'data-row': row.id,
+    'data-records': row.records.join(' '),
+    'data-phase': phaseOf(row),
+    'data-marked': emphasis.marked ? '' : null,
+    'data-subject': emphasis.subject ? '' : null,
+    'aria-pressed': String(row.fold ? row.fold.isOpen : emphasis.selected === true),
+    transform: `translate(0 ${top})`,
+    style: `--kind: ${colorOfRow(row, scene)}`,
+  }
+}
+
 export function drawRows(svg: SVGSVGElement, scene: Scene): void {
   const { layout, columns, first } = scene
-  const root = select(svg).attr('width', columns.width).attr('height', layout.height)
+  const root = select(svg)
+  setAttributes(svg, { width: columns.width, height: layout.height })
   const emphases = layout.rows.map(({ row }, k) => scene.emphasisOf(row, first + k))
   draw(layer(root, 'ground').attr('aria-hidden', true).node() as SVGGElement, ground(scene, emphases))
-  const flag = (name: keyof Emphasis) => (_: PlacedRow, k: number) => (emphases[k]?.[name] ? '' : null)
-  const classOf = ({ row }: PlacedRow, k: number): string => {
-    const names = Object.entries({ ...emphases[k], trouble: row.isTrouble, bold: isBold(emphases[k]) }).flatMap(
-      ([name, isOn]) => (isOn ? name : []),
-    )
-    return ['row', row.shape, ...names].join(' ')
-  }
   // The rows are one stop of the Tab key.
   const selected = emphases.findIndex((emphasis) => emphasis.selected)
   const tabStop = selected < 0 ? emphases.length - 1 : selected
-  layer(root, 'rows')
-    .selectChildren<SVGGElement, PlacedRow>()
-    .data(layout.rows, ({ row }) => row.id)
-    .join(
-      (enter) => enter.append('g').attr('role', 'button'),
-      (update) => update,
-      (exit) => exit.interrupt('flight').remove(),
-    )
-    .attr('class', classOf)
-    .attr('tabindex', (_, k) => (k === tabStop ? 0 : -1))
-    .attr('data-row', ({ row }) => row.id)
-    .attr('data-records', ({ row }) => row.records.join(' '))
-    .attr('data-phase', ({ row }) => phaseOf(row))
-    .attr('data-marked', flag('marked'))
-    .attr('data-subject', flag('subject'))
-    .attr('aria-pressed', ({ row }, k) => (row.fold ? row.fold.isOpen : emphases[k]?.selected === true))
-    .attr('transform', ({ top }) => `translate(0 ${top})`)
-    .style('--kind', ({ row }) => colorOfRow(row, scene))
+  const old = layer(root, 'rows').selectChildren<SVGGElement, PlacedRow>()
+  const ids = new Set(layout.rows.map(({ row }) => row.id))
+  // After a jump no row stays. Rewriting the old elements in order is then faster than making new ones.
+  const isJump = !old.data().some(({ row }) => ids.has(row.id))
+  old
+    .data(layout.rows, ({ row }, k) => (isJump ? k : row.id))
+    .join('g')
     .each((placed, k, elements) => {
-      const label = isBold(emphases[k]) ? { ...placed.label, plainWidth: placed.label.width } : placed.label
-      paintRow(elements[k] as SVGGElement, { ...placed, label, name: scene.nameOf(placed.row) }, scene)
+      const [element, emphasis = {}] = [elements[k] as SVGGElement, emphases[k]]
+      setAttributes(element, { ...attributesOf(placed, emphasis, scene), tabindex: k === tabStop ? 0 : -1 })
+      const label = isBold(emphasis) ? { ...placed.label, plainWidth: placed.label.width } : placed.label
+      paintRow(element, { ...placed, label, name: scene.nameOf(placed.row) }, scene)
     })
 }

@@ -19,20 +19,39 @@ export function drawn(tag: string, attributes: Drawn['attributes'], children: re
   return { tag, key: String(key), attributes: rest, children: isText ? [] : children, text: isText ? children : '' }
 }
 
+/** Sets attributes, and removes those that are null. Writing an attribute costs a restyle even if its value stays. */
+export function setAttributes(element: Element, attributes: Readonly<Record<string, string | number | null>>): void {
+  for (const name in attributes) {
+    const value = attributes[name]
+    if (value === null) element.removeAttribute(name)
+    else if (element.getAttribute(name) !== String(value)) element.setAttribute(name, String(value))
+  }
+}
+
 function update(element: Element, { attributes, children, text }: Drawn): void {
   for (const name of element.getAttributeNames()) if (!(name in attributes)) element.removeAttribute(name)
-  for (const [name, value] of Object.entries(attributes)) {
-    if (element.getAttribute(name) !== String(value)) element.setAttribute(name, String(value))
-  }
-  if (children.length > 0 || element.children.length > 0) draw(element, children)
+  setAttributes(element, attributes)
+  if (children.length > 0 || element.firstElementChild) draw(element, children)
   else if (element.textContent !== text) element.textContent = text
 }
 
+const keyOf = (child: Drawn | undefined, place: number): string => child?.key || `${child?.tag} ${place}`
+
+/** The keys of each element's children. While they stay the same, the join would change nothing. */
+const joined = new WeakMap<Element, string>()
+
 /** Updates the children of an element to match the given ones, by a keyed join. */
 export function draw(parent: Element, children: readonly Drawn[]): void {
-  select(parent)
-    .selectChildren<Element, Drawn | undefined>()
-    .data(children, (child, place) => child?.key || `${child?.tag} ${place}`)
-    .join((enter) => enter.append(({ tag }) => document.createElementNS(namespaces['svg'] as string, tag)))
-    .each((child, place, elements) => update(elements[place] as Element, child))
+  const keys = children.map(keyOf).join()
+  if (joined.get(parent) !== keys || parent.childElementCount !== children.length)
+    select(parent)
+      .selectChildren<Element, Drawn | undefined>()
+      .data(children, keyOf)
+      .join((enter) => enter.append(({ tag }) => document.createElementNS(namespaces['svg'] as string, tag)))
+  joined.set(parent, keys)
+  let element = parent.firstElementChild as Element
+  for (const child of children) {
+    update(element, child)
+    element = element.nextElementSibling as Element
+  }
 }

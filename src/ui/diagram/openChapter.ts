@@ -46,7 +46,7 @@ function newestRow(rows: readonly Row[], ordinal: number): Row | null {
  */
 function explainedRow(chapter: Chapter, rows: readonly Row[], position: Position): Row | null {
   const newest = newestRow(rows, position.ordinal) ?? (position.hasFinerSteps ? (rows.at(-1) ?? null) : null)
-  if (position.isFlying && !position.hasFinerSteps) return newest
+  if (position.isFlying) return newest
   const isUnderWay = chapter.outcome === null && !position.isPaused
   return selectedRow(rows, position) ?? (isUnderWay ? newest : null)
 }

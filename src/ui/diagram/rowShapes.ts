@@ -1,6 +1,6 @@
 /** The shapes of one row, at any point of its message's flight. */
 import type { DiagramHop } from '#derive/diagram/types.ts'
-import { interpolateNumber, scaleLinear } from 'd3'
+import { interpolateNumber } from 'd3'
 import type { Columns } from './columns.ts'
 import { BADGE_RADIUS, MARK_LINE_PX, type PlacedHop, type PlacedMark } from './markLayout.ts'
 import { type Drawn, drawn } from './nodes.ts'
@@ -63,14 +63,14 @@ function badgeShape(x: number, y: number, step: number): Drawn {
 }
 
 /** `part`: how much of its way the message has travelled. The line of a late message is its slope, drawn apart. */
-function hopShape({ hop, from, to, start, end, step }: PlacedHop, y: number, part: number): Drawn {
+function hopShape({ hop, from, to, start, end, step }: PlacedHop, place: number, y: number, part: number): Drawn {
   const direction = Math.sign(to - from)
   const isSloped = hop.sentAfter !== undefined && hop.fate === 'arrived'
   const least = start + direction * Math.min(20, Math.abs(end - start))
   const x = isSloped ? end : interpolateNumber(least, end)(part * REACH[hop.fate])
   const fate = hop.fate === 'lost' && part < 1 ? 'arrived' : hop.fate
   const line = `M${start},${y}H${fate === 'lost' ? x : x - direction * HEAD_PX}`
-  return drawn('g', { key: `hop ${from} ${to}`, class: hop.fate === 'unseen' ? 'hop assumed' : 'hop' }, [
+  return drawn('g', { key: `hop ${place}`, class: hop.fate === 'unseen' ? 'hop assumed' : 'hop' }, [
     ...(isSloped ? [] : [drawn('path', { key: 'line', class: 'line', d: line })]),
     tipShape(x, y, direction, fate),
     ...(step === null || isSloped ? [] : [badgeShape(start, y, step)]),
@@ -87,7 +87,6 @@ function markShape({ mark, left, width, height, lines }: PlacedMark, y: number, 
     ]
   })
   const attributes = {
-    key: `mark ${mark.lane}`,
     class: `mark${mark.isTrouble ? ' bad' : ''}${mark.ordinal === states.transition ? ' open' : ''}`,
     'data-transition': mark.ordinal,
     ...(opacity < 1 ? { opacity } : {}),
@@ -115,11 +114,11 @@ export function rowShapes(placed: NamedRow, columns: Columns, progress: number, 
   const { width, gutter } = columns
   // The hops of a status update travel one after the other.
   const arrivalOf = (k: number): number => (TRAVEL * (k + 1)) / hops.length || 0
-  const between = (from: number, to: number): number => scaleLinear([from, to], [0, 1]).clamp(true)(progress)
+  const between = (from: number, to: number): number => Math.max(0, Math.min(1, (progress - from) / (to - from)))
   const underWay = hops.findIndex(({ hop }) => hop.fate === 'sent')
   const arrows = hops.flatMap((hop, k) => {
     const part = progress === 1 ? 1 : between(arrivalOf(k - 1), arrivalOf(k))
-    return (part === 0 && k > 0) || (underWay >= 0 && k > underWay) ? [] : [hopShape(hop, y, part)]
+    return (part === 0 && k > 0) || (underWay >= 0 && k > underWay) ? [] : [hopShape(hop, k, y, part)]
   })
   const opacityOf = ({ x }: PlacedMark): number => {
     const arrival = arrivalOf(hops.findIndex(({ to }) => to === x))
@@ -140,6 +139,6 @@ export function rowShapes(placed: NamedRow, columns: Columns, progress: number, 
   // Screen readers get one sentence instead of the scattered texts.
   return [
     drawn('rect', { ...target, role: 'img', 'aria-label': placed.name }),
-    ...shapes.map((shape) => ({ ...shape, attributes: { ...shape.attributes, 'aria-hidden': 'true' } })),
+    ...shapes.map((shape) => ({ ...shape, attributes: { 'aria-hidden': 'true', ...shape.attributes } })),
   ]
 }

@@ -40,12 +40,12 @@ export function usePauseReason(): CaptionState['pause'] {
   return useSession(({ cursor }) => (pause?.cursor === cursor ? pause.reason : null))
 }
 
-/** The caption at the cursor, for a view without chapters, such as the concept figure. */
-export function useCaptionState(): CaptionState {
+/** The caption at the cursor, for any view but the Overview. `opened`: a chapter that replaces the one at the cursor. */
+export function useCaptionState(opened?: string): CaptionState {
   const { overview, ordinal, chapters } = useChaptersAt(useMoment().ordinal)
   const selectedRecord = useSelectedRecord()
   const pause = usePauseReason()
-  const chapter = defaultChapter(overview, chapters, ordinal)
+  const chapter = chapters.find(({ id }) => id === opened) ?? defaultChapter(overview, chapters, ordinal)
   const position = { ordinal, selectedRecord, isPaused: pause !== null, hasFinerSteps: true }
   return { open: chapter ? openChapter(overview, chapter, position) : null, pause, flight: null }
 }

@@ -10,8 +10,8 @@ import type { RowLayout } from './rowLayout.ts'
 const WHOLE_CHAPTER = 48
 /** The same while the diagram is exported as a picture. */
 const WHOLE_EXPORT = 400
-/** Rows that are drawn beyond the edge of the view. */
-const SPARE_ROWS = 4
+/** Rows that are drawn beyond each edge of the view. While the user scrolls, more of them let the window move less often. */
+const SPARE_ROWS = { following: 1, scrolling: 12 }
 const ROW_PX = { least: 30, usual: 36 }
 /** Browsers limit the height of an element. */
 const MAX_HEIGHT_PX = 8_000_000
@@ -34,7 +34,8 @@ export interface RowWindow {
   readonly above: number
   readonly below: number
   readonly count: number
-  readonly moveTo: (first: number) => void
+  /** Moves the window so that it covers a view that begins with this row. */
+  readonly moveTo: (top: number) => void
 }
 
 /** True while the page's diagrams are exported. */
@@ -43,19 +44,25 @@ export const useExporting = create(() => false)
 const rowHeightOf = (count: number): number => Math.min(ROW_PX.usual, MAX_HEIGHT_PX / count)
 
 export function useRowWindow(count: number, viewHeight: number, target: Target): RowWindow {
-  const onScreen = count <= WHOLE_CHAPTER ? count : Math.ceil(viewHeight / ROW_PX.least) + 2 * SPARE_ROWS
-  const size = useExporting() ? Math.min(count, WHOLE_EXPORT) : onScreen
-  const [state, setState] = useState({ key: '', first: 0 })
-  const clamped = (first: number): number => Math.max(0, Math.min(count - size, first))
-  let first = clamped(state.first)
-  if (state.key !== target.key) {
-    const isDrawn = target.from >= first && target.to < first + size
-    const around = target.align === 'middle' ? target.from - Math.floor(size / 2) : target.to + SPARE_ROWS - size
-    if (!isDrawn) first = clamped(Math.min(around, target.from - 1))
-    setState({ key: target.key, first })
+  const inView = Math.ceil(viewHeight / ROW_PX.least)
+  const isExporting = useExporting()
+  const windowAt = (top: number, spare: number) => {
+    const onScreen = count <= WHOLE_CHAPTER ? count : inView + 2 * spare
+    const size = Math.min(count, isExporting ? WHOLE_EXPORT : onScreen)
+    const first = Math.max(0, Math.min(count - size, top - spare))
+    return { first, end: first + size }
   }
-  const end = Math.min(count, first + size)
-  const moveTo = (to: number): void => setState({ key: target.key, first: clamped(to) })
+  const [stored, setState] = useState({ key: '', top: 0, spare: SPARE_ROWS.following })
+  let state = stored
+  if (state.key !== target.key) {
+    const { key, from, to, align } = target
+    const drawn = windowAt(state.top, state.spare)
+    const top = Math.min(from, align === 'middle' ? Math.floor((from + to - inView) / 2) : to + 2 - inView)
+    state = from >= drawn.first && to < drawn.end ? { ...state, key } : { key, top, spare: SPARE_ROWS.following }
+    setState(state)
+  }
+  const { first, end } = windowAt(state.top, state.spare)
+  const moveTo = (top: number): void => setState({ key: target.key, top, spare: SPARE_ROWS.scrolling })
   return { first, end, count, moveTo, above: first * rowHeightOf(count), below: (count - end) * rowHeightOf(count) }
 }
 
@@ -95,6 +102,16 @@ function markCovered(svg: SVGSVGElement, layout: RowLayout, edge: number): void 
   })
 }
 
+/** Calls `run` between the browser's next layout and its paint. Reading positions earlier would cost a layout of its own. */
+function beforePaint(element: Element, run: () => void): () => void {
+  const observer = new ResizeObserver(() => {
+    observer.disconnect()
+    run()
+  })
+  observer.observe(element)
+  return () => observer.disconnect()
+}
+
 interface Scrolled {
   readonly area: RefObject<HTMLElement | null>
   readonly svg: RefObject<SVGSVGElement | null>
@@ -107,17 +124,18 @@ interface Scrolled {
 export function useScrolling({ area, svg, layout, rows, target }: Scrolled): void {
   const { first, end, count, above } = rows
   const last = useRef({ first, above, layout, key: '' })
+  const isPlaced = (): boolean => last.current.key === target.key && last.current.first === first
   const onScroll = useEffectEvent((): void => {
-    if (!area.current || !svg.current) return
+    if (!area.current || !svg.current || !isPlaced()) return
     const y = area.current.scrollTop - topIn(area.current, svg.current)
     markCovered(svg.current, layout, y + headHeightOf(area.current))
     const isUncovered = (first > 0 && y < 0) || (end < count && y + area.current.clientHeight > layout.height)
     if (!isUncovered) return
     const within = layout.rows.findIndex(({ top, height }) => top + height > y)
     const beyond = y < 0 ? first + y / rowHeightOf(count) : end + (y - layout.height) / rowHeightOf(count)
-    rows.moveTo(Math.floor(y < 0 || within < 0 ? beyond : first + within) - SPARE_ROWS)
+    rows.moveTo(Math.floor(y < 0 || within < 0 ? beyond : first + within))
   })
-  useLayoutEffect(() => {
+  const place = useEffectEvent((): void => {
     const before = last.current
     last.current = { first, above, layout, key: target.key }
     if (!area.current || !svg.current) return
@@ -125,13 +143,13 @@ export function useScrolling({ area, svg, layout, rows, target }: Scrolled): voi
     const [old, now] = [before.layout.rows[common - before.first], layout.rows[common - first]]
     if (first !== before.first && old && old.row.id === now?.row.id)
       area.current.scrollBy(0, above + now.top - (before.above + old.top))
-    if (target.key === before.key && first === before.first) return
     if (target.key !== before.key) reveal(area.current, svg.current, layout, first, target)
-    markCovered(
-      svg.current,
-      layout,
-      area.current.scrollTop - topIn(area.current, svg.current) + headHeightOf(area.current),
-    )
+    onScroll()
+  })
+  useLayoutEffect(() => {
+    if (!isPlaced() && area.current) return beforePaint(area.current, () => place())
+    last.current = { ...last.current, above, layout }
+    return undefined
   })
   useLayoutEffect(() => {
     const element = area.current
