@@ -7,13 +7,24 @@ import { CHUNKS, preloadsOf, sharedWorker } from './tools/chunks.mjs'
 import { firstPaint } from './tools/firstPaint.mjs'
 import { firstRecords } from './tools/firstRecords.mjs'
 import { firstTexts } from './tools/firstTexts.mjs'
+import { workloadCode } from './tools/workloadCode.mjs'
 
 const bundled = licenses({ serviceWorker: true })
 
 /** Configuration of the page: build, development server and preview. */
 export default defineConfig({
   base: './',
-  plugins: [react(), sharedWorker(), firstPaint(), firstRecords(), firstTexts(), contentPolicy(), offline(), bundled.write],
+  plugins: [
+    react(),
+    sharedWorker(),
+    workloadCode(),
+    firstPaint(),
+    firstRecords(),
+    firstTexts(),
+    contentPolicy(),
+    offline(),
+    bundled.write,
+  ],
   worker: { format: 'es', plugins: () => [bundled.collect] },
   build: {
     target: 'es2023',

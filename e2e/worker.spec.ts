@@ -1,4 +1,15 @@
+import { deflateRawSync } from 'node:zlib'
+import { held } from './pages/held.ts'
 import { expect, test } from './test.ts'
+
+const OWN_SCENARIO = `#/d/${deflateRawSync(
+  JSON.stringify({
+    version: 1,
+    agents: [{ id: 'node', count: 2, resources: 'cpus:4;mem:4096' }],
+    frameworks: [{ id: 'marathon', kind: 'marathon' }],
+    actions: [{ atMs: 5000, do: 'submitApp', framework: 'marathon', app: { id: '/web', cmd: 'serve' } }],
+  }),
+).toString('base64url')}?v=1`
 
 test('a crashed simulation worker is reported and restarted; scenario and position are kept', async ({
   mesoscope,
@@ -19,12 +30,7 @@ test('a link to a built-in scenario plays before the worker is loaded, and the w
   mesoscope,
   page,
 }) => {
-  let release = (): void => undefined
-  const released = new Promise<void>((resolve) => (release = resolve))
-  await page.context().route('**/host-*.js', async (route) => {
-    await released
-    await route.continue()
-  })
+  const release = await held(page.context(), '**/host-*.js')
   await page.goto('/#/s/first-app')
   await mesoscope.ready()
   await expect(page.locator('[data-row]').first()).toBeVisible()
@@ -39,13 +45,42 @@ test('a link to a built-in scenario plays before the worker is loaded, and the w
   expect(await lines()).toBe(continued)
 })
 
+for (const [name, fragment] of [
+  ['a built-in scenario', '#/s/first-app'],
+  ['its own scenario', OWN_SCENARIO],
+])
+  test(`a link with ${name} shows its cluster starting at every depth before the code about workloads is loaded`, async ({
+    mesoscope,
+    page,
+    context,
+  }) => {
+    const errors: string[] = []
+    page.on('pageerror', ({ message }) => errors.push(message))
+    const release = await held(context, '**/assets/{workloads,diagnosis}-*.js')
+    await page.goto(`/${fragment}`)
+    await mesoscope.ready()
+    const { records } = await mesoscope.state()
+    await mesoscope.goto(records - 1)
+    for (let depth = 0; depth < 4; depth += 1) {
+      await page.getByRole('radio').nth(depth).check()
+      await expect(page.locator('[data-row]').last()).toBeVisible()
+    }
+    await expect(page.locator('[data-agent]').first()).toBeVisible()
+    expect(await page.evaluate((last) => window.mesoscope.lines(0, last), records - 1)).not.toContain('submitApp')
+    release()
+    await mesoscope.computed()
+    await mesoscope.goto((await mesoscope.state()).records - 1)
+    await expect(page.locator('[data-chapter]').last()).toContainText('running')
+    expect(errors).toEqual([])
+  })
+
 test('the worker loads the code for faults with the first fault, which does not import its entry', async ({
   mesoscope,
   page,
 }) => {
   const urls = new Set<string>()
   page.context().on('request', (request) => urls.add(request.url()))
-  const parts = () => [...urls].filter((url) => /\/(actions|batch|bcs|external|pods)-[^/]+\.js$/.test(url))
+  const parts = () => [...urls].filter((url) => /\/(actions|batch|bcs|executors|external|pods)-[^/]+\.js$/.test(url))
   await page.goto('/#/story')
   await mesoscope.ready()
   expect(parts()).toEqual([])

@@ -1,5 +1,6 @@
 /** Composition root of the lab: worker, store, address bar, storage, React. */
 import { loadDictionary } from '#content/locales/index.ts'
+import { idleUntilMs } from '#model/scenario/idleStart.ts'
 import { parseFirstRecords } from '#model/trace/firstRecords.ts'
 import type { Page } from '#store/api/pageApi.ts'
 import { type App, makeApp, startApp, type AppWorld } from '#store/app.ts'
@@ -27,6 +28,23 @@ async function startSimulator({ client }: App, records: Promise<string | null> |
   const text = await records
   if (!text) return client.start()
   client.startWith(parseFirstRecords(text), import('./ui/diagram/LiveDiagram.tsx'))
+}
+
+/**
+ * Holds back the records about workloads until the code that tells about them is loaded. If the run opens with an idle
+ * cluster, that download waits for the first chapter.
+ */
+function loadWorkloadCode({ client, store, drawn }: App): void {
+  const load = (): void => void import('#derive/overview/workloadCode.ts').then(() => client.releaseRecords())
+  const isAtStart = 'atStart' in document.documentElement.dataset
+  client.holdRecords((run, { first, at, count }) => {
+    const scenario = store.getState().branches[run]?.scenario
+    const isIdle = isAtStart && scenario !== undefined && (at[count - 1] as number) < idleUntilMs(scenario)
+    if (!isIdle && first === 0) load()
+    return !isIdle
+  })
+  if (isAtStart) void drawn.then(load)
+  else load()
 }
 
 /** Ms after which a frame is no longer awaited: a tab in the background has none. */
@@ -70,6 +88,7 @@ export function openLab(arrival: Arrival | null, records: Promise<string | null>
   const app = makeApp(world)
   // Extends the object of the first script, because programs may already hold a reference to it.
   window.mesoscope = Object.assign(window.mesoscope ?? {}, app.page)
+  loadWorkloadCode(app)
   void startSimulator(app, records).then(() => run(app, world, arrival))
   return app.page
 }

@@ -8,11 +8,13 @@ const LAB = /\/src\/main\.tsx$/
 /** The codec of links, which the lab imports on demand. */
 const LINK = /\/src\/store\/links\/link\.ts$/
 const DIAGRAM = /\/src\/ui\/diagram\/LiveDiagram\.tsx$|\/shownDiagram\.ts$/
+const WORKLOADS = /\/workloadCode\.ts$/
 /** What every visit loads besides: the cluster (on a phone as a strip), and after the first chapter the rest. */
 const TIMELINE = /\/src\/ui\/timeline\/Timeline\.tsx$/
 const STRIP = /\/ClusterStrip\.tsx$/
-const CLUSTER = /\/ClusterColumn\.tsx$/
-const PANELS = /\/src\/ui\/.*\/(Apps|NewApp|BreakMenu|Caption)\.tsx$/
+const CLUSTER = /\/Cluster\.tsx$/
+const COLUMN = /\/ClusterColumn\.tsx$/
+const PANELS = /\/src\/ui\/.*\/(Apps|NewApp|BreakMenu|Caption|Definition)\.tsx$/
 const SAVING = /\/src\/store\/.*\/(addressBar|autosave|workspaceStore|indexedDb|offline)\.ts$/
 /** Later parts of the lab that share a module with the story, and must not load the rest of it. */
 const SHARING = /\/DropPlace\.tsx$|\/locales\/\w+\/index\.ts$/
@@ -53,7 +55,7 @@ function chunk(name, ...conditions) {
   return { name: (id, build) => (isIn(id, build) ? name : null) }
 }
 
-const AFTER_VIEW = [TIMELINE, STRIP, CLUSTER, PANELS, SAVING]
+const AFTER_VIEW = [TIMELINE, STRIP, CLUSTER, COLUMN, PANELS, SAVING]
 
 /**
  * Groups for `codeSplitting`: earlier ones take their modules first. Whatever the worker uses comes first, so that no
@@ -66,6 +68,7 @@ export const CHUNKS = [
   chunk('appModel', neededBy(SIMULATOR), usedBy(PAGE)),
   chunk('workerCore', neededBy(SIMULATOR)),
   chunk('history', usedBy(SIMULATOR), neededBy(LAB, LINK, DIAGRAM, STRIP, CLUSTER)),
+  chunk('diagnosis', usedBy(SIMULATOR), neededBy(WORKLOADS)),
   chunk('panelModel', usedBy(SIMULATOR), neededBy(...AFTER_VIEW)),
   chunk('common', neededBy(STORY), neededBy(LAB, LINK, DIAGRAM, SHARING, SCENARIOS, ...AFTER_VIEW)),
   chunk('story', neededBy(STORY)),
@@ -75,6 +78,8 @@ export const CHUNKS = [
   chunk('diagram', neededBy(DIAGRAM)),
   chunk('strip', neededBy(STRIP)),
   chunk('cluster', neededBy(CLUSTER)),
+  chunk('workloads', neededBy(WORKLOADS)),
+  chunk('column', neededBy(COLUMN)),
   chunk('timeline', neededBy(TIMELINE)),
   chunk('saving', neededBy(SAVING)),
   chunk('panels', neededBy(PANELS)),

@@ -11,7 +11,17 @@ const LANGUAGES = readdirSync(LOCALES).filter(
  * The features of the first view. In the page their translations arrive with the language's dictionary, so they may be
  * read only for the language of a `Words`.
  */
-const FEATURES = ['overview', 'chapters', 'chapterLines', 'chapterRows', 'why', 'timeline', 'arrows', 'cluster']
+const FEATURES = [
+  'overview',
+  'chapters',
+  'chapterLines',
+  'chapterRows',
+  'why',
+  'timeline',
+  'arrows',
+  'cluster',
+  'refusals',
+]
 const REGISTRY = 'virtual:first-texts'
 const IMPORT = `import { loaded } from '${REGISTRY}'`
 

@@ -7,9 +7,9 @@ import { RunManager } from '#worker/runManager.ts'
 import { firstRecordFiles } from './firstRecords.ts'
 
 /** The page's trace after the worker has continued a run of which the page has `first`. */
-function continued(text: string, first?: ReturnType<typeof parseFirstRecords>['chunk']) {
+function continued(text: string, first: ReturnType<typeof parseFirstRecords>['parts'] = []) {
   const trace = new TraceStore()
-  if (first) trace.append(first)
+  for (const { chunk } of first) trace.append(chunk)
   const worker = new RunManager(CLUSTER, {
     nowMs: () => 0,
     post: (message) => {
@@ -33,11 +33,13 @@ function contentOf(trace: TraceStore, count: number) {
 }
 
 it.each([...firstRecordFiles()])('the first records of %s, continued by the worker, are its run', (_, file) => {
-  const { text, chunk, aheadMs } = parseFirstRecords(file)
-  const [joined, whole] = [continued(text, chunk), continued(text)]
+  const { text, parts } = parseFirstRecords(file)
+  const { chunk, aheadMs } = parts.at(-1)
+  const end = chunk.first + chunk.count
+  const [joined, whole] = [continued(text, parts), continued(text)]
   const count = Math.min(joined.count, whole.count)
   expect(chunk.count).toBeGreaterThan(0)
-  expect(count).toBeGreaterThanOrEqual(chunk.count)
+  expect(count).toBeGreaterThanOrEqual(end)
   expect(contentOf(joined, count)).toEqual(contentOf(whole, count))
-  expect(chunk.count === whole.count || (whole.at[chunk.count] as number) >= aheadMs).toBe(true)
+  expect(end === whole.count || (whole.at[end] as number) >= aheadMs).toBe(true)
 })

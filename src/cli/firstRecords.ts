@@ -1,6 +1,7 @@
 /** Simulates the beginning of each built-in scenario for the build of the page (`tools/firstRecords.mjs`). */
 import { SCENARIOS } from '#content/scenarios/index.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { idleUntilMs } from '#model/scenario/idleStart.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import { printFirstRecords } from '#model/trace/firstRecords.ts'
 import { startRun } from '#sim/simulate.ts'
@@ -12,10 +13,16 @@ const LIMITS = { records: 250, untilMs: 15_000 }
 function firstRecordsOf(document: ScenarioDocument): string {
   const scenario = parsedScenario(document)
   const [ahead, run] = [startRun(scenario), startRun(scenario)]
-  ahead.advance(LIMITS)
-  // The worker goes on directly after the last record, so the chunk must hold no point of a later event.
-  run.advance({ records: ahead.records })
-  return printFirstRecords({ text: printScenario(document), chunk: run.takeChunk(), aheadMs: ahead.now })
+  const idleMs = idleUntilMs(scenario) - 1
+  const ends = idleMs > 0 && idleMs < LIMITS.untilMs ? [idleMs, LIMITS.untilMs] : [LIMITS.untilMs]
+  const parts = ends.flatMap((untilMs) => {
+    ahead.advance({ ...LIMITS, untilMs })
+    if (ahead.records === run.records) return []
+    // The worker goes on directly after the last record, so the chunk must hold no point of a later event.
+    run.advance({ records: ahead.records })
+    return { chunk: run.takeChunk(), aheadMs: ahead.now }
+  })
+  return printFirstRecords({ text: printScenario(document), parts })
 }
 
 /** The content of each file, by the scenario's id. */

@@ -4,6 +4,7 @@
  */
 import type { ClusterDefinition } from '#sim/kernel/definition.ts'
 import { Run, type Checkpoint } from '#sim/kernel/run.ts'
+import { idleUntilMs } from '#model/scenario/idleStart.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { samePrefix } from '#model/scenario/edit.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -237,8 +238,11 @@ export class RunManager {
       const isEdited = managed.chunks === 0 && run.records > 0
       const events = isEdited ? EVENTS_AFTER_EDIT : EVENTS_PER_LOOK
       const before = run.records
-      run.advance({ events, untilMs: Math.max(goal.untilMs, run.now + 1000) })
-      if (isEdited && run.records > before) this.postChunk(managed)
+      // The page can show an idle start before it has all its code, so the first chunk holds nothing else.
+      const idleMs = before === 0 ? idleUntilMs(run.scenario) - 1 : 0
+      const untilMs = Math.max(goal.untilMs, run.now + 1000)
+      run.advance({ events, untilMs: idleMs > 0 ? Math.min(idleMs, untilMs) : untilMs })
+      if ((isEdited || idleMs > 0) && run.records > before) this.postChunk(managed)
     } else if (this.mayReplay(managed)) {
       const before = { records: run.records, strings: run.strings.length }
       // A run that has lost its last action can go quiet before the page's last record. The page gets its end.

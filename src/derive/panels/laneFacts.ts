@@ -71,20 +71,17 @@ const COUNTS = new WeakMap<History, TaskCounts>()
 
 /** The ordinals at which an agent becomes active, and those at which one stops being so; both ascending. */
 const agentChanges = perTrace((trace) => ({
-  read: 0,
+  pointsRead: 0,
   joins: [] as number[],
   leaves: [] as number[],
   grow(): void {
-    if (this.read === trace.count) return
-    const added = seriesIndex(trace)
-      .of('agent')
-      .filter(({ ordinals }) => (ordinals.at(-1) as number) >= this.read)
-      .flatMap(({ ordinals, values }) =>
-        ordinals.map((ordinal, k) => ({ ordinal, by: Number(values[k] === 1) - Number(values[k - 1] === 1) })),
-      )
-    for (const { ordinal, by } of added.sort((a, b) => a.ordinal - b.ordinal))
-      if (ordinal >= this.read && by !== 0) this[by > 0 ? 'joins' : 'leaves'].push(ordinal)
-    this.read = trace.count
+    if (this.pointsRead === trace.pointCount) return
+    for (const { points, ordinals, values } of seriesIndex(trace).of('agent'))
+      for (let k = points.length - 1; (points[k] ?? -1) >= this.pointsRead; k -= 1)
+        if ((values[k] === 1) !== (values[k - 1] === 1))
+          this[values[k] === 1 ? 'joins' : 'leaves'].push(ordinals[k] as number)
+    for (const list of [this.joins, this.leaves]) list.sort((a, b) => a - b)
+    this.pointsRead = trace.pointCount
   },
 }))
 

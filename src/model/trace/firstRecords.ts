@@ -5,9 +5,8 @@ import type { TraceChunk } from './chunk.ts'
 export interface FirstRecords {
   /** The document, as the page sends it to the worker. */
   readonly text: string
-  readonly chunk: TraceChunk
-  /** Virtual time up to which no record is missing. */
-  readonly aheadMs: number
+  /** The idle start, if the run has one, and the rest. `aheadMs`: virtual time up to which no record is missing. */
+  readonly parts: readonly { readonly chunk: TraceChunk; readonly aheadMs: number }[]
 }
 
 const COLUMNS = { Float64Array, Int32Array, Uint32Array, Uint16Array, Uint8Array }

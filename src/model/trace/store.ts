@@ -53,7 +53,7 @@ export class TraceStore extends Readable {
   /** Number of arenas whose bodies were released. */
   private forgotten = 0
   private pointArenas: Arena[] = []
-  private pointCount = 0
+  pointCount = 0
   /** For a `sent` record, the ordinal of its `delivered` or `lost` record, or -1. */
   fate = new Int32Array(1024)
 

@@ -1,9 +1,8 @@
 /** The core of a cluster: what Marathon's apps need, and the processes that run from the start. The rest is in `parts/`. */
 import { messageEntry } from '#model/messages/index.ts'
 import type { Scenario } from '#model/scenario/types.ts'
-import type { ClusterDefinition, Definition, Invariant, ProcessPlan } from '../kernel/definition.ts'
+import type { ClusterDefinition, Definition, ProcessPlan } from '../kernel/definition.ts'
 import { agentProcess, AGENT_DEFINITIONS } from './agent/agent.ts'
-import { AGENT_INVARIANTS } from './agent/invariants.ts'
 import { bcsHosts } from './bcs/processes.ts'
 import { CLIENT_DEFINITIONS, clientProcess } from './client/client.ts'
 import { DRIVER } from './driver/driver.ts'
@@ -12,7 +11,6 @@ import { frameworkProcess } from './frameworkProcess.ts'
 import { MARATHON_ACTIONS } from './marathon/actions.ts'
 import { MARATHON_DEFINITIONS } from './marathon/marathon.ts'
 import { MASTER_DEFINITIONS, masterProcess } from './master/master.ts'
-import { MASTER_INVARIANTS } from './master/invariants.ts'
 import { ANSWER_OFFER } from './offerAnswers.ts'
 
 const DEFINITIONS: readonly Definition[] = [
@@ -23,8 +21,6 @@ const DEFINITIONS: readonly Definition[] = [
   ...MARATHON_DEFINITIONS,
   ...CLIENT_DEFINITIONS,
 ]
-
-const INVARIANTS: readonly Invariant[] = [...MASTER_INVARIANTS, ...AGENT_INVARIANTS]
 
 type Boot = ProcessPlan & { readonly startAtMs: number }
 
@@ -51,7 +47,7 @@ export const CORE = {
   entry: messageEntry,
   boot,
   actions: { ...MARATHON_ACTIONS, answerOffer: ANSWER_OFFER },
-  invariants: INVARIANTS,
+  invariants: [],
 } satisfies ClusterDefinition
 
 export interface Part {

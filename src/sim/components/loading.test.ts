@@ -70,6 +70,12 @@ describe('a cluster that loads its parts', () => {
     expect(await isSameRun(withMarathon([], { pods: [POD] }))).toBe(true)
   })
 
+  it('gives it for an app whose command executor uses the v1 API', async () => {
+    const agents = [{ id: 'a', resources: 'cpus:4;mem:4096', flags: { httpCommandExecutor: true } }]
+    const frameworks = [{ id: 'marathon', kind: 'marathon' }]
+    expect(await isSameRun(scenarioOf({ version: 1, agents, frameworks, actions: [SUBMIT] }))).toBe(true)
+  })
+
   it('resumes a checkpoint of the core with a pod and a fault', async () => {
     const parts = new LoadingCluster()
     const before = withMarathon([SUBMIT])

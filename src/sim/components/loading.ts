@@ -14,6 +14,10 @@ function hasAction(name: ActionName): Need {
 }
 
 const hasOtherActions: Need = ({ actions }) => actions.some((action) => !(action.do in CORE.actions))
+const hasOtherFrameworks: Need = ({ frameworks }) => frameworks.some(({ kind }) => kind !== 'marathon')
+const hasOtherExecutors: Need = ({ agents, actions }) =>
+  actions.some((action) => action.do === 'addAgent') ||
+  agents.some(({ flags, tasks, executors }) => flags.httpCommandExecutor || tasks.length + executors.length > 0)
 const hasStoredPods: Need = ({ frameworks }) => frameworks.some((one) => one.kind === 'marathon' && one.pods.length > 0)
 
 /**
@@ -24,6 +28,14 @@ const PARTS: readonly (readonly [load: () => Promise<Part>, ...needs: Need[]])[]
   [() => import('./parts/actions.ts'), hasOtherActions],
   [() => import('./parts/batch.ts'), hasFramework('batch'), hasFramework('hoarder')],
   [() => import('./parts/bcs.ts'), hasFramework('bcs'), hasAction('call')],
+  [
+    () => import('./parts/executors.ts'),
+    hasOtherFrameworks,
+    hasOtherExecutors,
+    hasStoredPods,
+    hasAction('request'),
+    hasAction('call'),
+  ],
   [() => import('./parts/external.ts'), hasFramework('external'), hasAction('call')],
   [() => import('./parts/pods.ts'), hasStoredPods, hasAction('request')],
 ]

@@ -1,4 +1,6 @@
 /** Runs that are not on the screen, such as those of thumbnails. They are simulated one after the other in a separate worker. */
+// The callers draw these runs, and may do so before the page has loaded this code for its own run.
+import '#derive/overview/workloadCode.ts'
 import type { FromWorker, ToWorker } from '#model/protocol.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { printScenario } from '#model/scenario/print.ts'

@@ -21,6 +21,8 @@ export interface SimHandlers {
   readonly onReady: () => void
 }
 
+type RunMessage = Exclude<FromWorker, { type: 'pong' | 'answer' | 'part' }>
+
 /** Number of restarts at the same place after which the run is not started again. */
 const MAX_RESTARTS = 2
 
@@ -53,6 +55,9 @@ export class SimClient {
   private first: FirstRecords | null = null
   /** Messages that wait for the worker's start. */
   private readonly queue: ToWorker[] = []
+  private mustWait: ((run: string, chunk: TraceChunk) => boolean) | null = null
+  /** The first chunk that must wait, and all messages about runs since. */
+  private readonly held: RunMessage[] = []
   private numbers = 0
   private watched: string | null = null
   /** Time without a message from the worker while the page was awake and waited for an answer, ms. */
@@ -99,6 +104,16 @@ export class SimClient {
     wait.then(start, start)
   }
 
+  /** From the first chunk that must wait, the page hears nothing about runs until `releaseRecords`. */
+  holdRecords(mustWait: (run: string, chunk: TraceChunk) => boolean): void {
+    this.mustWait = mustWait
+  }
+
+  releaseRecords(): void {
+    this.mustWait = null
+    for (const message of this.held.splice(0)) this.onRunMessage(message)
+  }
+
   stop(): void {
     if (this.timer !== null) clearInterval(this.timer)
     this.timer = null
@@ -124,6 +139,8 @@ export class SimClient {
     if (!this.giveUp()) this.handlers.onRestart()
     for (const answer of this.asked.values()) answer({ ok: false, answer: 'the worker was restarted' })
     this.asked.clear()
+    // The new worker sends these records again.
+    this.held.length = 0
     this.start()
     for (const [run, { epoch, text, records }] of this.runs)
       this.post({ type: 'open', run, epoch, text, from: null, have: records })
@@ -157,13 +174,16 @@ export class SimClient {
     this.runs.set(run, { epoch, text, records, goal: null })
     const first = from === null && this.first?.text === text ? this.first : null
     this.first = null
-    this.post({ type: 'open', run, epoch, text, from, have: first?.chunk.count ?? records })
+    const last = first?.parts.at(-1)?.chunk
+    this.post({ type: 'open', run, epoch, text, from, have: last ? last.first + last.count : records })
     if (first) queueMicrotask(() => this.deliver(run, epoch, first))
   }
 
-  private deliver(run: string, epoch: number, { chunk, aheadMs }: FirstRecords): void {
-    this.onRunMessage({ type: 'chunk', run, epoch, chunk })
-    this.onRunMessage({ type: 'progress', run, epoch, aheadMs, records: chunk.count, halted: null })
+  private deliver(run: string, epoch: number, { parts }: FirstRecords): void {
+    for (const { chunk, aheadMs } of parts) {
+      this.onRunMessage({ type: 'chunk', run, epoch, chunk })
+      this.onRunMessage({ type: 'progress', run, epoch, aheadMs, records: chunk.first + chunk.count, halted: null })
+    }
   }
 
   /** Opens a run that is not the watched one. */
@@ -245,9 +265,11 @@ export class SimClient {
     }
   }
 
-  private onRunMessage(message: Exclude<FromWorker, { type: 'pong' | 'answer' | 'part' }>): void {
+  private onRunMessage(message: RunMessage): void {
     const known = this.known(message.run, message.epoch)
     if (!known) return
+    if ((message.type === 'chunk' && this.mustWait?.(message.run, message.chunk)) || this.held.length > 0)
+      return void this.held.push(message)
     switch (message.type) {
       case 'reset':
         known.records = message.records

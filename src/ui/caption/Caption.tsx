@@ -7,7 +7,7 @@ import { lazily } from '../widgets/lazily.tsx'
 import { Unbroken } from '../widgets/Unbroken.tsx'
 import styles from './caption.module.css'
 import { type CaptionState, useDiagramCaption } from './captionState.ts'
-import { WithTerms } from './Term.tsx'
+import { WithTerms } from './WithTerms.tsx'
 
 const Experiments = lazily(async () => (await import('./Experiments.tsx')).Experiments)
 

@@ -1,9 +1,10 @@
 /** Terms of the glossary that explain themselves on hover, focus or touch. */
-import { termPatterns, TERMS } from '#content/glossary/terms.ts'
-import { Fragment, type ReactNode, useId, useState } from 'react'
-import { useWords } from '../widgets/context.ts'
-import { Unbroken } from '../widgets/Unbroken.tsx'
+import { type ReactNode, useId, useState } from 'react'
+import { lazily } from '../widgets/lazily.tsx'
 import styles from './term.module.css'
+
+/** The lane heads are terms, and a link's first chapter should not wait for the glossary. */
+const Definition = lazily(async () => (await import('./Definition.tsx')).Definition)
 
 /** Half of the definition's greatest width, with its margin to the window, px. */
 const HALF_PX = 136
@@ -16,11 +17,8 @@ interface TermProps {
 }
 
 export function Term({ id, children, onClick }: TermProps): ReactNode {
-  const { lang, colon } = useWords()
   const [box, setBox] = useState<DOMRect | null>(null)
   const tip = useId()
-  const term = TERMS.find((one) => one.id === id)
-  if (!term) return children
   const show = ({ currentTarget }: { readonly currentTarget: Element }): void =>
     setBox(currentTarget.getBoundingClientRect())
   const hide = (): void => setBox(null)
@@ -45,34 +43,9 @@ export function Term({ id, children, onClick }: TermProps): ReactNode {
       </button>
       {box ? (
         <span id={tip} role="tooltip" className={styles.definition} style={{ left, top: box.bottom + 4 }}>
-          {`${term[lang]}${colon}${term.meaning[lang]}`}
+          <Definition id={id} />
         </span>
       ) : null}
-    </>
-  )
-}
-
-/** A text in which the first use of each term explains itself. */
-export function WithTerms({ text }: { readonly text: string }): ReactNode {
-  const found = termPatterns(useWords().lang)
-    .flatMap(([id, words]) => {
-      const match = words.exec(text)
-      if (!match) return []
-      const end = match.index + match[0].length
-      const start = end - (match[1] ?? match[0]).length
-      // A part of a name such as /executor-test is no term.
-      return /[/-]/.test(`${text[start - 1] ?? ''}${text[end] ?? ''}`) ? [] : [{ id, start, end }]
-    })
-    .sort((a, b) => a.start - b.start)
-  return (
-    <>
-      {found.map(({ id, start, end }, k) => (
-        <Fragment key={id}>
-          <Unbroken text={text.slice(found[k - 1]?.end ?? 0, start)} />
-          <Term id={id}>{text.slice(start, end)}</Term>
-        </Fragment>
-      ))}
-      <Unbroken text={text.slice(found.at(-1)?.end ?? 0)} />
     </>
   )
 }

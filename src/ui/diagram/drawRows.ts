@@ -2,7 +2,8 @@
 import type { DiagramRow } from '#derive/diagram/types.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import type { Flight } from '#store/playback/pace.ts'
-import { easeSinInOut, local, select, type Selection, timer } from 'd3'
+import { easeSinInOut, local, select, type Selection } from 'd3'
+import { stopTween, tween } from '../widgets/tween.ts'
 import type { Column, Columns } from './columns.ts'
 import { draw, type Drawn, drawn, setAttributes } from './nodes.ts'
 import type { PlacedRow, RowLayout } from './rowLayout.ts'
@@ -112,6 +113,7 @@ function paintRow(element: SVGGElement, placed: NamedRow, scene: Scene): void {
   const paintAt = (progress: number): void => draw(element, rowShapes(placed, scene.columns, progress, scene))
   const flight = scene.flight?.stop.row === placed.row.id ? scene.flight : null
   if (!flight) {
+    stopTween(element)
     flights.remove(element)
     const { row, top: _, ...parts } = placed
     const { width, gutter } = scene.columns
@@ -126,11 +128,9 @@ function paintRow(element: SVGGElement, placed: NamedRow, scene: Scene): void {
   state.paint()
   if (state === running) return
   flights.set(element, state)
-  const frames = timer((elapsedMs) => {
-    if (flights.get(element) !== state || !element.isConnected) return frames.stop()
-    state.progress = elapsedMs < flight.durationMs ? easeSinInOut(elapsedMs / flight.durationMs) : 1
+  tween(element, flight.durationMs, (progress) => {
+    state.progress = easeSinInOut(progress)
     state.paint()
-    if (state.progress === 1) frames.stop()
   })
 }
 

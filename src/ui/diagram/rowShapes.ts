@@ -1,6 +1,5 @@
 /** The shapes of one row, at any point of its message's flight. */
 import type { DiagramHop } from '#derive/diagram/types.ts'
-import { interpolateNumber } from 'd3'
 import type { Columns } from './columns.ts'
 import { BADGE_RADIUS, MARK_LINE_PX, type PlacedHop, type PlacedMark } from './markLayout.ts'
 import { type Drawn, drawn } from './nodes.ts'
@@ -67,7 +66,7 @@ function hopShape({ hop, from, to, start, end, step }: PlacedHop, place: number,
   const direction = Math.sign(to - from)
   const isSloped = hop.sentAfter !== undefined && hop.fate === 'arrived'
   const least = start + direction * Math.min(20, Math.abs(end - start))
-  const x = isSloped ? end : interpolateNumber(least, end)(part * REACH[hop.fate])
+  const x = isSloped ? end : least + (end - least) * part * REACH[hop.fate]
   const fate = hop.fate === 'lost' && part < 1 ? 'arrived' : hop.fate
   const line = `M${start},${y}H${fate === 'lost' ? x : x - direction * HEAD_PX}`
   return drawn('g', { key: `hop ${place}`, class: hop.fate === 'unseen' ? 'hop assumed' : 'hop' }, [

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import { useBeside } from '../panels/inspect/dock/useBeside.ts'
 import { useOpenPanels, usePanel, useSession, useWords } from '../widgets/context.ts'
 import { ErrorBoundary } from './ErrorBoundary.tsx'
-import { Apps, BesidePanel, ClusterColumn, Inspector } from './later.tsx'
+import { Apps, BesidePanel, ClusterColumn, ClusterPicture, Inspector } from './later.tsx'
 import styles from './shell.module.css'
 
 export function RightColumn(): ReactNode {
@@ -39,7 +39,7 @@ export function RightColumn(): ReactNode {
           <Apps />
         </div>
       ) : null}
-      <ErrorBoundary>{isReplaying ? null : <ClusterColumn />}</ErrorBoundary>
+      <ErrorBoundary>{isReplaying ? null : <ClusterColumn fallback={<ClusterPicture />} />}</ErrorBoundary>
     </aside>
   )
 }

@@ -40,8 +40,11 @@ const preload = ([rel, href]) => {
   document.head.append(link)
   return new Promise((resolve) => link.addEventListener('load', resolve))
 }
-// A built-in scenario without changes starts with records from the build, unless the worker is stored for offline use.
-const id = /^#\/s\/([\w-]+)(?:[?&](?:v|view|lang)=\w+)*$/.exec(location.hash)?.[1]
+// A link without a moment or changes opens at the start of its run. The code about workloads then comes later (main.tsx).
+const [isAtStart, id] = /^#\/(?:s\/([\w-]+)|d\/[\w-]+)(?:[?&](?:v|view|lang)=\w+)*$/.exec(location.hash) ?? []
+if (isAtStart && !asked.has('lesson')) dataset.atStart = ''
+const viewFiles = [...FILES.diagram, ...('atStart' in dataset ? [] : FILES.workloads)]
+// Such a link to a built-in scenario starts with records from the build, unless the worker is stored for offline use.
 const hasRecords = Object.hasOwn(FILES.runs, id) && isOverview && !navigator.serviceWorker?.controller
 if (hasRecords) dataset.firstRecords = FILES.runs[id]
 const labFiles = [
@@ -56,7 +59,7 @@ const store = (href) =>
     .then((response) => response.blob())
     .catch(() => null)
 const loadWorker = () => FILES.worker.filter((file) => !firstFiles.some(([, href]) => href === file)).map(store)
-const loadNext = () => (opens === 'lab' ? FILES.diagram.map(preload) : loadWorker())
+const loadNext = () => (opens === 'lab' ? viewFiles.map(preload) : loadWorker())
 // The next files are requested when one is left: on a slow network the page then starts while they load.
 let missing = firstFiles.length
 for (const loaded of firstFiles.map(preload)) void loaded.then(() => (missing -= 1) === 1 && loadNext())

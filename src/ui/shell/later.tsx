@@ -13,7 +13,8 @@ export const BesidePanel = lazily<{ readonly tab: BesideTab }>(
   async () => (await import('../panels/inspect/dock/Beside.tsx')).BesidePanel,
 )
 export const Apps = onceDrawn(async () => (await import('../panels/inspect/apps/Apps.tsx')).Apps)
-export const ClusterColumn = lazily(
+export const ClusterPicture = lazily(async () => (await import('../panels/inspect/cluster/Cluster.tsx')).ClusterPicture)
+export const ClusterColumn = onceDrawn(
   async () => (await import('../panels/inspect/cluster/ClusterColumn.tsx')).ClusterColumn,
 )
 export const ClusterStrip = lazily(

@@ -12,6 +12,7 @@ import type { Api, ClusterDefinition, Definition, SimEvent } from '../../kernel/
 import { Run, type RunOptions } from '../../kernel/run.ts'
 import { chartWith, defineComponent } from '../define.ts'
 import { AGENT_ACTIONS, MESOS_TASK_ACTIONS } from './actions.ts'
+import { definitions as OTHER_EXECUTORS } from '../parts/executors.ts'
 import { agentProcess, AGENT_DEFINITIONS } from './agent.ts'
 import { AGENT_INVARIANTS } from './invariants.ts'
 
@@ -151,7 +152,7 @@ const masterPlan = {
 }
 
 function cluster(script: MasterScript, unknown: Set<string>): ClusterDefinition {
-  const definitions = [...AGENT_DEFINITIONS, toyMaster(script)]
+  const definitions = [...AGENT_DEFINITIONS, ...OTHER_EXECUTORS, toyMaster(script)]
   return {
     definitions: new Map(definitions.map((definition) => [definition.kind, definition])),
     entry: (name, from, to) => {

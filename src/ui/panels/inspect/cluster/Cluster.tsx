@@ -101,3 +101,12 @@ export function Cluster(): ReactNode {
     </section>
   )
 }
+
+/** Stands in for the whole column until the first chapter is drawn. */
+export function ClusterPicture(): ReactNode {
+  return (
+    <div className={styles.column}>
+      <Cluster />
+    </div>
+  )
+}

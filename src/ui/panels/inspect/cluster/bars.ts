@@ -6,7 +6,7 @@ import { ownerKey, type Owner } from '#derive/trace/owners.ts'
 import { parsePodTaskId } from '#model/marathon/ids.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { amountText } from '#derive/text/amounts.ts'
-import { groups, range, type ScaleLinear, sum } from 'd3'
+import { groups, range, sum } from 'd3'
 import { frameworkName } from '../../../widgets/names.ts'
 import { needText, ownerName, remarksOf, stateText } from './clusterText.ts'
 import type { ClusterModel, Style } from './model.ts'
@@ -17,9 +17,14 @@ export interface Bar {
   readonly key: string
   readonly measure: Measure
   /** From an amount to x. */
-  readonly scale: ScaleLinear<number, number>
+  readonly scale: (amount: number) => number
   readonly y: number
   readonly height: number
+}
+
+/** The position of an amount in a bar that holds `total`. A larger amount stays at the bar's end. */
+export function barScale(total: number | undefined, [left, right]: readonly [number, number]): Bar['scale'] {
+  return (amount) => left + (right - left) * Math.max(0, Math.min(1, amount / (total || 1)))
 }
 
 /** Lower bars have no labels, and their blocks are no buttons. */

@@ -4,8 +4,8 @@ import type { Amounts, Measure } from '#derive/cluster/amounts.ts'
 import type { Waiting } from '#derive/cluster/waiting.ts'
 import { ownerKey } from '#derive/trace/owners.ts'
 import { amountText } from '#derive/text/amounts.ts'
-import { max, scaleLinear } from 'd3'
-import { agentBar, type Bar, fitting, isDimmed, span, waitingKey } from './bars.ts'
+import { max } from 'd3'
+import { barScale, agentBar, type Bar, fitting, isDimmed, span, waitingKey } from './bars.ts'
 import { amountsText, needText, ownerName } from './clusterText.ts'
 import { type ClusterModel, measuresOf, type Style } from './model.ts'
 import { isTrouble, notesOf } from './notes.ts'
@@ -33,7 +33,7 @@ export function scalesOf(model: ClusterModel, { words, width }: Style): Scales {
     const largest = max(model.agents, ({ total }) => total[measure]) ?? 0
     const need = max(model.waiting, (one) => one.need[measure]) ?? 0
     const end = largest === 0 ? need : Math.min(Math.max(largest, need), largest * MAX_OVERSIZE)
-    return scaleLinear([0, end || 1], [left, width - PAD]).clamp(true)
+    return barScale(end, [left, width - PAD])
   }
   return { measures, of }
 }

@@ -2,7 +2,8 @@
  * Draws a scene with keyed joins. Content is set at once and only geometry is animated, so that an interrupted
  * transition is always followed by one to the right place.
  */
-import { easeCubicInOut, interrupt, local, select, type Selection } from 'd3'
+import { local, select, type Selection } from 'd3'
+import { moveAttributes } from '../../../widgets/tween.ts'
 import type { Box, Label, Rect, Scene } from './scene.ts'
 
 type Layer = Selection<SVGGElement, unknown, null, undefined>
@@ -36,17 +37,8 @@ function moveBox(node: SVGGElement, rect: Rect, durationMs: number): void {
   if (durationMs > 0 && destination.get(node) === geometryOf(rect)) return
   destination.set(node, geometryOf(rect))
   const { x, y, width, height } = rect
-  const places = { rect: { x, y, width, height }, text: { x: x + width / 2, y: y + height / 2 } }
-  for (const [tag, attributes] of Object.entries(places)) {
-    const part = select(node).select(tag)
-    // Importing `interrupt` also keeps d3-transition, which adds `selection.transition`, in the bundle.
-    interrupt(part.node())
-    const moving = durationMs === 0 ? null : part.transition().duration(durationMs).ease(easeCubicInOut)
-    for (const [name, value] of Object.entries(attributes)) {
-      if (moving) moving.attr(name, value)
-      else part.attr(name, value)
-    }
-  }
+  moveAttributes(node.querySelector('rect') as Element, { x, y, width, height }, durationMs)
+  moveAttributes(node.querySelector('text') as Element, { x: x + width / 2, y: y + height / 2 }, durationMs)
 }
 
 function patternId(id: string, color: string | undefined): string {
@@ -139,8 +131,8 @@ function drawLabels(layer: Layer, labels: readonly Label[], durationMs: number):
       const node = nodes[i] as SVGTextElement
       const before = destination.get(node)
       destination.set(node, String(y))
-      if (durationMs === 0 || before === undefined) select(node).interrupt().attr('y', y)
-      else if (before !== String(y)) select(node).transition().duration(durationMs).ease(easeCubicInOut).attr('y', y)
+      if (durationMs === 0 || before === undefined) moveAttributes(node, { y }, 0)
+      else if (before !== String(y)) moveAttributes(node, { y }, durationMs)
     })
 }
 

@@ -1,8 +1,8 @@
 /** Layout for a phone: three rows, with one bar of CPUs for each agent (from four agents on in two columns), or the sums of a larger cluster. */
 import { type AgentView, sumUsage } from '#derive/cluster/agents.ts'
 import { amountText } from '#derive/text/amounts.ts'
-import { max, scaleLinear } from 'd3'
-import { agentBar, summedBar } from './bars.ts'
+import { max } from 'd3'
+import { barScale, agentBar, summedBar } from './bars.ts'
 import { agentSummary } from './cards.ts'
 import type { ClusterModel, Style } from './model.ts'
 import { isTrouble } from './notes.ts'
@@ -17,7 +17,10 @@ const LEFT = 56
 function agentRow(model: ClusterModel, style: Style, agent: AgentView, y: number): Scene {
   const { words, width } = style
   const key = `agent ${agent.id}`
-  const scale = scaleLinear([0, max(model.agents, ({ total }) => total.cpus) || 1], [LEFT, width]).clamp(true)
+  const scale = barScale(
+    max(model.agents, ({ total }) => total.cpus),
+    [LEFT, width],
+  )
   const bar = agentBar(model, style, { key, measure: 'cpus', scale, y, height: HEIGHT }, agent)
   const name = agent.id
   const isActive = agent.status === 'active'
@@ -56,7 +59,7 @@ export function stripScene(model: ClusterModel, style: Style): Scene {
   }
   const usage = sumUsage(agents)
   const sums = (['cpus', 'mem'] as const).map((measure) => (y: number): Scene => {
-    const scale = scaleLinear([0, usage.total[measure] || 1], [0, width * 0.55]).clamp(true)
+    const scale = barScale(usage.total[measure], [0, width * 0.55])
     const used = amountText(words, measure, usage.used[measure])
     const text = words.t('strip.used', { used, total: amountText(words, measure, usage.total[measure]) })
     const area: Box = { key: measure, x: 0, y, width, height: 14, variant: 'area', name: text }

@@ -3,8 +3,8 @@ import type { AgentView } from '#derive/cluster/agents.ts'
 import { type AgentGroup, groupAgents } from '#derive/cluster/groups.ts'
 import { ownerKey } from '#derive/trace/owners.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
-import { group, range, scaleBand, scaleLinear, sum } from 'd3'
-import { amountOf, type Bar, isDimmed, span, summedBar } from './bars.ts'
+import { group, sum } from 'd3'
+import { barScale, amountOf, type Bar, isDimmed, span, summedBar } from './bars.ts'
 import { agentSummary, card, PAD, scalesOf, waitingScene } from './cards.ts'
 import { amountsText, ownerName } from './clusterText.ts'
 import { type ClusterModel, GROUPS_FROM, type Style } from './model.ts'
@@ -41,9 +41,7 @@ function tile(model: ClusterModel, style: Style, agent: AgentView, rect: Rect): 
   const isNamed = rect.height > 30
   const inset = isNamed ? 6 : 3
   const bars = MEASURES.flatMap((measure, n) => {
-    const scale = scaleLinear([0, agent.total[measure] || 1], [rect.x + inset, rect.x + rect.width - inset + 1]).clamp(
-      true,
-    )
+    const scale = barScale(agent.total[measure], [rect.x + inset, rect.x + rect.width - inset + 1])
     const y = rect.y + rect.height - inset - 18 + n * 12
     return tileBar(model, style, { key: `${key} ${measure}`, measure, scale, y, height: n === 0 ? 10 : 6 }, agent)
   })
@@ -70,10 +68,10 @@ function tile(model: ClusterModel, style: Style, agent: AgentView, rect: Rect): 
 function tileGrid(model: ClusterModel, style: Style, agents: readonly AgentView[], top: number): Scene {
   const [width, height] = agents.length <= MAX_NAMED ? [66, 44] : [34, 24]
   const columns = Math.max(1, Math.floor(style.width / width))
-  const x = scaleBand(range(columns), [0, style.width + GAP])
+  const step = (style.width + GAP) / columns
   const tiles = agents.map((agent, n) => {
     const y = top + Math.floor(n / columns) * (height + GAP)
-    return tile(model, style, agent, { x: x(n % columns) ?? 0, y, width: x.bandwidth() - GAP, height })
+    return tile(model, style, agent, { x: (n % columns) * step, y, width: step - GAP, height })
   })
   return {
     height: Math.max(0, Math.ceil(agents.length / columns) * (height + GAP) - GAP),
@@ -97,7 +95,7 @@ function groupCard(model: ClusterModel, style: Style, one: AgentGroup, isOpen: b
   const free = words.t('free', { amount: amountsText(words, one.unused, MEASURES) })
   const note = owner && count > 0 ? words.t('group.tasks', { count, name: ownerName(owner) }) : free
   const bars = MEASURES.flatMap((measure, n) => {
-    const scale = scaleLinear([0, one.total[measure] || 1], [PAD, width - PAD]).clamp(true)
+    const scale = barScale(one.total[measure], [PAD, width - PAD])
     const bar = { key: `${key} ${measure}`, measure, scale, y: top + 42 + n * 15, height: n === 0 ? 12 : 7 }
     return summedBar(style, bar, one).map((box) => ({ ...box, isOverlay: true }))
   })

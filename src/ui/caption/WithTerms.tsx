@@ -1,0 +1,30 @@
+import { termPatterns } from '#content/glossary/terms.ts'
+import { Fragment, type ReactNode } from 'react'
+import { useWords } from '../widgets/context.ts'
+import { Unbroken } from '../widgets/Unbroken.tsx'
+import { Term } from './Term.tsx'
+
+/** A text in which the first use of each term explains itself. */
+export function WithTerms({ text }: { readonly text: string }): ReactNode {
+  const found = termPatterns(useWords().lang)
+    .flatMap(([id, words]) => {
+      const match = words.exec(text)
+      if (!match) return []
+      const end = match.index + match[0].length
+      const start = end - (match[1] ?? match[0]).length
+      // A part of a name such as /executor-test is no term.
+      return /[/-]/.test(`${text[start - 1] ?? ''}${text[end] ?? ''}`) ? [] : [{ id, start, end }]
+    })
+    .sort((a, b) => a.start - b.start)
+  return (
+    <>
+      {found.map(({ id, start, end }, k) => (
+        <Fragment key={id}>
+          <Unbroken text={text.slice(found[k - 1]?.end ?? 0, start)} />
+          <Term id={id}>{text.slice(start, end)}</Term>
+        </Fragment>
+      ))}
+      <Unbroken text={text.slice(found.at(-1)?.end ?? 0)} />
+    </>
+  )
+}
