@@ -67,7 +67,7 @@ describe('explain --format text', () => {
     const [standing, cause, next, heading, fix] = shell.out.split('\n')
     expect(standing).toBe('/db has been waiting since 7 s: 0 of 1 running at 15 s.')
     expect(cause).toContain('3 CPUs')
-    expect(next).toBe('If nobody acts, nothing changes within an hour.')
+    expect(next).toBe('If nobody acts, nothing changes within an hour that would end this wait.')
     expect(heading).toContain('tried on this run')
     expect(fix).toMatch(/^- .* \(runs at [\d.]+ s\)$/)
   })

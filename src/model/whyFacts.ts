@@ -52,7 +52,7 @@ export type WhyFacts = Readonly<{
   standing?: AgentAvailability
   /** The waiting framework; for `HeldByOthers` the others. */
   framework?: string
-  /** Number of such agents or frameworks. */
+  /** Number of such agents, frameworks or instances. */
   count?: number
   /** The app that the deployment starts first. */
   app?: string
@@ -93,6 +93,8 @@ export type WhyFacts = Readonly<{
   together?: string
   /** An agent that has more of the missing resource, but does not offer it to this workload. */
   withheld?: string
+  /** The same agent, if it is offered and the rest is reserved. */
+  reservedOn?: string
   /** The field of a constraint that no agent satisfies, and the values that the agents have. */
   field?: string
   values?: string

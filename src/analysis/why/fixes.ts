@@ -58,7 +58,7 @@ function isMoreThanNeeded({ operations, unless }: Change, found: readonly Fix[])
   )
 }
 
-/** Waiter for an app that its scheduler refused, without instances. */
+/** Workload of an app that its scheduler refused, without instances. */
 function refusedPendingWorkload({ scenario }: TraceMoment, { why, facts }: Explanation): PendingWorkload | null {
   if (why !== 'NotDeployed') return null
   const spec = scenario.frameworks.find(({ id }) => id === facts['framework'])
@@ -145,11 +145,13 @@ function* fixOf(plan: Plan, tried: Candidate, changed: Trial, unchanged: Trial):
   const { operations, does, facts, also, endsFailures } = tried.change
   const { launchesAtMs } = changed
   if (launchesAtMs === null || isRefused(plan.of, changed)) return null
+  const fromMs = samePrefix(plan.of.document, tried.document)
+  // What ran before the change acted is not its merit.
+  if (launchesAtMs < fromMs) return null
   const worth = endsFailures ? 0 : worthFrom(launchesAtMs, plan.goal)
   if (((yield* unchanged.lookTo(worth, () => unchanged.replay.events > MAX_EVENTS)) ?? Infinity) < worth) return null
   const comparison = comparisonOf(plan, tried.document, launchesAtMs)
   const { isRace, ...price } = yield* priceOf({ ...comparison, changed, unchanged })
-  const { fromMs } = comparison
   return isRace ? null : { change: operations, launchesAtMs, fromMs, ...price, does, facts, ...(also && { also }) }
 }
 

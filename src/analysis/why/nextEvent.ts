@@ -56,7 +56,8 @@ export function eventOf(moment: TraceMoment, asked: Explanation, { why, facts }:
   if (why === 'Backoff' && untilMs > asked.at && untilMs <= at) return { event: 'backoffEnds', eventAtMs: untilMs }
   if (why === 'Filtered' && untilMs <= at) return { event: 'filterEnds', eventAtMs: untilMs }
   if (standing === 'maintenance' && untilMs <= at) return { event: 'maintenanceEnds', eventAtMs: untilMs }
-  const timer = timerBefore(moment, asked.at)
+  // The allocator's own timeout falls in the same millisecond as the master's for the missing agents.
+  const timer = how === 'recovers' ? null : timerBefore(moment, asked.at)
   const isReserved = how === 'volume' || why === 'NoCorrespondingReservationFound'
   if (timer) return timer.event === 'launchTimeout' && isReserved ? { ...timer, event: 'reservationTimeout' } : timer
   const isChecked = (why === 'Unhealthy' || why === 'NotReady') && check !== 'ended' && check !== 'cutOff'

@@ -43,6 +43,12 @@ export function shortSince(history: History, { counts, framework }: Workload, or
   return steps[enough + 1] ?? null
 }
 
+/** Whether a later diagnosis has the same cause. An offer that is about to come ends any other lack of offers. */
+export function continues(before: Diagnosis, after: Diagnosis): boolean {
+  const isOfferDue = ({ why, facts }: Diagnosis): boolean => why === 'NoOffers' && !facts.how && Boolean(facts.agent)
+  return before.why === after.why && (isOfferDue(before) || !isOfferDue(after))
+}
+
 export interface Sample extends Stamp, Diagnosis {}
 
 export interface Probe {
@@ -71,6 +77,7 @@ export class Shortage {
   end: Stamp | null = null
   private readonly probe: Probe
   private readonly waits: Found[] = []
+  private tail: readonly Found[] | undefined
   private newest: Sample | null = null
   /** The moment at which the current cause ended, until it returns or another one has lasted. */
   private changedAt: Stamp | null
@@ -93,6 +100,7 @@ export class Shortage {
     if (toMs - this.start.atMs > (this.probe.scale > 1 ? BUSY_LAUNCH_MS : LASTING_MS)) this.sampleUntil(toMs)
     const known = this.waits.filter(({ knownAtMs }) => knownAtMs < toMs)
     if (known[0]?.from !== this.start) known.unshift({ from: this.start, knownAtMs: 0, why: null, samples: [] })
+    if (end) known.push(...(this.tail ??= this.tailAfter(known.at(-1) as Found, end.atMs)))
     return known.map((wait, k) => {
       const next = known[k + 1]?.from ?? end
       const seen = next ? this.lastOf(wait, next.atMs) : wait.samples.findLast(({ atMs }) => atMs < toMs)
@@ -112,6 +120,15 @@ export class Shortage {
     return [{ ...last, toMs: from.atMs, open: false }, present]
   }
 
+  /** A further wait, if the last cause was over long before the shortage, but no other one was sampled twice. */
+  private tailAfter(wait: Found, endMs: number): readonly Found[] {
+    const last = this.lastOf(wait, endMs)
+    if (!last || this.probe.scale > 1 || endMs - last.atMs <= LASTING_MS + PRECISION_MS) return []
+    const sample = this.probe.sampleAt(endMs - PRECISION_MS)
+    if (sample.why === null || sample.why === wait.why || !this.hasHeld(sample)) return []
+    return [{ from: this.changeBefore(sample, last), knownAtMs: endMs, why: sample.why, samples: [sample] }]
+  }
+
   private lastOf(wait: Found, endMs: number): Sample | undefined {
     const seen = wait.samples.at(-1)
     if (seen && wait.why !== null) wait.last ??= this.lastWithCause(seen, endMs)
@@ -123,7 +140,7 @@ export class Shortage {
     let [last, afterMs] = [seen, endMs]
     while (afterMs - last.atMs > PRECISION_MS * this.probe.scale) {
       const sample = this.probe.sampleAt(Math.floor((last.atMs + afterMs) / 2))
-      if (sample.why === seen.why) last = sample
+      if (continues(seen, sample)) last = sample
       else afterMs = sample.atMs
     }
     return last
@@ -156,7 +173,7 @@ export class Shortage {
     this.newest = sample
     this.reachedMs = Math.max(this.reachedMs, sample.atMs)
     if (current && sample.why === current.why) {
-      current.samples.push(sample)
+      if (continues(current.samples[0] ?? sample, sample)) current.samples.push(sample)
       this.changedAt = this.candidate = null
       return
     }

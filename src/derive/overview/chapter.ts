@@ -54,10 +54,9 @@ export interface Row {
   /** The record at which the row is complete, where Next stops; Infinity while a message is under way. */
   readonly stop: number
   readonly caption: Caption
-  /** Rows with the same `id` here are one exchange that repeats: "3 times so far; the next offer is due at 166 s". */
+  /** Rows with the same `id` here are one exchange that repeats: "3 times so far; declined until 166 s". */
   readonly repeat: { readonly id: string; readonly count: number; readonly label: string } | null
-  /** Only for an offer among competing frameworks: the `allocation` record, the stage, and the order for this offer. */
-  readonly allocation?: number
+  /** Only for an offer among competing frameworks: the stage, and the order for this offer. */
   readonly stage?: 1 | 2
   readonly order?: readonly OrderEntry[]
 }

@@ -5,6 +5,7 @@ import { appSeries } from '#model/trace/series.ts'
 import type { Series } from '#model/trace/store.ts'
 import { diagnose, explain } from '../why/explain.ts'
 import type { TraceMoment } from '../trace/moment.ts'
+import { appAt } from '../trace/seriesIndex.ts'
 import type { Phrases } from './phrases.ts'
 import type { Scan } from './scan/scan.ts'
 import type { ChapterLog, Event, Moment, Topic } from './scan/types.ts'
@@ -37,6 +38,13 @@ export function horizonOf({ next }: ChapterLog, cursor: number): number {
 
 export function seriesOf({ trace }: Scan, topic: Topic | null): Series | undefined {
   return topic?.id ? trace.series.get(appSeries(topic.framework, topic.id)) : undefined
+}
+
+/** Number of instances that wait for an offer at the record that is being scanned. */
+export function unplacedAt({ trace }: Scan, { kind, framework, id, parts, tasks }: Topic, ordinal: number): number {
+  if (kind === 'job') return parts.reduce((sum, { spec }) => sum + (spec.count ?? 1), 0) - tasks.length
+  const point = appAt(trace, framework, id, ordinal)?.point
+  return point?.unmatched ?? point?.queued ?? 0
 }
 
 /** The first record at or after a time; the trace's length if it has none. */

@@ -11,22 +11,31 @@ import { type Formats, obstaclesText, whyText, withoutMessage } from '../text/wh
 import { Phrases } from './phrases.ts'
 
 function statusText(phrases: Phrases, name: string, found: Findings): string {
-  const { waiting, since, instances, at } = found
+  const { waiting, since, instances, at, why, facts } = found
   const { words } = phrases
   if (hasNoTasksLeft(found)) return words.say(WHY_TEXTS[words.lang].noTasksLeft, { name })
   const params = { name, running: instances.running, wanted: instances.wanted, at: phrases.moment(at) }
   if (!waiting) return phrases.t('explain.running', params)
   if (since === null) return phrases.t('explain.missing', params)
-  const others = (['unready', 'old'] as const).flatMap((key) =>
+  // These two causes count the instances that have not passed their checks themselves.
+  const isCounted = (why === 'Unhealthy' || why === 'NotReady') && facts.count === instances.unready
+  const others = (isCounted ? (['old'] as const) : (['unready', 'old'] as const)).flatMap((key) =>
     instances[key] ? phrases.t(`explain.${key}`, { count: instances[key] }) : [],
   )
   return [phrases.t('explain.waiting', { ...params, since: phrases.moment(since) }), ...others].join(words.gap)
 }
 
 function remedyLines(phrases: Phrases, remedies: Findings & Remedies): readonly string[] {
-  const { fixes, launchesAnywayAtMs, changesTried, changesSkipped, failsAnyway } = remedies
+  const { fixes, launchesAnywayAtMs, changesTried, changesSkipped, failsAnyway, since, instances } = remedies
   const laterMs = launchBeyondNext(remedies)
-  const anyway = laterMs === null ? [] : [phrases.t('explain.anyway', { at: phrases.moment(laterMs) })]
+  const anyway =
+    laterMs === null
+      ? []
+      : [
+          phrases.t(instances.running < instances.wanted ? 'explain.anyway' : 'explain.endsAnyway', {
+            at: phrases.moment(laterMs),
+          }),
+        ]
   const skipped = changesSkipped ? [phrases.t('explain.skipped', { count: changesSkipped })] : []
   if (fixes.length === 0 && (launchesAnywayAtMs !== null || changesTried === 0)) return [...anyway, ...skipped]
   const fails = failsAnyway === undefined ? [] : [phrases.t('explain.failsAnyway', { message: failsAnyway })]
@@ -34,10 +43,16 @@ function remedyLines(phrases: Phrases, remedies: Findings & Remedies): readonly 
   const { words } = phrases
   const items = fixes.map((fix) => {
     const all = clauses(words, [fixText(words, fix), timingText(words, fix, remedies.at), displacesText(words, fix)])
-    return phrases.t('explain.fix', { fix: all, at: phrases.moment(fix.launchesAtMs) })
+    return phrases.t(fix.launchesAtMs === since ? 'explain.fix.avoids' : 'explain.fix', {
+      fix: all,
+      at: phrases.moment(fix.launchesAtMs),
+    })
   })
   return [
     ...anyway,
+    ...(remedies.why === 'DeploymentWaits' && remedies.facts.app
+      ? [phrases.t('explain.ofBlocker', { name: remedies.facts.app })]
+      : []),
     phrases.t('explain.fixes', { count: fixes.length }),
     ...items.map((item) => `- ${item}`),
     ...skipped,

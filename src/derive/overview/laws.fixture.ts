@@ -4,7 +4,7 @@ import type { Scenario } from '#model/scenario/types.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { appAt } from '../trace/seriesIndex.ts'
-import { explain } from '../why/explain.ts'
+import { diagnose, explain } from '../why/explain.ts'
 import type { Chapter, ChapterFacts, Overview } from './chapter.ts'
 
 interface Run {
@@ -30,10 +30,10 @@ function agrees(run: Run, { subject, outcome, why }: Chapter, at: number): boole
   return found.failures !== null && found.why === why && (found.waiting || found.failures.looping)
 }
 
-function longestOtherCause(run: Run, { subject, why, fromMs, toMs }: Chapter): number {
+function longestOtherCause({ trace, scenario }: Run, { subject, why, fromMs, toMs }: Chapter): number {
   let [longest, since, other] = [0, fromMs, why]
   for (let at = fromMs; at <= toMs; at += 3000) {
-    const found = explainAt(run, subject as string, at).why
+    const found = diagnose({ trace, scenario, ordinal: trace.ordinalAt(at), at }, { app: subject as string }).why
     if (found !== other) [since, other] = [at, found]
     if (found !== why) longest = Math.max(longest, at - since)
   }

@@ -82,11 +82,11 @@ describe('the chapters of three apps', () => {
     })
   })
 
-  it('draw a repeated exchange once, and say when the next offer is due', () => {
+  it('draw a repeated exchange once, and say until when it is declined', () => {
     const [db] = of('/db')
     const { rows, caption } = body(db)
     expect(rows.map(({ repeat }) => repeat?.count)).toEqual([undefined, undefined, 2, 2])
-    expect(rows.at(-1).repeat.label).toMatch(/^2 times so far; the next offer is due by 171\.\d s$/)
+    expect(rows.at(-1).repeat.label).toMatch(/^2 times so far; declined until 171\.\d s$/)
     expect(caption.sentences).toContain('The cluster has 3 CPUs free in total, but a task cannot span machines.')
     expect(overview.settledAt(db.id)).toBe(rows.at(-1).stop)
     expect(settled(db).outcome).toBe('waiting')

@@ -12,7 +12,7 @@ import { endOf, type Scan, WAIT_MS } from './scan/scan.ts'
 import type { ChapterLog } from './scan/types.ts'
 
 /** An instance that is placed but does not serve is followed for this long: past an executor's registration timeout. */
-const PATIENCE_MS = 70_000
+const MAX_IDLE_MS = 70_000
 /** The consequences of an action are over after this time without one; a restart takes longer. */
 const QUIET_MS = 2500
 const RESTART_QUIET_MS = 15_000
@@ -65,7 +65,7 @@ export class Stops {
           stop < Infinity && stop >= listed && plan.events.some(({ isSkippedByNext }) => !isSkippedByNext),
       )
       .sort((a, b) => a.stop - b.stop)
-    const isOld = scan.ms(count - 1) - scan.ms(chapter.marks.at(-1) as number) > PATIENCE_MS
+    const isOld = scan.ms(count - 1) - scan.ms(chapter.marks.at(-1) as number) > MAX_IDLE_MS
     const made: Known = {
       count,
       marks,
@@ -87,7 +87,7 @@ export class Stops {
   /** Whether a chapter has long been silent at a record, so that it has no stop after it. */
   private isOver(chapter: ChapterLog, cursor: number): boolean {
     return (
-      this.scan.ms(cursor) - this.scan.ms(chapter.marks.at(-1) as number) > PATIENCE_MS && !chapter.events.at(-1)?.round
+      this.scan.ms(cursor) - this.scan.ms(chapter.marks.at(-1) as number) > MAX_IDLE_MS && !chapter.events.at(-1)?.round
     )
   }
 
@@ -139,10 +139,10 @@ export class Stops {
   private stuckAt(chapter: ChapterLog, before: number): number | null {
     const { scan } = this
     const { events, wait, listed } = chapter
-    const idle = events.flatMap(({ at, kind }) => (kind === 'offer' ? [] : firstAt(scan, scan.ms(at) + PATIENCE_MS)))
+    const idle = events.flatMap(({ at, kind }) => (kind === 'offer' ? [] : firstAt(scan, scan.ms(at) + MAX_IDLE_MS)))
     const candidates = [...this.of(chapter).byRow.values(), ...idle, wait?.at ?? Infinity]
     for (const at of new Set(candidates.filter((one) => one >= listed && one < before).sort((a, b) => a - b))) {
-      if (scan.ms(at) - scan.ms(lastProgress(chapter, at)) >= PATIENCE_MS) return at
+      if (scan.ms(at) - scan.ms(lastProgress(chapter, at)) >= MAX_IDLE_MS) return at
       const why = statusAt(scan, chapter, at).found?.why
       // An obstacle that does not last, as in a rolling upgrade, is no outcome.
       if (why && !isStep(why) && (wait !== null || before >= scan.trace.count)) return at
@@ -158,7 +158,7 @@ export class Stops {
     if (!topic || endOf(chapter)?.state !== 'running' || !countsAt(topic, known)?.deploying) return known
     if (next?.chapter.root && next.chapter.wait) return this.settledAt(next.chapter)
     const done = topic.workload?.counts.find(({ ordinal, deploying }) => ordinal > known && !deploying)?.ordinal
-    const at = Math.min(done ?? Infinity, (next?.at ?? Infinity) - 1, firstAt(scan, scan.ms(known) + PATIENCE_MS))
+    const at = Math.min(done ?? Infinity, (next?.at ?? Infinity) - 1, firstAt(scan, scan.ms(known) + MAX_IDLE_MS))
     return at < scan.trace.count ? Math.max(at, known) : null
   }
 
@@ -192,7 +192,7 @@ export class Stops {
     if (
       name === 'crashScheduler' &&
       spec?.kind === 'batch' &&
-      spec.failoverTimeoutMs <= PATIENCE_MS &&
+      spec.failoverTimeoutMs <= MAX_IDLE_MS &&
       !seen.has('frameworkRemoved')
     )
       return spec.failoverTimeoutMs + QUIET_MS
@@ -205,7 +205,7 @@ export class Stops {
       name === 'healLink' && isAgent
         ? this.scan.chapters.findLast((one) => one.first < first && one.subject === subject)
         : undefined
-    if (before?.events.some(({ kind }) => kind === 'agentUnreachable') && !seen.has('agentBack')) return 2 * PATIENCE_MS
+    if (before?.events.some(({ kind }) => kind === 'agentUnreachable') && !seen.has('agentBack')) return 2 * MAX_IDLE_MS
     return traits?.hasLateEffects ? RESTART_QUIET_MS : QUIET_MS
   }
 
@@ -247,7 +247,7 @@ export class Stops {
     if (at === null || at > after) return at
     const sequel = chapter.next?.chapter
     if (sequel?.root && sequel.first > after) return this.outcomeAfter(sequel, after)
-    const isNear = (stop: number): boolean => this.scan.ms(stop) - this.scan.ms(after) < PATIENCE_MS
+    const isNear = (stop: number): boolean => this.scan.ms(stop) - this.scan.ms(after) < MAX_IDLE_MS
     return this.of(chapter).ordinals.findLast(isNear) ?? at
   }
 }

@@ -69,9 +69,10 @@ export function startOf({ fromMs }: Chapter): string {
 }
 
 /** ` [5.0–90.0 s]`: the line is dated by its start, but its facts are those of its end. */
-function periodOf({ fromMs, toMs, outcome, remark }: Chapter): string {
-  const isTold = remark !== '' && (outcome === 'running' || outcome === 'stopped' || outcome === 'finished')
-  return toMs - fromMs < PERIOD_MS || isTold ? '' : ` [${seconds(fromMs)}–${seconds(toMs)} s]`
+function periodOf({ fromMs, toMs, outcome }: Chapter): string {
+  // The end of a launch is rounded like the time that it took. A wait's cause still holds at the printed end.
+  const endMs = outcome === 'running' ? toMs + 50 : toMs
+  return toMs - fromMs < PERIOD_MS ? '' : ` [${seconds(fromMs)}–${seconds(endMs)} s]`
 }
 
 /** One line for each chapter, and a second one with its cause or explanation; `gap` separates sentences. */

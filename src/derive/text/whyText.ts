@@ -103,7 +103,7 @@ function nearText(words: Naming, near: string, places: Params): string {
 }
 
 /** Facts with a sentence of their own. Of those that say what takes the room, only the first is told. */
-const OCCUPANTS = ['oldOn', 'orphaned', 'abandoned', 'busy'] as const
+const OCCUPANTS = ['oldOn', 'orphaned', 'abandoned', 'reservedOn', 'busy'] as const
 const FURTHER_FACTS = ['unaccepted', 'excluded', 'unreachable', 'outdated', 'factor', 'gaveUp', 'reported'] as const
 
 /** A cause in sentences. `framework`: the waiting framework, used if the cause does not name another one. */
@@ -158,9 +158,9 @@ function causeText(words: Naming, why: Why, facts: WhyFacts, places: Params): st
     facts.agent && 'agent',
   ]
   const special = cases.map((one) => `why.${why}.${one}`).find((key) => key in WHY_TEXTS.en)
-  const instances = say('instancesAre', { count: facts.count ?? 1 })
+  const instances = say('instances', { count: facts.count ?? 1 })
   const standing = how === 'volume' && facts.standing ? say(`standing.${facts.standing}`) : ''
-  return say(special ?? `why.${why}`, { ...places, instances, standing })
+  return say(special ?? `why.${why}`, { count: 1, ...places, instances, standing })
 }
 
 /** The facts for a cause that stands beside the failures, which quote Mesos' message themselves. */

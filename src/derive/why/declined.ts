@@ -139,7 +139,10 @@ export function withheldFacts({ trials }: Search, resource: ScalarName, offered:
   const found = trials.find(
     ({ candidate: { unused, held } }) => plainAmount(unused, resource) + plainAmount(held, resource) > most,
   )
-  return found ? { withheld: found.candidate.agent } : {}
+  if (!found) return {}
+  const { agent, unused } = found.candidate
+  const isReserved = isActive(found) && plainAmount(unused, resource) > plainAmount(found.free, resource)
+  return { withheld: agent, ...(isReserved && { reservedOn: agent }) }
 }
 
 /** All constraints that exclude an agent with room, and the values of the agents if none has the wanted one. */

@@ -164,7 +164,7 @@ function shortPorts({ fixedPorts, anyPorts }: Demand, offered: Resources): reado
   const ranges = portRanges(offered)
   const enough = countRanges(ranges) >= fixedPorts.length + anyPorts
   if (enough && fixedPorts.every((port) => holds(ranges, port))) return []
-  const needed = [...fixedPorts.map(String), ...(anyPorts > 0 ? [`${anyPorts} × any`] : [])].join(', ')
+  const needed = [...new Set(fixedPorts.map(String)), ...(anyPorts > 0 ? [`${anyPorts} × any`] : [])].join(', ')
   return [{ reason: 'InsufficientPorts', needed, offered: formatRanges(ranges) }]
 }
 

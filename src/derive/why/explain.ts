@@ -15,7 +15,7 @@ import { type Cause, hasStarted, runningScheduler, schedulerTrouble } from './mo
 import type { TraceMoment } from '../trace/moment.ts'
 import { nearest, obstaclesAt } from './nearest.ts'
 import { lastingCause, offerCause } from './offerCauses.ts'
-import { notReady, notRescheduled, placedCause, stuckStop, unhealthy } from './placedCauses.ts'
+import { notRescheduled, pendingCheck, placedCause, stuckStop } from './placedCauses.ts'
 import { filtersOn, refusalsOf } from './refusals.ts'
 import { refusalOf } from './refused.ts'
 import { agentsOf, heldOf, passedTo } from './candidates.ts'
@@ -77,11 +77,9 @@ function ownCheck(moment: TraceMoment, pending: PendingWorkload): Cause | null {
   if (current < wanted || runningScheduler(moment, framework) === null) return null
   const { healthChecks = [] } = (point?.app ?? {}) as { readonly healthChecks?: readonly { protocol: string }[] }
   const isOwn = healthChecks.every(({ protocol }) => /^(?:HTTPS?|TCP)$/.test(protocol))
-  const cause = unhealthy(moment, pending) ?? notReady(moment, pending)
+  const cause = pendingCheck(moment, pending)
   const { check } = cause?.facts ?? {}
-  return (cause?.why === 'NotReady' ? check === undefined : isOwn && (check === 'silent' || check === 'fails'))
-    ? cause
-    : null
+  return (isOwn || cause?.why === 'NotReady') && check !== 'cutOff' && check !== 'ended' ? cause : null
 }
 
 function causeOf(moment: TraceMoment, pending: PendingWorkload, search: Search | null): Cause {

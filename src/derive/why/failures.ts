@@ -100,7 +100,7 @@ function isBroken(kind: FailureKind, { steps, exit, memoryMb, startupMs }: Behav
 }
 
 /** Time that an instance must outlive its predecessor's run, beyond twice its length, to count as recovered. */
-const RECOVERY_MS = 10_000
+export const RECOVERY_MS = 10_000
 
 /** Whether an app failed repeatedly and has not stayed up since, also if an instance runs at the moment. */
 export function isLooping(moment: TraceMoment, app: AppAt): boolean {

@@ -46,7 +46,7 @@ export interface Instances {
   readonly isStuck?: boolean
   /** Whether all tasks of a batch framework have finished successfully. */
   readonly isDone?: boolean
-  /** An instance that the scheduler counts as serving, because the news of its end was lost on a cut link. */
+  /** An instance that the scheduler counts as serving, because the news of its end did not reach the scheduler. */
   readonly missedEnd?: Placed
   /** The same, where the master has missed the news too. */
   readonly unnoticedEnd?: Placed
@@ -123,14 +123,14 @@ function isServing({ stage, leaves, lacks }: Placed): boolean {
   return stage === 'running' && !leaves && lacks === undefined
 }
 
-/** Whether the master got the newest state of a task while the link to its scheduler was cut. */
+/** Whether the master got the newest state of a task while its scheduler was cut off or down. */
 function wasCutOff(moment: TraceMoment, framework: string, task: string): boolean {
   const { trace } = moment
   const key = registrationAt(trace, 'framework', framework, moment.ordinal)?.key ?? framework
   const series = trace.series.get(taskSeries(key, task))
   const ordinal = series?.ordinals[trace.pointAt(series, moment.ordinal)]
   if (ordinal === undefined) return false
-  return schedulerTrouble({ ...moment, ordinal, at: trace.at[ordinal] as number }, framework)?.facts.how === 'cut'
+  return schedulerTrouble({ ...moment, ordinal, at: trace.at[ordinal] as number }, framework) !== null
 }
 
 /**

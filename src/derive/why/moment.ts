@@ -21,15 +21,15 @@ export function firstCause<A extends unknown[]>(checks: readonly ((...args: A) =
 
 const MASTER = ['master'] as const
 /** Maximum duration of a registration; after it, a scheduler without one is considered disconnected. */
-const PATIENCE_MS = 1000
+const REGISTRATION_MS = 1000
 
-interface Stands {
+interface StateSince {
   /** Dotted path of the state; empty if the component has ended, null if it has not started. */
   readonly state: string | null
   readonly since: number
 }
 
-export function stateOf({ trace, ordinal }: TraceMoment, id: string): Stands {
+export function stateOf({ trace, ordinal }: TraceMoment, id: string): StateSince {
   const found = stateIndex(trace).at(id, ordinal)
   return found ? { state: found.state, since: trace.at[found.ordinal] as number } : { state: null, since: 0 }
 }
@@ -51,7 +51,7 @@ export function hasStarted(moment: TraceMoment, framework: string): boolean {
 }
 
 /** State of a framework or an agent in the master. */
-export function masterViewOf({ trace, ordinal }: TraceMoment, kind: 'framework' | 'agent', name: string): Stands {
+export function masterViewOf({ trace, ordinal }: TraceMoment, kind: 'framework' | 'agent', name: string): StateSince {
   const now = registrationAt(trace, kind, name, ordinal)?.now
   return now ? { state: now.state, since: trace.at[now.ordinal] as number } : { state: null, since: 0 }
 }
@@ -109,7 +109,7 @@ function masterUnreachable(moment: TraceMoment, framework: string): Cause | null
   // A restarted master does not know a framework until it subscribes again.
   if (seen.state?.startsWith('connected') === true && seen.since >= master.since) return null
   const since = Math.max(seen.since, stateOf(moment, `driver:${id}`).since, master.since)
-  return at - since < PATIENCE_MS ? null : { why: 'MasterUnreachable', facts: { framework, how: 'unheard' }, since }
+  return at - since < REGISTRATION_MS ? null : { why: 'MasterUnreachable', facts: { framework, how: 'unheard' }, since }
 }
 
 /** The first obstacle between a scheduler and its master, or null. */

@@ -178,7 +178,7 @@ function nameOf({ demand }: Shortage, { scalars, traits, role }: Made, count: nu
   })
   const what = [...Object.entries(attributes).map(([key, value]) => `${key} ${value}`), ...places].join(', ')
   const [disk] = demand.disks
-  const port = demand.fixedPorts.join(', ')
+  const port = [...new Set(demand.fixedPorts)].join(', ')
   const kinds: readonly (readonly [Deed, FixFacts | null])[] = [
     ['addAgentNamed', name === null ? null : { name }],
     ['addAgentWith', what === '' ? null : { what }],

@@ -171,7 +171,7 @@ export function offerCause(search: Search): Cause | null {
   if (cause && !PASSING.has(cause.why)) return cause
   // If a program fails repeatedly, the failure is the cause, also in the seconds between delay and launch.
   const failed = backoff(search.moment, search.pending, true)
-  return failed && !lastingCause(search) ? failed : cause
+  return failed && search.trials.length > 0 && !lastingCause(search) ? failed : cause
 }
 
 /** Cause that no request for offers would end, as for an app that is not submitted yet. */

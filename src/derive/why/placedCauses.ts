@@ -3,7 +3,6 @@ import { parsePodTaskId, podExecutorId } from '#model/marathon/ids.ts'
 import type { WhyFacts } from '#model/questions.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { TimerRecord } from '#model/trace/records.ts'
-import { appSeries, taskSeries } from '#model/trace/series.ts'
 import { historyOf } from '../history/history.ts'
 import { hasDied } from '../history/steps.ts'
 import { type StateAt, stateIndex } from '../trace/stateIndex.ts'
@@ -12,7 +11,6 @@ import { type Cause, firstCause, masterViewOf, stateOf, unreachableSince } from 
 import type { TraceMoment } from '../trace/moment.ts'
 import { type Placed, STUCK_MS, stepOfTask } from './instances.ts'
 import { slowestContainer } from './nested.ts'
-import { registrationAt } from './registrations.ts'
 import { slowScheduler } from './slow.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
 
@@ -57,27 +55,17 @@ function isPodFetched(moment: TraceMoment, { agent, task }: Placed): boolean {
   return slowest !== null && /pulling|fetching/.test(stateOf(moment, slowest.machine).state ?? '')
 }
 
-/** Maximum time for the messages of a launch. */
-const PATIENCE_MS = 1000
+/** A launch that takes longer than this to reach its agent is worth telling. */
+const DELIVERY_MS = 1000
 
-/**
- * Whether the launch was lost on its way to the agent: no executor is starting or has started a process for the
- * task.
- */
-function isUnheard(moment: TraceMoment, { framework, point }: PendingWorkload, placed: Placed): boolean {
-  const { trace, ordinal } = moment
-  const { task } = placed
-  const key = registrationAt(trace, 'framework', framework, ordinal)?.key ?? framework
-  const data = point && trace.series.get(appSeries(framework, point.id))
-  // The master may not know the task either; then only the scheduler has the time of the launch.
-  const noted = data?.ats[trace.pointAt(data, ordinal)]
-  const launched = trace.series.get(taskSeries(key, task))?.ats[0] ?? noted ?? moment.at
-  return (
-    moment.at - launched > PATIENCE_MS &&
-    !isFetched(moment, placed) &&
-    !executorState(moment, placed).startsWith('registering') &&
-    ['task', 'process'].every((kind) => stateIndex(trace).at(`${kind}:${task}`, ordinal) === null)
-  )
+/** Whether the agent has not heard of a task that was launched a while ago. */
+function isUnheard(moment: TraceMoment, { framework }: PendingWorkload, { task }: Placed): boolean {
+  const { trace, ordinal, at } = moment
+  const own = historyOf(moment)
+    .tasksWithId(task, ordinal)
+    .findLast((one) => one.framework === framework)
+  if (!own || at - (trace.at[own.accepted] ?? at) <= DELIVERY_MS) return false
+  return !own.records.some((i) => i <= ordinal && trace.seenBy(i) === 'agent')
 }
 
 function launching(moment: TraceMoment, pending: PendingWorkload): Cause | null {
@@ -113,27 +101,28 @@ function stopsProcess(moment: TraceMoment, { placed, framework }: PendingWorkloa
     : { why: 'Starting', facts: { agent, task, how: 'restarts' } }
 }
 
-/** Why an instance may not run, although its scheduler believes so. */
-function doubtAbout(moment: TraceMoment, framework: string, { agent, task }: Placed): 'cutOff' | 'ended' | null {
+/** What is known of an instance that has not passed a check; it may not even run, although its scheduler believes so. */
+function checkOf(moment: TraceMoment, framework: string, placed: Placed): WhyFacts['check'] {
+  const { agent, task, lacks, failedHealthCheck } = placed
   if (unreachableSince(moment, agent) !== null) return 'cutOff'
   const process = stateOf(moment, `task:${task}`).state ?? 'running'
-  return process !== 'running' || hasDied(stepOfTask(moment, framework, task)) ? 'ended' : null
+  if (process !== 'running' || hasDied(stepOfTask(moment, framework, task))) return 'ended'
+  if (historyOf(moment).links.cutAt([framework], [agent], moment.ordinal) !== null) return 'unseen'
+  return lacks === 'readiness' ? undefined : failedHealthCheck ? 'fails' : 'silent'
 }
 
-export function unhealthy(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
-  const found = placed.find(({ lacks, leaves }) => lacks === 'health' && !leaves)
+/** Cause for instances that run and have not passed a check. `count` has those that are like the first. */
+export function pendingCheck(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
+  const staying = placed.filter(({ leaves }) => !leaves)
+  const found = staying.find(({ lacks }) => lacks === 'health') ?? staying.find(({ lacks }) => lacks === 'readiness')
   if (!found) return null
-  const isUnseen = historyOf(moment).links.cutAt([framework], [found.agent], moment.ordinal) !== null
-  const result = isUnseen ? 'unseen' : found.failedHealthCheck ? 'fails' : 'silent'
-  const check = doubtAbout(moment, framework, found) ?? result
-  return { why: 'Unhealthy', facts: { framework, agent: found.agent, task: found.task, check } }
-}
-
-export function notReady(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
-  const found = placed.find(({ lacks, leaves }) => lacks === 'readiness' && !leaves)
-  if (!found) return null
-  const check = doubtAbout(moment, framework, found)
-  return { why: 'NotReady', facts: { agent: found.agent, task: found.task, ...(check && { framework, check }) } }
+  const { agent, task, lacks } = found
+  const check = checkOf(moment, framework, found)
+  const count = staying.filter((one) => one.lacks === lacks && checkOf(moment, framework, one) === check).length
+  return {
+    why: lacks === 'health' ? 'Unhealthy' : 'NotReady',
+    facts: { framework, agent, task, count, ...(check && { check }) },
+  }
 }
 
 /** Who knows that an instance's agent is away, and why the scheduler does not replace the instance. */
@@ -146,15 +135,14 @@ function knowledgeOf(moment: TraceMoment, { agent, stage, hold, holdUntilMs: unt
   return stage === 'launching' ? { how: 'launching' } : {}
 }
 
-function unreachable(moment: TraceMoment, { placed, framework, point }: PendingWorkload): Cause | null {
+function unreachable(moment: TraceMoment, { placed, point }: PendingWorkload): Cause | null {
   const away = placed.filter(
     ({ agent, stage, leaves }) => !leaves && (stage === 'lost' || unreachableSince(moment, agent) !== null),
   )
   // An UnreachableInactive instance has been replaced, unless a deployment prevents that.
   const found = away.find(({ hold }) => hold !== 'expunge') ?? (point?.deployments.length ? away[0] : undefined)
   if (!found) return null
-  const { agent, task, stage, hold } = found
-  const ended = stage === 'lost' && stepOfTask(moment, framework, task)?.state === 'ended'
+  const { agent, task, hold } = found
   const { unreachableStrategy } = (point?.app ?? {}) as { unreachableStrategy?: { inactiveAfterSeconds?: number } }
   const facts: WhyFacts = {
     agent,
@@ -162,7 +150,6 @@ function unreachable(moment: TraceMoment, { placed, framework, point }: PendingW
     count: away.filter((one) => one.agent === agent).length,
     ...knowledgeOf(moment, found),
     ...(hold === 'strategy' && { ms: (unreachableStrategy?.inactiveAfterSeconds ?? 0) * 1000 }),
-    ...(ended && { check: 'ended' }),
   }
   return { why: 'Unreachable', facts, since: unreachableSince(moment, agent) ?? moment.at }
 }
@@ -208,7 +195,7 @@ function missedUpdate(_moment: TraceMoment, pending: PendingWorkload): Cause | n
   return { why: missedEnd ? 'MasterUnreachable' : 'Unreachable', facts: { framework, agent, task, how: 'missed' } }
 }
 
-const CAUSES = [launching, stopsProcess, unhealthy, notReady, unreachable, killUnanswered, oldVersion, missedUpdate]
+const CAUSES = [launching, stopsProcess, pendingCheck, unreachable, killUnanswered, oldVersion, missedUpdate]
 
 export function placedCause(moment: TraceMoment, pending: PendingWorkload): Cause | null {
   return firstCause(CAUSES, moment, pending)

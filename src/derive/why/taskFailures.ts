@@ -4,7 +4,7 @@ import type { Findings } from '#model/questions.ts'
 import { historyOf } from '../history/history.ts'
 import { stepAt, tasksUntil } from '../history/steps.ts'
 import type { EndCause, EndStep, Task } from '../history/types.ts'
-import { registrationTimeoutFacts } from './failures.ts'
+import { RECOVERY_MS, registrationTimeoutFacts } from './failures.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 
 const FAILED: ReadonlySet<EndCause> = new Set(['failed', 'memory', 'health', 'lost', 'invalid'])
@@ -30,8 +30,11 @@ export function taskFailuresAt(
   const startedMs = task.steps.find((one) => one.state === 'running')?.atMs ?? step.atMs
   const where = { agent: task.agent, atMs: step.atMs, ranMs: step.atMs - startedMs }
   const counts = { count: failed.length, launched: tasks.length }
+  // A batch framework does not launch a failed task again.
+  const isRepeated = process !== undefined && failed.length > 1 && kind !== 'lost'
+  const looping = isRepeated && moment.at - step.atMs < 2 * where.ranMs + RECOVERY_MS
   return {
-    failures: { ...counts, state, reason, message, kind, ...where, looping: false, broken: false },
+    failures: { ...counts, state, reason, message, kind, ...where, looping, broken: false },
     facts: {
       failures: failed.length,
       lastFailure: message,

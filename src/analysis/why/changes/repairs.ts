@@ -3,6 +3,7 @@ import { historyOf } from '#derive/history/history.ts'
 import { masterViewOf, runningScheduler, stateOf } from '#derive/why/moment.ts'
 import { maintenanceOf } from '#derive/why/maintenance.ts'
 import { agentsOf, hasLeft, candidatesOf } from '#derive/why/candidates.ts'
+import { podBehind } from '#model/marathon/podDocument.ts'
 import { acting, actionChange, type Case, type Change, change, setting, together } from './case.ts'
 
 /** Heals the cut links, with the names of the action that cut them. */
@@ -68,6 +69,8 @@ function maintenanceEnds(of: Case, agent: string): readonly Change[] {
   const app = point?.id ?? ''
   const then = isDown ? { do: 'restartAgent', agent } : { do: 'restartApp', framework, app, force: true }
   const later = acting(of, then, 1000)
+  // Marathon cannot restart a pod, which has to wait until the decline filter expires.
+  if (!isDown && podBehind(point?.app)) return [change([ends], 'cancelMaintenance', { agent, how: 'only' })]
   const does = isDown ? 'endMaintenance' : 'cancelMaintenance'
   return [{ operations: [ends, later], size: 1, does, facts: isDown ? { agent } : { agent, app } }]
 }

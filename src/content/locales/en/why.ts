@@ -16,7 +16,7 @@ export default {
   'why.MasterUnreachable.toMaster': 'The messages of {framework} do not reach the master.',
   'why.MasterUnreachable.fromMaster': 'The messages of the master do not reach {framework}.',
   'why.MasterUnreachable.missed':
-    'A task ended while {framework} was cut off. It finds out when {agent} repeats the update.',
+    'A task ended while {framework} was out of contact with the master, and {framework} has not heard of that yet.',
   'why.MasterUnreachable.unheard': 'The master has lost contact with {framework}, which must register again.',
   'why.DeploymentWaits.app': 'Its deployment starts {app} first, and that has not finished.',
   'why.DeploymentWaits': 'An earlier step of its deployment has not finished.',
@@ -26,9 +26,9 @@ export default {
     'The restart policy is used up (maxtimes: {maxtimes}), so {framework} does not replace the taskgroup on {agent}.',
   'why.NotRescheduled': 'An instance would fit now, but no offer did when the process was submitted.',
   'why.gaveUp': '{framework} has given up the launch and does not try again.',
-  'why.Backoff': 'Its last task ended, and the next launch is delayed until {until} s.',
+  'why.Backoff': 'It lost an instance, and the next launch is delayed until {until} s.',
   'why.Backoff.message': 'It failed: “{message}”. The next launch is delayed until {until} s.',
-  'why.Backoff.over': 'Its last task ended, and it will relaunch with the next offer.',
+  'why.Backoff.over': 'It lost an instance, and will relaunch it with the next offer.',
   'why.factor': 'Each failure multiplies the delay by {factor} (backoffFactor).',
   'why.Backoff.overMessage': 'It failed: “{message}”. It will relaunch with the next offer.',
   'why.LaunchTokens':
@@ -45,7 +45,7 @@ export default {
     '{agent} has room, but {framework} declined an earlier offer. The master does not offer that agent again until {framework} asks for offers, at {revives} s.',
   'why.AgentsUnavailable.deactivated': '{agent} has room, but is deactivated.',
   'why.AgentsUnavailable.draining': '{agent} has room, but is being drained.',
-  'why.AgentsUnavailable.unreachable': 'The master cannot reach {agent}, and the instance fits on no other agent.',
+  'why.AgentsUnavailable.unreachable': 'An instance would fit on {agent}, but the master cannot reach that agent.',
   'why.AgentsUnavailable.unlisted': '{agent} has room, but is not on the master’s whitelist.',
   'why.AgentsUnavailable.maintenance':
     '{agent} has room, but {framework} avoids that agent during its maintenance, which began at {from} s.',
@@ -148,6 +148,7 @@ export default {
   'why.excluded': '{excluded} has room, but is ruled out by the constraint {constraint}.',
   'why.unreachable': 'An instance would fit on {unreachable}, which the master cannot reach.',
   'why.busy': '{busy} is large enough, but other tasks were placed there first.',
+  'why.reservedOn': '{reservedOn} has more unused, but that is reserved for a volume or for another role.',
   'why.InsufficientPorts': 'It needs port {needed}, and {agent} has {offered}.',
   'why.InsufficientPorts.taken': 'It needs port {needed}, which is in use on {agent}.',
   'why.InsufficientPorts.any': {
@@ -164,42 +165,49 @@ export default {
   'why.Pulling.aborts':
     '{agent} is downloading the image or the files, but its executor registration timeout of {timeout} s will abort this attempt first.',
   'why.Starting': 'An offer was accepted, and it is starting on {agent}.',
-  'why.Starting.unheard': 'An offer was accepted, but the launch was lost on its way to {agent}.',
+  'why.Starting.unheard': 'An offer was accepted, but the launch has not reached {agent}.',
   'why.Starting.restarts': 'Its process on {agent} is being stopped and started again.',
-  'why.Unhealthy.fails': 'An instance on {agent} is running, but failing its health check.',
+  'why.Unhealthy.fails': {
+    one: 'An instance on {agent} is running, but failing its health check.',
+    other: '{count} instances are running, but failing their health checks, one of them on {agent}.',
+  },
   'why.Unhealthy.cutOff':
     '{framework} does not have it as healthy, and the master cannot reach {agent}: the node may be down.',
   'why.Unhealthy.unseen': 'Its health check is failing: {framework} cannot reach {agent}, where it is running.',
-  'why.Unhealthy.silent': 'An instance on {agent} is running, but has not passed a health check yet.',
+  'why.Unhealthy.silent': {
+    one: 'An instance on {agent} is running, but has not passed a health check yet.',
+    other: '{count} instances are running, but have not passed a health check yet, one of them on {agent}.',
+  },
   'why.Unhealthy.ended':
     'Its process on {agent} has ended. {framework} does not know yet, and waits for its health check.',
-  'why.NotReady': 'An instance on {agent} is running, but has not passed its readiness check.',
+  'why.NotReady': {
+    one: 'An instance on {agent} is running, but has not passed its readiness check.',
+    other: '{count} instances are running, but have not passed their readiness checks, one of them on {agent}.',
+  },
+  'why.NotReady.unseen': 'Its readiness check gets no answer: {framework} cannot reach {agent}, where it is running.',
   'why.NotReady.cutOff':
     'It has not passed its readiness check, and the master cannot reach {agent}: the node may be down.',
   'why.NotReady.ended':
     'Its process on {agent} has ended. {framework} does not know yet, and waits for its readiness check.',
   'why.Unreachable':
-    '{instances} on {agent}, which the master cannot reach. The master has not given up on the agent yet, so {framework} has not been told.',
+    'The master cannot reach {agent}, which has {instances}. The master has not given up on the agent yet, so {framework} has not been told.',
   'why.Unreachable.unreported':
-    '{instances} on {agent}. The master gave up on that agent at {from} s, but {framework} has not been told.',
+    '{agent} has {instances}. The master gave up on that agent at {from} s, but {framework} has not been told.',
   'why.Unreachable.strategy':
-    '{instances} on {agent} and unreachable. {framework} knows, and by the app’s unreachable strategy starts no replacement before {until} s.',
+    '{framework} counts {instances} on {agent} as unreachable, and by the app’s unreachable strategy starts no replacement before {until} s.',
   'why.Unreachable.overdue':
-    '{instances} on {agent} and unreachable. The time of the app’s unreachable strategy ran out at {until} s, but {framework} checks that only from time to time.',
+    '{framework} counts {instances} on {agent} as unreachable. The time of the app’s unreachable strategy ran out at {until} s, but {framework} checks that only from time to time.',
   'why.Unreachable.expunge':
-    '{instances} on {agent} and unreachable. During a deployment, {framework} starts no replacement before {until} s (expungeAfterSeconds).',
+    '{framework} counts {instances} on {agent} as unreachable. During a deployment, it starts no replacement before {until} s (expungeAfterSeconds).',
   'why.Unreachable.forever':
-    '{instances} on {agent} and unreachable. The app’s unreachable strategy is disabled, so {framework} never starts a replacement.',
+    '{framework} counts {instances} on {agent} as unreachable. The app’s unreachable strategy is disabled, so {framework} never starts a replacement.',
   'why.Unreachable.volume':
-    '{instances} on {agent} and unreachable. The volume is there too, so {framework} waits for that agent to return.',
+    '{framework} counts {instances} on {agent} as unreachable. The volume is there too, so {framework} starts no replacement elsewhere.',
   'why.Unreachable.launching': 'A task was sent to {agent}, which the master cannot reach.',
   'why.Unreachable.missed':
     'A process on {agent} ended while the master could not hear of it. Neither the master nor {framework} knows yet.',
-  'why.Unreachable.ended':
-    'A task was lost with {agent}. {framework} counts it as unreachable, and has not replaced it yet.',
-  'why.Unreachable.lost':
-    '{instances} on {agent} and unreachable. {framework} knows, and does not launch a task again.',
-  instancesAre: { one: 'One instance is', other: '{count} instances are' },
+  'why.Unreachable.lost': '{framework} counts {instances} on {agent} as unreachable, and does not launch a task again.',
+  instances: { one: 'one instance', other: '{count} instances' },
   'why.KillUnanswered': 'The old instance on {agent} must stop first, and is not responding.',
   'why.KillUnanswered.slow': 'The old instance on {agent} must stop first, and is still shutting down.',
   'why.KillUnanswered.stuck':
@@ -208,13 +216,13 @@ export default {
     'The old instance on {agent} must stop, but the master cannot reach that agent, so the deployment has been hanging since {from} s. Until it ends, the app is locked against changes.',
   'why.OldVersion':
     'Its update was interrupted. Old instances keep running, and nothing replaces them until it is restarted.',
-  'why.NoOffers.recovers': 'The master has restarted, and makes no offers until most agents are back.',
+  'why.NoOffers.recovers': 'The master has restarted, and makes no offers until enough agents are back.',
   'why.NoOffers.returning': 'The master has restarted, and {agent} has not registered with it yet.',
   'why.NoOffers.unscheduled': '{framework} is not looking for offers for the missing instances yet.',
   'why.NoOffers.expires': '{framework} responds too slowly: the master rescinds offers after {s} s.',
   'why.NoOffers.slow': '{framework} takes {s} s per message and is falling behind.',
   'why.NoOffers.unanswered':
-    '{framework} was offered {agent} but has not responded: the offer or the response may have been lost.',
+    'The master offered {agent} to {framework} and has had no response, so it does not offer those resources again.',
   'why.NoOffers.agent': '{agent} has room: its next offer will fit.',
   'why.NoOffers': 'There is no agent to offer.',
   subject: 'Subject',

@@ -204,7 +204,7 @@ const CLAIMS: Readonly<Record<Exclude<Why, keyof typeof NEVER>, Claim>> = {
     role === world.role &&
     world.quota(role, 'limits', resource) === amount(limit) &&
     amount(used) + amount(needed) > amount(limit),
-  Headroom: (world, { others, resource = '', kept, needed }) => {
+  Headroom: (world, { others = '', resource = '', kept, needed }) => {
     const spare = world.agents.reduce(
       (sum, one) =>
         sum +
@@ -219,7 +219,8 @@ const CLAIMS: Readonly<Record<Exclude<Why, keyof typeof NEVER>, Claim>> = {
       (sum, one) => sum + (one.framework === world.registration ? 0 : scalarMilli(one.resources, resource)),
       0,
     )
-    return world.quota(others, 'guarantees', resource) === amount(kept) && spare - held - amount(kept) < amount(needed)
+    const guaranteed = others.split(', ').reduce((sum, role) => sum + world.quota(role, 'guarantees', resource), 0)
+    return guaranteed === amount(kept) && spare - held - amount(kept) < amount(needed)
   },
   Gpus: (world, { agent }) =>
     scalarMilli(recordOf(world, agent)?.total ?? [], 'gpus') > 0 &&
@@ -250,11 +251,12 @@ const CLAIMS: Readonly<Record<Exclude<Why, keyof typeof NEVER>, Claim>> = {
   Pulling: (world, facts) =>
     !isAlive(world.view, facts.task) &&
     (world.bcs !== null || executorStates(world, facts).some((state) => /pulling|fetching/.test(state))),
-  Starting: (world, { task, how }) =>
+  Starting: (world, { agent, task, how }) =>
     how === 'restarts' ||
-    (world.marathon
-      ? /^(?:Provisioned|Staging|Starting)$/.test(instanceWith(world, task)?.condition ?? '')
-      : world.registration?.tasks.get(task ?? '')?.state !== 'TASK_RUNNING' || world.bcs !== null),
+    ((how !== 'unheard' || executorStates(world, { agent, task }).length === 0) &&
+      (world.marathon
+        ? /^(?:Provisioned|Staging|Starting)$/.test(instanceWith(world, task)?.condition ?? '')
+        : world.registration?.tasks.get(task ?? '')?.state !== 'TASK_RUNNING' || world.bcs !== null)),
   Unhealthy: (world, facts) => instanceWith(world, facts.task)?.healthy !== true && isTrueCheck(world, facts),
   NotReady: (world, facts) => world.marathon?.ready.has(facts.task ?? '') === false && isTrueCheck(world, facts),
   Unreachable: isUnreachable,

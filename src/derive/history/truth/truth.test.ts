@@ -35,6 +35,10 @@ describe('a generated run', () => {
     expect(verdictOf(userRun(seed)).problems).toEqual([])
   })
 
+  it('agrees with explain at the last failure of a BCS process: seed 446', () => {
+    expect(verdict(446).problems).toEqual([])
+  })
+
   it.runIf(SEEDS.length >= DEFAULT_SEEDS)('has each cause in one of the seeds, except those that cannot occur', () => {
     const seen = new Set(SEEDS.flatMap((seed) => [...verdict(seed).causes]))
     const missing = [...WHYS, ...NO_MATCH_REASONS].filter((why) => !seen.has(why))

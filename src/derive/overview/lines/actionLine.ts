@@ -141,7 +141,12 @@ function together(lines: readonly Line[]): Pick<Line, 'outcome' | 'why' | 'isTro
 /** The line of a request about several apps, each of which has its own chapters. */
 function groupLine({ phrases }: Context, request: string, lines: readonly Line[]): Line {
   const done = lines.filter(({ outcome }) => outcome === 'running' || outcome === 'stopped').length
-  const result = phrases.t('line.group', { done, count: lines.length })
+  const stopped = lines.filter(({ outcome }) => outcome === 'stopped').length
+  const result = phrases.t(stopped > 0 ? 'line.group.stopped' : 'line.group', {
+    done: done - stopped,
+    stopped,
+    count: lines.length,
+  })
   const troubles = lines.filter(({ isTrouble }) => isTrouble).slice(0, 3)
   const progress = troubles.length > 0 ? 'stuck' : done < lines.length ? 'underWay' : 'done'
   return {
@@ -200,12 +205,16 @@ export function actionLine(context: Context, chapter: ChapterLog, lineOf: (child
   const params = action ? paramsOf(context, chapter, action) : {}
   const about = name !== 'teardown' && phrases.optional(`about.${name}`, params)
   const main = MOST_TELLING.flatMap((kind) => results.find((one) => one.kind === kind) ?? [])[0] ?? results.at(-1)
-  const others = results.filter((one) => one !== main).map(({ text }) => phrases.sentence(text))
+  const others = results
+    .filter((one) => one !== main && (one.kind !== 'agentBack' || main?.kind !== 'lateKills'))
+    .map(({ text }) => phrases.sentence(text))
   const doubled = () => doubledSentences(context, events)
-  const hasJoined = name === 'addAgent' && events.some(({ kind }) => kind === 'register')
+  const hasJoined =
+    (name === 'addAgent' || name === 'join') && events.some(({ kind }) => isKind(kind, 'register', 'subscribe'))
   // Without an action, the first result is what began the chapter.
   const label = opening ?? phrases.capital(results[0]?.text ?? phrases.framework(chapter.subject ?? ''))
-  const headline = main?.headline ?? phrases.optional(`after.${name}`, params)
+  const leads = main?.kind === 'agentBack' ? results.find(({ kind }) => kind === 'masterLeads') : undefined
+  const headline = (leads ?? main)?.headline ?? phrases.optional(`after.${name}`, params)
   return {
     label,
     result: main?.brief ?? phrases.optional(hasJoined ? 'brief.joined' : `brief.${name}`, params),

@@ -3,6 +3,7 @@ import { fieldOf } from '#base/json.ts'
 import type { Params } from '#content/locales/words.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import { changedFields } from '../../history/changes.ts'
+import { roomText } from '../../text/whyText.ts'
 import type { Context } from '../context.ts'
 import { eventsUntil } from '../context.ts'
 import { countsAt, newVersionOf } from '../facts.ts'
@@ -64,7 +65,11 @@ export function paramsOf(context: Context, chapter: ChapterLog, action: ActionBo
       : []
   const room = (key: string): string =>
     typeof action[key] === 'string' && action[key] !== ''
-      ? phrases.words.series(action[key].split(';'))
+      ? phrases.words.series(
+          action[key]
+            .split(';')
+            .map((part) => (/^(?:cpus|mem|disk|gpus):[\d.]+$/.test(part) ? roomText(phrases.words, part) : part)),
+        )
       : phrases.t('none')
   const executorAgent = String(action['executor']).split('@').at(-1)
   const instance = task?.app ? phrases.t('instanceOf', { name: task.app, agent: task.agent }) : null

@@ -11,7 +11,7 @@ function sequelLabel(own: WorkloadContext, name: string): string {
   const { phrases, chapter, topic, state } = own
   if (state === 'ended') return phrases.t('label.ends', { name })
   if (own.found?.facts.how === 'stuck') return phrases.t('label.hangs', { name })
-  if (state === 'waiting' && chapter.events[0]?.kind === 'wait') return phrases.t('label.stillWaits', { name })
+  if (state === 'waiting') return phrases.t('label.stillWaits', { name })
   const accepted = chapter.events.flatMap(({ kind, task, at }) =>
     kind === 'accept' && task && at <= own.cursor ? [task] : [],
   )

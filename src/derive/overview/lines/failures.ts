@@ -59,7 +59,9 @@ export function lossOf(own: WorkloadContext): Loss | null {
   const what = phrases.t(topic.id ? 'instances' : 'tasks', { count: instancesOf(unique(tasks)).length })
   const label = phrases.t('line.loss', { ...params, what })
   const isFromOutside = step?.state === 'unreachable' || FROM_OUTSIDE.has(causeIn(step))
-  const sentence = isFromOutside ? phrases.t('tell.loss', { what, cause }) : phrases.t('tell.failedBefore', { cause })
+  const sentence = isFromOutside
+    ? phrases.t('tell.loss', { what, cause, agents: params.agents })
+    : phrases.t('tell.failedBefore', { cause })
   return { label, sentence, text: label + phrases.words.colon + cause }
 }
 
@@ -92,7 +94,8 @@ function sameAgentText(own: WorkloadContext, { task }: TaskNews): string {
 function outlook(own: WorkloadContext): string | false {
   const { phrases, scan, topic, moment, isOver } = own
   const { why, facts } = diagnoseAt(scan, topic, moment)
-  if (why === null || isOver) return false
+  if (isOver) return false
+  if (why === null) return phrases.t('tell.upForNow')
   if (why === 'Backoff' && facts['how'] !== 'over')
     return phrases.t('tell.nextLaunch', { at: phrases.moment(Number(facts['untilMs'])) })
   const isTelling = isObstacle(why) || (isStep(why) && why !== 'Starting')
@@ -116,12 +119,15 @@ export function failing(own: WorkloadContext): Parts {
       // The message of a kill tells only the signal.
       step?.state === 'ended' &&
         step.end.status !== 'TASK_KILLED' &&
-        quoted(own, { ...step.end, state: step.end.status }),
+        quoted(own, { ...step.end, state: step.end.status, message: step.end.message || known?.message }),
       known !== null && known.broken && brokenText(phrases.words, known),
       oldGoneText(own),
       outlook(own),
-      causeIn(step) === 'memory' && phrases.t('tell.memoryLimit'),
-      delays !== '' && phrases.t('tell.delays', { delays }),
+      causeIn(step) === 'memory' &&
+        last.task.workload.kind === 'app' &&
+        last.task.image === null &&
+        phrases.t('tell.memoryLimit'),
+      delays !== '' && count > 1 && phrases.t('tell.delays', { delays }),
       delays !== '' && count > 1 && backoffText(own, topic, cursor),
     ]
   }

@@ -22,14 +22,27 @@ export function launchedTasks({ topic, chapter, cursor }: WorkloadContext): read
     .sort((a, b) => since(a) - since(b))
 }
 
+/** None in a large cluster: hundreds of launches queue there for seconds, and each cause costs a look at every agent. */
+function waitsSoFar({ scan, topic: { workload }, moment }: WorkloadContext) {
+  return workload && scan.scenario.agents.length <= SMALL_CLUSTER
+    ? lastingWaitsOf(momentAt(scan, moment), workload)
+    : []
+}
+
+/** What took more than a time before an agent began to start the task; empty if nothing did. */
+function delayText(own: WorkloadContext, ms: number): string {
+  const { scan, phrases, chapter } = own
+  const long = waitsSoFar(own).find(({ fromMs, toMs }) => toMs - Math.max(fromMs, scan.ms(chapter.first)) > ms)
+  if (long?.step.why === 'DeploymentWaits') return phrases.t('phase.deployment')
+  return long?.step.why === 'Starting' && long.step.facts.how === 'unheard' ? phrases.t('phase.unheard') : ''
+}
+
 /** What a wait before a launch was for, by the cause that the history has for its middle. */
 function waitText(own: WorkloadContext, { fromMs, toMs }: Phase): string {
-  const { scan, phrases, topic, events, moment } = own
+  const { scan, phrases, events } = own
   const middleMs = (fromMs + toMs) / 2
-  // In a large cluster hundreds of launches queue for seconds, and each cause costs a look at every agent.
-  const history = scan.scenario.agents.length <= SMALL_CLUSTER ? topic.workload : null
-  const waits = history ? lastingWaitsOf(momentAt(scan, moment), history) : []
-  const { why = null, facts = {} } = waits.findLast((wait) => wait.fromMs <= middleMs)?.step ?? {}
+  const { why = null, facts = {} } = waitsSoFar(own).findLast((wait) => wait.fromMs <= middleMs)?.step ?? {}
+  if (why === 'DeploymentWaits') return phrases.t('phase.deployment')
   if (why !== null && isShortage(why)) return phrases.t(facts.oldOn === undefined ? 'phase.room' : 'phase.oldInstances')
   if (why !== null && isObstacle(why)) return ''
   const hasDeclined = events.some(({ round }) => round && round.declines.length > 0 && scan.ms(round.sent) <= middleMs)
@@ -42,11 +55,14 @@ function longPhase(own: WorkloadContext, task: Task, ms: number): string {
   const launch = launchOfTask(momentAt(scan, moment), topic.framework, task.id)
   const phases = launch?.phases.map((one) => ({ ...one, fromMs: Math.max(one.fromMs, scan.ms(chapter.first)) }))
   const phase = phases?.find(({ fromMs, toMs }) => toMs - fromMs > ms)
-  if (!launch || !phase) return ''
+  if (!launch || !phase) return delayText(own, ms)
   const { kind } = phase
   if (kind === 'offer') return waitText(own, phase)
   const image = (scan.history.tasksWithId(launch.awaited, moment.ordinal).at(-1) ?? task).image ?? ''
-  return phrases.optional(`phase.${kind === 'starting' && topic.kind === 'process' ? 'process' : kind}`, { image })
+  return (
+    phrases.optional(`phase.${kind === 'starting' && topic.kind === 'process' ? 'process' : kind}`, { image }) ||
+    delayText(own, ms)
+  )
 }
 
 /** The time from the beginning of a chapter, or of the wait that it ends, until its last instance ran. */

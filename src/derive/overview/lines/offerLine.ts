@@ -89,9 +89,7 @@ function contestLine(
   const remark = change ? phrases.t('remark.share', change) : ''
   return {
     label: phrases.t('label.offer', { who }),
-    result:
-      phrases.optional(`brief.${fate}`, params) +
-      (change ? phrases.t('semicolon') + phrases.t('brief.share', change) : ''),
+    result: phrases.optional(change && fate === 'starts' ? 'brief.share' : `brief.${fate}`, { ...params, ...change }),
     isResultTrouble: fate === 'launchLost' || fate === 'offerLost',
     title,
     remark,

@@ -69,11 +69,6 @@ export function startLine(context: Context, chapter: ChapterLog): Line {
   const asked = asker !== undefined && phrases.t('tell.asked', { scheduler: phrases.framework(asker) })
   const takenBack = held && until(held.rescinds, cursor)[0]
   const timeout = takenBack !== undefined && phrases.t('tell.takenBack', { at: phrases.moment(scan.ms(takenBack)) })
-  const agents = new Set(subjects(events, 'register'))
-  const total = () =>
-    phrases.room(
-      scan.scenario.agents.filter(({ id }) => agents.has(id)).map(({ resources }) => formatResources(resources)),
-    )
   const told = events.findLast(({ kind }) => kind === 'register' || kind === 'subscribe')?.at ?? 0
   const idle = round && phrases.t('brief.nothingToRun', { scheduler: phrases.framework(round.framework) })
   return {
@@ -82,8 +77,8 @@ export function startLine(context: Context, chapter: ChapterLog): Line {
     title,
     toMs: scan.ms(Math.max(told, round?.declines[0] ?? 0, held?.sent ?? 0)),
     caption: () =>
-      agents.size > 0
-        ? phrases.caption(phrases.t('head.cluster', { total: total() }), asked, timeout, phrases.t('tell.cluster'))
+      subjects(events, 'register').length > 0
+        ? phrases.caption(phrases.t('head.cluster'), asked, timeout, phrases.t('tell.cluster'))
         : phrases.caption(phrases.t('head.noAgents'), asked, timeout),
   }
 }

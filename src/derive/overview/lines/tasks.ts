@@ -39,10 +39,12 @@ export function mishaps({ phrases, events, scan, cursor }: WorkloadContext): rea
   return MISHAPS.flatMap((name) => {
     const { task, at, status } = events.find(({ kind }) => kind === name) ?? {}
     if (!task || at === undefined) return []
-    const sent = scan.logOf(task).statuses.find(({ state }) => state === status?.state)?.messages[0] ?? at
+    const hops = scan.logOf(task).statuses.find(({ state }) => state === status?.state)?.messages ?? []
+    const [sent = at] = hops
     const ms = scan.ms(at) - scan.ms(sent)
     if (name === 'resend' && (ms < NOTABLE_MS || at > cursor)) return []
     const params = { what: phrases.subject([task]), agents: task.agent, time: phrases.time(ms) }
-    return [phrases.sentence(phrases.t(`mishap.${name}`, params))]
+    const isLost = hops.some((hop) => scan.trace.typeOf(Math.max(hop, scan.trace.fate[hop] as number)) === 'lost')
+    return [phrases.sentence(phrases.t(isLost ? 'mishap.lostUpdate' : `mishap.${name}`, params))]
   })
 }

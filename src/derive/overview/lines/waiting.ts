@@ -32,7 +32,10 @@ function waitSentences(own: WorkloadContext): readonly (string | false)[] {
   const isDeclined = why === 'ClusterFull' || NO_MATCH_REASONS.some((reason) => reason === why)
   const isDue = !isOver && isDeclined && due < Infinity
   const next = isDue && phrases.t('tell.due', { at: phrases.moment(due) })
-  const resource = facts.near === undefined && facts.oldOn === undefined ? shortResource(why ?? '') : undefined
+  const resource =
+    (facts.near ?? facts.oldOn ?? facts.withheld ?? facts.unaccepted) === undefined
+      ? shortResource(why ?? '')
+      : undefined
   const [free, needed] = [resource === undefined ? 0 : freeOf(own, resource), Number(facts['needed'])]
   const amount = (value: number): string => phrases.amount(resource ?? '', value)
   const isScattered =
@@ -62,9 +65,13 @@ export function waiting(own: WorkloadContext, found: Diagnosis): Parts {
     ? ''
     : phrases.optional(`brief.${found.why}`, { running, wanted: counts.wanted })
   return {
-    result: progress || (chapter.events[0]?.kind === 'wait' ? why : phrases.t('brief.waiting', { why })),
+    result:
+      progress ||
+      (chapter.events[0]?.kind === 'wait' ? why : phrases.t(own.isOver ? 'brief.waited' : 'brief.waiting', { why })),
     statement: (name) => phrases.t(`line.${state}`, { name, ...params }),
-    headline: (name) => phrases.t(isUnhealthy ? 'head.notServing' : `head.${state}`, { name, ...params }),
+    headline: (name) =>
+      (progress && !isUnhealthy && phrases.optional(`head.${found.why}`, { name })) ||
+      phrases.t(isUnhealthy ? 'head.notServing' : `head.${state}`, { name, ...params }),
     outcome: 'waiting',
     why: () => found.why,
     isTrouble: true,

@@ -57,6 +57,7 @@ export function shortWhy(
     framework,
     count: cause === 'Unreachable' ? (facts.count ?? 1) : others.length,
   }
-  const variant = facts.direction ?? facts.check ?? facts.how
+  const isKnown = cause === 'Unreachable' && /^(?:strategy|overdue|expunge|forever|volume)$/.test(facts.how ?? '')
+  const variant = isKnown ? 'known' : (facts.direction ?? facts.check ?? facts.how)
   return phrases.optional(`why.${cause}.${variant}`, params) || phrases.say(`why.${cause}`, params)
 }

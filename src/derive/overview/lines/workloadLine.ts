@@ -73,7 +73,7 @@ function launchKey(own: WorkloadContext) {
   const live = tasksIn(own, 'running', 'unhealthy', 'stopping')
   // Instances that are being killed may still fill the count, so that nothing is launched.
   const awaitsKill = live.some(isKilled) && instancesOf(live).length === counts.wanted
-  if (own.isOver) return awaitsKill && chapter.kind === 'kill' ? 'notKilled' : 'unfinished'
+  if (own.isOver) return awaitsKill ? 'notKilled' : 'unfinished'
   if (rootOf(chapter).action?.do === 'restartProcess') return 'restarting'
   const isAccepted = ({ accepted, steps }: Task): boolean =>
     accepted >= chapter.first && accepted <= cursor && (steps[0]?.ordinal ?? Infinity) > cursor

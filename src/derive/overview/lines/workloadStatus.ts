@@ -1,4 +1,5 @@
 /** How a workload stands in a chapter: the state, and the moment at which it holds, without texts. */
+import { continues } from '../../history/shortage.ts'
 import { stepAt } from '../../history/steps.ts'
 import type { Counts } from '../../history/types.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
@@ -59,8 +60,8 @@ function hasDeclined({ trace }: Scan, chapter: ChapterLog, cursor: number): bool
  */
 function lastingWait(scan: Scan, chapter: ChapterLog, now: Moment, isOver: boolean): WorkloadStatus | null {
   const topic = chapter.topic as Topic
-  const { why, seen } = chapter.wait as NonNullable<ChapterLog['wait']>
-  const holds = (moment: Moment): boolean => diagnoseAt(scan, topic, moment).why === why
+  const { why, seen, facts } = chapter.wait as NonNullable<ChapterLog['wait']>
+  const holds = (moment: Moment): boolean => continues({ why, facts }, diagnoseAt(scan, topic, moment))
   const waiting = (moment: Moment) => ({ state: 'waiting', moment, found: diagnoseAt(scan, topic, moment) }) as const
   if (holds(now)) return waiting(now)
   const present = diagnoseAt(scan, topic, now).why

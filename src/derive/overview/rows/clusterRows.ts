@@ -142,10 +142,12 @@ export function clusterRow(context: RowContext<ClusterEventKind>): Draft {
     message: kind === 'frameworkError' ? String(fieldOf(scan.trace.body(sent), 'message')) : '',
     scheduler: phrases.framework(chapter.topic?.framework ?? baseComponentOf(scan.from(sent))),
   }
-  const label = phrases.t(`row.${kind}`, params)
+  const isCutOff = kind === 'reregister' && scan.history.links.cutAt([scan.from(sent)], ['master'], sent) !== null
+  const key = isCutOff ? 'reregister.lost' : kind
+  const label = phrases.t(`row.${key}`, params)
   const own = kind === 'member' ? chapter.topic?.framework : kind === 'abdicates' ? first.subject : undefined
   const lane: LaneId = own === undefined ? 'master' : `framework:${own}`
-  const caption = phrases.caption(phrases.t(`head.${kind}`, params), explanationOf(context, first, params))
+  const caption = phrases.caption(phrases.t(`head.${key}`, params), explanationOf(context, first, params))
   return { label, caption, lane, isTrouble, agents: about === undefined ? subjects : [] }
 }
 

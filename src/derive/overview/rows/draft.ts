@@ -15,9 +15,7 @@ export interface RowContext<Kind extends EventKind = EventKind> extends Context 
   readonly tasks: readonly Task[]
 }
 
-export interface Draft extends Partial<
-  Pick<Row, 'shortLabel' | 'lane' | 'isTrouble' | 'agents' | 'allocation' | 'stage' | 'order'>
-> {
+export interface Draft extends Partial<Pick<Row, 'shortLabel' | 'lane' | 'isTrouble' | 'agents' | 'stage' | 'order'>> {
   readonly label: string
   readonly caption: Caption
 }

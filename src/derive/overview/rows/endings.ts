@@ -65,7 +65,8 @@ function reportText(context: Context, task: Task, report: Report, ordinal: numbe
   const known =
     (reason === 'REASON_SLAVE_REMOVED' && agentText(context, task, ordinal)) || phrases.optional(`end.${reason}`)
   if (known !== '') return known
-  if (state === 'TASK_FAILED' && task.workload.kind === 'process') return phrases.t('end.processExits')
+  if (state === 'TASK_FAILED' && task.workload.kind === 'process' && message.includes(task.id))
+    return phrases.t('end.processExits')
   const code = /exited with status (\d+)/.exec(message)?.[1]
   if (code !== undefined && state !== 'TASK_KILLED') return phrases.t('end.exit', { code })
   const isTelling = /^TASK_(?:FAILED|ERROR|LOST|DROPPED)$/.test(state) && !message.includes(task.id)

@@ -94,7 +94,7 @@ export function offerRows(context: RowContext): readonly Draft[] {
     const draft = offerDraft(context, round.framework, isSplit ? [{ id: '', agent, resources }] : offers)
     const { clause, sentences } = verdictOf(context, order)
     const caption = { headline: draft.caption.headline, sentences: [phrases.sentence(clause), ...sentences] }
-    return [{ ...draft, caption, allocation: round.allocation, stage, order: entriesOf(order) }]
+    return [{ ...draft, caption, stage, order: entriesOf(order) }]
   })
   return rows.length > 0
     ? rows

@@ -95,7 +95,10 @@ function expanded(scan: Scan, chapter: ChapterLog, cursor: number): readonly Eve
         ['timeout', round.rescinds],
       ] as const) {
         const messages = until(list, cursor)
-        if (messages.length > 0) all.push(derived(name, messages[0] as number, event, { round, messages }))
+        // Next stops for a rescind in the chapter of the action that caused it.
+        const isSkippedByNext = event.isSkippedByNext || scan.rescindedByAction.has(messages[0] as number)
+        if (messages.length > 0)
+          all.push(derived(name, messages[0] as number, event, { round, messages, isSkippedByNext }))
       }
     last = event
   }
@@ -185,9 +188,15 @@ class Planner {
     return subject === undefined || !this.named.has(`${kind} ${subject}`)
   }
 
+  /** After a failover, Marathon subscribes much later than other frameworks, and gets a row of its own. */
+  private isLate({ events }: Plan, event: Event): boolean {
+    const pause = this.scan.ms(event.at) - this.scan.ms((events.at(-1) as Event).at)
+    return event.kind === 'subscribe' && pause >= WAIT_MS && this.isNewSubject(event)
+  }
+
   private merges(plan: Plan, event: Event): boolean {
     const { kind, round } = event
-    if (TRAITS[kind].rows === 'merged') return this.isNewSubject(event)
+    if (TRAITS[kind].rows === 'merged') return this.isNewSubject(event) && !this.isLate(plan, event)
     if (isKind(kind, 'round', 'wait', 'compare') || (kind === 'offer' && round && round.allocation >= 0)) return false
     const offerOf = (one: Round | undefined) => one && this.ofRound.get(one)?.get('offer')
     if (kind === 'decline' && offerOf(round) !== offerOf(plan.events[0]?.round)) return false
@@ -207,7 +216,7 @@ class Planner {
     const isRetry = this.isRetry(event)
     const repeated = isRetry ? undefined : this.repeated(event)
     const isMerged = last !== undefined && !repeated && this.merges(last, event)
-    const isOnce = TRAITS[event.kind].rows !== undefined
+    const isOnce = TRAITS[event.kind].rows !== undefined && !(last && this.isLate(last, event))
     const limit = isOnce || (event.kind === 'compare' && this.chapter.origin === 'idle') ? 1 : MAX_ALIKE
     const isMore = alike.length >= limit && this.chapter.origin !== 'contest'
     let plan = repeated ?? last

@@ -188,10 +188,7 @@ export function scanAnswer(scan: Scan, i: number): void {
   scan.mark(chapter, i)
   if (!topic) return openChildren(scan, chapter, action, i)
   scan.current(topic, i)
-  if (topic.kind !== 'process' || TRAITS[action.do].kind === 'change') return
-  topic.unplaced =
-    action.do === 'stopProcess' ? 0 : Number(fieldOf(fieldOf(action['process'], 'spec'), 'instance') ?? 1)
-  scan.setWanting(topic, topic.unplaced > 0)
+  if (topic.kind === 'process') scan.setWanting(topic, true)
 }
 
 /** Gives a message to the action that loses, repeats or delays it. */

@@ -1,6 +1,7 @@
 /** Events of the master, agents and frameworks. Each goes to the chapter of the newest action on its subject. */
 import { pushTo } from '#base/collections.ts'
 import { fieldOf, listOf } from '#base/json.ts'
+import { stepAt } from '../../history/steps.ts'
 import { hasEnded } from '../facts.ts'
 import { linkKey } from './actions.ts'
 import { type ClusterEventKind, isKind } from './eventKinds.ts'
@@ -236,6 +237,8 @@ export function scanLost(scan: Scan, i: number): void {
     ? scan.history.tasksWithId(to.slice('task:'.length), i).findLast((task) => !hasEnded(task, i))?.agent
     : to
   const chapter = isPing ? scan.watcher(`agent:${agent}`) : scan.watcher(linkKey(scan, [from, host ?? to]))
+  // The master sends one more ping in the instant in which it gives up, and does not count that one.
+  if (isPing && stepAt(scan.history.component(agent)?.steps ?? [], i)?.states.includes('unreachable')) return
   // Registrations have rows of their own.
   if (chapter?.kind !== 'fault' || /^(?:Reregister|Register)Slave|^SUBSCRIBE$/.test(scan.name(i))) return
   const kind = isPing ? 'ping' : host === to ? 'lost' : probeKind(scan, sent)

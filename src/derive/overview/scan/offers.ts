@@ -8,6 +8,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
 import { type Demand, demandOfApp, demandOfTask, shortScalars } from '../../why/demand.ts'
 import { demandOfProcess } from '../../why/processDemand.ts'
+import { unplacedAt } from '../context.ts'
 import { isStarting, justNoted } from './cluster.ts'
 import { type Scan, rootOf } from './scan.ts'
 import { baseComponentOf } from '#model/roles.ts'
@@ -104,7 +105,9 @@ export class OfferScan {
     this.outstanding = 0
     this.bySent.set(i, round)
     pushTo(scan.rounds, framework, round)
-    const wanting = [...(scan.wanting.get(framework) ?? [])]
+    const wanting = [...(scan.wanting.get(framework) ?? [])].filter(
+      (topic) => topic.kind !== 'process' || unplacedAt(scan, topic, i) > 0,
+    )
     if (allocation >= 0) this.compete(round, wanting)
     for (const topic of wanting) {
       const chapter = scan.current(topic, i)
@@ -235,6 +238,7 @@ export class OfferScan {
     const framework = baseComponentOf(scan.to(i))
     const { offerId } = scan.trace.body(i) as MessageBodies['RESCIND']
     const chapter = justNoted(scan, i)
+    if (chapter) scan.rescindedByAction.add(i)
     if (chapter) scan.add(chapter, { at: i, kind: 'rescind', messages: [i], subject: framework })
     const isOpen = (round: Round): boolean => offersOf(scan.trace, round).some(({ id }) => id === offerId)
     this.answered(scan.rounds.get(framework)?.findLast(isOpen), 'rescinds', i)

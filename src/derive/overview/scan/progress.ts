@@ -10,10 +10,11 @@
 import { pushTo } from '#base/collections.ts'
 import type { Why } from '#model/questions.ts'
 import { RECORD } from '#model/trace/records.ts'
+import { stepAt } from '../../history/steps.ts'
 import type { HistoryEvent, Task } from '../../history/types.ts'
 import { appAt, servingSince } from '../../trace/seriesIndex.ts'
 import { isLooping } from '../../why/failures.ts'
-import { diagnoseAt, firstAt, momentAt, seriesOf } from '../context.ts'
+import { diagnoseAt, firstAt, momentAt, seriesOf, unplacedAt } from '../context.ts'
 import { countsAt, isServing, isShort, stepOf } from '../facts.ts'
 import { failureRounds, isObstacle, isStep, lastingWaits, lastMoment, proofMs } from '../waits.ts'
 import { hangsSince, isExplainedAsWaiting } from './explained.ts'
@@ -130,10 +131,10 @@ export class Progress {
     for (const topic of this.underWay) {
       const chapter = topic.chapter as ChapterLog
       if (chapter.wait || chapter.failures.length > 0 || endOf(chapter) || chapter.first > seen.ordinal) continue
-      const { why } = diagnoseAt(scan, topic, seen)
+      const { why, facts } = diagnoseAt(scan, topic, seen)
       const isOnlyCause = lastingWaits(scan, chapter, seen).every((wait) => wait.why === why)
       if (why === null || !isObstacle(why) || !isOnlyCause) continue
-      chapter.wait = { at: i, why, seen }
+      chapter.wait = { at: i, why, facts, seen }
       scan.mark(chapter, i)
     }
   }
@@ -175,7 +176,7 @@ export class Progress {
       const sinceMs = end?.state === 'running' ? hangsSince(scan, topic, moment) : null
       if (!end || sinceMs === null || diagnoseAt(scan, topic, moment).why !== 'KillUnanswered') continue
       const chapter = this.beginWait(current, 'sequel', i, Math.max(sinceMs, end.at + 1))
-      chapter.wait = { at: i, why: 'KillUnanswered', seen: moment }
+      chapter.wait = { at: i, why: 'KillUnanswered', facts: {}, seen: moment }
     }
   }
 
@@ -207,7 +208,8 @@ export class Progress {
     if (counts.wanted === 0) {
       if (topic.id === '') return topic.tasks.some((task) => stepOf(task, ordinal)) ? 'ended' : null
       // The first counts of a submitted app may follow the answer.
-      if (chapter.kind === 'launch' && counts.presence !== 'present' && !isLast) return null
+      const isStale = (stepAt(topic.workload?.counts ?? [], ordinal)?.ordinal ?? 0) < chapter.opened
+      if (chapter.kind === 'launch' && counts.presence !== 'present' && isStale && !isLast) return null
       const left = topic.tasks.map(stateOf).filter((state) => state !== 'ended')
       const isOver = left.length > 0 ? left.every((state) => state === 'unreachable') : counts.presence !== 'deleted'
       return isOver || isLast ? 'stopped' : null
@@ -246,10 +248,8 @@ export class Progress {
   /** A wait is over as soon as the last missing instance is placed. */
   private endWaitByLaunch(topic: Topic, i: number): void {
     const { scan } = this
-    const { chapter, framework, id, unplaced } = topic
-    if (!chapter?.wait || endOf(chapter)) return
-    const point = topic.kind === 'app' ? appAt(scan.trace, framework, id, i)?.point : undefined
-    if ((point ? (point.unmatched ?? point.queued) : unplaced) > 0) return
+    const { chapter } = topic
+    if (!chapter?.wait || endOf(chapter) || unplacedAt(scan, topic, i) > 0) return
     scan.begin(topic, i, 'sequel', lastLaunchBegin(chapter, chapter.wait.at - 1) ?? i)
   }
 
@@ -266,9 +266,12 @@ export class Progress {
     if (!wait?.isOpen || wait.why === current.wait?.why) return
     const { why } = wait
     if (failure ? !isObstacle(why) : isStep(why) && !current.wait) return
-    if (diagnoseAt(scan, topic, moment).why !== why) return
+    const { why: present, facts } = diagnoseAt(scan, topic, moment)
+    // Marathon's pauses between two requests for offers are part of a plain launch.
+    const isThrottled = !current.wait && (facts.revivesAtMs ?? Infinity) - wait.fromMs < 2 * WAIT_MS
+    if (present !== why || isThrottled) return
     const chapter = this.chapterOfWait(current, why, i, moment)
-    if (!isStep(why)) chapter.wait = { at: i, why, seen: moment }
+    if (!isStep(why)) chapter.wait = { at: i, why, facts, seen: moment }
     scan.mark(chapter, i)
   }
 
@@ -286,7 +289,11 @@ export class Progress {
         ? last.fromMs
         : earlier && lastMoment(scan, earlier, moment, isOther).at + 1
     const fromMs = Math.max(sinceMs ?? moment.at, scan.ms(failure?.at ?? current.first) + 1)
-    return this.beginWait(current, 'sequel', i, fromMs)
+    // The history dates a wait by the end of the one before, and its cause may come some seconds later.
+    const from = { ordinal: scan.trace.ordinalAt(fromMs + TICK_MS / 2), at: fromMs + TICK_MS / 2 }
+    const isEarly = from.at < moment.at && isObstacle(why) && isOther(from)
+    const otherMs = isEarly ? lastMoment(scan, from, moment, isOther).at : fromMs - 1
+    return this.beginWait(current, 'sequel', i, otherMs + 1)
   }
 
   private beginWait(current: ChapterLog, origin: 'sequel' | 'loss', i: number, fromMs: number): ChapterLog {

@@ -41,10 +41,11 @@ export class Scan {
   private readonly jobParts = new Map<string, readonly [Topic, JobPart]>()
   /** Topics that have changed or got a chapter since `Progress` last looked. */
   readonly touched = new Set<Topic>()
-  /** The topics that need offers, by framework. */
+  /** The topics that need offers, by framework. A BCS process stays listed, because it may be rescheduled. */
   readonly wanting = new Map<string, Set<Topic>>()
   /** By framework. */
   readonly rounds = new Map<string, Round[]>()
+  readonly rescindedByAction = new Set<number>()
   /** REVIVE calls, by framework. */
   readonly revives = new Map<string, number[]>()
   /** The messages with which each agent has said that it shuts down. */
@@ -260,6 +261,5 @@ export function rootOf(chapter: ChapterLog): ChapterLog {
 
 function newTopic(kind: Topic['kind'], framework: string, id: string, specs: readonly TaskSpec[]): Topic {
   const parts = specs.map((spec) => ({ spec, taken: null }))
-  const unplaced = specs.reduce((sum, { count }) => sum + (count ?? 1), 0)
-  return { kind, framework, id, parts, tasks: [], workload: null, chapter: null, pending: null, unplaced, demand: null }
+  return { kind, framework, id, parts, tasks: [], workload: null, chapter: null, pending: null, demand: null }
 }

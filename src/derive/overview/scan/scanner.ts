@@ -12,7 +12,7 @@ import type { TaskEventKind } from './eventKinds.ts'
 import { Scan } from './scan.ts'
 import { OfferScan } from './offers.ts'
 import { Progress } from './progress.ts'
-import { JobQueue, scanBackoff, scanHealth, scanLauncher, scanReschedule } from './schedulers.ts'
+import { JobQueue, scanBackoff, scanHealth, scanLauncher } from './schedulers.ts'
 import { StatusScan } from './statuses.ts'
 import { scanNestedPull, scanPull, scanRun } from './tasks.ts'
 
@@ -86,7 +86,6 @@ function stateTable(scan: Scan, offers: OfferScan, statuses: StatusScan): Table 
     [['matching'], (i) => scanLauncher(scan, i)],
     [['staging.downloading'], (i) => statuses.note(i, scan.from(i).replace(/^.*\//, ''), 'download')],
     [['terminating.destroyed'], (i) => statuses.destroyed(i)],
-    [['fail'], (i) => scanReschedule(scan, i)],
     [['registering.pulling', 'registering.fetching'], (i) => scanPull(scan, i)],
     [['pulling', 'fetching'], (i) => scanNestedPull(scan, i)],
   ])

@@ -1,10 +1,10 @@
-/** What the schedulers want: Marathon's launch queue and health checks, the jobs of batch schedulers, BCS' restarts. */
+/** What the schedulers want: Marathon's launch queue and health checks, and the jobs of batch schedulers. */
 
 import { pushTo } from '#base/collections.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
 import { hasEnded, versionAt } from '../facts.ts'
 import { joined } from './cluster.ts'
-import { type Scan, rootOf } from './scan.ts'
+import type { Scan } from './scan.ts'
 import { baseComponentOf } from '#model/roles.ts'
 import type { Topic } from './types.ts'
 
@@ -37,16 +37,6 @@ export function scanBackoff(scan: Scan, i: number): void {
   const newest = versionAt(topic, i)?.number
   const isOwn = topic.tasks.findLast((task) => task.version === newest && hasEnded(task, i)) !== undefined
   if (isOwn) scan.add(chapter, { at: i, kind: 'backoff' })
-}
-
-/** BCS looks for offers again after a task group has failed. */
-export function scanReschedule(scan: Scan, i: number): void {
-  const [, scheduler = '', name] = /^([^/]+)\/taskgroup:\d+\.([^.]+)\./.exec(scan.from(i)) ?? []
-  if (name === undefined) return
-  const topic = scan.app(baseComponentOf(scheduler), name)
-  if (topic.chapter && rootOf(topic.chapter).action?.do === 'stopProcess') return
-  topic.unplaced += 1
-  scan.setWanting(topic, true)
 }
 
 /** A result of one of Marathon's health checks. */

@@ -7,6 +7,7 @@
  *     executor → agent → master → scheduler   TASK_RUNNING, healthy       `health`: the result of a check
  *                        master → scheduler   TASK_RUNNING                `confirm`: the answer to a reconciliation
  */
+import { isTerminal } from '#model/taskState.ts'
 import type { Task } from '../../history/types.ts'
 import { faultOf } from './faults.ts'
 import { hasEnded, isKilledOnReturn } from '../facts.ts'
@@ -109,6 +110,9 @@ export class StatusScan {
     if (kind === 'status' && isLaunch) return addLaunchEvent(scan, task, event)
     const fault = isLaunch ? null : faultOf(scan, task, at)
     if (kind === 'status' && !STARTS.has(state)) return addNews(scan, task, event, fault)
+    // An agent that returns also lists the tasks that had ended before it left.
+    if (kind === 'confirm' && fault && fault.subject === task.agent && isTerminal(state) && hasEnded(task, fault.first))
+      return []
     // The rest repeats a state, or tells that a task is back. Neither begins a chapter.
     const current = kind === 'confirm' ? null : scan.current(scan.logOf(task).topic, at)
     const own = current && fault && endOf(current) ? null : current

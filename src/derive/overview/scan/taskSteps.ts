@@ -50,7 +50,10 @@ function chapterForLoss(scan: Scan, task: Task, step: TaskStep, fault: ChapterLo
   if (current && !end && !(current.wait && fault)) return current
   const isBrief = current && end && step.atMs - end.at < proofMs(scan, current, i)
   const isSameLoss = end && current.origin === 'loss' && step.atMs - scan.ms(current.first) < AT_ONCE_MS
-  if (!current || !(isSameLoss || (isBrief && fault === null && isOwnFault(scan, task, step))))
+  // The executor of a pod stops the other containers before the master hears of the one that failed.
+  const followsFailure = causeIn(step) === 'sibling' && !schedulerTrouble(momentAt(scan, i), topic.framework)
+  const isFailure = followsFailure || isOwnFault(scan, task, step)
+  if (!current || !(isSameLoss || (isBrief && fault === null && isFailure)))
     return scan.begin(topic, i, 'loss', newsBegin(scan, current, task, i))
   scan.setEnd(current, i, null)
   scan.touched.add(topic)

@@ -5,6 +5,7 @@ import type { Operation } from '#model/messages/objects.ts'
 import { agentOf, baseComponentOf } from '#model/roles.ts'
 import { appOfId } from '#model/taskOwner.ts'
 import type { Task } from '../../history/types.ts'
+import { unplacedAt } from '../context.ts'
 import { hasEnded } from '../facts.ts'
 import { type Scan, type NewEvent, endOf, rootOf } from './scan.ts'
 import type { ChapterLog, Round } from './types.ts'
@@ -58,14 +59,12 @@ export function scanLaunches(scan: Scan, i: number, round: Round | null): void {
   const call = scan.causeIn(i, scan.requests)
   const byUser =
     call?.action?.do === 'call' ? [call] : (round?.chapters ?? []).filter(({ action }) => action?.do === 'answerOffer')
-  const tasks = scan.history.launchedBy(i)
-  for (const [k, task] of tasks.entries()) {
+  for (const task of scan.history.launchedBy(i)) {
     const log = scan.logOf(task)
     const { topic } = log
-    if (topic.kind === 'job' || (topic.kind === 'process' && task.instance !== tasks[k - 1]?.instance)) {
-      topic.unplaced -= 1
+    if (topic.kind === 'job') {
       topic.demand = null
-      scan.setWanting(topic, topic.unplaced > 0)
+      scan.setWanting(topic, unplacedAt(scan, topic, i) > 0)
     }
     if (scan.firstAccept < 0 && topic.kind === 'app') scan.firstAccept = i
     log.contest = round?.contest ?? null

@@ -1,6 +1,6 @@
 /** What the scan of a trace collects. Nothing here has a text; lists only grow, in the order of their ordinals. */
 import type { ActionName } from '#model/actions/actions.ts'
-import type { Why } from '#model/questions.ts'
+import type { Why, WhyFacts } from '#model/questions.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
 import type { Task, Workload } from '../../history/types.ts'
 import type { Demand } from '../../why/demand.ts'
@@ -33,8 +33,6 @@ export interface Topic {
   chapter: ChapterLog | null
   /** The chapter of a request that has arrived and is not answered yet. */
   pending: ChapterLog | null
-  /** For a job or a process: the number of launches to come. Offers belong to the topic while there are any. */
-  unplaced: number
   /** What one more instance needs, cached until the next request. */
   demand: Demand | null
 }
@@ -158,7 +156,7 @@ export interface ChapterLog {
   /** Each end, with the record from which it is known. Null reopens the chapter: the app ran for only a few seconds. */
   readonly ends: { readonly at: number; readonly end: End | null }[]
   /** The lasting cause for which its workload waits, from the record `at` on. A chapter has one at most. */
-  wait: { readonly at: number; readonly why: Why; readonly seen: Moment } | null
+  wait: { readonly at: number; readonly why: Why; readonly facts: WhyFacts; readonly seen: Moment } | null
   /** Diagnose waits once the chapter is this old; null in its first seconds. */
   diagnoseAfterMs: number | null
   /** The record from which the chapter gets its topic's events; Infinity while its request has no answer. */

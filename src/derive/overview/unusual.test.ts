@@ -1,0 +1,87 @@
+/** Runs with volumes, pods, groups and overlapping faults whose chapters or causes were once false. */
+import { expect, it } from 'vitest'
+import { timelineOf } from '../history/timeline.ts'
+import { explain } from '../why/explain.ts'
+import { act, cluster, read, submit } from './chapters.fixture.ts'
+import { summaryLines } from './summary.ts'
+
+const agent = 'node'
+const web = (more = {}) => submit(2000, { id: '/web', ...more })
+const VOLUME = {
+  container: { type: 'MESOS', volumes: [{ containerPath: 'data', mode: 'RW', persistent: { size: 50 } }] },
+}
+
+function runOf(actions, resources = 'cpus:4;mem:4096;disk:1000') {
+  const frameworks = [{ id: 'marathon', kind: 'marathon', role: 'web' }]
+  const run = read({ ...cluster(actions, 40_000), agents: [{ id: agent, resources }], frameworks })
+  const explainAt = (at) => explain({ ...run, ordinal: run.trace.ordinalAt(at), at }, { app: '/web' })
+  return { ...run, explainAt, summary: summaryLines(run.overview, run.end, ' ').join('\n') }
+}
+
+it('the crash loop of a pod is one chapter', () => {
+  const containers = ['sleep 1000', 'sleep 2; exit 1'].map((shell, k) => ({
+    name: `part${k}`,
+    resources: { cpus: 0.5, mem: 64 },
+    exec: { command: { shell } },
+  }))
+  const { of } = runOf([act(2000, 'request', { method: 'POST', path: '/v2/pods', body: { id: '/web', containers } })])
+  expect(of('/web').map(({ outcome }) => outcome)).toEqual(['failing'])
+})
+
+it('a wait without any agent is not blamed on the agent that ends it', () => {
+  const { of } = runOf([
+    web(),
+    { atMs: 15_000, do: 'markAgentGone', agent },
+    { atMs: 30_000, do: 'addAgent', agent: { id: 'new' } },
+  ])
+  expect(of('/web')[1].result).toBe('waited: no agent can be offered')
+})
+
+it('a restarted Marathon does not make a task run that ended while it was down', () => {
+  const { explainAt } = runOf([
+    web(),
+    act(10_000, 'crashScheduler'),
+    { atMs: 12_000, do: 'failTask', task: '/web' },
+    act(15_000, 'restartScheduler'),
+  ])
+  for (const at of [15_005, 15_010, 15_015, 15_500]) expect(explainAt(at).instances.running).toBe(0)
+})
+
+it('the reservation of a stopped instance is named as what takes the room', () => {
+  const { explainAt } = runOf([
+    submit(2000, { id: '/db', cpus: 3, ...VOLUME }),
+    act(15_000, 'scaleApp', { app: '/db', instances: 0 }),
+    submit(20_000, { id: '/web', cpus: 2 }),
+  ])
+  expect(explainAt(39_000).facts.reservedOn).toBe(agent)
+})
+
+it('room in a role that the app refuses is not called scattered', () => {
+  const { summary } = runOf([web({ acceptedResourceRoles: ['*'] })], 'cpus(web):4;mem(web):4096')
+  expect(summary).toContain('in a role that the app does not accept')
+  expect(summary).not.toContain('span machines')
+})
+
+it('a readiness check that does not reach its agent says so', () => {
+  const app = { portDefinitions: [{ port: 0, name: 'http-api' }], readinessChecks: [{}], instances: 2 }
+  const { explainAt } = runOf([web(app), { atMs: 3000, do: 'cutLink', between: ['marathon', agent] }])
+  expect(explainAt(30_000)).toMatchObject({ why: 'NotReady', facts: { check: 'unseen', count: 2 } })
+})
+
+it('the apps of a cancelled group end with the cancellation, and are not called done', () => {
+  const apps = [
+    { id: 'db', cmd: 'serve', cpus: 9 },
+    { id: 'ui', cmd: 'serve', dependencies: ['/site/db'] },
+  ]
+  const { of } = runOf([
+    act(2000, 'submitGroup', { group: { id: '/site', apps } }),
+    act(20_000, 'cancelDeployment', { app: '/site/db' }),
+  ])
+  expect(of('/site')[0].result).toContain('2 stopped or removed')
+  expect(of('/site/ui')[0].toMs).toBeLessThan(22_000)
+})
+
+it('the timeline does not stretch the wait for offers over the first health check', () => {
+  const run = runOf([web({ healthChecks: [{ protocol: 'TCP', intervalSeconds: 5, timeoutSeconds: 2 }] })])
+  expect(timelineOf(run).workloads[0].waits.at(-1).why).toBe('Unhealthy')
+})
