@@ -132,8 +132,11 @@ describe('a late launch and a lost update', () => {
     )
   })
 
-  it('lets two messages slope that cross', () => {
-    expect(run.text({ depth: 3 })).toMatch(/execdriver ↘ agent-1 TASK_RUNNING.*\nagent-1 ↘ execdriver StatusUpdateAck/)
+  it('lets two messages slope that cross, unless one only acknowledges to an executor', () => {
+    const text = lastChapter(cluster([submit('/web', 3)], 12_000)).text({ depth: 3, follow: ALL })
+    expect(text).toMatch(/master ↘ driver:marathon TASK_/)
+    expect(text).toMatch(/driver:marathon ↘ master ACKNOWLEDGE/)
+    expect(run.text({ depth: 3 })).toContain('agent-1 → execdriver StatusUpdateAcknowledgementMessage: TASK_STARTING')
   })
 
   it('folds pings, and opens the fold', () => {
@@ -179,4 +182,47 @@ it('shows at every depth that Marathon exits and is started again while no maste
     expect(run.rows(view).map(rowText).join('\n')).toMatch(
       /\[master down\][^]*its supervisor starts it again \[scheduler/,
     )
+})
+
+describe('rows of the Overview', () => {
+  const figure = 'overview'
+
+  it('mark no instance of another app that the same offer launches', () => {
+    const big = submit('/big', 1, 10_100)
+    const text = lastChapter(cluster([submit('/web', 1), { ...big, app: { ...big.app, cpus: 9 } }], 12_000)).text({
+      figure,
+    })
+    expect(text).toContain('offers agent-1')
+    expect(text).not.toContain('instance provisioned')
+  })
+
+  it('have one pause above a revealed message that ends it', () => {
+    const run = lastChapter(cluster([submit('/web', 1), submit('/api', 1, 12_000)], 20_000))
+    const rows = run.rows({
+      figure,
+      revealed: run
+        .sent('UPDATE_FRAMEWORK')
+        .filter((i) => run.trace.at[i] > 12_000)
+        .slice(0, 1),
+    })
+    expect(rows.slice(1, 4).map(({ shape }) => shape)).toEqual(['pause', 'message', 'message'])
+    expect(rows[2].label).toBe('UPDATE_FRAMEWORK: wants offers')
+  })
+
+  it('show the restart of Marathon above its new subscription', () => {
+    const run = runOf(
+      cluster(
+        [
+          { atMs: 5000, do: 'crashMaster' },
+          { atMs: 20_000, do: 'restartMaster' },
+        ],
+        40_000,
+      ),
+    )
+    const { id } = run
+      .diagram({ figure })
+      .chaptersAt(run.end)
+      .find(({ fromMs }) => fromMs === 20_000)
+    expect(run.rows({ figure }, run.end, id).map(rowText).join(' ')).toMatch(/supervisor starts it again.*subscribes/)
+  })
 })

@@ -94,7 +94,8 @@ export function diagramOf(
   if (view.figure === 'overview') {
     const chapterOf = (record: number, cursor: number) => overviewChapterOf(overview, record, cursor)
     const bodyAt = (chapter: string, cursor: number): DiagramBody => {
-      const context = contextAt(cursor)
+      const app = chapterStarts(trace, scenario).find(({ id }) => id === chapter)?.owner?.app
+      const context = { ...contextAt(cursor), app }
       const { rows } = overview.bodyAt(chapter, cursor)
       // At a stop, the messages that are still under way are the next steps.
       const isAtStop = overview.previousStop(context.cursor + 1)?.ordinal === context.cursor

@@ -110,6 +110,12 @@ function allocatorDetails(context: LabelContext, sent: number): string[] {
   return [agent, ...cpus.slice(0, 1), ...filterText(context, sent)]
 }
 
+function suppressionText({ run, words }: LabelContext, sent: number): string {
+  const roles = fieldOf(run.trace.body(sent), 'suppressedRoles')
+  if (!Array.isArray(roles) || roles.length === 0) return words.t('wantsOffers')
+  return words.t('suppresses', { count: roles.length, role: String(roles[0]) })
+}
+
 function launchedApps(run: RunIndex, sent: number): string[] {
   return [...new Set(instancesIn(run, sent).flatMap((id) => appOfId(id) ?? []))].slice(0, MAX_NAMES)
 }
@@ -130,6 +136,9 @@ function statusDetails({ run, words, cursor }: LabelContext, sent: number, event
     if (released !== undefined) return [words.t('releases', { state: released })]
     return [acknowledgedState(run, sent) ?? []].flat()
   }
+  // The agent acknowledges to the executor the update that its stream has just stored.
+  const stored = run.to(sent).role === 'execdriver' && !run.isInner(sent) ? run.sentOf(trace.cause[sent] as number) : -1
+  if (stored >= 0) return [reportedState(trace, stored) ?? []].flat()
   if (!run.typeOf(sent).isStatusUpdate) return []
   const { role } = run.from(sent)
   const [latest] = role === 'agent' ? textsIn(trace, sent, 'latestState') : []
@@ -152,6 +161,7 @@ function detailsOf(context: LabelContext, sent: number, event: number): string[]
   const { run } = context
   const { kind, name } = run.typeOf(sent)
   if (run.to(sent).role === 'allocator') return allocatorDetails(context, sent)
+  if (name === 'UPDATE_FRAMEWORK') return [suppressionText(context, sent)]
   // The path of such a request names its subject already.
   if (run.from(sent).role === 'client' && name.includes('{')) return []
   if (run.from(sent).role === 'client') return appNamesIn(run.trace, sent).slice(0, 1).map(maskCredentials)

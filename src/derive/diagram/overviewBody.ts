@@ -1,5 +1,7 @@
 /** The Overview as a depth of the diagram: its rows, with their times, the states that they caused, and pauses. */
+import { canonicalPath } from '#model/marathon/ids.ts'
 import type { Role } from '#model/roles.ts'
+import { appOfId } from '#model/taskOwner.ts'
 import { reportedState, textsIn } from '#model/trace/messageParts.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { LaneId, Row } from '../overview/chapter.ts'
@@ -14,7 +16,10 @@ import { markOf, marksOf, TELLING } from './stateMarks.ts'
 import { isQueued, isRetried } from './statusUpdates.ts'
 import type { DiagramBody, DiagramRow, Lane } from './types.ts'
 
-type Context = Pick<LabelContext, 'run' | 'words' | 'cursor'>
+interface Context extends Pick<LabelContext, 'run' | 'words' | 'cursor'> {
+  /** The app that the chapter is about. An offer may also launch instances of others, which are not marked. */
+  readonly app?: string | null | undefined
+}
 
 /** Records of a row that are read for its marks: an offer may be of a thousand agents. */
 const SAMPLE = 40
@@ -63,7 +68,10 @@ function withMarks(context: Context, told: Row, revealed: readonly number[]): Di
   const lanes = told.lane ? [told.lane] : told.hops.filter(({ fate }) => fate === 'arrived').map(({ to }) => to)
   const isAboutState =
     !told.lane || cited.length > 0 || told.records.some((record) => trace.type[record] === RECORD.action)
-  const laneOf = (part: Part): string | null => (lanes.includes(overviewLane(part)) ? overviewLane(part) : null)
+  const own = told.owner?.app ?? context.app
+  const isOwn = ({ instance }: Part): boolean =>
+    !own || canonicalPath(appOfId(instance ?? '') ?? own) === canonicalPath(own)
+  const laneOf = (part: Part) => (lanes.includes(overviewLane(part)) && isOwn(part) ? overviewLane(part) : null)
   const { row, states } = withStatus(context, told, isAboutState ? caused.filter((state) => state <= cursor) : [])
   const marks = marksOf(run, words, states, { laneOf, minRank: TELLING, preferred: revealed })
   const sent = sampleOf(row).filter((record) => run.sentOf(record) === record)
@@ -122,13 +130,18 @@ function releasingAcknowledgements({ run }: Context, rows: readonly Row[]): read
   })
 }
 
-/** The restarts of the schedulers whose exits the rows tell. */
+/** The restarts of the schedulers whose exits the rows tell, or whose first messages. */
 function restartsAfter({ run }: Context, rows: readonly Row[]): readonly number[] {
   const { at, cause } = run.trace
   const isExit = ({ lane, stop }: Row, restart: number): boolean =>
     lane === overviewLane(run.from(restart)) &&
     Math.abs((at[stop] as number) - (at[cause[restart] as number] as number)) <= SHORT_TIMER_MS
-  return [...run.restarts].filter((restart) => rows.some((row) => isExit(row, restart)))
+  const isReturn = ({ hops: [hop], records: [sent = -1] }: Row, restart: number): boolean =>
+    hop?.from === overviewLane(run.from(restart)) &&
+    sent > restart &&
+    run.trace.text(run.trace.name[sent] as number) === 'SUBSCRIBE' &&
+    (at[sent] as number) - (at[restart] as number) < PAUSE_MS
+  return [...run.restarts].filter((restart) => rows.some((row) => isExit(row, restart) || isReturn(row, restart)))
 }
 
 /** Marks each state on its first row only. */
@@ -155,18 +168,30 @@ function withSlopes({ run }: Context, rows: readonly DiagramRow[]): readonly Dia
   })
 }
 
+/** The note about the wait for an offer tells its length itself. */
+const isPause = (row: DiagramRow): boolean => row.shape === 'note' && row.id.includes('/round-')
+
+/** Sorts rows by their arrival. A pause stands above the added rows that come late in it, such as a REVIVE. */
+function inOrder(own: readonly DiagramRow[], added: readonly DiagramRow[]): readonly DiagramRow[] {
+  const placeOf = (row: DiagramRow): number => {
+    const beganMs = (isPause(row) ? own[own.indexOf(row) - 1]?.atMs : undefined) ?? Infinity
+    return Math.min(row.stop, ...added.filter(({ atMs = 0 }) => atMs >= beganMs + PAUSE_MS).map(({ stop }) => stop))
+  }
+  return [...own, ...added].sort((a, b) => placeOf(a) - placeOf(b) || 0)
+}
+
 function withPauses({ run, words }: Context, rows: readonly DiagramRow[]): readonly DiagramRow[] {
   const { trace } = run
-  // The note about the wait for an allocation round tells its length itself.
-  const isPause = (row: DiagramRow): boolean => row.shape === 'note' && row.id.includes('/round-')
+  let toldUntilMs = 0
   return rows.flatMap((row, k): readonly DiagramRow[] => {
+    if (isPause(row)) toldUntilMs = row.atMs ?? 0
     if (isPause(row)) return [{ ...row, shape: 'pause', marks: [] }]
     const before = rows[k - 1]
     const began = row.remark === undefined ? Math.max(row.records[0] ?? 0, before?.stop ?? 0) : row.stop
-    const ms = (trace.at[began] as number) - (before?.atMs ?? Infinity)
+    const ms = (trace.at[began] as number) - Math.max(before?.atMs ?? Infinity, toldUntilMs)
     // Repetitions have their own frame.
     if (!(ms >= PAUSE_MS) || row.repeat || before?.repeat) return [row]
-    const label = words.duration(ms)
+    const label = words.duration(Math.round(ms / 100) * 100)
     const blank = { hops: [], lane: null, owner: null, isTrouble: false, records: [], repeat: null }
     return [{ ...blank, id: `pause-${row.id}`, shape: 'pause', label, shortLabel: label, stop: row.stop }, row]
   })
@@ -194,8 +219,7 @@ export function overviewBody(
   const added = [...new Set(wanted)]
     .filter((sent) => sent >= 0 && sent <= cursor && !own.some((row) => shows(row, sent)))
     .map((sent) => addedRow(context, view, sent))
-  const sorted = [...own, ...added].sort((a, b) => (a.stop === b.stop ? 0 : a.stop - b.stop))
-  const rows = withSlopes(context, withPauses(context, withUniqueMarks(sorted)))
+  const rows = withSlopes(context, withPauses(context, withUniqueMarks(inOrder(own, added))))
   return {
     count: rows.length,
     slice: (from, to) => rows.slice(Math.max(0, from), to),

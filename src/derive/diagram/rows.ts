@@ -69,7 +69,10 @@ function marksAt(context: RowContext, event: number, lane: string | null): reado
   )
 }
 
-/** Whether a message in the opposite direction was in the network at the same time as this one. */
+/**
+ * Whether a message in the opposite direction was in the network at the same time as this one. An executor does not
+ * wait for acknowledgements, so those race with nothing.
+ */
 function isCrossed({ run, list, cursor }: RowContext, event: number): boolean {
   const { at, from, to } = run.trace
   const sent = run.sentOf(event)
@@ -78,9 +81,11 @@ function isCrossed({ run, list, cursor }: RowContext, event: number): boolean {
     Math.max(0, k - CROSSING_ROWS),
     Math.min(list.events.length, k + CROSSING_ROWS),
   )
+  const isReceipt = (i: number): boolean => run.typeOf(i).kind === 'status' && run.to(i).role === 'execdriver'
   return near.some((end) => {
     const other = run.sentOf(end)
     if (other < 0 || end > cursor || from[other] !== to[sent] || to[other] !== from[sent]) return false
+    if (isReceipt(sent) || isReceipt(other)) return false
     return (at[other] as number) < (at[event] as number) && (at[sent] as number) < (at[end] as number)
   })
 }

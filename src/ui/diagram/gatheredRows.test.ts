@@ -28,3 +28,10 @@ it.each([
   for (const record of [0, ...records, 100]) expect(labels[body.indexOf(record)]).toBe(`${record}`)
   expect(labels[body.newest]).toBe('100')
 })
+
+it('drops the pause into which a row of another chapter falls', () => {
+  const rows = OPEN.slice(0, 3).map((row) => (row.stop === 10 ? { ...row, shape: 'pause', stop: 20 } : row))
+  const open = { ...bodyOf([0, 10, 20]), slice: (from, to) => rows.slice(from, to) }
+  const body = gatheredRows(open, { records: [15, 16], maxRows: 9, bodyOf: () => bodyOf([15, 16]), gapLabel: String })
+  expect(body.slice(0, body.count).map(({ label }) => label)).toEqual(['0', '15', '16', '20'])
+})

@@ -8,7 +8,7 @@
 import type { DiagramBody, DiagramRow } from '#derive/diagram/types.ts'
 import { mergedLanes } from './lanes.ts'
 
-/** A subject's row. It takes the place of the chapter's rows from `from` to before `to`: none if it is of another chapter. */
+/** A subject's row. It takes the place of the chapter's rows from `from` to before `to`: at most a pause if it is of another chapter. */
 interface Anchor {
   readonly row: DiagramRow
   readonly record: number
@@ -59,11 +59,13 @@ export function gatheredRows(body: DiagramBody, { records, maxRows, bodyOf, gapL
       if (home === body) return [{ row, record, from: index, to: index + 1 }]
       lanes = mergedLanes(lanes, home.lanes)
       const place = rowsUntil(body, row.stop)
-      return [{ row, record, from: place, to: place }]
+      // The length of a pause into which the row falls would no longer be true.
+      const isInPause = rowAt(body, place)?.shape === 'pause'
+      return [{ row, record, from: place, to: place + Number(isInPause) }]
     })
     .toSorted((a, b) => a.from - b.from || a.to - b.to || a.row.stop - b.row.stop)
   const distinct = anchors.filter(({ row }, n) => row.id !== anchors[n - 1]?.row.id)
-  const gaps = distinct.map(({ from }, n) => from - (distinct[n - 1]?.to ?? from))
+  const gaps = distinct.map(({ from }, n) => Math.max(0, from - (distinct[n - 1]?.to ?? from)))
   let span = distinct.length + gaps.reduce((sum, gap) => sum + gap, 0)
   const leftOut = new Set<number>()
   for (const [n, gap] of [...gaps.entries()].toSorted((a, b) => b[1] - a[1])) {
@@ -71,7 +73,7 @@ export function gatheredRows(body: DiagramBody, { records, maxRows, bodyOf, gapL
     leftOut.add(n)
     span -= gap - 1
   }
-  if (leftOut.size === 0 && distinct.every(({ from, to }) => to > from)) return body
+  if (leftOut.size === 0 && distinct.every(({ record }) => body.indexOf(record) >= 0)) return body
   const middle = distinct.flatMap(({ row, from }, n) => {
     const gap = gaps[n] ?? 0
     return [...(leftOut.has(n) ? [gapRow(from, gapLabel(gap), row.stop)] : body.slice(from - gap, from)), row]

@@ -125,7 +125,7 @@ export function rowShapes(placed: NamedRow, columns: Columns, progress: number, 
   }
   const isLine = row.shape === 'pause' || row.shape === 'fold'
   const ruleStart = time === '' ? 8 : Math.max(gutter, 60) + 8
-  const timeY = gutter > 0 ? y + 4 : label.top + 12
+  const timeY = gutter > 0 ? Math.min(y + 4, height - 5) : label.top + 12
   const target = { key: 'target', class: 'target', x: 3, width: Math.max(0, width - 6), height, rx: 6 }
   const shapes = [
     ...(isLine ? [drawn('path', { key: 'rule', class: 'rule', d: `M${ruleStart},${y}H${width - 8}` })] : []),

@@ -24,15 +24,16 @@ export default {
   'outcome.absent': 'In {side}, there is no {name}.',
   'outcome.none': 'In {side}, {name} has nothing left to run.',
   'outcome.running': {
-    one: 'In {side}, {name} has been running since {s} s, after waiting {span}.',
-    other: 'In {side}, {name} has had {running} of {count} instances running since {s} s, after waiting {span}.',
+    one: 'In {side}, {name} has been running since {s} s.',
+    other: 'In {side}, {name} has had {running} of {count} instances running since {s} s.',
   },
+  'outcome.took': 'It had to wait {span}.',
   'outcome.short': {
     one: 'In {side}, {name} is not running.',
     other: 'In {side}, {name} has {running} of {count} instances running.',
   },
-  'outcome.waited': 'It has waited for {span}.',
-  'outcome.why': 'It has waited for {span}: {why}.',
+  'outcome.waited': 'By {s} s it has waited {span}.',
+  'outcome.why': 'By {s} s it has waited {span}: {why}.',
   'outcome.unconfirmed': {
     one: 'The master still counts an instance that is cut off or dead.',
     other: 'The master still counts {count} instances that are cut off or dead.',

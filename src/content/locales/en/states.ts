@@ -115,7 +115,7 @@ export default {
   'state.forwarding': 'forwarding',
   'state.opening': 'opening',
   'state.leaving': 'leaving',
-  'state.abdicating': 'abdicating',
+  'state.abdicating': 'stepping down',
   'state.tearingDown': 'tearing down',
   'state.reaped': 'reaped',
   'state.Expunged': 'expunged',

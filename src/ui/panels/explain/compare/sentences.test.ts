@@ -23,9 +23,9 @@ it('says that an app runs in one branch, and why it waits in the other', () => {
   expect(told(...runs)).toEqual([
     '/big is running only in A',
     expect.stringMatching(
-      /^In A, \/big has had 2 of 2 instances running since 1\d[\d.]* s, after waiting [\d.]+ m?s\.$/,
+      /^In A, \/big has had 2 of 2 instances running since 1\d[\d.]* s\. It had to wait [\d.]+ s\.$/,
     ),
-    expect.stringMatching(/^In B, \/big has 0 of 2 instances running\. It has waited for 28 s: .*6 CPUs/),
+    expect.stringMatching(/^In B, \/big has 0 of 2 instances running\. By 40 s it has waited 28 s: .*6 CPUs/),
     '/web is the same in both.',
     'The scenarios differ from the start: agents.',
   ])

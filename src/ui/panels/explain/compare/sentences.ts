@@ -37,7 +37,7 @@ function headlineOf({ t, duration }: CompareWords, { workload, aspect, left, rig
   return t('headline.time', { ...where(lagMs > 0), span: duration(Math.abs(lagMs)) })
 }
 
-/** "In B, /big has 0 of 2 instances running. It has waited for 48 s: no agent has 6 CPUs." */
+/** "In B, /big has 0 of 2 instances running. By 60 s it has waited 48 s: no agent has 6 CPUs." */
 function sideSentences(words: CompareWords, moment: TraceMoment, comparison: WorkloadComparison, own: SideName) {
   const { t, duration, number } = words
   const { aspect, [own]: outcome } = comparison
@@ -45,14 +45,15 @@ function sideSentences(words: CompareWords, moment: TraceMoment, comparison: Wor
   if (!outcome) return [t('outcome.absent', subject)]
   const { counts, shortFromMs, shortUntilMs, failures, version, agents, workload } = outcome
   const facts = { ...subject, running: counts.running, count: counts.wanted }
-  const span = duration((shortUntilMs ?? moment.at) - shortFromMs)
+  const untilMs = shortUntilMs ?? moment.at
+  const wait = { s: number(untilMs / 1000, 1), span: duration(untilMs - shortFromMs) }
   const why = shortUntilMs === null ? causeText(words, moment, workload) : null
   const state =
     counts.wanted === 0
       ? [t('outcome.none', subject)]
       : shortUntilMs === null
-        ? [t('outcome.short', facts), why === null ? t('outcome.waited', { span }) : t('outcome.why', { span, why })]
-        : [t('outcome.running', { ...facts, s: number(shortUntilMs / 1000, 1), span })]
+        ? [t('outcome.short', facts), why === null ? t('outcome.waited', wait) : t('outcome.why', { ...wait, why })]
+        : [t('outcome.running', { ...facts, ...wait }), untilMs - shortFromMs >= 1000 && t('outcome.took', wait)]
   return [
     ...state,
     counts.unconfirmed > 0 && t('outcome.unconfirmed', { count: counts.unconfirmed }),
