@@ -1,7 +1,7 @@
 /** Benchmarks whole runs of built-in scenarios and of large clusters: number of records, time and memory. */
 import { assert } from '#base/assert.ts'
 import { BUILT_IN, SCENARIOS } from '#content/scenarios/index.ts'
-import { componentsOf } from '#derive/diagram/lanes.ts'
+import { componentsOf } from '#derive/trace/components.ts'
 import { TextLog } from '#derive/text/text.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { TraceStore } from '#model/trace/store.ts'

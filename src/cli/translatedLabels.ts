@@ -1,7 +1,7 @@
 /** Labels for `--lang`: lanes and messages in the words of the DC/OS figure, from the page's translations. */
 import { loadDictionary } from '#content/locales/index.ts'
 import { makeWords, type Lang } from '#content/locales/words.ts'
-import type { Lane } from '#derive/diagram/lanes.ts'
+import type { Participant } from '#derive/text/participants.ts'
 import { stepLabel } from '#model/messages/catalogue.ts'
 
 export interface TranslatedLabels {
@@ -9,7 +9,7 @@ export interface TranslatedLabels {
   readonly step: (step: number) => string
   /** The figure's label of a message by its key; the key itself if there is none. */
   readonly words: (figure: string) => string
-  readonly laneName: (lane: Lane) => string
+  readonly laneName: (lane: Participant) => string
 }
 
 export async function translatedLabels(lang: Lang): Promise<TranslatedLabels> {

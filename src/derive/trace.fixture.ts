@@ -5,7 +5,7 @@ import { agentSeries, appSeries, filterSeries, offerSeries, shareSeries, updates
 import type { Depth } from '#model/trace/records.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import { Recorder } from '#sim/kernel/recorder.ts'
-import type { Components } from './diagram/lanes.ts'
+import type { Components } from './trace/components.ts'
 
 interface RecordOptions {
   readonly depth?: Depth

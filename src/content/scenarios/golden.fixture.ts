@@ -1,5 +1,5 @@
 /** Text of a scenario's run for review: line by line, or a digest if it is too long. */
-import { componentsOf } from '#derive/diagram/lanes.ts'
+import { componentsOf } from '#derive/trace/components.ts'
 import { traceText } from '#derive/text/text.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { recordAt } from '#model/trace/decode.ts'

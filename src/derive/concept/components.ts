@@ -4,7 +4,7 @@
  * and one box represents the rest. Source: docs/reference/launch-steps.md#layers.
  */
 import { agentOf, ownerOf, roleOf, type Role } from '#model/roles.ts'
-import type { Components } from '../diagram/lanes.ts'
+import type { Components } from '../trace/components.ts'
 
 /** From top to bottom. */
 export const LAYERS = ['application', 'service', 'core'] as const

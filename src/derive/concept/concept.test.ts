@@ -4,7 +4,7 @@ import { ConceptComponents, type Box } from './components.ts'
 import { alongWay, beside, columnsThatFit, conceptLayout, wayBetween, type ConceptLayout } from './layout.ts'
 import { flightsOf, momentDuring } from './moment.ts'
 import { Transcript } from '../panels/transcript.ts'
-import type { Components } from '../diagram/lanes.ts'
+import type { Components } from '../trace/components.ts'
 import { CAST, firstApp, SCENARIO, Story } from '../trace.fixture.ts'
 import { DEFAULT_VIEW } from '../view.ts'
 

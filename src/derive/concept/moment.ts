@@ -8,7 +8,7 @@ import type { Task } from '../history/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { pointOf, seriesIndex, taskPoint } from '../trace/seriesIndex.ts'
 import type { Box, ConceptComponents } from './components.ts'
-import type { MessageLook } from '../diagram/messages.ts'
+import type { MessageType } from '../diagram/runIndex.ts'
 import type { Transcript } from '../panels/transcript.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 import type { Cursor } from '../view.ts'
@@ -16,7 +16,7 @@ import type { Cursor } from '../view.ts'
 export interface Flight {
   /** Ordinal of the `sent` record. */
   readonly sent: number
-  readonly look: MessageLook
+  readonly messageType: MessageType
   /** Step of the figure, or 0. */
   readonly step: number
   readonly from: Box
@@ -89,7 +89,7 @@ export function momentDuring(transcript: Transcript, cursor: Cursor, stop: numbe
 
 /** Empty if an end of the message has no box. */
 function flightOf(
-  { trace, scenario, looks }: Transcript,
+  { trace, scenario, run }: Transcript,
   components: ConceptComponents,
   progress: Pick<Flight, 'sent' | 'part' | 'phase' | 'age'>,
 ): Flight[] {
@@ -97,7 +97,7 @@ function flightOf(
   const [from, to] = [trace.text(trace.from[sent] as number), trace.text(trace.to[sent] as number)]
   const agentOfTask = (task: string): string | null => historyOf({ trace, scenario }).task(task)?.agent ?? null
   const [a, b] = [components.boxOf(from, to, agentOfTask), components.boxOf(to, from, agentOfTask)]
-  return a && b ? [{ look: looks.at(sent), step: trace.stepOf(sent), from: a, to: b, ...progress }] : []
+  return a && b ? [{ messageType: run.typeOf(sent), step: trace.stepOf(sent), from: a, to: b, ...progress }] : []
 }
 
 export interface BoxState {

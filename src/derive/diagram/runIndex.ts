@@ -7,14 +7,16 @@ import { type Depth, RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { ByteColumn } from '../trace/columns.ts'
 import { perTrace } from '../trace/perTrace.ts'
-import { componentsOf } from './lanes.ts'
-import { type Part, partOf, ROLES } from './parts.ts'
+import { componentsOf } from '../trace/components.ts'
+import { laneOf, type Part, partOf, ROLES, TONES } from './parts.ts'
 
 /** A name of a message between two roles. */
 export interface MessageType {
   readonly name: string
   readonly entry: MessageEntry | undefined
   readonly kind: MessageKind
+  /** Key of its label in the DC/OS figure, `message.<figure>` in the locales. */
+  readonly figure: string
   /** The least depth at which it has a row. */
   readonly depth: Depth
   /** Whether it is sent at intervals for as long as both ends live. */
@@ -120,6 +122,12 @@ export class RunIndex {
     return this.part(this.trace.to[i] as number)
   }
 
+  /** The component whose lane shows another at a depth: at Messages, a scheduler stands for its driver. */
+  shownAs(id: string, depth: Depth): string {
+    const part = partOf(id, this.agents)
+    return TONES[part.role] !== 'executor' && laneOf(part, depth) === part.program ? part.program : id
+  }
+
   private part(string: number): Part {
     // A write far beyond its end would turn the array into a slow dictionary.
     while (this.parts.length <= string) this.parts.push(undefined)
@@ -147,6 +155,7 @@ export class RunIndex {
       name,
       entry,
       kind,
+      figure: entry?.figure ?? name,
       depth: depthOf(name, kind, this.trace.depthOf(sent), from, to),
       isPeriodic: PERIODIC.test(name),
       isStatusUpdate: entry?.figure === 'statusUpdate' && from.program !== to.program,

@@ -1,7 +1,7 @@
 /** What the heads of the Overview's lanes say at a record. */
 import { getOrAdd } from '#base/collections.ts'
 import { lastAtMost } from '#base/search.ts'
-import { componentsOf } from '../diagram/lanes.ts'
+import { componentsOf } from '../trace/components.ts'
 import { historyOf } from '../history/history.ts'
 import { componentsUntil, isProcessRunning, stepAt } from '../history/steps.ts'
 import type { History, Task, TaskStep } from '../history/types.ts'

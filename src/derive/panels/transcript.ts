@@ -2,8 +2,8 @@
 import type { Scenario } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { componentsOf, isShown, LaneRegistry } from '../diagram/lanes.ts'
-import { MessageLooks } from '../diagram/messages.ts'
+import { laneOf } from '../diagram/parts.ts'
+import { type RunIndex, runIndex } from '../diagram/runIndex.ts'
 import { IntColumn } from '../trace/columns.ts'
 import type { ViewOptions } from '../view.ts'
 
@@ -12,15 +12,15 @@ export class Transcript {
   readonly ordinals = new IntColumn()
   readonly trace: TraceStore
   readonly scenario: Scenario
-  readonly lanes: LaneRegistry
-  readonly looks: MessageLooks
+  readonly view: ViewOptions
+  readonly run: RunIndex
   private read = 0
 
   constructor(trace: TraceStore, scenario: Scenario, view: ViewOptions) {
     this.trace = trace
     this.scenario = scenario
-    this.lanes = new LaneRegistry(componentsOf(scenario), view)
-    this.looks = new MessageLooks(trace, this.lanes)
+    this.view = view
+    this.run = runIndex(trace, scenario)
     this.grow()
   }
 
@@ -34,14 +34,13 @@ export class Transcript {
   }
 
   private isRow(i: number): boolean {
-    const { trace, lanes } = this
+    const { trace, run, view } = this
     const type = trace.type[i]
-    if (type === RECORD.allocation) return lanes.laneOf('allocator').role === 'allocator'
+    if (type === RECORD.allocation) return view.depth > 1
     if (type !== RECORD.sent && type !== RECORD.exited)
       return type === RECORD.action || type === RECORD.broken || type === RECORD.halted
-    const from = lanes.laneOfNumber(trace, trace.from[i] as number)
-    const to = lanes.laneOfNumber(trace, trace.to[i] as number)
-    return !from.hidden && isShown(lanes.view, type === RECORD.sent ? lanes.depthOf(trace, i) : 2, from, to)
+    const [from, to] = [laneOf(run.from(i), view.depth), laneOf(run.to(i), view.depth)]
+    return from !== to && !view.hidden.includes(from) && (type === RECORD.sent ? run.typeOf(i).depth : 2) <= view.depth
   }
 
   /** Index of the last row at or before a record, or -1. */

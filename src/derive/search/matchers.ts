@@ -4,13 +4,10 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { appOfId } from '#model/taskOwner.ts'
 import type { History } from '../history/types.ts'
 import type { Scenario } from '#model/scenario/types.ts'
-import type { LaneRegistry } from '../diagram/lanes.ts'
 
-/** A run, with the lanes of the view in which it is searched. */
 export interface Searched {
   readonly trace: TraceStore
   readonly scenario: Scenario
-  readonly lanes: LaneRegistry
 }
 
 /** Whether the record with this ordinal matches. */

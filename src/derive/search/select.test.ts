@@ -1,11 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { futureOf, pastOf } from './cone.ts'
-import { LaneRegistry } from '../diagram/lanes.ts'
 import { lostAcknowledgements, selectRecords, unansweredOffers } from './select.ts'
-import { CAST, firstApp, Story } from '../trace.fixture.ts'
-import { DEFAULT_VIEW } from '../view.ts'
-
-const entry = new LaneRegistry(CAST, DEFAULT_VIEW)
+import { firstApp, SCENARIO, Story } from '../trace.fixture.ts'
 
 describe('search', () => {
   const story = new Story()
@@ -19,8 +15,7 @@ describe('search', () => {
   )
   story.lose('master', 'agent-1', 'StatusUpdateAcknowledgementMessage', { depth: 3 })
   const trace = story.into()
-  const find = (query: Parameters<typeof selectRecords>[1]) =>
-    selectRecords({ trace, lanes: entry, scenario: { agents: [], frameworks: [] } }, query)
+  const find = (query: Parameters<typeof selectRecords>[1]) => selectRecords({ trace, scenario: SCENARIO }, query)
 
   it('finds text in names and bodies', () => {
     expect(find({ text: 'decline' })).toEqual([2, 3])

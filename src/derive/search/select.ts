@@ -3,8 +3,8 @@ import { ACKNOWLEDGEMENTS, type MessageKind } from '#model/messages/catalogue.ts
 import { mentions } from '#model/trace/messageParts.ts'
 import type { RecordType } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import type { LaneRegistry } from '../diagram/lanes.ts'
-import { MessageLooks } from '../diagram/messages.ts'
+import { laneOf, type Part } from '../diagram/parts.ts'
+import { runIndex } from '../diagram/runIndex.ts'
 import { seriesIndex } from '../trace/seriesIndex.ts'
 import { type Matcher, type Searched, workloadOfId } from './matchers.ts'
 import { historyOf } from '../history/history.ts'
@@ -15,7 +15,7 @@ export interface Query {
   readonly text?: string
   readonly kinds?: readonly MessageKind[]
   readonly types?: readonly RecordType[]
-  /** Ids of lanes, at least one of which is the sender's or receiver's. */
+  /** Ids of programs or of their parts, at least one of which is the sender's or receiver's. */
   readonly lanes?: readonly string[]
   /** Id of an app, pod, job or process, matched by itself or by the ids of its tasks. */
   readonly app?: string
@@ -33,36 +33,35 @@ export function selectRecords(run: Searched, query: Query, from = 0, to = Infini
 
 /** Returns the test of a query. Cheap conditions are checked first: a body is decoded only if all others hold. */
 export function recordTest(run: Searched, query: Query): Matcher {
-  const { trace, lanes } = run
+  const { trace } = run
   const tests: Matcher[] = []
   const { types, kinds, text, app, field } = query
   if (types && types.length > 0) tests.push((i) => types.includes(trace.typeOf(i)))
-  if (query.lanes && query.lanes.length > 0) tests.push(laneTest(trace, lanes, new Set(query.lanes)))
-  if (kinds && kinds.length > 0) tests.push(kindTest(trace, lanes, kinds))
+  if (query.lanes && query.lanes.length > 0) tests.push(laneTest(run, new Set(query.lanes)))
+  if (kinds && kinds.length > 0) tests.push(kindTest(run, kinds))
   if (app) tests.push(appTest(run, app))
   if (field) tests.push(fieldTest(trace, field))
   if (text) tests.push(textTest(trace, text))
   return (i) => tests.every((test) => test(i))
 }
 
-function laneTest(trace: TraceStore, lanes: LaneRegistry, ids: ReadonlySet<string>): Matcher {
-  const isOn = (number: number): boolean => number >= 0 && ids.has(lanes.laneOfNumber(trace, number).id)
+function laneTest({ trace, scenario }: Searched, ids: ReadonlySet<string>): Matcher {
+  const run = runIndex(trace, scenario)
+  const isOn = (part: Part): boolean => ids.has(part.program) || ids.has(part.role) || ids.has(laneOf(part, 3))
   return (i) => {
     const type = trace.typeOf(i)
     if (type === 'sent' || type === 'delivered' || type === 'lost' || type === 'exited') {
-      return isOn(trace.from[i] as number) || isOn(trace.to[i] as number)
+      return isOn(run.from(i)) || isOn(run.to(i))
     }
-    return (type === 'state' || type === 'timer') && isOn(trace.from[i] as number)
+    return (type === 'state' || type === 'timer') && isOn(run.from(i))
   }
 }
 
-function kindTest(trace: TraceStore, lanes: LaneRegistry, kinds: readonly MessageKind[]): Matcher {
-  const looks = new MessageLooks(trace, lanes)
-  return (i) => {
-    const type = trace.typeOf(i)
-    if (type === 'lost' && kinds.includes('fault')) return true
-    return (type === 'sent' || type === 'delivered' || type === 'lost') && kinds.includes(looks.at(i).kind)
-  }
+function kindTest({ trace, scenario }: Searched, kinds: readonly MessageKind[]): Matcher {
+  const run = runIndex(trace, scenario)
+  return (i) =>
+    (trace.typeOf(i) === 'lost' && kinds.includes('fault')) ||
+    (run.sentOf(i) >= 0 && kinds.includes(run.typeOf(run.sentOf(i)).kind))
 }
 
 /** The id within the name of a component or a machine, such as `executor:ID@AGENT` or `master/task:ID`. */

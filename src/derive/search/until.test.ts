@@ -1,12 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { LaneRegistry } from '../diagram/lanes.ts'
-import { CAST, firstApp, Story } from '../trace.fixture.ts'
+import { firstApp, SCENARIO, Story } from '../trace.fixture.ts'
 import { firstHolding, type Condition } from './until.ts'
-import { DEFAULT_VIEW } from '../view.ts'
 
 function found(story: Story, condition: Condition, from = 0, to = Infinity): number {
   const trace = story.into()
-  return firstHolding({ trace, lanes: new LaneRegistry(CAST, DEFAULT_VIEW) }, condition, [from, to])
+  return firstHolding({ trace, scenario: SCENARIO }, condition, [from, to])
 }
 
 describe('run until', () => {

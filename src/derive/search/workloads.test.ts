@@ -1,8 +1,6 @@
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
-import { componentsOf, LaneRegistry } from '../diagram/lanes.ts'
-import { DEFAULT_VIEW } from '../view.ts'
 import { selectRecords } from './select.ts'
 import { firstHolding } from './until.ts'
 
@@ -23,7 +21,7 @@ const scenario = parseScenario({
   actions: [submit('/shop/web', 2000), submit('/web.v2', 2000), submit('/web', 30_000)],
 }).value
 const { trace } = simulate(scenario)
-const run = { trace, scenario, lanes: new LaneRegistry(componentsOf(scenario), DEFAULT_VIEW) }
+const run = { trace, scenario }
 
 const tasksOf = (ordinals: readonly number[]) => [
   ...new Set(ordinals.map((i) => trace.text(trace.to[i]).replace(/\.instance-.*/, ''))),

@@ -5,7 +5,7 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import reader from 'mermaid'
 import { describe, expect, it } from 'vitest'
-import { componentsOf } from '../diagram/lanes.ts'
+import { componentsOf } from '../trace/components.ts'
 import { sequenceDiagram } from './sequence.ts'
 
 /** Names that contain Mermaid's keywords and special characters. */

@@ -4,7 +4,7 @@ import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
-import { componentsOf } from '../diagram/lanes.ts'
+import { componentsOf } from '../trace/components.ts'
 import { sequenceDiagram } from './sequence.ts'
 
 /** Names that PlantUML could parse as line ends, markup, functions or quotes. */

@@ -2,12 +2,16 @@
  * The messages of a run between the lanes of a depth, for the formats of other tools. Lower depths keep the
  * ordinals.
  */
+import { getOrAdd } from '#base/collections.ts'
+import { messageEntry } from '#model/messages/index.ts'
+import type { Role } from '#model/roles.ts'
 import { RECORD, type Depth } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { isShown, LaneRegistry, type Components, type Lane } from '../diagram/lanes.ts'
-import { labelOf, MessageLooks, type MessageLook } from '../diagram/messages.ts'
-import { DEFAULT_VIEW, type Dialect } from '../view.ts'
+import { partOf } from '../diagram/parts.ts'
+import type { Components } from '../trace/components.ts'
+import type { Dialect } from '../view.ts'
 import { diagramOf, EXPORT_DIALECTS, type ExportFormat } from './dialects.ts'
+import { type Participant, participantOf } from './participants.ts'
 
 export interface SequenceOptions {
   readonly components: Components
@@ -16,15 +20,12 @@ export interface SequenceOptions {
   readonly dialect?: Dialect
   /** Labels of the figure's dialect by key; without it the keys are printed. */
   readonly words?: (figure: string) => string
-  readonly laneName?: (lane: Lane) => string
-  /** Ordinal after the last record. */
+  readonly laneName?: (lane: Participant) => string
+  /** The least depth of a message; by default that of its record. */
+  readonly depthOf?: (sent: number) => number
+  /** The first record, and the one after the last. */
+  readonly from?: number
   readonly to?: number
-}
-
-function textOf(look: MessageLook, dialect: Dialect | undefined, words: (figure: string) => string): string {
-  if (dialect === undefined) return look.name
-  const label = labelOf(look, dialect)
-  return 'key' in label ? words(label.key) : label.text
 }
 
 /**
@@ -32,26 +33,33 @@ function textOf(look: MessageLook, dialect: Dialect | undefined, words: (figure:
  * departure.
  */
 export function sequenceDiagram(format: ExportFormat, trace: TraceStore, options: SequenceOptions): string {
-  const { components, depth = 3, dialect, words = (key) => key, to = trace.count } = options
+  const { components, depth = 3, dialect, words = (key) => key, from = 0, to = trace.count } = options
+  const { depthOf = (i: number) => trace.depthOf(i) } = options
   const syntax = EXPORT_DIALECTS[format]
-  const registry = new LaneRegistry(components, { ...DEFAULT_VIEW, depth })
-  const looks = new MessageLooks(trace, registry)
-  const sender = (i: number): Lane => registry.laneOfNumber(trace, trace.from[i] as number)
-  const receiver = (i: number): Lane => registry.laneOfNumber(trace, trace.to[i] as number)
+  const agents = new Set(components.agents)
+  const ends = new Map<number, { readonly role: Role; readonly lane: Participant }>()
+  const endAt = (column: ArrayLike<number>) => (i: number) =>
+    getOrAdd(ends, column[i] as number, () => {
+      const part = partOf(trace.text(column[i] as number), agents)
+      return { role: part.role, lane: participantOf(part, components, depth) }
+    })
+  const [sender, receiver] = [endAt(trace.from), endAt(trace.to)]
   const messages: number[] = []
-  for (let i = 0; i < Math.min(to, trace.count); i += 1)
-    if (trace.type[i] === RECORD.sent && isShown(registry.view, trace.depthOf(i), sender(i), receiver(i)))
+  for (let i = from; i < Math.min(to, trace.count); i += 1)
+    if (trace.type[i] === RECORD.sent && depthOf(i) <= depth && sender(i).lane.id !== receiver(i).lane.id)
       messages.push(i)
-  const used = new Set([...messages.map(sender), ...messages.map(receiver)])
-  const lanes = registry.lanes.filter((lane) => used.has(lane))
+  const used = new Map([...messages.map(sender), ...messages.map(receiver)].map(({ lane }) => [lane.id, lane]))
+  const lanes = [...used.values()].sort((a, b) => a.rank - b.rank)
   // Numbered ids cannot collide with Mermaid's keywords.
-  const idOf = (lane: Lane): string => `p${lanes.indexOf(lane)}`
+  const idOf = ({ id }: Participant): string => `p${lanes.findIndex((lane) => lane.id === id)}`
   const heads = lanes.map((lane) => syntax.lane(idOf(lane), syntax.escaped(options.laneName?.(lane) ?? lane.id)))
   const arrows = messages.map((i) => {
-    const text = textOf(looks.at(i), dialect, words)
+    const wireName = trace.text(trace.name[i] as number)
+    const name = (dialect && messageEntry(wireName, sender(i).role, receiver(i).role)?.[dialect]) ?? wireName
+    const text = dialect === 'figure' ? words(name) : name
     const label = syntax.escaped(trace.stepOf(i) > 0 ? `${trace.stepOf(i)} ${text}` : text)
     const line = { isDashed: false, isLost: trace.type[trace.fate[i] as number] === RECORD.lost }
-    return syntax.arrow(idOf(sender(i)), idOf(receiver(i)), line, `[${i}] ${trace.at[i]} ms ${label}`)
+    return syntax.arrow(idOf(sender(i).lane), idOf(receiver(i).lane), line, `[${i}] ${trace.at[i]} ms ${label}`)
   })
   return diagramOf(syntax, [...heads, ...arrows])
 }

@@ -1,9 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { shareSeries } from '#model/trace/series.ts'
-import { LaneRegistry } from '../diagram/lanes.ts'
 import { firstHolding } from '../search/until.ts'
-import { CAST, Story } from '../trace.fixture.ts'
-import { DEFAULT_VIEW } from '../view.ts'
+import { Story } from '../trace.fixture.ts'
 import { seriesIndex } from './seriesIndex.ts'
 import { shareOwner } from './shareOwner.ts'
 
@@ -25,9 +23,8 @@ describe('the share of a framework in a nested role', () => {
   })
 
   it('stops "run until"', () => {
-    const lanes = new LaneRegistry(CAST, DEFAULT_VIEW)
     const found = (framework: string) =>
-      firstHolding({ trace, lanes }, { kind: 'share', framework, above: 0.3 }, [0, Infinity])
+      firstHolding({ trace }, { kind: 'share', framework, above: 0.3 }, [0, Infinity])
     expect(found('marathon')).toBeGreaterThanOrEqual(0)
     expect(found('web')).toBe(-1)
   })

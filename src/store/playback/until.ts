@@ -2,7 +2,6 @@
 import { firstHolding, type Condition } from '#derive/search/until.ts'
 import type { Halt } from '#model/protocol.ts'
 import type { App } from '../app.ts'
-import { messagesOf } from '../session/messagesOf.ts'
 import { currentBranch } from '../session/session.ts'
 
 /** Upper limit of the records that one search checks; the user can continue it. */
@@ -67,12 +66,12 @@ export async function searchAhead(app: App, { condition, from, signal, onLooked 
 
 /** Searches the trace slice by slice until a record matches or `BREATH_MS` has passed. */
 function scanned(app: App, condition: Condition, from: number): { readonly ordinal: number; readonly next: number } {
-  const { trace, scenario, lanes } = messagesOf(app.store.getState())
+  const { trace, scenario } = currentBranch(app.store.getState())
   const start = performance.now()
   let next = from
   while (next < trace.count && performance.now() - start < BREATH_MS) {
     const end = Math.min(trace.count, next + SLICE)
-    const ordinal = firstHolding({ trace, lanes, scenario }, condition, [next, end])
+    const ordinal = firstHolding({ trace, scenario }, condition, [next, end])
     if (ordinal >= 0) return { ordinal, next }
     next = end
   }

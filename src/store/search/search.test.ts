@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { DRIVER_PATH } from '#content/lessons/driver-path.ts'
-import type { MessageLook } from '#derive/diagram/messages.ts'
+import type { MessageType } from '#derive/diagram/runIndex.ts'
 import { nearApp } from '../nearApp.fixture.ts'
 import { Search } from './search.ts'
 import { currentBranch, type Session } from '../session/session.ts'
 
 /** Searches the whole run at once. */
-function searched(session: Session, text: string, label: (look: MessageLook) => string): readonly number[] {
+function searched(session: Session, text: string, label: (messageType: MessageType) => string): readonly number[] {
   const search = new Search(session, text, label)
   if (!search.isEmpty) search.work(Infinity)
   return search.found.matches
@@ -28,7 +28,7 @@ function session(): Session {
   return app.store.getState()
 }
 
-const label = (look: MessageLook): string => look.figure
+const label = (messageType: MessageType): string => messageType.figure
 
 describe('searching the messages of a run', () => {
   it('finds a word in names and bodies, ignoring case', () => {

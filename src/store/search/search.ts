@@ -4,15 +4,14 @@
  * continues as the run grows.
  */
 import { getOrAdd } from '#base/collections.ts'
-import type { MessageLook, MessageLooks } from '#derive/diagram/messages.ts'
-import { sourceNameOf } from '#derive/diagram/sourceNames.ts'
+import { type MessageType, type RunIndex, runIndex } from '#derive/diagram/runIndex.ts'
+import { bcsCallOf, sourceNameOf } from '#derive/diagram/sourceNames.ts'
 import { presetRecords, typedQuery } from '#derive/search/query.ts'
 import { recordTest } from '#derive/search/select.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { messagesOf } from '../session/messagesOf.ts'
 import type { Found } from './found.ts'
-import type { Session } from '../session/session.ts'
+import { currentBranch, type Session } from '../session/session.ts'
 
 type Test = (ordinal: number) => boolean
 
@@ -26,17 +25,18 @@ export class Search {
   private depth: number
 
   /** `label`: returns the label of a message in the diagram. */
-  constructor(session: Session, text: string, label: (look: MessageLook) => string) {
-    const { trace, scenario, lanes, looks } = messagesOf(session)
+  constructor(session: Session, text: string, label: (messageType: MessageType) => string) {
+    const { trace, scenario } = currentBranch(session)
+    const run = runIndex(trace, scenario)
     this.trace = trace
     this.depth = session.view.depth
     const { words, query, presets } = typedQuery(text)
     const sets = presets.map((preset) => new Set(presetRecords(trace, preset, session.cursor.ordinal)))
-    const isAtDepth = (i: number): boolean => lanes.depthOf(trace, i) <= this.depth
+    const isAtDepth = (i: number): boolean => run.typeOf(i).depth <= this.depth
     const tests = [
       ...sets.map((set) => (i: number) => set.has(i)),
-      ...(Object.keys(query).length > 0 ? [recordTest({ trace, lanes, scenario }, query)] : []),
-      ...(words.length > 0 ? [wordTest(trace, looks, words, label)] : []),
+      ...(Object.keys(query).length > 0 ? [recordTest({ trace, scenario }, query)] : []),
+      ...(words.length > 0 ? [wordTest(run, words, label)] : []),
     ]
     this.tests = tests.length > 0 ? [isAtDepth, ...tests] : []
   }
@@ -70,21 +70,19 @@ export class Search {
 }
 
 /** Tests a message for words, under its names in all dialects and in the source code. Each name is looked up once; bodies are read only for words that no name contains. */
-function wordTest(
-  trace: TraceStore,
-  looks: MessageLooks,
-  words: readonly string[],
-  label: (look: MessageLook) => string,
-): Test {
+function wordTest(run: RunIndex, words: readonly string[], label: (messageType: MessageType) => string): Test {
+  const { trace } = run
   const lowered: string[] = []
   const textOf = (number: number): string =>
     (lowered[number] ??= `${trace.text(number)} ${sourceNameOf(trace.text(number))}`.toLowerCase())
-  const labels = new Map<MessageLook, string>()
-  const labelOf = (look: MessageLook): string =>
-    getOrAdd(labels, look, () => [label(look), look.driver, look.http, look.call].join(' ').toLowerCase())
+  const labels = new Map<MessageType, string>()
+  const labelOf = (messageType: MessageType): string =>
+    getOrAdd(labels, messageType, () =>
+      [label(messageType), messageType.entry?.driver, messageType.entry?.http].join(' ').toLowerCase(),
+    )
   return (i) => {
     const names = [trace.name, trace.from, trace.to].map((column) => textOf(column[i] as number))
-    const shown = labelOf(looks.withCall(i))
+    const shown = `${labelOf(run.typeOf(i))} ${bcsCallOf(trace, i)?.toLowerCase() ?? ''}`
     const left = words.filter((word) => !shown.includes(word) && !names.some((name) => name.includes(word)))
     if (left.length === 0) return true
     const body = trace.bodyText(i).toLowerCase()

@@ -3,14 +3,13 @@ import { SEARCH_TEXTS } from '#content/locales/features/search.ts'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import { PRESETS, toggledFilter } from '#derive/search/query.ts'
 import { MESSAGE_KINDS } from '#model/messages/catalogue.ts'
-import { messagesOf } from '#store/session/messagesOf.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { Button } from '../widgets/Button.tsx'
 import { useApp, useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
 import { MenuButton, type MenuAction, type MenuGroup } from '../widgets/Menu.tsx'
-import { laneDetail, laneName } from '../widgets/names.ts'
+import { componentName } from '../widgets/names.ts'
 
 /** Upper limit of lanes and apps in the menu; others can be typed. */
 const MAX_MENU_ITEMS = 12
@@ -30,7 +29,8 @@ export function SearchFilters(): ReactNode {
   })
   const groups = (): readonly MenuGroup[] => {
     const session = store.getState()
-    const lanes = messagesOf(session).lanes.lanes.filter(({ hidden }) => !hidden)
+    const { frameworks, agents } = currentBranch(session).scenario
+    const lanes = ['client', 'master', 'allocator', 'executor', ...[...frameworks, ...agents].map(({ id }) => id)]
     const apps = appsAt(currentBranch(session).trace, session.cursor.ordinal).slice(0, MAX_MENU_ITEMS)
     return [
       {
@@ -42,7 +42,7 @@ export function SearchFilters(): ReactNode {
         label: t('search.lanes'),
         items: lanes
           .slice(0, MAX_MENU_ITEMS)
-          .map((lane) => entry([laneName(words, lane), laneDetail(lane)].filter(Boolean).join(' '), `lane:${lane.id}`)),
+          .map((id) => entry(id === 'executor' ? t('lane.executor') : componentName(words, id), `lane:${id}`)),
       },
       { label: t('apps.title'), items: apps.map(({ point }) => entry(point.id, `app:${point.id}`)) },
     ].filter(({ items }) => items.length > 0)

@@ -59,8 +59,8 @@ export function useSearching(): void {
       const key = keyOf(session, text)
       const before = known.current
       const grows = before?.key.every((part, n) => part === key[n]) === true
-      const labelOf = (look: Parameters<typeof messageText>[1]): string =>
-        messageText(words, look, session.view.dialect)
+      const labelOf = (messageType: Parameters<typeof messageText>[1]): string =>
+        messageText(words, messageType, session.view.dialect)
       const search = grows && before ? before.search : new Search(session, text, labelOf)
       known.current = { key, search }
       if (search.isEmpty) forgetFound()

@@ -3,9 +3,7 @@ import { SCENARIOS } from '#content/scenarios/index.ts'
 import { en } from '#content/locales/en/index.ts'
 import { zh } from '#content/locales/zh/index.ts'
 import { makeWords, type Words } from '#content/locales/words.ts'
-import { componentsOf, LaneRegistry } from '#derive/diagram/lanes.ts'
-import { MessageLooks } from '#derive/diagram/messages.ts'
-import { DEFAULT_VIEW } from '#derive/view.ts'
+import { runIndex } from '#derive/diagram/runIndex.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
@@ -42,13 +40,13 @@ describe('the sentence of a message', () => {
     const parsed = parseScenario(SMALL.find((scenario) => scenario.id === id)?.document)
     if (!parsed.ok) throw new Error(id)
     const { trace } = simulate(parsed.value)
-    const looks = new MessageLooks(trace, new LaneRegistry(componentsOf(parsed.value), DEFAULT_VIEW))
+    const run = runIndex(trace, parsed.value)
     const empty = new Set<string>()
     const words = noting(makeWords('en', en), empty)
     for (let ordinal = 0; ordinal < trace.count; ordinal += 1) {
       const record = recordAt(trace, ordinal)
       if (record.type !== 'sent') continue
-      sentenceOf({ words, record, look: looks.at(ordinal), body: record.body })
+      sentenceOf({ words, record, messageType: run.typeOf(ordinal), body: record.body })
     }
     expect([...empty]).toEqual([])
   })
@@ -65,9 +63,9 @@ describe('the sentence of a message', () => {
       name: 'POST /v2/apps',
     } as const
     const body = { path: '/v2/apps', body: { id: '/web' } }
-    const look = { figure: 'launchProcess' }
+    const messageType = { figure: 'launchProcess' }
     const said = (['en', 'zh'] as const).map((lang) =>
-      sentenceOf({ words: makeWords(lang, lang === 'en' ? en : zh), record, look, body } as never),
+      sentenceOf({ words: makeWords(lang, lang === 'en' ? en : zh), record, messageType, body } as never),
     )
     for (const sentence of said) expect(sentence).toContain('/web')
   })

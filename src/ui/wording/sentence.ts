@@ -4,7 +4,7 @@
  */
 import { asList, asObject, asText, type Fields } from '#base/json.ts'
 import type { Words } from '#content/locales/words.ts'
-import type { MessageLook } from '#derive/diagram/messages.ts'
+import type { MessageType } from '#derive/diagram/runIndex.ts'
 import type { TraceRecord } from '#model/trace/records.ts'
 import { timerName } from '#derive/text/names.ts'
 import { resourcesText } from '#derive/text/amounts.ts'
@@ -76,7 +76,7 @@ interface SentenceContext {
   readonly standsFor?: (id: string) => string
   readonly record: TraceRecord
   /** Label data of a message; null for other records. */
-  readonly look: MessageLook | null
+  readonly messageType: MessageType | null
   /** Fields of the message, also if the record is its delivery. */
   readonly body: unknown
   /** Reason why the message was lost; null if it was not. */
@@ -88,17 +88,24 @@ function subjectName(words: Words, id: string): string {
   return id === 'client' ? words.t('name.yourClient') : componentName(words, id)
 }
 
-function messageSentence({ words, record, look, body, standsFor = String, lost = null }: SentenceContext): string {
+function messageSentence({
+  words,
+  record,
+  messageType,
+  body,
+  standsFor = String,
+  lost = null,
+}: SentenceContext): string {
   if (record.type !== 'sent' && record.type !== 'delivered' && record.type !== 'lost') return ''
   const from = subjectName(words, standsFor(record.from))
   const to = record.to === 'client' ? words.t('name.you') : componentName(words, standsFor(record.to))
-  const message = look ? messageText(words, look, 'figure') : record.name
+  const message = messageType ? messageText(words, messageType, 'figure') : record.name
   const places = placesOf(words, body)
   const params = { ...places, from, to, message, name: record.name }
   if (lost !== null) return words.t('sentence.lost', { from, to, message, why: words.maybe(`lost.${lost}`, {}, lost) })
   const plain = words.t('sentence.message', { from, to, message })
   const fallback = words.maybe(`sentence.${record.name}`, params, plain)
-  const figure = look?.figure ?? record.name
+  const figure = messageType?.figure ?? record.name
   // An ACCEPT may reserve resources without launching a task.
   if (figure === 'acceptOffer' && places['task'] === '') {
     const converted = items(object(body)['operations']).find(({ type }) => type === 'RESERVE' || type === 'UNRESERVE')
@@ -150,8 +157,8 @@ export function sentenceOf(context: SentenceContext): string {
 }
 
 /** Title of a record: the message's label, or the kind of record. */
-export function titleOf({ words, record, look }: SentenceContext): string {
-  if (look) return messageText(words, look, 'figure')
+export function titleOf({ words, record, messageType }: SentenceContext): string {
+  if (messageType) return messageText(words, messageType, 'figure')
   if (record.type === 'task') return words.maybe(`task.${record.state}`, {}, record.state)
   if (record.type === 'action') return actionName(words, record.do)
   return words.t(`record.${record.type}`)

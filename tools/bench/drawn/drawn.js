@@ -2,7 +2,7 @@
 import { loadDictionary } from '#content/locales/index.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { diagramOf } from '#derive/diagram/diagram.ts'
-import { sequence, sequenceDiagram } from '#derive/text/sequence.ts'
+import { sequenceDiagram } from '#derive/text/sequence.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { Diagram } from '#ui/diagram/Diagram.tsx'
 import { WordsContext } from '#ui/widgets/context.ts'
@@ -81,10 +81,12 @@ async function whole(document_) {
   const { run, ordinal, chapter } = launchOf(document_, 1000)
   const ours = await repeated(7, () => drawn(run, { ordinal, height: 60_000, view: WIRE, chapter: chapter.id }))
   const options = { components: run.components, from: chapter.first }
-  const parts = sequence(run.trace, options)
+  const text = sequenceDiagram('mermaid', run.trace, options)
+  const arrows = [...text.matchAll(/(p\d+)-[^p]+(p\d+): (.*)/g)]
+  const messages = arrows.map(([, from, to, label], ordinal) => ({ ordinal, from, to, label }))
+  const parts = { messages, lanes: [...new Set(messages.flatMap(({ from, to }) => [from, to]))] }
   const join = await repeated(7, () => timed(() => drawByJoin(place, parts)))
   mermaid.initialize({ startOnLoad: false, maxTextSize: 1e7, maxEdges: 1e5 })
-  const text = sequenceDiagram('mermaid', run.trace, options)
   const theirs = await repeated(3, () =>
     timed(async () => {
       const { svg } = await mermaid.render(`drawing-${performance.now().toFixed()}`, text)

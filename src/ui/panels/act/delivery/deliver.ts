@@ -1,9 +1,9 @@
 /** Changes the arrival time of a message, and names the action. */
 import type { Words } from '#content/locales/words.ts'
 import { DELIVERY_TEXTS } from '#content/locales/features/delivery.ts'
+import { runIndex } from '#derive/diagram/runIndex.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { App } from '#store/app.ts'
-import { messagesOf } from '#store/session/messagesOf.ts'
 import { deliverAt, withDelivery, type Delivery } from '#store/session/delivery.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { partBranch } from '../../../acting/branchName.ts'
@@ -11,10 +11,10 @@ import { componentName, messageText } from '../../../widgets/names.ts'
 
 /** Name of a message: `Offer, Master to driver of Marathon`. */
 export function messageNameOf(app: App, words: Words, sent: number): string {
-  const session = app.store.getState()
-  const record = recordAt(currentBranch(session).trace, sent)
+  const { trace, scenario } = currentBranch(app.store.getState())
+  const record = recordAt(trace, sent)
   if (record.type !== 'sent') return ''
-  const message = messageText(words, messagesOf(session).looks.at(sent), 'figure')
+  const message = messageText(words, runIndex(trace, scenario).typeOf(sent), 'figure')
   const [from, to] = [componentName(words, record.from), componentName(words, record.to)]
   return words.t('message.name', { message, from, to })
 }
@@ -23,8 +23,8 @@ export function messageNameOf(app: App, words: Words, sent: number): string {
 export function deliver(app: App, words: Words, delivery: Delivery, deliverMs: number): boolean {
   const session = app.store.getState()
   const action = deliverAt(delivery, deliverMs, session.cursor.at)
-  const look = messagesOf(session).looks.at(delivery.sent)
-  const message = { key: `message.${look.figure}` }
+  const { trace, scenario } = currentBranch(session)
+  const message = { key: `message.${runIndex(trace, scenario).typeOf(delivery.sent).figure}` }
   const name = partBranch(words, DELIVERY_TEXTS, 'branch', { name: message, s: words.seconds(deliverMs) })
   const document = withDelivery(currentBranch(session).document, action)
   const issues = app.intents.editFrom(document, action.atMs ?? 0, name)

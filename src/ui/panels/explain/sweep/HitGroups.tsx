@@ -69,7 +69,7 @@ function Item({ hitGroup, shown }: { readonly hitGroup: HitGroup; readonly shown
   return (
     <div className={styles.words}>
       <h3>{words.t('seed', { seed: String(seed) })}</h3>
-      <p>{sentenceOf({ words, record, look: null, body, lost })}</p>
+      <p>{sentenceOf({ words, record, messageType: null, body, lost })}</p>
       <p className={styles.note}>
         {words.t('moment', { n: position.ordinal + 1, count: records, s: words.seconds(position.at) })}
         {hitGroup.runs > 1 ? ` · ${words.t('others', { count: hitGroup.runs - 1 })}` : ''}

@@ -8,7 +8,7 @@ import { must } from '#base/assert.ts'
 import { ConceptComponents } from '#derive/concept/components.ts'
 import { columnsThatFit, conceptLayout, type ConceptLayout } from '#derive/concept/layout.ts'
 import { type BoxState, boxStates, type Flight, flightsOf, momentDuring } from '#derive/concept/moment.ts'
-import { componentsOf } from '#derive/diagram/lanes.ts'
+import { componentsOf } from '#derive/trace/components.ts'
 import { transcriptOf } from '#derive/panels/transcript.ts'
 import { runCommand } from '#store/commands/commands.ts'
 import { headOf } from '#store/playback/follow.ts'
@@ -182,7 +182,7 @@ function pictureOf({ components, layout, naming }: Moving, session: Session, ste
   )
   const chosen =
     selection?.kind === 'record' && selection.ordinal < trace.count ? headOf(trace, selection.ordinal) : null
-  const label = ({ look }: Flight): string => messageText(naming.words, look, view.dialect)
+  const label = ({ messageType }: Flight): string => messageText(naming.words, messageType, view.dialect)
   const name = (flight: Flight): string => {
     const from = nameOfEnd(naming, flight.from)
     const to = nameOfEnd(naming, flight.to)

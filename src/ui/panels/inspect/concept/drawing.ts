@@ -9,7 +9,7 @@ import type { Flight } from '#derive/concept/moment.ts'
 import { select, type Selection } from 'd3'
 import { widthsIn } from '../../../widgets/textWidth.ts'
 import styles from './concept.module.css'
-import { crossAt, FILLED, headPath } from './heads.ts'
+import { crossAt, headPath, isFilled } from './heads.ts'
 import tones from './tones.module.css'
 
 export interface Picture {
@@ -55,7 +55,7 @@ function drawChips(parent: HTMLElement, drawn: readonly Drawn[], picture: Pictur
     .selectAll<HTMLButtonElement, Chip>('button')
     .data(chips, ({ key }) => key)
     .join((enter) => enter.append('button').attr('type', 'button'))
-    .attr('class', ({ look }) => `${styles.chip} ${tones[look.kind]}`)
+    .attr('class', ({ messageType }) => `${styles.chip} ${tones[messageType.kind]}`)
     .attr('data-phase', ({ phase }) => phase)
     .attr('data-age', ({ age }) => age)
     .attr('data-sent', ({ sent }) => sent)
@@ -84,12 +84,16 @@ type Group = Selection<SVGGElement, unknown, null, undefined>
 /** The paths of one message: a band if it is selected, the way ahead, the way so far, and the head. */
 function pathsOf({ flight, way, at }: Drawn, selected: number | null) {
   const isLost = flight.phase === 'lost'
-  const { glyph } = flight.look
+  const { messageType } = flight
   return [
     { part: styles.band, d: flight.sent === selected ? path(way) : null },
     { part: styles.rest, d: flight.phase === 'delivered' ? null : path(way) },
     { part: styles.line, d: path(at.done) },
-    { part: styles.head, d: isLost ? crossAt(at) : headPath(glyph, at), isHollow: isLost || !FILLED.has(glyph) },
+    {
+      part: styles.head,
+      d: isLost ? crossAt(at) : headPath(messageType.kind, at),
+      isHollow: isLost || !isFilled(messageType),
+    },
   ]
 }
 
@@ -98,7 +102,7 @@ function drawFlights(group: Group, drawn: readonly Drawn[], selected: number | n
     .selectAll<SVGGElement, Drawn>('g')
     .data(drawn, ({ flight }) => flight.sent)
     .join('g')
-    .attr('class', ({ flight }) => `${styles.flight} ${tones[flight.look.kind]}`)
+    .attr('class', ({ flight }) => `${styles.flight} ${tones[flight.messageType.kind]}`)
     .attr('data-age', ({ flight }) => flight.age)
     .attr('data-phase', ({ flight }) => flight.phase)
     .selectAll('path')

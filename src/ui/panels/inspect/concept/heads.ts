@@ -1,29 +1,27 @@
 /** The arrowheads of the concept figure. The shape tells the kind of a message, as does its colour. */
 import type { Point } from '#derive/charts/geometry.ts'
 import type { Along } from '#derive/concept/layout.ts'
-import type { Glyph } from '#derive/diagram/messages.ts'
-
-const KITE = 'M-14 0L-10 -5.5L1 0L-10 5.5Z'
-const DART = 'M-12 -5.5L0.5 0L-12 5.5L-8 0Z'
+import type { MessageType } from '#derive/diagram/runIndex.ts'
+import type { MessageKind } from '#model/messages/catalogue.ts'
 
 /** Paths that point to the right, with the tip at 0, 0. */
-const HEADS: Readonly<Record<Glyph, string>> = {
-  arrow: 'M-11 -5.5L0.5 0L-11 5.5Z',
-  open: 'M-10 -4.5L-0.5 0L-10 4.5Z',
-  diamond: KITE,
-  hollowDiamond: KITE,
-  barred: 'M-9 -4.5L-0.5 0L-9 4.5ZM-12.5 -5.5L-12.5 5.5',
-  dart: DART,
-  hollowDart: DART,
-  crossed: 'M-8 -5L0 0L-8 5ZM-18 -3.5L-11 3.5M-18 3.5L-11 -3.5',
+const HEADS: Readonly<Record<MessageKind, string>> = {
+  launch: 'M-11 -5.5L0.5 0L-11 5.5Z',
+  control: 'M-10 -4.5L-0.5 0L-10 4.5Z',
+  offer: 'M-14 0L-10 -5.5L1 0L-10 5.5Z',
+  decline: 'M-9 -4.5L-0.5 0L-9 4.5ZM-12.5 -5.5L-12.5 5.5',
+  status: 'M-12 -5.5L0.5 0L-12 5.5L-8 0Z',
+  fault: 'M-8 -5L0 0L-8 5ZM-18 -3.5L-11 3.5M-18 3.5L-11 -3.5',
 }
 
-export const FILLED: ReadonlySet<Glyph> = new Set(['arrow', 'diamond', 'dart'])
+export function isFilled({ kind, name }: MessageType): boolean {
+  return ['launch', 'offer', 'status'].includes(kind) && !/rescind|acknowledge/i.test(name)
+}
 
 /** A head with its tip at a point of a way, turned in the way's direction. */
-export function headPath(glyph: Glyph, { x, y, ux, uy }: Along): string {
+export function headPath(kind: MessageKind, { x, y, ux, uy }: Along): string {
   const turned = (dx: number, dy: number): string => `${x + dx * ux - dy * uy} ${y + dx * uy + dy * ux}`
-  return HEADS[glyph].replace(/(-?[\d.]+) (-?[\d.]+)/g, (_, dx, dy) => turned(Number(dx), Number(dy)))
+  return HEADS[kind].replace(/(-?[\d.]+) (-?[\d.]+)/g, (_, dx, dy) => turned(Number(dx), Number(dy)))
 }
 
 export function crossAt({ x, y }: Point): string {

@@ -70,8 +70,8 @@ function Related({ title, records, shown }: { title: string; records: readonly N
   const words = useWords(INSPECTOR_TEXTS)
   const { intents } = useApp()
   if (records.length === 0) return null
-  const nameOf = ({ record, look }: Named): string => {
-    const message = titleOf({ words, record, look, body: null })
+  const nameOf = ({ record, messageType }: Named): string => {
+    const message = titleOf({ words, record, messageType, body: null })
     if (record.type !== 'sent') return message
     const [from, to] = [componentName(words, record.from), componentName(words, record.to)]
     return words.t('message.name', { message, from, to })

@@ -34,7 +34,7 @@ function Funnel({ ordinal, framework }: { readonly ordinal: number; readonly fra
 
 export function ReasonOf({ found }: { readonly found: Inspected }): ReactNode {
   const { t } = useWords()
-  const { record, look } = found
+  const { record, messageType } = found
   if (record.type === 'allocation') {
     return (
       <section className={styles.section}>
@@ -44,6 +44,6 @@ export function ReasonOf({ found }: { readonly found: Inspected }): ReactNode {
     )
   }
   if (record.type !== 'sent') return null
-  const isAnswer = look?.figure === 'acceptOffer' || look?.figure === 'declineOffer'
+  const isAnswer = messageType?.figure === 'acceptOffer' || messageType?.figure === 'declineOffer'
   return isAnswer ? <Funnel ordinal={record.i} framework={record.from.replace(/^driver:/, '')} /> : null
 }

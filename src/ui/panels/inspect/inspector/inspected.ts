@@ -2,14 +2,13 @@
 import type { Words } from '#content/locales/words.ts'
 import { diagramOf } from '#derive/diagram/diagram.ts'
 import { statesCausedBy } from '#derive/diagram/effects.ts'
-import type { MessageLook } from '#derive/diagram/messages.ts'
+import { type MessageType, runIndex } from '#derive/diagram/runIndex.ts'
 import type { DiagramRow } from '#derive/diagram/types.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { stepsUntil } from '#derive/history/steps.ts'
 import { stateOf, type StateAt } from '#derive/trace/stateIndex.ts'
 import { causeOf, headOf } from '#store/playback/follow.ts'
 import { type Branch, currentBranch, type Session } from '#store/session/session.ts'
-import { messagesOf } from '#store/session/messagesOf.ts'
 import type { Receipt } from '#model/messages/catalogue.ts'
 import { recordReceipt, refusalReceipt, taskReasonReceipt, timerReceipt } from '#model/receipts.ts'
 import type { Role } from '#model/roles.ts'
@@ -19,7 +18,7 @@ import type { TraceRecord } from '#model/trace/records.ts'
 export interface Named {
   /** For a message always its `sent` record. */
   readonly record: TraceRecord
-  readonly look: MessageLook | null
+  readonly messageType: MessageType | null
 }
 
 export interface Inspected extends Named {
@@ -75,13 +74,13 @@ export function inspectedAt(session: Session, words: Words, cursor: number): Ins
   const messages = (row?.records ?? []).filter((i) => trace.typeOf(i) === 'sent').slice(0, MAX_SIBLINGS)
   const ordinal = chosen ?? messages[0] ?? row?.records[0] ?? cursor
   if (ordinal < 0) return null
-  const { lanes, looks } = messagesOf(session)
+  const run = runIndex(trace, branch.scenario)
   const named = (i: number): Named => ({
     record: recordAt(trace, i),
-    look: trace.typeOf(i) === 'sent' ? looks.at(i) : null,
+    messageType: trace.typeOf(i) === 'sent' ? run.typeOf(i) : null,
   })
   const head = headOf(trace, ordinal)
-  const { record, look } = named(head)
+  const { record, messageType } = named(head)
   const isMessage = record.type === 'sent'
   const fate = isMessage ? (trace.fate[head] as number) : -1
   const end = fate >= 0 ? recordAt(trace, fate) : null
@@ -92,7 +91,7 @@ export function inspectedAt(session: Session, words: Words, cursor: number): Ins
   )
   return {
     record,
-    look,
+    messageType,
     body: isMessage ? record.body : null,
     endedAt: end ? end.at : isMessage ? record.arrivesAt : null,
     lost,
@@ -100,19 +99,19 @@ export function inspectedAt(session: Session, words: Words, cursor: number): Ins
     siblings: messages.length > 1 && messages.includes(head) ? messages.map(named) : [],
     cause: cause < 0 ? null : named(cause),
     states: [...new Set(changes)].map((i) => stateOf(trace, i)),
-    receipts: receiptsOf(record, look, (id) => lanes.roleOf(id)),
-    standsFor: (id) => lanes.laneOf(id).component ?? id,
+    receipts: receiptsOf(record, messageType, () => run.from(head).role),
+    standsFor: (id) => run.shownAs(id, session.view.depth),
     chosen: chosen !== null,
   }
 }
 
 /** Sources of a record: the message's, the timer's, or those of the reasons in an allocation run or task state. */
-function receiptsOf(record: TraceRecord, look: MessageLook | null, roleOf: (id: string) => Role): readonly Receipt[] {
+function receiptsOf(record: TraceRecord, messageType: MessageType | null, roleOf: () => Role): readonly Receipt[] {
   switch (record.type) {
     case 'sent':
-      return present([look?.entry?.receipt])
+      return present([messageType?.entry?.receipt])
     case 'timer':
-      return present([timerReceipt(roleOf(record.of), record.name)])
+      return present([timerReceipt(roleOf(), record.name)])
     case 'allocation':
       return present([recordReceipt(record.type), ...record.refusals.map(({ reason }) => refusalReceipt(reason))])
     case 'task':

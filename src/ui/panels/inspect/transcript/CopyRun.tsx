@@ -1,16 +1,15 @@
 /** Copies the run as shown in the view: as a Markdown table, text, or a Mermaid diagram. */
 import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
-import { componentsOf } from '#derive/diagram/lanes.ts'
-import { sequenceDiagram } from '#derive/text/sequence.ts'
 import { traceText } from '#derive/text/text.ts'
+import { componentsOf } from '#derive/trace/components.ts'
 import { markdownTable, type Transcript } from '#derive/panels/transcript.ts'
 import type { Words } from '#content/locales/words.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
-import { labelsIn } from '../../../widgets/names.ts'
+import { sequenceText } from '../../../wording/sequenceText.ts'
 import { useCopy } from '../../../widgets/useCopy.ts'
 import { COLUMNS, cellsOf } from './cells.ts'
 import styles from './transcript.module.css'
@@ -23,7 +22,7 @@ export const MAX_ROWS = 5000
 
 function textOf(format: Format, words: Words, session: Session, table: Transcript): string {
   const { trace, scenario, document } = currentBranch(session)
-  const { depth, dialect } = session.view
+  const { depth } = session.view
   const components = componentsOf(scenario)
   const rows = Math.min(table.length, MAX_ROWS)
   const to = rows < table.length ? table.ordinals.at(rows) : trace.count
@@ -32,8 +31,7 @@ function textOf(format: Format, words: Words, session: Session, table: Transcrip
     // Only the lines of actions contain documents.
     return redactForSharing(document).document === document ? text : text.replace(/( ms {2}action .*?=)[[{].*/g, '$1…')
   }
-  if (format === 'mermaid')
-    return sequenceDiagram(format, trace, { components, depth, dialect, to, ...labelsIn(words) })
+  if (format === 'mermaid') return sequenceText(format, session, words, to)
   const cells = Array.from({ length: rows }, (_, k) => {
     const row = cellsOf(words, table, k)
     return COLUMNS.map((column) => row[column])

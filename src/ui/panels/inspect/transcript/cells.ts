@@ -9,13 +9,13 @@ import { sentenceOf, titleOf } from '../../../wording/sentence.ts'
 export const COLUMNS = ['event', 'time', 'from', 'to', 'message', 'arrives', 'sentence'] as const
 
 /** The text of each column in row `k`, and whether the row's message was lost. */
-export function cellsOf(words: Words, { trace, looks, lanes, ordinals }: Transcript, k: number) {
+export function cellsOf(words: Words, { trace, run, view, ordinals }: Transcript, k: number) {
   const record = recordAt(trace, ordinals.at(k))
   const sent = record.type === 'sent' ? record : null
-  const look = sent && looks.at(sent.i)
-  const standsFor = (id: string): string => lanes.laneOf(id).component ?? id
-  const context = { words, record, look, body: sent?.body, standsFor }
-  const title = look ? messageText(words, look, lanes.view.dialect) : titleOf(context)
+  const messageType = sent && run.typeOf(sent.i)
+  const standsFor = (id: string): string => run.shownAs(id, view.depth)
+  const context = { words, record, messageType, body: sent?.body, standsFor }
+  const title = messageType ? messageText(words, messageType, view.dialect) : titleOf(context)
   const ends = sent ? [sent.from, sent.to] : record.type === 'exited' ? [record.of, record.peer] : []
   const [from = '', to = ''] = ends.map((id) => componentName(words, standsFor(id)))
   const timeText = (ms: number | null): string => (ms === null ? '' : words.t('time.s', { s: words.seconds(ms) }))

@@ -1,6 +1,5 @@
 /** Exports of the current moment: pictures, storyboard, files and commands. */
 import type { Words } from '#content/locales/words.ts'
-import { componentsOf } from '#derive/diagram/lanes.ts'
 import { PRIVACY_TEXTS } from '#content/locales/features/privacy.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { MERMAID_DRAWS } from '#derive/text/dialects.ts'
@@ -10,14 +9,13 @@ import type { App } from '#store/app.ts'
 import { SHARE_TEXTS } from '#content/locales/features/share.ts'
 import { overviewDiagram } from '#derive/overview/diagramText.ts'
 import { overviewOf } from '#derive/overview/overview.ts'
-import { sequenceDiagram } from '#derive/text/sequence.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import { linesOf } from '#store/session/answers.ts'
 import { titleOf } from '#store/links/builtIn.ts'
 import { type ReactNode, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
-import { labelsIn } from '../../../widgets/names.ts'
+import { sequenceText } from '../../../wording/sequenceText.ts'
 import { SelectField, TextField } from '../../../widgets/Field.tsx'
 import { Copy } from './Copy.tsx'
 import { sharedApps } from './curl.ts'
@@ -55,13 +53,7 @@ function diagramText(format: 'mermaid' | 'plantuml', session: Session, words: Wo
   const { trace, scenario } = currentBranch(session)
   if (view.figure === 'overview')
     return overviewDiagram(format, overviewOf(trace, scenario, words), cursor.ordinal, words)
-  return sequenceDiagram(format, trace, {
-    components: componentsOf(scenario),
-    depth: view.depth,
-    dialect: view.dialect,
-    to: cursor.ordinal + 1,
-    ...labelsIn(words),
-  })
+  return sequenceText(format, session, words, cursor.ordinal + 1)
 }
 
 interface ExportProps {

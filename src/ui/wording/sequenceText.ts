@@ -1,0 +1,26 @@
+import type { Words } from '#content/locales/words.ts'
+import { runIndex } from '#derive/diagram/runIndex.ts'
+import { DRIVER_PROCESSES } from '#derive/diagram/sourceNames.ts'
+import type { ExportFormat } from '#derive/text/dialects.ts'
+import { frameworkName } from '#derive/text/names.ts'
+import { type Participant, SHOWN_AGENTS } from '#derive/text/participants.ts'
+import { sequenceDiagram } from '#derive/text/sequence.ts'
+import { componentsOf } from '#derive/trace/components.ts'
+import { currentBranch, type Session } from '#store/session/session.ts'
+
+/** The messages before the record `to` for Mermaid or PlantUML, with the depth and the names of the view. */
+export function sequenceText(format: ExportFormat, session: Session, { t, maybe }: Words, to: number): string {
+  const { trace, scenario } = currentBranch(session)
+  const { depth, dialect } = session.view
+  const [components, run] = [componentsOf(scenario), runIndex(trace, scenario)]
+  const laneName = ({ id, role, name }: Participant): string => {
+    if (role === 'agents') return t('lane.agents', { count: components.agents.length - SHOWN_AGENTS })
+    if (role === 'scheduler' || role === 'agent') return frameworkName(id)
+    if (role !== 'driver' && role !== 'execdriver') return name ?? t(`lane.${role}`)
+    const driver = dialect === 'driver' ? DRIVER_PROCESSES[role] : t(`lane.${role}`)
+    return role === 'driver' ? `${driver} ${frameworkName(id.slice('driver:'.length))}` : driver
+  }
+  const words = (figure: string): string => maybe(`message.${figure}`, {}, figure)
+  const depthOf = (sent: number): number => run.typeOf(sent).depth
+  return sequenceDiagram(format, trace, { components, depth, depthOf, dialect, to, words, laneName })
+}
