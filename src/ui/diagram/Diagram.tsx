@@ -200,6 +200,7 @@ export function Diagram(props: DiagramProps): ReactNode {
           body,
           flight,
           markers,
+          fromMs: open?.fromMs,
           times: isOverview ? 'gaps' : 'all',
         }
       }

@@ -11,7 +11,8 @@ import styles from './rows.module.css'
 import { type RowHandlers, useRowEvents } from './useRowEvents.ts'
 import { type Target, useRowWindow, useScrolling } from './useRowWindow.ts'
 
-export interface RowsProps extends Omit<Scene, 'layout' | 'first' | 'nameOf'>, Pick<RowSpace, 'times'>, RowHandlers {
+export interface RowsProps
+  extends Omit<Scene, 'layout' | 'first' | 'nameOf'>, Pick<RowSpace, 'times' | 'fromMs'>, RowHandlers {
   readonly title: string
   readonly body: Pick<DiagramBody, 'count' | 'slice'>
   readonly target: Target
@@ -42,7 +43,17 @@ function rowName(words: DiagramWords, lanes: readonly Lane[], row: DiagramRow): 
   )
 }
 
-export function Rows({ title, body, target, markers = [], area, height, times, ...scene }: RowsProps): ReactNode {
+export function Rows({
+  title,
+  body,
+  target,
+  markers = [],
+  area,
+  height,
+  times,
+  fromMs,
+  ...scene
+}: RowsProps): ReactNode {
   const svg = useRef<SVGSVGElement>(null)
   const words = useWords(OVERVIEW_TEXTS)
   const { columns } = scene
@@ -54,6 +65,7 @@ export function Rows({ title, body, target, markers = [], area, height, times, .
   const layout = layoutRows(rows, {
     columns,
     times,
+    fromMs,
     widthOf: widthsIn('600 13px'),
     plainWidthOf: widthsIn('500 13px'),
     smallWidthOf: widthsIn('600 12px'),

@@ -7,9 +7,10 @@ import { wrap } from './wrap.ts'
 export const BADGE_RADIUS = 9
 export const MARK_LINE_PX = 13
 const MARK_PADDING_PX = 7
-/** Shortest arrow that can be read, and the shortest one with a step's number. */
-const MIN_ARROW_PX = 16
-const MIN_NUMBERED_PX = 26
+/** From the middle of a step's number to the tip of its arrow: the least length, and the one that marks try to leave. */
+const NUMBERED_PX = { least: 18, wanted: 30 }
+/** Between two marks there is room for an arrow with its number. */
+const MARK_GAP_PX = NUMBERED_PX.least + BADGE_RADIUS + 2
 /** How far a mark may stand beside the middle of its lifeline to stay on one line. */
 const MAX_OFFSET_PX = 14
 
@@ -64,11 +65,11 @@ function spread(marks: readonly PlacedMark[], lifelines: readonly number[], [min
   let edge = min
   const pushedRight = marks.map((mark) => {
     const [before, after] = [lifelines.findLast((x) => x < mark.x), lifelines.find((x) => x > mark.x)]
-    const least = before === undefined ? -Infinity : before + MIN_NUMBERED_PX + 4
-    const most = after === undefined ? Infinity : after - MIN_NUMBERED_PX - 4 - mark.width
+    const least = before === undefined ? -Infinity : before + NUMBERED_PX.wanted
+    const most = after === undefined ? Infinity : after - NUMBERED_PX.wanted - mark.width
     const wanted = least > most ? mark.left : Math.max(least, Math.min(most, mark.left))
     const left = Math.max(edge, wanted)
-    edge = left + mark.width + MIN_ARROW_PX
+    edge = left + mark.width + MARK_GAP_PX
     return { ...mark, left }
   })
   edge = max
@@ -76,7 +77,7 @@ function spread(marks: readonly PlacedMark[], lifelines: readonly number[], [min
     .toReversed()
     .map((mark) => {
       const left = Math.max(2, Math.min(mark.left, edge - mark.width))
-      edge = left - MIN_ARROW_PX
+      edge = left - MARK_GAP_PX
       return { ...mark, left }
     })
     .toReversed()
@@ -119,7 +120,7 @@ export function placeHops(row: DiagramRow, marks: readonly PlacedMark[], { colum
     const direction = Math.sign(to - from)
     const [edge, end] = [edgeOf(from, direction), edgeOf(to, -direction) ?? to]
     const badge = edge === undefined ? from : edge + direction * (BADGE_RADIUS + 1)
-    const step = (end - badge) * direction >= MIN_NUMBERED_PX ? hop.step : null
+    const step = (end - badge) * direction >= NUMBERED_PX.least ? hop.step : null
     return { hop, from, to, start: step === null ? (edge ?? from) : badge, end, step }
   })
   // An arrow ends before the number of the next one.

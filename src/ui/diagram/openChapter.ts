@@ -35,8 +35,9 @@ function selectedRow(rows: readonly Row[], { selectedRecord, clickedRow }: Posit
   return citing.find(({ id }) => id === clickedRow) ?? citing.find(({ shape }) => shape !== 'note') ?? citing[0] ?? null
 }
 
-/** The row that has just arrived, or is still under way. */
-function newestRow(rows: readonly Row[], ordinal: number): Row | null {
+/** The row that has just arrived, or is still under way. Finer steps pass through the oldest of those under way first. */
+function newestRow(rows: readonly Row[], { ordinal, hasFinerSteps }: Position): Row | null {
+  if (hasFinerSteps) return rows[rows.findLastIndex(({ stop }) => stop < ordinal) + 1] ?? rows.at(-1) ?? null
   return rows.findLast(({ stop }) => stop === ordinal || stop === Infinity) ?? null
 }
 
@@ -45,7 +46,7 @@ function newestRow(rows: readonly Row[], ordinal: number): Row | null {
  * chapter instead of the newest row once the chapter has its outcome, or playing has paused by itself.
  */
 function explainedRow(chapter: Chapter, rows: readonly Row[], position: Position): Row | null {
-  const newest = newestRow(rows, position.ordinal) ?? (position.hasFinerSteps ? (rows.at(-1) ?? null) : null)
+  const newest = newestRow(rows, position)
   if (position.isFlying) return newest
   const isUnderWay = chapter.outcome === null && !position.isPaused
   return selectedRow(rows, position) ?? (isUnderWay ? newest : null)

@@ -59,6 +59,24 @@ it('breaks a long name between its parts, and loses no letter', () => {
   ])
 })
 
+it('keeps a number with its unit, and breaks after Chinese punctuation', () => {
+  expect(wrap('agent-2, 4 CPUs', 80, widthOf)).toEqual(['agent-2, ', '4 CPUs'])
+  expect(wrap('statusUpdate()：TASK_RUNNING', 150, widthOf)).toEqual(['statusUpdate()：', 'TASK_RUNNING'])
+})
+
+it('keeps the number of every hop of a status on a phone', () => {
+  const lanes = ['Executor driver', 'agent-1 agent', 'Master master', 'Marathon scheduler', 'You client']
+  const hops = lanes.slice(1).map((to, k) => ({ from: lanes[k], to, step: 9 + k, fate: 'arrived' }))
+  const marks = [
+    { lane: lanes[2], of: 'task', state: 'running' },
+    { lane: lanes[3], of: 'instance', state: 'running' },
+  ]
+  const columns = fitColumns(LANES, { ...FIT, width: 380 })
+  const space = { columns, widthOf, plainWidthOf: widthOf, smallWidthOf: (words) => words.length * 6.2, times: 'none' }
+  const [row] = layoutRows([{ shape: 'status', label: 'running', hops, marks }], space).rows
+  expect(row.hops.map(({ step }) => step)).toEqual([9, 10, 11, 12])
+})
+
 const lane = fc.constantFrom(...LANES.map(({ id }) => id))
 const text = fc
   .array(fc.constantFrom('declines', 'agent-1:', '4 CPUs', '拒绝邀约', '/a'.repeat(40)), { minLength: 1, maxLength: 6 })

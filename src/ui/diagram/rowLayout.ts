@@ -67,6 +67,8 @@ export interface RowLayout {
 export interface RowSpace extends Space {
   /** `all`: whenever the time has changed. `gaps`: after a long gap. */
   readonly times: 'all' | 'gaps' | 'none'
+  /** Start of the chapter, from which the first gap is measured. A lesson may add a row from before it. */
+  readonly fromMs?: number | undefined
   readonly timeText: (ms: number) => string
   /** Names of the markers that follow a row. */
   readonly markersAfter?: (row: DiagramRow) => readonly string[]
@@ -203,7 +205,8 @@ export function layoutRows(rows: readonly DiagramRow[], space: RowSpace): RowLay
   let lastMs: number | undefined
   const timeOf = ({ atMs }: DiagramRow): string => {
     if (atMs === undefined || space.times === 'none') return ''
-    const isShown = space.times === 'all' ? atMs !== lastMs : atMs - (lastMs ?? atMs) >= LONG_GAP_MS
+    const isShown =
+      space.times === 'all' ? atMs !== lastMs : Math.abs(atMs - (lastMs ?? space.fromMs ?? atMs)) >= LONG_GAP_MS
     lastMs = atMs
     return isShown ? space.timeText(atMs) : ''
   }

@@ -1,4 +1,5 @@
 /** The Overview of the current branch, from which the caption comes at every depth. */
+import { sameJson } from '#base/json.ts'
 import type { Overview } from '#derive/overview/chapter.ts'
 import { overviewOf } from '#derive/overview/overview.ts'
 import { currentBranch } from '#store/session/session.ts'
@@ -45,7 +46,10 @@ export function useCaptionState(opened?: string): CaptionState {
   const { overview, ordinal, chapters } = useChaptersAt(useMoment().ordinal)
   const selectedRecord = useSelectedRecord()
   const pause = usePauseReason()
-  const chapter = chapters.find(({ id }) => id === opened) ?? defaultChapter(overview, chapters, ordinal)
+  const usual = defaultChapter(overview, chapters, ordinal)
+  // The Overview stays in a chapter until its last row has arrived, also if the app has a newer chapter by then.
+  const newest = chapters.findLast(({ owner }) => owner?.app && sameJson(owner, usual?.owner)) ?? usual
+  const chapter = chapters.find(({ id }) => id === opened) ?? newest
   const position = { ordinal, selectedRecord, isPaused: pause !== null, hasFinerSteps: true }
   return { open: chapter ? openChapter(overview, chapter, position) : null, pause, flight: null }
 }
