@@ -30,15 +30,15 @@ const PIECE = 1 << 16
  * Reads a file, or throws a problem that names the file and the reason. `-` is standard input. A file above the
  * limit is refused before it is read, standard input as soon as it exceeds the limit.
  */
-export function readBytes(place: CliContext, name: string, mostMib = LARGEST_MIB): Uint8Array {
-  const most = mostMib * MIB
-  const tooLarge = (): Problem => new Problem(`${name}: this is larger than ${mostMib} MiB and was not read`)
+export function readBytes(place: CliContext, name: string, maxMib = LARGEST_MIB): Uint8Array {
+  const maxBytes = maxMib * MIB
+  const tooLarge = (): Problem => new Problem(`${name}: this is larger than ${maxMib} MiB and was not read`)
   const file = name === '-' ? null : path.resolve(place.cwd, name)
-  if (file !== null && (found(file)?.size ?? 0) > most) throw tooLarge()
+  if (file !== null && (found(file)?.size ?? 0) > maxBytes) throw tooLarge()
   let handle = 0
   try {
     handle = file === null ? 0 : openSync(file, 'r')
-    return readAll(handle, most, tooLarge)
+    return readAll(handle, maxBytes, tooLarge)
   } catch (error) {
     throw error instanceof Problem ? error : new Problem(`${name}: ${reasonOf(error)}`)
   } finally {
@@ -47,8 +47,8 @@ export function readBytes(place: CliContext, name: string, mostMib = LARGEST_MIB
 }
 
 /** Reads a text in UTF-8 or UTF-16; the problem for any other encoding names it. */
-export function readText(place: CliContext, name: string, mostMib = LARGEST_MIB): string {
-  const text = textOfBytes(readBytes(place, name, mostMib))
+export function readText(place: CliContext, name: string): string {
+  const text = textOfBytes(readBytes(place, name))
   if (!text.ok) throw new Problem(`${name}: ${refusedWords(text.error)}`)
   return text.value
 }
@@ -59,7 +59,7 @@ export function refusedWords(refused: Refused): string {
   return `saved in another encoding than UTF-8 (it looks like ${encoding}, first in line ${line}): save it as UTF-8`
 }
 
-function readAll(handle: number, most: number, tooLarge: () => Problem): Uint8Array {
+function readAll(handle: number, maxBytes: number, tooLarge: () => Problem): Uint8Array {
   const pieces: Buffer[] = []
   let length = 0
   for (;;) {
@@ -67,7 +67,7 @@ function readAll(handle: number, most: number, tooLarge: () => Problem): Uint8Ar
     const read = readPiece(handle, piece)
     if (read === 0) return Buffer.concat(pieces, length)
     length += read
-    if (length > most) throw tooLarge()
+    if (length > maxBytes) throw tooLarge()
     pieces.push(piece.subarray(0, read))
   }
 }

@@ -23,7 +23,7 @@ describe('the briefing in a link', () => {
   it('is read from readable keys', async () => {
     const { title, note, question } = BRIEFING
     const link = encodeURI(`#/s/first-app?v=1&title=${title}&note=${note}&ask=${question}&to=240@9004:OFFERS`)
-    expect(await open(link)).toMatchObject({ briefing: BRIEFING, more: {}, problems: [] })
+    expect(await open(link)).toMatchObject({ briefing: BRIEFING, problems: [] })
   })
 
   it('may be written by hand, each key alone', async () => {

@@ -5,7 +5,7 @@ import { readScenario } from '../scenario/parse.ts'
 import { readBriefing } from './briefing.ts'
 import { readCompared } from './compared.ts'
 import { type RawLink, parseFragment } from './fragment.ts'
-import { readPosition, readView, unknownKeys } from './keys.ts'
+import { readPosition, readView } from './keys.ts'
 import { readLesson } from './lesson.ts'
 import { withPackedChanges } from './operations.ts'
 import { problem, unpack } from './pack.ts'
@@ -15,7 +15,7 @@ import { type Inflate, LINK_VERSION, type LinkProblem, type OpenedLink } from '.
 export type BuiltIn = (id: string) => ScenarioDocument | null | undefined
 
 function failed(code: LinkProblem['code'], about: string, message: string): OpenedLink {
-  return { view: {}, more: {}, problems: [problem(code, about, message)] }
+  return { view: {}, problems: [problem(code, about, message)] }
 }
 
 /** Decodes a fragment, with or without its `#`, or a whole address. */
@@ -51,7 +51,6 @@ async function opened(link: RawLink, inflate: Inflate, builtIn: BuiltIn): Promis
     ...(briefing ? { briefing } : {}),
     ...(position && 'ordinal' in position ? { position } : {}),
     view,
-    more: unknownKeys(link.params),
     problems,
   }
 }
@@ -61,7 +60,7 @@ async function scenarioOf(
   inflate: Inflate,
   builtIn: BuiltIn,
   problems: LinkProblem[],
-): Promise<Pick<OpenedLink, 'scenario' | 'invalid'>> {
+): Promise<Pick<OpenedLink, 'scenario'>> {
   const { source } = link
   const base = source.kind === 'builtIn' ? source.id : null
   const document =
@@ -78,7 +77,7 @@ async function scenarioOf(
   const message = `the scenario in this link has ${read.error.length === 1 ? 'a mistake' : `${read.error.length} mistakes`}`
   problems.push({ ...problem('scenario', String(read.error.length), message), issues: read.error })
   const unchanged = base === null ? null : readScenario(document.value)
-  return { invalid: given, ...(unchanged?.ok ? { scenario: { ...unchanged.value, base } } : {}) }
+  return unchanged?.ok ? { scenario: { ...unchanged.value, base } } : {}
 }
 
 function ofBuiltIn(id: string, builtIn: BuiltIn): Result<unknown, LinkProblem> {

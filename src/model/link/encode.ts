@@ -4,7 +4,7 @@ import type { ScenarioDocument } from '../scenario/document.ts'
 import { minimalDocument } from '../scenario/print.ts'
 import { packedCompared } from './compared.ts'
 import { type RawLink, formatFragment } from './fragment.ts'
-import { paramsOf, positionKeys, unknownKeys, viewKeys } from './keys.ts'
+import { paramsOf, positionKeys, viewKeys } from './keys.ts'
 import { lessonKeys } from './lesson.ts'
 import { packedChanges } from './operations.ts'
 import { pack } from './pack.ts'
@@ -86,7 +86,6 @@ export async function encodeLink(parts: LinkParts, deflate: Deflate): Promise<Re
     ...paramsOf({ v: LINK_VERSION, seed }),
     ...(parts.position ? positionKeys(parts.position) : {}),
     ...viewKeys(parts.view ?? {}),
-    ...unknownKeys(parts.more ?? {}),
     ...paramsOf({ x, c: c || undefined }),
     ...lesson.value,
   }

@@ -3,13 +3,6 @@ import type { Params } from './fragment.ts'
 import { type LinkPosition, type LinkProblem, type LinkView, UNTIMED } from './types.ts'
 import { problem } from './pack.ts'
 
-const POSITION_KEYS = ['at', 't', 'n', 'r', 'k']
-const VIEW_KEYS = ['depth', 'lang', 'view', 'ts', 'sel', 'hide', 'follow', 'm']
-const BRIEFING_KEYS = ['title', 'note', 'ask', 'to']
-const LESSON_KEYS = ['lesson', 'p', 'l']
-/** Keys that this version knows; others are kept unchanged. */
-const KNOWN = new Set(['v', 'seed', 'x', 'c', ...POSITION_KEYS, ...VIEW_KEYS, ...BRIEFING_KEYS, ...LESSON_KEYS])
-
 /** Maximum length of a key's value. */
 const MAX_VALUE = 2000
 
@@ -72,8 +65,4 @@ function textKey(name: string, value: string | undefined, problems: LinkProblem[
   if (value.length <= MAX_VALUE) return { [name]: value }
   problems.push(problem('view', name, `the ${name} in this link is too long`))
   return {}
-}
-
-export function unknownKeys(params: Params): Params {
-  return Object.fromEntries(Object.entries(params).filter(([key]) => !KNOWN.has(key)))
 }

@@ -34,8 +34,8 @@ describe('a lesson in a link', () => {
   it('is restored unchanged, with its part', async () => {
     const link = await linkOf(LESSON, { part: 1 })
     expect(link).toMatch(/^#\/s\/first-app\?v=1&p=2&l=[\w-]+$/)
-    const { lesson, problems, more } = await open(link)
-    expect({ lesson, problems, more }).toEqual({ lesson: { source: LESSON, part: 1 }, problems: [], more: {} })
+    const { lesson, problems } = await open(link)
+    expect({ lesson, problems }).toEqual({ lesson: { source: LESSON, part: 1 }, problems: [] })
   })
 
   it('opens from a link that an earlier build wrote', async () => {

@@ -95,12 +95,9 @@ describe('the link of a document', () => {
     expect((await open(link)).scenario?.document).toEqual(document)
   })
 
-  it('keeps unknown keys unchanged', async () => {
+  it('ignores unknown keys', async () => {
     const opened = await open('#/s/first-app?v=1&at=3&t=9&n=x&future=a%20b%26c')
-    expect(opened.more).toEqual({ future: 'a b&c' })
-    expect(await linkOf({ document: FIRST_APP, base: BASE, more: opened.more })).toBe(
-      '#/s/first-app?v=1&future=a%20b%26c',
-    )
+    expect(opened).toEqual(await open('#/s/first-app?v=1&at=3&t=9&n=x'))
   })
 
   it('is decoded to the same document, view and moment', async () => {
@@ -196,11 +193,10 @@ describe('a broken link', () => {
     }
   })
 
-  it('with an invalid scenario returns the document and its issues', async () => {
+  it('with an invalid scenario returns its issues', async () => {
     const document = { version: 1, agents: [{ id: 'a', foo: 1 }], frameworks: [] } as unknown as ScenarioDocument
     const opened = await open(await linkOf({ document, position: POSITION }))
     expect(opened.scenario).toBeUndefined()
-    expect(opened.invalid).toEqual(document)
     expect(opened.position).toEqual(POSITION)
     expect(opened.problems).toMatchObject([{ code: 'scenario', issues: [{ path: '/agents/0/foo' }] }])
   })

@@ -29,7 +29,7 @@ export interface OldLink {
 }
 
 export const OLD_LINKS: readonly OldLink[] = [
-  { link: '#/s/first-app?v=1', document: FIRST_APP_THEN, opens: { view: {}, more: {} } },
+  { link: '#/s/first-app?v=1', document: FIRST_APP_THEN, opens: { view: {} } },
   {
     link: '#/s/first-app?v=1&seed=7&x=i4420FHST0wuyczPK9bXVdKpVkos8S1WsrI0MDDQUUrJV7JSSi5KLM5wTE_NK1HSUUoE01YQWtdQqTY2FgA',
     document: { ...CRASHED, seed: 7 },

@@ -67,8 +67,6 @@ export interface LinkParts {
   readonly view?: LinkView
   readonly compared?: LinkCompared | null
   readonly lesson?: LinkLesson<Lesson> | null
-  /** Unknown keys of a decoded link, unchanged; also additional keys of a caller. */
-  readonly more?: Readonly<Record<string, string>>
 }
 
 export type LinkProblemCode =
@@ -106,15 +104,12 @@ export interface OpenedLink {
     /** Id of the built-in scenario in the link, or null. */
     readonly base: string | null
   }
-  /** A document that was unpacked but is invalid. The editor opens it, so that nothing is lost. */
-  readonly invalid?: unknown
   readonly position?: LinkPosition
   readonly compared?: LinkCompared
   readonly briefing?: LinkBriefing
   /** Not yet validated. */
   readonly lesson?: LinkLesson<object>
   readonly view: LinkView
-  readonly more: Readonly<Record<string, string>>
   readonly problems: readonly LinkProblem[]
 }
 

@@ -6,6 +6,7 @@ import { getOrAdd } from '#base/collections.ts'
 import { cloneData } from '#base/platform.ts'
 import { lazyCopy } from '#base/lazyCopy.ts'
 import { assert } from '#base/assert.ts'
+import { TRAITS } from '#model/actions/traits.ts'
 import { englishRefusal } from '#model/errors/refusal.ts'
 import type { Action, FrameworkSpec, Scenario } from '#model/scenario/types.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
@@ -67,8 +68,6 @@ function kinds(cluster: ClusterDefinition, make: MakeStepper): ReadonlyMap<strin
   const kindOf = (definition: Definition): Kind => makeKind(definition, make(definition.machine))
   return getOrAdd(known, make, () => new Map([...cluster.definitions].map(([name, one]) => [name, kindOf(one)])))
 }
-
-const LINK_CHANGES: ReadonlySet<string> = new Set(['cutLink', 'cutOneWay', 'healLink'])
 
 export class Run {
   readonly scenario: Scenario
@@ -270,7 +269,7 @@ export class Run {
   /** Pings are periodic, but they are how master and agent learn that their link was cut or repaired. */
   private awaitsPings(at: number): boolean {
     const { actions, master } = this.sim.scenario
-    const change = actions.findLast((action) => LINK_CHANGES.has(action.do))
+    const change = actions.findLast((action) => TRAITS[action.do].fault === 'cut' || action.do === 'healLink')
     return change !== undefined && at - change.atMs <= master.agentPingTimeoutMs * (master.maxAgentPingTimeouts + 1)
   }
 }

@@ -1,9 +1,9 @@
-import { ACKNOWLEDGEMENTS } from '#model/messages/catalogue.ts'
-
 /**
  * Common form of a recording and a simulated run: the events between the processes of a cluster. Names are those of
  * the source; `names.ts` matches them.
  */
+import { ACKNOWLEDGEMENTS } from '#model/messages/catalogue.ts'
+
 export type ActorRole = 'framework' | 'master' | 'observer' | 'agent' | 'executor'
 
 export interface Actor {

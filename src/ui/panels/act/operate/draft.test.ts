@@ -1,4 +1,5 @@
 // @module-tag long
+import { TRAITS } from '#model/actions/traits.ts'
 import { describe, expect, it } from 'vitest'
 import { refusalOfAction } from '#derive/actionRefusal.ts'
 import { ACTION_NAMES, type ActionName } from '#model/actions/actions.ts'
@@ -66,8 +67,6 @@ const AFTER: Partial<Record<ActionName, readonly ActionName[]>> = {
   repairLaunches: ['failLaunches'],
   healLink: ['cutLink'],
 }
-/** Actions that need a task, which hoarders and unconnected external schedulers do not have. */
-const ON_TASKS = ['finishTask', 'failTask', 'exceedMemory', 'setHealth', 'crashExecutor']
 
 describe.each(Object.entries(CLUSTERS))('with a %s framework, the prefilled form', (kind, document) => {
   const start = run(document, NOW)
@@ -80,7 +79,7 @@ describe.each(Object.entries(CLUSTERS))('with a %s framework, the prefilled form
     const prepared = before.reduce((last, other, k) => submitted(last, other, NOW + k * 500) ?? last, document)
     const acted = submitted(prepared, name, NOW + before.length * 500, before.length === 0 ? start.cluster : undefined)
     const lacksSubject = kind === 'external' && name === 'teardown'
-    const isPossible = (hasTasks || !ON_TASKS.includes(name)) && !lacksSubject
+    const isPossible = (hasTasks || TRAITS[name].subject !== 'task') && !lacksSubject
     expect(acted !== null).toBe(isPossible)
   })
 })
