@@ -124,7 +124,7 @@ export function jsonSyntaxError(text: string): JsonSyntaxError | null {
     return null
   } catch (caught) {
     if (!(caught instanceof ScanError)) throw caught
-    return located(text, caught)
+    return withLineAndColumn(text, caught)
   }
 }
 
@@ -135,7 +135,7 @@ function characterText(code: number): string {
   return isInvisible ? `U+${code.toString(16).toUpperCase().padStart(4, '0')}` : JSON.stringify(character)
 }
 
-function located(text: string, { at, expected }: ScanError): JsonSyntaxError {
+function withLineAndColumn(text: string, { at, expected }: ScanError): JsonSyntaxError {
   const before = text.slice(0, at).split('\n')
   const column = (before.at(-1) ?? '').length + 1
   const found = at >= text.length ? null : characterText(text.codePointAt(at) ?? 0)
@@ -146,7 +146,7 @@ function skipBlanks(reader: Reader): void {
   while (' \t\n\r'.includes(reader.text[reader.at] ?? 'x')) reader.at += 1
 }
 
-function take(reader: Reader, pattern: RegExp, expected: Token): string {
+function readToken(reader: Reader, pattern: RegExp, expected: Token): string {
   pattern.lastIndex = reader.at
   const match = pattern.exec(reader.text)
   if (!match) throw new ScanError(reader.at, expected)
@@ -160,8 +160,8 @@ const STRING_PART = /[^"\\\p{Cc}]+|[\u007f-\u009f]+|\\(?:["\\/bfnrt]|u[0-9a-fA-F
 const COLON = /:/y
 
 function skipString(reader: Reader, expected: Token): void {
-  take(reader, STRING_START, expected)
-  while (reader.text[reader.at] !== '"') take(reader, STRING_PART, 'character')
+  readToken(reader, STRING_START, expected)
+  while (reader.text[reader.at] !== '"') readToken(reader, STRING_PART, 'character')
   reader.at += 1
 }
 
@@ -171,7 +171,7 @@ function skipValue(reader: Reader, depth: number): void {
   if (first === '"') skipString(reader, 'string')
   else if (first === '{') skipMembers(reader, depth, '}')
   else if (first === '[') skipMembers(reader, depth, ']')
-  else take(reader, WORD, 'value')
+  else readToken(reader, WORD, 'value')
 }
 
 function skipMembers(reader: Reader, depth: number, close: '}' | ']'): void {
@@ -187,7 +187,7 @@ function skipMembers(reader: Reader, depth: number, close: '}' | ']'): void {
     if (close === '}') {
       skipString(reader, 'key')
       skipBlanks(reader)
-      take(reader, COLON, 'colon')
+      readToken(reader, COLON, 'colon')
     }
     skipValue(reader, depth + 1)
     skipBlanks(reader)

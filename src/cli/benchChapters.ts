@@ -40,7 +40,7 @@ function cpuMs<T>(work: () => T): readonly [ms: number, result: T] {
   return [(user + system) / 1000, result]
 }
 
-function measured(document: ScenarioDocument) {
+function measureScenario(document: ScenarioDocument) {
   const scenario = parsedScenario(document)
   const [simulation, { trace }] = cpuMs(() => simulate(scenario))
   const [history] = cpuMs(() => historyOf({ trace, scenario }))
@@ -63,7 +63,7 @@ function measured(document: ScenarioDocument) {
 }
 
 function rowsOf(name: string, document: ScenarioDocument): readonly BenchRow[] {
-  const runs = Array.from({ length: REPETITIONS }, () => measured(document))
+  const runs = Array.from({ length: REPETITIONS }, () => measureScenario(document))
   const row = (what: string, unit: string, of: (run: (typeof runs)[number]) => number): BenchRow =>
     rowMaker('chapters')(`${name}: ${what}`, unit, median(runs.map(of)))
   return [
@@ -80,7 +80,7 @@ function rowsOf(name: string, document: ScenarioDocument): readonly BenchRow[] {
 }
 
 export function benchChapters(): readonly BenchRow[] {
-  measured(busyMarathon(100, 30))
+  measureScenario(busyMarathon(100, 30))
   return [
     ...[1, 2, 4].flatMap((n) => rowsOf(`${250 * n} agents, ${75 * n} apps`, busyMarathon(250 * n, 75 * n))),
     ...rowsOf('2000 agents, 50 competing frameworks', dataCentre(2000, 50, 20)),

@@ -10,10 +10,10 @@ import { Problem } from './problem.ts'
 import type { CliContext } from './world.ts'
 
 /** `input`: standard input of the benchmark. */
-export function benchPage(place: CliContext, name: string, input = ''): BenchRow[] {
-  const script = path.join(place.root, 'tools', 'bench', 'page.mjs')
+export function benchPage(context: CliContext, name: string, input = ''): BenchRow[] {
+  const script = path.join(context.root, 'tools', 'bench', 'page.mjs')
   const result = spawnSync(process.execPath, [script, name], {
-    cwd: place.root,
+    cwd: context.root,
     encoding: 'utf8',
     input,
     stdio: ['pipe', 'pipe', 'inherit'],
@@ -26,10 +26,10 @@ export function benchPage(place: CliContext, name: string, input = ''): BenchRow
 const STEPS = 400_000
 
 /** Steps per second of the charts when the events of built-in runs are replayed, in Node and in Chromium's worker. */
-export function benchMachines(place: CliContext): readonly BenchRow[] {
+export function benchMachines(context: CliContext): readonly BenchRow[] {
   const documents = SCENARIOS.map(({ document }) => withEnd(document))
   const inNode = benchCharts(replayCases(documents), nowMs, { steps: STEPS })
-  const inWorker = benchPage(place, 'machines', JSON.stringify({ documents, steps: STEPS }))
+  const inWorker = benchPage(context, 'machines', JSON.stringify({ documents, steps: STEPS }))
   const labelled = (where: string) => (row: BenchRow) => ({ ...row, case: `${where}: ${row.case}` })
   return [...inNode.map(labelled('Node')), ...inWorker.map(labelled("Chromium's worker"))]
 }

@@ -12,9 +12,9 @@ import type { CliContext } from './world.ts'
 type Rows = readonly BenchRow[]
 
 export interface BenchPart {
-  readonly run: (place: CliContext) => Rows | Promise<Rows>
+  readonly run: (context: CliContext) => Rows | Promise<Rows>
   /** Measures this checkout and the baseline's in turn, so that a slow minute of the machine counts against both. */
-  readonly runInTurn?: (place: CliContext, baseline: string) => Rows
+  readonly runInTurn?: (context: CliContext, baseline: string) => Rows
   /** Selects or summarizes the few rows that `bench` without a name prints. */
   readonly headlines: (rows: Rows) => Rows
 }
@@ -53,21 +53,21 @@ export const BENCH_PARTS: Readonly<Record<string, BenchPart>> = {
   logs: { run: benchLogs, headlines: matching(/ratio/) },
   live: { run: benchLive, headlines: matching(/^GET \/v2\/apps/, /× 100,/) },
   drawing: {
-    run: (place) => benchPage(place, 'drawing'),
+    run: (context) => benchPage(context, 'drawing'),
     headlines: matching(
       /^(playing|scrolling|large, playing): frames/,
       /^(edit at the cursor.*median|scrub.*95th|large: until all|large, scrub,.*median)/,
       /times as long/,
     ),
   },
-  overview: { run: (place) => benchPage(place, 'overview'), headlines: matching(/^ratio/) },
+  overview: { run: (context) => benchPage(context, 'overview'), headlines: matching(/^ratio/) },
   load: {
-    run: (place) => benchPage(place, 'load'),
-    runInTurn: (place, baseline) => {
-      const rows = benchPage(place, 'load', baseline)
+    run: (context) => benchPage(context, 'load'),
+    runInTurn: (context, baseline) => {
+      const rows = benchPage(context, 'load', baseline)
       return withBaseline(rows.slice(0, rows.length / 2), rows.slice(rows.length / 2))
     },
     headlines: matching(/^first message/, /^lab by a link/),
   },
-  size: { run: (place) => benchPage(place, 'size'), headlines: matching(/^script (until|for) the first/) },
+  size: { run: (context) => benchPage(context, 'size'), headlines: matching(/^script (until|for) the first/) },
 }

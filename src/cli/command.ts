@@ -24,5 +24,5 @@ export interface Command {
   /** Whether the command needs the project's sources; an installed program omits it. */
   readonly isForDevelopers?: true
   /** Runs the command and returns the exit code. */
-  readonly run: (args: Args, place: CliContext) => Promise<number>
+  readonly run: (args: Args, context: CliContext) => Promise<number>
 }

@@ -20,12 +20,12 @@ function columns(rows: readonly (readonly [first: string, second: string])[]): s
   return rows.map(([first, second]) => `  ${first.padEnd(width)}  ${second}`)
 }
 
-export function helpText(place: CliContext): string {
-  const program = place.program ?? FROM_CHECKOUT
+export function helpText(context: CliContext): string {
+  const program = context.program ?? FROM_CHECKOUT
   return [
     `${program} COMMAND`,
     '',
-    ...columns(shownIn(place).map(([name, { purpose }]) => [name, purpose])),
+    ...columns(shownIn(context).map(([name, { purpose }]) => [name, purpose])),
     '',
     SCENARIO_IS,
     ...columns([
@@ -46,8 +46,8 @@ export function exitsOf({ fails }: Command): readonly (readonly [code: string, m
   return [['0', 'success'], ...(fails === undefined ? [] : [['1', fails] as const]), ['2', 'invalid input']]
 }
 
-export function commandHelp(name: string, command: Command, place: CliContext): string {
-  const program = place.program ?? FROM_CHECKOUT
+export function commandHelp(name: string, command: Command, context: CliContext): string {
+  const program = context.program ?? FROM_CHECKOUT
   const options = Object.entries(command.options)
   const usage = [program, name, command.values, ...(options.length > 0 ? ['[OPTIONS]'] : [])].filter(Boolean)
   return [

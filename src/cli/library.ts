@@ -68,7 +68,7 @@ export type ImportedScenario<V extends number> = {
 /** Reason why an app waits: the JSON of `mesoscope explain`. */
 export type Explanation = ReturnType<typeof explainWithFixes<{ readonly app: string }>>
 
-function parsed(document: unknown): Scenario {
+function parseOrThrow(document: unknown): Scenario {
   const scenario = parseScenario(document)
   if (!scenario.ok) throw new ScenarioError(scenario.error)
   return scenario.value
@@ -92,7 +92,7 @@ export class Simulation {
   /** Keys without effect, apps that Marathon refused, and actions that did nothing. A test should expect none. */
   get warnings(): readonly ScenarioWarning[] {
     const { scenario, trace } = this
-    const ofScenario = scenarioWarnings(scenario, parsed(scenario), scenario.untilMs ?? DEFAULT_END_MS)
+    const ofScenario = scenarioWarnings(scenario, parseOrThrow(scenario), scenario.untilMs ?? DEFAULT_END_MS)
     const text = warningText('en')
     const all = mergeWarnings(ofScenario, new RunWarnings(scenario).add(trace, 0, trace.count).found)
     return all.map((warning) => ({ code: warning.code, path: warning.path, message: escapeControls(text(warning)) }))
@@ -142,18 +142,18 @@ export class Simulation {
     const { trace } = this
     const subject = appSubject(app, this.scenario)
     if (!isKnown(subject, this.scenario, trace)) throw new RangeError(unknownSubject({ app: described(subject.app) }))
-    const moment = { trace, scenario: parsed(this.scenario), ordinal: trace.ordinalAt(atMs), at: atMs }
+    const moment = { trace, scenario: parseOrThrow(this.scenario), ordinal: trace.ordinalAt(atMs), at: atMs }
     return explainWithFixes(this.scenario, moment, subject)
   }
 
   /** What happened, one chapter for each cause and its outcome: the JSON of `mesoscope run --format chapters`. */
   chapters(): readonly ChapterRecord[] {
-    return chaptersOf(this.trace, parsed(this.scenario))
+    return chaptersOf(this.trace, parseOrThrow(this.scenario))
   }
 
   /** Every task's states and every outage over time: the JSON of `mesoscope run --format timeline`. */
   timeline(): Timeline {
-    return timelineOf({ trace: this.trace, scenario: parsed(this.scenario) })
+    return timelineOf({ trace: this.trace, scenario: parseOrThrow(this.scenario) })
   }
 
   /** The trace as text with one line per record. */
@@ -204,5 +204,5 @@ export function simulate<V extends number = 1>(
   const given = documentOf(scenario)
   const untilMs = options.untilMs ?? given.untilMs ?? DEFAULT_END_MS
   const document = { ...given, untilMs, ...(options.seed === undefined ? {} : { seed: options.seed }) }
-  return new Simulation(document, runWhole(parsed(document)).trace)
+  return new Simulation(document, runWhole(parseOrThrow(document)).trace)
 }

@@ -27,9 +27,9 @@ async function printed(text: string): Promise<number> {
   return 0
 }
 
-async function help([name]: readonly string[], place: CliContext): Promise<number> {
-  if (name === undefined) return printed(helpText(place))
-  return printed(commandHelp(name, commandNamed(name), place))
+async function help([name]: readonly string[], context: CliContext): Promise<number> {
+  if (name === undefined) return printed(helpText(context))
+  return printed(commandHelp(name, commandNamed(name), context))
 }
 
 function commandNamed(name: string): Command {
@@ -38,16 +38,16 @@ function commandNamed(name: string): Command {
   return command
 }
 
-async function dispatch(words: readonly string[], place: CliContext): Promise<number> {
+async function dispatch(words: readonly string[], context: CliContext): Promise<number> {
   const [name, ...rest] = words
-  if (name === undefined) return isAtTerminal() ? openPage([], place) : help([], place)
-  if (name === 'help' || name === '--help' || name === '-h') return help(rest, place)
-  if (name === 'version' || name === '--version' || name === '-v') return printed(`${versionIn(place)}\n`)
-  if (!COMMANDS.has(name) && isScenario(words, place)) return openPage(words, place)
+  if (name === undefined) return isAtTerminal() ? openPage([], context) : help([], context)
+  if (name === 'help' || name === '--help' || name === '-h') return help(rest, context)
+  if (name === 'version' || name === '--version' || name === '-v') return printed(`${versionIn(context)}\n`)
+  if (!COMMANDS.has(name) && isScenario(words, context)) return openPage(words, context)
   const command = commandNamed(name)
-  if (rest.includes('--help') || rest.includes('-h')) return help([name], place)
-  if (rest.includes('--version')) return printed(`${versionIn(place)}\n`)
-  return command.run(readArgs(rest, command.options), place)
+  if (rest.includes('--help') || rest.includes('-h')) return help([name], context)
+  if (rest.includes('--version')) return printed(`${versionIn(context)}\n`)
+  return command.run(readArgs(rest, command.options), context)
 }
 
 /**
@@ -62,13 +62,13 @@ function internalError(error: unknown): number {
   return 1
 }
 
-export async function main(words: readonly string[], place: CliContext): Promise<number> {
+export async function main(words: readonly string[], context: CliContext): Promise<number> {
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code === 'EPIPE') process.exit(0)
     throw error
   })
   try {
-    return await dispatch(words, place)
+    return await dispatch(words, context)
   } catch (error) {
     if (!(error instanceof Problem)) return internalError(error)
     for (const line of error.lines) printNote(line)

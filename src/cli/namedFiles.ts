@@ -27,22 +27,22 @@ function readRange(file: string, name: string, from: number, to: number): Uint8A
   }
 }
 
-function inputOf(place: CliContext, name: string, isInside: boolean): Input {
-  if (name !== '-' && isFile(place, name)) {
-    const file = path.resolve(place.cwd, name)
+function inputOf(context: CliContext, name: string, isInside: boolean): Input {
+  if (name !== '-' && isFile(context, name)) {
+    const file = path.resolve(context.cwd, name)
     return { name, size: statSync(file).size, isInside, bytes: async (from, to) => readRange(file, name, from, to) }
   }
   // Standard input and pipes can be read only once.
-  const bytes = readBytes(place, name)
+  const bytes = readBytes(context, name)
   return { name, size: bytes.length, isInside, bytes: async (from, to) => bytes.subarray(from, to) }
 }
 
-export function* inputsOf(words: readonly string[], place: CliContext): Generator<Input> {
+export function* inputsOf(words: readonly string[], context: CliContext): Generator<Input> {
   for (const word of words) {
-    if (word === '-' || !isFolder(place, word)) yield inputOf(place, word, false)
+    if (word === '-' || !isFolder(context, word)) yield inputOf(context, word, false)
     else
-      for (const name of filesBelow(place, word))
-        if (!isHiddenPath(path.relative(word, name))) yield inputOf(place, name, true)
+      for (const name of filesBelow(context, word))
+        if (!isHiddenPath(path.relative(word, name))) yield inputOf(context, name, true)
   }
 }
 
@@ -56,8 +56,8 @@ export function unreadLine({ name, reason }: UnreadFile): string {
 const FATAL: ReadonlySet<string> = new Set(['damaged', 'tooLarge', 'noRoom'])
 
 /** Throws for a damaged or too large file, and for a named one that is no text. The caller reports the others. */
-export async function readNamedFiles(words: readonly string[], place: CliContext): Promise<ReadFiles> {
-  const read = await readFiles(inputsOf(words, place), MAX_MIB)
+export async function readNamedFiles(words: readonly string[], context: CliContext): Promise<ReadFiles> {
+  const read = await readFiles(inputsOf(words, context), MAX_MIB)
   const fatal = read.unreadable.filter(
     ({ isInside, reason: { why } }) => FATAL.has(why) || (!isInside && why !== 'yaml'),
   )

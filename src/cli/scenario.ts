@@ -45,22 +45,22 @@ export function isLink(name: string): boolean {
   return name.includes('#/')
 }
 
-function isOnDisk(name: string, place: CliContext): boolean {
-  return isFile(place, name) || isFolder(place, name)
+function isOnDisk(name: string, context: CliContext): boolean {
+  return isFile(context, name) || isFolder(context, name)
 }
 
 /** Whether words can stand for SCENARIO: in one of its forms, or as several files of one cluster. */
-export function isScenario(names: readonly string[], place: CliContext): boolean {
+export function isScenario(names: readonly string[], context: CliContext): boolean {
   const [name = '', ...more] = names
-  if (more.length > 0) return names.every((one) => isOnDisk(one, place))
-  return isLink(name) || isOnDisk(name, place) || builtIn(name) !== undefined
+  if (more.length > 0) return names.every((one) => isOnDisk(one, context))
+  return isLink(name) || isOnDisk(name, context) || builtIn(name) !== undefined
 }
 
 /** Maximum length of a file that may be a saved link, as in the page. */
 const LONGEST_LINK = 200_000
 
-export async function givenFiles(names: readonly string[], place: CliContext): Promise<Given> {
-  const read = await readNamedFiles(names, place)
+export async function givenFiles(names: readonly string[], context: CliContext): Promise<Given> {
+  const read = await readNamedFiles(names, context)
   for (const file of read.files) {
     const link = file.text.length < LONGEST_LINK ? fragmentOf(file.text) : null
     if (link === null) continue
@@ -75,9 +75,9 @@ export async function givenFiles(names: readonly string[], place: CliContext): P
   return { document: documentOf(read), builtIn: null, isImported: true }
 }
 
-export async function givenScenario(name: string, place: CliContext): Promise<Given> {
-  if (isLink(name) && !(name.length < 256 && isFile(place, name))) return fromLink(name)
-  if (name !== '-' && !isOnDisk(name, place)) {
+export async function givenScenario(name: string, context: CliContext): Promise<Given> {
+  if (isLink(name) && !(name.length < 256 && isFile(context, name))) return fromLink(name)
+  if (name !== '-' && !isOnDisk(name, context)) {
     const document = builtIn(name)
     if (document) return { document, builtIn: name }
     if (name.includes('#')) return fromLink(name)
@@ -87,7 +87,7 @@ export async function givenScenario(name: string, place: CliContext): Promise<Gi
     const shown = isDocument ? 'this text' : name.length > 200 ? `${name.slice(0, 200)}…` : name
     throw new Problem(`${shown}: neither a file, nor a link, nor a built-in scenario (${known})`)
   }
-  return givenFiles([name], place)
+  return givenFiles([name], context)
 }
 
 /** The scenario in the kernel's form. If it is invalid, throws a problem with one line per issue. */

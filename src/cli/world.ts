@@ -30,10 +30,10 @@ const PIECE = 1 << 16
  * Reads a file, or throws a problem that names the file and the reason. `-` is standard input. A file above the
  * limit is refused before it is read, standard input as soon as it exceeds the limit.
  */
-export function readBytes(place: CliContext, name: string, maxMib = LARGEST_MIB): Uint8Array {
+export function readBytes(context: CliContext, name: string, maxMib = LARGEST_MIB): Uint8Array {
   const maxBytes = maxMib * MIB
   const tooLarge = (): Problem => new Problem(`${name}: this is larger than ${maxMib} MiB and was not read`)
-  const file = name === '-' ? null : path.resolve(place.cwd, name)
+  const file = name === '-' ? null : path.resolve(context.cwd, name)
   if (file !== null && (found(file)?.size ?? 0) > maxBytes) throw tooLarge()
   let handle = 0
   try {
@@ -47,8 +47,8 @@ export function readBytes(place: CliContext, name: string, maxMib = LARGEST_MIB)
 }
 
 /** Reads a text in UTF-8 or UTF-16; the problem for any other encoding names it. */
-export function readText(place: CliContext, name: string): string {
-  const text = textOfBytes(readBytes(place, name))
+export function readText(context: CliContext, name: string): string {
+  const text = textOfBytes(readBytes(context, name))
   if (!text.ok) throw new Problem(`${name}: ${refusedWords(text.error)}`)
   return text.value
 }
@@ -114,17 +114,17 @@ function found(file: string): Stats | undefined {
   }
 }
 
-export function isFile(place: CliContext, name: string): boolean {
-  return found(path.resolve(place.cwd, name))?.isFile() ?? false
+export function isFile(context: CliContext, name: string): boolean {
+  return found(path.resolve(context.cwd, name))?.isFile() ?? false
 }
 
-export function isFolder(place: CliContext, name: string): boolean {
-  return found(path.resolve(place.cwd, name))?.isDirectory() ?? false
+export function isFolder(context: CliContext, name: string): boolean {
+  return found(path.resolve(context.cwd, name))?.isDirectory() ?? false
 }
 
 /** Files below a folder, sorted, as paths that start with the folder's own name. Hidden folders are skipped. */
-export function filesBelow(place: CliContext, folder: string): string[] {
-  const root = path.resolve(place.cwd, folder)
+export function filesBelow(context: CliContext, folder: string): string[] {
+  const root = path.resolve(context.cwd, folder)
   const isHidden = (name: string): boolean => name.length > 1 && name.startsWith('.')
   return readdirSync(root, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())

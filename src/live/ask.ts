@@ -1,6 +1,7 @@
 /**
  * A request of an external program, sent by the simulated client. Its answer is found by following the causes of the
- * records.
+ * records. Example: action (record 40) causes "POST /v2/apps" sent (41), which is delivered (45), which causes "201"
+ * sent (47). The delivery of record 47 ends the wait, and so does the loss of 41 or 47.
  */
 import { ok, type Result } from '#base/result.ts'
 import type { HttpAnswer } from '#model/messages/marathonBodies.ts'

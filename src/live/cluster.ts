@@ -5,7 +5,7 @@ import type { ParseIssue } from '#model/scenario/types.ts'
 import { Clock } from './clock.ts'
 import { controlApi } from './control.ts'
 import type { Change } from './growth.ts'
-import { type Asked, plainPath, programOf, type Response } from './http.ts'
+import { type HttpRequest, plainPath, programOf, type Response } from './http.ts'
 import { Journal } from './journal.ts'
 import { asScript, callbackOf } from './jsonp.ts'
 import { marathonApi } from './marathon/api.ts'
@@ -19,9 +19,9 @@ import { isSettled } from './settled.ts'
 
 /** Maximum virtual time in which a new cluster is advanced until it is settled. */
 const SETTLING_MS = 60_000
-const LOOK_MS = 250
+const POLL_MS = 250
 /** Time until Marathon has received its first offers and has told Mesos whether it needs more. */
-const CALM_MS = 10_000
+const AFTER_SETTLING_MS = 10_000
 /** Maximum number of events per tick: a few ms of work, so that requests are not delayed. */
 const EVENTS_A_TICK = 20_000
 
@@ -137,19 +137,24 @@ export class Cluster {
     for (const api of Object.values(this.streams)) api.end()
   }
 
-  answer(given: Asked, wallMs: number): Response {
-    const asked = { ...given, path: plainPath(given.path) }
-    const { path } = asked
+  answer(given: HttpRequest, wallMs: number): Response {
+    const request = { ...given, path: plainPath(given.path) }
+    const { path } = request
     if (!path.startsWith('/live')) this.start(wallMs)
     this.tick(wallMs)
-    if (/^\/live(?:\/|$)/.test(path)) return controlApi(this, asked, wallMs)
-    return this.noted(asked, this.answerAs(asked))
+    if (/^\/live(?:\/|$)/.test(path)) return controlApi(this, request, wallMs)
+    return this.noted(request, this.answerAs(request))
   }
 
   /** Adds a request and the status of its response to the journal. */
-  noted(asked: Asked, response: Response): Response {
+  noted(request: HttpRequest, response: Response): Response {
     const status = 'status' in response ? response.status : 200
-    this.journal.talk({ atMs: this.session.now, who: programOf(asked), what: `${asked.method} ${asked.path}`, status })
+    this.journal.talk({
+      atMs: this.session.now,
+      who: programOf(request),
+      what: `${request.method} ${request.path}`,
+      status,
+    })
     return response
   }
 
@@ -161,14 +166,14 @@ export class Cluster {
     this.clock.setAt(wallMs, this.session.now)
   }
 
-  private answerAs(asked: Asked): Response {
+  private answerAs(request: HttpRequest): Response {
     const { session, streams } = this
-    const marathon = MARATHON.exec(asked.path)?.[1]
-    if (marathon !== undefined) return marathonApi(session, streams.events, { ...asked, path: marathon })
-    if (SCHEDULER.test(asked.path)) return streams.schedulers.answer(asked)
-    if (OPERATOR.test(asked.path)) return operatorApi(session, streams.operators, asked)
-    const callback = callbackOf(asked)
-    const reply = masterApi(session, asked)
+    const marathon = MARATHON.exec(request.path)?.[1]
+    if (marathon !== undefined) return marathonApi(session, streams.events, { ...request, path: marathon })
+    if (SCHEDULER.test(request.path)) return streams.schedulers.answer(request)
+    if (OPERATOR.test(request.path)) return operatorApi(session, streams.operators, request)
+    const callback = callbackOf(request)
+    const reply = masterApi(session, request)
     return callback === undefined ? reply : asScript(reply, callback)
   }
 }
@@ -177,7 +182,7 @@ function settledSession(document: unknown): Result<Session, readonly ParseIssue[
   const made = Session.of(document)
   if (!made.ok) return made
   const session = made.value
-  while (session.now < SETTLING_MS && !isSettled(session.view(), session.start)) session.advance(session.now + LOOK_MS)
-  session.advance(session.now + CALM_MS)
+  while (session.now < SETTLING_MS && !isSettled(session.view(), session.start)) session.advance(session.now + POLL_MS)
+  session.advance(session.now + AFTER_SETTLING_MS)
   return ok(session)
 }

@@ -1,7 +1,7 @@
 /** `/live/…`: controls the session itself, for the page and for tests. */
 import { isPlainObject, parseOrUndefined } from '#base/json.ts'
 import type { Cluster } from './cluster.ts'
-import { type Asked, message, type Reply, type Response, success } from './http.ts'
+import { type HttpRequest, message, type Reply, type Response, success } from './http.ts'
 import { type ActionRequest, type Done, FULL, issuesText, type Refusal, type Session } from './session.ts'
 
 /** Maximum speed. The cluster is designed for × 1 to × 100; a thousand is as fast as the machine allows. */
@@ -114,12 +114,12 @@ const CHANGES = new Map<string, (cluster: Cluster, value: unknown, wallMs: numbe
 
 const NO_PATH = message(404, 'There is no such path')
 
-export function controlApi(cluster: Cluster, asked: Asked, wallMs: number): Response {
-  const { method, path, body } = asked
+export function controlApi(cluster: Cluster, request: HttpRequest, wallMs: number): Response {
+  const { method, path, body } = request
   if (method === 'GET' || method === 'HEAD') return READS.get(path)?.(cluster) ?? NO_PATH
   if (method !== 'POST') return message(405, 'Method Not Allowed')
   const value = body.trim() === '' ? null : parseOrUndefined(body.replace(/^\uFEFF/, ''))
   if (value === undefined) return message(400, 'This is not JSON')
   cluster.start(wallMs)
-  return cluster.noted(asked, CHANGES.get(path)?.(cluster, value, wallMs) ?? NO_PATH)
+  return cluster.noted(request, CHANGES.get(path)?.(cluster, value, wallMs) ?? NO_PATH)
 }

@@ -1,5 +1,5 @@
 /** Refuses requests from other web pages: only local programs and the page itself may use the cluster. */
-import { type Asked, message, type Reply } from './http.ts'
+import { type HttpRequest, message, type Reply } from './http.ts'
 import { callbackOf, jsonpRefusal } from './jsonp.ts'
 
 /**
@@ -32,12 +32,12 @@ function isOwnHost(host: string, names: HostNames): boolean {
 }
 
 /** Refusal of a request, or null if it is allowed. `jsonpOrigin`: the page that may read the master with JSONP. */
-export function guard(asked: Asked, names: HostNames, jsonpOrigin: string | null = null): Reply | null {
-  const { headers } = asked
+export function guard(request: HttpRequest, names: HostNames, jsonpOrigin: string | null = null): Reply | null {
+  const { headers } = request
   const { host = '', origin } = headers
   if (!isOwnHost(host, names)) return message(403, `The cluster does not answer to the host '${host}'`)
-  const callback = callbackOf(asked)
-  if (callback !== undefined) return jsonpRefusal(asked, callback, jsonpOrigin)
+  const callback = callbackOf(request)
+  if (callback !== undefined) return jsonpRefusal(request, callback, jsonpOrigin)
   const isForeign = origin !== undefined && origin.toLowerCase() !== `http://${host.toLowerCase()}`
   if (isForeign || headers['sec-fetch-site'] === 'cross-site')
     return message(403, 'The cluster does not answer to pages from elsewhere')

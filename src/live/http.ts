@@ -1,7 +1,7 @@
 /** Requests and answers as plain data; the command-line program owns the sockets. */
 export type Query = ReadonlyMap<string, readonly string[]>
 
-export interface Asked {
+export interface HttpRequest {
   readonly method: string
   /** Decoded path without the query. */
   readonly path: string
@@ -61,7 +61,7 @@ export function first(query: Query, name: string): string | undefined {
 }
 
 /** Parses a body of the type `application/x-www-form-urlencoded`; null if its percent-encoding is invalid. */
-export function formOf({ body }: Asked): ReadonlyMap<string, string> | null {
+export function formOf({ body }: HttpRequest): ReadonlyMap<string, string> | null {
   const decode = (text = '') => decodeURIComponent(text.replaceAll('+', ' '))
   try {
     const pairs = body.split('&').map((pair) => pair.split(/=(.*)/s))
@@ -78,7 +78,7 @@ export function flag(query: Query, name: string): boolean | undefined {
 }
 
 /** Name of the program that sent a request: `curl/7.88.1` → `curl`; `browser` for every browser. */
-export function programOf({ headers }: Asked): string {
+export function programOf({ headers }: HttpRequest): string {
   const agent = headers['user-agent'] ?? ''
   if (agent.startsWith('Mozilla/')) return 'browser'
   return /^[\w.-]{1,40}/.exec(agent)?.[0] ?? 'a program'

@@ -22,14 +22,14 @@ interface Time {
 
 const KEPT_TALKS = 50
 /** Number of ticks between two messages about the time: half a second. */
-const TICKS_A_WORD = 20
+const TICKS_PER_TIME_EVENT = 20
 
 export class Journal {
   private readonly sinks = new Set<Sink>()
   private readonly talks: Talk[] = []
   private ticks = 0
 
-  private tell(event: string, data: unknown): void {
+  private broadcast(event: string, data: unknown): void {
     for (const sink of this.sinks) sink.write(`event: ${event}\ndata: ${JSON.stringify(data)}\n\n`)
   }
 
@@ -39,7 +39,7 @@ export class Journal {
   }
 
   edit(action: Action): void {
-    this.tell('edit', action)
+    this.broadcast('edit', action)
   }
 
   /** Adds a request. A repeated one (polling) replaces its former entry. */
@@ -48,17 +48,17 @@ export class Journal {
     if (same >= 0) this.talks.splice(same, 1)
     this.talks.push(talk)
     if (this.talks.length > KEPT_TALKS) this.talks.shift()
-    if (same < 0 || !talk.what.startsWith('GET ')) this.tell('talk', talk)
+    if (same < 0 || !talk.what.startsWith('GET ')) this.broadcast('talk', talk)
   }
 
   tick(time: Time): void {
     this.ticks += 1
-    if (this.ticks % TICKS_A_WORD === 0) this.tell('now', time)
+    if (this.ticks % TICKS_PER_TIME_EVENT === 0) this.broadcast('now', time)
   }
 
   reset(now: SimTime): void {
     this.talks.length = 0
-    this.tell('reset', { now })
+    this.broadcast('reset', { now })
   }
 
   /** Opens a stream that begins with `state`. */

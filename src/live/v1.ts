@@ -3,7 +3,7 @@
  * api, scheduler.
  */
 import { isPlainObject } from '#base/json.ts'
-import type { Asked, Reply } from './http.ts'
+import type { HttpRequest, Reply } from './http.ts'
 
 export function plain(status: number, text = ''): Reply {
   return { status, headers: { 'content-type': 'text/plain; charset=utf-8' }, text }
@@ -13,7 +13,7 @@ export const JSON_ALONE =
   'The simulated master speaks JSON: set Content-Type and Accept to application/json. Protobuf is not understood here.'
 
 /** Refusal of a request because of its method or headers, or null. */
-export function refusalOf({ method, headers }: Asked): Reply | null {
+export function refusalOf({ method, headers }: HttpRequest): Reply | null {
   if (method !== 'POST')
     return { ...plain(405, `Expecting one of { 'POST' }, but received '${method}'`), headers: { allow: 'POST' } }
   const type = headers['content-type']
@@ -25,7 +25,7 @@ export function isObjectList(value: unknown): boolean {
   return Array.isArray(value) && value.every(isPlainObject)
 }
 
-export function acceptsJson({ headers }: Asked): boolean {
+export function acceptsJson({ headers }: HttpRequest): boolean {
   const accept = headers['accept']
   return accept === undefined || accept === '' || /application\/(?:json|\*)|\*\/\*/i.test(accept)
 }

@@ -48,7 +48,7 @@ function added(container: unknown, part: string, value: unknown): Result<unknown
   return isPlainObject(container) ? ok({ ...container, [part]: value }) : err(coded('patchNoContainer', { part }))
 }
 
-function applied(root: unknown, operation: PatchOperation): Result<unknown, CodedError> {
+function applyOperation(root: unknown, operation: PatchOperation): Result<unknown, CodedError> {
   const parts = pointerParts(operation.path)
   if (parts === null) return err(coded('patchBadPointer', { path: operation.path }))
   switch (operation.op) {
@@ -70,7 +70,7 @@ function applied(root: unknown, operation: PatchOperation): Result<unknown, Code
 export function applyPatch(root: unknown, operations: readonly PatchOperation[]): Result<unknown, PatchIssue> {
   let value = root
   for (const [operation, one] of operations.entries()) {
-    const next = applied(value, one)
+    const next = applyOperation(value, one)
     if (!next.ok) return err(withError({ operation }, next.error))
     value = next.value
   }

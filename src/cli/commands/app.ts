@@ -46,11 +46,11 @@ async function asJson(name: string, text: string): Promise<string> {
   return (await readPasted(name, text)).files[0]?.text ?? text
 }
 
-async function answerApps(args: Args, place: CliContext): Promise<number> {
+async function answerApps(args: Args, context: CliContext): Promise<number> {
   if (args.values.length === 0) throw new Problem('FILE: it is missing')
   const cluster = clusterFor(args)
-  if (args.flags.has('check')) return checkApps(args, cluster, place)
-  const files = args.values.map((file) => ({ file, text: textOfBytes(readBytes(place, file)) }))
+  if (args.flags.has('check')) return checkApps(args, cluster, context)
+  const files = args.values.map((file) => ({ file, text: textOfBytes(readBytes(context, file)) }))
   const refused = files.flatMap(({ file, text }) => (text.ok ? [] : [`${file}: ${refusedWords(text.error)}`]))
   if (refused.length > 0) throw new Problem(refused)
   for (const { file, text } of files) {
@@ -113,8 +113,8 @@ function membersIn({ text, found }: ReadFile): readonly Member[] {
   return found.kind === 'apps' || found.kind === 'group' ? membersOf(parseOrUndefined(text.replace(/^\uFEFF/, ''))) : []
 }
 
-async function checkApps(args: Args, cluster: ClusterView, place: CliContext): Promise<number> {
-  const read = await readNamedFiles(args.values, place)
+async function checkApps(args: Args, cluster: ClusterView, context: CliContext): Promise<number> {
+  const read = await readNamedFiles(args.values, context)
   const errors = read.unreadable.map(unreadLine)
   const known = knownIds(read.files.flatMap(membersIn))
   let checked = 0

@@ -15,8 +15,8 @@ function partNamed(name: string): BenchPart {
   throw new Problem(`${name}: there is no such benchmark; there are ${Object.keys(BENCH_PARTS).join(', ')}`)
 }
 
-async function bench(args: Args, place: CliContext): Promise<number> {
-  if (!existsSync(path.join(place.root, 'tools', 'bench')))
+async function bench(args: Args, context: CliContext): Promise<number> {
+  if (!existsSync(path.join(context.root, 'tools', 'bench')))
     throw new Problem('bench: an installed package has no benchmarks; run it in a checkout')
   const names = args.values.length > 0 ? args.values : Object.keys(BENCH_PARTS)
   const parts = names.map((name) => ({ name, ...partNamed(name) }))
@@ -27,14 +27,14 @@ async function bench(args: Args, place: CliContext): Promise<number> {
     for (const { name, run, runInTurn, headlines } of parts) {
       const select: BenchPart['headlines'] = inDetail ? (rows) => rows : headlines
       const compare = (checkout: string): readonly BenchRow[] =>
-        runInTurn?.(place, checkout) ?? withBaseline(measureIn(place.root, name), measureIn(checkout, name))
-      const rows = select(baseline === null ? await run(place) : compare(baseline))
+        runInTurn?.(context, checkout) ?? withBaseline(measureIn(context.root, name), measureIn(checkout, name))
+      const rows = select(baseline === null ? await run(context) : compare(baseline))
       await print(asJson ? rows.map((row) => `${JSON.stringify(row)}\n`).join('') : formatTable(rows))
     }
   }
 
   const ref = args.options.get('baseline')
-  await (ref === undefined ? measureAll(null) : withCheckout(place.root, ref, measureAll))
+  await (ref === undefined ? measureAll(null) : withCheckout(context.root, ref, measureAll))
   return 0
 }
 

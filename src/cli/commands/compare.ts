@@ -21,13 +21,13 @@ function asLongAs(document: ScenarioDocument, recording: string): ScenarioDocume
   return { ...document, untilMs: Math.max(document.untilMs ?? 0, endMs) }
 }
 
-async function compare(args: Args, place: CliContext): Promise<number> {
+async function compare(args: Args, context: CliContext): Promise<number> {
   const [name, recording, ...rest] = args.values
   if (name === undefined || recording === undefined || rest.length > 0)
     throw new Problem('SCENARIO RECORDING: both are needed, and nothing else')
-  const text = readText(place, recording)
+  const text = readText(context, recording)
   if (recordingEnd(text) === null) throw new Problem(`${recording}: this is not a recording of a cluster`)
-  const { document } = await givenScenario(name, place)
+  const { document } = await givenScenario(name, context)
   const whole = withEnd(asLongAs(document, text))
   const { seed } = parsedScenario(whole)
   const differences = differencesOf(whole, text)

@@ -11,11 +11,11 @@ import type { Command } from '../command.ts'
 import { Problem } from '../problem.ts'
 import { filesBelow, isFile, isFolder, print, readText, type CliContext } from '../world.ts'
 
-function allocatorOutcome(place: CliContext, file: string): CaseResult | null {
+function allocatorOutcome(context: CliContext, file: string): CaseResult | null {
   let text = ''
   let json: unknown
   try {
-    text = readText(place, file)
+    text = readText(context, file)
     json = JSON.parse(text)
   } catch (error) {
     const difference = error instanceof Problem ? error.message : (jsonError(text) ?? 'not JSON')
@@ -27,9 +27,9 @@ function allocatorOutcome(place: CliContext, file: string): CaseResult | null {
   return { name: path.basename(file, '.json'), difference: outcome.ok ? null : outcome.difference }
 }
 
-function marathonOutcomes(place: CliContext, folder: string, files: readonly string[]): CaseResult[] {
+function marathonOutcomes(context: CliContext, folder: string, files: readonly string[]): CaseResult[] {
   const own = files.filter((file) => path.dirname(file) === folder)
-  const texts = Object.fromEntries(own.map((file) => [path.basename(file), readText(place, file)]))
+  const texts = Object.fromEntries(own.map((file) => [path.basename(file), readText(context, file)]))
   return runMarathonFolder(texts).map(({ name, difference }) => ({
     name: `${path.basename(folder)}/${name}`,
     difference,
@@ -40,30 +40,30 @@ function marathonOutcomes(place: CliContext, folder: string, files: readonly str
  * Results of every case under a path. A folder with `_expect.json` contains Marathon documents; other JSON files are
  * searched for allocator cases.
  */
-function outcomesOf(place: CliContext, where: string): CaseResult[] {
-  if (isFile(place, where)) {
-    const outcome = allocatorOutcome(place, where)
+function outcomesOf(context: CliContext, where: string): CaseResult[] {
+  if (isFile(context, where)) {
+    const outcome = allocatorOutcome(context, where)
     if (!outcome) throw new Problem(`${where}: not a case that \`conform\` knows`)
     return [outcome]
   }
-  if (!isFolder(place, where)) throw new Problem(`${where}: there is no such file or folder`)
-  const files = filesBelow(place, where).filter((file) => file.endsWith('.json'))
+  if (!isFolder(context, where)) throw new Problem(`${where}: there is no such file or folder`)
+  const files = filesBelow(context, where).filter((file) => file.endsWith('.json'))
   const marathon = new Set(
     files.filter((file) => path.basename(file) === EXPECT_FILE).map((file) => path.dirname(file)),
   )
   const cases = files.filter((file) => !marathon.has(path.dirname(file)))
   return [
-    ...cases.flatMap((file) => allocatorOutcome(place, file) ?? []),
-    ...[...marathon].flatMap((folder) => marathonOutcomes(place, folder, files)),
+    ...cases.flatMap((file) => allocatorOutcome(context, file) ?? []),
+    ...[...marathon].flatMap((folder) => marathonOutcomes(context, folder, files)),
   ]
 }
 
-async function conform(args: Args, place: CliContext): Promise<number> {
+async function conform(args: Args, context: CliContext): Promise<number> {
   if (args.values.length === 0) throw new Problem('PATH: it is missing')
   const list = args.options.get('only')
-  const lines = list === undefined ? null : readText(place, list).split('\n')
+  const lines = list === undefined ? null : readText(context, list).split('\n')
   const only = lines && new Set(lines.map((line) => line.trim()).filter(Boolean))
-  const all = args.values.flatMap((where) => outcomesOf(place, where))
+  const all = args.values.flatMap((where) => outcomesOf(context, where))
   const chosen = only === null ? all : all.filter(({ name }) => only.has(name))
   const known = new Set(all.map(({ name }) => name))
   const missing = [...(only ?? [])]

@@ -7,11 +7,11 @@ import { documentToShare, REDACT } from '../secrets.ts'
 import { printWarnings } from '../warnings.ts'
 import { print, type CliContext } from '../world.ts'
 
-async function importFiles(args: Args, place: CliContext): Promise<number> {
+async function importFiles(args: Args, context: CliContext): Promise<number> {
   if (args.values.length === 0) throw new Problem('FILE: it is missing')
   const [first = '', ...more] = args.values
   const isOneLink = more.length === 0 && isLink(first)
-  const { document } = await (isOneLink ? givenScenario(first, place) : givenFiles(args.values, place))
+  const { document } = await (isOneLink ? givenScenario(first, context) : givenFiles(args.values, context))
   printWarnings(document, parsedScenario(document))
   await print(`${JSON.stringify(documentToShare(document, args), null, 1)}\n`)
   return 0

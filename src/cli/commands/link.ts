@@ -21,8 +21,8 @@ function position(document: ScenarioDocument, ordinal: number): LinkPosition {
   return positionOf(trace, ordinal)
 }
 
-async function link(args: Args, place: CliContext): Promise<number> {
-  const given = await givenScenario(oneValue(args, 'SCENARIO'), place)
+async function link(args: Args, context: CliContext): Promise<number> {
+  const given = await givenScenario(oneValue(args, 'SCENARIO'), context)
   // The page plays on after the command's default end.
   printWarnings({ ...given.document, untilMs: given.document.untilMs ?? Infinity }, parsedScenario(given.document))
   const at = wholeOption(args, 'at', 0, null)

@@ -14,7 +14,7 @@ import { Progress } from '../progress.ts'
 import { type CliContext, print } from '../world.ts'
 
 function jsonOf({ files, tasks, cause, evidence, unexplained }: LogReport): unknown {
-  const place = ({ line }: { readonly line: LogLine }) => ({ file: files[line.file]?.name, line: line.line })
+  const context = ({ line }: { readonly line: LogLine }) => ({ file: files[line.file]?.name, line: line.line })
   const states = tasks.map(({ id, updates, last, finding }) => [
     id,
     { states: updates.map(({ state }) => state), last, cause: finding?.cause ?? null },
@@ -23,8 +23,8 @@ function jsonOf({ files, tasks, cause, evidence, unexplained }: LogReport): unkn
     tasks: Object.fromEntries(states),
     cause,
     evidenceLines: evidence.flatMap(({ line }) => (line.file === 0 ? [line.line] : [])),
-    evidence: evidence.map(place),
-    unexplained: unexplained.map(place),
+    evidence: evidence.map(context),
+    unexplained: unexplained.map(context),
     files: files.map(({ name, lines, understood }) => ({ name, lines, understood })),
   }
 }
@@ -64,13 +64,13 @@ function refusalOf(say: SayLogs, read: ReadLogs, name: string): readonly string[
   return [say('notLog', { name }), ...(errors ? [errors.headline, ...errors.quotes] : []), ...postedSummary(say, read)]
 }
 
-async function printLogs(args: Args, place: CliContext): Promise<number> {
+async function printLogs(args: Args, context: CliContext): Promise<number> {
   if (args.values.length === 0) throw new Problem('FILE: it is missing')
   const format = choiceOption(args, 'format', ['text', 'json'], 'text')
   const say = wordsFor(choiceOption(args, 'lang', LANGS, 'en'), LOGS_TEXTS).t
   const progress = new Progress()
   const onProgress = (part: number): void => progress.show(() => `reading: ${Math.floor(part * 100)} %`)
-  const read = await readLogs([...inputsOf(args.values, place)], onProgress).finally(() => progress.clear())
+  const read = await readLogs([...inputsOf(args.values, context)], onProgress).finally(() => progress.clear())
   const errors = read.unreadable.map(unreadLine)
   const hasLog = read.report.files.some(({ isLog }) => isLog)
   if (read.unreadable.some(({ isInside }) => !isInside)) throw new Problem(errors)

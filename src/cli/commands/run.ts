@@ -42,8 +42,8 @@ function overviewFormat(args: Args, format: (typeof FORMATS)[number]): OverviewF
   return format
 }
 
-async function printRun(args: Args, place: CliContext): Promise<number> {
-  const given = await givenScenario(oneValue(args, 'SCENARIO'), place)
+async function printRun(args: Args, context: CliContext): Promise<number> {
+  const given = await givenScenario(oneValue(args, 'SCENARIO'), context)
   const format = choiceOption(args, 'format', FORMATS, 'text')
   const ofOverview = overviewFormat(args, format)
   const depth = Number(choiceOption(args, 'depth', ['1', '2', '3'], '3')) as Depth
@@ -55,7 +55,11 @@ async function printRun(args: Args, place: CliContext): Promise<number> {
   const chunks = counted(run, refused)
   const shown = { depth, components: componentsOf(scenario) }
   if (ofOverview)
-    await printFitting(overviewText(ofOverview, await whole(chunks), scenario, lang), format, 'an earlier --until')
+    await printFitting(
+      overviewText(ofOverview, await collectTrace(chunks), scenario, lang),
+      format,
+      'an earlier --until',
+    )
   else if (format === 'text') await printText(chunks, shown, labels)
   else if (format === 'jsonl') await printJson(chunks, shown)
   else if (format === 'mermaid' || format === 'plantuml') await printFigure(chunks, format, shown, labels)
@@ -104,7 +108,7 @@ async function printJson(chunks: Chunks, { depth, components }: Shown): Promise<
   }
 }
 
-async function whole(chunks: Chunks): Promise<TraceStore> {
+async function collectTrace(chunks: Chunks): Promise<TraceStore> {
   const trace = new TraceStore()
   for await (const chunk of chunks) trace.append(chunk)
   return trace
@@ -127,7 +131,7 @@ async function printFigure(
 ): Promise<void> {
   const translated = labels ? ({ dialect: 'figure', words: labels.words, laneName: labels.laneName } as const) : {}
   await printFitting(
-    sequenceDiagram(format, await whole(chunks), { ...shown, ...translated }),
+    sequenceDiagram(format, await collectTrace(chunks), { ...shown, ...translated }),
     format,
     'a lower --depth',
   )

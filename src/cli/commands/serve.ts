@@ -35,9 +35,9 @@ interface Served extends ListenOptions {
 }
 
 /** Folder of the built page. A checkout builds it first. */
-function builtPage(place: CliContext): string {
-  const page = place.page ?? path.join(place.root, 'dist')
-  place.buildPage?.()
+function builtPage(context: CliContext): string {
+  const page = context.page ?? path.join(context.root, 'dist')
+  context.buildPage?.()
   if (!existsSync(path.join(page, 'index.html'))) throw new Problem('The page is not built: `npm run build` does it')
   return page
 }
@@ -82,25 +82,25 @@ function resumeCommand({ program = 'npm run mesoscope --' }: CliContext, file: s
   return `${program} serve --state ${word}`
 }
 
-async function serveUntilStopped(names: readonly string[], place: CliContext, wanted: Served): Promise<number> {
+async function serveUntilStopped(names: readonly string[], context: CliContext, wanted: Served): Promise<number> {
   const { state, speed } = wanted
   const kept = await (state === undefined
-    ? sessionInMemory(names, place, speed)
-    : sessionInFile(state, names, place, speed))
+    ? sessionInMemory(names, context, speed)
+    : sessionInFile(state, names, context, speed))
   let file: string | null
   try {
-    const { url, close } = await serverOf(builtPage(place), wanted, kept)
+    const { url, close } = await serverOf(builtPage(context), wanted, kept)
     const stop = stopped()
     const address = `${url}${kept.opened.fragment}`
     const resumed = kept.isResumed ? `Resumed ${state} at ${(kept.cluster.session.now / 1000).toFixed(3)} s.\n` : ''
-    await print(`Mesoscope is ready${readyAfter(place)}: ${address}  (Ctrl+C stops)\n${resumed}`)
+    await print(`Mesoscope is ready${readyAfter(context)}: ${address}  (Ctrl+C stops)\n${resumed}`)
     if (wanted.isShown) openBrowser(address)
     await stop
     await close()
   } finally {
     file = kept.close()
   }
-  if (file !== null) console.log(`The session is saved. To resume it: ${resumeCommand(place, file)}`)
+  if (file !== null) console.log(`The session is saved. To resume it: ${resumeCommand(context, file)}`)
   return 0
 }
 
@@ -113,14 +113,14 @@ function originOf(given: string | undefined): string | null {
 }
 
 /** Serves the page with the named scenario or files; on a terminal it also opens the browser. */
-export async function openPage(names: readonly string[], place: CliContext): Promise<number> {
+export async function openPage(names: readonly string[], context: CliContext): Promise<number> {
   const isShown = Boolean(process.stdout.isTTY) && process.env['CI'] !== 'true'
-  return serveUntilStopped(names, place, { host: 'localhost', port: DEFAULT_PORT, isFixed: false, isShown })
+  return serveUntilStopped(names, context, { host: 'localhost', port: DEFAULT_PORT, isFixed: false, isShown })
 }
 
-async function serve(args: Args, place: CliContext): Promise<number> {
+async function serve(args: Args, context: CliContext): Promise<number> {
   const { values, options } = args
-  if (values.length > 1 && !isScenario(values, place)) throw new Problem(`${values[1]}: one word too many`)
+  if (values.length > 1 && !isScenario(values, context)) throw new Problem(`${values[1]}: one word too many`)
   const port = wholeOption(args, 'port', 0, null)
   if (port !== null && port > 65_535) throw new Problem(`--port: '${port}' is no port; the last is 65535`)
   const wanted = { host: options.get('host') ?? 'localhost', port: port ?? DEFAULT_PORT, isFixed: port !== null }
@@ -129,7 +129,7 @@ async function serve(args: Args, place: CliContext): Promise<number> {
     throw new Problem(`--speed: '${options.get('speed')}' must be above 0 and at most 1000`)
   const [state, jsonp] = [options.get('state'), originOf(options.get('jsonp'))]
   if (state === '' || state === '-') throw new Problem('--state: expected the name of a file')
-  return serveUntilStopped(values, place, { ...wanted, speed, state, jsonp, isShown: false })
+  return serveUntilStopped(values, context, { ...wanted, speed, state, jsonp, isShown: false })
 }
 
 export const SERVE: Command = {

@@ -13,8 +13,8 @@ import { print, type CliContext } from '../world.ts'
 /** Number of records after which they are discarded: a large cluster has millions. */
 const RECORDS_PER_CHUNK = 50_000
 
-async function printState(args: Args, place: CliContext): Promise<number> {
-  const { document } = await givenScenario(oneValue(args, 'SCENARIO'), place)
+async function printState(args: Args, context: CliContext): Promise<number> {
+  const { document } = await givenScenario(oneValue(args, 'SCENARIO'), context)
   const at = secondsOption(args, 'at') ?? document.untilMs ?? DEFAULT_END_MS
   const scenario = parsedScenario({ ...document, untilMs: at })
   const run = startRun(scenario, {

@@ -46,15 +46,15 @@ function parametersOf(args: Args, document: ScenarioDocument): readonly Paramete
   return read.value
 }
 
-async function tell(given: Given, hit: Hit): Promise<void> {
+async function reportHit(given: Given, hit: Hit): Promise<void> {
   const { seed, at, ordinal: record } = hit
   const base = BUILT_IN.find(({ id }) => id === given.builtIn) ?? null
   const link = await encodeLink({ document: hit.document, base, position: positionOfHit(hit) }, deflate)
   await print(`${JSON.stringify({ seed, at, link: link.ok ? link.value : '', record })}\n`)
 }
 
-async function sweep(args: Args, place: CliContext): Promise<number> {
-  const given = await givenScenario(oneValue(args, 'SCENARIO'), place)
+async function sweep(args: Args, context: CliContext): Promise<number> {
+  const given = await givenScenario(oneValue(args, 'SCENARIO'), context)
   const document = withEnd(given.document)
   printWarnings(document, parsedScenario(document))
   warnOfSecrets(document, 'give it the output of `import --redact` to share the links')
@@ -82,7 +82,7 @@ async function sweep(args: Args, place: CliContext): Promise<number> {
     hitGroups.add(hit.likeness)
     if (isKnown && args.flags.has('distinct')) continue
     progress.clear()
-    await tell(given, args.flags.has('shrink') ? atOnce(shrinkingHit(hit, predicate)) : hit)
+    await reportHit(given, args.flags.has('shrink') ? atOnce(shrinkingHit(hit, predicate)) : hit)
   }
   progress.clear()
   for (const word of words.unknown()) printNote(`note: --find: no run has ${word}`)

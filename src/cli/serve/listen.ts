@@ -36,7 +36,7 @@ async function listenAt(answer: RequestListener, host: string, port: number): Pr
   return server
 }
 
-async function closed(servers: readonly Server[]): Promise<void> {
+async function closeAll(servers: readonly Server[]): Promise<void> {
   for (const server of servers) server.closeAllConnections()
   await Promise.all(servers.map((server) => new Promise((resolve) => server.close(resolve))))
 }
@@ -59,7 +59,7 @@ async function listenAll(answer: RequestListener, host: string, port: number): P
     }
     return servers
   } catch (error) {
-    await closed(servers)
+    await closeAll(servers)
     throw error
   }
 }
@@ -82,7 +82,7 @@ export async function listen(answer: RequestListener, { host, port, isFixed }: L
     try {
       const servers = await listenAll(answer, host, next)
       const found = portOf(servers) ?? next
-      return { url: urlOf(host, found), port: found, close: () => closed(servers) }
+      return { url: urlOf(host, found), port: found, close: () => closeAll(servers) }
     } catch (error) {
       if (codeOf(error) === 'EADDRINUSE' && !isFixed && next < port + MORE_PORTS) continue
       const reason = REASONS[codeOf(error)] ?? (error instanceof Error ? error.message : String(error))

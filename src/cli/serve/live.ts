@@ -2,7 +2,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Cluster } from '#live/cluster.ts'
 import { guard, type HostNames } from '#live/guard.ts'
-import type { Asked, Query, Reply, Sink, Steps, Stream } from '#live/http.ts'
+import type { HttpRequest, Query, Reply, Sink, Steps, Stream } from '#live/http.ts'
 import { advertisedIp } from './advertised.ts'
 import type { Answer } from './files.ts'
 import { targetOf } from './target.ts'
@@ -35,7 +35,7 @@ function decoded(path: string): string {
   }
 }
 
-function headersOf({ headers }: IncomingMessage): Asked['headers'] {
+function headersOf({ headers }: IncomingMessage): HttpRequest['headers'] {
   return Object.fromEntries(
     Object.entries(headers).map(([name, value]) => [name, Array.isArray(value) ? value.join(', ') : value]),
   )
@@ -162,7 +162,7 @@ export class LiveServer {
     warn?.('The session is full: changes get 507. POST /live/reset begins a new one.')
   }
 
-  private async respond(response: ServerResponse, asked: Asked): Promise<void> {
+  private async respond(response: ServerResponse, asked: HttpRequest): Promise<void> {
     if (this.isClosed) return refuse(response, 503, 'The server is stopping')
     const isRead = asked.method === 'GET' || asked.method === 'HEAD'
     if (this.saveFailure !== null && !isRead) return refuse(response, 507, this.saveFailure)

@@ -20,11 +20,11 @@ function isDumped({ agents }: ScenarioDocument): boolean {
   return agents.some(({ tasks = [] }) => tasks.length > 0)
 }
 
-export async function openedWith(names: readonly string[], place: CliContext): Promise<Opened> {
+export async function openedWith(names: readonly string[], context: CliContext): Promise<Opened> {
   const [name] = names
   if (name === undefined) return { document: DCOS_CLUSTER, fragment: '', isLiveShown: false }
   const { document, builtIn, isImported } =
-    names.length === 1 ? await givenScenario(name, place) : await givenFiles(names, place)
+    names.length === 1 ? await givenScenario(name, context) : await givenFiles(names, context)
   parsedScenario(document)
   const base = BUILT_IN.find(({ id }) => id === builtIn) ?? null
   const isPrivate =

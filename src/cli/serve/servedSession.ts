@@ -67,8 +67,12 @@ function saveToNewFile(saved: SavedCluster): string {
 }
 
 /** A new cluster that is saved only when it is closed, and only if it was changed. */
-export async function sessionInMemory(names: readonly string[], place: CliContext, speed = 1): Promise<ServedSession> {
-  const opened = await openedWith(names, place)
+export async function sessionInMemory(
+  names: readonly string[],
+  context: CliContext,
+  speed = 1,
+): Promise<ServedSession> {
+  const opened = await openedWith(names, context)
   const cluster = clusterOf(Cluster.of(opened.document, speed))
   const close = () => {
     const { saved } = cluster
@@ -79,11 +83,16 @@ export async function sessionInMemory(names: readonly string[], place: CliContex
 
 type Found = Pick<ServedSession, 'cluster' | 'opened' | 'isResumed'>
 
-async function resumed(name: string, names: readonly string[], place: CliContext, speed?: number): Promise<Found> {
-  const saved = parseState(Buffer.from(readBytes(place, name)))
+async function resumeSession(
+  name: string,
+  names: readonly string[],
+  context: CliContext,
+  speed?: number,
+): Promise<Found> {
+  const saved = parseState(Buffer.from(readBytes(context, name)))
   if (!saved.ok) throw new Problem(`${name} ${saved.error}. It was left unchanged; name another file to start anew.`)
   const { first, start } = saved.value
-  if (names.length > 0 && printScenario((await openedWith(names, place)).document) !== printScenario(first))
+  if (names.length > 0 && printScenario((await openedWith(names, context)).document) !== printScenario(first))
     throw new Problem(`${name} holds a session of another scenario: leave out ${names.join(' ')} to resume it`)
   const hours = saved.value.now / 3_600_000
   if (hours >= 1) console.error(`Replaying ${hours.toFixed(1)} hours of ${name}…`)
@@ -96,10 +105,10 @@ async function resumed(name: string, names: readonly string[], place: CliContext
 export async function sessionInFile(
   name: string,
   names: readonly string[],
-  place: CliContext,
+  context: CliContext,
   speed?: number,
 ): Promise<ServedSession> {
-  const given = path.resolve(place.cwd, name)
+  const given = path.resolve(context.cwd, name)
   const found = existsSync(given) ? statSync(given) : null
   if (found && !found.isFile()) throw new Problem(`--state: ${name} is not a regular file`)
   const file = new StateFile(found ? realpathSync(given) : given)
@@ -110,7 +119,8 @@ export async function sessionInFile(
   if (typeof unlock === 'number')
     throw new Problem(`${name} is in use by process ${unlock}. If that is no Mesoscope server, delete ${lock}`)
   try {
-    const opening = found && found.size > 0 ? resumed(name, names, place, speed) : sessionInMemory(names, place, speed)
+    const opening =
+      found && found.size > 0 ? resumeSession(name, names, context, speed) : sessionInMemory(names, context, speed)
     const { cluster, opened, isResumed } = await opening
     const save = () => {
       try {

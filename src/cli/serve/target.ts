@@ -11,12 +11,12 @@ const ROUTED = /^\/+(?:service\/+marathon|mesos)(?=\/)/
  * clients behind a proxy send the whole address.
  */
 export function targetOf(request: IncomingMessage): URL {
-  const target = whole(request)
+  const target = absoluteUrl(request)
   target.pathname = target.pathname.replace(ROUTED, '')
   return target
 }
 
-function whole({ url = '/' }: IncomingMessage): URL {
+function absoluteUrl({ url = '/' }: IncomingMessage): URL {
   try {
     return /^https?:\/\//i.test(url) ? new URL(url) : new URL(`${ANYWHERE}${url.startsWith('/') ? '' : '/'}${url}`)
   } catch {

@@ -36,7 +36,7 @@ export function firstHolding(run: Searched, condition: Condition, [from, to]: re
     case 'running':
       return first(from, end, running(run, condition.what))
     case 'declined':
-      return first(from, end, declined(trace, condition.framework))
+      return first(from, end, declineMatcher(trace, condition.framework))
     case 'broken':
       return first(from, end, ofType(trace, 'broken'))
     case 'share':
@@ -63,7 +63,7 @@ function running(run: Searched, what: string | null): Matcher {
   return (i) => isRunning(i) && isMeant(trace.text(trace.to[i] as number))
 }
 
-function declined(trace: TraceStore, framework: string | null): Matcher {
+function declineMatcher(trace: TraceStore, framework: string | null): Matcher {
   const isDecline = ofType(trace, 'sent', 'DECLINE')
   const senderOf = (i: number): string => trace.text(trace.from[i] as number).replace(/~\d+$/, '')
   return (i) => isDecline(i) && (framework === null || senderOf(i) === `driver:${framework}`)

@@ -6,7 +6,7 @@ import { canonicalPath } from '#model/marathon/ids.ts'
 import { dryRun, groupAnswer } from '#sim/components/marathon/answers/groups.ts'
 import { type MarathonView, marathonView } from '#sim/components/marathon/answers/view.ts'
 import { ask } from '../ask.ts'
-import { type Asked, flag, message, type Reply, type Response, success } from '../http.ts'
+import { type HttpRequest, flag, message, type Reply, type Response, success } from '../http.ts'
 import { servedTo } from '../served.ts'
 import { issuesText, type Session } from '../session.ts'
 import { changeOf, hasRoute } from './changes.ts'
@@ -26,7 +26,7 @@ function isDown(session: Session, framework: string): boolean {
 }
 
 /** Answers in plain text unless the client accepts only JSON. Source: SystemResource.scala, ping. */
-function ping({ headers }: Asked): Reply {
+function ping({ headers }: HttpRequest): Reply {
   const accept = headers['accept'] ?? '*/*'
   if (/text\/|\*\/\*/.test(accept)) return { status: 200, headers: { 'content-type': 'text/plain' }, text: 'pong' }
   return accept.includes('application/json') ? success('pong') : { status: 204 }
@@ -47,19 +47,19 @@ function syntaxError(body: string): Reply {
 }
 
 /** Answer for a method or path without a route, as Jersey's exception gives it. Source: MarathonExceptionMapper.scala. */
-function noRoute({ path }: Asked): Reply {
+function noRoute({ path }: HttpRequest): Reply {
   const isKnown = hasRoute(path) || READS.some(([pattern]) => pattern.test(path))
   return isKnown ? message(405, 'Method Not Allowed') : message(500, 'URI not found')
 }
 
-function takesBody({ method, path }: Asked): boolean {
+function takesBody({ method, path }: HttpRequest): boolean {
   return method !== 'DELETE' || path.endsWith('::instances')
 }
 
 const GROUP = /^\/v2\/groups(?:\/(.+))?$/
 
 /** Answers a dry run of a group, and a change of only its role, which has no effect here. Null for other requests. */
-function aboutGroup(view: MarathonView, { method, path, query }: Asked, body: unknown): Reply | null {
+function aboutGroup(view: MarathonView, { method, path, query }: HttpRequest, body: unknown): Reply | null {
   const [isGroup, name = ''] = GROUP.exec(path) ?? []
   if (isGroup === undefined) return null
   const id = canonicalPath(name)
@@ -70,7 +70,7 @@ function aboutGroup(view: MarathonView, { method, path, query }: Asked, body: un
   return steps.ok ? success(steps.value) : errorReply(steps.error)
 }
 
-function change(session: Session, framework: string, view: MarathonView, asked: Asked): Reply {
+function change(session: Session, framework: string, view: MarathonView, asked: HttpRequest): Reply {
   const hasBody = takesBody(asked) && asked.body !== ''
   const given = hasBody ? parseOrUndefined(asked.body.replace(/^\uFEFF/, '')) : undefined
   if (hasBody && given === undefined) return syntaxError(asked.body)
@@ -94,7 +94,7 @@ function change(session: Session, framework: string, view: MarathonView, asked: 
 /** Answer of a Marathon that is not the leader. Source: LeaderProxyFilter.scala. */
 const NO_LEADER = 'Could not determine the current leader'
 
-export function marathonApi(session: Session, streams: EventStreams, asked: Asked): Response {
+export function marathonApi(session: Session, streams: EventStreams, asked: HttpRequest): Response {
   const { method, path } = asked
   const framework = marathonOf(session)
   if (framework !== null && isDown(session, framework)) return message(503, NO_LEADER)

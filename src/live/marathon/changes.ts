@@ -5,43 +5,43 @@
 import { isPlainObject } from '#base/json.ts'
 import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
 import type { MarathonView } from '#sim/components/marathon/answers/view.ts'
-import { type Asked, flag } from '../http.ts'
+import { type HttpRequest, flag } from '../http.ts'
 import type { ActionRequest } from '../session.ts'
 import { podSpec } from '#sim/components/marathon/store.ts'
 
-type Change = (asked: Asked, parts: readonly string[], body: unknown, view: MarathonView) => ActionRequest | null
+type Change = (asked: HttpRequest, parts: readonly string[], body: unknown, view: MarathonView) => ActionRequest | null
 
-function forced({ query }: Asked): object {
+function forceKey({ query }: HttpRequest): object {
   const force = flag(query, 'force')
   return force === undefined ? {} : { force }
 }
 
 /** Whether a request has only these query parameters; a named action cannot represent others. */
-function hasOnly({ query }: Asked, ...names: readonly string[]): boolean {
+function hasOnly({ query }: HttpRequest, ...names: readonly string[]): boolean {
   return [...query.keys()].every((name) => names.includes(name))
 }
 
-function submit(asked: Asked, _: readonly string[], body: unknown): ActionRequest | null {
-  return isPlainObject(body) && hasOnly(asked, 'force') ? { do: 'submitApp', app: body, ...forced(asked) } : null
+function submit(asked: HttpRequest, _: readonly string[], body: unknown): ActionRequest | null {
+  return isPlainObject(body) && hasOnly(asked, 'force') ? { do: 'submitApp', app: body, ...forceKey(asked) } : null
 }
 
 /**
  * Converts an update; a document with only the number of instances becomes a scaling. The path names the app, and an
  * id in the body is ignored.
  */
-function update(asked: Asked, [path = '']: readonly string[], body: unknown): ActionRequest | null {
+function update(asked: HttpRequest, [path = '']: readonly string[], body: unknown): ActionRequest | null {
   if (!isPlainObject(body) || !hasOnly(asked, 'force')) return null
   const app = canonicalPath(path)
   const { id: _id, ...rest } = body
   const { instances } = rest
   if (Object.keys(rest).length === 1 && Number.isInteger(instances) && Number(instances) >= 0)
-    return { do: 'scaleApp', app, instances, ...forced(asked) }
-  return { do: 'updateApp', app: { id: app, ...rest }, ...forced(asked) }
+    return { do: 'scaleApp', app, instances, ...forceKey(asked) }
+  return { do: 'updateApp', app: { id: app, ...rest }, ...forceKey(asked) }
 }
 
 /** The action `killTask` needs a current task of the app. Marathon itself answers requests with any other id. */
 function killOne(
-  asked: Asked,
+  asked: HttpRequest,
   [path = '', task = '']: readonly string[],
   _body: unknown,
   { data }: MarathonView,
@@ -56,7 +56,7 @@ function killOne(
 const onApp =
   (name: string): Change =>
   (asked, [path = '']) =>
-    hasOnly(asked, 'force') ? { do: name, app: canonicalPath(path), ...forced(asked) } : null
+    hasOnly(asked, 'force') ? { do: name, app: canonicalPath(path), ...forceKey(asked) } : null
 
 /** A request without its own kind of action, stored unchanged. */
 const asSent: Change = () => null
@@ -84,7 +84,7 @@ const CHANGES: readonly (readonly [method: string, path: RegExp, change: Change]
   ['DELETE', /^\/v2\/leader$/, asSent],
 ]
 
-function request({ method, path, query }: Asked, body: unknown): ActionRequest {
+function request({ method, path, query }: HttpRequest, body: unknown): ActionRequest {
   // Java also parses `True` as `true`.
   const plain = (value: string) => (/^(?:true|false)$/i.test(value) ? value.toLowerCase() : value)
   const said = Object.fromEntries([...query].map(([name, [value = '']]) => [name, plain(value)]))
@@ -98,7 +98,7 @@ function request({ method, path, query }: Asked, body: unknown): ActionRequest {
 }
 
 /** Action for a request, or null if Marathon has no such route. */
-export function changeOf(asked: Asked, body: unknown, view: MarathonView): ActionRequest | null {
+export function changeOf(asked: HttpRequest, body: unknown, view: MarathonView): ActionRequest | null {
   for (const [method, path, change] of CHANGES) {
     const [match, ...parts] = (method === asked.method && path.exec(asked.path)) || []
     if (match === undefined) continue

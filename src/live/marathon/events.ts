@@ -6,7 +6,7 @@ import { formatIso } from '#base/units.ts'
 import { RECORD } from '#model/trace/records.ts'
 import { marathonView, type MarathonView } from '#sim/components/marathon/answers/view.ts'
 import { taskAddress } from '#sim/components/served.ts'
-import { type Asked, EVENT_STREAM, message, type Response, type Sink } from '../http.ts'
+import { type HttpRequest, EVENT_STREAM, message, type Response, type Sink } from '../http.ts'
 import { LOOPBACK } from '../served.ts'
 import type { Session } from '../session.ts'
 
@@ -51,11 +51,11 @@ export class EventStreams {
     this.session = session
   }
 
-  open(view: MarathonView, asked: Asked): Response {
+  open(view: MarathonView, request: HttpRequest): Response {
     const { session } = this
     if (!session.advanceUntil(() => session.view().stateOf(connectionOf(view)) === 'listening', RECONNECT_MS))
       return message(503, 'The simulated client cannot reach Marathon')
-    return { status: 200, headers: EVENT_STREAM, open: (sink) => this.attach(view, asked, sink) }
+    return { status: 200, headers: EVENT_STREAM, open: (sink) => this.attach(view, request, sink) }
   }
 
   /** Closes the streams of a Marathon that no longer leads. */
@@ -71,7 +71,7 @@ export class EventStreams {
     for (const listener of this.listeners) this.close(listener)
   }
 
-  private attach(view: MarathonView, { query }: Asked, sink: Sink): () => void {
+  private attach(view: MarathonView, { query }: HttpRequest, sink: Sink): () => void {
     const types = new Set(query.get('event_type') ?? [])
     const isLight = query.get('plan-format')?.includes('light') ?? false
     const tell = (type: string, event: object) => {

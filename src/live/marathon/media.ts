@@ -1,5 +1,5 @@
 /** Media types that Marathon accepts and returns, selected as Jersey does by the annotations of its resources. */
-import { type Asked, message, type Reply } from '../http.ts'
+import { type HttpRequest, message, type Reply } from '../http.ts'
 
 /** Whether an `Accept` header such as `application/json;q=0.9, text/*` includes JSON. */
 function takesJson(accept: string): boolean {
@@ -10,7 +10,7 @@ function takesJson(accept: string): boolean {
 const ANY_BODY = /^\/v2\/groups(?:\/|$)/
 
 /** Refusal with status 415 or 406, or null. */
-export function mediaRefusal({ path, headers }: Asked): Reply | null {
+export function mediaRefusal({ path, headers }: HttpRequest): Reply | null {
   const { 'content-type': type, accept } = headers
   if (type !== undefined && !ANY_BODY.test(path) && !/^application\/json\s*(?:;|$)/i.test(type))
     return message(415, 'Unsupported Media Type')

@@ -18,10 +18,10 @@ import { deploymentsAnswer, queueAnswer } from '#sim/components/marathon/answers
 import { tasksAnswer, tasksOf } from '#sim/components/marathon/answers/tasks.ts'
 import type { MarathonView } from '#sim/components/marathon/answers/view.ts'
 import { appSpec, appSpecs, podSpec } from '#sim/components/marathon/store.ts'
-import { type Asked, first, message, type Reply, success } from '../http.ts'
+import { type HttpRequest, first, message, type Reply, success } from '../http.ts'
 
 /** A request with the parts of its path that the route captures. */
-export interface Routed extends Asked {
+export interface Routed extends HttpRequest {
   /** The app, group or pod as the path writes it; `id`: its canonical form. */
   readonly name: string
   readonly id: string
@@ -29,7 +29,7 @@ export interface Routed extends Asked {
 }
 
 const found = (json: unknown, missing: string): Reply => (json === null ? message(404, missing) : success(json))
-const embeds = ({ query }: Asked) => query.get('embed') ?? []
+const embeds = ({ query }: HttpRequest) => query.get('embed') ?? []
 const noApp = (id: string): string => `App '${id}' does not exist`
 const noGroup = (id: string): string => `Group '${id}' does not exist`
 
@@ -43,24 +43,24 @@ function groupIn({ name }: Routed): string | null {
   return name === '*' || name.endsWith('/*') ? canonicalPath(name.slice(0, -1)) : null
 }
 
-function showApp(view: MarathonView, asked: Routed): Reply {
-  const wanted = embedsOf(embeds(asked))
-  const group = groupIn(asked)
-  if (group === null) return found(appAnswer(view, asked.id, wanted), noApp(asked.id))
+function showApp(view: MarathonView, request: Routed): Reply {
+  const wanted = embedsOf(embeds(request))
+  const group = groupIn(request)
+  if (group === null) return found(appAnswer(view, request.id, wanted), noApp(request.id))
   return ofGroup(view, group, () => appsBelow(view, group, wanted))
 }
 
-function listApps(view: MarathonView, asked: Asked): Reply {
-  const [cmd, id, label] = ['cmd', 'id', 'label'].map((name) => first(asked.query, name))
+function listApps(view: MarathonView, request: HttpRequest): Reply {
+  const [cmd, id, label] = ['cmd', 'id', 'label'].map((name) => first(request.query, name))
   if (label !== undefined && labelSelector(label) === null)
     return message(422, `Can not parse label selector ${label}. Reason: it is none`)
-  return success(appsAnswer(view, { cmd, id, label }, embedsOf(embeds(asked))))
+  return success(appsAnswer(view, { cmd, id, label }, embedsOf(embeds(request))))
 }
 
-function appTasks(view: MarathonView, asked: Routed): Reply {
+function appTasks(view: MarathonView, request: Routed): Reply {
   const { store } = view.data
-  const { id } = asked
-  const group = groupIn(asked)
+  const { id } = request
+  const group = groupIn(request)
   if (group === null) return found(appSpec(store, id) ? { tasks: tasksOf(view, id) } : null, noApp(id))
   return ofGroup(view, group, () => ({ tasks: appSpecs(store, group).flatMap(({ app }) => tasksOf(view, app.id)) }))
 }
@@ -79,11 +79,11 @@ function appVersion(view: MarathonView, { id, rest: version = '' }: Routed): Rep
   return found(versionAnswer(view, id, at), `${noApp(id)} in version ${formatIso(at)}`)
 }
 
-function listTasks(view: MarathonView, { query }: Asked): Reply {
+function listTasks(view: MarathonView, { query }: HttpRequest): Reply {
   return success(tasksAnswer(view, [...(query.get('status') ?? []), ...(query.get('status[]') ?? [])]))
 }
 
-function listPods(view: MarathonView, { path }: Asked): Reply {
+function listPods(view: MarathonView, { path }: HttpRequest): Reply {
   const pods = [...view.data.store.apps.values()].filter(({ app }) => app.pod)
   const isStatus = path.endsWith('::status')
   return success(pods.map((spec) => (isStatus ? podStatus(view, spec) : podJson(spec.app, spec.version))))
@@ -104,18 +104,21 @@ function showPod(view: MarathonView, { id, rest }: Routed): Reply {
 }
 
 /** Reads by path. Longer paths come first, as in Jersey. Source: AppsResource.scala and its neighbours. */
-export const READS: readonly (readonly [path: RegExp, read: (view: MarathonView, asked: Routed) => Reply])[] = [
+export const READS: readonly (readonly [path: RegExp, read: (view: MarathonView, request: Routed) => Reply])[] = [
   [/^\/v2\/apps$/, listApps],
   [/^\/v2\/apps\/(.+)\/tasks$/, appTasks],
   [/^\/v2\/apps\/(.+)\/versions$/, (view, { id }) => found(versionsAnswer(view, id), noApp(id))],
   [/^\/v2\/apps\/(.+)\/versions\/([^/]+)$/, appVersion],
   [/^\/v2\/apps\/(.+)$/, showApp],
   [/^\/v2\/groups(?:\/(.+))?\/versions$/, (view, { id }) => ofGroup(view, id, () => groupVersions(view, id))],
-  [/^\/v2\/groups(?:\/(.+))?\/apps$/, (view, asked) => success(groupApps(view, asked.id, embeds(asked)))],
-  [/^\/v2\/groups(?:\/(.+))?$/, (view, asked) => found(groupAnswer(view, asked.id, embeds(asked)), noGroup(asked.id))],
+  [/^\/v2\/groups(?:\/(.+))?\/apps$/, (view, request) => success(groupApps(view, request.id, embeds(request)))],
+  [
+    /^\/v2\/groups(?:\/(.+))?$/,
+    (view, request) => found(groupAnswer(view, request.id, embeds(request)), noGroup(request.id)),
+  ],
   [/^\/v2\/tasks$/, listTasks],
   [/^\/v2\/deployments$/, (view) => success(deploymentsAnswer(view))],
-  [/^\/v2\/queue$/, (view, asked) => success(queueAnswer(view, embeds(asked)))],
+  [/^\/v2\/queue$/, (view, request) => success(queueAnswer(view, embeds(request)))],
   [/^\/v2\/info$/, (view) => success(infoAnswer(view))],
   [/^\/v2\/leader$/, (view) => success({ leader: leaderOf(view) })],
   [/^\/v2\/pods(?:\/::status)?$/, listPods],

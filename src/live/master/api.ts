@@ -9,7 +9,7 @@ import { rolesAnswer, tasksAnswer } from '#sim/components/master/answers/roles.t
 import { stateAnswer } from '#sim/components/master/answers/state.ts'
 import { summaryAnswer } from '#sim/components/master/answers/summary.ts'
 import { masterView } from '#sim/components/master/answers/view.ts'
-import { type Asked, first, formOf, type Query, type Reply, success } from '../http.ts'
+import { type HttpRequest, first, formOf, type Query, type Reply, success } from '../http.ts'
 import { servedTo } from '../served.ts'
 import type { Session } from '../session.ts'
 import { isObjectList, NOT_JSON, plain } from '../v1.ts'
@@ -19,7 +19,7 @@ import type { Master } from './perform.ts'
 import { quotaStatus, removeQuota, requestQuota } from './quota.ts'
 import { changeReservation } from './reservations.ts'
 
-type Handler = (master: Master, asked: Asked) => Reply
+type Handler = (master: Master, request: HttpRequest) => Reply
 
 /** Handlers by method; `*` stands for any. */
 type Endpoint = Readonly<Record<string, Handler>>
@@ -38,16 +38,16 @@ const read =
 
 const withJson =
   (change: (master: Master, body: unknown) => Reply): Handler =>
-  (master, asked) => {
-    const json = parseOrUndefined(asked.body)
+  (master, request) => {
+    const json = parseOrUndefined(request.body)
     return json !== undefined ? change(master, withoutNulls(json)) : NOT_JSON
   }
 
 /** Handler of a form with these required fields. */
 const withForm =
   (names: readonly string[], change: (master: Master, form: ReadonlyMap<string, string>) => Reply): Handler =>
-  (master, asked) => {
-    const form = formOf(asked)
+  (master, request) => {
+    const form = formOf(request)
     if (!form) return plain(400, 'Unable to decode query string: invalid percent-encoding')
     const missing = names.find((name) => !form.has(name))
     if (missing !== undefined) return plain(400, `Missing '${missing}' query parameter in the request body`)
@@ -121,16 +121,16 @@ function notAllowed(endpoint: Endpoint, method: string): Reply {
   return { ...reply, headers: { ...reply.headers, allow: methods.join(', ') } }
 }
 
-export function masterApi(session: Session, asked: Asked): Reply {
-  const name = endpointAt(asked.path)
+export function masterApi(session: Session, request: HttpRequest): Reply {
+  const name = endpointAt(request.path)
   if (name === 'version') return success(VERSION)
   // The leading master is always this one. Source: master/http.cpp, redirect.
   if (name === 'redirect')
-    return { status: 307, headers: { location: `//${asked.headers['host'] ?? 'localhost'}` }, text: '' }
+    return { status: 307, headers: { location: `//${request.headers['host'] ?? 'localhost'}` }, text: '' }
   const endpoint = ENDPOINTS.get(name ?? '')
   if (!endpoint) return { status: 404, text: '' }
-  const handler = endpoint[asked.method === 'HEAD' ? 'GET' : asked.method] ?? endpoint['*']
-  if (!handler) return notAllowed(endpoint, asked.method)
-  const view = masterView(session.view(), servedTo(asked, session))
-  return view ? handler({ session, view }, asked) : { status: 503, text: '' }
+  const handler = endpoint[request.method === 'HEAD' ? 'GET' : request.method] ?? endpoint['*']
+  if (!handler) return notAllowed(endpoint, request.method)
+  const view = masterView(session.view(), servedTo(request, session))
+  return view ? handler({ session, view }, request) : { status: 503, text: '' }
 }

@@ -12,7 +12,7 @@ import {
 } from '#sim/components/master/answers/operator.ts'
 import { executorsResponse, tasksResponse } from '#sim/components/master/answers/operatorTasks.ts'
 import { masterView, type MasterView } from '#sim/components/master/answers/view.ts'
-import type { Asked, Reply, Response } from '../http.ts'
+import type { HttpRequest, Reply, Response } from '../http.ts'
 import { servedTo } from '../served.ts'
 import type { Session } from '../session.ts'
 import { acceptsJson, isObjectList, JSON_ALONE, NOT_JSON, plain, refusalOf } from '../v1.ts'
@@ -102,20 +102,20 @@ function validate(type: string, own: Fields | undefined): Reply | null {
   return wrong === undefined ? null : invalid(`Expecting '${wrong}' to be a list of objects`)
 }
 
-export function operatorApi(session: Session, streams: OperatorStreams, asked: Asked): Response {
-  const served = servedTo(asked, session)
+export function operatorApi(session: Session, streams: OperatorStreams, request: HttpRequest): Response {
+  const served = servedTo(request, session)
   const view = masterView(session.view(), served)
   if (!view) return plain(503, 'Master has not finished recovery')
-  const refusal = refusalOf(asked)
+  const refusal = refusalOf(request)
   if (refusal) return refusal
-  const json = parseOrUndefined(asked.body)
+  const json = parseOrUndefined(request.body)
   if (json === undefined) return NOT_JSON
   const call = asObject(withoutNulls(json)) ?? {}
   const type = asText(call['type']) ?? ''
   const own = asObject(call[type.toLowerCase()])
   const error = validate(type, own)
   if (error) return error
-  if (!acceptsJson(asked)) return plain(406, JSON_ALONE)
+  if (!acceptsJson(request)) return plain(406, JSON_ALONE)
   const read = READS.get(type)
   if (read) return { status: 200, json: { type, [type.toLowerCase()]: read(view, session) } }
   return CHANGES.get(type)?.({ session, view }, own ?? {}) ?? streams.stream(served)

@@ -8,7 +8,7 @@ import { connectionOf, nextInstance } from '#sim/components/external/external.ts
 import { masterView } from '#sim/components/master/answers/view.ts'
 import type { MasterData } from '#sim/components/master/data.ts'
 import { type Answered, ask } from '../ask.ts'
-import type { Asked, Reply, Response, Sink } from '../http.ts'
+import type { HttpRequest, Reply, Response, Sink } from '../http.ts'
 import { refusalReply } from '../master/perform.ts'
 import { servedTo } from '../served.ts'
 import { FULL, type Refusal, type Session } from '../session.ts'
@@ -35,18 +35,18 @@ export class SchedulerApi {
     this.ids = makeRng(session.changes.length, 'streams')
   }
 
-  answer(asked: Asked): Response {
-    const refusal = refusalOf(asked)
+  answer(request: HttpRequest): Response {
+    const refusal = refusalOf(request)
     if (refusal) return refusal
     const data = this.data()
     if (!data) return plain(503, 'Master has not finished recovery')
-    const json = parseOrUndefined(asked.body)
+    const json = parseOrUndefined(request.body)
     if (json === undefined) return NOT_JSON
     const call = readCall(json)
     if (!call.ok) return plain(400, call.error)
     const given = withoutNulls(json)
-    if (call.value?.type === 'SUBSCRIBE') return this.subscribe(asked, this.frameworkFor(call.value, data), given)
-    return this.call(asked, given, data)
+    if (call.value?.type === 'SUBSCRIBE') return this.subscribe(request, this.frameworkFor(call.value, data), given)
+    return this.call(request, given, data)
   }
 
   /** Closes the streams of connections that ended in the simulated cluster. */
@@ -122,10 +122,10 @@ export class SchedulerApi {
     return frameworkIdFor(frameworkInfo.name, isTaken)
   }
 
-  private subscribe(asked: Asked, framework: string, json: unknown): Response {
-    if (asked.headers['mesos-stream-id'] !== undefined)
+  private subscribe(request: HttpRequest, framework: string, json: unknown): Response {
+    if (request.headers['mesos-stream-id'] !== undefined)
       return plain(400, "Subscribe calls should not include the 'Mesos-Stream-Id' header")
-    if (!acceptsJson(asked)) return plain(406, JSON_ALONE)
+    if (!acceptsJson(request)) return plain(406, JSON_ALONE)
     const instance = nextInstance((one) => this.stateOf(one) !== null, framework)
     if (instance === null) return plain(503, 'This framework is being failed over already')
     if (!this.session.view().scenario.frameworks.some(({ id }) => id === framework)) {
@@ -133,7 +133,7 @@ export class SchedulerApi {
       const added = this.session.addFramework({ id: framework, kind: 'external' })
       if (!added.ok) return plain(400, added.error.map(({ message }) => message).join('; '))
     }
-    const served = servedTo(asked, this.session)
+    const served = servedTo(request, this.session)
     const connection = new Connection(framework, connectionOf(instance), nextUuid(this.ids), served)
     const stop = this.session.listen(connection.component, connection.hear)
     const refused = replyTo(ask(this.session, { do: 'call', framework, call: json }, connection.component))
@@ -162,14 +162,14 @@ export class SchedulerApi {
     }
   }
 
-  private call(asked: Asked, json: unknown, data: MasterData): Reply {
+  private call(request: HttpRequest, json: unknown, data: MasterData): Reply {
     const id = (json as { readonly framework_id: { readonly value: string } }).framework_id.value
     if (!data.frameworks.has(id)) return plain(400, 'Framework cannot be found')
     const connection = [...this.open].find(
       (one) => one.frameworkId === id && this.session.view().stateOf(one.component) === 'subscribed',
     )
     if (!connection) return plain(403, 'Framework is not subscribed')
-    const stream = asked.headers['mesos-stream-id']
+    const stream = request.headers['mesos-stream-id']
     if (stream === undefined) return plain(400, "All non-subscribe calls should include the 'Mesos-Stream-Id' header")
     if (stream !== connection.streamId)
       return plain(

@@ -47,13 +47,13 @@ export class Connection {
     if (!event) return
     this.hasSpoken = true
     if (name === 'SUBSCRIBED') this.frameworkId = (body as { readonly frameworkId: string }).frameworkId
-    const record = recordOf(this.completed(event, body))
+    const record = recordOf(this.withAddresses(event, body))
     if (this.sink) this.sink.write(record)
     else this.waiting.push(record)
   }
 
   /** Adds the addresses of the master and of a task's container. */
-  private completed(event: ServedEvent, body: unknown): object {
+  private withAddresses(event: ServedEvent, body: unknown): object {
     const { served } = this
     const { subscribed, update } = event
     const { masterInfo } = (body ?? {}) as { readonly masterInfo?: MasterInfo }

@@ -14,15 +14,15 @@ const LINK_IS_TEXT = new Set<number>([RECORD.state, RECORD.task])
 /** Number of records between two cached sums. */
 const STRIDE = 4096
 
-function mixed(hash: number, word: number): number {
+function mixHash(hash: number, word: number): number {
   const h = Math.imul(hash ^ word, 0x9e3779b1)
   return h ^ (h >>> 15)
 }
 
 /** Hashes both halves of a whole number; NaN differs from every number. */
 function mixedNumber(hash: number, value: number): number {
-  if (Number.isNaN(value)) return mixed(hash, 0x7fc00000)
-  return mixed(mixed(hash, value | 0), Math.floor(value / 4294967296))
+  if (Number.isNaN(value)) return mixHash(hash, 0x7fc00000)
+  return mixHash(mixHash(hash, value | 0), Math.floor(value / 4294967296))
 }
 
 /**
@@ -74,13 +74,13 @@ export class TraceChecksums {
     const { trace } = this
     const type = trace.type[i] as number
     const link = trace.link[i] as number
-    let hash = mixedNumber(mixed(sum, type), trace.at[i] as number)
-    hash = mixed(hash, this.text(trace.from[i] as number))
-    hash = mixed(hash, this.text(trace.to[i] as number))
-    hash = mixed(hash, this.text(trace.name[i] as number))
-    hash = mixed(hash, LINK_IS_TEXT.has(type) ? this.text(link) : link)
-    hash = mixedNumber(mixed(hash, trace.cause[i] as number), trace.due[i] as number)
-    return mixed(hash, ((trace.flags[i] as number) >> FLAG_WHAT_SHIFT) & FLAG_WHAT)
+    let hash = mixedNumber(mixHash(sum, type), trace.at[i] as number)
+    hash = mixHash(hash, this.text(trace.from[i] as number))
+    hash = mixHash(hash, this.text(trace.to[i] as number))
+    hash = mixHash(hash, this.text(trace.name[i] as number))
+    hash = mixHash(hash, LINK_IS_TEXT.has(type) ? this.text(link) : link)
+    hash = mixedNumber(mixHash(hash, trace.cause[i] as number), trace.due[i] as number)
+    return mixHash(hash, ((trace.flags[i] as number) >> FLAG_WHAT_SHIFT) & FLAG_WHAT)
   }
 
   private text(number: number): number {

@@ -29,10 +29,10 @@ export async function decodeLink(link: string, inflate: Inflate, builtIn: BuiltI
     const message = `this link is of version "${about}"; this page reads links up to version ${LINK_VERSION}`
     return failed('version', about, message)
   }
-  return opened(found, inflate, builtIn)
+  return decodeParts(found, inflate, builtIn)
 }
 
-async function opened(link: RawLink, inflate: Inflate, builtIn: BuiltIn): Promise<OpenedLink> {
+async function decodeParts(link: RawLink, inflate: Inflate, builtIn: BuiltIn): Promise<OpenedLink> {
   const problems: LinkProblem[] = []
   const view = readView(link.params, problems)
   const position = readPosition(link.params)
@@ -40,14 +40,14 @@ async function opened(link: RawLink, inflate: Inflate, builtIn: BuiltIn): Promis
   const scenario = await scenarioOf(link, inflate, builtIn, problems)
   const { c } = link.params
   const briefing = readBriefing(link.params)
-  const beside = scenario.scenario && c ? await readCompared(scenario.scenario.document, c, inflate) : null
-  if (beside && !beside.ok) problems.push(beside.error)
+  const compared = scenario.scenario && c ? await readCompared(scenario.scenario.document, c, inflate) : null
+  if (compared && !compared.ok) problems.push(compared.error)
   const lesson = scenario.scenario ? await readLesson(scenario.scenario.document, link.params, inflate) : null
   if (lesson && !lesson.ok) problems.push(lesson.error)
   return {
     ...scenario,
     ...(lesson?.ok ? { lesson: lesson.value } : {}),
-    ...(beside?.ok ? { compared: beside.value } : {}),
+    ...(compared?.ok ? { compared: compared.value } : {}),
     ...(briefing ? { briefing } : {}),
     ...(position && 'ordinal' in position ? { position } : {}),
     view,

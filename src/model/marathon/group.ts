@@ -51,7 +51,7 @@ function inGroup({ app, group }: Placed): RawApp {
   return { ...app, id: canonicalPath(app.id, group), dependencies }
 }
 
-function scaled(cluster: ClusterView, id: string, factor: number): GroupChange {
+function scaleGroup(cluster: ClusterView, id: string, factor: number): GroupChange {
   const apps = cluster.apps.map((app) =>
     isBelow(app.id, id) ? { ...app, instances: Math.ceil(app.instances * factor) } : app,
   )
@@ -63,7 +63,7 @@ export function changeGroup(document: unknown, cluster: ClusterView, path = '/')
   const read = readBody(document, readGroup)
   if (!read.ok) return read
   const id = canonicalPath(read.value.id ?? '', path)
-  if (read.value.scaleBy !== null) return ok(scaled(cluster, id, read.value.scaleBy))
+  if (read.value.scaleBy !== null) return ok(scaleGroup(cluster, id, read.value.scaleBy))
   const known: GroupDependencies = cluster.groupDependencies ?? new Map()
   const tree: Tree = { placed: [], keeps: [], known, dependencies: new Map(known) }
   collect(read.value, id, tree)

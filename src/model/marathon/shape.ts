@@ -1,3 +1,4 @@
+/** Types of Marathon's definitions. Most are inferred from the readers that parse them. */
 import type * as app from './read.ts'
 import type * as container from './readContainer.ts'
 import type { Read } from './reader.ts'

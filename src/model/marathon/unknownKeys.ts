@@ -25,7 +25,7 @@ interface Access {
   isListed: boolean
 }
 
-function observed(value: unknown, path: readonly string[], accesses: Map<object, Access>): unknown {
+function trackAccess(value: unknown, path: readonly string[], accesses: Map<object, Access>): unknown {
   if (typeof value !== 'object' || value === null) return value
   const access = getOrAdd(accesses, value, () => ({ path, asked: new Set<string>(), isListed: Array.isArray(value) }))
   // The target is a copy, because a proxy must return the very members of a frozen object.
@@ -34,7 +34,7 @@ function observed(value: unknown, path: readonly string[], accesses: Map<object,
       const member: unknown = Reflect.get(target, key)
       if (typeof key !== 'string') return member
       access.asked.add(key)
-      return observed(member, [...path, key], accesses)
+      return trackAccess(member, [...path, key], accesses)
     },
     getOwnPropertyDescriptor(target, key) {
       if (typeof key === 'string') access.asked.add(key)
@@ -53,7 +53,7 @@ type Kind = keyof typeof READERS
 
 function accessesOf(document: unknown, kind: Kind): ReadonlyMap<object, Access> {
   const accesses = new Map<object, Access>()
-  READERS[kind](observed(document, [], accesses) as Json)
+  READERS[kind](trackAccess(document, [], accesses) as Json)
   return accesses
 }
 

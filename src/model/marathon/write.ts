@@ -16,7 +16,7 @@ function members(value: Fields): JsonObject {
   ) as JsonObject
 }
 
-function filled<T extends object>(value: T): T | null {
+function nullIfEmpty<T extends object>(value: T): T | null {
   return Object.keys(value).length === 0 ? null : value
 }
 
@@ -33,33 +33,33 @@ export function normalisedApp(app: App, info?: VersionInfo): JsonObject {
   return members({
     id: app.id,
     acceptedResourceRoles: app.acceptedResourceRoles,
-    args: filled(app.args),
+    args: nullIfEmpty(app.args),
     backoffFactor: app.backoffFactor,
     backoffSeconds: app.backoffSeconds,
     check: withoutNulls(app.check),
     cmd: app.cmd,
-    constraints: filled(app.constraints),
+    constraints: nullIfEmpty(app.constraints),
     container: app.container && writeContainer(app.container, host),
     cpus: app.cpus,
-    dependencies: filled(app.dependencies),
+    dependencies: nullIfEmpty(app.dependencies),
     disk: app.disk,
-    env: filled(app.env),
+    env: nullIfEmpty(app.env),
     executor: app.executor,
     executorResources: app.executorResources,
-    fetch: filled(app.fetch.map(withoutNulls)),
+    fetch: nullIfEmpty(app.fetch.map(withoutNulls)),
     gpus: app.gpus,
-    healthChecks: filled(app.healthChecks.map(writeHealthCheck)),
+    healthChecks: nullIfEmpty(app.healthChecks.map(writeHealthCheck)),
     instances: app.instances,
     labels: app.labels,
     maxLaunchDelaySeconds: app.maxLaunchDelaySeconds,
     mem: app.mem,
     networks: app.networks.map(writeNetwork),
     portDefinitions: host ? app.portDefinitions.map(writeDefinition) : null,
-    readinessChecks: filled(app.readinessChecks),
+    readinessChecks: nullIfEmpty(app.readinessChecks),
     requirePorts: app.requirePorts,
     resourceLimits: withoutNulls(app.resourceLimits),
     role: app.role,
-    secrets: filled(app.secrets),
+    secrets: nullIfEmpty(app.secrets),
     taskKillGracePeriodSeconds: app.taskKillGracePeriodSeconds,
     tty: app.tty,
     upgradeStrategy: app.upgradeStrategy,
@@ -89,16 +89,24 @@ function writeVersion(info: VersionInfo | undefined): Fields {
 }
 
 function writeNetwork({ name, mode, labels }: Network): JsonObject {
-  return members({ name, mode, labels: filled(labels) })
+  return members({ name, mode, labels: nullIfEmpty(labels) })
 }
 
 function writeDefinition({ port, name, protocol, labels }: PortDefinition): JsonObject {
-  return members({ port, labels: filled(labels), name, protocol })
+  return members({ port, labels: nullIfEmpty(labels), name, protocol })
 }
 
 function writeMapping(mapping: PortMapping): JsonObject {
   const { containerPort, hostPort, labels, name, protocol, servicePort, networkNames } = mapping
-  return members({ containerPort, hostPort, labels, name, protocol, servicePort, networkNames: filled(networkNames) })
+  return members({
+    containerPort,
+    hostPort,
+    labels,
+    name,
+    protocol,
+    servicePort,
+    networkNames: nullIfEmpty(networkNames),
+  })
 }
 
 function writeContainer({ type, docker, portMappings, volumes, linuxInfo }: Container, host: boolean): JsonObject {
@@ -114,7 +122,7 @@ function writeContainer({ type, docker, portMappings, volumes, linuxInfo }: Cont
 function writeVolume(volume: Volume): unknown {
   const { kind, ...rest } = volume
   if (kind !== 'external') return withoutNulls(rest)
-  return withoutNulls({ ...rest, external: { ...volume.external, options: filled(volume.external.options) } })
+  return withoutNulls({ ...rest, external: { ...volume.external, options: nullIfEmpty(volume.external.options) } })
 }
 
 export function writeHealthCheck(check: HealthCheck): JsonObject {

@@ -135,7 +135,7 @@ function partsOf(name: string) {
   return { kind: KINDS.get(word), of: of?.trim() ?? null }
 }
 
-function turned(document: ScenarioDocument, name: string, value: number, rng: RngState) {
+function withParameter(document: ScenarioDocument, name: string, value: number, rng: RngState) {
   const { kind, of } = partsOf(name)
   return kind ? ok(kind.turn(document, value, of, rng)) : withPointer(document, name, value)
 }
@@ -156,7 +156,7 @@ export function variantOf(
   const ordered = [...parameters].sort((a, b) => Number(a.name === 'losses') - Number(b.name === 'losses'))
   for (const parameter of ordered) {
     const rng = makeRng(seed, `parameter ${parameter.name}`)
-    const next = turned(variant, parameter.name, drawn(parameter, rng), rng)
+    const next = withParameter(variant, parameter.name, drawn(parameter, rng), rng)
     if (next.ok) variant = next.value
   }
   return variant
@@ -180,7 +180,7 @@ function readParameter(text: string, at: number, document: ScenarioDocument): Re
   const isOutside = kind && (parameter.from < 0 || parameter.to > kind.most || !isWhole)
   const rule = kind ? `whole numbers from 0 to ${kind.most}, upwards` : 'upwards'
   if (parameter.from > parameter.to || isOutside) return issue(place, 'range', name, `${name}: ${rule}`)
-  const tried = turned(document, name, parameter.from, makeRng(0, name))
+  const tried = withParameter(document, name, parameter.from, makeRng(0, name))
   return tried.ok ? ok(parameter) : issue(place, 'parameter', name, `${name}: ${tried.error}`)
 }
 

@@ -1,3 +1,4 @@
+/** Compiles the actions of an XState machine to the instructions that `program.ts` performs. */
 import type { AnyStateMachine } from 'xstate'
 import type { ChartEffect, ChartEvent } from './stepper.ts'
 import { asksForSpawn, unsupported } from './unsupported.ts'

@@ -1,3 +1,4 @@
+/** Measures the compiled steppers against XState, by replaying the events of a run through both. */
 import { transition, type AnyMachineSnapshot, type StateValue } from 'xstate'
 import type { ChartEvent, ChartState, Stepper } from './stepper.ts'
 

@@ -1,3 +1,4 @@
+/** Builds the fast stepper of an XState machine: it looks up each transition in the tables of `tables.ts`. */
 import type { AnyStateMachine } from 'xstate'
 import { getOrAdd } from '#base/collections.ts'
 import { ActionArgs } from './actions.ts'

@@ -1,3 +1,4 @@
+/** Compiles the guards of an XState machine to plain functions of context and event. */
 import { and, not, or, type AnyStateMachine } from 'xstate'
 import type { ParamsArgs } from './actions.ts'
 import type { ChartEvent } from './stepper.ts'

@@ -1,3 +1,4 @@
+/** Compiles the exit, transition and entry actions of one transition to a list of instructions, and performs them. */
 import type { AnyStateMachine, AnyStateNode } from 'xstate'
 import { ActionArgs, compileAction, type Op } from './actions.ts'
 import type { ChartEffect, ChartEvent } from './stepper.ts'

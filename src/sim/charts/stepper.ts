@@ -1,3 +1,4 @@
+/** A stepper runs a state chart as a pure function: from a state and an event to the next state and its effects. */
 import type { AnyStateMachine } from 'xstate'
 
 /** State of a machine. Plain data: it can be cloned, compared and stored in a checkpoint. */

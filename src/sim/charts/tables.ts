@@ -1,3 +1,4 @@
+/** Precomputes the transitions of a machine for each event and each leaf, which is a state without child states. */
 import type { AnyStateMachine, AnyStateNode } from 'xstate'
 import { compileAction } from './actions.ts'
 import { compileGuard, type Guard } from './guards.ts'

@@ -1,3 +1,4 @@
+/** Finds the states that a transition exits and enters, by the rules of XState. */
 import type { AnyStateNode } from 'xstate'
 
 /** Properties of a transition that the tables need. XState's own definition fits. */

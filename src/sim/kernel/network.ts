@@ -164,12 +164,12 @@ export function sendMessage(sim: Sim, from: Instance, to: string, name: string, 
   const route = routeOf(sim, from, to, name)
   if (route.local) {
     const at = plannedAt(sim, from.id, n) ?? sim.world.now
-    enqueueFlight(sim, recorded(sim, route, n, at, at, body))
-  } else sendAway(sim, from, route, n, body)
+    enqueueFlight(sim, recordSent(sim, route, n, at, at, body))
+  } else sendOverNetwork(sim, from, route, n, body)
 }
 
 /** Writes the `sent` record and returns the message's flight. */
-function recorded(sim: Sim, route: Route, n: number, at: number, due: number, body: unknown): Flight {
+function recordSent(sim: Sim, route: Route, n: number, at: number, due: number, body: unknown): Flight {
   const { world, recorder, cause } = sim
   const step = route.step === undefined ? 0 : stepNumber(sim, route.step, route.to, body)
   const sent = recorder.sent(world.now, route, cause, n, due, step, sim.bodies ? body : undefined)
@@ -177,7 +177,7 @@ function recorded(sim: Sim, route: Route, n: number, at: number, due: number, bo
 }
 
 /** Sends a message to another process, through the network and its faults. */
-function sendAway(sim: Sim, from: Instance, route: Route, n: number, body: unknown): void {
+function sendOverNetwork(sim: Sim, from: Instance, route: Route, n: number, body: unknown): void {
   const { id } = from
   const { to, name } = route
   const rule = takeRule(sim, id, to, name)
@@ -185,7 +185,7 @@ function sendAway(sim: Sim, from: Instance, route: Route, n: number, body: unkno
   route.pair ??= pairOf(sim, id, to)
   const drawn = arrival(sim, id, to, rule?.what === 'delay' ? rule.byMs : 0, route.pair)
   const at = plannedAt(sim, id, n) ?? drawn
-  const flight = recorded(sim, route, n, at, why === null ? at : Number.NaN, body)
+  const flight = recordSent(sim, route, n, at, why === null ? at : Number.NaN, body)
   if (why !== null) return dropFlight(sim, flight, why)
   enqueueFlight(sim, flight)
   if (rule?.what === 'duplicate') enqueueFlight(sim, { ...flight, at: arrival(sim, id, to) })
@@ -234,12 +234,12 @@ export function arrive(sim: Sim, flight: Flight): void {
 function deliver(sim: Sim, receiver: Instance, flight: Flight): void {
   const delivered = sim.recorder.delivered(sim.world.now, flight.route, receiver.number, flight.sent, flight.step)
   const { mail } = receiver
-  if (mail === null || mail.serviceMs === 0) return work(sim, receiver, flight, delivered)
+  if (mail === null || mail.serviceMs === 0) return handleMessage(sim, receiver, flight, delivered)
   mail.working = flightId(flight)
   enqueue(sim, sim.world.now + mail.serviceMs, { kind: 'service', of: receiver.id, flight, cause: delivered })
 }
 
-function work(sim: Sim, receiver: Instance, flight: Flight, cause: number): void {
+function handleMessage(sim: Sim, receiver: Instance, flight: Flight, cause: number): void {
   sim.cause = cause
   stepInstance(sim, receiver, { type: flight.route.name, from: flight.route.from, body: flight.body })
 }
@@ -250,7 +250,7 @@ export function finishService(sim: Sim, of: string, flight: Flight, cause: numbe
   const mail = receiver?.mail
   if (!receiver || !mail || mail.working !== flightId(flight)) return
   mail.working = null
-  work(sim, receiver, flight, cause)
+  handleMessage(sim, receiver, flight, cause)
   const next = mail.inbox?.shift()
   if (next) deliver(sim, receiver, next)
 }

@@ -20,7 +20,7 @@ import { startProcess } from './processes.ts'
 import { Recorder } from './recorder.ts'
 import { dropFirst, peekEntry } from './queue.ts'
 import { agentIds, enqueue, instanceOf, viewOf, type MakeStepper, type Sim } from './sim.ts'
-import { type Chore, type Kind, type QueueEntry, releaseWorld, type Timer, World } from './world.ts'
+import { type KernelJob, type Kind, type QueueEntry, releaseWorld, type Timer, World } from './world.ts'
 
 export interface RunOptions {
   /** Interval between two checks of the invariants, in events: 1 in tests, 0 for none. Default 0. */
@@ -298,10 +298,10 @@ function makeSim(
   }
 }
 
-function handleChore(sim: Sim, chore: Chore): void {
+function handleChore(sim: Sim, chore: KernelJob): void {
   switch (chore.kind) {
     case 'exited':
-      return exited(sim, chore)
+      return notifyOfExit(sim, chore)
     case 'service':
       return finishService(sim, chore.of, chore.flight, chore.cause)
     case 'boot':
@@ -324,7 +324,7 @@ function fire(sim: Sim, entry: Timer): void {
   stepInstance(sim, instance, entry.event)
 }
 
-function exited(sim: Sim, { of, peer, cause, lives }: Extract<Chore, { readonly kind: 'exited' }>): void {
+function notifyOfExit(sim: Sim, { of, peer, cause, lives }: Extract<KernelJob, { readonly kind: 'exited' }>): void {
   const instance = instanceOf(sim, of)
   if (!instance) return
   sim.cause = sim.recorder.add({ at: sim.world.now, type: 'exited', from: of, to: peer, cause })

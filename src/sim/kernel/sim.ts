@@ -11,7 +11,7 @@ import { putEntry } from './queue.ts'
 import type { Recorder } from './recorder.ts'
 import {
   KIND,
-  type Chore,
+  type KernelJob,
   type Flight,
   type Instance,
   type Kind,
@@ -43,10 +43,10 @@ export interface Sim {
   cause: number
 }
 
-/** Queues a `Chore` after all entries that are due at the same instant. */
-export function enqueue({ world }: Sim, at: number, chore: Chore): void {
+/** Queues a `KernelJob` after all entries that are due at the same instant. */
+export function enqueue({ world }: Sim, at: number, chore: KernelJob): void {
   world.pending += 1
-  put(world, { kind: 'chore', at, seq: world.seq, chore })
+  addToQueue(world, { kind: 'chore', at, seq: world.seq, chore })
 }
 
 /** Queues a message after all entries that are due at the same instant. */
@@ -54,7 +54,7 @@ export function enqueueFlight(sim: Sim, flight: Flight): void {
   const { world } = sim
   world.pending += 1
   flight.seq = world.seq
-  put(world, flight)
+  addToQueue(world, flight)
 }
 
 /** Queues a timer, caused by the newest record. */
@@ -71,11 +71,11 @@ export function enqueueTimer(
   if (!periodic) world.pending += 1
   const cause = recorder.next - 1
   const timer: Timer = { kind: 'timer', of, name, nameNumber, event, cause, periodic, live: true, at, seq: world.seq }
-  put(world, timer)
+  addToQueue(world, timer)
   return timer
 }
 
-function put(world: World, entry: QueueEntry): void {
+function addToQueue(world: World, entry: QueueEntry): void {
   world.seq += 1
   if (entry.at < world.now) assert(false, `nothing is queued in the past (${entry.at} < ${world.now})`)
   putEntry(world.queue, entry)

@@ -28,7 +28,7 @@ export function spawnMachine(sim: Sim, member: MemberPlan, process: string, owne
   const home = owner === id ? null : (world.instances.get(owner) ?? null)
   const shared = kindNamed(sim, kind)
   const first = firstStep(shared, input, state)
-  const instance = made(sim, shared, id, process, owner, home, input, first.state)
+  const instance = newInstance(sim, shared, id, process, owner, home, input, first.state)
   instance.number = sim.recorder.number(id)
   if (owner === id) {
     instance.home = instance
@@ -59,7 +59,7 @@ export function spawnAnonymous(
   const id = `${family}${index}`
   const shared = kindNamed(sim, kind)
   const first = shared.stepper.initial(input)
-  const instance = made(sim, shared, id, home.process, home.id, home, input, first.state)
+  const instance = newInstance(sim, shared, id, home.process, home.id, home, input, first.state)
   instance.unlisted = true
   instance.number = memberNumber(world, family, index)
   if (instance.number < 0) {
@@ -70,7 +70,7 @@ export function spawnAnonymous(
   return instance
 }
 
-function made(
+function newInstance(
   sim: Sim,
   shared: Kind,
   id: string,
@@ -109,12 +109,12 @@ function made(
  * actions.
  */
 function begin(sim: Sim, instance: Instance, step: ChartStep, input: unknown): void {
-  enter(sim.world.processes.get(instance.process), instance)
+  addToProcess(sim.world.processes.get(instance.process), instance)
   recordState(sim, instance, '', START)
   if (step.effects.length > 0) perform(sim, instance, step, { type: 'start', body: input })
 }
 
-function enter(process: Process | undefined, instance: Instance): void {
+function addToProcess(process: Process | undefined, instance: Instance): void {
   if (!process) return
   if (instance.owner === instance.id) process.members.add(instance.id)
   else instance.place = process.machines.push(instance) - 1

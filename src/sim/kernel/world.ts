@@ -153,7 +153,7 @@ export interface Timer extends Due {
 }
 
 /** Queue entries other than messages and timers. */
-export type Chore =
+export type KernelJob =
   /** `lives`: only the connection ended; the peer still runs. */
   | {
       readonly kind: 'exited'
@@ -167,7 +167,7 @@ export type Chore =
   | { readonly kind: 'restart'; readonly plan: ProcessPlan; readonly cause: number }
 
 /** Only three object shapes, so that the engine reads members of queued entries fast. */
-export type QueueEntry = Flight | Timer | (Due & { readonly kind: 'chore'; readonly chore: Chore })
+export type QueueEntry = Flight | Timer | (Due & { readonly kind: 'chore'; readonly chore: KernelJob })
 
 export interface NextRule {
   readonly what: 'lose' | 'duplicate' | 'delay'

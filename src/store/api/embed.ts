@@ -53,7 +53,7 @@ const CALLS = new Map<string, (page: Page, args: readonly unknown[]) => unknown>
   ['lines', (page, [from, to]) => page.lines(ordinal(from), Math.min(ordinal(to), ordinal(from) + MAX_LINES - 1))],
 ])
 
-function called(page: Page, { call, args }: Call): unknown {
+function performCall(page: Page, { call, args }: Call): unknown {
   if (!Array.isArray(args) || args.length > 2) throw new Error('args: expected a list of at most two')
   const run = CALLS.get(call)
   if (run) return run(page, args)
@@ -63,7 +63,7 @@ function called(page: Page, { call, args }: Call): unknown {
 export async function answered(page: Page, call: Call): Promise<Answer> {
   const { id } = call
   try {
-    return { mesoscope: 1, id, ok: true, value: (await called(page, call)) ?? null }
+    return { mesoscope: 1, id, ok: true, value: (await performCall(page, call)) ?? null }
   } catch (error) {
     return { mesoscope: 1, id, ok: false, error: error instanceof Error ? error.message : String(error) }
   }

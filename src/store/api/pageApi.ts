@@ -50,7 +50,7 @@ declare global {
   }
 }
 
-function opened({ writer }: Opener): Promise<void> {
+function waitUntilOpen({ writer }: Opener): Promise<void> {
   return until(writer, () => writer.session.order.length > 0 && !writer.session.opening)
 }
 
@@ -114,13 +114,13 @@ async function load(opener: Opener, scenario: unknown): Promise<void> {
     const issues = openGiven(opener, scenario)
     if (issues.length > 0) throw new Error(issues.map(({ path, message }) => `${path}: ${message}`).join('\n'))
   }
-  await opened(opener)
+  await waitUntilOpen(opener)
 }
 
 export function makePage(opener: Opener, playback: Playback): Page {
   const { intents, writer } = opener
   return {
-    ready: opened(opener),
+    ready: waitUntilOpen(opener),
     getState: () => stateOf(opener),
     goto: async (record) => {
       const ordinal = ordinalOf(record)

@@ -5,7 +5,7 @@ import type { Puts, KeyValueStorage } from './storage.ts'
 const DATABASE = 'mesoscope'
 const STORE = 'kept'
 
-function settled<T>(request: IDBRequest<T>): Promise<T> {
+function resultOf<T>(request: IDBRequest<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     request.onsuccess = () => resolve(request.result)
     request.onerror = () => reject(request.error ?? new Error('IndexedDB failed'))
@@ -19,7 +19,7 @@ function settled<T>(request: IDBRequest<T>): Promise<T> {
 async function opened(page: Window): Promise<IDBDatabase> {
   const request = page.indexedDB.open(DATABASE, 1)
   request.onupgradeneeded = () => request.result.createObjectStore(STORE)
-  return settled(request)
+  return resultOf(request)
 }
 
 /** Resolves once the transaction is committed: a request that succeeded may still be rolled back. */
@@ -79,12 +79,12 @@ function transactionsOf(page: Window): Transact {
 export function indexedDbStorage(page: Window): KeyValueStorage {
   const transact = transactionsOf(page)
   return {
-    get: (key) => transact('readonly', (store) => settled<unknown>(store.get(key))),
+    get: (key) => transact('readonly', (store) => resultOf<unknown>(store.get(key))),
     list: (prefix) =>
-      transact('readonly', (store) => settled<unknown[]>(store.getAll(IDBKeyRange.bound(prefix, `${prefix}\uffff`)))),
+      transact('readonly', (store) => resultOf<unknown[]>(store.getAll(IDBKeyRange.bound(prefix, `${prefix}\uffff`)))),
     change: (keys, change) =>
       transact('readwrite', async (store) => {
-        write(store, change(await Promise.all(keys.map((key) => settled<unknown>(store.get(key))))))
+        write(store, change(await Promise.all(keys.map((key) => resultOf<unknown>(store.get(key))))))
       }),
   }
 }

@@ -39,7 +39,7 @@ interface OpenRun {
 /** Time without an answer, ms, after which the worker counts as hung; only while the page is awake. */
 const SILENCE_MS = 10_000
 /** Limit for the first message of a new worker, whose script may still be loading over a slow network. */
-const FIRST_WORD_MS = 30_000
+const FIRST_ANSWER_MS = 30_000
 const PING_MS = 1000
 /**
  * If a watchdog tick itself is this late, the page was suspended or the machine is overloaded; the gap does not count
@@ -232,7 +232,7 @@ export class SimClient {
     const elapsed = now - this.lookedAt
     this.lookedAt = now
     if (this.waitingPing && elapsed < LATE_MS) this.silentMs += elapsed
-    if (this.silentMs > (this.hasAnswered ? SILENCE_MS : FIRST_WORD_MS)) return this.restart()
+    if (this.silentMs > (this.hasAnswered ? SILENCE_MS : FIRST_ANSWER_MS)) return this.restart()
     if (this.waitingPing) return
     this.waitingPing = true
     this.silentMs = 0

@@ -13,20 +13,20 @@ export const AppContext = createContext<App | null>(null)
 export const SessionContext = createContext<SessionStore | null>(null)
 export const WordsContext = createContext<Words | null>(null)
 
-function given<T>(value: T | null): T {
+function requireProvided<T>(value: T | null): T {
   if (value === null) throw new Error('Broken assumption: the component stands inside the page')
   return value
 }
 
 export function useApp(): App {
-  return given(useContext(AppContext))
+  return requireProvided(useContext(AppContext))
 }
 
 /** The shared texts and the formats of the page's language; with `texts`, those of a feature too. */
 export function useWords(): Words
 export function useWords<D extends Texts>(texts: FeatureTexts<D>): FeatureWords<D>
 export function useWords(texts?: FeatureTexts<Texts>): Words {
-  const words = given(useContext(WordsContext))
+  const words = requireProvided(useContext(WordsContext))
   return texts ? words.with(texts) : words
 }
 

@@ -1,4 +1,8 @@
-/** Compares the causal order and the timer-driven times of messages that both logs contain. */
+/**
+ * Compares the causal order and the timer-driven times of messages that both logs contain. `theirs` is the recording
+ * of a real cluster, and `ours` the simulated run. Times count from a message's cause: a retry that was recorded
+ * 10.2 s after the first attempt matches a simulated one after 10 s, whenever the first attempts happened.
+ */
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { openingsOf, openSince, type Openings } from './batches.ts'
@@ -32,12 +36,12 @@ interface DescribedItem {
 type Counterparts = ReadonlyMap<number, DescribedItem>
 
 function counterpartsOf({ pairs, breaks }: Matching): Counterparts {
-  const known = new Map<number, DescribedItem>()
+  const counterparts = new Map<number, DescribedItem>()
   for (const { theirs, ours } of pairs)
-    if (!known.has(ours.item.n)) known.set(ours.item.n, { item: theirs.item, words: words(theirs) })
+    if (!counterparts.has(ours.item.n)) counterparts.set(ours.item.n, { item: theirs.item, words: words(theirs) })
   for (const [item, ours] of breaks)
-    known.set(ours.n, { item, words: `${item.to.role} notices the end of ${item.from.role} ${item.from.id}` })
-  return new Map([...known].sort(([a], [b]) => a - b))
+    counterparts.set(ours.n, { item, words: `${item.to.role} notices the end of ${item.from.role} ${item.from.id}` })
+  return new Map([...counterparts].sort(([a], [b]) => a - b))
 }
 
 interface Wait {
@@ -53,13 +57,13 @@ function waitOf(
   cause: Cause,
   at: number,
   described: DescribedItem,
-  known: Counterparts,
+  counterparts: Counterparts,
   first: Map<string, Wait>,
   spreadMs: number,
 ): Wait | null {
   const own = described.item.at
   if (cause.trigger !== null) {
-    const before = known.get(cause.trigger)
+    const before = counterparts.get(cause.trigger)
     return before ? { theirs: own - heardAt(before.item), ours: at - cause.at, what: before.words, spreadMs } : null
   }
   const begun = first.get(cause.root)
@@ -81,13 +85,13 @@ function waitDifference(wait: Wait, cause: Cause, described: DescribedItem): Dif
 }
 
 /** Differences in times that messages and timers determine; offers of batches are compared separately. */
-function waitDifferences(trace: TraceStore, scenario: Scenario, known: Counterparts): readonly Difference[] {
+function waitDifferences(trace: TraceStore, scenario: Scenario, counterparts: Counterparts): readonly Difference[] {
   const first = new Map<string, Wait>()
-  return [...known].flatMap(([ordinal, described]) => {
-    const cause = causeOf(trace, ordinal, (other) => known.has(other))
+  return [...counterparts].flatMap(([ordinal, described]) => {
+    const cause = causeOf(trace, ordinal, (other) => counterparts.has(other))
     if (cause.timers.includes(BATCH_TIMER)) return []
     const spreadMs = cause.timers.reduce((sum, timer) => sum + randomWaitMs(timer, scenario), 0)
-    const wait = waitOf(cause, trace.at[ordinal] as number, described, known, first, spreadMs)
+    const wait = waitOf(cause, trace.at[ordinal] as number, described, counterparts, first, spreadMs)
     const difference = wait && waitDifference(wait, cause, described)
     return difference ? [difference] : []
   })
@@ -101,12 +105,12 @@ function topicOf(words: string): string {
  * Differences in the order of an actor's messages about one subject with one cause, such as forwarding an update
  * before acknowledging it.
  */
-function orderDifferences(trace: TraceStore, known: Counterparts, theirs: EventLog): readonly Difference[] {
+function orderDifferences(trace: TraceStore, counterparts: Counterparts, theirs: EventLog): readonly Difference[] {
   const last = new Map<string, DescribedItem>()
   const held = heldBack(theirs)
-  return [...known].flatMap(([ordinal, described]): readonly Difference[] => {
+  return [...counterparts].flatMap(([ordinal, described]): readonly Difference[] => {
     if (described.item.kind === 'broken' || held.has(described.item.n)) return []
-    const { trigger } = causeOf(trace, ordinal, (other) => known.has(other))
+    const { trigger } = causeOf(trace, ordinal, (other) => counterparts.has(other))
     if (trigger === null) return []
     const { at: sentAt, receivedAt, to } = described.item
     // For HTTP events only the reception is recorded, and two connections may swap them.
@@ -134,9 +138,9 @@ function waitedFor(openings: Openings, { item, offer }: Pair['ours']): number | 
 
 function batchDifference({ pair, theirs, ours }: Batch, intervalMs: number): Difference | null {
   if (theirs === null || ours === null) return null
-  const most = intervalMs + LATENCY_MS / 2
-  const inBatch = (wait: number): boolean => wait >= -EARLY_MS && wait <= most
-  const alike = inBatch(ours) ? inBatch(theirs) : Math.abs(theirs - ours) <= most
+  const maxWaitMs = intervalMs + LATENCY_MS / 2
+  const inBatch = (wait: number): boolean => wait >= -EARLY_MS && wait <= maxWaitMs
+  const alike = inBatch(ours) ? inBatch(theirs) : Math.abs(theirs - ours) <= maxWaitMs
   if (alike) return null
   const { at } = pair.theirs.item
   return {
@@ -173,14 +177,14 @@ function offerDifferences(
   { pairs }: Matching,
 ): readonly Difference[] {
   const intervalMs = scenario.master.allocationIntervalMs
-  const there = openingsOf(theirs.log, theirs.components.homes, intervalMs)
-  const here = openingsOf(ours.log, ours.components.homes, intervalMs)
+  const theirOpenings = openingsOf(theirs.log, theirs.components.homes, intervalMs)
+  const ourOpenings = openingsOf(ours.log, ours.components.homes, intervalMs)
   const batches = pairs
     .filter(
       ({ ours: described }) =>
         described.offer !== null && causeOf(trace, described.item.n, () => false).timers.includes(BATCH_TIMER),
     )
-    .map((pair) => ({ pair, theirs: waitedFor(there, pair.theirs), ours: waitedFor(here, pair.ours) }))
+    .map((pair) => ({ pair, theirs: waitedFor(theirOpenings, pair.theirs), ours: waitedFor(ourOpenings, pair.ours) }))
   const late = batches.flatMap((batch) => batchDifference(batch, intervalMs) ?? [])
   return [...late, ...phaseDifferences(batches, intervalMs)]
 }
@@ -191,10 +195,10 @@ export function timeDifferences(
   sides: Sides,
   matching: Matching,
 ): readonly Difference[] {
-  const known = counterpartsOf(matching)
+  const counterparts = counterpartsOf(matching)
   return [
-    ...waitDifferences(trace, scenario, known),
-    ...orderDifferences(trace, known, sides.theirs.log),
+    ...waitDifferences(trace, scenario, counterparts),
+    ...orderDifferences(trace, counterparts, sides.theirs.log),
     ...offerDifferences(trace, scenario, sides, matching),
   ]
 }

@@ -101,7 +101,7 @@ function keyOf(side: Side, item: Item): string {
   return parts.filter((part) => part !== null && part !== '').join(' ')
 }
 
-function tell(side: Side, item: Item): readonly TopicItem[] {
+function topicItemsOf(side: Side, item: Item): readonly TopicItem[] {
   const strand = `${route(side, item)} about ${topicOf(side, item)}`
   const { name, from, to, state, acknowledges } = item
   const sort = [name, from.role, to.role, state ?? '', acknowledges ?? ''].join('|')
@@ -124,7 +124,7 @@ function inBurst(before: TopicItem | undefined, next: TopicItem): boolean {
   return next.item.at - before.item.at <= BURST_MS
 }
 
-function settled(list: readonly TopicItem[]): readonly TopicItem[] {
+function withSortedBursts(list: readonly TopicItem[]): readonly TopicItem[] {
   const bursts: TopicItem[][] = []
   for (const described of list) {
     const burst = bursts.at(-1)
@@ -139,9 +139,9 @@ export function strandsOf(side: Side): ReadonlyMap<string, readonly TopicItem[]>
   const strands = new Map<string, TopicItem[]>()
   for (const item of side.log.items) {
     if (item.kind !== 'message') continue
-    for (const described of tell(side, item)) pushTo(strands, described.strand, described)
+    for (const described of topicItemsOf(side, item)) pushTo(strands, described.strand, described)
   }
-  return new Map([...strands].map(([strand, list]) => [strand, settled(list)]))
+  return new Map([...strands].map(([strand, list]) => [strand, withSortedBursts(list)]))
 }
 
 /** Broken links by their two ends. */

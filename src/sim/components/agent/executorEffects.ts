@@ -138,7 +138,7 @@ function askToShutDown(api: AgentApi): void {
   api.arm('executorShutdownGrace', graceMs(api, executor), { type: 'executorShutdownGrace' })
 }
 
-function note(make: (api: AgentApi, executor: ExecutorEntry, event: SimEvent) => Termination) {
+function recordTermination(make: (api: AgentApi, executor: ExecutorEntry, event: SimEvent) => Termination) {
   return (api: AgentApi, event: SimEvent): void => {
     const executor = ownExecutor(api)
     executor.termination = make(api, executor, event)
@@ -193,29 +193,29 @@ export const EXECUTOR_EFFECTS = {
   },
   askToShutDown,
   stopGrace: (api) => api.cancel('executorShutdownGrace'),
-  noteRegistrationTimeout: note((api) => ({
+  noteRegistrationTimeout: recordTermination((api) => ({
     state: 'TASK_FAILED',
     reason: 'REASON_EXECUTOR_REGISTRATION_TIMEOUT',
     message: `Executor did not register within ${durationText(api.data.spec.flags.executorRegistrationTimeoutMs)}`,
   })),
-  notePullCutShort: note((_api, executor) => cutShort('pull', executor)),
-  noteFetchCutShort: note((_api, executor) => cutShort('fetch', executor)),
-  noteStartCutShort: note((_api, executor) => cutShort('start', executor)),
-  noteReregistrationTimeout: note((api, executor) => ({
+  notePullCutShort: recordTermination((_api, executor) => cutShort('pull', executor)),
+  noteFetchCutShort: recordTermination((_api, executor) => cutShort('fetch', executor)),
+  noteStartCutShort: recordTermination((_api, executor) => cutShort('start', executor)),
+  noteReregistrationTimeout: recordTermination((api, executor) => ({
     state: stateFor(frameworkOf(api, executor).info, 'TASK_GONE'),
     reason: 'REASON_EXECUTOR_REREGISTRATION_TIMEOUT',
     message: `Executor did not reregister within ${durationText(api.data.spec.flags.executorReregistrationTimeoutMs)}`,
   })),
-  noteLaunchFailed: note((_api, _executor, { during }) => destroyedDuring(during as string)),
-  noteStepFailed: note((api, executor, { step }) => {
+  noteLaunchFailed: recordTermination((_api, _executor, { during }) => destroyedDuring(during as string)),
+  noteStepFailed: recordTermination((api, executor, { step }) => {
     if (step === 'pull') cancelPull(api, executor)
     return stepFailure(step as string, executor)
   }),
-  notePullFailed: note((_api, executor) => stepFailure('pull', executor)),
-  noteFetchFailed: note((_api, executor) => stepFailure('fetch', executor)),
-  noteStartFailed: note((_api, executor) => stepFailure('start', executor)),
+  notePullFailed: recordTermination((_api, executor) => stepFailure('pull', executor)),
+  noteFetchFailed: recordTermination((_api, executor) => stepFailure('fetch', executor)),
+  noteStartFailed: recordTermination((_api, executor) => stepFailure('start', executor)),
   memoryGrown,
-  noteMemoryLimit: note((_api, executor) => memoryLimitation(executor)),
+  noteMemoryLimit: recordTermination((_api, executor) => memoryLimitation(executor)),
   destroy,
   reap,
   ended,

@@ -21,7 +21,7 @@ function forced(event: SimEvent): Query | undefined {
   return event['force'] === undefined ? undefined : { force: String(event['force']) }
 }
 
-function named(name: RequestName, path: string, query?: Query, body?: unknown): NamedRequest {
+function namedRequest(name: RequestName, path: string, query?: Query, body?: unknown): NamedRequest {
   const request = { path, ...(query === undefined ? {} : { query }), ...(body === undefined ? {} : { body }) }
   return { name, body: request }
 }
@@ -37,8 +37,12 @@ function killRequest(event: SimEvent): NamedRequest {
   const query = flags.length > 0 ? Object.fromEntries(flags) : undefined
   const pod = parsePodTaskId(task)
   if (pod)
-    return named('DELETE /v2/pods/{id}::instances/{instanceId}', `/v2/pods${pod.app}::instances/${pod.instance}`, query)
-  return named('DELETE /v2/apps/{id}/tasks/{taskId}', `${pathOf(app)}/tasks/${task}`, query)
+    return namedRequest(
+      'DELETE /v2/pods/{id}::instances/{instanceId}',
+      `/v2/pods${pod.app}::instances/${pod.instance}`,
+      query,
+    )
+  return namedRequest('DELETE /v2/apps/{id}/tasks/{taskId}', `${pathOf(app)}/tasks/${task}`, query)
 }
 
 /** Path templates, longer ones first. Source: AppsResource.scala and its neighbours. */
@@ -61,40 +65,41 @@ function anyRequest(event: SimEvent): NamedRequest {
   const path = event['path'] as string
   const template = TEMPLATES.find(([pattern]) => pattern.test(path))?.[1] ?? path
   const name = `${event['method'] as string} ${template}` as RequestName
-  return named(name, path, event['query'] as Query | undefined, event['body'] ?? event['list'])
+  return namedRequest(name, path, event['query'] as Query | undefined, event['body'] ?? event['list'])
 }
 
 function onApp(name: RequestName, suffix = '') {
-  return (event: SimEvent) => named(name, pathOf(String(event['app'])) + suffix, forced(event))
+  return (event: SimEvent) => namedRequest(name, pathOf(String(event['app'])) + suffix, forced(event))
 }
 
 /** A request to a BCS scheduler. Its papers name no paths, so these are ours. Source: docs/reference/bcs.md#connections. */
 function onProcess(name: RequestName, suffix = '') {
-  return (event: SimEvent) => named(name, `/processes/${String(event['process'])}${suffix}`)
+  return (event: SimEvent) => namedRequest(name, `/processes/${String(event['process'])}${suffix}`)
 }
 
 /** The request of each action. */
 export const REQUESTS: Readonly<Record<string, (event: SimEvent) => NamedRequest>> = {
-  submitApp: (event) => named('POST /v2/apps', '/v2/apps', forced(event), event['app']),
+  submitApp: (event) => namedRequest('POST /v2/apps', '/v2/apps', forced(event), event['app']),
   updateApp: (event) =>
-    named('PUT /v2/apps/{id}', pathOf(String(fieldOf(event['app'], 'id'))), forced(event), event['app']),
+    namedRequest('PUT /v2/apps/{id}', pathOf(String(fieldOf(event['app'], 'id'))), forced(event), event['app']),
   submitGroup: (event) =>
-    named(
+    namedRequest(
       event['isThere'] === true ? 'PUT /v2/groups' : 'POST /v2/groups',
       '/v2/groups',
       forced(event),
       event['group'],
     ),
   cancelDeployment: (event) =>
-    named('DELETE /v2/deployments/{id}', `/v2/deployments/${String(event['deployment'])}`, forced(event)),
+    namedRequest('DELETE /v2/deployments/{id}', `/v2/deployments/${String(event['deployment'])}`, forced(event)),
   scaleApp: (event) =>
-    named('PUT /v2/apps/{id}', pathOf(String(event['app'])), forced(event), { instances: event['instances'] }),
+    namedRequest('PUT /v2/apps/{id}', pathOf(String(event['app'])), forced(event), { instances: event['instances'] }),
   restartApp: onApp('POST /v2/apps/{id}/restart', '/restart'),
   destroyApp: onApp('DELETE /v2/apps/{id}'),
-  resetDelay: (event) => named('DELETE /v2/queue/{id}/delay', `/v2/queue${canonicalPath(String(event['app']))}/delay`),
+  resetDelay: (event) =>
+    namedRequest('DELETE /v2/queue/{id}/delay', `/v2/queue${canonicalPath(String(event['app']))}/delay`),
   request: anyRequest,
   killTask: killRequest,
-  submitProcess: (event) => named('POST /processes', '/processes', undefined, event['process']),
+  submitProcess: (event) => namedRequest('POST /processes', '/processes', undefined, event['process']),
   stopProcess: onProcess('DELETE /processes/{name}'),
   reloadProcess: onProcess('PUT /processes/{name}/reload', '/reload'),
   restartProcess: onProcess('PUT /processes/{name}/restart', '/restart'),

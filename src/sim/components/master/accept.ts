@@ -12,7 +12,7 @@ import { call } from './calls.ts'
 import { endOffer, writeEnd } from './offers.ts'
 import { conversionError, convert } from './reservations.ts'
 import { addExecutor, addTask } from './tasks.ts'
-import { tellMade } from './updates.ts'
+import { sendMasterStatus } from './updates.ts'
 import { executorNeeds, groupError, type LaunchGround, taskError } from './validate.ts'
 
 /** State of an ACCEPT while its operations are performed. */
@@ -89,7 +89,7 @@ function refuseOffers(api: MasterApi, framework: FrameworkRecord, body: MessageB
   const state = isPartitionAware(framework) ? 'TASK_DROPPED' : 'TASK_LOST'
   const message = `Task launched with invalid offers: ${error}`
   for (const { taskId, slaveId } of body.operations.flatMap(tasksOf))
-    tellMade(api, framework, { taskId, slaveId, state, reason: 'REASON_INVALID_OFFERS', message })
+    sendMasterStatus(api, framework, { taskId, slaveId, state, reason: 'REASON_INVALID_OFFERS', message })
 }
 
 /** Error of an operation with overlapping ranges, or null. Source: resources_utils.cpp, validateAndUpgradeResources. */
@@ -120,15 +120,15 @@ function perform(api: MasterApi, launching: Launching, operation: Operation): vo
 
 function refuseTask(api: MasterApi, { framework }: Launching, task: TaskInfo, reason: string, message: string): void {
   const { taskId, slaveId } = task
-  tellMade(api, framework, { taskId, slaveId, state: 'TASK_ERROR', reason, message })
+  sendMasterStatus(api, framework, { taskId, slaveId, state: 'TASK_ERROR', reason, message })
 }
 
-function take(launching: Launching, needs: Resources): void {
+function takeResources(launching: Launching, needs: Resources): void {
   launching.remaining = subtractResources(launching.remaining, needs)
   launching.launched = addResources(launching.launched, needs)
 }
 
-function enter(api: MasterApi, launching: Launching, task: TaskInfo, executor: ExecutorInfo | undefined): void {
+function recordLaunch(api: MasterApi, launching: Launching, task: TaskInfo, executor: ExecutorInfo | undefined): void {
   const { framework, agent, role } = launching
   addTask(api, framework, agent, {
     taskId: task.taskId,
@@ -156,10 +156,10 @@ function launchTask(api: MasterApi, launching: Launching, requested: TaskInfo): 
   const { framework, agent, role } = launching
   const error = taskError(launching, requested)
   if (error !== null) return refuseTask(api, launching, requested, 'REASON_TASK_INVALID', error)
-  const executor = requested.executor && completed(framework, requested.executor, role)
+  const executor = requested.executor && withMasterFields(framework, requested.executor, role)
   const task: TaskInfo = { ...requested, ...(executor ? { executor } : {}), allocationInfo: { role } }
-  take(launching, addResources(resourcesIn(task.resources), executorNeeds(launching, executor)))
-  enter(api, launching, task, executor)
+  takeResources(launching, addResources(resourcesIn(task.resources), executorNeeds(launching, executor)))
+  recordLaunch(api, launching, task, executor)
   api.send(agent.name, 'RunTaskMessage', {
     framework: framework.info,
     frameworkId: framework.id,
@@ -170,7 +170,7 @@ function launchTask(api: MasterApi, launching: Launching, requested: TaskInfo): 
 }
 
 /** The executor with the fields that the master sets. */
-function completed(framework: FrameworkRecord, executor: ExecutorInfo, role: string): ExecutorInfo {
+function withMasterFields(framework: FrameworkRecord, executor: ExecutorInfo, role: string): ExecutorInfo {
   return { ...executor, frameworkId: framework.id, allocationInfo: { role } }
 }
 
@@ -186,12 +186,12 @@ function launchGroup(
     for (const task of requestedTasks) refuseTask(api, launching, task, 'REASON_TASK_GROUP_INVALID', error)
     return
   }
-  const executor = completed(framework, requested, role)
+  const executor = withMasterFields(framework, requested, role)
   const tasks = requestedTasks.map((task): TaskInfo => ({ ...task, executor, allocationInfo: { role } }))
-  take(launching, executorNeeds(launching, executor))
-  for (const task of tasks) take(launching, resourcesIn(task.resources))
+  takeResources(launching, executorNeeds(launching, executor))
+  for (const task of tasks) takeResources(launching, resourcesIn(task.resources))
   const launchExecutor = enterExecutor(api, launching, executor)
-  for (const task of tasks) enter(api, launching, task, executor)
+  for (const task of tasks) recordLaunch(api, launching, task, executor)
   const { info, id: frameworkId } = framework
   const body = { framework: info, frameworkId, executor, taskGroup: { tasks }, pid: pidOf(framework), launchExecutor }
   api.send(agent.name, 'RunTaskGroupMessage', body)

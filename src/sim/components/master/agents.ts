@@ -41,7 +41,7 @@ export function keyOf(api: MasterApi): string {
 export function spawnAgent(api: MasterApi, name: string, slaveId: string): string {
   const own = agentMachine({ key: name })
   const before = api.stateOf(own)
-  if (before !== null && HISTORY.has(before)) api.remove(own)
+  if (before !== null && FORMER_AGENT_STATES.has(before)) api.remove(own)
   const key = freeKey(api, 'agent', name, lastPart(slaveId))
   const input: AgentContext = { id: slaveId, reregisterTimeoutMs: api.scenario.master.agentReregisterTimeoutMs }
   api.data.names.set(slaveId, name)
@@ -49,7 +49,7 @@ export function spawnAgent(api: MasterApi, name: string, slaveId: string): strin
   return key
 }
 
-const HISTORY: ReadonlySet<string> = new Set(['removed', 'gone', 'unreachable'])
+const FORMER_AGENT_STATES: ReadonlySet<string> = new Set(['removed', 'gone', 'unreachable'])
 
 /** Registers an agent without an id. Source: registerSlave. */
 export function RegisterSlaveMessage(api: MasterApi, event: Received<'master', 'RegisterSlaveMessage'>): void {

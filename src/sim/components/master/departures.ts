@@ -12,7 +12,7 @@ import { call } from './calls.ts'
 import { writeGone } from './holdings.ts'
 import { rescindAllOn } from './maintenance.ts'
 import { apply } from './registrar.ts'
-import { loseSight, frameworkOf, removeExecutorsOf } from './tasks.ts'
+import { markTaskUnreachable, frameworkOf, removeExecutorsOf } from './tasks.ts'
 import { tellAllSlaveLost } from './tell.ts'
 import { endAndTell, tellOfTask } from './updates.ts'
 import { keyOf, recordOf, slaveIdOf } from './agents.ts'
@@ -53,7 +53,7 @@ export function becomeUnreachable(api: MasterApi, event: SimEvent): void {
  */
 function loseTask(api: MasterApi, task: TaskRecord, message: string, atMs: number): void {
   const state = isPartitionAware(frameworkOf(api, task)) ? 'TASK_UNREACHABLE' : 'TASK_LOST'
-  loseSight(api, task, state, REMOVED)
+  markTaskUnreachable(api, task, state, REMOVED)
   tellOfTask(api, task, { state, reason: REMOVED, message, unreachableTime: (EPOCH_MS + atMs) * NANOS_PER_MS })
 }
 

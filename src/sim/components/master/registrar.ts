@@ -59,11 +59,11 @@ export function registryStored(api: MasterApi): void {
   for (const operation of stored) applyOperation(registry, operation)
   registrar.storing = []
   api.cancel('registryStoreTimeout')
-  for (const operation of stored) goOn(api, operation)
+  for (const operation of stored) continueAfterWrite(api, operation)
   if (registrar.queue.length > 0 && registrar.storing.length === 0) storeRegistry(api)
 }
 
-function goOn(api: MasterApi, operation: RegistryOperation): void {
+function continueAfterWrite(api: MasterApi, operation: RegistryOperation): void {
   if (operation.key === undefined) api.step(api.id, { type: 'settled', operation })
   else api.step(agentMachine({ key: operation.key }), { type: 'written', ...operation.pass })
 }

@@ -18,7 +18,7 @@ import { isDown } from './maintenance.ts'
 import { apply } from './registrar.ts'
 import { addRecord } from './subscribe.ts'
 import { addExecutor, addTask, forgetUnreachable, removeExecutor } from './tasks.ts'
-import { tellMade } from './updates.ts'
+import { sendMasterStatus } from './updates.ts'
 
 type Reregister = MessageBodies['ReregisterSlaveMessage']
 
@@ -134,7 +134,7 @@ function tellReturned(api: MasterApi, { tasks }: Reregister, wasUnreachable: boo
     const framework = api.data.frameworks.get(frameworkId)
     const message = wasUnreachable ? 'Unreachable agent re-reregistered' : 'Unknown agent reregistered'
     const fields = { taskId, slaveId, executorId, state, reason: REREGISTERED, message, ...healthIn(statuses) }
-    if (framework) tellMade(api, framework, fields)
+    if (framework) sendMasterStatus(api, framework, fields)
   }
 }
 

@@ -14,7 +14,7 @@ import { call } from './calls.ts'
 import { tellAllocator, updateOnAgents } from './frameworks.ts'
 import { infoError, principalError, offerSettingsError } from './subscribe.ts'
 import { tellError } from './tell.ts'
-import { type MadeStatus, tellMade } from './updates.ts'
+import { type MasterStatus, sendMasterStatus } from './updates.ts'
 import { noteCause } from '../causes.ts'
 
 /** Whether the framework is subscribed to all the roles. If not, the whole call is ignored. */
@@ -83,7 +83,7 @@ const REASON = 'REASON_RECONCILIATION'
 /** Implicit reconciliation: reports every active task, including ended ones with an unacknowledged update. */
 function reconcileAll(api: MasterApi, framework: FrameworkRecord): void {
   for (const task of framework.tasks.values())
-    tellMade(api, framework, {
+    sendMasterStatus(api, framework, {
       taskId: task.taskId,
       slaveId: task.slaveId,
       executorId: task.executorId,
@@ -100,10 +100,10 @@ function reconcileAll(api: MasterApi, framework: FrameworkRecord): void {
  */
 function reconcileOne(api: MasterApi, framework: FrameworkRecord, taskId: string, slaveId: string | undefined): void {
   const answer = answerFor(api, framework, taskId, slaveId)
-  if (answer) tellMade(api, framework, { taskId, slaveId, reason: REASON, ...answer })
+  if (answer) sendMasterStatus(api, framework, { taskId, slaveId, reason: REASON, ...answer })
 }
 
-type Answer = Pick<MadeStatus, 'state' | 'message'> & Partial<MadeStatus>
+type Answer = Pick<MasterStatus, 'state' | 'message'> & Partial<MasterStatus>
 
 function answerFor(
   api: MasterApi,

@@ -108,7 +108,7 @@ export function endTask(api: MasterApi, task: TaskRecord, state: string, reason:
 }
 
 /** Moves a task of an unreachable agent to the unreachable ones, from which it may return. */
-export function loseSight(api: MasterApi, task: TaskRecord, state: string, reason: string): void {
+export function markTaskUnreachable(api: MasterApi, task: TaskRecord, state: string, reason: string): void {
   const lives = !isTerminal(task.state)
   noteMade(api, task, state, reason)
   if (lives) {

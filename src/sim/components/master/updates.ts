@@ -42,7 +42,7 @@ function noteForwarded(task: TaskRecord, { status, uuid }: StatusUpdate): void {
   task.statusUuid = uuid ?? status.uuid
 }
 
-export interface MadeStatus {
+export interface MasterStatus {
   readonly taskId: string
   readonly state: string
   readonly reason: string
@@ -56,7 +56,7 @@ export interface MadeStatus {
 /**
  * Sends an update created by the master: its source is MASTER, and it has no uuid. Disconnected frameworks get none.
  */
-export function tellMade(api: MasterApi, framework: FrameworkRecord, made: MadeStatus): void {
+export function sendMasterStatus(api: MasterApi, framework: FrameworkRecord, made: MasterStatus): void {
   if (!isConnected(api, framework)) return
   const { taskId, state, reason, message, slaveId, executorId, unreachableTime, healthy } = made
   const timestamp = secondsNow(api)
@@ -75,12 +75,12 @@ export function tellMade(api: MasterApi, framework: FrameworkRecord, made: MadeS
   tellUpdate(api, framework, { frameworkId: framework.id, ...ids, status, timestamp }, '')
 }
 
-type Outcome = Omit<MadeStatus, 'taskId'>
+type Outcome = Omit<MasterStatus, 'taskId'>
 
 /** Sends an update of a recorded task to its framework. */
 export function tellOfTask(api: MasterApi, task: TaskRecord, outcome: Outcome): void {
   const { taskId, slaveId, executorId } = task
-  tellMade(api, frameworkOf(api, task), { taskId, slaveId, executorId, ...outcome })
+  sendMasterStatus(api, frameworkOf(api, task), { taskId, slaveId, executorId, ...outcome })
 }
 
 /** Ends a task by decision of the master and reports that. The allocator is notified unless `silent`. */
