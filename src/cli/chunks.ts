@@ -3,7 +3,7 @@ import { on } from 'node:events'
 import { Worker } from 'node:worker_threads'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
-import { runChunks, type ThreadOrder } from './runChunks.ts'
+import { runChunks, type ThreadInput } from './runChunks.ts'
 
 /**
  * Number of agents from which a run gets a thread. Starting a thread takes a tenth of a second, which is longer than
@@ -16,14 +16,14 @@ export const MANY_AGENTS = 500
  */
 const YOUNG_MB = 256
 
-export async function* chunksOf(scenario: Scenario, options: ThreadOrder['options']): AsyncGenerator<TraceChunk> {
+export async function* chunksOf(scenario: Scenario, options: ThreadInput['options']): AsyncGenerator<TraceChunk> {
   if (scenario.agents.length < MANY_AGENTS) yield* runChunks(scenario, options)
   else yield* fromThread(scenario, options)
 }
 
-async function* fromThread(scenario: Scenario, options: ThreadOrder['options']): AsyncGenerator<TraceChunk> {
+async function* fromThread(scenario: Scenario, options: ThreadInput['options']): AsyncGenerator<TraceChunk> {
   const taken = new Int32Array(new SharedArrayBuffer(4))
-  const workerData: ThreadOrder = { scenario, options, taken }
+  const workerData: ThreadInput = { scenario, options, taken }
   const thread = new Worker(new URL('runThread.mjs', import.meta.url), {
     workerData,
     resourceLimits: { maxYoungGenerationSizeMb: YOUNG_MB },

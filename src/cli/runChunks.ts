@@ -11,7 +11,7 @@ export function* runChunks(scenario: Scenario, options: RunOptions): Generator<T
   const run = startRun(scenario, options)
   let more = true
   while (more) {
-    more = advanced(run, run.records + RECORDS_PER_CHUNK)
+    more = advanceTo(run, run.records + RECORDS_PER_CHUNK)
     yield run.takeChunk()
   }
 }
@@ -20,7 +20,7 @@ export function* runChunks(scenario: Scenario, options: RunOptions): Generator<T
  * Advances the run and returns false at its end. A scenario without an end stops when nothing is pending, at the
  * latest after a minute.
  */
-function advanced(run: Run, records: number): boolean {
+function advanceTo(run: Run, records: number): boolean {
   const { untilMs } = run.scenario
   run.advance(untilMs === null ? { records, untilMs: DEFAULT_END_MS } : { records })
   if (run.halted === null && run.records < records) run.halt('until', DEFAULT_END_MS)
@@ -28,7 +28,7 @@ function advanced(run: Run, records: number): boolean {
 }
 
 /** Input of the thread that computes a run. */
-export interface ThreadOrder {
+export interface ThreadInput {
   readonly scenario: Scenario
   readonly options: Pick<RunOptions, 'recordsSeries' | 'bodies' | 'strings'>
   /** A shared counter: the number of chunks that the main thread has taken. */

@@ -2,9 +2,9 @@
 import { parentPort, workerData } from 'node:worker_threads'
 import { assert } from '#base/assert.ts'
 import { transferables } from '#model/trace/chunk.ts'
-import { AHEAD, runChunks, type ThreadOrder } from './runChunks.ts'
+import { AHEAD, runChunks, type ThreadInput } from './runChunks.ts'
 
-const { scenario, options, taken } = workerData as ThreadOrder
+const { scenario, options, taken } = workerData as ThreadInput
 assert(parentPort !== null, 'somebody waits for the chunks')
 
 // `taken[0]` is shared: the main thread counts in it the chunks that it has printed. With AHEAD = 16, 20 chunks given

@@ -28,8 +28,8 @@ function isCausedBy(trace: TraceStore, ordinal: number, action: number): boolean
 function errorResponse(trace: TraceStore, action: number): Refusal | null {
   const last = trace.ordinalAt((trace.at[action] as number) + RESPONDS_WITHIN_MS)
   for (let i = action + 1; i <= last; i += 1) {
-    if (trace.typeOf(i) !== 'sent' || trace.text(trace.to[i] as number) !== 'client') continue
-    const status = Number(trace.text(trace.name[i] as number))
+    if (trace.typeOf(i) !== 'sent' || trace.toAt(i) !== 'client') continue
+    const status = Number(trace.nameAt(i))
     if (!(status >= 400) || !isCausedBy(trace, i, action)) continue
     const { message = '', details = [] } = (trace.body(i) as { readonly body?: ErrorBody }).body ?? {}
     const reasons = details.map(({ path, errors, message: own }) => `${path}: ${errors?.join(', ') ?? own}`)
@@ -41,8 +41,7 @@ function errorResponse(trace: TraceStore, action: number): Refusal | null {
 /** The refusal of the last action of a kind at a time; null if it was carried out, or is not in the trace. */
 export function refusalOfAction(trace: TraceStore, name: string, atMs: number): Refusal | null {
   let ordinal = trace.ordinalAt(atMs)
-  const isAction = (): boolean =>
-    trace.typeOf(ordinal) === 'action' && trace.text(trace.name[ordinal] as number) === name
+  const isAction = (): boolean => trace.typeOf(ordinal) === 'action' && trace.nameAt(ordinal) === name
   while (trace.at[ordinal] === atMs && !isAction()) ordinal -= 1
   if (trace.at[ordinal] !== atMs) return null
   const impossible = refusalAt(trace, ordinal)

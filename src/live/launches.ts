@@ -46,11 +46,11 @@ export class Launches {
   private readonly note: RecordWatcher = (piece, i) => {
     const type = piece.type[i]
     if (type !== RECORD.sent && type !== RECORD.action) return
-    const name = piece.text(piece.name[i] as number)
+    const name = piece.nameAt(i)
     if (name === 'call') this.noteCall(piece.bodyText(i))
     else if (name === 'RunTaskMessage' || name === 'RunTaskGroupMessage') {
-      if (piece.text(piece.from[i] as number) === 'master') this.noteRun(JSON.parse(piece.bodyText(i)) as RunBody)
-    } else if (name === 'SUBSCRIBED') this.noteSubscribed(piece.text(piece.to[i] as number), piece.bodyText(i))
+      if (piece.fromAt(i) === 'master') this.noteRun(JSON.parse(piece.bodyText(i)) as RunBody)
+    } else if (name === 'SUBSCRIBED') this.noteSubscribed(piece.toAt(i), piece.bodyText(i))
   }
 
   private noteSubscribed(component: string, body: string): void {

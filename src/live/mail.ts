@@ -31,7 +31,7 @@ export class Mailbox {
   note(piece: TracePiece, i: number): void {
     const type = piece.type[i]
     if (type !== RECORD.sent && type !== RECORD.delivered && type !== RECORD.lost) return
-    const listeners = this.listeners.get(piece.text(piece.to[i] as number))
+    const listeners = this.listeners.get(piece.toAt(i))
     if (!listeners || listeners.size === 0) return
     if (type === RECORD.sent) {
       this.bodies.set(piece.first + i, piece.bodyText(i))
@@ -43,8 +43,8 @@ export class Mailbox {
     if (type === RECORD.lost || text === undefined) return
     const mail = {
       at: piece.at[i] as number,
-      from: piece.text(piece.from[i] as number),
-      name: piece.text(piece.name[i] as number),
+      from: piece.fromAt(i),
+      name: piece.nameAt(i),
       body: text === '' ? null : (JSON.parse(text) as unknown),
     }
     for (const listener of listeners) listener(mail)

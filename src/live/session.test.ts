@@ -36,9 +36,7 @@ describe('a session', () => {
     const live = session()
     const lines: string[] = []
     const noted = (piece: Parameters<Parameters<Session['advance']>[2] & object>[0], i: number) =>
-      void lines.push(
-        `${piece.first + i} ${piece.at[i]} ${piece.typeOf(i)} ${piece.text(piece.name[i] as number)} ${piece.bodyText(i)}`,
-      )
+      void lines.push(`${piece.first + i} ${piece.at[i]} ${piece.typeOf(i)} ${piece.nameAt(i)} ${piece.bodyText(i)}`)
     live.advance(4321, undefined, noted)
     for (const request of [
       { do: 'submitApp', framework: 'marathon', app: { id: '/web', cmd: 'sleep 100', cpus: 1, mem: 64, instances: 2 } },
@@ -54,9 +52,7 @@ describe('a session', () => {
     if (!parsed.ok) throw new Error(JSON.stringify(parsed.error))
     const { trace } = simulate(parsed.value)
     expect(trace.count).toBe(lines.length + 1)
-    const again = lines.map(
-      (_, i) => `${i} ${trace.at[i]} ${trace.typeOf(i)} ${trace.text(trace.name[i] as number)} ${trace.bodyText(i)}`,
-    )
+    const again = lines.map((_, i) => `${i} ${trace.at[i]} ${trace.typeOf(i)} ${trace.nameAt(i)} ${trace.bodyText(i)}`)
     expect(again).toEqual(lines)
     expect(jsonLine(trace, trace.count - 1)).toContain('"why":"until"')
   })

@@ -30,7 +30,7 @@ function noEnds(condition: ConditionOf<'noFailures' | 'noKills'>, run: JudgedRun
   // The first to know of an end counts: the master may be down, or cut off.
   const atMs = historyOf(run)
     .tasks.flatMap((task) => (app === undefined || task.app === app ? task.records : []))
-    .flatMap((i) => (states.includes(trace.text(trace.name[i] as number)) ? [trace.at[i] as number] : []))
+    .flatMap((i) => (states.includes(trace.nameAt(i)) ? [trace.at[i] as number] : []))
     .reduce((first, ms) => (ms >= fromMs ? Math.min(first, ms) : first), Infinity)
   return atMs <= untilMs ? { met: false, finding: { is: kind === 'noKills' ? 'killed' : 'failed', atMs } } : MET
 }

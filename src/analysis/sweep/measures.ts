@@ -99,8 +99,7 @@ export const MEASURES: Readonly<Record<MeasureName, Measure>> = {
   count: (t, [name]) => count(t, ofType(t, 'sent', name)),
   lost: (t, [name]) => lost(t, name),
   task: (t, [state]) => count(t, ofType(t, 'task', state)),
-  timer: (t, [name]) =>
-    count(t, (i) => t.typeOf(i) === 'timer' && t.whatOf(i) === 'fired' && t.text(t.name[i] as number) === name),
+  timer: (t, [name]) => count(t, (i) => t.typeOf(i) === 'timer' && t.whatOf(i) === 'fired' && t.nameAt(i) === name),
   rescindedDuringAccept,
   broken: (t) => count(t, ofType(t, 'broken')),
   records: (t) => ({ value: t.count, ordinal: last(t) }),

@@ -48,7 +48,7 @@ function likenessOf(trace: TraceStore, ordinal: number): string {
   const names: string[] = []
   for (let i = 0; i <= ordinal; i += 1) {
     if (trace.typeOf(i) !== 'sent' || trace.depthOf(i) !== 1) continue
-    const name = trace.text(trace.name[i] as number)
+    const name = trace.nameAt(i)
     if (names.at(-1) !== name) names.push(name)
   }
   return names.join(' ')

@@ -14,7 +14,7 @@ import { Progress } from '../progress.ts'
 import { type CliContext, print } from '../world.ts'
 
 function jsonOf({ files, tasks, cause, evidence, unexplained }: LogReport): unknown {
-  const context = ({ line }: { readonly line: LogLine }) => ({ file: files[line.file]?.name, line: line.line })
+  const position = ({ line }: { readonly line: LogLine }) => ({ file: files[line.file]?.name, line: line.line })
   const states = tasks.map(({ id, updates, last, finding }) => [
     id,
     { states: updates.map(({ state }) => state), last, cause: finding?.cause ?? null },
@@ -23,8 +23,8 @@ function jsonOf({ files, tasks, cause, evidence, unexplained }: LogReport): unkn
     tasks: Object.fromEntries(states),
     cause,
     evidenceLines: evidence.flatMap(({ line }) => (line.file === 0 ? [line.line] : [])),
-    evidence: evidence.map(context),
-    unexplained: unexplained.map(context),
+    evidence: evidence.map(position),
+    unexplained: unexplained.map(position),
     files: files.map(({ name, lines, understood }) => ({ name, lines, understood })),
   }
 }

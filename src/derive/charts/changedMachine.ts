@@ -39,7 +39,7 @@ export function changeIn(trace: TraceStore, ordinal: number): StateAt | null {
 /** The change of the event at a record, or else of the latest event before it that changed a state. */
 export function latestChange(trace: TraceStore, ordinal: number): StateAt | null {
   for (let i = endOfEvent(trace, ordinal); i >= Math.max(0, ordinal - MAX_LOOK); i -= 1) {
-    if (trace.typeOf(i) === 'state' && trace.text(trace.to[i] as number) !== '') return changeIn(trace, i)
+    if (trace.typeOf(i) === 'state' && trace.toAt(i) !== '') return changeIn(trace, i)
   }
   return null
 }

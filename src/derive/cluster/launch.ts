@@ -62,7 +62,7 @@ function sightingsOf({ trace, ordinal }: TraceMoment, { records }: Task): Sighti
     .map((i) => ({
       ordinal: i,
       at: trace.at[i] as number,
-      state: trace.text(trace.name[i] as number),
+      state: trace.nameAt(i),
       seenBy: trace.seenBy(i),
     }))
 }

@@ -21,7 +21,7 @@ function ofAllocation(trace: TraceStore, i: number): readonly Decision[] {
 
 /** The first of the offers that arrive at a scheduler. */
 function ofOffers(trace: TraceStore, i: number): readonly Decision[] {
-  const framework = baseComponentOf(trace.text(trace.to[i] as number))
+  const framework = baseComponentOf(trace.toAt(i))
   const { offers } = trace.body(trace.link[i] as number) as { offers: readonly Offered[] }
   return offers.slice(0, 1).map(({ id, hostname, resources }) => ({
     kind: 'answer',
@@ -39,7 +39,7 @@ export function decisions(trace: TraceStore): readonly Decision[] {
   for (let i = 0; i < trace.count; i += 1) {
     const type = trace.typeOf(i)
     if (type === 'allocation') found.push(...ofAllocation(trace, i))
-    else if (type === 'delivered' && OFFER_MESSAGES.has(trace.text(trace.name[i] as number)) && trace.stepOf(i) > 0)
+    else if (type === 'delivered' && OFFER_MESSAGES.has(trace.nameAt(i)) && trace.stepOf(i) > 0)
       found.push(...ofOffers(trace, i))
   }
   return found

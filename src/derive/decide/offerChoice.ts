@@ -66,7 +66,7 @@ interface AnswerBody {
 /** Actual answer of the scheduler; null if the run is not computed that far. */
 export function answerIn(trace: TraceStore, ordinal: number, choice: OfferChoice): Launch | null {
   for (let i = ordinal; i < Math.min(trace.count, ordinal + REACH); i += 1) {
-    if (trace.typeOf(i) !== 'sent' || !/^(ACCEPT|DECLINE)$/.test(trace.text(trace.name[i] as number))) continue
+    if (trace.typeOf(i) !== 'sent' || !/^(ACCEPT|DECLINE)$/.test(trace.nameAt(i))) continue
     const { offerIds, operations } = trace.body(i) as AnswerBody
     if (!offerIds?.some((id) => id.endsWith(`-${choice.offer}`) || id === choice.offer)) continue
     const tasks = (operations ?? []).flatMap(({ taskInfos }) => taskInfos ?? [])

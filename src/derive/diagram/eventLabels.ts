@@ -8,7 +8,7 @@ function timerLabel({ run, words }: LabelContext, event: number): string {
   const { trace } = run
   const { at, due, cause } = trace
   // The name of a timer may end in the id of its task, or of its filter.
-  const [name = ''] = trace.text(trace.name[event] as number).split(/[ /]/, 1)
+  const [name = ''] = trace.nameAt(event).split(/[ /]/, 1)
   const [timer, what] = [timerName(words, name), trace.whatOf(event)]
   if (what !== 'fired') {
     const params = { timer, span: words.duration((due[event] as number) - (at[event] as number)) }
@@ -26,7 +26,7 @@ export function eventLabel(context: LabelContext, event: number): string {
     case 'timer':
       return timerLabel(context, event)
     case 'exited':
-      return words.t('exited', { peer: componentName(words, trace.text(trace.to[event] as number)) })
+      return words.t('exited', { peer: componentName(words, trace.toAt(event)) })
     case 'action': {
       const body = trace.body(event) as Readonly<Record<string, unknown>>
       const [agent, from, to] = [body['agent'], body['from'], body['to']]
@@ -43,7 +43,7 @@ export function eventLabel(context: LabelContext, event: number): string {
 export function pauseLabel({ run, words }: LabelContext, next: number, span: string): string {
   const { trace } = run
   if (run.sentOf(next) >= 0 && run.delayOf(run.sentOf(next)) > 0) return words.t('pause.late', { span })
-  const timer = trace.type[next] === RECORD.timer ? trace.text(trace.name[next] as number) : ''
+  const timer = trace.type[next] === RECORD.timer ? trace.nameAt(next) : ''
   return words.maybe(`pause.${timer}`, { span }, span)
 }
 

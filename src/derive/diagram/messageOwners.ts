@@ -56,7 +56,7 @@ export class MessageOwners {
 
   private find(sent: number): readonly Owner[] {
     const { trace } = this
-    const ends = [trace.text(trace.from[sent] as number), trace.text(trace.to[sent] as number)]
+    const ends = [trace.fromAt(sent), trace.toAt(sent)]
     const frameworks = ends.map(baseComponentOf)
     const tasks = [...workIdsIn(trace, sent), ...ends.flatMap((end) => COMPONENT_OF_TASK.exec(end)?.[1] ?? [])]
     const owners = tasks.map((task) => this.ofTask(task, frameworks))

@@ -73,9 +73,7 @@ export class Repetitions {
   private burstOf(event: number): MessageType | number | null {
     const { run } = this
     if (run.sentOf(event) < 0)
-      return run.trace.text(run.trace.name[event] as number) === 'registrationBackoff'
-        ? (run.trace.name[event] as number)
-        : null
+      return run.trace.nameAt(event) === 'registrationBackoff' ? (run.trace.name[event] as number) : null
     const type = run.typeOf(event)
     return type.kind === 'decline' || run.to(event).role === 'allocator' || type.name.includes('Slave') ? type : null
   }

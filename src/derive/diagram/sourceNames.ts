@@ -45,8 +45,8 @@ const BCS_CALLS: ReadonlyMap<string, string> = new Map([
 
 /** The method of BCS that a message calls, or undefined. */
 export function bcsCallOf(trace: TraceStore, sent: number): string | undefined {
-  const name = trace.text(trace.name[sent] as number)
+  const name = trace.nameAt(sent)
   if (name !== 'frameworkMessage' && !BCS_CALLS.has(name)) return undefined
-  if (!isBcsExecutor(trace.text(trace.from[sent] as number))) return undefined
+  if (!isBcsExecutor(trace.fromAt(sent))) return undefined
   return BCS_CALLS.get(name) ?? (mentions(trace, sent, 'RELOAD') ? 'ReloadTasks' : 'RestartTasks')
 }

@@ -43,7 +43,7 @@ export function rankOf(run: RunIndex, state: number): number {
   const { kind, key, role } = run.from(state)
   const { trace } = run
   // The allocator passes through `queued` in every round.
-  if (kind === 'allocator') return trace.text(trace.to[state] as number) === 'paused' ? 1 : 0
+  if (kind === 'allocator') return trace.toAt(state) === 'paused' ? 1 : 0
   const to = shownPath(run, trace.to[state] as number)
   if (to === shownPath(run, trace.link[state] as number) || to === 'absent') return 0
   // A machine is removed after its last state; only the end of a whole program is news.
@@ -63,7 +63,7 @@ export function markOf(run: RunIndex, words: Words, ordinal: number, lane: strin
   return {
     lane,
     ordinal,
-    machine: trace.text(trace.from[ordinal] as number),
+    machine: trace.fromAt(ordinal),
     of: kind === 'agent' && key !== '' && !isOneOfMany ? key : maybe(`of.${kind}`, {}, kind),
     state: path === '' ? t(isDown ? 'state.down' : 'state.exited') : stateText(words, path),
     isTrouble: isDown || TROUBLE.test(path),

@@ -23,7 +23,7 @@ function lastExchange(trace: TraceStore, from: number, to: number): { framework:
   for (let i = to; i > Math.max(from, to - MAX_LOOKBACK); i -= 1) {
     const type = trace.type[i]
     if (type !== RECORD.sent && type !== RECORD.delivered) continue
-    if (!OFFER_OR_ANSWER.test(trace.text(trace.name[i] as number))) continue
+    if (!OFFER_OR_ANSWER.test(trace.nameAt(i))) continue
     const peer = [trace.to[i], trace.from[i]].map((name) => trace.text(name ?? -1)).find((name) => name !== 'master')
     const framework = (peer ?? '').replace(/^driver:/, '').replace(/~.*/, '')
     return { framework, sent: type === RECORD.sent ? i : (trace.link[i] as number) }

@@ -128,7 +128,7 @@ class HistoryReader extends Log implements History {
   }
 
   private senderOf(i: number): string {
-    return baseComponentOf(this.trace.text(this.trace.from[i] as number))
+    return baseComponentOf(this.trace.fromAt(i))
   }
 
   private readAccept(i: number): void {
@@ -167,12 +167,12 @@ class HistoryReader extends Log implements History {
   private readTask(i: number): void {
     const { trace } = this
     const seenBy = trace.seenBy(i)
-    const state = trace.text(trace.name[i] as number)
+    const state = trace.nameAt(i)
     const isEnd = isTerminal(state) || state === 'TASK_UNKNOWN'
     this.moveTo(i)
     const status = {
-      framework: trace.text(trace.from[i] as number),
-      task: trace.text(trace.to[i] as number),
+      framework: trace.fromAt(i),
+      task: trace.toAt(i),
       agent: trace.text(trace.link[i] as number),
       state,
       reason: isEnd ? (trace.member(i, 'reason') ?? null) : null,
@@ -206,7 +206,7 @@ class HistoryReader extends Log implements History {
     const { trace, componentWriter, taskWriter } = this
     const subject = this.subjectOf(trace.from[i] as number)
     if (subject === SUBJECT.other) return
-    const [id, state] = [trace.text(trace.from[i] as number), trace.text(trace.to[i] as number)]
+    const [id, state] = [trace.fromAt(i), trace.toAt(i)]
     this.moveTo(i)
     if (subject === SUBJECT.process) this.readProcess(id, state)
     else if (subject === SUBJECT.master) this.readMaster(state)

@@ -25,8 +25,7 @@ const NAMED = new Set(['sent', 'delivered', 'lost', 'timer'])
 export function matchesRecord(trace: TraceStore, i: number, { type, where = {}, fromMs = 0 }: RecordPattern): boolean {
   if (trace.typeOf(i) !== type || (trace.at[i] as number) < fromMs) return false
   const name = where['name']
-  if (typeof name === 'string' && NAMED.has(type) && !matchesValue(name, trace.text(trace.name[i] as number)))
-    return false
+  if (typeof name === 'string' && NAMED.has(type) && !matchesValue(name, trace.nameAt(i))) return false
   const record = recordAt(trace, i)
   return Object.entries(where).every(([path, wanted]) => matchesPath(record, path.split('.'), wanted))
 }

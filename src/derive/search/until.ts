@@ -60,12 +60,12 @@ function running(run: Searched, what: string | null): Matcher {
   const history = historyOf(run)
   const isRunning = ofType(trace, 'task', 'TASK_RUNNING')
   const isMeant = (task: string): boolean => what === null || task === what || workloadOfId(history, task) === what
-  return (i) => isRunning(i) && isMeant(trace.text(trace.to[i] as number))
+  return (i) => isRunning(i) && isMeant(trace.toAt(i))
 }
 
 function declineMatcher(trace: TraceStore, framework: string | null): Matcher {
   const isDecline = ofType(trace, 'sent', 'DECLINE')
-  const senderOf = (i: number): string => trace.text(trace.from[i] as number).replace(/~\d+$/, '')
+  const senderOf = (i: number): string => trace.fromAt(i).replace(/~\d+$/, '')
   return (i) => isDecline(i) && (framework === null || senderOf(i) === `driver:${framework}`)
 }
 

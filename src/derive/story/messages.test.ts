@@ -58,7 +58,7 @@ it('draws each message as the lab does', () => {
   const trace = runOf(parsed.value)
   const role = (n: number) => roleOf(trace.text(n), (id) => id === 'agent-1')
   for (const { sent, meaning } of storyOf(trace).narrated) {
-    const name = trace.text(trace.name[sent] as number)
+    const name = trace.nameAt(sent)
     const entry = messageEntry(name, role(trace.from[sent] as number), role(trace.to[sent] as number))
     expect([name, entry?.kind]).toEqual([name, KIND_OF[meaning.is]])
   }

@@ -28,7 +28,7 @@ export function recordDepth(trace: Readable, i: number, roleOf: (component: stri
     case 'lost':
       return trace.depthOf(i)
     case 'state': {
-      const of = trace.text(trace.from[i] as number)
+      const of = trace.fromAt(i)
       return ownerOf(of) === null ? ROLE_DEPTH[roleOf(of)] : 3
     }
     case 'allocation':

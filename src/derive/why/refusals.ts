@@ -65,7 +65,7 @@ export function isReviveLost({ trace, ordinal }: TraceMoment, framework: string,
   const since = trace.series.get(suppressedSeries(framework, role))?.ordinals.findLast((i) => i <= ordinal) ?? 0
   const types = trace.type.subarray(0, ordinal + 1)
   for (let i = types.indexOf(RECORD.lost, since); i >= 0; i = types.indexOf(RECORD.lost, i + 1)) {
-    const [name, from] = [trace.text(trace.name[i] as number), trace.text(trace.from[i] as number)]
+    const [name, from] = [trace.nameAt(i), trace.fromAt(i)]
     if ((name === 'REVIVE' || name === 'UPDATE_FRAMEWORK') && baseComponentOf(from) === framework) return true
   }
   return false

@@ -87,7 +87,7 @@ export class EventStreams {
     // Marathon may crash and lead again between two sweeps.
     const connection = connectionOf(view)
     const stopRecords = this.session.watch((piece, i) => {
-      if (piece.type[i] === RECORD.state && piece.text(piece.from[i] as number) === connection) this.close(listener)
+      if (piece.type[i] === RECORD.state && piece.fromAt(i) === connection) this.close(listener)
     })
     const stop = () => {
       stopMail()

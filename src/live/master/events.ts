@@ -47,11 +47,10 @@ export class MasterEvents {
 
   readonly note: RecordWatcher = (piece, i) => {
     const type = piece.type[i]
-    if (type === RECORD.task) this.touched.add(piece.text(piece.to[i] as number))
-    else if (type === RECORD.state)
-      this.isAgentTouched ||= piece.text(piece.from[i] as number).startsWith('master/agent:')
-    else if (piece.text(piece.name[i] as number) === 'StatusUpdateMessage') {
-      if (piece.text(piece.to[i] as number) !== 'master') return
+    if (type === RECORD.task) this.touched.add(piece.toAt(i))
+    else if (type === RECORD.state) this.isAgentTouched ||= piece.fromAt(i).startsWith('master/agent:')
+    else if (piece.nameAt(i) === 'StatusUpdateMessage') {
+      if (piece.toAt(i) !== 'master') return
       const sent = piece.link[i] as number
       if (type === RECORD.sent) this.updates.set(piece.first + i, taskIdIn(piece.bodyText(i)))
       if (type === RECORD.delivered) this.touched.add(this.updates.get(sent) ?? ANY_TASK)

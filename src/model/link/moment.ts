@@ -8,7 +8,7 @@ const MESSAGES: ReadonlySet<RecordType> = new Set(['sent', 'delivered', 'lost'])
 
 /** Name of a record in a link: message, event, timer or state; the type if it has no name. */
 export function recordName(trace: TraceStore, ordinal: number): string {
-  return trace.text(trace.name[ordinal] as number) || trace.typeOf(ordinal)
+  return trace.nameAt(ordinal) || trace.typeOf(ordinal)
 }
 
 /** Position of an existing record, for a link. */

@@ -22,6 +22,19 @@ export abstract class Readable {
     return number < 0 ? '' : (this.strings[number] as string)
   }
 
+  /** The columns `name`, `from` and `to` of record `i`, as texts. */
+  nameAt(i: number): string {
+    return this.text(this.name[i] as number)
+  }
+
+  fromAt(i: number): string {
+    return this.text(this.from[i] as number)
+  }
+
+  toAt(i: number): string {
+    return this.text(this.to[i] as number)
+  }
+
   typeOf(i: number): RecordType {
     return RECORD_TYPES[this.type[i] as number] as RecordType
   }

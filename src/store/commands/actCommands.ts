@@ -7,7 +7,7 @@ import { canUndoOrRedo } from '../session/undo.ts'
 import { type MenuPlace, openDialog } from '../session/openPanels.ts'
 import { openWork, workOf } from '../session/work.ts'
 
-function faults({ panels, store }: App): void {
+function openFaultMenu({ panels, store }: App): void {
   const { selection } = store.getState()
   const middle = { x: Math.round(globalThis.innerWidth / 2), y: Math.round(globalThis.innerHeight / 3) }
   const open = (what: MenuPlace['what']): void => panels.setState({ menu: { what, ...middle } })
@@ -28,7 +28,7 @@ export const ACT_COMMANDS: readonly Command[] = [
       when: hasRun,
       run: ({ panels, store }) => openWork(panels, workOf(currentBranch(store.getState()).scenario)[0]),
     },
-    faults: { keys: ['x'], run: faults },
+    faults: { keys: ['x'], run: openFaultMenu },
     operate: { when: hasRun, run: opens('operate') },
     deliver: {
       keys: ['L'],

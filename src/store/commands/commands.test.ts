@@ -32,7 +32,7 @@ describe('going to a lane', () => {
     const { app } = opened()
     const { trace } = currentBranch(app.store.getState())
     const declines = Array.from({ length: trace.count }, (_, i) => i).filter(
-      (i) => trace.type[i] === 0 && trace.text(trace.name[i] as number) === 'DECLINE',
+      (i) => trace.type[i] === 0 && trace.nameAt(i) === 'DECLINE',
     )
     const at = declines[2] as number
     app.intents.seek({ ordinal: at, at: trace.at[at] as number })
@@ -89,7 +89,7 @@ describe('selecting along a lane', () => {
     const { app } = opened()
     const { trace } = currentBranch(app.store.getState())
     const offer = Array.from({ length: trace.count }, (_, i) => i).find(
-      (i) => trace.type[i] === 0 && trace.text(trace.name[i] as number) === 'ResourceOffersMessage',
+      (i) => trace.type[i] === 0 && trace.nameAt(i) === 'ResourceOffersMessage',
     ) as number
     app.intents.seek({ ordinal: offer, at: trace.at[offer] as number })
     app.intents.select({ kind: 'record', ordinal: offer })

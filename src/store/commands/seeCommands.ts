@@ -23,11 +23,11 @@ function jump(by: 1 | -1): Pick<Command, 'when' | 'run'> {
   return { when: ({ store }) => neighbour(store.getState(), by) !== null, run }
 }
 
-const SHOWN_BY = ['capacity', 'shares'] as const
+const DECISION_PANELS = ['capacity', 'shares'] as const
 
 function toggleDecisions(app: App): void {
-  const isOpen = SHOWN_BY.every((name) => isPanelOpen(name, app.store.getState()))
-  for (const name of SHOWN_BY) if (!isPanelOpen(name, app.store.getState())) togglePanel(app, name)
+  const isOpen = DECISION_PANELS.every((name) => isPanelOpen(name, app.store.getState()))
+  for (const name of DECISION_PANELS) if (!isPanelOpen(name, app.store.getState())) togglePanel(app, name)
   decisionsShown.setState((isShown) => !isOpen || !isShown)
   if (decisionsShown.getState()) app.panels.setState({ sheet: { tab: 'cluster', size: 'high' } })
 }

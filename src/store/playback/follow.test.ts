@@ -33,7 +33,7 @@ describe('following a message', () => {
 
   it('visits each driver call at the depth that shows them', () => {
     const callback = effectOf(trace, stepOf(5), shownAt(2))
-    expect(trace.text(trace.name[callback] as number)).toBe('resourceOffers')
+    expect(trace.nameAt(callback)).toBe('resourceOffers')
   })
 
   it('ends at a message without effects', () => {

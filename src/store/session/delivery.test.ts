@@ -19,7 +19,7 @@ function runOf(document: ScenarioDocument) {
 
 const trace = runOf(DOCUMENT)
 const launch = Array.from({ length: trace.count }, (_, i) => i).find(
-  (i) => trace.type[i] === 0 && trace.text(trace.name[i] as number) === 'RunTaskMessage',
+  (i) => trace.type[i] === 0 && trace.nameAt(i) === 'RunTaskMessage',
 ) as number
 const delivery = deliveryOf(trace, launch) as Delivery
 

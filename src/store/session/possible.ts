@@ -109,11 +109,11 @@ export function executorsAt(trace: TraceStore, ordinal: number): readonly string
   const end = Math.min(ordinal, trace.count - 1)
   for (let i = 0; i <= end; i += 1) {
     if (trace.type[i] !== RECORD.state) continue
-    const of = trace.text(trace.from[i] as number)
+    const of = trace.fromAt(i)
     if (!of.startsWith('executor:')) continue
     const id = of.slice('executor:'.length)
     if (agentOf(of) === null) continue
-    if (trace.text(trace.to[i] as number) === '') alive.delete(id)
+    if (trace.toAt(i) === '') alive.delete(id)
     else alive.add(id)
   }
   return [...alive].slice(-MAX_EXECUTORS)

@@ -26,7 +26,7 @@ export interface Cluster extends ClusterStatus {
 
 function nextMessageOfMaster({ trace, ordinal }: TraceMoment): string {
   let i = Math.min(ordinal, trace.count - 1)
-  while (i >= 0 && (trace.typeOf(i) !== 'sent' || trace.text(trace.from[i] as number) !== 'master')) i -= 1
+  while (i >= 0 && (trace.typeOf(i) !== 'sent' || trace.fromAt(i) !== 'master')) i -= 1
   return `master#${i < 0 ? 1 : Number(trace.messageId(i).split('#').at(-1)) + 1}`
 }
 

@@ -5,9 +5,9 @@ import { Button } from './Button.tsx'
 import { useWords } from './context.ts'
 import type { Draft } from './useDraft.ts'
 
-export function DraftNote({ draft }: { readonly draft: Pick<Draft, 'wasLeft' | 'clear'> }): ReactNode {
+export function DraftNote({ draft }: { readonly draft: Pick<Draft, 'wasRestored' | 'clear'> }): ReactNode {
   const { t } = useWords(SUBMIT_TEXTS)
-  if (!draft.wasLeft) return null
+  if (!draft.wasRestored) return null
   return (
     <p className="muted">
       {t('drafted')}{' '}

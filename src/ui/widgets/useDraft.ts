@@ -10,7 +10,7 @@ export interface Draft {
   readonly text: string
   readonly setText: (next: SetStateAction<string>) => void
   /** Whether the form opened with a stored text. */
-  readonly wasLeft: boolean
+  readonly wasRestored: boolean
   /** Removes the draft after it was submitted or discarded. */
   readonly clear: () => void
 }
@@ -19,18 +19,18 @@ export interface Draft {
 export function useDraft(form: string, first: () => string): Draft {
   const { store, intents } = useApp()
   const [initial] = useState(first)
-  const kept = useSession((session) => session.drafts[form])
-  const [wasLeft, setLeft] = useState(kept !== undefined)
+  const stored = useSession((session) => session.drafts[form])
+  const [wasRestored, setRestored] = useState(stored !== undefined)
   const setText = (next: SetStateAction<string>): void => {
     const before = store.getState().drafts[form] ?? initial
     const text = typeof next === 'function' ? next(before) : next
     intents.setDraft(form, text === initial ? null : text)
   }
   const clear = (): void => {
-    setLeft(false)
+    setRestored(false)
     intents.setDraft(form, null)
   }
-  return { text: kept ?? initial, setText, wasLeft: wasLeft && kept !== undefined, clear }
+  return { text: stored ?? initial, setText, wasRestored: wasRestored && stored !== undefined, clear }
 }
 
 /** Returns a function that gives the control of a field its `value` and `onChange`. */
@@ -41,9 +41,9 @@ export function binder<F>(fields: F, change: (part: Partial<F>) => void) {
 
 /** `first`, overwritten with those fields of a stored text that have the same type. */
 export function fieldsIn<F extends object>(text: string, first: F): F {
-  const kept = parseOrUndefined(text)
-  if (!isPlainObject(kept)) return first
-  const known = Object.entries(first).map(([key, own]) => [key, typeof kept[key] === typeof own ? kept[key] : own])
+  const stored = parseOrUndefined(text)
+  if (!isPlainObject(stored)) return first
+  const known = Object.entries(first).map(([key, own]) => [key, typeof stored[key] === typeof own ? stored[key] : own])
   return Object.fromEntries(known) as F
 }
 

@@ -28,9 +28,9 @@ function agents({ document }: FuzzContext): string[] {
 
 function healthCheck(rng: RngState): Keys {
   const protocol = pick(rng, ['HTTP', 'TCP', 'COMMAND', 'MESOS_HTTP'])
-  const often = { intervalSeconds: 2, gracePeriodSeconds: 2, delaySeconds: 1, timeoutSeconds: 1 }
+  const timing = { intervalSeconds: 2, gracePeriodSeconds: 2, delaySeconds: 1, timeoutSeconds: 1 }
   const what = protocol === 'COMMAND' ? { command: { value: 'true' } } : { portIndex: 0 }
-  return { protocol, ...what, ...often, maxConsecutiveFailures: pick(rng, [0, 1, 3]) }
+  return { protocol, ...what, ...timing, maxConsecutiveFailures: pick(rng, [0, 1, 3]) }
 }
 
 /** An image, or a persistent volume, which Marathon refuses in the role `*`. */
@@ -67,21 +67,21 @@ function app({ rng }: FuzzContext): Keys {
   }
 }
 
-function ends({ rng, seen, document }: FuzzContext): readonly [string, string] {
+function randomLinkEnds({ rng, seen, document }: FuzzContext): readonly [string, string] {
   const places = ['master', ...document.agents.map(({ id }) => id), ...document.frameworks.map(({ id }) => id)]
   const from = seen.messages.length > 0 && chance(rng, 50) ? pick(rng, seen.messages).from : pick(rng, places)
   const to = pick(rng, places)
   return from === to ? ['master', document.agents[0]?.id ?? 'agent-1'] : [from, to]
 }
 
-function way({ rng, seen }: FuzzContext): Keys | null {
+function randomRoute({ rng, seen }: FuzzContext): Keys | null {
   if (seen.messages.length === 0) return null
   const { from, to, name } = pick(rng, seen.messages)
   return { from, to, ...(chance(rng, 50) ? { name } : {}) }
 }
 
 /** A message in flight, or one that its sender will send soon; the scenario may name both. */
-function movable({ rng, seen, at }: FuzzContext): string | null {
+function movableMessage({ rng, seen, at }: FuzzContext): string | null {
   const flying = seen.messages.filter(({ due }) => due >= at)
   if (flying.length > 0 && chance(rng, 70)) return pick(rng, flying).id
   if (seen.messages.length === 0) return null
@@ -147,10 +147,10 @@ function chooserAt(moment: FuzzContext): Chooser {
     },
     process: () => bcsProcess(rng),
     processName: () => `proc-${nextInt(rng, 0, 1)}`,
-    ends: () => ends(moment),
+    ends: () => randomLinkEnds(moment),
     cutEnds: () => one(cuts),
-    way: () => way(moment),
-    message: () => movable(moment),
+    way: () => randomRoute(moment),
+    message: () => movableMessage(moment),
   }
 }
 
@@ -158,7 +158,7 @@ function chooserAt(moment: FuzzContext): Chooser {
  * Keys for an action at a moment, or null if the action is not possible. `fixed`: keys that the sequence has already
  * chosen.
  */
-export function drawn(name: ActionName, moment: FuzzContext, fixed: Keys = {}): Keys | null {
+export function drawAction(name: ActionName, moment: FuzzContext, fixed: Keys = {}): Keys | null {
   const keys = DRAWS[name](chooserAt(moment), fixed)
   return keys === null ? null : { atMs: moment.at, do: name, ...keys, ...fixed }
 }

@@ -32,8 +32,8 @@ const reregistration: ExtraSequence['steps'] = (rng, framework, { master, untilM
 
 /** A process that is not ready refuses the connection of one health check, and answers the other with 503. */
 const failingChecks: ExtraSequence['steps'] = (rng, framework) => {
-  const often = { portIndex: 0, intervalSeconds: 1, timeoutSeconds: 1, gracePeriodSeconds: 2 }
-  const healthChecks = ['TCP', 'HTTP'].map((protocol) => ({ protocol, ...often }))
+  const timing = { portIndex: 0, intervalSeconds: 1, timeoutSeconds: 1, gracePeriodSeconds: 2 }
+  const healthChecks = ['TCP', 'HTTP'].map((protocol) => ({ protocol, ...timing }))
   const env = { MESOSCOPE_HEALTHY_AFTER: pick(rng, ['3', 'never']) }
   return [step(rng, [1000, 3000], 'submitApp', { framework, app: { id: '/late', ...APP, env, healthChecks } })]
 }

@@ -10,7 +10,7 @@ import { TraceStore } from '#model/trace/store.ts'
 import { CLUSTER } from '#sim/components/index.ts'
 import type { ClusterDefinition } from '#sim/kernel/definition.ts'
 import { Run } from '#sim/kernel/run.ts'
-import { drawn } from './actions.ts'
+import { drawAction } from './actions.ts'
 import { randomCluster } from './cluster.ts'
 import { brokenTraceInvariant } from './invariants/index.ts'
 import { seenIn } from './seen.ts'
@@ -42,7 +42,7 @@ function parsed(document: ScenarioDocument): Scenario | null {
 export function brokenIn(trace: TraceStore): string | null {
   for (let i = 0; i < trace.count; i += 1) {
     if (trace.typeOf(i) !== 'broken') continue
-    return `${trace.text(trace.name[i] as number)}: ${(trace.body(i) as { detail: string }).detail}`
+    return `${trace.nameAt(i)}: ${(trace.body(i) as { detail: string }).detail}`
   }
   return brokenTraceInvariant(trace)
 }
@@ -77,7 +77,7 @@ function grow(growing: Growing, rng: RngState, step: TimedStep, cluster: Cluster
   growing.run.advance({ untilMs: at - 1 })
   growing.trace.append(growing.run.takeChunk())
   if (growing.run.halted !== null) return
-  const action = drawn(name, { rng, document: growing.document, seen: seenIn(growing.trace), at }, keys)
+  const action = drawAction(name, { rng, document: growing.document, seen: seenIn(growing.trace), at }, keys)
   if (!action) return
   const document = { ...growing.document, actions: [...(growing.document.actions ?? []), action as unknown as Action] }
   const scenario = parsed(document)
@@ -117,9 +117,8 @@ export function cover(coverage: Coverage, trace: TraceStore): void {
   const actions = new Set<string>()
   for (let i = 0; i < trace.count; i += 1) {
     const type = trace.typeOf(i)
-    if (type === 'sent') messages.add(trace.text(trace.name[i] as number))
-    if (type === 'action' && !('impossible' in (trace.body(i) as object)))
-      actions.add(trace.text(trace.name[i] as number))
+    if (type === 'sent') messages.add(trace.nameAt(i))
+    if (type === 'action' && !('impossible' in (trace.body(i) as object))) actions.add(trace.nameAt(i))
   }
   coverage.runs += 1
   for (const name of messages) coverage.messages.set(name, (coverage.messages.get(name) ?? 0) + 1)

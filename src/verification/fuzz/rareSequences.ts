@@ -6,7 +6,7 @@ import { nextInt } from '#base/rng.ts'
 import type { AgentDocument, FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import { idsOf } from './actions.ts'
 import { chance, pick, times } from './cluster.ts'
-import { about, step, type Step, type Sequence, NOW } from './sequence.ts'
+import { forFramework, step, type Step, type Sequence, NOW } from './sequence.ts'
 
 /** Frameworks that use the v0 driver. */
 function v0(document: ScenarioDocument): readonly FrameworkDocument[] {
@@ -14,7 +14,7 @@ function v0(document: ScenarioDocument): readonly FrameworkDocument[] {
 }
 
 /** The first answer of a new master is lost. Asked again, it reports that the framework is already registered. */
-const lostWelcome: Sequence = (rng, document) => {
+const lostRegistration: Sequence = (rng, document) => {
   const marathons = idsOf(document, 'marathon')
   const framework = chance(rng, 70) && marathons.length > 0 ? pick(rng, marathons) : pick(rng, v0(document))?.id
   if (framework === undefined) return []
@@ -72,7 +72,7 @@ const unknownTasks: Sequence = (rng, document) => {
 }
 
 /** Two simultaneous requests: the second is refused because of a lock or of too many deployments. */
-const crowded = about('marathon', (rng, framework) => {
+const simultaneousRequests = forFramework('marathon', (rng, framework) => {
   return ['/one', '/two', '/three'].slice(0, nextInt(rng, 2, 3)).map((id) =>
     step(rng, [0, 400], 'submitApp', {
       framework,
@@ -82,10 +82,10 @@ const crowded = about('marathon', (rng, framework) => {
 })
 
 /** Health checks over the network fail. */
-const failingChecks = about('marathon', (rng, framework) => {
-  const often = { intervalSeconds: 1, gracePeriodSeconds: 1, timeoutSeconds: 1 }
+const failingChecks = forFramework('marathon', (rng, framework) => {
+  const timing = { intervalSeconds: 1, gracePeriodSeconds: 1, timeoutSeconds: 1 }
   const protocol = pick(rng, ['HTTP', 'TCP'])
-  const healthChecks = [{ protocol, portIndex: 0, ...often, maxConsecutiveFailures: pick(rng, [0, 2]) }]
+  const healthChecks = [{ protocol, portIndex: 0, ...timing, maxConsecutiveFailures: pick(rng, [0, 2]) }]
   const app = { id: '/unwell', cmd: 'sleep 600', cpus: 0.1, mem: 32, healthChecks }
   const failures = Array.from({ length: 3 }, () => step(rng, [500, 3000], 'setHealth', { healthy: false }))
   return [
@@ -101,7 +101,7 @@ const RESIDENT = {
 }
 
 /** Three changes of one app, with or without waiting in between. */
-const manyChanges = about('marathon', (rng, framework) => {
+const manyChanges = forFramework('marathon', (rng, framework) => {
   const id = '/wish'
   const app = {
     id,
@@ -127,14 +127,14 @@ const manyChanges = about('marathon', (rng, framework) => {
 })
 
 /** Requests on an app and a group for which the page has no control. */
-const requests = about('marathon', (rng, framework) => {
+const requests = forFramework('marathon', (rng, framework) => {
   const app = { id: '/web', cmd: 'sleep 600', cpus: 0.1, mem: 32 }
   const more = Array.from({ length: nextInt(rng, 4, 8) }, () => step(rng, [200, 2000], 'request', { framework }))
   return [step(rng, NOW, 'submitApp', { framework, app }), ...more]
 })
 
 /** A group is submitted, sometimes cancelled, and submitted again. */
-const group = about('marathon', (rng, framework) => {
+const group = forFramework('marathon', (rng, framework) => {
   const cancelled = { framework, app: pick(rng, ['/shop/db', '/shop/cart']), force: chance(rng, 50) }
   return [
     step(rng, NOW, 'submitGroup', { framework }),
@@ -183,11 +183,11 @@ export const RARE_SEQUENCES: readonly Sequence[] = [
   answered,
   ...times(5, maintained),
   halfOpen,
-  ...times(2, lostWelcome),
+  ...times(2, lostRegistration),
   takenOver,
   forgottenReservation,
   ...times(3, unknownTasks),
-  crowded,
+  simultaneousRequests,
   ...times(2, failingChecks),
   ...times(3, manyChanges),
 ]

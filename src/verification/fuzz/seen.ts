@@ -1,7 +1,6 @@
 /** Components and ids that a random action can name, read from the trace so far. */
 import type { TaskPoint } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { fromAt, nameAt, toAt } from './invariants/records.ts'
 
 export interface Seen {
   readonly tasks: readonly TaskPoint[]
@@ -36,16 +35,16 @@ export function seenIn(trace: TraceStore): Seen {
   const messages: Seen['messages'][number][] = []
   for (let i = 0; i < trace.count; i += 1) {
     const type = trace.typeOf(i)
-    const from = fromAt(trace, i)
+    const from = trace.fromAt(i)
     if (type === 'state' && !from.includes('/')) {
-      if (toAt(trace, i) === '') alive.delete(from)
+      if (trace.toAt(i) === '') alive.delete(from)
       else alive.add(from)
     }
     if (type !== 'sent' || trace.due[i] === trace.at[i]) continue
     messages.push({
       from,
-      to: toAt(trace, i),
-      name: nameAt(trace, i),
+      to: trace.toAt(i),
+      name: trace.nameAt(i),
       id: trace.messageId(i),
       due: trace.due[i] as number,
     })

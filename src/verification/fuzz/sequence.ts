@@ -17,7 +17,7 @@ export interface Step {
 export type Sequence = (rng: RngState, document: ScenarioDocument) => readonly Step[]
 
 /** A sequence about a random framework of one kind. It has no steps if the cluster has none. */
-export function about(
+export function forFramework(
   kind: string,
   steps: (rng: RngState, framework: string, document: ScenarioDocument) => readonly Step[],
 ): Sequence {

@@ -10,7 +10,7 @@ import type { Keys } from '#model/actions/chooser.ts'
 import { chance, pick, times } from './cluster.ts'
 import { extraSteps } from './extraSequences.ts'
 import { RARE_SEQUENCES } from './rareSequences.ts'
-import { about, step, type Step, type Sequence, type TimedStep, NOW } from './sequence.ts'
+import { forFramework, step, type Step, type Sequence, type TimedStep, NOW } from './sequence.ts'
 
 const SOON = [50, 3000] as const
 const LATER = [1000, 9000] as const
@@ -63,7 +63,7 @@ const silence: Sequence = (rng, document) => {
 }
 
 /** An app is submitted, followed by one or two changes. */
-const app = about('marathon', (rng, framework) => {
+const app = forFramework('marathon', (rng, framework) => {
   const id = pick(rng, ['/web', '/db', '/shop/cart'])
   const changes = [
     'updateApp',
@@ -85,11 +85,11 @@ const app = about('marathon', (rng, framework) => {
 })
 
 /** Marathon checks an app over the network, and cannot reach the agents or finds the task unhealthy. */
-const unhealthy = about('marathon', (rng, framework, document) => {
-  const often = { intervalSeconds: 1, gracePeriodSeconds: 2, delaySeconds: 1, timeoutSeconds: 1 }
+const unhealthy = forFramework('marathon', (rng, framework, document) => {
+  const timing = { intervalSeconds: 1, gracePeriodSeconds: 2, delaySeconds: 1, timeoutSeconds: 1 }
   const protocol = pick(rng, ['HTTP', 'TCP', 'MESOS_HTTP', 'COMMAND'] as const)
   const what = protocol === 'COMMAND' ? { command: { value: 'true' } } : { portIndex: 0 }
-  const healthChecks = [{ protocol, ...what, ...often, maxConsecutiveFailures: pick(rng, [1, 2]) }]
+  const healthChecks = [{ protocol, ...what, ...timing, maxConsecutiveFailures: pick(rng, [1, 2]) }]
   const app = { id: '/web', cmd: 'sleep 600', cpus: 0.1, mem: 32, instances: nextInt(rng, 1, 3), healthChecks }
   const away = document.agents.map(({ id }) => step(rng, NOW, 'cutLink', { between: [framework, id] }))
   const back = document.agents.map(({ id }) => step(rng, NOW, 'healLink', { between: [framework, id] }))
@@ -100,7 +100,7 @@ const unhealthy = about('marathon', (rng, framework, document) => {
   return [step(rng, NOW, 'submitApp', { framework, app }), ...fault, ...end]
 })
 
-const processes = about('bcs', (rng, framework) => {
+const processes = forFramework('bcs', (rng, framework) => {
   const faults = ['crashDaemon', 'restartDaemon', 'crashExecutor', 'killTask', 'finishTask'] as const
   const commands = ['reloadProcess', 'restartProcess'] as const
   return [
@@ -123,7 +123,7 @@ function oneOf(...names: readonly ActionName[]): Sequence {
 }
 
 /** Any single action. */
-const alone: Sequence = (rng) => [step(rng, NOW, pick(rng, ACTION_NAMES))]
+const singleAction: Sequence = (rng) => [step(rng, NOW, pick(rng, ACTION_NAMES))]
 
 const network = oneOf('loseNext', 'duplicateNext', 'delayNext', 'deliverAt', 'setLatency')
 const tasks = oneOf(
@@ -139,7 +139,7 @@ const commands = oneOf('suppress', 'revive', 'reconcile', 'setQuota', 'setWeight
 const agents = oneOf('addAgent', 'unregisterAgent', 'markAgentGone', 'drainAgent')
 
 const SEQUENCES: readonly Sequence[] = [
-  alone,
+  singleAction,
   ...times(3, network),
   ...times(4, tasks),
   ...times(2, commands),
@@ -165,11 +165,11 @@ const SEQUENCES: readonly Sequence[] = [
 ]
 
 /** Steps of some random sequences with their times, in order. */
-export function randomTimeline(rng: RngState, document: ScenarioDocument, most: number): readonly TimedStep[] {
+export function randomTimeline(rng: RngState, document: ScenarioDocument, maxSequences: number): readonly TimedStep[] {
   const untilMs = document.untilMs ?? 30_000
   const found: TimedStep[] = []
   let begin = nextInt(rng, 500, 4000)
-  for (let k = nextInt(rng, 2, most); k > 0; k -= 1) {
+  for (let k = nextInt(rng, 2, maxSequences); k > 0; k -= 1) {
     let atMs = begin
     for (const one of pick(rng, SEQUENCES)(rng, document)) {
       atMs += one.afterMs

@@ -32,11 +32,11 @@ export function causeOf(trace: TraceStore, i: number, isCompared: (ordinal: numb
     if (type === RECORD.delivered && isCompared(trace.link[at] as number))
       return { trigger: trace.link[at] as number, at: time, root: '', timers }
     if (type === RECORD.exited && isCompared(at)) return { trigger: at, at: time, root: '', timers }
-    if (trace.typeOf(at) === 'timer' && trace.whatOf(at) === 'fired') timers.push(trace.text(trace.name[at] as number))
+    if (trace.typeOf(at) === 'timer' && trace.whatOf(at) === 'fired') timers.push(trace.nameAt(at))
     if (timers.at(-1) === BATCH_TIMER) return { trigger: null, at: time, root: BATCH_TIMER, timers }
     next = trace.cause[at] as number
   }
-  const begins = trace.type[at] === RECORD.action ? `action ${at}` : `start of ${trace.text(trace.from[at] as number)}`
+  const begins = trace.type[at] === RECORD.action ? `action ${at}` : `start of ${trace.fromAt(at)}`
   return { trigger: null, at: trace.at[at] as number, root: begins, timers }
 }
 

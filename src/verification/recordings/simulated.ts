@@ -171,9 +171,9 @@ function isMasters({ role }: Actor): boolean {
 /** Item for a message between two processes; null for others, and for HTTP answers, which recordings lack. */
 function sentItem(knowledge: Knowledge, i: number): Item | null {
   const { trace } = knowledge
-  const from = actorOf(knowledge, trace.text(trace.from[i] as number))
-  const to = actorOf(knowledge, trace.text(trace.to[i] as number))
-  const name = trace.text(trace.name[i] as number)
+  const from = actorOf(knowledge, trace.fromAt(i))
+  const to = actorOf(knowledge, trace.toAt(i))
+  const name = trace.nameAt(i)
   if (!from || !to || /^\d{3}$/.test(name) || (isMasters(from) && isMasters(to))) return null
   const body = devolve<AnyBody>((trace.body(i) ?? {}) as AnyBody)
   learn(knowledge, to, name, body)
@@ -196,8 +196,8 @@ function sentItem(knowledge: Knowledge, i: number): Item | null {
 
 function brokenItem(knowledge: Knowledge, i: number): Item | null {
   const { trace } = knowledge
-  const from = actorOf(knowledge, trace.text(trace.to[i] as number))
-  const to = actorOf(knowledge, trace.text(trace.from[i] as number))
+  const from = actorOf(knowledge, trace.toAt(i))
+  const to = actorOf(knowledge, trace.fromAt(i))
   const at = trace.at[i] as number
   return from && to ? anItem({ n: i, kind: 'broken', at, receivedAt: at, from, to, name: 'link broken' }) : null
 }

@@ -35,7 +35,7 @@ function impossible(trace: TraceStore): unknown[] {
 function statesOf(trace: TraceStore, seenBy: string): string[] {
   return Array.from({ length: trace.count }, (_, i) => i)
     .filter((i) => trace.typeOf(i) === 'task' && (trace.body(i) as { seenBy: string }).seenBy === seenBy)
-    .map((i) => `${trace.text(trace.name[i] as number)} ${(trace.body(i) as { reason: string | null }).reason}`)
+    .map((i) => `${trace.nameAt(i)} ${(trace.body(i) as { reason: string | null }).reason}`)
 }
 
 describe('a reservation made at run time', () => {

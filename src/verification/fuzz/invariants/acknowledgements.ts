@@ -4,7 +4,6 @@
  * #acknowledgements.
  */
 import type { TraceStore } from '#model/trace/store.ts'
-import { deliveredBody, fromAt, nameAt, toAt } from './records.ts'
 
 /** Maximum time in virtual ms that a scheduler needs besides its callback: Marathon stores the update first. */
 const TIMEOUT_MS = 2000
@@ -24,7 +23,7 @@ interface Status {
   readonly agentId?: string
 }
 
-interface Entry {
+interface Tracking {
   /** Dotted state path of each component. */
   readonly states: Map<string, string>
   /** Ordinal of each component's last change of state. */
@@ -34,7 +33,7 @@ interface Entry {
   /** Acknowledgements to agents that they must forward to their manager: ordinals of `delivered`. */
   readonly toManager: Set<number>
   /** `updates:A` and uuid of each acknowledged update. */
-  readonly settled: Set<string>
+  readonly acknowledged: Set<string>
 }
 
 /** The status in a callback of either API, or null if it needs no acknowledgement. */
@@ -54,55 +53,55 @@ function isConnected(state: string | undefined): boolean {
   return state === 'running.connected' || state === 'started.linked.subscribed'
 }
 
-function noteDelivered(trace: TraceStore, entry: Entry, i: number): string | null {
-  const name = nameAt(trace, i)
-  const to = toAt(trace, i)
-  const from = fromAt(trace, i)
+function noteDelivered(trace: TraceStore, tracking: Tracking, i: number): string | null {
+  const name = trace.nameAt(i)
+  const to = trace.toAt(i)
+  const from = trace.fromAt(i)
   if (name === 'StatusUpdateAcknowledgementMessage' && from === 'master') {
-    if (entry.states.get(to)?.startsWith('running')) entry.toManager.add(i)
+    if (tracking.states.get(to)?.startsWith('running')) tracking.toManager.add(i)
   } else if (name === 'acknowledgement') {
-    entry.settled.add(`${to} ${(deliveredBody(trace, i) as { uuid: string }).uuid}`)
-  } else if (from === `driver:${to}` && isConnected(entry.states.get(from))) {
-    const status = statusIn(name, deliveredBody(trace, i))
+    tracking.acknowledged.add(`${to} ${(trace.body(trace.link[i] as number) as { uuid: string }).uuid}`)
+  } else if (from === `driver:${to}` && isConnected(tracking.states.get(from))) {
+    const status = statusIn(name, trace.body(trace.link[i] as number))
     const at = trace.at[i] as number
-    if (status) entry.owed.push({ framework: to, uuid: status.uuid, taskId: status.taskId, ordinal: i, at })
+    if (status) tracking.owed.push({ framework: to, uuid: status.uuid, taskId: status.taskId, ordinal: i, at })
   }
   return null
 }
 
-function noteSent(trace: TraceStore, entry: Entry, i: number): string | null {
-  const name = nameAt(trace, i)
-  const from = fromAt(trace, i)
-  if (name === 'acknowledgement') entry.toManager.delete(trace.cause[i] as number)
+function noteSent(trace: TraceStore, tracking: Tracking, i: number): string | null {
+  const name = trace.nameAt(i)
+  const from = trace.fromAt(i)
+  if (name === 'acknowledgement') tracking.toManager.delete(trace.cause[i] as number)
   if (name === 'ACKNOWLEDGE') {
     const { uuid } = trace.body(i) as { uuid: string }
-    entry.owed = entry.owed.filter((update) => update.uuid !== uuid || `driver:${update.framework}` !== from)
+    tracking.owed = tracking.owed.filter((update) => update.uuid !== uuid || `driver:${update.framework}` !== from)
   }
   if (name === 'forward' && from.startsWith('updates:')) {
     const { status } = (trace.body(i) as { update: { status: Status } }).update
-    if (entry.settled.has(`${from} ${status.uuid}`))
+    if (tracking.acknowledged.has(`${from} ${status.uuid}`))
       return `${from} sends an update of ${status.taskId} again that was acknowledged`
   }
   return null
 }
 
-function noteState(trace: TraceStore, entry: Entry, i: number): void {
-  const of = fromAt(trace, i)
-  entry.states.set(of, toAt(trace, i))
-  entry.changed.set(of, i)
+function noteState(trace: TraceStore, tracking: Tracking, i: number): void {
+  const of = trace.fromAt(i)
+  tracking.states.set(of, trace.toAt(i))
+  tracking.changed.set(of, i)
 }
 
 /**
  * Error text for an overdue acknowledgement, or null. A component whose state has changed since is skipped: it may
  * have ended, failed over, or lost its master.
  */
-function overdue(entry: Entry, callbackMs: number, now: number): string | null {
-  const late = entry.owed.filter(({ at }) => at + callbackMs + TIMEOUT_MS < now)
+function overdue(tracking: Tracking, callbackMs: number, now: number): string | null {
+  const late = tracking.owed.filter(({ at }) => at + callbackMs + TIMEOUT_MS < now)
   if (late.length === 0) return null
   const left = new Set(late)
-  entry.owed = entry.owed.filter((update) => !left.has(update))
+  tracking.owed = tracking.owed.filter((update) => !left.has(update))
   const forgotten = late.find(({ framework, ordinal }) =>
-    [framework, `driver:${framework}`].every((id) => (entry.changed.get(id) ?? -1) < ordinal),
+    [framework, `driver:${framework}`].every((id) => (tracking.changed.get(id) ?? -1) < ordinal),
   )
   return forgotten ? `${forgotten.framework} never acknowledged an update of ${forgotten.taskId}` : null
 }
@@ -111,18 +110,24 @@ function overdue(entry: Entry, callbackMs: number, now: number): string | null {
 const CALLBACK_MS = 1000
 
 export function acknowledgementError(trace: TraceStore): string | null {
-  const entry: Entry = { states: new Map(), changed: new Map(), owed: [], toManager: new Set(), settled: new Set() }
+  const tracking: Tracking = {
+    states: new Map(),
+    changed: new Map(),
+    owed: [],
+    toManager: new Set(),
+    acknowledged: new Set(),
+  }
   for (let i = 0; i < trace.count; i += 1) {
     const type = trace.typeOf(i)
-    if (type === 'state') noteState(trace, entry, i)
+    if (type === 'state') noteState(trace, tracking, i)
     const fault =
       type === 'sent'
-        ? noteSent(trace, entry, i)
+        ? noteSent(trace, tracking, i)
         : type === 'delivered'
-          ? noteDelivered(trace, entry, i)
-          : overdue(entry, CALLBACK_MS, trace.at[i] as number)
+          ? noteDelivered(trace, tracking, i)
+          : overdue(tracking, CALLBACK_MS, trace.at[i] as number)
     if (fault !== null) return fault
   }
-  const [dropped] = entry.toManager
-  return dropped === undefined ? null : `${toAt(trace, dropped)} did not pass on an acknowledgement (record ${dropped})`
+  const [dropped] = tracking.toManager
+  return dropped === undefined ? null : `${trace.toAt(dropped)} did not pass on an acknowledgement (record ${dropped})`
 }

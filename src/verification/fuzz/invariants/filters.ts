@@ -5,7 +5,6 @@
 import { containsResources, resourcesOf, type Resources } from '#model/resources.ts'
 import type { Grant } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { deliveredBody, nameAt, toAt } from './records.ts'
 
 interface Refused {
   readonly framework: string
@@ -25,7 +24,7 @@ interface Call {
   readonly filters?: { readonly refuseSeconds?: number }
 }
 
-interface Heard {
+interface AllocatorInput {
   /** Names of frameworks by id. */
   readonly names: Map<string, string>
   refused: Refused[]
@@ -49,32 +48,32 @@ const ENDS_AGENT: ReadonlySet<string> = new Set(['addSlave', 'removeSlave', 'upd
  * Whether only one framework has this name. Grants contain names, not ids: if a scheduler was registered twice, the
  * owner of a filter is unknown.
  */
-function isOne(heard: Heard, framework: string): boolean {
-  return [...heard.names.values()].filter((name) => name === framework).length === 1
+function hasUniqueName(input: AllocatorInput, framework: string): boolean {
+  return [...input.names.values()].filter((name) => name === framework).length === 1
 }
 
-function drop(heard: Heard, isDropped: (refused: Refused) => boolean): void {
-  heard.refused = heard.refused.filter((refused) => !isDropped(refused))
+function drop(input: AllocatorInput, isDropped: (refused: Refused) => boolean): void {
+  input.refused = input.refused.filter((refused) => !isDropped(refused))
 }
 
-function hear(heard: Heard, name: string, call: Call, at: number): void {
+function applyCall(input: AllocatorInput, name: string, call: Call, at: number): void {
   const { frameworkId = '', frameworkInfo, agent, role, roles = [], resources, filters } = call
-  if (frameworkInfo) heard.names.set(frameworkId, frameworkInfo.name)
-  const framework = heard.names.get(frameworkId) ?? ''
-  if (ENDS_FRAMEWORK.has(name)) drop(heard, (refused) => refused.framework === framework)
-  if (ENDS_AGENT.has(name)) drop(heard, (refused) => refused.agent === agent)
+  if (frameworkInfo) input.names.set(frameworkId, frameworkInfo.name)
+  const framework = input.names.get(frameworkId) ?? ''
+  if (ENDS_FRAMEWORK.has(name)) drop(input, (refused) => refused.framework === framework)
+  if (ENDS_AGENT.has(name)) drop(input, (refused) => refused.agent === agent)
   if (name === 'reviveOffers')
-    drop(heard, (refused) => refused.framework === framework && (roles.length === 0 || roles.includes(refused.role)))
+    drop(input, (refused) => refused.framework === framework && (roles.length === 0 || roles.includes(refused.role)))
   if (name !== 'recoverResources' || !filters || agent === undefined || role === undefined || !resources) return
   const untilMs = at + Math.round((filters.refuseSeconds ?? DEFAULT_REFUSE_SECONDS) * 1000)
-  if (untilMs > at && isOne(heard, framework))
-    heard.refused.push({ framework, role, agent, resources: resourcesOf(resources), untilMs })
+  if (untilMs > at && hasUniqueName(input, framework))
+    input.refused.push({ framework, role, agent, resources: resourcesOf(resources), untilMs })
 }
 
-function againstFilter(heard: Heard, grants: readonly Grant[], at: number): string | null {
-  drop(heard, ({ untilMs }) => untilMs <= at)
+function againstFilter(input: AllocatorInput, grants: readonly Grant[], at: number): string | null {
+  drop(input, ({ untilMs }) => untilMs <= at)
   for (const { framework, role, agent, resources } of grants) {
-    const against = heard.refused.find(
+    const against = input.refused.find(
       (refused) =>
         refused.framework === framework &&
         refused.role === role &&
@@ -88,16 +87,16 @@ function againstFilter(heard: Heard, grants: readonly Grant[], at: number): stri
 }
 
 export function filterError(trace: TraceStore): string | null {
-  let heard: Heard = { names: new Map(), refused: [] }
+  let input: AllocatorInput = { names: new Map(), refused: [] }
   for (let i = 0; i < trace.count; i += 1) {
     const type = trace.typeOf(i)
-    if (type === 'delivered' && toAt(trace, i) === 'allocator') {
-      hear(heard, nameAt(trace, i), deliveredBody(trace, i) as Call, trace.at[i] as number)
-    } else if (type === 'state' && trace.text(trace.from[i] as number) === 'allocator' && toAt(trace, i) === '') {
-      heard = { names: new Map(), refused: [] }
+    if (type === 'delivered' && trace.toAt(i) === 'allocator') {
+      applyCall(input, trace.nameAt(i), trace.body(trace.link[i] as number) as Call, trace.at[i] as number)
+    } else if (type === 'state' && trace.fromAt(i) === 'allocator' && trace.toAt(i) === '') {
+      input = { names: new Map(), refused: [] }
     } else if (type === 'allocation') {
       const { grants } = trace.body(i) as { grants: readonly Grant[] }
-      const fault = againstFilter(heard, grants, trace.at[i] as number)
+      const fault = againstFilter(input, grants, trace.at[i] as number)
       if (fault !== null) return fault
     }
   }

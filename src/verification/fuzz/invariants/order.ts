@@ -1,12 +1,11 @@
 /** Checks that messages arrive after they were sent, and in the order of sending between two components. */
 import type { TraceStore } from '#model/trace/store.ts'
-import { fromAt, nameAt, toAt } from './records.ts'
 
 /** Ids of messages whose delivery an action has moved. */
 function movedBy(trace: TraceStore): ReadonlySet<string> {
   const moved = new Set<string>()
   for (let i = 0; i < trace.count; i += 1) {
-    if (trace.typeOf(i) === 'action' && nameAt(trace, i) === 'deliverAt')
+    if (trace.typeOf(i) === 'action' && trace.nameAt(i) === 'deliverAt')
       moved.add((trace.body(i) as { message: string }).message)
   }
   return moved
@@ -19,11 +18,11 @@ export function orderError(trace: TraceStore): string | null {
   for (let i = 0; i < trace.count; i += 1) {
     if (trace.typeOf(i) !== 'delivered') continue
     const sent = trace.link[i] as number
-    const what = `${nameAt(trace, i)} ${trace.messageId(i)}`
+    const what = `${trace.nameAt(i)} ${trace.messageId(i)}`
     if (sent >= i || (trace.at[sent] as number) > (trace.at[i] as number)) return `${what} arrives before it is sent`
     if (seen.has(sent) || moved.has(trace.messageId(i))) continue
     seen.add(sent)
-    const pair = `${fromAt(trace, i)}>${toAt(trace, i)}`
+    const pair = `${trace.fromAt(i)}>${trace.toAt(i)}`
     if ((newest.get(pair) ?? -1) > sent) return `${what} arrives behind what was sent after it`
     newest.set(pair, sent)
   }

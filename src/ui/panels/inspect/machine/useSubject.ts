@@ -28,10 +28,10 @@ export interface Subject {
 function ofRecord(trace: TraceStore, selected: number, now: number): Subject | null {
   const head = headOf(trace, selected)
   const type = trace.typeOf(head)
-  if (type === 'state' || type === 'timer') return { of: trace.text(trace.from[head] as number), ordinal: now }
+  if (type === 'state' || type === 'timer') return { of: trace.fromAt(head), ordinal: now }
   const arrival = type === 'sent' ? (trace.fate[head] as number) : head
   const change = arrival >= 0 && arrival <= now ? changeIn(trace, arrival) : null
-  return change ?? (type === 'sent' ? { of: trace.text(trace.to[head] as number), ordinal: now } : null)
+  return change ?? (type === 'sent' ? { of: trace.toAt(head), ordinal: now } : null)
 }
 
 function highlightedId(trace: TraceStore, { task, agent, owner }: Highlight, ordinal: number): string | null {
