@@ -327,7 +327,9 @@ export class TaskWriter {
     }
     // The order to drain does not reach an agent that is away.
     const isTold = !isAway || (last?.state === 'stopping' && last.stopping === 'drain')
-    const isDrained = state !== 'unreachable' && states.includes('draining') && isTold && !entry.hasSurvivedDrain
+    // The executor of BCS does not handle KILL. Source: docs/reference/bcs.md#executor.
+    const survives = entry.hasSurvivedDrain || workload.kind === 'process'
+    const isDrained = state !== 'unreachable' && states.includes('draining') && isTold && !survives
     const stopping = entry.kill ?? (isDrained ? 'drain' : entry.isKillReceived ? 'killed' : null)
     return { ordinal, atMs, state: isDrained ? 'stopping' : state, discrepancy, stopping }
   }

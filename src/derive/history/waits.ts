@@ -98,18 +98,31 @@ class Shortages {
   }
 
   /** A stop that hangs is a wait of its own only between the shortages. */
-  private ofStops({ trace, at }: TraceMoment): readonly Span<Wait>[] {
+  private ofStops(moment: TraceMoment): readonly Span<Wait>[] {
+    const { trace, at } = moment
     const periods = this.stops.read(trace).filter(({ fromMs, toMs }) => fromMs < Math.min(toMs, at + 1))
     return periods.flatMap((period) =>
       [0, ...this.all.map(({ end }) => end?.atMs ?? Infinity)].flatMap((enoughMs, k) => {
         const fromMs = Math.max(period.fromMs, enoughMs)
         const endMs = Math.min(period.toMs, this.all[k]?.start.atMs ?? Infinity)
         if (fromMs >= Math.min(endMs, at + 1)) return []
-        const { why, facts, ...seen } = this.probe.sampleAt(Math.min(endMs - 1, at))
-        const step = { ordinal: trace.ordinalAt(fromMs), atMs: fromMs, why, facts, seen }
-        return { step, fromMs, toMs: Math.min(endMs, at), open: endMs > at }
+        return this.byOutage(moment, fromMs, endMs)
       }),
     )
+  }
+
+  /** The waits of a stop that hangs. Its cause changes only with an outage of the master or the scheduler. */
+  private byOutage({ trace, at }: TraceMoment, startMs: number, endMs: number): readonly Span<Wait>[] {
+    const steps = ['master', this.workload.framework].flatMap((id) => this.history.component(id)?.steps ?? [])
+    const changes = steps.map(({ atMs }) => atMs).filter((ms) => ms > startMs && ms < Math.min(endMs, at))
+    const spans: Span<Wait>[] = []
+    for (const toMs of [...new Set(changes), endMs].sort((a, b) => a - b)) {
+      const { why, facts, ...seen } = this.probe.sampleAt(Math.min(toMs - 1, at))
+      const fromMs = (spans.at(-1)?.step.why === why ? spans.pop()?.fromMs : spans.at(-1)?.toMs) ?? startMs
+      const step = { ordinal: trace.ordinalAt(fromMs), atMs: fromMs, why, facts, seen }
+      spans.push({ step, fromMs, toMs: Math.min(toMs, at), open: toMs > at })
+    }
+    return spans
   }
 
   private ofShortages(moment: TraceMoment): readonly Span<Wait>[] {

@@ -85,3 +85,26 @@ it('the timeline does not stretch the wait for offers over the first health chec
   const run = runOf([web({ healthChecks: [{ protocol: 'TCP', intervalSeconds: 5, timeoutSeconds: 2 }] })])
   expect(timelineOf(run).workloads[0].waits.at(-1).why).toBe('Unhealthy')
 })
+
+it('a BCS process runs on through a drain', () => {
+  const spec = {
+    instance: 1,
+    procName: 'game',
+    startCmd: './start',
+    stopCmd: './stop',
+    pidFile: '/run/game.pid',
+    resources: { limits: { cpu: 0.5, memory: 64 } },
+  }
+  const process = { kind: 'process', metadata: { name: 'game' }, spec }
+  const actions = [
+    { atMs: 2000, do: 'submitProcess', framework: 'bcs', process },
+    { atMs: 20_000, do: 'drainAgent', agent },
+  ]
+  const { of, body } = read({
+    ...cluster(actions, 30_000),
+    agents: [{ id: agent }],
+    frameworks: [{ id: 'bcs', kind: 'bcs' }],
+  })
+  expect(of('game').map(({ outcome }) => outcome)).toEqual(['running'])
+  expect(body(of(agent)[0]).caption.sentences[0]).toContain('ignores a KILL')
+})

@@ -9,7 +9,7 @@ import { appAt, type AppAt, appsAt, servingSince } from '../trace/seriesIndex.ts
 import { stateIndex } from '../trace/stateIndex.ts'
 import { asksOf } from './demand.ts'
 import { failureFacts, failuresAt } from './failures.ts'
-import { isWaiting } from './instances.ts'
+import { isWaiting, STUCK_MS } from './instances.ts'
 import { leftoverFacts, oldInstanceFacts } from './leftovers.ts'
 import { type Cause, hasStarted, runningScheduler, schedulerTrouble } from './moment.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -134,12 +134,13 @@ function noOffers(moment: TraceMoment, { framework, unmatched, point }: PendingW
 }
 
 /** Start of the unbroken wait, as the timeline has it; else the scheduler has not heard yet what the master knows. */
-function sinceOf(moment: TraceMoment, { framework, point }: PendingWorkload, cause: Cause): number {
+function sinceOf(moment: TraceMoment, { framework, point, isStuck }: PendingWorkload, cause: Cause): number {
   const { trace, ordinal, at } = moment
   const history = historyOf(moment)
   const own = history.workloads.filter((one) => one.framework === framework && one.id === (point?.id ?? one.id))
   const starts = own.flatMap((workload) => shortSince(history, workload, ordinal)?.atMs ?? [])
   if (starts.length > 0) return Math.min(...starts)
+  if (isStuck && point?.stopSinceMs !== undefined) return point.stopSinceMs + STUCK_MS
   const series = point ? trace.series.get(appSeries(framework, point.id)) : undefined
   return Math.min(trace.at[servingSince(trace, series, ordinal, 'tooFew') ?? -1] ?? at, cause.since ?? at)
 }

@@ -9,7 +9,7 @@ import { type StateAt, stateIndex } from '../trace/stateIndex.ts'
 import { registrationTimeoutFacts } from './failures.ts'
 import { type Cause, firstCause, masterViewOf, stateOf, unreachableSince } from './moment.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { type Placed, STUCK_MS, stepOfTask } from './instances.ts'
+import { type Placed, stepOfTask } from './instances.ts'
 import { slowestContainer } from './nested.ts'
 import { slowScheduler } from './slow.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
@@ -167,7 +167,7 @@ export function stuckStop(moment: TraceMoment, { placed, point, isStuck }: Pendi
   if (!isStuck || fromMs === undefined) return null
   const { agent = '', task = '' } = placed.find(({ leaves, stage }) => leaves && stage !== 'lost') ?? {}
   const check = unreachableSince(moment, agent) !== null && ({ check: 'cutOff' } as const)
-  return { why: 'KillUnanswered', facts: { agent, task, how: 'stuck', fromMs, ...check }, since: fromMs + STUCK_MS }
+  return { why: 'KillUnanswered', facts: { agent, task, how: 'stuck', fromMs, ...check } }
 }
 
 /** Cause for a KILL without an update that the task has ended. */

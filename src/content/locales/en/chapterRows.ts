@@ -115,6 +115,10 @@ export default {
   'row.status': '{what} {state}',
   'row.statusOn': '{what} {state} on {agents}',
   'head.status': { one: '{scheduler} hears that {who} is {state}', other: '{scheduler} hears that {who} are {state}' },
+  'head.reported': {
+    one: '{who} is {state}, but {scheduler} has not heard yet',
+    other: '{who} are {state}, but {scheduler} has not heard yet',
+  },
   'head.TASK_RUNNING': { one: '{who} is up', other: '{who} are up' },
   'head.TASK_FAILED': '{who} failed on {agents}',
   'head.TASK_KILLED': { one: '{who} has stopped', other: '{who} have stopped' },

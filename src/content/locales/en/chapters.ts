@@ -237,6 +237,8 @@ export default {
   'tell.oneAgent.only': 'No other agent’s offer was large enough.',
   'tell.delays': 'Marathon set launch delays of {delays}.',
   'tell.nextLaunch': 'The next launch is due at {at}.',
+  'tell.drainIgnored':
+    'The agent is told to kill its tasks, but the executor of BCS ignores a KILL: its processes run on and hold up the drain.',
   'tell.upForNow': 'All its instances are running at the moment, but not for long enough to call it recovered.',
   'tell.sofar': 'Running so far: {places}.',
   'tell.stillPulling': {
@@ -253,7 +255,7 @@ export default {
   'tell.outage': '{name} was out of service for {time}.',
   'tell.restores': 'Version {number} is a copy of version {restores}.',
   'tell.replaces': { one: 'It replaces version {versions}.', other: 'It replaces versions {versions}.' },
-  'tell.neverStopped': 'Marking the agent unreachable had stopped nothing that ran there.',
+  'tell.neverStopped': 'Tasks keep running while their agent is unreachable.',
   'tell.returned': {
     one: 'The lost instance had kept running on {agents}; {scheduler} killed it when it came back.',
     other: 'The {count} lost instances had kept running on {agents}; {scheduler} killed them when they came back.',

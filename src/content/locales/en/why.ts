@@ -169,20 +169,20 @@ export default {
   'why.Starting.restarts': 'Its process on {agent} is being stopped and started again.',
   'why.Unhealthy.fails': {
     one: 'An instance on {agent} is running, but failing its health check.',
-    other: '{count} instances are running, but failing their health checks, one of them on {agent}.',
+    other: '{count} instances are running, but failing their health checks (on {agent}, for example).',
   },
   'why.Unhealthy.cutOff':
     '{framework} does not have it as healthy, and the master cannot reach {agent}: the node may be down.',
   'why.Unhealthy.unseen': 'Its health check is failing: {framework} cannot reach {agent}, where it is running.',
   'why.Unhealthy.silent': {
     one: 'An instance on {agent} is running, but has not passed a health check yet.',
-    other: '{count} instances are running, but have not passed a health check yet, one of them on {agent}.',
+    other: '{count} instances are running, but have not passed a health check yet (on {agent}, for example).',
   },
   'why.Unhealthy.ended':
     'Its process on {agent} has ended. {framework} does not know yet, and waits for its health check.',
   'why.NotReady': {
     one: 'An instance on {agent} is running, but has not passed its readiness check.',
-    other: '{count} instances are running, but have not passed their readiness checks, one of them on {agent}.',
+    other: '{count} instances are running, but have not passed their readiness checks (on {agent}, for example).',
   },
   'why.NotReady.unseen': 'Its readiness check gets no answer: {framework} cannot reach {agent}, where it is running.',
   'why.NotReady.cutOff':

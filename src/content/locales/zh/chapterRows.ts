@@ -100,6 +100,7 @@ export default {
   'row.status': '{what} {state}',
   'row.statusOn': '{what} 在 {agents} 上{state}',
   'head.status': '{scheduler} 得知 {who} {state}',
+  'head.reported': '{who} {state}，但 {scheduler} 还不知道',
   'head.TASK_RUNNING': '{who} 已启动',
   'head.TASK_FAILED': '{who} 在 {agents} 上失败',
   'head.TASK_KILLED': '{who} 已停止',

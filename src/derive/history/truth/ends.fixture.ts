@@ -56,10 +56,17 @@ function followsSibling({ task, step }: Ended): boolean {
   })
 }
 
+/** An instance with a volume keeps its id through an upgrade, which may kill it again. */
+function firstVersionOf({ workload, instance, version }: Task): number {
+  return workload.tasks.find((one) => one.instance === instance)?.version ?? version
+}
+
 const CLAIMS: Readonly<Record<EndCause, (ended: Ended) => boolean>> = {
   upgrade: (ended) =>
     wasKilled(ended) &&
-    ended.task.workload.versions.some(({ number, atMs }) => number > ended.task.version && atMs <= ended.step.atMs),
+    ended.task.workload.versions.some(
+      ({ number, atMs }) => number > firstVersionOf(ended.task) && atMs <= ended.step.atMs,
+    ),
   scale: (ended) =>
     wasKilled(ended) && (wasScaledDown(ended) || did(ended, 'updateApp', 'restartApp') || wasAway(ended)),
   surplus: (ended) => wasKilled(ended) && (wasAway(ended) || did(ended, 'updateApp', 'restartApp', 'scaleApp')),

@@ -114,7 +114,12 @@ function checkInstance({ store }: MarathonData, instance: InstanceRecord, task: 
   expect(task.workload.id === spec.app.id, `${task.id} belongs to ${task.workload.id}`)
   if (step.state === 'ended') return
   if (goal !== 'Running') expect(step.stopping !== null, `${task.id} is not being stopped; its goal is ${goal}`)
-  if (step.stopping === 'upgrade') expect(!isNewest, `${task.id} is stopped for an upgrade, but has the newest version`)
+  // An upgrade kills by the id of the instance, and one with a volume keeps its id when it gets the new version.
+  // Source: TaskReplaceActor.scala, killNextOldInstance.
+  const hadOldVersion = () =>
+    task.workload.tasks.some((one) => one.instance === task.instance && one.version < task.version)
+  if (step.stopping === 'upgrade' && !(instance.reservation && hadOldVersion()))
+    expect(!isNewest, `${task.id} is stopped for an upgrade, but has the newest version`)
   if (step.stopping === 'destroy') expect(!newest || !isNewest, `${task.id} is destroyed, but its app exists`)
   const isOwnCheck = spec.app.healthChecks.some(({ protocol }) => protocol === 'HTTP')
   if (isOwnCheck && condition === 'Running' && step.state === 'running')

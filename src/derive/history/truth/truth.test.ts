@@ -35,8 +35,10 @@ describe('a generated run', () => {
     expect(verdictOf(userRun(seed)).problems).toEqual([])
   })
 
-  it('agrees with explain at the last failure of a BCS process: seed 446', () => {
-    expect(verdict(446).problems).toEqual([])
+  // 444: a drain ends one container of a pod before the other gets its kill. 446: the last failure of a BCS process.
+  // 685: a stop hangs while no master leads.
+  it.each([444, 446, 685])('with a rare race is told truly: seed %i', (seed) => {
+    expect(verdict(seed).problems).toEqual([])
   })
 
   it.runIf(SEEDS.length >= DEFAULT_SEEDS)('has each cause in one of the seeds, except those that cannot occur', () => {

@@ -2,8 +2,10 @@
 import { fieldOf } from '#base/json.ts'
 import { translatedRefusal } from '#content/locales/refusalText.ts'
 import { refusalAt } from '#model/errors/refusal.ts'
+import type { Task } from '../../history/types.ts'
 import type { Outcome } from '../chapter.ts'
 import { type Context, eventsUntil } from '../context.ts'
+import { isServing, stepOf } from '../facts.ts'
 import { unique } from '../phrases.ts'
 import { briefRefusal, explanationOf, refusalText, subjectsOf } from '../rows/clusterRows.ts'
 import { isFault } from '../scan/actions.ts'
@@ -203,7 +205,9 @@ export function actionLine(context: Context, chapter: ChapterLog, lineOf: (child
   const outcome = events.some(({ kind }) => kind === 'frameworkRemoved') ? 'stopped' : (OUTCOMES[state ?? ''] ?? null)
   const name = action?.do ?? chapter.origin
   const params = action ? paramsOf(context, chapter, action) : {}
-  const about = name !== 'teardown' && phrases.optional(`about.${name}`, params)
+  const isBcs = (task: Task): boolean => task.workload.kind === 'process' && isServing(stepOf(task, chapter.first))
+  const isIgnored = name === 'drainAgent' && scan.history.tasksOn(chapter.subject ?? '').some(isBcs)
+  const about = name !== 'teardown' && phrases.optional(isIgnored ? 'tell.drainIgnored' : `about.${name}`, params)
   const main = MOST_TELLING.flatMap((kind) => results.find((one) => one.kind === kind) ?? [])[0] ?? results.at(-1)
   const others = results
     .filter((one) => one !== main && (one.kind !== 'agentBack' || main?.kind !== 'lateKills'))

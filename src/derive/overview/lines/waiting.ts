@@ -67,7 +67,9 @@ export function waiting(own: WorkloadContext, found: Diagnosis): Parts {
   return {
     result:
       progress ||
-      (chapter.events[0]?.kind === 'wait' ? why : phrases.t(own.isOver ? 'brief.waited' : 'brief.waiting', { why })),
+      (chapter.origin === 'sequel' || chapter.events[0]?.kind === 'wait'
+        ? why
+        : phrases.t(own.isOver ? 'brief.waited' : 'brief.waiting', { why })),
     statement: (name) => phrases.t(`line.${state}`, { name, ...params }),
     headline: (name) =>
       (progress && !isUnhealthy && phrases.optional(`head.${found.why}`, { name })) ||
@@ -75,7 +77,7 @@ export function waiting(own: WorkloadContext, found: Diagnosis): Parts {
     outcome: 'waiting',
     why: () => found.why,
     isTrouble: true,
-    remark: isPartial || hangs ? '' : progressText(own),
+    remark: isPartial || hangs || counts.wanted === 0 ? '' : progressText(own),
     sentences: () => [
       ...waitSentences(own),
       isUnhealthy && !phrases.words.hidesCauses && unhealthyText(own, topic, own.cursor),

@@ -194,6 +194,12 @@ class Planner {
     return event.kind === 'subscribe' && pause >= WAIT_MS && this.isNewSubject(event)
   }
 
+  /** A repeated kill that gets through is no repetition of those that a cut link swallowed. */
+  private isCutOffKill({ kind, task, at }: Event): boolean {
+    if (kind !== 'killAgain' || !task) return false
+    return this.scan.history.links.cutAt([task.framework, task.agent], ['master'], at) !== null
+  }
+
   private merges(plan: Plan, event: Event): boolean {
     const { kind, round } = event
     if (TRAITS[kind].rows === 'merged') return this.isNewSubject(event) && !this.isLate(plan, event)
@@ -210,7 +216,7 @@ class Planner {
     const answered =
       request && this.named.has(`${request} ${event.subject}`) && this.plans.findLast(({ kind }) => kind === request)
     if (answered) return void answered.events.push(event)
-    const key = keyOf(this.chapter, event, this.cursor)
+    const key = keyOf(this.chapter, event, this.cursor) + (this.isCutOffKill(event) ? ' lost' : '')
     const alike = this.alike.get(key) ?? []
     const last = alike.at(-1)
     const isRetry = this.isRetry(event)

@@ -148,7 +148,12 @@ function status(context: RowContext): Draft {
     const isBack = context.scan.trace.stepOf(first.at) === 11
     const label = phrases.t('row.statusOn', places)
     const others = state === 'TASK_RUNNING' && stillPulling(context, context.chapter)
-    const caption = phrases.caption(headline, others, phrases.optional(isBack ? 'tell.back' : `tell.${state}`, places))
+    const isPassedOn = update.messages.some((sent) => sent <= context.cursor && context.scan.trace.stepOf(sent) === 11)
+    const caption = phrases.caption(
+      isPassedOn ? headline : phrases.t('head.reported', places),
+      others,
+      phrases.optional(isBack ? 'tell.back' : `tell.${state}`, places),
+    )
     return { label, shortLabel: phrases.t('row.status', places), caption }
   }
   const causes = new Set(

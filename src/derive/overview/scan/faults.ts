@@ -23,6 +23,10 @@ export function faultOf(scan: Scan, task: Task, i: number): ChapterLog | null {
   if (cause === 'teardown') return scan.watcher(framework, 'master')
   if (cause === 'drain') return scan.watcher(`operator:${task.agent}`)
   if (cause === 'givenUp' || cause === 'surplus') return scan.watcher(agent, framework, 'master', 'returned')
+  // A kill that was decided while the agent was away is carried out at its return.
+  const repair = cause === null ? null : scan.watcher(agent)
+  const before = repair?.kind === 'recovery' ? stepOf(task, repair.first) : undefined
+  if (before?.state === 'unreachable' && before.stopping !== null) return repair
   const { trace } = scan
   const isMessage = trace.typeOf(i) === 'sent'
   const [state = '', reason = ''] = isMessage ? [trace.member(i, 'state'), trace.member(i, 'reason')] : []

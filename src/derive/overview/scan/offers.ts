@@ -237,7 +237,9 @@ export class OfferScan {
     if (scan.from(i) !== 'master') return
     const framework = baseComponentOf(scan.to(i))
     const { offerId } = scan.trace.body(i) as MessageBodies['RESCIND']
-    const chapter = justNoted(scan, i)
+    // A new weight or quota takes offers back only after the master has stored it.
+    const cause = scan.causeOf(i)
+    const chapter = justNoted(scan, i) ?? (cause === scan.watcher('allocator') ? cause : null)
     if (chapter) scan.rescindedByAction.add(i)
     if (chapter) scan.add(chapter, { at: i, kind: 'rescind', messages: [i], subject: framework })
     const isOpen = (round: Round): boolean => offersOf(scan.trace, round).some(({ id }) => id === offerId)

@@ -280,8 +280,14 @@ export class Progress {
     const waits = lastingWaits(scan, current, moment)
     const other = waits.findLast((wait) => wait.why !== why)
     const failure = current.failures.at(-1)
-    if (!other && !failure && (current.wait?.why ?? why) === why) return current
     const last = waits.at(-1)
+    // A stop counts as a wait only once it has hung for a while.
+    const isLate =
+      !current.wait &&
+      isObstacle(why) &&
+      hangsSince(scan, current.topic as Topic, moment) === last?.fromMs &&
+      last.fromMs > scan.ms(current.first)
+    if (!other && !failure && !isLate && (current.wait?.why ?? why) === why) return current
     const earlier = other?.seen ?? current.wait?.seen
     const isOther = (one: Moment): boolean => diagnoseAt(scan, current.topic as Topic, one).why !== why
     const sinceMs =

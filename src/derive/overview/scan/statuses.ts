@@ -10,7 +10,7 @@
 import { isTerminal } from '#model/taskState.ts'
 import type { Task } from '../../history/types.ts'
 import { faultOf } from './faults.ts'
-import { hasEnded, isKilledOnReturn } from '../facts.ts'
+import { endCauseOf, hasEnded, isKilledOnReturn } from '../facts.ts'
 import type { TaskEventKind } from './eventKinds.ts'
 import { endOf, type Scan, type NewEvent } from './scan.ts'
 import { baseComponentOf } from '#model/roles.ts'
@@ -108,7 +108,7 @@ export class StatusScan {
     const { kind, at } = event
     const isLaunch = STARTS.has(state) && step !== 11
     if (kind === 'status' && isLaunch) return addLaunchEvent(scan, task, event)
-    const fault = isLaunch ? null : faultOf(scan, task, at)
+    const fault = isLaunch && endCauseOf(task, at) === null ? null : faultOf(scan, task, at)
     if (kind === 'status' && !STARTS.has(state)) return addNews(scan, task, event, fault)
     // An agent that returns also lists the tasks that had ended before it left.
     if (kind === 'confirm' && fault && fault.subject === task.agent && isTerminal(state) && hasEnded(task, fault.first))
