@@ -40,6 +40,10 @@ describe('a state', () => {
     expect(unmet(only({ ...RUNS, byMs: 2500 }), CLUSTER)).toBe('instances:late')
   })
 
+  it('of instances says that it counts the new version while old ones still serve', () => {
+    expect(unmet(only(RUNS), CLUSTER, [update(20_000, { id: '/web', cpus: 4 })])).toBe('instances:newCount')
+  })
+
   it('of tasks counts added ones only if the scenario has too few of its own', () => {
     const dummy = act(9000, 'submitApp', { framework: 'marathon', app: { id: '/dummy', cmd: './serve', cpus: 0.1 } })
     const tasks = (count: number): Goal => only({ kind: 'tasks', framework: 'marathon', count })

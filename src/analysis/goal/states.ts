@@ -20,8 +20,8 @@ interface Measured {
   /** Null if the scenario has nothing of that name. */
   readonly steps: readonly Step[] | null
   readonly holds: (count: number) => boolean
-  /** Whether tasks that the learner added run at the end, and were not counted. */
-  readonly hasIgnored?: boolean
+  /** Says what runs at the end and was not counted: tasks that the learner added, or instances of an old version. */
+  readonly finding?: 'count' | 'ownCount' | 'newCount'
 }
 
 /** Added tasks can be too many, but they do not make up for the scenario's own. */
@@ -39,14 +39,15 @@ function measuredTasks(condition: StateCondition & { kind: 'tasks' }, run: Judge
     const count = owned[k]?.count ?? 0
     return count < wanted ? { ...step, count } : step
   })
-  return { name, steps, holds, hasIgnored: steps.at(-1)?.count !== all.at(-1)?.count }
+  return { name, steps, holds, finding: steps.at(-1)?.count === all.at(-1)?.count ? 'count' : 'ownCount' }
 }
 
 function measured(condition: StateCondition, run: JudgedRun, original: JudgedRun): Measured {
   switch (condition.kind) {
     case 'instances': {
       const steps = appCounts(run, condition.app, ({ running }) => running)
-      return { name: condition.app, steps, holds: (count) => count >= condition.count }
+      const finding = appCounts(run, condition.app, ({ old }) => old).at(-1)?.count ? 'newCount' : 'count'
+      return { name: condition.app, steps, holds: (count) => count >= condition.count, finding }
     }
     case 'deployed': {
       // A cancelled deployment leaves old instances behind.
@@ -83,7 +84,7 @@ function spansOf(steps: readonly Step[], holds: Measured['holds']): readonly Spa
 }
 
 export function judgeState(condition: StateCondition, run: JudgedRun, original: JudgedRun): ItemVerdict {
-  const { name, steps, holds, hasIgnored } = measured(condition, run, original)
+  const { name, steps, holds, finding = 'count' } = measured(condition, run, original)
   const count = steps?.at(-1)?.count ?? null
   if (!steps || count === null) return { met: false, finding: { is: 'missing', name } }
   const spans = spansOf(steps, holds)
@@ -98,7 +99,7 @@ export function judgeState(condition: StateCondition, run: JudgedRun, original: 
     return { met: false, finding: { is: 'late', atMs: lasting.fromMs } }
   }
   const brief = spans.find(({ fromMs, untilMs }) => fromMs > run.lastEventMs || untilMs > run.lastEventMs + EFFECT_MS)
-  if (!brief) return { met: false, finding: { is: hasIgnored ? 'ownCount' : 'count', count } }
+  if (!brief) return { met: false, finding: { is: finding, count } }
   const isOpen = brief.untilMs === Infinity
   return { met: false, finding: isOpen ? { is: 'late', atMs: brief.fromMs } : { is: 'relapsed', atMs: brief.untilMs } }
 }

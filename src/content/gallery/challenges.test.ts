@@ -129,7 +129,7 @@ const MOVES: Readonly<Record<string, readonly Move[]>> = {
     ],
     ['submit the new version from the start', 'editEvents:event', replace('/actions/0/app/cmd', 'sleep 86400')],
     ['cancel the deployment', SOLVED, onApp(30_001, 'cancelDeployment', '/one')],
-    ['force a restart', 'deployed:count instances:count', onApp(30_001, 'restartApp', '/one')],
+    ['force a restart', 'deployed:count instances:newCount', onApp(30_001, 'restartApp', '/one')],
     [
       'go back to the old command',
       'editEvents:program',

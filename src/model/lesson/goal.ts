@@ -110,7 +110,7 @@ export type Finding =
       readonly is: 'reached' | 'late' | 'interrupted' | 'relapsed' | 'failed' | 'killed' | 'event' | 'used'
       readonly atMs: number
     }
-  | { readonly is: 'count' | 'ownCount'; readonly count: number }
+  | { readonly is: 'count' | 'ownCount' | 'newCount'; readonly count: number }
   | { readonly is: 'dropped' | 'declined'; readonly count: number; readonly atMs: number }
   | {
       readonly is: 'missing' | 'added' | 'changed' | 'removed' | 'shrunk' | 'program' | 'unguarded'

@@ -72,6 +72,7 @@ export default {
   'found.event': 'the event at {time} was changed',
   'found.used': 'added at {time}',
   'found.count': 'ends with {count}',
+  'found.newCount': 'ends with {count} of the new version',
   'found.ownCount': 'ends with {count}; tasks that you added don’t count',
   'found.deploying': 'it never does',
   'found.dropped': '{count} at {time}',

@@ -68,6 +68,7 @@ export default {
   'found.event': '{time} 的事件被改动',
   'found.used': '添加于 {time}',
   'found.count': '最终为 {count} 个',
+  'found.newCount': '新版本最终为 {count} 个',
   'found.ownCount': '最终为 {count} 个，你新增的任务不计入',
   'found.deploying': '始终未完成',
   'found.dropped': '{time} 时只有 {count} 个',
