@@ -163,3 +163,8 @@ export interface LessonDocument {
 export interface Lesson extends LessonDocument {
   readonly scenario: ScenarioDocument
 }
+
+/** Whether a part or an answer has a subject of one of these kinds. */
+export function pointsAt(pointing: Pointing | undefined, ...kinds: Subject['kind'][]): boolean {
+  return subjectsOf(pointing).some(({ kind }) => kinds.includes(kind))
+}

@@ -1,7 +1,9 @@
 /** The learner's answer to a part's question. An answer with actions is tried on a new branch. */
+import { sameJson } from '#base/json.ts'
 import { documentText } from '#content/locales/documentText.ts'
 import { type MomentSearch, searchMoment } from '#derive/lessons/momentSearch.ts'
-import type { Answer, LessonAction } from '#model/lesson/document.ts'
+import { uncoverSubjects } from './uncover.ts'
+import type { Answer, LessonAction, Question } from '#model/lesson/document.ts'
 import { lessonText, type LessonText } from '#model/lesson/text.ts'
 import type { Action } from '#model/scenario/document.ts'
 import type { App } from '../app.ts'
@@ -34,10 +36,13 @@ export function performAction({ intents }: App, action: LessonAction, name: Bran
 }
 
 /** Returns false if an action was refused. */
-function perform(app: App, { text, actions = [] }: Answer): boolean {
+function perform(app: App, { text: asked, answers = [] }: Question, { text, actions = [] }: Answer): boolean {
   if (actions.length === 0) return true
   const { intents, store } = app
-  const name = nameByText(app, text)
+  // All answers of a prediction run the same actions. A wrong guess must not name that run, so the question's first
+  // sentence does.
+  const isPrediction = answers.length > 1 && answers.every((other) => sameJson(other.actions, actions))
+  const name = isPrediction ? nameByText(app, asked, /(\.\s|。).*/s) : nameByText(app, text)
   intents.branchHere(name)
   // The other answers already lead back to the former run, so the notice about the new branch is redundant.
   for (const { n, key } of store.getState().notices) if (key === 'notice.branched') intents.dismiss(n)
@@ -48,14 +53,17 @@ function perform(app: App, { text, actions = [] }: Answer): boolean {
 export async function chooseAnswer(app: App, index: number): Promise<void> {
   const { panels, store, intents } = app
   const { lesson, part } = panels.getState()
-  const answer = lesson?.parts[part]?.question?.answers?.[index]
+  const question = lesson?.parts[part]?.question
+  const answer = question?.answers?.[index]
   undoAnswer(app)
-  if (!answer?.actions && !answer?.moment) return panels.setState({ answer: { index, from: null, stop: null } })
+  if (!question || (!answer?.actions && !answer?.moment))
+    return panels.setState({ answer: { index, from: null, stop: null } })
   intents.setPlaying(false)
+  uncoverSubjects(app, answer)
   const { current: branch, cursor } = store.getState()
   const chosen = { index, from: { branch, cursor }, stop: null }
   panels.setState({ answer: chosen })
-  if (!perform(app, answer)) return
+  if (!perform(app, question, answer)) return
   if (!answer.moment) return intents.setPlaying(true)
   let search: MomentSearch | undefined
   const find = (): Cursor | null => {

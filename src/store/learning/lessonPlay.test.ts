@@ -2,6 +2,9 @@ import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { SAYING_NO } from '#content/lessons/saying-no.ts'
 import type { Lesson, Part } from '#model/lesson/document.ts'
 import { describe, expect, it } from 'vitest'
+import { playHere } from '../links/lessonLink.ts'
+import { beside, openBeside } from '../session/lowerPanel.ts'
+import { currentBranch } from '../session/session.ts'
 import { ImpatientUser } from './impatience.fixture.ts'
 import { learningOf } from './learning.ts'
 import { chooseAnswer } from './lessonAnswer.ts'
@@ -102,6 +105,35 @@ it("tries an answer's actions on a branch, and continues on the lesson's run", a
   expect(JSON.stringify(user.document)).toContain('crashMaster')
   expect(await next(user)).toMatchObject({ part: 1, at: at + 9 })
   expect(JSON.stringify(user.document)).not.toContain('crashMaster')
+})
+
+it('names the run of a prediction by the question, not by the guess', async () => {
+  const answers = ['All tasks die', 'Nothing'].map((text) => ({ text, actions: [{ do: 'crashMaster' }] }) as const)
+  const { app } = await opened(
+    lessonOf({ moment: OFFER, question: { text: 'The master crashes. And then?', answers } }),
+  )
+  await chooseAnswer(app, 0)
+  expect(currentBranch(app.store.getState()).name).toBe('The master crashes')
+})
+
+it('clears the selection for the next part, and closes the transcript only if it hides a subject', async () => {
+  const user = await opened(lessonOf({ moment: OFFER }, {}, { subject: { kind: 'agent', id: 'agent-1' } }))
+  user.app.intents.select({ kind: 'record', ordinal: 5 })
+  openBeside('transcript')
+  await next(user)
+  expect([user.app.store.getState().selection, beside.getState().tab]).toEqual([null, 'transcript'])
+  await next(user)
+  expect(beside.getState().tab).toBeNull()
+})
+
+it.each([
+  [28, 30],
+  [35, 35],
+])('keeps the part of a link whose cursor is at record %i, and opens at %i', async (linked, ordinal) => {
+  const user = await opened(lessonOf({ moment: { ordinal: 5 } }, { moment: { ordinal: 30 } }))
+  user.app.playback.land(linked)
+  await playHere(user.app, user.lesson, 1)
+  expect(position(user)).toMatchObject({ part: 1, ordinal })
 })
 
 it('opens at a later part by performing the tasks before it, once', async () => {

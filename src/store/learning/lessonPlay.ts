@@ -7,6 +7,7 @@ import type { App } from '../app.ts'
 import { currentBranch } from '../session/session.ts'
 import { nameByText, performAction, undoAnswer } from './lessonAnswer.ts'
 import { jumpTo, playTo, type SearchResult, simulateUntil } from './lessonSearch.ts'
+import { uncoverSubjects } from './uncover.ts'
 
 export function progressNow({ store, panels }: App, lesson: Lesson): LessonProgress {
   const session = store.getState()
@@ -106,6 +107,7 @@ export async function onward(app: App): Promise<NextResult> {
   // Pausing comes first: `keepPace` calls this function on every change while the run is playing.
   app.intents.setPlaying(false)
   undoAnswer(app)
+  uncoverSubjects(app, lesson.parts[part + 1])
   const stop = progressNow(app, lesson).next ?? (await findPart(app, lesson, part + 1))
   if (stop === 'left') return 'moved'
   if (stop === 'missing') return showStrayAction(app, lesson)
@@ -135,7 +137,9 @@ export function backward(app: App): void {
   if (!lesson) return
   const { part, places } = progressNow(app, lesson)
   const isPast = app.store.getState().cursor.ordinal > (places[part]?.stop?.ordinal ?? Infinity)
-  void goToPart(app, isPast ? part : Math.max(0, part - 1))
+  const target = isPast ? part : Math.max(0, part - 1)
+  uncoverSubjects(app, lesson.parts[target])
+  void goToPart(app, target)
 }
 
 /** Whether the run is simulated far enough to show the effect of an action at the cursor. */

@@ -1,6 +1,7 @@
 /** Plays the lesson of a link or a file, or says why it cannot be played. */
 import { sameJson } from '#base/json.ts'
 import type { Result } from '#base/result.ts'
+import { lessonProgress } from '#derive/lessons/lessonProgress.ts'
 import { coded } from '#model/errors/coded.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { parseLesson } from '#model/lesson/parse.ts'
@@ -12,6 +13,7 @@ import type { App } from '../app.ts'
 import { goToPart } from '../learning/lessonPlay.ts'
 import { beginLesson, endLesson, loadLesson, resolveLesson } from '../learning/lessonOpening.ts'
 import { markImported } from '../session/edits.ts'
+import { currentBranch } from '../session/session.ts'
 import { ownLesson } from './playingLesson.ts'
 
 /** Validates JSON text or a JSON value, and loads the built-in scenario that it may name. */
@@ -56,7 +58,7 @@ async function lessonIn(app: App, { lesson, briefing, position, scenario }: Open
   return builtIn
 }
 
-/** Plays a lesson on the open run without moving the cursor. */
+/** Plays a lesson on the open run at its cursor, unless that lies before the part. */
 export async function playHere(app: App, lesson: Lesson, part: number): Promise<void> {
   const { store, panels, intents } = app
   const { cursor, selection, view } = store.getState()
@@ -64,7 +66,10 @@ export async function playHere(app: App, lesson: Lesson, part: number): Promise<
   await goToPart(app, panels.getState().part)
   if (panels.getState().lesson !== lesson) return
   intents.setView(view)
-  intents.seek(cursor)
+  // A part may stop later than when the link was made. The link's cursor would then show the part before it.
+  const shown = panels.getState().part
+  const atCursor = lessonProgress(lesson, currentBranch(store.getState()).trace, { ordinal: cursor.ordinal, shown })
+  if (atCursor.part >= shown) intents.seek(cursor)
   intents.select(selection)
 }
 
