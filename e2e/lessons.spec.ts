@@ -46,12 +46,14 @@ for (const lang of ['en', 'zh'] as const) {
         await mesoscope.open('', `?lesson=${lesson.id}`)
         for (let n = 0; n <= last; n += 1) {
           await expectPart(shown, n, 'in the player')
+          if (lang === 'en')
+            expect((await page.locator('[data-diagram]').boundingBox()).height).toBeGreaterThanOrEqual(540)
           if (n < last) await page.keyboard.press('PageDown')
         }
         const { answers, explanation } = lesson.parts[last].question
         const answer = answers.find(({ correct }) => !correct)
         await shown.region.getByRole('button', { name: answer.text[lang], exact: true }).click()
-        await expect(shown.region.locator('[data-verdict=wrong]')).toBeInViewport()
+        await expect(shown.region.locator('[data-verdict=wrong]')).toBeInViewport({ ratio: 0.95 })
         await expect(shown.region).toContainText((answer.explanation ?? explanation)[lang])
         await expectSubjects(page, answer, 'the answer')
         const name =

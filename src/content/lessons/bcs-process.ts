@@ -8,6 +8,8 @@ const FAILING = {
   metadata: { name: 'lobby', namespace: 'play' },
 }
 
+const HIDDEN = ['observer', 'updates', 'registry']
+
 /** Every method of BCS' interfaces `Executor` and `Manager`. Source: docs/reference/bcs.md#executor, #daemon, #design-and-code. */
 export const BCS_PROCESS = lesson({
   id: 'bcs-process',
@@ -22,7 +24,7 @@ export const BCS_PROCESS = lesson({
     ...bcsCluster({ checkPhaseMs: 4000, shutdownGraceMs: 60_000 }),
     actions: [{ atMs: 4000, do: 'submitProcess', framework: 'bcs', process: GAME }],
   },
-  view: { figure: 'sequence', hidden: ['observer', 'updates', 'registry'], folded: { bcs: true, master: true } },
+  view: { figure: 'sequence', hidden: HIDDEN, folded: { bcs: true, master: true } },
   parts: [
     {
       moment: arrived('POST /processes'),
@@ -40,6 +42,8 @@ export const BCS_PROCESS = lesson({
     },
     {
       moment: arrived('launchTaskGroup'),
+      // Without the client, a phone has room for the lanes of process-executor and process-daemon.
+      view: { hidden: [...HIDDEN, 'client'] },
       subjects: [row(sent('LAUNCH_GROUP')), ROW],
       title: both('LaunchTaskgroup', 'LaunchTaskgroup：启动任务组'),
       text: both(
@@ -47,25 +51,26 @@ export const BCS_PROCESS = lesson({
         '调度器接受了邀约，代理节点启动了 process-executor。LAUNCH_GROUP 事件转为执行器的 LaunchTaskgroup 调用，任务组中的每个任务描述一个进程。',
       ),
       notes: both(
-        'The lane before process-executor is its client of the executor HTTP API.',
-        'process-executor 左边那一列是它的执行器 HTTP API 客户端。',
+        'The lane “driver” of process-executor is its client of the executor HTTP API.',
+        'process-executor 的“驱动”一列是它的执行器 HTTP API 客户端。',
       ),
     },
     {
       moment: arrived('POST /process'),
       title: both('CreateProcess', 'CreateProcess：创建进程'),
       text: both(
-        'The executor starts nothing itself. It gives process-daemon the packages, the working directory, the pid file and the commands. The daemon fetches the package and runs StartCmd.',
-        '执行器自己不启动任何进程，而是把软件包、工作目录、pid 文件和各条命令交给 process-daemon。后者取得软件包并执行 StartCmd。',
+        'The executor starts nothing itself. It gives process-daemon the packages, the working directory, the pid file and the commands. The daemon will then fetch and start the program.',
+        '执行器自己不启动任何进程，而是把软件包、工作目录、pid 文件和各条命令交给 process-daemon。后者随后取得软件包并启动程序。',
       ),
       notes: both('Select the arrow to show the fields of ProcessInfo.', '选中这条箭头，展示 ProcessInfo 的字段。'),
     },
     {
       moment: arrived('GET /process/{id}/status'),
+      subjects: [row(sent('StartCmd')), ROW],
       title: both('InspectProcessStatus', 'InspectProcessStatus：查询状态'),
       text: both(
-        'The daemon never calls back. The executor asks for the status once a second, and reports each change to Mesos as a status update.',
-        'process-daemon 不会主动通知。执行器每秒查询一次状态，并把每次变化作为状态更新上报给 Mesos。',
+        'The daemon has run StartCmd, but it never calls back. The executor asks for the status once a second, and reports each change to Mesos as a status update.',
+        'process-daemon 已执行 StartCmd，但不会主动通知。执行器每秒查询一次状态，并把每次变化作为状态更新上报给 Mesos。',
       ),
       notes: both(
         'Ask how old a status can be: the daemon checks every five seconds, the executor asks every second.',
@@ -74,7 +79,7 @@ export const BCS_PROCESS = lesson({
     },
     {
       moment: arrived('acknowledged', { to: 'executor:*' }),
-      subjects: [row(sent('UPDATE', { to: 'node-1' })), ROW],
+      subjects: [row(sent('UPDATE', { to: 'node-1' })), row(sent('ACKNOWLEDGED')), ROW],
       title: both('AckTaskStatusMessage', 'AckTaskStatusMessage：确认状态更新'),
       text: both(
         'The agent has stored the update TASK_STARTING and acknowledged it. AckTaskStatusMessage tells the executor that it need not send this update again.',
@@ -94,7 +99,6 @@ export const BCS_PROCESS = lesson({
       ),
       task: {
         text: both('Reload the process game.', '重新加载进程 game。'),
-        hint: both('Press “Reload” on its row in the list of apps.', '在应用列表中它所在的行点击“重新加载”。'),
         event: acted('reloadProcess'),
         solution: { do: 'reloadProcess', framework: 'bcs', process: 'game' },
       },
@@ -118,15 +122,14 @@ export const BCS_PROCESS = lesson({
     },
     {
       moment: arrived('exit', { to: 'daemon:*' }),
-      subjects: [row(sent('ReloadCmd')), ROW],
-      title: both('The reload command has finished', 'reloadCmd 执行完毕'),
+      subjects: [row(sent('ReloadCmd')), row(sent('UPDATE', { to: 'node-1' })), ROW],
+      title: both('The reload command has finished', 'ReloadCmd 执行完毕'),
       text: both(
         'The daemon ran ReloadCmd, and this “exit” is the end of that command. The process itself kept running, so Mesos only hears TASK_RUNNING once more.',
         'process-daemon 执行了 ReloadCmd，这里的 exit 是这条命令的结束。进程本身一直在运行，所以 Mesos 只是又收到一次 TASK_RUNNING。',
       ),
       task: {
         text: both('Restart the process game.', '重启进程 game。'),
-        hint: both('Press “Restart” on its row in the list of apps.', '在应用列表中它所在的行点击“重启”。'),
         event: acted('restartProcess'),
         solution: { do: 'restartProcess', framework: 'bcs', process: 'game' },
       },
@@ -158,7 +161,6 @@ export const BCS_PROCESS = lesson({
       ),
       task: {
         text: both('Stop the process game.', '停止进程 game。'),
-        hint: both('Press “Stop” on its row in the list of apps.', '在应用列表中它所在的行点击“停止”。'),
         event: acted('stopProcess'),
         solution: { do: 'stopProcess', framework: 'bcs', process: 'game' },
       },
@@ -198,8 +200,8 @@ export const BCS_PROCESS = lesson({
       view: { follow: null },
       title: both('DeleteProcess', 'DeleteProcess：删除进程'),
       text: both(
-        'The process has ended. The daemon forgets it, the executor exits, and the scheduler deletes its entry.',
-        '进程已结束。process-daemon 删除它的记录，执行器退出，调度器也删除对应条目。',
+        'The process has ended. With this last call before it exits, the executor tells the daemon to forget the process.',
+        '进程已结束。执行器在退出前发出最后这个调用，让 process-daemon 删除进程的记录。',
       ),
       question: prediction({
         text: both(

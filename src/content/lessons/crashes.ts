@@ -51,7 +51,6 @@ export const CRASHES = lesson({
       ),
       task: {
         text: both('Crash the master.', '让管理节点崩溃。'),
-        hint: both('Use the form, or the “Break it” menu.', '使用表单，或“制造故障”菜单。'),
         event: acted('crashMaster'),
         solution: { do: 'crashMaster' },
       },
@@ -60,8 +59,9 @@ export const CRASHES = lesson({
     {
       moment: { type: 'state', where: { of: 'agent-1' } },
       subjects: [
-        row({ type: 'timer', where: { of: 'agent-1', name: 'zkSessionTimeout', what: 'fired' } }),
+        row({ type: 'timer', where: { of: 'driver:marathon', name: 'zkSessionTimeout', what: 'fired' } }),
         row({ type: 'state', where: { of: 'marathon', to: 'abdicating' } }),
+        at('state', 'agent-1'),
         at('agent', 'agent-1'),
       ],
       title: both('The tasks keep running', '任务继续运行'),
@@ -71,7 +71,6 @@ export const CRASHES = lesson({
       ),
       task: {
         text: both('Start the master again.', '重新启动管理节点。'),
-        hint: both('Use the form, or the “Break it” menu.', '使用表单，或“制造故障”菜单。'),
         event: acted('restartMaster'),
         solution: { do: 'restartMaster' },
       },
@@ -95,7 +94,7 @@ export const CRASHES = lesson({
     },
     {
       moment: { type: 'state', where: { of: 'marathon', to: 'leading.registered' } },
-      subjects: [row(sent('SUBSCRIBE', { from: 'driver:marathon' })), at('track', '/web')],
+      subjects: [row(sent('SUBSCRIBE', { from: 'driver:marathon' })), at('track', 'marathon'), at('track', '/web')],
       title: both('The app never stopped', '应用从未中断'),
       text: both(
         'Marathon was restarted 15 seconds after its exit, and has subscribed to the new master. {app} ran the whole time. What if Marathon itself crashes and stays down?',
@@ -103,13 +102,12 @@ export const CRASHES = lesson({
       ),
       task: {
         text: both('Crash Marathon.', '让 Marathon 崩溃。'),
-        hint: both('Use the form, or the “Break it” menu.', '使用表单，或“制造故障”菜单。'),
         event: acted('crashScheduler', { framework: 'marathon' }),
         solution: { do: 'crashScheduler', framework: 'marathon' },
       },
       notes: both(
         'Ask what users would have noticed: no new launches, and nothing else.',
-        '它离开了多久？提问：外面会察觉什么？不能启动新任务，仅此而已。',
+        '提问：外面会察觉什么？不能启动新任务，仅此而已。',
       ),
     },
     {
@@ -122,7 +120,6 @@ export const CRASHES = lesson({
       ),
       task: {
         text: both('Start Marathon again.', '重新启动 Marathon。'),
-        hint: both('Use the form, or the “Break it” menu.', '使用表单，或“制造故障”菜单。'),
         event: acted('restartScheduler', { framework: 'marathon' }),
         solution: { do: 'restartScheduler', framework: 'marathon' },
       },
@@ -141,7 +138,6 @@ export const CRASHES = lesson({
       ),
       task: {
         text: both('Crash the scheduler of batch.', '让 batch 的调度器崩溃。'),
-        hint: both('Use the form, or the “Break it” menu.', '使用表单，或“制造故障”菜单。'),
         event: acted('crashScheduler', { framework: 'batch' }),
         solution: { do: 'crashScheduler', framework: 'batch' },
       },

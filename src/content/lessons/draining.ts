@@ -39,7 +39,6 @@ export const DRAINING = lesson({
       ),
       task: {
         text: both('Drain node-1.', '排空 node-1。'),
-        hint: both('Use the form, or the “Break it” menu.', '使用表单，或“制造故障”菜单。'),
         event: acted('drainAgent', { agent: 'node-1' }),
         solution: { do: 'drainAgent', agent: 'node-1' },
       },

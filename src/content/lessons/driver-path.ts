@@ -46,8 +46,8 @@ export const DRIVER_PATH = lesson({
       subjects: [row(sent('offerCallback')), ROW],
       title: both('2. ResourceOffersMessage reaches the driver', '2. ResourceOffersMessage 到达驱动'),
       text: both(
-        'The allocator has chosen this framework: offerCallback. The master sends the offer to MesosSchedulerDriver. There the SchedulerProcess receives it, an actor that handles one message at a time.',
-        '分配器通过 offerCallback 选中了这个框架。管理节点把邀约发给 MesosSchedulerDriver，由其中的 SchedulerProcess 接收：它是一个 actor，一次只处理一条消息。',
+        'The allocator has chosen this framework: offerCallback. The master sends the offer to MesosSchedulerDriver. There the SchedulerProcess receives it, an actor that handles one message at a time. The circled numbers are the 12 steps of lesson 1.',
+        '分配器通过 offerCallback 选中了这个框架。管理节点把邀约发给 MesosSchedulerDriver，由其中的 SchedulerProcess 接收：它是一个 actor，一次只处理一条消息。圆圈中的数字是第 1 课的十二个步骤。',
       ),
       notes: both(
         '“Process” means an actor of libprocess here, not an OS process.',
@@ -94,7 +94,7 @@ export const DRIVER_PATH = lesson({
       moment: arrived('RunTaskMessage', { to: 'agent-1' }),
       title: both('6. The master sends RunTaskMessage', '6. 管理节点发送 RunTaskMessage'),
       text: both(
-        "One message for each task goes to the agent, which older texts call the slave. The message still has this name. The task's executor is not running yet, so the agent queues the task, fetches the executor's files and starts its container.",
+        "One message for each task goes to the agent, which older texts call the slave. The message still has this name. The task's executor is not running yet, so the agent will queue the task, fetch the executor's files and start its container.",
         '每个任务对应一条发给代理节点（旧称 slave）的消息，这个消息名沿用至今。任务的执行器还没有运行，所以代理节点先让任务排队，再下载执行器的文件并启动它的容器。',
       ),
       notes: both(
@@ -111,8 +111,8 @@ export const DRIVER_PATH = lesson({
         'MesosExecutorDriver 已向代理节点注册。它的 actor ExecutorProcess 随即收到排队中的 RunTaskMessage。使用 HTTP API 的执行器收到的则是 LAUNCH 事件。',
       ),
       notes: both(
-        "Point at the gap above: it is the start of the executor's container.",
-        '指出上方的时间间隔：那是执行器容器的启动时间。',
+        "Point at the clock above: it is the start of the executor's container.",
+        '指出上方的时钟：那是执行器容器的启动时间。',
       ),
     },
     {

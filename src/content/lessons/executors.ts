@@ -59,8 +59,8 @@ export const EXECUTORS = lesson({
       subjects: [row(sent('RegisterExecutorMessage')), ROW],
       title: both('The command executor', '命令执行器'),
       text: both(
-        'The task only named a command. So the agent has started a command executor for it, in a container with 0.1 CPU and 32 MB extra. The task waited until that executor had registered.',
-        '任务只给出了一条命令，于是代理节点为它启动了命令执行器，容器额外占用 0.1 个 CPU 和 32 MB。任务一直等到这个执行器注册完毕。',
+        'The task only named a command. So the agent has started a command executor for it, in a container with 0.1 CPU and 32 MB extra, which the master does not count. The task waited until that executor had registered.',
+        '任务只给出了一条命令，于是代理节点为它启动了命令执行器，容器额外占用 0.1 个 CPU 和 32 MB，管理节点不计入这部分。任务一直等到这个执行器注册完毕。',
       ),
       notes: both(
         'Ask where the extra 0.1 CPU comes from. It surprises people who work out how much fits.',
@@ -92,7 +92,6 @@ export const EXECUTORS = lesson({
     },
     {
       moment: { ...task('TASK_RUNNING', 'scheduler', { framework: 'custom' }), nth: 2 },
-      subject: { kind: 'row' },
       title: both('Two tasks in one executor', '一个执行器，两个任务'),
       text: both(
         'Both are running, and neither reported TASK_STARTING: the executor decides which states to report. Next comes BCS, Tencent’s BlueKing Container Service, which goes a step further.',
@@ -117,7 +116,10 @@ export const EXECUTORS = lesson({
           '让 BCS 运行名为 game 的进程，它不理会停止命令。',
         ),
         hint: both('Its definition is long, so press “Do it for me”.', '它的定义很长，请点击“替我完成”。'),
-        event: acted('submitProcess', { 'process.metadata.name': 'game' }),
+        event: acted('submitProcess', {
+          'process.metadata.name': 'game',
+          'process.spec.template.spec.processes.0.simulate.obeysStop': false,
+        }),
         solution: {
           do: 'submitProcess',
           framework: 'bcs',
@@ -166,8 +168,8 @@ export const EXECUTORS = lesson({
       moment: arrived('LAUNCH_GROUP'),
       view: {
         figure: 'sequence',
-        hidden: ['client', 'command', 'custom', 'registry', 'task'],
-        folded: { command: true, custom: true, bcs: true, master: true },
+        hidden: ['client', 'command', 'driver:command', 'custom', 'driver:custom', 'registry', 'task'],
+        folded: { bcs: true, master: true },
         depth: 2,
       },
       title: both('A task group', '任务组'),
@@ -211,7 +213,6 @@ export const EXECUTORS = lesson({
       ),
       task: {
         text: both('Stop the process.', '停止进程。'),
-        hint: both('Its name in BCS is game.', '它在 BCS 中的名称是 game。'),
         event: acted('stopProcess'),
         solution: { do: 'stopProcess', framework: 'bcs', process: 'game' },
       },
@@ -256,7 +257,6 @@ export const EXECUTORS = lesson({
             ),
             actions: [{ do: 'crashExecutor', executor: 'job@agent-1' }],
             moment: task('TASK_FAILED', 'scheduler', { task: 'job' }),
-            subject: { kind: 'row' },
           },
           {
             text: both('The custom executor', '自定义执行器'),
@@ -266,7 +266,6 @@ export const EXECUTORS = lesson({
             ),
             actions: [{ do: 'crashExecutor', executor: 'custom@agent-1' }],
             moment: task('TASK_FAILED', 'scheduler', { task: 'x-1' }),
-            subject: { kind: 'row' },
           },
         ],
       },

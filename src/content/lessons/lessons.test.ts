@@ -2,6 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { diagramOf } from '#derive/diagram/diagram.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { componentsUntil, workloadsUntil } from '#derive/history/steps.ts'
+import { lessonPlaces } from '#derive/lessons/lessonProgress.ts'
 import { diagramSubjects, machineOfSubject, type Shown, timelineTargets } from '#derive/lessons/lessonSubject.ts'
 import { termsOfParts } from '#derive/lessons/lessonTerms.ts'
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
@@ -59,7 +60,7 @@ function textsOf({ title, subtitle, summary, parts, review = [] }: Lesson) {
       part.title,
       part.text,
       part.notes,
-      ...(part.task ? [part.task.text, part.task.hint] : []),
+      ...[part.task?.text, part.task?.hint].filter(Boolean),
     ]),
     ...questions.flatMap(({ text, answers, explanation }) =>
       answers
@@ -208,6 +209,18 @@ it.each([
   const trace = traceOf({ ...acted, untilMs: at + moment.afterMs })
   const tasks = tasksAt(trace, trace.count - 1, Infinity).filter((task) => task.framework === framework)
   expect([text.en, tasks.length]).toEqual([wanted, count])
+})
+
+it.each([
+  ['rolling-upgrades', { app: { id: '/web', instances: 3 } }],
+  ['tickets', { app: { id: '/proxy', mem: 128 } }],
+])('the first task of %s stays open after %j, which would make later texts false', async (id, change) => {
+  const lesson = lessons.find((one) => one.id === id)
+  const part = lesson.parts.findIndex(({ task }) => task)
+  const { document, places } = await lessonRun(lesson, (one) => Promise.resolve(traceOf(one)), part)
+  const atMs = places[part].stop.at + 1
+  const acted = withAction(document, { ...lesson.parts[part].task.solution, ...change, atMs } as Action)
+  expect(lessonPlaces(lesson, traceOf({ ...acted, untilMs: atMs + 1000 }))[part].done).toBeNull()
 })
 
 describe('lesson bcs-process', () => {

@@ -1,6 +1,9 @@
 import type { FrameworkDocument } from '#model/scenario/document.ts'
 import { acted, arrived, at, both, lesson, row, sent, task, ROW } from './events.ts'
 
+/** The newest status update of each framework. */
+const BOTH_UPDATES = ['driver:aware', 'driver:unaware'].map((to) => row(arrived('StatusUpdateMessage', { to })))
+
 const PATIENT = {
   kind: 'batch',
   checkpoint: true,
@@ -33,7 +36,7 @@ export const LOST_AND_FOUND = lesson({
   parts: [
     {
       moment: { atMs: 5000 },
-      subjects: [at('task', 'new'), at('task', 'old')],
+      subjects: [...BOTH_UPDATES, at('task', 'new'), at('task', 'old')],
       title: both('Two frameworks, one agent', '两个框架，一个代理节点'),
       text: both(
         'The framework “aware” has told the master that it is partition-aware: it can handle a task that is out of reach for a while. The framework “unaware” has not. They run one task each: “new” and “old”, after the new and the old way of handling a partition.',
@@ -45,7 +48,7 @@ export const LOST_AND_FOUND = lesson({
       ),
     },
     {
-      subject: { kind: 'agent', id: 'agent-1' },
+      subjects: [row(sent('PingSlaveMessage')), at('agent', 'agent-1')],
       title: both('Everything is fine', '一切正常'),
       text: both(
         'The master pings the agent every 15 seconds. What happens to the two tasks if the network between them fails?',
@@ -53,7 +56,6 @@ export const LOST_AND_FOUND = lesson({
       ),
       task: {
         text: both('Cut the link between master and agent.', '断开管理节点与代理节点之间的链路。'),
-        hint: both('Use the form, or the “Break it” menu.', '使用表单，或“制造故障”菜单。'),
         event: acted('cutLink', { 'between.*': 'agent-1' }),
         solution: { do: 'cutLink', between: ['master', 'agent-1'] },
       },
@@ -90,11 +92,7 @@ export const LOST_AND_FOUND = lesson({
     },
     {
       moment: { ...sent('slaveLost'), nth: 2 },
-      subjects: [
-        row(arrived('StatusUpdateMessage', { to: 'driver:aware' })),
-        row(arrived('StatusUpdateMessage', { to: 'driver:unaware' })),
-        at('agent', 'agent-1'),
-      ],
+      subjects: [...BOTH_UPDATES, at('agent', 'agent-1')],
       title: both('Lost does not mean dead', '丢失不等于已终止'),
       text: both(
         '{elapsed:2} after the cut, the master gives up on the agent. aware is told TASK_UNREACHABLE, and unaware TASK_LOST. Both only mean “I cannot see it”. Look at the agent: both processes are still alive.',
@@ -115,7 +113,6 @@ export const LOST_AND_FOUND = lesson({
       ),
       task: {
         text: both('Repair the link.', '恢复链路。'),
-        hint: both('Use the form, or the “Break it” menu.', '使用表单，或“制造故障”菜单。'),
         event: acted('healLink', { 'between.*': 'agent-1' }),
         solution: { do: 'healLink', between: ['master', 'agent-1'] },
       },
@@ -126,11 +123,7 @@ export const LOST_AND_FOUND = lesson({
     },
     {
       moment: task('TASK_RUNNING', 'scheduler', { task: 'old', reason: 'REASON_SLAVE_REREGISTERED' }),
-      subjects: [
-        row(arrived('StatusUpdateMessage', { to: 'driver:aware' })),
-        row(arrived('StatusUpdateMessage', { to: 'driver:unaware' })),
-        at('bar', 'old'),
-      ],
+      subjects: [...BOTH_UPDATES, at('bar', 'old')],
       title: both('The lost task is running', '丢失的任务仍在运行'),
       text: both(
         'The agent’s next attempt to register gets through, and it reports both tasks as running. For unaware, TASK_RUNNING follows TASK_LOST.',

@@ -24,11 +24,11 @@ export const OUTSIDE_MARATHON = lesson({
   parts: [
     {
       moment: { atMs: 2000 },
-      subject: { kind: 'agent', id: 'agent-1' },
+      subjects: [row(sent('ResourceOffersMessage')), at('agent', 'agent-1')],
       title: both('Eight CPUs are free, three are needed', '八个 CPU 空闲，需要三个'),
       text: both(
-        'Marathon runs in the role dev, and an operator has given that role a quota. An app with three instances of 1 CPU is coming. Will they all run?',
-        'Marathon 以角色 dev 运行，运维人员给这个角色设了配额。一个应用即将提交，有三个实例，每个 1 个 CPU。它们都能运行吗？',
+        'Marathon runs in the role dev, and an operator has given that role a quota: compare the offer with the agent. An app with three instances of 1 CPU is coming. Will they all run?',
+        'Marathon 以角色 dev 运行，运维人员给这个角色设了配额：请比较邀约和代理节点的大小。一个应用即将提交，有三个实例，每个 1 个 CPU。它们都能运行吗？',
       ),
       notes: both(
         'Let the class vote before you go on: three, two or none?',
@@ -40,8 +40,8 @@ export const OUTSIDE_MARATHON = lesson({
       subjects: [at('app', '/web'), at('agent', 'agent-1')],
       title: both('Only {running:/web} of 3 are running', '3 个实例只运行了 {running:/web} 个'),
       text: both(
-        'So the app is valid and the agent works. Something else is blocking the third instance.',
-        '可见应用没问题，代理节点也正常。挡住第三个实例的另有原因。',
+        'So the app is valid and the agent works. The role’s limit blocks the third instance. This page can tell you so, but Marathon cannot.',
+        '可见应用没问题，代理节点也正常。挡住第三个实例的是角色的上限。本页面能告诉你这一点，Marathon 却不能。',
       ),
       notes: both(
         'Ask what these instances prove. They rule out more causes than any log.',
@@ -58,10 +58,6 @@ export const OUTSIDE_MARATHON = lesson({
       ),
       task: {
         text: both('Raise the limit of role dev to 4 CPUs.', '把角色 dev 的上限提高到 4 个 CPU。'),
-        hint: both(
-          'Enter cpus:4;mem:4096 as the limit, and leave the guarantee empty.',
-          '上限填 cpus:4;mem:4096，保证量留空。',
-        ),
         event: acted('setQuota', { role: 'dev', limits: 'cpus:4*' }),
         solution: { do: 'setQuota', role: 'dev', guarantees: '', limits: 'cpus:4;mem:4096' },
       },
@@ -73,14 +69,13 @@ export const OUTSIDE_MARATHON = lesson({
     {
       moment: { afterMs: 9000 },
       subjects: [at('app', '/web'), at('agent', 'agent-2')],
-      title: both('All three are running', '三个实例都在运行'),
+      title: both('Now {running:/web} of 3 are running', '现在 3 个实例中有 {running:/web} 个在运行'),
       text: both(
-        'The filter did not get in the way: it only hides offers no larger than the declined one. A second agent has joined, too. Now take agent-1 off the network and see who notices.',
-        '过滤器没有造成妨碍：它只挡住不大于被拒邀约的那些邀约。第二个代理节点也已加入。现在断开 agent-1 的网络，看看谁会发现。',
+        'The filter of that decline did not get in the way: it only hides offers no larger than the declined one. A second agent has joined, too. Now take agent-1 off the network and see who notices.',
+        '那次拒绝留下的过滤器没有造成妨碍：它只挡住不大于被拒邀约的那些邀约。第二个代理节点也已加入。现在断开 agent-1 的网络，看看谁会发现。',
       ),
       task: {
         text: both('Cut the link between agent-1 and the master.', '切断 agent-1 与管理节点之间的连接。'),
-        hint: both('Use the form, or the “Break it” menu.', '使用表单，或“制造故障”菜单。'),
         event: acted('cutLink', { 'between.*': 'agent-1' }),
         solution: { do: 'cutLink', between: ['agent-1', 'master'] },
       },
@@ -91,11 +86,11 @@ export const OUTSIDE_MARATHON = lesson({
     },
     {
       moment: sent('LostSlaveMessage'),
-      subjects: [ROW, at('track', '/web')],
+      subjects: [ROW, row(sent('LostSlaveMessage')), at('track', '/web')],
       title: both('Marathon is the last to know', 'Marathon 最后才知道'),
       text: both(
-        'For {elapsed}, Marathon showed the app as running, because nobody had told it otherwise. It only finds out when the master gives up on the agent.',
-        '在 {elapsed}里，Marathon 一直显示应用正在运行，因为没有人告诉它出了事。直到管理节点放弃这个代理节点，它才得知。',
+        'For {elapsed}, Marathon showed the app as running, because nobody had told it otherwise. Only now does the master give up on the agent, and the news is still on its way.',
+        '在 {elapsed}里，Marathon 一直显示应用正在运行，因为没有人告诉它出了事。直到现在管理节点才放弃这个代理节点，而消息还在路上。',
       ),
       notes: both(
         'The master waits for five pings of 15 seconds each. A shorter timeout reacts faster, but gives more false alarms.',

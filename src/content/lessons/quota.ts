@@ -38,8 +38,8 @@ export const QUOTA = lesson({
       subjects: [at('agent', 'node-1'), at('agent', 'node-2')],
       title: both('Two roles share two agents', '两个角色共享两个代理节点'),
       text: both(
-        'Mesos shares resources among roles. The role dev has an endless queue of four-second tasks. The role prod will have a few important tasks later.',
-        'Mesos 在角色之间分配资源。角色 dev 有源源不断的任务，每个运行四秒。角色 prod 稍后才会有几个重要的任务。',
+        'Mesos shares resources among roles. The role dev has a queue of 400 tasks that take four seconds each. The role prod will have a few important tasks later.',
+        'Mesos 在角色之间分配资源。角色 dev 有 400 个任务在排队，每个运行四秒。角色 prod 稍后才会有几个重要的任务。',
       ),
       notes: both(
         'Resources are shared between roles, and frameworks belong to roles. Use two of the audience’s teams instead of dev and prod.',
@@ -69,7 +69,6 @@ export const QUOTA = lesson({
       ),
       task: {
         text: both('Give role prod a guarantee and a limit of 4 CPUs.', '为角色 prod 保证 4 个 CPU，并以此为上限。'),
-        hint: both('Enter cpus:4;mem:2048 as both guarantee and limit.', '保证量和上限都填 cpus:4;mem:2048。'),
         event: acted('setQuota', { role: 'prod', guarantees: 'cpus:4*', limits: 'cpus:4*' }),
         solution: { do: 'setQuota', role: 'prod', guarantees: 'cpus:4;mem:2048', limits: 'cpus:4;mem:2048' },
       },
@@ -122,8 +121,8 @@ export const QUOTA = lesson({
       subjects: [ROW, at('share', 'prod')],
       title: both('The limit caps the role', '上限封住了角色的用量'),
       text: both(
-        'prod has a third task, but with {cpus:prod} CPUs it has reached its limit. Its offers contain no more CPUs, even when some become free.',
-        'prod 还有第三个任务，但 {cpus:prod} 个 CPU 已达上限。即使有 CPU 空出来，它的邀约里也不会再有。',
+        'prod has a third task, but with {cpus:prod} CPUs it has reached its limit. It is still offered the memory that its guarantee lacks, but no CPUs, even when some become free.',
+        'prod 还有第三个任务，但 {cpus:prod} 个 CPU 已达上限。保障中尚缺的内存仍会邀约给它，但即使有 CPU 空出来，也不会再给它。',
       ),
       question: prediction({
         text: both(

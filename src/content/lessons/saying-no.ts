@@ -74,8 +74,8 @@ export const SAYING_NO = lesson({
       subjects: [row(filtered('batch')), ROW],
       title: both('The wait is longer than 5 seconds', '等待不止 5 秒'),
       text: both(
-        'The next offer arrives {elapsed:3} after the decline. The filter expired between two allocations, and nothing is offered until the next one.',
-        '下一份邀约在拒绝之后 {elapsed:3}才到。过滤器在两次分配之间到期，而下一次分配之前不会发出邀约。',
+        'The next offer arrives about half a second late. The filter expired between two allocations, and nothing is offered until the next one.',
+        '下一份邀约晚到了大约半秒。过滤器在两次分配之间到期，而下一次分配之前不会发出邀约。',
       ),
       notes: both(
         'Let someone work it out: when did the filter expire, and when was the next allocation? The difference is wasted time.',
@@ -92,7 +92,6 @@ export const SAYING_NO = lesson({
       ),
       task: {
         text: both('Make batch revive its offers.', '让 batch 重新接收邀约。'),
-        hint: both('Open the form and choose the framework batch.', '打开表单，选择框架 batch。'),
         event: arrived('REVIVE', { from: 'driver:batch' }),
         solution: { do: 'revive', framework: 'batch' },
       },
@@ -111,7 +110,6 @@ export const SAYING_NO = lesson({
       ),
       task: {
         text: both('Make batch suppress its offers.', '让 batch 暂停接收邀约。'),
-        hint: both('Open the form and choose the framework batch.', '打开表单，选择框架 batch。'),
         event: arrived('SUPPRESS', { from: 'driver:batch' }),
         solution: { do: 'suppress', framework: 'batch' },
       },
@@ -137,14 +135,14 @@ export const SAYING_NO = lesson({
       subjects: [row(sent('DECLINE')), at('agent', 'agent-1')],
       title: both('Marathon declines for two minutes', 'Marathon 一次拒绝两分钟'),
       text: both(
-        'Marathon has joined. It declines what it cannot use for 120 seconds instead of 5. So how does an app ever get one?',
+        'Marathon has joined. It declines what it cannot use for 120 seconds instead of 5. So how does an app ever get an offer?',
         'Marathon 加入了。用不上的资源它一拒就是 120 秒，而不是 5 秒。那么应用怎样才能得到邀约？',
       ),
       task: {
         text: both('Submit an app to Marathon.', '向 Marathon 提交一个应用。'),
         hint: both(
-          'The agent has 4 CPUs and 4 GB. Anything that fits will do.',
-          '代理节点有 4 个 CPU 和 4 GB 内存，放得下的都可以。',
+          'The agent has 4 CPUs and 4 GB. Use at most half, so that batch has room later.',
+          '代理节点有 4 个 CPU 和 4 GB 内存，最多用一半，给 batch 留出空间。',
         ),
         event: sent('201', { from: 'marathon' }),
         solution: {
@@ -180,7 +178,7 @@ export const SAYING_NO = lesson({
             ),
             actions: [{ do: 'submitTasks', framework: 'batch', tasks: [{ id: 'job', cpus: 1, mem: 64, runMs: null }] }],
             moment: { afterMs: 10_000 },
-            subject: { kind: 'app', id: 'batch' },
+            subjects: [row(sent('SUPPRESS', { from: 'driver:batch' })), ROW, at('agent', 'agent-1')],
           },
           {
             text: both('Revive its offers', '重新接收邀约'),
@@ -194,7 +192,7 @@ export const SAYING_NO = lesson({
               { do: 'revive', framework: 'batch' },
             ],
             moment: task('TASK_RUNNING', 'scheduler', { task: 'job' }),
-            subject: { kind: 'row' },
+            subjects: [row(sent('REVIVE')), row(sent('ResourceOffersMessage')), ROW],
           },
         ],
       },

@@ -1,6 +1,6 @@
 import { submitApp } from '../appActions.ts'
 import type { RecordPattern } from '#model/lesson/document.ts'
-import { acted, at, both, lesson, prediction, sent, ROW } from './events.ts'
+import { acted, at, both, lesson, prediction, sent, task, ROW } from './events.ts'
 
 const IN_MARATHON = 'marathon/instance:*'
 const IN_MASTER = 'master/task:*'
@@ -111,7 +111,6 @@ export const STATE_MACHINES = lesson({
       ),
       task: {
         text: both('Cut the link between master and agent.', '断开管理节点与代理节点之间的链路。'),
-        hint: both('Use the form, or the “Break it” menu.', '使用表单，或“制造故障”菜单。'),
         event: acted('cutLink', { 'between.*': 'agent-1' }),
         solution: { do: 'cutLink', between: ['master', 'agent-1'] },
       },
@@ -128,12 +127,12 @@ export const STATE_MACHINES = lesson({
       notes: both('Each state is as old as the last update that arrived.', '每个状态都停留在最后一次送达的更新上。'),
     },
     {
-      moment: entered(IN_MARATHON, 'Unreachable'),
+      moment: task('TASK_UNREACHABLE', 'client'),
       subjects: [at('chart', IN_MARATHON), ...THREE_VIEWS],
       title: both('Marathon is told: unreachable', 'Marathon 得知：不可达'),
       text: both(
-        'After five unanswered pings, the master gives up on the agent and sends TASK_UNREACHABLE. Marathon’s instance moves into the group “out of reach”. This app is set to wait five minutes before it is replaced.',
-        '连续五次 ping 没有回应后，管理节点放弃了代理节点，发出 TASK_UNREACHABLE。Marathon 的实例进入“失去联系”分组。这个应用设定为等待五分钟再替换实例。',
+        'After five pings have timed out, the master gives up on the agent and sends TASK_UNREACHABLE. Marathon’s instance moves into the group “out of reach”. This app is set to wait five minutes before it is replaced.',
+        '连续五次 ping 超时后，管理节点放弃了代理节点，发出 TASK_UNREACHABLE。Marathon 的实例进入“失去联系”分组。这个应用设定为等待五分钟再替换实例。',
       ),
       notes: both(
         'The wait is the app’s unreachableStrategy. This status update comes from the master, not from the executor.',
@@ -141,7 +140,8 @@ export const STATE_MACHINES = lesson({
       ),
     },
     {
-      moment: { afterMs: 1000 },
+      // Under a second, because stored runs have the repair one second after Marathon was told.
+      moment: { afterMs: 900 },
       subjects: [at('agent', 'agent-1'), ...THREE_VIEWS],
       title: both('The agent disagrees', '代理节点另有看法'),
       text: both(
@@ -150,7 +150,6 @@ export const STATE_MACHINES = lesson({
       ),
       task: {
         text: both('Repair the link.', '恢复链路。'),
-        hint: both('Use the form, or the “Break it” menu.', '使用表单，或“制造故障”菜单。'),
         event: acted('healLink', { 'between.*': 'agent-1' }),
         solution: { do: 'healLink', between: ['master', 'agent-1'] },
       },

@@ -94,7 +94,7 @@ export const TICKETS = lesson({
           'Enter it under “Accepted resource roles”. The app is still deploying, so force the change.',
           '把它填入“接受的资源角色”。部署还在进行，需要强制执行。',
         ),
-        event: sent('200', { from: 'marathon' }),
+        event: acted('updateApp', { 'app.id': '/proxy', 'app.acceptedResourceRoles.*': 'slave_public', force: true }),
         solution: {
           do: 'updateApp',
           framework: 'marathon',
@@ -137,8 +137,8 @@ export const TICKETS = lesson({
       subjects: [ROW, at('track', '/proxy')],
       title: both('The master gives up on the node', '管理节点放弃这个节点'),
       text: both(
-        'Five pings have gone unanswered. Only now, {elapsed} after the kill, can Marathon start a replacement. A health check detects a failure quickly, but cannot prove that a task is dead.',
-        '连续五次 ping 没有回应。直到现在，即发出终止指令 {elapsed}后，Marathon 才能启动替代实例。健康检查能很快发现故障，却不能证明任务已经结束。',
+        'Five pings have timed out. Only now, {elapsed} after the kill, can Marathon start a replacement. A health check detects a failure quickly, but cannot prove that a task is dead.',
+        '连续五次 ping 超时。直到现在，即发出终止指令 {elapsed}后，Marathon 才能启动替代实例。健康检查能很快发现故障，却不能证明任务已经结束。',
       ),
       notes: both(
         'Compare the times: the check failed within seconds, but the master took more than a minute.',
@@ -179,6 +179,7 @@ export const TICKETS = lesson({
     },
     {
       moment: arrived('deployment_success'),
+      subjects: [row(arrived('200', { from: 'task:api*' })), ROW, at('agent', 'public-1')],
       title: both('Resolved: the deployment has finished', '已解决：部署完成'),
       text: both(
         'The check passed, and the old instance was killed. Each time, something was waiting for an answer that could not come. So first ask who is waiting for whom.',
@@ -186,23 +187,23 @@ export const TICKETS = lesson({
       ),
       question: prediction({
         text: both(
-          'Marathon killed the old instance of /proxy minutes ago. Now public-1 comes back. What does it report?',
-          'Marathon 几分钟前就终止了 /proxy 的旧实例。现在 public-1 回来了，它会报告什么？',
+          'public-1 comes back, with the old instance of /proxy still running. What ends it?',
+          'public-1 回来了，/proxy 的旧实例还在上面运行。什么会结束它？',
         ),
         answers: [
-          both('The old instance is still running', '旧实例仍在运行'),
-          both('The old instance was killed back then', '旧实例当时就被终止了'),
-          both('Nothing: the master rejects the agent', '什么都不报：管理节点拒绝这个节点'),
+          both('A new kill from Marathon', 'Marathon 新发的终止请求'),
+          both('The first kill, delivered late', '迟到的第一次终止请求'),
+          both('The master rejects the agent', '管理节点拒绝这个节点'),
         ],
         correct: 0,
         experiment: {
           actions: [{ do: 'healLink', between: ['public-1', 'master'] }],
           moment: task('TASK_KILLED', 'scheduler'),
-          subjects: [row(arrived('ReregisterSlaveMessage')), ROW],
+          subjects: [row(arrived('ReregisterSlaveMessage')), row(sent('killTask', { from: 'marathon' })), ROW],
         },
         explanation: both(
-          'The kill never arrived. Marathon sends it again, and this time the old instance ends.',
-          '终止请求从未送达。Marathon 再发一次，这回旧实例才真正结束。',
+          'The first kill is lost for good. The master takes the agent back, Marathon hears of the old instance, and sends a new kill.',
+          '第一次终止请求已彻底丢失。管理节点重新接纳这个节点，Marathon 得知旧实例还在，于是再发一次终止请求。',
         ),
       }),
       notes: both('Let the class say who was waiting for whom in each ticket.', '让大家说出每张工单里是谁在等谁。'),

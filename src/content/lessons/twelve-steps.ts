@@ -76,6 +76,7 @@ export const TWELVE_STEPS = lesson({
     },
     {
       moment: arrived('201'),
+      subjects: [row(filtered('marathon')), ROW],
       title: both('4 · You submit an app', '4 · 你提交应用'),
       text: both(
         'Marathon stores {app} and answers right away, but nothing is running yet. It needs an offer that fits, and its own filter is in the way.',
@@ -125,6 +126,7 @@ export const TWELVE_STEPS = lesson({
     },
     {
       moment: sent('launchTask'),
+      subjects: [row(sent('RegisterExecutorMessage')), ROW],
       title: both('8 · The agent starts an executor', '8 · 代理节点启动执行器'),
       text: both(
         'The task needs an executor, so the agent starts one in a container. Once the executor has registered, the agent passes it the task, and the executor starts the actual process.',
@@ -165,7 +167,7 @@ export const TWELVE_STEPS = lesson({
       subjects: [row(arrived('StatusUpdateMessage', { to: 'driver:marathon' })), row(sent('ACKNOWLEDGE'))],
       title: both('11 · The master forwards it to the scheduler', '11 · 管理节点转发给调度器'),
       text: both(
-        'The master updates its own view and passes the update on to the framework that owns the task. The scheduler stores the new state and acknowledges it; the master passes that on to the agent.',
+        'The master updates its own view and passes the update on to the framework that owns the task. The scheduler stores the new state and acknowledges it; the master will pass that on to the agent.',
         '管理节点更新自己的记录，再把更新转发给任务所属的框架。调度器保存新状态，并作出确认，管理节点再把确认转给代理节点。',
       ),
       notes: both(
@@ -177,8 +179,8 @@ export const TWELVE_STEPS = lesson({
       moment: task('TASK_STARTING', 'client'),
       title: both('12 · The scheduler tells you', '12 · 调度器通知你'),
       text: both(
-        'You see the state through the scheduler: in its UI, by polling, or as an event. This first update says that {app} is starting, though by now it runs. Steps 9 to 12 repeat for every later state.',
-        '你通过调度器得知状态：看界面、轮询或订阅事件。这第一条更新表示 {app} 正在启动，尽管此刻它已在运行。之后每个状态都会重复第 9 到 12 步。',
+        'You see the state through the scheduler: in its UI, by polling, or as an event. This first update only says that {app} is starting. Steps 9 to 12 repeat for every later state.',
+        '你通过调度器得知状态：看界面、轮询或订阅事件。这第一条更新只表示 {app} 正在启动。之后每个状态都会重复第 9 到 12 步。',
       ),
       notes: both(
         'The client is last to know. Compare the time with that of step 9.',
@@ -212,8 +214,9 @@ export const TWELVE_STEPS = lesson({
               app: { id: '/another', cmd: 'sleep infinity', cpus: 1, mem: 64 },
             },
           ],
-          moment: { afterMs: 15_000 },
-          subjects: [ROW, at('app', '/another')],
+          // Early, because the learner's own app may exit and free the CPU.
+          moment: { afterMs: 1500 },
+          subjects: [ROW, at('app', '/another'), at('agent', 'agent-1')],
         },
         explanation: both(
           'Marathon stores it, but no offer has a whole CPU. Mesos never stops a running task to make room.',

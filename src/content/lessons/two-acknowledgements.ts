@@ -31,7 +31,7 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       subject: { kind: 'lane', id: 'updates' },
       title: both('Who acknowledges what?', '谁确认什么？'),
       text: both(
-        'Three tasks will run, one after the other, and the diagram follows one at a time. The lane “updates” is the agent’s status update manager, which stores and retries.',
+        'Three tasks will run, one after the other, and the diagram will follow one at a time. The lane “updates” is the agent’s status update manager, which stores and retries.',
         '三个任务将依次运行，图中每次只跟随一个。“状态更新”这一列是代理节点的状态更新管理器，负责保存和重发。',
       ),
       notes: both(
@@ -121,8 +121,8 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       task: {
         text: both('Drop the next update from the agent to the master.', '丢弃代理节点发给管理节点的下一条更新。'),
         hint: both(
-          'Open the menu of the highlighted TASK_FINISHED from agent to master, and choose “{act}”.',
-          '打开代理节点发给管理节点的那条 TASK_FINISHED 的菜单，选择“{act}”。',
+          'Right-click or long-press the highlighted TASK_FINISHED from agent to master, and choose “{act}”.',
+          '右键点击或长按代理节点发给管理节点的那条 TASK_FINISHED，选择“{act}”。',
         ),
         event: acted('loseNext', { from: 'agent-1', name: 'StatusUpdateMessage' }),
         solution: { do: 'loseNext', from: 'agent-1', to: 'master', name: 'StatusUpdateMessage' },
@@ -156,8 +156,8 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       task: {
         text: both('Drop the next launch from the master to the agent.', '丢弃管理节点发给代理节点的下一条启动消息。'),
         hint: both(
-          'Open the menu of the highlighted RunTaskMessage, and choose “{act}”.',
-          '打开高亮的 RunTaskMessage 的菜单，选择“{act}”。',
+          'Right-click or long-press the highlighted RunTaskMessage, and choose “{act}”.',
+          '右键点击或长按高亮的 RunTaskMessage，选择“{act}”。',
         ),
         event: acted('loseNext', { from: 'master', name: 'RunTaskMessage' }),
         solution: { do: 'loseNext', from: 'master', to: 'agent-1', name: 'RunTaskMessage' },
@@ -177,7 +177,6 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
       ),
       task: {
         text: both('Make the scheduler reconcile its tasks.', '让调度器核对任务状态。'),
-        hint: both('Open the form and choose the framework batch.', '打开表单，选择框架 batch。'),
         event: arrived('RECONCILE', { from: 'driver:batch' }),
         solution: { do: 'reconcile', framework: 'batch' },
       },
@@ -218,6 +217,7 @@ export const TWO_ACKNOWLEDGEMENTS = lesson({
               { do: 'submitTasks', framework: 'batch', tasks: [{ id: 'again', cpus: 1, mem: 64, runMs: null }] },
             ],
             moment: task('TASK_RUNNING', 'scheduler', { task: 'again' }),
+            subjects: [ROW, at('agent', 'agent-1')],
           },
         ],
       },

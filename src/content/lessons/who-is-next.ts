@@ -81,7 +81,7 @@ export const WHO_IS_NEXT = lesson({
       subjects: [at('track', 'shares'), at('agent', 'agent-1')],
       title: both('Three tasks and two', '三个任务对两个任务'),
       text: both(
-        'The two shares have climbed in turns and meet at two thirds, as in the paper: memory-hungry has {tasks:memory-hungry} tasks and {mem:memory-hungry} of 18 GB, cpu-hungry {tasks:cpu-hungry} tasks and {cpus:cpu-hungry} of 9 CPUs. No CPU is left, so offers of the remaining memory are declined.',
+        'The two shares have climbed in turns and meet at two thirds, as in the paper: memory-hungry has {tasks:memory-hungry} tasks and {mem:memory-hungry} of 18 GB, cpu-hungry {tasks:cpu-hungry} tasks and {cpus:cpu-hungry} of 9 CPUs. No CPU is left, so offers of the remaining memory will be declined.',
         '两条份额曲线交替上升，在三分之二处相遇，与论文一致：memory-hungry 有 {tasks:memory-hungry} 个任务，占 18 GB 中的 {mem:memory-hungry} GB；cpu-hungry 有 {tasks:cpu-hungry} 个任务，占 9 个 CPU 中的 {cpus:cpu-hungry} 个。CPU 已用完，剩余内存的邀约都会被拒绝。',
       ),
       notes: both(
@@ -98,7 +98,7 @@ export const WHO_IS_NEXT = lesson({
         '比较之前，角色的份额要先除以它的权重。权重为 2 的角色，可以用到别人两倍的资源才轮到别人。',
       ),
       task: {
-        text: both('Give role B the weight 2.', '把角色 B 的权重设为 2。'),
+        text: both('Give B, the role of cpu-hungry, the weight 2.', '把 cpu-hungry 的角色 B 的权重设为 2。'),
         hint: both(
           'An operator sets weights at the master. Without one, every role has the weight 1.',
           '权重由运维人员在管理节点上设置。未设置时，每个角色的权重都是 1。',
@@ -113,7 +113,7 @@ export const WHO_IS_NEXT = lesson({
     },
     {
       moment: { type: 'allocation', where: { trigger: 'batch' } },
-      subjects: [at('share', 'cpu-hungry'), at('agent', 'agent-1')],
+      subjects: [row(acted('setWeight')), at('share', 'cpu-hungry'), at('agent', 'agent-1')],
       title: both('A weight takes nothing away', '权重不会收回资源'),
       text: both(
         'cpu-hungry’s {share:cpu-hungry} now counts as {weighted:cpu-hungry}, but memory-hungry keeps its tasks: Mesos only shares out what is free. The weight matters once there is more room.',
@@ -132,7 +132,7 @@ export const WHO_IS_NEXT = lesson({
     },
     {
       moment: sent('ResourceOffersMessage', { to: 'driver:cpu-hungry', 'body.offers.*.resources': 'cpus:9*' }),
-      subjects: [row(sent('ResourceOffersMessage')), at('share', 'cpu-hungry')],
+      subjects: [row(sent('ResourceOffersMessage')), at('share', 'cpu-hungry'), at('share', 'memory-hungry')],
       title: both('Role B goes first', '角色 B 排在前面'),
       text: both(
         'The cluster has doubled, so both shares drop to {share:cpu-hungry}. Divided by its weight, cpu-hungry is at {weighted:cpu-hungry} and is offered the whole new agent.',
@@ -155,8 +155,8 @@ export const WHO_IS_NEXT = lesson({
           subjects: [at('agent', 'agent-2'), at('track', 'shares')],
         },
         explanation: both(
-          'Divided by 4, its share stays below memory-hungry’s after each task. So it gets every offer until the CPUs are gone.',
-          '除以 4 之后，它每启动一个任务，份额仍然低于 memory-hungry，所以在 CPU 用完之前，邀约都先归它。',
+          'Divided by 4, its share stays below memory-hungry’s after each task. So it gets every offer until the CPUs are gone. One launch fails, because a new weight rescinds open offers.',
+          '除以 4 之后，它每启动一个任务，份额仍然低于 memory-hungry，所以在 CPU 用完之前，邀约都先归它。有一次启动失败，因为修改权重会收回未答复的邀约。',
         ),
       }),
       notes: both(

@@ -57,7 +57,7 @@ export const WHY_WAITING = lesson({
     },
     {
       moment: filtered('marathon', '*/agent-2'),
-      subjects: [row(sent('ResourceOffersMessage')), ROW],
+      subjects: [row(sent('ResourceOffersMessage')), row(sent('DECLINE')), row(filtered('marathon'))],
       title: both('An offer covers one agent', '一份邀约只含一个代理节点'),
       text: both(
         'Each offer has 4 CPUs, and a task cannot span two agents. Marathon declines both for 120 seconds, and the app keeps waiting.',
@@ -100,7 +100,6 @@ export const WHY_WAITING = lesson({
       ),
       task: {
         text: both('Scale /web to three instances.', '把 /web 扩到三个实例。'),
-        hint: both('Set the number of instances in the form.', '在表单中设置实例数。'),
         event: acted('scaleApp', { instances: 3 }),
         solution: { do: 'scaleApp', framework: 'marathon', app: '/web', instances: 3 },
       },
@@ -111,7 +110,7 @@ export const WHY_WAITING = lesson({
     },
     {
       moment: { afterMs: 6000 },
-      subjects: [at('app', '/web'), at('track', 'shares')],
+      subjects: [at('app', '/web'), at('agent', 'agent-2'), at('track', 'shares')],
       title: both('Nothing left to offer', '没有资源可以邀约'),
       text: both(
         '{elapsed} later, {running:/web} of 3 instances is running. CPUs are idle, but the allocator has nothing to hand out. The offers count toward hoarder’s share, now 100 % in the timeline, and by default they never expire.',
@@ -119,7 +118,6 @@ export const WHY_WAITING = lesson({
       ),
       task: {
         text: both('Tear down hoarder.', '拆除框架 hoarder。'),
-        hint: both('Open the form and choose the framework hoarder.', '打开表单，选择框架 hoarder。'),
         event: acted('teardown', { framework: 'hoarder' }),
         solution: { do: 'teardown', framework: 'hoarder' },
       },
@@ -130,6 +128,7 @@ export const WHY_WAITING = lesson({
     },
     {
       moment: { ...task('TASK_RUNNING', 'client'), nth: 2 },
+      subjects: [ROW, at('agent', 'agent-1'), at('agent', 'agent-2')],
       title: both('Released, and used right away', '资源一释放就被用上'),
       text: both(
         'Removing hoarder returned its offers to the pool, and Marathon launched the missing instances. An offer timeout on the master would have prevented the wait.',

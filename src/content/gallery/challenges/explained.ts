@@ -1,6 +1,7 @@
 /** Incidents without a goal: the symptom, the root cause and the fix, as parts of a lesson. */
 import type { Part } from '#model/lesson/document.ts'
 import type { Bilingual } from '#model/lesson/text.ts'
+import { arrived, at, row } from '../../lessons/events.ts'
 import { type IncidentLesson, incidentOf } from './challenge.ts'
 
 const SYMPTOM = { en: 'Symptom', zh: '现象' }
@@ -22,6 +23,8 @@ function explained(id: string, title: Bilingual, parts: readonly Part[]): Incide
   }
 }
 
+const LATE_DECLINE = arrived('DECLINE', { from: 'driver:build' })
+
 const BLOCKED = explained('blocked-callback', { en: 'Offered, but never used', zh: '资源已邀约，却无人使用' }, [
   {
     moment: { atMs: 20_000 },
@@ -33,8 +36,8 @@ const BLOCKED = explained('blocked-callback', { en: 'Offered, but never used', z
     },
   },
   {
-    moment: { type: 'delivered', where: { name: 'DECLINE', from: 'driver:build' } },
-    subject: { kind: 'agent', id: 'agent-1' },
+    moment: LATE_DECLINE,
+    subjects: [row(LATE_DECLINE), at('agent', 'agent-1')],
     title: CAUSE,
     text: incidentOf('blocked-callback').look,
   },

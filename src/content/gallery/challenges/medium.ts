@@ -153,8 +153,8 @@ const FAILOVER = challenge('medium', {
   id: 'zero-seconds',
   title: { en: 'A scheduler restart kills every task', zh: '调度器一重启，任务全没了' },
   text: {
-    en: 'The scheduler of “app” was down from 10 s to 15 s, and both of its tasks are gone. Change the setup so that they survive the same crash.',
-    zh: '框架 app 的调度器在第 10 到 15 秒宕机，它的两个任务都没了。请修改配置，让任务在同样的崩溃中存活下来。',
+    en: 'The scheduler of “app” crashed at 10 s and was restarted at 15 s. Both of its tasks are gone. Change the setup so that they survive the same crash.',
+    zh: '框架 app 的调度器在第 10 秒崩溃，第 15 秒被重启，它的两个任务都没了。请修改配置，让任务在同样的崩溃中存活下来。',
   },
   moment: { atMs: 17_000 },
   subject: { kind: 'agent', id: 'agent-1' },

@@ -4,7 +4,7 @@ import { LESSONS } from '#content/lessons/index.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { LessonProgress } from '#derive/lessons/lessonProgress.ts'
 import { termsOfParts } from '#derive/lessons/lessonTerms.ts'
-import { type Lesson, type Part, type Subject, subjectsOf } from '#model/lesson/document.ts'
+import { type Lesson, type Part, pointsAt, type Subject, subjectsOf } from '#model/lesson/document.ts'
 import { learningOf } from '#store/learning/learning.ts'
 import { noteStep } from '#store/learning/learningNotes.ts'
 import { keepPace } from '#store/learning/lessonPace.ts'
@@ -51,7 +51,7 @@ const Terms = memo(function Terms({ lesson, part }: { readonly lesson: Lesson; r
 function usePanelsOf({ goal }: Part, subjects: readonly Subject[]): void {
   const { panels } = useApp()
   useLayoutEffect(() => {
-    const has = (...kinds: Subject['kind'][]): boolean => subjects.some(({ kind }) => kinds.includes(kind))
+    const has = (...kinds: Subject['kind'][]): boolean => pointsAt({ subjects }, ...kinds)
     const used = { apps: false, order: has('share'), cluster: has('agent', 'task'), timeline: has('track', 'bar') }
     panels.setState({ lessonPanels: goal ? null : used })
     return () => panels.setState({ lessonPanels: null })

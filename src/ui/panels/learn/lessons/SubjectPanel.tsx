@@ -1,5 +1,5 @@
 /** Shows the panels that contain a part's subjects where the page has no room for them beside the diagram. */
-import type { Part, Subject } from '#model/lesson/document.ts'
+import { type Part, pointsAt, type Subject } from '#model/lesson/document.ts'
 import type { ReactNode } from 'react'
 import { useOpenPanels, useSession } from '../../../widgets/context.ts'
 import { lazily } from '../../../widgets/lazily.tsx'
@@ -22,23 +22,15 @@ export function SubjectPanels({
   const presenting = useOpenPanels((panels) => panels.presenting)
   const isSheetOpen = useOpenPanels(({ sheet }) => sheet.size !== 'closed') && !isDesktop
   const hasColumns = isDesktop && !isEmbedded && !presenting
-  const has = (...kinds: Subject['kind'][]): boolean => subjects.some(({ kind }) => kinds.includes(kind))
+  const has = (...kinds: Subject['kind'][]): boolean => pointsAt({ subjects }, ...kinds)
   // A chart takes the right column. Small screens and presentations have the cluster above the diagram.
   const hasRight = (hasColumns || (isDesktop && presenting)) && !has('chart')
   const hasCluster = hasRight || !isDesktop || presenting
   if (isSheetOpen) return null
   const apps = subjects.flatMap((subject) => (subject.kind === 'app' ? subject.id : []))
-  // The buttons for a process of BCS are on its row.
-  const hasButtons =
-    hasColumns &&
-    part.task !== undefined &&
-    'process' in part.task.solution &&
-    part.task.solution.do !== 'submitProcess'
   const hasList = hasColumns && part.goal !== undefined
   const panels = {
-    app: (apps.length > 0 || hasButtons) && !hasList && (
-      <Apps only={apps.length === 1 && !isEmbedded ? apps[0] : undefined} />
-    ),
+    app: apps.length > 0 && !hasList && <Apps only={apps.length === 1 && !isEmbedded ? apps[0] : undefined} />,
     share: has('share') && !hasRight && <Order only="latest" />,
     agent: has('agent', 'task') && !hasCluster && <Strip />,
   }

@@ -28,6 +28,12 @@ function formOf(action: LessonAction): readonly [DialogName, string | null] | nu
   }
 }
 
+/** An action as the form "All actions" stores it: the text of each field. */
+function formDraft(action: LessonAction): string {
+  const textOf = (value: unknown): string => (typeof value === 'string' ? value : JSON.stringify(value, null, 2))
+  return JSON.stringify(Object.fromEntries(Object.entries(action).map(([key, value]) => [key, textOf(value)])))
+}
+
 interface TaskProps {
   readonly task: Task
   readonly state: LessonProgress['task']
@@ -37,7 +43,7 @@ interface TaskProps {
 }
 
 export function TaskBox({ task, state, isHeld, say }: TaskProps): ReactNode {
-  const { panels } = useApp()
+  const { panels, intents } = useApp()
   const words = useWords(LESSON_TEXTS)
   const { t } = words
   const isOpen = state === 'open'
@@ -52,16 +58,22 @@ export function TaskBox({ task, state, isHeld, say }: TaskProps): ReactNode {
     openTask.setState(repeated, true)
     return () => openTask.setState(null, true)
   }, [repeated])
+  const openForm = (name: DialogName, about: string | null): void => {
+    // A built-in task spells out its action. Another author's task may be a puzzle, which the form must not solve.
+    const isBuiltIn = panels.getState().lesson?.id !== undefined
+    if (name === 'operate' && isBuiltIn) intents.setDraft(`operate ${about}`, formDraft(task.solution))
+    openDialog(panels, name, about)
+  }
   return (
     <div ref={box} className={styles.task} data-state={state}>
       <div>
         <p>
           <strong>{t('lesson.goal')}</strong> {say(task.text)} {isOpen ? '' : <span>{t('done')}</span>}
         </p>
-        {isOpen ? <p className={styles.hint}>{hint}</p> : null}
+        {isOpen && hint ? <p className={styles.hint}>{hint}</p> : null}
         {isOpen && isHeld ? <p className={styles.hint}>{t('held')}</p> : null}
       </div>
-      {isOpen && form ? <Button onClick={() => openDialog(panels, ...form)}>{t('form')}</Button> : null}
+      {isOpen && form ? <Button onClick={() => openForm(...form)}>{t('form')}</Button> : null}
     </div>
   )
 }

@@ -50,7 +50,10 @@ const isVisible = (element: Element): boolean => element.getClientRects().length
 function markElements(selectors: readonly string[], onCount: (count: number) => void): () => void {
   let marked: readonly Element[] | undefined
   const reveal = (): void => {
-    for (const element of marked ?? []) element.scrollIntoView({ block: 'nearest' })
+    for (const element of marked ?? []) {
+      const lastArrow = element.closest('[data-chart]')?.querySelector('svg > [data-role=last]')
+      for (const one of [lastArrow, element]) one?.scrollIntoView({ block: 'nearest' })
+    }
   }
   const unmark = (): void => marked?.forEach((element) => element.removeAttribute('data-subject'))
   const sizes = new ResizeObserver(reveal)

@@ -3,6 +3,7 @@
  * the page or in a separate window; B blanks the screen; Esc ends the presentation and restores the page.
  */
 import { PRESENTATION_TEXTS } from '#content/locales/features/presentation.ts'
+import { pointsAt } from '#model/lesson/document.ts'
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
 import { Button, IconButton, useChord } from '../../../widgets/Button.tsx'
@@ -87,7 +88,7 @@ export function Presentation(): ReactNode {
     app.panels.setState({ presenting: false })
     if (document.fullscreenElement) void document.exitFullscreen().catch(() => undefined)
   }
-  useEnlarged()
+  useEnlarged(lesson?.parts.some((part) => pointsAt(part, 'chart')) ?? false)
   // Moves the focus away from the diagram, as its focus ring would be projected.
   const ref = useRef<HTMLElement>(null)
   useEffect(() => ref.current?.focus({ preventScroll: true }), [])
