@@ -1,3 +1,4 @@
+import { gameProcess } from '../scenarios/bcs.ts'
 import { acted, arrived, at, both, lesson, row, sent, task, ROW } from './events.ts'
 
 /** Command executor, custom executor, BCS process-executor with its daemon, and a stop with grace. Source: docs/reference/bcs.md#shutdown-grace, #timelines. */
@@ -123,40 +124,7 @@ export const EXECUTORS = lesson({
         solution: {
           do: 'submitProcess',
           framework: 'bcs',
-          process: {
-            apiVersion: 'v4',
-            kind: 'process',
-            metadata: { name: 'game', namespace: 'play' },
-            restartPolicy: { policy: 'OnFailure', interval: 5, backoff: 10 },
-            killPolicy: { gracePeriod: 10 },
-            spec: {
-              instance: 1,
-              template: {
-                spec: {
-                  processes: [
-                    {
-                      procName: 'gamesvr',
-                      user: 'game',
-                      workPath: '${work_base_dir}/${namespace}.${processname}.${instanceid}',
-                      pidFile: '${run_base_dir}/${namespace}.${processname}.${instanceid}/gamesvr.pid',
-                      uris: [
-                        {
-                          value: 'http://registry.example.com/play/gamesvr.tar.gz',
-                          outputDir: '${work_base_dir}/${namespace}.${processname}.${instanceid}',
-                        },
-                      ],
-                      ports: [{ name: 'play', hostPort: 0, protocol: 'TCP' }],
-                      startCmd: './start.sh',
-                      startGracePeriod: 1,
-                      stopCmd: './stop.sh',
-                      resources: { limits: { cpu: '1', memory: '512' } },
-                      simulate: { startMs: 1000, stopMs: 200, cached: true, obeysStop: false },
-                    },
-                  ],
-                },
-              },
-            },
-          },
+          process: gameProcess({ process: { startGracePeriod: 1 }, simulate: { obeysStop: false } }),
         },
       },
       notes: both(

@@ -143,7 +143,6 @@ export const LOST_AND_FOUND = lesson({
             ),
             actions: [{ do: 'cutLink', between: ['master', 'agent-1'] }],
             moment: task('TASK_LOST', 'scheduler'),
-            subject: { kind: 'row' },
           },
           {
             text: both('Drain it', '先排空它（drain）'),

@@ -16,8 +16,8 @@ export const LOST_REPORT = lesson({
       subjects: [ROW, at('lane', 'master')],
       title: { en: 'The report is lost', zh: '报告丢了' },
       text: {
-        en: 'The master crashes just as the agent reports on /my-app. The process is running, but Marathon does not know it. The agent keeps the report until it is acknowledged.',
-        zh: '代理节点正在报告 /my-app 的状态时，管理节点崩溃了。进程已经在运行，Marathon 却不知道。代理节点会保留这份报告，直到收到确认。',
+        en: 'The master crashes just as the agent reports on /my-app. The process is running, but neither the master nor Marathon knows it, so it is not counted yet. The agent keeps the report until it is acknowledged.',
+        zh: '代理节点正在报告 /my-app 的状态时，管理节点崩溃了。进程已经在运行，管理节点和 Marathon 却都不知道，所以它还没有被计入。代理节点会保留这份报告，直到收到确认。',
       },
     },
     {
@@ -31,11 +31,11 @@ export const LOST_REPORT = lesson({
     },
     {
       moment: { type: 'task', where: { state: 'TASK_RUNNING', seenBy: 'client' } },
-      subjects: [ROW, at('app', '/my-app')],
+      subjects: [ROW, at('app', '/my-app'), at('track', '/my-app')],
       title: { en: 'Late, but not lost', zh: '报告迟到了，但没有丢' },
       text: {
-        en: 'The agent sent its reports again, and at {time} Marathon knows that /my-app is running. The process never stopped: a master crash delays reports, but does not touch running tasks.',
-        zh: '代理节点重发了报告，到 {time}，Marathon 得知 /my-app 正在运行。进程从未中断：管理节点崩溃只会推迟报告，不会影响正在运行的任务。',
+        en: 'The agent sent its reports again, and at {time} Marathon knows that /my-app is running. The process never stopped: the timeline shows it as missing only while no master knew of it.',
+        zh: '代理节点重发了报告，到 {time}，Marathon 得知 /my-app 正在运行。进程从未中断：时间线把它标为“缺少”，只是因为那段时间没有管理节点知道它。',
       },
     },
   ],
