@@ -71,8 +71,8 @@ function besideStacked(message: StoryMessage, places: Places): Beside {
   const { x1, y1, x2, y2 } = wayOf(message, places)
   const y = (y1 + y2) / 2 - 13
   if (x1 !== x2) {
-    const isNarrow = agent.left - master.right < LEVEL_ROOM
-    return { x: (x1 + x2) / 2, y: isNarrow ? agent.bottom + 24 : agent.top - 32, anchor: 'middle', room: Infinity }
+    const isBelow = x2 < x1 || agent.left - master.right < LEVEL_ROOM
+    return { x: (x1 + x2) / 2, y: isBelow ? agent.bottom + 24 : agent.top - 32, anchor: 'middle', room: Infinity }
   }
   const track = trackWidth(master)
   const outer = (master.left + master.right) / 2 + 2 * track + CLOSE
@@ -91,7 +91,8 @@ function besideTrack(message: StoryMessage, places: Places): Beside {
   const track = trackWidth(client)
   const middle = (client.left + client.right) / 2
   const room = Infinity
-  if (x1 !== x2) return { x: (x1 + x2) / 2, y: agent.top - 12, anchor: 'middle', room }
+  // The report to the master has the lower of two level tracks, so its text stands below them.
+  if (x1 !== x2) return { x: (x1 + x2) / 2, y: x2 < x1 ? y1 + 30 : agent.top - 12, anchor: 'middle', room }
   const upper = Math.min(y1, y2)
   const isAbove = upper < scheduler.top
   const y = isAbove ? (y1 + y2) / 2 + 29 : upper + 30
