@@ -52,7 +52,7 @@ export function withFramework(
   const id = taken.has(kind) ? numbered(taken, kind, 2) : kind
   const common = { id, role: id, startAtMs }
   // One task for each offer and no filter, so that every task is a decision of the allocator.
-  const tasks = [{ id: `${id}-job`, count: 8, cpus: 1, mem: 512, perOffer: 1 }]
+  const tasks = [{ id, count: 8, cpus: 1, mem: 512, perOffer: 1 }]
   const framework: FrameworkDocument = kind === 'batch' ? { ...common, kind, refuseMs: 0, tasks } : { ...common, kind }
   const { untilMs } = document
   const end = typeof untilMs === 'number' ? { untilMs: Math.max(untilMs, startAtMs + RUN_ON_MS) } : {}

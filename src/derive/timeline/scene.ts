@@ -188,7 +188,9 @@ function barLabels(row: TrackRow, boxes: readonly Box[], covers: readonly Extent
     const { labels } = text(Math.min(toMs, context.seenMs) - fromMs)
     const ground = level > 0 ? 'pattern' : (GROUNDS[variant] ?? 'plain')
     const [left, right] = freePart(box, [...covers, ...slivers])
-    return fitted(labels, right - left - PAD_PX - 2, { x: left + PAD_PX, y: box.y + box.height / 2, ground }, context)
+    // Some dots stay before the plate, to show where the bar begins.
+    const x = left + (ground === 'dots' ? 3 : 1) * PAD_PX
+    return fitted(labels, right - x - 2, { x, y: box.y + box.height / 2, ground }, context)
   })
   // A crash loop would repeat its label for every launch.
   return found.sort((a, b) => a.x - b.x).filter(({ text }, k) => row.kind === 'instance' || text !== found[k - 1]?.text)

@@ -86,7 +86,7 @@ function stretchText(
   if (serving === wanted) return texts(t('count.serving', { serving, wanted }), short)
   // “0 of 4” would look like the present beside a list that says “4 of 4”.
   if (serving === 0 && variant === 'starting') return texts(t('count.starting'))
-  const lasting = t('lasting', { what: short, time: lengthText(run.words, durationMs) })
+  const lasting = durationMs < 1000 ? short : t('lasting', { what: short, time: lengthText(run.words, durationMs) })
   const [detail = lasting, ...shorter] = causes.map((cause) => lasting + colon + cause)
   // Without the duration, which the bar's length shows too, the cause may still fit.
   const brief = causes.slice(-1).map((cause) => short + colon + cause)

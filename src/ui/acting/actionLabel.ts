@@ -11,6 +11,7 @@ import { actionName } from '../wording/actionName.ts'
 function subjectOf(words: Words, draft: ActionDraft): string {
   if (draft.do === 'failLaunches' || draft.do === 'repairLaunches') return draft.app ?? draft.agent ?? '*'
   if (draft.do === 'setWeight' || draft.do === 'setQuota') return draft.role
+  if (draft.do === 'submitGroup') return String(draft.group['id'] ?? '/')
   if ('message' in draft) return draft.message
   if ('from' in draft) return ('name' in draft ? draft.name : undefined) ?? words.t('act.message')
   if ('task' in draft) return componentName(words, `task:${draft.task}`)

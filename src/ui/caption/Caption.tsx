@@ -23,7 +23,8 @@ function Text({ open, pause, flight }: CaptionState): ReactNode {
         <h2>
           <Unbroken text={headline} />
         </h2>
-        <p>
+        {/* A new paragraph for each headline: reused pieces of text would count as a layout shift. */}
+        <p key={headline}>
           <WithTerms text={sentences.join(gap)} />
         </p>
         {pause === null ? null : <small>{t(`paused.${pause}`)}</small>}

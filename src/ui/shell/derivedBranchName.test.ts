@@ -18,7 +18,7 @@ function inChinese(name: BranchName): string {
 
 describe('the name of a branch that the page made', () => {
   it.each<readonly [BranchName, string, string]>([
-    [actionBranch(english, { do: 'crashAgent', agent: 'agent-1' }), 'Crash agent-1', '使 agent-1 崩溃'],
+    [actionBranch(english, { do: 'crashAgent', agent: 'agent-1' }), 'Crash agent-1', '让 agent-1 崩溃'],
     [partBranch(english, LESSON_TEXTS, 'back'), 'back to the lesson', '回到课程'],
     [
       textBranch(english, { en: 'My answer: {apps}', zh: '我的答复：{apps}' }, { apps: ['/a', '/b'] }),

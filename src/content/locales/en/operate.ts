@@ -22,7 +22,7 @@ export default {
   'key.process': 'Process',
   'key.executor': 'Executor',
   'key.instances': 'Instances',
-  'key.force': 'Force: override a deployment in progress',
+  'key.force': 'Force: despite a running deployment, or a quota that does not fit',
   'key.scale': 'Also scale the app down',
   'key.weight': 'Weight',
   'key.guarantees': 'Guarantees',

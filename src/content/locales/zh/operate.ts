@@ -21,7 +21,7 @@ export default {
   'key.process': '进程',
   'key.executor': '执行器',
   'key.instances': '实例数',
-  'key.force': '强制：中止正在进行的部署',
+  'key.force': '强制执行：即使有部署正在进行，或配额不满足检查',
   'key.scale': '同时缩减应用的实例数',
   'key.weight': '权重',
   'key.guarantees': '保证量',

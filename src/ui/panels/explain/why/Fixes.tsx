@@ -83,14 +83,18 @@ function List({ fixes, ...asked }: Asked & { readonly fixes: readonly Fix[] }): 
   )
 }
 
-function Note({ remedies }: { readonly remedies: Remedies }): ReactNode {
+/** `isFailing`: the cause above the note already quotes the failure. */
+function Note({ remedies, isFailing }: { readonly remedies: Remedies; readonly isFailing: boolean }): ReactNode {
   const { t, number, gap } = useWords(WHY_TEXTS)
   const { fixes, launchesAnywayAtMs, changesTried, changesSkipped = 0, failsAnyway } = remedies
   const anywayMs = launchBeyondNext(remedies)
   if (anywayMs !== null)
     return <output className={styles.note}>{t('byItself', { s: number(anywayMs / 1000, 1) })}</output>
   if (launchesAnywayAtMs !== null) return null
-  const none = failsAnyway === undefined ? t('none', { count: changesTried }) : t('noneLasts', { message: failsAnyway })
+  const none =
+    failsAnyway === undefined || isFailing
+      ? t('none', { count: changesTried })
+      : t('noneLasts', { message: failsAnyway })
   const notes = [
     ...(fixes.length === 0 && changesTried > 0 ? [none] : []),
     ...(changesSkipped > 0 ? [t('skipped', { count: changesSkipped })] : []),
@@ -138,14 +142,14 @@ function Search({ subject, cursor, document, isOffered }: FixesProps): ReactNode
       </>
     )
   if (asked.state === 'failed') return <output className={styles.note}>{t('failed', { why: asked.why })}</output>
-  const isWaiting = diagnose({ trace, scenario, ...cursor }, subject).why !== null
+  const { why } = diagnose({ trace, scenario, ...cursor }, subject)
   const remedies = asked.state === 'answered' ? asked.answer : asked.part
   return (
     <>
-      {isWaiting && remedies?.next !== undefined ? <NextChange next={remedies.next} atMs={cursor.at} /> : null}
+      {why !== null && remedies?.next !== undefined ? <NextChange next={remedies.next} atMs={cursor.at} /> : null}
       {remedies ? <List fixes={shown(remedies.fixes)} document={document} cursor={cursor} /> : null}
       {asked.state === 'answered' ? (
-        <Note remedies={asked.answer} />
+        <Note remedies={asked.answer} isFailing={why === 'Backoff'} />
       ) : (
         <Progress part={remedies} onStop={() => setStopped({ key, text, fixes: remedies?.fixes ?? [] })} />
       )}

@@ -1,0 +1,11 @@
+import { en } from '#content/locales/en/index.ts'
+import { makeWords } from '#content/locales/words.ts'
+import { expect, it } from 'vitest'
+import { actionLabel } from './actionLabel.ts'
+
+it.each([
+  ['Submit /shop', { do: 'submitGroup', framework: 'marathon', group: { id: '/shop' } }],
+  ['Add agent-4', { do: 'addAgent', agent: { id: 'agent-4' } }],
+])('names the subject in “%s”', (label, action) => {
+  expect(actionLabel(makeWords('en', en), action)).toBe(label)
+})
