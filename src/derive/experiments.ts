@@ -31,8 +31,14 @@ export type Experiment =
   | { readonly kind: 'weight' | 'limit'; readonly action: Repair; readonly name: string; readonly amount: number }
   | { readonly kind: 'addFramework' }
 
-/** A command check needs no port. Within its default grace period of 5 minutes, Marathon kills no instance. */
-const HEALTH_CHECK = { protocol: 'COMMAND', command: { value: './healthy' }, intervalSeconds: 5, timeoutSeconds: 2 }
+/** A command check needs no port. No instance is killed within the long grace period, so the upgrade stays stuck. */
+const HEALTH_CHECK = {
+  protocol: 'COMMAND',
+  command: { value: './healthy' },
+  intervalSeconds: 5,
+  timeoutSeconds: 2,
+  gracePeriodSeconds: 7200,
+}
 
 /** An update of the app that starts, but never passes its health check. */
 function brokenVersion({ trace, ordinal }: TraceMoment, { id, framework }: Workload): Experiment {
