@@ -41,11 +41,10 @@ export function ask(
     if (type === RECORD.delivered && link === chain.request && chain.arrival < 0) chain.arrival = record
     if (type === RECORD.delivered && link === chain.answer && outcome !== null) outcome = sent
     if (type !== RECORD.sent) return
-    if (chain.request < 0 && cause === chain.action && piece.text(piece.from[i] as number) === requester)
-      chain.request = record
+    if (chain.request < 0 && cause === chain.action && piece.fromAt(i) === requester) chain.request = record
     if (chain.answer >= 0 || chain.arrival < 0 || cause !== chain.arrival) return
-    const status = Number(piece.text(piece.name[i] as number))
-    if (!(status >= 100) || piece.text(piece.to[i] as number) !== requester) return
+    const status = Number(piece.nameAt(i))
+    if (!(status >= 100) || piece.toAt(i) !== requester) return
     const { headers = {}, body } = JSON.parse(piece.bodyText(i)) as HttpAnswer
     chain.answer = record
     sent = { status, headers, body }

@@ -94,7 +94,7 @@ function flightOf(
   progress: Pick<Flight, 'sent' | 'part' | 'phase' | 'age'>,
 ): Flight[] {
   const { sent } = progress
-  const [from, to] = [trace.text(trace.from[sent] as number), trace.text(trace.to[sent] as number)]
+  const [from, to] = [trace.fromAt(sent), trace.toAt(sent)]
   const agentOfTask = (task: string): string | null => historyOf({ trace, scenario }).task(task)?.agent ?? null
   const [a, b] = [components.boxOf(from, to, agentOfTask), components.boxOf(to, from, agentOfTask)]
   return a && b ? [{ messageType: run.typeOf(sent), step: trace.stepOf(sent), from: a, to: b, ...progress }] : []

@@ -15,9 +15,9 @@ export interface Widths {
 export const NONE = '·'
 
 export function recordLine(trace: Readable, i: number, widths: Widths, stepText: (step: number) => string): string {
-  const from = trace.text(trace.from[i] as number)
-  const to = trace.text(trace.to[i] as number)
-  const name = trace.text(trace.name[i] as number)
+  const from = trace.fromAt(i)
+  const to = trace.toAt(i)
+  const name = trace.nameAt(i)
   const due = trace.due[i] as number
   switch (trace.typeOf(i)) {
     case 'sent': {

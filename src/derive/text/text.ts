@@ -120,8 +120,8 @@ class RecordSelection {
       if (!this.has(trace, i, first + i)) continue
       last = first + i
       if ((trace.type[i] as number) > 2) continue
-      from = Math.max(from, trace.text(trace.from[i] as number).length)
-      to = Math.max(to, trace.text(trace.to[i] as number).length)
+      from = Math.max(from, trace.fromAt(i).length)
+      to = Math.max(to, trace.toAt(i).length)
     }
     if (last >= first && count > 0) this.at = trace.at[last - first] as number
     this.from = from

@@ -21,10 +21,10 @@ export interface StateAt {
 /** Content of a `state` record. */
 export function stateOf(trace: TraceStore, i: number): StateAt {
   return {
-    of: trace.text(trace.from[i] as number),
-    state: trace.text(trace.to[i] as number),
+    of: trace.fromAt(i),
+    state: trace.toAt(i),
     before: trace.text(trace.link[i] as number),
-    event: trace.text(trace.name[i] as number),
+    event: trace.nameAt(i),
     ordinal: i,
   }
 }

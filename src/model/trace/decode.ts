@@ -63,9 +63,9 @@ export function recordAt(trace: TraceStore, i: number): TraceRecord {
   const columns: Columns = {
     trace,
     i,
-    from: trace.text(trace.from[i] as number),
-    to: trace.text(trace.to[i] as number),
-    name: trace.text(trace.name[i] as number),
+    from: trace.fromAt(i),
+    to: trace.toAt(i),
+    name: trace.nameAt(i),
     link: trace.link[i] as number,
   }
   const base = { i, at: trace.at[i] as number, type, cause: cause < 0 ? null : cause }

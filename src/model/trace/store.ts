@@ -156,7 +156,7 @@ export class TraceStore extends Readable {
   /** `SENDER#n` of a `sent`, `delivered` or `lost` record. */
   messageId(i: number): string {
     const sent = this.type[i] === RECORD.sent ? i : (this.link[i] as number)
-    return `${this.text(this.from[sent] as number)}#${this.link[sent] as number}`
+    return `${this.fromAt(sent)}#${this.link[sent] as number}`
   }
 
   /** JSON text of the body; empty if the record has none. */
