@@ -22,7 +22,7 @@ export default {
   'lane.agents.detail': '{count} active',
   'lane.executors': 'Executors',
   'lane.executors.detail': { one: '1 task running', other: '{count} tasks running' },
-  'lane.executors.outOfContact': '{count} running, {some}\u00a0given\u00a0up',
+  'lane.executors.outOfContact': '{count} running ({some}\u00a0given\u00a0up)',
   legend: 'Key',
   'legend.step': 'launch step, 1–12',
   'legend.message': 'message',

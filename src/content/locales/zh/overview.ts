@@ -21,7 +21,7 @@ export default {
   'lane.agents.detail': '{count} 个可用',
   'lane.executors': '执行器',
   'lane.executors.detail': '{count} 个任务运行中',
-  'lane.executors.outOfContact': '{count} 个在运行，{some} 个被放弃',
+  'lane.executors.outOfContact': '{count} 个在运行（{some} 个被放弃）',
   legend: '图例',
   'legend.step': '启动步骤 1–12',
   'legend.message': '消息',
