@@ -174,9 +174,11 @@ export class Progress {
       const end = endOf(current)
       if (end?.state !== 'running' || !countsAt(topic, moment.ordinal)?.deploying) this.deploying.delete(topic)
       const sinceMs = end?.state === 'running' ? hangsSince(scan, topic, moment) : null
-      if (!end || sinceMs === null || diagnoseAt(scan, topic, moment).why !== 'KillUnanswered') continue
+      if (!end || sinceMs === null) continue
+      const { why, facts } = diagnoseAt(scan, topic, moment)
+      if (why === null) continue
       const chapter = this.beginWait(current, 'sequel', i, Math.max(sinceMs, end.at + 1))
-      chapter.wait = { at: i, why: 'KillUnanswered', facts: {}, seen: moment }
+      chapter.wait = { at: i, why, facts, seen: moment }
     }
   }
 
