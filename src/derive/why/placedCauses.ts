@@ -171,8 +171,10 @@ export function stuckStop(moment: TraceMoment, { placed, point, isStuck }: Pendi
 }
 
 /** Cause for a KILL without an update that the task has ended. */
-function killUnanswered(moment: TraceMoment, { placed, framework }: PendingWorkload): Cause | null {
-  for (const { agent, task } of placed) {
+function killUnanswered(moment: TraceMoment, { placed, framework, unmatched }: PendingWorkload): Cause | null {
+  for (const { agent, task, stage } of placed) {
+    // A queued instance does not wait for the kill of an unreachable one.
+    if (stage === 'lost' && unmatched > 0) continue
     const kill = stateOf(moment, `${framework}/kill:${task}`)
     if (kill.state !== 'issued') continue
     const isReached = unreachableSince(moment, agent) === null

@@ -36,8 +36,8 @@ describe('a generated run', () => {
   })
 
   // 444: a drain ends one container of a pod before the other gets its kill. 446: the last failure of a BCS process.
-  // 685, 846: a stop hangs while no master leads.
-  it.each([444, 446, 685, 846])('with a rare race is told truly: seed %i', (seed) => {
+  // 685, 846: a stop hangs while no master leads. 1046: an unreachable instance has an open kill.
+  it.each([444, 446, 685, 846, 1046])('with a rare race is told truly: seed %i', (seed) => {
     expect(verdict(seed).problems).toEqual([])
   })
 
