@@ -31,7 +31,7 @@ export interface ComparedRow {
   /** The record at which the row is complete, and its virtual time. */
   readonly stop: number
   readonly stopMs: number
-  /** The time that the diagram shows for it. */
+  /** The virtual time that the diagram shows beside the row. */
   readonly atMs: number
   /** Equal for rows of the same message, even if it is late or lost in one run. */
   readonly key: string
@@ -39,9 +39,9 @@ export interface ComparedRow {
 
 /** A side is null if only the other run has the row. */
 export interface Difference extends Both<ComparedRow | null> {
-  /** For a chapter that only one run has, below the Overview: the pair whose rows it interrupts. */
+  /** The rows' chapters. Below the Overview, a chapter that only one run has counts as part of the pair before it. */
   readonly pair: ChapterPair
-  /** The row itself, or else the row at whose place it is missing. */
+  /** Where each diagram scrolls to: the differing row, or the nearest row if that run lacks it. */
   readonly near: Both<ComparedRow | null>
   /** Whether the rows differ in their time alone. */
   readonly isMoved: boolean
@@ -60,11 +60,11 @@ export interface Differences {
 const MAX_ROWS = { group: 2000, run: 10_000 }
 /** Number of differing rows after which the search for the next equal pair gives up. */
 const MAX_SKIPPED = 40
-/** A row is moved if it has gained or lost so much time since the last equal row. */
+/** A row counts as moved if the lag between the runs has changed by this much since the last equal row. */
 const MOVED_MS = 250
 
 /** The short uuid of a task, and the number of an offer. */
-const GENERATED = /(?<=\.)[0-9a-f]{4,}\b|\bO\d+\b/g
+const GENERATED_IDS = /(?<=\.)[0-9a-f]{4,}\b|\bO\d+\b/g
 
 function comparedRow({ trace, ordinal }: ComparedRun, chapter: string, row: DiagramRow): ComparedRow[] {
   const [record] = row.records
@@ -73,7 +73,7 @@ function comparedRow({ trace, ordinal }: ComparedRun, chapter: string, row: Diag
   const stopMs = trace.at[stop] as number
   const { label, remark } = row
   const hops = row.hops.map(({ from, to }) => `${from}>${to}`)
-  const key = [label.replace(GENERATED, '#'), row.lane, ...hops].join(' ')
+  const key = [label.replace(GENERATED_IDS, '#'), row.lane, ...hops].join(' ')
   return [
     {
       chapter,

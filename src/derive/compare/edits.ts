@@ -10,7 +10,7 @@ export interface Edits {
   readonly keys: readonly string[]
 }
 
-const APART = new Set(['title', 'untilMs', 'actions'])
+const SKIPPED_KEYS = new Set(['title', 'untilMs', 'actions'])
 
 function without(all: readonly Action[], others: readonly Action[]): readonly Action[] {
   const left = [...others]
@@ -29,6 +29,6 @@ export function editsBetween(left: ScenarioDocument, right: ScenarioDocument): E
   return {
     left: without(ours, theirs),
     right: without(theirs, ours),
-    keys: keys.filter((key) => !APART.has(key) && !sameJson(left[key], right[key])),
+    keys: keys.filter((key) => !SKIPPED_KEYS.has(key) && !sameJson(left[key], right[key])),
   }
 }

@@ -1,4 +1,4 @@
-/** What came of each workload and component in two runs, read from their histories, and how that differs. */
+/** Compares the final state of each workload and component in two runs, for the summary of a comparison. */
 import { sameJson } from '#base/json.ts'
 import { historyOf } from '../history/history.ts'
 import { componentsUntil, stepAt, stepsUntil, tasksUntil, workloadsUntil } from '../history/steps.ts'
@@ -9,10 +9,10 @@ import { type Both, both, SIDES } from './chapters.ts'
 export interface WorkloadOutcome {
   readonly workload: Workload
   readonly counts: Counts
-  /** Begin of the last period in which fewer instances ran than were wanted; its end, or null if it lasts. */
+  /** Start and end of the last period in which fewer instances ran than were wanted; the end is null if it lasts. */
   readonly shortFromMs: number
   readonly shortUntilMs: number | null
-  /** Number of tasks that ended although nobody wanted that. */
+  /** Number of tasks with an unplanned end. */
   readonly failures: number
   readonly version: number
   /** The agents of its live tasks, sorted. */
@@ -41,7 +41,7 @@ export interface Outcomes {
   readonly components: readonly ComponentComparison[]
 }
 
-/** Workloads that are running within so many ms of each other are equally fast. */
+/** A workload that reaches its wanted count within this many ms in both runs counts as equally fast. */
 const SAME_TIME_MS = 500
 
 function outcomeOf({ ordinal }: TraceMoment, workload: Workload): WorkloadOutcome | null {

@@ -27,8 +27,8 @@ export const CHIP_PX = 26
 const GAP_PX = 13
 const STEP = CHIP_PX + 4
 
-const NEAR = [0] as const
-const FAR = [0, 1, 2, 3, -1, -2, -3].map((steps) => steps * STEP)
+const NEAR_OFFSETS = [0] as const
+const ALL_OFFSETS = [0, 1, 2, 3, -1, -2, -3].map((steps) => steps * STEP)
 
 interface Area {
   readonly width: number
@@ -41,7 +41,7 @@ export function placedChips(requests: readonly ChipRequest[], area: Area): Chip[
   const taken: Rect[] = []
   const chips: Chip[] = []
   for (const request of requests) {
-    const free = candidates(request, area, request.isOptional ? NEAR : FAR).filter((rect) =>
+    const free = candidates(request, area, request.isOptional ? NEAR_OFFSETS : ALL_OFFSETS).filter((rect) =>
       taken.every((other) => !meets(rect, other)),
     )
     const clear = free.find((rect) => area.boxes.every((box) => !meets(rect, box)))
@@ -56,16 +56,16 @@ export function placedChips(requests: readonly ChipRequest[], area: Area): Chip[
 /** Candidate positions: first to the right of the direction, then to the left, then further away. */
 function candidates({ x, y, ux, uy, width }: ChipRequest, area: Area, steps: readonly number[]): Rect[] {
   const isVertical = Math.abs(uy) > Math.abs(ux)
-  const away = (side: number, more: number): Rect => {
+  const rectBeside = (side: number, extraOffset: number): Rect => {
     const distance = GAP_PX + (isVertical ? width : CHIP_PX) / 2
     const cx = x - uy * side * distance
-    const cy = y + ux * side * (distance + more) + (isVertical ? more * Math.sign(side) : 0)
-    return within({ x: cx - width / 2, y: cy - CHIP_PX / 2, width, height: CHIP_PX }, area)
+    const cy = y + ux * side * (distance + extraOffset) + (isVertical ? extraOffset * Math.sign(side) : 0)
+    return clampToArea({ x: cx - width / 2, y: cy - CHIP_PX / 2, width, height: CHIP_PX }, area)
   }
-  return steps.flatMap((more) => [away(1, more), away(-1, more)])
+  return steps.flatMap((extraOffset) => [rectBeside(1, extraOffset), rectBeside(-1, extraOffset)])
 }
 
-function within(rect: Rect, { width, height }: Area): Rect {
+function clampToArea(rect: Rect, { width, height }: Area): Rect {
   return {
     ...rect,
     x: Math.min(Math.max(4, rect.x), Math.max(4, width - rect.width - 4)),

@@ -64,7 +64,7 @@ export class ConceptComponents {
     this.agents = new Set(components.agents)
     const frameworks = components.frameworks.map(({ id }) => id)
     const registry = components.frameworks.some(({ kind }) => kind === 'bcs')
-    const shares = sharesOf(frameworks.length, components.agents.length, columns - (registry ? 1 : 0))
+    const shares = columnsPerSide(frameworks.length, components.agents.length, columns - (registry ? 1 : 0))
     const schedulers = columnsOf(frameworks, expanded.includes('schedulers') ? MAX_COLUMNS : shares.control)
     const agents = columnsOf(components.agents, expanded.includes('agents') ? MAX_COLUMNS : shares.execution)
     this.controlColumns = Math.max(1, schedulers.length)
@@ -115,7 +115,7 @@ export class ConceptComponents {
 /**
  * Number of columns for each side. The wider side is reduced first; each side keeps at least one column and a group.
  */
-function sharesOf(frameworks: number, agents: number, columns: number): { control: number; execution: number } {
+function columnsPerSide(frameworks: number, agents: number, columns: number): { control: number; execution: number } {
   let control = Math.min(frameworks, SHOWN_COLUMNS)
   let execution = Math.min(agents, SHOWN_COLUMNS)
   while (control + execution > columns && Math.max(control, execution) > 2) {
@@ -140,7 +140,7 @@ function singleBox(role: Box['role'], id: string, column: number): Box {
   return { id, role, ...ROLES[role], column, component: id, agent: null, members: 0 }
 }
 
-/** `id`: null for the group of the `rest`. */
+/** A null `id` makes the box of a group, which stands for the `rest` schedulers without their own box. */
 function schedulerBox(id: string | null, column: number, rest: number): Box {
   if (id !== null) return singleBox('scheduler', id, column)
   return { ...singleBox('schedulers', 'schedulers', column), component: null, members: rest }

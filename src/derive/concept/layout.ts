@@ -39,7 +39,7 @@ const NARROW_BELOW = 560
 /** Offset in px of a message to the right of its path, so that opposite messages do not overlap. */
 export const TRACK = 8
 
-/** `least` and `most` bound a column's width; the gap is between the two sides. */
+/** In px. `least`, `most`: limits of a column's width. `leastGap`, `mostGap`: of the gap between the two sides. */
 const WIDE = {
   names: 96,
   edge: 20,
@@ -53,7 +53,7 @@ const WIDE = {
 }
 type Sizes = typeof WIDE
 const NARROW: Sizes = { names: 0, edge: 10, least: 78, most: 150, between: 8, leastGap: 46, mostGap: 80, foot: 8 }
-const LEAST_ROW = 98
+const MIN_ROW_PX = 98
 
 /** Number of columns of both sides together that fit with readable boxes. */
 export function columnsThatFit(width: number): number {
@@ -82,7 +82,7 @@ export function conceptLayout(components: ConceptComponents, widthPx: number, he
   const width = Math.max(widthPx, used)
   // The figure is centred in the room beside the names.
   const left = sizes.names + sizes.edge + Math.max(0, (width - used) / 2)
-  const row = Math.max(LEAST_ROW, (heightPx - sizes.foot) / LAYERS.length)
+  const row = Math.max(MIN_ROW_PX, (heightPx - sizes.foot) / LAYERS.length)
   const grid = { sizes, column, gap, left, row }
   const rects = new Map(components.boxes.map((box) => [box.id, rectOf(box, components, grid)]))
   const height = Math.max(heightPx, row * LAYERS.length + sizes.foot)
@@ -125,7 +125,7 @@ function horizontalLine(left: Rect, right: Rect): readonly Point[] {
 }
 
 /** Line to one of several agents: down beside the master, along below the row, and up. */
-function around(master: Rect, agent: Rect, grid: Grid): readonly Point[] {
+function lineBelowRow(master: Rect, agent: Rect, grid: Grid): readonly Point[] {
   const y = master.y + master.height / 2
   const x = master.x + master.width + grid.gap * 0.36
   const below = master.y + master.height + Math.min(26, (grid.row - master.height) * 0.28)
@@ -161,7 +161,7 @@ function wiresOf(components: ConceptComponents, rects: ReadonlyMap<string, Rect>
     add(task, executor, verticalLine(at(task), at(executor)), 'bash')
     add(executor, agent.id, verticalLine(at(executor), at(agent.id)), 'executorApi')
     const way =
-      agents.length === 1 ? horizontalLine(at('master'), at(agent.id)) : around(at('master'), at(agent.id), grid)
+      agents.length === 1 ? horizontalLine(at('master'), at(agent.id)) : lineBelowRow(at('master'), at(agent.id), grid)
     add('master', agent.id, way, 'internalApi', true)
   }
   // Logical lines between the sides of the upper layers; the actual messages go down, across and up again.
@@ -192,7 +192,7 @@ const NAME_PX = 104
 /** Areas that labels of messages avoid: boxes, and the names of the interfaces. */
 export function obstacles({ rects, wires, bands, narrow }: ConceptLayout): readonly Rect[] {
   const names = narrow ? [] : wires.filter(({ label }) => label !== null).map(wireNamePlace)
-  const named = names.map(({ x, y, anchor }) => ({
+  const nameRects = names.map(({ x, y, anchor }) => ({
     x: anchor === 'start' ? x : x - NAME_PX / 2,
     y: y - 13,
     width: NAME_PX,
@@ -200,7 +200,7 @@ export function obstacles({ rects, wires, bands, narrow }: ConceptLayout): reado
   }))
   // A narrow figure has the name of each band in its corner.
   const corners = narrow ? bands.map(({ y }) => ({ x: 8, y: y + 5, width: 64, height: 16 })) : []
-  return [...rects.values(), ...named, ...corners]
+  return [...rects.values(), ...nameRects, ...corners]
 }
 
 /** Path of a message between boxes, on the right-hand side of a line; straight if the figure has no line. */

@@ -17,7 +17,7 @@ export interface Flight {
   /** Ordinal of the `sent` record. */
   readonly sent: number
   readonly messageType: MessageType
-  /** Step of the figure, or 0. */
+  /** Which of the twelve steps of a launch the message is; 0 if none. */
   readonly step: number
   readonly from: Box
   readonly to: Box
@@ -87,7 +87,7 @@ export function momentDuring(transcript: Transcript, cursor: Cursor, stop: numbe
   return { ordinal: Math.max(cursor.ordinal, Math.min(stop, trace.ordinalAt(at))), at }
 }
 
-/** Empty if an end of the message has no box. */
+/** Returns one flight, or none if the sender or the receiver has no box. */
 function flightOf(
   { trace, scenario, run }: Transcript,
   components: ConceptComponents,
@@ -117,10 +117,10 @@ export interface BoxState {
   readonly offers: number
 }
 
-const NOTHING = { state: null, taskState: null, alive: 0, newest: null, cpus: null, waiting: 0, offers: 0 } as const
+const EMPTY_BOX = { state: null, taskState: null, alive: 0, newest: null, cpus: null, waiting: 0, offers: 0 } as const
 
 export function boxStates(moment: TraceMoment, components: ConceptComponents): BoxState[] {
-  return components.boxes.map((box) => ({ ...NOTHING, box, ...boxState(moment, box) }))
+  return components.boxes.map((box) => ({ ...EMPTY_BOX, box, ...boxState(moment, box) }))
 }
 
 function boxState(moment: TraceMoment, { role, agent, component }: Box): Partial<BoxState> {

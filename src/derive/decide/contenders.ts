@@ -21,17 +21,17 @@ export interface Contenders {
   readonly frameworks: readonly Contender[]
 }
 
-function amountOf(place: RankedFramework | undefined, part: 'held' | 'total'): Amount {
-  const of = (name: string): number => place?.amounts.find(({ resource }) => resource === name)?.[part] ?? 0
+function amountOf(entry: RankedFramework | undefined, part: 'held' | 'total'): Amount {
+  const of = (name: string): number => entry?.amounts.find(({ resource }) => resource === name)?.[part] ?? 0
   return { cpus: of('cpus'), memMb: of('mem') }
 }
 
 /** The order before the first grant of an allocation run, for a cluster of CPUs and memory with roles of weight 1. */
 export function contendersAt(trace: TraceStore, allocation: number): Contenders {
   const entries = orderAt(trace, allocation, firstGrant(trace, allocation))?.entries ?? []
-  const frameworks = entries.map((place): Contender => {
-    const { framework, role, share, dominant } = place
-    return { framework, role, used: amountOf(place, 'held'), share, resource: dominant === 'mem' ? 'memMb' : 'cpus' }
+  const frameworks = entries.map((entry): Contender => {
+    const { framework, role, share, dominant } = entry
+    return { framework, role, used: amountOf(entry, 'held'), share, resource: dominant === 'mem' ? 'memMb' : 'cpus' }
   })
   return { total: amountOf(entries[0], 'total'), frameworks }
 }
@@ -47,10 +47,10 @@ export function weightFor({ frameworks }: Contenders, wanted: string, { roles }:
   const own = frameworks.find(({ framework }) => framework === wanted)
   const others = frameworks.filter(({ framework }) => framework !== wanted)
   if (!own || others.length === 0 || others.some(({ role }) => role === own.role)) return null
-  const least = Math.min(...others.map(({ share }) => share))
-  if (least === 0 || own.share < least) return null
+  const lowestShare = Math.min(...others.map(({ share }) => share))
+  if (lowestShare === 0 || own.share < lowestShare) return null
   const weight = roles[own.role]?.weight ?? 1
-  return Math.floor((weight * own.share) / least) + 1
+  return Math.floor((weight * own.share) / lowestShare) + 1
 }
 
 /** Framework that is offered the agent next after a record; null if the run is not computed that far. */

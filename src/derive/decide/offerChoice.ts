@@ -15,6 +15,7 @@ export interface OfferChoice {
   readonly agent: string
   /** Last part of the offer's id, such as `O13`. */
   readonly offer: string
+  /** The offered resources. */
   readonly room: Amount
   readonly waiting: readonly Waiting[]
 }
@@ -28,8 +29,8 @@ const MAX_WAITING = 12
 function waitingApps(trace: TraceStore, ordinal: number, framework: string): readonly Waiting[] {
   return appsAt(trace, ordinal).flatMap(({ framework: owner, point }) => {
     const { cpus, mem } = (point.app ?? {}) as { readonly cpus?: number; readonly mem?: number }
-    const isHere = owner === framework && point.queued > 0 && cpus !== undefined && mem !== undefined
-    return isHere ? [{ id: point.id, cpus, memMb: mem }] : []
+    const isWaiting = owner === framework && point.queued > 0 && cpus !== undefined && mem !== undefined
+    return isWaiting ? [{ id: point.id, cpus, memMb: mem }] : []
   })
 }
 
@@ -56,7 +57,7 @@ export function lackOf({ cpus, memMb }: Waiting, rest: Amount): 'cpus' | 'memory
 }
 
 /** Number of records after an offer's arrival in which the answer is searched. */
-const REACH = 4000
+const MAX_SEARCHED_RECORDS = 4000
 
 interface AnswerBody {
   readonly offerIds?: readonly string[]
@@ -65,7 +66,7 @@ interface AnswerBody {
 
 /** Actual answer of the scheduler; null if the run is not computed that far. */
 export function answerIn(trace: TraceStore, ordinal: number, choice: OfferChoice): Launch | null {
-  for (let i = ordinal; i < Math.min(trace.count, ordinal + REACH); i += 1) {
+  for (let i = ordinal; i < Math.min(trace.count, ordinal + MAX_SEARCHED_RECORDS); i += 1) {
     if (trace.typeOf(i) !== 'sent' || !/^(ACCEPT|DECLINE)$/.test(trace.nameAt(i))) continue
     const { offerIds, operations } = trace.body(i) as AnswerBody
     if (!offerIds?.some((id) => id.endsWith(`-${choice.offer}`) || id === choice.offer)) continue

@@ -1,4 +1,4 @@
-/** The diagram at Messages, Inside and Wire: a row for each message. */
+/** The diagram at the depths Messages, Inside and Wire: a chapter's rows, and the stops of Next and Back. */
 import { getOrAdd } from '#base/collections.ts'
 import { sameJson } from '#base/json.ts'
 import type { Stop } from '../overview/chapter.ts'
@@ -20,7 +20,7 @@ import type { DiagramBody, FollowChoice, Lane, LaunchStop } from './types.ts'
 
 type Context = Pick<LabelContext, 'run' | 'words' | 'cursor'>
 
-/** Instances that the menu offers; a row's menu reaches any other. */
+/** Maximum number of instances, and of apps, in the Follow menu. Others can be followed from a row's menu. */
 const MAX_CHOICES = 20
 
 function followOf({ run, words }: Context, sections: Sections, section: Section): DiagramBody['follow'] {
@@ -48,7 +48,7 @@ function followOf({ run, words }: Context, sections: Sections, section: Section)
   return { current: choiceOf(follow, follow.kind === 'instance' ? launched() : []), choices }
 }
 
-/** The messages in flight that get a row. One that will fold on its arrival does not, unless the run ends before. */
+/** The messages in flight that get a row. Those that will be folded on arrival get one only if the run has halted. */
 function flightsOf({ run, list, cursor, end, revealed }: RowContext, newest: number): readonly number[] {
   if (cursor >= end) return []
   // A link may stop at the very record that sends a call. Next stops there only if that record ends a step.
@@ -79,17 +79,17 @@ const OUTLINES = new WeakMap<RowList, Outline>()
 function outlineOf(context: RowContext, newest: number): Outline {
   const { run, list, cursor, end, revealed, words, dialect } = context
   const key = [cursor, end, run.trace.count, words.lang, dialect, ...revealed].join()
-  const known = OUTLINES.get(list)
-  if (known?.key === key) return known
+  const cached = OUTLINES.get(list)
+  if (cached?.key === key) return cached
   const flights = flightsOf(context, newest)
   const uses = new Map(list.lanes)
   // A message that arrives within the chapter has its lanes already.
-  const isBeyond = (sent: number): boolean => list.kinds.at(list.rowOf(run.endOf(sent))) !== ROW.events
+  const lacksOwnRow = (sent: number): boolean => list.kinds.at(list.rowOf(run.endOf(sent))) !== ROW.events
   const states = revealed.filter((record) => run.trace.typeOf(record) === 'state')
-  for (const record of [...flights.filter(isBeyond), ...states])
+  for (const record of [...flights.filter(lacksOwnRow), ...states])
     for (const part of list.partsOf(record)) getOrAdd(uses, list.laneOf(part), () => ({ part, rows: 0 }))
   const lanes = lanesOf(context, run.scenario, uses)
-  const outline = { key, flights, lanes: known && sameJson(known.lanes, lanes) ? known.lanes : lanes }
+  const outline = { key, flights, lanes: cached && sameJson(cached.lanes, lanes) ? cached.lanes : lanes }
   OUTLINES.set(list, outline)
   return outline
 }
@@ -126,7 +126,7 @@ export function detailBody(base: Context, view: ViewOptions, sections: Sections,
   }
 }
 
-/** Pauses and headings are no stops; nor is a fold that may still grow, so that an idle cluster counts as quiet. */
+/** Null for a pause, a heading, and a fold that may still grow, so that an idle cluster has no further stops. */
 function stopAt(list: RowList, row: number, { chapter }: Section, end: number): Stop | null {
   const kind = list.kinds.at(row)
   const first = list.events.at(list.starts.at(row))
@@ -169,10 +169,10 @@ export function previousDetailStop(sections: Sections, cursor: number): Stop | n
   return null
 }
 
-/** Records in which the next of the twelve steps is searched. */
+/** Maximum number of records that `launchStop` searches. */
 const MAX_SEARCHED = 100_000
 
-/** Stops at the next or previous of the twelve steps that has a row: after its arrival, and before the next one leaves. */
+/** The stop at the next or previous of the twelve launch steps: after its arrival, before the next step is sent. */
 export function launchStop(run: RunIndex, sections: Sections, cursor: number, by: 1 | -1): LaunchStop | null {
   const { trace } = run
   for (

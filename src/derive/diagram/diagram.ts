@@ -23,7 +23,7 @@ function sectionsOf(trace: TraceStore, scenario: Scenario, view: ViewOptions): S
   return new Sections(runIndex(trace, scenario), view, chapterStarts(trace, scenario))
 }
 
-/** Where Next and Back go. It needs no texts. */
+/** The records at which the Next and Back buttons stop. Unlike `diagramOf`, this needs no translations. */
 export function stopsOf(trace: TraceStore, scenario: Scenario, view: ViewOptions): DiagramStops {
   if (view.figure === 'overview') return overviewStops(trace, scenario)
   return {

@@ -17,7 +17,7 @@ export interface Effects {
   readonly states: readonly number[]
   /** `sent` records, without the inner calls that the depth leaves out. */
   readonly sent: readonly number[]
-  /** The last record of all that. */
+  /** Ordinal of the last record that the event caused, or of the event if it caused none. */
   readonly last: number
 }
 
@@ -91,7 +91,7 @@ export function eventOf(run: RunIndex, record: number, depth: Depth): number {
   return event < 0 ? record : event
 }
 
-/** The event that gets a row to show a record. A timer that is set or cancelled has one only then. */
+/** The event that needs a row so that a record is visible. A timer record gets its own, even if it did not fire. */
 export function revealedEvent(run: RunIndex, record: number, depth: Depth): number {
   return run.trace.type[record] === RECORD.timer ? record : eventOf(run, record, depth)
 }

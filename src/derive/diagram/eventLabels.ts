@@ -15,8 +15,8 @@ function timerLabel({ run, words }: LabelContext, event: number): string {
     return words.maybe(what === 'armed' ? `armed.${name}` : what, params, words.t(what, params))
   }
   const span = words.duration((at[event] as number) - (at[cause[event] as number] ?? 0))
-  const givesUp = effectsOf(run, event, 3).sent.some((sent) => run.typeOf(sent).name === 'markUnreachable')
-  return givesUp ? words.t('lastPing') : words.maybe(`fired.${name}`, { span }, words.t('fired', { timer, span }))
+  const isLastPing = effectsOf(run, event, 3).sent.some((sent) => run.typeOf(sent).name === 'markUnreachable')
+  return isLastPing ? words.t('lastPing') : words.maybe(`fired.${name}`, { span }, words.t('fired', { timer, span }))
 }
 
 export function eventLabel(context: LabelContext, event: number): string {
@@ -47,7 +47,7 @@ export function pauseLabel({ run, words }: LabelContext, next: number, span: str
   return words.maybe(`pause.${timer}`, { span }, span)
 }
 
-/** Names of messages that the label of a fold lists. */
+/** Maximum number of message names in the label of a fold. */
 const MAX_NAMES = 3
 
 /** `sample`: the first events of a fold of `count` messages, which lasts `ms`. */
@@ -55,12 +55,12 @@ export function foldLabel(context: LabelContext, sample: readonly number[], coun
   const { run, words } = context
   const messages = sample.filter((event) => run.sentOf(event) >= 0)
   if (messages.length === 0) return words.t('foldTimers', { what: eventLabel(context, sample[0] as number), count })
-  const between = messages.filter((event) => !run.isInner(event))
-  const named = (event: number): string => {
+  const betweenPrograms = messages.filter((event) => !run.isInner(event))
+  const messageName = (event: number): string => {
     const name = nameOf(context, run.sentOf(event))
     return run.trace.type[event] === RECORD.lost ? words.t('lostName', { name }) : name
   }
-  const names = [...new Set((between.length > 0 ? between : messages).map(named))]
+  const names = [...new Set((betweenPrograms.length > 0 ? betweenPrograms : messages).map(messageName))]
   const what = words.series(names.slice(0, MAX_NAMES)) + (names.length > MAX_NAMES ? ' …' : '')
   return words.t(ms >= 1000 && count > 1 ? 'foldSpan' : 'fold', { what, count, span: words.duration(ms) })
 }

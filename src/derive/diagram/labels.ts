@@ -29,11 +29,11 @@ export interface LabelContext {
   readonly isOneInstance: boolean
 }
 
-/** Lists of more names are counted instead. */
+/** Maximum number of agents or apps that a label names. */
 const MAX_NAMES = 3
 /** Virtual ms after which an offer without an answer is called open. */
 const OPEN_OFFER_MS = 500
-const CALLERS: ReadonlySet<string> = new Set(['driver', 'execdriver'])
+const DRIVER_ROLES: ReadonlySet<string> = new Set(['driver', 'execdriver'])
 
 /** `GET {path}` becomes `GET /health`, `PUT /v2/apps/{id}` `PUT /v2/apps/web`. A route whose body has no path stays. */
 function withPath({ trace }: RunIndex, sent: number, name: string): string {
@@ -42,12 +42,12 @@ function withPath({ trace }: RunIndex, sent: number, name: string): string {
   return name.slice(0, name.indexOf(name.endsWith('{path}') ? '{' : '/')) + maskCredentials(path)
 }
 
-/** The name in a dialect. The figure has words of its own only for its steps; `nameOf` is the name on the wire there. */
+/** A message's name in the chosen dialect. The dialect `figure` uses the name from the trace. */
 export function nameOf({ run, dialect }: Pick<LabelContext, 'run' | 'dialect'>, sent: number): string {
   const { name, entry } = run.typeOf(sent)
   const call = dialect === 'http' ? undefined : bcsCallOf(run.trace, sent)
   const shown = call ?? withPath(run, sent, dialect === 'figure' ? name : (entry?.[dialect] ?? name))
-  const isCall = run.isInner(sent) && (CALLERS.has(run.from(sent).role) || CALLERS.has(run.to(sent).role))
+  const isCall = run.isInner(sent) && (DRIVER_ROLES.has(run.from(sent).role) || DRIVER_ROLES.has(run.to(sent).role))
   // The library of the HTTP API has two functions for all calls and events.
   const [type = ''] = name === 'send' || name === 'received' ? textsIn(run.trace, sent, 'type') : []
   return isCall || call !== undefined ? `${shown}(${type})` : shown
@@ -127,7 +127,7 @@ function instanceDetails({ run, words, isOneInstance }: LabelContext, sent: numb
   return isOneInstance || instancesOf(run.trace).byId.size === 1 ? [] : ids.map(shortTask)
 }
 
-/** `event`: the end of the message, or -1 while it is in flight. */
+/** `event`: the message's `delivered` or `lost` record, or -1 while it is in flight. */
 function statusDetails({ run, words, cursor }: LabelContext, sent: number, event: number): string[] {
   const { trace } = run
   const hasArrived = event >= 0 && event <= cursor && trace.typeOf(event) === 'delivered'

@@ -39,9 +39,9 @@ function laneOf(naming: Naming, id: string, { part, rows }: LaneUse): Lane {
     return { id, name: '', program: id, programName: name, role: tone, framework: null, component: null, rows }
   }
   // A lane that stands for a whole program has the name and the chart of its main part.
-  const isWhole = id === part.program
-  const role = isWhole && part.program !== 'daemon' && part.role !== 'registry' ? tone : isWhole ? id : part.role
-  const own = tone === 'executor' ? part.component.replace(/^execdriver:/, 'executor:') : id
+  const isProgram = id === part.program
+  const role = isProgram && part.program !== 'daemon' && part.role !== 'registry' ? tone : isProgram ? id : part.role
+  const mainComponent = tone === 'executor' ? part.component.replace(/^execdriver:/, 'executor:') : id
   const source = dialect === 'driver' ? DRIVER_CLASSES[role] : undefined
   return {
     id,
@@ -50,22 +50,22 @@ function laneOf(naming: Naming, id: string, { part, rows }: LaneUse): Lane {
     programName: programName(naming, part),
     role: tone,
     framework: part.framework,
-    component: WITHOUT_CHART.has(part.role) ? null : isWhole ? own : part.component,
+    component: WITHOUT_CHART.has(part.role) ? null : isProgram ? mainComponent : part.component,
     rows,
   }
 }
 
 /** The lanes from left to right: programs as a launch passes them, and within a program its parts likewise. */
 export function lanesOf(naming: Naming, scenario: Scenario, uses: ReadonlyMap<string, LaneUse>): readonly Lane[] {
-  const place = ({ role, program, framework }: Lane): number => {
+  const programRank = ({ role, program, framework }: Lane): number => {
     const kind = program === 'agents' || role === 'executor' ? program : role
     return PROGRAM_ORDER.indexOf(kind) * 1e4 + scenario.frameworks.findIndex(({ id }) => id === framework)
   }
-  const inner = ({ id, program, role }: Lane): number => {
+  const partRank = ({ id, program, role }: Lane): number => {
     if (role === 'executor') return ['execdriver', 'executor', 'task', 'daemon', 'process'].indexOf(id)
     return id === program ? 0 : (uses.get(id) as LaneUse).part.order
   }
   return [...uses]
     .map(([id, use]) => laneOf(naming, id, use))
-    .sort((a, b) => place(a) - place(b) || naturalOrder(a.program, b.program) || inner(a) - inner(b))
+    .sort((a, b) => programRank(a) - programRank(b) || naturalOrder(a.program, b.program) || partRank(a) - partRank(b))
 }

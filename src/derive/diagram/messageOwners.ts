@@ -16,7 +16,7 @@ export class MessageOwners {
   private readonly apps = new Map<string, Owner[]>()
   private readonly frameworkOfTask = new Map<string, Owner>()
   private readonly frameworks = new Map<string, Owner>()
-  private readonly known = new Map<number, readonly Owner[]>()
+  private readonly ownersByMessage = new Map<number, readonly Owner[]>()
   private appsRead = 0
   private tasksRead = 0
 
@@ -31,8 +31,8 @@ export class MessageOwners {
       const app = id.join('/')
       this.apps.set(canonicalPath(app), [...(this.apps.get(canonicalPath(app)) ?? []), { framework, app }])
       this.appsRead += 1
-      // A submission precedes the first point of its app.
-      this.known.clear()
+      // The request that submits an app precedes the app's series, so it may have been cached without an owner.
+      this.ownersByMessage.clear()
     }
     const tasks = index.of('task')
     for (; this.tasksRead < tasks.length; this.tasksRead += 1) {
@@ -43,8 +43,8 @@ export class MessageOwners {
 
   /** The owners of the message with this `sent` record. Equal owners are the same object. */
   of(sent: number): readonly Owner[] {
-    let owners = this.known.get(sent)
-    if (!owners) this.known.set(sent, (owners = this.find(sent)))
+    let owners = this.ownersByMessage.get(sent)
+    if (!owners) this.ownersByMessage.set(sent, (owners = this.find(sent)))
     return owners
   }
 
@@ -71,9 +71,9 @@ export class MessageOwners {
   }
 
   private ofTask(task: string, ends: readonly string[]): Owner | undefined {
-    const whole = this.frameworkOfTask.get(task)
+    const frameworkOwner = this.frameworkOfTask.get(task)
     const path = canonicalPath(appOfId(task) ?? '')
-    if (whole) return this.app(path, [whole.framework]) ?? whole
+    if (frameworkOwner) return this.app(path, [frameworkOwner.framework]) ?? frameworkOwner
     return this.app(path, ends) ?? this.apps.get(path)?.[0]
   }
 }

@@ -1,4 +1,4 @@
-/** The Overview as a depth of the diagram: its rows, with their times, the states that they caused, and pauses. */
+/** Converts the Overview's rows to rows of the diagram, by adding arrival times, state marks and pauses. */
 import { canonicalPath } from '#model/marathon/ids.ts'
 import type { Role } from '#model/roles.ts'
 import { appOfId } from '#model/taskOwner.ts'
@@ -12,7 +12,7 @@ import { type Part, TONES } from './parts.ts'
 import { RowList } from './rowList.ts'
 import { eventRow, messageRow } from './rows.ts'
 import { SHORT_TIMER_MS } from './runIndex.ts'
-import { markOf, marksOf, TELLING } from './stateMarks.ts'
+import { markOf, marksOf, MAJOR_RANK } from './stateMarks.ts'
 import { isQueued, isRetried } from './statusUpdates.ts'
 import type { DiagramBody, DiagramRow, Lane } from './types.ts'
 
@@ -21,10 +21,10 @@ interface Context extends Pick<LabelContext, 'run' | 'words' | 'cursor'> {
   readonly app?: string | null | undefined
 }
 
-/** Records of a row that are read for its marks: an offer may be of a thousand agents. */
+/** Number of records read from each end of a row for its marks: one row may cover a thousand agents. */
 const SAMPLE = 40
 const NO_LANES: readonly Lane[] = []
-/** Virtual ms between two rows from which a pause stands between them. */
+/** Minimum virtual ms between two rows for a pause to be drawn between them. */
 const PAUSE_MS = 500
 
 function overviewLane({ role, framework }: Part): LaneId {
@@ -39,8 +39,8 @@ function sampleOf({ records }: Row): readonly number[] {
 }
 
 /**
- * The master marks a task with the latest state that its agent knows, which may be ahead of the update. Prefers a task
- * whose state is the row's; if there is none, the label tells the latest state.
+ * The master gives a task the update's `latestState`, which may be ahead of the row's status. If only some of the row's
+ * tasks are ahead, their states are not marked; if all are, the label names the latest state.
  */
 function withStatus({ run, words }: Context, row: Row, states: readonly number[]) {
   const { trace } = run
@@ -56,24 +56,24 @@ function withStatus({ run, words }: Context, row: Row, states: readonly number[]
   return { row: { ...row, label: glossed(row.label), shortLabel: glossed(row.shortLabel) }, states }
 }
 
-function withMarks(context: Context, told: Row, revealed: readonly number[]): DiagramRow {
+function withMarks(context: Context, source: Row, revealed: readonly number[]): DiagramRow {
   const { run, words, cursor } = context
   const { trace } = run
-  const events = sampleOf(told)
+  const events = sampleOf(source)
     .map((record) => eventOf(run, record, 1))
     .filter((event) => event <= cursor && trace.type[event] !== RECORD.sent)
-  // A note about a state shows that one, and not all that its step has changed.
-  const cited = sampleOf(told).filter((record) => trace.type[record] === RECORD.state)
-  const caused = told.lane && cited.length > 0 ? cited : events.flatMap((event) => effectsOf(run, event, 1).states)
-  const lanes = told.lane ? [told.lane] : told.hops.filter(({ fate }) => fate === 'arrived').map(({ to }) => to)
+  // A note that cites `state` records marks only those, not every state that the same event changed.
+  const cited = sampleOf(source).filter((record) => trace.type[record] === RECORD.state)
+  const caused = source.lane && cited.length > 0 ? cited : events.flatMap((event) => effectsOf(run, event, 1).states)
+  const lanes = source.lane ? [source.lane] : source.hops.filter(({ fate }) => fate === 'arrived').map(({ to }) => to)
   const isAboutState =
-    !told.lane || cited.length > 0 || told.records.some((record) => trace.type[record] === RECORD.action)
-  const own = told.owner?.app ?? context.app
+    !source.lane || cited.length > 0 || source.records.some((record) => trace.type[record] === RECORD.action)
+  const own = source.owner?.app ?? context.app
   const isOwn = ({ instance }: Part): boolean =>
     !own || canonicalPath(appOfId(instance ?? '') ?? own) === canonicalPath(own)
   const laneOf = (part: Part) => (lanes.includes(overviewLane(part)) && isOwn(part) ? overviewLane(part) : null)
-  const { row, states } = withStatus(context, told, isAboutState ? caused.filter((state) => state <= cursor) : [])
-  const marks = marksOf(run, words, states, { laneOf, minRank: TELLING, preferred: revealed })
+  const { row, states } = withStatus(context, source, isAboutState ? caused.filter((state) => state <= cursor) : [])
+  const marks = marksOf(run, words, states, { laneOf, minRank: MAJOR_RANK, preferred: revealed })
   const sent = sampleOf(row).filter((record) => run.sentOf(record) === record)
   const late = sent.findLast((i) => run.delayOf(i) > 0)
   if (row.shape === 'status' && row.hops.some(({ fate }) => fate === 'lost'))
@@ -89,7 +89,7 @@ function arrival({ run, cursor }: Context, stop: number) {
   return stop <= cursor ? { atMs: run.trace.at[stop] as number } : {}
 }
 
-/** For a status that waited in the agent's stream. */
+/** The remark for a status update that waited in the agent's update stream; empty for other rows. */
 function queueRemark({ run, words }: Context, row: Row, sent: readonly number[]) {
   const hopFrom = (role: Role) => sent.find((i) => run.from(i).role === role)
   const [entered, left] = row.shape === 'status' ? [hopFrom('execdriver'), hopFrom('agent')] : []
@@ -98,7 +98,7 @@ function queueRemark({ run, words }: Context, row: Row, sent: readonly number[])
   return ms >= PAUSE_MS ? { remark: words.t('queuedFor', { span: words.duration(ms) }) } : {}
 }
 
-/** The row that Messages has for a message, a timer or a restart, between the Overview's lanes. */
+/** Builds a row that the Overview lacks (a message, timer or restart) as at Messages, on the Overview's lanes. */
 function addedRow(context: Context, view: ViewOptions, record: number): DiagramRow {
   const { run, cursor } = context
   const list = new RowList(run, record, {
@@ -130,18 +130,18 @@ function releasingAcknowledgements({ run }: Context, rows: readonly Row[]): read
   })
 }
 
-/** The restarts of the schedulers whose exits the rows tell, or whose first messages. */
+/** The restarts of those schedulers whose exit, or whose SUBSCRIBE after the restart, is among the rows. */
 function restartsAfter({ run }: Context, rows: readonly Row[]): readonly number[] {
   const { at, cause } = run.trace
   const isExit = ({ lane, stop }: Row, restart: number): boolean =>
     lane === overviewLane(run.from(restart)) &&
     Math.abs((at[stop] as number) - (at[cause[restart] as number] as number)) <= SHORT_TIMER_MS
-  const isReturn = ({ hops: [hop], records: [sent = -1] }: Row, restart: number): boolean =>
+  const isResubscribe = ({ hops: [hop], records: [sent = -1] }: Row, restart: number): boolean =>
     hop?.from === overviewLane(run.from(restart)) &&
     sent > restart &&
     run.trace.text(run.trace.name[sent] as number) === 'SUBSCRIBE' &&
     (at[sent] as number) - (at[restart] as number) < PAUSE_MS
-  return [...run.restarts].filter((restart) => rows.some((row) => isExit(row, restart) || isReturn(row, restart)))
+  return [...run.restarts].filter((restart) => rows.some((row) => isExit(row, restart) || isResubscribe(row, restart)))
 }
 
 /** Marks each state on its first row only. */
@@ -168,7 +168,7 @@ function withSlopes({ run }: Context, rows: readonly DiagramRow[]): readonly Dia
   })
 }
 
-/** The note about the wait for an offer tells its length itself. */
+/** Whether a row is the note about the wait for an offer. It names its duration, so it is drawn as a pause. */
 const isPause = (row: DiagramRow): boolean => row.shape === 'note' && row.id.includes('/round-')
 
 /** Sorts rows by their arrival. A pause stands above the added rows that come late in it, such as a REVIVE. */
@@ -182,13 +182,13 @@ function inOrder(own: readonly DiagramRow[], added: readonly DiagramRow[]): read
 
 function withPauses({ run, words }: Context, rows: readonly DiagramRow[]): readonly DiagramRow[] {
   const { trace } = run
-  let toldUntilMs = 0
+  let lastPauseEndMs = 0
   return rows.flatMap((row, k): readonly DiagramRow[] => {
-    if (isPause(row)) toldUntilMs = row.atMs ?? 0
+    if (isPause(row)) lastPauseEndMs = row.atMs ?? 0
     if (isPause(row)) return [{ ...row, shape: 'pause', marks: [] }]
     const before = rows[k - 1]
     const began = row.remark === undefined ? Math.max(row.records[0] ?? 0, before?.stop ?? 0) : row.stop
-    const ms = (trace.at[began] as number) - Math.max(before?.atMs ?? Infinity, toldUntilMs)
+    const ms = (trace.at[began] as number) - Math.max(before?.atMs ?? Infinity, lastPauseEndMs)
     // Repetitions have their own frame.
     if (!(ms >= PAUSE_MS) || row.repeat || before?.repeat) return [row]
     const label = words.duration(Math.round(ms / 100) * 100)
@@ -201,7 +201,7 @@ function withPauses({ run, words }: Context, rows: readonly DiagramRow[]): reado
 export function overviewBody(
   context: Context,
   view: ViewOptions,
-  told: readonly Row[],
+  source: readonly Row[],
   revealed: readonly number[],
 ): DiagramBody {
   const { run, cursor } = context
@@ -210,10 +210,10 @@ export function overviewBody(
     (!isTimer(record) && !run.restarts.has(record) && row.records.includes(run.sentOf(eventOf(run, record, 1)))) ||
     (row.marks ?? []).some(({ ordinal }) => ordinal === record)
   const isTimer = (record: number): boolean => run.trace.type[record] === RECORD.timer
-  const own = told.map((row) => withMarks(context, row, revealed))
+  const own = source.map((row) => withMarks(context, row, revealed))
   const wanted = [
-    ...restartsAfter(context, told),
-    ...releasingAcknowledgements(context, told),
+    ...restartsAfter(context, source),
+    ...releasingAcknowledgements(context, source),
     ...revealed.map((i) => (isTimer(i) ? i : run.sentOf(i))),
   ]
   const added = [...new Set(wanted)]

@@ -1,13 +1,14 @@
 /**
- * Decides which rows are repetitions, and fold. It sees the rows of a chapter in their order. A repetition is
+ * Decides which rows are repetitions, which the diagram folds. `RowList` asks in the order of the rows. A repetition is
  * - a ping or a heartbeat that arrives;
  * - an event for the client, except a status update and trouble;
  * - a message or timer in its third or a later round since a task, an agent or a framework last changed its state;
- * - within one round, a message about no task, or an agent's timer to register, that five of its type precede, such as the declines of 1,000 offers.
+ * - within one round, the sixth or a later one of its type among declines, calls to the allocator, and the messages
+ *   and timers by which agents register.
  */
 import { RECORD } from '#model/trace/records.ts'
 import type { MessageType, RunIndex } from './runIndex.ts'
-import { rankOf, TELLING } from './stateMarks.ts'
+import { rankOf, MAJOR_RANK } from './stateMarks.ts'
 
 /** Virtual ms after which the same message begins a new round. */
 const ROUND_MS = 200
@@ -35,10 +36,10 @@ export class Repetitions {
     this.run = run
   }
 
-  /** Whether a `state` record makes what follows it new again. Offers come and go in every round. */
+  /** Whether a `state` record restarts the counting of rounds. Offers do not: they come and go in every round. */
   isNews(state: number): boolean {
     const { kind } = this.run.from(state)
-    return kind === 'health' || (kind !== 'offer' && kind !== 'allocator' && rankOf(this.run, state) >= TELLING)
+    return kind === 'health' || (kind !== 'offer' && kind !== 'allocator' && rankOf(this.run, state) >= MAJOR_RANK)
   }
 
   reset(): void {
@@ -69,7 +70,7 @@ export class Repetitions {
     return cause >= 0 && run.typeOf(cause).isPeriodic
   }
 
-  /** What a `delivered` or `timer` record is counted as in its round; null if each of its kind has a row. */
+  /** The key under which a `delivered` or `timer` record is counted in its round; null if it is not counted. */
   private burstOf(event: number): MessageType | number | null {
     const { run } = this
     if (run.sentOf(event) < 0)
@@ -78,7 +79,7 @@ export class Repetitions {
     return type.kind === 'decline' || run.to(event).role === 'allocator' || type.name.includes('Slave') ? type : null
   }
 
-  /** Counts a `delivered` or `timer` record in its round. */
+  /** Counts a `delivered` or `timer` record, and returns whether it is folded as one of too many in its round. */
   isOneOfMany(event: number): boolean {
     const { run } = this
     if (isClientEvent(run, event)) return true

@@ -13,14 +13,14 @@ import { effectsOf, eventBefore, isFoldedTimer } from './effects.ts'
 import { laneOf, type Part, partOf } from './parts.ts'
 import { isClientEvent, Repetitions } from './repetitions.ts'
 import type { RunIndex } from './runIndex.ts'
-import { rankOf, TELLING } from './stateMarks.ts'
+import { rankOf, MAJOR_RANK } from './stateMarks.ts'
 import { isRetried } from './statusUpdates.ts'
 import type { Subject } from './subjects.ts'
 
 /** `pause` and `heading`, the first row of an open fold, have no events of their own. */
 export const ROW = { events: 0, pause: 1, fold: 2, heading: 3 } as const
 
-/** Virtual ms between two rows from which a pause stands between them. */
+/** Minimum virtual ms between two rows for a pause to be drawn between them. */
 export const PAUSE_MS = 200
 /** Further agents share the lane `agents`. */
 const MAX_AGENTS = 12
@@ -28,7 +28,7 @@ const CLIENT = partOf('client', new Set())
 
 export interface ListOptions {
   readonly depth: Depth
-  /** Null for everything. */
+  /** The instance or app that the user follows; null if all are shown. */
   readonly subject: Subject | null
   readonly hiddenLanes: readonly string[]
   readonly openFolds: readonly number[]
@@ -94,14 +94,14 @@ export class RowList {
     return this.agents.has(part.program) ? laneOf(part, this.options.depth) : 'agents'
   }
 
-  /** Mishaps have a row at every depth, and so has the acknowledgement that ends the retries of an update. */
+  /** Lost and late messages have a row at every depth, as has the acknowledgement that ends an update's retries. */
   private isAtDepth(sent: number): boolean {
     const { run } = this
     const type = run.typeOf(sent)
     if (type.depth <= this.options.depth) return true
     if (run.isInner(sent)) return false
-    const isMishap = run.trace.type[run.endOf(sent)] === RECORD.lost || run.delayOf(sent) > 0
-    return isMishap || (type.isAcknowledgement && isRetried(run, sent))
+    const isLostOrLate = run.trace.type[run.endOf(sent)] === RECORD.lost || run.delayOf(sent) > 0
+    return isLostOrLate || (type.isAcknowledgement && isRetried(run, sent))
   }
 
   private isLaneHidden(part: Part): boolean {
@@ -119,7 +119,7 @@ export class RowList {
     const { subject, depth, hiddenLanes } = this.options
     if (this.isLaneHidden(run.from(sent)) || this.isLaneHidden(run.to(sent))) return false
     if (!subject) return true
-    // Saves reading most bodies: a status, and the allocator's bookkeeping, is about what its cause was about.
+    // Avoids decoding most bodies: a relayed status or a call to the allocator is hidden if its cause was hidden.
     const isRelay =
       run.to(sent).role === 'allocator' || (run.typeOf(sent).kind === 'status' && !run.from(sent).framework)
     const cause = isRelay && hiddenLanes.length === 0 ? eventBefore(run, sent, depth) : -1
@@ -143,21 +143,21 @@ export class RowList {
     const sent = run.trace.link[event] as number
     if (!this.isAtDepth(sent)) return
     if (!this.isFollowed(sent)) return this.hidden.push(event)
-    const isRepeated = repetitions.isRepeated(event) && !this.bringsNews(event)
+    const isRepeated = repetitions.isRepeated(event) && !this.causesNewState(event)
     const isUsual = run.delayOf(sent) === 0 && run.endOf(sent) === event
     const isDelivered = run.trace.type[event] === RECORD.delivered
     if (isUsual && (isRepeated || (isDelivered && repetitions.isOneOfMany(event)))) return this.add(event, true)
-    if (!isUsual || !isDelivered || !this.passesOn(sent)) return this.add(event, false)
+    if (!isUsual || !isDelivered || !this.continuesLastRow(sent)) return this.add(event, false)
     this.events.push(event)
-    this.use(run.to(event))
+    this.useLane(run.to(event))
   }
 
-  private bringsNews(event: number): boolean {
+  private causesNewState(event: number): boolean {
     return effectsOf(this.run, event, this.options.depth).states.some((state) => this.repetitions.isNews(state))
   }
 
   /** Whether a status update continues the last row at Messages. */
-  private passesOn(sent: number): boolean {
+  private continuesLastRow(sent: number): boolean {
     const { run, events } = this
     if (this.options.depth !== 1 || this.fold >= 0 || !run.typeOf(sent).isStatusUpdate) return false
     const last = events.at(events.length - 1)
@@ -166,7 +166,7 @@ export class RowList {
     return run.typeOf(before).isStatusUpdate && run.delayOf(before) === 0 && run.endOf(before) === last
   }
 
-  /** A request needs no row besides that of its message. */
+  /** An action gets a row unless it sends a request from the client, which has a row as a message. */
   private readAction(event: number): void {
     const [sent] = effectsOf(this.run, event, this.options.depth).sent
     if (sent === undefined || this.run.from(sent).role !== 'client') this.add(event, false)
@@ -180,7 +180,7 @@ export class RowList {
     if (isTimer && isFoldedTimer(run, event, depth)) return
     const effects = effectsOf(run, event, depth)
     const part = run.from(event)
-    const minRank = depth === 3 || !isTimer ? 1 : TELLING
+    const minRank = depth === 3 || !isTimer ? 1 : MAJOR_RANK
     const states = effects.states.filter((i) => run.from(i).program === part.program && rankOf(run, i) >= minRank)
     const sent = effects.sent.filter((i) => this.isAtDepth(i))
     if (states.length === 0 && sent.length === 0) return
@@ -205,7 +205,7 @@ export class RowList {
     if (isOpen && !continues) this.startRow(ROW.heading)
     this.startRow(isRepetition && !isOpen ? ROW.fold : ROW.events)
     events.push(event)
-    if (!isRepetition || isOpen || isClientEvent(run, event)) for (const part of this.partsOf(event)) this.use(part)
+    if (!isRepetition || isOpen || isClientEvent(run, event)) for (const part of this.partsOf(event)) this.useLane(part)
   }
 
   private startRow(kind: number): void {
@@ -223,7 +223,7 @@ export class RowList {
     return [first === undefined || this.isLaneHidden(run.from(first)) ? CLIENT : run.from(first)]
   }
 
-  private use(part: Part): void {
+  private useLane(part: Part): void {
     getOrAdd(this.lanes, this.laneOf(part), () => ({ part, rows: 0 })).rows += 1
   }
 

@@ -20,8 +20,9 @@ export interface RowContext extends LabelContext {
 }
 
 const BLANK = { hops: [], lane: null, owner: null, isTrouble: false, records: [], repeat: null } as const
-/** Events of a fold that are read for its label, and rows around a message that are searched for one that crosses it. */
+/** Maximum number of a fold's events that are read for its label. */
 const FOLD_SAMPLE = 60
+/** Number of events before and after a message that are searched for a message that crosses it. */
 const CROSSING_ROWS = 8
 
 export function rowId(event: number): string {
@@ -37,14 +38,14 @@ function texts(label: string): Texts {
 /** Names the agent of a row on the lane that many agents share. */
 function withAgent({ list, words }: RowContext, event: number, { label, shortLabel }: Texts): Texts {
   const gloss = list.partsOf(event).find((part) => list.laneOf(part) === 'agents')?.program
-  const named = (name: string): string => (gloss === undefined ? name : words.t('glossed', { name, gloss }))
-  return { label: named(label), shortLabel: named(shortLabel) }
+  const withAgentName = (name: string): string => (gloss === undefined ? name : words.t('glossed', { name, gloss }))
+  return { label: withAgentName(label), shortLabel: withAgentName(shortLabel) }
 }
 
 const LABELS = new WeakMap<RowList, Map<string, Texts>>()
 const MAX_LABELS = 500
 
-/** Cached, since a label may take reading an offer of a thousand agents. Only that of an offer depends on the time. */
+/** Cached, since a label may need to read the offers of a thousand agents. Only an offer's label changes with time. */
 function labelOf(context: RowContext, sent: number, event: number): Texts {
   const { run, list, words, dialect, cursor } = context
   const labels = getOrAdd(LABELS, list, () => new Map<string, Texts>())
@@ -81,16 +82,16 @@ function isCrossed({ run, list, cursor }: RowContext, event: number): boolean {
     Math.max(0, k - CROSSING_ROWS),
     Math.min(list.events.length, k + CROSSING_ROWS),
   )
-  const isReceipt = (i: number): boolean => run.typeOf(i).kind === 'status' && run.to(i).role === 'execdriver'
+  const isAckToExecutor = (i: number): boolean => run.typeOf(i).kind === 'status' && run.to(i).role === 'execdriver'
   return near.some((end) => {
     const other = run.sentOf(end)
     if (other < 0 || end > cursor || from[other] !== to[sent] || to[other] !== from[sent]) return false
-    if (isReceipt(sent) || isReceipt(other)) return false
+    if (isAckToExecutor(sent) || isAckToExecutor(other)) return false
     return (at[other] as number) < (at[event] as number) && (at[sent] as number) < (at[end] as number)
   })
 }
 
-/** `event`: the end of the message, or -1 while it is in flight. */
+/** `event`: the message's `delivered` or `lost` record, or -1 while it is in flight. */
 function hopOf(context: RowContext, sent: number, event: number, canSlope: boolean): DiagramHop {
   const { run, list } = context
   const fate = event < 0 ? 'sent' : run.trace.type[event] === RECORD.lost ? 'lost' : 'arrived'
@@ -213,7 +214,7 @@ function foldRow(context: RowContext, events: Int32Array, isOpen: boolean, stop:
   }
 }
 
-/** A row that has begun at the cursor. */
+/** Builds the row with this index as it looks at the cursor. Its first event must not be after the cursor. */
 export function rowAt(context: RowContext, row: number): DiagramRow {
   const { run, list, cursor, end } = context
   const kind = list.kinds.at(row)

@@ -1,4 +1,4 @@
-/** What the diagram knows about a trace in any view. It reads columns only, and grows with the trace. */
+/** An index of a trace for all views of the diagram: message types, senders, arrivals, restarts. Decodes no bodies. */
 import { getOrAdd } from '#base/collections.ts'
 import type { MessageEntry, MessageKind } from '#model/messages/catalogue.ts'
 import { messageEntry } from '#model/messages/index.ts'
@@ -10,14 +10,14 @@ import { perTrace } from '../trace/perTrace.ts'
 import { componentsOf } from '../trace/components.ts'
 import { laneOf, type Part, partOf, ROLES, TONES } from './parts.ts'
 
-/** A name of a message between two roles. */
+/** What all messages with the same name, sender's role and receiver's role have in common. */
 export interface MessageType {
   readonly name: string
   readonly entry: MessageEntry | undefined
   readonly kind: MessageKind
   /** Key of its label in the DC/OS figure, `message.<figure>` in the locales. */
   readonly figure: string
-  /** The least depth at which it has a row. */
+  /** The lowest depth at which the message has a row: 1 is Messages, 2 Inside, 3 Wire. */
   readonly depth: Depth
   /** Whether it is sent at intervals for as long as both ends live. */
   readonly isPeriodic: boolean
@@ -27,21 +27,21 @@ export interface MessageType {
 
 const PERIODIC = /^(?:P[io]ngSlaveMessage|ponged|HEARTBEAT|POST \/heartbeat)$/
 const ACKNOWLEDGEMENT = /^(?:ACKNOWLEDGE|StatusUpdateAcknowledgementMessage)$/
-/** Of the trace's depth 3, but the Overview tells about them, so Messages must have them too. */
-const TOLD =
+/** The trace gives these messages depth 3, but the Overview shows them, so depth 1 must show them too. */
+const SHOWN_IN_OVERVIEW =
   /^(?:(?:Re|Un)?[Rr]egisterSlave|Slave(?:Re)?[Rr]egistered|ExitedExecutor|FrameworkToExecutor)Message$|^(?:MESSAGE|RECONCILE)$/
-/** Between programs, but left to Inside. */
+/** An executor's registration: it passes between programs, but is shown only from depth 2 on. */
 const HANDSHAKE = /^(?:(?:Re)?[Rr]egisterExecutor|Executor(?:Re)?[Rr]egistered)Message$|^SUBSCRIBED?$/
 
-/** Messages shows what passes between programs, without replies, events for the client and the executor's handshake. */
+/** Depth 1 shows messages between programs, except replies, events for the client and the executor's handshake. */
 function depthOf(name: string, kind: MessageKind, depth: Depth, from: Part, to: Part): Depth {
   if (from.program === to.program) return depth === 1 ? 2 : depth
-  if (depth !== 2) return TOLD.test(name) ? 1 : depth
+  if (depth !== 2) return SHOWN_IN_OVERVIEW.test(name) ? 1 : depth
   const isHandshake = HANDSHAKE.test(name) && (from.role === 'execdriver' || to.role === 'execdriver')
   return isHandshake || (to.role === 'client' && kind !== 'fault') ? 2 : 1
 }
 
-/** A timer of up to this many ms only splits one piece of work. */
+/** A timer of up to this many ms only defers work, and may count as part of the step that armed it. */
 export const SHORT_TIMER_MS = 1
 /** Records per entry of `latestDue`. */
 const BLOCK = 256
@@ -56,7 +56,7 @@ export class RunIndex {
   private agents: ReadonlySet<string> = new Set()
   private readonly parts: (Part | undefined)[] = []
   private readonly types = new Map<number, MessageType>()
-  /** 1 for a `sent` record whose message has ended. */
+  /** 1 for a `sent` record whose message has been delivered or lost. */
   private readonly hasEnded = new ByteColumn()
   /** The first end of each duplicated message; `trace.fate` has the last. */
   private readonly firstEnds = new Map<number, number>()
@@ -128,10 +128,10 @@ export class RunIndex {
     return TONES[part.role] !== 'executor' && laneOf(part, depth) === part.program ? part.program : id
   }
 
-  private part(string: number): Part {
+  private part(stringId: number): Part {
     // A write far beyond its end would turn the array into a slow dictionary.
-    while (this.parts.length <= string) this.parts.push(undefined)
-    return (this.parts[string] ??= partOf(this.trace.text(string), this.agents))
+    while (this.parts.length <= stringId) this.parts.push(undefined)
+    return (this.parts[stringId] ??= partOf(this.trace.text(stringId), this.agents))
   }
 
   /** Whether a message stays within one program. */
@@ -163,12 +163,12 @@ export class RunIndex {
     }
   }
 
-  /** Virtual ms by which a message arrives later than the network's latency allows; else 0. */
+  /** A message's time in transit, virtual ms, if that exceeds every configured latency; else 0. */
   delayOf(sent: number): number {
     const { trace, scenario } = this
-    const taken = (trace.due[sent] as number) - (trace.at[sent] as number)
-    if (!(taken > scenario.network.latencyMs[1])) return 0
-    return scenario.network.links.some(({ latencyMs }) => taken <= latencyMs[1]) ? 0 : taken
+    const transitMs = (trace.due[sent] as number) - (trace.at[sent] as number)
+    if (!(transitMs > scenario.network.latencyMs[1])) return 0
+    return scenario.network.links.some(({ latencyMs }) => transitMs <= latencyMs[1]) ? 0 : transitMs
   }
 
   /** The `sent` records of the messages that are in the network at a cursor, ascending. */

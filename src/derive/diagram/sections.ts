@@ -13,13 +13,13 @@ import { followedOwner, includes, type Instance, instancesOf, Subject } from './
 
 export interface Section {
   readonly chapter: ChapterStart
-  /** The record after its last; Infinity if no chapter ends it so far. */
+  /** Ordinal after the section's last record; Infinity if no later chapter ends the section so far. */
   readonly end: number
   readonly follow: Follow
 }
 
 const EVERYTHING: Follow = { kind: 'all' }
-/** Lists that are kept for one trace. */
+/** Size of the LRU cache of row lists for one trace. */
 const MAX_LISTS = 16
 const LISTS = new WeakMap<RunIndex, Map<string, RowList>>()
 
@@ -30,9 +30,9 @@ function concerns(followed: Owner | null, { owner }: ChapterStart): boolean {
 export class Sections {
   private readonly run: RunIndex
   private readonly view: ViewOptions
-  /** Ascending by `listed`. */
+  /** Sorted by `listed`, the record from which a chapter appears in the list. */
   private readonly chapters: readonly ChapterStart[]
-  /** The app that the user follows, or whose instance. */
+  /** The app that the user follows across chapters, or the app of the followed instance. */
   private readonly followed: Owner | null
   /** The section of the one chapter that `view.follow` is meant for, if it names one. */
   private readonly pinned: Section | null = null
@@ -114,7 +114,7 @@ export class Sections {
     const isMissing = (event: number): boolean =>
       event >= plain.first && event < section.end && plain.kinds.at(plain.rowOf(event)) !== ROW.events
     const known = (this.view.revealed ?? []).filter((record) => record >= 0 && record < this.run.trace.count)
-    // Selecting a row reveals its record; that must not make the list again.
+    // Selecting a row reveals its record; the list is rebuilt only for records that have no row yet.
     const missing = known.map((record) => revealedEvent(this.run, record, this.view.depth)).filter(isMissing)
     return missing.length === 0 ? plain : this.cachedList(section, missing)
   }

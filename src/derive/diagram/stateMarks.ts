@@ -1,4 +1,4 @@
-/** Chooses and words the states that stand on the lifelines. */
+/** Chooses and labels the marks on the lifelines: the state changes that a row caused, such as "task staging". */
 import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
 import type { Words } from '#content/locales/words.ts'
 import { stateText } from '../text/names.ts'
@@ -6,7 +6,7 @@ import type { Part } from './parts.ts'
 import type { RunIndex } from './runIndex.ts'
 import type { StateMark } from './types.ts'
 
-/** How much a change of each kind of machine tells; any other kind has `MINOR`. */
+/** Importance of a state change, by kind of machine. A row marks the change with the highest rank on each lane. */
 const RANKS: Readonly<Record<string, number>> = {
   framework: 10,
   agent: 10,
@@ -22,23 +22,23 @@ const RANKS: Readonly<Record<string, number>> = {
   driver: 3,
   execdriver: 3,
 }
-const MINOR = 2
+const DEFAULT_RANK = 2
 const PROGRAMS: ReadonlySet<string> = new Set(['master', 'agent', 'scheduler'])
-const PROGRAM_STATE = 7
-const START_OR_END = 11
+const PROGRAM_STATE_RANK = 7
+const START_OR_END_RANK = 11
 /** The least rank that the Overview marks, and that gives a timer a row below Wire. */
-export const TELLING = 5
+export const MAJOR_RANK = 5
 
 const TROUBLE =
   /(?:^|\.)(?:fail(?:ed)?|error|lost|gone|goneByOperator|dropped|\w*unreachable\w*|disconnected|aborted|crashed|abnormal|hung|timeout)$/i
 /** States whose substates only say whether a timer runs or a message is out. */
-const UNSPLIT = /\b(registering)\.(?:starting|waiting)$|\b(pending)\.sent$/
+const HIDDEN_SUBSTATES = /\b(registering)\.(?:starting|waiting)$|\b(pending)\.sent$/
 
-function shownPath(run: RunIndex, string: number): string {
-  return run.trace.text(string).replace(UNSPLIT, '$1$2')
+function shownPath(run: RunIndex, stringId: number): string {
+  return run.trace.text(stringId).replace(HIDDEN_SUBSTATES, '$1$2')
 }
 
-/** 0 for a change that is not marked. */
+/** Importance of a `state` record; 0 if the change is not marked. */
 export function rankOf(run: RunIndex, state: number): number {
   const { kind, key, role } = run.from(state)
   const { trace } = run
@@ -46,11 +46,11 @@ export function rankOf(run: RunIndex, state: number): number {
   if (kind === 'allocator') return trace.toAt(state) === 'paused' ? 1 : 0
   const to = shownPath(run, trace.to[state] as number)
   if (to === shownPath(run, trace.link[state] as number) || to === 'absent') return 0
-  // A machine is removed after its last state; only the end of a whole program is news.
+  // An empty state means that the machine has ended. That is marked only for a whole program.
   if (to === '' && (key !== '' || !(PROGRAMS.has(role) || role === 'executor'))) return 0
   const isProgram = key === '' && PROGRAMS.has(role)
-  if (!isProgram) return RANKS[kind] ?? MINOR
-  return to === '' || trace.text(trace.link[state] as number) === '' ? START_OR_END : PROGRAM_STATE
+  if (!isProgram) return RANKS[kind] ?? DEFAULT_RANK
+  return to === '' || trace.text(trace.link[state] as number) === '' ? START_OR_END_RANK : PROGRAM_STATE_RANK
 }
 
 /** `isOneOfMany`: whether the row changes several such machines, so that the mark names none of them. */
@@ -78,7 +78,7 @@ export interface MarkOptions {
   readonly preferred: readonly number[]
 }
 
-/** The most telling of the `state` records for each lane. Of equal ones the first machine counts, with its last state. */
+/** Marks the highest-ranking `state` record of each lane. In a tie the first machine wins, with its last state. */
 export function marksOf(run: RunIndex, words: Words, states: readonly number[], options: MarkOptions): StateMark[] {
   const best = new Map<string, { readonly state: number; readonly rank: number }>()
   for (const state of states) {
@@ -86,9 +86,9 @@ export function marksOf(run: RunIndex, words: Words, states: readonly number[], 
     const lane = rank < options.minRank ? null : options.laneOf(run.from(state))
     if (lane === null) continue
     const rival = best.get(lane)
-    const isSequel =
+    const isSameMachine =
       rival !== undefined && rival.rank < Infinity && run.trace.from[state] === run.trace.from[rival.state]
-    if (!rival || rank > rival.rank || isSequel) best.set(lane, { state, rank: Math.max(rank, rival?.rank ?? 0) })
+    if (!rival || rank > rival.rank || isSameMachine) best.set(lane, { state, rank: Math.max(rank, rival?.rank ?? 0) })
   }
   const hasPeers = (state: number): boolean =>
     states.some((other) => run.from(other) !== run.from(state) && run.from(other).kind === run.from(state).kind)

@@ -78,13 +78,13 @@ export function includes(owner: Owner, other: Owner): boolean {
   return baseComponentOf(owner.framework) === baseComponentOf(other.framework) && isSameApp
 }
 
-/** Null for everything, and for an instance that the master has not seen. */
+/** The app that is followed, directly or through an instance. Null for `all` and for an unknown instance. */
 export function followedOwner(trace: TraceStore, follow: Follow): Owner | null {
   if (follow.kind === 'instance') return instancesOf(trace).byId.get(instanceOfId(follow.id))?.owner ?? null
   return follow.kind === 'app' ? follow.owner : null
 }
 
-/** Tests records for one instance or app. What names no instance and no app is shared, and stays. */
+/** Tests whether records concern the followed instance or app. Records that are shared by all apps pass too. */
 export class Subject {
   readonly instance: string | null
   private readonly run: RunIndex
@@ -117,7 +117,7 @@ export class Subject {
     return !tasks.some((series) => trace.pointMember(series, 0, 'agent') === program)
   }
 
-  /** For the machine of a state or a timer. */
+  /** Whether the machine of a `state` or `timer` record concerns the followed instance or app. */
   hasPart(part: Part): boolean {
     if (this.isOtherFramework(part)) return false
     const { instance, key } = part

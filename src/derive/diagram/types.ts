@@ -65,7 +65,7 @@ export interface DiagramRow extends Pick<Row, 'id' | 'label' | 'owner' | 'isTrou
   readonly atMs?: number
   /** Trouble that follows the label, in red: "lost", "delayed by 4 s". */
   readonly remark?: string
-  /** The most telling change of each lane. */
+  /** The most important state change on each lane. */
   readonly marks?: readonly StateMark[]
   readonly fold?: Fold
 }

@@ -1,4 +1,4 @@
-/** What the heads of the Overview's lanes say at a record. */
+/** The counts and outages at a record that the diagram shows in the heads of its lanes. */
 import { getOrAdd } from '#base/collections.ts'
 import { lastAtMost } from '#base/search.ts'
 import { componentsOf } from '../trace/components.ts'

@@ -49,18 +49,18 @@ export class Transcript {
   }
 }
 
-const KNOWN = new WeakMap<TraceStore, { key: string; transcript: Transcript }>()
+const CACHE = new WeakMap<TraceStore, { key: string; transcript: Transcript }>()
 
 /** The transcript of a run in a view. The last one of each trace is memoized, and extended with new records. */
 export function transcriptOf(trace: TraceStore, scenario: Scenario, view: ViewOptions): Transcript {
   const key = JSON.stringify([trace.cuts, view.depth, view.hidden, view.dialect])
-  let known = KNOWN.get(trace)
-  if (known?.key !== key || known.transcript.scenario !== scenario) {
-    known = { key, transcript: new Transcript(trace, scenario, view) }
-    KNOWN.set(trace, known)
+  let cached = CACHE.get(trace)
+  if (cached?.key !== key || cached.transcript.scenario !== scenario) {
+    cached = { key, transcript: new Transcript(trace, scenario, view) }
+    CACHE.set(trace, cached)
   }
-  known.transcript.grow()
-  return known.transcript
+  cached.transcript.grow()
+  return cached.transcript
 }
 
 /**
@@ -82,10 +82,10 @@ export interface RowWindow {
 /** Rows that are visible in a view of `viewPx` scrolled by `scrollPx`. Every row can be reached. */
 export function rowWindow(count: number, rowPx: number, viewPx: number, scrollPx: number): RowWindow {
   const height = Math.min(count * rowPx, MAX_PX)
-  const exact = count * rowPx
+  const fullHeight = count * rowPx
   const maxScroll = Math.max(1, height - viewPx)
   const scroll = Math.max(0, Math.min(scrollPx, maxScroll))
-  const offset = exact <= height ? scroll : (scroll / maxScroll) * (exact - viewPx)
+  const offset = fullHeight <= height ? scroll : (scroll / maxScroll) * (fullHeight - viewPx)
   const first = Math.max(0, Math.floor(offset / rowPx))
   const end = Math.min(count, Math.ceil((offset + viewPx) / rowPx))
   return { height, first, end, top: scroll - (offset - first * rowPx) }
@@ -93,9 +93,9 @@ export function rowWindow(count: number, rowPx: number, viewPx: number, scrollPx
 
 /** Scroll position nearest to the current one at which a row is completely visible. */
 export function scrollTo(row: number, count: number, rowPx: number, viewPx: number, scrollPx: number): number {
-  const exact = count * rowPx
-  const height = Math.min(exact, MAX_PX)
-  const factor = exact <= height ? 1 : (exact - viewPx) / Math.max(1, height - viewPx)
+  const fullHeight = count * rowPx
+  const height = Math.min(fullHeight, MAX_PX)
+  const factor = fullHeight <= height ? 1 : (fullHeight - viewPx) / Math.max(1, height - viewPx)
   const offset = scrollPx * factor
   if (row * rowPx < offset) return (row * rowPx) / factor
   if ((row + 1) * rowPx > offset + viewPx) return ((row + 1) * rowPx - viewPx) / factor

@@ -52,6 +52,6 @@ export function presetRecords(trace: TraceStore, preset: Preset, ordinal: number
 /** Text with the filter added, or removed if it was present. */
 export function toggledFilter(text: string, filter: string): string {
   const parts = text.split(/\s+/).filter(Boolean)
-  const kept = parts.filter((part) => part !== filter)
-  return (kept.length < parts.length ? kept : [...kept, filter]).join(' ')
+  const otherParts = parts.filter((part) => part !== filter)
+  return (otherParts.length < parts.length ? otherParts : [...otherParts, filter]).join(' ')
 }

@@ -34,11 +34,11 @@ export function firstHolding(run: Searched, condition: Condition, [from, to]: re
   const end = Math.min(to, trace.count)
   switch (condition.kind) {
     case 'running':
-      return first(from, end, running(run, condition.what))
+      return firstMatch(from, end, runningMatcher(run, condition.what))
     case 'declined':
-      return first(from, end, declineMatcher(trace, condition.framework))
+      return firstMatch(from, end, declineMatcher(trace, condition.framework))
     case 'broken':
-      return first(from, end, ofType(trace, 'broken'))
+      return firstMatch(from, end, ofType(trace, 'broken'))
     case 'share':
       return risesAbove(trace, condition, from, end)
     case 'message': {
@@ -49,18 +49,18 @@ export function firstHolding(run: Searched, condition: Condition, [from, to]: re
   }
 }
 
-function first(from: number, end: number, holds: Matcher): number {
+function firstMatch(from: number, end: number, holds: Matcher): number {
   for (let i = from; i < end; i += 1) if (holds(i)) return i
   return -1
 }
 
 /** `what`: the id of a workload or of a task. */
-function running(run: Searched, what: string | null): Matcher {
+function runningMatcher(run: Searched, what: string | null): Matcher {
   const { trace } = run
   const history = historyOf(run)
   const isRunning = ofType(trace, 'task', 'TASK_RUNNING')
-  const isMeant = (task: string): boolean => what === null || task === what || workloadOfId(history, task) === what
-  return (i) => isRunning(i) && isMeant(trace.toAt(i))
+  const isWantedTask = (task: string): boolean => what === null || task === what || workloadOfId(history, task) === what
+  return (i) => isRunning(i) && isWantedTask(trace.toAt(i))
 }
 
 function declineMatcher(trace: TraceStore, framework: string | null): Matcher {

@@ -72,7 +72,7 @@ function appIn({ body, operations, task }: Bodies): string | undefined {
   return id?.slice(id.lastIndexOf('/') + 1)
 }
 
-/** `app`: the one that was named last. `earlier`: the messages before this one. */
+/** `app`: the app that the most recent message named. `earlier`: the messages before this one. */
 function meaningOf(step: number, body: Bodies, app: string, earlier: readonly StoryMessage[]): Meaning {
   if (step === 1) return { is: 'finds' }
   if (step === 2 || step === 5) {

@@ -10,7 +10,7 @@ export interface TraceMoment {
   readonly at: number
 }
 
-/** Keeps the newest result of a function of the whole cluster: the Overview explains many apps at one moment. */
+/** Memoizes the last result of `compute` for each trace: the Overview asks for many apps at the same moment. */
 export function perMoment<A extends readonly (string | null)[], T>(
   compute: (moment: TraceMoment, ...args: A) => T,
 ): (moment: TraceMoment, ...args: A) => T {
@@ -18,8 +18,8 @@ export function perMoment<A extends readonly (string | null)[], T>(
   return (moment, ...args) => {
     const { trace, scenario, ordinal, at } = moment
     const key = JSON.stringify([trace.cuts, Math.min(ordinal, trace.count - 1), at, args])
-    const known = newest.get(trace)
-    if (known?.key === key && known.scenario === scenario) return known.result
+    const cached = newest.get(trace)
+    if (cached?.key === key && cached.scenario === scenario) return cached.result
     const result = compute(moment, ...args)
     newest.set(trace, { key, scenario, result })
     return result

@@ -7,16 +7,16 @@ export class Ordinals {
   readonly column = new IntColumn(64)
   private read = 0
   private readonly trace: TraceStore
-  private readonly counts: (ordinal: number) => boolean
+  private readonly matches: (ordinal: number) => boolean
 
-  /** `counts`: whether a record is of this kind. */
-  constructor(trace: TraceStore, counts: (ordinal: number) => boolean) {
+  /** `matches`: whether a record is of this kind. */
+  constructor(trace: TraceStore, matches: (ordinal: number) => boolean) {
     this.trace = trace
-    this.counts = counts
+    this.matches = matches
   }
 
   grow(): void {
-    for (let i = this.read; i < this.trace.count; i += 1) if (this.counts(i)) this.column.push(i)
+    for (let i = this.read; i < this.trace.count; i += 1) if (this.matches(i)) this.column.push(i)
     this.read = this.trace.count
   }
 }

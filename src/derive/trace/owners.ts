@@ -7,7 +7,7 @@ import { fieldOf, listOf } from '#base/json.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import type { Action, Scenario } from '#model/scenario/types.ts'
 
-/** Whose a chapter, a row or a task is; decides its colour. */
+/** The app or framework to which a chapter, a row or a task belongs; decides its colour. */
 export interface Owner {
   readonly framework: string
   /** Id of an app, a pod or a BCS process; null for the framework as a whole. */
@@ -91,11 +91,11 @@ function hashedColor(key: string): number {
   return (hash % OWNER_COLORS) + 1
 }
 
-const assigned = new WeakMap<Scenario, ReadonlyMap<string, number>>()
+const colorsByScenario = new WeakMap<Scenario, ReadonlyMap<string, number>>()
 
 /** Colour of an owner, 1 to `OWNER_COLORS`. The jobs of a framework without apps have the framework's colour. */
 export function ownerColorIndex(scenario: Scenario, owner: Owner): number {
-  const colors = getOrAdd(assigned, scenario, () => assignColors(scenario))
+  const colors = getOrAdd(colorsByScenario, scenario, () => assignColors(scenario))
   const key = ownerKey(owner)
   return colors.get(key) ?? colors.get(ownerKey({ ...owner, app: null })) ?? hashedColor(key)
 }

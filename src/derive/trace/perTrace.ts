@@ -7,18 +7,18 @@ interface Growing {
 }
 
 /**
- * Returns a function that memoizes an index per trace and extends it at each call. The index is rebuilt after a
- * truncation.
+ * Returns a function that memoizes an index per trace and extends it at each call. The index is rebuilt when an edit
+ * truncates the trace, which changes `trace.cuts`.
  */
-export function perTrace<T extends Growing>(begin: (trace: TraceStore) => T): (trace: TraceStore) => T {
-  const known = new WeakMap<TraceStore, { readonly index: T; readonly cuts: number }>()
+export function perTrace<T extends Growing>(createIndex: (trace: TraceStore) => T): (trace: TraceStore) => T {
+  const cache = new WeakMap<TraceStore, { readonly index: T; readonly cuts: number }>()
   return (trace) => {
-    let kept = known.get(trace)
-    if (kept?.cuts !== trace.cuts) {
-      kept = { index: begin(trace), cuts: trace.cuts }
-      known.set(trace, kept)
+    let cached = cache.get(trace)
+    if (cached?.cuts !== trace.cuts) {
+      cached = { index: createIndex(trace), cuts: trace.cuts }
+      cache.set(trace, cached)
     }
-    kept.index.grow()
-    return kept.index
+    cached.index.grow()
+    return cached.index
   }
 }

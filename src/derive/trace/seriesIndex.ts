@@ -11,18 +11,18 @@ type Topic = (typeof TOPICS)[number]
 export class SeriesIndex {
   private readonly byTopic = new Map<Topic, Series[]>(TOPICS.map((topic) => [topic, []]))
   private seen = 0
-  /** Continues with the series added since the last call, as long as it has not reached the end. */
-  private readonly rest: Iterator<Series>
+  /** Never advanced past the last series, so that this Map iterator also yields the series that are added later. */
+  private readonly unread: Iterator<Series>
   readonly trace: TraceStore
 
   constructor(trace: TraceStore) {
     this.trace = trace
-    this.rest = trace.series.values()
+    this.unread = trace.series.values()
   }
 
   grow(): void {
     for (; this.seen < this.trace.series.size; this.seen += 1) {
-      const series = this.rest.next().value as Series
+      const series = this.unread.next().value as Series
       this.byTopic.get(series.name.slice(0, series.name.indexOf('/')) as Topic)?.push(series)
     }
   }
@@ -32,7 +32,7 @@ export class SeriesIndex {
   }
 }
 
-/** Memoized index of a trace; rebuilt after a truncation. */
+/** Memoized index of a trace; rebuilt when an edit truncates the trace. */
 export const seriesIndex = perTrace((trace) => new SeriesIndex(trace))
 
 /** Value and body of a series at a record, or null before its first point. */
@@ -52,7 +52,7 @@ const DOCUMENTS = new WeakMap<
   { readonly cuts: number; readonly from: number; readonly to: number; readonly app: unknown }
 >()
 
-/** Document of the app at a point. Only points at which it changed contain it. */
+/** The app's JSON definition at the k-th point. Only the points at which the definition changed contain it. */
 function documentAt(trace: TraceStore, series: Series, k: number): unknown {
   const cached = DOCUMENTS.get(series)
   const known = cached?.cuts === trace.cuts ? cached : undefined
@@ -143,11 +143,11 @@ export function taskPoint(trace: TraceStore, series: Series, k: number): TaskPoi
   return getOrAdd(decoded, number, () => trace.pointBody(series, k) as TaskPoint)
 }
 
-/** Tasks of all frameworks as the master sees them, newest first; at most `most`. */
-export function tasksAt(trace: TraceStore, ordinal: number, most: number): readonly TaskPoint[] {
+/** Tasks of all frameworks as the master sees them, newest first; at most `limit`. */
+export function tasksAt(trace: TraceStore, ordinal: number, limit: number): readonly TaskPoint[] {
   const all = seriesIndex(trace).of('task')
   const tasks: TaskPoint[] = []
-  for (let k = all.length - 1; k >= 0 && tasks.length < most; k -= 1) {
+  for (let k = all.length - 1; k >= 0 && tasks.length < limit; k -= 1) {
     const series = all[k] as Series
     const last = trace.pointAt(series, ordinal)
     if (last >= 0) tasks.push(taskPoint(trace, series, last))
@@ -161,11 +161,11 @@ export interface AgentAt {
   readonly point: AgentPoint
 }
 
-/** Agents that the master knows at a record; at most `most`. */
-export function agentsAt(trace: TraceStore, ordinal: number, most: number): readonly AgentAt[] {
+/** Agents that the master knows at a record; at most `limit`. */
+export function agentsAt(trace: TraceStore, ordinal: number, limit: number): readonly AgentAt[] {
   const agents: AgentAt[] = []
   for (const series of seriesIndex(trace).of('agent')) {
-    if (agents.length >= most) break
+    if (agents.length >= limit) break
     const found = pointOf<AgentPoint | null>(trace, series, ordinal)
     if (found?.body)
       agents.push({ agent: series.name.slice('agent/'.length), active: found.value > 0, point: found.body })

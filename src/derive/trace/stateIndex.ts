@@ -9,6 +9,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { perTrace } from './perTrace.ts'
 
 export interface StateAt {
+  /** Id of the component or machine. */
   readonly of: string
   /** Dotted path of the state; empty if the machine has ended. */
   readonly state: string
@@ -46,19 +47,19 @@ export class StateIndex {
     const { trace } = this
     for (let i = this.read; i < trace.count; i += 1) {
       if (trace.type[i] !== RECORD.state) continue
-      const number = trace.from[i] as number
-      const ordinals = this.byNumber.get(number) ?? this.begin(number)
+      const stringId = trace.from[i] as number
+      const ordinals = this.byNumber.get(stringId) ?? this.addMachine(stringId)
       ordinals.push(i)
     }
     this.read = trace.count
   }
 
-  private begin(number: number): number[] {
-    const id = this.trace.text(number)
+  private addMachine(stringId: number): number[] {
+    const id = this.trace.text(stringId)
     const ordinals = this.byComponent.get(id) ?? []
     if (ordinals.length === 0) this.ids.push(id)
     this.byComponent.set(id, ordinals)
-    this.byNumber.set(number, ordinals)
+    this.byNumber.set(stringId, ordinals)
     return ordinals
   }
 
@@ -70,28 +71,28 @@ export class StateIndex {
   }
 
   /** The last transitions up to a record, newest first. */
-  history(of: string, ordinal: number, most: number): readonly StateAt[] {
+  history(of: string, ordinal: number, limit: number): readonly StateAt[] {
     const ordinals = this.byComponent.get(of)
     if (!ordinals) return []
     const found: StateAt[] = []
-    for (let k = lastAtMost(ordinals, ordinal); k >= 0 && found.length < most; k -= 1)
+    for (let k = lastAtMost(ordinals, ordinal); k >= 0 && found.length < limit; k -= 1)
       found.push(stateOf(this.trace, ordinals[k] as number))
     return found
   }
 
-  /** Live components at a record, in order of first appearance; at most `most`. */
-  components(ordinal: number, most: number): readonly string[] {
+  /** Live components at a record, in order of first appearance; at most `limit`. */
+  components(ordinal: number, limit: number): readonly string[] {
     const found: string[] = []
     for (const [id, ordinals] of this.byComponent) {
       const k = id.includes('/') ? -1 : lastAtMost(ordinals, ordinal)
       if (k >= 0 && stateOf(this.trace, ordinals[k] as number).state !== '') found.push(id)
-      if (found.length >= most) break
+      if (found.length >= limit) break
     }
     return found
   }
 
-  /** Ids of the live machines within some components at a record: of each component the `most` that changed last. */
-  within(owners: ReadonlySet<string>, ordinal: number, most: number): readonly string[] {
+  /** Ids of the live machines within some components at a record: of each component the `limit` that changed last. */
+  within(owners: ReadonlySet<string>, ordinal: number, limit: number): readonly string[] {
     const found = new Map<string, StateAt[]>([...owners].map((owner) => [owner, []]))
     for (const id of this.ids) {
       const list = found.get(ownerOf(id) ?? '')
@@ -101,16 +102,16 @@ export class StateIndex {
     return [...found.values()].flatMap((list) =>
       list
         .sort((a, b) => b.ordinal - a.ordinal)
-        .slice(0, most)
+        .slice(0, limit)
         .map(({ of }) => of),
     )
   }
 
   /** Live machines within a component's state (`OWNER/…`: offers, tasks and so on) at a record. */
-  dataOf(owner: string, ordinal: number, most: number): readonly StateAt[] {
-    return this.within(new Set([owner]), ordinal, most).flatMap((id) => this.at(id, ordinal) ?? [])
+  dataOf(owner: string, ordinal: number, limit: number): readonly StateAt[] {
+    return this.within(new Set([owner]), ordinal, limit).flatMap((id) => this.at(id, ordinal) ?? [])
   }
 }
 
-/** Memoized index of a trace; rebuilt after a truncation. */
+/** Memoized index of a trace; rebuilt when an edit truncates the trace. */
 export const stateIndex = perTrace((trace) => new StateIndex(trace))
