@@ -8,8 +8,8 @@ import { useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
 import styles from './diagram.module.css'
 
-/** Chapters listed on each side of the open one; a button shows as many more. */
-const PAGE = 25
+/** Number of chapters listed on each side of the open one; a button triples it. */
+const INITIAL_PER_SIDE = 25
 
 export interface ChaptersProps<C> {
   readonly chapters: readonly C[]
@@ -26,22 +26,22 @@ export interface ChaptersProps<C> {
 export function Chapters<C extends Chapter>(props: ChaptersProps<C> & { readonly children: ReactNode }): ReactNode {
   const { chapters, open, colorOf, isDimmed, onOpenChapter, timeOf, remarkOf, children } = props
   const { t, number } = useWords(OVERVIEW_TEXTS)
-  const [reach, setReach] = useState(PAGE)
-  const place = chapters.findIndex(({ id }) => id === open)
-  const middle = place < 0 ? chapters.length : place
-  const [from, to] = [Math.max(0, middle - reach), Math.min(chapters.length, middle + reach + 1)]
+  const [countPerSide, setCountPerSide] = useState(INITIAL_PER_SIDE)
+  const openIndex = chapters.findIndex(({ id }) => id === open)
+  const middle = openIndex < 0 ? chapters.length : openIndex
+  const [from, to] = [Math.max(0, middle - countPerSide), Math.min(chapters.length, middle + countPerSide + 1)]
   const dotOf = ({ kind, isTrouble, owner }: Chapter): string =>
     kind === 'fault' && isTrouble ? 'var(--trouble)' : colorOf(owner)
-  const more = (label: string): ReactNode => (
+  const moreButton = (label: string): ReactNode => (
     <li>
-      <Button variant="bare" wide onClick={() => setReach(reach * 3)}>
+      <Button variant="bare" wide onClick={() => setCountPerSide(countPerSide * 3)}>
         {label}
       </Button>
     </li>
   )
   return (
     <ol className={styles.chapters} aria-label={t('chapters')}>
-      {from > 0 ? more(t('earlier', { count: from })) : null}
+      {from > 0 ? moreButton(t('earlier', { count: from })) : null}
       {chapters.slice(from, to).map((chapter) => (
         <li key={chapter.id} data-chapter={chapter.id}>
           <button
@@ -61,7 +61,7 @@ export function Chapters<C extends Chapter>(props: ChaptersProps<C> & { readonly
           {chapter.id === open ? children : null}
         </li>
       ))}
-      {to < chapters.length ? more(t('later', { count: chapters.length - to })) : null}
+      {to < chapters.length ? moreButton(t('later', { count: chapters.length - to })) : null}
     </ol>
   )
 }

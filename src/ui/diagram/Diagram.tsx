@@ -66,10 +66,10 @@ function contentOf(props: DiagramProps, words: DiagramWords) {
   const subject = subjects?.records.findLast((record) => record <= ordinal)
   const byDefault = () => (subject === undefined ? null : model.chapterOf(subject, ordinal)) ?? model.openAt(ordinal)
   const id = props.chapter === undefined ? byDefault() : props.chapter
-  // The line of a fault that a challenge withholds names it once the learner has opened it.
-  const told = (one: Chapter): Chapter =>
+  // While a challenge hides the causes, a fault's chapter shows its real title only when it is open.
+  const revealFault = (one: Chapter): Chapter =>
     one.id === id && one.kind === 'fault' ? { ...one, label: one.title, result: '' } : one
-  const chapters = hidesCauses ? model.chaptersAt(ordinal).map(told) : model.chaptersAt(ordinal)
+  const chapters = hidesCauses ? model.chaptersAt(ordinal).map(revealFault) : model.chaptersAt(ordinal)
   const open = chapters.find((chapter) => chapter.id === id) ?? null
   const bodyOf = (record: number): DiagramBody | null => {
     const chapter = model.chapterOf(record, ordinal)
@@ -104,7 +104,7 @@ function sharedLanes(props: DiagramProps, body: DiagramBody | null, open: string
   return body ? mergedLanes(own, lanes) : lanes
 }
 
-/** The last `maxRows` rows that end just after the subjects, or with the newest row. */
+/** The rows for a picture: `maxRows`, or more to span the subjects, ending after them or with the newest row. */
 function stillBody(body: DiagramBody, { subjects, marked = [] }: DiagramProps, maxRows: number): DiagramBody {
   const indexes = [...(subjects?.records ?? []), ...marked].map(body.indexOf).filter((index) => index >= 0)
   const end = Math.min(body.count, indexes.length > 0 ? Math.max(maxRows, Math.max(...indexes) + 2) : body.newest + 1)

@@ -1,4 +1,4 @@
-/** The line under the rows: whom they follow, and the key to numbers, lines and marks. */
+/** The diagram's footer: the menu that chooses the instance or app to follow, and the legend. */
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { DiagramBody } from '#derive/diagram/types.ts'
 import type { ViewOptions } from '#derive/view.ts'

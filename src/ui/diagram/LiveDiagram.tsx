@@ -22,7 +22,7 @@ import styles from './diagram.module.css'
 import { defaultChapter, openChapter } from './openChapter.ts'
 import { useCaptionState, useChaptersAt, usePauseReason, useSelectedRecord } from './useOverview.ts'
 
-/** Tells the caption what to explain, and the cluster beside the diagram whose chapter is open. */
+/** Publishes the caption's state, and the open chapter's app or framework for the cluster picture. */
 function PublishedCaption(state: CaptionState): null {
   const { pace } = useApp().playback
   const { framework, app = null } = state.open?.chapter.owner ?? {}
@@ -34,7 +34,7 @@ function PublishedCaption(state: CaptionState): null {
   return null
 }
 
-/** Below the Overview the caption needs rows that the diagram does not draw, so it follows the cursor as a panel does. */
+/** Below the Overview, the caption needs rows that the diagram does not build, so its updates are throttled. */
 const PacedCaption = memo(
   ({ opened, flight }: Pick<CaptionState, 'flight'> & { readonly opened: string | undefined }) => {
     const { open, pause } = useCaptionState(opened)

@@ -57,7 +57,7 @@ export const NARROW_PX = 560
 const GUTTER_PX = 62
 /** Least distance between columns: normally, in a narrow diagram, and for a program that the user unfolds. */
 const STEP_PX = { wide: 74, narrow: 66, requested: 52 }
-/** Programs that are tried for a column of their own; a cluster may have thousands. */
+/** Maximum number of programs that are considered for a column of their own; a cluster may have thousands. */
 const MAX_CANDIDATES = 32
 
 function programsOf(lanes: readonly Lane[]): readonly Program[] {
@@ -70,22 +70,22 @@ function programsOf(lanes: readonly Lane[]): readonly Program[] {
 }
 
 /** The number of columns of each program that does not share one. */
-function allot(programs: readonly Program[], space: number, { width, folded, kept }: Fit): Map<Program, number> {
+function allotColumns(programs: readonly Program[], space: number, { width, folded, kept }: Fit): Map<Program, number> {
   const byRole = group(programs, ({ role }) => role)
-  const own = new Map<Program, number>()
+  const allotted = new Map<Program, number>()
   const total = (): number =>
-    sum(own.values()) + sum(byRole.values(), (members) => Number(members.some((member) => !own.has(member))))
-  const give = (program: Program, count: number, step: number): void => {
-    const before = own.get(program)
+    sum(allotted.values()) + sum(byRole.values(), (members) => Number(members.some((member) => !allotted.has(member))))
+  const tryAllot = (program: Program, count: number, step: number): void => {
+    const before = allotted.get(program)
     if (count <= (before ?? 0)) return
-    own.set(program, count)
+    allotted.set(program, count)
     if (total() <= Math.max(byRole.size, space / step)) return
-    if (before === undefined) own.delete(program)
-    else own.set(program, before)
+    if (before === undefined) allotted.delete(program)
+    else allotted.set(program, before)
   }
   const step = width < NARROW_PX ? STEP_PX.narrow : STEP_PX.wide
-  const separate = (program: Program): void => give(program, 1, step)
-  const unfold = (program: Program): void => give(program, folded[program.id] ? 1 : program.lanes.length, step)
+  const separate = (program: Program): void => tryAllot(program, 1, step)
+  const unfold = (program: Program): void => tryAllot(program, folded[program.id] ? 1 : program.lanes.length, step)
   const unfolded = Object.keys(folded).filter((id) => folded[id] === false)
   const requested = [
     ...programs.filter(({ lanes }) =>
@@ -94,7 +94,7 @@ function allot(programs: readonly Program[], space: number, { width, folded, kep
     ...unfolded.toReversed().flatMap((id) => programs.filter((program) => program.id === id)),
   ]
   for (const program of requested)
-    for (const count of [1, program.lanes.length]) give(program, count, STEP_PX.requested)
+    for (const count of [1, program.lanes.length]) tryAllot(program, count, STEP_PX.requested)
   const busiest = programs.toSorted((a, b) => b.rows - a.rows).slice(0, MAX_CANDIDATES)
   const isLeading = (program: Program): boolean =>
     program.role !== 'agent' || busiest.find(({ role }) => role === program.role) === program
@@ -102,16 +102,16 @@ function allot(programs: readonly Program[], space: number, { width, folded, kep
     rank.forEach(separate)
     rank.forEach(unfold)
   }
-  return own
+  return allotted
 }
 
 export function fitColumns(lanes: readonly Lane[], fit: Fit): Columns {
   const { width } = fit
   const gutter = fit.hasGutter && width >= NARROW_PX ? GUTTER_PX : 0
   const programs = programsOf(lanes)
-  const own = allot(programs, width - gutter, fit)
-  const groups = [...group(programs, (program) => (own.has(program) ? program : program.role)).values()]
-  const count = sum(groups, ([first]) => own.get(first as Program) ?? 1)
+  const allotted = allotColumns(programs, width - gutter, fit)
+  const groups = [...group(programs, (program) => (allotted.has(program) ? program : program.role)).values()]
+  const count = sum(groups, ([first]) => allotted.get(first as Program) ?? 1)
   const step = (width - gutter) / Math.max(1, count)
   let place = 0
   const columnOf = (members: readonly Lane[]): Column => ({
@@ -120,7 +120,7 @@ export function fitColumns(lanes: readonly Lane[], fit: Fit): Columns {
   })
   const heads = groups.map((members) => {
     const parts = members.flatMap((program) => program.lanes)
-    const isUnfolded = (own.get(members[0] as Program) ?? 1) > 1
+    const isUnfolded = (allotted.get(members[0] as Program) ?? 1) > 1
     return {
       programs: members.map((program) => program.lanes[0] as Lane),
       columns: isUnfolded ? parts.map((lane) => columnOf([lane])) : [columnOf(parts)],

@@ -1,4 +1,4 @@
-/** Draws placed rows with D3. Every call gives the picture of its arguments. */
+/** Draws the rows that `rowLayout.ts` has placed, with D3. Each call updates the SVG to match the given scene. */
 import type { DiagramRow } from '#derive/diagram/types.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import type { Flight } from '#store/playback/pace.ts'
@@ -9,7 +9,7 @@ import { draw, type Drawn, drawn, setAttributes } from './nodes.ts'
 import type { PlacedRow, RowLayout } from './rowLayout.ts'
 import { HEAD_PX, labelShapes, type MarkStates, type NamedRow, rowShapes } from './rowShapes.ts'
 
-/** Why a row stands out, or steps back. */
+/** Why a row is highlighted or dimmed. */
 export interface Emphasis {
   /** The newest row. */
   readonly current?: boolean
@@ -45,7 +45,7 @@ type Root = Selection<SVGSVGElement, unknown, null, undefined>
 const flights = local<{ readonly flight: Flight; progress: number; paint: () => void }>()
 
 /** What a row's element shows, so that a step paints only the rows that have changed. */
-const painted = local<string>()
+const paintedContent = local<string>()
 
 function layer(root: Root, name: string) {
   const found = root.selectChild<SVGGElement>(`.${name}`)
@@ -76,7 +76,7 @@ function slopes(scene: Scene): readonly Drawn[] {
     hops.flatMap(({ hop, from, to, end }) => {
       if (hop.sentAfter === undefined || hop.fate !== 'arrived') return []
       const sender = rows[hop.sentAfter - scene.first]
-      // It leaves from the state in which it was sent, or else under that row.
+      // The slope starts at the sender's state mark in that row, or else under the row.
       const mark = sender?.marks.find(({ x }) => x === from)
       const x0 = mark ? mark.left + (to > from ? mark.width : 0) : from
       const [y0, y1] = [sender ? sender.top + (mark ? sender.y : sender.height + 1) : 0, top + y]
@@ -91,7 +91,7 @@ function slopes(scene: Scene): readonly Drawn[] {
 }
 
 /** Everything that lies under the rows. */
-function ground(scene: Scene, emphases: readonly Emphasis[]): readonly Drawn[] {
+function backgroundShapes(scene: Scene, emphases: readonly Emphasis[]): readonly Drawn[] {
   const { layout, columns } = scene
   const bands = layout.rows.flatMap(({ top, height }, k) => {
     const box = { x: 3, y: top, width: Math.max(0, columns.width - 6), height, rx: 6 }
@@ -108,7 +108,7 @@ function ground(scene: Scene, emphases: readonly Emphasis[]): readonly Drawn[] {
   )
 }
 
-/** Paints a row. A travelling one is animated; a redraw on the way continues it, anything else ends it. */
+/** Paints a row, animated while its message travels. A redraw during the same flight continues the animation. */
 function paintRow(element: SVGGElement, placed: NamedRow, scene: Scene): void {
   const paintAt = (progress: number): void => draw(element, rowShapes(placed, scene.columns, progress, scene))
   const flight = scene.flight?.stop.row === placed.row.id ? scene.flight : null
@@ -118,10 +118,10 @@ function paintRow(element: SVGGElement, placed: NamedRow, scene: Scene): void {
     const { row, top: _, ...parts } = placed
     const { width, gutter } = scene.columns
     const content = JSON.stringify([parts, row.shape, row.hops[0], width, gutter, scene.transition, scene.subjects])
-    if (painted.get(element) !== content) paintAt(1)
-    return void painted.set(element, content)
+    if (paintedContent.get(element) !== content) paintAt(1)
+    return void paintedContent.set(element, content)
   }
-  painted.remove(element)
+  paintedContent.remove(element)
   const running = flights.get(element)
   const state = running?.flight === flight ? running : { flight, progress: 0, paint: () => undefined }
   state.paint = () => void paintAt(state.progress)
@@ -161,7 +161,7 @@ export function drawRows(svg: SVGSVGElement, scene: Scene): void {
   const root = select(svg)
   setAttributes(svg, { width: columns.width, height: layout.height })
   const emphases = layout.rows.map(({ row }, k) => scene.emphasisOf(row, first + k))
-  draw(layer(root, 'ground').attr('aria-hidden', true).node() as SVGGElement, ground(scene, emphases))
+  draw(layer(root, 'ground').attr('aria-hidden', true).node() as SVGGElement, backgroundShapes(scene, emphases))
   // The rows are one stop of the Tab key.
   const selected = emphases.findIndex((emphasis) => emphasis.selected)
   const tabStop = selected < 0 ? emphases.length - 1 : selected

@@ -8,7 +8,7 @@
 import type { DiagramBody, DiagramRow } from '#derive/diagram/types.ts'
 import { mergedLanes } from './lanes.ts'
 
-/** A subject's row. It takes the place of the chapter's rows from `from` to before `to`: at most a pause if it is of another chapter. */
+/** A row that the lesson points at, in place of the rows [from, to). One of another chapter replaces only a pause. */
 interface Anchor {
   readonly row: DiagramRow
   readonly record: number
@@ -37,8 +37,8 @@ function rowsUntil(body: DiagramBody, record: number): number {
   return low
 }
 
-/** A slope starts at the index of a row, which no longer holds. */
-const level = (row: DiagramRow): DiagramRow => ({
+/** Drops `sentAfter`: that row index is wrong once rows are inserted or left out. */
+const withoutSlopes = (row: DiagramRow): DiagramRow => ({
   ...row,
   hops: row.hops.map(({ from, to, step, fate }) => ({ from, to, step, fate })),
 })
@@ -52,12 +52,12 @@ export function gatheredRows(body: DiagramBody, { records, maxRows, bodyOf, gapL
   let { lanes } = body
   const anchors = records
     .flatMap((record): readonly Anchor[] => {
-      const home = body.indexOf(record) >= 0 ? body : bodyOf(record)
-      const index = home?.indexOf(record) ?? -1
-      const row = home && index >= 0 ? rowAt(home, index) : undefined
-      if (!home || !row) return []
-      if (home === body) return [{ row, record, from: index, to: index + 1 }]
-      lanes = mergedLanes(lanes, home.lanes)
+      const sourceBody = body.indexOf(record) >= 0 ? body : bodyOf(record)
+      const index = sourceBody?.indexOf(record) ?? -1
+      const row = sourceBody && index >= 0 ? rowAt(sourceBody, index) : undefined
+      if (!sourceBody || !row) return []
+      if (sourceBody === body) return [{ row, record, from: index, to: index + 1 }]
+      lanes = mergedLanes(lanes, sourceBody.lanes)
       const place = rowsUntil(body, row.stop)
       // The length of a pause into which the row falls would no longer be true.
       const isInPause = rowAt(body, place)?.shape === 'pause'
@@ -84,21 +84,21 @@ export function gatheredRows(body: DiagramBody, { records, maxRows, bodyOf, gapL
     const k = middle.findIndex(({ id }) => id === row?.id)
     return k < 0 ? -1 : first + k
   }
-  const moved = (index: number): number =>
+  const newIndexOf = (index: number): number =>
     index < first ? index : index >= end ? index + shift : placeOf(rowAt(body, index))
   return {
     ...body,
     lanes,
     count: body.count + shift,
-    newest: moved(body.newest),
+    newest: newIndexOf(body.newest),
     slice: (from, to) => [
       ...body.slice(Math.min(from, first), Math.min(to, first)),
-      ...middle.slice(Math.max(0, from - first), Math.max(0, to - first)).map(level),
-      ...body.slice(Math.max(end, from - shift), Math.max(end, to - shift)).map(level),
+      ...middle.slice(Math.max(0, from - first), Math.max(0, to - first)).map(withoutSlopes),
+      ...body.slice(Math.max(end, from - shift), Math.max(end, to - shift)).map(withoutSlopes),
     ],
     indexOf: (record) => {
       const anchor = anchors.find((one) => one.record === record)
-      return anchor ? placeOf(anchor.row) : moved(body.indexOf(record))
+      return anchor ? placeOf(anchor.row) : newIndexOf(body.indexOf(record))
     },
   }
 }

@@ -21,7 +21,7 @@ export interface LaneStatus {
   readonly text: string
   /** Whether all or some of the lane's components are down. */
   readonly down?: 'all' | 'some'
-  /** The record since which all of them are. */
+  /** The ordinal at which the last of the components went down. */
   readonly downSince?: number
 }
 

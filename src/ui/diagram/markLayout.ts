@@ -45,15 +45,15 @@ export interface PlacedHop {
 }
 
 /** One line if it fits into `maxWidth`; else the subject above the state. */
-function sized(mark: StateMark, x: number, maxWidth: number, { smallWidthOf, columns }: Space): PlacedMark {
+function sizeMark(mark: StateMark, x: number, maxWidth: number, { smallWidthOf, columns }: Space): PlacedMark {
   const { of, state } = mark
-  const broken = (text: string) => (text ? wrap(text, Math.max(84, columns.step), smallWidthOf) : [])
+  const wrapLines = (text: string) => (text ? wrap(text, Math.max(84, columns.step), smallWidthOf) : [])
   const lines =
     smallWidthOf(`${of} ${state}`) + 2 * MARK_PADDING_PX <= maxWidth
       ? [{ of: of && `${of} `, state }]
       : [
-          ...broken(`${of} `.trimStart()).map((line) => ({ of: line, state: '' })),
-          ...broken(state).map((line) => ({ of: '', state: line })),
+          ...wrapLines(`${of} `.trimStart()).map((line) => ({ of: line, state: '' })),
+          ...wrapLines(state).map((line) => ({ of: '', state: line })),
         ]
   const padding = lines.length > 1 ? MARK_PADDING_PX - 2 : MARK_PADDING_PX
   const width = Math.max(...lines.map((line) => smallWidthOf((line.of + line.state).trim()))) + 2 * padding
@@ -65,9 +65,9 @@ function spread(marks: readonly PlacedMark[], lifelines: readonly number[], [min
   let edge = min
   const pushedRight = marks.map((mark) => {
     const [before, after] = [lifelines.findLast((x) => x < mark.x), lifelines.find((x) => x > mark.x)]
-    const least = before === undefined ? -Infinity : before + NUMBERED_PX.wanted
-    const most = after === undefined ? Infinity : after - NUMBERED_PX.wanted - mark.width
-    const wanted = least > most ? mark.left : Math.max(least, Math.min(most, mark.left))
+    const minLeft = before === undefined ? -Infinity : before + NUMBERED_PX.wanted
+    const maxLeft = after === undefined ? Infinity : after - NUMBERED_PX.wanted - mark.width
+    const wanted = minLeft > maxLeft ? mark.left : Math.max(minLeft, Math.min(maxLeft, mark.left))
     const left = Math.max(edge, wanted)
     edge = left + mark.width + MARK_GAP_PX
     return { ...mark, left }
@@ -93,7 +93,7 @@ export function placeMarks(row: DiagramRow, min: number, space: Space): readonly
   }
   const ends = row.hops.flatMap(({ from, to }) => [x(from) ?? [], x(to) ?? []].flat())
   const lifelines = [...new Set([...ends, ...byColumn.keys()])].toSorted((a, b) => a - b)
-  const roomAt = (at: number): number => {
+  const spaceAt = (at: number): number => {
     const side = (next: number | undefined, edge: number): number => {
       if (next === undefined) return Math.min(step - 10, Math.abs(edge - at))
       return byColumn.has(next) ? Math.abs(next - at) / 2 - 18 : Math.min(step - 10, Math.abs(next - at) - 32)
@@ -102,7 +102,7 @@ export function placeMarks(row: DiagramRow, min: number, space: Space): readonly
     const [left, right] = [side(lifelines[place - 1], min), side(lifelines[place + 1], width - 2)]
     return Math.min(left + right, 2 * Math.min(left, right) + MAX_OFFSET_PX * 2)
   }
-  const marks = [...byColumn].map(([at, mark]) => sized(mark, at, roomAt(at), space)).toSorted((a, b) => a.x - b.x)
+  const marks = [...byColumn].map(([at, mark]) => sizeMark(mark, at, spaceAt(at), space)).toSorted((a, b) => a.x - b.x)
   return spread(marks, lifelines, [min, width - 2])
 }
 

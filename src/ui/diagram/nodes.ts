@@ -12,7 +12,7 @@ export interface Drawn {
   readonly text: string
 }
 
-/** Creates an element. `key` identifies it among its siblings; by default, its tag and position do. */
+/** Describes an SVG element. The attribute `key` identifies it among its siblings; by default, tag and position do. */
 export function drawn(tag: string, attributes: Drawn['attributes'], children: readonly Drawn[] | string = []): Drawn {
   const { key = '', ...rest } = attributes
   const isText = typeof children === 'string'
@@ -38,17 +38,17 @@ function update(element: Element, { attributes, children, text }: Drawn): void {
 const keyOf = (child: Drawn | undefined, place: number): string => child?.key || `${child?.tag} ${place}`
 
 /** The keys of each element's children. While they stay the same, the join would change nothing. */
-const joined = new WeakMap<Element, string>()
+const childKeys = new WeakMap<Element, string>()
 
 /** Updates the children of an element to match the given ones, by a keyed join. */
 export function draw(parent: Element, children: readonly Drawn[]): void {
   const keys = children.map(keyOf).join()
-  if (joined.get(parent) !== keys || parent.childElementCount !== children.length)
+  if (childKeys.get(parent) !== keys || parent.childElementCount !== children.length)
     select(parent)
       .selectChildren<Element, Drawn | undefined>()
       .data(children, keyOf)
       .join((enter) => enter.append(({ tag }) => document.createElementNS(namespaces['svg'] as string, tag)))
-  joined.set(parent, keys)
+  childKeys.set(parent, keys)
   let element = parent.firstElementChild as Element
   for (const child of children) {
     update(element, child)

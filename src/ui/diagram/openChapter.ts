@@ -4,7 +4,7 @@ import type { Caption, Chapter, Overview, Row } from '#derive/overview/chapter.t
 export interface OpenChapter {
   readonly chapter: Chapter
   readonly rows: readonly Row[]
-  /** The row that the caption explains; null if it tells where the whole chapter stands. */
+  /** The row that the caption explains; null if the caption sums up the whole chapter. */
   readonly current: Row | null
   readonly selected: Row | null
   readonly caption: Caption
@@ -16,7 +16,7 @@ export interface Position {
   readonly isFlying?: boolean
   /** Whether playing has paused by itself here. */
   readonly isPaused?: boolean
-  /** Whether steps are finer than the Overview's rows. Between two of these, the caption stays with the earlier one. */
+  /** Whether the view is below the Overview, so that several steps of the cursor pass through one Overview row. */
   readonly hasFinerSteps?: boolean
   readonly selectedRecord?: number | null
   /** Id of the row that the user clicked last: several rows can cite the selected record. */

@@ -26,7 +26,7 @@ export interface Label {
   readonly lines: readonly { readonly text: string; readonly remark: string }[]
   readonly left: number
   readonly top: number
-  /** Room for the label in bold, so that a row keeps its height when it is emphasized, and its width otherwise. */
+  /** Width in bold, which the layout reserves so that emphasis keeps a row's height. `plainWidth`: when not bold. */
   readonly width: number
   readonly plainWidth: number
 }
@@ -78,14 +78,14 @@ type Range = readonly [left: number, right: number]
 
 function labelIn([from, to]: Range, middle: number, [text, remark]: readonly string[], space: Space): Label {
   const { widthOf, plainWidthOf } = space
-  const room = Math.min(MAX_LABEL_PX, to - from)
+  const maxWidth = Math.min(MAX_LABEL_PX, to - from)
   const [main, red] = [remark ? `${text} · ` : (text ?? ''), remark ?? '']
   const lines =
-    widthOf(main + red) <= room
+    widthOf(main + red) <= maxWidth
       ? [{ text: main, remark: red }]
       : [
-          ...wrap(main, room, widthOf).map((line) => ({ text: line, remark: '' })),
-          ...(red ? wrap(red, room, widthOf) : []).map((line) => ({ text: '', remark: line })),
+          ...wrap(main, maxWidth, widthOf).map((line) => ({ text: line, remark: '' })),
+          ...(red ? wrap(red, maxWidth, widthOf) : []).map((line) => ({ text: '', remark: line })),
         ]
   const widest = (measure: typeof widthOf): number =>
     max(lines, (line) => measure((line.text + line.remark).trim())) ?? 0
@@ -131,7 +131,7 @@ function arrowRow(texts: readonly string[], range: Range, parts: Pick<RowParts, 
 }
 
 /** A timer, a loop, or a note with a mark: the label stands on the side that has more room. */
-function standingRow(row: DiagramRow, x: number, [min, end]: Range, marks: readonly PlacedMark[], space: Space) {
+function singleLaneRow(row: DiagramRow, x: number, [min, end]: Range, marks: readonly PlacedMark[], space: Space) {
   const texts = textsOf(row, space)
   const overhang = row.shape === 'timer' ? SYMBOL_PX / 2 : 0
   const [left, right] = extent([
@@ -163,14 +163,14 @@ function partsOf(row: DiagramRow, time: string, space: Space): RowParts {
   const x = columns.x(row.lane ?? row.hops[0]?.to ?? '') ?? columns.x(row.hops[0]?.from ?? '')
   const isPlain = row.shape === 'note' && marks.length === 0
   if (x !== undefined && !isPlain && row.shape !== 'pause' && row.shape !== 'fold') {
-    const standing = standingRow(row, x, range, marks, space)
+    const singleLane = singleLaneRow(row, x, range, marks, space)
     const leftEdges = [...marks.map(({ left }) => left), ...(gutter === 0 && time !== '' ? [x - SYMBOL_PX] : [])]
     const isUnderTime =
-      standing.label.top + standing.label.lines.length * LINE_PX > standing.y &&
+      singleLane.label.top + singleLane.label.lines.length * LINE_PX > singleLane.y &&
       leftEdges.some((left) => left < afterTime - 4)
     // Without a gutter, the time stands on the line of the label.
-    if (!isUnderTime) return standing
-    return { ...standing, ...labelAbove(labelIn(range, x, textsOf(row, space), space), marks, SYMBOL_PX / 2) }
+    if (!isUnderTime) return singleLane
+    return { ...singleLane, ...labelAbove(labelIn(range, x, textsOf(row, space), space), marks, SYMBOL_PX / 2) }
   }
   const label = labelIn([afterTime + 6, width - EDGE_PX - 6], x ?? (gutter + width) / 2, textsOf(row, space), space)
   return { marks: [], hops, ...labelOnLine(label, 0) }

@@ -5,13 +5,13 @@ import { BADGE_RADIUS, MARK_LINE_PX, type PlacedHop, type PlacedMark } from './m
 import { type Drawn, drawn } from './nodes.ts'
 import { type Label, LINE_PX, type PlacedRow, SYMBOL_PX } from './rowLayout.ts'
 
-/** How far an arrow gets whose message is lost, or still under way. */
+/** Fraction of an arrow's length that is drawn, by the fate of its message. */
 const REACH: Readonly<Record<DiagramHop['fate'], number>> = { arrived: 1, unseen: 1, lost: 0.6, sent: 0.55 }
 /** The part of a flight in which the arrows travel; in the rest, the last state appears. */
-const TRAVEL = 0.75
+const ARROW_PHASE = 0.75
 export const HEAD_PX = 9
 
-/** With its name for screen readers. */
+/** A placed row with its name for screen readers. */
 export type NamedRow = PlacedRow & { readonly name: string }
 
 export interface MarkStates {
@@ -20,10 +20,10 @@ export interface MarkStates {
   readonly subjects?: readonly number[] | undefined
 }
 
-/** A line keeps the space at its end, so that the whole text can be read and searched; that must not move its letters. */
+/** The x at which a line is centred. Compensates for a trailing space, which is kept so that the text is searchable. */
 const middleOf = (line: string, x: number): number => (line.endsWith(' ') ? x + 1.7 : x)
 
-/** A label on a plate, so that no lifeline shows between its words. */
+/** A label on an opaque rectangle, so that no lifeline shows between its words. */
 export function labelShapes(
   { lines, left, top, width, plainWidth }: Label,
   attributes: Drawn['attributes'] = {},
@@ -65,8 +65,8 @@ function badgeShape(x: number, y: number, step: number): Drawn {
 function hopShape({ hop, from, to, start, end, step }: PlacedHop, place: number, y: number, part: number): Drawn {
   const direction = Math.sign(to - from)
   const isSloped = hop.sentAfter !== undefined && hop.fate === 'arrived'
-  const least = start + direction * Math.min(20, Math.abs(end - start))
-  const x = isSloped ? end : least + (end - least) * part * REACH[hop.fate]
+  const shortestEnd = start + direction * Math.min(20, Math.abs(end - start))
+  const x = isSloped ? end : shortestEnd + (end - shortestEnd) * part * REACH[hop.fate]
   const fate = hop.fate === 'lost' && part < 1 ? 'arrived' : hop.fate
   const line = `M${start},${y}H${fate === 'lost' ? x : x - direction * HEAD_PX}`
   return drawn('g', { key: `hop ${place}`, class: hop.fate === 'unseen' ? 'hop assumed' : 'hop' }, [
@@ -112,7 +112,7 @@ export function rowShapes(placed: NamedRow, columns: Columns, progress: number, 
   const { row, label, height, y, hops, marks, time } = placed
   const { width, gutter } = columns
   // The hops of a status update travel one after the other.
-  const arrivalOf = (k: number): number => (TRAVEL * (k + 1)) / hops.length || 0
+  const arrivalOf = (k: number): number => (ARROW_PHASE * (k + 1)) / hops.length || 0
   const between = (from: number, to: number): number => Math.max(0, Math.min(1, (progress - from) / (to - from)))
   const underWay = hops.findIndex(({ hop }) => hop.fate === 'sent')
   const arrows = hops.flatMap((hop, k) => {
@@ -121,7 +121,7 @@ export function rowShapes(placed: NamedRow, columns: Columns, progress: number, 
   })
   const opacityOf = ({ x }: PlacedMark): number => {
     const arrival = arrivalOf(hops.findIndex(({ to }) => to === x))
-    return progress === 1 ? 1 : between(arrival, arrival + 1 - TRAVEL)
+    return progress === 1 ? 1 : between(arrival, arrival + 1 - ARROW_PHASE)
   }
   const isLine = row.shape === 'pause' || row.shape === 'fold'
   const ruleStart = time === '' ? 8 : Math.max(gutter, 60) + 8

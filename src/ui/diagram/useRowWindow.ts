@@ -81,17 +81,17 @@ function reveal(area: HTMLElement, svg: SVGSVGElement, layout: RowLayout, first:
   const [origin, head, height] = [topIn(area, svg), headHeightOf(area), area.clientHeight]
   const [upper, lower] = [layout.rows[target.from - first], layout.rows[target.to - first]]
   const isLast = !lower || lower === layout.rows.at(-1)
-  const latest = origin + (upper?.top ?? layout.height) - head
+  const maxTop = origin + (upper?.top ?? layout.height) - head
   const lines = [...area.querySelectorAll('[data-chapter]')].map((line) => topIn(area, line))
   // Under the last row, the next chapter's line comes into view too.
   const next = isLast ? (svg.parentElement?.nextElementSibling?.clientHeight ?? 0) : 0
-  const earliest = origin + next + (isLast ? layout.height : lower.top + lower.height) - height
-  if (target.align === 'nearest' && area.scrollTop >= earliest && area.scrollTop <= latest) return
-  const wanted = { bottom: earliest, middle: (earliest + latest) / 2, nearest: Math.max(earliest, area.scrollTop) }
-  const top = Math.min(latest, wanted[target.align])
+  const minTop = origin + next + (isLast ? layout.height : lower.top + lower.height) - height
+  if (target.align === 'nearest' && area.scrollTop >= minTop && area.scrollTop <= maxTop) return
+  const wanted = { bottom: minTop, middle: (minTop + maxTop) / 2, nearest: Math.max(minTop, area.scrollTop) }
+  const top = Math.min(maxTop, wanted[target.align])
   // The view starts with a whole line or row.
   const edges = [0, ...lines.filter((y) => y < origin), ...layout.rows.map((row) => origin + row.top - head)]
-  area.scrollTop = Math.min(latest, edges.find((edge) => edge >= top - 1) ?? top)
+  area.scrollTop = Math.min(maxTop, edges.find((edge) => edge >= top - 1) ?? top)
 }
 
 /** Hides the row that the open chapter's line would cut in half. */

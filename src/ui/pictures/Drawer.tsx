@@ -11,25 +11,25 @@ interface DrawerProps {
 }
 
 /** Number of frames after which an unfinished drawing is skipped. */
-const PATIENCE = 300
+const MAX_WAIT_FRAMES = 300
 
-/** Calls `drawn` once the hidden diagram has finished drawing. */
-function useDrawn(shot: Shot, drawn: (root: HTMLElement | null) => void) {
-  const place = useRef<HTMLDivElement>(null)
-  const tell = useEffectEvent(drawn)
+/** Calls `onFinished` with the hidden diagram once it is drawn, or with null if that takes too long. */
+function useDrawn(shot: Shot, onFinished: (root: HTMLElement | null) => void) {
+  const container = useRef<HTMLDivElement>(null)
+  const notify = useEffectEvent(onFinished)
   useEffect(() => {
     let frames = 0
-    let frame = requestAnimationFrame(function look() {
+    let frame = requestAnimationFrame(function poll() {
       frames += 1
-      const root = place.current?.firstElementChild
-      const rests = root instanceof HTMLElement && root.querySelector('[aria-busy=true]') === null
-      if (frames > 2 && rests && root.getAttribute('aria-busy') !== 'true') tell(root)
-      else if (frames > PATIENCE) tell(null)
-      else frame = requestAnimationFrame(look)
+      const root = container.current?.firstElementChild
+      const isIdle = root instanceof HTMLElement && root.querySelector('[aria-busy=true]') === null
+      if (frames > 2 && isIdle && root.getAttribute('aria-busy') !== 'true') notify(root)
+      else if (frames > MAX_WAIT_FRAMES) notify(null)
+      else frame = requestAnimationFrame(poll)
     })
     return () => cancelAnimationFrame(frame)
   }, [shot])
-  return place
+  return container
 }
 
 export function Drawer({ shot, onDrawn }: DrawerProps): ReactNode {
@@ -43,9 +43,9 @@ export function Drawer({ shot, onDrawn }: DrawerProps): ReactNode {
       restoreTheme()
     }
   }
-  const place = useDrawn(shot, (root) => onDrawn(root && pictureIn(root)))
+  const container = useDrawn(shot, (root) => onDrawn(root && pictureIn(root)))
   return (
-    <div className={styles.drawer} ref={place} inert>
+    <div className={styles.drawer} ref={container} inert>
       <Sheet shot={shot} />
     </div>
   )

@@ -24,43 +24,43 @@ const STYLE_PROPERTIES = [
   'visibility',
 ] as const
 
-export function made(name: string, attributes: Readonly<Record<string, string | number>>): SVGElement {
+export function createSvgElement(name: string, attributes: Readonly<Record<string, string | number>>): SVGElement {
   const element = document.createElementNS(SVG, name)
   for (const [key, value] of Object.entries(attributes)) element.setAttribute(key, String(value))
   return element
 }
 
 /** An empty picture in the colour behind an element. */
-export function blank(width: number, height: number, behind: Element): SVGElement {
-  const picture = made('svg', { xmlns: SVG, width, height, viewBox: `0 0 ${width} ${height}` })
-  picture.append(made('rect', { width, height, fill: groundOf(behind) }))
+export function createBlankSvg(width: number, height: number, behind: Element): SVGElement {
+  const picture = createSvgElement('svg', { xmlns: SVG, width, height, viewBox: `0 0 ${width} ${height}` })
+  picture.append(createSvgElement('rect', { width, height, fill: backgroundOf(behind) }))
   return picture
 }
 
-export const textOf = (element: Element): string => new XMLSerializer().serializeToString(element)
+export const serializeSvg = (element: Element): string => new XMLSerializer().serializeToString(element)
 
 /** Copies an SVG element with those styles that it does not inherit; null if it is hidden. */
-function copied(source: Element, parent: CSSStyleDeclaration | null): Element | null {
-  const looks = getComputedStyle(source)
-  if (looks.display === 'none') return null
+function copyWithStyles(source: Element, parent: CSSStyleDeclaration | null): Element | null {
+  const css = getComputedStyle(source)
+  if (css.display === 'none') return null
   const copy = source.cloneNode(false) as Element
   for (const name of ['class', 'style', 'color']) copy.removeAttribute(name)
   for (const name of STYLE_PROPERTIES) {
-    const value = looks.getPropertyValue(name)
+    const value = css.getPropertyValue(name)
     if (value !== '' && value !== parent?.getPropertyValue(name)) copy.setAttribute(name, value.replaceAll('"', "'"))
   }
-  if (looks.opacity !== '1') copy.setAttribute('opacity', looks.opacity)
+  if (css.opacity !== '1') copy.setAttribute('opacity', css.opacity)
   else copy.removeAttribute('opacity')
-  const moved = source instanceof SVGGraphicsElement && !(source instanceof SVGSVGElement)
-  if (moved && looks.transform !== 'none') copy.setAttribute('transform', looks.transform)
+  const canTransform = source instanceof SVGGraphicsElement && !(source instanceof SVGSVGElement)
+  if (canTransform && css.transform !== 'none') copy.setAttribute('transform', css.transform)
   for (const child of source.childNodes) {
-    const inner = child instanceof Element ? copied(child, looks) : child.cloneNode()
+    const inner = child instanceof Element ? copyWithStyles(child, css) : child.cloneNode()
     if (inner) copy.append(inner)
   }
   return copy
 }
 
-function isClear(colour: string): boolean {
+function isTransparent(colour: string): boolean {
   return colour === 'transparent' || /^rgba\(.*, 0\)$|\/ 0\)$/.test(colour)
 }
 
@@ -77,13 +77,13 @@ export function originOf(root: HTMLElement): Origin {
 }
 
 /** Converts a rectangle on the screen to px of the picture. */
-export function boxIn({ left, top, scale }: Origin, of: DOMRect): Record<'x' | 'y' | 'width' | 'height', number> {
-  const [x, y] = [(of.left - left) / scale, (of.top - top) / scale]
-  return { x, y, width: of.width / scale, height: of.height / scale }
+export function boxIn({ left, top, scale }: Origin, rect: DOMRect): Record<'x' | 'y' | 'width' | 'height', number> {
+  const [x, y] = [(rect.left - left) / scale, (rect.top - top) / scale]
+  return { x, y, width: rect.width / scale, height: rect.height / scale }
 }
 
 function addDrawing(drawing: SVGSVGElement, origin: Origin, into: SVGElement): void {
-  const copy = copied(drawing, null)
+  const copy = copyWithStyles(drawing, null)
   if (!copy) return
   for (const [key, value] of Object.entries(boxIn(origin, drawing.getBoundingClientRect())))
     copy.setAttribute(key, String(value))
@@ -98,29 +98,29 @@ function borderOf({ borderTopStyle: style, borderTopColor, borderTopWidth }: CSS
 }
 
 /** Adds the backgrounds and texts of an HTML element and its descendants to the picture. */
-export function painted(element: Element, origin: Origin, into: SVGElement): void {
-  const looks = getComputedStyle(element)
-  if (looks.display === 'none' || looks.visibility === 'hidden' || element.matches('[data-not-exported]')) return
+export function paintInto(element: Element, origin: Origin, into: SVGElement): void {
+  const css = getComputedStyle(element)
+  if (css.display === 'none' || css.visibility === 'hidden' || element.matches('[data-not-exported]')) return
   const box = boxIn(origin, element.getBoundingClientRect())
   // The states and groups of a chart are told apart by their borders.
-  const border = element.matches('[data-chart] > *') ? borderOf(looks) : null
-  if ((border || !isClear(looks.backgroundColor)) && box.width > 0) {
-    const rx = Math.min(Number.parseFloat(looks.borderTopLeftRadius) || 0, box.height / 2)
-    into.append(made('rect', { ...box, rx, fill: looks.backgroundColor, ...border }))
+  const border = element.matches('[data-chart] > *') ? borderOf(css) : null
+  if ((border || !isTransparent(css.backgroundColor)) && box.width > 0) {
+    const rx = Math.min(Number.parseFloat(css.borderTopLeftRadius) || 0, box.height / 2)
+    into.append(createSvgElement('rect', { ...box, rx, fill: css.backgroundColor, ...border }))
   }
   // A legend's sample of a line is a border too.
   if (element.matches('i[data-shape]'))
-    into.append(made('path', { d: `M${box.x},${box.y + box.height / 2}h${box.width}`, ...borderOf(looks) }))
+    into.append(createSvgElement('path', { d: `M${box.x},${box.y + box.height / 2}h${box.width}`, ...borderOf(css) }))
   for (const child of element.childNodes) {
-    if (child instanceof Text) writeText(child, looks, origin, into)
+    if (child instanceof Text) writeText(child, css, origin, into)
     else if (child instanceof SVGSVGElement && child.matches('[role=group], [data-picture]'))
       addDrawing(child, origin, into)
-    else if (child instanceof Element && !(child instanceof SVGElement)) painted(child, origin, into)
+    else if (child instanceof Element && !(child instanceof SVGElement)) paintInto(child, origin, into)
   }
 }
 
 /** Right edge at which the parent elements clip a text, in px of the window. */
-function edgeOf(node: Text): number {
+function clipEdgeOf(node: Text): number {
   let edge = Number.POSITIVE_INFINITY
   for (let at = node.parentElement; at; at = at.parentElement) {
     if (getComputedStyle(at).overflowX !== 'visible') edge = Math.min(edge, at.getBoundingClientRect().right)
@@ -129,18 +129,18 @@ function edgeOf(node: Text): number {
 }
 
 /** The text of the range, truncated with an ellipsis if it is clipped; the range is shortened accordingly. */
-function fitting(range: Range, looks: CSSStyleDeclaration, edge: number): string {
+function truncateToEdge(range: Range, css: CSSStyleDeclaration, edge: number): string {
   const whole = range.toString()
   if (range.getBoundingClientRect().right <= edge + 1) return whole
-  const last = edge - Number.parseFloat(looks.fontSize) * ELLIPSIS_EM
+  const last = edge - Number.parseFloat(css.fontSize) * ELLIPSIS_EM
   const { startOffset, endContainer } = range
   let { endOffset } = range
   while (endOffset > startOffset && range.getBoundingClientRect().right > last) {
     endOffset -= 1
     range.setEnd(endContainer, endOffset)
   }
-  const kept = range.toString().trimEnd()
-  return kept === '' ? '' : `${kept}…`
+  const visibleText = range.toString().trimEnd()
+  return visibleText === '' ? '' : `${visibleText}…`
 }
 
 /** Offsets at which the lines of a text begin. */
@@ -161,7 +161,7 @@ function lineStarts(node: Text): readonly number[] {
   return starts
 }
 
-function writeText(node: Text, looks: CSSStyleDeclaration, origin: Origin, into: SVGElement): void {
+function writeText(node: Text, css: CSSStyleDeclaration, origin: Origin, into: SVGElement): void {
   lineStarts(node).forEach((start, k, starts) => {
     const line = node.data.slice(start, starts[k + 1])
     if (line.trim() === '') return
@@ -169,16 +169,16 @@ function writeText(node: Text, looks: CSSStyleDeclaration, origin: Origin, into:
     // Surrounding blanks have a width of their own and are excluded from the range.
     range.setStart(node, start + line.length - line.trimStart().length)
     range.setEnd(node, start + line.trimEnd().length)
-    const text = fitting(range, looks, edgeOf(node))
+    const text = truncateToEdge(range, css, clipEdgeOf(node))
     const box = boxIn(origin, range.getBoundingClientRect())
     if (text === '' || box.width === 0) return
-    const element = made('text', {
+    const element = createSvgElement('text', {
       x: box.x,
       y: box.y + box.height / 2,
-      fill: looks.color,
-      'font-family': looks.fontFamily.replaceAll('"', "'"),
-      'font-size': looks.fontSize,
-      'font-weight': looks.fontWeight,
+      fill: css.color,
+      'font-family': css.fontFamily.replaceAll('"', "'"),
+      'font-size': css.fontSize,
+      'font-weight': css.fontWeight,
       'dominant-baseline': 'central',
     })
     element.textContent = text
@@ -187,10 +187,10 @@ function writeText(node: Text, looks: CSSStyleDeclaration, origin: Origin, into:
 }
 
 /** The first opaque background behind an element. */
-function groundOf(element: Element): string {
+function backgroundOf(element: Element): string {
   for (let at: Element | null = element; at; at = at.parentElement) {
     const { backgroundColor } = getComputedStyle(at)
-    if (!isClear(backgroundColor)) return backgroundColor
+    if (!isTransparent(backgroundColor)) return backgroundColor
   }
   return 'white'
 }

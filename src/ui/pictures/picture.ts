@@ -1,7 +1,7 @@
 /** The diagram, its caption and the timeline as self-contained pictures. */
 import { flushSync } from 'react-dom'
 import { useExporting } from '../diagram/useRowWindow.ts'
-import { blank, boxIn, made, originOf, painted, textOf } from './paint.ts'
+import { createBlankSvg, boxIn, createSvgElement, originOf, paintInto, serializeSvg } from './paint.ts'
 
 export interface Picture {
   readonly svg: string
@@ -23,26 +23,32 @@ export function pictureOf(roots: readonly HTMLElement[], caption: HTMLElement | 
     ...roots.map((root) => top + root.offsetHeight),
     caption ? caption.offsetHeight + 2 * CAPTION_GAP_PX : 0,
   )
-  const picture = blank(width, height, roots[0] as HTMLElement)
+  const picture = createBlankSvg(width, height, roots[0] as HTMLElement)
   const paintAt = (element: HTMLElement, x: number, y: number): void =>
-    painted(element, originOf(element), picture.appendChild(made('g', { transform: `translate(${x},${y})` })))
+    paintInto(
+      element,
+      originOf(element),
+      picture.appendChild(createSvgElement('g', { transform: `translate(${x},${y})` })),
+    )
   for (const root of roots) {
     const { color, fontFamily } = getComputedStyle(root)
     const font = { fill: color, 'font-family': fontFamily, 'font-size': 14, 'font-weight': 600 }
     if (top > 0)
-      picture.appendChild(made('text', { x: left + CAPTION_GAP_PX, y: 22, ...font })).append(nameOf(root) ?? '')
+      picture
+        .appendChild(createSvgElement('text', { x: left + CAPTION_GAP_PX, y: 22, ...font }))
+        .append(nameOf(root) ?? '')
     paintAt(root, left, top)
     left += root.offsetWidth
   }
   if (caption) paintAt(caption, CAPTION_GAP_PX, CAPTION_GAP_PX)
-  return { svg: textOf(picture), width, height }
+  return { svg: serializeSvg(picture), width, height }
 }
 
 /** Exports the page's diagram, or both of a comparison, with the rows that are scrolled out of view. Null if it has none. */
 export function pictureOfDiagram(): Picture | null {
-  const found = (selector: string): readonly HTMLElement[] => [...document.querySelectorAll<HTMLElement>(selector)]
-  const diagrams = found('main [data-diagram]')
-  const roots = diagrams.length > 0 ? diagrams : found('main [data-drawing]')
+  const queryAll = (selector: string): readonly HTMLElement[] => [...document.querySelectorAll<HTMLElement>(selector)]
+  const diagrams = queryAll('main [data-diagram]')
+  const roots = diagrams.length > 0 ? diagrams : queryAll('main [data-drawing]')
   if (roots.length === 0) return null
   const scrolled = roots.flatMap((root) => [...root.children]).map((child) => [child, child.scrollTop] as const)
   flushSync(() => useExporting.setState(true))
@@ -61,9 +67,16 @@ export function withFrame(picture: Picture, root: HTMLElement, element: Element)
   const { x, y, width, height } = boxIn(originOf(root), element.getBoundingClientRect())
   const stroke = getComputedStyle(root).getPropertyValue('--focus')
   const box = { x: Math.max(2, x - 2), y: y - 2, width: Math.min(width + 4, picture.width - 4), height: height + 4 }
-  const frame = made('rect', { ...box, rx: 6, fill: 'none', stroke, 'stroke-width': 2.5, 'data-subject': '' })
+  const frame = createSvgElement('rect', {
+    ...box,
+    rx: 6,
+    fill: 'none',
+    stroke,
+    'stroke-width': 2.5,
+    'data-subject': '',
+  })
   const end = picture.svg.lastIndexOf('</svg>')
-  return { ...picture, svg: `${picture.svg.slice(0, end)}${textOf(frame)}</svg>` }
+  return { ...picture, svg: `${picture.svg.slice(0, end)}${serializeSvg(frame)}</svg>` }
 }
 
 /** Space around the key under an exported timeline, px. */
@@ -77,14 +90,14 @@ export function withTimeline(picture: Picture): Picture {
   const width = Math.max(picture.width, timeline.offsetWidth)
   const keyTop = picture.height + timeline.offsetHeight + KEY_GAP_PX
   const height = keyTop + (key ? key.offsetHeight + KEY_GAP_PX : 0)
-  const whole = blank(width, height, timeline)
+  const whole = createBlankSvg(width, height, timeline)
   const diagram = new DOMParser().parseFromString(picture.svg, 'image/svg+xml').documentElement
   diagram.setAttribute('x', String(Math.round((width - picture.width) / 2)))
   whole.append(diagram)
   const origin = originOf(timeline)
-  painted(timeline, { ...origin, top: origin.top - picture.height }, whole)
-  if (key) painted(key, { ...origin, top: originOf(key).top - keyTop }, whole)
-  return { svg: textOf(whole), width, height }
+  paintInto(timeline, { ...origin, top: origin.top - picture.height }, whole)
+  if (key) paintInto(key, { ...origin, top: originOf(key).top - keyTop }, whole)
+  return { svg: serializeSvg(whole), width, height }
 }
 
 /** Switches to the light theme; returns a function that switches back. */
@@ -99,8 +112,8 @@ export function switchToLight(): () => void {
 }
 
 /** Resolution of the PNG relative to the screen, reduced if the canvas would become too large. */
-const FINENESS = 2
-const LONGEST_SIDE = 16_000
+const PNG_SCALE = 2
+const MAX_CANVAS_PX = 16_000
 
 /** Converts the picture to a PNG; rejects if the browser cannot draw it. */
 export async function pngOf({ svg, width, height }: Picture): Promise<Blob> {
@@ -108,9 +121,9 @@ export async function pngOf({ svg, width, height }: Picture): Promise<Blob> {
   image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`
   await image.decode()
   const canvas = document.createElement('canvas')
-  const fineness = Math.min(FINENESS, LONGEST_SIDE / width, LONGEST_SIDE / height)
-  canvas.width = Math.round(width * fineness)
-  canvas.height = Math.round(height * fineness)
+  const scale = Math.min(PNG_SCALE, MAX_CANVAS_PX / width, MAX_CANVAS_PX / height)
+  canvas.width = Math.round(width * scale)
+  canvas.height = Math.round(height * scale)
   canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height)
   return new Promise((resolve, reject) => {
     canvas.toBlob((blob) => (blob ? resolve(blob) : reject(new Error('the picture cannot be drawn'))), 'image/png')

@@ -9,15 +9,15 @@ export interface Shot {
   readonly trace: TraceStore
   readonly scenario: Scenario
   readonly ordinal: number
-  /** The concept figure is drawn as the sequence diagram. */
+  /** Overrides of the default view. A view of the concept figure is drawn as the sequence diagram. */
   readonly view: Partial<ViewOptions>
-  /** The part that the picture is for. As on the page, it withholds the causes that this part asks for. */
+  /** The lesson's part that the picture is for. The picture hides the causes that this part asks the learner for. */
   readonly of?: { readonly lesson: Lesson; readonly part: number }
   /** What is highlighted in the diagram. */
   readonly subjects?: readonly Subject[]
   /** Drawn beside the diagram. */
   readonly panel?: 'cluster' | 'order'
-  /** Unfolded and framed in the timeline. Without `subjects`, the timeline is the whole picture. */
+  /** What to unfold and frame in the timeline. Without `subjects`, the timeline is the whole picture. */
   readonly timeline?: readonly TimelineTarget[]
   /** Makes the state chart of this machine the picture; with `subjects`, it stands under the diagram. */
   readonly machine?: string

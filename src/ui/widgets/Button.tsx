@@ -73,10 +73,10 @@ export function CommandButton({ id, icon, variant = 'icon', children, isOff = fa
   const command = commandOf(id)
   const name = t(command.name)
   const run = (): void => (isOff ? undefined : runCommand(app, id))
-  const does = { onClick: run, 'data-command': id, 'aria-disabled': isOff || undefined }
-  if (variant === 'icon' && icon) return <IconButton icon={icon} label={name} chord={chord} {...does} />
+  const commandProps = { onClick: run, 'data-command': id, 'aria-disabled': isOff || undefined }
+  if (variant === 'icon' && icon) return <IconButton icon={icon} label={name} chord={chord} {...commandProps} />
   return (
-    <Button variant={variant} {...does}>
+    <Button variant={variant} {...commandProps}>
       {icon ? <Icon name={icon} /> : null}
       {children ?? name}
     </Button>

@@ -21,7 +21,7 @@ interface DialogFrameProps {
  * Elements that get the focus when a dialog opens, by priority: the marked one, a text field, the selected option, a
  * button.
  */
-const FIRST = [
+const INITIAL_FOCUS_SELECTORS = [
   '[data-first]',
   'input:not([type=radio], [type=file]), textarea, select',
   'input[type=radio]:checked',
@@ -55,15 +55,15 @@ export function DialogFrame({ title, size = 'medium', children, actions }: Dialo
   const body = useRef<HTMLDivElement>(null)
 
   const opener = useOpener()
-  const first = (): HTMLElement | true => {
-    const found = FIRST.map((wanted) => body.current?.querySelector<HTMLElement>(wanted))
+  const findInitialFocus = (): HTMLElement | true => {
+    const found = INITIAL_FOCUS_SELECTORS.map((selector) => body.current?.querySelector<HTMLElement>(selector))
     return found.find((element) => element) ?? true
   }
   return (
     <Dialog.Root open onOpenChange={(open) => (open ? undefined : closeDialog(panels))}>
       <Dialog.Portal>
         <Dialog.Backdrop className={styles.scrim} />
-        <Dialog.Popup className={styles.dialog} data-size={size} initialFocus={first} finalFocus={opener}>
+        <Dialog.Popup className={styles.dialog} data-size={size} initialFocus={findInitialFocus} finalFocus={opener}>
           <DialogHead title={title} />
           <LessonTask />
           <div className={styles.body} ref={body}>

@@ -17,10 +17,10 @@ function place(menu: HTMLElement, { left, top, bottom }: Pick<DOMRect, 'left' | 
   const below = innerHeight - bottom - 2 * EDGE_PX
   const above = top - 2 * EDGE_PX
   style.maxHeight = 'none'
-  const wanted = menu.offsetHeight
-  const up = wanted > below && above > below
+  const fullHeight = menu.offsetHeight
+  const up = fullHeight > below && above > below
   style.maxHeight = `${Math.max(120, up ? above : below)}px`
-  const height = Math.min(wanted, Math.max(120, up ? above : below))
+  const height = Math.min(fullHeight, Math.max(120, up ? above : below))
   style.left = `${Math.max(EDGE_PX, Math.min(left, innerWidth - menu.offsetWidth - EDGE_PX))}px`
   style.top = `${up ? top - height - 4 : bottom + 4}px`
   menu.dataset['placed'] = ''
@@ -41,7 +41,7 @@ export function MenuButton({ trigger, groups, columns = false }: MenuButtonProps
   const [open, setOpen] = useState(false)
   const button = () => document.querySelector<HTMLElement>(`[popovertarget="${CSS.escape(id)}"]`)
   /** Called once the menu is shown, as it has no size before. */
-  const shown = (): void => {
+  const onShown = (): void => {
     const box = button()?.getBoundingClientRect()
     if (!menu.current || !box) return
     place(menu.current, box)
@@ -64,10 +64,10 @@ export function MenuButton({ trigger, groups, columns = false }: MenuButtonProps
         data-columns={columns || undefined}
         aria-label={open ? String(trigger.props['aria-label'] ?? button()?.textContent ?? '') : undefined}
         onBeforeToggle={(event) => setOpen(event.newState === 'open')}
-        onToggle={(event) => (event.newState === 'open' ? shown() : menu.current?.removeAttribute('data-placed'))}
+        onToggle={(event) => (event.newState === 'open' ? onShown() : menu.current?.removeAttribute('data-placed'))}
         onKeyDown={onMenuKey}
       >
-        {open ? <Entries groups={groups()} show={shown} close={close} /> : null}
+        {open ? <Entries groups={groups()} show={onShown} close={close} /> : null}
       </div>
     </>
   )

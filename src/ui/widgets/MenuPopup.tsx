@@ -52,21 +52,21 @@ export function onMenuKey(event: KeyboardEvent<HTMLElement>): void {
   }
   const items = itemsOf(event.currentTarget)
   const at = items.indexOf(document.activeElement as HTMLElement)
-  const target = wantedItem(event.key, items, at)
+  const target = itemForKey(event.key, items, at)
   if (!target) return
   event.preventDefault()
   event.stopPropagation()
   target.focus()
 }
 
-function wantedItem(key: string, items: readonly HTMLElement[], at: number): HTMLElement | undefined {
+function itemForKey(key: string, items: readonly HTMLElement[], at: number): HTMLElement | undefined {
   if (key === 'ArrowDown') return items[(at + 1) % items.length]
   if (key === 'ArrowUp') return items[(Math.max(at, 0) - 1 + items.length) % items.length]
   if (key === 'Home') return items[0]
   if (key === 'End') return items.at(-1)
   if (key.length !== 1 || key === ' ') return undefined
-  const behind = [...items.slice(at + 1), ...items.slice(0, at + 1)]
-  return behind.find((item) => item.textContent.trim().toLowerCase().startsWith(key.toLowerCase()))
+  const searchOrder = [...items.slice(at + 1), ...items.slice(0, at + 1)]
+  return searchOrder.find((item) => item.textContent.trim().toLowerCase().startsWith(key.toLowerCase()))
 }
 
 /** Focuses the selected entry, or else the first enabled one. */
@@ -91,7 +91,7 @@ function roleOf({ chosen, checked }: MenuAction): 'menuitem' | 'menuitemradio' |
 
 function Entry({ action, choose, hasMarks }: EntryProps): ReactNode {
   const { label, icon, note, refused, chord, inner } = action
-  const second = refused ?? note
+  const secondLine = refused ?? note
   const isOn = action.chosen ?? action.checked
   return (
     <button
@@ -108,7 +108,7 @@ function Entry({ action, choose, hasMarks }: EntryProps): ReactNode {
       {hasMarks && !icon ? <span className={styles.mark}>{isOn ? <Icon name="check" /> : null}</span> : null}
       <span className={styles.words}>
         {label}
-        {second ? <span className={styles.note}>{second}</span> : null}
+        {secondLine ? <span className={styles.note}>{secondLine}</span> : null}
       </span>
       <Kbd chord={chord} />
       {inner ? <Icon name="right" /> : null}
@@ -125,22 +125,22 @@ interface EntriesProps {
 
 export function Entries({ groups, close, show }: EntriesProps): ReactNode {
   const { t } = useWords()
-  const [within, setWithin] = useState<MenuAction | null>(null)
-  const shownWithin = useRef(within)
+  const [submenu, setSubmenu] = useState<MenuAction | null>(null)
+  const shownSubmenu = useRef(submenu)
   useLayoutEffect(() => {
-    if (shownWithin.current !== within) show()
-    shownWithin.current = within
-  }, [within, show])
+    if (shownSubmenu.current !== submenu) show()
+    shownSubmenu.current = submenu
+  }, [submenu, show])
   const choose = (action: MenuAction): void => {
-    if (action.inner) return setWithin(action)
+    if (action.inner) return setSubmenu(action)
     close()
     action.run()
   }
-  const shown = within?.inner?.() ?? groups
+  const shown = submenu?.inner?.() ?? groups
   const hasMarks = shown.some(({ items }) => items.some((item) => roleOf(item) !== 'menuitem'))
   return (
     <>
-      {within ? (
+      {submenu ? (
         <div className={styles.group}>
           <button
             type="button"
@@ -148,11 +148,11 @@ export function Entries({ groups, close, show }: EntriesProps): ReactNode {
             data-back=""
             tabIndex={-1}
             className={styles.item}
-            aria-label={t('menu.back', { name: within.label })}
-            onClick={() => setWithin(null)}
+            aria-label={t('menu.back', { name: submenu.label })}
+            onClick={() => setSubmenu(null)}
           >
             <Icon name="left" />
-            <b className={styles.words}>{within.label}</b>
+            <b className={styles.words}>{submenu.label}</b>
           </button>
         </div>
       ) : null}

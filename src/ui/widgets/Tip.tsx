@@ -2,13 +2,13 @@
 import { type CSSProperties, type ReactNode, useEffect, useState } from 'react'
 import styles from './button.module.css'
 
-const AFTER_MS = 500
+const SHOW_DELAY_MS = 500
 
 /** Half of the maximum width, and the margin to the window's edge. */
 const HALF_PX = 140
 const SIDE_PX = 6
 
-interface Shown {
+interface Tooltip {
   readonly text: string
   readonly chord: string | undefined
   readonly style: CSSProperties
@@ -18,15 +18,15 @@ interface Shown {
  * Position below the element, or above it at the bottom of the window; centred, or aligned with the element near the
  * sides.
  */
-function shownAt(element: HTMLElement): Shown {
+function tooltipFor(element: HTMLElement): Tooltip {
   const box = element.getBoundingClientRect()
   const { tip = '', chord } = element.dataset
   const below = box.bottom + 48 < innerHeight
-  const down = below ? { top: box.bottom + SIDE_PX } : { bottom: innerHeight - box.top + SIDE_PX }
-  return { text: tip, chord, style: { ...down, ...acrossAt(box) } }
+  const verticalPosition = below ? { top: box.bottom + SIDE_PX } : { bottom: innerHeight - box.top + SIDE_PX }
+  return { text: tip, chord, style: { ...verticalPosition, ...horizontalPosition(box) } }
 }
 
-function acrossAt({ left, right }: DOMRect): CSSProperties {
+function horizontalPosition({ left, right }: DOMRect): CSSProperties {
   const middle = (left + right) / 2
   const margin = HALF_PX + SIDE_PX
   if (middle < margin) return { left: Math.max(SIDE_PX, left), translate: 'none' }
@@ -38,28 +38,28 @@ function tipOf(target: EventTarget | null): HTMLElement | null {
   return target instanceof Element ? target.closest<HTMLElement>('[data-tip]') : null
 }
 
-function useShown(): Shown | null {
-  const [shown, setShown] = useState<Shown | null>(null)
+function useTooltip(): Tooltip | null {
+  const [tooltip, setTooltip] = useState<Tooltip | null>(null)
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined
-    let over: HTMLElement | null = null
+    let anchor: HTMLElement | null = null
     const changes = new MutationObserver(() => hide())
     const hide = (): void => {
       changes.disconnect()
       clearTimeout(timer)
-      over = null
-      setShown(null)
+      anchor = null
+      setTooltip(null)
     }
     const enter = (event: Event): void => {
       const element = tipOf(event.target)
-      if (element === over) return
+      if (element === anchor) return
       hide()
       const wanted = event.type === 'pointerover' || element?.matches(':focus-visible')
       if (!element || !wanted) return
-      over = element
+      anchor = element
       // Hides the tooltip if the element's text changes under the pointer.
       changes.observe(element, { attributes: true, attributeFilter: ['data-tip'] })
-      timer = setTimeout(() => setShown(element.isConnected ? shownAt(element) : null), AFTER_MS)
+      timer = setTimeout(() => setTooltip(element.isConnected ? tooltipFor(element) : null), SHOW_DELAY_MS)
     }
     const onKey = (event: KeyboardEvent): void => (event.key === 'Escape' ? hide() : undefined)
     const listen = new AbortController()
@@ -74,16 +74,16 @@ function useShown(): Shown | null {
       clearTimeout(timer)
     }
   }, [])
-  return shown
+  return tooltip
 }
 
 export function Tips({ chordText }: { readonly chordText: (chord: string) => string }): ReactNode {
-  const shown = useShown()
-  if (!shown) return null
+  const tooltip = useTooltip()
+  if (!tooltip) return null
   return (
-    <div className={styles.tip} style={shown.style} aria-hidden="true">
-      {shown.text}
-      {shown.chord === undefined ? null : <kbd className={styles.kbd}>{chordText(shown.chord)}</kbd>}
+    <div className={styles.tip} style={tooltip.style} aria-hidden="true">
+      {tooltip.text}
+      {tooltip.chord === undefined ? null : <kbd className={styles.kbd}>{chordText(tooltip.chord)}</kbd>}
     </div>
   )
 }

@@ -8,7 +8,7 @@ import { type RefObject, useEffect, useLayoutEffect, useState } from 'react'
 const TEMPORARY = '[role=dialog], [role=menu]'
 
 /** The element outside dialogs and menus that was focused last, or null. */
-let onPage: HTMLElement | null = null
+let lastPageFocus: HTMLElement | null = null
 
 function isOnPage(target: EventTarget | null): target is HTMLElement {
   return target instanceof HTMLElement && !target.closest(TEMPORARY)
@@ -16,10 +16,10 @@ function isOnPage(target: EventTarget | null): target is HTMLElement {
 
 if (typeof document !== 'undefined') {
   document.addEventListener('focusin', ({ target }) => {
-    if (isOnPage(target)) onPage = target
+    if (isOnPage(target)) lastPageFocus = target
   })
   document.addEventListener('focusout', ({ target, relatedTarget }) => {
-    if (isOnPage(target) && relatedTarget === null) onPage = null
+    if (isOnPage(target) && relatedTarget === null) lastPageFocus = null
   })
 }
 
@@ -46,7 +46,7 @@ export function focusResultAfterDialog(): void {
 
 /** For dialogs: returns the element that was focused when the dialog opened, or the diagram if that element is gone. */
 export function useOpener(): () => HTMLElement | true {
-  const [opener] = useState(onPage)
+  const [opener] = useState(lastPageFocus)
   useEffect(() => void (hasActed = false), [])
   return () => {
     const target = (hasActed && document.querySelector<HTMLElement>('[data-caption]')) || opener
@@ -57,8 +57,8 @@ export function useOpener(): () => HTMLElement | true {
 }
 
 /**
- * For components that may be removed while they contain the focus. It moves to the caption from the caption's buttons
- * and from the form below it, and otherwise to the diagram.
+ * For components that may be removed while they contain the focus. The focus then moves to the caption if the component
+ * was in the caption or in the form below it, and otherwise to the diagram.
  */
 export function useFocusKept(part: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {

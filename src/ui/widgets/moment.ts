@@ -27,10 +27,10 @@ export function useMoment(how: 'calmly' | 'atOnce' = 'calmly'): Cursor {
     // The cursor may have moved since the first render.
     show()
     const stop = store.subscribe((session, before) => {
-      const stops = before.playing && !session.playing
-      if (session.cursor === before.cursor && !stops) return
-      const drags = how === 'calmly' && !stops && (jumps.defers() || panels.getState().scrubbing)
-      if (session.playing || drags) return pacing.moved(session.playing ? 'play' : 'drag')
+      const hasPaused = before.playing && !session.playing
+      if (session.cursor === before.cursor && !hasPaused) return
+      const isThrottled = how === 'calmly' && !hasPaused && (jumps.defers() || panels.getState().scrubbing)
+      if (session.playing || isThrottled) return pacing.moved(session.playing ? 'play' : 'drag')
       pacing.cancel()
       show()
     })

@@ -1,4 +1,4 @@
-/** Decides when a panel follows a moving cursor, so that the diagram keeps its frames. */
+/** Throttles the updates of panels while the cursor moves, so that the diagram drops no frames. Used by `useMoment`. */
 
 /** `drag`: seeks by the slider or a held key. */
 type Movement = 'play' | 'drag'
@@ -14,20 +14,20 @@ const HEAVY_MS = 4
 /** Heavy panels update together, at multiples of this: one frame is late, not one for each panel. */
 const HEAVY_EVERY_MS = { play: 1000, drag: 2000 }
 /** Light panels update at staggered times, so that they do not all render in the same frame. */
-const TURN_MS = 20
-const TURNS = 6
-let turns = 0
+const STAGGER_MS = 20
+const STAGGER_SLOTS = 6
+let nextSlot = 0
 
 export class Pacing {
   private readonly render: () => void
-  private readonly turnMs = (turns++ % TURNS) * TURN_MS
+  private readonly staggerMs = (nextSlot++ % STAGGER_SLOTS) * STAGGER_MS
   private timer: ReturnType<typeof setTimeout> | undefined
   /** Time of the next update; null if the panel is up to date. */
   private dueAt: number | null = null
   private shownAt = -Infinity
   private movedAt = -Infinity
   /** Number of slow updates in a row: a single one may be a pause of the machine. */
-  private slow = 0
+  private slowUpdates = 0
 
   /** `render` updates the panel before it returns. */
   constructor(render: () => void) {
@@ -40,14 +40,14 @@ export class Pacing {
     const isStep = movement === 'play' && now - this.movedAt > STEP_MS
     this.movedAt = now
     if (this.dueAt !== null && movement === 'play') return
-    this.dueAt ??= this.nextUpdate(movement, now, this.slow >= 2 && !isStep)
+    this.dueAt ??= this.nextUpdate(movement, now, this.slowUpdates >= 2 && !isStep)
     if (this.dueAt <= now && this.timer !== undefined) return
     clearTimeout(this.timer)
     this.timer = setTimeout(() => this.show(), Math.min(this.dueAt - now, movement === 'drag' ? REST_MS : Infinity))
   }
 
   private nextUpdate(movement: Movement, now: number, isHeavy: boolean): number {
-    if (!isHeavy) return Math.max(this.shownAt + EVERY_MS[movement], now + this.turnMs)
+    if (!isHeavy) return Math.max(this.shownAt + EVERY_MS[movement], now + this.staggerMs)
     const everyMs = HEAVY_EVERY_MS[movement]
     return (Math.floor(now / everyMs) + 1) * everyMs
   }
@@ -63,7 +63,7 @@ export class Pacing {
   private show(): void {
     this.cancel()
     this.render()
-    this.slow = performance.now() - this.shownAt > HEAVY_MS ? this.slow + 1 : 0
+    this.slowUpdates = performance.now() - this.shownAt > HEAVY_MS ? this.slowUpdates + 1 : 0
   }
 }
 
@@ -78,7 +78,7 @@ export class Jumps {
   private renderingSince: number | null = null
   private isSlow = false
 
-  /** Called at each jump. */
+  /** Called at each jump. Returns whether the panel updates later, because it is slow or jumps come in a series. */
   defers(): boolean {
     const now = performance.now()
     const isSeries = now - this.busyUntil < SCRUB_MS

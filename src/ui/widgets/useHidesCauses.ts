@@ -3,7 +3,7 @@ import { explainedGoal } from '#store/learning/subjectMessage.ts'
 import { useStore } from 'zustand'
 import { useOpenPanels } from './context.ts'
 
-/** Whether a lesson waits for the answer to a question that has a correct one. A prediction is about what is yet to run. */
+/** Whether a lesson's question with a correct answer is open. Predictions (answers with a `moment`) do not count. */
 export function useIsAsking(): boolean {
   return useOpenPanels(({ lesson, part, answer }) => {
     return (
@@ -13,7 +13,7 @@ export function useIsAsking(): boolean {
   })
 }
 
-/** Also while a challenge's cause has not been revealed: the learner finds it behind "Why?". */
+/** True while such a question is open, and until the learner has found a challenge's cause with "Why?". */
 export function useHidesCauses(): boolean {
   const goal = useOpenPanels(({ lesson, part }) => lesson?.parts[part]?.goal)
   const isExplained = useStore(explainedGoal) === goal

@@ -29,7 +29,7 @@ function offersWords(words: Words, offers: readonly Fields[]): { what: string; a
 const MAX_NAMED = 4
 
 /** Names of the launched tasks, single ones or those of a group. */
-function launchedWords(words: Words, body: Fields): string {
+function launchedTaskNames(words: Words, body: Fields): string {
   const groups = [body, ...items(body['operations'])]
   const tasks = groups.flatMap((group) => [
     ...items(group['tasks']),
@@ -41,7 +41,7 @@ function launchedWords(words: Words, body: Fields): string {
 }
 
 /** Name of the object that a client requests over HTTP: an app's id or a process' name. */
-function askedFor(document: unknown): string {
+function requestedName(document: unknown): string {
   const asked = object(document)
   return text(asked['id']) || text(object(asked['metadata'])['name'])
 }
@@ -50,23 +50,23 @@ function askedFor(document: unknown): string {
  * Placeholder values for sentences, from a message's body: the first task, the offers, the state, the duration of a
  * filter.
  */
-function placesOf(words: Words, body: unknown): Readonly<Record<string, string | number>> {
-  const b = object(body)
-  const task = object(b['task'])
-  const status = object(b['status'] ?? object(b['update'])['status'])
-  const filters = object(b['filters'])
-  const offerIds = [b['offerId'], ...asList(b['offerIds'])].map(text).filter(Boolean)
-  const taskId = text(task['taskId']) || text(status['taskId']) || text(b['taskId'])
-  const state = text(status['state']) || text(b['taskStatus'])
+function placeholdersOf(words: Words, body: unknown): Readonly<Record<string, string | number>> {
+  const fields = object(body)
+  const task = object(fields['task'])
+  const status = object(fields['status'] ?? object(fields['update'])['status'])
+  const filters = object(fields['filters'])
+  const offerIds = [fields['offerId'], ...asList(fields['offerIds'])].map(text).filter(Boolean)
+  const taskId = text(task['taskId']) || text(status['taskId']) || text(fields['taskId'])
+  const state = text(status['state']) || text(fields['taskStatus'])
   const refuse = filters['refuseSeconds']
   return {
-    ...offersWords(words, items(b['offers'])),
+    ...offersWords(words, items(fields['offers'])),
     offers: words.list(offerIds.map(shortOffer)),
-    task: taskId === '' ? launchedWords(words, b) : shortTask(taskId),
+    task: taskId === '' ? launchedTaskNames(words, fields) : shortTask(taskId),
     state: words.maybe(`task.${state}`, {}, state),
     refuse: typeof refuse === 'number' ? words.duration(refuse * 1000) : words.duration(5000),
-    app: text(b['id']) || text(b['appId']) || askedFor(b['body']),
-    trigger: text(b['trigger']),
+    app: text(fields['id']) || text(fields['appId']) || requestedName(fields['body']),
+    trigger: text(fields['trigger']),
   }
 }
 
@@ -100,14 +100,14 @@ function messageSentence({
   const from = subjectName(words, standsFor(record.from))
   const to = record.to === 'client' ? words.t('name.you') : componentName(words, standsFor(record.to))
   const message = messageType ? messageText(words, messageType, 'figure') : record.name
-  const places = placesOf(words, body)
-  const params = { ...places, from, to, message, name: record.name }
+  const placeholders = placeholdersOf(words, body)
+  const params = { ...placeholders, from, to, message, name: record.name }
   if (lost !== null) return words.t('sentence.lost', { from, to, message, why: words.maybe(`lost.${lost}`, {}, lost) })
   const plain = words.t('sentence.message', { from, to, message })
   const fallback = words.maybe(`sentence.${record.name}`, params, plain)
   const figure = messageType?.figure ?? record.name
   // An ACCEPT may reserve resources without launching a task.
-  if (figure === 'acceptOffer' && places['task'] === '') {
+  if (figure === 'acceptOffer' && placeholders['task'] === '') {
     const converted = items(object(body)['operations']).find(({ type }) => type === 'RESERVE' || type === 'UNRESERVE')
     if (!converted) return fallback
     const what = resourcesText(words, text(converted['resources']))

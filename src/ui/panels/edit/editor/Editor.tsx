@@ -17,27 +17,27 @@ import { type Editing, useEditing } from './useEditing.ts'
 
 function Code({ text, write }: Pick<Editing, 'text' | 'write'>): ReactNode {
   const words = useWords(EDITOR_TEXTS)
-  const place = useRef<HTMLDivElement>(null)
+  const container = useRef<HTMLDivElement>(null)
   const code = useRef<CodeView>(null)
   const onText = useEffectEvent(write)
   const issueText = useEffectEvent((issue: ParseIssue) => translatedError(words, issue))
-  const first = useRef(text)
+  const initialText = useRef(text)
   const label = words.t('editor.label')
 
   useEffect(() => {
-    if (!place.current) return
-    const made = openCode(place.current, first.current, label, {
+    if (!container.current) return
+    const codeView = openCode(container.current, initialText.current, label, {
       onText: (next) => onText(next),
       issueText: (issue) => issueText(issue),
     })
-    code.current = made
+    code.current = codeView
     return () => {
-      made.close()
+      codeView.close()
       code.current = null
     }
   }, [label])
   useEffect(() => code.current?.setText(text), [text])
-  return <div className={styles.code} ref={place} />
+  return <div className={styles.code} ref={container} />
 }
 
 /** Moves the focus from the editor's last element to the diagram on Tab. */
@@ -55,11 +55,11 @@ function leaveAtEnd(event: KeyboardEvent<HTMLElement>): void {
 function useFooterHeight(): number {
   const [height, setHeight] = useState(0)
   useLayoutEffect(() => {
-    const below = document.querySelector('footer')
-    if (!below) return undefined
-    const measure = (): void => setHeight(Math.max(0, innerHeight - below.getBoundingClientRect().top))
+    const footer = document.querySelector('footer')
+    if (!footer) return undefined
+    const measure = (): void => setHeight(Math.max(0, innerHeight - footer.getBoundingClientRect().top))
     const sizes = new ResizeObserver(measure)
-    sizes.observe(below)
+    sizes.observe(footer)
     addEventListener('resize', measure)
     measure()
     return () => {

@@ -69,7 +69,7 @@ function FrameworkRow({ framework, n }: { readonly framework: FrameworkDocument;
   )
 }
 
-/** The least and the greatest latency. Each moves the other one along if it passes it. */
+/** Fields for the minimum and maximum latency. Setting one beyond the other changes both. */
 function Latency({
   path,
   value,

@@ -1,4 +1,4 @@
-/** The foot of the editor: whether the text is valid, its errors or warnings, and ways to mend it. */
+/** The editor's footer: whether the text is valid, its errors or warnings, and buttons that fix or discard it. */
 import { translatedError } from '#content/locales/errorText.ts'
 import { EDITOR_TEXTS } from '#content/locales/features/editor.ts'
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
@@ -20,8 +20,8 @@ import type { Editing } from './useEditing.ts'
 
 const MAX_SHOWN = 5
 
-/** The types of text that are named. For a scenario with mistakes and for unknown text, the mistakes help more. */
-const IMPORTED: readonly Recognised['kind'][] = ['apps', 'group', 'cluster', 'foreign']
+/** Kinds of pasted text for which the footer says what the text is, instead of listing its errors as a scenario. */
+const IMPORT_KINDS: readonly Recognised['kind'][] = ['apps', 'group', 'cluster', 'foreign']
 
 function IssueList({ issues }: { readonly issues: readonly ParseIssue[] }): ReactNode {
   const words = useWords()
@@ -59,7 +59,7 @@ export function Status({
   const { t } = useWords(EDITOR_TEXTS)
   const importText = useWords(IMPORT_TEXTS).t
   const recognised = issues.length > 0 ? recogniseText(text) : null
-  const found = recognised && IMPORTED.includes(recognised.kind) ? recognised : null
+  const found = recognised && IMPORT_KINDS.includes(recognised.kind) ? recognised : null
   const isForeign = found?.kind === 'foreign' && !found.pods
   const verdict = (): string => {
     if (isForeign) return importText(`foreign.${found.what}`)
@@ -68,8 +68,8 @@ export function Status({
   }
   const convert = (): void => {
     markImported(opener.writer)
-    const made = found && gathered([{ name: '', found }])?.document
-    if (made) write(printScenario(made, 2))
+    const converted = found && gathered([{ name: '', found }])?.document
+    if (converted) write(printScenario(converted, 2))
   }
   return (
     <div className={styles.status}>

@@ -51,7 +51,7 @@ function frameworkFor(document: ScenarioDocument, name: ActionName): string | nu
 }
 
 /** Default values for keys that have the same meaning in all actions. */
-function plainKeys(document: ScenarioDocument): Fields {
+function defaultValues(document: ScenarioDocument): Fields {
   const [{ id, count } = { id: 'agent-1' }] = document.agents
   const agent = count === undefined ? id : `${id}-1`
   const framework = document.frameworks[0]?.id ?? 'marathon'
@@ -86,8 +86,8 @@ function plainKeys(document: ScenarioDocument): Fields {
 /** Creates a valid action with values for all required keys; null if no component of the scenario can perform it. */
 export function newAction(document: ScenarioDocument, name: ActionName, atMs: number): Action | null {
   const framework = frameworkFor(document, name)
-  const own = SAMPLES[name]?.({ document, apps: appIds(document) }, (document.actions?.length ?? 0) + 1)
-  const samples: Fields = { ...plainKeys(document), framework, ...own }
+  const actionSamples = SAMPLES[name]?.({ document, apps: appIds(document) }, (document.actions?.length ?? 0) + 1)
+  const samples: Fields = { ...defaultValues(document), framework, ...actionSamples }
   const needed = actionKeys(name).filter((key) => key.needed)
   if (needed.some(({ key }) => key === 'framework') && framework === null) return null
   const filled = needed.map(({ key }) => [key, samples[key]] as const)

@@ -18,7 +18,7 @@ import { keyProposals, type Proposal, valueProposals } from './schemaAt.ts'
 
 /** Longer texts are parsed only when the user pauses, so that typing stays fast. */
 const LONG_TEXT = 100_000
-const REST_MS = 300
+const DEBOUNCE_MS = 300
 
 /** Syntax is highlighted by weight instead of colour, so that every theme keeps its contrast. */
 const HIGHLIGHT_STYLE = HighlightStyle.define(
@@ -62,7 +62,7 @@ function complete(text: string) {
   }
 }
 
-/** Errors with their ranges in the text; one that is not valid JSON has an error at its start. */
+/** Errors with their ranges in the text. A text that is not valid JSON has one error, at its start. */
 function diagnosticsOf(state: EditorState, issueText: Callbacks['issueText']): Diagnostic[] {
   const read = readOnce(state.doc.toString())
   return (read.ok ? [] : read.error.slice(0, 100)).map((issue) => ({
@@ -90,7 +90,7 @@ export function openCode(parent: HTMLElement, text: string, label: string, { onT
   let isExternal = false
   let timer: ReturnType<typeof setTimeout> | null = null
   const check = (): void => view.dispatch(setDiagnostics(view.state, diagnosticsOf(view.state, issueText)))
-  const finish = (): void => {
+  const flushPendingText = (): void => {
     if (timer === null) return
     clearTimeout(timer)
     timer = null
@@ -101,7 +101,7 @@ export function openCode(parent: HTMLElement, text: string, label: string, { onT
     if (timer !== null) clearTimeout(timer)
     timer = null
     if (!isExternal && doc.length > LONG_TEXT) {
-      timer = setTimeout(finish, REST_MS)
+      timer = setTimeout(flushPendingText, DEBOUNCE_MS)
       return
     }
     queueMicrotask(check)
@@ -127,7 +127,7 @@ export function openCode(parent: HTMLElement, text: string, label: string, { onT
 
   check()
   // Runs before the session's own listener, so that the last change is still stored.
-  window.addEventListener('pagehide', finish, { capture: true })
+  window.addEventListener('pagehide', flushPendingText, { capture: true })
   const setText = (next: string): void => {
     // The user is typing: the pending text takes precedence.
     if (timer !== null || next === view.state.doc.toString()) return
@@ -136,8 +136,8 @@ export function openCode(parent: HTMLElement, text: string, label: string, { onT
     isExternal = false
   }
   const close = (): void => {
-    finish()
-    window.removeEventListener('pagehide', finish, { capture: true })
+    flushPendingText()
+    window.removeEventListener('pagehide', flushPendingText, { capture: true })
     view.destroy()
   }
   return { setText, close }

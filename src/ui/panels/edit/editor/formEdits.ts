@@ -5,18 +5,18 @@ import type { FrameworkDocument, ScenarioDocument } from '#model/scenario/docume
 /** Keys of objects and indexes of lists. */
 export type Path = readonly (string | number)[]
 
-function replaced(within: unknown, [key, ...rest]: Path, value: unknown): unknown {
+function replaceAt(container: unknown, [key, ...rest]: Path, value: unknown): unknown {
   if (key === undefined) return value
-  const inner = replaced(memberAt(within, [key]), rest, value)
-  if (typeof key === 'number') return asList(within).toSpliced(key, 1, ...(inner === undefined ? [] : [inner]))
+  const inner = replaceAt(memberAt(container, [key]), rest, value)
+  if (typeof key === 'number') return asList(container).toSpliced(key, 1, ...(inner === undefined ? [] : [inner]))
   return Object.fromEntries(
-    Object.entries({ ...asObject(within), [key]: inner }).filter(([, one]) => one !== undefined),
+    Object.entries({ ...asObject(container), [key]: inner }).filter(([, one]) => one !== undefined),
   )
 }
 
 /** Sets the value at a path; undefined removes the key, or the entry of a list. */
 export function withValue(document: ScenarioDocument, path: Path, value: unknown): ScenarioDocument {
-  return replaced(document, path, value) as ScenarioDocument // -- the editor parses it before it runs
+  return replaceAt(document, path, value) as ScenarioDocument // -- the editor parses it before it runs
 }
 
 /** Like `withValue`, but an object that loses its last key, such as an agent's flags, is removed too. */

@@ -93,10 +93,10 @@ export function keyProposals(
   const found = new Map<string, Proposal>()
   for (const schema of schemasAt(path, document)) {
     for (const [key, property] of Object.entries(asSchema(schema['properties']) ?? {})) {
-      const of = asSchema(property)
-      if (!of || present.includes(key) || found.has(key)) continue
-      const info = typeof of['description'] === 'string' ? of['description'] : ''
-      found.set(key, { label: key, text: `${JSON.stringify(key)}: ${sample(of)}`, detail: typeOf(of), info })
+      const child = asSchema(property)
+      if (!child || present.includes(key) || found.has(key)) continue
+      const info = typeof child['description'] === 'string' ? child['description'] : ''
+      found.set(key, { label: key, text: `${JSON.stringify(key)}: ${sample(child)}`, detail: typeOf(child), info })
     }
   }
   return [...found.values()]
@@ -104,7 +104,7 @@ export function keyProposals(
 
 /** Completions for the value at a path: of an enumeration, a constant, or a boolean. */
 export function valueProposals(path: readonly string[], document: unknown): readonly Proposal[] {
-  const here = schemasAt(path, withoutLast(path, document))
+  const here = schemasAt(path, withoutValueAt(path, document))
   const values = here.flatMap((schema): readonly unknown[] => {
     if (schema['const'] !== undefined) return [schema['const']]
     if (Array.isArray(schema['enum'])) return schema['enum'] as readonly unknown[]
@@ -115,12 +115,12 @@ export function valueProposals(path: readonly string[], document: unknown): read
 }
 
 /** The document without the value at the path, as the value being written must not exclude its own alternatives. */
-function withoutLast(path: readonly string[], document: unknown): unknown {
+function withoutValueAt(path: readonly string[], document: unknown): unknown {
   const [part, ...rest] = path
   if (part === undefined) return undefined
   if (Array.isArray(document)) {
-    return document.map((one: unknown, i) => (String(i) === part ? withoutLast(rest, one) : one))
+    return document.map((one: unknown, i) => (String(i) === part ? withoutValueAt(rest, one) : one))
   }
   const object = asSchema(document)
-  return object ? { ...object, [part]: withoutLast(rest, object[part]) } : document
+  return object ? { ...object, [part]: withoutValueAt(rest, object[part]) } : document
 }

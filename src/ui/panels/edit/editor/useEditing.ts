@@ -10,7 +10,7 @@ import { useApp, useBranch, useSession, useWords } from '../../../widgets/contex
 import { readOnce } from './reading.ts'
 
 /** Pause in typing, ms, after which the scenario runs again. */
-const REST_MS = 250
+const DEBOUNCE_MS = 250
 
 export interface Editing {
   readonly text: string
@@ -41,53 +41,53 @@ function useDeferredWork(): (work: (() => void) | null) => void {
   return (next) => {
     clearTimeout(timer.current)
     waiting.current = next
-    if (next) timer.current = setTimeout(work.current, REST_MS)
+    if (next) timer.current = setTimeout(work.current, DEBOUNCE_MS)
   }
 }
 
-/** Returns a function that runs a document as an edit of this editor, which may modify its own branch. */
+/** Returns a function that simulates an edited document. Later edits may reuse the branch of the previous one. */
 function useRun(
-  shown: ScenarioDocument,
-  form: string,
+  branchDocument: ScenarioDocument,
+  draftKey: string,
   setText: Dispatch<SetStateAction<string>>,
 ): (document: ScenarioDocument) => void {
   const { intents, store } = useApp()
   const words = useWords()
-  const known = useRef(shown)
-  const own = useRef<string | null>(null)
+  const lastDocument = useRef(branchDocument)
+  const editorBranch = useRef<string | null>(null)
   useEffect(() => {
-    if (shown === known.current) return
-    known.current = shown
+    if (branchDocument === lastDocument.current) return
+    lastDocument.current = branchDocument
     // The text follows changes from outside, such as an action, undo or another branch. An invalid text is kept.
-    setText((before) => (readOnce(before).ok ? printScenario(shown, 2) : before))
-  }, [shown, setText])
+    setText((before) => (readOnce(before).ok ? printScenario(branchDocument, 2) : before))
+  }, [branchDocument, setText])
   return (document) => {
-    known.current = document
-    if (intents.edit(document, keyBranch(words, 'editor.branch'), own.current).length > 0) return
-    own.current = store.getState().current
-    intents.setDraft(form, null)
+    lastDocument.current = document
+    if (intents.edit(document, keyBranch(words, 'editor.branch'), editorBranch.current).length > 0) return
+    editorBranch.current = store.getState().current
+    intents.setDraft(draftKey, null)
   }
 }
 
 export function useEditing(): Editing {
   const { intents, store } = useApp()
   const words = useWords()
-  const shown = useBranch((branch) => branch.document)
-  const form = `editor ${useSession((session) => session.current)}`
+  const branchDocument = useBranch((branch) => branch.document)
+  const draftKey = `editor ${useSession((session) => session.current)}`
   const { drafts } = store.getState()
   // Earlier releases had a second dialog for the text, with its own draft.
-  const [text, setText] = useState(() => drafts[form] ?? drafts['scenario'] ?? printScenario(shown, 2))
+  const [text, setText] = useState(() => drafts[draftKey] ?? drafts['scenario'] ?? printScenario(branchDocument, 2))
   const read = readOnce(text)
-  const run = useRun(shown, form, setText)
-  const later = useDeferredWork()
+  const run = useRun(branchDocument, draftKey, setText)
+  const defer = useDeferredWork()
 
   const write = (next: string): void => {
     setText(next)
     // Stored until it runs, so that an invalid text, or one interrupted by a reload, is restored when the editor opens.
-    intents.setDraft(form, next)
+    intents.setDraft(draftKey, next)
     intents.setDraft('scenario', null)
     const now = readOnce(next)
-    later(now.ok ? () => run(now.value.document) : null)
+    defer(now.ok ? () => run(now.value.document) : null)
   }
   return {
     text,
@@ -95,10 +95,10 @@ export function useEditing(): Editing {
     document: read.ok ? read.value.document : null,
     write,
     discard: () => {
-      later(null)
+      defer(null)
       intents.setDraft('scenario', null)
-      intents.setDraft(form, null)
-      setText(printScenario(shown, 2))
+      intents.setDraft(draftKey, null)
+      setText(printScenario(branchDocument, 2))
     },
     change: (document) => {
       const now = readScenario(document)

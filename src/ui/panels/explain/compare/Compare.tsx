@@ -70,7 +70,7 @@ function Column({ apps, comparison, navigation }: Props & { readonly navigation:
   )
 }
 
-/** A phone shows one run at a time. A state chart takes the place of the other run, on a phone that of its own. */
+/** Both runs; on a phone only the active one. An open state chart replaces the inactive run, or a phone's only run. */
 function Runs(props: Props): ReactNode {
   const { ids, apps, comparison } = props
   const { t } = useWords(COMPARE_TEXTS)

@@ -1,4 +1,4 @@
-/** One of the two runs: its name and its diagram. The context is that of its branch. */
+/** One of the two compared runs: its name and its diagram. Here `useApp` returns the app of that run's branch. */
 import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
 import { anyChapter, type Both, type ChapterPair, isSameOutcome, type SideName } from '#derive/compare/chapters.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'

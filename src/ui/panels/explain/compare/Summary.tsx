@@ -1,4 +1,4 @@
-/** The words of a comparison: the outcomes, the edit that led to them, the marked difference, and every app. */
+/** The text column of a comparison: the outcomes, the edit that led to them, the marked difference, and the apps. */
 import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
 import { both } from '#derive/compare/chapters.ts'
 import type { WorkloadComparison } from '#derive/compare/outcomes.ts'

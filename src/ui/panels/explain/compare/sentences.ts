@@ -16,7 +16,7 @@ import { causeText } from '../../inspect/apps/causeText.ts'
 export type CompareWords = FeatureWords<typeof COMPARE_TEXTS.en>
 
 /** Number of differing workloads that get sentences, and of names in a list. */
-const MAX_TOLD = 3
+const MAX_LISTED = 3
 
 export function workloadName({ id, framework }: Workload): string {
   return id === '' ? frameworkName(framework) : id
@@ -64,8 +64,8 @@ function sideSentences(words: CompareWords, moment: TraceMoment, comparison: Wor
 }
 
 function namesOf({ t, list }: CompareWords, names: readonly string[]): string {
-  if (names.length <= MAX_TOLD + 1) return list(names)
-  return list([...names.slice(0, MAX_TOLD), t('others', { count: names.length - MAX_TOLD })])
+  if (names.length <= MAX_LISTED + 1) return list(names)
+  return list([...names.slice(0, MAX_LISTED), t('others', { count: names.length - MAX_LISTED })])
 }
 
 function componentSentence(words: CompareWords, { id, left: [a], right: [b] }: ComponentComparison): string {
@@ -90,13 +90,13 @@ export function summaryOf(words: CompareWords, moments: Both<TraceMoment>, outco
     ),
     count: some.length,
   })
-  const [same, untold] = [outcomes.workloads.slice(differing.length), differing.slice(MAX_TOLD)]
-  const troubles = outcomes.components.slice(0, MAX_TOLD).map((one) => componentSentence(words, one))
+  const [same, unlisted] = [outcomes.workloads.slice(differing.length), differing.slice(MAX_LISTED)]
+  const troubles = outcomes.components.slice(0, MAX_LISTED).map((one) => componentSentence(words, one))
   const paragraphs = [
     ...differing
-      .slice(0, MAX_TOLD)
+      .slice(0, MAX_LISTED)
       .flatMap((one) => SIDES.map((side) => sideSentences(words, moments[side], one, side).join(gap))),
-    untold.length > 0 ? t('outcome.more', names(untold)) : '',
+    unlisted.length > 0 ? t('outcome.more', names(unlisted)) : '',
     troubles.join(gap),
     same.length > 0 ? t('outcome.same', names(same)) : '',
   ]

@@ -27,17 +27,17 @@ export function workIn({ store, intents }: App, other: string): void {
 
 /** The session with the other branch as the current one. The same object as long as nothing has changed. */
 function sideStore({ store }: App, other: string): SessionStore {
-  let known: { readonly session: Session; readonly side: Session } | null = null
+  let cached: { readonly session: Session; readonly side: Session } | null = null
   const getState = (): Session => {
     const session = store.getState()
     const { selection } = comparing.getState()
-    if (known?.session === session && known.side.selection === selection) return known.side
+    if (cached?.session === session && cached.side.selection === selection) return cached.side
     if (!session.branches[other]) return session
     const now = cursorIn(session, other)
-    const before = known?.side.cursor
+    const before = cached?.side.cursor
     const cursor = before?.ordinal === now.ordinal && before.at === now.at ? before : now
-    known = { session, side: { ...session, current: other, cursor, selection } }
-    return known.side
+    cached = { session, side: { ...session, current: other, cursor, selection } }
+    return cached.side
   }
   const subscribe: SessionStore['subscribe'] = (listener) => {
     let before = getState()
@@ -46,8 +46,8 @@ function sideStore({ store }: App, other: string): SessionStore {
       before = now
       if (now !== was) listener(now, was)
     }
-    const stops = [store.subscribe(onChange), comparing.subscribe(onChange)]
-    return () => stops.forEach((stop) => stop())
+    const unsubscribers = [store.subscribe(onChange), comparing.subscribe(onChange)]
+    return () => unsubscribers.forEach((stop) => stop())
   }
   return { ...store, getState, getInitialState: getState, subscribe }
 }

@@ -25,7 +25,7 @@ export interface Comparison {
   readonly differences: Differences
 }
 
-/** Time after the last differing action at which the outcomes are read: a little less than the worker is ahead. */
+/** Virtual ms after the last differing action at which outcomes are read; a little below the worker's lookahead. */
 const SETTLE_MS = 55_000
 /** A run that has not advanced for this long, in real time, is compared as far as it is. */
 const STALLED_MS = 1500

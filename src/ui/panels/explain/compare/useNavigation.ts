@@ -12,7 +12,7 @@ export interface Navigation {
   readonly open: Both<string | null>
   /** The difference that the user went to, else the first one in the open chapter. */
   readonly marked: Difference | null
-  /** Whether the user went to it. */
+  /** Whether the user navigated to `marked`. */
   readonly isChosen: boolean
   readonly openChapter: (pair: ChapterPair) => void
   readonly goTo: (difference: Difference | undefined) => void

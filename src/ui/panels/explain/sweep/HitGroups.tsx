@@ -15,7 +15,7 @@ import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { Picture, useThumbnails } from './Picture.tsx'
 import { sentenceOf } from '../../../wording/sentence.ts'
-import { finding, shownOf, type ShownRun, shrinkHit, type Small } from './sweepSearch.ts'
+import { searchStore, shownOf, type ShownRun, shrinkHit, type ShrinkState } from './sweepSearch.ts'
 import styles from './sweep.module.css'
 
 /** Upper limit of groups of hits in the list. */
@@ -25,25 +25,25 @@ const MAX_SHOWN = 40
 function CopyLink({ shown, seed }: { readonly shown: ShownRun; readonly seed: number }): ReactNode {
   const { t } = useWords(SWEEP_TEXTS)
   const { intents } = useApp()
-  const [said, setSaid] = useState<string | null>(null)
+  const [feedback, setFeedback] = useState<string | null>(null)
   const copy = async (): Promise<void> => {
-    const { base: id } = finding.getState()
+    const { base: id } = searchStore.getState()
     const original = id === null ? undefined : builtIn(id)
     const base = original && id !== null ? { id, document: original } : null
     const { document } = redactForSharing(shown.document)
     const link = await encodeLink({ document, base, position: shown.hit.position }, deflate)
     const isCopied = link.ok && (await copyText(`${location.origin}${location.pathname}${link.value}`))
     if (link.ok && !isCopied) intents.notify({ key: 'notice.notCopied', params: {}, tone: 'warning' })
-    else setSaid(isCopied ? t('share.copied') : t('noLink'))
+    else setFeedback(isCopied ? t('share.copied') : t('noLink'))
   }
   return (
-    <Button onClick={() => void copy()} aria-label={said ?? t('linkOf', { seed: String(seed) })}>
-      {said ?? t('link')}
+    <Button onClick={() => void copy()} aria-label={feedback ?? t('linkOf', { seed: String(seed) })}>
+      {feedback ?? t('link')}
     </Button>
   )
 }
 
-function SmallText({ small }: { readonly small: Small | undefined }): ReactNode {
+function ShrinkStatus({ small }: { readonly small: ShrinkState | undefined }): ReactNode {
   const { t, seconds } = useWords(SWEEP_TEXTS)
   if (!small) return null
   if (small.state === 'working') return <output className={styles.note}>{t('shrinking')}</output>
@@ -56,8 +56,8 @@ function SmallText({ small }: { readonly small: Small | undefined }): ReactNode 
 function Item({ hitGroup, shown }: { readonly hitGroup: HitGroup; readonly shown: ShownRun }): ReactNode {
   const app = useApp()
   const words = useWords(SWEEP_TEXTS)
-  const small = useStore(finding, (now) => now.small.get(hitGroup.hit.seed))
-  const find = useStore(finding, (now) => now.sweep?.find ?? '')
+  const small = useStore(searchStore, (now) => now.small.get(hitGroup.hit.seed))
+  const find = useStore(searchStore, (now) => now.sweep?.find ?? '')
   const { seed } = hitGroup.hit
   const { record, body, records, position } = shown.hit
   const lost = record.type === 'lost' ? record.why : null
@@ -85,14 +85,14 @@ function Item({ hitGroup, shown }: { readonly hitGroup: HitGroup; readonly shown
         )}
         <CopyLink key={small?.state} shown={shown} seed={seed} />
       </p>
-      <SmallText small={small} />
+      <ShrinkStatus small={small} />
     </div>
   )
 }
 
 export function HitGroups(): ReactNode {
   const { t } = useWords(SWEEP_TEXTS)
-  const now = useStore(finding)
+  const now = useStore(searchStore)
   const hitGroups = now.found?.hitGroups ?? []
   const shown = hitGroups.slice(0, MAX_SHOWN).flatMap((hitGroup) => {
     const what = shownOf(now, hitGroup)

@@ -30,14 +30,14 @@ export function useThumbnails(shown: readonly ShownRun[]): ReadonlyMap<HitFound,
   const { makeWorker } = useApp()
   const [moments, setMoments] = useState<ReadonlyMap<HitFound, TraceMoment>>(new Map())
   const runs = useRef<SideRuns | null>(null)
-  const begun = useRef(new Set<HitFound>())
-  const last = useRef<Promise<void>>(Promise.resolve())
+  const startedHits = useRef(new Set<HitFound>())
+  const queue = useRef<Promise<void>>(Promise.resolve())
   useEffect(
     () => () => {
       runs.current?.stop()
       runs.current = null
-      begun.current.clear()
-      last.current = Promise.resolve()
+      startedHits.current.clear()
+      queue.current = Promise.resolve()
     },
     [],
   )
@@ -51,11 +51,11 @@ export function useThumbnails(shown: readonly ShownRun[]): ReadonlyMap<HitFound,
         new Map(before).set(hit, { trace, scenario: read.value.scenario, ordinal, at: hit.position.at }),
       )
     }
-    const free = Math.max(0, MAX_THUMBNAILS - begun.current.size)
-    for (const one of shown.filter(({ hit }) => !begun.current.has(hit)).slice(0, free)) {
-      begun.current.add(one.hit)
+    const free = Math.max(0, MAX_THUMBNAILS - startedHits.current.size)
+    for (const one of shown.filter(({ hit }) => !startedHits.current.has(hit)).slice(0, free)) {
+      startedHits.current.add(one.hit)
       runs.current ??= new SideRuns(makeWorker)
-      last.current = last.current.then(() => simulate(one))
+      queue.current = queue.current.then(() => simulate(one))
     }
   })
   return moments

@@ -12,7 +12,7 @@ import { useApp, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { Copy } from '../../share/dialog/Copy.tsx'
 import { choicesOf, commandOf, type Draft, type DraftForm, draftIn, storedDraft, firstDraft } from './draft.ts'
-import { finding, isGood, fieldErrorsOf, startSearch, stopSearch } from './sweepSearch.ts'
+import { searchStore, hasNoErrors, fieldErrorsOf, startSearch, stopSearch } from './sweepSearch.ts'
 import styles from './sweep.module.css'
 import { HitGroups } from './HitGroups.tsx'
 import { What } from './What.tsx'
@@ -20,10 +20,10 @@ import { Where } from './Where.tsx'
 
 function Progress(): ReactNode {
   const { t, number } = useWords(SWEEP_TEXTS)
-  const { found, running, stopped } = useStore(finding)
-  const place = useRef<HTMLDivElement>(null)
+  const { found, running, stopped } = useStore(searchStore)
+  const container = useRef<HTMLDivElement>(null)
   useEffect(() => {
-    if (running) place.current?.scrollIntoView({ block: 'nearest' })
+    if (running) container.current?.scrollIntoView({ block: 'nearest' })
   }, [running])
   if (!found) return null
   const { tried, total, hits, hitGroups, impossible, failed } = found
@@ -36,7 +36,7 @@ function Progress(): ReactNode {
   ]
   const none = !running && !stopped && hits === 0
   return (
-    <div className={styles.progress} ref={place}>
+    <div className={styles.progress} ref={container}>
       <progress aria-label={t('progress')} max={total} value={tried} />
       <output aria-live={running ? 'off' : 'polite'}>
         {parts.join(' · ')}
@@ -68,23 +68,23 @@ function Command({ draft, base }: { readonly draft: Draft; readonly base: string
 function useSearchDraft(): DraftForm {
   const { store, intents } = useApp()
   const { document } = currentBranch(store.getState())
-  const open = useStore(finding, (now) => now.draft)
+  const inMemory = useStore(searchStore, (now) => now.draft)
   const choices = choicesOf(document)
   // Draft that was stored for this scenario before a reload.
-  const kept = open ?? draftIn(store.getState().drafts['find'], firstDraft(choices))
+  const previous = inMemory ?? draftIn(store.getState().drafts['find'], firstDraft(choices))
   const fits =
-    kept !== null &&
-    (kept.app === '' ? choices.apps.length === 0 : choices.apps.includes(kept.app)) &&
-    choices.roles.includes(kept.role) &&
-    kept.parameters.every(({ path, name }) => path || choices.parameters.includes(name))
+    previous !== null &&
+    (previous.app === '' ? choices.apps.length === 0 : choices.apps.includes(previous.app)) &&
+    choices.roles.includes(previous.role) &&
+    previous.parameters.every(({ path, name }) => path || choices.parameters.includes(name))
   const draft = fits
-    ? kept
-    : { ...firstDraft(choices), ...(kept ? { from: kept.from, to: kept.to, own: kept.own } : {}) }
+    ? previous
+    : { ...firstDraft(choices), ...(previous ? { from: previous.from, to: previous.to, own: previous.own } : {}) }
   useEffect(() => {
-    if (draft !== open) finding.setState({ draft })
+    if (draft !== inMemory) searchStore.setState({ draft })
   })
   const change = (part: Partial<Draft>): void => {
-    finding.setState({ draft: { ...draft, ...part } })
+    searchStore.setState({ draft: { ...draft, ...part } })
     intents.setDraft('find', storedDraft({ ...draft, ...part }))
   }
   return { draft, choices, change }
@@ -93,7 +93,7 @@ function useSearchDraft(): DraftForm {
 export function SweepDialog(): ReactNode {
   const app = useApp()
   const { t } = useWords(SWEEP_TEXTS)
-  const running = useStore(finding, (now) => now.running)
+  const running = useStore(searchStore, (now) => now.running)
   const form = useSearchDraft()
   const { draft } = form
   const session = app.store.getState()
@@ -105,7 +105,7 @@ export function SweepDialog(): ReactNode {
       <form
         onSubmit={(event) => {
           event.preventDefault()
-          if (isGood(fieldErrors)) start()
+          if (hasNoErrors(fieldErrors)) start()
         }}
       >
         <What {...form} issue={fieldErrors.find} />
@@ -117,7 +117,7 @@ export function SweepDialog(): ReactNode {
               {t('stop')}
             </Button>
           ) : (
-            <Button key="start" variant="primary" type="submit" disabled={!isGood(fieldErrors)}>
+            <Button key="start" variant="primary" type="submit" disabled={!hasNoErrors(fieldErrors)}>
               {t('start')}
             </Button>
           )}

@@ -33,12 +33,13 @@ interface RowProps {
   readonly change: (parameter: ParameterDraft | null) => void
 }
 
+/** Value of the option with which the user types a JSON pointer instead of choosing a named parameter. */
 const PATH = ' path'
 
 function Row({ parameter, names, change }: RowProps): ReactNode {
   const say = useWords(SWEEP_TEXTS).t
   const field = binder(parameter, (part) => change({ ...parameter, ...part }))
-  const called = parameter.path ? parameter.name || say('parameter.path') : parameterText(say, parameter.name)
+  const displayName = parameter.path ? parameter.name || say('parameter.path') : parameterText(say, parameter.name)
   return (
     <li>
       <FieldRow>
@@ -57,7 +58,7 @@ function Row({ parameter, names, change }: RowProps): ReactNode {
         {parameter.path ? <TextField size="wide" label={say('path')} {...field('name')} /> : null}
         <TextField {...NUMERIC} label={say('from')} {...field('from')} />
         <TextField {...NUMERIC} label={say('to')} {...field('to')} />
-        <IconButton icon="cross" label={say('removeParameter', { name: called })} onClick={() => change(null)} />
+        <IconButton icon="cross" label={say('removeParameter', { name: displayName })} onClick={() => change(null)} />
       </FieldRow>
     </li>
   )

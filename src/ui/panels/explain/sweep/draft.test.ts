@@ -14,7 +14,7 @@ import {
   nextParameter,
   varyOf,
 } from './draft.ts'
-import { isGood, fieldErrorsOf } from './sweepSearch.ts'
+import { hasNoErrors, fieldErrorsOf } from './sweepSearch.ts'
 
 const SMALL = BUILT_IN.filter(({ id }) => id !== 'large')
 
@@ -25,7 +25,7 @@ describe('the form of a search', () => {
     const kinds = KINDS.filter((kind) => kind !== 'waits' || choices.apps.length > 0)
     for (const kind of kinds) {
       const draft: Draft = { ...first, kind }
-      expect(isGood(fieldErrorsOf(draft, document)), `${kind}: ${expressionOf(draft)}`).toBe(true)
+      expect(hasNoErrors(fieldErrorsOf(draft, document)), `${kind}: ${expressionOf(draft)}`).toBe(true)
     }
     for (const name of choices.parameters) {
       const draft: Draft = { ...first, parameters: [parameterNamed(name)] }

@@ -26,6 +26,7 @@ export interface Draft {
   readonly percent: string
   /** Empty: any state. */
   readonly state: string
+  /** The expression that the user typed, for the kind `own`. `from` and `to` are the range of seeds. */
   readonly own: string
   readonly from: string
   readonly to: string
@@ -94,12 +95,12 @@ export function storedDraft({ parameters, ...fields }: Draft): string {
 }
 
 /** Parses a stored draft; returns null if there is none. */
-export function draftIn(text: string | undefined, first: Draft): Draft | null {
-  const kept = parseOrUndefined(text ?? '')
-  if (!isPlainObject(kept)) return null
-  const kind = KINDS.find((one) => one === kept['kind']) ?? first.kind
-  const parameters = Array.isArray(kept['knobs']) ? kept['knobs'].flatMap(parameterIn) : []
-  return { ...fieldsIn(text ?? '', first), kind, parameters }
+export function draftIn(text: string | undefined, defaults: Draft): Draft | null {
+  const stored = parseOrUndefined(text ?? '')
+  if (!isPlainObject(stored)) return null
+  const kind = KINDS.find((one) => one === stored['kind']) ?? defaults.kind
+  const parameters = Array.isArray(stored['knobs']) ? stored['knobs'].flatMap(parameterIn) : []
+  return { ...fieldsIn(text ?? '', defaults), kind, parameters }
 }
 
 /** The condition in the syntax of `mesoscope sweep --find`. */

@@ -18,12 +18,12 @@ export interface ShownRun {
 }
 
 /** State of shrinking a hit's scenario. */
-export type Small =
+export type ShrinkState =
   | { readonly state: 'working' }
   | { readonly state: 'failed'; readonly why: string }
   | ({ readonly state: 'done' } & ShownRun)
 
-export interface Finding {
+export interface SearchState {
   readonly draft: Draft | null
   readonly running: boolean
   readonly stopped: boolean
@@ -32,10 +32,11 @@ export interface Finding {
   /** Id of the built-in scenario on which the search is based, or null. */
   readonly base: string | null
   readonly found: Found | null
-  readonly small: ReadonlyMap<number, Small>
+  /** The state of shrinking, by the hit's seed. */
+  readonly small: ReadonlyMap<number, ShrinkState>
 }
 
-export const finding = createStore<Finding>(() => ({
+export const searchStore = createStore<SearchState>(() => ({
   draft: null,
   running: false,
   stopped: false,
@@ -60,7 +61,7 @@ function seedOf(text: string): number {
   return /^\d{1,10}$/.test(text.trim()) ? Number(text) : Number.NaN
 }
 
-/** FieldErrors that prevent a search. */
+/** The errors in the form that prevent a search. */
 export function fieldErrorsOf(draft: Draft, document: ScenarioDocument): FieldErrors {
   const find = readPredicate(expressionOf(draft))
   const vary = readParameters(varyOf(draft), document)
@@ -72,7 +73,7 @@ export function fieldErrorsOf(draft: Draft, document: ScenarioDocument): FieldEr
   }
 }
 
-export function isGood({ find, vary, seeds }: FieldErrors): boolean {
+export function hasNoErrors({ find, vary, seeds }: FieldErrors): boolean {
   return find === null && vary === null && !seeds
 }
 
@@ -80,8 +81,8 @@ export function isGood({ find, vary, seeds }: FieldErrors): boolean {
 export function startSearch(app: App, draft: Draft, document: ScenarioDocument, base: string | null): void {
   stopSearch()
   const workers = poolSize(navigator.hardwareConcurrency)
-  const own = new WorkerPool(app.makeWorker, workers)
-  pool = own
+  const ownPool = new WorkerPool(app.makeWorker, workers)
+  pool = ownPool
   const wanted: Sweep = {
     document: withEnd(document),
     find: expressionOf(draft),
@@ -91,49 +92,49 @@ export function startSearch(app: App, draft: Draft, document: ScenarioDocument, 
   }
   const total = wanted.to - wanted.from + 1
   const found: Found = { tried: 0, total, hits: 0, impossible: 0, failed: 0, hitGroups: [] }
-  finding.setState({ running: true, stopped: false, sweep: wanted, base, found, small: new Map() })
-  const tell = (next: Found): void => {
-    if (pool === own) finding.setState({ found: next })
+  searchStore.setState({ running: true, stopped: false, sweep: wanted, base, found, small: new Map() })
+  const onProgress = (next: Found): void => {
+    if (pool === ownPool) searchStore.setState({ found: next })
   }
-  void sweep(wanted, own, workers, tell, () => pool !== own).then(() => {
-    if (pool === own) endPool()
+  void sweep(wanted, ownPool, workers, onProgress, () => pool !== ownPool).then(() => {
+    if (pool === ownPool) endPool()
   })
 }
 
 function endPool(): void {
   pool?.stop()
   pool = null
-  finding.setState({ running: false })
+  searchStore.setState({ running: false })
 }
 
 /** Stops the search and keeps its results. */
 export function stopSearch(): void {
-  if (!finding.getState().running) return
+  if (!searchStore.getState().running) return
   endPool()
-  finding.setState({ stopped: true })
+  searchStore.setState({ stopped: true })
 }
 
-function setSmall(seed: number, small: Small): void {
-  finding.setState((now) => ({ small: new Map(now.small).set(seed, small) }))
+function setShrinkState(seed: number, small: ShrinkState): void {
+  searchStore.setState((now) => ({ small: new Map(now.small).set(seed, small) }))
 }
 
 /** Shrinks a hit's scenario in a separate worker, so that a running search continues. */
 export async function shrinkHit({ makeWorker }: App, seed: number): Promise<void> {
-  const { sweep: of } = finding.getState()
-  if (!of) return
-  setSmall(seed, { state: 'working' })
-  const own = new WorkerPool(makeWorker, 1)
-  const answer = await shrink(of, seed, own)
-  own.stop()
-  if (finding.getState().sweep !== of) return
-  setSmall(seed, answer.ok ? { state: 'done', ...answer.value } : { state: 'failed', why: answer.why })
+  const { sweep: search } = searchStore.getState()
+  if (!search) return
+  setShrinkState(seed, { state: 'working' })
+  const ownPool = new WorkerPool(makeWorker, 1)
+  const answer = await shrink(search, seed, ownPool)
+  ownPool.stop()
+  if (searchStore.getState().sweep !== search) return
+  setShrinkState(seed, answer.ok ? { state: 'done', ...answer.value } : { state: 'failed', why: answer.why })
 }
 
 /** Scenario and moment of a group of hits, from the shrunk scenario if there is one. */
-export function shownOf({ sweep: of, small }: Finding, { hit }: HitGroup): ShownRun | null {
-  const smaller = small.get(hit.seed)
-  if (smaller?.state === 'done') return smaller
-  if (!of) return null
-  const parameters = readParameters(of.vary, of.document)
-  return parameters.ok ? { document: variantOf(of.document, hit.seed, parameters.value), hit } : null
+export function shownOf({ sweep: search, small }: SearchState, { hit }: HitGroup): ShownRun | null {
+  const shrunk = small.get(hit.seed)
+  if (shrunk?.state === 'done') return shrunk
+  if (!search) return null
+  const parameters = readParameters(search.vary, search.document)
+  return parameters.ok ? { document: variantOf(search.document, hit.seed, parameters.value), hit } : null
 }

@@ -15,6 +15,7 @@ interface BoxProps {
   readonly onChoose: (state: BoxState) => void
 }
 
+/** The box's `data-status`. `state` is null before any of its components has started, and empty once all ended. */
 function statusOf({ box, state, taskState }: BoxState): string | undefined {
   if (box.members > 0) return 'group'
   if (state === null) return 'notStarted'

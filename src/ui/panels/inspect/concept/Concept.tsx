@@ -58,7 +58,7 @@ export function Concept(): ReactNode {
   const ordinal = Math.min(moment.ordinal, session.cursor.ordinal)
   const naming: Naming = { words, scenario, docker: dockerTasks(trace, ordinal) }
   const states = boxStates({ trace, scenario, ordinal, at: moment.at }, components)
-  const { group, chips } = useMoving({ components, layout, naming })
+  const { group, chips } = useMessageAnimation({ components, layout, naming })
   const choose = (state: BoxState): void => {
     const { role } = state.box
     if (role === 'schedulers' || role === 'agents') setExpanded([...expanded, role])
@@ -102,7 +102,7 @@ export function Concept(): ReactNode {
 }
 
 /** Notes below the figure about what it leaves out. */
-function Notes({ naming: { words, docker }, components }: Omit<Moving, 'layout'>): ReactNode {
+function Notes({ naming: { words, docker }, components }: Omit<FigureContext, 'layout'>): ReactNode {
   const session = useApp().store.getState()
   const { trace, scenario } = currentBranch(session)
   const { more } = flightsOf(transcriptOf(trace, scenario, session.view), components, session.cursor)
@@ -128,23 +128,23 @@ function isSelected({ box, newest }: BoxState, selection: Session['selection']):
   return newest !== null && (id === newest || id === `task:${newest}`)
 }
 
-interface Moving {
+interface FigureContext {
   readonly components: ConceptComponents
   readonly layout: ConceptLayout
   readonly naming: Naming
 }
 
 /** Draws the moving messages, without React, whenever the cursor or the data changes and while a step is played. */
-function useMoving(moving: Moving) {
+function useMessageAnimation(figure: FigureContext) {
   const { store, intents, playback } = useApp()
   const group = useRef<SVGGElement>(null)
   const chips = useRef<HTMLElement>(null)
   const step = useRef<StepUnderWay | null>(null)
   const draw = useEffectEvent((): void => {
     const session = store.getState()
-    if (!group.current || !chips.current || moving.layout.width === 0 || session.order.length === 0) return
+    if (!group.current || !chips.current || figure.layout.width === 0 || session.order.length === 0) return
     const onSelect = (ordinal: number): void => intents.select({ kind: 'record', ordinal })
-    drawMessages(group.current, chips.current, { ...pictureOf(moving, session, step.current), onSelect })
+    drawMessages(group.current, chips.current, { ...pictureOf(figure, session, step.current), onSelect })
   })
   useLayoutEffect(() => draw())
   useLayoutEffect(() => {
@@ -171,7 +171,7 @@ interface StepUnderWay {
   readonly part: number
 }
 
-function pictureOf({ components, layout, naming }: Moving, session: Session, step: StepUnderWay | null) {
+function pictureOf({ components, layout, naming }: FigureContext, session: Session, step: StepUnderWay | null) {
   const { selection, view, cursor } = session
   const { trace, scenario } = currentBranch(session)
   const transcript = transcriptOf(trace, scenario, view)

@@ -18,10 +18,10 @@ export function isFilled({ kind, name }: MessageType): boolean {
   return ['launch', 'offer', 'status'].includes(kind) && !/rescind|acknowledge/i.test(name)
 }
 
-/** A head with its tip at a point of a way, turned in the way's direction. */
+/** SVG path of an arrowhead with its tip at a point of a message's route, rotated in the direction of travel. */
 export function headPath(kind: MessageKind, { x, y, ux, uy }: Along): string {
-  const turned = (dx: number, dy: number): string => `${x + dx * ux - dy * uy} ${y + dx * uy + dy * ux}`
-  return HEADS[kind].replace(/(-?[\d.]+) (-?[\d.]+)/g, (_, dx, dy) => turned(Number(dx), Number(dy)))
+  const rotatePoint = (dx: number, dy: number): string => `${x + dx * ux - dy * uy} ${y + dx * uy + dy * ux}`
+  return HEADS[kind].replace(/(-?[\d.]+) (-?[\d.]+)/g, (_, dx, dy) => rotatePoint(Number(dx), Number(dy)))
 }
 
 export function crossAt({ x, y }: Point): string {

@@ -1,4 +1,4 @@
-/** Names of the concept figure's boxes: generic ones, or those of the example if the scenario has its components. */
+/** Texts of the concept figure's boxes: name, detail, state and accessible name. */
 import { memberAt } from '#base/json.ts'
 import type { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import type { FeatureWords } from '#content/locales/words.ts'

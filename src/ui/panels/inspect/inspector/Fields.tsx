@@ -9,14 +9,14 @@ import styles from './inspector.module.css'
 
 const MAX_FIELDS = 24
 /** Maximum length of the JSON text: the JSON of a thousand offers would slow down the page. */
-const MAX_LETTERS = 20_000
+const MAX_JSON_CHARS = 20_000
 
 /** Fields that say nothing about a message's meaning. The JSON has them. */
-const PLUMBING = /(?:^|\.)(?:frameworkId|slaveId|executorId|uuid|timestamp|pid)$/
+const HIDDEN_FIELDS = /(?:^|\.)(?:frameworkId|slaveId|executorId|uuid|timestamp|pid)$/
 
 type Field = readonly [name: string, value: string]
 
-function plain(value: unknown): string | null {
+function scalarText(value: unknown): string | null {
   if (value === null) return null
   if (typeof value !== 'object') return String(value)
   if (Array.isArray(value) && value.every((item) => typeof item !== 'object')) return value.join(', ') || null
@@ -26,14 +26,14 @@ function plain(value: unknown): string | null {
 /** Fields with dotted names; of long lists only the first elements, and no empty values. */
 function fieldsOf(body: unknown): readonly Field[] {
   const fields: Field[] = []
-  const walk = (value: unknown, path: string, deep: number): void => {
-    if (fields.length >= MAX_FIELDS || value === undefined || deep > 4) return
-    const text = plain(value)
+  const walk = (value: unknown, path: string, depth: number): void => {
+    if (fields.length >= MAX_FIELDS || value === undefined || depth > 4) return
+    const text = scalarText(value)
     if (text !== null) fields.push([path, text])
     else if (Array.isArray(value)) {
-      for (const [i, item] of value.slice(0, 4).entries()) walk(item, `${path} ${i + 1}`, deep + 1)
+      for (const [i, item] of value.slice(0, 4).entries()) walk(item, `${path} ${i + 1}`, depth + 1)
     } else if (typeof value === 'object' && value !== null) {
-      for (const [name, item] of Object.entries(value)) walk(item, path === '' ? name : `${path}.${name}`, deep + 1)
+      for (const [name, item] of Object.entries(value)) walk(item, path === '' ? name : `${path}.${name}`, depth + 1)
     }
   }
   walk(body, '', 0)
@@ -70,7 +70,7 @@ function shortIds(value: string): string {
 
 export function Fields({ body }: { readonly body: unknown }): ReactNode {
   const { t } = useWords(INSPECTOR_TEXTS)
-  const fields = fieldsOf(body).filter(([name]) => !PLUMBING.test(name))
+  const fields = fieldsOf(body).filter(([name]) => !HIDDEN_FIELDS.test(name))
   if (fields.length === 0) return null
   return (
     <section className={styles.section}>
@@ -102,7 +102,7 @@ export function Json({ record }: { readonly record: TraceRecord }): ReactNode {
           {copied === record.i ? t('inspector.copied') : t('inspector.copy')}
         </Button>
       </h3>
-      <pre className={styles.json}>{text.length > MAX_LETTERS ? `${text.slice(0, MAX_LETTERS)}…` : text}</pre>
+      <pre className={styles.json}>{text.length > MAX_JSON_CHARS ? `${text.slice(0, MAX_JSON_CHARS)}…` : text}</pre>
     </section>
   )
 }

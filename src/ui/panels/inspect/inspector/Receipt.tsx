@@ -8,7 +8,7 @@ import { useWords } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
 import styles from './inspector.module.css'
 
-/** A receipt holds the English text, which the command line prints. */
+/** A receipt describes its simplification in English, for the command line; this finds the key of the translation. */
 const KEYS = new Map<string, string>(Object.entries(SIMPLIFICATIONS_TEXTS.en).map(([key, text]) => [text, key]))
 
 export function Receipt({ receipt }: { readonly receipt: ReceiptOf }): ReactNode {

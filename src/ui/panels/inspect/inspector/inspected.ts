@@ -25,6 +25,7 @@ export interface Inspected extends Named {
   readonly body: unknown
   /** Virtual ms of the arrival or loss; null if it is not known yet. */
   readonly endedAt: number | null
+  /** Why the message was lost; null if it was not. */
   readonly lost: string | null
   /** Virtual ms of the user's action that dropped the message; null if there is none. */
   readonly droppedByMs: number | null
@@ -75,12 +76,12 @@ export function inspectedAt(session: Session, words: Words, cursor: number): Ins
   const ordinal = chosen ?? messages[0] ?? row?.records[0] ?? cursor
   if (ordinal < 0) return null
   const run = runIndex(trace, branch.scenario)
-  const named = (i: number): Named => ({
+  const withMessageType = (i: number): Named => ({
     record: recordAt(trace, i),
     messageType: trace.typeOf(i) === 'sent' ? run.typeOf(i) : null,
   })
   const head = headOf(trace, ordinal)
-  const { record, messageType } = named(head)
+  const { record, messageType } = withMessageType(head)
   const isMessage = record.type === 'sent'
   const fate = isMessage ? (trace.fate[head] as number) : -1
   const end = fate >= 0 ? recordAt(trace, fate) : null
@@ -96,8 +97,8 @@ export function inspectedAt(session: Session, words: Words, cursor: number): Ins
     endedAt: end ? end.at : isMessage ? record.arrivesAt : null,
     lost,
     droppedByMs: lost === 'lost by an action' ? droppedByMs(branch, record) : null,
-    siblings: messages.length > 1 && messages.includes(head) ? messages.map(named) : [],
-    cause: cause < 0 ? null : named(cause),
+    siblings: messages.length > 1 && messages.includes(head) ? messages.map(withMessageType) : [],
+    cause: cause < 0 ? null : withMessageType(cause),
     states: [...new Set(changes)].map((i) => stateOf(trace, i)),
     receipts: receiptsOf(record, messageType, () => run.from(head).role),
     standsFor: (id) => run.shownAs(id, session.view.depth),
@@ -109,20 +110,20 @@ export function inspectedAt(session: Session, words: Words, cursor: number): Ins
 function receiptsOf(record: TraceRecord, messageType: MessageType | null, roleOf: () => Role): readonly Receipt[] {
   switch (record.type) {
     case 'sent':
-      return present([messageType?.entry?.receipt])
+      return distinct([messageType?.entry?.receipt])
     case 'timer':
-      return present([timerReceipt(roleOf(), record.name)])
+      return distinct([timerReceipt(roleOf(), record.name)])
     case 'allocation':
-      return present([recordReceipt(record.type), ...record.refusals.map(({ reason }) => refusalReceipt(reason))])
+      return distinct([recordReceipt(record.type), ...record.refusals.map(({ reason }) => refusalReceipt(reason))])
     case 'task':
-      return present([record.reason === null ? recordReceipt(record.type) : taskReasonReceipt(record.reason)])
+      return distinct([record.reason === null ? recordReceipt(record.type) : taskReasonReceipt(record.reason)])
     default:
-      return present([recordReceipt(record.type)])
+      return distinct([recordReceipt(record.type)])
   }
 }
 
 /** Removes missing and duplicate receipts. */
-function present(receipts: readonly (Receipt | undefined)[]): readonly Receipt[] {
+function distinct(receipts: readonly (Receipt | undefined)[]): readonly Receipt[] {
   const bySource = new Map(receipts.flatMap((receipt) => (receipt ? [[receipt.source, receipt] as const] : [])))
   return [...bySource.values()]
 }

@@ -12,10 +12,12 @@ export const ROW_PX = 28
 
 interface RowProps {
   readonly table: Transcript
+  /** Index of the row in `table`. */
   readonly k: number
   /** Position in px. */
   readonly top: number
   readonly selected: boolean
+  /** Whether the cursor is at this row. */
   readonly now: boolean
   /** Whether the row is the table's tab stop. */
   readonly stop: boolean

@@ -18,15 +18,15 @@ import styles from './transcript.module.css'
 /** Number of rows that Page Up and Page Down move by. */
 const PAGE = 10
 
-/** Scrolls to the user's row when that changes. */
-function useScrolledTo(list: RefObject<HTMLDivElement | null>, here: number, count: number): void {
+/** Scrolls to the active row (the selected one, else the cursor's) when it changes. */
+function useScrolledTo(list: RefObject<HTMLDivElement | null>, activeRow: number, count: number): void {
   const shown = useRef(-1)
   useEffect(() => {
     const element = list.current
-    if (!element || here === shown.current) return
-    shown.current = here
-    element.scrollTo({ top: scrollTo(here, count, ROW_PX, element.clientHeight - ROW_PX, element.scrollTop) })
-  }, [list, here, count])
+    if (!element || activeRow === shown.current) return
+    shown.current = activeRow
+    element.scrollTo({ top: scrollTo(activeRow, count, ROW_PX, element.clientHeight - ROW_PX, element.scrollTop) })
+  }, [list, activeRow, count])
 }
 
 /** Indices of the selected row and of the cursor's row; -1 if there is none. */
@@ -53,9 +53,9 @@ const MOVES: Readonly<Record<string, (row: number, count: number) => number>> = 
 }
 
 /** Keyboard navigation: arrows, Home, End and page keys select a row and focus it; Enter moves the cursor there. */
-function useKeys(table: Table, here: number) {
+function useKeys(table: Table, activeRow: number) {
   const { intents, playback } = useApp()
-  const wanted = useRef(false)
+  const wantsFocus = useRef(false)
   const onKeyDown = (event: KeyboardEvent): void => {
     const move = MOVES[event.key]
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return
@@ -63,15 +63,15 @@ function useKeys(table: Table, here: number) {
     event.preventDefault()
     event.stopPropagation()
     if (move) {
-      wanted.current = true
-      const to = Math.min(table.length - 1, Math.max(0, move(here, table.length)))
+      wantsFocus.current = true
+      const to = Math.min(table.length - 1, Math.max(0, move(activeRow, table.length)))
       intents.select({ kind: 'record', ordinal: table.ordinals.at(to) })
-    } else if (here >= 0) playback.land(table.ordinals.at(here))
+    } else if (activeRow >= 0) playback.land(table.ordinals.at(activeRow))
   }
   /** Whether the row was reached by keyboard; true only once for each key press. */
   const takesFocus = useCallback((): boolean => {
-    const was = wanted.current
-    wanted.current = false
+    const was = wantsFocus.current
+    wantsFocus.current = false
     return was
   }, [])
   return { onKeyDown, takesFocus }
@@ -82,12 +82,12 @@ export function Transcript(): ReactNode {
   const list = useRef<HTMLDivElement>(null)
   const { table, selected, now } = useRows()
   const count = table.length
-  const here = Math.max(0, selected >= 0 ? selected : now)
-  useScrolledTo(list, here, count)
+  const activeRow = Math.max(0, selected >= 0 ? selected : now)
+  useScrolledTo(list, activeRow, count)
   const [scrollPx, setScrollPx] = useState(0)
   // The head takes one row.
   const viewPx = Math.max(0, useSize(list).height - ROW_PX)
-  const { onKeyDown, takesFocus } = useKeys(table, here)
+  const { onKeyDown, takesFocus } = useKeys(table, activeRow)
   const shown = rowWindow(count, ROW_PX, viewPx, scrollPx)
   return (
     <div className={styles.transcript}>
@@ -112,8 +112,8 @@ export function Transcript(): ReactNode {
                 top={shown.top + i * ROW_PX}
                 selected={k === selected}
                 now={k === now}
-                stop={k === here || (i === 0 && (here < shown.first || here >= shown.end))}
-                takesFocus={k === here ? takesFocus : null}
+                stop={k === activeRow || (i === 0 && (activeRow < shown.first || activeRow >= shown.end))}
+                takesFocus={k === activeRow ? takesFocus : null}
                 onKeyDown={onKeyDown}
               />
             ))}

@@ -22,7 +22,7 @@ export interface Entry {
   readonly run: () => void
 }
 
-/** Apps whose actions are listed. */
+/** Maximum number of apps whose actions are listed. */
 const MAX_APPS = 200
 
 /** Commands that have an effect now. */
@@ -38,10 +38,10 @@ export function commandEntries(app: App, { t }: Words): readonly Entry[] {
   }))
 }
 
-/** The entries that are not refused, with those of submenus. */
-function flattened(items: readonly MenuAction[], place: string): readonly Entry[] {
+/** The enabled entries of a menu, including those of its submenus. */
+function flattenMenu(items: readonly MenuAction[], place: string): readonly Entry[] {
   return items.flatMap(({ label, refused, inner, run }) => {
-    if (inner) return flattened(itemsOf(inner()), `${place} › ${label.replace(/…$/, '')}`)
+    if (inner) return flattenMenu(itemsOf(inner()), `${place} › ${label.replace(/…$/, '')}`)
     return refused ? [] : [{ label, place, run }]
   })
 }
@@ -56,10 +56,10 @@ export function menuEntries(app: App, words: Words): readonly Entry[] {
   const { trace } = currentBranch(session)
   const apps = existingApps(trace, Math.min(session.cursor.ordinal, trace.count - 1)).slice(0, MAX_APPS)
   return [
-    ...flattened(itemsOf(breakGroups(app, words)), words.with(LAB_TEXTS).t('break')),
-    ...apps.flatMap((one) => flattened(appActions(app, words, one), one.point.id)),
-    ...flattened([addAgentEntry(app, words)], t('command.capacity')),
-    ...flattened(itemsOf(addFrameworkGroups(app, words)), words.with(DRF_TEXTS).t('add')),
+    ...flattenMenu(itemsOf(breakGroups(app, words)), words.with(LAB_TEXTS).t('break')),
+    ...apps.flatMap((one) => flattenMenu(appActions(app, words, one), one.point.id)),
+    ...flattenMenu([addAgentEntry(app, words)], t('command.capacity')),
+    ...flattenMenu(itemsOf(addFrameworkGroups(app, words)), words.with(DRF_TEXTS).t('add')),
     ...(['setWeight', 'setQuota'] as const).map((name) => ({
       label: words.with(DRF_TEXTS).t(name),
       place: words.with(DRF_TEXTS).t('order.title'),
@@ -97,6 +97,6 @@ function rankOf({ label, place }: Entry, wanted: string): number {
 export function matching(entries: readonly Entry[], query: string): readonly Entry[] {
   const wanted = query.trim().toLowerCase()
   const ranked = entries.map((entry) => ({ entry, rank: rankOf(entry, wanted) })).toSorted((a, b) => b.rank - a.rank)
-  const least = (ranked[0]?.rank ?? 0) > LETTERS_ONLY ? LETTERS_ONLY + 1 : LETTERS_ONLY
-  return ranked.filter(({ rank }) => rank >= least).map(({ entry }) => entry)
+  const minRank = (ranked[0]?.rank ?? 0) > LETTERS_ONLY ? LETTERS_ONLY + 1 : LETTERS_ONLY
+  return ranked.filter(({ rank }) => rank >= minRank).map(({ entry }) => entry)
 }

@@ -14,7 +14,7 @@ import { frameworkName } from '../../../widgets/names.ts'
 import { binder, useFieldsDraft } from '../../../widgets/useDraft.ts'
 import { SelectField, TextField } from '../../../widgets/Field.tsx'
 import { FormDialog } from '../../../widgets/DialogFrame.tsx'
-import own from './until.module.css'
+import styles from './until.module.css'
 import { useUntil, type Until } from './useUntil.ts'
 
 interface ConditionForm {
@@ -27,7 +27,7 @@ interface ConditionForm {
   readonly messages: MessageKind | ''
 }
 
-const FIRST: ConditionForm = { kind: 'running', of: '', above: '30', text: '', messages: '' }
+const DEFAULT_FORM: ConditionForm = { kind: 'running', of: '', above: '30', text: '', messages: '' }
 
 function conditionOf({ kind, of, above, text, messages }: ConditionForm): Condition | null {
   switch (kind) {
@@ -57,8 +57,8 @@ function launchables({ actions, frameworks }: Scenario): readonly string[] {
 export function UntilDialog(): ReactNode {
   const { t } = useWords(DIALOGS_TEXTS)
   const scenario = useBranch((branch) => branch.scenario)
-  const draft = useFieldsDraft('until', () => FIRST)
-  const conditionForm = fitting(draft.fields, scenario)
+  const draft = useFieldsDraft('until', () => DEFAULT_FORM)
+  const conditionForm = adaptToScenario(draft.fields, scenario)
   const until = useUntil()
   const condition = conditionOf(conditionForm)
   const change = (part: Partial<ConditionForm>): void => {
@@ -80,7 +80,7 @@ export function UntilDialog(): ReactNode {
         value={conditionForm.kind}
         options={CONDITIONS}
         nameOf={(kind) => t(`until.${kind}`)}
-        onChange={(kind) => change(chosen(kind, scenario))}
+        onChange={(kind) => change(fieldsForKind(kind, scenario))}
       />
       <Fields conditionForm={conditionForm} change={change} scenario={scenario} />
       <Outcome until={until} condition={condition} />
@@ -89,16 +89,16 @@ export function UntilDialog(): ReactNode {
 }
 
 /** The stored condition, adapted if its app or framework does not exist in this branch. */
-function fitting(conditionForm: ConditionForm, scenario: Scenario): ConditionForm {
-  if (!CONDITIONS.includes(conditionForm.kind)) return FIRST
+function adaptToScenario(conditionForm: ConditionForm, scenario: Scenario): ConditionForm {
+  if (!CONDITIONS.includes(conditionForm.kind)) return DEFAULT_FORM
   const ids = conditionForm.kind === 'running' ? launchables(scenario) : scenario.frameworks.map(({ id }) => id)
   return conditionForm.of === '' || ids.includes(conditionForm.of)
     ? conditionForm
-    : { ...conditionForm, ...chosen(conditionForm.kind, scenario) }
+    : { ...conditionForm, ...fieldsForKind(conditionForm.kind, scenario) }
 }
 
 /** Changes the kind of the condition. A share needs a framework, so the first one is selected. */
-function chosen(kind: Condition['kind'], { frameworks }: Scenario): Partial<ConditionForm> {
+function fieldsForKind(kind: Condition['kind'], { frameworks }: Scenario): Partial<ConditionForm> {
   return { kind, of: kind === 'share' ? (frameworks[0]?.id ?? '') : '' }
 }
 
@@ -145,13 +145,13 @@ function Fields({ conditionForm, change, scenario }: FieldsProps): ReactNode {
 function Outcome({ until, condition }: { readonly until: Until; readonly condition: Condition | null }): ReactNode {
   const { t, number, seconds } = useWords(DIALOGS_TEXTS)
   const { running, looked, ended } = until
-  const reach = (of: Looked | null) => ({ n: number(of?.records ?? 0), s: seconds(of?.at ?? 0) })
+  const progressParams = (of: Looked | null) => ({ n: number(of?.records ?? 0), s: seconds(of?.at ?? 0) })
   const how = ended?.how === 'halted' ? (ended.why === 'until' ? 'ended' : 'never') : ended?.how
   const canGoOn = condition !== null && (how === 'bound' || how === 'ended')
   return (
-    <div className={own.outcome} aria-live="polite">
-      {running ? <p>{t('until.looking', reach(looked))}</p> : null}
-      {how && how !== 'found' ? <p>{t(`until.${how}`, reach(ended))}</p> : null}
+    <div className={styles.outcome} aria-live="polite">
+      {running ? <p>{t('until.looking', progressParams(looked))}</p> : null}
+      {how && how !== 'found' ? <p>{t(`until.${how}`, progressParams(ended))}</p> : null}
       {canGoOn ? <Button onClick={() => until.goOn(condition)}>{t('until.further')}</Button> : null}
     </div>
   )

@@ -14,23 +14,24 @@ export type Until = ReturnType<typeof useUntil>
 export function useUntil() {
   const app = useApp()
   const { t, seconds } = useWords(DIALOGS_TEXTS)
-  const stopper = useRef<AbortController | null>(null)
+  const activeSearch = useRef<AbortController | null>(null)
+  // Progress of the running search: the number of records and the virtual time that it has reached.
   const [looked, setLooked] = useState<Looked | null>(null)
   const [running, setRunning] = useState(false)
   // The result of the last search, if it found nothing.
   const [ended, setEnded] = useState<(Ended & Looked) | null>(null)
-  useEffect(() => () => stopper.current?.abort(), [])
+  useEffect(() => () => activeSearch.current?.abort(), [])
 
   const search = async (condition: Condition, from: number): Promise<void> => {
     const controller = new AbortController()
-    stopper.current?.abort()
-    stopper.current = controller
+    activeSearch.current?.abort()
+    activeSearch.current = controller
     app.intents.setPlaying(false)
     setEnded(null)
     setLooked(null)
     setRunning(true)
     const result = await searchAhead(app, { condition, from, signal: controller.signal, onLooked: setLooked })
-    if (stopper.current !== controller || controller.signal.aborted) return
+    if (activeSearch.current !== controller || controller.signal.aborted) return
     setRunning(false)
     if (result.how !== 'found') return setEnded(result)
     app.playback.land(result.ordinal)
@@ -40,7 +41,7 @@ export function useUntil() {
     app.intents.notify({ key: 'notice.until', params, tone: 'info' })
   }
   const stop = (): void => {
-    stopper.current?.abort()
+    activeSearch.current?.abort()
     setRunning(false)
     setEnded(null)
   }

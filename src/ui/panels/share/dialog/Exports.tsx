@@ -23,8 +23,8 @@ import { fileName, saveBlob, saveText } from './files.ts'
 import { pictureOfDiagram, pngOf, withTimeline } from '../../../pictures/picture.ts'
 import styles from './share.module.css'
 
-function nameOf({ store }: App, ending: string): string {
-  return `${fileName(titleOf(currentBranch(store.getState()).document, 'en'))}.${ending}`
+function nameOf({ store }: App, extension: string): string {
+  return `${fileName(titleOf(currentBranch(store.getState()).document, 'en'))}.${extension}`
 }
 
 export function Pictures(): ReactNode {
@@ -68,8 +68,8 @@ async function runAsLines({ store, makeWorker }: App, isOriginal: boolean): Prom
   const shared = isOriginal ? document : redactForSharing(document).document
   if (shared === document) return linesOf(trace, 0, count - 1)
   const runs = new SideRuns(makeWorker)
-  const again = await runs.run(shared, count).finally(() => runs.stop())
-  return again && linesOf(again, 0, count - 1)
+  const redactedTrace = await runs.run(shared, count).finally(() => runs.stop())
+  return redactedTrace && linesOf(redactedTrace, 0, count - 1)
 }
 
 export function Files({ isOriginal }: ExportProps): ReactNode {

@@ -8,7 +8,7 @@ import { Copy } from './Copy.tsx'
 import { PublicAddress, useAddress } from './PublicAddress.tsx'
 import styles from './share.module.css'
 
-const TO_COPY = { readOnly: true, rows: 3, onFocus: ({ target }: FocusEvent<HTMLInputElement>) => target.select() }
+const COPY_FIELD = { readOnly: true, rows: 3, onFocus: ({ target }: FocusEvent<HTMLInputElement>) => target.select() }
 
 interface LinkProps {
   readonly label: string
@@ -21,13 +21,13 @@ export function Link({ label, fragment, note }: LinkProps): ReactNode {
   const { t } = useWords(SHARE_TEXTS)
   const address = useAddress()
   const [isBare, setBare] = useState(false)
-  const bare = `${address.page}?embed=1${fragment}`
-  const link = fragment === undefined ? '' : isBare ? bare : `${address.page}${fragment}`
-  const embed = link && `<iframe src="${bare}" width="800" height="600" title="Mesoscope"></iframe>`
+  const embedUrl = `${address.page}?embed=1${fragment}`
+  const link = fragment === undefined ? '' : isBare ? embedUrl : `${address.page}${fragment}`
+  const embed = link && `<iframe src="${embedUrl}" width="800" height="600" title="Mesoscope"></iframe>`
   return (
     <>
       <TextField
-        {...TO_COPY}
+        {...COPY_FIELD}
         data-first
         label={
           <>
@@ -48,7 +48,7 @@ export function Link({ label, fragment, note }: LinkProps): ReactNode {
           <figcaption>{t('share.qr')}</figcaption>
         </figure>
       ) : null}
-      <TextField {...TO_COPY} label={t('share.embed')} value={embed} />
+      <TextField {...COPY_FIELD} label={t('share.embed')} value={embed} />
       <p className={styles.files}>
         <Copy text={embed} label={t('share.copyEmbed')} />
       </p>

@@ -19,7 +19,7 @@ const MAX_NAMES = 12
 export function useSharing(documents: readonly ScenarioDocument[], isPrivate: boolean) {
   const [isOriginal, onOriginal] = useState(false)
   const redacted = documents.map(redactForSharing)
-  // A built-in scenario has nothing to tell.
+  // False for a built-in scenario, which needs no privacy notice.
   const isSensitive = redacted.some(({ replaced }) => replaced.length > 0) || isPrivate
   return { redacted, isSensitive, isOriginal, onOriginal }
 }

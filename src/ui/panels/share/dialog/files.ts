@@ -1,12 +1,12 @@
 /** Saves files that are created in the page and sent nowhere. */
 
 /** Time for which the browser can read the saved data, ms. */
-const KEPT_MS = 10_000
+const REVOKE_AFTER_MS = 10_000
 
 export function saveBlob(name: string, blob: Blob): void {
   const url = URL.createObjectURL(blob)
   Object.assign(document.createElement('a'), { href: url, download: name }).click()
-  setTimeout(() => URL.revokeObjectURL(url), KEPT_MS)
+  setTimeout(() => URL.revokeObjectURL(url), REVOKE_AFTER_MS)
 }
 
 export function saveText(name: string, type: string, text: string): void {
