@@ -21,8 +21,8 @@ function isPlain(entry: Resource): boolean {
 }
 
 /**
- * Splits resources into plain and rest. The last result is cached, because the same object often follows itself. Equal
- * agents then share one rest, which is compared by reference.
+ * Splits resources into plain and rest. The last result is cached, because consecutive calls often pass the same
+ * object. Equal agents then share one rest, which is compared by reference.
  */
 export function splitResources(state: AllocatorState, resources: Resources): Amounts {
   const { newestSplit } = state
@@ -48,7 +48,7 @@ function split(state: AllocatorState, resources: Resources): Amounts {
 }
 
 /**
- * Rest by resources. The same resources always return the same object, so that released and held resources are compared
+ * Cache of `restOf`. The same resources always return the same object, so that released and held resources are compared
  * by reference.
  */
 const rests = new WeakMap<Resources, Resources>()

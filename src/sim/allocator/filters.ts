@@ -13,9 +13,10 @@ import type { AllocatorState } from './state.ts'
 import { ENTRY, ENTRY_STRIDE, FILTER, FILTER_STRIDE, type FilterTable } from './tables.ts'
 
 /**
- * A filter's id is `life * LIVES + row`, so that the id of a dropped filter never names a later one in the same row.
+ * A filter's id is `life * MAX_ROWS + row`, where `life` counts how often the row was reused, so that the id of a
+ * dropped filter never names a later one in the same row.
  */
-const LIVES = 2 ** 26
+const MAX_ROWS = 2 ** 26
 
 /** 365 days, the longest filter. Source: hierarchical.cpp, recoverResources. */
 export const LONGEST_REFUSE_MS = 31_536_000_000
@@ -43,16 +44,16 @@ function newShapeRow(state: AllocatorState): number {
 
 function takeShape(state: AllocatorState, resources: Resources): number {
   const { shapes } = state
-  if (shapes.newest === resources) return againShape(state, shapes.newestShape)
+  if (shapes.newest === resources) return retainShape(state, shapes.newestShape)
   const text = formatResources(resources)
   const known = shapes.index.get(text)
-  const shape = known === undefined ? addShape(state, resources, text) : againShape(state, known)
+  const shape = known === undefined ? addShape(state, resources, text) : retainShape(state, known)
   shapes.newest = resources
   shapes.newestShape = shape
   return shape
 }
 
-function againShape(state: AllocatorState, shape: number): number {
+function retainShape(state: AllocatorState, shape: number): number {
   state.shapes.uses[shape] = (state.shapes.uses[shape] as number) + 1
   return shape
 }
@@ -69,7 +70,7 @@ function addShape(state: AllocatorState, resources: Resources, text: string): nu
   return shape
 }
 
-function leaveShape(state: AllocatorState, shape: number): void {
+function releaseShape(state: AllocatorState, shape: number): void {
   const { shapes } = state
   shapes.uses[shape] = (shapes.uses[shape] as number) - 1
   if (shapes.uses[shape] !== 0) return
@@ -87,7 +88,7 @@ function newFilterRow(filters: FilterTable): number {
   }
   if (filters.rows === filters.untilMs.length) {
     const capacity = Math.max(64, 2 * filters.rows)
-    assert(capacity <= LIVES, 'there are fewer than 67 million filters')
+    assert(capacity <= MAX_ROWS, 'there are fewer than 67 million filters')
     filters.row = grown(filters.row, capacity * FILTER_STRIDE)
     filters.untilMs = grown(filters.untilMs, capacity)
   }
@@ -106,7 +107,7 @@ function newBlock(filters: FilterTable, size: number): number {
   return start
 }
 
-function leaveBlock(filters: FilterTable, start: number, size: number): void {
+function freeBlock(filters: FilterTable, start: number, size: number): void {
   while (filters.unusedBlocks.length <= size) filters.unusedBlocks.push([])
   must(filters.unusedBlocks[size], 'each size has its list').push(start)
 }
@@ -122,7 +123,7 @@ function newSlot(state: AllocatorState, agent: number): number {
   if (size >= 0) {
     const old = agents.filterBlock[agent] as number
     filters.entry.copyWithin(start * ENTRY_STRIDE, old * ENTRY_STRIDE, (old + slot) * ENTRY_STRIDE)
-    leaveBlock(filters, old, size)
+    freeBlock(filters, old, size)
   }
   agents.filterBlock[agent] = start
   agents.filterBlockSize[agent] = size + 1
@@ -164,7 +165,7 @@ export function setFilter(
   filters.untilMs[row] = untilMs
   filters.count += 1
   linkToClient(state, row, client)
-  return (filters.row[row * FILTER_STRIDE + FILTER.life] as number) * LIVES + row
+  return (filters.row[row * FILTER_STRIDE + FILTER.life] as number) * MAX_ROWS + row
 }
 
 /** Removes an entry of an agent. The last entry takes its slot: the order of entries does not matter. */
@@ -177,7 +178,7 @@ function dropEntry(state: AllocatorState, agent: number, slot: number): void {
   filters.row[moved * FILTER_STRIDE + FILTER.slot] = slot
   agents.filterCount[agent] = last
   if (last > 0) return
-  leaveBlock(filters, agents.filterBlock[agent] as number, agents.filterBlockSize[agent] as number)
+  freeBlock(filters, agents.filterBlock[agent] as number, agents.filterBlockSize[agent] as number)
   agents.filterBlockSize[agent] = -1
 }
 
@@ -198,7 +199,7 @@ function dropRow(state: AllocatorState, row: number): void {
   const slot = filters.row[base + FILTER.slot] as number
   const entry = entryAt(state, agent, slot)
   unlinkFromClient(state, row, filters.entry[entry + ENTRY.client] as number)
-  leaveShape(state, filters.entry[entry + ENTRY.shape] as number)
+  releaseShape(state, filters.entry[entry + ENTRY.shape] as number)
   dropEntry(state, agent, slot)
   filters.row[base + FILTER.life] = (filters.row[base + FILTER.life] as number) + 1
   filters.row[base + FILTER.nextOfClient] = filters.unused
@@ -209,8 +210,8 @@ function dropRow(state: AllocatorState, row: number): void {
 
 /** Removes an expired filter. Returns false if the filter was dropped before. */
 export function expireFilter(state: AllocatorState, id: number): boolean {
-  const row = id % LIVES
-  const life = Math.floor(id / LIVES)
+  const row = id % MAX_ROWS
+  const life = Math.floor(id / MAX_ROWS)
   const base = row * FILTER_STRIDE
   const isThere = row < state.filters.rows && state.filters.row[base + FILTER.agent] !== -1
   if (!isThere || state.filters.row[base + FILTER.life] !== life) return false

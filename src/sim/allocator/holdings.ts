@@ -109,7 +109,7 @@ export function holdingRow(state: AllocatorState, agent: number, client: number,
   return -1
 }
 
-function ownRow(state: AllocatorState, agent: number, client: number, charged: boolean): number {
+function findOrAddRow(state: AllocatorState, agent: number, client: number, charged: boolean): number {
   const known = holdingRow(state, agent, client, charged)
   if (known >= 0) return known
   const { agents, holdings } = state
@@ -193,7 +193,7 @@ export function hold(
   charged: boolean,
   guess = 0,
 ): void {
-  changeRow(state, agent, ownRow(state, agent, client, charged), amounts, 1)
+  changeRow(state, agent, findOrAddRow(state, agent, client, charged), amounts, 1)
   refreshFree(state, agent)
   if (charged) charge(state, client, amounts, guess)
 }

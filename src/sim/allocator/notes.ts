@@ -1,4 +1,4 @@
-/** Notes that a run takes, and the plan that is made from them. */
+/** Collects the grants and refusals of an allocation run, and turns them into its `AllocationPlan`. */
 import type { Resources } from '#model/resources.ts'
 import { joinResources } from './amounts.ts'
 import { clientFramework } from './holdings.ts'
@@ -7,6 +7,7 @@ import type { AllocatorState, Trigger } from './state.ts'
 import type { RoleRow } from './tables.ts'
 import type { Candidate, Visit } from './visit.ts'
 
+/** The first four arrays are parallel, with one element per grant. A grant's index in them is its "turn". */
 export class Notes {
   readonly clients: number[] = []
   readonly agents: number[] = []
@@ -59,11 +60,11 @@ function ranksOf(names: readonly string[], rows: Iterable<number>, ranks: Record
 }
 
 /** Minimum number of grants for which all agents are ranked. */
-const FEW = 64
+const RANK_ALL_THRESHOLD = 64
 
 /** Ranks of the agents by id, indexed by row. For few grants only the granted agents are ranked. */
 function agentRanks({ agents }: AllocatorState, granted: readonly number[]): Record<number, number> {
-  if (granted.length < FEW) return ranksOf(agents.id, new Set(granted))
+  if (granted.length < RANK_ALL_THRESHOLD) return ranksOf(agents.id, new Set(granted))
   if (!agents.ranked) ranksOf(agents.id, agents.index.values(), agents.rank)
   agents.ranked = true
   return agents.rank

@@ -5,7 +5,7 @@ import type { Quota } from './tables.ts'
 import type { Candidate, QuotaEntry, Visit } from './visit.ts'
 
 /** Difference, at least 0. Source: resource_quantities.cpp. */
-function less(from: readonly number[], taken: readonly number[], width: number): number[] {
+function minus(from: readonly number[], taken: readonly number[], width: number): number[] {
   const rest: number[] = []
   for (let s = 0; s < width; s += 1) rest.push(Math.max(0, (from[s] ?? 0) - (taken[s] ?? 0)))
   return rest
@@ -34,8 +34,8 @@ function freeRevocable(state: AllocatorState): number[] {
  */
 function availableHeadroom(state: AllocatorState): number[] {
   const { width, totals, roleSorter, reserved, reservedHeld } = state
-  const free = less(totals.milli, roleSorter.root.alloc, width)
-  return less(less(free, less(reserved, reservedHeld, width), width), freeRevocable(state), width)
+  const free = minus(totals.milli, roleSorter.root.alloc, width)
+  return minus(minus(free, minus(reserved, reservedHeld, width), width), freeRevocable(state), width)
 }
 
 /**
@@ -45,12 +45,12 @@ function availableHeadroom(state: AllocatorState): number[] {
 export function makeQuotaEntry(state: AllocatorState): QuotaEntry {
   const { width } = state
   const consumed = new Map<number, number[]>()
-  let required: number[] = less([], [], width)
+  let required: number[] = minus([], [], width)
   state.roles.forEach((role, row) => {
     if (role.quota === null) return
     const sums = plus(role.reserved, role.plainHeld, width)
     consumed.set(row, sums)
-    required = plus(required, less(role.quota.guarantees, sums, width), width)
+    required = plus(required, minus(role.quota.guarantees, sums, width), width)
   })
   const isRequired = required.some((milli) => milli > 0)
   return { consumed, required, available: isRequired ? availableHeadroom(state) : [], isRequired }

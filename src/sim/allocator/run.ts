@@ -14,13 +14,13 @@ import { liveOrder, sortedTags, refresh } from './sorter.ts'
 import type { SorterNode } from './sorterTree.ts'
 import { type AllocatorState, roleAt } from './state.ts'
 import { ENTRY, ENTRY_STRIDE, type RoleRow, SPECIAL } from './tables.ts'
-import { type Candidate, candidateFor, forget, judge, lookAt, verdictFor, Visit } from './visit.ts'
+import { type Candidate, candidateFor, clearVerdicts, evaluate, beginVisit, verdictFor, Visit } from './visit.ts'
 
 /** Filters of the visited agent by client. Working memory of one run. */
 interface FilterLookup {
   /** Number of the agent's turn in which the client's element of `shapes` was written; other turns are outdated. */
   readonly turns: Int32Array
-  /** Shape of the client's filter on the agent; SEVERAL if it has more than one. */
+  /** Shape (row of refused resources, see filters.ts) of the client's filter on the agent; SEVERAL if it has more. */
   readonly shapes: Int32Array
   turn: number
 }
@@ -45,7 +45,7 @@ export function runAllocation(state: AllocatorState, rng: RngState): AllocationP
   state.triggers = []
   if (state.paused) return null
   state.runs += 1
-  const agents = offerable(state)
+  const agents = takeOfferableAgents(state)
   if (agents.length > 0) sortAll(state)
   const run: Run = {
     state,
@@ -70,7 +70,7 @@ function sortAll(state: AllocatorState): void {
 }
 
 /** Candidate agents that are active and whitelisted. */
-function offerable(state: AllocatorState): number[] {
+function takeOfferableAgents(state: AllocatorState): number[] {
   const { agents, whitelist } = state
   return takeCandidates(state).filter(
     (agent) => agents.active[agent] === 1 && (whitelist === null || whitelist.has(agents.hostname[agent] as string)),
@@ -144,7 +144,7 @@ function serveGuarantees(run: Run, agent: number): void {
     if (!row.quota?.hasGuarantees) continue
     if (isAgentEmpty(state, agent)) return
     if (!unmetGuarantee(visit, role, row.quota)) continue
-    lookAt(state, visit, agent, role)
+    beginVisit(state, visit, agent, role)
     serveRole(run, row, () => unmetGuarantee(visit, role, row.quota))
   }
 }
@@ -157,7 +157,7 @@ function serveFairly(run: Run, agent: number): void {
   visit.stage = 2
   for (const role of sortedTags(state.roleSorter)) {
     if (isAgentEmpty(state, agent)) return
-    lookAt(state, visit, agent, role)
+    beginVisit(state, visit, agent, role)
     const row = roleAt(state, role)
     noteIdle(state, run.notes, visit, row)
     serveRole(run, row, null)
@@ -166,21 +166,21 @@ function serveFairly(run: Run, agent: number): void {
 
 /**
  * Visits each framework of a role once, in the order at the start of the role's turn. The list is live, but a framework
- * that gets resources only moves back in it. `goesOn` is called after each grant; false ends the turn.
+ * that gets resources only moves back in it. `shouldContinue` is called after each grant; false ends the turn.
  */
-function serveRole(run: Run, role: RoleRow, goesOn: (() => boolean) | null): void {
+function serveRole(run: Run, role: RoleRow, shouldContinue: (() => boolean) | null): void {
   const { state, visit, notes } = run
   const order = liveOrder(must(role.sorter, 'a role in the order has frameworks'))
   let served: SorterNode[] | null = null
   for (let at = 0; at < order.length; at += 1) {
     const leaf = order[at] as SorterNode
     if (served?.includes(leaf)) continue
-    const code = consider(run, leaf.tag)
+    const code = refusalCode(run, leaf.tag)
     if (code !== 0) noteRefusal(state, notes, visit, leaf.tag, code)
     else {
       grant(run, leaf.tag, at)
-      if (goesOn && !goesOn()) return
-      lookAt(state, visit, visit.agent, visit.role)
+      if (shouldContinue && !shouldContinue()) return
+      beginVisit(state, visit, visit.agent, visit.role)
       if (order[at] !== leaf) {
         served = [...(served ?? []), leaf]
         at -= 1
@@ -191,10 +191,10 @@ function serveRole(run: Run, role: RoleRow, goesOn: (() => boolean) | null): voi
 }
 
 /** Returns the code of the check that refuses this client, or 0. */
-function consider(run: Run, client: number): number {
+function refusalCode(run: Run, client: number): number {
   const { state, visit } = run
   const abilities = state.clients.abilities[client] as number
-  if (abilities >= SPECIAL) return considerSpecial(run, client, abilities - SPECIAL)
+  if (abilities >= SPECIAL) return uncachedRefusalCode(run, client, abilities - SPECIAL)
   if (visit.nothing) return CODE.NothingAllocatable
   const verdict = verdictFor(state, visit, abilities)
   if (verdict !== 0) return verdict
@@ -204,14 +204,14 @@ function consider(run: Run, client: number): number {
 /**
  * Checks a client that has offer constraints or minimum offers, so that results cached for other clients do not apply.
  */
-function considerSpecial(run: Run, client: number, abilities: number): number {
+function uncachedRefusalCode(run: Run, client: number, abilities: number): number {
   const { state, visit } = run
   const framework = clientFramework(state, client)
   if (isAgentExcluded(state, visit.agent, framework.constraints.get(visit.role))) return CODE.OfferConstraints
   if (visit.nothing) return CODE.NothingAllocatable
   const minima = framework.minAllocatable.get(visit.role) ?? state.options.minAllocatable
-  forget(visit)
-  const verdict = judge(state, visit, abilities, minima)
+  clearVerdicts(visit)
+  const verdict = evaluate(state, visit, abilities, minima)
   if (verdict !== 0) return verdict
   return isFiltered(run, client, candidateFor(visit, abilities)) ? CODE.Filtered : 0
 }

@@ -50,12 +50,12 @@ export type Trigger =
   | 'updateSlave'
   | 'updateUnavailability'
 
-const FIRST_NAMES = ['cpus', 'gpus', 'mem', 'disk']
+const STANDARD_SCALARS = ['cpus', 'gpus', 'mem', 'disk']
 
 export class AllocatorState {
   readonly options: AllocatorOptions
   /** Columns of a vector row; at least the number of names. */
-  width = FIRST_NAMES.length
+  width = STANDARD_SCALARS.length
   /** Scalar names by column. */
   readonly names: string[] = []
   readonly columns = new Map<string, number>()
@@ -96,7 +96,7 @@ export class AllocatorState {
 /** Creates an allocator without agents and frameworks. */
 export function makeAllocator(options: Partial<AllocatorOptions> = {}): AllocatorState {
   const state = new AllocatorState({ ...DEFAULT_OPTIONS, ...options })
-  for (const name of FIRST_NAMES) columnOf(state, name)
+  for (const name of STANDARD_SCALARS) columnOf(state, name)
   return state
 }
 
@@ -118,7 +118,7 @@ export function columnOf(state: AllocatorState, name: string): number {
   return column
 }
 
-function relaid(old: Float64Array, from: number, to: number): Float64Array {
+function withRowWidth(old: Float64Array, from: number, to: number): Float64Array {
   const wider = new Float64Array((old.length / from) * to)
   for (let i = 0; i < old.length / from; i += 1) wider.set(old.subarray(i * from, (i + 1) * from), i * to)
   return wider
@@ -126,12 +126,12 @@ function relaid(old: Float64Array, from: number, to: number): Float64Array {
 
 function widen(state: AllocatorState, to: number): void {
   const { agents, holdings, shapes, width } = state
-  agents.totalPlain = relaid(agents.totalPlain, width, to)
-  agents.usedPlain = relaid(agents.usedPlain, width, to)
-  agents.freePlain = relaid(agents.freePlain, width, to)
-  holdings.plain = relaid(holdings.plain, width, to)
-  holdings.launchedPlain = relaid(holdings.launchedPlain, width, to)
-  shapes.plain = relaid(shapes.plain, width, to)
+  agents.totalPlain = withRowWidth(agents.totalPlain, width, to)
+  agents.usedPlain = withRowWidth(agents.usedPlain, width, to)
+  agents.freePlain = withRowWidth(agents.freePlain, width, to)
+  holdings.plain = withRowWidth(holdings.plain, width, to)
+  holdings.launchedPlain = withRowWidth(holdings.launchedPlain, width, to)
+  shapes.plain = withRowWidth(shapes.plain, width, to)
   state.width = to
   state.newestSplit = null
 }
@@ -178,7 +178,7 @@ export function clientOf(state: AllocatorState, framework: FrameworkRow, role: n
   return client
 }
 
-/** Client of a known framework in a role, or -1 if the framework is unknown. Mostly the same as in the last call. */
+/** Client of a known framework in a role, or -1 if the framework is unknown. Caches the last result. */
 export function clientNamed(state: AllocatorState, framework: string, role: string): number {
   const { newestClient } = state
   if (newestClient !== null && newestClient.framework === framework && newestClient.role === role)

@@ -147,7 +147,7 @@ export class HoldingTable {
   launchedRest: Resources[] = []
 }
 
-/** Distinct refused resources. */
+/** A shape is a distinct set of refused resources. Filters share shapes; `uses` is the reference count. */
 export class ShapeTable {
   rows = 0
   unused: number[] = []

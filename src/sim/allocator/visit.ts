@@ -61,18 +61,18 @@ function makeCandidate(width: number): Candidate {
 }
 
 /** Sets the agent and role of the visit and reads the free resources. Called again after each grant. */
-export function lookAt(state: AllocatorState, visit: Visit, agent: number, role: number): void {
+export function beginVisit(state: AllocatorState, visit: Visit, agent: number, role: number): void {
   const row = state.roles[role]
   visit.agent = agent
   visit.role = role
   visit.quota = row?.quota ?? null
   visit.rest = allocatableRest(state.agents.freeRest[agent] as Resources, row?.name ?? '')
   visit.nothing = visit.rest.length === 0 && isEmptyRow(state.agents.freePlain, agent * state.width, state.width)
-  forget(visit)
+  clearVerdicts(visit)
 }
 
 /** Clears the cached verdicts. */
-export function forget(visit: Visit): void {
+export function clearVerdicts(visit: Visit): void {
   visit.verdicts.fill(-1)
 }
 
@@ -84,13 +84,18 @@ export function candidateFor(visit: Visit, abilities: number): Candidate {
 export function verdictFor(state: AllocatorState, visit: Visit, abilities: number): number {
   const known = visit.verdicts[abilities] as number
   if (known >= 0) return known
-  const verdict = judge(state, visit, abilities, state.options.minAllocatable)
+  const verdict = evaluate(state, visit, abilities, state.options.minAllocatable)
   visit.verdicts[abilities] = verdict
   return verdict
 }
 
 /** Computes the candidate. Returns the code of the first check that refuses it, or 0. */
-export function judge(state: AllocatorState, visit: Visit, abilities: number, minima: readonly Quantities[]): number {
+export function evaluate(
+  state: AllocatorState,
+  visit: Visit,
+  abilities: number,
+  minima: readonly Quantities[],
+): number {
   const { agents, width, options } = state
   const base = visit.agent * width
   if (!isAllocatable(state, minima, agents.freePlain, base, visit.rest)) return CODE.MinAllocatable
@@ -101,7 +106,7 @@ export function judge(state: AllocatorState, visit: Visit, abilities: number, mi
   candidate.shape = -1
   candidate.rest = abilities & ABILITY.REVOCABLE_RESOURCES ? visit.rest : withoutRevocable(visit.rest)
   for (let s = 0; s < width; s += 1) candidate.plain[s] = agents.freePlain[base + s] as number
-  const refused = cut(state, visit, candidate, minima)
+  const refused = applyQuota(state, visit, candidate, minima)
   if (refused !== 0) return refused
   if (abilities & ABILITY.MULTI_ROLE && agents.multiRole[visit.agent] === 0) return CODE.AgentCapability
   const isNested = state.roles[visit.role]?.top !== visit.role
@@ -109,18 +114,18 @@ export function judge(state: AllocatorState, visit: Visit, abilities: number, mi
 }
 
 /** Reduces the candidate as quota requires. Returns the code of the reduction that left too little, or 0. */
-function cut(state: AllocatorState, visit: Visit, candidate: Candidate, minima: readonly Quantities[]): number {
+function applyQuota(state: AllocatorState, visit: Visit, candidate: Candidate, minima: readonly Quantities[]): number {
   const { entry, quota } = visit
   const isEnough = () => isAllocatable(state, minima, candidate.plain, 0, candidate.rest)
   if (candidate.rest !== visit.rest && !isEnough()) return CODE.Incapable
-  if (visit.stage === 1 && !guarantee(visit, candidate)) return CODE.GuaranteeUnserved
+  if (visit.stage === 1 && !computeGuaranteed(visit, candidate)) return CODE.GuaranteeUnserved
   if (quota?.hasLimits) {
     const consumed = entry.consumed.get(visit.role) ?? []
-    limitTo(visit, candidate, (s) => (quota.limits[s] ?? Infinity) - (consumed[s] ?? 0))
+    applyLimits(visit, candidate, (s) => (quota.limits[s] ?? Infinity) - (consumed[s] ?? 0))
     if (!isEnough()) return CODE.QuotaLimit
   }
   if (entry.isRequired) {
-    keepBack(visit, candidate)
+    applyHeadroom(visit, candidate)
     if (!isEnough()) return CODE.Headroom
   }
   return 0
@@ -130,7 +135,7 @@ function cut(state: AllocatorState, visit: Visit, candidate: Candidate, minima: 
  * Stage 1: computes the part for the guarantee, which is granted regardless of headroom. Returns false if that part is
  * empty.
  */
-function guarantee(visit: Visit, candidate: Candidate): boolean {
+function computeGuaranteed(visit: Visit, candidate: Candidate): boolean {
   let serves = false
   for (let s = 0; s < candidate.plain.length; s += 1) {
     const part = Math.min(candidate.plain[s] as number, visit.unmet[s] as number)
@@ -144,20 +149,20 @@ function guarantee(visit: Visit, candidate: Candidate): boolean {
  * Applies the role's limits: reduces the part above the guarantee to the limit minus the consumed quota, guaranteed
  * part included.
  */
-function limitTo(visit: Visit, candidate: Candidate, allowed: (column: number) => number): void {
+function applyLimits(visit: Visit, candidate: Candidate, allowed: (column: number) => number): void {
   for (let s = 0; s < candidate.plain.length; s += 1) {
-    const sure = visit.stage === 1 ? (candidate.guaranteed[s] as number) : 0
-    const extra = (candidate.plain[s] as number) - sure
-    candidate.plain[s] = sure + Math.min(extra, Math.max(0, allowed(s) - sure))
+    const guaranteedPart = visit.stage === 1 ? (candidate.guaranteed[s] as number) : 0
+    const extra = (candidate.plain[s] as number) - guaranteedPart
+    candidate.plain[s] = guaranteedPart + Math.min(extra, Math.max(0, allowed(s) - guaranteedPart))
   }
 }
 
 /** Applies the headroom: reduces the part above the guarantee to the surplus, available minus required. */
-function keepBack(visit: Visit, candidate: Candidate): void {
+function applyHeadroom(visit: Visit, candidate: Candidate): void {
   const { required, available } = visit.entry
   for (let s = 0; s < candidate.plain.length; s += 1) {
-    const sure = visit.stage === 1 ? (candidate.guaranteed[s] as number) : 0
+    const guaranteedPart = visit.stage === 1 ? (candidate.guaranteed[s] as number) : 0
     const surplus = Math.max(0, (available[s] ?? 0) - (required[s] ?? 0))
-    candidate.plain[s] = sure + Math.min((candidate.plain[s] as number) - sure, surplus)
+    candidate.plain[s] = guaranteedPart + Math.min((candidate.plain[s] as number) - guaranteedPart, surplus)
   }
 }

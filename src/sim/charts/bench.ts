@@ -40,9 +40,9 @@ export function benchCharts(cases: readonly BenchCase[], nowMs: () => number, si
   const { components = 1_000, steps = 1_000_000, repetitions = 3 } = size
   return cases.flatMap((one) => {
     const compiled = best(repetitions, () => perSecond(steps, nowMs, () => replay(one, COMPILED, components, steps)))
-    const oracleSteps = Math.max(1, Math.floor(steps / 50))
-    const oracle = best(repetitions, () =>
-      perSecond(oracleSteps, nowMs, () => replay(one, XSTATE, components, oracleSteps)),
+    const referenceSteps = Math.max(1, Math.floor(steps / 50))
+    const reference = best(repetitions, () =>
+      perSecond(referenceSteps, nowMs, () => replay(one, XSTATE, components, referenceSteps)),
     )
     const row = (what: string, unit: string, value: number) => ({
       bench: 'machines',
@@ -52,9 +52,9 @@ export function benchCharts(cases: readonly BenchCase[], nowMs: () => number, si
     })
     return [
       row('compiled', 'steps/s', Math.round(compiled)),
-      row('transition', 'steps/s', Math.round(oracle)),
+      row('transition', 'steps/s', Math.round(reference)),
       row('taken', 'share', takenShare(one)),
-      row('ratio', 'x', Math.round((compiled / oracle) * 10) / 10),
+      row('ratio', 'x', Math.round((compiled / reference) * 10) / 10),
     ]
   })
 }
@@ -98,7 +98,7 @@ const XSTATE: Engine<AnyMachineSnapshot> = {
 }
 
 /** A component and its position on the track. */
-interface Player<S> {
+interface Replayer<S> {
   readonly stepper: Stepper
   readonly events: readonly ChartEvent[]
   /** Initial state if a new machine instance starts at this event, else null. */
@@ -107,7 +107,7 @@ interface Player<S> {
   state: S
 }
 
-function playersOf<S>({ compiled, tape }: Track, engine: Engine<S>, count: number): Player<S>[] {
+function replayersOf<S>({ compiled, tape }: Track, engine: Engine<S>, count: number): Replayer<S>[] {
   const births = tape.map(({ birth }) => (birth === null ? null : engine.begin(compiled, birth.input)))
   const before: S[] = []
   let state = births[0] as S
@@ -124,23 +124,23 @@ function playersOf<S>({ compiled, tape }: Track, engine: Engine<S>, count: numbe
 }
 
 /** Creates the components of each track, at least one. */
-function allPlayers<S>({ tracks }: BenchCase, engine: Engine<S>, components: number): Player<S>[] {
+function allReplayers<S>({ tracks }: BenchCase, engine: Engine<S>, components: number): Replayer<S>[] {
   const events = tracks.reduce((sum, { tape }) => sum + tape.length, 0)
   return tracks.flatMap((track) =>
-    playersOf(track, engine, Math.max(1, Math.round((components * track.tape.length) / events))),
+    replayersOf(track, engine, Math.max(1, Math.round((components * track.tape.length) / events))),
   )
 }
 
 /** Returns a function that steps the components in turn, each from its own position on the track. */
 function replay<S>(one: BenchCase, engine: Engine<S>, components: number, steps: number): () => void {
-  const players = allPlayers(one, engine, components)
+  const replayers = allReplayers(one, engine, components)
   return () => {
     for (let done = 0; done < steps;) {
-      for (let k = 0; k < players.length && done < steps; k += 1, done += 1) {
-        const player = players[k] as Player<S>
-        const { at, events } = player
-        player.state = engine.step(player.stepper, player.births[at] ?? player.state, events[at] as ChartEvent)
-        player.at = at + 1 === events.length ? 0 : at + 1
+      for (let k = 0; k < replayers.length && done < steps; k += 1, done += 1) {
+        const replayer = replayers[k] as Replayer<S>
+        const { at, events } = replayer
+        replayer.state = engine.step(replayer.stepper, replayer.births[at] ?? replayer.state, events[at] as ChartEvent)
+        replayer.at = at + 1 === events.length ? 0 : at + 1
       }
     }
   }

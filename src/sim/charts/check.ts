@@ -2,9 +2,7 @@ import type { AnyStateMachine, AnyStateNode } from 'xstate'
 import { isReservedEvent } from './stepper.ts'
 import { asksForSpawn, unsupported } from './unsupported.ts'
 
-/**
- * Throws for machine shapes that the steppers do not support; actions and guards are checked where they are compiled.
- */
+/** Throws for XState structures that the steppers do not support. Actions and guards are checked when compiled. */
 export function checkShape(machine: AnyStateMachine): void {
   if (asksForSpawn(machine.config.context)) unsupported(machine, 'in the context factory', 'spawn')
   if (machine.root.type === 'final') unsupported(machine, 'at the root', 'a final root')

@@ -35,10 +35,10 @@ function makeStepper(machine: AnyStateMachine): Stepper {
   const { leaves, start } = compileTables(machine)
 
   const { program, leaf: first } = start
-  const settled = program.fixed !== null && (first.always.length === 0 || first.over)
+  const hasFixedStart = program.fixed !== null && (first.always.length === 0 || first.over)
   /** The first step if it does not depend on the input, else null. */
   const same: ChartStep | null =
-    settled && typeof machine.config.context !== 'function'
+    hasFixedStart && typeof machine.config.context !== 'function'
       ? {
           state: { value: first.value, context: (machine.config.context ?? {}) as object },
           effects: program.fixed,
@@ -50,7 +50,7 @@ function makeStepper(machine: AnyStateMachine): Stepper {
     if (same !== null) return same
     const event = { type: 'xstate.init', input }
     const context = firstContext(machine, event)
-    if (settled) return { state: { value: first.value, context }, effects: program.fixed, taken: true }
+    if (hasFixedStart) return { state: { value: first.value, context }, effects: program.fixed, taken: true }
     const run: Run = { context, effects: [], queue: [] }
     perform(program, run, event)
     const leaf = settle(machine, first, run, event)
@@ -63,7 +63,7 @@ function makeStepper(machine: AnyStateMachine): Stepper {
   let row: readonly Candidate[] = []
 
   const step = (state: ChartState, event: ChartEvent): ChartStep => {
-    if (state.value !== leaf.value || event.type !== type) find(state.value, event.type)
+    if (state.value !== leaf.value || event.type !== type) loadRow(state.value, event.type)
     if (leaf.over) return { state, effects: NO_EFFECTS, taken: false }
     const chosen = choose(row, state.context, event)
     if (chosen === null && leaf.always.length === 0) return { state, effects: NO_EFFECTS, taken: false }
@@ -72,7 +72,7 @@ function makeStepper(machine: AnyStateMachine): Stepper {
       : macrostep(machine, state, leaf, chosen, event)
   }
 
-  const find = (value: string, wanted: string): void => {
+  const loadRow = (value: string, wanted: string): void => {
     const found = leaves.get(value)
     if (found === undefined) throw new Error(`Machine '${machine.id}' has no state '${value}'.`)
     let known = found.rows.get(wanted)
@@ -130,7 +130,7 @@ function settle(machine: AnyStateMachine, from: Leaf, run: Run, event: ChartEven
       throw new Error(`Machine '${machine.id}' does not settle after '${event.type}' in '${from.value}'.`)
     const { context } = run
     let chosen: Candidate | null = eventless && leaf.always.length > 0 ? choose(leaf.always, context, current) : null
-    const spontaneous: boolean = chosen !== null
+    const tookEventless: boolean = chosen !== null
     if (chosen === null) {
       const raised = run.queue[taken]
       if (raised === undefined) break
@@ -143,7 +143,7 @@ function settle(machine: AnyStateMachine, from: Leaf, run: Run, event: ChartEven
       perform(chosen.program, run, current)
       leaf = chosen.next
     }
-    eventless = !spontaneous || leaf !== before || run.context !== context
+    eventless = !tookEventless || leaf !== before || run.context !== context
   }
   return leaf
 }

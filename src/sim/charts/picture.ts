@@ -1,3 +1,4 @@
+/** Converts an XState machine to the plain data from which the page draws its state chart. */
 import type { ChartPicture, PictureState, PictureTransition } from '#model/chart.ts'
 import type { AnyStateMachine, AnyStateNode } from 'xstate'
 import { checkShape } from './check.ts'
@@ -25,23 +26,23 @@ export function nextEvents(machine: AnyStateMachine, value: string): readonly Pi
   const leaf = allNodes(machine.root).find((node) => pathOf(node) === value)
   if (leaf === undefined) throw new Error(`Machine '${machine.id}' has no state '${value}'.`)
   if (leaf.type === 'final' && leaf.parent === machine.root) return []
-  const taken: string[] = []
+  const shadowing: string[] = []
   return chainOf(leaf).flatMap((node) =>
-    reachable(edgesOf(node), taken).map((edge) => pictureTransition(machine, edge)),
+    reachable(edgesOf(node), shadowing).map((edge) => pictureTransition(machine, edge)),
   )
 }
 
 /**
- * Removes shadowed and forbidden edges. Adds the descriptors of unguarded edges to `taken`: they shadow all later
+ * Removes shadowed and forbidden edges. Adds the descriptors of unguarded edges to `shadowing`: they shadow all later
  * edges.
  */
-function reachable(edges: readonly Edge[], taken: string[]): readonly Edge[] {
+function reachable(edges: readonly Edge[], shadowing: string[]): readonly Edge[] {
   return edges.filter((edge) => {
     const event = edge.eventType ?? ''
-    const hidden = taken.some(
+    const hidden = shadowing.some(
       (descriptor) => descriptor === event || (event !== '' && matchesDescriptor(event, descriptor)),
     )
-    if (!edge.guard) taken.push(event)
+    if (!edge.guard) shadowing.push(event)
     return !hidden && (edge.target !== undefined || edge.actions.length > 0)
   })
 }
@@ -51,11 +52,11 @@ function reachable(edges: readonly Edge[], taken: string[]): readonly Edge[] {
  * short.
  */
 function edgesOf(node: AnyStateNode): readonly Edge[] {
-  const listened = [...node.transitions].toSorted(([a], [b]) => wildness(a) - wildness(b))
-  return [...(node.always ?? []), ...listened.flatMap(([, edges]) => edges)]
+  const byPriority = [...node.transitions].toSorted(([a], [b]) => wildcardRank(a) - wildcardRank(b))
+  return [...(node.always ?? []), ...byPriority.flatMap(([, edges]) => edges)]
 }
 
-function wildness(descriptor: string): number {
+function wildcardRank(descriptor: string): number {
   return descriptor.endsWith('*') ? 10_000 - descriptor.length : 0
 }
 

@@ -2,7 +2,7 @@
 import type { AnyStateMachine, AnyStateNode } from 'xstate'
 import { ActionArgs, compileAction, type Op } from './actions.ts'
 import type { ChartEffect, ChartEvent } from './stepper.ts'
-import { type Entries, chainOf, isOver } from './topology.ts'
+import { type Entries, chainOf, isRootFinal } from './topology.ts'
 
 /** The instructions of one transition taken from one leaf, in XState's order. */
 export interface Program {
@@ -37,7 +37,7 @@ export function compileProgram(machine: AnyStateMachine, plan: Plan, where: stri
     if (node.type === 'final' && node.parent !== undefined) ops.push({ kind: 'queue', event: doneEvent(node.parent) })
   }
   // When a top-level final state is entered, the exit actions of the active states run at once.
-  const over = isOver(plan.leaf)
+  const over = isRootFinal(plan.leaf)
   if (over && plan.entries.nodes.includes(plan.leaf)) ops.push(...chainOf(plan.leaf).flatMap(exit))
   // Events that are queued there are never taken.
   return { ops, fixed: fixedEffects(over ? ops.filter(({ kind }) => kind !== 'queue') : ops) }

@@ -4,7 +4,7 @@ import { compileAction } from './actions.ts'
 import { compileGuard, type Guard } from './guards.ts'
 import { compileProgram, type Program } from './program.ts'
 import type { ChartEvent, ChartStep } from './stepper.ts'
-import { chainOf, entriesOf, exitsOf, initialEntries, isLeaf, leafAfter, type Edge, isOver } from './topology.ts'
+import { chainOf, entriesOf, exitsOf, initialEntries, isLeaf, leafAfter, type Edge, isRootFinal } from './topology.ts'
 
 /** A transition that can be taken from a leaf, precomputed. */
 export interface Candidate {
@@ -71,7 +71,7 @@ export function allNodes(node: AnyStateNode): readonly AnyStateNode[] {
 }
 
 function emptyLeaf(node: AnyStateNode): MutableLeaf {
-  return { value: node.path.join('.'), over: isOver(node), rows: new Map(), always: [], node, listeners: [] }
+  return { value: node.path.join('.'), over: isRootFinal(node), rows: new Map(), always: [], node, listeners: [] }
 }
 
 function candidateMaker(machine: AnyStateMachine, leaf: Leaf, leafOf: (node: AnyStateNode) => Leaf) {

@@ -24,7 +24,7 @@ export function isLeaf(node: AnyStateNode): boolean {
 }
 
 /** Whether the node is a top-level final state, which takes no more events. */
-export function isOver(node: AnyStateNode): boolean {
+export function isRootFinal(node: AnyStateNode): boolean {
   return node.type === 'final' && node.parent?.parent === undefined
 }
 

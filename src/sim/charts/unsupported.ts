@@ -1,3 +1,4 @@
+/** Helpers with which the chart compiler rejects XState features that it does not support. */
 import type { AnyStateMachine } from 'xstate'
 
 /** Throws an error that names the machine, the place in it and the unsupported feature. */

@@ -6,14 +6,14 @@ import type { Scenario } from '#model/scenario/types.ts'
 import { frameworkInfo } from './batch/taskInfo.ts'
 import { marathonInfo } from './marathon/info.ts'
 
-const known = new WeakMap<Scenario, Map<string, FrameworkInfo>>()
+const cache = new WeakMap<Scenario, Map<string, FrameworkInfo>>()
 
 /**
  * Returns the FrameworkInfo of a framework with running tasks. Cached per scenario, because every initial task needs
  * it. Throws if the framework was not registered before.
  */
 export function infoBefore(scenario: Scenario, id: string): FrameworkInfo {
-  const infos = getOrAdd(known, scenario, () => new Map<string, FrameworkInfo>())
+  const infos = getOrAdd(cache, scenario, () => new Map<string, FrameworkInfo>())
   return getOrAdd(infos, id, () => infoOf(scenario, id))
 }
 

@@ -1,4 +1,4 @@
-/** Writes the series `causes`. */
+/** Lets components record why something happened, such as a kill, in the trace's `causes` series. */
 import type { CausePoint } from '#model/trace/causes.ts'
 import { causesSeries } from '#model/trace/series.ts'
 import type { Api } from '../kernel/definition.ts'

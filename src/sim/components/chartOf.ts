@@ -29,7 +29,7 @@ const BCS_ID = /:\d+\.[^.]+\.[^.]+\.[^.]+\.\d{16,}@/
 /** Marathon names the executor of a pod after its instance. */
 const POD_EXECUTOR = 'executor:instance-'
 
-function candidates(cluster: ClusterDefinition, { of, role, framework }: ChartQuestion): readonly string[] {
+function candidateKinds(cluster: ClusterDefinition, { of, role, framework }: ChartQuestion): readonly string[] {
   if (ownerOf(of) === null) {
     if (role === 'scheduler') return [framework ?? '']
     if (of.startsWith(POD_EXECUTOR)) return ['default-executor']
@@ -40,10 +40,10 @@ function candidates(cluster: ClusterDefinition, { of, role, framework }: ChartQu
   }
   const executor = BCS_ID.test(of) ? 'process-executor' : 'default-executor'
   const owner = role === 'scheduler' ? framework : role === 'executor' ? executor : role
-  const own = [...cluster.definitions.keys()].filter((kind) => kind.startsWith(`${owner}/`))
-  const named = of.slice(of.indexOf('/') + 1).split(':')[0]
-  const exact = own.filter((kind) => kind === `${owner}/${named}`)
-  return exact.length > 0 ? exact : own
+  const childKinds = [...cluster.definitions.keys()].filter((kind) => kind.startsWith(`${owner}/`))
+  const childName = of.slice(of.indexOf('/') + 1).split(':')[0]
+  const exact = childKinds.filter((kind) => kind === `${owner}/${childName}`)
+  return exact.length > 0 ? exact : childKinds
 }
 
 export function chartFrom(kind: string, machine: AnyStateMachine): Chart {
@@ -54,28 +54,28 @@ export function chartFrom(kind: string, machine: AnyStateMachine): Chart {
 }
 
 /** Events that begin and end a component, perhaps several times. No transition handles them. */
-const LIFE: ReadonlySet<string> = new Set(['start', 'gone'])
+const LIFECYCLE_EVENTS: ReadonlySet<string> = new Set(['start', 'gone'])
 
-function explains({ picture }: Chart, { states, events }: ChartQuestion): boolean {
+function matchesTrace({ picture }: Chart, { states, events }: ChartQuestion): boolean {
   const known = new Set(picture.states.map(({ path }) => path))
-  const hears = (event: string): boolean =>
-    LIFE.has(event) ||
+  const handles = (event: string): boolean =>
+    LIFECYCLE_EVENTS.has(event) ||
     picture.transitions.some(
       (transition) =>
         transition.event === event ||
         String(transition.delay) === event ||
         (transition.event.endsWith('*') && event.startsWith(transition.event.slice(0, -1))),
     )
-  return states.every((state) => state === '' || known.has(state)) && events.every(hears)
+  return states.every((state) => state === '' || known.has(state)) && events.every(handles)
 }
 
 /** Returns the first chart that contains all the states and handles all the events, or null. */
 export function chartOf(cluster: ClusterDefinition, question: ChartQuestion): Chart | null {
-  for (const kind of candidates(cluster, question)) {
+  for (const kind of candidateKinds(cluster, question)) {
     const definition = cluster.definitions.get(kind)
     if (!definition) continue
     const chart = chartFrom(kind, definition.machine)
-    if (explains(chart, question)) return chart
+    if (matchesTrace(chart, question)) return chart
   }
   return null
 }

@@ -31,7 +31,7 @@ export function chartWith<Table, Context extends object = object, Input = Contex
   return setup({}) as unknown as Chart<Table, Context, Input> // -- XState looks up no implementation of an effect
 }
 
-/** Transitions for the events of a table: each runs the effect of its name. */
+/** Builds an `on` block in which each event runs the effect of the same name. */
 export function runningEach<Name extends string>(effects: Readonly<Record<Name, unknown>>) {
   const entries = Object.keys(effects).map((name) => [name, { actions: name }])
   return Object.fromEntries(entries) as Record<Name, { readonly actions: Name }> // -- the keys are those of the table

@@ -3,8 +3,8 @@ import type { FrameworkSpec } from '#model/scenario/types.ts'
 import type { ProcessPlan } from '../kernel/definition.ts'
 
 /**
- * Null for an external scheduler. `instance`: the framework's id, or that id with the suffix `~2` for a second instance.
- * `store`: that of the instance that this one takes over from; absent: the store on its own disk.
+ * Null for an external scheduler. `instance`: the framework's id, or that id with the suffix `~2` for a second
+ * instance. `store`: persistent state taken over from the previous instance; absent: read from disk.
  */
 export function frameworkProcess(spec: FrameworkSpec, instance = spec.id, store?: object): ProcessPlan | null {
   if (spec.kind === 'external') return null

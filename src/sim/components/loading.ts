@@ -21,8 +21,8 @@ const hasOtherExecutors: Need = ({ agents, actions }) =>
 const hasStoredPods: Need = ({ frameworks }) => frameworks.some((one) => one.kind === 'marathon' && one.pods.length > 0)
 
 /**
- * Each part, and the conditions of which one makes a scenario need it. Only a `request` can submit a pod. A `call` may
- * launch any executor, also that of BCS.
+ * Each part with its conditions: the part is loaded if any of them holds. Only a `request` can submit a pod. A `call`
+ * may launch any executor, also that of BCS.
  */
 const PARTS: readonly (readonly [load: () => Promise<Part>, ...needs: Need[]])[] = [
   [() => import('./parts/actions.ts'), hasOtherActions],

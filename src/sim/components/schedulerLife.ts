@@ -23,7 +23,7 @@ export function frameworkSpec<Kind extends FrameworkSpec['kind']>(kind: Kind, in
   return spec as Extract<FrameworkSpec, { readonly kind: Kind }> // -- the kind was checked
 }
 
-/** Takes the store of a first instance, or else that of an earlier process. Returns true if there is neither. */
+/** Loads the persistent state, from the instance taken over or else from disk. Returns true if there was none. */
 export function openStore<Store>(api: SchedulerApi<{ store: Store }>, event: Started<SchedulerInput<Store>>): boolean {
   const stored = event.body.store ?? (api.disk['store'] as Store | undefined) // -- written below
   api.data.store = stored ?? api.data.store

@@ -1,4 +1,4 @@
-/** Facts that a live server adds to the answers of the master and of Marathon, because the simulation has no use for them. */
+/** Addresses and task details that are not simulated. The live server adds them to Mesos' and Marathon's responses. */
 
 export interface TaskDetails {
   /** Members of Mesos' `Task` as protobuf JSON: `labels`, `discovery`, `container`, `health_check` and the like. */

@@ -24,15 +24,15 @@ function actionApi(sim: Sim): ActionApi {
 
 /** An action's definition and its target: network actions get the whole simulation, all others an `ActionApi`. */
 function definitionOf(sim: Sim, action: Action): readonly [ActionDefinition<Action, unknown> | undefined, unknown] {
-  const isOwn = Object.hasOwn(NETWORK_ACTIONS, action.do)
-  const table = (isOwn ? NETWORK_ACTIONS : sim.cluster.actions) as Record<string, ActionDefinition<Action, unknown>> // -- each table gets its own target
-  return [table[action.do], isOwn ? sim : actionApi(sim)]
+  const isNetwork = Object.hasOwn(NETWORK_ACTIONS, action.do)
+  const table = (isNetwork ? NETWORK_ACTIONS : sim.cluster.actions) as Record<string, ActionDefinition<Action, unknown>> // -- each table gets its own target
+  return [table[action.do], isNetwork ? sim : actionApi(sim)]
 }
 
 /** Returns why an action is not possible now, or null. Changes nothing. */
 export function whyNot(sim: Sim, action: Action): ActionRefusal | null {
-  const [definition, on] = definitionOf(sim, action)
-  return definition ? definition.possible(on, action) : refuse('unsupported', { action: action.do })
+  const [definition, target] = definitionOf(sim, action)
+  return definition ? definition.possible(target, action) : refuse('unsupported', { action: action.do })
 }
 
 /**
@@ -44,15 +44,15 @@ export function act(sim: Sim, action: Action): void {
   const { atMs: _atMs, ...keys } = action
   const { recorder, world } = sim
   sim.cause = recorder.next
-  const why = whyNot(sim, action)
+  const refusal = whyNot(sim, action)
   recorder.add({
     at: world.now,
     type: 'action',
     name: action.do,
     cause: -1,
-    link: why === null ? -1 : recorder.number(JSON.stringify(why)),
-    body: why === null ? keys : { ...keys, impossible: englishRefusal(why) },
+    link: refusal === null ? -1 : recorder.number(JSON.stringify(refusal)),
+    body: refusal === null ? keys : { ...keys, impossible: englishRefusal(refusal) },
   })
-  const [definition, on] = definitionOf(sim, action)
-  if (why === null) definition?.perform(on, action)
+  const [definition, target] = definitionOf(sim, action)
+  if (refusal === null) definition?.perform(target, action)
 }

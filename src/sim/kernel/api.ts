@@ -8,7 +8,7 @@ import { BulkApi, type Machine } from './bulk.ts'
 import type { AllocationEntry, Api, ArmOptions, Focus, ProcessPlan, SimEvent, TaskEntry } from './definition.ts'
 import { armTimer, cancelTimer, stepInstance } from './machines.ts'
 import { sendMessage, wayKey } from './network.ts'
-import { addLink, endProcess, forget, hangUp, restartProcess, startProcess } from './processes.ts'
+import { addLink, endProcess, removeInstance, hangUp, restartProcess, startProcess } from './processes.ts'
 import { dataOf, instanceOf, type Sim } from './sim.ts'
 import { spawnMachine } from './spawn.ts'
 import { API, type Instance } from './world.ts'
@@ -88,7 +88,7 @@ class MachineApi implements Api<object> {
 
   remove(id: string): void {
     const other = this.sameProcess(id)
-    if (other) forget(this.sim, other)
+    if (other) removeInstance(this.sim, other)
   }
 
   has(id: string): boolean {

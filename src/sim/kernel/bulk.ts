@@ -4,7 +4,7 @@
  */
 import type { SimEvent } from './definition.ts'
 import { armAnonymous, cancelAnonymous, stepInstance } from './machines.ts'
-import { forget } from './processes.ts'
+import { removeInstance } from './processes.ts'
 import type { Sim } from './sim.ts'
 import { spawnAnonymous } from './spawn.ts'
 import { memberNumber, setMember, type Instance, type Timer } from './world.ts'
@@ -48,7 +48,7 @@ export class BulkApi {
 
   remove(machine: Machine): void {
     const other = machine as Instance
-    if (!other.gone) forget(this.sim, other)
+    if (!other.gone) removeInstance(this.sim, other)
   }
 
   /** Starts a timer. `name` is the string id of its name in the trace. */

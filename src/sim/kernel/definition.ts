@@ -82,8 +82,8 @@ export type TaskEntry = Omit<TaskRecord, 'i' | 'at' | 'type' | 'cause'>
 export type Bodies = Readonly<Record<string, unknown>>
 
 /**
- * Restricts the series of apps to one app. Its instances and offers are written only where more instances serve
- * than a number, or all that are wanted: they are most of a point's text.
+ * Restricts the series of apps to one app. Lists of instances and offers are most of a point's text, so they are
+ * written only while more than `serving` instances serve (-1: always), or all wanted instances do.
  */
 export interface Focus {
   readonly app: string
@@ -197,7 +197,7 @@ export interface Invariant {
   readonly check: (view: WorldView) => string | null
 }
 
-/** Read-only view of the world for invariants and for the step numbers of the figure. */
+/** Read-only view of the world for invariants and for the step numbers of the DC/OS launch figure. */
 export interface WorldView {
   readonly now: SimTime
   readonly scenario: Scenario

@@ -45,7 +45,7 @@ export function perform(sim: Sim, instance: Instance, step: ChartStep, event: Si
   // Indexed loop: iterating a frozen array allocates an object per element.
   for (let k = 0; k < effects.length; k += 1) {
     const effect = effects[k] as ChartEffect
-    const run = effect === kind.effect ? kind.run : runOf(kind, effect)
+    const run = effect === kind.effect ? kind.run : handlerOf(kind, effect)
     if (run !== null) run(api as never, event, (effect as { params?: unknown }).params)
     else performBuiltIn(sim, instance, effect)
   }
@@ -55,7 +55,7 @@ export function perform(sim: Sim, instance: Instance, step: ChartStep, event: Si
  * The component's function for an effect, or null for an effect that the kernel performs. Caches the last look-up:
  * consecutive effects are usually of the same type.
  */
-function runOf(kind: Kind, effect: ChartEffect): Effect<never> | null {
+function handlerOf(kind: Kind, effect: ChartEffect): Effect<never> | null {
   const run = kind.runs.get(effect.type)
   if (run === undefined) assert(false, `${kind.definition.kind} has an effect '${effect.type}'`)
   kind.effect = effect

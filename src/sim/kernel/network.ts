@@ -124,15 +124,15 @@ function routeOf(sim: Sim, from: Instance, to: string, name: string): Route {
   const { mail } = from
   if (mail === null) return newRoute(sim, from, to, name)
   const newest = mail[ROUTE]
-  if (newest && newest.name === name && leadsTo(newest, to)) return newest
+  if (newest && newest.name === name && isLiveRouteTo(newest, to)) return newest
   const routes = (mail[ROUTES] ??= new Map())
   let route = routes.get(name)
-  if (route === undefined || !leadsTo(route, to)) routes.set(name, (route = newRoute(sim, from, to, name)))
+  if (route === undefined || !isLiveRouteTo(route, to)) routes.set(name, (route = newRoute(sim, from, to, name)))
   mail[ROUTE] = route
   return route
 }
 
-function leadsTo({ to, receiver }: Route, id: string): boolean {
+function isLiveRouteTo({ to, receiver }: Route, id: string): boolean {
   return to === id && receiver?.gone === false
 }
 
@@ -181,7 +181,7 @@ function sendOverNetwork(sim: Sim, from: Instance, route: Route, n: number, body
   const { id } = from
   const { to, name } = route
   const rule = takeRule(sim, id, to, name)
-  const why = lossOf(sim, id, to, rule)
+  const why = lossReason(sim, id, to, rule)
   route.pair ??= pairOf(sim, id, to)
   const drawn = arrival(sim, id, to, rule?.what === 'delay' ? rule.byMs : 0, route.pair)
   const at = plannedAt(sim, id, n) ?? drawn
@@ -198,7 +198,7 @@ function plannedAt({ world }: Sim, from: string, n: number): number | undefined 
   return planned === undefined ? undefined : Math.max(world.now, planned)
 }
 
-function lossOf(sim: Sim, from: string, to: string, rule: NextRule | null): string | null {
+function lossReason(sim: Sim, from: string, to: string, rule: NextRule | null): string | null {
   if (rule?.what === 'lose') return 'lost by an action'
   if (isCut(sim, from, to)) return 'the link is cut'
   return null

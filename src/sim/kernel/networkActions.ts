@@ -12,7 +12,7 @@ import { flightId, type NextRule, type QueueEntry } from './world.ts'
 type OnNext = ActionOf<'loseNext' | 'duplicateNext' | 'delayNext'>
 
 /** Definition of an action that adds a rule for the next messages from one component to another. */
-function next(what: NextRule['what']): ActionDefinition<OnNext, Sim> {
+function nextMessageFault(what: NextRule['what']): ActionDefinition<OnNext, Sim> {
   return {
     possible: (sim, action) => (withinOneProcess(sim, action) ? refuse('sameProcess') : null),
     perform: ({ world }, { from, to, name = null, count = 1, byMs = 0 }) => {
@@ -27,12 +27,12 @@ function withinOneProcess(sim: Sim, { from, to }: OnNext): boolean {
 }
 
 /** Both directions of a link. */
-function waysOf({ between: [a, b] }: ActionOf<'cutLink' | 'healLink'>): readonly string[] {
+function directionsOf({ between: [a, b] }: ActionOf<'cutLink' | 'healLink'>): readonly string[] {
   return [wayKey(a, b), wayKey(b, a)]
 }
 
 /** `deliverAt` may name a message that is not sent yet; one that was sent must still be in flight. */
-function whyNotAt(sim: Sim, { message, deliverMs }: ActionOf<'deliverAt'>): ActionRefusal | null {
+function deliverAtRefusal(sim: Sim, { message, deliverMs }: ActionOf<'deliverAt'>): ActionRefusal | null {
   if (deliverMs < sim.world.now) return refuse('arrivalInPast')
   const hash = message.lastIndexOf('#')
   const wasSent = Number(message.slice(hash + 1)) <= (sim.world.sentBy.get(message.slice(0, hash))?.n ?? 0)
@@ -54,9 +54,9 @@ function connectionOf({ world }: Sim, { of, peer }: ActionOf<'closeConnection'>)
 export const NETWORK_ACTIONS: ActionTable<NetworkAction, Sim> = {
   cutLink: {
     possible: ({ world }, action) =>
-      waysOf(action).every((way) => world.faults.cuts.has(way)) ? refuse('linkCut') : null,
+      directionsOf(action).every((way) => world.faults.cuts.has(way)) ? refuse('linkCut') : null,
     perform: ({ world }, action) => {
-      for (const way of waysOf(action)) world.faults.cuts.add(way)
+      for (const way of directionsOf(action)) world.faults.cuts.add(way)
     },
   },
   cutOneWay: {
@@ -65,9 +65,9 @@ export const NETWORK_ACTIONS: ActionTable<NetworkAction, Sim> = {
   },
   healLink: {
     possible: ({ world }, action) =>
-      waysOf(action).some((way) => world.faults.cuts.has(way)) ? null : refuse('linkNotCut'),
+      directionsOf(action).some((way) => world.faults.cuts.has(way)) ? null : refuse('linkNotCut'),
     perform: ({ world }, action) => {
-      for (const way of waysOf(action)) world.faults.cuts.delete(way)
+      for (const way of directionsOf(action)) world.faults.cuts.delete(way)
     },
   },
   closeConnection: {
@@ -86,11 +86,11 @@ export const NETWORK_ACTIONS: ActionTable<NetworkAction, Sim> = {
       else world.faults.latency = latency
     },
   },
-  loseNext: next('lose'),
-  duplicateNext: next('duplicate'),
-  delayNext: next('delay'),
+  loseNext: nextMessageFault('lose'),
+  duplicateNext: nextMessageFault('duplicate'),
+  delayNext: nextMessageFault('delay'),
   deliverAt: {
-    possible: whyNotAt,
+    possible: deliverAtRefusal,
     /**
      * Moves a message in flight to the new arrival time. For a message that is not sent yet, the time is stored until
      * then.

@@ -33,11 +33,11 @@ export function addLink({ links, watching }: World, watcher: string, to: string)
 }
 
 /** Removes a machine and its timers without notifying any component. */
-export function forget(sim: Sim, instance: Instance): void {
+export function removeInstance(sim: Sim, instance: Instance): void {
   const { world } = sim
   if (!instance.unlisted) world.instances.delete(instance.id)
   instance.gone = true
-  leave(world.processes.get(instance.process), instance)
+  removeFromProcess(world.processes.get(instance.process), instance)
   world.pending -= instance.anonymousTimers
   if (instance.timers) for (const timer of instance.timers.values()) if (!timer.periodic) world.pending -= 1
   instance.timers = null
@@ -48,7 +48,7 @@ export function forget(sim: Sim, instance: Instance): void {
 }
 
 /** Removes a machine from its process. The last machine of the list takes its place. */
-function leave(process: Process | undefined, { id, place }: Instance): void {
+function removeFromProcess(process: Process | undefined, { id, place }: Instance): void {
   if (!process) return
   if (place < 0) {
     process.members.delete(id)
@@ -102,10 +102,10 @@ export function endProcess(sim: Sim, name: string): void {
   )
   for (const id of members) {
     const instance = world.instances.get(id)
-    if (instance) forget(sim, instance)
+    if (instance) removeInstance(sim, instance)
     unlink(world, id)
   }
-  while (process.machines.length > 0) forget(sim, process.machines.at(-1) as Instance)
+  while (process.machines.length > 0) removeInstance(sim, process.machines.at(-1) as Instance)
   world.processes.delete(name)
   for (const { watcher, peer, at } of arrivals) {
     if (!members.has(watcher)) enqueue(sim, at, { kind: 'exited', of: watcher, peer, cause, lives: false })

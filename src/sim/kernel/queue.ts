@@ -1,7 +1,7 @@
 /**
- * Event queue, ordered by time and then by arming. Times are whole milliseconds and entries are queued in the order of
- * their numbers, so that the entries of one instant are a plain list and only instants are in a heap: queueing costs
- * the same however many entries are due later. Plain data, so that a checkpoint can copy it.
+ * Event queue, ordered by time and then by insertion. Times are whole milliseconds and entries are queued in the order
+ * of `seq`, so that the entries of one instant are a plain list and only instants are in a heap: queueing costs the
+ * same however many entries are due later. Plain data, so that a checkpoint can copy it.
  */
 import { type Due, popDue, pushDue } from '#base/heap.ts'
 import type { QueueEntry } from './world.ts'
@@ -52,7 +52,7 @@ export function peekEntry(queue: DueQueue): QueueEntry | undefined {
   for (;;) {
     const instant = queue.heap[0]
     if (instant === undefined) return undefined
-    if (instant.head < instant.entries.length) return waiting(instant, instant.head)
+    if (instant.head < instant.entries.length) return entryAt(instant, instant.head)
     popDue(queue.heap)
     queue.instants.delete(instant.at)
     if (queue.newest === instant) queue.newest = null
@@ -68,27 +68,27 @@ export function dropFirst(queue: DueQueue): void {
 }
 
 /** Entry at or after the head. */
-function waiting({ entries }: Instant, place: number): QueueEntry {
-  return entries[place] as QueueEntry
+function entryAt({ entries }: Instant, index: number): QueueEntry {
+  return entries[index] as QueueEntry
 }
 
 /** Whether an entry that matches is queued. O(n). */
-export function hasEntry(queue: DueQueue, isMeant: (entry: QueueEntry) => boolean): boolean {
+export function hasEntry(queue: DueQueue, matches: (entry: QueueEntry) => boolean): boolean {
   return queue.heap.some(({ entries, head }) =>
-    entries.some((entry, place) => place >= head && isMeant(entry as QueueEntry)),
+    entries.some((entry, index) => index >= head && matches(entry as QueueEntry)),
   )
 }
 
 /** Moves a queued entry to another time. Among the entries of that instant it is ordered by its `seq`. */
-export function moveEntry(queue: DueQueue, isMeant: (entry: QueueEntry) => boolean, at: number): boolean {
+export function moveEntry(queue: DueQueue, matches: (entry: QueueEntry) => boolean, at: number): boolean {
   for (const { entries, head } of queue.heap) {
-    const k = entries.findIndex((entry, place) => place >= head && isMeant(entry as QueueEntry))
+    const k = entries.findIndex((entry, index) => index >= head && matches(entry as QueueEntry))
     if (k < 0) continue
     const [entry] = entries.splice(k, 1) as [QueueEntry]
     const instant = instantAt(queue, at)
-    let place = instant.entries.length
-    while (place > instant.head && waiting(instant, place - 1).seq > entry.seq) place -= 1
-    instant.entries.splice(place, 0, { ...entry, at })
+    let index = instant.entries.length
+    while (index > instant.head && entryAt(instant, index - 1).seq > entry.seq) index -= 1
+    instant.entries.splice(index, 0, { ...entry, at })
     return true
   }
   return false

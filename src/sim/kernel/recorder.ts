@@ -27,7 +27,7 @@ export interface RecordFields {
 }
 
 /** Columns common to the `sent`, `delivered` and `lost` records of one message. */
-interface Way {
+interface RouteIds {
   readonly fromNumber: number
   readonly toNumber: number
   readonly nameNumber: number
@@ -35,7 +35,7 @@ interface Way {
 }
 
 /** Length in characters below which `writeUtf8` is faster than the platform's encoder. */
-const SHORT = 2000
+const SHORT_TEXT_LENGTH = 2000
 /** Minimum length of a list of offers whose JSON text is cached. */
 const MANY_OFFERS = 8
 const offersText = new WeakMap<object, string>()
@@ -67,7 +67,7 @@ class Arena {
     if (need > this.bytes.length) {
       this.bytes = grown(this.bytes.subarray(0, this.used), Math.max(need, this.bytes.length * 2))
     }
-    this.used = (text.length < SHORT ? writeUtf8 : encodeText)(this.bytes, this.used, text)
+    this.used = (text.length < SHORT_TEXT_LENGTH ? writeUtf8 : encodeText)(this.bytes, this.used, text)
   }
 
   take(): Uint8Array {
@@ -77,21 +77,21 @@ class Arena {
   }
 }
 
-const COLUMNS = 4096
+const INITIAL_CAPACITY = 4096
 
 /** Columns of the chunk that is being written; they grow by doubling. */
 class Columns {
   count = 0
-  at = new Float64Array(COLUMNS)
-  type = new Uint8Array(COLUMNS)
-  from = new Int32Array(COLUMNS)
-  to = new Int32Array(COLUMNS)
-  name = new Int32Array(COLUMNS)
-  cause = new Int32Array(COLUMNS)
-  link = new Int32Array(COLUMNS)
-  due = new Float64Array(COLUMNS)
-  flags = new Uint16Array(COLUMNS)
-  bodyStart = new Uint32Array(COLUMNS + 1)
+  at = new Float64Array(INITIAL_CAPACITY)
+  type = new Uint8Array(INITIAL_CAPACITY)
+  from = new Int32Array(INITIAL_CAPACITY)
+  to = new Int32Array(INITIAL_CAPACITY)
+  name = new Int32Array(INITIAL_CAPACITY)
+  cause = new Int32Array(INITIAL_CAPACITY)
+  link = new Int32Array(INITIAL_CAPACITY)
+  due = new Float64Array(INITIAL_CAPACITY)
+  flags = new Uint16Array(INITIAL_CAPACITY)
+  bodyStart = new Uint32Array(INITIAL_CAPACITY + 1)
   arena = new Arena()
 
   grow(): void {
@@ -103,11 +103,11 @@ class Columns {
 
 class PointColumns {
   count = 0
-  series = new Int32Array(COLUMNS)
-  ordinal = new Int32Array(COLUMNS)
-  at = new Float64Array(COLUMNS)
-  value = new Float64Array(COLUMNS)
-  bodyStart = new Uint32Array(COLUMNS + 1)
+  series = new Int32Array(INITIAL_CAPACITY)
+  ordinal = new Int32Array(INITIAL_CAPACITY)
+  at = new Float64Array(INITIAL_CAPACITY)
+  value = new Float64Array(INITIAL_CAPACITY)
+  bodyStart = new Uint32Array(INITIAL_CAPACITY + 1)
   arena = new Arena()
 
   grow(): void {
@@ -188,6 +188,7 @@ export class Recorder {
     this.points = new PointColumns()
   }
 
+  /** Interns a string and returns its number in the trace's string table. */
   number(text: string): number {
     let n = this.numbers.get(text) ?? this.inherited?.get(text)
     if (n === undefined) {
@@ -227,13 +228,13 @@ export class Recorder {
    * Appends a `sent` record. Half of all records are written here and in `delivered`, so both take string numbers that
    * are known already and allocate no object.
    */
-  sent(at: number, way: Way, cause: number, n: number, due: number, step: number, body: unknown): number {
-    const flags = way.depth | (step << FLAG_STEP_SHIFT)
-    return this.write(at, RECORD.sent, way.fromNumber, way.toNumber, way.nameNumber, cause, n, due, flags, body)
+  sent(at: number, route: RouteIds, cause: number, n: number, due: number, step: number, body: unknown): number {
+    const flags = route.depth | (step << FLAG_STEP_SHIFT)
+    return this.write(at, RECORD.sent, route.fromNumber, route.toNumber, route.nameNumber, cause, n, due, flags, body)
   }
 
   /** Appends a `delivered` record. `to`: the component that has the receiver's id when the message arrives. */
-  delivered(at: number, { fromNumber, nameNumber, depth }: Way, to: number, sent: number, step: number): number {
+  delivered(at: number, { fromNumber, nameNumber, depth }: RouteIds, to: number, sent: number, step: number): number {
     const flags = depth | (step << FLAG_STEP_SHIFT)
     return this.write(at, RECORD.delivered, fromNumber, to, nameNumber, sent, sent, Number.NaN, flags, undefined)
   }

@@ -250,7 +250,7 @@ export class Run {
       if (entry.kind !== 'timer') world.pending -= 1
       if (entry.kind === 'flight') arrive(this.sim, entry)
       else if (entry.kind === 'timer') fire(this.sim, entry)
-      else handleChore(this.sim, entry.chore)
+      else handleJob(this.sim, entry.chore)
     }
     const every = this.options.checkEvery
     if (every > 0 && world.events % every === 0) checkInvariants(this.sim)
@@ -298,7 +298,7 @@ function makeSim(
   }
 }
 
-function handleChore(sim: Sim, chore: KernelJob): void {
+function handleJob(sim: Sim, chore: KernelJob): void {
   switch (chore.kind) {
     case 'exited':
       return notifyOfExit(sim, chore)

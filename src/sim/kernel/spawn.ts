@@ -1,4 +1,4 @@
-/** Starts machines. */
+/** Creates the instances of state machines, adds them to their process and performs their entry actions. */
 import { assert } from '#base/assert.ts'
 import type { ChartState, ChartStep } from '../charts/stepper.ts'
 import type { MemberPlan } from './definition.ts'
@@ -36,7 +36,7 @@ export function spawnMachine(sim: Sim, member: MemberPlan, process: string, owne
     instance.mail = { role, sent, serviceMs, working: null, inbox: null, [ROUTE]: null, [ROUTES]: null }
   }
   world.instances.set(id, instance)
-  begin(sim, instance, first, input)
+  registerAndEnter(sim, instance, first, input)
 }
 
 /** Initial step of a machine. With `state` the machine starts there and performs no entry actions. */
@@ -66,7 +66,7 @@ export function spawnAnonymous(
     instance.number = recorder.fresh(id)
     setMember(world, family, index, instance.number)
   }
-  begin(sim, instance, first, input)
+  registerAndEnter(sim, instance, first, input)
   return instance
 }
 
@@ -108,7 +108,7 @@ function newInstance(
  * Registers a machine with its process, records its first state (with an empty previous state) and performs its entry
  * actions.
  */
-function begin(sim: Sim, instance: Instance, step: ChartStep, input: unknown): void {
+function registerAndEnter(sim: Sim, instance: Instance, step: ChartStep, input: unknown): void {
   addToProcess(sim.world.processes.get(instance.process), instance)
   recordState(sim, instance, '', START)
   if (step.effects.length > 0) perform(sim, instance, step, { type: 'start', body: input })

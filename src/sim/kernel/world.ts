@@ -96,7 +96,7 @@ export interface Route {
   readonly toNumber: number
   readonly nameNumber: number
   readonly depth: Depth
-  /** Step of the figure; `offer`: it depends on whether the framework has something to launch. */
+  /** Step in the DC/OS launch figure; for `offer` it depends on whether the framework has tasks to launch. */
   readonly step: MessageEntry['step']
   pair: Pair | null
 }
@@ -134,7 +134,7 @@ export interface Flight {
   readonly body: unknown
   /** Ordinal of its `sent` record. */
   readonly sent: number
-  /** Step of the figure, for the `delivered` and `lost` records. */
+  /** Step in the DC/OS launch figure, for the `delivered` and `lost` records. */
   readonly step: number
 }
 
@@ -169,6 +169,7 @@ export type KernelJob =
 /** Only three object shapes, so that the engine reads members of queued entries fast. */
 export type QueueEntry = Flight | Timer | (Due & { readonly kind: 'chore'; readonly chore: KernelJob })
 
+/** A fault that applies to the next `left` matching messages. A null `name` matches every message. */
 export interface NextRule {
   readonly what: 'lose' | 'duplicate' | 'delay'
   readonly from: string
@@ -222,8 +223,9 @@ export class World {
   /** The last time at which something was pending. */
   busyUntil: SimTime = 0
   events = 0
+  /** Names of violated invariants, so that each is recorded only once. */
   readonly brokenSeen = new Set<string>()
-  /** Numbers of names that come in families (`BulkApi.nameNumber`), plus 1; 0: not numbered yet. */
+  /** String ids plus 1 of numbered names, by prefix and number (`BulkApi.nameNumber`); 0: not interned yet. */
   readonly families = new Map<string, Int32Array>()
   halted: 'until' | 'quiet' | 'budget' | null = null
 
@@ -258,7 +260,7 @@ export function sentBy(world: World, id: string): Count {
   return getOrAdd(world.sentBy, id, () => ({ n: 0 }))
 }
 
-/** String number of a member of a family, or -1. */
+/** String id of the name with the prefix `family` and the number `index`, or -1. */
 export function memberNumber({ families }: World, family: string, index: number): number {
   return (families.get(family)?.[index] ?? 0) - 1
 }

@@ -75,8 +75,8 @@ const unregisterAgent: ActionDefinition<ActionOf<'unregisterAgent'>> = {
 /** Kills an executor's process. If its container is not running yet, its launch fails. */
 const crashExecutor: ActionDefinition<ActionOf<'crashExecutor'>> = {
   possible: (api, { executor }) => {
-    const isComing = LAUNCHING[api.stateOf(machineOf(executor)) ?? ''] !== undefined
-    return api.processUp(containerOf(executor)) || isComing ? null : refuse('executorNotRunning', { executor })
+    const isLaunching = LAUNCHING[api.stateOf(machineOf(executor)) ?? ''] !== undefined
+    return api.processUp(containerOf(executor)) || isLaunching ? null : refuse('executorNotRunning', { executor })
   },
   perform: (api, { executor }) => {
     if (api.processUp(containerOf(executor))) api.endProcess(containerOf(executor))
@@ -91,10 +91,10 @@ function notRunning(api: ActionApi, { task }: { readonly task: string }): Action
   return api.stateOf(`task:${task}`) === 'running' ? null : refuse('taskNotRunning', { task })
 }
 
-function endTask(usualCode: number): ActionDefinition<ActionOf<'finishTask' | 'failTask'>> {
+function endTask(defaultExitCode: number): ActionDefinition<ActionOf<'finishTask' | 'failTask'>> {
   return {
     possible: notRunning,
-    perform: (api, { task, exitCode = usualCode }) => void api.step(`task:${task}`, { type: 'end', exitCode }),
+    perform: (api, { task, exitCode = defaultExitCode }) => void api.step(`task:${task}`, { type: 'end', exitCode }),
   }
 }
 

@@ -22,7 +22,7 @@ import { UPDATES, UPDATES_TASK } from './updates.ts'
 import type { UpdatesInput } from './updatesData.ts'
 
 /** The effect that answers the sender with an empty message. */
-function answering(name: 'PongSlaveMessage' | '202' | '503'): Effect<AgentApi> {
+function replyWith(name: 'PongSlaveMessage' | '202' | '503'): Effect<AgentApi> {
   return (api, { from }) => from !== undefined && api.send(from, name, {})
 }
 
@@ -47,7 +47,7 @@ export const AGENT_EFFECTS = {
   checkpointId: on('SlaveRegisteredMessage', registration.checkpointId),
   tellTotals: on(['SlaveRegisteredMessage', 'SlaveReregisteredMessage'], registration.tellTotals),
   reconcileTasks: on('SlaveReregisteredMessage', registration.reconcileTasks),
-  pong: answering('PongSlaveMessage'),
+  pong: replyWith('PongSlaveMessage'),
   watchMaster: registration.watchMaster,
   stopWatching: (api) => api.cancel('pingWatchdog'),
   unregister: registration.unregister,
@@ -72,11 +72,11 @@ export const AGENT_EFFECTS = {
   subscribeExecutor: on('SUBSCRIBE', executors.subscribeExecutor),
   refuseExecutor: executors.refuseExecutor,
   // While containers are being recovered, so that the executor tries again.
-  refuseCall: answering('503'),
+  refuseCall: replyWith('503'),
   executorUpdate: on('StatusUpdateMessage', status.executorUpdate),
   executorCallUpdate: on('UPDATE', status.executorCallUpdate),
   // The call was accepted, but not necessarily performed. Source: slave/http.cpp, executor.
-  acceptCall: answering('202'),
+  acceptCall: replyWith('202'),
   forward: on('forward', status.forward),
   acknowledgeExecutor: on('updated', status.acknowledgeExecutor),
   acknowledgeUpdate: on('StatusUpdateAcknowledgementMessage', status.acknowledgeUpdate),

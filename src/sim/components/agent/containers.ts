@@ -42,7 +42,7 @@ export function withApi(info: ExecutorInfo): ExecutorInfo {
   return { ...info, api: info.type === 'DEFAULT' ? 'v1' : (info.api ?? 'v0') }
 }
 
-function isReused({ data }: AgentApi, container: ContainerInfo | undefined, failing: FailingSteps): boolean {
+function usesCachedImage({ data }: AgentApi, container: ContainerInfo | undefined, failing: FailingSteps): boolean {
   return data.images.has(container?.image ?? '') && container?.forcePullImage !== true && !failing.isImageBroken
 }
 
@@ -54,8 +54,8 @@ function pullMs(api: AgentApi, container: ContainerInfo | undefined, failing: Fa
   const image = container?.image
   if (image === undefined) return null
   const { images, spec } = api.data
-  const there = images.get(image) ?? 0
-  if (isReused(api, container, failing)) return there > api.now ? there - api.now : null
+  const pulledAt = images.get(image) ?? 0
+  if (usesCachedImage(api, container, failing)) return pulledAt > api.now ? pulledAt - api.now : null
   if (failing.steps.includes('pull')) return nextInt(api.rng, spec.fetchMs[0], spec.fetchMs[1])
   const duration = nextInt(api.rng, ...spec.imagePullMs)
   images.set(image, api.now + duration)
@@ -68,7 +68,7 @@ function nestedPulls(api: AgentApi, { info, queued }: ExecutorEntry): readonly N
   if (info.type !== 'DEFAULT') return []
   return [...queued.values()].flatMap(({ taskId, container, command }) => {
     const failing = failuresNow(api, agentId(api), command)
-    const fails = failing.steps.includes('pull') && !isReused(api, container, failing)
+    const fails = failing.steps.includes('pull') && !usesCachedImage(api, container, failing)
     const ms = pullMs(api, container, failing)
     return ms === null ? [] : [{ taskId, image: container?.image ?? '', endsAt: api.now + ms, fails }]
   })
@@ -126,7 +126,7 @@ function driverKind({ info }: ExecutorEntry): string {
   return info.api === 'v1' ? 'exec-library' : 'execdriver'
 }
 
-function codeKind({ generated, info }: ExecutorEntry): string {
+function executorKind({ generated, info }: ExecutorEntry): string {
   if (!generated && info.command?.value === PROCESS_EXECUTOR) return 'process-executor'
   if (generated) return info.container?.type === 'DOCKER' ? 'docker-executor' : 'command-executor'
   return info.type === 'DEFAULT' ? 'default-executor' : 'custom-executor'
@@ -146,7 +146,7 @@ export function containerPlan(api: AgentApi, executor: ExecutorEntry, pulls: rea
     frameworkInfo,
     executorId,
     checkpoint,
-    docker: codeKind(executor) === 'docker-executor',
+    docker: executorKind(executor) === 'docker-executor',
     v1: info.api === 'v1',
     recoveryTimeoutMs: spec.flags.recoveryTimeoutMs,
     shutdownGraceMs: graceMs(api, executor),
@@ -160,7 +160,7 @@ export function containerPlan(api: AgentApi, executor: ExecutorEntry, pulls: rea
     host: spec.id,
     members: [
       { kind: driverKind(executor), id: input.driver, input },
-      { kind: codeKind(executor), id: input.code, input },
+      { kind: executorKind(executor), id: input.code, input },
     ],
   }
 }

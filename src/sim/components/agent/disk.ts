@@ -28,7 +28,7 @@ export class AgentDisk {
   reserved = ''
   /** Results of operations by uuid, until the master acknowledges them. */
   readonly operations: Record<string, MessageBodies['UpdateOperationStatusMessage']> = {}
-  /** Pulled images. */
+  /** Virtual time in ms at which the pull of each image ends or ended. */
   readonly images: Record<string, number> = {}
   /** Virtual time in ms at which the sandbox of each ended executor is removed. */
   readonly sandboxes: Record<string, number> = {}

@@ -10,7 +10,7 @@ import { type AgentApi, type ExecutorEntry, frameworkOf, ownExecutor, stateFor, 
 import { cancelPull, destroyContainer, graceMs, startContainer } from './containers.ts'
 import { agentDisk, checkpointedTasks, checkpointPid } from './disk.ts'
 import { executorMachine } from './executorMachine.ts'
-import { cutShort, destroyedDuring, stepFailure } from './launchFailures.ts'
+import { interruptedLaunch, destroyedDuring, stepFailure } from './launchFailures.ts'
 import { memoryGrown, memoryLimitation, watchMemory } from './memory.ts'
 import { tellExecutorExited } from './registration.ts'
 import { removeExecutorIfDone, removeFrameworkIfIdle } from './removal.ts'
@@ -30,7 +30,7 @@ function watchRegistration(api: AgentApi): void {
   api.arm('executorRegistrationTimeout', executorRegistrationTimeoutMs, { type: 'executorRegistrationTimeout' })
 }
 
-function takeAddress(api: AgentApi, event: SimEvent): ExecutorEntry {
+function bindExecutorAddress(api: AgentApi, event: SimEvent): ExecutorEntry {
   const executor = ownExecutor(api)
   executor.pid = event.from ?? null
   api.link(executor.driver)
@@ -44,7 +44,7 @@ function updateContainer(api: AgentApi): void {
 }
 
 function registered(api: AgentApi, event: SimEvent): void {
-  const executor = takeAddress(api, event)
+  const executor = bindExecutorAddress(api, event)
   const { id: frameworkId, info: frameworkInfo } = frameworkOf(api, executor)
   const { info: slaveInfo } = api.data
   const body = { executorInfo: executor.info, frameworkId, frameworkInfo, slaveId: slaveInfo.id ?? '', slaveInfo }
@@ -52,7 +52,7 @@ function registered(api: AgentApi, event: SimEvent): void {
   updateContainer(api)
 }
 
-interface Return {
+interface ExecutorReport {
   readonly tasks: readonly TaskInfo[]
   readonly updates: readonly StatusUpdate[]
 }
@@ -62,7 +62,7 @@ interface Return {
  * that the executor never received are dropped. An executor that never got a task is shut down; the function then
  * returns false. Source: slave.cpp, reregisterExecutor, subscribe.
  */
-function takeBack(api: AgentApi, executor: ExecutorEntry, { tasks, updates }: Return): boolean {
+function reconcileExecutor(api: AgentApi, executor: ExecutorEntry, { tasks, updates }: ExecutorReport): boolean {
   for (const update of updates) statusUpdate(api, update, executor.pid ?? '')
   const { info, id: frameworkId } = frameworkOf(api, executor)
   const known = new Set(tasks.map(({ taskId }) => taskId))
@@ -71,38 +71,38 @@ function takeBack(api: AgentApi, executor: ExecutorEntry, { tasks, updates }: Re
     const reason = 'REASON_SLAVE_RESTARTED'
     const message = 'Task launched during agent restart'
     const { executorId } = executor
-    const own = { frameworkId, taskId, state: stateFor(info, 'TASK_DROPPED'), reason, message, executorId }
-    statusUpdate(api, makeUpdate(api, own), '')
+    const dropped = { frameworkId, taskId, state: stateFor(info, 'TASK_DROPPED'), reason, message, executorId }
+    statusUpdate(api, makeUpdate(api, dropped), '')
   }
   for (const task of checkpointedTasks(api, executor))
     if (executor.launched.has(task.taskId)) watchMemory(api, executor, task)
   executor.everSentTask ||= executor.heard || executor.launched.size > 0
-  const stays = executor.everSentTask || executor.queued.size > 0
-  if (!stays) api.step(executor.machine, { type: 'shutdown' })
-  return stays
+  const hasWork = executor.everSentTask || executor.queued.size > 0
+  if (!hasWork) api.step(executor.machine, { type: 'shutdown' })
+  return hasWork
 }
 
 function reregistered(api: AgentApi, event: SimEvent): void {
-  const executor = takeAddress(api, event)
+  const executor = bindExecutorAddress(api, event)
   const { info: slaveInfo } = api.data
   api.send(event.from ?? '', 'ExecutorReregisteredMessage', { slaveId: slaveInfo.id ?? '', slaveInfo })
-  if (takeBack(api, executor, event as unknown as Return)) updateContainer(api)
+  if (reconcileExecutor(api, executor, event as unknown as ExecutorReport)) updateContainer(api)
 }
 
 function subscribed(api: AgentApi, event: SimEvent): void {
-  const executor = takeAddress(api, event)
+  const executor = bindExecutorAddress(api, event)
   const { info: frameworkInfo } = frameworkOf(api, executor)
   const { info: agentInfo } = api.data
   const { info: executorInfo, containerId } = executor
   const body: ExecutorEvents['SUBSCRIBED'] = { executorInfo, frameworkInfo, agentInfo, containerId }
   api.send(event.from ?? '', '200', {})
-  if (!takeBack(api, executor, event as unknown as Return)) return
+  if (!reconcileExecutor(api, executor, event as unknown as ExecutorReport)) return
   api.send(event.from ?? '', 'SUBSCRIBED', body)
   updateContainer(api)
   api.arm('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { periodic: true })
 }
 
-function beat(api: AgentApi): void {
+function sendHeartbeat(api: AgentApi): void {
   const { pid } = ownExecutor(api)
   if (pid !== null) api.send(pid, 'HEARTBEAT', {})
   api.arm('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { periodic: true })
@@ -161,7 +161,7 @@ function waitStatus({ destroyed, launched }: ExecutorEntry): number {
 }
 
 /** Source: slave.cpp, executorTerminated, sendExecutorTerminatedStatusUpdate. */
-function ended(api: AgentApi): void {
+function executorTerminated(api: AgentApi): void {
   const executor = ownExecutor(api)
   const framework = frameworkOf(api, executor)
   const { termination, executorId, frameworkId } = executor
@@ -186,7 +186,7 @@ export const EXECUTOR_EFFECTS = {
   subscribed,
   updateContainer,
   sendQueued,
-  beat,
+  beat: sendHeartbeat,
   stopRunning: (api) => {
     api.cancel('containerUpdate')
     api.cancel('heartbeat')
@@ -198,9 +198,9 @@ export const EXECUTOR_EFFECTS = {
     reason: 'REASON_EXECUTOR_REGISTRATION_TIMEOUT',
     message: `Executor did not register within ${durationText(api.data.spec.flags.executorRegistrationTimeoutMs)}`,
   })),
-  notePullCutShort: recordTermination((_api, executor) => cutShort('pull', executor)),
-  noteFetchCutShort: recordTermination((_api, executor) => cutShort('fetch', executor)),
-  noteStartCutShort: recordTermination((_api, executor) => cutShort('start', executor)),
+  notePullCutShort: recordTermination((_api, executor) => interruptedLaunch('pull', executor)),
+  noteFetchCutShort: recordTermination((_api, executor) => interruptedLaunch('fetch', executor)),
+  noteStartCutShort: recordTermination((_api, executor) => interruptedLaunch('start', executor)),
   noteReregistrationTimeout: recordTermination((api, executor) => ({
     state: stateFor(frameworkOf(api, executor).info, 'TASK_GONE'),
     reason: 'REASON_EXECUTOR_REREGISTRATION_TIMEOUT',
@@ -218,7 +218,7 @@ export const EXECUTOR_EFFECTS = {
   noteMemoryLimit: recordTermination((_api, executor) => memoryLimitation(executor)),
   destroy,
   reap,
-  ended,
+  ended: executorTerminated,
   forgetMachine: (api) => api.remove(api.id),
 } satisfies Effects<AgentApi>
 

@@ -10,7 +10,7 @@ import { type AgentApi, type ExecutorEntry, executorOf, phaseOf, liveFramework }
 import { updateOf } from './statusUpdates.ts'
 
 /** Returns the executor if it may continue: the agent must know it and not be ending it. */
-function welcome(api: AgentApi, frameworkId: string, executorId: string): ExecutorEntry | null {
+function findLiveExecutor(api: AgentApi, frameworkId: string, executorId: string): ExecutorEntry | null {
   const executor = executorOf(api.data, frameworkId, executorId)
   if (!executor || !liveFramework(api, frameworkId)) return null
   const phase = phaseOf(api, executor)
@@ -29,7 +29,7 @@ export function refuseExecutor(api: AgentApi, event: SimEvent): void {
 
 export function registerExecutor(api: AgentApi, event: Received<'agent', 'RegisterExecutorMessage'>): void {
   const { frameworkId, executorId } = event.body
-  const executor = welcome(api, frameworkId, executorId)
+  const executor = findLiveExecutor(api, frameworkId, executorId)
   if (!executor || phaseOf(api, executor) !== 'registering') return refuseExecutor(api, event)
   executor.pid = event.from ?? null
   api.step(executor.machine, { type: 'registers', from: event.from ?? '', hasWork: hasWork(executor) })
@@ -41,7 +41,7 @@ export function registerExecutor(api: AgentApi, event: Received<'agent', 'Regist
  */
 export function reregisterExecutor(api: AgentApi, event: Received<'agent', 'ReregisterExecutorMessage'>): void {
   const { frameworkId, executorId, tasks, updates } = event.body
-  const executor = welcome(api, frameworkId, executorId)
+  const executor = findLiveExecutor(api, frameworkId, executorId)
   const isBack = executor !== null && phaseOf(api, executor) === 'running'
   if (isBack && api.data.spec.flags.executorReregistrationRetryIntervalMs !== null) return
   if (!executor || isBack) return refuseExecutor(api, event)
@@ -56,7 +56,7 @@ export function subscribeExecutor(api: AgentApi, event: Received<'agent', 'SUBSC
     updateOf(api, frameworkId, executorId, devolve<TaskStatus>(status)),
   )
   if (!executorOf(api.data, frameworkId, executorId)) return api.send(event.from ?? '', '400', {})
-  const executor = welcome(api, frameworkId, executorId)
+  const executor = findLiveExecutor(api, frameworkId, executorId)
   if (!executor) return refuseExecutor(api, event)
   executor.pid = event.from ?? null
   const facts = { v1: true, hasWork: hasWork(executor), tasks, updates }

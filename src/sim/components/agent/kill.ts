@@ -19,14 +19,14 @@ import {
 } from './data.ts'
 import { agentDisk, forgetDisk } from './disk.ts'
 import { removeExecutor, removeFrameworkIfIdle } from './removal.ts'
-import { drained, makeUpdate, noteState, statusUpdate, storeUpdate, type OwnStatus } from './statusUpdates.ts'
+import { withDrainReason, makeUpdate, noteState, statusUpdate, storeUpdate, type OwnStatus } from './statusUpdates.ts'
 import { queuedGroupOf } from './tasks.ts'
 
 const UNDELIVERED = 'Killed before delivery to the executor'
 const GROUP_UNDELIVERED = 'A task within the task group was killed before delivery to the executor'
 
 /** The update that ends a task that was not sent to its executor yet. */
-function undelivered(api: AgentApi, details: Omit<OwnStatus, 'state' | 'reason'>): StatusUpdate {
+function killedBeforeDelivery(api: AgentApi, details: Omit<OwnStatus, 'state' | 'reason'>): StatusUpdate {
   return makeUpdate(api, { ...details, state: 'TASK_KILLED', reason: 'REASON_TASK_KILLED_DURING_LAUNCH' })
 }
 
@@ -41,7 +41,7 @@ function killPending(api: AgentApi, framework: FrameworkEntry, launch: Launch): 
   const message = launch.group ? GROUP_UNDELIVERED : UNDELIVERED
   const { id: frameworkId, info } = framework
   const updates = taskIds.map((taskId) =>
-    drained(api, framework, undelivered(api, { frameworkId, executorId, taskId, message })),
+    withDrainReason(api, framework, killedBeforeDelivery(api, { frameworkId, executorId, taskId, message })),
   )
   for (const taskId of taskIds) framework.pending.delete(taskId)
   removeFrameworkIfIdle(api, framework)
@@ -60,7 +60,7 @@ function kill(api: AgentApi, executor: ExecutorEntry, taskId: string, killPolicy
     const message = group && phase === 'registering' ? GROUP_UNDELIVERED : UNDELIVERED
     const { frameworkId, executorId } = executor
     for (const id of queuedGroupOf(executor, taskId))
-      statusUpdate(api, undelivered(api, { frameworkId, executorId, taskId: id, message }), '')
+      statusUpdate(api, killedBeforeDelivery(api, { frameworkId, executorId, taskId: id, message }), '')
     // An executor that has not registered yet is shut down when it does.
     const isIdle = executor.queued.size === 0 && !executor.everSentTask
     if (isIdle && phase === 'running') api.step(executor.machine, { type: 'shutdown' })

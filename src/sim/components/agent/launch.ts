@@ -1,5 +1,6 @@
 /**
- * A launch on its agent: pending, then the checks, then the queue of an executor. Source: slave.cpp, run, _run, __run.
+ * Launches tasks: a launch is pending until it is authorized, then checked, then queued on its executor. Source:
+ * slave.cpp, run, _run, __run.
  */
 import type { FrameworkInfo, ExecutorInfo } from '#model/messages/objects.ts'
 import type { Received } from '../../kernel/handlers.ts'
@@ -29,7 +30,7 @@ const AUTHORIZATION_MS = 1
 export function frameworkFor(api: AgentApi, frameworkId: string, info: FrameworkInfo, pid: string): FrameworkEntry {
   const known = api.data.frameworks.get(frameworkId)
   if (known) return known
-  const made: FrameworkEntry = {
+  const entry: FrameworkEntry = {
     id: frameworkId,
     info: { ...info, id: frameworkId },
     pid,
@@ -37,9 +38,9 @@ export function frameworkFor(api: AgentApi, frameworkId: string, info: Framework
     pending: new Map(),
     executors: new Map(),
   }
-  api.data.frameworks.set(frameworkId, made)
-  checkpointFramework(api, made)
-  return made
+  api.data.frameworks.set(frameworkId, entry)
+  checkpointFramework(api, entry)
+  return entry
 }
 
 type RunMessage = Received<'agent', 'RunTaskMessage' | 'RunTaskGroupMessage'>
@@ -83,11 +84,11 @@ export function launchAuthorized(api: AgentApi): void {
     for (const { taskId } of launch.tasks)
       if (framework.pending.get(taskId) === launch) framework.pending.delete(taskId)
     if (!alive || framework.terminating) abandon(api, framework, launch)
-    else check(api, framework, launch)
+    else queueOrDrop(api, framework, launch)
   }
 }
 
-/** Ends a launch without a task. */
+/** Cleans up after a launch whose tasks will not start. */
 function abandon(api: AgentApi, framework: FrameworkEntry, launch: Launch): void {
   removeFrameworkIfIdle(api, framework)
   tellNotLaunched(api, framework.id, launch)
@@ -101,9 +102,9 @@ function tellNotLaunched(api: AgentApi, frameworkId: string, { launchExecutor, e
   if (launchExecutor === true) tellExecutorExited(api, frameworkId, executor.executorId, -1)
 }
 
-type Why = Pick<OwnStatus, 'reason' | 'message' | 'executorId'>
+type DropCause = Pick<OwnStatus, 'reason' | 'message' | 'executorId'>
 
-function reportDropped(api: AgentApi, framework: FrameworkEntry, { tasks }: Launch, why: Why): void {
+function reportDropped(api: AgentApi, framework: FrameworkEntry, { tasks }: Launch, why: DropCause): void {
   const state = stateFor(framework.info, 'TASK_DROPPED')
   for (const { taskId } of tasks) {
     noteState(api, framework.info.name, { taskId, state, reason: why.reason })
@@ -112,7 +113,7 @@ function reportDropped(api: AgentApi, framework: FrameworkEntry, { tasks }: Laun
 }
 
 /** Checks a launch. The first failed check drops it. Source: slave.cpp, __run. */
-function check(api: AgentApi, framework: FrameworkEntry, launch: Launch): void {
+function queueOrDrop(api: AgentApi, framework: FrameworkEntry, launch: Launch): void {
   const { generated, launchExecutor } = launch
   const { executorId } = launch.executor
   const executor = framework.executors.get(executorId)

@@ -33,7 +33,7 @@ export function failingSteps(api: Now, agent: string, { info, queued }: Executor
 }
 
 /** Docker adds the tag `latest` to an image without one. Source: docker/docker.cpp, pull. */
-function tagged(image: string): string {
+function withDefaultTag(image: string): string {
   return image.split('/').at(-1)?.includes(':') === true ? image : `${image}:latest`
 }
 
@@ -46,7 +46,7 @@ export function fetchError(containerId: string, end = 'exited with status 1'): s
 /** The scenario does not say why a step fails, so each message has a common cause. */
 function causeOf(step: string, { info, containerId }: ExecutorEntry): string {
   const isDocker = info.container?.type === 'DOCKER'
-  const image = tagged(info.container?.image ?? '')
+  const image = withDefaultTag(info.container?.image ?? '')
   if (step === 'fetch') return fetchError(containerId)
   if (step === 'pull')
     return isDocker
@@ -77,7 +77,7 @@ export function destroyedDuring(during: string): Termination {
  * time the agent waits for it. Source: slave.cpp, registerExecutorTimeout, executorLaunched; destroy of both
  * containerizers.
  */
-export function cutShort(step: 'pull' | 'fetch' | 'start', { info, containerId }: ExecutorEntry): Termination {
+export function interruptedLaunch(step: 'pull' | 'fetch' | 'start', { info, containerId }: ExecutorEntry): Termination {
   const isDocker = info.container?.type === 'DOCKER'
   const cause = {
     pull: 'discarded',

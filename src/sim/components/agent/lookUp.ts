@@ -1,3 +1,4 @@
+/** Finds executors across all agents, for users' actions on tasks and launches. */
 import type { ActionApi } from '../../kernel/definition.ts'
 import { agentIds } from '../../kernel/sim.ts'
 import { type AgentData, type ExecutorEntry, executorsOf } from './data.ts'
@@ -10,7 +11,7 @@ export function* allExecutors(api: ActionApi): Generator<{ agent: string; execut
   }
 }
 
-export function findExecutor(api: ActionApi, isMeant: (executor: ExecutorEntry) => boolean): ExecutorEntry | undefined {
-  for (const { executor } of allExecutors(api)) if (isMeant(executor)) return executor
+export function findExecutor(api: ActionApi, matches: (executor: ExecutorEntry) => boolean): ExecutorEntry | undefined {
+  for (const { executor } of allExecutors(api)) if (matches(executor)) return executor
   return undefined
 }

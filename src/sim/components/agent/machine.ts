@@ -38,7 +38,7 @@ const agent = chartWith<typeof AGENT_EFFECTS, AgentContext, AgentSpec>().extend(
 const fromMaster = <const A extends string>(...actions: readonly A[]) => ({ guard: 'fromMaster' as const, actions })
 
 /** Messages that the agent accepts from its master, registered or not. */
-const work = {
+const masterMessages = {
   RunTaskMessage: fromMaster('runTask'),
   RunTaskGroupMessage: fromMaster('runTaskGroup'),
   KillTaskMessage: fromMaster('killTask'),
@@ -50,7 +50,7 @@ const work = {
 } as const
 
 /** Messages of executors, which are handled with or without a master. */
-const executors = {
+const executorMessages = {
   RegisterExecutorMessage: { actions: 'registerExecutor' },
   ReregisterExecutorMessage: { actions: 'reregisterExecutor' },
   SUBSCRIBE: { actions: 'subscribeExecutor' },
@@ -59,7 +59,7 @@ const executors = {
   SIGUSR1: [{ guard: 'hasId', target: '#agent.terminating', actions: 'unregister' }, { target: '#agent.terminating' }],
 } as const
 
-const admitted = {
+const toRunning = {
   target: '#agent.running',
   actions: ['noteId', 'checkpointId', 'resumeUpdates', 'tellTotals'],
 } as const
@@ -111,18 +111,18 @@ export const agentMachine = agent.createMachine({
     disconnected: {
       initial: 'noMaster',
       entry: 'pauseUpdates',
-      on: { ...executors, detected: [{ guard: 'leads', target: '.registering' }, { target: '.noMaster' }] },
+      on: { ...executorMessages, detected: [{ guard: 'leads', target: '.registering' }, { target: '.noMaster' }] },
       states: {
         noMaster: { entry: 'findLeader' },
         registering: {
           entry: ['linkMaster', 'waitToRegister'],
           exit: 'stopRegistering',
           on: {
-            ...work,
+            ...masterMessages,
             registrationBackoff: { actions: 'register' },
             SlaveRegisteredMessage: [
-              { ...admitted, guard: 'isFirstId' },
-              { ...admitted, guard: 'isOwnId' },
+              { ...toRunning, guard: 'isFirstId' },
+              { ...toRunning, guard: 'isOwnId' },
             ],
             SlaveReregisteredMessage: {
               guard: 'isOwnId',
@@ -139,8 +139,8 @@ export const agentMachine = agent.createMachine({
       entry: 'watchMaster',
       exit: 'stopWatching',
       on: {
-        ...work,
-        ...executors,
+        ...masterMessages,
+        ...executorMessages,
         SlaveRegisteredMessage: [
           { guard: 'isOwnId', actions: 'tellTotals' },
           { guard: 'fromMaster', target: 'crashed' },

@@ -39,7 +39,7 @@ export function memoryGrown(api: AgentApi, { taskId }: SimEvent): void {
 }
 
 /** Executor of a task, from the data of the task's agent; undefined if that agent is down. */
-const placeOf = (api: ActionApi, task: string) => findExecutor(api, ({ launched }) => launched.has(task))
+const executorOfTask = (api: ActionApi, task: string) => findExecutor(api, ({ launched }) => launched.has(task))
 
 /**
  * Mesos destroys the container that has the cgroup: a nested one, or the executor's with all its tasks. In a Docker
@@ -48,13 +48,13 @@ const placeOf = (api: ActionApi, task: string) => findExecutor(api, ({ launched 
 export const exceedMemory: ActionDefinition<ActionOf<'exceedMemory'>> = {
   possible: (api, { task }) => {
     if (api.stateOf(`task:${task}`) !== 'running') return refuse('taskNotRunning', { task })
-    const place = placeOf(api, task)
-    return place && api.stateOf(place.machine) === 'running' ? null : refuse('containerNotWatched', { task })
+    const owner = executorOfTask(api, task)
+    return owner && api.stateOf(owner.machine) === 'running' ? null : refuse('containerNotWatched', { task })
   },
   perform: (api, { task }) => {
-    const place = placeOf(api, task)
-    if (place?.info.container?.type === 'DOCKER') api.step(`task:${task}`, { type: 'end', exitCode: KILLED_STATUS })
-    else if (hasOwnCgroup(place?.info.container)) api.step(`task:${task}`, { type: 'memoryLimit' })
-    else if (place) api.step(place.machine, { type: 'memoryLimit' })
+    const owner = executorOfTask(api, task)
+    if (owner?.info.container?.type === 'DOCKER') api.step(`task:${task}`, { type: 'end', exitCode: KILLED_STATUS })
+    else if (hasOwnCgroup(owner?.info.container)) api.step(`task:${task}`, { type: 'memoryLimit' })
+    else if (owner) api.step(owner.machine, { type: 'memoryLimit' })
   },
 }

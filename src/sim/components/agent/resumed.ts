@@ -1,6 +1,6 @@
 /**
- * An agent that was registered before the scenario began. Its executors and tasks run from the start, and it detects
- * the current master as after a failover. Source: slave.cpp, detected.
+ * Restores an agent that was registered before the scenario began. Its executors and tasks run from the start, and it
+ * detects the current master as after a failover. Source: slave.cpp, detected.
  */
 import { must, assert } from '#base/assert.ts'
 import { EPOCH_MS } from '#base/units.ts'
@@ -21,12 +21,12 @@ import { streamFiles, streamKey, type StreamRecord } from './updatesData.ts'
 /** Remaining start-up time of a container that was starting when the scenario began. */
 const STILL_PULLING_MS = 10_000
 
-const BEGUN = 'begun'
+const STARTED_KEY = 'begun'
 
 /** Whether this is the first start of an agent that ran before the scenario. Later starts read its disk. */
 export function ranBefore(api: AgentApi): boolean {
-  const isFirst = api.disk[BEGUN] === undefined
-  api.disk[BEGUN] = true
+  const isFirst = api.disk[STARTED_KEY] === undefined
+  api.disk[STARTED_KEY] = true
   return isFirst && api.data.spec.agentId !== null
 }
 
@@ -39,20 +39,20 @@ export function resume(api: AgentApi): void {
   disk.reserved = resourceText(reserved)
   data.info = { ...data.info, id: must(slaveId, 'the agent was registered') }
   const own = new Map(executors.map((executor) => [`${executor.framework} ${executor.id}`, executor]))
-  for (const executor of executors) executorBefore(api, executor)
+  for (const executor of executors) ensureExecutor(api, executor)
   for (const task of tasks) {
-    const of = task.executor === null ? null : (own.get(`${task.framework} ${task.executor}`) ?? unlisted(task))
-    takeTask(api, task, of)
+    const of = task.executor === null ? null : (own.get(`${task.framework} ${task.executor}`) ?? stubExecutor(task))
+    restoreTask(api, task, of)
   }
-  for (const executor of executorsOf(data)) begin(api, executor)
+  for (const executor of executorsOf(data)) startExecutor(api, executor)
 }
 
 /** An executor that is missing in the state of a master before 0.24, which lists executors only with their tasks. */
-function unlisted({ framework, executor, role }: RunningTask): RunningExecutor {
+function stubExecutor({ framework, executor, role }: RunningTask): RunningExecutor {
   return { id: executor ?? '', framework, resources: [], role, type: 'CUSTOM' }
 }
 
-function frameworkBefore(api: AgentApi, id: string): FrameworkEntry {
+function ensureFramework(api: AgentApi, id: string): FrameworkEntry {
   const info = infoBefore(api.scenario, id)
   return frameworkFor(api, info.id ?? '', info, `driver:${id}`)
 }
@@ -61,8 +61,8 @@ function roleOf(scenario: Scenario, { framework, role }: RunningTask | RunningEx
   return role ?? infoBefore(scenario, framework).roles[0] ?? '*'
 }
 
-function executorBefore(api: AgentApi, executor: RunningExecutor): ExecutorEntry {
-  const framework = frameworkBefore(api, executor.framework)
+function ensureExecutor(api: AgentApi, executor: RunningExecutor): ExecutorEntry {
+  const framework = ensureFramework(api, executor.framework)
   const info: ExecutorInfo = {
     type: executor.type,
     executorId: executor.id,
@@ -83,8 +83,8 @@ function add(api: AgentApi, framework: FrameworkEntry, info: ExecutorInfo, gener
   return executor
 }
 
-function takeTask(api: AgentApi, task: RunningTask, of: RunningExecutor | null): void {
-  const framework = frameworkBefore(api, task.framework)
+function restoreTask(api: AgentApi, task: RunningTask, of: RunningExecutor | null): void {
+  const framework = ensureFramework(api, task.framework)
   const info: TaskInfo = {
     name: task.name ?? task.id,
     taskId: task.id,
@@ -93,7 +93,7 @@ function takeTask(api: AgentApi, task: RunningTask, of: RunningExecutor | null):
     allocationInfo: { role: roleOf(api.scenario, task) },
     ...(task.image === null ? {} : { container: { type: 'DOCKER', image: task.image } as const }),
   }
-  const executor = of ? executorBefore(api, of) : add(api, framework, executorForCommand(api, info, framework.id), true)
+  const executor = of ? ensureExecutor(api, of) : add(api, framework, executorForCommand(api, info, framework.id), true)
   checkpointTask(api, executor, info)
   if (task.image !== null) api.data.images.set(task.image, 0)
   if (isTerminal(task.state)) executor.terminated.set(task.id, taskRecord(executor, info, task.state))
@@ -120,7 +120,7 @@ function isStarting({ state, executor }: RunningTask): boolean {
   return state === 'TASK_STAGING' && executor === null
 }
 
-function begin(api: AgentApi, executor: ExecutorEntry): void {
+function startExecutor(api: AgentApi, executor: ExecutorEntry): void {
   const input = { ...machineInput(api, executor), pullMs: null, fetchMs: null }
   if (executor.queued.size > 0) {
     executor.pid = null

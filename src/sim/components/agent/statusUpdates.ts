@@ -41,7 +41,7 @@ export function makeUpdate(api: AgentApi, own: OwnStatus): StatusUpdate {
   return { frameworkId, ...by, slaveId, status, timestamp, uuid }
 }
 
-/** Records a change of a task in the agent's data. Called only for tasks that the agent has. */
+/** Writes the agent's view of a task's state to the trace. Called only for tasks that the agent has. */
 export function noteState(api: AgentApi, framework: string, status: EndStatus & { readonly taskId: string }): void {
   const { taskId: task, state, reason = null, message, healthy } = status
   api.task({ framework, task, agent: agentId(api), state, seenBy: 'agent', reason })
@@ -49,7 +49,7 @@ export function noteState(api: AgentApi, framework: string, status: EndStatus & 
     noteCause(api, { note: 'end', framework, task, reason, message, healthy })
 }
 
-/** `pid`: address of the executor that gets an acknowledgement once the update is stored. */
+/** Passes an update to the status-update manager. `pid`: the executor to acknowledge it to; empty for none. */
 export function storeUpdate(api: AgentApi, update: StatusUpdate, framework: string, checkpoint = false, pid = '') {
   api.send(`updates:${agentId(api)}`, 'update', { update, framework, checkpoint, pid })
 }
@@ -58,7 +58,7 @@ export function storeUpdate(api: AgentApi, update: StatusUpdate, framework: stri
  * Changes the update of a task that a draining agent kills. If the agent is to be marked gone, TASK_KILLING is reported
  * as the end already, although the process still runs. Source: slave.cpp, statusUpdate.
  */
-export function drained(api: AgentApi, framework: FrameworkEntry, update: StatusUpdate): StatusUpdate {
+export function withDrainReason(api: AgentApi, framework: FrameworkEntry, update: StatusUpdate): StatusUpdate {
   const { draining } = api.data
   const { state } = update.status
   if (draining === null || (state !== 'TASK_KILLING' && state !== 'TASK_KILLED')) return update
@@ -74,7 +74,7 @@ export function drained(api: AgentApi, framework: FrameworkEntry, update: Status
 export function statusUpdate(api: AgentApi, given: StatusUpdate, pid: string): void {
   const framework = liveFramework(api, given.frameworkId)
   if (!framework || given.uuid === undefined) return
-  const update = drained(api, framework, given)
+  const update = withDrainReason(api, framework, given)
   const { name } = framework.info
   const executor = executorWithTask(framework, update.status.taskId)
   if (!executor) return storeUpdate(api, update, name, false, pid)

@@ -1,4 +1,7 @@
-/** Buckets of an agent's tasks. Source: slave.cpp, Executor::updateTaskState, Framework. */
+/**
+ * Moves an agent's tasks between an executor's buckets: queued, launched, terminated. Source: slave.cpp,
+ * Executor::updateTaskState, Framework.
+ */
 import type { Task, TaskInfo, TaskStatus } from '#model/messages/objects.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { withStatus } from '../seenStatuses.ts'

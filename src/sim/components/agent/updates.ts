@@ -44,7 +44,7 @@ function openStream(api: UpdatesApi, { frameworkId, framework, taskId }: StreamF
   return entry
 }
 
-function restoreStream(api: UpdatesApi, entry: StreamEntry): void {
+function spawnStream(api: UpdatesApi, entry: StreamEntry): void {
   const input: StreamInput = { key: entry.key, pending: entry.pending.length > 0 }
   api.spawn('updates/task', entry.machine, input)
 }
@@ -53,7 +53,7 @@ function isPaused(api: UpdatesApi): boolean {
   return api.stateOf(`updates:${api.data.agent}`) === 'paused'
 }
 
-function point(api: UpdatesApi, entry: StreamEntry): void {
+function recordPendingCount(api: UpdatesApi, entry: StreamEntry): void {
   api.point(updatesSeries(api.data.agent, entry.taskId), entry.pending.length)
 }
 
@@ -67,8 +67,8 @@ function replay(api: UpdatesApi): void {
         entry.received.add(must(record.update.uuid, 'a stored update has a uuid'))
       } else entry.pending.shift()
     }
-    restoreStream(api, entry)
-    point(api, entry)
+    spawnStream(api, entry)
+    recordPendingCount(api, entry)
   }
 }
 
@@ -81,7 +81,7 @@ function store(api: UpdatesApi, event: Received<'updates', 'update'>): void {
     const file = { frameworkId, framework, taskId: status.taskId, records: [] }
     entry = openStream(api, file, checkpoint)
     if (checkpoint) streamFiles(api.disk)[entry.key] = file
-    restoreStream(api, entry)
+    spawnStream(api, entry)
   }
   const known = entry.received.has(uuid)
   api.step(entry.machine, { type: 'update', update, known, paused: isPaused(api) })
@@ -99,7 +99,7 @@ function acknowledge(api: UpdatesApi, event: Received<'updates', 'acknowledgemen
   api.send(api.data.agent, 'acknowledged', { frameworkId, taskId, open: !terminal })
 }
 
-function toAll(type: string) {
+function stepAllStreams(type: string) {
   return (api: UpdatesApi): void => {
     for (const { machine } of api.data.streams.values()) api.step(machine, { type })
   }
@@ -117,8 +117,8 @@ export const UPDATES_EFFECTS = {
   replay,
   store: on('update', store),
   acknowledge: on('acknowledgement', acknowledge),
-  pauseStreams: toAll('pause'),
-  resumeStreams: toAll('resume'),
+  pauseStreams: stepAllStreams('pause'),
+  resumeStreams: stepAllStreams('resume'),
   closeStreams: on('cleanup', closeStreams),
 } satisfies Effects<UpdatesApi>
 
@@ -140,7 +140,7 @@ function append(api: UpdatesApi, event: SimEvent): void {
   entry.pending.push(update)
   entry.received.add(must(update.uuid, 'a stored update has a uuid'))
   if (entry.checkpoint) streamFiles(api.disk)[entry.key]?.records.push({ type: 'UPDATE', update })
-  point(api, entry)
+  recordPendingCount(api, entry)
 }
 
 /** Sends the oldest update. Its retry interval begins with the shortest, and doubles. */
@@ -159,7 +159,7 @@ function pop(api: UpdatesApi, event: SimEvent): void {
   entry.pending.shift()
   entry.inFlight.delete(uuid)
   if (entry.checkpoint) streamFiles(api.disk)[entry.key]?.records.push({ type: 'ACK', uuid })
-  point(api, entry)
+  recordPendingCount(api, entry)
 }
 
 /** Closes a stream after its final update. Queued updates are deleted too, because they will not be acknowledged. */

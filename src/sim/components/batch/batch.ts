@@ -24,10 +24,10 @@ import {
   type BatchApi,
   type BatchData,
   type BatchStore,
-  storedBefore,
+  initialStore,
   takeNewlyDue,
   taskIdOf,
-  waiting,
+  countDue,
   wantsAny,
 } from './data.ts'
 import * as calls from './calls.ts'
@@ -39,7 +39,7 @@ import { noteCause } from '../causes.ts'
 
 function batchData(input: unknown, scenario: Scenario): BatchData {
   const spec = frameworkSpec('batch', input, scenario)
-  const store = storedBefore(spec, scenario.agents)
+  const store = initialStore(spec, scenario.agents)
   const filters = { refuseSeconds: spec.refuseMs / 1000 }
   return { framework: spec.id, spec, driver: '', store, pending: 0, filters, answers: new Map() }
 }
@@ -62,7 +62,7 @@ function noteDue(api: BatchApi): void {
 
 function countPending(api: BatchApi): void {
   noteDue(api)
-  const { pending, nextAt } = waiting(api.data.store, api.now)
+  const { pending, nextAt } = countDue(api.data.store, api.now)
   api.data.pending = pending
   if (nextAt !== null) api.arm('taskDue', nextAt - api.now, { type: 'taskDue' })
 }
@@ -99,12 +99,12 @@ function answerOffers(
   event: MessageEvent<'resourceOffers' | 'OFFERS', { readonly offers: readonly Offer[] }>,
 ): void {
   const { offers } = event.body
-  const wants = wantsAny(api.data.store, api.now)
+  const hasDueTasks = wantsAny(api.data.store, api.now)
   noteDue(api)
   for (const offer of offers) {
     const given = takeAnswer(api.data.answers, offer.hostname)
-    if (wants) answer(api, offer, given)
-    else giveBack(api, offer, given)
+    if (hasDueTasks) answer(api, offer, given)
+    else declineOrUnreserve(api, offer, given)
   }
   countPending(api)
 }
@@ -126,7 +126,7 @@ function answer(api: BatchApi, offer: Offer, given: OfferAnswer | null): void {
   const { data } = api
   const { role } = offer.allocationInfo
   const { launches, reserved } = reserving(firstFit(data.store.batches, offer.resources, api.now, given?.launch), role)
-  if (launches.length === 0) return giveBack(api, offer, given)
+  if (launches.length === 0) return declineOrUnreserve(api, offer, given)
   const first = reserved.length === 0 ? [] : [reserveOperation(reserved, role)]
   calls.accept(api, offer.id, [...first, ...operationsOf(data, launches, offer.slaveId)])
   noteReserved(data.store, offer.slaveId, reserved)
@@ -134,7 +134,7 @@ function answer(api: BatchApi, offer: Offer, given: OfferAnswer | null): void {
 }
 
 /** Declines an offer without a launch, or accepts it to unreserve resources that are not needed any more. */
-function giveBack(api: BatchApi, offer: Offer, given: OfferAnswer | null): void {
+function declineOrUnreserve(api: BatchApi, offer: Offer, given: OfferAnswer | null): void {
   const operation = unreserveOperation(api.data.store, offer)
   if (operation === null) calls.decline(api, offer.id, filtersOf(given, api.data.filters))
   else calls.accept(api, offer.id, [operation])
@@ -172,14 +172,14 @@ function noteUpdate(
   }
   const { onDone } = data.spec
   const done = data.store.open === 0 && before > 0 && onDone !== null
-  if (task && status.state === 'TASK_RUNNING') greet(api, task.slaveId)
+  if (task && status.state === 'TASK_RUNNING') messageExecutor(api, task.slaveId)
   if (done && onDone === 'teardown' && data.spec.api === 'v0') return leave(api, onDone)
   calls.returnFromUpdate(api, status)
   if (done) leave(api, onDone)
 }
 
 /** Sends a message to the framework's own executor. A command executor would ignore it. */
-function greet(api: BatchApi, slaveId: string): void {
+function messageExecutor(api: BatchApi, slaveId: string): void {
   const { executor, messageToExecutor } = api.data.spec
   if (executor === 'custom' && messageToExecutor !== null)
     calls.message(api, CUSTOM_EXECUTOR, slaveId, messageToExecutor)

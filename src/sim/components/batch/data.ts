@@ -10,7 +10,7 @@ import type { OfferAnswers } from '../offerAnswers.ts'
 export interface Batch {
   readonly spec: TaskSpec
   next: number
-  /** Set once the series `causes` has the batch. */
+  /** Set once the batch was recorded as due in the trace's `causes` series. */
   isNoted?: true
 }
 
@@ -68,7 +68,7 @@ export function makeStore(tasks: readonly TaskSpec[]): BatchStore {
 }
 
 /** Initial store, with the tasks that run on agents when the scenario begins. */
-export function storedBefore(spec: BatchSpec, agents: readonly AgentSpec[]): BatchStore {
+export function initialStore(spec: BatchSpec, agents: readonly AgentSpec[]): BatchStore {
   const store = makeStore(spec.tasks)
   store.frameworkId = spec.frameworkId
   if (spec.frameworkId === null) return store
@@ -89,7 +89,7 @@ export function addBatches(store: BatchStore, tasks: readonly TaskSpec[]): void 
 }
 
 /** Number of due launches, and the time of the next later one (null: none). */
-export function waiting(store: BatchStore, now: number): { readonly pending: number; readonly nextAt: number | null } {
+export function countDue(store: BatchStore, now: number): { readonly pending: number; readonly nextAt: number | null } {
   let pending = 0
   let nextAt: number | null = null
   for (const { spec, next } of store.batches) {

@@ -86,10 +86,10 @@ interface Fitted {
   readonly resources: readonly string[]
 }
 
-function fitSome(offered: Resources, spec: TaskSpec, most: number): Fitted {
+function fitSome(offered: Resources, spec: TaskSpec, maxTasks: number): Fitted {
   let rest = offered
   const resources: string[] = []
-  while (resources.length < most) {
+  while (resources.length < maxTasks) {
     const taken = take(rest, spec)
     if (taken === null) break
     resources.push(formatResources(taken))
@@ -107,8 +107,8 @@ function fitGroup(offered: Resources, spec: TaskSpec, left: number): Fitted {
 }
 
 /**
- * Returns the launches that fit the offer, in the order of the document, without changing the batches. `chosen`: ids,
- * one for each launch; absent: all tasks.
+ * Returns the launches that fit the offer, in the order of the document, without changing the batches. `chosen`: the
+ * batch ids that the user picked, one for each task to launch; absent: all tasks.
  */
 export function firstFit(
   batches: readonly Batch[],
@@ -120,8 +120,8 @@ export function firstFit(
   const launches: Launch[] = []
   for (const batch of batches) {
     const { spec, next } = batch
-    const some = chosen?.filter((id) => id === spec.id).length ?? Infinity
-    const left = Math.min(some, sizeOf(spec) - next)
+    const chosenCount = chosen?.filter((id) => id === spec.id).length ?? Infinity
+    const left = Math.min(chosenCount, sizeOf(spec) - next)
     if (left === 0 || spec.atMs > now) continue
     const fitted = spec.group ? fitGroup(rest, spec, left) : fitSome(rest, spec, Math.min(left, spec.perOffer ?? left))
     rest = fitted.rest

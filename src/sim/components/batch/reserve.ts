@@ -25,10 +25,10 @@ export function reserving(launches: readonly Launch[], role: string): Reserving 
     if (!launch.batch.spec.reserve) return launch
     const resources = launch.resources.map((text) => {
       const taken = resourcesIn(text)
-      const plain = taken.filter((entry) => entry.role === '*')
-      const own = withRole(plain, role)
+      const unreserved = taken.filter((entry) => entry.role === '*')
+      const own = withRole(unreserved, role)
       reserved = addResources(reserved, own)
-      return formatResources(addResources(subtractResources(taken, plain), own))
+      return formatResources(addResources(subtractResources(taken, unreserved), own))
     })
     return { ...launch, resources }
   })
@@ -46,7 +46,7 @@ export function noteReserved(store: BatchStore, slaveId: string, reserved: Resou
 }
 
 /** Whether a task with `reserve` is still to be launched or has not ended. */
-function isWanted(store: BatchStore): boolean {
+function needsReservations(store: BatchStore): boolean {
   return store.batches.some(({ spec, next }) => {
     if (!spec.reserve) return false
     if (next < sizeOf(spec)) return true
@@ -60,12 +60,12 @@ export function unreserveOperation(store: BatchStore, offer: Offer): Operation |
   if (store.reserved.size === 0) return null
   const { role } = offer.allocationInfo
   const ours = resourcesIn(store.reserved.get(offer.slaveId) ?? '')
-  if (ours.length === 0 || isWanted(store)) return null
+  if (ours.length === 0 || needsReservations(store)) return null
   const missing = subtractResources(ours, resourcesIn(offer.resources))
-  const back = subtractResources(ours, missing).filter((entry) => entry.role === role)
-  if (back.length === 0) return null
-  const left = subtractResources(ours, back)
+  const toUnreserve = subtractResources(ours, missing).filter((entry) => entry.role === role)
+  if (toUnreserve.length === 0) return null
+  const left = subtractResources(ours, toUnreserve)
   if (left.length === 0) store.reserved.delete(offer.slaveId)
   else store.reserved.set(offer.slaveId, formatResources(left))
-  return { type: 'UNRESERVE', role, resources: formatResources(withRole(back, '*')) }
+  return { type: 'UNRESERVE', role, resources: formatResources(withRole(toUnreserve, '*')) }
 }

@@ -68,7 +68,7 @@ function tellConnection(api: ClientApi, event: Received<'client', '200'>): void 
   if (type !== null) api.step(connectionOf(frameworkOf(event.from ?? '')), { type })
 }
 
-function hear(api: ClientApi, event: Received<'client', 'status_update_event'>): void {
+function recordStatusUpdate(api: ClientApi, event: Received<'client', 'status_update_event'>): void {
   const { taskId, taskStatus, host } = event.body
   const framework = frameworkOf(event.from ?? '')
   api.task({ framework, task: taskId, agent: host, state: taskStatus, seenBy: 'client', reason: null })
@@ -88,7 +88,7 @@ export const CLIENT_EFFECTS = {
   lookForSchedulers,
   request,
   tellConnection: on('200', tellConnection),
-  hear: on('status_update_event', hear),
+  hear: on('status_update_event', recordStatusUpdate),
   connectionLost,
 } satisfies Effects<ClientApi>
 

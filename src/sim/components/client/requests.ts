@@ -17,7 +17,7 @@ export interface NamedRequest {
 type Query = Readonly<Record<string, string>>
 
 /** Query with `force`, only if the user set it: Marathon has its own defaults. */
-function forced(event: SimEvent): Query | undefined {
+function queryOf(event: SimEvent): Query | undefined {
   return event['force'] === undefined ? undefined : { force: String(event['force']) }
 }
 
@@ -69,30 +69,30 @@ function anyRequest(event: SimEvent): NamedRequest {
 }
 
 function onApp(name: RequestName, suffix = '') {
-  return (event: SimEvent) => namedRequest(name, pathOf(String(event['app'])) + suffix, forced(event))
+  return (event: SimEvent) => namedRequest(name, pathOf(String(event['app'])) + suffix, queryOf(event))
 }
 
-/** A request to a BCS scheduler. Its papers name no paths, so these are ours. Source: docs/reference/bcs.md#connections. */
+/** A request to a BCS scheduler. The paths are ours: BCS names none. Source: docs/reference/bcs.md#connections. */
 function onProcess(name: RequestName, suffix = '') {
   return (event: SimEvent) => namedRequest(name, `/processes/${String(event['process'])}${suffix}`)
 }
 
 /** The request of each action. */
 export const REQUESTS: Readonly<Record<string, (event: SimEvent) => NamedRequest>> = {
-  submitApp: (event) => namedRequest('POST /v2/apps', '/v2/apps', forced(event), event['app']),
+  submitApp: (event) => namedRequest('POST /v2/apps', '/v2/apps', queryOf(event), event['app']),
   updateApp: (event) =>
-    namedRequest('PUT /v2/apps/{id}', pathOf(String(fieldOf(event['app'], 'id'))), forced(event), event['app']),
+    namedRequest('PUT /v2/apps/{id}', pathOf(String(fieldOf(event['app'], 'id'))), queryOf(event), event['app']),
   submitGroup: (event) =>
     namedRequest(
       event['isThere'] === true ? 'PUT /v2/groups' : 'POST /v2/groups',
       '/v2/groups',
-      forced(event),
+      queryOf(event),
       event['group'],
     ),
   cancelDeployment: (event) =>
-    namedRequest('DELETE /v2/deployments/{id}', `/v2/deployments/${String(event['deployment'])}`, forced(event)),
+    namedRequest('DELETE /v2/deployments/{id}', `/v2/deployments/${String(event['deployment'])}`, queryOf(event)),
   scaleApp: (event) =>
-    namedRequest('PUT /v2/apps/{id}', pathOf(String(event['app'])), forced(event), { instances: event['instances'] }),
+    namedRequest('PUT /v2/apps/{id}', pathOf(String(event['app'])), queryOf(event), { instances: event['instances'] }),
   restartApp: onApp('POST /v2/apps/{id}/restart', '/restart'),
   destroyApp: onApp('DELETE /v2/apps/{id}'),
   resetDelay: (event) =>

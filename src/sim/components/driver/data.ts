@@ -25,7 +25,7 @@ export interface DriverData {
   readonly scheduler: string
   readonly implicitAcknowledgements: boolean
   readonly stopsWhenDisconnected: boolean
-  /** Set from that callback on. The real callback is synchronous, so the driver never subscribes to the new leader. */
+  /** Set once such a scheduler got `disconnected`. The real callback is synchronous, so no SUBSCRIBE may follow. */
   isStopping: boolean
   info: FrameworkInfo
   suppressedRoles: readonly string[]

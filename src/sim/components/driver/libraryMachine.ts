@@ -17,10 +17,10 @@ const library = chartWith<typeof LIBRARY_EFFECTS>().extend({
   },
 })
 
-const toUser = { guard: 'fromMaster', actions: 'received' } as const
+const toScheduler = { guard: 'fromMaster', actions: 'received' } as const
 
 /** Every end of the connections is reported to the scheduler, and the leader is detected again. */
-const broken = { target: '#library.started.disconnected', actions: ['disconnected', 'findLeader'] } as const
+const connectionLost = { target: '#library.started.disconnected', actions: ['disconnected', 'findLeader'] } as const
 
 const tryAgain = { target: 'connected' } as const
 const refused = { target: 'connected', actions: 'refused' } as const
@@ -80,22 +80,22 @@ export const libraryMachine = library.createMachine({
                 400: { actions: 'callRefused' },
                 401: { actions: 'callRefused' },
                 403: { actions: 'callRefused' },
-                SUBSCRIBED: toUser,
-                OFFERS: toUser,
-                RESCIND: toUser,
-                INVERSE_OFFERS: toUser,
-                RESCIND_INVERSE_OFFER: toUser,
-                UPDATE: toUser,
-                FAILURE: toUser,
-                MESSAGE: toUser,
-                HEARTBEAT: toUser,
-                ERROR: toUser,
+                SUBSCRIBED: toScheduler,
+                OFFERS: toScheduler,
+                RESCIND: toScheduler,
+                INVERSE_OFFERS: toScheduler,
+                RESCIND_INVERSE_OFFER: toScheduler,
+                UPDATE: toScheduler,
+                FAILURE: toScheduler,
+                MESSAGE: toScheduler,
+                HEARTBEAT: toScheduler,
+                ERROR: toScheduler,
               },
             },
           },
           on: {
-            exited: { guard: 'masterOf', ...broken },
-            detected: broken,
+            exited: { guard: 'masterOf', ...connectionLost },
+            detected: connectionLost,
             leaderLost: { target: 'disconnected', actions: 'disconnected' },
           },
         },

@@ -27,31 +27,31 @@ export function saveOffer(saved: SavedOffers, offer: SavedOffer): void {
 }
 
 export function savedOffer(saved: SavedOffers, id: string): SavedOffer | null {
-  return saved.entries[placeOf(saved, id)] ?? null
+  return saved.entries[indexOf(saved, id)] ?? null
 }
 
 /** Removes an offer. Does nothing if it is not saved. */
 export function forgetOffer(saved: SavedOffers, id: string): void {
-  const place = placeOf(saved, id)
-  if (place < 0) return
-  saved.entries[place] = null
+  const index = indexOf(saved, id)
+  if (index < 0) return
+  saved.entries[index] = null
   saved.size -= 1
-  if (saved.size > 0 && 2 * saved.size + FEW > saved.entries.length) return
+  if (saved.size > 0 && 2 * saved.size + COMPACTION_SLACK > saved.entries.length) return
   saved.entries = saved.entries.filter((offer) => offer !== null)
   saved.next = 0
 }
 
-/** Number of answered offers that may remain in `entries`. */
-const FEW = 64
+/** `entries` is compacted once answered offers outnumber the open ones by this many. */
+const COMPACTION_SLACK = 64
 
 /** Searches from the last look-up to the end, then from the start. */
-function placeOf(saved: SavedOffers, id: string): number {
+function indexOf(saved: SavedOffers, id: string): number {
   const { entries, next } = saved
   for (let k = 0; k < entries.length; k += 1) {
-    const place = next + k < entries.length ? next + k : next + k - entries.length
-    if (entries[place]?.id !== id) continue
-    saved.next = place + 1
-    return place
+    const index = next + k < entries.length ? next + k : next + k - entries.length
+    if (entries[index]?.id !== id) continue
+    saved.next = index + 1
+    return index
   }
   return -1
 }

@@ -1,4 +1,4 @@
-/** Ends of a task's process that its environment or a fault causes: an exit code, or the memory limit. */
+/** Computes when a `MESOSCOPE_*` variable or an injected fault ends a task: by an exit code or the memory limit. */
 import { outOfMemoryMs, type ProcessExit } from '#model/launchFailures.ts'
 import type { ContainerInfo, TaskInfo, TaskStatus } from '#model/messages/objects.ts'
 import { scalarMilli } from '#model/resources.ts'

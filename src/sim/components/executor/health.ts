@@ -4,8 +4,8 @@ import { type ExecutorApi, type SupervisedTask, timerOf } from './data.ts'
 import type { TaskProcess } from './task.ts'
 
 /**
- * Name of the timer of a series of checks. Besides the first series there is one for each pause that ended before the
- * next check was due.
+ * Timer name of a series: one repeating chain of checks. A task starts with one series, and `resumeChecks` adds another
+ * if the agent returns before the next check is due.
  */
 function seriesTimer(api: ExecutorApi, task: SupervisedTask, series: number): string {
   const name = timerOf(api, task, 'healthCheck')
@@ -65,10 +65,10 @@ function isPaused(api: ExecutorApi): boolean {
 
 /** The first success is reported, and the first one after failures. */
 function succeeded(task: SupervisedTask): Verdict {
-  const isNews = task.untested || task.failures > 0
+  const shouldReport = task.untested || task.failures > 0
   task.untested = false
   task.failures = 0
-  return isNews ? 'healthy' : 'silent'
+  return shouldReport ? 'healthy' : 'silent'
 }
 
 /** Failures in the grace period before the first success do not count. */

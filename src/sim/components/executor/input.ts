@@ -14,7 +14,7 @@ export interface NestedPull {
 export interface ExecutorInput {
   readonly agent: string
   readonly slaveId: string
-  /** Ids of the components in this process. */
+  /** Component ids of the driver and, in `code`, of the executor that gets its callbacks. */
   readonly driver: string
   readonly code: string
   /** The framework's id in the scenario. */

@@ -15,7 +15,7 @@ import { noteCause } from '../causes.ts'
 
 const multi = chartWith<typeof EFFECTS>()
 
-const supervised = {
+const taskEvents = {
   killGrace: { actions: 'killHard' },
   healthCheck: { actions: 'checkHealth' },
   maxCompletionTime: { actions: 'killOverdue' },
@@ -38,14 +38,14 @@ export const customMachine = multi.createMachine({
     starting: { on: { registered: 'serving', shutdown: 'shuttingDown' } },
     serving: {
       on: {
-        ...supervised,
+        ...taskEvents,
         launchTask: { actions: 'launch' },
         frameworkMessage: { actions: 'echo' },
         exit: { actions: 'reportEnd' },
         shutdown: 'shuttingDown',
       },
     },
-    shuttingDown: { entry: 'killAll', on: { ...supervised, exit: { actions: 'reportEnd' } } },
+    shuttingDown: { entry: 'killAll', on: { ...taskEvents, exit: { actions: 'reportEnd' } } },
   },
 })
 
@@ -59,7 +59,7 @@ export const defaultMachine = multi.createMachine({
     starting: { on: { registered: 'serving', shutdown: 'gone' } },
     serving: {
       on: {
-        ...supervised,
+        ...taskEvents,
         registered: { actions: 'resumeChecks' },
         launchTaskGroup: { actions: 'launchGroup' },
         containerLaunch: { actions: 'runGroup' },
@@ -70,7 +70,7 @@ export const defaultMachine = multi.createMachine({
     },
     shuttingDown: {
       entry: 'killAll',
-      on: { ...supervised, exit: { actions: 'reportEnd' }, lastEnded: 'leaving' },
+      on: { ...taskEvents, exit: { actions: 'reportEnd' }, lastEnded: 'leaving' },
     },
     leaving: { entry: 'waitToExit', on: { selfExit: 'gone', settled: 'gone' } },
     gone,
@@ -100,8 +100,9 @@ function launchGroup(api: ExecutorApi, event: Received<'executor', 'launchTaskGr
 }
 
 /**
- * Called when all containers of a group are launched: runs its tasks, or kills them if a launch failed. If the agent is down, the containers cannot be
- * launched, and the executor ends. Simplified: nested containers are forks. Source: default_executor.cpp, __launchGroup.
+ * Called when all containers of a group are launched: runs its tasks, or kills them if a launch failed. If the agent is
+ * down, the containers cannot be launched, and the executor ends. Simplified: nested containers are forks. Source:
+ * default_executor.cpp, __launchGroup.
  */
 function runGroup(api: ExecutorApi, event: SimEvent): void {
   const tasks = event['tasks'] as readonly TaskInfo[]

@@ -112,8 +112,8 @@ const KILL_GRACE_MS = 3000
 export function graceOf(api: ExecutorApi, task: SupervisedTask, killPolicy?: KillPolicy): number {
   const { traits, input } = api.data
   const policy = killPolicy ?? task.info.killPolicy
-  const named = policy && Math.ceil(policy.gracePeriod / NANOS_PER_MS)
-  return traits.docker ? wholeSeconds(named ?? input.shutdownGraceMs) : (named ?? KILL_GRACE_MS)
+  const policyMs = policy && Math.ceil(policy.gracePeriod / NANOS_PER_MS)
+  return traits.docker ? wholeSeconds(policyMs ?? input.shutdownGraceMs) : (policyMs ?? KILL_GRACE_MS)
 }
 
 /** The effect of a KILL in an executor of one task: `act` gets that task and the grace period. */

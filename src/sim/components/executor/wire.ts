@@ -30,7 +30,7 @@ export interface WireContext {
   readonly checkpoint: boolean
 }
 
-/** The chart of a connection machine, with the guards that both have. */
+/** XState setup with the guards that the driver's and the library's machines share. */
 export function wireChart<Table>() {
   return chartWith<Table, WireContext, ExecutorInput>().extend({
     guards: {
@@ -91,7 +91,7 @@ function callMessage(api: WireApi, event: Received<'execdriver', 'FrameworkToExe
   call(api, 'frameworkMessage', { data: event.body.data })
 }
 
-/** Effects of both connection machines. */
+/** Effects shared by the driver and the library. */
 export const WIRE_EFFECTS = {
   callShutdown,
   callMessage: on(['FrameworkToExecutorMessage', 'MESSAGE'], callMessage),

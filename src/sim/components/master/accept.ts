@@ -7,7 +7,7 @@ import type { ExecutorInfo, Operation, TaskInfo } from '#model/messages/objects.
 import { addResources, NO_RESOURCES, overlappingEntry, type Resources, subtractResources } from '#model/resources.ts'
 import { resourceText, resourcesIn } from '../resourceText.ts'
 import type { FrameworkRecord, MasterApi, OfferRecord } from './data.ts'
-import { isPartitionAware, offerNamed, pidOf } from './lookUp.ts'
+import { isPartitionAware, findOffer, pidOf } from './lookUp.ts'
 import { call } from './calls.ts'
 import { endOffer, writeEnd } from './offers.ts'
 import { conversionError, convert } from './reservations.ts'
@@ -16,7 +16,7 @@ import { sendMasterStatus } from './updates.ts'
 import { executorNeeds, groupError, type LaunchGround, taskError } from './validate.ts'
 
 /** State of an ACCEPT while its operations are performed. */
-interface Launching extends LaunchGround {
+interface AcceptState extends LaunchGround {
   readonly offered: Resources
   remaining: Resources
   launched: Resources
@@ -25,7 +25,7 @@ interface Launching extends LaunchGround {
 export function ACCEPT(api: MasterApi, framework: FrameworkRecord, body: MessageBodies['ACCEPT']): void {
   const error = offersError(api, framework, body.offerIds)
   if (error !== null) return refuseOffers(api, framework, body, error)
-  const offers = body.offerIds.flatMap((id) => offerNamed(api.data, id) ?? [])
+  const offers = body.offerIds.flatMap((id) => findOffer(api.data, id) ?? [])
   const [first] = offers
   const agent = first?.agent
   if (!first || !agent?.registered) return
@@ -35,11 +35,11 @@ export function ACCEPT(api: MasterApi, framework: FrameworkRecord, body: Message
   }
   const offered = offers.reduce((sum, { resources }) => addResources(sum, resources), NO_RESOURCES)
   const { role } = first
-  const launching: Launching = { framework, agent, role, offered, remaining: offered, launched: NO_RESOURCES }
+  const accept: AcceptState = { framework, agent, role, offered, remaining: offered, launched: NO_RESOURCES }
   for (const offer of offers) endOffer(api, offer, 'accept')
-  for (const operation of body.operations) perform(api, launching, operation)
-  for (const offer of offers) writeEnd(api, offer, { end: 'accepted', used: resourceText(launching.launched) })
-  settleWithAllocator(api, launching, body.filters)
+  for (const operation of body.operations) perform(api, accept, operation)
+  for (const offer of offers) writeEnd(api, offer, { end: 'accepted', used: resourceText(accept.launched) })
+  settleWithAllocator(api, accept, body.filters)
 }
 
 /** Whether there is no operation but LAUNCH without tasks, which declines the offers. */
@@ -59,7 +59,7 @@ function offersError(api: MasterApi, framework: FrameworkRecord, ids: readonly s
   if (repeated !== undefined) return `Duplicate offer ${repeated} in offer list`
   const offers: OfferRecord[] = []
   for (const id of ids) {
-    const offer = offerNamed(api.data, id)
+    const offer = findOffer(api.data, id)
     if (!offer) return `Offer ${id} is no longer valid`
     offers.push(offer)
   }
@@ -83,7 +83,7 @@ function offersError(api: MasterApi, framework: FrameworkRecord, ids: readonly s
  */
 function refuseOffers(api: MasterApi, framework: FrameworkRecord, body: MessageBodies['ACCEPT'], error: string): void {
   for (const id of body.offerIds) {
-    const offer = offerNamed(api.data, id)
+    const offer = findOffer(api.data, id)
     if (offer) endOffer(api, offer, 'discard')
   }
   const state = isPartitionAware(framework) ? 'TASK_DROPPED' : 'TASK_LOST'
@@ -108,28 +108,28 @@ function invalidResources(operation: Operation): string | null {
   return null
 }
 
-function perform(api: MasterApi, launching: Launching, operation: Operation): void {
+function perform(api: MasterApi, accept: AcceptState, operation: Operation): void {
   const invalid = invalidResources(operation)
   const reason = operation.type === 'LAUNCH' ? 'REASON_TASK_INVALID' : 'REASON_TASK_GROUP_INVALID'
   // An invalid operation without tasks is dropped in silence.
-  if (invalid !== null) for (const task of tasksOf(operation)) refuseTask(api, launching, task, reason, invalid)
-  else if (operation.type === 'LAUNCH') for (const task of operation.taskInfos) launchTask(api, launching, task)
-  else if (operation.type === 'LAUNCH_GROUP') launchGroup(api, launching, operation.executor, operation.taskGroup.tasks)
-  else if (conversionError(launching, operation) === null) launching.remaining = convert(api, launching, operation)
+  if (invalid !== null) for (const task of tasksOf(operation)) refuseTask(api, accept, task, reason, invalid)
+  else if (operation.type === 'LAUNCH') for (const task of operation.taskInfos) launchTask(api, accept, task)
+  else if (operation.type === 'LAUNCH_GROUP') launchGroup(api, accept, operation.executor, operation.taskGroup.tasks)
+  else if (conversionError(accept, operation) === null) accept.remaining = convert(api, accept, operation)
 }
 
-function refuseTask(api: MasterApi, { framework }: Launching, task: TaskInfo, reason: string, message: string): void {
+function refuseTask(api: MasterApi, { framework }: AcceptState, task: TaskInfo, reason: string, message: string): void {
   const { taskId, slaveId } = task
   sendMasterStatus(api, framework, { taskId, slaveId, state: 'TASK_ERROR', reason, message })
 }
 
-function takeResources(launching: Launching, needs: Resources): void {
-  launching.remaining = subtractResources(launching.remaining, needs)
-  launching.launched = addResources(launching.launched, needs)
+function takeResources(accept: AcceptState, needs: Resources): void {
+  accept.remaining = subtractResources(accept.remaining, needs)
+  accept.launched = addResources(accept.launched, needs)
 }
 
-function recordLaunch(api: MasterApi, launching: Launching, task: TaskInfo, executor: ExecutorInfo | undefined): void {
-  const { framework, agent, role } = launching
+function recordLaunch(api: MasterApi, accept: AcceptState, task: TaskInfo, executor: ExecutorInfo | undefined): void {
+  const { framework, agent, role } = accept
   addTask(api, framework, agent, {
     taskId: task.taskId,
     name: task.name,
@@ -144,28 +144,28 @@ function recordLaunch(api: MasterApi, launching: Launching, task: TaskInfo, exec
  * Records the executor. Returns true if the agent must start it. The executor of a command task is created by the agent
  * and not recorded here.
  */
-function enterExecutor(api: MasterApi, launching: Launching, executor: ExecutorInfo | undefined): boolean {
-  const { framework, agent, role } = launching
+function recordExecutor(api: MasterApi, accept: AcceptState, executor: ExecutorInfo | undefined): boolean {
+  const { framework, agent, role } = accept
   if (!executor) return true
   if (agent.executors.get(framework.id)?.has(executor.executorId)) return false
   addExecutor(api, framework, agent, executor, role)
   return true
 }
 
-function launchTask(api: MasterApi, launching: Launching, requested: TaskInfo): void {
-  const { framework, agent, role } = launching
-  const error = taskError(launching, requested)
-  if (error !== null) return refuseTask(api, launching, requested, 'REASON_TASK_INVALID', error)
+function launchTask(api: MasterApi, accept: AcceptState, requested: TaskInfo): void {
+  const { framework, agent, role } = accept
+  const error = taskError(accept, requested)
+  if (error !== null) return refuseTask(api, accept, requested, 'REASON_TASK_INVALID', error)
   const executor = requested.executor && withMasterFields(framework, requested.executor, role)
   const task: TaskInfo = { ...requested, ...(executor ? { executor } : {}), allocationInfo: { role } }
-  takeResources(launching, addResources(resourcesIn(task.resources), executorNeeds(launching, executor)))
-  recordLaunch(api, launching, task, executor)
+  takeResources(accept, addResources(resourcesIn(task.resources), executorNeeds(accept, executor)))
+  recordLaunch(api, accept, task, executor)
   api.send(agent.name, 'RunTaskMessage', {
     framework: framework.info,
     frameworkId: framework.id,
     task,
     pid: pidOf(framework),
-    launchExecutor: enterExecutor(api, launching, executor),
+    launchExecutor: recordExecutor(api, accept, executor),
   })
 }
 
@@ -176,22 +176,22 @@ function withMasterFields(framework: FrameworkRecord, executor: ExecutorInfo, ro
 
 function launchGroup(
   api: MasterApi,
-  launching: Launching,
+  accept: AcceptState,
   requested: ExecutorInfo,
   requestedTasks: readonly TaskInfo[],
 ): void {
-  const { framework, agent, role } = launching
-  const error = groupError(launching, requested, requestedTasks)
+  const { framework, agent, role } = accept
+  const error = groupError(accept, requested, requestedTasks)
   if (error !== null) {
-    for (const task of requestedTasks) refuseTask(api, launching, task, 'REASON_TASK_GROUP_INVALID', error)
+    for (const task of requestedTasks) refuseTask(api, accept, task, 'REASON_TASK_GROUP_INVALID', error)
     return
   }
   const executor = withMasterFields(framework, requested, role)
   const tasks = requestedTasks.map((task): TaskInfo => ({ ...task, executor, allocationInfo: { role } }))
-  takeResources(launching, executorNeeds(launching, executor))
-  for (const task of tasks) takeResources(launching, resourcesIn(task.resources))
-  const launchExecutor = enterExecutor(api, launching, executor)
-  for (const task of tasks) recordLaunch(api, launching, task, executor)
+  takeResources(accept, executorNeeds(accept, executor))
+  for (const task of tasks) takeResources(accept, resourcesIn(task.resources))
+  const launchExecutor = recordExecutor(api, accept, executor)
+  for (const task of tasks) recordLaunch(api, accept, task, executor)
   const { info, id: frameworkId } = framework
   const body = { framework: info, frameworkId, executor, taskGroup: { tasks }, pid: pidOf(framework), launchExecutor }
   api.send(agent.name, 'RunTaskGroupMessage', body)
@@ -202,16 +202,16 @@ function launchGroup(
  * unreserved or made a volume but not used are released without a filter: they were not declined and may be offered in
  * the next run. Source: master.cpp, _accept.
  */
-function settleWithAllocator(api: MasterApi, launching: Launching, filters: MessageBodies['ACCEPT']['filters']): void {
-  const { framework, role, offered, remaining, launched } = launching
+function settleWithAllocator(api: MasterApi, accept: AcceptState, filters: MessageBodies['ACCEPT']['filters']): void {
+  const { framework, role, offered, remaining, launched } = accept
   const converted = subtractResources(remaining, offered)
   const declined = converted.length === 0 ? remaining : subtractResources(remaining, converted)
-  const of = { frameworkId: framework.id, agent: launching.agent.name, role }
+  const holder = { frameworkId: framework.id, agent: accept.agent.name, role }
   call(api, 'pause', {})
   if (converted.length > 0)
-    call(api, 'recoverResources', { ...of, resources: resourceText(converted), isAllocated: false })
+    call(api, 'recoverResources', { ...holder, resources: resourceText(converted), isAllocated: false })
   if (declined.length > 0)
-    call(api, 'recoverResources', { ...of, resources: resourceText(declined), filters, isAllocated: false })
-  if (launched.length > 0) call(api, 'transitionOfferedToAllocated', { ...of, resources: resourceText(launched) })
+    call(api, 'recoverResources', { ...holder, resources: resourceText(declined), filters, isAllocated: false })
+  if (launched.length > 0) call(api, 'transitionOfferedToAllocated', { ...holder, resources: resourceText(launched) })
   call(api, 'resume', {})
 }

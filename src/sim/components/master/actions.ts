@@ -10,7 +10,7 @@ import { SECOND } from '../schedulerInstances.ts'
 import type { MasterData } from './data.ts'
 import type { OPERATOR_EFFECTS } from './leading.ts'
 import { masterProcess } from './master.ts'
-import { operatorReservation, slaveIdBy, tornDown, unusedOf, volumesToDestroy } from './operator.ts'
+import { operatorReservation, slaveIdBy, teardownTargets, unusedOf, volumesToDestroy } from './operator.ts'
 import { quotaError } from './quota.ts'
 import { staticError } from './reservations.ts'
 import { roleError } from './roleNames.ts'
@@ -18,15 +18,15 @@ import { roleError } from './roleNames.ts'
 type Check<A extends ActionName> = (data: MasterData, action: ActionOf<A>) => ActionRefusal | null
 
 /** Actions at 0 ms come before the start of the cluster. */
-function notUp({ now }: ActionApi): ActionRefusal {
+function refuseMasterDown({ now }: ActionApi): ActionRefusal {
   return refuse(now === 0 ? 'masterNotStarted' : 'masterDown')
 }
 
 /** A request to an operator endpoint of the leading master. `refusal` returns the reason for refusing it, or null. */
-function operator<A extends keyof typeof OPERATOR_EFFECTS>(refusal: Check<A>): ActionDefinition<ActionOf<A>> {
+function operatorAction<A extends keyof typeof OPERATOR_EFFECTS>(refusal: Check<A>): ActionDefinition<ActionOf<A>> {
   return {
     possible: (api, action) => {
-      if (!api.processUp('master')) return notUp(api)
+      if (!api.processUp('master')) return refuseMasterDown(api)
       const state = api.stateOf('master')
       if (state === 'contending') return refuse('masterNotElected')
       if (state !== 'leading') return refuse('masterRecovering')
@@ -42,8 +42,8 @@ function unknownAgent(data: MasterData, { agent }: { readonly agent: string }): 
 
 /** Possible also while the agent is disconnected: it is deactivated when it returns. */
 function deactivationRefusal(data: MasterData, action: ActionOf<'deactivateAgent'>): ActionRefusal | null {
-  const isOff = data.deactivated.has(slaveIdBy(data, action.agent) ?? '')
-  return unknownAgent(data, action) ?? (isOff ? refuse('agentDeactivated', { agent: action.agent }) : null)
+  const isDeactivated = data.deactivated.has(slaveIdBy(data, action.agent) ?? '')
+  return unknownAgent(data, action) ?? (isDeactivated ? refuse('agentDeactivated', { agent: action.agent }) : null)
 }
 
 function reactivationRefusal(data: MasterData, action: ActionOf<'reactivateAgent'>): ActionRefusal | null {
@@ -72,13 +72,11 @@ function reservationRefusal(data: MasterData, action: ActionOf<'reserve' | 'unre
 }
 
 function teardownRefusal(data: MasterData, { framework, frameworkId }: ActionOf<'teardown'>): ActionRefusal | null {
-  const isKnown = tornDown(data, { framework, frameworkId }).length > 0
+  const isKnown = teardownTargets(data, { framework, frameworkId }).length > 0
   return isKnown ? null : refuse('unknownFramework', { framework: frameworkId ?? framework })
 }
 
-/**
- * State of drivers and agents without a leader. Those in other states keep the old leader until its session expires.
- */
+/** Matches the states of drivers and agents without a leader. Others keep the old one until its session expires. */
 const LEADERLESS = /\.(noMaster|disconnected)$/
 
 /** Starts the master and notifies all components without a leader, unless there is no ZooKeeper. */
@@ -98,26 +96,26 @@ function crash(api: ActionApi): void {
 
 export const MASTER_ACTIONS: ActionTable<keyof typeof OPERATOR_EFFECTS | 'crashMaster' | 'restartMaster'> = {
   crashMaster: {
-    possible: (api) => (api.processUp('master') ? null : notUp(api)),
+    possible: (api) => (api.processUp('master') ? null : refuseMasterDown(api)),
     perform: crash,
   },
   restartMaster: {
     possible: (api) => (api.processUp('master') ? refuse('masterRunning') : null),
     perform: restart,
   },
-  teardown: operator(teardownRefusal),
-  markAgentGone: operator(unknownAgent),
-  deactivateAgent: operator(deactivationRefusal),
-  reactivateAgent: operator(reactivationRefusal),
+  teardown: operatorAction(teardownRefusal),
+  markAgentGone: operatorAction(unknownAgent),
+  deactivateAgent: operatorAction(deactivationRefusal),
+  reactivateAgent: operatorAction(reactivationRefusal),
   /** Possible also while the agent is draining: the drain starts again. Source: http.cpp, _drainAgent. */
-  drainAgent: operator(unknownAgent),
-  scheduleMaintenance: operator(() => null),
-  cancelMaintenance: operator(({ machines }, { agent }) => {
+  drainAgent: operatorAction(unknownAgent),
+  scheduleMaintenance: operatorAction(() => null),
+  cancelMaintenance: operatorAction(({ machines }, { agent }) => {
     const mode = machines.get(agent)?.mode
     if (mode === undefined) return refuse('noMaintenance', { agent })
     return mode === 'DOWN' ? refuse('machineDownInSchedule', { agent }) : null
   }),
-  startMaintenance: operator(({ machines }, { agent }) => {
+  startMaintenance: operatorAction(({ machines }, { agent }) => {
     const mode = machines.get(agent)?.mode
     return mode === undefined
       ? refuse('noMaintenance', { agent })
@@ -125,13 +123,13 @@ export const MASTER_ACTIONS: ActionTable<keyof typeof OPERATOR_EFFECTS | 'crashM
         ? refuse('machineDown', { agent })
         : null
   }),
-  stopMaintenance: operator(({ machines }, { agent }) =>
+  stopMaintenance: operatorAction(({ machines }, { agent }) =>
     machines.get(agent)?.mode === 'DOWN' ? null : refuse('machineNotDown', { agent }),
   ),
-  reserve: operator(reservationRefusal),
-  unreserve: operator(reservationRefusal),
-  setWeight: operator(
+  reserve: operatorAction(reservationRefusal),
+  unreserve: operatorAction(reservationRefusal),
+  setWeight: operatorAction(
     (_, { role, weight }) => refuseVerbatim(roleError(role)) ?? (weight > 0 ? null : refuse('badWeight')),
   ),
-  setQuota: operator((data, action) => refuseVerbatim(quotaError(data, action))),
+  setQuota: operatorAction((data, action) => refuseVerbatim(quotaError(data, action))),
 }

@@ -12,7 +12,7 @@ import { agentMachine, frameworkMachine, freeKey, isAgentConnected, observerOf, 
 import { call } from './calls.ts'
 import { usedParts } from './holdings.ts'
 import type { AgentContext } from './machines/agent.ts'
-import { isDown } from './maintenance.ts'
+import { rejectIfDown } from './maintenance.ts'
 import { endOffer } from './offers.ts'
 import { apply } from './registrar.ts'
 import { unavailabilityOf } from './schedule.ts'
@@ -56,7 +56,7 @@ export function RegisterSlaveMessage(api: MasterApi, event: Received<'master', '
   const { data } = api
   const name = event.from ?? ''
   const { slave } = event.body
-  if (data.registering.has(name) || isDown(api, name) || !isAcceptable(api, event.body)) return
+  if (data.registering.has(name) || rejectIfDown(api, name) || !isAcceptable(api, event.body)) return
   const known = data.agentAt.get(name)
   if (known) {
     const resent = isAgentConnected(api, known)

@@ -13,14 +13,14 @@ import { frameworkMachine, isConnected } from './lookUp.ts'
 type FromFramework = { readonly frameworkId: string }
 
 /** Calls whose fields for agents have other names over HTTP. Source: http.cpp, scheduler. */
-const WITH_AGENTS = new Set(['ACCEPT', 'KILL', 'SHUTDOWN', 'ACKNOWLEDGE', 'RECONCILE', 'MESSAGE'])
+const CALLS_WITH_AGENT_IDS = new Set(['ACCEPT', 'KILL', 'SHUTDOWN', 'ACKNOWLEDGE', 'RECONCILE', 'MESSAGE'])
 
 /** The effect of a call. If the caller is accepted, the handler gets the call in the format of the v0 driver. */
 export function onCall<Name extends keyof MessageBodies>(
   name: Name,
   handler: (api: MasterApi, framework: FrameworkRecord, body: MessageBodies[Name]) => void,
 ): Effect<MasterApi> {
-  const hasAgents = WITH_AGENTS.has(name)
+  const hasAgents = CALLS_WITH_AGENT_IDS.has(name)
   return on(name, (api: MasterApi, event: MessageEvent<Name, MessageBodies[Name] & FromFramework>) => {
     const framework = callerOf(api, event)
     if (framework) handler(api, framework, hasAgents ? devolve<MessageBodies[Name]>(event.body) : event.body)
@@ -31,8 +31,8 @@ function callerOf(api: MasterApi, event: MessageEvent<string, FromFramework>): F
   const { frameworkId } = event.body
   const framework = api.data.frameworks.get(frameworkId)
   if (!framework) {
-    const isOver = api.data.completedFrameworks.get(frameworkId)?.v1 === true
-    if (isOver) api.send(event.from ?? '', '400', { message: 'Framework cannot be found' })
+    const isCompletedV1 = api.data.completedFrameworks.get(frameworkId)?.v1 === true
+    if (isCompletedV1) api.send(event.from ?? '', '400', { message: 'Framework cannot be found' })
     return null
   }
   if (framework.pid !== event.from) {

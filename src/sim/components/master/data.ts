@@ -23,7 +23,7 @@ import type {
 export type MasterApi = Api<MasterData, SentBy['master']>
 
 export class FrameworkRecord {
-  /** Short name of its machine: the framework's id in the scenario, made unique if two are registered. */
+  /** Suffix of the state machine's id: the framework's id in the scenario, made unique if two are registered. */
   readonly key: string
   /** The framework's id in the scenario, which is also `FrameworkInfo.name`. */
   readonly name: string
@@ -31,6 +31,7 @@ export class FrameworkRecord {
   info: FrameworkInfo
   /** Address of the registered driver; empty until it subscribes after a failover of the master. */
   pid = ''
+  /** Whether the scheduler uses the v1 HTTP API instead of the v0 driver. */
   v1 = false
   suppressed: readonly string[] = []
   constraints: OfferConstraints | null = null
@@ -101,7 +102,7 @@ export interface AgentRecord {
    */
   readonly registeredAt: number
   reregisteredAt: number | null
-  /** String number of the name of its series; -1 before the first point. */
+  /** Interned name of this record's time series in the trace; -1 before the first point. */
   series: number
   /** Cached reference to its machine. */
   machine: Machine | null
@@ -114,7 +115,7 @@ export interface ExecutorRecord {
 }
 
 export interface TaskRecord {
-  /** Short name of its machine. */
+  /** Suffix of the state machine's id, `master/task:KEY`. */
   readonly key: string
   readonly taskId: string
   readonly name: string
@@ -130,7 +131,7 @@ export interface TaskRecord {
   /** Newest known state: the agent's `latest_state`. */
   state: string
   reason: string | null
-  /** State and reason of its newest `task` record. */
+  /** State and reason last written to the trace, to skip repeats; empty before the first. */
   recorded: string
   /** State and uuid of the last forwarded update. */
   statusState: string | undefined
@@ -145,7 +146,7 @@ export interface TaskRecord {
 export interface OfferRecord {
   /** `MASTER-O0` */
   readonly id: string
-  /** `O0`: short name of its machine. */
+  /** `O0`: suffix of the state machine's id. */
   readonly key: string
   /** The number in `id` and `key`. */
   readonly number: number
@@ -153,8 +154,9 @@ export interface OfferRecord {
   readonly agent: AgentRecord
   readonly role: string
   readonly resources: Resources
+  /** `resources` in the text form that messages carry. */
   readonly text: string
-  /** String number of the name of its series; -1 before the first point. */
+  /** Interned name of this record's time series in the trace; -1 before the first point. */
   series: number
   /** Null until its machine has started. */
   machine: Machine | null

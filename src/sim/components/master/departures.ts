@@ -9,7 +9,7 @@ import { durationText } from '../durationText.ts'
 import type { AgentRecord, MasterApi, TaskRecord } from './data.ts'
 import { agentMachine, isPartitionAware, observerOf } from './lookUp.ts'
 import { call } from './calls.ts'
-import { writeGone } from './holdings.ts'
+import { writeRemovedAgent } from './holdings.ts'
 import { rescindAllOn } from './maintenance.ts'
 import { apply } from './registrar.ts'
 import { markTaskUnreachable, frameworkOf, removeExecutorsOf } from './tasks.ts'
@@ -33,7 +33,7 @@ export function writeUnreachable(api: MasterApi, event: SimEvent): void {
 }
 
 /**
- * Called when the change is written. Tasks become TASK_UNREACHABLE, or TASK_LOST for frameworks that are not
+ * Called when the registry is written. Tasks become TASK_UNREACHABLE, or TASK_LOST for frameworks that are not
  * partition-aware. Source: __removeSlave.
  */
 export function becomeUnreachable(api: MasterApi, event: SimEvent): void {
@@ -43,7 +43,7 @@ export function becomeUnreachable(api: MasterApi, event: SimEvent): void {
   const atMs = event['atMs'] as number
   data.recovered.delete(slaveId)
   data.unreachable.set(slaveId, { name: data.names.get(slaveId) ?? '', atMs })
-  if (agent) leave(api, agent, (task) => loseTask(api, task, event['cause'] as string, atMs))
+  if (agent) removeAgent(api, agent, (task) => loseTask(api, task, event['cause'] as string, atMs))
   else tellAllSlaveLost(api, slaveId)
 }
 
@@ -58,7 +58,7 @@ function loseTask(api: MasterApi, task: TaskRecord, message: string, atMs: numbe
 }
 
 /** Removes a registered agent with its executors and offers. The allocator releases all resources held there. */
-function leave(api: MasterApi, agent: AgentRecord, giveUp: (task: TaskRecord) => void): void {
+function removeAgent(api: MasterApi, agent: AgentRecord, endTask: (task: TaskRecord) => void): void {
   const { data } = api
   call(api, 'removeSlave', { agent: agent.name })
   data.agents.delete(agent.id)
@@ -66,10 +66,10 @@ function leave(api: MasterApi, agent: AgentRecord, giveUp: (task: TaskRecord) =>
   if (data.agentAt.get(agent.name) === agent) data.agentAt.delete(agent.name)
   api.unlink(agent.name)
   if (api.has(observerOf(agent))) api.remove(observerOf(agent))
-  for (const task of agent.tasks.values()) giveUp(task)
+  for (const task of agent.tasks.values()) endTask(task)
   for (const frameworkId of agent.executors.keys()) removeExecutorsOf(api, agent, frameworkId, true)
   rescindAllOn(api, agent)
-  writeGone(api, agent)
+  writeRemovedAgent(api, agent)
   tellAllSlaveLost(api, agent.id)
 }
 
@@ -97,7 +97,7 @@ export function becomeRemoved(api: MasterApi, event: SimEvent): void {
   const message = `Agent ${agent.info.hostname} removed: ${event['cause'] as string}`
   data.draining.delete(agent.id)
   data.deactivated.delete(agent.id)
-  leave(api, agent, (task) => endAndTell(api, task, { state: 'TASK_LOST', reason: REMOVED, message }, true))
+  removeAgent(api, agent, (task) => endAndTell(api, task, { state: 'TASK_LOST', reason: REMOVED, message }, true))
 }
 
 export function UnregisterSlaveMessage(api: MasterApi, event: Received<'master', 'UnregisterSlaveMessage'>): void {
@@ -113,8 +113,8 @@ export function writeGoneToRegistry(api: MasterApi): void {
 }
 
 /**
- * Called when the change is written: the operator has declared that the agent will never return. An agent that has not
- * re-registered since a failover stays in `recovered`, so that reconciliation of tasks on it gets no answer
+ * Called when the registry is written: the operator has declared that the agent will never return. An agent that has
+ * not re-registered since a failover stays in `recovered`, so that reconciliation of tasks on it gets no answer
  * (MESOS-9739). Source: markGone, __removeSlave.
  */
 export function becomeGone(api: MasterApi): void {
@@ -127,7 +127,7 @@ export function becomeGone(api: MasterApi): void {
   data.deactivated.delete(slaveId)
   if (agent) {
     api.send(agent.name, 'ShutdownMessage', MARKED_GONE)
-    leave(api, agent, (task) => tellTaskGone(api, task))
+    removeAgent(api, agent, (task) => tellTaskGone(api, task))
   } else if (data.unreachable.delete(slaveId))
     for (const framework of data.frameworks.values())
       for (const task of framework.unreachable.values()) if (task.slaveId === slaveId) tellTaskGone(api, task)

@@ -6,7 +6,7 @@ import { must } from '#base/assert.ts'
 import type { SimEvent, Effects } from '../../kernel/definition.ts'
 import { type Received, on } from '../../kernel/handlers.ts'
 import type { FrameworkRecord, MasterApi } from './data.ts'
-import { writeTouched, usedParts } from './holdings.ts'
+import { writeChangedAgents, usedParts } from './holdings.ts'
 import { frameworkMachine, offersOf } from './lookUp.ts'
 import { call } from './calls.ts'
 import { removeInverseOf } from './maintenance.ts'
@@ -15,14 +15,14 @@ import { removeTasksOf, dropOldest, removeExecutorsOf } from './tasks.ts'
 import { HEARTBEAT_MS, tellError, tellRegistered } from './tell.ts'
 
 /** The framework whose machine's effect runs. */
-function selfOf(api: MasterApi): FrameworkRecord {
+function ownFramework(api: MasterApi): FrameworkRecord {
   const { id } = api.context as { readonly id: string }
   return must(api.data.frameworks.get(id), `the master knows the framework ${id}`)
 }
 
 /** Stores the properties of the framework's new subscription. */
-function adopt(api: MasterApi, event: Received<'master', 'SUBSCRIBE'>): void {
-  const framework = selfOf(api)
+function storeSubscription(api: MasterApi, event: Received<'master', 'SUBSCRIBE'>): void {
+  const framework = ownFramework(api)
   const { frameworkInfo, suppressedRoles, offerConstraints = null } = event.body
   framework.info = frameworkInfo
   framework.reregisteredAt = api.now
@@ -30,9 +30,9 @@ function adopt(api: MasterApi, event: Received<'master', 'SUBSCRIBE'>): void {
   framework.constraints = offerConstraints
 }
 
-/** Makes the sender's address that of the framework, and links to it. */
-function take(api: MasterApi, event: SimEvent): void {
-  const framework = selfOf(api)
+/** Stores the sender as the framework's scheduler, and links to the sender. */
+function bindSchedulerAddress(api: MasterApi, event: SimEvent): void {
+  const framework = ownFramework(api)
   const { frameworkAt } = api.data
   if (framework.pid !== '' && framework.pid !== event.from) {
     api.unlink(framework.pid)
@@ -62,8 +62,8 @@ function offerSettings({ suppressed: suppressedRoles, constraints: offerConstrai
 
 /** Updates a known framework that subscribes. Called before the old instance is notified that it was taken over. */
 function update(api: MasterApi, event: Received<'master', 'SUBSCRIBE'>): void {
-  adopt(api, event)
-  tellAllocator(api, selfOf(api))
+  storeSubscription(api, event)
+  tellAllocator(api, ownFramework(api))
 }
 
 /**
@@ -78,7 +78,7 @@ export function tellAllocator(api: MasterApi, framework: FrameworkRecord): void 
 }
 
 function answerRegistered(api: MasterApi): void {
-  const framework = selfOf(api)
+  const framework = ownFramework(api)
   tellRegistered(api, framework, false)
   if (framework.v1) heartbeat(api)
 }
@@ -87,7 +87,7 @@ function answerRegistered(api: MasterApi): void {
  * Sends a heartbeat to a v1 scheduler, at once after SUBSCRIBED and then every 15 s. Source: framework.cpp, heartbeat.
  */
 function heartbeat(api: MasterApi): void {
-  api.send(selfOf(api).pid, 'HEARTBEAT', {})
+  api.send(ownFramework(api).pid, 'HEARTBEAT', {})
   api.arm('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { periodic: true })
 }
 
@@ -102,27 +102,27 @@ export function updateOnAgents(api: MasterApi, { id, pid, info, v1 }: FrameworkR
 
 /** Notifies the old instance that it was taken over, unless the new one has the same address. */
 function tellFailedOver(api: MasterApi, event: SimEvent): void {
-  const { pid, v1 } = selfOf(api)
+  const { pid, v1 } = ownFramework(api)
   if (pid !== '' && (v1 || pid !== event.from)) tellError(api, pid, v1, 'Framework failed over')
 }
 
 function refuseDisconnected(api: MasterApi): void {
-  const { pid, v1 } = selfOf(api)
+  const { pid, v1 } = ownFramework(api)
   if (v1) api.send(pid, '403', { message: 'Framework is not subscribed' })
   else tellError(api, pid, false, 'Framework disconnected')
 }
 
 /** Notifies a disconnected v0 framework over the broken link, as Mesos does. */
 function tellDisconnected(api: MasterApi): void {
-  const { pid, v1 } = selfOf(api)
+  const { pid, v1 } = ownFramework(api)
   api.cancel('heartbeat')
   api.data.frameworkAt.delete(pid)
   if (!v1) tellError(api, pid, false, 'Framework disconnected')
 }
 
 function endOffers(api: MasterApi, type: 'rescind' | 'discard'): void {
-  for (const offer of offersOf(api.data, selfOf(api))) endOffer(api, offer, type)
-  removeInverseOf(api, selfOf(api), type === 'rescind')
+  for (const offer of offersOf(api.data, ownFramework(api))) endOffer(api, offer, type)
+  removeInverseOf(api, ownFramework(api), type === 'rescind')
 }
 
 /**
@@ -131,7 +131,7 @@ function endOffers(api: MasterApi, type: 'rescind' | 'discard'): void {
  */
 function removeFramework(api: MasterApi): void {
   const { data } = api
-  const framework = selfOf(api)
+  const framework = ownFramework(api)
   api.cancel('heartbeat')
   for (const agent of data.agents.values())
     api.send(agent.name, 'ShutdownFrameworkMessage', { frameworkId: framework.id })
@@ -150,7 +150,7 @@ function removeFramework(api: MasterApi): void {
   // The last 50 are kept, so that they cannot subscribe again.
   data.completedFrameworks.set(framework.id, framework)
   dropOldest(data.completedFrameworks, api.scenario.master.maxCompletedFrameworks)
-  writeTouched(api)
+  writeChangedAgents(api)
 }
 
 export function TEARDOWN(api: MasterApi, framework: FrameworkRecord): void {
@@ -172,18 +172,18 @@ export function DeactivateFrameworkMessage(
 
 export const FRAMEWORK_EFFECTS = {
   /** Adds a new framework to the allocator, which then visits all agents. */
-  add: (api) => addToAllocator(api, selfOf(api), true),
+  add: (api) => addToAllocator(api, ownFramework(api), true),
   /** Adds a framework that is known only from its tasks. It gets no offers before it subscribes, and has no failover timer. */
-  addRecovered: (api) => addToAllocator(api, selfOf(api), false),
-  adopt: on('SUBSCRIBE', adopt),
-  take,
+  addRecovered: (api) => addToAllocator(api, ownFramework(api), false),
+  adopt: on('SUBSCRIBE', storeSubscription),
+  take: bindSchedulerAddress,
   update: on('SUBSCRIBE', update),
   /** Activates the framework in the allocator, so that it gets offers at once. */
-  activate: (api) => call(api, 'activateFramework', { frameworkId: selfOf(api).id }),
-  deactivate: (api) => call(api, 'deactivateFramework', { frameworkId: selfOf(api).id }),
+  activate: (api) => call(api, 'activateFramework', { frameworkId: ownFramework(api).id }),
+  deactivate: (api) => call(api, 'deactivateFramework', { frameworkId: ownFramework(api).id }),
   answerRegistered,
-  answerReregistered: (api) => tellRegistered(api, selfOf(api), true),
-  tellAgents: (api) => updateOnAgents(api, selfOf(api)),
+  answerReregistered: (api) => tellRegistered(api, ownFramework(api), true),
+  tellAgents: (api) => updateOnAgents(api, ownFramework(api)),
   tellFailedOver,
   refuseNewcomer: (api, event) => tellError(api, event.from ?? '', false, 'Framework failed over'),
   refuseDisconnected,

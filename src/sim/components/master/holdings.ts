@@ -1,4 +1,4 @@
-/** Resources of an agent that are held by offers, tasks and executors, and their series. */
+/** Counts the resources in use on each agent, and writes the time series of agents and tasks to the trace. */
 import type { UsedPart } from '#model/messages/allocatorBodies.ts'
 import { addResources, NO_RESOURCES, subtractResources, type Resources } from '#model/resources.ts'
 import { type AgentPoint, agentSeries, type TaskPoint, taskSeries } from '#model/trace/series.ts'
@@ -38,7 +38,7 @@ export function usedParts(agent: AgentRecord, only?: string): UsedPart[] {
     .map(({ resources, ...who }) => ({ ...who, resources: resourceText(resources) }))
 }
 
-function named(api: MasterApi, frameworkId: string): string {
+function frameworkName(api: MasterApi, frameworkId: string): string {
   return api.data.frameworks.get(frameworkId)?.name ?? frameworkId
 }
 
@@ -46,7 +46,7 @@ function named(api: MasterApi, frameworkId: string): string {
 function byName(api: MasterApi, held: Iterable<readonly [id: string, Resources]>): Record<string, string> {
   const sums = new Map<string, Resources>()
   for (const [id, resources] of held) {
-    const name = named(api, id)
+    const name = frameworkName(api, id)
     const before = sums.get(name)
     sums.set(name, before ? addResources(before, resources) : resources)
   }
@@ -66,7 +66,7 @@ function seriesOf(api: MasterApi, agent: AgentRecord): number {
 }
 
 /** Writes the series of all agents that the event has changed. */
-export function writeTouched(api: MasterApi): void {
+export function writeChangedAgents(api: MasterApi): void {
   const { touched, agents } = api.data
   if (touched.size === 0) return
   if (!api.recordsSeries) return touched.clear()
@@ -78,15 +78,15 @@ export function writeTouched(api: MasterApi): void {
 }
 
 /** Wraps an effect so that the series of the agents that it changed are written once after it. */
-export function thenWritten(run: Effect<MasterApi>): Effect<MasterApi> {
+export function withAgentSeries(run: Effect<MasterApi>): Effect<MasterApi> {
   return wrapping(run, (api, event, params) => {
     run(api, event, params)
-    writeTouched(api)
+    writeChangedAgents(api)
   })
 }
 
 /** Writes the last point of a removed agent, which holds and offers nothing. */
-export function writeGone(api: MasterApi, agent: AgentRecord): void {
+export function writeRemovedAgent(api: MasterApi, agent: AgentRecord): void {
   const body: AgentPoint = { total: resourceText(agent.total), used: {}, offered: {} }
   api.point(agentSeries(agent.name), 0, body)
 }
@@ -96,12 +96,12 @@ export function writeGone(api: MasterApi, agent: AgentRecord): void {
  * Statuses that the master only sends to a scheduler are not recorded.
  */
 export function writeTask(api: MasterApi, task: TaskRecord, live: boolean): void {
-  const framework = named(api, task.frameworkId)
+  const framework = frameworkName(api, task.frameworkId)
   const agent = api.data.names.get(task.slaveId) ?? task.slaveId
   const { state, reason } = task
-  const known = `${state} ${reason ?? ''}`
-  if (known !== task.recorded) api.task({ framework, task: task.taskId, agent, state, seenBy: 'master', reason })
-  task.recorded = known
+  const current = `${state} ${reason ?? ''}`
+  if (current !== task.recorded) api.task({ framework, task: task.taskId, agent, state, seenBy: 'master', reason })
+  task.recorded = current
   const body: TaskPoint = {
     task: task.taskId,
     framework,

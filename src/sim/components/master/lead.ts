@@ -78,13 +78,13 @@ function armGc(api: MasterApi): void {
  */
 export function registryGcInterval(api: MasterApi): void {
   const { unreachable, gone } = registryOf(api)
-  const slaveIds = [...outdated(api, unreachable), ...outdated(api, gone)]
+  const slaveIds = [...agentsToPrune(api, unreachable), ...agentsToPrune(api, gone)]
   if (slaveIds.length > 0) apply(api, { kind: 'prune', slaveIds })
   armGc(api)
 }
 
 /** Ids of the agents to remove from a list, the oldest first. */
-function outdated(api: MasterApi, lost: Registry['gone']): string[] {
+function agentsToPrune(api: MasterApi, lost: Registry['gone']): string[] {
   const { registryMaxAgentAgeMs, registryMaxAgentCount } = api.scenario.master
   const byAge = Object.entries(lost).sort(([, a], [, b]) => a.atMs - b.atMs)
   const surplus = byAge.length - registryMaxAgentCount

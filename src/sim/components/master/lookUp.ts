@@ -54,7 +54,7 @@ export function agentNamed({ agentAt, named }: MasterData, place: number, name: 
   return agent
 }
 
-/** Short name of the machine of a slave id, or undefined. A second agent of one name has its number in it. */
+/** Key of the agent's state machine, or undefined: its name, or `NAME~S3` if another agent had that name. */
 export function agentKey(api: MasterApi, name: string, slaveId: string): string | undefined {
   const idOf = (key: string) => (api.contextOf(agentMachine({ key })) as AgentContext | null)?.id
   return [name, `${name}~${lastPart(slaveId)}`].find((key) => idOf(key) === slaveId)
@@ -70,7 +70,7 @@ export function stepAgent(api: MasterApi, slaveId: string, event: SimEvent): voi
 export const lastPart = (id: string): string => id.slice(id.lastIndexOf('-') + 1)
 
 /** Outstanding offer by id, or undefined. Ids of another master's offers match none. */
-export function offerNamed(data: MasterData, id: string): OfferRecord | undefined {
+export function findOffer(data: MasterData, id: string): OfferRecord | undefined {
   const guess = valueAt(data.offers, data.asked + 1)
   const offer = guess?.id === id ? guess : valueAt(data.offers, numberAtEnd(id))
   if (offer?.id !== id) return undefined
@@ -120,14 +120,14 @@ export function offersOf(data: MasterData, framework: FrameworkRecord): OfferRec
   return valuesIn(data.offers).filter((offer) => offer.framework === framework)
 }
 
-/** The scheduler's address for agents. One over HTTP has none: its messages pass through the master. */
+/** The scheduler's address for agents. An HTTP scheduler has none: its messages pass through the master. */
 export const pidOf = ({ v1, pid }: FrameworkRecord): string => (v1 ? '' : pid)
 
 export function isPartitionAware(framework: FrameworkRecord): boolean {
   return framework.info.capabilities.includes('PARTITION_AWARE')
 }
 
-/** Returns a short name that no machine of this kind has. */
+/** Returns `wanted`, with a suffix if the machine `master/KIND:wanted` exists already. */
 export function freeKey(api: MasterApi, kind: string, wanted: string, qualifier: string): string {
   let key = wanted
   for (let n = 2; api.has(`master/${kind}:${key}`); n += 1)

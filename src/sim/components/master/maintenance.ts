@@ -18,10 +18,10 @@ import { unavailability } from './schedule.ts'
 import { tellInverseOffers, tellInverseRescind } from './tell.ts'
 
 /**
- * Whether the agent's machine is down. Such an agent must not register and is shut down again. Source: master.cpp,
+ * If the agent's machine is down for maintenance, shuts the agent down and returns true. Source: master.cpp,
  * _registerSlave.
  */
-export function isDown(api: MasterApi, agent: string): boolean {
+export function rejectIfDown(api: MasterApi, agent: string): boolean {
   if (api.data.machines.get(agent)?.mode !== 'DOWN') return false
   api.send(agent, 'ShutdownMessage', { message: 'Machine is `DOWN`' })
   return true
@@ -64,19 +64,19 @@ export function inverseOfferCallback(api: MasterApi, event: Received<'master', '
   const { frameworkId, agents } = event.body
   const framework = data.frameworks.get(frameworkId)
   if (!framework || !isActive(api, framework)) return
-  const made: InverseOffer[] = []
+  const offers: InverseOffer[] = []
   const pids: string[] = []
   for (const { agent: name, unavailability: window } of agents) {
     const agent = data.agentAt.get(name)
     if (!agent || !isAgentActive(api, agent) || !data.machines.has(name)) continue
-    made.push({ id: ask(api, framework, agent).id, frameworkId, slaveId: agent.id, unavailability: window })
+    offers.push({ id: addRecord(api, framework, agent).id, frameworkId, slaveId: agent.id, unavailability: window })
     pids.push(name)
   }
-  if (made.length > 0) tellInverseOffers(api, framework, made, pids)
+  if (offers.length > 0) tellInverseOffers(api, framework, offers, pids)
 }
 
 /** Creates an inverse offer. Offers and inverse offers share one sequence of numbers. */
-function ask(api: MasterApi, framework: FrameworkRecord, agent: AgentRecord): InverseOfferRecord {
+function addRecord(api: MasterApi, framework: FrameworkRecord, agent: AgentRecord): InverseOfferRecord {
   const { data, scenario } = api
   const key = `O${skipNumber(data.offers)}`
   const record = { id: `${data.info.id}-${key}`, key, framework, agent }
@@ -114,7 +114,7 @@ export function rescindAllOn(api: MasterApi, agent: AgentRecord): void {
   for (const record of api.data.inverseOffers.values()) if (record.agent === agent) rescind(api, record, true)
 }
 
-/** `notify`: whether the framework is notified. */
+/** Removes a framework's inverse offers. `notify`: whether the framework is told that they are rescinded. */
 export function removeInverseOf(api: MasterApi, framework: FrameworkRecord, notify: boolean): void {
   for (const record of api.data.inverseOffers.values()) if (record.framework === framework) rescind(api, record, notify)
 }

@@ -8,7 +8,7 @@ import * as agents from './agents.ts'
 import * as departures from './departures.ts'
 import { type MasterApi, MasterData } from './data.ts'
 import { FRAMEWORK_EFFECTS } from './frameworks.ts'
-import { thenWritten } from './holdings.ts'
+import { withAgentSeries } from './holdings.ts'
 import * as lead from './lead.ts'
 import { LEADING_EFFECTS } from './leading.ts'
 import { agentMachine } from './machines/agent.ts'
@@ -38,7 +38,7 @@ const MASTER = defineComponent<MasterApi>({
   kind: 'master',
   machine: masterMachine,
   data: () => new MasterData(),
-  effects: Object.fromEntries(Object.entries(MASTER_EFFECTS).map(([name, run]) => [name, thenWritten(run)])),
+  effects: Object.fromEntries(Object.entries(MASTER_EFFECTS).map(([name, run]) => [name, withAgentSeries(run)])),
 })
 
 export const AGENT_EFFECTS = {
@@ -83,8 +83,8 @@ const OBSERVER = defineComponent<observers.ObserverApi>({
 })
 
 /**
- * Timers of frameworks, offers and agents are events of their own, so their effects write the changed series
- * themselves.
+ * Only the master's own effects are wrapped to write the changed agents' series. Timers of frameworks, offers and
+ * agents bypass that wrapper, so their effects write the series themselves.
  */
 export const MASTER_DEFINITIONS: readonly Definition[] = [
   MASTER,

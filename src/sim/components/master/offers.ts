@@ -10,8 +10,8 @@ import type { SimEvent, Effect } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { resourcesIn } from '../resourceText.ts'
 import type { AgentRecord, FrameworkRecord, MasterApi, OfferRecord } from './data.ts'
-import { thenWritten } from './holdings.ts'
-import { agentNamed, dropOffer, isActive, isAgentActive, offerNamed, putOffer } from './lookUp.ts'
+import { withAgentSeries } from './holdings.ts'
+import { agentNamed, dropOffer, isActive, isAgentActive, findOffer, putOffer } from './lookUp.ts'
 import { call } from './calls.ts'
 import { unavailabilityOf } from './schedule.ts'
 import { tellOffers, tellRescind } from './tell.ts'
@@ -25,19 +25,19 @@ export function offerCallback(api: MasterApi, event: Received<'master', 'offerCa
   data.callbacksHandled += 1
   const { frameworkId, offers } = event.body
   const framework = data.frameworks.get(frameworkId)
-  const ready = framework && isActive(api, framework) ? framework : null
-  const made: Offer[] = []
+  const activeFramework = framework && isActive(api, framework) ? framework : null
+  const messages: Offer[] = []
   let info: AllocationInfo = { role: '' }
-  let place = 0
+  let index = 0
   for (const { agent: name, role, resources } of offers) {
-    const agent = agentNamed(data, place, name)
-    place += 1
-    if (ready && agent && isAgentActive(api, agent)) {
+    const agent = agentNamed(data, index, name)
+    index += 1
+    if (activeFramework && agent && isAgentActive(api, agent)) {
       if (info.role !== role) info = { role }
-      made.push(makeOffer(api, ready, agent, info, resources))
+      messages.push(makeOffer(api, activeFramework, agent, info, resources))
     } else call(api, 'recoverResources', { frameworkId, agent: name, role, resources, isAllocated: false })
   }
-  if (ready && made.length > 0) tellOffers(api, ready, made)
+  if (activeFramework && messages.length > 0) tellOffers(api, activeFramework, messages)
 }
 
 type AllocationInfo = Offer['allocationInfo']
@@ -61,12 +61,12 @@ function makeOffer(
   putOffer(agent, record)
   if (api.recordsSeries) data.touched.add(agent.id)
   record.machine = api.bulk.spawn('master/offer', 'master/offer:O', number, id)
-  if (api.recordsSeries) writeOpen(api, number, record)
+  if (api.recordsSeries) writeFirstPoint(api, number, record)
   return messageOf(api, record, info)
 }
 
-/** Writes the first point of an offer's series. Its name is interned by number, like that of its machine. */
-function writeOpen(api: MasterApi, number: number, offer: OfferRecord): void {
+/** Writes the first point of an offer's series. The name of the series is interned by the offer's number. */
+function writeFirstPoint(api: MasterApi, number: number, offer: OfferRecord): void {
   const known = api.bulk.nameNumber('offer/O', number)
   offer.series = known >= 0 ? known : api.bulk.addName('offer/O', number, offerSeries(offer.key))
   api.point(offer.series, 1, pointOf(offer))
@@ -82,8 +82,8 @@ function messageOf(api: MasterApi, offer: OfferRecord, allocationInfo: Allocatio
 
 function plainMessageOf({ id, framework, agent, text: resources }: OfferRecord, allocationInfo: AllocationInfo): Offer {
   const { attributes, domain, name: hostname, id: slaveId, executors } = agent
-  const own = executors.size === 0 ? undefined : executors.get(framework.id)
-  const executorIds = own === undefined ? NO_EXECUTORS : [...own.keys()]
+  const frameworkExecutors = executors.size === 0 ? undefined : executors.get(framework.id)
+  const executorIds = frameworkExecutors === undefined ? NO_EXECUTORS : [...frameworkExecutors.keys()]
   const frameworkId = framework.id
   return domain
     ? { id, frameworkId, slaveId, hostname, resources, attributes, domain, executorIds, allocationInfo }
@@ -95,7 +95,7 @@ function pointOf({ key, framework, role, agent, text }: OfferRecord): OfferPoint
 }
 
 /** Entry action of OUTSTANDING; the event contains the offer's id. Arms the timer if `--offer_timeout` is set. */
-function watch(api: MasterApi, event: SimEvent): void {
+function armOfferTimeout(api: MasterApi, event: SimEvent): void {
   const { offerTimeoutMs } = api.scenario.master
   if (offerTimeoutMs !== null) api.arm('offerTimeout', offerTimeoutMs, { type: 'offerTimeout', id: event.body })
 }
@@ -113,14 +113,14 @@ function removeOffer(api: MasterApi, offer: OfferRecord, end: OfferEnd): void {
   if (machine) api.bulk.remove(machine)
 }
 
-/** Writes the last point. If an ACCEPT has several offers, `used` is the total in the point of each. */
+/** Writes the last point of an offer's series. `used` is the total of the ACCEPT, even if that has several offers. */
 export function writeEnd(api: MasterApi, offer: OfferRecord, how: Pick<OfferPoint, 'end' | 'used'>): void {
   if (!api.recordsSeries || !api.data.frameworks.has(offer.framework.id)) return
   api.point(offer.series, 0, { ...pointOf(offer), ...how })
 }
 
 /** Releases an offer's resources in the allocator, unless its agent was removed. */
-function giveBack(api: MasterApi, { framework, agent, role, text: resources }: OfferRecord, filters?: Filters): void {
+function release(api: MasterApi, { framework, agent, role, text: resources }: OfferRecord, filters?: Filters): void {
   if (!agent.registered) return
   const frameworkId = framework.id
   const isAllocated = false
@@ -134,12 +134,12 @@ function giveBack(api: MasterApi, { framework, agent, role, text: resources }: O
  * The effect that ends an offer. Its event contains the offer itself or, for its timer, the offer's id. The unused
  * resources of an accepted offer are released by the launch. Operator endpoints rescind with a filter of 5 s.
  */
-function ending(end: OfferEnd): Effect<MasterApi> {
+function endEffect(end: OfferEnd): Effect<MasterApi> {
   return (api, event) => {
-    const offer = (event['offer'] as OfferRecord | undefined) ?? offerNamed(api.data, event['id'] as string)
+    const offer = (event['offer'] as OfferRecord | undefined) ?? findOffer(api.data, event['id'] as string)
     if (!offer) return
     const { framework } = offer
-    if (end !== 'accepted') giveBack(api, offer, event['filters'] as Filters | undefined)
+    if (end !== 'accepted') release(api, offer, event['filters'] as Filters | undefined)
     if (end === 'rescinded' && api.data.frameworks.has(framework.id) && framework.pid !== '')
       tellRescind(api, framework, offer)
     removeOffer(api, offer, end)
@@ -147,12 +147,12 @@ function ending(end: OfferEnd): Effect<MasterApi> {
 }
 
 export const OFFER_EFFECTS = {
-  watch,
-  endAccepted: ending('accepted'),
-  endDeclined: ending('declined'),
-  endDiscarded: ending('discarded'),
-  endRescinded: ending('rescinded'),
-  endAtTimeout: thenWritten(ending('rescinded')),
+  watch: armOfferTimeout,
+  endAccepted: endEffect('accepted'),
+  endDeclined: endEffect('declined'),
+  endDiscarded: endEffect('discarded'),
+  endRescinded: endEffect('rescinded'),
+  endAtTimeout: withAgentSeries(endEffect('rescinded')),
 }
 
 type Ending = 'accept' | 'decline' | 'discard' | 'rescind'
@@ -164,7 +164,7 @@ export function endOffer(api: MasterApi, offer: OfferRecord, type: Ending, filte
 export function DECLINE(api: MasterApi, _caller: FrameworkRecord, body: MessageBodies['DECLINE']): void {
   const { offerIds, filters } = body
   for (const id of offerIds) {
-    const offer = offerNamed(api.data, id)
+    const offer = findOffer(api.data, id)
     if (offer) endOffer(api, offer, 'decline', filters)
   }
 }

@@ -24,7 +24,7 @@ import { rescindForQuota } from './quotaOffers.ts'
 import { apply } from './registrar.ts'
 import type { RegistryOperation } from './registry.ts'
 import { tellDrain } from './reregister.ts'
-import { reserveOn, staticError } from './reservations.ts'
+import { applyOnAgent, staticError } from './reservations.ts'
 import { checkDrained, forgetUnreachable } from './tasks.ts'
 
 /** Filter that operator endpoints set on rescinded offers, with Mesos' default. */
@@ -44,7 +44,7 @@ export function slaveIdBy(data: MasterApi['data'], name: string): string | undef
  * Frameworks that a teardown removes: the one with `frameworkId`, else all registrations of the scenario's framework.
  * An external scheduler is known by its connection, because it chooses its name itself.
  */
-export function tornDown(
+export function teardownTargets(
   data: MasterApi['data'],
   { framework, frameworkId }: Readonly<Record<string, unknown>>,
 ): readonly FrameworkRecord[] {
@@ -55,24 +55,24 @@ export function tornDown(
 }
 
 export function teardown(api: MasterApi, event: SimEvent): void {
-  for (const framework of tornDown(api.data, event)) api.step(frameworkMachine(framework), { type: 'remove' })
+  for (const framework of teardownTargets(api.data, event)) api.step(frameworkMachine(framework), { type: 'remove' })
 }
 
 /** Wraps the effect of a request about an agent, so that it gets the slave id, and does nothing for an unknown agent. */
-function aboutAgent(act: (api: MasterApi, slaveId: string, event: SimEvent) => void): Effect<MasterApi> {
+function withSlaveId(act: (api: MasterApi, slaveId: string, event: SimEvent) => void): Effect<MasterApi> {
   return (api, event) => {
     const slaveId = slaveIdBy(api.data, event['agent'] as string)
     if (slaveId !== undefined) act(api, slaveId, event)
   }
 }
 
-export const markAgentGone = aboutAgent((api, slaveId) => stepAgent(api, slaveId, { type: 'markGone' }))
+export const markAgentGone = withSlaveId((api, slaveId) => stepAgent(api, slaveId, { type: 'markGone' }))
 
 /** The following requests are first written to the registry; `settled` then applies them. */
-export const deactivateAgent = aboutAgent((api, slaveId) => apply(api, { kind: 'deactivate', slaveId }))
-export const reactivateAgent = aboutAgent((api, slaveId) => apply(api, { kind: 'reactivate', slaveId }))
+export const deactivateAgent = withSlaveId((api, slaveId) => apply(api, { kind: 'deactivate', slaveId }))
+export const reactivateAgent = withSlaveId((api, slaveId) => apply(api, { kind: 'reactivate', slaveId }))
 
-export const drainAgent = aboutAgent((api, slaveId, event) => {
+export const drainAgent = withSlaveId((api, slaveId, event) => {
   const maxGraceMs = (event['maxGraceMs'] as number | undefined) ?? null
   const drain = { maxGraceMs, markGone: event['markGone'] === true, state: 'DRAINING' as const }
   apply(api, { kind: 'drain', slaveId, drain })
@@ -87,7 +87,7 @@ export function setQuota(api: MasterApi, event: SimEvent): void {
   apply(api, { kind: 'quota', role, quota: { guarantees, limits } })
 }
 
-/** Applies an operation without a machine of its own, once it is written. */
+/** Applies a stored registry operation that no agent's machine waits for to the master's data. */
 export function settled(api: MasterApi, event: SimEvent): void {
   const operation = event['operation'] as RegistryOperation
   switch (operation.kind) {
@@ -105,9 +105,9 @@ export function settled(api: MasterApi, event: SimEvent): void {
     case 'machine':
       return machineChanged(api, operation.agent, operation.machine)
     case 'weight':
-      return weightSet(api, operation.role, operation.weight)
+      return applyWeight(api, operation.role, operation.weight)
     case 'quota':
-      return quotaSet(api, operation)
+      return applyQuota(api, operation)
     case 'prune':
       for (const id of operation.slaveIds) {
         if (api.data.unreachable.delete(id)) forgetUnreachable(api, id)
@@ -118,7 +118,7 @@ export function settled(api: MasterApi, event: SimEvent): void {
   }
 }
 
-/** Effects of the agent's machine. */
+/** This function and the next two are effects of `master/agent`. */
 export function deactivate(api: MasterApi): void {
   const agent = recordOf(api)
   call(api, 'deactivateSlave', { agent: agent.name })
@@ -141,7 +141,7 @@ export function finishDraining(api: MasterApi): void {
 }
 
 /** Sets a weight. All offers are rescinded if the role is in use. Source: weights_handler.cpp. */
-function weightSet(api: MasterApi, role: string, weight: number): void {
+function applyWeight(api: MasterApi, role: string, weight: number): void {
   const { data } = api
   data.weights.set(role, weight)
   call(api, 'updateWeights', { role, weight })
@@ -149,7 +149,7 @@ function weightSet(api: MasterApi, role: string, weight: number): void {
   if (isUsed) for (const offer of valuesIn(data.offers)) endOffer(api, offer, 'rescind')
 }
 
-function quotaSet(api: MasterApi, { role, quota }: Extract<RegistryOperation, { readonly kind: 'quota' }>): void {
+function applyQuota(api: MasterApi, { role, quota }: Extract<RegistryOperation, { readonly kind: 'quota' }>): void {
   api.data.quotas.set(role, quota)
   call(api, 'updateQuota', { role, ...quota })
   rescindForQuota(api, role, quota)
@@ -213,5 +213,5 @@ function convertFree(api: MasterApi, agent: AgentRecord, operation: Conversion):
     if (containsResources(rescinded, from)) break
   }
   call(api, 'updateAvailable', { agent: agent.name, from: resourceText(from), to: resourceText(to) })
-  reserveOn(api, agent, operation)
+  applyOnAgent(api, agent, operation)
 }

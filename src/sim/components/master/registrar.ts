@@ -19,12 +19,12 @@ const STORE_MS = [0, 1] as const
 export function registryOf(api: MasterApi): Registry {
   const { disk, data, scenario } = api
   if (scenario.master.registry === 'in_memory') return (data.registry ??= emptyRegistry())
-  disk['registry'] ??= registryBefore(scenario.agents)
+  disk['registry'] ??= initialRegistry(scenario.agents)
   return disk['registry'] as Registry
 }
 
 /** Registry with the agents that were registered before the scenario began. */
-function registryBefore(agents: readonly AgentSpec[]): Registry {
+function initialRegistry(agents: readonly AgentSpec[]): Registry {
   const registry = emptyRegistry()
   for (const spec of agents) {
     if (spec.agentId === null) continue

@@ -14,7 +14,7 @@ import type { AgentRecord, FrameworkRecord, MasterApi } from './data.ts'
 import { agentMachine, frameworkMachine, observerOf, taskKey, agentKey, pidOf } from './lookUp.ts'
 import * as agents from './agents.ts'
 import { call } from './calls.ts'
-import { isDown } from './maintenance.ts'
+import { rejectIfDown } from './maintenance.ts'
 import { apply } from './registrar.ts'
 import { addRecord } from './subscribe.ts'
 import { addExecutor, addTask, forgetUnreachable, removeExecutor } from './tasks.ts'
@@ -29,7 +29,7 @@ export function ReregisterSlaveMessage(api: MasterApi, event: Received<'master',
   const { slave } = event.body
   const slaveId = slave.id ?? ''
   const name = event.from ?? ''
-  if (slaveId === '' || isDown(api, name) || !agents.isAcceptable(api, event.body)) return
+  if (slaveId === '' || rejectIfDown(api, name) || !agents.isAcceptable(api, event.body)) return
   const other = data.agents.get(slaveId)
   if (other && other.name !== name)
     return api.send(name, 'ShutdownMessage', { message: 'Agent attempted to reregister with different IP / hostname' })
@@ -37,6 +37,7 @@ export function ReregisterSlaveMessage(api: MasterApi, event: Received<'master',
   api.step(agentMachine({ key }), { ...event, overlay: overlayOf(api, slaveId) })
 }
 
+/** The state that an operator set for the agent, which it re-enters on re-registration; null for an active agent. */
 export function overlayOf(api: MasterApi, slaveId: string): 'drained' | 'draining' | 'deactivated' | null {
   const { draining, deactivated } = api.data
   const drain = draining.get(slaveId)
@@ -73,12 +74,12 @@ export function readmit(
   const agent = agents.register(api, name, body)
   agent.reregisteredAt = api.now
   const unknown = unknownFrameworksOf(api, body)
-  takeOver(api, agent, body, reason)
+  addReportedTasks(api, agent, body, reason)
   forgetUnreachable(api, slaveId)
   agents.tellAllocator(api, agent)
   tellDrain(api, agent)
   tellReregistered(api, agent, [])
-  for (const { id } of body.frameworks) endFinished(api, agent, id)
+  for (const { id } of body.frameworks) shutDownIfCompleted(api, agent, id)
   tellFrameworksOf(api, agent, body, unknown)
   agents.watchAgent(api, agent)
 }
@@ -100,7 +101,7 @@ function unknownFrameworksOf(api: MasterApi, body: Reregister): UnknownFramework
  * Adds the reported tasks and executors, except those of completed frameworks. `reason`: reason of the tasks' states in
  * the updates to their schedulers.
  */
-function takeOver(api: MasterApi, agent: AgentRecord, body: Reregister, reason: string | null): void {
+function addReportedTasks(api: MasterApi, agent: AgentRecord, body: Reregister, reason: string | null): void {
   for (const executor of body.executorInfos) {
     const framework = api.data.frameworks.get(executor.frameworkId ?? '')
     if (framework) addExecutor(api, framework, agent, executor, roleOf(framework, executor.allocationInfo))
@@ -142,7 +143,7 @@ function tellReturned(api: MasterApi, { tasks }: Reregister, wasUnreachable: boo
  * Shuts down a completed framework on the agent. Called after the registration, because the agent ignores earlier
  * messages.
  */
-function endFinished(api: MasterApi, agent: AgentRecord, frameworkId: string | undefined): void {
+function shutDownIfCompleted(api: MasterApi, agent: AgentRecord, frameworkId: string | undefined): void {
   if (frameworkId !== undefined && api.data.completedFrameworks.has(frameworkId))
     api.send(agent.name, 'ShutdownFrameworkMessage', { frameworkId })
 }
@@ -190,7 +191,7 @@ export function reconcile(api: MasterApi, event: Received<'master', 'ReregisterS
   tellReregistered(api, agent, missingTasks(api, agent, body))
   dropExecutors(api, agent, body)
   resendKills(api, agent, body)
-  for (const id of new Set(body.tasks.map(({ frameworkId }) => frameworkId))) endFinished(api, agent, id)
+  for (const id of new Set(body.tasks.map(({ frameworkId }) => frameworkId))) shutDownIfCompleted(api, agent, id)
 }
 
 /** Sends drain configuration and frameworks. Called after the agent was activated again. */

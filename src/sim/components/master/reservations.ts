@@ -14,8 +14,8 @@ import type { LaunchGround } from './validate.ts'
 /**
  * Returns the reason why a framework's operation is invalid, or null. An invalid operation is ignored without an error.
  */
-export function conversionError(at: LaunchGround, operation: Conversion): string | null {
-  return 'volumes' in operation ? volumeError(at, operation) : reservationError(at, operation)
+export function conversionError(target: LaunchGround, operation: Conversion): string | null {
+  return 'volumes' in operation ? volumeError(target, operation) : reservationError(target, operation)
 }
 
 /** Source: validation.cpp, resource::validatePersistentVolume, operation::validate. */
@@ -71,21 +71,21 @@ export function staticError(agent: Pick<AgentRecord, 'name' | 'reserved'>, opera
  * Applies an operation at once, so that a later LAUNCH in the same ACCEPT can use the result. Returns the offer's
  * remaining resources.
  */
-export function convert(api: MasterApi, at: LaunchGround, operation: Conversion): Resources {
+export function convert(api: MasterApi, target: LaunchGround, operation: Conversion): Resources {
   const { from, to } = bothSides(operation)
-  reserveOn(api, at.agent, operation, at.framework.id)
+  applyOnAgent(api, target.agent, operation, target.framework.id)
   call(api, 'updateAllocation', {
-    frameworkId: at.framework.id,
-    agent: at.agent.name,
-    role: at.role,
+    frameworkId: target.framework.id,
+    agent: target.agent.name,
+    role: target.role,
     from: resourceText(from),
     to: resourceText(to),
   })
-  return addResources(subtractResources(at.remaining, from), to)
+  return addResources(subtractResources(target.remaining, from), to)
 }
 
 /** Changes the agent's total and reservations, and sends the operation to the agent, which stores it. */
-export function reserveOn(api: MasterApi, agent: AgentRecord, operation: Conversion, frameworkId?: string): void {
+export function applyOnAgent(api: MasterApi, agent: AgentRecord, operation: Conversion, frameworkId?: string): void {
   const sides = bothSides(operation)
   agent.total = addResources(subtractResources(agent.total, sides.from), sides.to)
   agent.reserved = checkpointedAfter(agent.reserved, sides)

@@ -18,21 +18,21 @@ import { type MasterStatus, sendMasterStatus } from './updates.ts'
 import { noteCause } from '../causes.ts'
 
 /** Whether the framework is subscribed to all the roles. If not, the whole call is ignored. */
-function knownRoles(framework: FrameworkRecord, roles: readonly string[]): boolean {
+function hasAllRoles(framework: FrameworkRecord, roles: readonly string[]): boolean {
   return roles.every((role) => framework.info.roles.includes(role))
 }
 
 export function REVIVE(api: MasterApi, framework: FrameworkRecord, { roles }: MessageBodies['REVIVE']): void {
-  if (!knownRoles(framework, roles)) return
-  const meant = roles.length > 0 ? roles : framework.info.roles
-  framework.suppressed = framework.suppressed.filter((role) => !meant.includes(role))
+  if (!hasAllRoles(framework, roles)) return
+  const affectedRoles = roles.length > 0 ? roles : framework.info.roles
+  framework.suppressed = framework.suppressed.filter((role) => !affectedRoles.includes(role))
   call(api, 'reviveOffers', { frameworkId: framework.id, roles })
 }
 
 export function SUPPRESS(api: MasterApi, framework: FrameworkRecord, { roles }: MessageBodies['SUPPRESS']): void {
-  if (!knownRoles(framework, roles)) return
-  const meant = roles.length > 0 ? roles : framework.info.roles
-  framework.suppressed = [...new Set([...framework.suppressed, ...meant])]
+  if (!hasAllRoles(framework, roles)) return
+  const affectedRoles = roles.length > 0 ? roles : framework.info.roles
+  framework.suppressed = [...new Set([...framework.suppressed, ...affectedRoles])]
   call(api, 'suppressOffers', { frameworkId: framework.id, roles })
 }
 
@@ -99,13 +99,13 @@ function reconcileAll(api: MasterApi, framework: FrameworkRecord): void {
  * registered, unreachable, gone or unknown agent.
  */
 function reconcileOne(api: MasterApi, framework: FrameworkRecord, taskId: string, slaveId: string | undefined): void {
-  const answer = answerFor(api, framework, taskId, slaveId)
+  const answer = reconciledStatus(api, framework, taskId, slaveId)
   if (answer) sendMasterStatus(api, framework, { taskId, slaveId, reason: REASON, ...answer })
 }
 
 type Answer = Pick<MasterStatus, 'state' | 'message'> & Partial<MasterStatus>
 
-function answerFor(
+function reconciledStatus(
   api: MasterApi,
   framework: FrameworkRecord,
   taskId: string,
@@ -122,12 +122,12 @@ function answerFor(
   if (slaveId === undefined ? recovered.size > 0 : recovered.has(slaveId)) return null
   if (slaveId !== undefined && agents.has(slaveId))
     return { state: isAware ? 'TASK_GONE' : 'TASK_LOST', message: 'Reconciliation: Task is unknown to the agent' }
-  const away = unreachable.get(slaveId ?? '')
-  if (away)
+  const unreachableAgent = unreachable.get(slaveId ?? '')
+  if (unreachableAgent)
     return {
       state: isAware ? 'TASK_UNREACHABLE' : 'TASK_LOST',
       message: 'Reconciliation: Task is unreachable',
-      unreachableTime: (EPOCH_MS + away.atMs) * NANOS_PER_MS,
+      unreachableTime: (EPOCH_MS + unreachableAgent.atMs) * NANOS_PER_MS,
     }
   if (slaveId !== undefined && gone.has(slaveId))
     return { state: isAware ? 'TASK_GONE_BY_OPERATOR' : 'TASK_LOST', message: 'Reconciliation: Task is gone' }

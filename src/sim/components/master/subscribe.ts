@@ -30,7 +30,7 @@ export function SUBSCRIBE(api: MasterApi, event: Subscribe): void {
   if (id === '') return subscribeNew(api, event, v1)
   // The new properties of a known framework are applied only if the subscription is accepted.
   const known = api.data.frameworks.get(id) ?? recover(api, id, body.frameworkInfo)
-  step(api, known, event, preserved(known.info, body.frameworkInfo), v1)
+  step(api, known, event, withImmutableFields(known.info, body.frameworkInfo), v1)
 }
 
 /**
@@ -44,7 +44,7 @@ function recover(api: MasterApi, id: string, info: FrameworkInfo): FrameworkReco
 }
 
 /** Keeps the old user and checkpoint, which cannot be changed. Source: validation.cpp, preserveImmutableFields. */
-function preserved(before: FrameworkInfo, requested: FrameworkInfo): FrameworkInfo {
+function withImmutableFields(before: FrameworkInfo, requested: FrameworkInfo): FrameworkInfo {
   return { ...requested, user: before.user, checkpoint: before.checkpoint }
 }
 
@@ -61,8 +61,8 @@ function subscribeNew(api: MasterApi, event: Subscribe, v1: boolean): void {
 /** Creates the record of an unknown framework, and its machine in the state `absent`. */
 export function addRecord(api: MasterApi, id: string, info: FrameworkInfo): FrameworkRecord {
   const { data } = api
-  const own = `master/framework:${info.name}`
-  if (api.stateOf(own) === 'completed') api.remove(own)
+  const machineId = `master/framework:${info.name}`
+  if (api.stateOf(machineId) === 'completed') api.remove(machineId)
   const key = freeKey(api, 'framework', info.name, lastPart(id))
   const framework = new FrameworkRecord(key, id, info, api.now)
   data.frameworks.set(id, framework)

@@ -32,27 +32,27 @@ export interface NewTask {
 }
 
 /** Adds a task on a registered agent. A task that was lost with its agent keeps its old record. */
-export function addTask(api: MasterApi, framework: FrameworkRecord, agent: AgentRecord, made: NewTask): void {
-  framework.completed.delete(made.taskId)
-  const lost = framework.unreachable.get(made.taskId)
-  framework.unreachable.delete(made.taskId)
+export function addTask(api: MasterApi, framework: FrameworkRecord, agent: AgentRecord, newTask: NewTask): void {
+  framework.completed.delete(newTask.taskId)
+  const lost = framework.unreachable.get(newTask.taskId)
+  framework.unreachable.delete(newTask.taskId)
   const reused = lost && lost.slaveId === agent.id ? lost : undefined
   if (lost && !reused) api.remove(taskMachine(lost))
-  const task = reused ?? newRecord(api, framework, agent, made)
+  const task = reused ?? newRecord(api, framework, agent, newTask)
   framework.tasks.set(task.taskId, task)
   agent.tasks.set(taskKey(framework.id, task.taskId), task)
-  task.state = made.state
-  task.reason = made.reason ?? null
-  task.statusState = made.statusState
-  task.statusUuid = made.statusUuid
-  task.statuses = made.statuses ?? []
+  task.state = newTask.state
+  task.reason = newTask.reason ?? null
+  task.statusState = newTask.statusState
+  task.statusUuid = newTask.statusUuid
+  task.statuses = newTask.statuses ?? []
   if (!reused) api.spawn('master/task', taskMachine(task), { frameworkId: framework.id, taskId: task.taskId })
-  api.step(taskMachine(task), { type: made.state })
-  writeTask(api, task, !isTerminal(made.state))
+  api.step(taskMachine(task), { type: newTask.state })
+  writeTask(api, task, !isTerminal(newTask.state))
 }
 
-function newRecord(api: MasterApi, framework: FrameworkRecord, agent: AgentRecord, made: NewTask): TaskRecord {
-  const { taskId, name, executorId, role, resources } = made
+function newRecord(api: MasterApi, framework: FrameworkRecord, agent: AgentRecord, newTask: NewTask): TaskRecord {
+  const { taskId, name, executorId, role, resources } = newTask
   return {
     key: freeKey(api, 'task', taskId, framework.key),
     taskId,
@@ -63,7 +63,7 @@ function newRecord(api: MasterApi, framework: FrameworkRecord, agent: AgentRecor
     role,
     resources,
     held: false,
-    state: made.state,
+    state: newTask.state,
     reason: null,
     recorded: '',
     statusState: undefined,
@@ -93,13 +93,13 @@ export function closeTask(api: MasterApi, task: TaskRecord): void {
 }
 
 /** Adds a status created by the master to the task's statuses, even if the task has ended. Source: updateTask. */
-function noteMade(api: MasterApi, task: TaskRecord, state: string, reason: string): void {
+function appendMasterStatus(api: MasterApi, task: TaskRecord, state: string, reason: string): void {
   task.statuses = withWholeStatus(task.statuses, { state, timestamp: secondsNow(api), source: 'SOURCE_MASTER', reason })
 }
 
 /** Ends a task by decision of the master, regardless of the agent. The allocator is notified unless `silent`. */
 export function endTask(api: MasterApi, task: TaskRecord, state: string, reason: string, silent: boolean): void {
-  noteMade(api, task, state, reason)
+  appendMasterStatus(api, task, state, reason)
   if (!isTerminal(task.state)) {
     api.step(taskMachine(task), { type: state, silent })
     setState(api, task, state, reason)
@@ -109,13 +109,13 @@ export function endTask(api: MasterApi, task: TaskRecord, state: string, reason:
 
 /** Moves a task of an unreachable agent to the unreachable ones, from which it may return. */
 export function markTaskUnreachable(api: MasterApi, task: TaskRecord, state: string, reason: string): void {
-  const lives = !isTerminal(task.state)
-  noteMade(api, task, state, reason)
-  if (lives) {
+  const isLive = !isTerminal(task.state)
+  appendMasterStatus(api, task, state, reason)
+  if (isLive) {
     task.state = state
     task.reason = reason
   }
-  const isUnreachable = lives && state === 'TASK_UNREACHABLE'
+  const isUnreachable = isLive && state === 'TASK_UNREACHABLE'
   api.step(taskMachine(task), { type: isUnreachable ? 'unreachable' : 'lostWithAgent', silent: true })
   writeTask(api, task, false)
 }
@@ -124,7 +124,7 @@ export function frameworkOf(api: MasterApi, { frameworkId }: TaskInput): Framewo
   return must(api.data.frameworks.get(frameworkId), `the master knows the framework ${frameworkId}`)
 }
 
-function selfOf(api: MasterApi): { framework: FrameworkRecord; task: TaskRecord } {
+function ownRecords(api: MasterApi): { framework: FrameworkRecord; task: TaskRecord } {
   const { taskId } = api.context as TaskInput
   const framework = frameworkOf(api, api.context as TaskInput)
   const task = framework.tasks.get(taskId) ?? framework.unreachable.get(taskId)
@@ -133,7 +133,7 @@ function selfOf(api: MasterApi): { framework: FrameworkRecord; task: TaskRecord 
 
 /** Entry action of live states: counts the task's resources as used on its agent. */
 function hold(api: MasterApi): void {
-  const { task } = selfOf(api)
+  const { task } = ownRecords(api)
   const agent = api.data.agents.get(task.slaveId)
   task.held = true
   if (agent) occupy(api, agent, task.frameworkId, task.resources)
@@ -144,7 +144,7 @@ function hold(api: MasterApi): void {
  * if the whole agent was removed.
  */
 function release(api: MasterApi, event: SimEvent): void {
-  const { task } = selfOf(api)
+  const { task } = ownRecords(api)
   const agent = api.data.agents.get(task.slaveId)
   task.held = false
   if (!agent) return
@@ -159,7 +159,7 @@ function recover(api: MasterApi, agent: AgentRecord, frameworkId: string, role: 
 }
 
 function complete(api: MasterApi): void {
-  const { framework, task } = selfOf(api)
+  const { framework, task } = ownRecords(api)
   const { maxCompletedTasksPerFramework } = api.scenario.master
   framework.tasks.delete(task.taskId)
   framework.unreachable.delete(task.taskId)
@@ -171,7 +171,7 @@ function complete(api: MasterApi): void {
 }
 
 function keepUnreachable(api: MasterApi): void {
-  const { framework, task } = selfOf(api)
+  const { framework, task } = ownRecords(api)
   framework.tasks.delete(task.taskId)
   leaveAgent(api, task)
   framework.unreachable.set(task.taskId, task)
@@ -179,11 +179,11 @@ function keepUnreachable(api: MasterApi): void {
   if (dropped) api.remove(taskMachine(dropped))
 }
 
-/** Removes and returns the oldest entry if there are more than `most`. */
-export function dropOldest<V>(kept: Map<string, V>, most: number): V | undefined {
-  const [oldest] = kept
-  if (!oldest || kept.size <= most) return undefined
-  kept.delete(oldest[0])
+/** Removes and returns the oldest entry if there are more than `maxSize`. */
+export function dropOldest<V>(entries: Map<string, V>, maxSize: number): V | undefined {
+  const [oldest] = entries
+  if (!oldest || entries.size <= maxSize) return undefined
+  entries.delete(oldest[0])
   return oldest[1]
 }
 
@@ -200,9 +200,9 @@ function leaveAgent(api: MasterApi, task: TaskRecord): void {
 }
 
 /**
- * Whether a draining agent is drained. Checked when the drain starts, with each acknowledgement, and with the agent's
- * report after a registration; not when tasks are removed by a teardown or a broken link. Source: master.cpp,
- * checkAndTransitionDrainingAgent and its callers.
+ * Marks a draining agent as drained if it has no tasks and operations left. Checked when the drain starts, with each
+ * acknowledgement, and with the agent's report after a registration; not when tasks are removed by a teardown or a
+ * broken link. Source: master.cpp, checkAndTransitionDrainingAgent and its callers.
  */
 export function checkDrained(api: MasterApi, agent: AgentRecord): void {
   const drain = api.data.draining.get(agent.id)
@@ -246,7 +246,7 @@ export function removeExecutor(
 export function removeTasksOf(api: MasterApi, framework: FrameworkRecord): void {
   for (const task of framework.tasks.values()) endTask(api, task, 'TASK_KILLED', 'REASON_FRAMEWORK_REMOVED', false)
   for (const task of framework.unreachable.values()) {
-    noteMade(api, task, 'TASK_KILLED', 'REASON_FRAMEWORK_REMOVED')
+    appendMasterStatus(api, task, 'TASK_KILLED', 'REASON_FRAMEWORK_REMOVED')
     if (!isTerminal(task.state)) setState(api, task, 'TASK_KILLED', 'REASON_FRAMEWORK_REMOVED')
     framework.completed.set(task.taskId, task)
     api.remove(taskMachine(task))

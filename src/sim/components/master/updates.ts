@@ -56,9 +56,9 @@ export interface MasterStatus {
 /**
  * Sends an update created by the master: its source is MASTER, and it has no uuid. Disconnected frameworks get none.
  */
-export function sendMasterStatus(api: MasterApi, framework: FrameworkRecord, made: MasterStatus): void {
+export function sendMasterStatus(api: MasterApi, framework: FrameworkRecord, fields: MasterStatus): void {
   if (!isConnected(api, framework)) return
-  const { taskId, state, reason, message, slaveId, executorId, unreachableTime, healthy } = made
+  const { taskId, state, reason, message, slaveId, executorId, unreachableTime, healthy } = fields
   const timestamp = secondsNow(api)
   const ids = { ...(slaveId === undefined ? {} : { slaveId }), ...(executorId === undefined ? {} : { executorId }) }
   const status: TaskStatus = {

@@ -16,6 +16,7 @@ import { allocatedText } from '../allocatedText.ts'
 import { resourcesIn, sumOf } from '../resourceText.ts'
 import type { AgentRecord, FrameworkRecord } from './data.ts'
 
+/** What the operations of an ACCEPT are validated against. */
 export interface LaunchGround {
   readonly framework: FrameworkRecord
   readonly agent: AgentRecord
@@ -28,25 +29,25 @@ export interface LaunchGround {
 const MIN_CPUS_MILLI = 10
 const MIN_MEM_MILLI = toMilli(32)
 /** NAME_MAX on Linux. */
-const LONGEST_ID = 255
+const MAX_ID_LENGTH = 255
 
 /** Source: common/validation.cpp, validateID. */
 export function idError(id: string): string | null {
   if (id === '') return 'ID must not be empty'
-  if (id.length > LONGEST_ID) return `ID must not be greater than ${LONGEST_ID} characters`
+  if (id.length > MAX_ID_LENGTH) return `ID must not be greater than ${MAX_ID_LENGTH} characters`
   if (id === '.' || id === '..') return `'${id}' is disallowed`
   const isControl = (c: string): boolean => c < ' ' || c === '\u007f'
   return [...id].some((c) => isControl(c) || c === '/' || c === '\\') ? `'${id}' contains invalid characters` : null
 }
 
 /** Returns the error in a task of a LAUNCH, or null. */
-export function taskError(ground: LaunchGround, task: TaskInfo): string | null {
+export function taskError(target: LaunchGround, task: TaskInfo): string | null {
   const { executor } = task
   return (
-    commonError(ground, task) ??
+    commonError(target, task) ??
     kindError(task) ??
-    (executor && customError(ground, executor)) ??
-    capacityError(ground, task)
+    (executor && customExecutorError(target, executor)) ??
+    capacityError(target, task)
   )
 }
 
@@ -106,8 +107,8 @@ function kindError(task: TaskInfo): string | null {
 }
 
 /** Returns the error in the executor of a task, or null. */
-function customError(ground: LaunchGround, executor: ExecutorInfo): string | null {
-  const error = executorError(ground, executor)
+function customExecutorError(target: LaunchGround, executor: ExecutorInfo): string | null {
+  const error = executorError(target, executor)
   if (error !== null) return error
   if (executor.type === 'DEFAULT') return "'ExecutorInfo.type' must be 'CUSTOM'"
   return executor.command ? null : "'ExecutorInfo.command' must be set"
@@ -133,9 +134,9 @@ function typeError({ type, command }: ExecutorInfo): string | null {
 
 /** Whether two executors are equal, except for fields that the master sets. */
 function sameExecutor(a: ExecutorInfo, b: ExecutorInfo): boolean {
-  const bare = ({ frameworkId: _framework, allocationInfo: _role, ...rest }: ExecutorInfo): string =>
+  const comparableJson = ({ frameworkId: _framework, allocationInfo: _role, ...rest }: ExecutorInfo): string =>
     JSON.stringify(Object.entries(rest).sort(([x], [y]) => (x < y ? -1 : 1)))
-  return bare(a) === bare(b)
+  return comparableJson(a) === comparableJson(b)
 }
 
 /** Resources of a new executor; none if it runs on the agent already. */
@@ -144,12 +145,12 @@ export function executorNeeds({ framework, agent }: LaunchGround, executor: Exec
   return resourcesIn(executor.resources)
 }
 
-function capacityError(ground: LaunchGround, task: TaskInfo): string | null {
-  const needs = addResources(resourcesIn(task.resources), executorNeeds(ground, task.executor))
-  return needsError(ground, needs, 'task and its executor is')
+function capacityError(target: LaunchGround, task: TaskInfo): string | null {
+  const needs = addResources(resourcesIn(task.resources), executorNeeds(target, task.executor))
+  return shortageError(target, needs, 'task and its executor is')
 }
 
-function needsError({ agent, role, remaining }: LaunchGround, needs: Resources, whose: string): string | null {
+function shortageError({ agent, role, remaining }: LaunchGround, needs: Resources, whose: string): string | null {
   const text = (resources: Resources): string => allocatedText(resources, role, agent.reserved)
   return containsResources(remaining, needs)
     ? null
@@ -157,34 +158,34 @@ function needsError({ agent, role, remaining }: LaunchGround, needs: Resources, 
 }
 
 /** Returns the error in a task group, or null. An error refuses the whole group. */
-export function groupError(ground: LaunchGround, executor: ExecutorInfo, tasks: readonly TaskInfo[]): string | null {
+export function groupError(target: LaunchGround, executor: ExecutorInfo, tasks: readonly TaskInfo[]): string | null {
   const ids = new Set<string>()
   for (const task of tasks) {
     if (ids.has(task.taskId)) return `Task has duplicate ID: ${task.taskId}`
     ids.add(task.taskId)
     const docker = task.container?.type === 'DOCKER' ? 'Docker ContainerInfo is not supported on the task' : null
-    const error = commonError(ground, task) ?? docker
+    const error = commonError(target, task) ?? docker
     if (error !== null) return `Task '${task.taskId}' is invalid: ${error}`
   }
-  const needs = sumOf([...tasks.map((task) => resourcesIn(task.resources)), executorNeeds(ground, executor)])
-  return groupExecutorError(ground, executor, tasks) ?? needsError(ground, needs, 'task group and its executor are')
+  const needs = sumOf([...tasks.map((task) => resourcesIn(task.resources)), executorNeeds(target, executor)])
+  return groupExecutorError(target, executor, tasks) ?? shortageError(target, needs, 'task group and its executor are')
 }
 
-function groupExecutorError(ground: LaunchGround, executor: ExecutorInfo, tasks: readonly TaskInfo[]): string | null {
+function groupExecutorError(target: LaunchGround, executor: ExecutorInfo, tasks: readonly TaskInfo[]): string | null {
   const { executorId } = executor
   const resources = resourcesIn(executor.resources)
   const other = tasks.find((task) => task.executor && !sameExecutor(task.executor, executor))
   return (
-    executorError(ground, executor) ??
+    executorError(target, executor) ??
     (executor.type === undefined ? "'ExecutorInfo.type' must be set" : null) ??
     (other && `The \`ExecutorInfo\` of task '${other.taskId}' is different from executor '${executorId}'`) ??
-    tooLittle(executorId, 'less CPUs', scalarMilli(resources, 'cpus'), MIN_CPUS_MILLI, '') ??
-    tooLittle(executorId, 'less memory', scalarMilli(resources, 'mem'), MIN_MEM_MILLI, 'MB') ??
+    minimumError(executorId, 'less CPUs', scalarMilli(resources, 'cpus'), MIN_CPUS_MILLI, '') ??
+    minimumError(executorId, 'less memory', scalarMilli(resources, 'mem'), MIN_MEM_MILLI, 'MB') ??
     (scalarMilli(resources, 'disk') > 0 ? null : `Executor '${executorId}' uses no disk`)
   )
 }
 
-function tooLittle(id: string, what: string, has: number, least: number, unit: string): string | null {
+function minimumError(id: string, what: string, has: number, least: number, unit: string): string | null {
   if (has >= least) return null
   const text = (milli: number): string => `${formatMilli(milli)}${unit}`
   return `Executor '${id}' uses ${what} (${has === 0 ? 'None' : text(has)}) than the minimum required (${text(least)})`

@@ -1,6 +1,6 @@
 /**
- * Faults and all other actions that the core lacks. Those on links and messages are in `kernel/networkActions.ts`. If an
- * action's component depends on the scenario, its table is chosen here.
+ * Faults and all other actions that `CORE` (`../cluster.ts`) lacks, loaded on demand. Those on links and messages are
+ * in `kernel/networkActions.ts`. If an action's component depends on the scenario, its table is chosen here.
  */
 import type { NetworkAction } from '#model/actions/descriptions.ts'
 import type { ActionName, ActionOf } from '#model/scenario/types.ts'
@@ -17,7 +17,7 @@ import { MASTER_ACTIONS } from '../master/actions.ts'
 import { SCHEDULER_ACTIONS } from '../schedulerActions.ts'
 
 /** An action whose definition is chosen when it is performed. */
-function chosen<A extends ActionName>(
+function dispatchedAction<A extends ActionName>(
   choose: (api: ActionApi, action: ActionOf<A>) => ActionDefinition<ActionOf<A>>,
 ): ActionDefinition<ActionOf<A>> {
   return {
@@ -50,14 +50,14 @@ export const actions: ActionTable<Exclude<ActionName, NetworkAction | keyof type
   ...SCHEDULER_ACTIONS,
   ...BATCH_ACTIONS,
   ...BCS_ACTIONS,
-  killTask: onTaskNamed(chosen((api, { framework }) => callsOf(api, framework).killTask)),
-  suppress: chosen((api, { framework }) => callsOf(api, framework).suppress),
-  revive: chosen((api, { framework }) => callsOf(api, framework).revive),
-  reconcile: chosen((api, { framework }) => callsOf(api, framework).reconcile),
-  finishTask: onTaskNamed(chosen((api, { task }) => taskActionsOf(api, task).finishTask)),
-  failTask: onTaskNamed(chosen((api, { task }) => taskActionsOf(api, task).failTask)),
-  exceedMemory: onTaskNamed(chosen((api, { task }) => taskActionsOf(api, task).exceedMemory)),
-  setHealth: onTaskNamed(chosen((api, { task }) => taskActionsOf(api, task).setHealth)),
+  killTask: onTaskNamed(dispatchedAction((api, { framework }) => callsOf(api, framework).killTask)),
+  suppress: dispatchedAction((api, { framework }) => callsOf(api, framework).suppress),
+  revive: dispatchedAction((api, { framework }) => callsOf(api, framework).revive),
+  reconcile: dispatchedAction((api, { framework }) => callsOf(api, framework).reconcile),
+  finishTask: onTaskNamed(dispatchedAction((api, { task }) => taskActionsOf(api, task).finishTask)),
+  failTask: onTaskNamed(dispatchedAction((api, { task }) => taskActionsOf(api, task).failTask)),
+  exceedMemory: onTaskNamed(dispatchedAction((api, { task }) => taskActionsOf(api, task).exceedMemory)),
+  setHealth: onTaskNamed(dispatchedAction((api, { task }) => taskActionsOf(api, task).setHealth)),
   addAgent: {
     ...AGENT_ACTIONS.addAgent,
     perform: (api, action) => {

@@ -1,4 +1,4 @@
-/** The components of BCS. */
+/** Loaded on demand by `../loading.ts`: the components of BCS. */
 import type { Definition } from '../../kernel/definition.ts'
 import { DAEMON, DAEMON_PROCESS } from '../bcs/daemon/daemon.ts'
 import { PROCESS_DRIVER } from '../bcs/executor/driver.ts'

@@ -1,4 +1,4 @@
-/** The executors of task groups and of frameworks that bring their own, and the library of the v1 executor API. */
+/** Loaded on demand by `../loading.ts`: the default and custom executors, and the v1 executor library. */
 import { EXEC_LIBRARY } from '../executor/library.ts'
 import { CUSTOM_EXECUTOR, DEFAULT_EXECUTOR } from '../executor/multi.ts'
 import { NESTED_CONTAINER } from '../executor/nested.ts'

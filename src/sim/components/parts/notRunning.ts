@@ -2,7 +2,7 @@
 import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import type { ActionApi } from '../../kernel/definition.ts'
 
-/** Actions at 0 ms come before the start of the cluster. */
+/** Says "not started" at 0 ms, because actions at that time come before the cluster's processes start. */
 export function refuseNotRunning({ now }: ActionApi, id: string): ActionRefusal {
   return refuse(now === 0 ? 'notStarted' : 'notRunning', { id })
 }

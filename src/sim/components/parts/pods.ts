@@ -1,4 +1,4 @@
-/** Marathon with pods. */
+/** Loaded on demand by `../loading.ts`: replaces the core's Marathon with one that supports pods. */
 import { marathonWith } from '../marathon/marathon.ts'
 import { POD_CODE } from '../marathon/podCode.ts'
 

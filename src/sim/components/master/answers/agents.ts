@@ -37,8 +37,8 @@ export function drainJson({ state, maxGraceMs, markGone }: RegistryDrain): JsonO
   return { state, config: { ...grace, mark_gone: markGone } }
 }
 
-function byRole(resources: Resources, written: (part: Resources) => Json): JsonObject {
-  return Object.fromEntries([...reservedByRole(resources)].map(([role, part]) => [role, written(part)]))
+function byRole(resources: Resources, toJson: (part: Resources) => Json): JsonObject {
+  return Object.fromEntries([...reservedByRole(resources)].map(([role, part]) => [role, toJson(part)]))
 }
 
 export function agentJson(view: MasterView, agent: AgentRecord): JsonObject {

@@ -7,26 +7,26 @@ import type { MasterFlags } from '#model/scenario/types.ts'
 import { durationText } from '../../durationText.ts'
 
 /** Settings that are not flags of Mesos, or that have a format of their own. */
-const OWN: ReadonlySet<string> = new Set(['detector', 'domain', 'agentRemovalRateLimit'])
-const SHARES: ReadonlySet<string> = new Set(['recoveryAgentRemovalLimit'])
+const SKIPPED_SETTINGS: ReadonlySet<string> = new Set(['detector', 'domain', 'agentRemovalRateLimit'])
+const PERCENT_FLAGS: ReadonlySet<string> = new Set(['recoveryAgentRemovalLimit'])
 
-function snake(name: string): string {
+function flagName(name: string): string {
   return name.replace(/Ms$/, '').replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)
 }
 
 function flagText(name: string, value: unknown): string | null {
-  if (value === null || OWN.has(name)) return null
+  if (value === null || SKIPPED_SETTINGS.has(name)) return null
   if (Array.isArray(value))
     return value.length === 0 ? null : value.join(name === 'minAllocatableResources' ? '|' : ',')
   if (name.endsWith('Ms')) return durationText(value as number)
-  return SHARES.has(name) ? `${(value as number) * 100}%` : String(value)
+  return PERCENT_FLAGS.has(name) ? `${(value as number) * 100}%` : String(value)
 }
 
 /** `GET /flags`. */
 export function flagsAnswer(flags: MasterFlags): { readonly flags: JsonObject } {
   const entries = Object.entries(flags).flatMap(([name, value]): [string, string][] => {
     const text = flagText(name, value)
-    return text === null ? [] : [[snake(name), text]]
+    return text === null ? [] : [[flagName(name), text]]
   })
   const { agentRemovalRateLimit: rate } = flags
   if (rate) entries.push(['agent_removal_rate_limit', `${rate.count}/${durationText(rate.perMs)}`])

@@ -10,12 +10,12 @@ import { type MasterView, allFrameworks, allTasks } from './view.ts'
 
 const LIVE = ['STAGING', 'STARTING', 'RUNNING', 'KILLING'] as const
 const ENDED = ['FINISHED', 'FAILED', 'KILLED', 'LOST', 'ERROR', 'DROPPED', 'GONE', 'GONE_BY_OPERATOR'] as const
-const NAMES = ['cpus', 'mem', 'disk', 'gpus'] as const
+const RESOURCE_NAMES = ['cpus', 'mem', 'disk', 'gpus'] as const
 
 type Metrics = Record<string, number>
 
-/** Two gauges: `inside` counts the members whose state begins with `state`, `outside` all others. */
-function split(inside: string, outside: string, states: readonly (string | null)[], state: string): Metrics {
+/** Two gauges: `inside` counts the agents or frameworks whose state begins with `state`, `outside` all others. */
+function gaugePair(inside: string, outside: string, states: readonly (string | null)[], state: string): Metrics {
   const count = states.filter((one) => one?.startsWith(state)).length
   return { [`master/${inside}`]: count, [`master/${outside}`]: states.length - count }
 }
@@ -24,11 +24,11 @@ function memberMetrics({ data, stateOf }: MasterView): Metrics {
   const agents = [...data.agents.values()].map((agent: AgentRecord) => stateOf(agentMachine(agent)))
   const frameworks = [...data.frameworks.values()].map((one: FrameworkRecord) => stateOf(frameworkMachine(one)))
   return {
-    ...split('slaves_connected', 'slaves_disconnected', agents, 'registered.connected'),
-    ...split('slaves_active', 'slaves_inactive', agents, 'registered.connected.active'),
+    ...gaugePair('slaves_connected', 'slaves_disconnected', agents, 'registered.connected'),
+    ...gaugePair('slaves_active', 'slaves_inactive', agents, 'registered.connected.active'),
     'master/slaves_unreachable': data.unreachable.size,
-    ...split('frameworks_connected', 'frameworks_disconnected', frameworks, 'connected'),
-    ...split('frameworks_active', 'frameworks_inactive', frameworks, 'connected.active'),
+    ...gaugePair('frameworks_connected', 'frameworks_disconnected', frameworks, 'connected'),
+    ...gaugePair('frameworks_active', 'frameworks_inactive', frameworks, 'connected.active'),
     'master/outstanding_offers': [...data.frameworks.values()].reduce((sum, { offers }) => sum + offers, 0),
   }
 }
@@ -44,7 +44,7 @@ function taskMetrics(view: MasterView): Metrics {
   )
 }
 
-function amounts(name: string, total: Resources, used: Resources): Metrics {
+function resourceMetrics(name: string, total: Resources, used: Resources): Metrics {
   const [all, taken] = [scalarMilli(total, name) / 1000, scalarMilli(used, name) / 1000]
   return {
     [`master/${name}_total`]: all,
@@ -63,7 +63,7 @@ export function metricsAnswer(view: MasterView, now: number): Readonly<Metrics> 
     'master/uptime_secs': (now - view.data.startedAt) / 1000,
     ...memberMetrics(view),
     ...taskMetrics(view),
-    ...Object.assign({}, ...NAMES.map((name) => amounts(name, total, used))),
+    ...Object.assign({}, ...RESOURCE_NAMES.map((name) => resourceMetrics(name, total, used))),
   }
   return Object.fromEntries(Object.entries(metrics).sort(([one], [other]) => (one < other ? -1 : 1)))
 }

@@ -45,12 +45,12 @@ export function taskResponse(view: MasterView, record: TaskRecord): object {
 }
 
 export function tasksResponse(view: MasterView): object {
-  const written = (of: (record: FrameworkRecord) => ReadonlyMap<string, TaskRecord>) =>
-    allFrameworks(view).flatMap((one) => [...of(one).values()].map((task) => taskResponse(view, task)))
+  const renderTasks = (tasksOf: (record: FrameworkRecord) => ReadonlyMap<string, TaskRecord>) =>
+    allFrameworks(view).flatMap((one) => [...tasksOf(one).values()].map((task) => taskResponse(view, task)))
   return {
-    tasks: written(({ tasks }) => tasks),
-    unreachable_tasks: written(({ unreachable }) => unreachable),
-    completed_tasks: written(({ completed }) => completed),
+    tasks: renderTasks(({ tasks }) => tasks),
+    unreachable_tasks: renderTasks(({ unreachable }) => unreachable),
+    completed_tasks: renderTasks(({ completed }) => completed),
   }
 }
 

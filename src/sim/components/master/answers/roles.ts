@@ -41,8 +41,8 @@ function knownRoles(view: MasterView, parts: readonly UsedPart[]): readonly stri
   const subscribed = [...data.frameworks.values()].flatMap(({ info }) => info.roles)
   const reserved = [...data.agents.values()].flatMap(({ total }) => [...reservedByRole(total).keys()])
   const used = parts.map(({ role }) => role)
-  const named = [...subscribed, ...used, ...data.weights.keys(), ...quotasOf(view).keys(), ...reserved]
-  return [...new Set(named.flatMap(withAncestors))].sort()
+  const roleNames = [...subscribed, ...used, ...data.weights.keys(), ...quotasOf(view).keys(), ...reserved]
+  return [...new Set(roleNames.flatMap(withAncestors))].sort()
 }
 
 /** Amounts include the roles below. Source: master.cpp, RoleResourceBreakdown. */

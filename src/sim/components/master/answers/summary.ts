@@ -8,7 +8,7 @@ import { agentJson } from './agents.ts'
 import { frameworkSummary } from './frameworks.ts'
 import { masterInfoOf, masterView, allTasks } from './view.ts'
 
-const COUNTED = [
+const COUNTED_STATES = [
   'TASK_STAGING',
   'TASK_STARTING',
   'TASK_RUNNING',
@@ -21,6 +21,7 @@ const COUNTED = [
   'TASK_UNREACHABLE',
 ] as const
 
+/** Task counts of an agent or framework. `others`: ids of the agent's frameworks, or of the framework's agents. */
 interface Tally {
   readonly counts: Record<string, number>
   readonly others: Set<string>
@@ -28,12 +29,12 @@ interface Tally {
 
 function tallyIn(tallies: Map<string, Tally>, id: string): Tally {
   return getOrAdd(tallies, id, () => ({
-    counts: Object.fromEntries(COUNTED.map((state) => [state, 0])),
+    counts: Object.fromEntries(COUNTED_STATES.map((state) => [state, 0])),
     others: new Set(),
   }))
 }
 
-function count({ counts, others }: Tally, { state }: TaskRecord, other: string): void {
+function countTask({ counts, others }: Tally, { state }: TaskRecord, other: string): void {
   if (state in counts) counts[state] = (counts[state] ?? 0) + 1
   others.add(other)
 }
@@ -46,8 +47,8 @@ export function summaryAnswer(world: WorldView, served: Served | null = null): J
   const ofFrameworks = new Map<string, Tally>()
   for (const framework of frameworks.values())
     for (const task of allTasks(framework)) {
-      count(tallyIn(onAgents, task.slaveId), task, framework.id)
-      count(tallyIn(ofFrameworks, framework.id), task, task.slaveId)
+      countTask(tallyIn(onAgents, task.slaveId), task, framework.id)
+      countTask(tallyIn(ofFrameworks, framework.id), task, task.slaveId)
     }
   const render = ({ counts, others }: Tally, key: string) => ({ ...counts, [key]: [...others] })
   return {

@@ -1,4 +1,4 @@
-/** Data for the master's endpoints: its data, the states of its machines, and names from the scenario. */
+/** Read-only view of the leading master, from which the files in this folder build its HTTP responses. */
 import type { MasterInfo } from '#model/messages/objects.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { WorldView } from '../../../kernel/definition.ts'
@@ -13,12 +13,12 @@ export interface MasterView {
   /** Name of a framework by its id in the scenario; `hostname`: that of an agent's host. */
   readonly frameworkName: (id: string) => string
   readonly hostname: (id: string) => string
-  /** Null outside a live cluster. */
+  /** Address and task details from the live HTTP server; null in a plain simulation. */
   readonly served: Served | null
 }
 
 /** Looks up names in a table that is built on first use. */
-function namesOf(entries: () => readonly (readonly [id: string, name: string | null])[]): (id: string) => string {
+function nameLookup(entries: () => readonly (readonly [id: string, name: string | null])[]): (id: string) => string {
   let names: ReadonlyMap<string, string | null> | undefined
   return (id) => (names ??= new Map(entries())).get(id) ?? id
 }
@@ -44,8 +44,8 @@ export function masterView(world: WorldView, served: Served | null = null): Mast
       scenario,
       served,
       stateOf: (id) => world.stateOf(id),
-      frameworkName: namesOf(() => scenario.frameworks.map(({ id, name }) => [id, name])),
-      hostname: namesOf(() => scenario.agents.map(({ id, hostname }) => [id, hostname])),
+      frameworkName: nameLookup(() => scenario.frameworks.map(({ id, name }) => [id, name])),
+      hostname: nameLookup(() => scenario.agents.map(({ id, hostname }) => [id, hostname])),
     }
   )
 }

@@ -1,7 +1,7 @@
 /**
- * The master's state machine of an agent. The registry is written before the data change, so the states `…ing` wait
- * for the registrar. Deactivated, draining and drained are states of a connected agent; when it returns, they are
- * restored from the data. Source: master.hpp, Slaves; master.cpp, registerSlave … __removeSlave.
+ * The master's state machine of an agent. The registry is written before the data change, so the states `…ing` wait for
+ * the registrar. Deactivated, draining and drained are states of a connected agent; when it re-registers, the event's
+ * `overlay` names the one to restore. Source: master.hpp, Slaves; master.cpp, registerSlave … __removeSlave.
  */
 import { chartWith } from '../../define.ts'
 import type { AGENT_EFFECTS } from '../master.ts'
