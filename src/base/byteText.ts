@@ -4,11 +4,11 @@ import { encodeText } from './platform.ts'
 import { writeUtf8 } from './utf8.ts'
 
 /** Length below which `writeUtf8` is faster than the platform's encoder. */
-const SHORT = 100
+const SHORT_TEXT_LENGTH = 100
 const ZERO = 48
 const SPACE = 32
 /** Largest 32-bit integer; `number` writes greater values through `String`. */
-const WHOLE = 0x7fff_ffff
+const MAX_INT32 = 0x7fff_ffff
 
 export class ByteText {
   bytes: Uint8Array
@@ -18,7 +18,7 @@ export class ByteText {
     this.bytes = new Uint8Array(capacity)
   }
 
-  /** Reserves room for `size` more bytes. Must be called before `piece`, `stretch` and `number`. */
+  /** Ensures capacity for `size` more bytes. Must be called before `piece`, `stretch` and `number`. */
   reserve(size: number): void {
     const need = this.used + size
     if (need <= this.bytes.length) return
@@ -30,13 +30,13 @@ export class ByteText {
     this.used += 1
   }
 
-  /** Appends a text; reserves the room itself. */
+  /** Appends a string, growing the buffer if necessary. */
   text(text: string): void {
     this.reserve(text.length * 3)
-    this.used = (text.length < SHORT ? writeUtf8 : encodeText)(this.bytes, this.used, text)
+    this.used = (text.length < SHORT_TEXT_LENGTH ? writeUtf8 : encodeText)(this.bytes, this.used, text)
   }
 
-  /** Appends a short range of other bytes. Copied in a loop: a call of the platform costs as much as 80 bytes. */
+  /** Appends a short byte range in a loop, because one `Uint8Array.set` call costs as much as copying 80 bytes. */
   piece(from: Uint8Array, start: number, length: number): void {
     const { bytes } = this
     const to = this.used
@@ -52,7 +52,7 @@ export class ByteText {
 
   /** Appends a number as `String` writes it, padded with spaces on the left to `width`. At most 25 bytes or `width`. */
   number(value: number, width = 0): void {
-    if (!(value >= 0 && value <= WHOLE && Number.isInteger(value))) return this.text(String(value).padStart(width))
+    if (!(value >= 0 && value <= MAX_INT32 && Number.isInteger(value))) return this.text(String(value).padStart(width))
     const { bytes } = this
     let digits = 1
     for (let bound = 10; bound <= value; bound *= 10) digits += 1

@@ -19,7 +19,7 @@ export function pushTo<K, V>(lists: Map<K, V[]>, key: K, value: V): void {
   else lists.set(key, [value])
 }
 
-/** One function that calls all of these in order, such as those that end subscriptions. */
+/** Combines callbacks, such as unsubscribe functions, into one that calls them in order. */
 export function allOf(...calls: readonly (() => void)[]): () => void {
   return () => calls.forEach((call) => call())
 }

@@ -1,4 +1,4 @@
-/** Sort key of a queue: time first, then the order in which the entries were armed. */
+/** Sort key of a min-heap of scheduled events: the due time `at`, then `seq`, the order of scheduling. */
 export interface Due {
   readonly at: number
   readonly seq: number

@@ -128,7 +128,7 @@ export function jsonSyntaxError(text: string): JsonSyntaxError | null {
   }
 }
 
-/** In quotes; one that looks like a space or like nothing gets its code point. */
+/** Quotes a character for an error message; an invisible non-ASCII character is shown as `U+XXXX`. */
 function characterText(code: number): string {
   const character = String.fromCodePoint(code)
   const isInvisible = code > 127 && /[\s\p{Cf}]/u.test(character)

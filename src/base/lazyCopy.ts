@@ -17,21 +17,21 @@ function hasObjectKeys(map: ReadonlyMap<unknown, unknown>): boolean {
 class Copier {
   readonly #copies = new Map<object, object>()
   /** Copies that have no members yet. A list instead of recursion, because linked data is deep. */
-  readonly #open: (readonly [original: object, copy: object])[] = []
+  readonly #unfilled: (readonly [original: object, copy: object])[] = []
 
   copy<T>(value: T): T {
-    const result = this.#shell(value)
-    for (let next = this.#open.pop(); next; next = this.#open.pop()) this.#fill(...next)
+    const result = this.#startCopy(value)
+    for (let next = this.#unfilled.pop(); next; next = this.#unfilled.pop()) this.#fill(...next)
     return result
   }
 
-  #shell<T>(value: T): T {
+  #startCopy<T>(value: T): T {
     if (!isObject(value)) return value
     let copy = this.#copies.get(value)
     if (copy === undefined) {
       copy = this.#emptyLike(value)
       this.#copies.set(value, copy)
-      if (!ArrayBuffer.isView(copy)) this.#open.push([value, copy])
+      if (!ArrayBuffer.isView(copy)) this.#unfilled.push([value, copy])
     }
     return copy as T
   }
@@ -44,22 +44,22 @@ class Copier {
   }
 
   #fill(original: object, copy: object): void {
-    if (Array.isArray(original)) for (const item of original) (copy as unknown[]).push(this.#shell(item))
-    else if (original instanceof Set) for (const item of original) (copy as Set<unknown>).add(this.#shell(item))
+    if (Array.isArray(original)) for (const item of original) (copy as unknown[]).push(this.#startCopy(item))
+    else if (original instanceof Set) for (const item of original) (copy as Set<unknown>).add(this.#startCopy(item))
     else if (original instanceof Map && original.size > 0 && !hasObjectKeys(original))
       (copy as LazyMap).overlay(original)
     else if (original instanceof Map)
-      for (const [key, value] of original) (copy as LazyMap).borrow(this.#shell(key), value)
+      for (const [key, value] of original) (copy as LazyMap).borrow(this.#startCopy(key), value)
     else
       for (const [key, value] of Object.entries(original))
         if (key === '__proto__')
           Object.defineProperty(copy, key, {
-            value: this.#shell(value),
+            value: this.#startCopy(value),
             enumerable: true,
             writable: true,
             configurable: true,
           })
-        else (copy as Record<string, unknown>)[key] = this.#shell(value)
+        else (copy as Record<string, unknown>)[key] = this.#startCopy(value)
   }
 }
 
@@ -78,7 +78,7 @@ class LazyMap extends Map<unknown, unknown> {
     this.#copier = copier
   }
 
-  /** `original` must have no objects as keys. */
+  /** Makes lookups fall through to `original`, whose keys must all be primitives. */
   overlay(original: ReadonlyMap<unknown, unknown>): void {
     this.#original = original
     this.#size = original.size
@@ -93,7 +93,7 @@ class LazyMap extends Map<unknown, unknown> {
     return this.#original !== null && this.#original.has(key) && !this.#deleted.has(key)
   }
 
-  /** Takes over all keys, in their order. */
+  /** Copies all keys from the original, in order, and detaches from it. Values are still copied on first use. */
   #flatten(): void {
     if (this.#original === null) return
     const own = new Map(super.entries())
@@ -103,7 +103,7 @@ class LazyMap extends Map<unknown, unknown> {
     for (const [key, value] of own) this.set(key, value)
   }
 
-  #ownAll(): void {
+  #copyAllValues(): void {
     this.#flatten()
     for (const key of this.#borrowed) this.get(key)
   }
@@ -149,12 +149,12 @@ class LazyMap extends Map<unknown, unknown> {
   }
 
   override values(): MapIterator<unknown> {
-    this.#ownAll()
+    this.#copyAllValues()
     return super.values()
   }
 
   override entries(): MapIterator<[unknown, unknown]> {
-    this.#ownAll()
+    this.#copyAllValues()
     return super.entries()
   }
 

@@ -1,6 +1,6 @@
-/** Work that is split into steps of one or two ms, so that the page can draw, or the worker answer, in between. */
+/** Long computations are generators that yield every 1 or 2 ms, so that the page or worker stays responsive. */
 
-/** Runs all steps at once. */
+/** Runs such a generator to its end without pausing, and returns its result. */
 export function atOnce<T>(steps: Generator<unknown, T>): T {
   for (;;) {
     const { done, value } = steps.next()

@@ -5,7 +5,7 @@
 export interface Window<T> {
   /** Values by number minus `first`; null if the value was removed. */
   readonly entries: (T | null)[]
-  /** Number of the first entry. */
+  /** Sequence number of `entries[0]`. */
   first: number
   /** Number of removed entries at the front. */
   over: number
@@ -14,13 +14,13 @@ export interface Window<T> {
 }
 
 /** Number of removed entries at the front above which the array is compacted. */
-const MAX_OVER = 16_384
+const COMPACT_THRESHOLD = 16_384
 
 export function makeWindow<T>(): Window<T> {
   return { entries: [], first: 0, over: 0, size: 0 }
 }
 
-/** Number of the next value to be added. */
+/** Sequence number of the next value to be added. */
 export function nextNumber({ entries, first }: Window<unknown>): number {
   return first + entries.length
 }
@@ -39,20 +39,20 @@ export function skipNumber(window: Window<unknown>): number {
   return number
 }
 
-/** Value of a number, or null if it was removed or not yet added. */
+/** The value with this sequence number, or null if it was removed or not yet added. */
 export function valueAt<T>({ entries, first }: Window<T>, number: number): T | null {
-  const place = number - first
-  return place >= 0 && place < entries.length ? (entries[place] as T | null) : null
+  const index = number - first
+  return index >= 0 && index < entries.length ? (entries[index] as T | null) : null
 }
 
-/** Removes the value of a number. Does nothing if it was removed before. */
+/** Removes the value with this sequence number. Does nothing if it was removed before. */
 export function removeFrom<T>(window: Window<T>, number: number): void {
   if (valueAt(window, number) === null) return
   const { entries } = window
   entries[number - window.first] = null
   window.size -= 1
   while (window.over < entries.length && entries[window.over] === null) window.over += 1
-  if (window.over < MAX_OVER || 2 * window.over < entries.length) return
+  if (window.over < COMPACT_THRESHOLD || 2 * window.over < entries.length) return
   entries.splice(0, window.over)
   window.first += window.over
   window.over = 0

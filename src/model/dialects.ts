@@ -17,20 +17,20 @@ export type Evolved<T> = T extends string | number | boolean | undefined
 type Renaming = ReadonlyMap<string, string>
 
 /** Renames fields and values recursively. A value without anything to rename is returned as the same object. */
-function renamed(value: unknown, names: Renaming, word: (key: string, text: string) => string): unknown {
+function renameDeep(value: unknown, names: Renaming, mapText: (key: string, text: string) => string): unknown {
   if (typeof value !== 'object' || value === null) return value
   if (Array.isArray(value)) {
-    const made = value.map((each) => renamed(each, names, word))
-    return made.some((each, at) => each !== value[at]) ? made : value
+    const converted = value.map((each) => renameDeep(each, names, mapText))
+    return converted.some((each, at) => each !== value[at]) ? converted : value
   }
   let isSame = true
-  const made = Object.entries(value).map(([key, each]: [string, unknown]) => {
+  const converted = Object.entries(value).map(([key, each]: [string, unknown]) => {
     const name = names.get(key) ?? key
-    const next = typeof each === 'string' ? word(key, each) : renamed(each, names, word)
+    const next = typeof each === 'string' ? mapText(key, each) : renameDeep(each, names, mapText)
     isSame &&= name === key && next === each
     return [name, next]
   })
-  return isSame ? value : Object.fromEntries(made)
+  return isSame ? value : Object.fromEntries(converted)
 }
 
 const toV1: Renaming = new Map(Object.entries(TO_V1))
@@ -39,11 +39,11 @@ const toV0: Renaming = new Map(Object.entries(TO_V0))
 const ENUMS: ReadonlySet<string> = new Set(['reason', 'source'])
 
 export function evolve<T>(body: T): Evolved<T> {
-  const word = (key: string, text: string) => (ENUMS.has(key) ? text.replace('_SLAVE', '_AGENT') : text)
-  return renamed(body, toV1, word) as Evolved<T>
+  const mapText = (key: string, text: string) => (ENUMS.has(key) ? text.replace('_SLAVE', '_AGENT') : text)
+  return renameDeep(body, toV1, mapText) as Evolved<T>
 }
 
 /** Renames fields back to v0. Reasons of task states keep the v1 names that were received. */
 export function devolve<T>(body: Evolved<T> | T): T {
-  return renamed(body, toV0, (_key, text) => text) as T
+  return renameDeep(body, toV0, (_key, text) => text) as T
 }

@@ -1,4 +1,4 @@
-/** The values that differ between two JSON documents. */
+/** Diffs two JSON documents into a list of changed fields, to show what a new version of an app changes. */
 import { type Fields, isPlainObject, sameJson } from '#base/json.ts'
 import type { FieldChange } from './trace/causes.ts'
 

@@ -8,18 +8,18 @@ type Repair = ActionOf<'repairLaunches'>
 /** An absent key stands for all agents, or for all apps. */
 type Scope = Pick<Repair, 'agent' | 'app'>
 
-/** Cached, because every launch asks. The live cluster appends to its list of actions, so the length is compared. */
-const RELEVANT = new WeakMap<readonly Action[], { length: number; actions: readonly (LaunchFault | Repair)[] }>()
+/** Read on every launch. `length` detects a stale entry: the live cluster appends to its list of actions. */
+const CACHE = new WeakMap<readonly Action[], { length: number; actions: readonly (LaunchFault | Repair)[] }>()
 
-function relevant(all: readonly Action[]): readonly (LaunchFault | Repair)[] {
-  const known = RELEVANT.get(all)
-  if (known?.length === all.length) return known.actions
+function faultActions(all: readonly Action[]): readonly (LaunchFault | Repair)[] {
+  const cached = CACHE.get(all)
+  if (cached?.length === all.length) return cached.actions
   const actions = all.filter((action) => action.do === 'failLaunches' || action.do === 'repairLaunches')
-  RELEVANT.set(all, { length: all.length, actions })
+  CACHE.set(all, { length: all.length, actions })
   return actions
 }
 
-/** Whether every key that `scope` has is the same in `target`. */
+/** Whether the scope of a fault or repair includes the given agent and app. */
 export function covers(
   scope: Scope,
   { agent, app }: { agent?: string | undefined; app?: string | undefined },
@@ -31,7 +31,7 @@ export function covers(
 /** Faults in force at a time. With `before`, that action and later ones do not count. */
 export function launchFaultsAt(actions: readonly Action[], atMs: number, before?: Action): readonly LaunchFault[] {
   let faults: LaunchFault[] = []
-  for (const action of relevant(actions)) {
+  for (const action of faultActions(actions)) {
     if (action.atMs > atMs || action === before) break
     if (action.do === 'failLaunches') faults.push(action)
     else faults = faults.filter((fault) => !covers(action, fault))
@@ -50,13 +50,14 @@ export function failuresOfLaunch(
   agent: string,
   environment: Readonly<Record<string, string>> = {},
 ): FailingLaunch {
-  const own = failuresIn(environment)
+  const fromEnvironment = failuresIn(environment)
   const matching = faults.filter((fault) => covers(fault, { agent, app: environment['MARATHON_APP_ID'] }))
-  const steps = new Set([...own.steps, ...matching.map(({ step }) => step)])
+  const steps = new Set([...fromEnvironment.steps, ...matching.map(({ step }) => step)])
   return {
     steps: CONTAINER_STEPS.filter((step) => steps.has(step)),
-    exit: steps.has('exit') ? { afterMs: DEFAULT_EXIT_AFTER_MS, exitCode: 1 } : own.exit,
-    memoryMb: steps.has('memory') ? Infinity : own.memoryMb,
-    isImageBroken: own.steps.includes('pull') || matching.some(({ step, app }) => step === 'pull' && app !== undefined),
+    exit: steps.has('exit') ? { afterMs: DEFAULT_EXIT_AFTER_MS, exitCode: 1 } : fromEnvironment.exit,
+    memoryMb: steps.has('memory') ? Infinity : fromEnvironment.memoryMb,
+    isImageBroken:
+      fromEnvironment.steps.includes('pull') || matching.some(({ step, app }) => step === 'pull' && app !== undefined),
   }
 }

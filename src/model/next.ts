@@ -1,4 +1,4 @@
-/** What happens to a wait if nobody acts. Released as `next` (docs/explain.md). */
+/** The forecast for a workload that waits for instances, if nobody intervenes: the field `next` in docs/explain.md. */
 import type { Why, WhyFacts } from './questions.ts'
 
 /** What ends a wait or changes its cause, if nobody acts. */
@@ -33,9 +33,12 @@ export interface Next {
   readonly event: NextEvent
   /** Time of `event`, which may be a few seconds before its effect. */
   readonly eventAtMs: number
-  /** The wait ends; more instances run while it goes on; an app that keeps failing runs again; only the cause changes. */
+  /**
+   * `ends`: the wait is over. `more`: more instances run, but the wait goes on. `retries`: an app that keeps failing
+   * runs again. `cause`: only the cause of the wait changes.
+   */
   readonly outcome: 'ends' | 'more' | 'retries' | 'cause'
-  /** These are as `explain` has them at `atMs`. */
+  /** This and the following fields have the values that `explain` reports at `atMs`. */
   readonly scheduler: string | null
   readonly running: number
   readonly wanted: number

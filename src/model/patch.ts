@@ -17,30 +17,31 @@ export interface PatchIssue {
 }
 
 /** Copy of a container in which the operation was applied at a path below it, or an error. */
-function changed(
+function applyBelow(
   container: unknown,
   [part = '', ...rest]: readonly string[],
   operation: PatchOperation,
 ): Result<unknown, CodedError> {
-  if (rest.length === 0 && operation.op === 'add') return added(container, part, operation.value)
-  const inner = valueAt(container, [part])
-  if (inner === undefined) return err(coded('patchNothingAt', { part }))
-  if (rest.length === 0 && operation.op === 'remove') return ok(without(container, part))
-  const made = rest.length === 0 && operation.op === 'replace' ? ok(operation.value) : changed(inner, rest, operation)
-  if (!made.ok) return made
+  if (rest.length === 0 && operation.op === 'add') return addMember(container, part, operation.value)
+  const child = valueAt(container, [part])
+  if (child === undefined) return err(coded('patchNothingAt', { part }))
+  if (rest.length === 0 && operation.op === 'remove') return ok(removeMember(container, part))
+  const newChild =
+    rest.length === 0 && operation.op === 'replace' ? ok(operation.value) : applyBelow(child, rest, operation)
+  if (!newChild.ok) return newChild
   return ok(
     Array.isArray(container)
-      ? container.with(Number(part), made.value)
-      : { ...(container as object), [part]: made.value },
+      ? container.with(Number(part), newChild.value)
+      : { ...(container as object), [part]: newChild.value },
   )
 }
 
-function without(container: unknown, part: string): unknown {
+function removeMember(container: unknown, part: string): unknown {
   if (Array.isArray(container)) return container.toSpliced(Number(part), 1)
   return Object.fromEntries(Object.entries(container as object).filter(([key]) => key !== part))
 }
 
-function added(container: unknown, part: string, value: unknown): Result<unknown, CodedError> {
+function addMember(container: unknown, part: string, value: unknown): Result<unknown, CodedError> {
   if (Array.isArray(container)) {
     const index = indexOf(container, part, true)
     return index === null ? err(coded('patchBadIndex', { part })) : ok(container.toSpliced(index, 0, value))
@@ -57,10 +58,10 @@ function applyOperation(root: unknown, operation: PatchOperation): Result<unknow
         ? ok(root)
         : err(coded('patchTestFailed', { path: operation.path }))
     case 'remove':
-      return parts.length === 0 ? err(coded('patchRemoveRoot')) : changed(root, parts, operation)
+      return parts.length === 0 ? err(coded('patchRemoveRoot')) : applyBelow(root, parts, operation)
     case 'add':
     case 'replace':
-      return parts.length === 0 ? ok(operation.value) : changed(root, parts, operation)
+      return parts.length === 0 ? ok(operation.value) : applyBelow(root, parts, operation)
     default:
       return err(coded('patchUnknownOp'))
   }
@@ -123,10 +124,10 @@ function* listPatch(from: readonly unknown[], to: readonly unknown[], path: stri
   while (head < shorter && sameJson(from[head], to[head])) head += 1
   let tail = 0
   while (tail < shorter - head && sameJson(from.at(-1 - tail), to.at(-1 - tail))) tail += 1
-  const both = Math.min(from.length, to.length) - tail
-  for (let i = head; i < both; i += 1) yield* makePatch(from[i], to[i], path + pointer(i))
-  for (let i = from.length - tail - 1; i >= both; i -= 1) yield { op: 'remove', path: path + pointer(i) }
-  for (let i = both; i < to.length - tail; i += 1) {
+  const overlapEnd = Math.min(from.length, to.length) - tail
+  for (let i = head; i < overlapEnd; i += 1) yield* makePatch(from[i], to[i], path + pointer(i))
+  for (let i = from.length - tail - 1; i >= overlapEnd; i -= 1) yield { op: 'remove', path: path + pointer(i) }
+  for (let i = overlapEnd; i < to.length - tail; i += 1) {
     const place = tail === 0 ? '-' : i
     yield { op: 'add', path: path + pointer(place), value: to[i] }
   }

@@ -13,7 +13,7 @@ export const MAX_PATTERN_LENGTH = 1000
 export const MAX_PATTERN_STATES = 2000
 
 /** A look-around. The steps of a look-ahead read the text backwards, so that one pass answers for all positions. */
-interface Variant {
+interface LookAround {
   readonly op: 'look'
   readonly steps: readonly Step[]
   readonly isAhead: boolean
@@ -25,7 +25,7 @@ type Step =
   | { readonly op: 'split'; readonly to: readonly [number, number] }
   | { readonly op: 'jump'; to: number }
   | { readonly op: 'assert'; readonly at: Anchor }
-  | Variant
+  | LookAround
   | { readonly op: 'match' }
 
 export interface Pattern {
@@ -36,7 +36,7 @@ export interface Pattern {
 function compile(source: string, syntax: Syntax): Pattern | PatternError {
   if (source.length > MAX_PATTERN_LENGTH) return new UnsupportedPattern(`longer than ${MAX_PATTERN_LENGTH} characters`)
   try {
-    return { source, steps: new Steps(false, { nodes: 0, states: 0 }).of(parsePattern(source, syntax)) }
+    return { source, steps: new StepCompiler(false, { nodes: 0, states: 0 }).of(parsePattern(source, syntax)) }
   } catch (error) {
     if (error instanceof PatternError) return error
     throw error
@@ -67,41 +67,42 @@ export function matchesWhole(pattern: Pattern, text: string): boolean {
 
 class Matcher {
   readonly #codes: readonly number[]
-  readonly #looks = new Map<Variant, Uint8Array>()
+  readonly #lookAroundCache = new Map<LookAround, Uint8Array>()
 
   constructor(codes: readonly number[]) {
     this.#codes = codes
   }
 
   /** Marks the positions at which a match ends. It begins at the start, or anywhere for a look-around. */
-  ends(steps: readonly Step[], look: Variant | null): Uint8Array {
+  ends(steps: readonly Step[], look: LookAround | null): Uint8Array {
     const { length } = this.#codes
     const ends = new Uint8Array(length + 1)
     const seen = new Int32Array(steps.length)
-    let open = [0]
-    for (let n = 0; n <= length && open.length > 0; n += 1) {
+    let activeStates = [0]
+    for (let n = 0; n <= length && activeStates.length > 0; n += 1) {
       const at = look?.isAhead ? length - n : n
       const code = this.#codes[look?.isAhead ? at - 1 : at]
       const next = look ? [0] : []
-      for (let pc = open.pop(); pc !== undefined; pc = open.pop()) {
+      for (let pc = activeStates.pop(); pc !== undefined; pc = activeStates.pop()) {
         if (seen[pc] === n + 1) continue
         seen[pc] = n + 1
         const step = steps[pc] as Step
-        if (step.op === 'jump') open.push(step.to)
-        else if (step.op === 'split') open.push(...step.to)
+        if (step.op === 'jump') activeStates.push(step.to)
+        else if (step.op === 'split') activeStates.push(...step.to)
         else if (step.op === 'match') ends[at] = 1
         else if (step.op === 'char') {
           if (code !== undefined && step.set(code)) next.push(pc + 1)
-        } else if (step.op === 'look' ? this.#sees(step, at) : this.#isAt(step.at, at)) open.push(pc + 1)
+        } else if (step.op === 'look' ? this.#matchesLookAround(step, at) : this.#isAt(step.at, at))
+          activeStates.push(pc + 1)
       }
-      open = next
+      activeStates = next
     }
     return ends
   }
 
-  #sees(look: Variant, at: number): boolean {
-    const ends = this.#looks.get(look) ?? this.ends(look.steps, look)
-    this.#looks.set(look, ends)
+  #matchesLookAround(look: LookAround, at: number): boolean {
+    const ends = this.#lookAroundCache.get(look) ?? this.ends(look.steps, look)
+    this.#lookAroundCache.set(look, ends)
     return (ends[at] === 1) !== look.isNegated
   }
 
@@ -121,7 +122,7 @@ interface Size {
 }
 
 /** Compiles a parsed pattern into a list of steps. */
-class Steps {
+class StepCompiler {
   readonly list: Step[] = []
   readonly #isBackwards: boolean
   readonly #size: Size
@@ -151,7 +152,7 @@ class Steps {
         return
       case 'look': {
         const { part, isAhead, isNegated } = node
-        this.list.push({ op: 'look', steps: new Steps(isAhead, size).of(part), isAhead, isNegated })
+        this.list.push({ op: 'look', steps: new StepCompiler(isAhead, size).of(part), isAhead, isNegated })
         return
       }
       case 'sequence':

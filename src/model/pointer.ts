@@ -22,12 +22,12 @@ export function pointer(...parts: readonly (string | number)[]): string {
   return parts.map(pointerStep).join('')
 }
 
-/** Index in `list` that `part` denotes, or null. With `behind`, the index after the last entry is valid too. */
-export function indexOf(list: readonly unknown[], part: string, behind: boolean): number | null {
-  if (behind && part === '-') return list.length
+/** Index in `list` that `part` denotes, or null. `allowsAppend` also accepts the index after the last entry. */
+export function indexOf(list: readonly unknown[], part: string, allowsAppend: boolean): number | null {
+  if (allowsAppend && part === '-') return list.length
   if (!/^(0|[1-9]\d{0,8})$/.test(part)) return null
   const index = Number(part)
-  return index < list.length + (behind ? 1 : 0) ? index : null
+  return index < list.length + (allowsAppend ? 1 : 0) ? index : null
 }
 
 /** Value at a path of keys and indices, or `undefined` if there is none. */

@@ -35,6 +35,7 @@ export type ToWorker =
   /** A question that is answered by running a scenario; the `answer` carries the same number. */
   | { readonly type: 'ask'; readonly n: number; readonly question: Question }
 
+/** Why a run stopped: the scenario's end, nothing left but periodic timers, or the limit of records. */
 export type Halt = 'until' | 'quiet' | 'budget'
 
 export type FromWorker =
@@ -55,7 +56,7 @@ export type FromWorker =
   | (OfEpoch & { readonly type: 'issues'; readonly issues: readonly ParseIssue[] })
   | { readonly type: 'pong'; readonly n: number }
   | ({ readonly type: 'answer'; readonly n: number } & Reply)
-  /** The part of an answer that is known; the answer follows. */
+  /** A partial result for question `n`; the complete `answer` follows. */
   | { readonly type: 'part'; readonly n: number; readonly answer: unknown }
   /** A bug of the simulator ended the run; without `message`, its code could not be loaded. Sent records stay valid. */
   | (OfEpoch & { readonly type: 'crashed'; readonly message?: string })

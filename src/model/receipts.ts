@@ -1,6 +1,6 @@
 /**
- * Receipts of rules other than messages: timers, and the reasons of refusals, of matching and of task states. Files
- * and functions are those of `sources.ts`.
+ * A receipt cites the file and function of Mesos, Marathon or BCS (`sources.ts`) that a simulated rule follows. These
+ * are the receipts of timers, allocator refusals, offer mismatches and task reasons; `messages/` has the rest.
  */
 import { SIMPLIFIED } from './simplifications.ts'
 import type { Receipt } from './messages/catalogue.ts'

@@ -5,7 +5,7 @@ import { labelIn, labelsOf, normalise, type Resource, type Resources, subtractRe
 export const FRAMEWORK_LABEL = 'marathon_framework_id'
 export const INSTANCE_LABEL = 'marathon_task_id'
 
-function isOwned({ labels, volume }: Resource): boolean {
+function isDedicated({ labels, volume }: Resource): boolean {
   if (volume !== undefined) return true
   return labels !== undefined && (labelIn(labels, FRAMEWORK_LABEL) ?? labelIn(labels, INSTANCE_LABEL)) !== null
 }
@@ -15,7 +15,7 @@ function isOwned({ labels, volume }: Resource): boolean {
  * Source: ResourceMatcher.scala, WithoutReservationLabels.
  */
 export function forAnyTask(offered: Resources): Resources {
-  return offered.some(isOwned) ? offered.filter((entry) => !isOwned(entry)) : offered
+  return offered.some(isDedicated) ? offered.filter((entry) => !isDedicated(entry)) : offered
 }
 
 export function withoutLabels(resources: Resources): Resources {
@@ -23,7 +23,7 @@ export function withoutLabels(resources: Resources): Resources {
   return normalise(resources.map(({ labels: _labels, ...entry }) => entry))
 }
 
-/** The parts of an offer that make up `taken`, which was matched against the offer without its labels. */
+/** Restores the reservation labels on `taken`, which was matched against `withoutLabels(offered)`. */
 export function asOffered(taken: Resources, offered: Resources): Resources {
   if (offered.every(({ labels }) => labels === undefined)) return taken
   let wanted = taken

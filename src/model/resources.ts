@@ -121,7 +121,7 @@ export function countRanges(ranges: readonly Range[]): number {
   return ranges.reduce((sum, [low, high]) => sum + high - low + 1, 0)
 }
 
-function isNothing(resource: Resource): boolean {
+function isEmpty(resource: Resource): boolean {
   return resource.ranges === null ? resource.milli <= 0 : resource.ranges.length === 0
 }
 
@@ -136,7 +136,7 @@ export function normalise(entries: readonly Resource[]): Resources {
       merged[at] = { ...other, ranges: mergeRanges([...other.ranges, ...entry.ranges]) }
     else merged[at] = { ...other, milli: other.milli + entry.milli }
   }
-  return merged.filter((entry) => !isNothing(entry)).sort(compareKeys)
+  return merged.filter((entry) => !isEmpty(entry)).sort(compareKeys)
 }
 
 export function addResources(a: Resources, b: Resources): Resources {
@@ -155,7 +155,7 @@ export function subtractResources(from: Resources, taken: Resources): Resources 
     if (entry.ranges && part.ranges) return { ...entry, ranges: subtractRanges(entry.ranges, part.ranges) }
     return { ...entry, milli: Math.max(0, entry.milli - part.milli) }
   })
-  return rest.filter((entry) => !isNothing(entry))
+  return rest.filter((entry) => !isEmpty(entry))
 }
 
 /** Whether every entry of `part` fits into the entry of `whole` with the same key. */
@@ -249,7 +249,7 @@ export function ports(ranges: readonly Range[], role = '*'): Resource {
   return { name: 'ports', role, revocable: false, milli: 0, ranges: mergeRanges(ranges) }
 }
 
-/** Converts a number to thousandths, rounded as Mesos does (VAL). */
+/** Converts a number to thousandths, rounded as Mesos does (values.cpp). */
 export function toMilli(value: number): number {
   return Math.round(value * 1000)
 }
@@ -340,8 +340,8 @@ function parseEntry(text: string, allowsOverlap: boolean): Result<Resource, Code
  */
 export function parseResources(text: string): Result<Resources, CodedError> {
   const entries = readResources(text, false)
-  const made = entries.ok && entries.value.find(({ labels, volume }) => labels !== undefined || volume !== undefined)
-  return made ? err(coded('badResource', { text: formatEntry(made) })) : entries
+  const apiOnly = entries.ok && entries.value.find(({ labels, volume }) => labels !== undefined || volume !== undefined)
+  return apiOnly ? err(coded('badResource', { text: formatEntry(apiOnly) })) : entries
 }
 
 function readResources(text: string, allowsOverlap: boolean): Result<Resources, CodedError> {

@@ -1,4 +1,4 @@
-/** The kinds of components, and how to recognise each from a component's id. */
+/** The kinds of simulated components (`Role`, unrelated to Mesos' resource roles), and parsers of component ids. */
 
 /** Roles whose ids begin with the role and a colon. */
 const PREFIXED = ['driver', 'observer', 'updates', 'execdriver', 'executor', 'task', 'daemon', 'process'] as const
@@ -34,7 +34,7 @@ export function baseComponentOf(id: string): string {
   return id.replace(/^driver:/, '').replace(/~\d+$/, '')
 }
 
-/** Whether a name in an action on messages means a component. The name of a scheduler includes its driver. */
+/** Whether `name`, the sender or receiver in a network action, matches a component. A scheduler includes its driver. */
 export function namesComponent(name: unknown, component: string): boolean {
   return name === component || (component.startsWith('driver:') && name === baseComponentOf(component))
 }

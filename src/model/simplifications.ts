@@ -1,6 +1,6 @@
 /**
- * How the simulation differs from the real programs, for the receipts of messages and rules. The command line prints
- * these texts; their translations are in `content/locales/<lang>/simplifications.ts`.
+ * How the simulation differs from the real programs, as notes on the source citations (`receipts.ts`). The command line
+ * prints these texts; their translations are in `content/locales/<lang>/simplifications.ts`.
  */
 export const SIMPLIFIED = {
   noEventBuffer: 'clients read fast enough, so that no event is dropped',

@@ -1,6 +1,7 @@
 /**
- * The real source files that receipts name, at the commits that were read (docs/reference). A source has the form
- * `FILE` or `FILE: function, function`, with the short names of the tables below.
+ * GitHub locations of the Mesos, Marathon and BCS files that `receipts.ts` and `messages/` cite, at the commits that
+ * were read (docs/reference). A source has the form `FILE` or `FILE: function, function`, with the short names of the
+ * tables below.
  */
 import { SOURCE_LINES } from './sourceLines.ts'
 

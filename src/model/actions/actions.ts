@@ -1,7 +1,7 @@
 /**
- * Table of all actions of a scenario, that is user actions and faults: keys and allowed kinds of frameworks.
- * The parser, the JSON Schema and the canonical form of a document use this table, so it is
- * part of the page's first script. Menus, editors and random clusters have their own tables in this folder.
+ * The schema of every scenario action (user actions and faults): its keys and the framework kinds that it accepts. The
+ * parser, the JSON Schema and the canonical form use this table, so it is in the page's initial bundle. The tables for
+ * menus, editors and the fuzzer are separate files in this folder.
  */
 import { LAUNCH_STEPS } from '../launchFailures.ts'
 import { coded } from '../errors/coded.ts'
@@ -55,7 +55,7 @@ const name = optional(someText('messageName'))
 const exitCode = optional(whole(0, 255))
 const repeats = list(list(whole(-MAX_MS, MAX_MS), MAX_REPEAT_NUMBERS, 1), MAX_REPEAT_NUMBERS)
 /** Launches on an agent, of an app, or both; without either key, all launches. */
-const launches = { agent: optional(someText('agentId')), app: optional(someText('appId')) }
+const launchScope = { agent: optional(someText('agentId')), app: optional(someText('appId')) }
 const labels = optional(map(someText('name'), text('value', 1000), 100))
 const reservation = { agent, role: required(ownRole()), resources: required(unreserved()), labels }
 
@@ -65,7 +65,7 @@ const executor = required(text('executor', 400, (id) => (/^.+@[^@]+$/.test(id) ?
 const message = required(text('messageId', 400, (id) => (/^.+#\d+$/.test(id) ? null : coded('badMessageId'))))
 
 /** An action on a framework of one of these kinds. */
-function on<K>(
+function frameworkAction<K>(
   frameworks: readonly FrameworkDocument['kind'][],
   keys: K,
 ): ActionEntry<{ framework: typeof framework } & K> {
@@ -73,16 +73,16 @@ function on<K>(
 }
 
 const TABLE = {
-  submitApp: on(['marathon'], { app: required(document()), force }),
-  updateApp: on(['marathon'], { app: required(document('id')), force }),
-  submitGroup: on(['marathon'], { group: required(document()), force }),
-  scaleApp: on(['marathon'], { app, instances: required(whole(0, 1_000_000)), force }),
-  restartApp: on(['marathon'], { app, force }),
+  submitApp: frameworkAction(['marathon'], { app: required(document()), force }),
+  updateApp: frameworkAction(['marathon'], { app: required(document('id')), force }),
+  submitGroup: frameworkAction(['marathon'], { group: required(document()), force }),
+  scaleApp: frameworkAction(['marathon'], { app, instances: required(whole(0, 1_000_000)), force }),
+  restartApp: frameworkAction(['marathon'], { app, force }),
   /** The only route on which `force` is true by default (docs/reference/marathon.md#rest-interface). */
-  destroyApp: on(['marathon'], { app, force: withDefault(boolean(), true) }),
-  resetDelay: on(['marathon'], { app, force }),
+  destroyApp: frameworkAction(['marathon'], { app, force: withDefault(boolean(), true) }),
+  resetDelay: frameworkAction(['marathon'], { app, force }),
   /** Any other request to Marathon; `list` is a request body that is a JSON list. */
-  request: on(['marathon'], {
+  request: frameworkAction(['marathon'], {
     method: required(choice('POST', 'PUT', 'PATCH', 'DELETE')),
     path: required(text('path', 1000, (path) => (path.startsWith('/v2/') ? null : coded('badPath')))),
     query: optional(map(someText('name'), text('value', 1000), 100)),
@@ -90,15 +90,15 @@ const TABLE = {
     list: optional(list(either(text(), document()), 10_000)),
   }),
   /** A call of an external scheduler, in the JSON of the scheduler API. */
-  call: on(['external'], { call: required(document('type')), repeats: optional(repeats) }),
+  call: frameworkAction(['external'], { call: required(document('type')), repeats: optional(repeats) }),
   /** `force`: cancels without a deployment that restores the former state. */
-  cancelDeployment: on(['marathon'], { app, force }),
-  submitTasks: on(['batch'], { tasks: required(TASKS) }),
-  submitProcess: on(['bcs'], { process: required(document()) }),
-  stopProcess: on(['bcs'], { process: required(someText('processName')) }),
-  reloadProcess: on(['bcs'], { process: required(someText('processName')) }),
-  restartProcess: on(['bcs'], { process: required(someText('processName')) }),
-  killTask: on(['marathon', 'batch', 'bcs'], {
+  cancelDeployment: frameworkAction(['marathon'], { app, force }),
+  submitTasks: frameworkAction(['batch'], { tasks: required(TASKS) }),
+  submitProcess: frameworkAction(['bcs'], { process: required(document()) }),
+  stopProcess: frameworkAction(['bcs'], { process: required(someText('processName')) }),
+  reloadProcess: frameworkAction(['bcs'], { process: required(someText('processName')) }),
+  restartProcess: frameworkAction(['bcs'], { process: required(someText('processName')) }),
+  killTask: frameworkAction(['marathon', 'batch', 'bcs'], {
     task,
     scale: withDefault(boolean(), false),
     wipe: withDefault(boolean(), false),
@@ -106,11 +106,11 @@ const TABLE = {
   finishTask: { keys: { task, exitCode } },
   failTask: { keys: { task, exitCode } },
   exceedMemory: { keys: { task } },
-  failLaunches: { keys: { step: required(choice(...LAUNCH_STEPS)), ...launches } },
-  repairLaunches: { keys: launches },
+  failLaunches: { keys: { step: required(choice(...LAUNCH_STEPS)), ...launchScope } },
+  repairLaunches: { keys: launchScope },
   setHealth: { keys: { task, healthy: required(boolean()) } },
   /** `launch`: ids of apps or tasks, one launch each, or none to decline. `refuseMs`: absent for the framework's own. */
-  answerOffer: on(['marathon', 'batch'], {
+  answerOffer: frameworkAction(['marathon', 'batch'], {
     agent,
     launch: withDefault(list(someText('appOrTaskId'), 100), []),
     refuseMs: optional(ms()),

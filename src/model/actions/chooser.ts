@@ -1,9 +1,9 @@
-/** Random choices for the random clusters of `verification/fuzz`: `draws.ts` draws the keys of actions with them. */
+/** The source of random values that the fuzzer (`verification/fuzz`) gives to `draws.ts` to generate actions. */
 import type { FrameworkDocument } from '../scenario/document.ts'
 
 export type Keys = Readonly<Record<string, unknown>>
 
-/** Draws objects that mostly exist at the time of the action. A method returns null if there is none. */
+/** Picks targets, mostly ones that exist at the time of the action. A method returns null if it has no candidate. */
 export interface Chooser {
   /** Virtual time of the action, ms. */
   readonly at: number

@@ -1,7 +1,7 @@
-/** Directions of links that actions cut. */
+/** Finds the network directions that a `cutLink` or `cutOneWay` action blocks. */
 import type { ActionName } from './actions.ts'
 
-/** Directions that an action cuts; empty for other actions. */
+/** The blocked `[from, to]` pairs: two for `cutLink`, one for `cutOneWay`, none for other actions. */
 export function cutWaysOf(action: {
   readonly do: ActionName
   readonly between?: unknown

@@ -1,7 +1,4 @@
-/**
- * The actions as users meet them: their explanations, their groups and their menus. Their keys are in `actions.ts`; these
- * tables are loaded on demand.
- */
+/** Help texts, dialog groups and menu sections of the actions (`actions.ts`). Loaded on demand. */
 import type { ActionName } from './actions.ts'
 
 /** The groups of the dialog that lists all actions, in its order, with the explanation of each action. */

@@ -1,27 +1,27 @@
-/** How the random clusters of `verification/fuzz` draw the keys of each action. */
+/** Generators of random arguments for each scenario action, used by the fuzzer (`verification/fuzz`). */
 import { LAUNCH_STEPS } from '../launchFailures.ts'
 import type { ActionName } from './actions.ts'
 import type { Chooser, Keys } from './chooser.ts'
 
-function on(c: Chooser, kind: 'marathon' | 'batch' | 'bcs', keys: () => Keys): Keys | null {
+function withFramework(c: Chooser, kind: 'marathon' | 'batch' | 'bcs', keys: () => Keys): Keys | null {
   const framework = c.framework(kind)
   return framework && { ...framework, ...keys() }
 }
 
-function anApp(c: Chooser): Keys | null {
-  return on(c, 'marathon', () => ({ app: c.appId() }))
+function drawApp(c: Chooser): Keys | null {
+  return withFramework(c, 'marathon', () => ({ app: c.appId() }))
 }
 
-function aProcess(c: Chooser): Keys | null {
-  return on(c, 'bcs', () => ({ process: c.processName() }))
+function drawProcess(c: Chooser): Keys | null {
+  return withFramework(c, 'bcs', () => ({ process: c.processName() }))
 }
 
-function aTask(c: Chooser, keys: Keys = {}): Keys | null {
+function drawTask(c: Chooser, keys: Keys = {}): Keys | null {
   const found = c.task()
   return found && { task: found.task, ...keys }
 }
 
-function aWay(c: Chooser, keys: Keys): Keys | null {
+function drawMessageRoute(c: Chooser, keys: Keys): Keys | null {
   const way = c.way()
   return way && { ...way, ...keys }
 }
@@ -30,7 +30,7 @@ function found(key: string, value: unknown): Keys | null {
   return value === null ? null : { [key]: value }
 }
 
-/** Requests for random clusters that have no action of their own; `app` is the id of an app. */
+/** Marathon requests that have no dedicated action; `app` is the id of an app. */
 const REQUESTS: readonly ((app: string) => Keys)[] = [
   (app) => ({ method: 'PUT', path: '/v2/apps', list: [{ id: app, instances: 2 }], query: { force: 'true' } }),
   (app) => ({ method: 'PATCH', path: '/v2/apps', list: [{ id: app, instances: 1 }] }),
@@ -44,31 +44,32 @@ const REQUESTS: readonly ((app: string) => Keys)[] = [
   () => ({ method: 'DELETE', path: '/v2/leader' }),
 ]
 
-/** Null if the action is not possible. `fixed`: keys with given values. */
+/** Generates the keys of an action, or null if it has no possible target. `fixed`: keys that the caller has chosen. */
 type Draw = (chooser: Chooser, fixed: Keys) => Keys | null
 
 export const DRAWS: Readonly<Record<ActionName, Draw>> = {
-  submitApp: (c) => on(c, 'marathon', () => ({ app: c.app() })),
+  submitApp: (c) => withFramework(c, 'marathon', () => ({ app: c.app() })),
   updateApp: (c) =>
-    on(c, 'marathon', () => ({ app: { id: c.appId(), cpus: c.pick([0.2, 0.4]) }, force: c.chance(60) })),
+    withFramework(c, 'marathon', () => ({ app: { id: c.appId(), cpus: c.pick([0.2, 0.4]) }, force: c.chance(60) })),
   submitGroup: (c) =>
-    on(c, 'marathon', () => {
+    withFramework(c, 'marathon', () => {
       const apps = ['db', 'cart'].map((id, k) => ({ ...c.app(), id, ...(k > 0 ? { dependencies: ['db'] } : {}) }))
       return { group: { id: '/shop', apps }, force: c.chance(60) }
     }),
-  scaleApp: (c) => on(c, 'marathon', () => ({ app: c.appId(), instances: c.whole(0, 4), force: c.chance(60) })),
-  restartApp: (c) => on(c, 'marathon', () => ({ app: c.appId(), force: c.chance(60) })),
-  destroyApp: anApp,
-  resetDelay: anApp,
-  request: (c) => on(c, 'marathon', () => c.pick(REQUESTS)(c.appId())),
+  scaleApp: (c) =>
+    withFramework(c, 'marathon', () => ({ app: c.appId(), instances: c.whole(0, 4), force: c.chance(60) })),
+  restartApp: (c) => withFramework(c, 'marathon', () => ({ app: c.appId(), force: c.chance(60) })),
+  destroyApp: drawApp,
+  resetDelay: drawApp,
+  request: (c) => withFramework(c, 'marathon', () => c.pick(REQUESTS)(c.appId())),
   call: () => null,
-  cancelDeployment: (c) => on(c, 'marathon', () => ({ app: c.appId(), force: c.chance(50) })),
+  cancelDeployment: (c) => withFramework(c, 'marathon', () => ({ app: c.appId(), force: c.chance(50) })),
   submitTasks: (c) =>
-    on(c, 'batch', () => ({ tasks: [{ id: `x${c.at}`, cpus: 0.1, mem: 32, runMs: c.pick([null, 1000]) }] })),
-  submitProcess: (c) => on(c, 'bcs', () => ({ process: c.process() })),
-  stopProcess: aProcess,
-  reloadProcess: aProcess,
-  restartProcess: aProcess,
+    withFramework(c, 'batch', () => ({ tasks: [{ id: `x${c.at}`, cpus: 0.1, mem: 32, runMs: c.pick([null, 1000]) }] })),
+  submitProcess: (c) => withFramework(c, 'bcs', () => ({ process: c.process() })),
+  stopProcess: drawProcess,
+  reloadProcess: drawProcess,
+  restartProcess: drawProcess,
   killTask: (c, { framework }) => {
     const task = c.task(framework)
     return (
@@ -79,15 +80,19 @@ export const DRAWS: Readonly<Record<ActionName, Draw>> = {
       }
     )
   },
-  finishTask: (c) => aTask(c),
-  failTask: (c) => aTask(c, { exitCode: 1 }),
-  exceedMemory: (c) => aTask(c),
+  finishTask: (c) => drawTask(c),
+  failTask: (c) => drawTask(c, { exitCode: 1 }),
+  exceedMemory: (c) => drawTask(c),
   failLaunches: (c) => ({ step: c.pick(LAUNCH_STEPS), ...(c.chance(80) ? c.agent() : { app: c.appId() }) }),
   repairLaunches: (c) => (c.chance(50) ? c.agent() : {}),
-  setHealth: (c) => aTask(c, { healthy: c.chance(50) }),
+  setHealth: (c) => drawTask(c, { healthy: c.chance(50) }),
   answerOffer: (c) => {
     const launch = c.chance(60) ? [c.appId()] : []
-    return on(c, c.pick(['marathon', 'batch']), () => ({ ...c.agent(), launch, refuseMs: c.pick([1000, 60_000]) }))
+    return withFramework(c, c.pick(['marathon', 'batch']), () => ({
+      ...c.agent(),
+      launch,
+      refuseMs: c.pick([1000, 60_000]),
+    }))
   },
   suppress: (c) => c.framework(),
   revive: (c) => c.framework(),
@@ -135,9 +140,9 @@ export const DRAWS: Readonly<Record<ActionName, Draw>> = {
     return { of, peer }
   },
   setLatency: (c) => ({ latencyMs: c.chance(50) ? [0, 1] : [1, 50] }),
-  loseNext: (c) => aWay(c, { count: c.whole(1, 2) }),
+  loseNext: (c) => drawMessageRoute(c, { count: c.whole(1, 2) }),
   duplicateNext: (c) => c.way(),
-  delayNext: (c) => aWay(c, { byMs: c.whole(10, 3000) }),
+  delayNext: (c) => drawMessageRoute(c, { byMs: c.whole(10, 3000) }),
   deliverAt: (c) => {
     const message = c.message()
     return message === null ? null : { message, deliverMs: c.at + c.whole(1, 500) }

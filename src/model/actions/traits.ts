@@ -1,6 +1,6 @@
 /**
- * What each action means: its kind, its subject, whether it is a fault, and its repair. Chapters, menus, the judge of
- * challenges and the search for fixes read this table, and never the spelling of a name.
+ * Classifies each action: its kind, its subject, whether it is a fault, and which action repairs it. The Overview, the
+ * menus, the grading of challenges and the search for fixes use this table instead of matching action names.
  */
 import type { FrameworkDocument } from '../scenario/document.ts'
 import type { ActionName } from './actions.ts'
@@ -13,7 +13,7 @@ export type ActionSubject =
   | 'workload'
   /** Any other request to a scheduler. */
   | 'request'
-  /** The process of a task or of its executor, without the scheduler's part. */
+  /** The process of a task or of its executor, bypassing the scheduler. */
   | 'task'
   | 'launches'
   | 'offer'
@@ -32,16 +32,16 @@ export type ActionSubject =
   | 'message'
 
 export interface ActionTraits {
-  /** The kind of its chapter. `fault` also covers an operator's planned stop. */
+  /** The kind of the action's chapter in the Overview. `fault` also covers an operator's planned stop. */
   readonly kind: ActionKind
   readonly subject: ActionSubject
-  /** How something goes wrong; absent if the action is somebody's order. */
+  /** The type of fault; absent for a deliberate command of a user or operator. */
   readonly fault?: 'crash' | 'cut' | 'failure'
-  /** The action that ends its lasting effect. It takes the same agent, framework or link. */
+  /** The action that undoes this one when applied to the same agent, framework or link. */
   readonly repair?: ActionName
-  /** A consequence can follow after seconds in which nothing happens, so playing waits longer for it. */
+  /** Effects can appear after several idle seconds, so playback waits longer for them. */
   readonly hasLateEffects?: true
-  /** The kinds of frameworks on which it has an effect, where a scenario may name more. */
+  /** Framework kinds on which the action has an effect; the parser may accept it for others too. */
   readonly worksWith?: readonly FrameworkDocument['kind'][]
 }
 

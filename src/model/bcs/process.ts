@@ -48,33 +48,33 @@ const START_MS = 1000
 const STOP_MS = 200
 
 /** Behaviour of a command made of `sleep N` and `exit N`, or null for other commands. */
-function followed(command: string): { readonly runMs: number; readonly exitCode: number } | null {
+function simulateCommand(command: string): { readonly runMs: number; readonly exitCode: number } | null {
   const { runMs, exitCode } = processOf(command)
   return runMs === null || command.trim() === '' ? null : { runMs, exitCode }
 }
 
 function behaviourOf({ startCmd, stopCmd, simulate }: ProcessRead): Behaviour {
-  const start = followed(startCmd)
+  const start = simulateCommand(startCmd)
   const { startMs, startExitCode, stopMs, ...rest } = simulate
   return {
     ...rest,
     startMs: startMs ?? start?.runMs ?? START_MS,
     startExitCode: startExitCode ?? start?.exitCode ?? 0,
-    stopMs: stopMs ?? followed(stopCmd)?.runMs ?? STOP_MS,
+    stopMs: stopMs ?? simulateCommand(stopCmd)?.runMs ?? STOP_MS,
   }
 }
 
-function templateOf(process: ProcessRead, ofAll: number | null): ProcessTemplate {
+function templateOf(process: ProcessRead, defaultGracePeriod: number | null): ProcessTemplate {
   const { simulate: _simulate, resources, killPolicy, ...rest } = process
   const { cpu, memory } = resources.limits
-  const gracePeriod = killPolicy?.gracePeriod ?? ofAll
+  const gracePeriod = killPolicy?.gracePeriod ?? defaultGracePeriod
   return { ...rest, cpus: Number(cpu), mem: Number(memory), gracePeriod, behaviour: behaviourOf(process) }
 }
 
-type Outer = Pick<DocumentRead, 'metadata' | 'restartPolicy' | 'killPolicy' | 'constraint'>
+type SharedFields = Pick<DocumentRead, 'metadata' | 'restartPolicy' | 'killPolicy' | 'constraint'>
 
-function specOf(outer: Outer, instance: number, processes: readonly ProcessRead[]): ProcessSpec {
-  const { metadata, restartPolicy, killPolicy, constraint } = outer
+function specOf(shared: SharedFields, instance: number, processes: readonly ProcessRead[]): ProcessSpec {
+  const { metadata, restartPolicy, killPolicy, constraint } = shared
   const { name, namespace, labels } = metadata
   return {
     name,
@@ -87,13 +87,13 @@ function specOf(outer: Outer, instance: number, processes: readonly ProcessRead[
   }
 }
 
-function sameTwice(spec: ProcessSpec): Issues {
+function duplicatePortIssues(spec: ProcessSpec): Issues {
   return spec.processes.flatMap(({ ports }, at) => {
     const names = ports.map(({ name }) => name)
-    const again = names.findIndex((name, i) => names.indexOf(name) < i)
-    if (again < 0) return []
-    const path = `/spec/template/spec/processes/${at}/ports/${again}/name`
-    return [issueAt(path, coded('duplicatePort', { name: names[again] ?? '' }))]
+    const duplicateIndex = names.findIndex((name, i) => names.indexOf(name) < i)
+    if (duplicateIndex < 0) return []
+    const path = `/spec/template/spec/processes/${at}/ports/${duplicateIndex}/name`
+    return [issueAt(path, coded('duplicatePort', { name: names[duplicateIndex] ?? '' }))]
   })
 }
 
@@ -111,7 +111,7 @@ export function parseProcess(input: unknown): Result<ProcessSpec, readonly Parse
   }
   const long = read<DocumentRead>(DOCUMENT, input, '', issues)
   if (issues.length > 0) return err(issues)
-  const whole = specOf(long, long.spec.instance, long.spec.template.spec.processes)
-  const twice = sameTwice(whole)
-  return twice.length > 0 ? err(twice) : ok(whole)
+  const fullSpec = specOf(long, long.spec.instance, long.spec.template.spec.processes)
+  const portIssues = duplicatePortIssues(fullSpec)
+  return portIssues.length > 0 ? err(portIssues) : ok(fullSpec)
 }

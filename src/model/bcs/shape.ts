@@ -23,12 +23,12 @@ import {
   whole,
 } from '../scenario/shape.ts'
 
-const word = () => text('text', 500)
+const shortText = () => text('text', 500)
 
 function badName(name: string): CodedError | null {
   return /^[A-Za-z][A-Za-z0-9-]*$/.test(name) ? null : coded('badName')
 }
-const named = () => text('name', 100, badName)
+const nameText = () => text('name', 100, badName)
 
 /** Error in an amount that is written as text, such as `"0.5"`, or null. */
 function badAmount(value: string): CodedError | null {
@@ -37,16 +37,16 @@ function badAmount(value: string): CodedError | null {
 const amount = () => either(text('amount', 20, badAmount), number(0, 1e6))
 
 const PORT = object({
-  name: required(named()),
+  name: required(nameText()),
   hostPort: withDefault(whole(0, 65_535), 0),
-  protocol: withDefault(word(), 'TCP'),
+  protocol: withDefault(shortText(), 'TCP'),
 })
 
 const URI = object({
   value: required(text('packageUrl', 1000)),
-  user: withDefault(word(), ''),
-  pwd: withDefault(word(), ''),
-  outputDir: withDefault(word(), ''),
+  user: withDefault(shortText(), ''),
+  pwd: withDefault(shortText(), ''),
+  outputDir: withDefault(shortText(), ''),
   pullPolicy: optional(choice('Always', 'IfNotPresent')),
 })
 
@@ -57,27 +57,27 @@ const CHECK = object({
   timeoutSeconds: withDefault(whole(1), 20),
   consecutiveFailures: withDefault(whole(), 3),
   gracePeriodSeconds: withDefault(whole(), 300),
-  command: optional(object({ value: required(word()) })),
+  command: optional(object({ value: required(shortText()) })),
   http: optional(
     object({
       port: withDefault(whole(0, 65_535), 0),
-      portName: withDefault(word(), ''),
+      portName: withDefault(shortText(), ''),
       scheme: withDefault(choice('http', 'https'), 'http'),
-      path: withDefault(word(), '/'),
-      headers: withDefault(map(word(), word()), {}),
+      path: withDefault(shortText(), '/'),
+      headers: withDefault(map(shortText(), shortText()), {}),
     }),
   ),
-  tcp: optional(object({ port: withDefault(whole(0, 65_535), 0), portName: withDefault(word(), '') })),
+  tcp: optional(object({ port: withDefault(whole(0, 65_535), 0), portName: withDefault(shortText(), '') })),
 })
 
-const ITEM = {
+const DATA_ITEM_KEYS = {
   type: required(choice('env', 'file')),
-  dataKey: required(word()),
-  dataKeyAlias: optional(word()),
-  keyOrPath: required(word()),
-  subPath: optional(word()),
+  dataKey: required(shortText()),
+  dataKeyAlias: optional(shortText()),
+  keyOrPath: required(shortText()),
+  subPath: optional(shortText()),
   readOnly: withDefault(boolean(), false),
-  user: withDefault(word(), 'root'),
+  user: withDefault(shortText(), 'root'),
 }
 
 /** Simulated behaviour; durations in ms. */
@@ -114,58 +114,58 @@ const KILL_POLICY = object({ gracePeriod: optional(whole(0, 1_000_000)) })
 
 const PROCESS_KEYS = {
   procName: required(text('executableName', 200)),
-  user: withDefault(word(), ''),
-  workPath: withDefault(word(), ''),
-  pidFile: withDefault(word(), ''),
+  user: withDefault(shortText(), ''),
+  workPath: withDefault(shortText(), ''),
+  pidFile: withDefault(shortText(), ''),
   ports: withDefault(list(PORT, 100), []),
   uris: withDefault(list(URI, 20), []),
   startCmd: required(text('command', 1000)),
   startGracePeriod: withDefault(whole(0, 1_000_000), 1),
   /** Overrides the kill policy of the document. */
   killPolicy: optional(KILL_POLICY),
-  stopCmd: withDefault(word(), ''),
-  restartCmd: withDefault(word(), ''),
-  reloadCmd: withDefault(word(), ''),
+  stopCmd: withDefault(shortText(), ''),
+  restartCmd: withDefault(shortText(), ''),
+  reloadCmd: withDefault(shortText(), ''),
   healthChecks: withDefault(list(CHECK, 3), []),
   resources: withDefault(
     object({ limits: withDefault(object({ cpu: withDefault(amount(), 0.1), memory: withDefault(amount(), 64) }), {}) }),
     {},
   ),
-  env: withDefault(list(object({ name: required(word()), value: withDefault(text('text', 1000), '') }), 1000), []),
+  env: withDefault(list(object({ name: required(shortText()), value: withDefault(text('text', 1000), '') }), 1000), []),
   secrets: withDefault(
-    list(object({ secretName: required(word()), items: withDefault(list(object(ITEM), 100), []) }), 100),
+    list(object({ secretName: required(shortText()), items: withDefault(list(object(DATA_ITEM_KEYS), 100), []) }), 100),
     [],
   ),
   configmaps: withDefault(
-    list(object({ name: required(word()), items: withDefault(list(object(ITEM), 100), []) }), 100),
+    list(object({ name: required(shortText()), items: withDefault(list(object(DATA_ITEM_KEYS), 100), []) }), 100),
     [],
   ),
   simulate: withDefault(SIMULATE, {}),
 }
 
 const UNION = object({
-  name: required(word()),
+  name: required(shortText()),
   operate: required(choice('UNIQUE', 'MAXPER', 'CLUSTER', 'LIKE', 'UNLIKE', 'GROUPBY', 'EXCLUDE', 'GREATER')),
   type: optional(whole(1, 4)),
   scalar: optional(object({ value: required(number(-1e9, 1e9)) })),
-  text: optional(object({ value: required(word()) })),
-  set: optional(object({ item: required(list(word(), 1000, 1)) })),
+  text: optional(object({ value: required(shortText()) })),
+  set: optional(object({ item: required(list(shortText(), 1000, 1)) })),
 })
 
 const CONSTRAINT = object({
   intersectionItem: withDefault(list(object({ unionData: required(list(UNION, 100, 1)) }), 100), []),
 })
 
-const LABELS = withDefault(map(word(), word()), {})
+const LABELS = withDefault(map(shortText(), shortText()), {})
 
-const ABOUT = {
-  apiVersion: withDefault(word(), 'v4'),
+const COMMON_KEYS = {
+  apiVersion: withDefault(shortText(), 'v4'),
   kind: required(constant('process')),
   restartPolicy: withDefault(RESTART_POLICY, {}),
   killPolicy: withDefault(KILL_POLICY, {}),
   constraint: withDefault(CONSTRAINT, {}),
   metadata: required(
-    object({ name: required(named()), namespace: withDefault(named(), 'defaultGroup'), labels: LABELS }),
+    object({ name: required(nameText()), namespace: withDefault(nameText(), 'defaultGroup'), labels: LABELS }),
   ),
 }
 
@@ -173,13 +173,13 @@ const INSTANCE = withDefault(whole(0, 1000), 1)
 
 /** Standard form: the processes of a task group are a list in the template. */
 export const DOCUMENT = object({
-  ...ABOUT,
+  ...COMMON_KEYS,
   spec: required(
     object({
       instance: INSTANCE,
       template: required(
         object({
-          metadata: optional(object({ name: optional(word()), labels: LABELS })),
+          metadata: optional(object({ name: optional(shortText()), labels: LABELS })),
           spec: required(object({ processes: required(list(object(PROCESS_KEYS), 20, 1)) })),
         }),
       ),
@@ -189,7 +189,7 @@ export const DOCUMENT = object({
 
 /** Short form, our addition: the keys of a single process are directly in `spec`. */
 export const SHORT_DOCUMENT = object({
-  ...ABOUT,
+  ...COMMON_KEYS,
   spec: required(
     object({
       instance: INSTANCE,

@@ -8,7 +8,7 @@ type Placeholders<S> = S extends `${string}{${infer Name}}${infer Rest}` ? Name 
 export type ErrorCode = After<'error.', keyof English>
 /** The name of a kind of value in an error, such as `agentId` for "the id of an agent". */
 export type Noun = After<'noun.', ErrorCode>
-/** A parameter is copied into the text, unless it has a code itself. */
+/** Strings and numbers are inserted into the message as they are; a nested error is translated first. */
 export type ErrorParam = string | number | CodedError
 
 export interface CodedError {

@@ -18,7 +18,7 @@ export function refuse<C extends RefusalCode>(
   return { code, params: params ?? {} }
 }
 
-/** The refusal for the result of a validation; null if it found nothing. */
+/** Wraps the error message of a validation as a refusal; null if there is no error. */
 export function refuseVerbatim(message: string | null): ActionRefusal | null {
   return message === null ? null : refuse('verbatim', { message })
 }

@@ -1,4 +1,4 @@
-/** Makes the text of a coded error. Apart from `coded.ts`, so that the story's script does not hold the texts. */
+/** Formats a coded error. Separate from `coded.ts` to keep the English texts out of the landing page's bundle. */
 import { type CodedError, fillIn } from './coded.ts'
 import { ENGLISH_ERRORS } from './english.ts'
 

@@ -1,23 +1,21 @@
-/** Keys of a link with texts for its users: title, note, question, and the record up to which the run plays. */
+/** Parses a link's briefing: the title, note and question from its author, and the record where playback stops. */
 import type { Params } from './fragment.ts'
 import { type LinkBriefing, type LinkPosition, UNTIMED } from './types.ts'
 
 /** Maximum length of each text in characters; the rest is cut off. */
 export const LONGEST_WORDS = { title: 120, note: 600, question: 300 } as const
 
-/**
- * Invisible characters that could mislead a user: control characters, and marks that change the direction of text.
- */
-const UNSEEN = /[\p{Cc}\u202A-\u202E\u2066-\u2069]/gu
+/** Characters that could mislead a user: control characters, and marks that change the direction of text. */
+const INVISIBLE_CHARACTERS = /[\p{Cc}\u202A-\u202E\u2066-\u2069]/gu
 
 /** Sanitises a text from a link for display: removes invisible characters, and line breaks unless `hasLines` is set. */
-export function readWords(text: string, longest: number, hasLines = false): string {
-  const lines = text.split(/\r\n|[\n\r\u2028\u2029]/).map((line) => line.replace(UNSEEN, ' '))
-  const whole = lines.join(hasLines ? '\n' : ' ').trim()
-  return whole.length <= longest ? whole : [...whole].slice(0, longest).join('').trimEnd()
+export function readWords(text: string, maxLength: number, hasLines = false): string {
+  const lines = text.split(/\r\n|[\n\r\u2028\u2029]/).map((line) => line.replace(INVISIBLE_CHARACTERS, ' '))
+  const cleaned = lines.join(hasLines ? '\n' : ' ').trim()
+  return cleaned.length <= maxLength ? cleaned : [...cleaned].slice(0, maxLength).join('').trimEnd()
 }
 
-/** Parses `240@9004:OFFERS`, or a plain ordinal written by hand. */
+/** Parses `ORDINAL@MS:NAME` (`240@9004:OFFERS`), or a plain ordinal written by hand. */
 function readUntil(text: string | undefined): LinkPosition | null {
   const match = /^(\d{1,9})(?:@(\d{1,12}):(.{0,200}))?$/.exec(text ?? '')
   if (!match) return null

@@ -5,17 +5,17 @@ import type { ScenarioDocument } from '../scenario/document.ts'
 import { type LinkBriefing, type LinkPosition, UNTIMED } from './types.ts'
 
 export function momentOfPosition({ ordinal, at, name }: Omit<LinkPosition, 'checksum'>): OrdinalMoment {
-  const named = name === '' || name.length > LESSON_LIMITS.title ? {} : { name }
-  return at === UNTIMED ? { ordinal } : { ordinal, atMs: at, ...named }
+  const nameField = name === '' || name.length > LESSON_LIMITS.title ? {} : { name }
+  return at === UNTIMED ? { ordinal } : { ordinal, atMs: at, ...nameField }
 }
 
-/** The note is shown at the link's moment; the question there too, or in a second part where playing stops. */
+/** Shows the note at the link's position, and the question at `until` (as a second part) or else with the note. */
 export function briefingLesson(
   { title, note, question, until }: LinkBriefing,
   position: LinkPosition | null,
   scenario: ScenarioDocument,
 ): Lesson {
-  const asks: Part = question === '' ? {} : { question: { text: question } }
+  const questionPart: Part = question === '' ? {} : { question: { text: question } }
   const first: Part = {
     moment: position ? momentOfPosition(position) : { ordinal: -1 },
     ...(note === '' ? {} : { text: note }),
@@ -25,6 +25,6 @@ export function briefingLesson(
     kind: 'lesson',
     title: title || { en: 'Note from this link', zh: '链接中的说明' },
     scenario,
-    parts: until ? [first, { moment: momentOfPosition(until), ...asks }] : [{ ...first, ...asks }],
+    parts: until ? [first, { moment: momentOfPosition(until), ...questionPart }] : [{ ...first, ...questionPart }],
   }
 }

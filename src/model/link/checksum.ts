@@ -1,7 +1,7 @@
 /**
- * Checksum of the records of a trace up to a given one: events, times, components and causes, but not bodies, depth
- * or step. Computed from the columns without decoding. Texts are hashed by their letters, so that the checksum does
- * not depend on the numbers of interned strings.
+ * Checksum of a trace up to a record; a link stores it to detect that its run now replays differently. It covers
+ * events, times, components and causes, but not bodies, depth or step, and reads the columns without decoding. Strings
+ * are hashed by content, so that the checksum does not depend on their index in the string table.
  */
 import { hashText } from '#base/rng.ts'
 import { FLAG_WHAT, FLAG_WHAT_SHIFT } from '../trace/chunk.ts'
@@ -20,7 +20,7 @@ function mixHash(hash: number, word: number): number {
 }
 
 /** Hashes both halves of a whole number; NaN differs from every number. */
-function mixedNumber(hash: number, value: number): number {
+function mixNumber(hash: number, value: number): number {
   if (Number.isNaN(value)) return mixHash(hash, 0x7fc00000)
   return mixHash(mixHash(hash, value | 0), Math.floor(value / 4294967296))
 }
@@ -32,9 +32,9 @@ function mixedNumber(hash: number, value: number): number {
 export class TraceChecksums {
   private readonly trace: TraceStore
   /** Cached sums: entry k covers the first `k × STRIDE` records. */
-  private readonly kept: number[] = [0x811c9dc5]
+  private readonly prefixSums: number[] = [0x811c9dc5]
   /** Hash of each interned string, by index. */
-  private readonly texts: number[] = []
+  private readonly stringHashes: number[] = []
 
   constructor(trace: TraceStore) {
     this.trace = trace
@@ -46,45 +46,45 @@ export class TraceChecksums {
    */
   prepare(ordinal: number, records: number): boolean {
     const end = Math.min(ordinal, this.trace.count - 1) + 1
-    const until = Math.min(end, this.kept.length * STRIDE + records)
-    while (this.kept.length * STRIDE <= until) this.keepNext()
-    return this.kept.length * STRIDE > end
+    const until = Math.min(end, this.prefixSums.length * STRIDE + records)
+    while (this.prefixSums.length * STRIDE <= until) this.cacheNextSum()
+    return this.prefixSums.length * STRIDE > end
   }
 
-  private keepNext(): void {
-    const k = this.kept.length
-    this.kept.push(this.over(this.kept[k - 1] as number, (k - 1) * STRIDE, k * STRIDE))
+  private cacheNextSum(): void {
+    const k = this.prefixSums.length
+    this.prefixSums.push(this.hashRange(this.prefixSums[k - 1] as number, (k - 1) * STRIDE, k * STRIDE))
   }
 
   /** Checksum of the records 0 to `ordinal`, both included, as 8 hex digits; -1 stands for no records. */
   at(ordinal: number): string {
     const end = Math.min(ordinal, this.trace.count - 1) + 1
-    while (this.kept.length * STRIDE <= end) this.keepNext()
+    while (this.prefixSums.length * STRIDE <= end) this.cacheNextSum()
     const k = Math.floor(end / STRIDE)
-    return (this.over(this.kept[k] as number, k * STRIDE, end) >>> 0).toString(16).padStart(8, '0')
+    return (this.hashRange(this.prefixSums[k] as number, k * STRIDE, end) >>> 0).toString(16).padStart(8, '0')
   }
 
-  private over(sum: number, from: number, to: number): number {
+  private hashRange(sum: number, from: number, to: number): number {
     let hash = sum
-    for (let i = from; i < to; i += 1) hash = this.withRecord(hash, i)
+    for (let i = from; i < to; i += 1) hash = this.hashRecord(hash, i)
     return hash
   }
 
-  private withRecord(sum: number, i: number): number {
+  private hashRecord(sum: number, i: number): number {
     const { trace } = this
     const type = trace.type[i] as number
     const link = trace.link[i] as number
-    let hash = mixedNumber(mixHash(sum, type), trace.at[i] as number)
-    hash = mixHash(hash, this.text(trace.from[i] as number))
-    hash = mixHash(hash, this.text(trace.to[i] as number))
-    hash = mixHash(hash, this.text(trace.name[i] as number))
-    hash = mixHash(hash, LINK_IS_TEXT.has(type) ? this.text(link) : link)
-    hash = mixedNumber(mixHash(hash, trace.cause[i] as number), trace.due[i] as number)
+    let hash = mixNumber(mixHash(sum, type), trace.at[i] as number)
+    hash = mixHash(hash, this.hashString(trace.from[i] as number))
+    hash = mixHash(hash, this.hashString(trace.to[i] as number))
+    hash = mixHash(hash, this.hashString(trace.name[i] as number))
+    hash = mixHash(hash, LINK_IS_TEXT.has(type) ? this.hashString(link) : link)
+    hash = mixNumber(mixHash(hash, trace.cause[i] as number), trace.due[i] as number)
     return mixHash(hash, ((trace.flags[i] as number) >> FLAG_WHAT_SHIFT) & FLAG_WHAT)
   }
 
-  private text(number: number): number {
+  private hashString(number: number): number {
     if (number < 0) return 0
-    return (this.texts[number] ??= hashText(this.trace.text(number)))
+    return (this.stringHashes[number] ??= hashText(this.trace.text(number)))
   }
 }

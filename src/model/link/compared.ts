@@ -1,4 +1,4 @@
-/** The compared branch of a link, encoded as its difference from the link's own branch, with the names of both. */
+/** Encodes the second branch of a comparison in a link: both branch names, then a patch against the link's scenario. */
 import { type Result, err, ok } from '#base/result.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import { readScenario } from '../scenario/parse.ts'
@@ -8,10 +8,10 @@ import { packedChanges, withPackedChanges } from './operations.ts'
 import type { Deflate, Inflate, LinkCompared, LinkProblem } from './types.ts'
 
 /** Maximum length of the packed comparison; a longer one is left out, so that the link can still be pasted. */
-const LONGEST = 4000
-const LONGEST_NAME = 200
+const MAX_PACKED_LENGTH = 4000
+const MAX_NAME_LENGTH = 200
 
-/** Value of the link's key; empty if it is too long for a link. */
+/** Value of the link parameter `c`; empty if it is too long for a link. */
 export async function packedCompared(
   document: ScenarioDocument,
   { document: other, names }: LinkCompared,
@@ -19,11 +19,11 @@ export async function packedCompared(
 ): Promise<string> {
   const operations = packedChanges(document, minimalDocument(other))
   const packed = await pack([...names, ...operations], deflate)
-  return packed.ok && packed.value.length <= LONGEST ? packed.value : ''
+  return packed.ok && packed.value.length <= MAX_PACKED_LENGTH ? packed.value : ''
 }
 
 function nameIn(value: unknown): string | null {
-  return typeof value === 'string' ? value.slice(0, LONGEST_NAME) : null
+  return typeof value === 'string' ? value.slice(0, MAX_NAME_LENGTH) : null
 }
 
 /** Decodes the compared branch, or returns the error in the link's key. */
@@ -32,15 +32,15 @@ export async function readCompared(
   packed: string,
   inflate: Inflate,
 ): Promise<Result<LinkCompared, LinkProblem>> {
-  const wrong = (about: string, more: Pick<LinkProblem, 'cause'> = {}): Result<LinkCompared, LinkProblem> =>
+  const fail = (about: string, more: Pick<LinkProblem, 'cause'> = {}): Result<LinkCompared, LinkProblem> =>
     err({ ...problem('compared', about, `the branch that this link compares with cannot be read: ${about}`), ...more })
-  const unpacked = packed.length > LONGEST ? null : await unpack(packed, 'changes', inflate)
-  if (!unpacked?.ok) return wrong(unpacked?.error.message ?? 'it is too long')
-  if (!Array.isArray(unpacked.value)) return wrong('it is no list')
-  const [own, name, ...rest] = unpacked.value as readonly unknown[]
+  const unpacked = packed.length > MAX_PACKED_LENGTH ? null : await unpack(packed, 'changes', inflate)
+  if (!unpacked?.ok) return fail(unpacked?.error.message ?? 'it is too long')
+  if (!Array.isArray(unpacked.value)) return fail('it is no list')
+  const [ownName, name, ...rest] = unpacked.value as readonly unknown[]
   const patched = withPackedChanges(document, rest)
-  if (!patched.ok) return wrong(patched.error.message, { cause: patched.error.cause })
+  if (!patched.ok) return fail(patched.error.message, { cause: patched.error.cause })
   const read = readScenario(patched.value)
-  if (!read.ok) return wrong(read.error.map(({ path, message }) => `${path} ${message}`).join('; '))
-  return ok({ document: read.value.document, names: [nameIn(own), nameIn(name)] })
+  if (!read.ok) return fail(read.error.map(({ path, message }) => `${path} ${message}`).join('; '))
+  return ok({ document: read.value.document, names: [nameIn(ownName), nameIn(name)] })
 }

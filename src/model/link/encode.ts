@@ -1,4 +1,4 @@
-/** Encodes the fragment of a link. */
+/** Builds the URL fragment of a shareable link from a scenario, a position in its run and the view settings. */
 import { type Result, err, ok } from '#base/result.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import { minimalDocument } from '../scenario/print.ts'
@@ -13,10 +13,8 @@ import { type Deflate, LINK_VERSION, type LinkParts, type LinkProblem } from './
 /** The part of a link that names its scenario. */
 type Source = Result<RawLink, LinkProblem>
 
-/**
- * Encodes a scenario by the id of a built-in one, the seed as a key, and all other differences as packed operations.
- */
-async function byBase(
+/** Encodes a scenario as a built-in id, a `seed` parameter, and a packed patch `x` with all other differences. */
+async function encodeAsPatch(
   document: ScenarioDocument,
   base: NonNullable<LinkParts['base']>,
   deflate: Deflate,
@@ -30,7 +28,7 @@ async function byBase(
   return ok({ source: { kind: 'builtIn', id: base.id }, params })
 }
 
-async function byDocument(document: ScenarioDocument, deflate: Deflate): Promise<Source> {
+async function encodeWholeDocument(document: ScenarioDocument, deflate: Deflate): Promise<Source> {
   const packed = await pack(document, deflate)
   return packed.ok ? ok({ source: { kind: 'packed', data: packed.value }, params: {} }) : packed
 }
@@ -39,7 +37,7 @@ function sizeOf({ source, params }: RawLink): number {
   return (source.kind === 'builtIn' ? source.id : source.data).length + (params['x'] ?? '').length
 }
 
-interface Encoded {
+interface CacheEntry {
   /** The built-in scenario. */
   readonly base: ScenarioDocument | null
   readonly deflate: Deflate
@@ -47,27 +45,27 @@ interface Encoded {
 }
 
 /** The page encodes a link for every position of its cursor, mostly with the same document. */
-const ENCODED = new WeakMap<ScenarioDocument, Encoded>()
+const SOURCE_CACHE = new WeakMap<ScenarioDocument, CacheEntry>()
 
 /** Memoized `encodedSource`. Documents are never modified. */
 function sourceOf(parts: LinkParts, deflate: Deflate): Promise<Source> {
   const { document } = parts
   const base = parts.base?.document ?? null
-  const known = ENCODED.get(document)
-  if (known?.base === base && known.deflate === deflate) return known.source
+  const cached = SOURCE_CACHE.get(document)
+  if (cached?.base === base && cached.deflate === deflate) return cached.source
   const source = encodedSource(parts, deflate)
-  ENCODED.set(document, { base, deflate, source })
+  SOURCE_CACHE.set(document, { base, deflate, source })
   return source
 }
 
-/** The shorter encoding of the scenario: by a built-in one, or as a whole document. */
+/** Picks the shorter encoding of the scenario: a patch against a built-in one, or the whole document. */
 async function encodedSource({ document, base }: LinkParts, deflate: Deflate): Promise<Source> {
   const minimal = minimalDocument(document)
-  const own = base ? await byBase(minimal, base, deflate) : null
-  if (own?.ok && own.value.params['x'] === undefined) return own
-  const whole = await byDocument(minimal, deflate)
-  if (!own?.ok) return whole
-  return whole.ok && sizeOf(whole.value) < sizeOf(own.value) ? whole : own
+  const asPatch = base ? await encodeAsPatch(minimal, base, deflate) : null
+  if (asPatch?.ok && asPatch.value.params['x'] === undefined) return asPatch
+  const whole = await encodeWholeDocument(minimal, deflate)
+  if (!asPatch?.ok) return whole
+  return whole.ok && sizeOf(whole.value) < sizeOf(asPatch.value) ? whole : asPatch
 }
 
 /**

@@ -1,4 +1,4 @@
-/** Converts position and view to keys of a link, and back. */
+/** Converts the cursor position and the view settings to the query parameters of a link, and back. */
 import type { Params } from './fragment.ts'
 import { type LinkPosition, type LinkProblem, type LinkView, UNTIMED } from './types.ts'
 import { problem } from './pack.ts'
@@ -6,7 +6,7 @@ import { problem } from './pack.ts'
 /** Maximum length of a key's value. */
 const MAX_VALUE = 2000
 
-/** The keys that have a value. */
+/** Converts values to strings and drops the undefined ones. */
 export function paramsOf(values: Readonly<Record<string, string | number | undefined>>): Params {
   return Object.fromEntries(
     Object.entries(values).flatMap(([key, value]) => (value === undefined ? [] : [[key, String(value)]])),
@@ -18,7 +18,7 @@ export function positionKeys({ ordinal, at, name, type, checksum }: LinkPosition
   return paramsOf({ at: ordinal, t, n: name || undefined, r: type, k: checksum ?? undefined })
 }
 
-function wholeOf(text: string | undefined): number | null {
+function parseWholeNumber(text: string | undefined): number | null {
   return text !== undefined && /^\d{1,12}$/.test(text) ? Number(text) : null
 }
 
@@ -26,7 +26,7 @@ function wholeOf(text: string | undefined): number | null {
 export function readPosition(params: Params): LinkPosition | LinkProblem | null {
   const { at, t, n, r, k } = params
   if (at === undefined && t === undefined) return null
-  const [ordinal, time] = [wholeOf(at), t === undefined ? UNTIMED : wholeOf(t)]
+  const [ordinal, time] = [parseWholeNumber(at), t === undefined ? UNTIMED : parseWholeNumber(t)]
   if (ordinal === null || time === null || (n ?? '').length > MAX_VALUE)
     return problem('position', at ?? '', 'the moment that this link names cannot be read; the run opens at its start')
   return {
@@ -45,11 +45,11 @@ export function viewKeys({ depth, lang, view, timeScale, selection, hidden = [],
 
 export function readView(params: Params, problems: LinkProblem[]): LinkView {
   const { depth, lang, view, ts, sel, hide, follow, m } = params
-  const known = depth === '1' || depth === '2' || depth === '3'
-  if (depth !== undefined && !known)
+  const isValidDepth = depth === '1' || depth === '2' || depth === '3'
+  if (depth !== undefined && !isValidDepth)
     problems.push(problem('view', 'depth', `there is no depth "${depth.slice(0, 20)}"`))
   return {
-    ...(known ? { depth: Number(depth) as 1 | 2 | 3 } : {}),
+    ...(isValidDepth ? { depth: Number(depth) as 1 | 2 | 3 } : {}),
     ...textKey('lang', lang, problems),
     ...textKey('view', view, problems),
     ...textKey('timeScale', ts, problems),

@@ -1,12 +1,8 @@
-/**
- * Finds the fragment of a link in a text. JSON is never treated as a link, even if one of its strings contains a link.
- */
+/** Finds a Mesoscope link in a text. JSON never counts as a link, even if one of its strings contains one. */
 
 const JSON_BEGINS = /^\s*[[{"]/
 
-/**
- * The fragment from its `#` on, regardless of the page's address; null if the text contains none. Runs in linear time.
- */
+/** The URL fragment from `#` on, whatever the host and path; null if the text has none. Runs in linear time. */
 export function fragmentIn(text: string): string | null {
   if (JSON_BEGINS.test(text)) return null
   const start = text.search(/#\/?[sd]\//)

@@ -1,4 +1,4 @@
-/** Finds the record of a link in the current version's run. */
+/** Describes a trace record for a link, and finds it again even if a newer release simulates the run differently. */
 import type { RecordType } from '../trace/records.ts'
 import type { TraceStore } from '../trace/store.ts'
 import { TraceChecksums } from './checksum.ts'
@@ -64,11 +64,11 @@ export interface FoundMoment {
  */
 export function foundMoment(trace: TraceStore, position: LinkPosition): FoundMoment {
   const { ordinal, at, name, checksum } = position
-  const there =
+  const isAtSameOrdinal =
     ordinal < trace.count &&
     (at === UNTIMED || trace.at[ordinal] === at) &&
     (name === '' || recordName(trace, ordinal) === name)
-  if (there && (checksum === null || new TraceChecksums(trace).at(ordinal) === checksum))
+  if (isAtSameOrdinal && (checksum === null || new TraceChecksums(trace).at(ordinal) === checksum))
     return { ordinal, how: 'same' }
   if (at === UNTIMED) return { ordinal: Math.min(ordinal, trace.count - 1), how: 'lost' }
   const nearest = nearestNamed(trace, position)
@@ -81,16 +81,16 @@ export function foundMoment(trace: TraceStore, position: LinkPosition): FoundMom
  */
 function nearestNamed(trace: TraceStore, { ordinal, at, name, type }: LinkPosition): number {
   let best = -1
-  let bestFar = Infinity
+  let bestDistanceMs = Infinity
   const isOfType = (i: number): boolean => (type === undefined ? isMessage(trace, i) : trace.typeOf(i) === type)
   const isNearer = (i: number): boolean =>
     isOfType(i) === isOfType(best) ? Math.abs(i - ordinal) < Math.abs(best - ordinal) : isOfType(i)
   for (let i = 0; i < trace.count; i += 1) {
-    const far = Math.abs((trace.at[i] as number) - at)
-    if (far > bestFar || recordName(trace, i) !== name) continue
-    if (far === bestFar && !isNearer(i)) continue
+    const distanceMs = Math.abs((trace.at[i] as number) - at)
+    if (distanceMs > bestDistanceMs || recordName(trace, i) !== name) continue
+    if (distanceMs === bestDistanceMs && !isNearer(i)) continue
     best = i
-    bestFar = far
+    bestDistanceMs = distanceMs
   }
   return best
 }

@@ -118,7 +118,7 @@ export function readBody<T>(
   return err({ status: 400, body: { message: 'Invalid JSON', details: describeJsonError(parsed.error) } })
 }
 
-/** Stages 3 to 6. `old`: the app that is replaced. */
+/** Stages 3 to 6: migrates deprecated members, validates and normalises the app. `old`: the app that is replaced. */
 export function finish(raw: RawApp, old: App | null, cluster: ClusterView): Result<App, MarathonError> {
   const findings = new Findings()
   checkDeprecated(raw, findings)
@@ -131,6 +131,7 @@ export function finish(raw: RawApp, old: App | null, cluster: ClusterView): Resu
   return app.ok ? admit(app.value, old, cluster) : app
 }
 
+/** Stages 5 and 6: validates the normalised app and its place in the group tree, then assigns service ports. */
 function admit(app: App, old: App | null, cluster: ClusterView): Result<App, MarathonError> {
   const findings = new Findings()
   checkDefinition(app, findings)

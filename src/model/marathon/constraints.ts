@@ -156,8 +156,8 @@ export function prepareConstraints(constraints: readonly (readonly string[])[]):
 
 /**
  * Whether one more instance may go to `site`.
- * @param placed where the app's instances are that are neither scheduled nor lost and not older than the last configuration change
- * @param instances the app's target
+ * @param placed sites of the app's instances, except scheduled ones, lost ones and those of an older configuration
+ * @param instances the app's target number of instances
  */
 export function meetsConstraint(
   constraint: PreparedConstraint,
@@ -167,25 +167,27 @@ export function meetsConstraint(
 ): boolean {
   const attribute = fieldAttribute(constraint.field, site)
   if (attribute === null) return constraint.operator === 'UNLIKE'
-  const here = attributeText(attribute)
+  const agentValue = attributeText(attribute)
   const others = placed.flatMap((other) => {
     const theirs = fieldAttribute(constraint.field, other)
     return theirs === null ? [] : [attributeText(theirs)]
   })
-  const same = others.filter((other) => other === here).length
+  const sameValueCount = others.filter((other) => other === agentValue).length
   switch (constraint.operator) {
     case 'UNIQUE':
-      return same === 0
+      return sameValueCount === 0
     case 'CLUSTER':
-      return constraint.value === null || constraint.value === '' ? same === others.length : here === constraint.value
+      return constraint.value === null || constraint.value === ''
+        ? sameValueCount === others.length
+        : agentValue === constraint.value
     case 'GROUP_BY':
-      return isBalanced(here, others, instances, constraint.value)
+      return isBalanced(agentValue, others, instances, constraint.value)
     case 'MAX_PER':
-      return same < Number(constraint.value)
+      return sameValueCount < Number(constraint.value)
     case 'LIKE':
-      return constraint.pattern !== null && matchesWhole(constraint.pattern, here)
+      return constraint.pattern !== null && matchesWhole(constraint.pattern, agentValue)
     case 'UNLIKE':
-      return constraint.pattern !== null && !matchesWhole(constraint.pattern, here)
+      return constraint.pattern !== null && !matchesWhole(constraint.pattern, agentValue)
     case 'IS':
       return isEqual(attribute, constraint.value ?? '')
     default:
@@ -211,17 +213,17 @@ export function dividesByZero({ operator, value }: PreparedConstraint): boolean 
  * one more. Without it, the documented behaviour applies: a value may be reused once no other value has fewer
  * instances.
  */
-function isBalanced(here: string, others: readonly string[], instances: number, value: string | null): boolean {
+function isBalanced(agentValue: string, others: readonly string[], instances: number, value: string | null): boolean {
   const counts = new Map<string, number>()
   for (const other of others) counts.set(other, (counts.get(other) ?? 0) + 1)
-  const mine = counts.get(here)
-  if (value === null) return mine === undefined || [...counts.values()].every((count) => count >= mine)
+  const ownCount = counts.get(agentValue)
+  if (value === null) return ownCount === undefined || [...counts.values()].every((count) => count >= ownCount)
   const groups = Number(value)
   if (groups <= 0) return false
-  if (mine === undefined) return counts.size < groups
+  if (ownCount === undefined) return counts.size < groups
   const quota = Math.floor(instances / groups)
   const above = [...counts.values()].reduce((sum, count) => sum + Math.max(0, count - quota), 0)
-  return mine < quota || (mine === quota && (instances % groups) - above > 0)
+  return ownCount < quota || (ownCount === quota && (instances % groups) - above > 0)
 }
 
 /**

@@ -19,8 +19,8 @@ export function dependsOn({ id, dependencies }: Dependent, other: string, groups
   return ['/', ...groupsAbove(id)].some((group) => groups.get(group)?.some((path) => isBelow(other, path)) ?? false)
 }
 
-/** Returns whether an app has any dependency, of its own or through a group. Most have none. */
+/** Returns a test of whether an app has any dependency, of its own or through a group. Most have none. */
 export function hasDependencies(groups: GroupDependencies = new Map()): (app: Dependent) => boolean {
-  const waiting = [...groups].flatMap(([group, dependencies]) => (dependencies.length > 0 ? [group] : []))
-  return ({ id, dependencies }) => dependencies.length > 0 || waiting.some((group) => isBelow(id, group))
+  const dependentGroups = [...groups].flatMap(([group, dependencies]) => (dependencies.length > 0 ? [group] : []))
+  return ({ id, dependencies }) => dependencies.length > 0 || dependentGroups.some((group) => isBelow(id, group))
 }

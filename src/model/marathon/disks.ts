@@ -7,7 +7,7 @@ import type { PersistentVolume } from './shape.ts'
 export type DiskNeed = Pick<PersistentVolume, 'type' | 'size'> & Partial<PersistentVolume>
 
 /** Source: VolumeConstraints.scala. Simulated disks have no profiles. */
-function suits(
+function isSuitableDisk(
   { type, constraints = [], profileName = null }: DiskNeed,
   { name, source = '', labels }: Resource,
 ): boolean {
@@ -18,10 +18,10 @@ function suits(
   return prepareConstraints(constraints).every((constraint) => meetsConstraint(constraint, site, [], 1))
 }
 
-/** A mount disk is taken whole. Of several path disks, the one with the most room is used. */
+/** A mount disk is taken whole. Of several path disks, the one with the most free space is used. */
 function diskFor(need: DiskNeed, offered: Resources): Resource | null {
   const milli = need.size * 1000
-  const disks = offered.filter((disk) => suits(need, disk) && disk.milli >= milli)
+  const disks = offered.filter((disk) => isSuitableDisk(need, disk) && disk.milli >= milli)
   if (need.type === 'mount') return disks.find((disk) => disk.milli <= (need.maxSize ?? Infinity) * 1000) ?? null
   const [largest] = disks.toSorted((a, b) => b.milli - a.milli)
   return largest ? { ...largest, milli } : null
@@ -39,8 +39,8 @@ export function matchDisks(needs: readonly DiskNeed[], offered: Resources): Disk
   for (const [k, need] of [...needs.entries()].toSorted(([, a], [, b]) => b.size - a.size)) {
     const disk = diskFor(need, rest)
     if (disk === null) {
-      const most = rest.reduce((max, one) => (suits(need, one) ? Math.max(max, one.milli) : max), 0)
-      return { fits: false, needed: need.size, offered: most / 1000, type: need.type }
+      const largestMilli = rest.reduce((max, one) => (isSuitableDisk(need, one) ? Math.max(max, one.milli) : max), 0)
+      return { fits: false, needed: need.size, offered: largestMilli / 1000, type: need.type }
     }
     taken[k] = disk
     rest = subtractResources(rest, [disk])

@@ -18,15 +18,16 @@ export interface GroupChange {
 }
 
 /** An app of the document, with the id of its group. */
-interface Placed {
+interface AppInGroup {
   readonly app: RawApp
   readonly group: string
 }
 
 interface Tree {
-  readonly placed: Placed[]
+  readonly placed: AppInGroup[]
   /** Predicates that return whether an existing app stays although the document does not list it. */
   readonly keeps: ((app: string) => boolean)[]
+  /** Group dependencies before the update; `dependencies` holds those after it. */
   readonly known: GroupDependencies
   readonly dependencies: Map<string, readonly string[]>
 }
@@ -46,7 +47,7 @@ function collect(update: GroupUpdate, group: string, tree: Tree): void {
 }
 
 /** Resolves the app's id and dependencies relative to its group. */
-function inGroup({ app, group }: Placed): RawApp {
+function inGroup({ app, group }: AppInGroup): RawApp {
   const dependencies = app.dependencies.map((path) => canonicalPath(path, group))
   return { ...app, id: canonicalPath(app.id, group), dependencies }
 }

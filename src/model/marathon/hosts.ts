@@ -1,6 +1,6 @@
 /**
- * Constraints on `hostname`. They compare an agent's host name, which is its id unless the scenario gives it another.
- * Earlier scenarios named such agents by their ids; a constraint that names no host name but an id still means the id.
+ * Evaluates Marathon constraints on `hostname`. An agent's host name is its id, unless the scenario sets `hostname`.
+ * For compatibility with older scenarios, a constraint that matches no host name but an agent's id is checked by id.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { addedAgent } from '../scenario/action.ts'
@@ -11,53 +11,53 @@ import { attributeText, fieldAttribute, meetsConstraint, type PreparedConstraint
 export type Hosts = ReadonlyMap<string, string>
 
 const NO_HOSTS: Hosts = new Map()
-const HOSTS = new WeakMap<Scenario, Map<number, Hosts>>()
-const ADDITIONS = new WeakMap<Scenario, { readonly actions: number; readonly times: readonly number[] }>()
+const HOSTS_CACHE = new WeakMap<Scenario, Map<number, Hosts>>()
+const ADDITION_TIMES_CACHE = new WeakMap<Scenario, { readonly actions: number; readonly times: readonly number[] }>()
 
 function additionTimes(scenario: Scenario): readonly number[] {
   const { actions } = scenario
-  const known = ADDITIONS.get(scenario)
-  if (known?.actions === actions.length) return known.times
+  const cached = ADDITION_TIMES_CACHE.get(scenario)
+  if (cached?.actions === actions.length) return cached.times
   const times = actions.flatMap((action) => (action.do === 'addAgent' && action.agent.hostname ? [action.atMs] : []))
-  ADDITIONS.set(scenario, { actions: actions.length, times })
+  ADDITION_TIMES_CACHE.set(scenario, { actions: actions.length, times })
   return times
 }
 
-/** Cached by the number of added agents, because every offer asks. */
+/** The host names at a virtual time. Called for every offer, so cached by the number of agents added until then. */
 export function hostsAt(scenario: Scenario, atMs: number): Hosts {
   const count = additionTimes(scenario).filter((time) => time <= atMs).length
-  const cache = getOrAdd(HOSTS, scenario, () => new Map<number, Hosts>())
-  const known = cache.get(count)
-  if (known) return known
+  const cache = getOrAdd(HOSTS_CACHE, scenario, () => new Map<number, Hosts>())
+  const cached = cache.get(count)
+  if (cached) return cached
   const added = scenario.actions.flatMap((action) =>
     action.do === 'addAgent' && action.atMs <= atMs ? [addedAgent(action)] : [],
   )
-  const named = [...scenario.agents, ...added].flatMap(({ id, hostname }) =>
+  const withHost = [...scenario.agents, ...added].flatMap(({ id, hostname }) =>
     hostname === null || hostname === id ? [] : [[id, hostname] as const],
   )
-  const hosts = new Map(named)
+  const hosts = new Map(withHost)
   cache.set(count, hosts)
   return hosts
 }
 
-const NAMING: ReadonlySet<string> = new Set(['CLUSTER', 'IS', 'LIKE', 'UNLIKE'])
+const MATCHERS: ReadonlySet<string> = new Set(['CLUSTER', 'IS', 'LIKE', 'UNLIKE'])
 
 function namesHosts({ field, operator, value }: PreparedConstraint): boolean {
-  return (field === 'hostname' || field === '@hostname') && NAMING.has(operator) && value !== null && value !== ''
+  return (field === 'hostname' || field === '@hostname') && MATCHERS.has(operator) && value !== null && value !== ''
 }
 
-const BY_ID = new WeakMap<Hosts, Map<string, string | null>>()
+const NAMED_ID_CACHE = new WeakMap<Hosts, Map<string, string | null>>()
 
 /** The id of an agent that the constraint names instead of a host name, or null. */
 export function namedId(constraint: PreparedConstraint, hosts: Hosts): string | null {
   if (hosts.size === 0 || !namesHosts(constraint)) return null
-  const cache = getOrAdd(BY_ID, hosts, () => new Map<string, string | null>())
+  const cache = getOrAdd(NAMED_ID_CACHE, hosts, () => new Map<string, string | null>())
   const key = `${constraint.operator} ${constraint.value}`
   if (!cache.has(key)) {
-    const isNamed = (hostname: string): boolean =>
+    const matchesValue = (hostname: string): boolean =>
       meetsConstraint(constraint, { hostname, region: null, zone: null, attributes: {} }, [], 1) !==
       (constraint.operator === 'UNLIKE')
-    cache.set(key, [...hosts.values()].some(isNamed) ? null : ([...hosts.keys()].find(isNamed) ?? null))
+    cache.set(key, [...hosts.values()].some(matchesValue) ? null : ([...hosts.keys()].find(matchesValue) ?? null))
   }
   return cache.get(key) ?? null
 }
@@ -76,11 +76,11 @@ export function unmetConstraints(
   { site, placed, hosts = NO_HOSTS }: { readonly site: Site; readonly placed: readonly Site[]; readonly hosts?: Hosts },
   instances: number,
 ): readonly PreparedConstraint[] {
-  const named = (one: Site): Site => ({ ...one, hostname: hosts.get(one.hostname) ?? one.hostname })
+  const withHost = (one: Site): Site => ({ ...one, hostname: hosts.get(one.hostname) ?? one.hostname })
   return constraints.filter((constraint) => {
-    const isAboutHosts = hosts.size > 0 && constraint.field.endsWith('hostname') && namedId(constraint, hosts) === null
-    return isAboutHosts
-      ? !meetsConstraint(constraint, named(site), namesHosts(constraint) ? [] : placed.map(named), instances)
+    const usesHostnames = hosts.size > 0 && constraint.field.endsWith('hostname') && namedId(constraint, hosts) === null
+    return usesHostnames
+      ? !meetsConstraint(constraint, withHost(site), namesHosts(constraint) ? [] : placed.map(withHost), instances)
       : !meetsConstraint(constraint, site, placed, instances)
   })
 }

@@ -1,6 +1,6 @@
 /**
- * JSON parser whose error texts are the same in every engine. The engine's own parser is used; only if it refuses
- * the text, `locate` words the scanner's finding as Marathon's parser does.
+ * Parses the JSON of a request to Marathon. If `JSON.parse` fails, `locate` finds the error with the scanner of
+ * `base/json.ts` and phrases it as Marathon does, so that the message is the same in every JavaScript engine.
  */
 import { isPlainObject, type JsonSyntaxError, jsonSyntaxError } from '#base/json.ts'
 import { type Result, err, ok } from '#base/result.ts'
@@ -28,12 +28,12 @@ export function isObject(value: Json | undefined): value is JsonObject {
 
 export function parseJson(text: string): Result<Json, JsonParseError> {
   const deep = firstTooDeep(text)
-  if (deep !== null) return err(faultAt(text, deep, `nested deeper than ${MAX_DEPTH} levels`))
+  if (deep !== null) return err(errorAt(text, deep, `nested deeper than ${MAX_DEPTH} levels`))
   try {
     return ok(JSON.parse(text) as Json)
   } catch {
     const { offset, what } = locate(text)
-    return err(faultAt(text, offset, what))
+    return err(errorAt(text, offset, what))
   }
 }
 
@@ -42,7 +42,7 @@ export function describeJsonError(fault: JsonParseError): string {
   return `${fault.what} (line ${fault.line}, column ${fault.column})`
 }
 
-function faultAt(text: string, offset: number, what: string): JsonParseError {
+function errorAt(text: string, offset: number, what: string): JsonParseError {
   const before = text.slice(0, offset)
   return { offset, line: before.split('\n').length, column: offset - before.lastIndexOf('\n'), what }
 }
@@ -64,7 +64,7 @@ function firstTooDeep(text: string): number | null {
   return null
 }
 
-type Trouble = Pick<JsonParseError, 'offset' | 'what'>
+type ErrorAtOffset = Pick<JsonParseError, 'offset' | 'what'>
 
 const EXPECTED: Readonly<Record<JsonSyntaxError['expected'], string>> = {
   end: 'end-of-input',
@@ -78,14 +78,14 @@ const EXPECTED: Readonly<Record<JsonSyntaxError['expected'], string>> = {
   listEnd: 'comma to separate Array entries',
 }
 
-function unexpected(text: string, offset: number, wanted: string): Trouble {
+function unexpected(text: string, offset: number, wanted: string): ErrorAtOffset {
   const c = text[offset]
   const found = c === undefined ? 'end-of-input' : `character ('${c}' (code ${c.codePointAt(0)}))`
   return { offset, what: `Unexpected ${found}: was expecting ${wanted}` }
 }
 
 /** The scanner stops at the backslash of a bad escape; Marathon reports the character that is wrong. */
-function inString(text: string, offset: number): Trouble {
+function inString(text: string, offset: number): ErrorAtOffset {
   if (offset === text.length) return unexpected(text, offset, 'closing quote for a string value')
   if (text[offset] !== '\\') return unexpected(text, offset, EXPECTED.character)
   const digits = /^u[\dA-Fa-f]*/.exec(text.slice(offset + 1, offset + 5))?.[0]
@@ -93,7 +93,7 @@ function inString(text: string, offset: number): Trouble {
 }
 
 /** Finds the first syntax error in a text that the engine refused. */
-function locate(text: string): Trouble {
+function locate(text: string): ErrorAtOffset {
   const error = jsonSyntaxError(text)
   if (error === null) return { offset: text.length, what: 'Unexpected end-of-input' }
   const { offset, expected } = error

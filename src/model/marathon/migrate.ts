@@ -55,7 +55,7 @@ export function hasVolumes(
  * Marathon's NormalizationException. It has no HTTP status of its own and is answered with 500. Source:
  * MarathonExceptionMapper.scala.
  */
-class Unfit extends Error {}
+class NormalizationError extends Error {}
 
 /** Name of the network in the old `ipAddress` that stands for the bridge: the default of `mesos_bridge_name`. */
 const MESOS_BRIDGE = 'mesos-bridge'
@@ -66,14 +66,14 @@ export function migrate(
   bridgeName = MESOS_BRIDGE,
 ): Result<CanonicalApp, MarathonError> {
   try {
-    return ok(migrated(app, defaultRole, bridgeName))
-  } catch (unfit) {
-    if (unfit instanceof Unfit) return err(refusal(500, unfit.message))
-    throw unfit
+    return ok(migrateOrThrow(app, defaultRole, bridgeName))
+  } catch (error) {
+    if (error instanceof NormalizationError) return err(refusal(500, error.message))
+    throw error
   }
 }
 
-function migrated(app: RawApp, defaultRole: string, bridgeName: string): CanonicalApp {
+function migrateOrThrow(app: RawApp, defaultRole: string, bridgeName: string): CanonicalApp {
   const { ports, ipAddress: _ip, uris: _uris, version: _version, ...rest } = app
   const networks = migrateNetworks(app, bridgeName)
   const given =
@@ -123,7 +123,7 @@ function migrateNetworks(app: RawApp, bridgeName: string): readonly Network[] {
     case 'BRIDGE':
       return [{ mode: 'container/bridge', name: null, labels }]
     case 'NONE':
-      throw new Unfit('unsupported docker network type NONE')
+      throw new NormalizationError('unsupported docker network type NONE')
     case null:
       if (ip?.networkName === bridgeName) return [{ mode: 'container/bridge', name: null, labels }]
       return [{ mode: 'container', name: ip?.networkName ?? null, labels }]
@@ -139,7 +139,7 @@ function migrateContainer(
 ): Container | null {
   const container = updatedContainer(app)
   if (container === null || isHostMode(networks)) return container && { ...container, portMappings: null }
-  return { ...container, portMappings: padded(container.portMappings ?? DEFAULT_MAPPINGS, definitions?.length ?? 0) }
+  return { ...container, portMappings: padPorts(container.portMappings ?? DEFAULT_MAPPINGS, definitions?.length ?? 0) }
 }
 
 /** The container without deprecated members and with unchanged port mappings. */
@@ -161,12 +161,14 @@ const EMPTY_MESOS: RawContainer = { type: 'MESOS', docker: null, portMappings: n
 function mappingsOf(raw: RawContainer, app: RawApp): readonly PortMapping[] | null {
   const old = raw.docker?.portMappings ?? null
   if (old !== null && old.length > 0 && raw.portMappings !== null)
-    throw new Unfit('cannot specify both portMappings and docker.portMappings')
+    throw new NormalizationError('cannot specify both portMappings and docker.portMappings')
   const mappings = raw.portMappings ?? old
   const discovered = app.ipAddress?.discovery?.ports ?? []
   if (discovered.length === 0) return mappings
-  if (raw.type !== 'MESOS') throw new Unfit(`ipAddress.discovery.ports do not apply for container type ${raw.type}`)
-  if (mappings !== null) throw new Unfit('container.portMappings and ipAddress.discovery.ports must not both be set')
+  if (raw.type !== 'MESOS')
+    throw new NormalizationError(`ipAddress.discovery.ports do not apply for container type ${raw.type}`)
+  if (mappings !== null)
+    throw new NormalizationError('container.portMappings and ipAddress.discovery.ports must not both be set')
   return discovered.map(({ number, name, protocol, labels }) => ({
     ...DEFAULT_MAPPING,
     containerPort: number,
@@ -180,7 +182,7 @@ function mappingsOf(raw: RawContainer, app: RawApp): readonly PortMapping[] | nu
  * Appends default mappings up to `count`: outside host mode the content of port definitions is ignored, but their
  * number still counts.
  */
-function padded(mappings: readonly PortMapping[], count: number): readonly PortMapping[] {
+function padPorts(mappings: readonly PortMapping[], count: number): readonly PortMapping[] {
   const missing = Math.max(0, count - mappings.length)
   return [...mappings, ...Array.from({ length: missing }, () => ({ ...DEFAULT_MAPPING, name: null }))]
 }

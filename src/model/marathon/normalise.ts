@@ -1,5 +1,5 @@
 /**
- * Last defaults and corrections after the canonical rules, the finished app, and its service ports. Source:
+ * Turns a validated app into the form that Marathon stores: sets the last defaults and assigns service ports. Source:
  * AppNormalization.scala, forPostValidation; AppConversion.scala; AssignDynamicServiceLogic.scala.
  */
 import { type Result, err, ok } from '#base/result.ts'
@@ -10,8 +10,8 @@ import type { Settings } from './rulesFeatures.ts'
 import type { App, Container, HealthCheck, Network, UpgradeStrategy } from './shape.ts'
 
 export function normalise(app: CanonicalApp, settings: Settings): Result<App, MarathonError> {
-  const unclear = unclearHealthCheck(app) ?? unclearConstraint(app)
-  if (unclear !== null) return err(refusal(500, unclear))
+  const conversionError = healthCheckConversionError(app) ?? constraintConversionError(app)
+  if (conversionError !== null) return err(refusal(500, conversionError))
   const networks = nameNetworks(app.networks, settings)
   const host = isHostMode(networks)
   const resident = hasVolumes(app, 'persistent')
@@ -21,7 +21,7 @@ export function normalise(app: CanonicalApp, settings: Settings): Result<App, Ma
     container: completeContainer(app.container, networks),
     portDefinitions: host ? (app.portDefinitions ?? []) : [],
     requirePorts: host && app.requirePorts,
-    healthChecks: app.healthChecks.map(keptHealthCheck),
+    healthChecks: app.healthChecks.map(dropUnusedCheckFields),
     upgradeStrategy:
       app.upgradeStrategy ?? defaultUpgrade(resident || hasVolumes(app, 'external') || hasVolumes(app, 'csi')),
     unreachableStrategy:
@@ -61,7 +61,7 @@ function completeContainer(container: Container | null, networks: readonly Netwo
  * Removes members that the check's kind does not use: Marathon has one class per kind. Source:
  * HealthCheckConversion.scala.
  */
-function keptHealthCheck(check: HealthCheck): HealthCheck {
+function dropUnusedCheckFields(check: HealthCheck): HealthCheck {
   const { protocol } = check
   return {
     ...check,
@@ -76,7 +76,7 @@ function keptHealthCheck(check: HealthCheck): HealthCheck {
  * Error text for a health check that the rules accept but the conversion does not (status 500): only the COMMAND
  * protocol may have a command, and it must have one. Source: HealthCheckConversion.scala.
  */
-function unclearHealthCheck(app: CanonicalApp): string | null {
+function healthCheckConversionError(app: CanonicalApp): string | null {
   for (const check of app.healthChecks) {
     const { protocol, command, path, port } = check
     if (command !== null && (path !== null || port !== null))
@@ -111,7 +111,7 @@ function scalaText(check: HealthCheck): string {
  * Error text for a lower-case operator: the rules accept it, the conversion does not. Source:
  * ConstraintConversion.scala.
  */
-function unclearConstraint({ constraints }: CanonicalApp): string | null {
+function constraintConversionError({ constraints }: CanonicalApp): string | null {
   const lower = constraints.find(([, operator = '']) => operator !== operator.toUpperCase())
   return lower === undefined ? null : `illegal constraint specification ${lower.join(',')}`
 }

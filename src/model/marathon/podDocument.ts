@@ -5,7 +5,7 @@ export function isPodDocument(document: unknown): document is Fields {
   return isPlainObject(document) && Array.isArray(document['containers'])
 }
 
-/** The pod's own document, which a series keeps inside that of the app with the same needs; null for an app. */
+/** The trace stores a pod as an equivalent app with the pod document under `pod`. Returns that; null for an app. */
 export function podBehind(app: unknown): Fields | null {
   return isPlainObject(app) && isPodDocument(app['pod']) ? app['pod'] : null
 }

@@ -1,5 +1,5 @@
 /**
- * Faults of Marathon's last release that affect an accepted app. The simulated Marathon has them with
+ * Finds the bugs of Marathon's last release that a valid app would trigger. The simulated Marathon has them with
  * `asImplemented` (docs/fidelity.md#marathon-as-documented-and-as-implemented).
  */
 import { hasVolumes, isMesosLevel } from './migrate.ts'
@@ -33,5 +33,5 @@ export function releaseBugs(app: App): readonly ReleaseBug[] {
     upgradeHangs: upgradeHangs(app) && !forbidsOverCapacity(app),
     upgradeHangsAlone: upgradeHangs(app) && forbidsOverCapacity(app),
   }
-  return (Object.keys(found) as ReleaseBug[]).filter((fault) => found[fault])
+  return (Object.keys(found) as ReleaseBug[]).filter((bug) => found[bug])
 }

@@ -66,8 +66,8 @@ function checkMount(
     findings.demand(mode === 'RW', `${path}/mode`, 'does not equal RW')
     return
   }
-  const alone = Object.keys(external.options).every((key) => key === DRIVER)
-  findings.demand(alone, `${path}/external/options`, `must only contain ${DRIVER}`)
+  const hasOnlyDriver = Object.keys(external.options).every((key) => key === DRIVER)
+  findings.demand(hasOnlyDriver, `${path}/external/options`, `must only contain ${DRIVER}`)
   findings.demand(external.size === null, `${path}/external/size`, 'must be undefined for Docker containers')
 }
 
@@ -81,17 +81,17 @@ function checkRexRay(options: Labels, path: string, findings: Findings): void {
     if (value !== null) demandMatch(value, LABEL, `${path}/"${key}"`, findings)
   }
   const iops = option(options, 'dvdi/iops')
-  const natural = iops !== null && /^\+?\d{1,18}$/.test(iops) && Number(iops) > 0
+  const isPositiveInteger = iops !== null && /^\+?\d{1,18}$/.test(iops) && Number(iops) > 0
   const message = `Expected a valid, positive integer instead of ${iops}`
-  findings.demand(iops === null || natural, `${path}/"dvdi/iops"`, message)
+  findings.demand(iops === null || isPositiveInteger, `${path}/"dvdi/iops"`, message)
   const overwrite = option(options, 'dvdi/overwritefs')
-  const yes = overwrite === null || overwrite.toLowerCase() === 'true'
-  findings.demand(yes, `${path}/"dvdi/overwritefs"`, 'Expected a valid boolean')
+  const isValidOverwrite = overwrite === null || overwrite.toLowerCase() === 'true'
+  findings.demand(isValidOverwrite, `${path}/"dvdi/overwritefs"`, 'Expected a valid boolean')
 }
 
-type Contained = { readonly container: { readonly volumes: readonly Volume[] } | null }
+type WithContainer = { readonly container: { readonly volumes: readonly Volume[] } | null }
 
-function volumesOf({ container }: Contained): readonly External[] {
+function volumesOf({ container }: WithContainer): readonly External[] {
   const isExternal = (volume: Volume): volume is External => volume.kind === 'external' || volume.kind === 'csi'
   return container?.volumes.filter(isExternal) ?? []
 }
@@ -101,7 +101,7 @@ function isDvdi(volume: External): volume is Dvdi {
 }
 
 /** Whether the volume can be used by only one app, and only once in it. */
-function isSingle({ kind, external, mode }: External): boolean {
+function isExclusive({ kind, external, mode }: External): boolean {
   if (kind === 'external') return !external.shared
   return !isShareable(external) || (mode === 'RW' && accessMode(external) === 'MULTI_NODE_SINGLE_WRITER')
 }
@@ -113,7 +113,7 @@ function isSingle({ kind, external, mode }: External): boolean {
 export function checkDvdiApp(app: CanonicalApp, findings: Findings): void {
   const volumes = volumesOf(app)
   if (!volumes.some(isDvdi)) return
-  const names = volumes.flatMap((volume) => (isDvdi(volume) && isSingle(volume) ? [volume.external.name ?? ''] : []))
+  const names = volumes.flatMap((volume) => (isDvdi(volume) && isExclusive(volume) ? [volume.external.name ?? ''] : []))
   for (const name of names.filter((each, index) => names.indexOf(each) < index))
     findings.add('/', `Requested DVDI volume '${name}' is declared more than once within app ${app.id}`)
   findings.demand(
@@ -144,7 +144,7 @@ export function checkCsiApp(app: App, findings: Findings): void {
   const limit = (reason: string) =>
     findings.demand(app.instances <= 1, '/instances', `got ${app.instances}, expected 1 or less ${reason}`)
   if (csi.some(({ external }) => !isShareable(external))) limit('while non-shareable CSI volumes are defined')
-  else if (csi.some(isSingle)) limit('while a multi-node single-writer volume is defined mounted as read/write')
+  else if (csi.some(isExclusive)) limit('while a multi-node single-writer volume is defined mounted as read/write')
   volumes.forEach((volume, index) => {
     const readOnly = volume.kind === 'csi' && accessMode(volume.external).endsWith('_READER_ONLY')
     findings.demand(
@@ -156,13 +156,13 @@ export function checkCsiApp(app: App, findings: Findings): void {
 }
 
 /** Names of the volumes that only one app may use, with their providers. */
-function singlesOf(app: Contained): ReadonlyMap<string, string> {
-  const singles = volumesOf(app).filter(isSingle)
+function singlesOf(app: WithContainer): ReadonlyMap<string, string> {
+  const singles = volumesOf(app).filter(isExclusive)
   return new Map(singles.map(({ external }) => [`${external.provider} ${external.name}`, external.name ?? '']))
 }
 
 /**
- * Stage 6: checks that such a volume belongs to only one app in the whole tree. The error is reported for each of
+ * Stage 6: checks that an exclusive volume belongs to only one app in the whole tree. The error is reported for each of
  * the apps, with its path in the tree.
  */
 export function checkSharing(apps: readonly App[], findings: Findings): void {
@@ -171,13 +171,13 @@ export function checkSharing(apps: readonly App[], findings: Findings): void {
     for (const [key, name] of singles) {
       const others = owned.filter((other) => other.id !== id && other.singles.has(key)).map((other) => other.id)
       const message = `Volume name '${name}' in ${id} conflicts with volume(s) of same name in app(s): ${others.join(', ')}`
-      findings.demand(others.length === 0, `${placeOf(id, apps)}/container`, message)
+      findings.demand(others.length === 0, `${errorPathOf(id, apps)}/container`, message)
     }
   }
 }
 
 /** Path of an app such as `/groups(0)/apps(1)`, with indexes in order of appearance. */
-function placeOf(id: string, apps: readonly App[]): string {
+function errorPathOf(id: string, apps: readonly App[]): string {
   const parts = id.split('/').slice(1)
   return parts
     .map((_, depth) => {

@@ -7,7 +7,7 @@ import type { Pod, PodConstraint, PodContainer } from './readPod.ts'
 import { checkEnvironment, checkLimits, checkSecrets, type Neighbours } from './rules.ts'
 import { checkLinux, checkNetworks, checkPullSecret, ONE_NETWORK_NAME } from './rulesContainer.ts'
 import { areUnique, demandSecrets, type Settings } from './rulesFeatures.ts'
-import { checkPlaces } from './rulesVolumes.ts'
+import { checkDiskConstraints } from './rulesVolumes.ts'
 import type { App } from './shape.ts'
 
 function checkEndpoints({ networks }: Pod, { endpoints }: PodContainer, path: string, findings: Findings): void {
@@ -76,7 +76,7 @@ function checkVolumes({ volumes, containers, secrets }: Pod, settings: Settings,
     const path = `/volumes(${index})`
     findings.demand(mounted.has(name), path, 'volume must be referenced by at least one container')
     // Simplified: Marathon has no rule for these constraints, but fails to convert an invalid one.
-    if (persistent !== null) checkPlaces(persistent, `${path}/persistent`, findings)
+    if (persistent !== null) checkDiskConstraints(persistent, `${path}/persistent`, findings)
   })
   findings.demand(areUnique(volumes.map(({ name }) => name)), '/volumes', 'volume names must be unique')
 }

@@ -30,9 +30,9 @@ export function checkVolumes(
     demandSecrets(settings, '/container/secretVolumes(container)', findings)
 }
 
-type InnerVolume = Exclude<Volume, { readonly kind: 'external' | 'csi' }>
+type LocalVolume = Exclude<Volume, { readonly kind: 'external' | 'csi' }>
 
-function checkVolume(volume: InnerVolume, secrets: CanonicalApp['secrets'], path: string, findings: Findings): void {
+function checkVolume(volume: LocalVolume, secrets: CanonicalApp['secrets'], path: string, findings: Findings): void {
   switch (volume.kind) {
     case 'host':
       return
@@ -58,17 +58,17 @@ function checkPersistent(info: PersistentVolume, path: string, findings: Finding
     'Constraints on root volumes are not supported',
   )
   findings.demand(info.maxSize === null || info.maxSize > info.size, path, 'Max size must be larger than size')
-  checkPlaces(info, path, findings)
+  checkDiskConstraints(info, path, findings)
 }
 
-export function checkPlaces({ constraints }: PersistentVolume, path: string, findings: Findings): void {
-  constraints.forEach((constraint, index) => checkPlace(constraint, `${path}/constraints(${index})`, findings))
+export function checkDiskConstraints({ constraints }: PersistentVolume, path: string, findings: Findings): void {
+  constraints.forEach((constraint, index) => checkDiskConstraint(constraint, `${path}/constraints(${index})`, findings))
 }
 
 const OTHER_OPERATORS = ['UNIQUE', 'CLUSTER', 'GROUP_BY', 'MAX_PER', 'IS', 'IN']
 
 /** Checks a constraint on the disk. The error path of an invalid pattern ends with the pattern. */
-function checkPlace(constraint: readonly string[], path: string, findings: Findings): void {
+function checkDiskConstraint(constraint: readonly string[], path: string, findings: Findings): void {
   const [field, operator, value] = constraint
   if (field === undefined) findings.add(path, 'Missing field and operator')
   else if (field !== 'path' || operator === undefined || value === undefined)

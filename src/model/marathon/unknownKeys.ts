@@ -1,6 +1,6 @@
 /**
- * Finds the keys of an app, group or pod that Marathon ignores. The known keys are those that the readers ask for, so there
- * is no second list to maintain.
+ * Finds the keys of an app, group or pod that Marathon ignores. The parser runs on a Proxy of the document that records
+ * each key it reads; all other keys are unknown. Thus there is no second list of keys to maintain.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { valueAt } from '../pointer.ts'
@@ -14,7 +14,7 @@ export interface UnknownKey {
   readonly path: readonly string[]
   /** The known key that was probably meant. */
   readonly meant: string | null
-  /** The object that has such a key, as `container.docker`; empty for the top level of the app or pod. */
+  /** Path of the object in which this key is valid, such as `container.docker`; empty for the top level. */
   readonly belongs: string | null
 }
 
@@ -57,7 +57,7 @@ function accessesOf(document: unknown, kind: Kind): ReadonlyMap<object, Access> 
   return accesses
 }
 
-/** The objects that users put keys into by mistake, or leave out. */
+/** Empty documents with the nested objects that users confuse. Parsing them reveals the valid keys of each object. */
 const SKELETONS = {
   app: {
     container: { docker: {}, portMappings: [{}] },
@@ -71,29 +71,30 @@ const SKELETONS = {
     scheduling: { placement: {}, backoff: {}, upgrade: {} },
   },
 }
-const HOMES = new Map<Kind, readonly Access[]>()
+const KNOWN_KEYS_CACHE = new Map<Kind, readonly Access[]>()
 
 /**
  * Where an unknown key belongs. For `container.docker.mem` the top level asks for `mem`, so the result is empty; for
  * `image` it is `container.docker`. The shallowest object counts, unless it has that key already.
  */
-function homeOf(document: unknown, path: readonly string[], kind: 'app' | 'pod'): string | null {
-  const homes = getOrAdd(HOMES, kind, () =>
+function findParent(document: unknown, path: readonly string[], kind: 'app' | 'pod'): string | null {
+  const parents = getOrAdd(KNOWN_KEYS_CACHE, kind, () =>
     [...accessesOf(SKELETONS[kind], kind)]
       .flatMap(([value, access]) => (Array.isArray(value) ? [] : access))
       .sort((a, b) => a.path.length - b.path.length),
   )
   const key = path.at(-1) as string
-  const home = homes.find(({ asked }) => asked.has(key))?.path
-  // In the list that the key is in, its own item is meant.
-  const own = home?.map((part, k) => (part === '0' && path[k - 1] === home[k - 1] ? (path[k] ?? part) : part))
+  const parent = parents.find(({ asked }) => asked.has(key))?.path
+  // Replaces the skeleton's index 0 by the index of the list item that contains the unknown key.
+  const own = parent?.map((part, k) => (part === '0' && path[k - 1] === parent[k - 1] ? (path[k] ?? part) : part))
   return own && valueAt(document, [...own, key]) === undefined ? own.join('.').replace(/\.(\d+)/g, '[$1]') : null
 }
 
 export function unknownKeysOf(document: unknown, kind: Kind): readonly UnknownKey[] {
   return [...accessesOf(document, kind)].flatMap(([value, { path, asked, isListed }]) => {
     if (isListed || asked.size === 0) return []
-    const belongs = (key: string): string | null => (kind === 'group' ? null : homeOf(document, [...path, key], kind))
+    const belongs = (key: string): string | null =>
+      kind === 'group' ? null : findParent(document, [...path, key], kind)
     const unknown = Object.keys(value).filter((key) => !asked.has(key))
     return unknown.map((key) => ({ path: [...path, key], meant: closest(key, [...asked]), belongs: belongs(key) }))
   })

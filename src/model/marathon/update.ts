@@ -1,6 +1,6 @@
 /**
- * Partial documents, and the kind of change that they cause. Source: AppConversion.scala, appUpdateRamlReader;
- * AppNormalization.scala, forDeprecatedUpdates; AppDefinition.scala, isUpgrade.
+ * Merges a partial update into an app, and decides whether it is an upgrade. Source: AppConversion.scala,
+ * appUpdateRamlReader; AppNormalization.scala, forDeprecatedUpdates; AppDefinition.scala, isUpgrade.
  */
 import { isPlainObject } from '#base/json.ts'
 import { compareText } from '#base/naturalOrder.ts'
@@ -23,17 +23,17 @@ export function canMerge(id: string, update: AppUpdate): Result<null, MarathonEr
 /** The app with the members of the update, before the rules are applied. */
 export function merged(app: App, update: AppUpdate, bridgeName?: string): Result<RawApp, MarathonError> {
   // `portDefinitions` take precedence over `ports`. Source: AppNormalization.scala, forDeprecatedUpdates.
-  const alone = withDefaults(update.portDefinitions === null ? update : { ...update, ports: null }, app.id)
+  const updateAsApp = withDefaults(update.portDefinitions === null ? update : { ...update, ports: null }, app.id)
   const findings = new Findings()
-  checkDeprecated(alone, findings)
+  checkDeprecated(updateAsApp, findings)
   if (findings.any) return err(notValid(findings))
-  const canonical = migrate({ ...alone, role: null }, '*', bridgeName)
+  const canonical = migrate({ ...updateAsApp, role: null }, '*', bridgeName)
   if (!canonical.ok) return canonical
   const { networks, fetch, healthChecks } = canonical.value
   const ports = update.ports?.map((port) => ({ port, name: null, protocol: 'tcp' as const, labels: {} })) ?? null
   const portDefinitions = update.portDefinitions ?? ports
   const container =
-    update.container === null && update.ipAddress === null ? null : asRawContainer(updatedContainer(alone))
+    update.container === null && update.ipAddress === null ? null : asRawContainer(updatedContainer(updateAsApp))
   const old = asRaw(app)
   const given = Object.fromEntries(Object.entries(update).filter(([, value]) => value !== null)) as Partial<RawApp>
   const networked = update.networks ?? update.ipAddress ?? update.container?.docker?.network ?? null

@@ -1,4 +1,4 @@
-/** Messages that agents and their status-update managers send. */
+/** Messages from agents and their status update managers. Rows: name, kind, diagram depth, source, options. */
 import { SIMPLIFIED } from '../simplifications.ts'
 import { lines } from './lines.ts'
 

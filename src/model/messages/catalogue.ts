@@ -10,7 +10,7 @@ import type { Depth } from '../trace/records.ts'
 export const MESSAGE_KINDS = ['control', 'offer', 'launch', 'decline', 'status', 'fault'] as const
 export type MessageKind = (typeof MESSAGE_KINDS)[number]
 
-/** The figure's label of each of its twelve steps. Source: docs/reference/launch-steps.md#steps. */
+/** Label of a step in DC/OS' twelve-step launch figure. Source: docs/reference/launch-steps.md#steps. */
 export function stepLabel(step: number | 'offer') {
   if (step === 'offer' || step === 2 || step === 5) return 'resourceOffer'
   if (step === 1) return 'init'
@@ -32,7 +32,7 @@ export interface MessageEntry<From extends Role = Role, To extends Role = Role, 
   readonly name: Name
   readonly from: From
   readonly to: To
-  /** Labels in the three dialects; `figure` is also the key of its translation on the page. */
+  /** Arrow labels as in the DC/OS figure, the v0 driver and the v1 HTTP API. `figure` is also a translation key. */
   readonly figure: string
   readonly driver: string
   readonly http: string

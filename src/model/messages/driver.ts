@@ -1,4 +1,4 @@
-/** Messages that drivers (v0), libraries (v1) and the batch frameworks send. */
+/** Messages from schedulers, v0 drivers and v1 libraries. Rows: name, kind, diagram depth, source, options. */
 import { SIMPLIFIED } from '../simplifications.ts'
 import { lines } from './lines.ts'
 

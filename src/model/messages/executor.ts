@@ -1,4 +1,4 @@
-/** Messages that executors of both API generations and their tasks send. */
+/** Messages from executors (v0 and v1) and their tasks. Rows: name, kind, diagram depth, source, options. */
 import { SIMPLIFIED } from '../simplifications.ts'
 import { lines } from './lines.ts'
 

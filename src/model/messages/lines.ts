@@ -4,12 +4,12 @@ import type { Source } from '../sources.ts'
 import type { Depth } from '../trace/records.ts'
 import { type MessageEntry, type MessageKind, stepLabel } from './catalogue.ts'
 
-/** Labels in dialects whose label differs from the message's name, and optional keys of the entry. */
+/** Optional column of a row: arrow labels that differ from the message's name, and other keys of `MessageEntry`. */
 export interface Words {
   readonly figure?: string
   readonly driver?: string
   readonly http?: string
-  /** A step brings the figure's label with it. */
+  /** Step in the DC/OS launch figure; also sets the default of `figure`. */
   readonly step?: number | 'offer'
   readonly simplified?: string
 }

@@ -1,6 +1,6 @@
 /**
- * HTTP messages between client and Marathon, and the events that Marathon streams. Facts:
- * docs/reference/marathon.md#rest-interface.
+ * HTTP messages between client and Marathon, and the events that Marathon streams. Rows: name, kind, diagram depth,
+ * source, options. Facts: docs/reference/marathon.md#rest-interface.
  */
 import { SIMPLIFIED } from '../simplifications.ts'
 import type { MessageKind } from './catalogue.ts'

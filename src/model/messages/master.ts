@@ -1,4 +1,4 @@
-/** Messages that the master, its observers and its allocator send. */
+/** Messages from the master, its observers and its allocator. Rows: name, kind, diagram depth, source, options. */
 import { SIMPLIFIED } from '../simplifications.ts'
 import { lines } from './lines.ts'
 
@@ -86,7 +86,7 @@ const TO_ALLOCATOR = lines('master', 'allocator', [
   ['recover', 'control', 3, 'hierarchical.cpp: recover'],
 ])
 
-const INSIDE = [
+const ALLOCATOR_AND_OBSERVER = [
   ...lines('allocator', 'master', [
     ['offerCallback', 'offer', 2, 'master.cpp: offer'],
     ['inverseOfferCallback', 'offer', 2, 'master.cpp: inverseOffer'],
@@ -102,4 +102,4 @@ const INSIDE = [
   ...lines('observer', 'agent', [['PingSlaveMessage', 'control', 3, 'master.cpp: SlaveObserver']]),
 ]
 
-export const MASTER_ENTRIES = [...TO_DRIVER, ...TO_AGENT, ...TO_ALLOCATOR, ...INSIDE]
+export const MASTER_ENTRIES = [...TO_DRIVER, ...TO_AGENT, ...TO_ALLOCATOR, ...ALLOCATOR_AND_OBSERVER]

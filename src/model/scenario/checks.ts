@@ -10,7 +10,7 @@ import { FRAMEWORK } from './framework.ts'
 import { OWN_IDS } from './leaves.ts'
 import { below, type Issues, report } from './read.ts'
 
-interface Known {
+interface KnownIds {
   /** Virtual ms from which each agent exists, by id. */
   readonly agents: Map<string, number>
   /** Kind of each framework by id; null if the document has no valid kind. */
@@ -55,7 +55,7 @@ function countOf(entry: unknown): number | undefined {
   return typeof count === 'number' && Number.isInteger(count) && count >= 1 && count <= MAX_AGENTS ? count : undefined
 }
 
-function knownIds(document: Fields, issues: Issues): Known {
+function knownIds(document: Fields, issues: Issues): KnownIds {
   const owners = new Map<string, string>()
   const claim = (id: string, path: string): void => {
     const owner = owners.get(id)
@@ -93,13 +93,13 @@ function knownIds(document: Fields, issues: Issues): Known {
   return { agents, frameworks, allAgents: allAgents && total <= MAX_AGENTS, allFrameworks }
 }
 
-function agentIssue(id: string, atMs: number, known: Known): CodedError | null {
+function agentIssue(id: string, atMs: number, known: KnownIds): CodedError | null {
   const from = known.agents.get(id)
   if (from === undefined) return known.allAgents ? coded('unknownAgent', { id }) : null
   return from <= atMs ? null : coded('agentAddedLater', { id, from })
 }
 
-function frameworkIssue(id: string, known: Known): CodedError | null {
+function frameworkIssue(id: string, known: KnownIds): CodedError | null {
   return known.frameworks.has(id) || !known.allFrameworks ? null : coded('unknownFramework', { id })
 }
 
@@ -107,7 +107,7 @@ function frameworkIssue(id: string, known: Known): CodedError | null {
  * Issue about the id of a component, or null. Unknown tasks, executors and processes are accepted, because they may
  * be created later.
  */
-function componentIssue(id: string, known: Known): CodedError | null {
+function componentIssue(id: string, known: KnownIds): CodedError | null {
   const plain = id.replace(/~\d+$/, '')
   if (OWN_IDS.includes(plain)) return null
   const colon = plain.indexOf(':')
@@ -138,7 +138,7 @@ function componentIssue(id: string, known: Known): CodedError | null {
   }
 }
 
-function checkBetween(value: unknown, path: string, known: Known, issues: Issues): void {
+function checkBetween(value: unknown, path: string, known: KnownIds, issues: Issues): void {
   const ends = asList(value)
   if (ends.length !== 2) return
   ends.forEach((end, i) => {
@@ -147,7 +147,7 @@ function checkBetween(value: unknown, path: string, known: Known, issues: Issues
   if (typeof ends[0] === 'string' && ends[0] !== '' && ends[0] === ends[1]) report(issues, path, coded('sameEnds'))
 }
 
-function checkFramework(action: Fields, name: string, path: string, known: Known, issues: Issues): void {
+function checkFramework(action: Fields, name: string, path: string, known: KnownIds, issues: Issues): void {
   const id = textOf(action, 'framework')
   if (id === undefined || id === '') return
   report(issues, `${path}/framework`, frameworkIssue(id, known))
@@ -161,7 +161,7 @@ function checkFramework(action: Fields, name: string, path: string, known: Known
     )
 }
 
-function checkAction(action: unknown, path: string, known: Known, issues: Issues): void {
+function checkAction(action: unknown, path: string, known: KnownIds, issues: Issues): void {
   const name = textOf(action, 'do')
   if (name === undefined || !isPlainObject(action)) return
   const atMs = timeOf(action)
@@ -180,13 +180,13 @@ function checkAction(action: unknown, path: string, known: Known, issues: Issues
 }
 
 /** Kinds of frameworks that can have tasks from before the scenario. */
-const KEEPERS: readonly string[] = ['marathon', 'batch']
+const KINDS_WITH_INITIAL_TASKS: readonly string[] = ['marathon', 'batch']
 
 /**
  * Checks the initial executors and tasks of an agent: their framework must exist, and a framework must not have two
  * tasks with the same id.
  */
-function checkRunning({ entry, path }: AgentEntry, known: Known, seen: Set<string>, issues: Issues): void {
+function checkRunning({ entry, path }: AgentEntry, known: KnownIds, seen: Set<string>, issues: Issues): void {
   for (const key of ['executors', 'tasks'] as const)
     listOf(entry, key).forEach((running, i) => {
       const id = textOf(running, 'framework')
@@ -194,7 +194,8 @@ function checkRunning({ entry, path }: AgentEntry, known: Known, seen: Set<strin
       const at = `${path}/${key}/${i}`
       const kind = known.frameworks.get(id)
       report(issues, `${at}/framework`, frameworkIssue(id, known))
-      if (kind && !KEEPERS.includes(kind)) report(issues, `${at}/framework`, coded('startsWithoutTasks', { id, kind }))
+      if (kind && !KINDS_WITH_INITIAL_TASKS.includes(kind))
+        report(issues, `${at}/framework`, coded('startsWithoutTasks', { id, kind }))
       const own = `${id} ${textOf(running, 'id')}`
       if (key === 'tasks' && seen.has(own)) report(issues, `${at}/id`, coded('duplicateRunningTask', { id }))
       if (key === 'tasks') seen.add(own)

@@ -37,10 +37,10 @@ export function withMarathonSettings(
 }
 
 /** Keys that are compared separately or do not affect the run. */
-const APART = new Set(['title', 'untilMs', 'actions'])
+const SKIPPED_KEYS = new Set(['title', 'untilMs', 'actions'])
 
 /** Actions sorted by time. */
-function inOrder(document: ScenarioDocument): readonly Action[] {
+function sortedActions(document: ScenarioDocument): readonly Action[] {
   return [...(document.actions ?? [])].sort((a, b) => timeOf(a) - timeOf(b))
 }
 
@@ -56,11 +56,11 @@ function timeOf(action: Action): number {
 export function samePrefix(a: ScenarioDocument, b: ScenarioDocument): number {
   const keys = new Set([...Object.keys(a), ...Object.keys(b)])
   for (const key of keys) {
-    if (APART.has(key)) continue
+    if (SKIPPED_KEYS.has(key)) continue
     const [one, other] = [a[key as keyof ScenarioDocument], b[key as keyof ScenarioDocument]]
     if (one !== other && !sameJson(one, other)) return 0
   }
-  return Math.min(firstEnd(a, b), firstDifference(inOrder(a), inOrder(b)))
+  return Math.min(firstEnd(a, b), firstDifference(sortedActions(a), sortedActions(b)))
 }
 
 function firstEnd(a: ScenarioDocument, b: ScenarioDocument): number {
@@ -69,7 +69,7 @@ function firstEnd(a: ScenarioDocument, b: ScenarioDocument): number {
 }
 
 /** Time of the first repetition in which two calls differ; null if they differ in more than their `repeats`. */
-function firstOtherRepeat(a: Action, b: Action): number | null {
+function firstRepeatDifference(a: Action, b: Action): number | null {
   if (a.do !== 'call' || b.do !== 'call' || !sameJson({ ...a, repeats: 0 }, { ...b, repeats: 0 })) return null
   const [one = [], other = []] = [a.repeats, b.repeats]
   let atMs = timeOf(a)
@@ -85,7 +85,7 @@ function firstDifference(a: readonly Action[], b: readonly Action[]): number {
     if (one === undefined) return Math.min(inRepeats, timeOf(other as Action))
     if (other === undefined) return Math.min(inRepeats, timeOf(one))
     if (one === other || sameJson(one, other)) continue
-    const repeatAt = firstOtherRepeat(one, other)
+    const repeatAt = firstRepeatDifference(one, other)
     if (repeatAt === null) return Math.min(inRepeats, timeOf(one), timeOf(other))
     inRepeats = Math.min(inRepeats, repeatAt)
   }

@@ -115,12 +115,12 @@ export const TASK = object({
 export const TASKS = list(TASK, 1000)
 
 /** Keys of frameworks that can resume tasks from before the scenario. */
-const RETURNING = { frameworkId: withDefault(nullable(someText('assignedId')), null) }
+const FAILOVER_KEYS = { frameworkId: withDefault(nullable(someText('assignedId')), null) }
 
 const MARATHON = object({
   kind: required(constant('marathon')),
   ...COMMON,
-  ...RETURNING,
+  ...FAILOVER_KEYS,
   asImplemented: withDefault(boolean(), false),
   /** Source: RestartSec in Marathon's systemd unit on DC/OS. */
   restartDelayMs: withDefault(ms(), 15_000),
@@ -133,7 +133,7 @@ const MARATHON = object({
  * Whether a regular expression can be parsed. The master itself refuses unsupported syntax when the framework
  * subscribes.
  */
-function isExpression(source: string): boolean {
+function isValidRegex(source: string): boolean {
   try {
     return new RegExp(source, 'u').source !== ''
   } catch {
@@ -143,7 +143,7 @@ function isExpression(source: string): boolean {
 
 const attribute = required(someText('attributeName'))
 const value = required(text('text', 1000))
-const regex = required(text('regex', 1000, (source) => (isExpression(source) ? null : coded('badRegex'))))
+const regex = required(text('regex', 1000, (source) => (isValidRegex(source) ? null : coded('badRegex'))))
 /** Source: scheduler.proto, AttributeConstraint; `@hostname`, `@region` and `@zone` are written as in Marathon's constraints. */
 const CONSTRAINT = variants<OfferConstraint>('predicate', {
   exists: object({ predicate: required(constant('exists')), attribute }),
@@ -157,7 +157,7 @@ const CONSTRAINT = variants<OfferConstraint>('predicate', {
 const BATCH = object({
   kind: required(constant('batch')),
   ...COMMON,
-  ...RETURNING,
+  ...FAILOVER_KEYS,
   api: withDefault(choice('v0', 'v1'), 'v0'),
   checkpoint: withDefault(boolean(), false),
   failoverTimeoutMs: withDefault(ms(), 0),
@@ -220,7 +220,7 @@ export function frameworkSpec(read: FrameworkRead): FrameworkSpec {
     return { ...rest, roles: rolesOf(read) }
   }
   const { role: _role, flags, ...rest } = read
-  const { suppressOffers, disableSuppressOffers, mesosRole, ...kept } = flags
+  const { suppressOffers, disableSuppressOffers, mesosRole, ...otherFlags } = flags
   const disabled = disableSuppressOffers ?? suppressOffers === false
-  return { ...rest, roles: rolesOf(read, mesosRole), flags: { ...kept, disableSuppressOffers: disabled } }
+  return { ...rest, roles: rolesOf(read, mesosRole), flags: { ...otherFlags, disableSuppressOffers: disabled } }
 }

@@ -1,4 +1,4 @@
-/** Small shapes that several tables use: names, resources, rates. */
+/** Schemas (`shape.ts`) of the leaf values of a scenario document: ids, roles, resources, rates. */
 import { type Result, err, ok } from '#base/result.ts'
 import { DURATION_UNITS_MS } from '#base/units.ts'
 import { type CodedError, type Noun, coded, noun } from '../errors/coded.ts'
@@ -85,36 +85,37 @@ function amountIssue(resources: Resources): CodedError | null {
   return null
 }
 
-export function boundedResources(written_: string): Result<Resources, CodedError> {
-  const parsed = parseResources(written_.replace(/\s+/g, ' '))
+export function boundedResources(input: string): Result<Resources, CodedError> {
+  const parsed = parseResources(input.replace(/\s+/g, ' '))
   if (!parsed.ok) return parsed
   const issue = amountIssue(parsed.value)
   return issue === null ? parsed : err(issue)
 }
 
-/** A text whose canonical form is its value, printed. */
-function printed<T>(what: Noun, read: (text: string) => Result<T, CodedError>, print: (value: T) => string) {
-  return written(what, read, (same) => {
-    const parsed = read(same)
-    return parsed.ok ? print(parsed.value) : same
+/** Shape of a string that is made canonical by parsing it and printing the result. */
+function canonicalTextShape<T>(what: Noun, read: (text: string) => Result<T, CodedError>, print: (value: T) => string) {
+  return written(what, read, (original) => {
+    const parsed = read(original)
+    return parsed.ok ? print(parsed.value) : original
   })
 }
 
 /** Resources as text: `cpus:4;mem(prod):1024;ports:[31000-32000]`. */
-export const resources = () => printed('resources', boundedResources, formatResources)
+export const resources = () => canonicalTextShape('resources', boundedResources, formatResources)
 
 /** DEFAULT_PORTS. Source: src/slave/constants.hpp; containerizer.cpp, resources. */
 const DEFAULT_PORTS = 'ports:[31000-32000]'
 const NO_PORTS = 'ports:[]'
 
 /** Parses resources after removing an empty `ports:[]`, which Mesos' grammar refuses. */
-function parseResourceText(written_: string): Result<Resources, CodedError> {
-  return boundedResources(written_.replace(/(?:^|;)\s*ports\s*:\s*\[\s*\]\s*(?=;|$)/, ''))
+function parseResourceText(input: string): Result<Resources, CodedError> {
+  return boundedResources(input.replace(/(?:^|;)\s*ports\s*:\s*\[\s*\]\s*(?=;|$)/, ''))
 }
 
-export function filledResources(written_: string): Result<Resources, CodedError> {
-  const result = parseResourceText(written_)
-  if (!result.ok || written_.includes('ports')) return result
+/** Parses an agent's resources, and adds the default port range if they do not mention ports. */
+export function filledResources(input: string): Result<Resources, CodedError> {
+  const result = parseResourceText(input)
+  if (!result.ok || input.includes('ports')) return result
   return boundedResources(`${formatResources(result.value)};${DEFAULT_PORTS}`)
 }
 
@@ -124,11 +125,11 @@ export function withoutDefaultPorts(text: string): string {
 }
 
 /** Canonical text of an agent's resources; an explicit `ports:[]` is kept. */
-function canonicalOfAgent(written_: string): string {
-  const result = parseResourceText(written_)
-  if (!result.ok) return written_
+function canonicalOfAgent(input: string): string {
+  const result = parseResourceText(input)
+  if (!result.ok) return input
   const text = formatResources(result.value)
-  return written_.includes('ports') ? withoutDefaultPorts(text) : text
+  return input.includes('ports') ? withoutDefaultPorts(text) : text
 }
 
 /**
@@ -137,8 +138,8 @@ function canonicalOfAgent(written_: string): string {
  */
 export const agentResources = (): Shape<Resources, string> => written('resources', filledResources, canonicalOfAgent)
 
-function unreservedResources(written_: string): Result<Resources, CodedError> {
-  const parsed = boundedResources(written_)
+function unreservedResources(input: string): Result<Resources, CodedError> {
+  const parsed = boundedResources(input)
   if (!parsed.ok) return parsed
   if (parsed.value.length === 0) return err(coded('noResource'))
   const reserved = parsed.value.find((entry) => entry.role !== '*')
@@ -148,7 +149,7 @@ function unreservedResources(written_: string): Result<Resources, CodedError> {
 }
 
 /** Resources written without a role, as RESERVE and UNRESERVE name them. */
-export const unreserved = () => printed('resources', unreservedResources, formatResources)
+export const unreserved = () => canonicalTextShape('resources', unreservedResources, formatResources)
 
 const QUANTITY = /^\s*([A-Za-z][\w.-]*)\s*:\s*(\d+(?:\.\d+)?)\s*$/
 
@@ -156,9 +157,9 @@ const QUANTITY = /^\s*([A-Za-z][\w.-]*)\s*:\s*(\d+(?:\.\d+)?)\s*$/
  * Parses amounts by name only: `cpus:6;mem:6144`. Zeros are kept, because a limit of 0 differs from no limit.
  * Source: resource_quantities.hpp, ResourceLimits.
  */
-export function parseQuantities(written_: string): Result<Resources, CodedError> {
+export function parseQuantities(input: string): Result<Resources, CodedError> {
   const found: Resource[] = []
-  for (const part of written_.split(';')) {
+  for (const part of input.split(';')) {
     if (part.trim() === '') continue
     const match = QUANTITY.exec(part)
     if (!match) return err(coded('badAmount', { text: part.trim().slice(0, 40) }))
@@ -174,24 +175,24 @@ function formatQuantities(quantities: Resources): string {
   return quantities.map((entry) => `${entry.name}:${formatMilli(entry.milli)}`).join(';')
 }
 
-export const quantities = () => printed('quantities', parseQuantities, formatQuantities)
+export const quantities = () => canonicalTextShape('quantities', parseQuantities, formatQuantities)
 
-function quantityText(written_: string): Result<string, CodedError> {
-  const parsed = parseQuantities(written_)
+function quantityText(input: string): Result<string, CodedError> {
+  const parsed = parseQuantities(input)
   if (!parsed.ok) return parsed
   return parsed.value.length === 0 ? err(coded('noAmount')) : ok(formatQuantities(parsed.value))
 }
 
-const oneQuantity = () => printed('quantity', quantityText, (amounts) => amounts)
+const oneQuantity = () => canonicalTextShape('quantity', quantityText, (amounts) => amounts)
 
 /** Splits a flag's text and trims the parts; an empty text gives an empty list. */
-function parts(written_: string, separator: string): readonly string[] {
-  return written_.trim() === '' ? [] : written_.split(separator).map((part) => part.trim())
+function parts(input: string, separator: string): readonly string[] {
+  return input.trim() === '' ? [] : input.split(separator).map((part) => part.trim())
 }
 
-function readAllocatable(written_: string): Result<readonly string[], CodedError> {
+function readAllocatable(input: string): Result<readonly string[], CodedError> {
   const amounts: string[] = []
-  for (const part of parts(written_, '|')) {
+  for (const part of parts(input, '|')) {
     const amount = quantityText(part)
     if (!amount.ok) return amount
     amounts.push(amount.value)
@@ -207,7 +208,7 @@ export const allocatable = (): TextOrList => either(written('allocatable', readA
 /** A flag with a list of names: `gpus,disk`, or the equivalent list. */
 export const names = (what: 'resourceNames' | 'featureNames'): TextOrList =>
   either(
-    written<readonly string[]>(`${what}Joined`, (same) => ok(parts(same, ','))),
+    written<readonly string[]>(`${what}Joined`, (original) => ok(parts(original, ','))),
     list(someText(what)),
   )
 
@@ -216,8 +217,8 @@ export interface Rate {
   readonly perMs: number
 }
 
-function readRate(written_: string): Result<Rate, CodedError> {
-  const match = /^\s*(\d+)\s*\/\s*(\d+(?:\.\d+)?)\s*([a-z]+)\s*$/.exec(written_)
+function readRate(input: string): Result<Rate, CodedError> {
+  const match = /^\s*(\d+)\s*\/\s*(\d+(?:\.\d+)?)\s*([a-z]+)\s*$/.exec(input)
   const unit = DURATION_UNITS_MS[match?.[3] ?? '']
   if (!match || unit === undefined || unit < 1) return err(coded('badRate'))
   const rate = { count: Number(match[1]), perMs: Math.round(Number(match[2]) * unit) }
@@ -228,8 +229,8 @@ function readRate(written_: string): Result<Rate, CodedError> {
 export const rate = (): Shape<Rate, Rate | string> =>
   either(written('rate', readRate), object({ count: required(whole(1)), perMs: required(whole(1)) }))
 
-function readPercent(written_: string): Result<number, CodedError> {
-  const match = /^\s*(\d+(?:\.\d+)?)%\s*$/.exec(written_)
+function readPercent(input: string): Result<number, CodedError> {
+  const match = /^\s*(\d+(?:\.\d+)?)%\s*$/.exec(input)
   const share = Number(match?.[1]) / 100
   return match && share <= 1 ? ok(share) : err(coded('badPercentage'))
 }

@@ -64,10 +64,10 @@ export function newerVersion(version: unknown): CodedError | null {
 
 /** The value of a JSON text; any other input is checked to be plain JSON. */
 export function parseJson(input: unknown): Result<unknown, CodedError> {
-  return typeof input === 'string' ? valueOf(input) : checkedValue(input)
+  return typeof input === 'string' ? parseJsonText(input) : checkedValue(input)
 }
 
-function valueOf(text: string): Result<unknown, CodedError> {
+function parseJsonText(text: string): Result<unknown, CodedError> {
   if (text.length > MAX_TEXT) return err(coded('textTooLong', { max: MAX_TEXT_MB }))
   try {
     return checkedValue(JSON.parse(text.replace(/^\ufeff/, '')) as unknown)

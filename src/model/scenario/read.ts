@@ -19,7 +19,7 @@ export type Issues = ParseIssue[]
  * Number of issues above which no more suggestions are computed: a hostile document must not cost more than a large
  * one.
  */
-const HINTED = 100
+const MAX_ISSUES_WITH_HINTS = 100
 /** Maximum length of a text with a grammar of its own. */
 const MAX_WRITTEN = 4000
 
@@ -39,7 +39,7 @@ export function report(issues: Issues, path: string, error: CodedError | null): 
 }
 
 /** Short description of a value for an error message. */
-function shown(value: unknown): string | CodedError {
+function describeValue(value: unknown): string | CodedError {
   if (Array.isArray(value)) return noun('list')
   if (typeof value === 'object' && value !== null) return noun('object')
   if (typeof value === 'string') return JSON.stringify(value.length > 40 ? `${value.slice(0, 40)}…` : value)
@@ -47,8 +47,8 @@ function shown(value: unknown): string | CodedError {
 }
 
 /** Reports a value of the wrong type. */
-function expected(what: ErrorParam, value: unknown, path: string, issues: Issues): Nothing {
-  report(issues, path, coded('expected', { what, found: shown(value) }))
+function reportWrongType(what: ErrorParam, value: unknown, path: string, issues: Issues): Nothing {
+  report(issues, path, coded('expected', { what, found: describeValue(value) }))
 }
 
 /** Parses `value`. The result is complete only if no issue was added. */
@@ -57,11 +57,11 @@ export function read<T>(shape: Shape<T>, value: unknown, path: string, issues: I
 }
 
 function readSpec(spec: Spec, value: unknown, path: string, issues: Issues): unknown {
-  const wrong = (what: ErrorParam): Nothing => expected(what, value, path, issues)
+  const wrong = (what: ErrorParam): Nothing => reportWrongType(what, value, path, issues)
   switch (spec.kind) {
     case 'whole':
     case 'number':
-      return isNumberOf(spec, value) ? value + 0 : wrong(numberWords(spec))
+      return isNumberOf(spec, value) ? value + 0 : wrong(describeRange(spec))
     case 'boolean':
       return typeof value === 'boolean' ? value : wrong(noun('boolean'))
     case 'constant':
@@ -98,7 +98,7 @@ function readEither(spec: SpecOfKind<'either'>, value: unknown, path: string, is
   if (typeof value === 'string') return readSpec(spec.text, value, path, issues)
   const isWanted = spec.other.kind !== 'object' || (typeof value === 'object' && value !== null)
   if (isWanted) return readSpec(spec.other, value, path, issues)
-  return expected(noun('what' in spec.text ? spec.text.what : 'text'), value, path, issues)
+  return reportWrongType(noun('what' in spec.text ? spec.text.what : 'text'), value, path, issues)
 }
 
 type NumberSpec = SpecOfKind<'whole' | 'number'>
@@ -109,14 +109,14 @@ function isNumberOf(spec: NumberSpec, value: unknown): value is number {
   return spec.aboveMin ? value > spec.min : value >= spec.min
 }
 
-function numberWords(spec: NumberSpec): CodedError {
+function describeRange(spec: NumberSpec): CodedError {
   const { min, max } = spec
   if (spec.kind === 'whole') return coded('wholeRange', { min, max })
   return coded(spec.aboveMin ? 'numberAbove' : 'numberRange', { min, max })
 }
 
 function readText(spec: SpecOfKind<'text'>, value: unknown, path: string, issues: Issues): unknown {
-  if (typeof value !== 'string') return expected(noun(spec.what), value, path, issues)
+  if (typeof value !== 'string') return reportWrongType(noun(spec.what), value, path, issues)
   const bad = value.length > spec.max ? coded('tooLong', { what: noun(spec.what), max: spec.max }) : spec.bad(value)
   report(issues, path, bad)
   return value
@@ -125,8 +125,8 @@ function readText(spec: SpecOfKind<'text'>, value: unknown, path: string, issues
 function readChoice(of: readonly string[], value: unknown, path: string, issues: Issues): unknown {
   if (typeof value === 'string' && of.includes(value)) return value
   const names = of.map((name) => `"${name}"`).join(', ')
-  const near = typeof value === 'string' && issues.length < HINTED ? closest(value, of) : null
-  const found = shown(value)
+  const near = typeof value === 'string' && issues.length < MAX_ISSUES_WITH_HINTS ? closest(value, of) : null
+  const found = describeValue(value)
   const error =
     of.length > 8 && near !== null ? coded('unknownValue', { found }) : coded('expectedOneOf', { names, found })
   return report(issues, path, withHint(error, near))
@@ -137,7 +137,7 @@ function withHint(error: CodedError, near: string | null): CodedError {
 }
 
 function readList(spec: SpecOfKind<'list'>, value: unknown, path: string, issues: Issues): unknown {
-  if (!Array.isArray(value)) return expected(noun('list'), value, path, issues)
+  if (!Array.isArray(value)) return reportWrongType(noun('list'), value, path, issues)
   const { min, max } = spec
   const found = value.length
   if (found > max) return report(issues, path, coded('tooManyEntries', { max, found }))
@@ -145,8 +145,8 @@ function readList(spec: SpecOfKind<'list'>, value: unknown, path: string, issues
   return Array.from(value, (item: unknown, i) => readSpec(spec.of, item, below(path, i), issues))
 }
 
-function shownInEnglish(value: unknown): string {
-  const text = shown(value)
+function describeValueInEnglish(value: unknown): string {
+  const text = describeValue(value)
   return typeof text === 'string' ? text : errorText(text)
 }
 
@@ -154,7 +154,10 @@ function readSpan(max: number, value: unknown, path: string, issues: Issues): un
   const ends: readonly unknown[] = Array.isArray(value) ? value : [value, value]
   const isTime = (part: unknown): part is number => Number.isInteger(part) && (part as number) >= 0
   if (ends.length !== 2 || !ends.every((part) => isTime(part) && part <= max)) {
-    const found = Array.isArray(value) && value.length <= 4 ? `[${value.map(shownInEnglish).join(', ')}]` : shown(value)
+    const found =
+      Array.isArray(value) && value.length <= 4
+        ? `[${value.map(describeValueInEnglish).join(', ')}]`
+        : describeValue(value)
     return report(issues, path, coded('badSpan', { found }))
   }
   const [low, high] = ends as [number, number]
@@ -163,7 +166,7 @@ function readSpan(max: number, value: unknown, path: string, issues: Issues): un
 }
 
 function readMap(spec: SpecOfKind<'map'>, value: unknown, path: string, issues: Issues): unknown {
-  if (!isPlainObject(value)) return expected(noun('object'), value, path, issues)
+  if (!isPlainObject(value)) return reportWrongType(noun('object'), value, path, issues)
   const names = Object.keys(value).sort(compareText)
   if (names.length > spec.max)
     return report(issues, path, coded('tooManyEntries', { max: spec.max, found: names.length }))
@@ -176,7 +179,7 @@ function readMap(spec: SpecOfKind<'map'>, value: unknown, path: string, issues: 
 }
 
 function readObject(spec: ObjectSpec, value: unknown, path: string, issues: Issues): unknown {
-  if (!isPlainObject(value)) return expected(noun('object'), value, path, issues)
+  if (!isPlainObject(value)) return reportWrongType(noun('object'), value, path, issues)
   refuseUnknown(spec, value, path, issues)
   const result: Record<string, unknown> = {}
   for (const name in spec.keys) {
@@ -192,7 +195,7 @@ function readObject(spec: ObjectSpec, value: unknown, path: string, issues: Issu
 function refuseUnknown(spec: ObjectSpec, value: object, path: string, issues: Issues): void {
   for (const name of Object.keys(value)) {
     if (Object.hasOwn(spec.keys, name)) continue
-    const near = issues.length < HINTED ? closest(name, Object.keys(spec.keys)) : null
+    const near = issues.length < MAX_ISSUES_WITH_HINTS ? closest(name, Object.keys(spec.keys)) : null
     report(issues, below(path, name), withHint(coded('unknownKey'), near))
   }
 }
@@ -204,7 +207,7 @@ function readKey(key: Key<unknown>, value: unknown, path: string, issues: Issues
 }
 
 function readVariants(spec: SpecOfKind<'variants'>, value: unknown, path: string, issues: Issues): unknown {
-  if (!isPlainObject(value)) return expected(noun('object'), value, path, issues)
+  if (!isPlainObject(value)) return reportWrongType(noun('object'), value, path, issues)
   const one = variantOf(spec, value)
   if (one) return readObject(one, value, path, issues)
   const which = fieldOf(value, spec.by)
@@ -215,17 +218,17 @@ function readVariants(spec: SpecOfKind<'variants'>, value: unknown, path: string
 }
 
 function readWritten(spec: SpecOfKind<'written'>, value: unknown, path: string, issues: Issues): unknown {
-  if (typeof value !== 'string') return expected(noun(spec.what), value, path, issues)
+  if (typeof value !== 'string') return reportWrongType(noun(spec.what), value, path, issues)
   const parsed = value.length > MAX_WRITTEN ? err(coded('tooManyCharacters', { max: MAX_WRITTEN })) : spec.read(value)
   return parsed.ok ? parsed.value : report(issues, path, parsed.error)
 }
 
 function readDocument(keys: readonly string[], value: unknown, path: string, issues: Issues): unknown {
-  if (!isPlainObject(value)) return expected(noun('object'), value, path, issues)
+  if (!isPlainObject(value)) return reportWrongType(noun('object'), value, path, issues)
   for (const key of keys) {
     const part = fieldOf(value, key)
     if (part === undefined) report(issues, below(path, key), coded('missingKey'))
-    else if (typeof part !== 'string' || part === '') expected(noun('text'), part, below(path, key), issues)
+    else if (typeof part !== 'string' || part === '') reportWrongType(noun('text'), part, below(path, key), issues)
   }
   return value
 }

@@ -44,9 +44,9 @@ export function documentSchema(title: string, shape: Spec, parts: Parts, root: s
   }
 }
 
-function schemaOf(parts: Parts, spec: Spec, path: string, whole = false): JsonSchema {
+function schemaOf(parts: Parts, spec: Spec, path: string, isInlined = false): JsonSchema {
   const part = parts.get(spec)
-  if (part !== undefined && !whole) return { $ref: `#/$defs/${part}` }
+  if (part !== undefined && !isInlined) return { $ref: `#/$defs/${part}` }
   switch (spec.kind) {
     case 'whole':
       return { type: 'integer', minimum: spec.min, maximum: spec.max }

@@ -1,6 +1,7 @@
 /**
- * Shapes of a document as data. The parser (`read.ts`), the canonical form (`canonical.ts`) and the JSON Schema
- * (`schema.ts`) use the same table, and the types of both forms are derived from it, so that they cannot disagree.
+ * A small schema library: a shape describes a JSON value. The parser (`read.ts`), the canonical form (`canonical.ts`)
+ * and the JSON Schema (`schema.ts`) use the same shapes, from which the types of the written and the parsed document
+ * are inferred too, so that they cannot disagree.
  */
 import { fieldOf } from '#base/json.ts'
 import type { Result } from '#base/result.ts'

@@ -1,4 +1,4 @@
-/** Checks within one entry: mutually exclusive keys, order of limits, amounts within limits. */
+/** Validates related keys within one agent, framework, role or action of a scenario; `checks.ts` compares entries. */
 import { asList, asObject, fieldOf, type Fields, isPlainObject } from '#base/json.ts'
 import { coded } from '../errors/coded.ts'
 import { scalarMilli } from '../resources.ts'
@@ -10,22 +10,22 @@ import { MAX_REPEAT_NUMBERS, repeatNumbers, repeatsError } from './repeats.ts'
 /** Maximum length of the compared lists of roles; longer ones were refused before. */
 const MAX_ROLES = 100
 
-const plainAt = (value: unknown, key: string): Fields => asObject(fieldOf(value, key)) ?? {}
+const objectAt = (value: unknown, key: string): Fields => asObject(fieldOf(value, key)) ?? {}
 
 function checkRoles(entry: Fields, path: string, issues: Issues): void {
   const { role, roles, suppressedRoles } = entry
-  const flag = plainAt(entry, 'flags')['mesosRole']
+  const flag = objectAt(entry, 'flags')['mesosRole']
   if (role !== undefined && roles !== undefined) return report(issues, `${path}/roles`, coded('roleAndRoles'))
   if (flag !== undefined && (role !== undefined || roles !== undefined))
     return report(issues, `${path}/flags/mesosRole`, coded('roleTwice'))
-  const own: readonly unknown[] = Array.isArray(roles) ? roles : [role ?? flag ?? '*']
-  if (own.length > MAX_ROLES) return
-  own.forEach((name, i) => {
-    if (own.indexOf(name) < i) report(issues, `${path}/roles/${i}`, coded('duplicateRole', { name: String(name) }))
+  const ownRoles: readonly unknown[] = Array.isArray(roles) ? roles : [role ?? flag ?? '*']
+  if (ownRoles.length > MAX_ROLES) return
+  ownRoles.forEach((name, i) => {
+    if (ownRoles.indexOf(name) < i) report(issues, `${path}/roles/${i}`, coded('duplicateRole', { name: String(name) }))
   })
   if (!Array.isArray(suppressedRoles) || suppressedRoles.length > MAX_ROLES) return
   suppressedRoles.forEach((name: unknown, i) => {
-    if (typeof name !== 'string' || own.includes(name)) return
+    if (typeof name !== 'string' || ownRoles.includes(name)) return
     report(issues, `${path}/suppressedRoles/${i}`, coded('foreignRole', { name }))
   })
 }
@@ -52,7 +52,7 @@ function checkFramework(entry: unknown, path: string, issues: Issues): void {
   if (!isPlainObject(entry)) return
   checkRoles(entry, path, issues)
   checkTasks(entry['tasks'], `${path}/tasks`, issues)
-  if (entry['kind'] === 'marathon') checkMarathonFlags(plainAt(entry, 'flags'), `${path}/flags`, issues)
+  if (entry['kind'] === 'marathon') checkMarathonFlags(objectAt(entry, 'flags'), `${path}/flags`, issues)
   const { startAtMs = 0, stopAtMs } = entry
   if (typeof startAtMs === 'number' && typeof stopAtMs === 'number' && stopAtMs < startAtMs)
     report(issues, `${path}/stopAtMs`, coded('stopBeforeStart', { stop: stopAtMs, start: startAtMs }))
@@ -60,7 +60,7 @@ function checkFramework(entry: unknown, path: string, issues: Issues): void {
 
 function checkAgent(entry: unknown, path: string, issues: Issues): void {
   if (isPlainObject(entry)) checkRunning(entry, path, issues)
-  const { authenticationTimeoutMinMs: low = 5000, authenticationTimeoutMaxMs: high = 60_000 } = plainAt(entry, 'flags')
+  const { authenticationTimeoutMinMs: low = 5000, authenticationTimeoutMaxMs: high = 60_000 } = objectAt(entry, 'flags')
   if (typeof low === 'number' && typeof high === 'number' && low > high)
     report(issues, `${path}/flags/authenticationTimeoutMinMs`, coded('aboveMaximum', { low, high }))
 }
@@ -70,11 +70,11 @@ function checkQuota(role: string, guarantees: unknown, limits: unknown, path: st
   if (role === '*') return report(issues, path, coded('quotaForStar'))
   if (role.includes('/')) return report(issues, path, coded('quotaForChild'))
   if (typeof guarantees !== 'string' || typeof limits !== 'string') return
-  const wanted = parseQuantities(guarantees)
-  const most = parseQuantities(limits)
-  if (!wanted.ok || !most.ok) return
-  const over = wanted.value.find(({ name, milli }) =>
-    most.value.some((limit) => limit.name === name && milli > scalarMilli([limit], name)),
+  const parsedGuarantees = parseQuantities(guarantees)
+  const parsedLimits = parseQuantities(limits)
+  if (!parsedGuarantees.ok || !parsedLimits.ok) return
+  const over = parsedGuarantees.value.find(({ name, milli }) =>
+    parsedLimits.value.some((limit) => limit.name === name && milli > scalarMilli([limit], name)),
   )
   if (over) report(issues, `${path}/guarantees`, coded('guaranteeAboveLimit', { name: over.name }))
 }
@@ -106,7 +106,7 @@ export function innerChecks(document: Fields, issues: Issues): void {
   asList(document['actions']).forEach((entry, i) => checkAction(entry, `/actions/${i}`, issues))
   if (repeatNumbers(asList(document['actions'])) > MAX_REPEAT_NUMBERS)
     report(issues, '/actions', coded('tooManyRepeats', { max: MAX_REPEAT_NUMBERS }))
-  for (const [role, rules] of Object.entries(plainAt(document, 'roles'))) {
+  for (const [role, rules] of Object.entries(objectAt(document, 'roles'))) {
     const quota = isPlainObject(rules) ? rules['quota'] : undefined
     if (!isPlainObject(quota)) continue
     const { guarantees = '', limits = '' } = quota

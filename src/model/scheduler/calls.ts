@@ -24,11 +24,11 @@ const WITHOUT_EFFECT: ReadonlySet<string> = new Set(['ACKNOWLEDGE_OPERATION_STAT
 
 const INVALID = 'Failed to validate scheduler::Call: '
 
-function frameworkInfo(faults: Faults, given: unknown): FrameworkInfo {
+function frameworkInfo(errors: Faults, given: unknown): FrameworkInfo {
   const fields = asObject(given) ?? {}
   const [user, name] = [asText(fields['user']), asText(fields['name'])]
   if (user === undefined || name === undefined)
-    faults.push('Missing required fields: FrameworkInfo.user, FrameworkInfo.name')
+    errors.push('Missing required fields: FrameworkInfo.user, FrameworkInfo.name')
   const capabilities = asObjects(fields['capabilities']).map(({ type }) => String(type))
   const isMulti = capabilities.includes('MULTI_ROLE')
   const labels = asObjects(asObject(fields['labels'])?.['labels']).map(({ key, value }) =>
@@ -51,62 +51,66 @@ function frameworkInfo(faults: Faults, given: unknown): FrameworkInfo {
 
 const ids = (list: unknown) => asObjects(list).flatMap((one) => idOf(one) ?? [])
 
-function uuidIn(faults: Faults, fields: Fields): string {
+function uuidIn(errors: Faults, fields: Fields): string {
   const uuid = uuidFromBytes(asText(fields['uuid']) ?? '')
-  if (uuid === null) faults.push(`${INVALID}Not a valid UUID`)
+  if (uuid === null) errors.push(`${INVALID}Not a valid UUID`)
   return uuid ?? ''
 }
 
-const filters = (own: Fields) => present({ refuseSeconds: numberOf(asObject(own['filters'])?.['refuse_seconds']) })
+const filters = (payload: Fields) =>
+  present({ refuseSeconds: numberOf(asObject(payload['filters'])?.['refuse_seconds']) })
 
-const inverseAnswer = (own: Fields) => ({ inverseOfferIds: ids(own['inverse_offer_ids']), filters: filters(own) })
+const inverseAnswer = (payload: Fields) => ({
+  inverseOfferIds: ids(payload['inverse_offer_ids']),
+  filters: filters(payload),
+})
 
 const taskOn = (fields: Fields) => present({ taskId: idOf(fields['task_id']) ?? '', agentId: idOf(fields['agent_id']) })
 
-const subscription = (own: Fields, faults: Faults) => ({
-  frameworkInfo: frameworkInfo(faults, own['framework_info']),
-  suppressedRoles: asTexts(own['suppressed_roles']),
+const subscription = (payload: Fields, errors: Faults) => ({
+  frameworkInfo: frameworkInfo(errors, payload['framework_info']),
+  suppressedRoles: asTexts(payload['suppressed_roles']),
 })
 
-/** Reads a call's own member, such as `accept` of an ACCEPT. */
-type ReadBody<K extends CallName> = (own: Fields, faults: Faults) => Omit<Evolved<MessageBodies[K]>, 'frameworkId'>
+/** Reads the payload of a call, such as `accept` of an ACCEPT. */
+type ReadBody<K extends CallName> = (payload: Fields, errors: Faults) => Omit<Evolved<MessageBodies[K]>, 'frameworkId'>
 
 const BODIES: { readonly [K in CallName]: ReadBody<K> } = {
   SUBSCRIBE: subscription,
   UPDATE_FRAMEWORK: subscription,
   TEARDOWN: () => ({}),
-  ACCEPT: (own, faults) => ({
-    offerIds: ids(own['offer_ids']),
-    operations: readOperations(faults, own['operations']),
-    filters: filters(own),
+  ACCEPT: (payload, errors) => ({
+    offerIds: ids(payload['offer_ids']),
+    operations: readOperations(errors, payload['operations']),
+    filters: filters(payload),
   }),
-  DECLINE: (own) => ({ offerIds: ids(own['offer_ids']), filters: filters(own) }),
+  DECLINE: (payload) => ({ offerIds: ids(payload['offer_ids']), filters: filters(payload) }),
   ACCEPT_INVERSE_OFFERS: inverseAnswer,
   DECLINE_INVERSE_OFFERS: inverseAnswer,
-  REVIVE: (own) => ({ roles: asTexts(own['roles']) }),
-  SUPPRESS: (own) => ({ roles: asTexts(own['roles']) }),
-  KILL: (own) => present({ ...taskOn(own), killPolicy: killPolicyOf(own) }),
-  SHUTDOWN: (own) => ({ executorId: idOf(own['executor_id']) ?? '', agentId: idOf(own['agent_id']) ?? '' }),
-  ACKNOWLEDGE: (own, faults) => ({
-    agentId: idOf(own['agent_id']) ?? '',
-    taskId: idOf(own['task_id']) ?? '',
-    uuid: uuidIn(faults, own),
+  REVIVE: (payload) => ({ roles: asTexts(payload['roles']) }),
+  SUPPRESS: (payload) => ({ roles: asTexts(payload['roles']) }),
+  KILL: (payload) => present({ ...taskOn(payload), killPolicy: killPolicyOf(payload) }),
+  SHUTDOWN: (payload) => ({ executorId: idOf(payload['executor_id']) ?? '', agentId: idOf(payload['agent_id']) ?? '' }),
+  ACKNOWLEDGE: (payload, errors) => ({
+    agentId: idOf(payload['agent_id']) ?? '',
+    taskId: idOf(payload['task_id']) ?? '',
+    uuid: uuidIn(errors, payload),
   }),
-  RECONCILE: (own) => ({ tasks: asObjects(own['tasks']).map(taskOn) }),
-  MESSAGE: (own) => ({
-    agentId: idOf(own['agent_id']) ?? '',
-    executorId: idOf(own['executor_id']) ?? '',
-    data: asText(own['data']) ?? '',
+  RECONCILE: (payload) => ({ tasks: asObjects(payload['tasks']).map(taskOn) }),
+  MESSAGE: (payload) => ({
+    agentId: idOf(payload['agent_id']) ?? '',
+    executorId: idOf(payload['executor_id']) ?? '',
+    data: asText(payload['data']) ?? '',
   }),
-  REQUEST: (own, faults) => ({
-    requests: asObjects(own['requests']).map((one) => ({ resources: readResources(faults, one['resources']) })),
+  REQUEST: (payload, errors) => ({
+    requests: asObjects(payload['requests']).map((one) => ({ resources: readResources(errors, one['resources']) })),
   }),
 }
 
 export const CALL_TYPES: readonly string[] = [...Object.keys(BODIES), ...WITHOUT_EFFECT]
 
 /** Calls that need no payload beside their `type`. */
-const BARE: ReadonlySet<string> = new Set(['TEARDOWN', 'REVIVE', 'SUPPRESS'])
+const WITHOUT_PAYLOAD: ReadonlySet<string> = new Set(['TEARDOWN', 'REVIVE', 'SUPPRESS'])
 
 /**
  * Body of a call in the simulator's form, or null if the call has no effect here. The error is the text of the
@@ -120,16 +124,16 @@ export function readCall(json: unknown): Result<SchedulerCall | null, string> {
   const frameworkId = idOf(call['framework_id'])
   if (type !== 'SUBSCRIBE' && frameworkId === undefined) return err(`${INVALID}Expecting 'framework_id' to be present`)
   const member = type.toLowerCase()
-  const own = asObject(call[member])
-  if (!own && !BARE.has(type)) return err(`${INVALID}Expecting '${member}' to be present`)
+  const payload = asObject(call[member])
+  if (!payload && !WITHOUT_PAYLOAD.has(type)) return err(`${INVALID}Expecting '${member}' to be present`)
   if (WITHOUT_EFFECT.has(type)) return ok(null)
   if (!Object.hasOwn(BODIES, type))
     return err(`Failed to convert JSON into Call protobuf: Failed to parse enum value '${type}'`)
-  const faults: Faults = []
+  const errors: Faults = []
   const name = type as CallName
-  const body = { ...(name === 'SUBSCRIBE' ? {} : { frameworkId }), ...BODIES[name](own ?? {}, faults) }
-  const [fault] = faults
-  if (fault !== undefined) return err(fault)
+  const body = { ...(name === 'SUBSCRIBE' ? {} : { frameworkId }), ...BODIES[name](payload ?? {}, errors) }
+  const [firstError] = errors
+  if (firstError !== undefined) return err(firstError)
   const claimedId = name === 'SUBSCRIBE' ? (body as MessageBodies['SUBSCRIBE']).frameworkInfo.id : frameworkId
   if ((claimedId ?? '') !== (frameworkId ?? ''))
     return err(`${INVALID}'framework_id' differs from 'subscribe.framework_info.id'`)

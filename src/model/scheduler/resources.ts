@@ -31,12 +31,12 @@ function roleIn(entry: Fields): string {
   return asText(last?.['role']) ?? asText(entry['role']) ?? '*'
 }
 
-function labelsIn(faults: Faults, entry: Fields): string | undefined {
+function labelsIn(errors: Faults, entry: Fields): string | undefined {
   const reservation = asObject(asObjects(entry['reservations']).at(-1) ?? entry['reservation'])
   if (!reservation || reservation['type'] === 'STATIC') return undefined
   const list = asObjects(asObject(reservation['labels'])?.['labels'])
   const labels = new Map(list.map(({ key, value }) => [String(key), String(value ?? '')]))
-  if (labels.size < list.length) faults.push('Labels of a reservation with the same key are not simulated')
+  if (labels.size < list.length) errors.push('Labels of a reservation with the same key are not simulated')
   return labelsText(Object.fromEntries(labels))
 }
 
@@ -47,21 +47,21 @@ function volumeIn(entry: Fields): string | undefined {
   return id === undefined ? undefined : `${id}:${path}`
 }
 
-function resource(faults: Faults, entry: Fields): Resource | [] {
+function resource(errors: Faults, entry: Fields): Resource | [] {
   const name = asText(entry['name']) ?? ''
   const role = roleIn(entry)
   const isRanges = entry['type'] === 'RANGES' || entry['ranges'] !== undefined
   const ranges = isRanges ? rangesOf(entry) : null
   const value = Number((entry['scalar'] as Fields | undefined)?.['value'] ?? 0)
-  const isSound =
+  const isValid =
     NAME.test(name) &&
     ROLE.test(role) &&
     value >= 0 &&
     Number.isFinite(value) &&
     (ranges ?? []).every(([a, b]) => a <= b)
-  const [labels, volume, source] = [labelsIn(faults, entry), volumeIn(entry), sourceIn(entry['disk'])]
-  if (!isSound || /[[\]]/.test(volume ?? '')) {
-    faults.push(`Invalid resource: ${JSON.stringify(entry).slice(0, 200)}`)
+  const [labels, volume, source] = [labelsIn(errors, entry), volumeIn(entry), sourceIn(entry['disk'])]
+  if (!isValid || /[[\]]/.test(volume ?? '')) {
+    errors.push(`Invalid resource: ${JSON.stringify(entry).slice(0, 200)}`)
     return []
   }
   return {
@@ -80,8 +80,8 @@ function resource(faults: Faults, entry: Fields): Resource | [] {
  * Parses resources to Mesos text. Roles and allocation may be absent, because the master knows the offer's
  * framework.
  */
-export function readResources(faults: Faults, list: unknown): string {
-  const entries = asObjects(list).flatMap((entry) => resource(faults, entry))
+export function readResources(errors: Faults, list: unknown): string {
+  const entries = asObjects(list).flatMap((entry) => resource(errors, entry))
   // Ranges that overlap stay as they are, so that the master rejects them.
   const given = formatResources(entries)
   return overlappingEntry(given) === undefined ? formatResources(normalise(entries)) : given

@@ -73,7 +73,7 @@ function healthCheck(fields: Fields | undefined): HealthCheckInfo | undefined {
   }
 }
 
-function executor(faults: Faults, fields: Fields | undefined): ExecutorInfo | undefined {
+function executor(errors: Faults, fields: Fields | undefined): ExecutorInfo | undefined {
   if (!fields) return undefined
   const type = fields['type']
   return present({
@@ -82,7 +82,7 @@ function executor(faults: Faults, fields: Fields | undefined): ExecutorInfo | un
     frameworkId: idOf(fields['framework_id']),
     command: command(asObject(fields['command'])),
     container: container(asObject(fields['container'])),
-    resources: readResources(faults, fields['resources']),
+    resources: readResources(errors, fields['resources']),
     shutdownGracePeriod: nanoseconds(fields['shutdown_grace_period']),
     name: asText(fields['name']),
     // The simulated default executor uses the executor API over HTTP.
@@ -90,14 +90,14 @@ function executor(faults: Faults, fields: Fields | undefined): ExecutorInfo | un
   }) as ExecutorInfo
 }
 
-function task(faults: Faults, fields: Fields): Evolved<TaskInfo> {
+function task(errors: Faults, fields: Fields): Evolved<TaskInfo> {
   return present({
     name: asText(fields['name']) ?? '',
     taskId: idOf(fields['task_id']) ?? '',
     agentId: idOf(fields['agent_id']) ?? '',
-    resources: readResources(faults, fields['resources']),
+    resources: readResources(errors, fields['resources']),
     command: command(asObject(fields['command'])),
-    executor: executor(faults, asObject(fields['executor'])),
+    executor: executor(errors, asObject(fields['executor'])),
     container: container(asObject(fields['container'])),
     healthCheck: healthCheck(asObject(fields['health_check'])),
     killPolicy: killPolicyOf(fields),
@@ -108,37 +108,37 @@ function task(faults: Faults, fields: Fields): Evolved<TaskInfo> {
 }
 
 /** Parses a reservation to one operation for each role and labels. The amounts have neither. */
-function reservation(faults: Faults, type: 'RESERVE' | 'UNRESERVE', fields: Fields): Evolved<Operation>[] {
-  const parts = byReservation(resourcesOf(readResources(faults, fields['resources'])))
+function reservation(errors: Faults, type: 'RESERVE' | 'UNRESERVE', fields: Fields): Evolved<Operation>[] {
+  const parts = byReservation(resourcesOf(readResources(errors, fields['resources'])))
   if (parts.length === 0) return [{ type, role: '*', resources: '' }]
   return parts.map(({ amounts, ...owner }) => ({ type, ...owner, resources: formatResources(amounts) }))
 }
 
 /** Parses an operation; empty if the simulated master does not support its type. */
-function operation(faults: Faults, fields: Fields): Evolved<Operation> | Evolved<Operation>[] {
+function operation(errors: Faults, fields: Fields): Evolved<Operation> | Evolved<Operation>[] {
   const type = asText(fields['type']) ?? ''
-  const own = asObject(fields[type.toLowerCase()]) ?? {}
+  const payload = asObject(fields[type.toLowerCase()]) ?? {}
   switch (type) {
     case 'LAUNCH':
-      return { type, taskInfos: asObjects(own['task_infos']).map((info) => task(faults, info)) }
+      return { type, taskInfos: asObjects(payload['task_infos']).map((info) => task(errors, info)) }
     case 'LAUNCH_GROUP': {
-      const tasks = asObjects(asObject(own['task_group'])?.['tasks']).map((info) => task(faults, info))
-      const runs = executor(faults, asObject(own['executor']))
-      if (!runs) faults.push("Expecting 'launch_group.executor' to be present")
-      return runs ? { type, executor: runs, taskGroup: { tasks } } : []
+      const tasks = asObjects(asObject(payload['task_group'])?.['tasks']).map((info) => task(errors, info))
+      const executorInfo = executor(errors, asObject(payload['executor']))
+      if (!executorInfo) errors.push("Expecting 'launch_group.executor' to be present")
+      return executorInfo ? { type, executor: executorInfo, taskGroup: { tasks } } : []
     }
     case 'RESERVE':
     case 'UNRESERVE':
-      return reservation(faults, type, own)
+      return reservation(errors, type, payload)
     case 'CREATE':
     case 'DESTROY':
-      return { type, volumes: readResources(faults, own['volumes']) }
+      return { type, volumes: readResources(errors, payload['volumes']) }
     default:
-      faults.push(`Operation '${type}' is not simulated`)
+      errors.push(`Operation '${type}' is not simulated`)
       return []
   }
 }
 
-export function readOperations(faults: Faults, list: unknown): readonly Evolved<Operation>[] {
-  return asObjects(list).flatMap((fields) => operation(faults, fields))
+export function readOperations(errors: Faults, list: unknown): readonly Evolved<Operation>[] {
+  return asObjects(list).flatMap((fields) => operation(errors, fields))
 }

@@ -1,4 +1,4 @@
-/** Heuristics for values that probably are secrets. They decide about warnings and the address, never about redaction. */
+/** Guesses whether a value is a secret. Affects warnings and the browser's address bar, but never what is redacted. */
 
 const SECRET_NAME =
   /pass(?!ive|thr)|pwd|(?<![a-z])pw(?![a-z])|secret|token|credential|creds|auth(?!or\b)|(?<![a-z])keys?(?![a-z])|(?:api|access|private|license|ssh|signing)key|signature|cookie|salt|dsn|webhook|bearer|jwt|connection.?string/i

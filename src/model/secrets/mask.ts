@@ -1,7 +1,7 @@
-/** Hides credentials in texts that Mesos, Marathon and BCS make from an app, for views that become pictures. */
+/** Masks credentials in Mesos, Marathon and BCS messages that quote an app, for views exported as images. */
 
 const MASKS: readonly (readonly [RegExp, string])[] = [
-  // Before the host of a URI or an image. `name:tag@sha256:…` has none.
+  // `user:password@` before the host of a URI or an image; `name:tag@sha256:…` is not a credential.
   [/(:\/\/)[^\s/]+@|(?<![^\s'"])[^\s'"/:@]+:(?!\/\/)[^\s'"]*?@(?!sha\d+:)/g, '$1…@'],
   [/(:\/\/[^\s?'"]+\?)[^\s'"]+/g, '$1…'],
   // Marathon quotes the whole object in which a key is missing.

@@ -1,4 +1,4 @@
-/** Replaces single values by placeholders, so that the run stays the same. */
+/** Replaces possibly secret strings by `redacted-N`, in such a way that the redacted scenario simulates the same. */
 import { sameJson } from '#base/json.ts'
 import { isUri } from '../marathon/rulesDeprecated.ts'
 import { processOf } from '../process.ts'

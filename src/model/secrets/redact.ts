@@ -1,4 +1,4 @@
-/** Replaces every text of a scenario that the lists in `kept/` do not name. Described in docs/privacy.md. */
+/** Redacts a scenario for sharing: replaces every string that is not on the allowlists in `kept/` (docs/privacy.md). */
 import { type Fields, isPlainObject } from '#base/json.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import { below } from '../scenario/read.ts'
@@ -49,9 +49,9 @@ const ROOT: Position = { path: '', owner: '', name: '', key: '', holder: {} }
 type Rules = Readonly<Record<string, Rule | undefined>>
 
 /** Rule for a value of an unexpected type, such as a list instead of a text: all of the value is replaced. */
-function unlisted(expected: Rule, { key }: Position): TextRule {
+function defaultRule(expected: Rule, { key }: Position): TextRule {
   if (expected === CREDENTIAL || isSecretName(key)) return CREDENTIAL
-  if (Array.isArray(expected)) return unlisted(expected[0], ROOT)
+  if (Array.isArray(expected)) return defaultRule(expected[0], ROOT)
   return expected instanceof TextRule && expected.kind !== 'credential' ? replacedAs(expected.kind) : OTHER
 }
 
@@ -76,7 +76,7 @@ class Redactor {
   #walk(value: unknown, rule: Rule, at: Position): unknown {
     if (typeof rule === 'function')
       return this.#walk(value, rule(value, { key: at.key, holder: at.holder, constraints: this.#constraints }), at)
-    if (typeof value === 'string') return this.#text(value, rule instanceof TextRule ? rule : unlisted(rule, at), at)
+    if (typeof value === 'string') return this.#text(value, rule instanceof TextRule ? rule : defaultRule(rule, at), at)
     if (Array.isArray(value)) return this.#list(value, rule, at)
     if (isPlainObject(value)) return this.#object(value, rule, at)
     return typeof value === 'number' && value !== 0 ? this.#number(value, rule, at) : value
@@ -88,22 +88,22 @@ class Redactor {
       if (words.join(' ') !== list.join(' ')) this.#record('command', at, list.join(' '))
       return words
     }
-    const item: Rule = Array.isArray(rule) ? rule[0] : unlisted(rule, at)
+    const item: Rule = Array.isArray(rule) ? rule[0] : defaultRule(rule, at)
     return list.map((value, i) => this.#walk(value, item, { ...at, path: below(at.path, i) }))
   }
 
   #object(holder: Fields, rule: Rule, at: Position): Fields {
-    const rules = (rule instanceof TextRule || Array.isArray(rule) ? { '*': unlisted(rule, at) } : rule) as Rules
+    const rules = (rule instanceof TextRule || Array.isArray(rule) ? { '*': defaultRule(rule, at) } : rule) as Rules
     const { id, name, key: label } = holder
     const owner = rules['id'] === APP_ID && typeof id === 'string' ? this.placeholders.urisIn(id) : at.owner
-    // The value of a pair goes by the pair's name.
+    // In `{ name, value }` or `{ key, value }`, the value is reported under that name or key.
     const pairName = [name, label].find((text) => typeof text === 'string') ?? at.name
     const members = Object.entries(holder).map(([given, value]) => {
       const own = Object.hasOwn(rules, given) && given !== '*' ? rules[given] : undefined
       const key = own ? given : this.placeholders.key(given, value === null || value === '')
       const inner = { path: below(at.path, key), owner, name: key === 'value' ? pairName : key, key, holder }
       if (key !== given) this.#record('credential', inner, given)
-      return [key, this.#walk(value, own ?? rules['*'] ?? unlisted(OTHER, inner), inner)]
+      return [key, this.#walk(value, own ?? rules['*'] ?? defaultRule(OTHER, inner), inner)]
     })
     return Object.fromEntries(members)
   }
@@ -116,7 +116,7 @@ class Redactor {
     return cleaned
   }
 
-  /** Marathon refuses a PIN without quotes, and also the 0 that replaces it. */
+  /** Redacts a number in place of a string, such as an unquoted PIN, to 0, so that Marathon still rejects it. */
   #number(value: number, rule: Rule, at: Position): number {
     if (!(rule instanceof TextRule) || rule.kind === 'other') return value
     if (rule.clean(String(value), this.placeholders) === String(value)) return value

@@ -1,6 +1,6 @@
 /**
- * The vocabulary of the lists in `kept/`. A list mirrors a document and gives a rule for each text that stays, wholly or
- * in part. A text without a rule, or in a place where the list expects something else, is replaced.
+ * Building blocks of the redaction allowlists in `kept/`. An allowlist mirrors the structure of a document and has a
+ * rule for each string that is kept, wholly or in part. Strings without a rule or in unexpected places are replaced.
  */
 import { type Fields, isPlainObject } from '#base/json.ts'
 import { mesosTaskName, parsePodTaskId, parseTaskId } from '../marathon/ids.ts'
@@ -11,7 +11,7 @@ import type { Placeholders } from './placeholders.ts'
 export const SECRET_KINDS = ['environment', 'label', 'credential', 'command', 'parameter', 'other'] as const
 export type SecretKind = (typeof SECRET_KINDS)[number]
 
-/** The names that the user is shown as remaining. */
+/** The categories under which the user is shown the names that were not redacted. */
 export const REMAINING_KINDS = ['hosts', 'apps', 'images', 'uris'] as const
 export type RemainingKind = (typeof REMAINING_KINDS)[number]
 
@@ -45,7 +45,7 @@ export type Choice = (value: unknown, place: Place) => Rule
 /** The key `*` of an object's rules stands for all other keys. */
 export type Rule = TextRule | Choice | readonly [Rule] | { readonly [key: string]: Rule | undefined }
 
-/** A list for documents of type `T`: it can name only keys that `T` has. */
+/** An allowlist for documents of type `T`: it can name only keys that `T` has. */
 export type Kept<T> =
   | TextRule
   | Choice
@@ -77,7 +77,7 @@ export const COMMAND = new TextRule('command', (text, placeholders) => placehold
 export const ARGUMENTS: readonly [TextRule] = [COMMAND]
 
 const withoutCredentials: Clean = (text, placeholders) => placeholders.urisIn(text)
-/** Stays, apart from the credentials of addresses within it. */
+/** Keeps the string, except for credentials in any URIs within it. */
 export const NAME = new TextRule('credential', withoutCredentials)
 export const APP_ID = new TextRule('credential', withoutCredentials, 'apps')
 export const URI = new TextRule('credential', (text, placeholders) => placeholders.uri(text), 'uris')
@@ -97,7 +97,7 @@ export function oneOf(...words: readonly string[]): TextRule {
 export const NUMBER = keptIf((text) => Number.isFinite(Number(text)))
 export const BOOLEAN = oneOf('true', 'false')
 
-/** Spoils the replacement of an invalid text, so that a refused document is still refused. */
+/** Makes the replacement of an invalid string invalid too, so that a rejected document is still rejected. */
 export function validLike(isValid: (text: string) => boolean, rule: TextRule): TextRule {
   const clean: Clean = (text, placeholders) => {
     const cleaned = rule.clean(text, placeholders)

@@ -1,4 +1,4 @@
-/** Messages between page and worker during a sweep, and limits that the command uses too. */
+/** The worker's answers in a sweep, which runs a scenario with many seeds to find runs that match a predicate. */
 import type { LinkPosition } from '../link/types.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import type { TraceRecord } from '../trace/records.ts'
@@ -18,14 +18,14 @@ export interface HitFound {
   readonly records: number
 }
 
-/** Answer to `trials`: `{ text, find, vary, seeds }`. */
+/** Result of running a batch of seeds. `impossible` counts seeds whose varied parameters gave an invalid scenario. */
 export interface TrialsAnswer {
   readonly tried: number
   readonly impossible: number
   readonly hits: readonly HitFound[]
 }
 
-/** Answer to `shrink`: `{ text, find, seed, vary }`. */
+/** Result of minimising a scenario while its run still matches the predicate. */
 export interface ShrinkAnswer {
   readonly document: ScenarioDocument
   readonly hit: HitFound

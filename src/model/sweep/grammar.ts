@@ -53,7 +53,7 @@ const TOKEN = /\s*(<=|>=|!=|[<>=(),]|\d+(?:\.\d+)?(?:ms|s|min|%)?|[A-Za-z_/*][\w
  * Measures that may be written as several words. They are replaced without a change of length, so that offsets stay
  * valid.
  */
-const SPOKEN = /\brescinded during accept\b/g
+const MULTI_WORD_MEASURE = /\brescinded during accept\b/g
 const UNITS: Readonly<Record<string, number>> = { ms: 1, s: 1000, min: 60_000, '%': 0.01, '': 1 }
 
 /** The last token is empty and marks the end. */
@@ -64,13 +64,13 @@ function tokensOf(text: string): Token[] {
     const word = TOKEN.exec(text)?.[1]
     const place = text.length - text.slice(at).trimStart().length
     if (word === undefined)
-      throw new Stop(place, 'letter', text.charAt(place), `'${text[place]}' is not understood here`)
+      throw new ParseError(place, 'letter', text.charAt(place), `'${text[place]}' is not understood here`)
     found.push({ text: word, at: place })
   }
   return [...found, { text: '', at: text.length }]
 }
 
-class Stop extends Error {
+class ParseError extends Error {
   readonly issue: SyntaxIssue
 
   constructor(at: number, code: SyntaxCode, about: string, message: string) {
@@ -79,15 +79,15 @@ class Stop extends Error {
   }
 }
 
-/** The functions below remove the tokens that they have read. */
-const next = (tokens: readonly Token[]): Token => tokens[0] as Token
+/** The next token, without consuming it. The parsing functions below consume tokens by removing them from the list. */
+const peek = (tokens: readonly Token[]): Token => tokens[0] as Token
 
 function accept(tokens: Token[], text: string): boolean {
-  return next(tokens).text === text && tokens.shift() !== undefined
+  return peek(tokens).text === text && tokens.shift() !== undefined
 }
 
-function missing(tokens: readonly Token[], about: string, what: string): never {
-  throw new Stop(next(tokens).at, 'missing', about, `${what} is missing`)
+function throwMissing(tokens: readonly Token[], about: string, what: string): never {
+  throw new ParseError(peek(tokens).at, 'missing', about, `${what} is missing`)
 }
 
 function expression(tokens: Token[]): Expression {
@@ -106,7 +106,7 @@ function factor(tokens: Token[]): Expression {
   if (accept(tokens, 'not')) return { kind: 'not', of: factor(tokens) }
   if (accept(tokens, '(')) {
     const inner = expression(tokens)
-    if (!accept(tokens, ')')) missing(tokens, ')', "')'")
+    if (!accept(tokens, ')')) throwMissing(tokens, ')', "')'")
     return inner
   }
   return comparison(tokens)
@@ -124,13 +124,13 @@ function comparison(tokens: Token[]): Expression {
 }
 
 function value(tokens: Token[]): Value {
-  const { text, at } = next(tokens)
-  if (text === '') missing(tokens, '', 'a measure or a number')
+  const { text, at } = peek(tokens)
+  if (text === '') throwMissing(tokens, '', 'a measure or a number')
   tokens.shift()
   const number = /^(\d+(?:\.\d+)?)(ms|s|min|%)?$/.exec(text)
   if (number) return { kind: 'number', value: Number(number[1]) * (UNITS[number[2] ?? ''] as number) }
   if (!/^[A-Za-z_]/.test(text) || ['and', 'or', 'not'].includes(text))
-    throw new Stop(at, 'value', text, `'${text}' stands where a measure is due`)
+    throw new ParseError(at, 'value', text, `'${text}' stands where a measure is due`)
   return { kind: 'call', name: text, words: words(tokens), at }
 }
 
@@ -138,8 +138,8 @@ function words(tokens: Token[]): string[] {
   if (!accept(tokens, '(')) return []
   const found: string[] = []
   while (!accept(tokens, ')')) {
-    if (found.length > 0 && !accept(tokens, ',')) missing(tokens, ')', "',' or ')'")
-    if (!/^[\w/*]/.test(next(tokens).text)) missing(tokens, ')', "a word or ')'")
+    if (found.length > 0 && !accept(tokens, ',')) throwMissing(tokens, ')', "',' or ')'")
+    if (!/^[\w/*]/.test(peek(tokens).text)) throwMissing(tokens, ')', "a word or ')'")
     found.push((tokens.shift() as Token).text)
   }
   return found
@@ -148,14 +148,14 @@ function words(tokens: Token[]): string[] {
 export function parsePredicate(text: string): Result<Expression, SyntaxIssue> {
   try {
     if (text.length > MAX_LENGTH)
-      throw new Stop(MAX_LENGTH, 'long', String(MAX_LENGTH), `longer than ${MAX_LENGTH} characters`)
-    const tokens = tokensOf(text.replace(SPOKEN, 'rescindedDuringAccept  '))
+      throw new ParseError(MAX_LENGTH, 'long', String(MAX_LENGTH), `longer than ${MAX_LENGTH} characters`)
+    const tokens = tokensOf(text.replace(MULTI_WORD_MEASURE, 'rescindedDuringAccept  '))
     const parsed = expression(tokens)
-    const { text: more, at } = next(tokens)
-    if (more !== '') throw new Stop(at, 'many', more, `'${more}' is one word too many`)
+    const { text: more, at } = peek(tokens)
+    if (more !== '') throw new ParseError(at, 'many', more, `'${more}' is one word too many`)
     return ok(parsed)
   } catch (error) {
-    if (error instanceof Stop) return err(error.issue)
+    if (error instanceof ParseError) return err(error.issue)
     throw error
   }
 }

@@ -30,7 +30,7 @@ const PARAMETER =
 
 function withRefuse(document: ScenarioDocument, ms: number, of: string | null): ScenarioDocument {
   const frameworks = document.frameworks.map((one) => {
-    if (!refuses(one, of)) return one
+    if (!hasRefuseSetting(one, of)) return one
     return one.kind === 'marathon'
       ? { ...one, flags: { ...one.flags, declineOfferDurationMs: ms } }
       : { ...one, refuseMs: ms }
@@ -38,7 +38,7 @@ function withRefuse(document: ScenarioDocument, ms: number, of: string | null): 
   return { ...document, frameworks }
 }
 
-function refuses(framework: FrameworkDocument, of: string | null): boolean {
+function hasRefuseSetting(framework: FrameworkDocument, of: string | null): boolean {
   return (framework.kind === 'batch' || framework.kind === 'marathon') && (of === null || framework.id === of)
 }
 
@@ -110,37 +110,38 @@ function withPointer(document: ScenarioDocument, path: string, value: number): R
 }
 
 interface ParameterKind {
-  /** Higher values would make the runs too slow. */
+  /** The highest allowed value; higher ones would make the runs too slow. */
   readonly most: number
   /** Whether a document has the parameter. `of`: the framework or app in brackets after its name. */
   readonly isIn: (document: ScenarioDocument, of: string | null) => boolean
+  /** Returns the document with the parameter set to `value`. */
   readonly turn: (document: ScenarioDocument, value: number, of: string | null, rng: RngState) => ScenarioDocument
 }
 
-const always: ParameterKind['isIn'] = (_, of) => of === null
-const hasRefusing: ParameterKind['isIn'] = ({ frameworks }, of) => frameworks.some((one) => refuses(one, of))
+const hasNoArgument: ParameterKind['isIn'] = (_, of) => of === null
+const hasRefusing: ParameterKind['isIn'] = ({ frameworks }, of) => frameworks.some((one) => hasRefuseSetting(one, of))
 const hasApp: ParameterKind['isIn'] = ({ actions = [] }, of) => actions.some((action) => isSubmitOf(action, of))
 
 const KINDS = new Map<string, ParameterKind>([
-  ['latencyMs', { most: 600_000, isIn: always, turn: withLatency }],
-  ['losses', { most: 100, isIn: always, turn: withLosses }],
-  ['agents', { most: 1000, isIn: always, turn: withAgents }],
+  ['latencyMs', { most: 600_000, isIn: hasNoArgument, turn: withLatency }],
+  ['losses', { most: 100, isIn: hasNoArgument, turn: withLosses }],
+  ['agents', { most: 1000, isIn: hasNoArgument, turn: withAgents }],
   ['refuseMs', { most: 31_536_000_000, isIn: hasRefusing, turn: withRefuse }],
   ['instances', { most: 1000, isIn: hasApp, turn: withInstances }],
 ])
 
-/** No kind for a JSON pointer or an unknown word. */
-function partsOf(name: string) {
+/** Splits `refuseMs(marathon)` into kind and argument. `kind` is undefined for a JSON pointer or an unknown name. */
+function parseName(name: string) {
   const [, word = '', of] = /^([A-Za-z]+)(?:\(([^()]+)\))?$/.exec(name) ?? []
   return { kind: KINDS.get(word), of: of?.trim() ?? null }
 }
 
 function withParameter(document: ScenarioDocument, name: string, value: number, rng: RngState) {
-  const { kind, of } = partsOf(name)
+  const { kind, of } = parseName(name)
   return kind ? ok(kind.turn(document, value, of, rng)) : withPointer(document, name, value)
 }
 
-function drawn({ from, to }: Parameter, rng: RngState): number {
+function drawValue({ from, to }: Parameter, rng: RngState): number {
   if (Number.isInteger(from) && Number.isInteger(to)) return nextInt(rng, from, to)
   return nextInt(rng, Math.round(from * 1000), Math.round(to * 1000)) / 1000
 }
@@ -156,7 +157,7 @@ export function variantOf(
   const ordered = [...parameters].sort((a, b) => Number(a.name === 'losses') - Number(b.name === 'losses'))
   for (const parameter of ordered) {
     const rng = makeRng(seed, `parameter ${parameter.name}`)
-    const next = withParameter(variant, parameter.name, drawn(parameter, rng), rng)
+    const next = withParameter(variant, parameter.name, drawValue(parameter, rng), rng)
     if (next.ok) variant = next.value
   }
   return variant
@@ -173,7 +174,7 @@ function readParameter(text: string, at: number, document: ScenarioDocument): Re
   const [, written = '', low = '', high = ''] = match
   const name = written.trim()
   const parameter: Parameter = { name, from: Number(low), to: Number(high) }
-  const { kind, of } = partsOf(name)
+  const { kind, of } = parseName(name)
   if (!name.startsWith('/') && !kind?.isIn(document, of))
     return issue(place, 'parameter', name, `this scenario has no parameter '${name}'`)
   const isWhole = Number.isInteger(parameter.from) && Number.isInteger(parameter.to)
@@ -205,7 +206,7 @@ export function readParameters(text: string, document: ScenarioDocument): Result
 
 /** Names of the parameters that this scenario has, without JSON pointers. */
 export function parameterNames(document: ScenarioDocument): readonly string[] {
-  const refusing = document.frameworks.filter((framework) => refuses(framework, null)).map(({ id }) => id)
+  const refusing = document.frameworks.filter((framework) => hasRefuseSetting(framework, null)).map(({ id }) => id)
   const apps = (document.actions ?? []).flatMap((action) =>
     action.do === 'submitApp' ? [`instances(${String(action.app['id'])})`] : [],
   )

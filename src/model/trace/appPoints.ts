@@ -1,6 +1,6 @@
 /**
- * Reads parts of an app's point without parsing all of it: its offers and instances make it tens of kilobytes long, and
- * there is one for every offer. The only place that knows the order of its keys.
+ * Reads parts of an `AppPoint`, a scheduler's JSON snapshot of an app, without parsing all of it: a snapshot can be
+ * tens of kilobytes long, and one is recorded for every offer. Only this file depends on the order of its keys.
  */
 import type { AppPoint, AppTask } from './series.ts'
 import type { Series, TraceStore } from './store.ts'
@@ -12,10 +12,10 @@ export type AppHead = Omit<
 >
 
 const FIRST_LIST = /,"(?:funnel|offers|tasks)":/
-/** Nearly every head is shorter. */
+/** Bytes to decode on the first try; enough for nearly every `AppHead`. */
 const HEAD_BYTES = 512
 
-/** Null for the last point of a deleted BCS process, which has no body. */
+/** The leading members of the series' k-th point. Null for the empty last point of a deleted BCS process. */
 export function appHead(trace: TraceStore, series: Series, k: number): AppHead | null {
   const start = trace.pointText(series, k, HEAD_BYTES)
   const text = FIRST_LIST.test(start) ? start : trace.pointText(series, k)

@@ -31,7 +31,7 @@ export interface FieldChange {
 
 /** A new definition of a workload. */
 export interface DefinitionNote {
-  /** The scheduler's own name of the definition. */
+  /** The number by which the scheduler identifies this version. */
   readonly key: number
   readonly cause: VersionCause
   readonly changes: readonly FieldChange[]
@@ -39,13 +39,14 @@ export interface DefinitionNote {
   readonly restores?: number
 }
 
-/** What a scheduler wants of an app, a pod or a process from now on. */
+/** A scheduler's new desired state for an app, a pod or a BCS process. */
 export interface WorkloadNote {
   readonly note: 'workload'
   readonly id: string
   readonly kind: 'app' | 'pod' | 'process'
   readonly wanted: number
   readonly deploying: boolean
+  /** `deleted`: the workload is being removed; `gone`: its removal is complete. */
   readonly presence: 'present' | 'deleted' | 'gone'
   readonly definition?: DefinitionNote
 }

@@ -74,14 +74,14 @@ export function recordAt(trace: TraceStore, i: number): TraceRecord {
 
 /** One line of the JSON lines format, without the line end. Equal to `JSON.stringify(recordAt(trace, i))`, but most records skip the object. */
 export function jsonLine(trace: TraceStore, i: number): string {
-  const keys = hotKeys(trace, i)
+  const keys = fastKeysJson(trace, i)
   if (keys === null) return JSON.stringify(recordAt(trace, i))
   const cause = trace.cause[i] as number
   return `{"i":${i},"at":${trace.at[i] as number},"type":"${trace.typeOf(i)}","cause":${cause < 0 ? 'null' : cause},${keys}}`
 }
 
 /** Fast path: JSON of the keys after the common ones, for types whose body is stored as the JSON they need; null for other types. */
-function hotKeys(trace: TraceStore, i: number): string | null {
+function fastKeysJson(trace: TraceStore, i: number): string | null {
   const text = (number: number): string => JSON.stringify(trace.text(number))
   const from = trace.from[i] as number
   const to = trace.to[i] as number

@@ -1,11 +1,11 @@
-/** The beginning of a built-in scenario's run, which the build writes into a file: a link shows it before the simulator is loaded. */
+/** File format for the precomputed start of a built-in scenario's trace, which is shown while the simulator loads. */
 import { bytesOfText, decodeText } from '#base/platform.ts'
 import type { TraceChunk } from './chunk.ts'
 
 export interface FirstRecords {
   /** The document, as the page sends it to the worker. */
   readonly text: string
-  /** The idle start, if the run has one, and the rest. `aheadMs`: virtual time up to which no record is missing. */
+  /** The records before the first workload, if any, then the rest. Each part is complete up to the time `aheadMs`. */
   readonly parts: readonly { readonly chunk: TraceChunk; readonly aheadMs: number }[]
 }
 

@@ -1,4 +1,4 @@
-/** Reads one member from the bytes of a JSON body: parsing the messages of every task would double the time of an index. */
+/** Reads one member from the bytes of a JSON body. Parsing every body would double the time to index a trace. */
 import { readUtf8 } from '#base/utf8.ts'
 
 /** Keys of the texts and of the booleans that are read in this way. */
@@ -23,25 +23,25 @@ const TRUE = 0x74
 const FALSE = 0x66
 
 /** Offset of the quote that ends the string whose first quote is at `open`. */
-function closing(bytes: Uint8Array, open: number, to: number): number {
+function closingQuoteAt(bytes: Uint8Array, open: number, to: number): number {
   let i = open + 1
   while (i < to && bytes[i] !== QUOTE) i += bytes[i] === BACKSLASH ? 2 : 1
   return i
 }
 
-function spells(bytes: Uint8Array, from: number, to: number, key: string): boolean {
+function bytesEqual(bytes: Uint8Array, from: number, to: number, key: string): boolean {
   if (to - from !== key.length) return false
   for (let k = 0; k < key.length; k += 1) if (bytes[from + k] !== key.charCodeAt(k)) return false
   return true
 }
 
 /** Offset of the first value with a key, at any depth, in JSON without white space; -1 if there is none. */
-function valueAt(bytes: Uint8Array, from: number, to: number, key: string, isText: boolean): number {
+function findValueOffset(bytes: Uint8Array, from: number, to: number, key: string, isText: boolean): number {
   for (let i = from; i < to; i += 1) {
     if (bytes[i] !== QUOTE) continue
     const open = i
-    i = closing(bytes, open, to)
-    if (bytes[i + 1] !== COLON || !spells(bytes, open + 1, i, key)) continue
+    i = closingQuoteAt(bytes, open, to)
+    if (bytes[i + 1] !== COLON || !bytesEqual(bytes, open + 1, i, key)) continue
     const first = bytes[i + 2]
     if (isText ? first === QUOTE : first === TRUE || first === FALSE) return i + 2
   }
@@ -49,13 +49,13 @@ function valueAt(bytes: Uint8Array, from: number, to: number, key: string, isTex
 }
 
 export function memberText(bytes: Uint8Array, from: number, to: number, key: TextKey): string | undefined {
-  const open = valueAt(bytes, from, to, key, true)
+  const open = findValueOffset(bytes, from, to, key, true)
   if (open < 0) return undefined
-  const text = readUtf8(bytes, open + 1, closing(bytes, open, to))
+  const text = readUtf8(bytes, open + 1, closingQuoteAt(bytes, open, to))
   return text.includes('\\') ? (JSON.parse(`"${text}"`) as string) : text
 }
 
 export function memberFlag(bytes: Uint8Array, from: number, to: number, key: FlagKey): boolean | undefined {
-  const at = valueAt(bytes, from, to, key, false)
+  const at = findValueOffset(bytes, from, to, key, false)
   return at < 0 ? undefined : bytes[at] === TRUE
 }

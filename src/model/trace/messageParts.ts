@@ -1,6 +1,6 @@
 /**
  * Reads single members from the body of a message without parsing it: a list of offers may be megabytes long. The only
- * place that searches the JSON text of messages for keys.
+ * place that searches the JSON text of messages for keys. `sent` is the ordinal of the message's `sent` record.
  */
 import type { MessageBodies } from '../messages/bodies.ts'
 import type { DriverCalls } from '../messages/driverBodies.ts'
@@ -18,30 +18,30 @@ type Key =
   | 'type'
 
 /** Matches a text under one of the keys, at any depth; of a list, its first entry. */
-function member(...keys: readonly Key[]): RegExp {
+function valuePattern(...keys: readonly Key[]): RegExp {
   return new RegExp(`"(?:${keys.join('|')})":\\[?"([^"]+)"`, 'g')
 }
 
-const TASK_OR_HOLDER = member('taskId', 'executorId', 'instanceId')
-const STATE = member('state', 'taskStatus')
-const OFFER = member('offerId', 'offerIds')
+const WORK_ID = valuePattern('taskId', 'executorId', 'instanceId')
+const STATE = valuePattern('state', 'taskStatus')
+const OFFER = valuePattern('offerId', 'offerIds')
 /** Places where requests, responses and events name an app or a BCS process. */
 const APP_IDS =
   /"(?:appId|runSpecId|app|id|name)":"([^"]+)"|\/(?:v2\/apps|v2\/queue|processes)\/([^"?]+?)(?:\/(?:restart|reload|delay))?["?]/g
 
-function all(pattern: RegExp, text: string): string[] {
+function allCaptures(pattern: RegExp, text: string): string[] {
   pattern.lastIndex = 0
   return Array.from(text.matchAll(pattern), ([, value = '']) => value)
 }
 
-function first(pattern: RegExp, text: string): string | undefined {
+function firstCapture(pattern: RegExp, text: string): string | undefined {
   pattern.lastIndex = 0
   return pattern.exec(text)?.[1]
 }
 
 /** Ids of the tasks, executors and Marathon instances that a message names. The app can be read from each id. */
 export function workIdsIn(trace: Readable, sent: number): readonly string[] {
-  return all(TASK_OR_HOLDER, trace.bodyText(sent))
+  return allCaptures(WORK_ID, trace.bodyText(sent))
 }
 
 /** Texts that may be the id of an app or of a BCS process, in a message from or to the client. */
@@ -51,32 +51,32 @@ export function appNamesIn(trace: Readable, sent: number): readonly string[] {
 
 /** The state of a task in a status update, or in Marathon's event for one. */
 export function reportedState(trace: Readable, sent: number): string | undefined {
-  return first(STATE, trace.bodyText(sent))
+  return firstCapture(STATE, trace.bodyText(sent))
 }
 
 /** The first offer that a call answers. */
 export function answeredOffer(trace: Readable, sent: number): string | undefined {
-  return first(OFFER, trace.bodyText(sent))
+  return firstCapture(OFFER, trace.bodyText(sent))
 }
 
-const TEXTS = {
-  agent: member('agent'),
-  framework: member('framework'),
-  hostname: member('hostname'),
-  id: member('id'),
-  latestState: member('latestState'),
-  resources: member('resources'),
-  type: member('type'),
+const PATTERNS_BY_KEY = {
+  agent: valuePattern('agent'),
+  framework: valuePattern('framework'),
+  hostname: valuePattern('hostname'),
+  id: valuePattern('id'),
+  latestState: valuePattern('latestState'),
+  resources: valuePattern('resources'),
+  type: valuePattern('type'),
 }
 
 /** The texts under a key, at any depth. */
-export function textsIn(trace: Readable, sent: number, key: keyof typeof TEXTS): readonly string[] {
-  return all(TEXTS[key], trace.bodyText(sent))
+export function textsIn(trace: Readable, sent: number, key: keyof typeof PATTERNS_BY_KEY): readonly string[] {
+  return allCaptures(PATTERNS_BY_KEY[key], trace.bodyText(sent))
 }
 
 /** The duration of the filter that a call asks for, in seconds; 0 if it names none. */
 export function refuseSecondsIn(trace: Readable, sent: number): number {
-  return Number(first(/"refuseSeconds":([\d.e+]+)/, trace.bodyText(sent)) ?? 0)
+  return Number(firstCapture(/"refuseSeconds":([\d.e+]+)/, trace.bodyText(sent)) ?? 0)
 }
 
 /** Whether the body of a record has exactly this text, under any key. */

@@ -48,6 +48,7 @@ export abstract class Readable {
     return ((this.flags[i] as number) >> FLAG_STEP_SHIFT) & FLAG_STEP
   }
 
+  /** Whether the timer of a `timer` record was armed, fired or cancelled. */
   whatOf(i: number): TimerWhat {
     return TIMER_WHATS[((this.flags[i] as number) >> FLAG_WHAT_SHIFT) & FLAG_WHAT] as TimerWhat
   }

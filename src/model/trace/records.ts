@@ -21,6 +21,7 @@ export const RECORD_TYPES = Object.keys(RECORD) as readonly RecordType[]
 export const TIMER_WHATS = ['armed', 'fired', 'cancelled'] as const
 export type TimerWhat = (typeof TIMER_WHATS)[number]
 
+/** The lowest level of detail at which the diagram shows a message. */
 export type Depth = 1 | 2 | 3
 export type SeenBy = 'executor' | 'agent' | 'master' | 'scheduler' | 'client'
 
@@ -65,6 +66,7 @@ export interface Grant {
   readonly role: string
   readonly agent: string
   readonly resources: string
+  /** Allocation stage: 1 serves unmet quota guarantees, 2 is fair sharing. */
   readonly stage: 1 | 2
 }
 export interface Refusal {
@@ -102,11 +104,13 @@ export interface ActionRecord extends Base<'action'> {
   readonly do: string
   readonly [key: string]: unknown
 }
+/** A violated invariant, which is a bug of the simulator. */
 export interface BrokenRecord extends Base<'broken'> {
   readonly invariant: string
   readonly detail: string
 }
 export interface HaltedRecord extends Base<'halted'> {
+  /** `until`: the scenario's end. `quiet`: only periodic timers are left. `budget`: too many records. */
   readonly why: 'until' | 'quiet' | 'budget'
 }
 

@@ -1,5 +1,5 @@
 /**
- * Names of the series (`chunk.ts`). Kernel and readers make the names with the functions below.
+ * Names and point types of the time series that the simulator records beside the trace (`PointChunk` in `chunk.ts`).
  *
  * | series | value | body |
  * |---|---|---|
@@ -126,7 +126,7 @@ export const NO_MATCH_REASONS = [
 ] as const
 export type NoMatchReason = (typeof NO_MATCH_REASONS)[number]
 
-/** One step of a funnel: number of offers that it processed and declined. */
+/** One check in Marathon's offer statistics (the "funnel"): how many offers reached it, and how many it declined. */
 export interface FunnelStep {
   readonly reason: NoMatchReason
   readonly processed: number
@@ -151,6 +151,7 @@ export interface UnusedOffer {
   readonly reasons: readonly NoMatch[]
 }
 
+/** A scheduler's snapshot of an app, a pod or a BCS process. */
 export interface AppPoint {
   readonly id: string
   readonly wanted: number
@@ -186,7 +187,7 @@ export interface AppPoint {
   readonly gaveUp?: true
   /** The agents whose offers failed a constraint at the last attempt, with that constraint. */
   readonly excluded?: Readonly<Record<string, string>>
-  /** BCS: the agents that it did not use at the last attempt, because they were lost a short while ago. */
+  /** BCS: the agents that the scheduler skipped at the last attempt, because they were lost a short while ago. */
   readonly avoided?: readonly string[]
   /** Normalised document of the app; present only if it changed. */
   readonly app?: unknown

@@ -11,6 +11,7 @@ import { RECORD_COLUMNS, type TraceChunk } from './chunk.ts'
 import { type FlagKey, memberFlag, memberText, type TextKey } from './memberText.ts'
 import { Readable } from './readable.ts'
 
+/** The JSON bodies of one chunk: their UTF-8 bytes, and the offset of each body. */
 type Arena = Pick<TraceChunk, 'first' | 'count' | 'bodyStart' | 'arena'>
 
 /** Points of one series, ascending by ordinal. */
@@ -25,7 +26,7 @@ export interface Series {
 
 export const NO_STRING = -1
 
-/** Growth factor of the columns. Unused room costs no memory until it is written, but copying does. */
+/** Growth factor of the columns. Unused capacity costs no memory until it is written, but copying does. */
 const GROWTH = 4
 const COLUMNS = [...RECORD_COLUMNS, 'fate'] as const
 
@@ -46,12 +47,12 @@ export class TraceStore extends Readable {
   override readonly strings: string[] = []
   /** Series by name, in order of first appearance. */
   readonly series = new Map<string, Series>()
-  /** Index of the first `numbered` strings, extended on demand: most readers never look a string up. */
-  private readonly numbers = new Map<string, number>()
-  private numbered = 0
+  /** Index of the first `indexedCount` strings, extended on demand: most readers never look a string up. */
+  private readonly stringIndexes = new Map<string, number>()
+  private indexedCount = 0
   private arenas: Arena[] = []
   /** Number of arenas whose bodies were released. */
-  private forgotten = 0
+  private releasedArenas = 0
   private pointArenas: Arena[] = []
   pointCount = 0
   /** For a `sent` record, the ordinal of its `delivered` or `lost` record, or -1. */
@@ -67,11 +68,11 @@ export class TraceStore extends Readable {
     this.fate.fill(-1, n, n + chunk.count)
     this.arenas.push({ first: n, count: chunk.count, bodyStart: chunk.bodyStart, arena: chunk.arena })
     this.count += chunk.count
-    this.noteFates(n)
+    this.linkMessageOutcomes(n)
     this.appendPoints(chunk)
   }
 
-  private noteFates(first: number): void {
+  private linkMessageOutcomes(first: number): void {
     for (let i = first; i < this.count; i += 1) {
       const type = this.type[i]
       if (type === RECORD.delivered || type === RECORD.lost) this.fate[this.link[i] as number] = i
@@ -84,15 +85,15 @@ export class TraceStore extends Readable {
       const name = this.strings[points.series[k] as number] as string
       const [ordinal, at, value] = [points.ordinal[k] as number, points.at[k] as number, points.value[k] as number]
       const point = this.pointCount + k
-      const series: Growing | undefined = this.series.get(name)
+      const series: MutableSeries | undefined = this.series.get(name)
       if (!series) {
         this.series.set(name, { name, ordinals: [ordinal], ats: [at], values: [value], points: [point] })
         continue
       }
-      series.ordinals = added(series.ordinals, ordinal)
-      series.ats = added(series.ats, at)
-      series.values = added(series.values, value)
-      series.points = added(series.points, point)
+      series.ordinals = appendCompact(series.ordinals, ordinal)
+      series.ats = appendCompact(series.ats, at)
+      series.values = appendCompact(series.values, value)
+      series.points = appendCompact(series.points, point)
     }
     const { count, bodyStart, arena } = points
     this.pointArenas.push({ first: this.pointCount, count, bodyStart, arena })
@@ -108,8 +109,8 @@ export class TraceStore extends Readable {
    * knew at that point (of the checkpoint that it resumes from); those after it are forgotten too.
    */
   truncate(count: number, strings = this.strings.length): void {
-    for (const text of this.strings.splice(strings)) if (this.numbered > strings) this.numbers.delete(text)
-    this.numbered = Math.min(this.numbered, strings)
+    for (const text of this.strings.splice(strings)) if (this.indexedCount > strings) this.stringIndexes.delete(text)
+    this.indexedCount = Math.min(this.indexedCount, strings)
     if (count >= this.count) return
     this.cuts += 1
     for (let i = count; i < this.count; i += 1) {
@@ -148,9 +149,9 @@ export class TraceStore extends Readable {
 
   /** Index of a string in the table of interned strings, or -1. */
   numberOf(text: string): number {
-    for (; this.numbered < this.strings.length; this.numbered += 1)
-      this.numbers.set(this.strings[this.numbered] as string, this.numbered)
-    return this.numbers.get(text) ?? NO_STRING
+    for (; this.indexedCount < this.strings.length; this.indexedCount += 1)
+      this.stringIndexes.set(this.strings[this.indexedCount] as string, this.indexedCount)
+    return this.stringIndexes.get(text) ?? NO_STRING
   }
 
   /** `SENDER#n` of a `sent`, `delivered` or `lost` record. */
@@ -188,10 +189,10 @@ export class TraceStore extends Readable {
 
   /** Releases the bodies of all records so far; they read as null from now on. Saves memory after printing them. */
   forgetBodies(): void {
-    for (; this.forgotten < this.arenas.length; this.forgotten += 1) {
-      const { first, count } = this.arenas[this.forgotten] as Arena
+    for (; this.releasedArenas < this.arenas.length; this.releasedArenas += 1) {
+      const { first, count } = this.arenas[this.releasedArenas] as Arena
       const none = { bodyStart: new Uint32Array(count + 1), arena: new Uint8Array(0) }
-      this.arenas[this.forgotten] = { first, count, ...none }
+      this.arenas[this.releasedArenas] = { first, count, ...none }
     }
   }
 
@@ -223,10 +224,10 @@ export class TraceStore extends Readable {
   }
 }
 
-type Growing = { -readonly [K in keyof Series]: Series[K] }
+type MutableSeries = { -readonly [K in keyof Series]: Series[K] }
 
-/** Hundreds of thousands of series have two points, and an array reserves room for 17 more at its first push. */
-function added(list: number[], value: number): number[] {
+/** Avoids `push` for the second value: it reserves 17 more slots, and very many series have only two points. */
+function appendCompact(list: number[], value: number): number[] {
   if (list.length === 1) return [list[0] as number, value]
   list.push(value)
   return list

@@ -1,4 +1,4 @@
-/** The texts of a BCS process that redaction keeps. */
+/** Redaction allowlist for a BCS Process document: strings without a rule (`../rules.ts`) become placeholders. */
 import { isPlainObject } from '#base/json.ts'
 import { DOCUMENT, type DocumentRead, type ProcessRead, SHORT_DOCUMENT, type ShortRead } from '../../bcs/shape.ts'
 import {
@@ -16,6 +16,7 @@ import {
 } from '../rules.ts'
 import { ruleOf } from './shapes.ts'
 
+/** A label's value is kept only if a placement constraint refers to it. */
 const label: Choice = (value, { key, constraints }) =>
   constraints.includes(JSON.stringify(`${key}:${String(value)}`)) ? NAME : replaced('label')
 const LABELS = { '*': label }
@@ -38,20 +39,20 @@ const PROCESS = {
   secrets: [{ secretName: NAME, items: ITEMS }],
 } as const satisfies Kept<ProcessRead>
 
-const ABOUT = {
+const COMMON = {
   apiVersion: oneOf('v4'),
   metadata: { name: APP_ID, namespace: NAME, labels: LABELS },
   constraint: NAME,
 } as const
 
-const LONG = ruleOf(DOCUMENT, {
-  ...ABOUT,
+const STANDARD = ruleOf(DOCUMENT, {
+  ...COMMON,
   spec: { template: { metadata: { labels: LABELS }, spec: { processes: [PROCESS] } } },
 } satisfies Kept<DocumentRead>)
 
-const SHORT = ruleOf(SHORT_DOCUMENT, { ...ABOUT, spec: { ...PROCESS, constraint: NAME } } satisfies Kept<ShortRead>)
+const SHORT = ruleOf(SHORT_DOCUMENT, { ...COMMON, spec: { ...PROCESS, constraint: NAME } } satisfies Kept<ShortRead>)
 
 export const BCS_PROCESS: Choice = (value) => {
   const spec = isPlainObject(value) ? value['spec'] : null
-  return isPlainObject(spec) && spec['template'] === undefined ? SHORT : LONG
+  return isPlainObject(spec) && spec['template'] === undefined ? SHORT : STANDARD
 }

@@ -1,6 +1,4 @@
-/**
- * The texts of a scheduler API call that redaction keeps: those that `model/scheduler` reads and the master acts on.
- */
+/** Redaction allowlist (`../rules.ts`) for scheduler API calls: keeps the strings that the simulated master acts on. */
 import { isPlainObject } from '#base/json.ts'
 import { CAPABILITIES } from '../../scenario/framework.ts'
 import { textFromBytes, uuidFromBytes } from '../../scheduler/bytes.ts'

@@ -1,4 +1,4 @@
-/** The texts of apps, pods and groups that redaction keeps. */
+/** Redaction allowlist for apps, pods and groups: strings without a rule (`../rules.ts`) become placeholders. */
 import { isPlainObject } from '#base/json.ts'
 import { isExecutorText, isName } from '../../marathon/ids.ts'
 import { isTimeText } from '../../marathon/read.ts'

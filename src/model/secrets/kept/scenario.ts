@@ -1,6 +1,4 @@
-/**
- * The texts of a scenario that redaction keeps. Plain keys are listed by their type, embedded documents by their path.
- */
+/** Redaction allowlist (`../rules.ts`) for a scenario: plain keys by their type, embedded documents by their path. */
 import type { ActionKeys, ActionName } from '../../actions/actions.ts'
 import type { Noun } from '../../errors/coded.ts'
 import { labelsOf, labelsText } from '../../resources.ts'
