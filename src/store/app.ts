@@ -49,7 +49,7 @@ export interface AppWorld {
   readonly nextPicture?: () => Promise<void>
 }
 
-/** An upright tablet has room for the diagram and the open sheet. */
+/** Media query for screens, such as an upright tablet, that fit both the diagram and the open bottom sheet. */
 const ROOM_FOR_SHEET = '(min-width: 601px) and (min-height: 1000px)'
 
 function startSession(world: AppWorld): Session {
@@ -123,7 +123,7 @@ export async function startApp(app: App, world: AppWorld, arrive: (() => Promise
   const workspace = workspaceIn(world.window.history.state)
   rememberPlaces(world.window, store)
   void app.page.ready.then(() => forgetPlace(world.window))
-  // A lesson, and a user who comes from the story, bring their own moment.
+  // No autoplay for a lesson or on arrival from the story: both position the cursor themselves.
   const plays = playsByItself(app) && arrive === null && !new URLSearchParams(search).has('lesson')
   await openLink(opener, hash, { restore: true, workspace, isReload: true, place: lastPlace(world.window), plays })
   const opened = store.getState()

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { answered, parseCall, serveParent } from './embed.ts'
+import { answerCall, parseCall, serveParent } from './embed.ts'
 import type { Page, PageState } from './pageApi.ts'
 
 const STATE: PageState = {
@@ -50,7 +50,7 @@ describe('a message to the embedded page', () => {
   })
 
   it('is answered with the returned value', async () => {
-    expect(await answered(aPage(), call({ mesoscope: 1, id: 'a', call: 'getState' }))).toEqual({
+    expect(await answerCall(aPage(), call({ mesoscope: 1, id: 'a', call: 'getState' }))).toEqual({
       mesoscope: 1,
       id: 'a',
       ok: true,
@@ -75,7 +75,7 @@ describe('a message to the embedded page', () => {
       { call: 'load', args: [holdingItself], error: '/: the document is nested deeper than 64 levels' },
     ]
     for (const { error, ...rest } of wrong) {
-      expect(await answered(aPage(), call({ mesoscope: 1, id: 2, ...rest }))).toEqual({
+      expect(await answerCall(aPage(), call({ mesoscope: 1, id: 2, ...rest }))).toEqual({
         mesoscope: 1,
         id: 2,
         ok: false,
@@ -85,7 +85,7 @@ describe('a message to the embedded page', () => {
   })
 
   it('is answered with at most 100,000 lines', async () => {
-    const answer = await answered(aPage(), call({ mesoscope: 1, id: 1, call: 'lines', args: [10, 5_000_000] }))
+    const answer = await answerCall(aPage(), call({ mesoscope: 1, id: 1, call: 'lines', args: [10, 5_000_000] }))
     expect(answer).toMatchObject({ value: '10..100009' })
   })
 })

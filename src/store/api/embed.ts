@@ -60,7 +60,7 @@ function performCall(page: Page, { call, args }: Call): unknown {
   throw new Error(`unknown call ${JSON.stringify(call.slice(0, 100))}: expected one of ${[...CALLS.keys()].join(', ')}`)
 }
 
-export async function answered(page: Page, call: Call): Promise<Answer> {
+export async function answerCall(page: Page, call: Call): Promise<Answer> {
   const { id } = call
   try {
     return { mesoscope: 1, id, ok: true, value: (await performCall(page, call)) ?? null }
@@ -70,16 +70,16 @@ export async function answered(page: Page, call: Call): Promise<Answer> {
 }
 
 /** Handles calls from the parent of an embedded page, and sends it a `ready` event once. */
-export function serveParent(own: Window, page: Page): void {
-  const { parent } = own
-  if (parent === own) return
-  own.addEventListener('message', (event: MessageEvent<unknown>) => {
+export function serveParent(frame: Window, page: Page): void {
+  const { parent } = frame
+  if (parent === frame) return
+  frame.addEventListener('message', (event: MessageEvent<unknown>) => {
     if (event.source !== parent) return
     const call = parseCall(event.data)
     if (!call) return
     // A page without an origin (a file, a sandboxed frame) can only be addressed as `*`.
     const target = event.origin === 'null' || event.origin === '' ? '*' : event.origin
-    void answered(page, call).then((answer) => parent.postMessage(answer, target))
+    void answerCall(page, call).then((answer) => parent.postMessage(answer, target))
   })
   void page.ready.then(() => parent.postMessage({ mesoscope: 1, event: 'ready' }, '*'))
 }

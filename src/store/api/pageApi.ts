@@ -87,16 +87,16 @@ function ordinalOf(given: number): number {
 }
 
 /** Waits until a record is simulated or the run has ended. */
-async function reached({ writer }: Opener, ordinal: number): Promise<void> {
+async function waitForRecord({ writer }: Opener, ordinal: number): Promise<void> {
   const id = writer.session.current
-  const there = (): boolean => {
+  const isSimulated = (): boolean => {
     const branch = writer.session.branches[id]
     if (!branch || branch.halted !== null) return true
     // After an edit, records beyond `aheadMs` belong to the former run.
     return branch.trace.count > ordinal && (branch.trace.at[ordinal] as number) <= branch.aheadMs
   }
-  const release = there() ? null : writer.require(Math.min(ordinal, Number.MAX_SAFE_INTEGER - 1))
-  await until(writer, there)
+  const release = isSimulated() ? null : writer.require(Math.min(ordinal, Number.MAX_SAFE_INTEGER - 1))
+  await until(writer, isSimulated)
   release?.()
 }
 
@@ -125,7 +125,7 @@ export function makePage(opener: Opener, playback: Playback): Page {
     goto: async (record) => {
       const ordinal = ordinalOf(record)
       intents.setPlaying(false)
-      await reached(opener, ordinal)
+      await waitForRecord(opener, ordinal)
       playback.land(ordinal)
     },
     play: () => intents.setPlaying(true),
@@ -133,7 +133,7 @@ export function makePage(opener: Opener, playback: Playback): Page {
     load: (scenario) => load(opener, scenario),
     lines: async (from, to) => {
       const [first, last] = [ordinalOf(from), ordinalOf(to)]
-      await reached(opener, last)
+      await waitForRecord(opener, last)
       return linesOf(currentBranch(writer.session).trace, first, last)
     },
   }

@@ -39,15 +39,15 @@ export function commandFor(app: App, chords: readonly string[]): Command | null 
   const { settings } = app.store.getState()
   const withKey = (chord: string): readonly Command[] =>
     COMMANDS.filter((command) => keysOf(command, settings).includes(chord))
-  const wanted = chords.flatMap(withKey)
-  return wanted.find((command) => settings.keys[command.id] !== undefined) ?? wanted[0] ?? null
+  const candidates = chords.flatMap(withKey)
+  return candidates.find((command) => settings.keys[command.id] !== undefined) ?? candidates[0] ?? null
 }
 
 /** The chord that is the first key of a sequence such as `g 1`, or null. */
 export function prefixOf(app: App, chords: readonly string[]): string | null {
   const { settings } = app.store.getState()
-  const begun = COMMANDS.flatMap((command) => keysOf(command, settings).filter((key) => key.includes(' ')))
-  return chords.find((chord) => begun.some((key) => key.startsWith(`${chord} `))) ?? null
+  const sequences = COMMANDS.flatMap((command) => keysOf(command, settings).filter((key) => key.includes(' ')))
+  return chords.find((chord) => sequences.some((key) => key.startsWith(`${chord} `))) ?? null
 }
 
 /** Runs a command if it has an effect now. */

@@ -7,15 +7,15 @@ import { currentBranch } from '../session/session.ts'
 import { diagramCode } from '../session/diagramCode.ts'
 import { startAgain } from '../session/startAgain.ts'
 
-const SLOWEST = 1 / 16
-const FASTEST = 16
+const MIN_SPEED = 1 / 16
+const MAX_SPEED = 16
 
 function selectedOrdinal({ store }: App): number {
   const { selection } = store.getState()
   return selection?.kind === 'record' ? selection.ordinal : -1
 }
 
-function choose({ intents }: App, ordinal: number): void {
+function selectRecord({ intents }: App, ordinal: number): void {
   if (ordinal >= 0) intents.select({ kind: 'record', ordinal })
 }
 
@@ -27,7 +27,7 @@ function selectNeighbour(app: App, by: 1 | -1): void {
   const direction = selected < 0 ? -1 : by
   for (let k = selected < 0 ? body.newest : selected + by; k >= 0 && k < body.count; k += direction) {
     const record = body.slice(k, k + 1).find(({ fold }) => !fold)?.records[0]
-    if (record !== undefined) return choose(app, record)
+    if (record !== undefined) return selectRecord(app, record)
   }
 }
 
@@ -43,7 +43,7 @@ function follow(app: App, where: 'cause' | 'effect'): void {
     app.intents.setPlaying(false)
     app.intents.seek({ ordinal: found, at: trace.at[found] as number })
   }
-  choose(app, found)
+  selectRecord(app, found)
 }
 
 const isSelected = (app: App): boolean => selectedOrdinal(app) >= 0
@@ -88,12 +88,12 @@ export const PLAY_COMMANDS: readonly Command[] = [
     toEnd: { keys: ['End'], when: hasRun, run: ({ playback }) => playback.toEnd() },
     slower: {
       keys: ['[', 'Shift+ArrowDown'],
-      when: ({ store }) => store.getState().speed > SLOWEST,
+      when: ({ store }) => store.getState().speed > MIN_SPEED,
       run: ({ intents, store }) => intents.setSpeed(store.getState().speed / 2),
     },
     faster: {
       keys: [']', 'Shift+ArrowUp'],
-      when: ({ store }) => store.getState().speed < FASTEST,
+      when: ({ store }) => store.getState().speed < MAX_SPEED,
       run: ({ intents, store }) => intents.setSpeed(store.getState().speed * 2),
     },
     normalSpeed: { keys: ['\\'], run: ({ intents }) => intents.setSpeed(1) },

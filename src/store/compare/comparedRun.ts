@@ -5,6 +5,7 @@ import { AHEAD_MS } from '../session/sessionWriter.ts'
 import { currentBranch } from '../session/session.ts'
 
 const AHEAD_RECORDS = 20_000
+/** The worker gets a new goal only when the target time has moved by this much. */
 const SLACK_MS = 2000
 
 /** Simulates a branch as far ahead as the current one, at lower priority. Returns a function that stops it. */
@@ -12,10 +13,11 @@ export function keepBeside(app: App, id: string): () => void {
   const { store, client, opener } = app
   const { writer } = opener
   let requested: { readonly epoch: number; readonly untilMs: number } | null = null
-  const look = (): void => {
+  const updateGoal = (): void => {
     const session = store.getState()
     const branch = session.branches[id]
     if (!branch || session.current === id) return
+    // Epoch 0: the branch has not been sent to the worker yet.
     if (branch.epoch === 0) {
       const sent = { ...branch, epoch: writer.nextEpoch() }
       writer.setBranch(id, sent)
@@ -25,9 +27,9 @@ export function keepBeside(app: App, id: string): () => void {
     const untilMs = Math.max(session.cursor.at + AHEAD_MS, currentBranch(session).aheadMs)
     if (requested?.epoch === branch.epoch && Math.abs(requested.untilMs - untilMs) < SLACK_MS) return
     requested = { epoch: branch.epoch, untilMs }
-    const here = branch.trace.ordinalAt(session.cursor.at)
-    client.goal(id, untilMs, Math.max(currentBranch(session).trace.count, here + AHEAD_RECORDS), true)
+    const cursorOrdinal = branch.trace.ordinalAt(session.cursor.at)
+    client.goal(id, untilMs, Math.max(currentBranch(session).trace.count, cursorOrdinal + AHEAD_RECORDS), true)
   }
-  look()
-  return store.subscribe(look)
+  updateGoal()
+  return store.subscribe(updateGoal)
 }

@@ -7,12 +7,12 @@ import { addBranch } from '../session/edits.ts'
 import { currentBranch } from '../session/session.ts'
 import { startComparison } from './comparing.ts'
 
-/** `actions`: as the document has them. `name`: for the other branch, unless it exists already. */
+/** Compares with a branch that lacks `actions`, matched by JSON equality. Creates it as `name` if there is none. */
 export function compareWithout(app: App, actions: readonly Action[], name: string): void {
   const session = app.store.getState()
   const { document } = currentBranch(session)
-  const kept = (document.actions ?? []).filter((action) => !actions.some((other) => sameJson(action, other)))
-  const without = { ...document, actions: kept }
+  const remaining = (document.actions ?? []).filter((action) => !actions.some((other) => sameJson(action, other)))
+  const without = { ...document, actions: remaining }
   const id = branchWith(session, without) ?? addBranch(app.opener.writer, without, name)
   if (id !== null && id !== session.current) startComparison(app, id)
 }

@@ -16,31 +16,31 @@ import { currentBranch, type Session, type SessionStore } from '../session/sessi
 
 /** Safari refuses more than 100 changes of the history in 30 s. */
 const MIN_INTERVAL_MS = 1000
-const REST_MS = 250
+const DEBOUNCE_MS = 250
 
 /** Parts of the session that start a new history entry when they change. */
-function placeOf(session: Session): readonly unknown[] {
+function historyKeyOf(session: Session): readonly unknown[] {
   const { view, current } = session
   // The document of a live cluster grows every second.
   const document = isLive(session) ? null : currentBranch(session).document
   const compared = comparedBranch(session, comparing.getState().with)
-  const seen = [view.depth, view.figure, view.hidden.join()]
-  return [session.workspace, current, document, compared, ...seen]
+  const viewParts = [view.depth, view.figure, view.hidden.join()]
+  return [session.workspace, current, document, compared, ...viewParts]
 }
 
-const REWRITTEN = ['workspace', 'cursor', 'lang', 'selection', 'isImported'] as const
+const REPLACE_STATE_KEYS = ['workspace', 'cursor', 'lang', 'selection', 'isImported'] as const
 
 /** Whether parts changed that are written into the current history entry. */
-function isRewritten(session: Session, before: Session): boolean {
-  const marked = markersOf(session) !== markersOf(before)
-  return marked || REWRITTEN.some((part) => session[part] !== before[part])
+function needsReplaceState(session: Session, before: Session): boolean {
+  const markersChanged = markersOf(session) !== markersOf(before)
+  return markersChanged || REPLACE_STATE_KEYS.some((part) => session[part] !== before[part])
 }
 
 /** Opens the fragment of a history entry, and the workspace that was open there, if known. */
 type Follow = (fragment: string, workspace: string | null) => void
 
 /** A scenario as the user left it, and whether its position starts a history entry. */
-interface Left {
+interface PreviousScenario {
   readonly session: Session
   readonly lesson: PlayingLesson
   readonly push: boolean
@@ -48,7 +48,7 @@ interface Left {
 
 /** Writes the session's links into the address bar and the history. */
 export class AddressBar {
-  private place: readonly unknown[]
+  private historyKey: readonly unknown[]
   /** Fragment and workspace of the current history entry. */
   private written = ''
   private workspace = ''
@@ -58,15 +58,15 @@ export class AddressBar {
   /** Whether another scenario was opened whose first records have not arrived. */
   private awaitsNewScenario = false
   /** The user went back or forward in the history; the entry is being opened. */
-  private following = false
+  private isNavigating = false
   private timer: ReturnType<typeof setTimeout> | null = null
   /**
    * The session of a scenario that the user left before its last position was written; written first, so that Back
    * leads there.
    */
-  private left: Left | null = null
-  /** The lesson in the address, with its workspace: the player ends it before this class hears of another scenario. */
-  private played: { readonly workspace: string; readonly lesson: PlayingLesson }
+  private previous: PreviousScenario | null = null
+  /** The lesson in the address, with its workspace. Cached: a lesson ends before a scenario switch is reported here. */
+  private addressLesson: { readonly workspace: string; readonly lesson: PlayingLesson }
   private writeCount = 0
   private readonly unsubscribe: () => void
   private readonly store: SessionStore
@@ -78,8 +78,8 @@ export class AddressBar {
     this.store = store
     this.page = page
     this.follow = follow
-    this.place = placeOf(store.getState())
-    this.played = { workspace: store.getState().workspace, lesson: ownLesson(panels.getState()) }
+    this.historyKey = historyKeyOf(store.getState())
+    this.addressLesson = { workspace: store.getState().workspace, lesson: ownLesson(panels.getState()) }
     const listening = new AbortController()
     const { signal } = listening
     for (const name of ['popstate', 'hashchange']) page.addEventListener(name, () => this.onPop(), { signal })
@@ -107,8 +107,8 @@ export class AddressBar {
     const session = this.store.getState()
     this.push = false
     this.awaitsNewScenario = false
-    this.following = false
-    this.place = placeOf(session)
+    this.isNavigating = false
+    this.historyKey = historyKeyOf(session)
     this.workspace = session.workspace
     this.page.history.replaceState({ workspace: session.workspace }, '')
     this.hidePrivate()
@@ -127,32 +127,32 @@ export class AddressBar {
   private onLessonChange(lesson: PlayingLesson): void {
     const { workspace } = this.store.getState()
     if (lesson === null && this.lessonOf(workspace) === null) return
-    this.played = { workspace, lesson }
-    if (!this.following) this.schedule()
+    this.addressLesson = { workspace, lesson }
+    if (!this.isNavigating) this.schedule()
   }
 
   private lessonOf(workspace: string): PlayingLesson {
-    return this.played.workspace === workspace ? this.played.lesson : null
+    return this.addressLesson.workspace === workspace ? this.addressLesson.lesson : null
   }
 
   private onSessionChange(session: Session, before: Session): void {
     if (session.order.length === 0) return
-    const isLeft = session.workspace !== before.workspace && before.order.length > 0
-    if (isLeft && this.timer !== null && !this.following)
-      this.left ??= { session: before, lesson: this.lessonOf(before.workspace), push: this.push }
-    const next = placeOf(session)
+    const hasLeftWorkspace = session.workspace !== before.workspace && before.order.length > 0
+    if (hasLeftWorkspace && this.timer !== null && !this.isNavigating)
+      this.previous ??= { session: before, lesson: this.lessonOf(before.workspace), push: this.push }
+    const next = historyKeyOf(session)
     // If only the id of the workspace changed, its branches are the same objects.
-    this.awaitsNewScenario ||= next[0] !== this.place[0] && session.branches !== before.branches
+    this.awaitsNewScenario ||= next[0] !== this.historyKey[0] && session.branches !== before.branches
     // Another scenario adds its history entry once its first records have arrived, regardless of other changes until
     // then.
     if (session.opening && this.awaitsNewScenario) return
     const { awaitsNewScenario } = this
     this.awaitsNewScenario = false
-    const moved = next.some((part, i) => i > 0 && part !== this.place[i])
-    this.place = next
-    if (session.opening || this.following) return
+    const moved = next.some((part, i) => i > 0 && part !== this.historyKey[i])
+    this.historyKey = next
+    if (session.opening || this.isNavigating) return
     this.push ||= awaitsNewScenario || (moved && !before.opening)
-    if (moved || isRewritten(session, before)) this.schedule()
+    if (moved || needsReplaceState(session, before)) this.schedule()
   }
 
   private schedule(): void {
@@ -160,8 +160,8 @@ export class AddressBar {
       if (!this.push) return
       clearTimeout(this.timer)
     }
-    const rest = Math.max(REST_MS, this.wroteAt + MIN_INTERVAL_MS - this.page.performance.now())
-    this.timer = setTimeout(() => void this.write(), this.push ? 0 : rest)
+    const delayMs = Math.max(DEBOUNCE_MS, this.wroteAt + MIN_INTERVAL_MS - this.page.performance.now())
+    this.timer = setTimeout(() => void this.write(), this.push ? 0 : delayMs)
   }
 
   private async write(): Promise<void> {
@@ -170,22 +170,22 @@ export class AddressBar {
     const thisWrite = this.writeCount
     const session = this.store.getState()
     if (session.opening) return this.schedule()
-    const { left } = this
-    this.left = null
-    if (left) {
-      const { workspace } = left.session
-      const last = await addressOf(left.session, left.lesson)
+    const { previous } = this
+    this.previous = null
+    if (previous) {
+      const { workspace } = previous.session
+      const last = await addressOf(previous.session, previous.lesson)
       if (thisWrite !== this.writeCount) return
-      this.push = left.push
-      if (last !== null) this.put(last, workspace)
+      this.push = previous.push
+      if (last !== null) this.writeEntry(last, workspace)
       this.push = true
     }
     const link = await addressOf(session, this.lessonOf(session.workspace))
     const isNew = link !== this.written || this.workspace !== session.workspace
-    if (thisWrite === this.writeCount && isNew && link !== null) this.put(link, session.workspace)
+    if (thisWrite === this.writeCount && isNew && link !== null) this.writeEntry(link, session.workspace)
   }
 
-  private put(link: string, workspace: string): void {
+  private writeEntry(link: string, workspace: string): void {
     const { history, performance } = this.page
     if (this.push && link !== this.written) history.pushState({ workspace }, '', link)
     else history.replaceState({ workspace }, '', link)
@@ -197,13 +197,13 @@ export class AddressBar {
 
   private onPop(): void {
     const { hash } = this.page.location
-    const there = workspaceIn(this.page.history.state)
-    if (hash === this.written && (there ?? this.workspace) === this.workspace) return
+    const entryWorkspace = workspaceIn(this.page.history.state)
+    if (hash === this.written && (entryWorkspace ?? this.workspace) === this.workspace) return
     this.writeCount += 1
-    this.left = null
+    this.previous = null
     this.written = hash
-    this.workspace = there ?? ''
-    this.following = true
-    this.follow(hash, there)
+    this.workspace = entryWorkspace ?? ''
+    this.isNavigating = true
+    this.follow(hash, entryWorkspace)
   }
 }

@@ -1,7 +1,7 @@
 /** Compression of links with the browser's raw deflate. */
 import { joinBytes } from '#model/import/input.ts'
 
-async function piped(bytes: Uint8Array, through: GenericTransformStream, limit: number): Promise<Uint8Array> {
+async function transformBytes(bytes: Uint8Array, through: GenericTransformStream, limit: number): Promise<Uint8Array> {
   const reader = new Blob([bytes as BlobPart]).stream().pipeThrough<Uint8Array<ArrayBuffer>>(through).getReader()
   const parts: Uint8Array[] = []
   let size = 0
@@ -17,7 +17,7 @@ async function piped(bytes: Uint8Array, through: GenericTransformStream, limit: 
 }
 
 export function deflate(bytes: Uint8Array): Promise<Uint8Array> {
-  return piped(bytes, new CompressionStream('deflate-raw'), Infinity)
+  return transformBytes(bytes, new CompressionStream('deflate-raw'), Infinity)
 }
 
 /**
@@ -25,5 +25,5 @@ export function deflate(bytes: Uint8Array): Promise<Uint8Array> {
  * data is damaged.
  */
 export function inflate(bytes: Uint8Array, limit: number): Promise<Uint8Array> {
-  return piped(bytes, new DecompressionStream('deflate-raw'), limit)
+  return transformBytes(bytes, new DecompressionStream('deflate-raw'), limit)
 }

@@ -42,9 +42,9 @@ function isReloadOf(page: Window, hash: string): boolean {
 
 /** Returns the position stored for this address, or null if there is none. */
 export function lastPlace(page: Window): LinkPosition | null {
-  const left = parseOrUndefined(tryStorage(() => page.sessionStorage.getItem(KEY)) ?? '')
-  if (!isPlainObject(left)) return null
-  const { hash, ordinal, at } = left
+  const stored = parseOrUndefined(tryStorage(() => page.sessionStorage.getItem(KEY)) ?? '')
+  if (!isPlainObject(stored)) return null
+  const { hash, ordinal, at } = stored
   if (typeof hash !== 'string' || (hash !== page.location.hash && !isReloadOf(page, hash))) return null
   if (!Number.isInteger(ordinal) || !Number.isInteger(at)) return null
   return { ordinal: ordinal as number, at: at as number, name: '', checksum: null }

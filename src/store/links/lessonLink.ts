@@ -25,7 +25,7 @@ export async function readLessonInput(input: unknown): Promise<Result<Lesson, re
   return { ok: false, error: [issueAt('/scenario', coded('unknownBuiltIn', { id: parsed.value.scenario as string }))] }
 }
 
-/** Null if the input has errors, which a notice lists. `name`: of the file; null for a link. */
+/** Parses a lesson, or shows its errors in a notice and returns null. `name`: the file name; null for a link. */
 export async function readOrReport({ intents }: App, input: unknown, name: string | null): Promise<Lesson | null> {
   const read = await readLessonInput(input)
   if (read.ok) return read.value
@@ -58,7 +58,7 @@ async function lessonIn(app: App, { lesson, briefing, position, scenario }: Open
   return builtIn
 }
 
-/** Plays a lesson on the open run at its cursor, unless that lies before the part. */
+/** Starts a lesson at `part` on the open run. Keeps the cursor, unless the cursor is before that part. */
 export async function playHere(app: App, lesson: Lesson, part: number): Promise<void> {
   const { store, panels, intents } = app
   const { cursor, selection, view } = store.getState()
@@ -73,7 +73,7 @@ export async function playHere(app: App, lesson: Lesson, part: number): Promise<
   intents.select(selection)
 }
 
-/** `settled`: resolves when the cursor is at the link's own moment; null if it has none. */
+/** Plays a link's lesson. `settled` resolves when the cursor is at the link's position; null if the link has none. */
 export async function playLinkedLesson(app: App, link: OpenedLink, settled: Promise<void> | null): Promise<void> {
   if (!link.lesson && !link.briefing) return ownLesson(app.panels.getState()) ? endLesson(app) : undefined
   const { workspace } = app.store.getState()

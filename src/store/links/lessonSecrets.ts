@@ -7,7 +7,7 @@ import { parseScenario } from '#model/scenario/parse.ts'
 
 type Replace = (document: ScenarioDocument) => ScenarioDocument
 
-/** Rebuilds a lesson from its scenario, and from one variant of the scenario for each solution and answer. */
+/** Applies `replace` to a lesson's scenario, and to each solution and answer, wrapped as a variant of that scenario. */
 function mapDocuments(lesson: Lesson, replace: Replace): Lesson {
   const scenario = replace(lesson.scenario)
   const actionsOf = (actions: readonly LessonAction[]): readonly LessonAction[] => {
@@ -38,7 +38,7 @@ function mapDocuments(lesson: Lesson, replace: Replace): Lesson {
   return { ...lesson, scenario, parts, ...(lesson.review ? { review: lesson.review.map(questionOf) } : {}) }
 }
 
-/** The page asks again for every position of its cursor. */
+/** Cache for `lessonDocuments`, which is called again whenever the cursor moves. */
 const DOCUMENTS = new WeakMap<Lesson, readonly ScenarioDocument[]>()
 
 /** Every document whose values a lesson contains, its scenario first. */

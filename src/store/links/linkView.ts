@@ -39,7 +39,7 @@ function isDetailed({ view, position, compared, briefing }: OpenedLink): boolean
   return parts.some((part) => part !== undefined && part !== null)
 }
 
-/** A link says only whether everything is followed: its moment tells the instance. */
+/** A link stores only `follow=all`. A single followed instance is derived from the link's position instead. */
 export function followOf({ follow }: LinkView): Follow | null {
   return follow === 'all' ? { kind: 'all' } : null
 }

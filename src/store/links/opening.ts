@@ -48,28 +48,28 @@ export interface Visit {
 /** Opens a built-in scenario by its id; returns false if there is none. */
 export async function openBuiltIn(opener: Opener, id: string): Promise<boolean> {
   await loadBuiltIn()
-  return openKnown(opener, id)
+  return openLoadedBuiltIn(opener, id)
 }
 
-/** Opens a built-in scenario: the user's stored work on it at its place, else at its start. */
+/** Opens the user's stored workspace for a built-in scenario where it was left, or else the scenario at its start. */
 export async function chooseBuiltIn(opener: Opener, id: string): Promise<void> {
   await loadBuiltIn()
-  await openKeptOrKnown(opener, id)
+  await restoreOrOpenBuiltIn(opener, id)
 }
 
-async function openKeptOrKnown(opener: Opener, id: string): Promise<void> {
+async function restoreOrOpenBuiltIn(opener: Opener, id: string): Promise<void> {
   const document = builtIn(id)
-  const kept = document ? await storedWorkspace(opener, document, id) : null
-  if (!kept || !openWorkspace(opener.writer, kept, null)) openKnown(opener, id)
+  const stored = document ? await storedWorkspace(opener, document, id) : null
+  if (!stored || !openWorkspace(opener.writer, stored, null)) openLoadedBuiltIn(opener, id)
 }
 
-/** Starts a run in which nothing has happened yet. */
+/** Starts playback if the cursor is still at the very beginning of the run. */
 export function playFromStart({ writer, intents }: Opener): void {
   const { order, cursor } = writer.session
   if (order.length > 0 && cursor.ordinal < 0 && cursor.at === 0) intents.setPlaying(true)
 }
 
-function openKnown({ writer }: Opener, id: string): boolean {
+function openLoadedBuiltIn({ writer }: Opener, id: string): boolean {
   const document = builtIn(id)
   if (!document) return false
   openDocument(writer, document, { name: titleOf(document, writer.session.lang), base: id, at: startOf(id) })
@@ -102,9 +102,9 @@ export function branchWith(session: Session, document: ScenarioDocument): string
 export async function openLink(opener: Opener, fragment: string, visit: Visit): Promise<void> {
   const { writer } = opener
   const own = keptIn(fragment)
-  if (own !== null) return openOwn(opener, own, fragment, visit)
+  if (own !== null) return openWorkspaceAddress(opener, own, fragment, visit)
   if (/^#?\/?$/.test(fragment)) {
-    await openFirst(opener)
+    await openDefaultScenario(opener)
     return visit.plays ? playFromStart(opener) : undefined
   }
   // A link with its own scenario needs no built-in one, unless stored work that is based on one is restored.
@@ -116,14 +116,14 @@ export async function openLink(opener: Opener, fragment: string, visit: Visit): 
     writer.notify({ key: `notice.link.${code}`, params: { about }, tone: 'error', cause, ...details })
   }
   if (!link.scenario) {
-    if (writer.session.order.length === 0) await openFirst(opener)
+    if (writer.session.order.length === 0) await openDefaultScenario(opener)
     return
   }
   await goTo(opener, link, link.scenario, visit)
 }
 
-function openFirst(opener: Opener): Promise<void> {
-  return openKeptOrKnown(
+function openDefaultScenario(opener: Opener): Promise<void> {
+  return restoreOrOpenBuiltIn(
     opener,
     !opener.writer.session.embed && hasVisitedPlayground(opener.storage) ? PLAYGROUND : FIRST,
   )
@@ -138,29 +138,29 @@ async function storedWorkspace(
   return persistence.mayHold() ? (await persistence.workspaceStore()).find(document, base) : null
 }
 
-/** Opens a workspace whose scenario is private or too large for a link: its address has its id in this browser. */
-async function openOwn(opener: Opener, id: string, fragment: string, visit: Visit): Promise<void> {
+/** Opens an address `#/kept/ID`: a workspace stored in this browser, because it is private or too large for a link. */
+async function openWorkspaceAddress(opener: Opener, id: string, fragment: string, visit: Visit): Promise<void> {
   const { writer, intents } = opener
   const [{ ownMomentIn }] = await Promise.all([loadCodec(), loadBuiltIn()])
   // Another tab may have changed the workspace, which then has a new id in this one.
-  const now = visit.isReload ? id : (await opener.persistence.workspaceStore()).nowOf(id)
-  if (!(await openStored(opener, now))) {
+  const currentId = visit.isReload ? id : (await opener.persistence.workspaceStore()).nowOf(id)
+  if (!(await openStored(opener, currentId))) {
     writer.notify({ key: 'notice.keep.elsewhere', params: {}, tone: 'error' })
-    if (writer.session.order.length === 0) await openFirst(opener)
+    if (writer.session.order.length === 0) await openDefaultScenario(opener)
     return
   }
   const { view, position, selection, branch, comparedWith, isDocument } = ownMomentIn(fragment)
-  const isThere = (): boolean => isDocument?.(currentBranch(writer.session).document) ?? true
+  const isAddressedDocument = (): boolean => isDocument?.(currentBranch(writer.session).document) ?? true
   // After a reload the stored workspace is newer than the address.
   if (!visit.isReload && branch !== null) switchBranch(writer, branch)
-  if (!visit.isReload && isDocument && !isThere()) undoOrRedoTo(writer, isDocument)
+  if (!visit.isReload && isDocument && !isAddressedDocument()) undoOrRedoTo(writer, isDocument)
   if (view) {
     intents.setView(view)
     intents.select(selection)
     compareWith(comparedWith)
   }
   if (!visit.isReload) intents.setPlaying(false)
-  const place = visit.place ?? (isThere() || !visit.isReload ? position : null)
+  const place = visit.place ?? (isAddressedDocument() || !visit.isReload ? position : null)
   if (place) void settle(opener, place)
   else if (view && !visit.isReload) intents.seek({ ordinal: -1, at: 0 })
 }
@@ -169,8 +169,8 @@ async function openOwn(opener: Opener, id: string, fragment: string, visit: Visi
 export async function openStored({ writer, persistence }: Opener, id: string): Promise<boolean> {
   const workspaceStore = await persistence.workspaceStore()
   if (writer.session.order.length > 0 && writer.session.workspace === id) return true
-  const kept = await workspaceStore.open(id)
-  return kept !== null && openWorkspace(writer, kept, null)
+  const stored = await workspaceStore.open(id)
+  return stored !== null && openWorkspace(writer, stored, null)
 }
 
 type OpenedScenario = NonNullable<OpenedLink['scenario']>
@@ -181,11 +181,11 @@ async function goTo(opener: Opener, link: OpenedLink, { document, base }: Opened
   const position = visit.place ?? link.position
   const at = position ? { ordinal: position.ordinal, at: Math.max(0, position.at) } : null
   const { order, workspace } = writer.session
-  const isHere = order.length > 0 && writer.session.base === base && (visit.workspace ?? workspace) === workspace
+  const isOpen = order.length > 0 && writer.session.base === base && (visit.workspace ?? workspace) === workspace
   // The view comes first, so that only the view of the link is loaded.
   intents.setView(viewOf(link, preferredFigure(opener.storage, writer.session.embed)))
-  if (!isHere || !switchTo(opener, document, at ?? startOf(base)))
-    await openFresh(opener, { document, base, at, visit })
+  if (!isOpen || !switchTo(opener, document, at ?? startOf(base)))
+    await restoreOrOpenDocument(opener, { document, base, at, visit })
   if (view.markers !== undefined)
     intents.setMarkers(joined(currentBranch(writer.session).markers, markersIn(view.markers)))
   const lang = LANGS.find((one) => one === view.lang)
@@ -215,22 +215,22 @@ function switchTo({ writer, intents }: Opener, document: ScenarioDocument, at: C
   return true
 }
 
-interface Fresh extends Pick<OpenedScenario, 'document' | 'base'> {
+interface DocumentToOpen extends Pick<OpenedScenario, 'document' | 'base'> {
   /** Null if the link names no moment: a stored workspace then opens where the user left it. */
   readonly at: Cursor | null
   readonly visit: Visit
 }
 
-async function openFresh(opener: Opener, { document, base, at, visit }: Fresh): Promise<void> {
+async function restoreOrOpenDocument(opener: Opener, { document, base, at, visit }: DocumentToOpen): Promise<void> {
   const { writer, persistence } = opener
   const { workspace, restore, isReload = false } = visit
-  const left = workspace ? await (await persistence.workspaceStore()).open(workspace) : null
-  if (left && openWorkspace(writer, left, null)) {
+  const fromHistory = workspace ? await (await persistence.workspaceStore()).open(workspace) : null
+  if (fromHistory && openWorkspace(writer, fromHistory, null)) {
     const isNewer = isReload && !sameDocument(currentBranch(writer.session).document, document)
     if (isNewer || switchTo(opener, document, at ?? startOf(base))) return
   }
-  const kept = restore ? await storedWorkspace(opener, document, base) : null
-  if (kept && openWorkspace(writer, kept, at)) return
+  const stored = restore ? await storedWorkspace(opener, document, base) : null
+  if (stored && openWorkspace(writer, stored, at)) return
   openDocument(writer, document, { name: titleOf(document, writer.session.lang), base, at: at ?? startOf(base) })
 }
 
@@ -240,17 +240,17 @@ async function openFresh(opener: Opener, { document, base, at, visit }: Fresh): 
 export async function settle({ writer, intents }: Opener, position: LinkPosition): Promise<void> {
   const { momentIn } = await loadCodec()
   const id = writer.session.current
-  const elsewhere = (): boolean => writer.session.current !== id || !writer.session.branches[id]
-  const found = () => (elsewhere() ? null : momentIn(currentBranch(writer.session), position))
-  const isLeft = (): boolean => elsewhere() || (writer.session.replaying ?? null) === null
-  if (found() === null) {
+  const hasLeftBranch = (): boolean => writer.session.current !== id || !writer.session.branches[id]
+  const findMoment = () => (hasLeftBranch() ? null : momentIn(currentBranch(writer.session), position))
+  const isCancelled = (): boolean => hasLeftBranch() || (writer.session.replaying ?? null) === null
+  if (findMoment() === null) {
     writer.set({ replaying: position.ordinal })
-    await until(writer, () => isLeft() || found() !== null)
-    const stopped = isLeft()
+    await until(writer, () => isCancelled() || findMoment() !== null)
+    const stopped = isCancelled()
     writer.set({ replaying: null })
     if (stopped) return
   }
-  const moment = found()
+  const moment = findMoment()
   if (!moment) return
   const { trace } = currentBranch(writer.session)
   const { ordinal, how } = moment

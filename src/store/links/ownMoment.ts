@@ -15,7 +15,7 @@ import { ownAddress } from './ownAddress.ts'
 
 export interface OwnMoment {
   readonly position: LinkPosition | null
-  /** Null for an address without a query, as released versions wrote it. */
+  /** Null for an address without a query, as earlier releases wrote it. */
   readonly view: Pick<ViewOptions, 'depth' | 'follow' | 'figure'> | null
   readonly selection: Selection | null
   /** Ids of the branch, and of the branch that it is compared with. */

@@ -10,8 +10,8 @@ export function playingLesson({ lesson, part }: OpenPanels): LinkLesson<Lesson> 
 }
 
 /**
- * The lesson for the address bar, whole, so that a reload loses nothing. Built-in lessons and previews have their own
- * ways through a reload.
+ * The lesson for the address bar, including speaker notes, so that a reload loses nothing. Null for built-in lessons
+ * and while the editor is open: those are restored separately.
  */
 export function ownLesson({ editor, lesson, part }: OpenPanels): LinkLesson<Lesson> | null {
   return editor === null && lesson && lesson.id === undefined ? { source: lesson, part } : null

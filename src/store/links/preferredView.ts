@@ -4,7 +4,7 @@ import type { Store } from '../persistence/persist.ts'
 import { tryStorage } from '../persistence/failure.ts'
 
 const VIEW_KEY = 'mesoscope.view'
-/** Set once the lab was used, which `ui/shell/early.js` reads; `playground` once the playground was open. */
+/** `1` once the lab was opened, `playground` once the playground was. Also read by `ui/shell/early.js`. */
 const LAB_KEY = 'mesoscope.lab'
 
 const read = (storage: Store, key: string) => tryStorage(() => storage.getItem(key)) ?? null

@@ -4,7 +4,7 @@
  */
 import { type Input, isHiddenPath } from '#model/import/input.ts'
 
-/** A worker cannot be given `bytes`, but it can be given the `blob`. */
+/** An input file with its `Blob`, which can be posted to a worker, unlike the function `bytes`. */
 export type Source = Input & { readonly blob: Blob }
 
 /** Source of a single selected file. */

@@ -17,13 +17,14 @@ import { linkViewOf } from './linkView.ts'
 import { ownAddressOf } from './ownMoment.ts'
 import { isPrivate, linkedDocuments } from './privacy.ts'
 
-const SUMS = new WeakMap<TraceStore, { readonly cuts: number; readonly sums: TraceChecksums }>()
+const CHECKSUM_CACHE = new WeakMap<TraceStore, { readonly cuts: number; readonly sums: TraceChecksums }>()
 
-function sumsOf(trace: TraceStore): TraceChecksums {
-  const known = SUMS.get(trace)
+/** Cached checksums of a trace; rebuilt when an edit truncates the trace, which increments `cuts`. */
+function checksumsOf(trace: TraceStore): TraceChecksums {
+  const known = CHECKSUM_CACHE.get(trace)
   if (known?.cuts === trace.cuts) return known.sums
   const sums = new TraceChecksums(trace)
-  SUMS.set(trace, { cuts: trace.cuts, sums })
+  CHECKSUM_CACHE.set(trace, { cuts: trace.cuts, sums })
   return sums
 }
 
@@ -38,30 +39,30 @@ function partsOf(session: Session, lesson: PlayingLesson): LinkParts {
   return {
     document,
     base: original && session.base !== null ? { id: session.base, document: original } : null,
-    position: ordinal >= 0 && ordinal < trace.count ? positionOf(trace, ordinal, sumsOf(trace)) : null,
+    position: ordinal >= 0 && ordinal < trace.count ? positionOf(trace, ordinal, checksumsOf(trace)) : null,
     view: linkViewOf(session),
     compared: comparedOf(session),
     lesson,
   }
 }
 
-function nameOf({ parent, isNamed, name }: Branch): string | null {
+function customNameOf({ parent, isNamed, name }: Branch): string | null {
   return parent !== null || isNamed === true ? name : null
 }
 
 function comparedOf(session: Session): LinkCompared | null {
   const id = comparedBranch(session, comparing.getState().with)
   const other = id === null ? undefined : session.branches[id]
-  return other ? { document: other.document, names: [nameOf(currentBranch(session)), nameOf(other)] } : null
+  return other ? { document: other.document, names: [customNameOf(currentBranch(session)), customNameOf(other)] } : null
 }
 
 /** Number of records summed before the page can draw again: a few ms. */
 const RECORDS_AT_ONCE = 8192
 
 /** Computes the checksum of a long run in slices, so that the page can draw in between. */
-async function prepared(session: Session): Promise<void> {
+async function prepareChecksums(session: Session): Promise<void> {
   const { trace } = currentBranch(session)
-  while (!sumsOf(trace).prepare(session.cursor.ordinal, RECORDS_AT_ONCE)) {
+  while (!checksumsOf(trace).prepare(session.cursor.ordinal, RECORDS_AT_ONCE)) {
     await new Promise((resolve) => setTimeout(resolve, 0))
   }
 }
@@ -91,7 +92,7 @@ export function sharedDocuments(session: Session, lesson: PlayingLesson): readon
   return [...linkedDocuments(session), ...(typeof lesson?.source === 'object' ? lessonDocuments(lesson.source) : [])]
 }
 
-async function encoded(parts: LinkParts, isOriginal: boolean): Promise<string | null> {
+async function encodeFragment(parts: LinkParts, isOriginal: boolean): Promise<string | null> {
   const link = await encodeLink(isOriginal ? parts : redactedParts(parts), deflate)
   return link.ok ? link.value : null
 }
@@ -102,7 +103,7 @@ export async function linkOfLesson(lesson: Lesson, isOriginal: boolean): Promise
   const base = await baseOf(document)
   const { figure } = viewOfPart(lesson, 0)
   const view = figure ? { view: figure } : {}
-  return encoded({ document, base, view, lesson: { source: lesson, part: 0 } }, isOriginal)
+  return encodeFragment({ document, base, view, lesson: { source: lesson, part: 0 } }, isOriginal)
 }
 
 /**
@@ -114,8 +115,8 @@ export async function linkOf(
   lesson: PlayingLesson = null,
   isOriginal = false,
 ): Promise<string | null> {
-  await prepared(session)
-  return encoded(partsOf(session, lesson), isOriginal)
+  await prepareChecksums(session)
+  return encodeFragment(partsOf(session, lesson), isOriginal)
 }
 
 /** The fragment for the address bar. Null: an embedded page stores nothing, so it keeps its address. */

@@ -12,14 +12,14 @@ import { isLive, live, type Live, type Talk } from './live.ts'
 
 /** Interval at which the document is extended to the present. */
 const GROW_MS = 1000
-/** If the newest edit is younger than `NEWS_MS`, playing starts this long before it. */
+/** If the newest edit is younger than `RECENT_EDIT_MS`, playing starts this long before it. */
 const BEFORE_EDIT_MS = 20
-const NEWS_MS = 20_000
-const TALKS_KEPT = 20
+const RECENT_EDIT_MS = 20_000
+const MAX_REQUESTS = 20
 /** Number of edits after which the document is loaded again, because the server folds repeated calls. */
 const RELOAD_EDITS = 500
-/** Extending a long session takes time; it may use at most one part in this many. */
-const GROW_SHARE = 10
+/** Extending a long session is slow, so the next extension waits this many times the duration of the last one. */
+const GROW_BACKOFF_FACTOR = 10
 
 type Clock = Pick<Live, 'now' | 'speed' | 'paused' | 'full'>
 type State = Clock & Pick<Live, 'talks'> & { readonly edits: number }
@@ -42,8 +42,8 @@ export class LiveLink {
   private readonly app: App
   private document: ScenarioDocument | null = null
   private isAnnounced = false
-  private isTouched = false
-  private sentAt = 0
+  private hasUserInteracted = false
+  private clockReceivedAt = 0
   private grownTo = 0
   private nextGrowAt = 0
   private editsSinceLoad = 0
@@ -60,49 +60,49 @@ export class LiveLink {
 
   connect(): void {
     const source = new EventSource('live/events')
-    const hear = <T>(name: string, heard: (data: T) => void) =>
-      source.addEventListener(name, (event) => heard(JSON.parse((event as MessageEvent<string>).data) as T))
-    hear<State>('session', (state) => this.begin(state))
-    hear<Clock>('now', (state) => this.tick(state))
-    hear<Action>('edit', (action) => this.edited(action))
-    hear<Talk>('talk', (talk) => live.setState({ talks: [...live.getState().talks, talk].slice(-TALKS_KEPT) }))
-    hear('reset', () => void this.begun())
+    const onEvent = <T>(name: string, handler: (data: T) => void) =>
+      source.addEventListener(name, (event) => handler(JSON.parse((event as MessageEvent<string>).data) as T))
+    onEvent<State>('session', (state) => this.onSession(state))
+    onEvent<Clock>('now', (state) => this.onClock(state))
+    onEvent<Action>('edit', (action) => this.onEdit(action))
+    onEvent<Talk>('talk', (talk) => live.setState({ talks: [...live.getState().talks, talk].slice(-MAX_REQUESTS) }))
+    onEvent('reset', () => void this.onReset())
     live.setState({ watch: () => void this.watch(), send: (action) => void this.send(action) })
     setInterval(() => this.grow(), GROW_MS)
     for (const name of ['pointerdown', 'keydown'])
-      window.addEventListener(name, () => (this.isTouched = true), { once: true, capture: true })
+      window.addEventListener(name, () => (this.hasUserInteracted = true), { once: true, capture: true })
     this.app.store.subscribe((session, before) => {
       if (this.isBehind && currentBranch(session).halted !== null) this.grow()
       if (before.playing && !session.playing && live.getState().follows) live.setState({ follows: false })
     })
   }
 
-  private begin({ now, speed, paused, full, edits, talks }: State): void {
-    live.setState({ now, speed, paused, full, talks: talks.slice(-TALKS_KEPT) })
-    this.sentAt = performance.now()
+  private onSession({ now, speed, paused, full, edits, talks }: State): void {
+    live.setState({ now, speed, paused, full, talks: talks.slice(-MAX_REQUESTS) })
+    this.clockReceivedAt = performance.now()
     // The document may have grown during a reload or a lost connection.
     this.document = null
     if (isLive(this.app.store.getState())) void this.load()
     else if (edits > 0 || isShownAtOnce()) this.announce()
   }
 
-  private async begun(): Promise<void> {
+  private async onReset(): Promise<void> {
     this.document = null
     if (isLive(this.app.store.getState())) await this.watch()
   }
 
-  private tick(state: Clock): void {
+  private onClock(state: Clock): void {
     live.setState(state)
-    this.sentAt = performance.now()
+    this.clockReceivedAt = performance.now()
   }
 
   /** Current virtual ms of the cluster, extrapolated from the server's last message. */
   private get now(): number {
     const { now, speed, paused } = live.getState()
-    return paused ? now : Math.floor(now + (performance.now() - this.sentAt) * speed)
+    return paused ? now : Math.floor(now + (performance.now() - this.clockReceivedAt) * speed)
   }
 
-  private edited(action: Action): void {
+  private onEdit(action: Action): void {
     const { document } = this
     this.editsInLoad?.push(action)
     if (document && !this.editsInLoad) {
@@ -120,10 +120,10 @@ export class LiveLink {
     if (this.isAnnounced) return
     this.isAnnounced = true
     const { cursor, playing, order, base } = this.app.store.getState()
-    // A link starts to play by itself, and pauses by itself at a result.
+    // Playback starts and pauses automatically, so neither state shows that the user is at work.
     const isUnattended = cursor.ordinal < 0 || playing || this.app.playback.pace.getState().pause?.cursor === cursor
-    const isFirst = (isUnattended || base === PLAYGROUND) && order.length === 1 && base !== null
-    if (isFirst && !this.isTouched) return void this.watch()
+    const canSwitch = (isUnattended || base === PLAYGROUND) && order.length === 1 && base !== null
+    if (canSwitch && !this.hasUserInteracted) return void this.watch()
     const act = { label: 'notice.live.watch', run: () => void this.watch() } as const
     this.app.intents.notify({ key: 'notice.live', params: {}, tone: 'info', act })
   }
@@ -160,7 +160,7 @@ export class LiveLink {
     live.setState({ shownIn: { workspace, branch: current } })
     // If the cluster has no recent edit, playing starts at the present.
     const newest = document.actions?.at(-1)?.atMs ?? Number.NEGATIVE_INFINITY
-    this.follow(untilMs - newest < NEWS_MS ? Math.max(0, newest - BEFORE_EDIT_MS) : untilMs)
+    this.follow(untilMs - newest < RECENT_EDIT_MS ? Math.max(0, newest - BEFORE_EDIT_MS) : untilMs)
   }
 
   /** Moves the cursor to a moment and plays from there once the run has reached it. */
@@ -204,7 +204,7 @@ export class LiveLink {
     if (untilMs <= this.grownTo && currentBranch(session).document.untilMs === this.grownTo) return
     this.grownTo = untilMs
     followDocument(this.app.opener.writer, { ...document, untilMs })
-    this.nextGrowAt = startedAt + (performance.now() - startedAt) * GROW_SHARE
+    this.nextGrowAt = startedAt + (performance.now() - startedAt) * GROW_BACKOFF_FACTOR
   }
 
   private async send(action: Omit<Action, 'atMs'>): Promise<void> {

@@ -1,15 +1,15 @@
-/** Triggers the workspace store: changes are stored immediately, the cursor's position after a delay. */
+/** Saves the open workspace automatically: edits immediately, the cursor's position after a delay. */
 import type { Session, SessionStore } from '../session/session.ts'
 import type { WorkspaceStore } from './workspaceStore.ts'
 import { isSameWork, isWorthKeeping, userWork } from './userWork.ts'
 
-const REST_MS = 500
+const CURSOR_SAVE_MS = 500
 /** Interval while the run plays, as the cursor then moves with every frame. */
 const PLAYING_MS = 5000
-/** Writing takes at most 1/10 of the time: large workspaces are written less often. */
-const SHARE = 10
+/** After a write, the next one waits this many times its duration, so large workspaces are written less often. */
+const BACKOFF_FACTOR = 10
 /** The parts of a session in which the user's work can change. */
-const WORK = ['branches', 'drafts', 'branchSteps', 'isImported'] as const
+const USER_WORK_KEYS = ['branches', 'drafts', 'branchSteps', 'isImported'] as const
 
 export interface Autosave {
   /** Resolves when all previous changes are stored. */
@@ -18,7 +18,7 @@ export interface Autosave {
 }
 
 /** Calls `leave` when the page may close; on phones, the only sign is that the page is hidden. */
-function listen(page: Window, leave: () => void): () => void {
+function onPageLeave(page: Window, leave: () => void): () => void {
   const hide = (): void => {
     if (page.document.visibilityState === 'hidden') leave()
   }
@@ -52,22 +52,22 @@ export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStor
   const save = async (session: Session): Promise<void> => {
     const startMs = Date.now()
     await workspaceStore.save(session)
-    busyUntilMs = Date.now() + (Date.now() - startMs) * SHARE
+    busyUntilMs = Date.now() + (Date.now() - startMs) * BACKOFF_FACTOR
     const { workspace } = store.getState()
-    const now = workspaceStore.nowOf(workspace)
-    if (now !== workspace) store.setState({ workspace: now })
+    const currentId = workspaceStore.nowOf(workspace)
+    if (currentId !== workspace) store.setState({ workspace: currentId })
   }
   const flush = (): Promise<void> => {
     clearTimeout(timer)
     dueMs = Infinity
     return save(store.getState())
   }
-  const schedule = (restMs: number): void => {
-    const wanted = Math.max(Date.now() + restMs, busyUntilMs)
-    if (wanted >= dueMs) return
+  const schedule = (delayMs: number): void => {
+    const saveAtMs = Math.max(Date.now() + delayMs, busyUntilMs)
+    if (saveAtMs >= dueMs) return
     clearTimeout(timer)
-    dueMs = wanted
-    timer = setTimeout(() => void flush(), wanted - Date.now())
+    dueMs = saveAtMs
+    timer = setTimeout(() => void flush(), saveAtMs - Date.now())
   }
   const onChange = (session: Session, before: Session): void => {
     if (session.order.length === 0) return
@@ -78,18 +78,18 @@ export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStor
       schedule(0)
       return
     }
-    const isTouched = WORK.some((part) => session[part] !== before[part])
+    const isTouched = USER_WORK_KEYS.some((part) => session[part] !== before[part])
     if (isTouched && !isSameWork(userWork(session), userWork(before))) {
       askToPersist(session)
       schedule(0)
-    } else if (session.cursor !== before.cursor) schedule(session.playing ? PLAYING_MS : REST_MS)
+    } else if (session.cursor !== before.cursor) schedule(session.playing ? PLAYING_MS : CURSOR_SAVE_MS)
   }
   workspaceStore.adopt(store.getState())
   if (store.getState().order.length > 0) schedule(0)
   if (store.getState().isImported) askToPersist(store.getState())
   const unwatch = store.subscribe(onChange)
   workspaceStore.readsAfter(flush)
-  const stopListening = listen(page, () => {
+  const stopListening = onPageLeave(page, () => {
     workspaceStore.leave(store.getState())
     void flush()
   })

@@ -16,14 +16,14 @@ function resultOf<T>(request: IDBRequest<T>): Promise<T> {
  * Opens a new connection for each use, so that a connection closed by the browser or cleared storage causes no later
  * errors.
  */
-async function opened(page: Window): Promise<IDBDatabase> {
+async function openDatabase(page: Window): Promise<IDBDatabase> {
   const request = page.indexedDB.open(DATABASE, 1)
   request.onupgradeneeded = () => request.result.createObjectStore(STORE)
   return resultOf(request)
 }
 
 /** Resolves once the transaction is committed: a request that succeeded may still be rolled back. */
-function committed(transaction: IDBTransaction): Promise<void> {
+function waitForCommit(transaction: IDBTransaction): Promise<void> {
   return new Promise((resolve, reject) => {
     transaction.oncomplete = () => resolve()
     transaction.onabort = () => reject(transaction.error ?? new Error('IndexedDB took a change back'))
@@ -58,12 +58,12 @@ function transactionsOf(page: Window): Transact {
       })
   })
   const transact: Transact = async (mode, work) => {
-    const database = await opened(page)
+    const database = await openDatabase(page)
     await frozen
     const transaction = database.transaction(STORE, mode)
     running.add(transaction)
     try {
-      const [, result] = await Promise.all([committed(transaction), work(transaction.objectStore(STORE))])
+      const [, result] = await Promise.all([waitForCommit(transaction), work(transaction.objectStore(STORE))])
       return result
     } catch (error) {
       if (running.has(transaction)) throw error

@@ -5,27 +5,26 @@
 import type { Intents } from '../session/intents.ts'
 
 /** Delay of the registration, ms, so that it does not slow down the first picture. */
-const AFTER_MS = 5000
+const REGISTER_DELAY_MS = 5000
 /** The registration then waits for a quiet second, but not forever: a live cluster always grows. */
 const QUIET_MS = 1000
 const MAX_WAITS = 60
 
 /** Interval and number of retries if the network is unavailable. */
-const AGAIN_MS = 30_000
+const RETRY_MS = 30_000
 const MAX_TRIES = 10
 
 /**
- * Registers the service worker, which loads the whole page again, once the run is computed and does not play. If the
- * browser does not support or allow it, the page works as before. `moment` returns a text that changes while the run
- * grows or the cursor moves.
+ * Registers the service worker, which downloads all files of the page, once the run is computed and paused. Without
+ * browser support the page works as before. `activityKey` changes while the run grows or the cursor moves.
  */
-export function keepOffline({ navigator }: Window, intents: Intents, moment: () => string): void {
+export function keepOffline({ navigator }: Window, intents: Intents, activityKey: () => string): void {
   if (!('serviceWorker' in navigator)) return
   const { serviceWorker } = navigator
   let tries = 0
   let isWatched = false
   const retry = (): void => {
-    if (tries < MAX_TRIES) setTimeout(register, AGAIN_MS)
+    if (tries < MAX_TRIES) setTimeout(register, RETRY_MS)
   }
   const register = (): void => {
     tries += 1
@@ -36,11 +35,11 @@ export function keepOffline({ navigator }: Window, intents: Intents, moment: () 
     }, retry)
   }
   const registerWhenQuiet = (before: string, waits: number): void => {
-    const now = moment()
+    const now = activityKey()
     if (now === before || waits === MAX_WAITS) register()
     else setTimeout(registerWhenQuiet, QUIET_MS, now, waits + 1)
   }
-  setTimeout(() => setTimeout(registerWhenQuiet, QUIET_MS, moment(), 0), AFTER_MS - QUIET_MS)
+  setTimeout(() => setTimeout(registerWhenQuiet, QUIET_MS, activityKey(), 0), REGISTER_DELAY_MS - QUIET_MS)
 }
 
 /** Calls `retry` if the first installation failed because a file could not be loaded. */
@@ -54,7 +53,7 @@ function whenInstallFails({ installing, active }: ServiceWorkerRegistration, ret
 /**
  * Time within which the new service worker takes over; a tab without a controlling worker receives no event for that.
  */
-const TAKEN_OVER_MS = 3000
+const TAKEOVER_TIMEOUT_MS = 3000
 
 /**
  * Activates a new version. A plain reload would still be served by the old service worker while one of its pages is
@@ -65,7 +64,7 @@ function takeOver(registration: ServiceWorkerRegistration, container: ServiceWor
   if (!registration.waiting) return location.reload()
   container.addEventListener('controllerchange', () => location.reload(), { once: true })
   registration.waiting.postMessage({ type: 'SKIP_WAITING' })
-  setTimeout(() => location.reload(), TAKEN_OVER_MS)
+  setTimeout(() => location.reload(), TAKEOVER_TIMEOUT_MS)
 }
 
 function watch(registration: ServiceWorkerRegistration, container: ServiceWorkerContainer, intents: Intents): void {
@@ -73,10 +72,10 @@ function watch(registration: ServiceWorkerRegistration, container: ServiceWorker
   const announceUpdate = (): void => intents.notify({ key: 'notice.fresh', params: {}, tone: 'info', act })
   if (registration.waiting && container.controller) announceUpdate()
   registration.addEventListener('updatefound', () => {
-    const coming = registration.installing
-    coming?.addEventListener('statechange', () => {
+    const newWorker = registration.installing
+    newWorker?.addEventListener('statechange', () => {
       // The very first version is no update and causes no notice.
-      if (coming.state === 'installed' && container.controller) announceUpdate()
+      if (newWorker.state === 'installed' && container.controller) announceUpdate()
     })
   })
 }

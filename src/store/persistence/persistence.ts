@@ -10,7 +10,7 @@ import { tryStorage } from './failure.ts'
 
 /** Key in `localStorage` that is set if there are stored workspaces. */
 export const HINT_KEY = 'mesoscope.kept'
-/** Key of the single workspace of the released version. It is read, never written. */
+/** Legacy key, under which an earlier release stored its single workspace. It is read, never written. */
 export const RELEASED_KEY = 'mesoscope.branches'
 
 export interface Persistence {
@@ -29,7 +29,7 @@ export interface PersistenceOptions {
   readonly entryStorage?: KeyValueStorage
 }
 
-function actOf(trouble: Trouble, panels: OpenPanelsStore): Pick<Notice, 'act'> {
+function buttonFor(trouble: Trouble, panels: OpenPanelsStore): Pick<Notice, 'act'> {
   if (trouble === 'full') return { act: { label: 'notice.keep.runs', run: () => openDialog(panels, 'runs') } }
   if (trouble === 'refused') return { act: { label: 'notice.keep.share', run: () => openDialog(panels, 'share') } }
   return {}
@@ -38,27 +38,27 @@ function actOf(trouble: Trouble, panels: OpenPanelsStore): Pick<Notice, 'act'> {
 export function makePersistence(
   writer: SessionWriter,
   panels: OpenPanelsStore,
-  world: PersistenceOptions,
+  options: PersistenceOptions,
 ): Persistence {
-  const { storage } = world
+  const { storage } = options
   const reported = new Set<Trouble>()
   const tell = (trouble: Trouble, count = 0): void => {
     if (reported.has(trouble) || writer.session.embed) return
     reported.add(trouble)
     const tone = trouble === 'unread' || trouble === 'aside' ? 'info' : 'warning'
-    const notice = { key: `notice.keep.${trouble}`, params: { count }, tone, ...actOf(trouble, panels) } as const
+    const notice = { key: `notice.keep.${trouble}`, params: { count }, tone, ...buttonFor(trouble, panels) } as const
     queueMicrotask(() => writer.notify(notice))
   }
   let opened: Promise<KeyValueStorage> | null = null
   const entries = (): Promise<KeyValueStorage> =>
-    (opened ??= import('./indexedDb.ts').then((it) => world.entryStorage ?? it.indexedDbStorage(window)))
-  const make = async (): Promise<WorkspaceStore> => {
+    (opened ??= import('./indexedDb.ts').then((it) => options.entryStorage ?? it.indexedDbStorage(window)))
+  const loadWorkspaceStore = async (): Promise<WorkspaceStore> => {
     const [{ WorkspaceStore }, entryStorage] = await Promise.all([import('./workspaceStore.ts'), entries()])
     return new WorkspaceStore({ entryStorage, storage, nowMs: Date.now, freshId, tell })
   }
   let workspaceStore: Promise<WorkspaceStore> | null = null
   return {
-    workspaceStore: () => (workspaceStore ??= make()),
+    workspaceStore: () => (workspaceStore ??= loadWorkspaceStore()),
     entries,
     mayHold: () => [HINT_KEY, RELEASED_KEY].some((key) => tryStorage(() => storage.getItem(key))),
     tell,

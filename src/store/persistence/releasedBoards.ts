@@ -1,6 +1,6 @@
 /**
- * Storyboards in the format of the released version: those of all scenarios in one entry, identified by the branch's
- * scenario. They are read, never written; a storyboard that is found is then stored with its branch.
+ * Migrates storyboards (captioned pictures of a run) from an earlier release, which kept them all in one `localStorage`
+ * entry. That entry is only read; a storyboard found in it is then stored with its branch.
  */
 import { isPlainObject } from '#base/json.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -39,12 +39,12 @@ function isBoard(value: unknown): value is ReleasedBoard & Readonly<Record<strin
 function boardOf(all: readonly ReleasedBoard[], { id, document, base }: BoardOwner): ReleasedBoard | undefined {
   const { actions: _, untilMs: __, ...cluster } = document
   const [hash, start] = [hashOf(document), hashOf(cluster)]
-  const isNear = (board: ReleasedBoard): boolean =>
+  const isSameBranch = (board: ReleasedBoard): boolean =>
     board.branch === id && board.base === base && (base !== null || board.start === start)
-  return all.find((board) => board.hash === hash) ?? all.find(isNear)
+  return all.find((board) => board.hash === hash) ?? all.find(isSameBranch)
 }
 
-/** Frames of a branch's storyboard; undefined if the released version stored none. */
+/** Frames of a branch's storyboard; undefined if the earlier release stored none. */
 export function releasedFrames(storage: Store, owner: BoardOwner): readonly SavedFrame[] | undefined {
   const boards = readVersioned(storage, KEY, VERSION)?.['boards']
   if (!Array.isArray(boards)) return undefined
@@ -52,7 +52,7 @@ export function releasedFrames(storage: Store, owner: BoardOwner): readonly Save
   return frames.length > 0 ? frames : undefined
 }
 
-/** Adds the released version's storyboards to the branches of its workspace. */
+/** Adds the earlier release's storyboards to the branches of its workspace. */
 export function withReleasedBoards(workspace: Workspace, storage: Store): Workspace {
   const { base } = workspace
   const branches = workspace.branches.map((branch) => {

@@ -25,11 +25,11 @@ export function isSameWork(a: UserWork, b: UserWork): boolean {
 export function isWorthKeeping(session: Session): boolean {
   const { base, order, branches, drafts, embed, branchSteps = [] } = session
   if (order.length === 0) return false
-  const isMade = (id: string): boolean => {
+  const hasEdits = (id: string): boolean => {
     const { markers, frames = [], isNamed, undo, redo } = branches[id] as Branch
     return markers.length > 0 || frames.length > 0 || isNamed === true || undo.length > 0 || redo.length > 0
   }
-  if (order.length > 1 || branchSteps.length > 0 || Object.keys(drafts).length > 0 || order.some(isMade)) return true
+  if (order.length > 1 || branchSteps.length > 0 || Object.keys(drafts).length > 0 || order.some(hasEdits)) return true
   // An embedded page opens its scenario again on each load.
   if (embed) return false
   const original = base === null ? undefined : builtIn(base)

@@ -10,26 +10,26 @@ export type Store = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>
 
 type Entry = Readonly<Record<string, unknown>>
 
-const parsed = (text: string | null): Entry | undefined => asObject(parseOrUndefined(text ?? ''))
+const parseEntry = (text: string | null): Entry | undefined => asObject(parseOrUndefined(text ?? ''))
 
 /** The key that this version reads and writes: a separate one if the entry belongs to a newer version. */
 function ownKey(store: Store, key: string, version: number): string {
-  const found = parsed(store.getItem(key))?.['version']
+  const found = parseEntry(store.getItem(key))?.['version']
   return typeof found === 'number' && found > version ? `${key}.v${version}` : key
 }
 
 /** The stored entry; null if there is none or it is not readable. */
 export function readVersioned(store: Store, key: string, version: number): Entry | null {
-  const value = tryStorage(() => parsed(store.getItem(ownKey(store, key, version))))
+  const value = tryStorage(() => parseEntry(store.getItem(ownKey(store, key, version))))
   return value?.['version'] === version ? value : null
 }
 
 /** Copies an unreadable text to a backup key; returns false if that copy already exists or storage fails. */
 export function setAside(store: Store, key: string, text: string): boolean {
-  const place = `${key}.unread-${hashText(text).toString(36)}`
+  const backupKey = `${key}.unread-${hashText(text).toString(36)}`
   try {
-    if (store.getItem(place) !== null) return false
-    store.setItem(place, text)
+    if (store.getItem(backupKey) !== null) return false
+    store.setItem(backupKey, text)
     return true
   } catch {
     return false
@@ -41,10 +41,10 @@ export function writeVersioned(store: Store, key: string, version: number, value
   try {
     const own = ownKey(store, key, version)
     const before = store.getItem(own)
-    const isUnread = before !== null && parsed(before)?.['version'] !== version
-    const isAside = isUnread && setAside(store, key, before)
+    const isUnreadable = before !== null && parseEntry(before)?.['version'] !== version
+    const isBackedUp = isUnreadable && setAside(store, key, before)
     store.setItem(own, JSON.stringify({ version, ...value }))
-    return isAside ? 'aside' : null
+    return isBackedUp ? 'aside' : null
   } catch (error) {
     return failureOf(error)
   }

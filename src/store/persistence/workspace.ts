@@ -19,12 +19,12 @@ export const MAX_FRAMES = 24
 export const MAX_CAPTION = 300
 const MAX_FRAME_PX = 20_000
 /** Number of edits that can be undone after a reload. */
-const MAX_UNDONE = 50
+const MAX_UNDO_STEPS = 50
 
-type Unchanged = 'id' | 'name' | 'isNamed' | 'made' | 'parent' | 'forkedAtMs' | 'document' | 'markers' | 'frames'
+type SavedAsIs = 'id' | 'name' | 'isNamed' | 'made' | 'parent' | 'forkedAtMs' | 'document' | 'markers' | 'frames'
 
 /** The parts of a branch that a run cannot compute again. Entries of the first release lack some of them. */
-export type SavedBranch = Pick<Branch, Unchanged | 'cursor'> & Partial<Pick<Branch, 'seen' | 'undo' | 'redo'>>
+export type SavedBranch = Pick<Branch, SavedAsIs | 'cursor'> & Partial<Pick<Branch, 'seen' | 'undo' | 'redo'>>
 
 /** A closed branch that undo or redo can bring back. */
 export interface ClosedBranch extends Pick<BranchStep, 'to' | 'index' | 'edits'> {
@@ -41,7 +41,7 @@ export interface Workspace {
   readonly branches: readonly SavedBranch[]
   /** Unsubmitted text of forms, by form. */
   readonly drafts: Readonly<Record<string, string>>
-  /** Both are absent in entries of released versions. */
+  /** `isImported` and `closed` are absent in entries of earlier releases. */
   readonly isImported?: boolean
   readonly closed?: readonly ClosedBranch[]
   /** Branches that this version cannot read, unchanged. */
@@ -82,9 +82,9 @@ export function summaryOf({ id, base, savedAtMs, current, branches }: Workspace)
 function savedBranch(branch: Branch, { ordinal, at }: Cursor): SavedBranch {
   const { id, name, isNamed = false, made, parent, forkedAtMs, document, markers, frames, seen, undo, redo } = branch
   const place = { ordinal, at: Math.floor(at) }
-  const steps = { undo: undo.slice(-MAX_UNDONE), redo: redo.slice(-MAX_UNDONE) }
-  const board = { ...(frames ? { frames } : {}), ...(made ? { made } : {}) }
-  return { id, name, isNamed, parent, forkedAtMs, document, cursor: place, seen, markers, ...board, ...steps }
+  const steps = { undo: undo.slice(-MAX_UNDO_STEPS), redo: redo.slice(-MAX_UNDO_STEPS) }
+  const optionalFields = { ...(frames ? { frames } : {}), ...(made ? { made } : {}) }
+  return { id, name, isNamed, parent, forkedAtMs, document, cursor: place, seen, markers, ...optionalFields, ...steps }
 }
 
 /** The parts of a workspace that come from the session, in their stored form. */
@@ -98,7 +98,7 @@ export function savedWork(session: Session): Omit<Workspace, 'id' | 'edition' | 
   return { base, current, branches, drafts, isImported, closed }
 }
 
-function wholeOr(value: unknown, fallback: number): number {
+function integerOr(value: unknown, fallback: number): number {
   return Number.isInteger(value) ? (value as number) : fallback
 }
 
@@ -137,7 +137,7 @@ function branchOf(value: unknown): SavedBranch | null {
   if (!parseScenario(document).ok) return null
   const made = madeOf(value['made'])
   const place = asObject(cursor) ?? {}
-  const ordinal = wholeOr(place['ordinal'], -1)
+  const ordinal = integerOr(place['ordinal'], -1)
   return {
     id,
     name: name.slice(0, 200),
@@ -146,8 +146,8 @@ function branchOf(value: unknown): SavedBranch | null {
     parent: asText(parent) ?? null,
     forkedAtMs: typeof forkedAtMs === 'number' ? forkedAtMs : null,
     document: document as ScenarioDocument,
-    cursor: { ordinal, at: wholeOr(place['at'], 0) },
-    seen: wholeOr(seen, ordinal),
+    cursor: { ordinal, at: integerOr(place['at'], 0) },
+    seen: integerOr(seen, ordinal),
     markers: asList(markers).slice(0, MAX_MARKERS).flatMap(markerOf),
     ...(Array.isArray(frames) ? { frames: frames.slice(0, MAX_FRAMES).flatMap(frameOf) } : {}),
     undo: stepsOf(undo),
@@ -158,9 +158,9 @@ function branchOf(value: unknown): SavedBranch | null {
 function closedOf(value: Fields): ClosedBranch[] {
   const branch = branchOf(value['branch'])
   const counts = Object.entries(asObject(value['edits']) ?? {})
-  const edits = Object.fromEntries(counts.map(([id, count]) => [id, Math.min(wholeOr(count, 0), MAX_UNDONE)]))
+  const edits = Object.fromEntries(counts.map(([id, count]) => [id, Math.min(integerOr(count, 0), MAX_UNDO_STEPS)]))
   const to = value['to'] === 'redo' ? 'redo' : 'undo'
-  return branch ? [{ branch, to, index: wholeOr(value['index'], 0), edits }] : []
+  return branch ? [{ branch, to, index: integerOr(value['index'], 0), edits }] : []
 }
 
 function draftsOf(value: unknown): Readonly<Record<string, string>> {
@@ -182,9 +182,9 @@ export function parseWorkspace(value: unknown, id: string): Workspace | null {
   if (!first) return null
   return {
     id,
-    edition: wholeOr(value['edition'], 1),
+    edition: integerOr(value['edition'], 1),
     base: asText(value['base']) ?? null,
-    savedAtMs: wholeOr(value['savedAtMs'], 0),
+    savedAtMs: integerOr(value['savedAtMs'], 0),
     current: branches.some((branch) => branch.id === value['current']) ? String(value['current']) : first.id,
     branches,
     drafts: draftsOf(value['drafts']),

@@ -25,18 +25,19 @@ import {
   WORKSPACE_VERSION,
 } from './workspace.ts'
 
-/** Prefix of the id, followed by a hash of the text, so that later changes by a released version are imported too. */
+/** Id prefix of a workspace migrated from an earlier release. A hash follows, so a changed entry is imported again. */
 const RELEASED_ID = 'v1-'
 
 /** Storage key for workspaces of pages that closed before their last change was written. */
 const LEAVING_KEY = 'mesoscope.leaving'
 
+/** `unread`: some stored branches cannot be parsed. `aside`: an unreadable entry was copied to a backup key. */
 export type Trouble = Failure | 'unread' | 'aside'
 
-interface Known {
+interface KnownEdition {
   readonly edition: number
   readonly unread: readonly unknown[]
-  /** Null until the workspace is open. */
+  /** The user's work as last opened or saved, for detecting changes. Null until the workspace is open. */
   readonly made: UserWork | null
 }
 
@@ -54,21 +55,21 @@ export interface WorkspaceStoreOptions {
 }
 
 export class WorkspaceStore {
-  private readonly known = new Map<string, Known>()
+  private readonly known = new Map<string, KnownEdition>()
   /** New ids of workspaces that were stored separately because another tab had changed them, by former id. */
-  private readonly moved = new Map<string, string>()
+  private readonly forkedIds = new Map<string, string>()
   /** Workspaces whose last write failed. */
-  private readonly waiting = new Map<string, Write>()
+  private readonly failedWrites = new Map<string, Write>()
   private writing: Promise<unknown> = Promise.resolve()
   private flush: () => Promise<void> = async () => undefined
-  private readonly world: WorkspaceStoreOptions
+  private readonly options: WorkspaceStoreOptions
   private readonly imported: Promise<void>
   /** Random id that distinguishes writes of this page from those of other tabs. */
   private readonly tab: string
 
-  constructor(world: WorkspaceStoreOptions) {
-    this.world = world
-    this.tab = world.freshId()
+  constructor(options: WorkspaceStoreOptions) {
+    this.options = options
+    this.tab = options.freshId()
     this.imported = this.importReleased()
   }
 
@@ -79,12 +80,12 @@ export class WorkspaceStore {
 
   /** Whether all saved workspaces were written successfully. */
   get hasKeptAll(): boolean {
-    return this.waiting.size === 0
+    return this.failedWrites.size === 0
   }
 
   /** The current id of a workspace in this tab. */
   nowOf(id: string): string {
-    return this.moved.get(id) ?? id
+    return this.forkedIds.get(id) ?? id
   }
 
   /** Records the state of a workspace that was just opened; later changes are compared with it. */
@@ -96,7 +97,7 @@ export class WorkspaceStore {
   /** Resolves when the session is stored or storing has failed. */
   save(session: Session): Promise<void> {
     const made = userWork(session)
-    return this.next(async () => {
+    return this.enqueue(async () => {
       const id = this.nowOf(session.workspace)
       if (!this.known.has(id) && !isWorthKeeping(session)) return
       await this.write({ workspace: this.workspaceOf(id, session), made })
@@ -105,7 +106,7 @@ export class WorkspaceStore {
 
   private workspaceOf(id: string, session: Session): Workspace {
     const { unread = [], edition = 0 } = this.known.get(id) ?? {}
-    return { id, edition, savedAtMs: this.world.nowMs(), unread, ...savedWork(session) }
+    return { id, edition, savedAtMs: this.options.nowMs(), unread, ...savedWork(session) }
   }
 
   /**
@@ -118,42 +119,42 @@ export class WorkspaceStore {
     if ((made && isSameWork(made, userWork(session))) || !isWorthKeeping(session)) return
     const entry = { version: WORKSPACE_VERSION, tab: this.tab, ...this.workspaceOf(id, session) }
     try {
-      this.setLeft([...this.left().filter((one) => !this.isOwn(one, id)), entry])
-      this.hint()
+      this.setUnloadBackups([...this.unloadBackups().filter((one) => !this.isOwn(one, id)), entry])
+      this.markHasWorkspaces()
     } catch {
       // Too large for `localStorage`: the pending asynchronous write stores it, if the browser lets it finish.
     }
   }
 
-  private left(): readonly unknown[] {
-    return asList(parseOrUndefined(tryStorage(() => this.world.storage.getItem(LEAVING_KEY)) ?? ''))
+  private unloadBackups(): readonly unknown[] {
+    return asList(parseOrUndefined(tryStorage(() => this.options.storage.getItem(LEAVING_KEY)) ?? ''))
   }
 
-  private setLeft(all: readonly unknown[]): void {
-    if (all.length === 0) this.world.storage.removeItem(LEAVING_KEY)
-    else this.world.storage.setItem(LEAVING_KEY, JSON.stringify(all))
+  private setUnloadBackups(all: readonly unknown[]): void {
+    if (all.length === 0) this.options.storage.removeItem(LEAVING_KEY)
+    else this.options.storage.setItem(LEAVING_KEY, JSON.stringify(all))
   }
 
-  private isOwn(left: unknown, id: string): boolean {
-    return isPlainObject(left) && left['tab'] === this.tab && left['id'] === id
+  private isOwn(backup: unknown, id: string): boolean {
+    return isPlainObject(backup) && backup['tab'] === this.tab && backup['id'] === id
   }
 
   /**
    * Moves the last changes of closed pages into their workspaces, or into separate ones if another tab has changed
    * those since.
    */
-  private async takeLeft(): Promise<void> {
-    for (const left of this.left()) {
-      const id = isPlainObject(left) ? String(left['id']) : ''
-      const workspace = parseWorkspace(left, id)
-      if (workspace) await this.putLeft(workspace, tabOf(left))
-      const text = JSON.stringify(left)
-      this.setLeft(this.left().filter((one) => JSON.stringify(one) !== text))
+  private async recoverUnloadBackups(): Promise<void> {
+    for (const backup of this.unloadBackups()) {
+      const id = isPlainObject(backup) ? String(backup['id']) : ''
+      const workspace = parseWorkspace(backup, id)
+      if (workspace) await this.restoreBackup(workspace, tabOf(backup))
+      const text = JSON.stringify(backup)
+      this.setUnloadBackups(this.unloadBackups().filter((one) => JSON.stringify(one) !== text))
     }
   }
 
-  private putLeft(workspace: Workspace, tab: unknown): Promise<void> {
-    const { entryStorage, freshId } = this.world
+  private restoreBackup(workspace: Workspace, tab: unknown): Promise<void> {
+    const { entryStorage, freshId } = this.options
     return entryStorage.change([`workspace/${workspace.id}`], ([stored]) => {
       const isOwn = stored === undefined || editionOf(stored) === workspace.edition || tabOf(stored) === tab
       const id = isOwn ? workspace.id : freshId()
@@ -162,21 +163,21 @@ export class WorkspaceStore {
   }
 
   /** Removes the entry of a page that was only hidden and has since written its change. */
-  private forgetLeft(id: string): void {
-    const all = this.left()
+  private dropUnloadBackup(id: string): void {
+    const all = this.unloadBackups()
     const others = all.filter((one) => !this.isOwn(one, id))
-    if (others.length < all.length) this.setLeft(others)
+    if (others.length < all.length) this.setUnloadBackups(others)
   }
 
   /** The stored workspace with an id; null if this browser does not have it. */
   open(id: string): Promise<Workspace | null> {
     return this.afterWrites(async () => {
-      const waiting = this.waiting.get(id)
-      const found = waiting?.workspace ?? parseWorkspace(await this.read(`workspace/${id}`), id)
+      const failed = this.failedWrites.get(id)
+      const found = failed?.workspace ?? parseWorkspace(await this.read(`workspace/${id}`), id)
       if (!found) return null
-      this.moved.delete(id)
-      if (!waiting) this.known.set(id, { edition: found.edition, unread: found.unread, made: null })
-      if (found.unread.length > 0) this.world.tell('unread', found.unread.length)
+      this.forkedIds.delete(id)
+      if (!failed) this.known.set(id, { edition: found.edition, unread: found.unread, made: null })
+      if (found.unread.length > 0) this.options.tell('unread', found.unread.length)
       return found
     })
   }
@@ -198,92 +199,92 @@ export class WorkspaceStore {
   /** Summaries of all workspaces, the newest first. */
   list(): Promise<readonly Summary[]> {
     return this.afterWrites(async () => {
-      const kept = (await this.world.entryStorage.list('summary/').catch(() => [])) as readonly Summary[]
-      const held = [...this.waiting.values()].map(({ workspace }) => summaryOf(workspace))
-      const others = kept.filter(({ id }) => !this.waiting.has(id))
-      return [...held, ...others].toSorted((a, b) => b.savedAtMs - a.savedAtMs)
+      const saved = (await this.options.entryStorage.list('summary/').catch(() => [])) as readonly Summary[]
+      const unsaved = [...this.failedWrites.values()].map(({ workspace }) => summaryOf(workspace))
+      const others = saved.filter(({ id }) => !this.failedWrites.has(id))
+      return [...unsaved, ...others].toSorted((a, b) => b.savedAtMs - a.savedAtMs)
     })
   }
 
   /** Deletes a workspace at the user's request. */
   forget(id: string): Promise<void> {
-    return this.next(async () => {
-      this.waiting.delete(id)
+    return this.enqueue(async () => {
+      this.failedWrites.delete(id)
       const gone = { [`workspace/${id}`]: undefined, [`summary/${id}`]: undefined }
-      // The released version's entry stays and must not be imported again.
+      // The earlier release's entry stays and must not be imported again.
       const isReleased = id.startsWith(RELEASED_ID)
-      await this.world.entryStorage.change([], () => (isReleased ? { ...gone, [`forgotten/${id}`]: true } : gone))
+      await this.options.entryStorage.change([], () => (isReleased ? { ...gone, [`forgotten/${id}`]: true } : gone))
     })
   }
 
   /** Runs reads and writes one after the other, so that reads see all earlier writes. */
-  private next<T>(work: () => Promise<T>): Promise<T> {
+  private enqueue<T>(work: () => Promise<T>): Promise<T> {
     const done = this.writing.then(work)
     this.writing = done.catch(() => undefined)
     return done
   }
 
-  /** Reads when everything is written that this page, a closed one or the released version still had. */
+  /** Runs `read` after the migration, this page's pending writes and the recovery of closed pages' backups. */
   private async afterWrites<T>(read: () => Promise<T>): Promise<T> {
     await this.imported
     await this.flush()
-    return this.next(() => this.takeLeft().then(read, read))
+    return this.enqueue(() => this.recoverUnloadBackups().then(read, read))
   }
 
   private read(key: string): Promise<unknown> {
-    return this.world.entryStorage.get(key).catch((error: unknown) => this.world.tell(failureOf(error), 0))
+    return this.options.entryStorage.get(key).catch((error: unknown) => this.options.tell(failureOf(error), 0))
   }
 
   private async write(write: Write): Promise<void> {
     const { id } = write.workspace
     try {
       await this.put(write)
-      this.waiting.delete(id)
-      this.hint()
-      this.forgetLeft(id)
+      this.failedWrites.delete(id)
+      this.markHasWorkspaces()
+      this.dropUnloadBackup(id)
     } catch (error) {
-      this.waiting.set(id, write)
-      this.world.tell(failureOf(error), 0)
+      this.failedWrites.set(id, write)
+      this.options.tell(failureOf(error), 0)
       return
     }
-    for (const [other, waiting] of this.waiting) {
-      await this.put(waiting).then(
-        () => this.waiting.delete(other),
+    for (const [other, failed] of this.failedWrites) {
+      await this.put(failed).then(
+        () => this.failedWrites.delete(other),
         () => undefined,
       )
     }
   }
 
-  private hint(): void {
+  private markHasWorkspaces(): void {
     // Without this hint, a new tab does not look for workspaces automatically; the list of runs still shows them.
-    tryStorage(() => this.world.storage.setItem(HINT_KEY, '1'))
+    tryStorage(() => this.options.storage.setItem(HINT_KEY, '1'))
   }
 
   private async put({ workspace, made }: Write): Promise<void> {
     const { id } = workspace
     const known = this.known.get(id)
     const isChanged = !known?.made || !isSameWork(known.made, made)
-    let kept: Workspace | null = null
-    await this.world.entryStorage.change([`workspace/${id}`], ([stored]) => {
-      const isOthers = stored !== undefined && (isNewer(stored) || editionOf(stored) !== (known?.edition ?? 0))
-      kept = null
+    let saved: Workspace | null = null
+    await this.options.entryStorage.change([`workspace/${id}`], ([stored]) => {
+      const isConflict = stored !== undefined && (isNewer(stored) || editionOf(stored) !== (known?.edition ?? 0))
+      saved = null
       // If only the cursor has moved, no separate workspace is created.
-      if (isOthers && !isChanged) return {}
-      const edition = isOthers ? 1 : (known?.edition ?? 0) + (isChanged ? 1 : 0)
-      kept = { ...workspace, id: isOthers ? this.world.freshId() : id, edition }
-      return putsOf({ ...kept, tab: this.tab })
+      if (isConflict && !isChanged) return {}
+      const edition = isConflict ? 1 : (known?.edition ?? 0) + (isChanged ? 1 : 0)
+      saved = { ...workspace, id: isConflict ? this.options.freshId() : id, edition }
+      return putsOf({ ...saved, tab: this.tab })
     })
-    if (kept) this.note(id, kept, made)
+    if (saved) this.recordWrite(id, saved, made)
   }
 
-  private note(before: string, { id, edition, unread }: Workspace, made: UserWork): void {
+  private recordWrite(before: string, { id, edition, unread }: Workspace, made: UserWork): void {
     this.known.set(id, { edition, unread, made })
-    if (id !== before) this.moved.set(before, id)
+    if (id !== before) this.forkedIds.set(before, id)
   }
 
-  /** Imports the workspace of the released version once; its entry stays, in case the host returns to that version. */
+  /** Migrates an earlier release's workspace once. Its entry stays, in case the site is rolled back to that release. */
   private async importReleased(): Promise<void> {
-    const { storage, entryStorage, nowMs, tell } = this.world
+    const { storage, entryStorage, nowMs, tell } = this.options
     const text = tryStorage(() => storage.getItem(RELEASED_KEY)) ?? null
     if (text === null) return
     const id = `${RELEASED_ID}${hashText(text).toString(36)}`
@@ -297,7 +298,7 @@ export class WorkspaceStore {
     const puts = putsOf({ ...workspace, savedAtMs: nowMs() })
     await entryStorage
       .change([`workspace/${id}`, `forgotten/${id}`], ([known, forgotten]) => (known || forgotten ? {} : puts))
-      .catch(() => void this.waiting.set(id, { workspace, made: [] }))
+      .catch(() => void this.failedWrites.set(id, { workspace, made: [] }))
   }
 }
 

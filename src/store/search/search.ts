@@ -69,7 +69,10 @@ export class Search {
   }
 }
 
-/** Tests a message for words, under its names in all dialects and in the source code. Each name is looked up once; bodies are read only for words that no name contains. */
+/**
+ * Tests a message for words, under its names in all dialects and in the source code. Each name is looked up once;
+ * bodies are read only for words that no name contains.
+ */
 function wordTest(run: RunIndex, words: readonly string[], label: (messageType: MessageType) => string): Test {
   const { trace } = run
   const lowered: string[] = []
@@ -83,9 +86,9 @@ function wordTest(run: RunIndex, words: readonly string[], label: (messageType: 
   return (i) => {
     const names = [trace.name, trace.from, trace.to].map((column) => textOf(column[i] as number))
     const shown = `${labelOf(run.typeOf(i))} ${bcsCallOf(trace, i)?.toLowerCase() ?? ''}`
-    const left = words.filter((word) => !shown.includes(word) && !names.some((name) => name.includes(word)))
-    if (left.length === 0) return true
+    const unmatched = words.filter((word) => !shown.includes(word) && !names.some((name) => name.includes(word)))
+    if (unmatched.length === 0) return true
     const body = trace.bodyText(i).toLowerCase()
-    return left.every((word) => body.includes(word))
+    return unmatched.every((word) => body.includes(word))
   }
 }

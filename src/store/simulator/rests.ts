@@ -1,8 +1,8 @@
-/** Tells the worker where the cursor rests: the user's next edit will be there. */
+/** Tells the worker where the cursor has stopped, so that it prepares a checkpoint there for the user's next edit. */
 import type { SessionStore } from '../session/session.ts'
 import type { SimClient } from './simClient.ts'
 
-/** Longer than the interval of a held key. */
+/** Debounce delay; longer than the repeat interval of a held key. */
 const REST_MS = 100
 
 export function reportRests(store: SessionStore, client: SimClient): void {

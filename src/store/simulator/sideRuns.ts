@@ -1,5 +1,5 @@
-/** Runs that are not on the screen, such as those of thumbnails. They are simulated one after the other in a separate worker. */
-// The callers draw these runs, and may do so before the page has loaded this code for its own run.
+/** Simulates off-screen runs, such as those of thumbnails, one after the other in a separate worker. */
+// Imported for its side effect: callers need this code to draw the runs, and the page may not have loaded it yet.
 import '#derive/overview/workloadCode.ts'
 import type { FromWorker, ToWorker } from '#model/protocol.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -9,7 +9,7 @@ import { TraceStore } from '#model/trace/store.ts'
 /** By default, longer runs are cut after this number of records. */
 const MAX_RECORDS = 20_000
 
-interface Waiting {
+interface PendingRun {
   readonly trace: TraceStore
   readonly records: number
   readonly done: (trace: TraceStore | null) => void
@@ -17,7 +17,7 @@ interface Waiting {
 
 export class SideRuns {
   private readonly worker: Worker
-  private readonly waiting = new Map<string, Waiting>()
+  private readonly waiting = new Map<string, PendingRun>()
   private count = 0
 
   constructor(makeWorker: () => Worker) {
@@ -57,7 +57,7 @@ export class SideRuns {
     } else this.end(message.run, waiting, null)
   }
 
-  private end(run: string, { done }: Waiting, trace: TraceStore | null): void {
+  private end(run: string, { done }: PendingRun, trace: TraceStore | null): void {
     this.waiting.delete(run)
     this.post({ type: 'close', run })
     done(trace)

@@ -50,23 +50,24 @@ const LATE_MS = 1500
 export class SimClient {
   private worker: Worker | null = null
   private readonly runs = new Map<string, OpenRun>()
-  private readonly asked = new Map<number, (reply: Reply) => void>()
-  /** The records from the build, until the first run is opened. */
-  private first: FirstRecords | null = null
+  private readonly pendingQuestions = new Map<number, (reply: Reply) => void>()
+  /** A scenario's first records, simulated at build time. Cleared when the first run is opened. */
+  private prebuiltRecords: FirstRecords | null = null
   /** Messages that wait for the worker's start. */
   private readonly queue: ToWorker[] = []
   private mustWait: ((run: string, chunk: TraceChunk) => boolean) | null = null
   /** The first chunk that must wait, and all messages about runs since. */
   private readonly held: RunMessage[] = []
-  private numbers = 0
+  private lastRequestId = 0
+  /** Id of the run on the screen, which the worker advances first. */
   private watched: string | null = null
   /** Time without a message from the worker while the page was awake and waited for an answer, ms. */
   private silentMs = 0
-  private lookedAt = 0
+  private lastWatchdogAt = 0
   private waitingPing = false
   private hasAnswered = false
   /** Run, epoch and record at which the worker hung last; `restarts` counts the restarts there. */
-  private place = ''
+  private lastHang = ''
   private restarts = 0
   private timer: ReturnType<typeof setInterval> | null = null
 
@@ -85,26 +86,26 @@ export class SimClient {
     const worker = this.makeWorker()
     this.worker = worker
     this.silentMs = 0
-    this.lookedAt = this.nowMs()
+    this.lastWatchdogAt = this.nowMs()
     this.waitingPing = false
     this.hasAnswered = false
     worker.onmessage = (event: MessageEvent<FromWorker>) => this.onMessage(event.data)
     worker.onerror = () => this.restart()
     worker.onmessageerror = () => this.restart()
-    this.timer ??= setInterval(() => this.watch(), PING_MS)
+    this.timer ??= setInterval(() => this.watchdogTick(), PING_MS)
     for (const message of this.queue.splice(0)) this.post(message)
   }
 
   /** Starts the worker only after `wait`. If the first run has the same document, it gets these records at once. */
   startWith(first: FirstRecords, wait: Promise<unknown>): void {
-    this.first = first
+    this.prebuiltRecords = first
     const start = (): void => {
       if (!this.worker) this.start()
     }
     wait.then(start, start)
   }
 
-  /** From the first chunk that must wait, the page hears nothing about runs until `releaseRecords`. */
+  /** Once `mustWait` returns true for a chunk, buffers that chunk and all later run messages until `releaseRecords`. */
   holdRecords(mustWait: (run: string, chunk: TraceChunk) => boolean): void {
     this.mustWait = mustWait
   }
@@ -137,24 +138,24 @@ export class SimClient {
   /** Restarts the worker as after a crash. Also called by tests and the command palette. */
   restart(): void {
     if (!this.giveUp()) this.handlers.onRestart()
-    for (const answer of this.asked.values()) answer({ ok: false, answer: 'the worker was restarted' })
-    this.asked.clear()
+    for (const answer of this.pendingQuestions.values()) answer({ ok: false, answer: 'the worker was restarted' })
+    this.pendingQuestions.clear()
     // The new worker sends these records again.
     this.held.length = 0
     this.start()
     for (const [run, { epoch, text, records }] of this.runs)
       this.post({ type: 'open', run, epoch, text, from: null, have: records })
     for (const [run, { goal, isStuck }] of this.runs) if (goal && !isStuck) this.post({ type: 'goal', run, ...goal })
-    this.watchAgain()
+    this.resendWatchedGoal()
   }
 
   /** Stops the watched run if the worker hangs at the same record after each restart; returns whether it did. */
   private giveUp(): boolean {
     const watched = this.watched === null ? undefined : this.runs.get(this.watched)
     if (!watched || this.watched === null || watched.isStuck) return false
-    const place = `${this.watched} ${watched.epoch} ${watched.records}`
-    this.restarts = place === this.place ? this.restarts + 1 : 1
-    this.place = place
+    const hang = `${this.watched} ${watched.epoch} ${watched.records}`
+    this.restarts = hang === this.lastHang ? this.restarts + 1 : 1
+    this.lastHang = hang
     if (this.restarts <= MAX_RESTARTS) return false
     watched.isStuck = true
     this.handlers.onStuck?.(this.watched, watched.records)
@@ -162,7 +163,7 @@ export class SimClient {
   }
 
   /** Sends the goal of the watched run again: the worker watches the run of the newest goal. */
-  private watchAgain(): void {
+  private resendWatchedGoal(): void {
     const run = this.watched === null ? undefined : this.runs.get(this.watched)
     const goal = run?.isStuck ? null : run?.goal
     if (goal && this.watched !== null) this.post({ type: 'goal', run: this.watched, ...goal })
@@ -172,14 +173,14 @@ export class SimClient {
   open(run: string, epoch: number, text: string, from: string | null, have = 0): void {
     const records = Math.min(have, from === null ? 0 : (this.runs.get(from)?.records ?? 0))
     this.runs.set(run, { epoch, text, records, goal: null })
-    const first = from === null && this.first?.text === text ? this.first : null
-    this.first = null
+    const first = from === null && this.prebuiltRecords?.text === text ? this.prebuiltRecords : null
+    this.prebuiltRecords = null
     const last = first?.parts.at(-1)?.chunk
     this.post({ type: 'open', run, epoch, text, from, have: last ? last.first + last.count : records })
-    if (first) queueMicrotask(() => this.deliver(run, epoch, first))
+    if (first) queueMicrotask(() => this.deliverPrebuilt(run, epoch, first))
   }
 
-  private deliver(run: string, epoch: number, { parts }: FirstRecords): void {
+  private deliverPrebuilt(run: string, epoch: number, { parts }: FirstRecords): void {
     for (const { chunk, aheadMs } of parts) {
       this.onRunMessage({ type: 'chunk', run, epoch, chunk })
       this.onRunMessage({ type: 'progress', run, epoch, aheadMs, records: chunk.first + chunk.count, halted: null })
@@ -189,17 +190,17 @@ export class SimClient {
   /** Opens a run that is not the watched one. */
   openBeside(run: string, epoch: number, text: string, from: string | null): void {
     this.open(run, epoch, text, from)
-    this.watchAgain()
+    this.resendWatchedGoal()
   }
 
   /** Sets the target of a run. `beside`: a compared run, which advances only while the watched run is idle. */
   goal(run: string, untilMs: number, records: number, beside = false): void {
-    const known = this.runs.get(run)
-    if (!known) return
-    known.goal = { untilMs, records, ...(beside ? { beside } : {}) }
+    const openRun = this.runs.get(run)
+    if (!openRun) return
+    openRun.goal = { untilMs, records, ...(beside ? { beside } : {}) }
     if (!beside) this.watched = run
-    if (known.isStuck) return
-    this.post({ type: 'goal', run, ...known.goal })
+    if (openRun.isStuck) return
+    this.post({ type: 'goal', run, ...openRun.goal })
   }
 
   /** Reports the time at which the cursor of a run rests. */
@@ -214,10 +215,10 @@ export class SimClient {
   }
 
   ask<Kind extends QuestionKind>(question: Question<Kind>): Promise<Reply<Kind>> {
-    this.numbers += 1
-    const n = this.numbers
+    this.lastRequestId += 1
+    const n = this.lastRequestId
     return new Promise((resolve) => {
-      this.asked.set(n, resolve as (reply: Reply) => void)
+      this.pendingQuestions.set(n, resolve as (reply: Reply) => void)
       this.post({ type: 'ask', n, question: question as Question })
     })
   }
@@ -227,23 +228,23 @@ export class SimClient {
     else this.queue.push(message)
   }
 
-  private watch(): void {
+  private watchdogTick(): void {
     const now = this.nowMs()
-    const elapsed = now - this.lookedAt
-    this.lookedAt = now
+    const elapsed = now - this.lastWatchdogAt
+    this.lastWatchdogAt = now
     if (this.waitingPing && elapsed < LATE_MS) this.silentMs += elapsed
     if (this.silentMs > (this.hasAnswered ? SILENCE_MS : FIRST_ANSWER_MS)) return this.restart()
     if (this.waitingPing) return
     this.waitingPing = true
     this.silentMs = 0
-    this.numbers += 1
-    this.post({ type: 'ping', n: this.numbers })
+    this.lastRequestId += 1
+    this.post({ type: 'ping', n: this.lastRequestId })
   }
 
   /** Returns the open run, or null if the answer belongs to an older epoch: a newer request has replaced it. */
-  private known(run: string, epoch: number): OpenRun | null {
-    const known = this.runs.get(run)
-    return known && known.epoch === epoch ? known : null
+  private runAtEpoch(run: string, epoch: number): OpenRun | null {
+    const openRun = this.runs.get(run)
+    return openRun && openRun.epoch === epoch ? openRun : null
   }
 
   private onMessage(message: FromWorker): void {
@@ -255,8 +256,8 @@ export class SimClient {
         this.handlers.onReady()
         return
       case 'answer':
-        this.asked.get(message.n)?.(message)
-        this.asked.delete(message.n)
+        this.pendingQuestions.get(message.n)?.(message)
+        this.pendingQuestions.delete(message.n)
         return
       case 'part':
         return
@@ -266,16 +267,16 @@ export class SimClient {
   }
 
   private onRunMessage(message: RunMessage): void {
-    const known = this.known(message.run, message.epoch)
-    if (!known) return
+    const openRun = this.runAtEpoch(message.run, message.epoch)
+    if (!openRun) return
     if ((message.type === 'chunk' && this.mustWait?.(message.run, message.chunk)) || this.held.length > 0)
       return void this.held.push(message)
     switch (message.type) {
       case 'reset':
-        known.records = message.records
+        openRun.records = message.records
         return this.handlers.onReset(message.run, message.records, message.strings)
       case 'chunk':
-        known.records = message.chunk.first + message.chunk.count
+        openRun.records = message.chunk.first + message.chunk.count
         return this.handlers.onChunk(message.run, message.chunk)
       case 'progress':
         return this.handlers.onProgress(message.run, message.aheadMs, message.halted)

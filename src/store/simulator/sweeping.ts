@@ -1,6 +1,6 @@
 /**
- * “Find me a run where…”: distributes seeds over a pool of workers and groups the hits that have the same steps. The page's counterpart
- * of `mesoscope sweep`.
+ * “Find me a run where…”: distributes seeds over a pool of workers and groups the hits that have the same steps. The
+ * page's counterpart of `mesoscope sweep`.
  */
 import type { Question, QuestionKind, Reply } from '#model/questions.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -40,7 +40,7 @@ export interface Answerer {
 }
 
 /** Seeds in one question: few enough that every worker gets several questions and stopping wastes little work. */
-function chunkOf(total: number, workers: number): number {
+function batchSize(total: number, workers: number): number {
   return Math.max(1, Math.min(16, MAX_SEEDS_ASKED, Math.floor(total / (workers * 8))))
 }
 
@@ -72,7 +72,7 @@ export async function sweep(
 ): Promise<void> {
   const text = printScenario(withEnd(document))
   const total = to - from + 1
-  const size = chunkOf(total, workers)
+  const size = batchSize(total, workers)
   const hitGroups = new Map<string, HitGroup>()
   let found: Found = { tried: 0, total, hits: 0, impossible: 0, failed: 0, hitGroups: [] }
   let next = from

@@ -44,7 +44,7 @@ export class WorkerPool {
     this.size = size
   }
 
-  /** Never rejects; after `stop`, the reply has `ok: false`. `onPartialAnswer` gets what is known of the answer before it is complete. */
+  /** Never rejects; after `stop`, the reply has `ok: false`. `onPartialAnswer` receives intermediate results. */
   ask<Kind extends QuestionKind>(
     question: Question<Kind>,
     onPartialAnswer?: (answer: QuestionMap[Kind]['answer']) => void,
@@ -93,7 +93,7 @@ export class WorkerPool {
     const slot: Slot = { worker: this.makeWorker(), job: null, missedPings: 0 }
     this.slots.push(slot)
     this.listen(slot)
-    this.timer ??= setInterval(() => this.watch(), PING_MS)
+    this.timer ??= setInterval(() => this.watchdogTick(), PING_MS)
     return slot
   }
 
@@ -125,7 +125,7 @@ export class WorkerPool {
     this.dispatch()
   }
 
-  private watch(): void {
+  private watchdogTick(): void {
     for (const slot of this.slots) {
       if (!slot.job) continue
       if (slot.missedPings >= MAX_MISSED_PINGS) this.replace(slot)
