@@ -21,19 +21,19 @@ function offerTexts(offers: Iterable<Offer>): readonly string[] {
 }
 
 function takeOffers(play: Play): string {
-  const made = listed(offerTexts(play.offers.values()))
+  const got = listed(offerTexts(play.offers.values()))
   play.offers = new Map()
-  return made
+  return got
 }
 
 const expectOffers = step({ offers: required(OFFERS) }, (play: Play, { offers }) => {
-  const [made, wanted] = [takeOffers(play), listed(offerTexts(offers))]
-  return made === wanted ? null : `offers ${made}; expected ${wanted}`
+  const [got, wanted] = [takeOffers(play), listed(offerTexts(offers))]
+  return got === wanted ? null : `offers ${got}; expected ${wanted}`
 })
 
 const expectOneOf = step({ alternatives: required(listOf(OFFERS)) }, (play: Play, { alternatives }) => {
-  const [made, wanted] = [takeOffers(play), alternatives.map((offers) => listed(offerTexts(offers)))]
-  return wanted.includes(made) ? null : `offers ${made}; expected one of ${wanted.join(' | ')}`
+  const [got, wanted] = [takeOffers(play), alternatives.map((offers) => listed(offerTexts(offers)))]
+  return wanted.includes(got) ? null : `offers ${got}; expected one of ${wanted.join(' | ')}`
 })
 
 /** An error in an alternative is worded like one in the step `offers`. */
@@ -44,14 +44,14 @@ function alternativesError(alternatives: unknown): string | undefined {
   return parsed.find((one) => !one.ok)?.error
 }
 
-function numbersOnly(resources: Resources): Resources {
+function scalarsOnly(resources: Resources): Resources {
   return resources.filter((entry) => entry.ranges === null)
 }
 
-/** Compares scalars, and sets only if the case names one. */
+/** Compares scalar resources; ranges such as ports are compared only if the expectation has any. */
 function compareResources(actual: Resources, wanted: Resources): string | null {
-  const made = wanted.some((entry) => entry.ranges !== null) ? actual : numbersOnly(actual)
-  return equalResources(made, wanted) ? null : `'${formatResources(made)}'; expected '${formatResources(wanted)}'`
+  const got = wanted.some((entry) => entry.ranges !== null) ? actual : scalarsOnly(actual)
+  return equalResources(got, wanted) ? null : `'${formatResources(got)}'; expected '${formatResources(wanted)}'`
 }
 
 const expectAllocated = step(
@@ -62,7 +62,7 @@ const expectAllocated = step(
     )
     let sum: Resources = []
     for (const row of rows)
-      sum = addResources(sum, numbersOnly(wanted).length === wanted.length ? numbersOnly(row.resources) : row.resources)
+      sum = addResources(sum, scalarsOnly(wanted).length === wanted.length ? scalarsOnly(row.resources) : row.resources)
     const difference = compareResources(sum, wanted)
     return difference === null ? null : `held: ${difference}`
   },

@@ -1,7 +1,7 @@
 /** Result of a case: passed, or the first difference as a sentence. */
 export type CaseResult = { readonly ok: true } | { readonly ok: false; readonly difference: string }
 
-/** Result for the difference of a step; steps are numbered from 1. Null means no difference. */
+/** The failed result for the step at `index`; the text numbers steps from 1. */
 export function atStep(index: number, name: string, difference: string): CaseResult {
   return { ok: false, difference: `step ${index + 1} (${name}): ${difference}` }
 }

@@ -34,7 +34,7 @@ type Present<T> = { [P in keyof T as undefined extends T[P] ? never : P]: T[P] }
 }
 type Parsed<K extends Keys> = Present<KeysOut<K>>
 
-/** Words the error at `path` below `value`. Programs match these texts, so they must not change. */
+/** Formats the error at `path` below `value`. Programs match these texts, so they must not change. */
 function errorAt(spec: Spec, value: unknown, path: readonly string[], message: string): string {
   const [name, ...rest] = path
   const below = (inner: Spec): string => errorAt(inner, (value as Record<string, unknown>)[name ?? ''], rest, message)

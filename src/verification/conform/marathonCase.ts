@@ -44,7 +44,7 @@ interface Sidecar {
 }
 
 /** Cluster with the flags in `assumes`, and defaults for the others. */
-function assumed(assumes: unknown): ClusterView {
+function clusterAssuming(assumes: unknown): ClusterView {
   const { mesosRole, features, defaultNetworkName: network } = isPlainObject(assumes) ? assumes : {}
   return {
     ...EMPTY_CLUSTER,
@@ -60,7 +60,7 @@ function parseExpectations(files: Readonly<Record<string, string>>): Sidecar | s
   const parsed = parseOrUndefined(text)
   if (parsed === undefined) return 'is not JSON'
   if (!isPlainObject(parsed) || !Array.isArray(parsed['cases'])) return 'has no list of cases'
-  return { cases: parsed['cases'], cluster: assumed(parsed['assumes']) }
+  return { cases: parsed['cases'], cluster: clusterAssuming(parsed['assumes']) }
 }
 
 function runCase(expected: Fields, text: string, cluster: ClusterView): string | null {

@@ -21,11 +21,13 @@ interface Timer {
 
 export type Offer = Omit<Grant, 'stage'>
 
+/** State of one conformance case while its steps are executed. */
 export interface Play {
   readonly state: AllocatorState
   readonly rng: RngState
   nowMs: number
   readonly timers: Timer[]
+  /** Number of timers started so far; orders timers that are due at the same time. */
   armed: number
   /** Offers since the last check; one per framework, role and agent. */
   offers: Map<string, Offer>

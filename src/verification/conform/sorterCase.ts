@@ -16,9 +16,9 @@ import { NUMBER, RESOURCES, type Step, TEXT, TEXTS, mapOf, splitStep, step } fro
 
 interface Play {
   readonly sorter: Sorter
-  /** Names of the sorter's columns. */
+  /** Resource names, in the order of the sorter's arrays of amounts (its columns). */
   readonly names: string[]
-  /** Clients by tag. */
+  /** Client names, indexed by the number (tag) under which the sorter knows them. */
   readonly clients: string[]
   readonly agents: Map<string, Resources>
   /** Resources by client, then by agent. */
@@ -96,13 +96,13 @@ const doRemoveClient = clientStep((play, client) => {
 })
 
 /** The steps `allocated` and `unallocated`. */
-const doMove = (gives: boolean) =>
+const doMove = (allocates: boolean) =>
   step({ client: NAME, agent: NAME, resources: required(RESOURCES) }, (play: Play, { client, agent, resources }) => {
     if (!play.sorter.leaves.has(client)) return unknownClient(play, client)
     const before = heldOn(play, client, agent)
-    if (!gives && !containsResources(before, resources)) return `${client} holds only '${formatResources(before)}'`
-    setHeld(play, client, agent, gives ? addResources(before, resources) : subtractResources(before, resources))
-    if (gives) allocated(play.sorter, client, columns(play, resources))
+    if (!allocates && !containsResources(before, resources)) return `${client} holds only '${formatResources(before)}'`
+    setHeld(play, client, agent, allocates ? addResources(before, resources) : subtractResources(before, resources))
+    if (allocates) allocated(play.sorter, client, columns(play, resources))
     else unallocated(play.sorter, client, columns(play, resources))
     return null
   })

@@ -82,8 +82,8 @@ function randomRoute({ rng, seen }: FuzzContext): Keys | null {
 
 /** A message in flight, or one that its sender will send soon; the scenario may name both. */
 function movableMessage({ rng, seen, at }: FuzzContext): string | null {
-  const flying = seen.messages.filter(({ due }) => due >= at)
-  if (flying.length > 0 && chance(rng, 70)) return pick(rng, flying).id
+  const inFlight = seen.messages.filter(({ due }) => due >= at)
+  if (inFlight.length > 0 && chance(rng, 70)) return pick(rng, inFlight).id
   if (seen.messages.length === 0) return null
   const { id } = pick(rng, seen.messages.slice(-12))
   const hash = id.lastIndexOf('#')
@@ -124,8 +124,8 @@ function bcsProcess(rng: RngState): Keys {
   }
 }
 
-function chooserAt(moment: FuzzContext): Chooser {
-  const { rng, document, seen, at } = moment
+function chooserAt(context: FuzzContext): Chooser {
+  const { rng, document, seen, at } = context
   const one = <T>(items: readonly T[]): T | null => (items.length === 0 ? null : pick(rng, items))
   const cuts = (document.actions ?? []).flatMap(cutWaysOf)
   return {
@@ -137,8 +137,8 @@ function chooserAt(moment: FuzzContext): Chooser {
       const id = one(kind === undefined ? document.frameworks.map((framework) => framework.id) : idsOf(document, kind))
       return id === null ? null : { framework: id }
     },
-    agent: () => ({ agent: pick(rng, agents(moment)) }),
-    app: () => app(moment),
+    agent: () => ({ agent: pick(rng, agents(context)) }),
+    app: () => app(context),
     appId: () => pick(rng, ['/web', '/web', '/db', '/shop/cart']),
     task: (of) => one(seen.tasks.filter(({ framework }) => of === undefined || framework === of)),
     executor: () => {
@@ -147,10 +147,10 @@ function chooserAt(moment: FuzzContext): Chooser {
     },
     process: () => bcsProcess(rng),
     processName: () => `proc-${nextInt(rng, 0, 1)}`,
-    ends: () => randomLinkEnds(moment),
+    ends: () => randomLinkEnds(context),
     cutEnds: () => one(cuts),
-    way: () => randomRoute(moment),
-    message: () => movableMessage(moment),
+    way: () => randomRoute(context),
+    message: () => movableMessage(context),
   }
 }
 
@@ -158,7 +158,7 @@ function chooserAt(moment: FuzzContext): Chooser {
  * Keys for an action at a moment, or null if the action is not possible. `fixed`: keys that the sequence has already
  * chosen.
  */
-export function drawAction(name: ActionName, moment: FuzzContext, fixed: Keys = {}): Keys | null {
-  const keys = DRAWS[name](chooserAt(moment), fixed)
-  return keys === null ? null : { atMs: moment.at, do: name, ...keys, ...fixed }
+export function drawAction(name: ActionName, context: FuzzContext, fixed: Keys = {}): Keys | null {
+  const keys = DRAWS[name](chooserAt(context), fixed)
+  return keys === null ? null : { atMs: context.at, do: name, ...keys, ...fixed }
 }

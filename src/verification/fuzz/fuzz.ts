@@ -33,7 +33,7 @@ export interface FuzzRun {
   readonly failure: Failure | null
 }
 
-function parsed(document: ScenarioDocument): Scenario | null {
+function parseOrNull(document: ScenarioDocument): Scenario | null {
   const result = parseScenario(document)
   return result.ok ? result.value : null
 }
@@ -48,9 +48,9 @@ export function brokenIn(trace: TraceStore): string | null {
 }
 
 /** Finishes a run into the trace. Returns its first failure, or the text of an exception, or null. */
-function failureOf(trace: TraceStore, prepared: () => Run): string | null {
+function failureOf(trace: TraceStore, prepareRun: () => Run): string | null {
   try {
-    const run = prepared()
+    const run = prepareRun()
     run.advance()
     trace.append(run.takeChunk())
   } catch (error) {
@@ -61,7 +61,7 @@ function failureOf(trace: TraceStore, prepared: () => Run): string | null {
 
 /** Runs a document from the start and returns its first failure, or null. For replay and shrinking. */
 export function whatBreaks(document: ScenarioDocument): string | null {
-  const scenario = parsed(document)
+  const scenario = parseOrNull(document)
   return scenario && failureOf(new TraceStore(), () => Run.start(scenario, CLUSTER, OPTIONS))
 }
 
@@ -72,7 +72,7 @@ interface Growing {
 }
 
 /** Advances the run to `at` and adds an action there; invalid documents are skipped. */
-function grow(growing: Growing, rng: RngState, step: TimedStep, cluster: ClusterDefinition): void {
+function appendRandomAction(growing: Growing, rng: RngState, step: TimedStep, cluster: ClusterDefinition): void {
   const { atMs: at, name, keys } = step
   growing.run.advance({ untilMs: at - 1 })
   growing.trace.append(growing.run.takeChunk())
@@ -80,7 +80,7 @@ function grow(growing: Growing, rng: RngState, step: TimedStep, cluster: Cluster
   const action = drawAction(name, { rng, document: growing.document, seen: seenIn(growing.trace), at }, keys)
   if (!action) return
   const document = { ...growing.document, actions: [...(growing.document.actions ?? []), action as unknown as Action] }
-  const scenario = parsed(document)
+  const scenario = parseOrNull(document)
   if (!scenario) return
   growing.document = document
   growing.run = Run.resume(scenario, cluster, growing.run.checkpoint(), growing.run.strings, OPTIONS)
@@ -90,12 +90,12 @@ function grow(growing: Growing, rng: RngState, step: TimedStep, cluster: Cluster
 export function fuzzRun(seed: number, cluster: ClusterDefinition = CLUSTER): FuzzRun {
   const rng = makeRng(seed, 'fuzz')
   const document = randomCluster(rng, seed)
-  const scenario = parsed(document)
+  const scenario = parseOrNull(document)
   const trace = new TraceStore()
   if (!scenario) return { document, trace, failure: { document, what: 'the random cluster does not parse' } }
   const growing: Growing = { document, run: Run.start(scenario, cluster, OPTIONS), trace }
   const what = failureOf(trace, () => {
-    for (const step of randomTimeline(rng, document, MAX_SEQUENCES)) grow(growing, rng, step, cluster)
+    for (const step of randomTimeline(rng, document, MAX_SEQUENCES)) appendRandomAction(growing, rng, step, cluster)
     return growing.run
   })
   return { document: growing.document, trace, failure: what === null ? null : { document: growing.document, what } }

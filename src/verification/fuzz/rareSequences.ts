@@ -32,7 +32,7 @@ const lostRegistration: Sequence = (rng, document) => {
 }
 
 /** A second scheduler instance registers while the first runs: the first receives an error, aborts and unregisters. */
-const takenOver: Sequence = (rng, document) => {
+const takeover: Sequence = (rng, document) => {
   const framework = pick(rng, v0(document))?.id
   return framework === undefined ? [] : [step(rng, NOW, 'restartScheduler', { framework, takeover: true })]
 }
@@ -66,9 +66,9 @@ const unknownTasks: Sequence = (rng, document) => {
   const between = document.agents.map(({ id }: AgentDocument) => ['master', id])
   const [first, ...rest] = between.map((ends) => step(rng, NOW, 'healLink', { between: ends }))
   const cuts = between.map((ends) => step(rng, NOW, 'cutLink', { between: ends }))
-  const begin = cuts.map((cut, k): Step => (k === 0 ? { ...cut, afterMs: nextInt(rng, 4000, 7000) } : cut))
-  const back = first ? [{ ...first, afterMs: nextInt(rng, timeoutMs, timeoutMs + 8000) }, ...rest] : []
-  return [step(rng, NOW, 'submitApp', { framework, app }), ...begin, ...back]
+  const timedCuts = cuts.map((cut, k): Step => (k === 0 ? { ...cut, afterMs: nextInt(rng, 4000, 7000) } : cut))
+  const heals = first ? [{ ...first, afterMs: nextInt(rng, timeoutMs, timeoutMs + 8000) }, ...rest] : []
+  return [step(rng, NOW, 'submitApp', { framework, app }), ...timedCuts, ...heals]
 }
 
 /** Two simultaneous requests: the second is refused because of a lock or of too many deployments. */
@@ -152,10 +152,10 @@ const oneWay: Sequence = (rng, document) => {
 }
 
 /** The user answers an offer in place of the scheduler. */
-const answered: Sequence = (rng) => [step(rng, NOW, 'answerOffer'), step(rng, [500, 5000], 'answerOffer')]
+const manualOfferAnswers: Sequence = (rng) => [step(rng, NOW, 'answerOffer'), step(rng, [500, 5000], 'answerOffer')]
 
 /** Maintenance of a machine is scheduled, and sometimes cancelled. */
-const maintained: Sequence = (rng, document) => {
+const maintenance: Sequence = (rng, document) => {
   const agent = pick(rng, document.agents).id
   const scheduled = step(rng, NOW, 'scheduleMaintenance', { agent, startMs: 60_000 })
   if (chance(rng, 30)) return [scheduled, step(rng, [500, 6000], 'cancelMaintenance', { agent })]
@@ -180,11 +180,11 @@ export const RARE_SEQUENCES: readonly Sequence[] = [
   ...times(2, requests),
   ...times(2, group),
   oneWay,
-  answered,
-  ...times(5, maintained),
+  manualOfferAnswers,
+  ...times(5, maintenance),
   halfOpen,
   ...times(2, lostRegistration),
-  takenOver,
+  takeover,
   forgottenReservation,
   ...times(3, unknownTasks),
   simultaneousRequests,

@@ -19,6 +19,7 @@ export interface Seen {
 
 const RECENT = 40
 
+/** Tasks that have not ended: the last value of their series `task/…` is 1. */
 function liveTasks(trace: TraceStore): TaskPoint[] {
   const live: TaskPoint[] = []
   for (const series of trace.series.values()) {
@@ -37,6 +38,7 @@ export function seenIn(trace: TraceStore): Seen {
     const type = trace.typeOf(i)
     const from = trace.fromAt(i)
     if (type === 'state' && !from.includes('/')) {
+      // An empty state means that the component has stopped.
       if (trace.toAt(i) === '') alive.delete(from)
       else alive.add(from)
     }

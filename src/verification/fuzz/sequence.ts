@@ -1,4 +1,4 @@
-/** Types of a sequence and of its steps. */
+/** Building blocks of the fuzzer's sequences: short lists of related actions, such as a crash and a restart. */
 import { nextInt, type RngState } from '#base/rng.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -27,6 +27,7 @@ export function forFramework(
   }
 }
 
+/** Delay range of a step that follows the previous one immediately. */
 export const NOW = [0, 0] as const
 
 export function step(rng: RngState, [low, high]: readonly [number, number], name: ActionName, keys: Keys = {}): Step {

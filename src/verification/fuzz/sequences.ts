@@ -55,7 +55,7 @@ const cut: Sequence = (rng, document) => {
 }
 
 /** All agents become unreachable and return about when the master removes them. */
-const silence: Sequence = (rng, document) => {
+const partitionAllAgents: Sequence = (rng, document) => {
   const all = document.agents.map(({ id }) => ['master', id])
   const [first, ...rest] = all.map((between) => step(rng, [3000, 9000], 'healLink', { between }))
   const cuts = all.map((between) => step(rng, NOW, 'cutLink', { between }))
@@ -75,13 +75,13 @@ const app = forFramework('marathon', (rng, framework) => {
     'killTask',
     'setHealth',
   ] as const
-  const then = Array.from({ length: nextInt(rng, 1, 2) }, (): Step => {
+  const followUps = Array.from({ length: nextInt(rng, 1, 2) }, (): Step => {
     const name = pick(rng, changes)
     const isTask = name === 'killTask' || name === 'setHealth'
     const keys = name === 'updateApp' || isTask ? {} : { app: id }
     return step(rng, LATER, name, isTask ? {} : { framework, ...keys })
   })
-  return [step(rng, NOW, 'submitApp', { framework }), ...then]
+  return [step(rng, NOW, 'submitApp', { framework }), ...followUps]
 })
 
 /** Marathon checks an app over the network, and cannot reach the agents or finds the task unhealthy. */
@@ -91,10 +91,10 @@ const unhealthy = forFramework('marathon', (rng, framework, document) => {
   const what = protocol === 'COMMAND' ? { command: { value: 'true' } } : { portIndex: 0 }
   const healthChecks = [{ protocol, ...what, ...timing, maxConsecutiveFailures: pick(rng, [1, 2]) }]
   const app = { id: '/web', cmd: 'sleep 600', cpus: 0.1, mem: 32, instances: nextInt(rng, 1, 3), healthChecks }
-  const away = document.agents.map(({ id }) => step(rng, NOW, 'cutLink', { between: [framework, id] }))
-  const back = document.agents.map(({ id }) => step(rng, NOW, 'healLink', { between: [framework, id] }))
+  const cuts = document.agents.map(({ id }) => step(rng, NOW, 'cutLink', { between: [framework, id] }))
+  const heals = document.agents.map(({ id }) => step(rng, NOW, 'healLink', { between: [framework, id] }))
   const fault = chance(rng, 60)
-    ? [step(rng, [6000, 9000], 'resetDelay', { framework, app: '/web' }), ...away, step(rng, LATER, 'revive'), ...back]
+    ? [step(rng, [6000, 9000], 'resetDelay', { framework, app: '/web' }), ...cuts, step(rng, LATER, 'revive'), ...heals]
     : [step(rng, [6000, 9000], 'setHealth', { healthy: false }), step(rng, LATER, 'setHealth', { healthy: true })]
   const end = chance(rng, 60) ? [step(rng, LATER, 'destroyApp', { framework, app: '/web' })] : []
   return [step(rng, NOW, 'submitApp', { framework, app }), ...fault, ...end]
@@ -157,7 +157,7 @@ const SEQUENCES: readonly Sequence[] = [
   brokenAgent,
   failover,
   cut,
-  ...times(2, silence),
+  ...times(2, partitionAllAgents),
   ...times(2, app),
   ...times(2, unhealthy),
   ...times(7, processes),

@@ -7,7 +7,7 @@ import { containsResources, parseResources, type Resources } from '#model/resour
 import { heardAt, isUpdate, type Item, type EventLog, type LoggedOffer } from './eventLog.ts'
 import { agentAt } from './names.ts'
 
-type Held = LoggedOffer & { readonly framework: string }
+type OutstandingOffer = LoggedOffer & { readonly framework: string }
 
 interface Filter {
   readonly agent: string
@@ -47,7 +47,7 @@ function resources(text: string): Resources {
 }
 
 /** The filter of an answer to an offer, on the resources that it does not use. It lasts at least one interval. */
-function filterOf(item: Item, { agent, framework, resources: text }: Held, intervalMs: number): Filter {
+function filterOf(item: Item, { agent, framework, resources: text }: OutstandingOffer, intervalMs: number): Filter {
   const used = resources(item.launches.map((launch) => launch.resources).join(';'))
   const left = item.launches.length === 0 ? resources(text) : without(resources(text), used)
   const fromMs = heardAt(item)
@@ -64,7 +64,7 @@ function without(whole: Resources, part: Resources): Resources {
 }
 
 export function openingsOf({ items }: EventLog, homes: ReadonlyMap<string, string>, intervalMs: number): Openings {
-  const held = new Map<string, Held>()
+  const held = new Map<string, OutstandingOffer>()
   const filters: Filter[] = []
   const releases: Release[] = []
   for (const item of items) {
@@ -93,18 +93,18 @@ export function openSince({ filters, releases }: Openings, item: Item, offer: Lo
   const { framework, at } = item
   const offered = resources(offer.resources)
   let since: number | null = null
-  let cleared = 0
+  let filtersClearedAt = 0
   for (const release of releases) {
     if (release.at > at) continue
-    const here = release.agent === null || release.agent === offer.agent
-    const mine = release.framework === null || release.framework === framework
-    if (!here || !mine) continue
+    const isSameAgent = release.agent === null || release.agent === offer.agent
+    const isSameFramework = release.framework === null || release.framework === framework
+    if (!isSameAgent || !isSameFramework) continue
     since = Math.max(since ?? 0, release.at)
-    if (release.agent === null && release.framework !== null) cleared = Math.max(cleared, release.at)
+    if (release.agent === null && release.framework !== null) filtersClearedAt = Math.max(filtersClearedAt, release.at)
   }
   for (const filter of filters) {
     const applies = filter.agent === offer.agent && filter.framework === framework && filter.fromMs < at
-    if (!applies || filter.fromMs < cleared || !containsResources(filter.resources, offered)) continue
+    if (!applies || filter.fromMs < filtersClearedAt || !containsResources(filter.resources, offered)) continue
     since = Math.max(since ?? 0, filter.untilMs)
   }
   return since

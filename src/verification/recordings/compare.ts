@@ -9,7 +9,7 @@
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { withoutLastCall, withoutLateShutdowns } from './lastCall.ts'
-import { matched, type Difference, type Sides } from './matching.ts'
+import { matchLogs, type Difference, type Sides } from './matching.ts'
 import { componentsOf, type Pairing, OWN_NAMES, translate, withOwners } from './names.ts'
 import { recordedLog } from './recorded.ts'
 import { simulatedLog } from './simulated.ts'
@@ -23,7 +23,7 @@ export function compareRecording(trace: TraceStore, scenario: Scenario, recordin
   if (!read.ok) return [read.error]
   const theirs = withOwners(withoutLateShutdowns(withoutLastCall(read.value)))
   const ours = withOwners(withoutLateShutdowns(withoutLastCall(simulatedLog(trace, scenario), theirs.endMs)))
-  const differences = fewest([...componentsOf(theirs).tasks.keys()], (pairing) =>
+  const differences = fewestDifferences([...componentsOf(theirs).tasks.keys()], (pairing) =>
     differencesOf(trace, scenario, sidesOf(theirs, ours, pairing)),
   )
   return [...differences].sort((a, b) => a.at - b.at).map(({ text }) => text)
@@ -33,7 +33,7 @@ export function compareRecording(trace: TraceStore, scenario: Scenario, recordin
  * Tries other pairings of equal tasks and agents, and returns the fewest differences: it is random which of several
  * equal tasks ends first, and which of several equal agents gets it.
  */
-function fewest(
+function fewestDifferences(
   frameworks: readonly string[],
   differencesBy: (pairing: Pairing) => readonly Difference[],
 ): readonly Difference[] {
@@ -67,7 +67,7 @@ function sidesOf(theirs: EventLog, ours: EventLog, pairing: Pairing): Sides {
 }
 
 function differencesOf(trace: TraceStore, scenario: Scenario, sides: Sides): readonly Difference[] {
-  const matching = matched(trace, sides, scenario)
+  const matching = matchLogs(trace, sides, scenario)
   return [
     ...matching.differences,
     ...firstOffersDifference(sides),

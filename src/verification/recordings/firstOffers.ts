@@ -1,23 +1,23 @@
-/** Compares the framework that was offered each agent first, for equal agents: the shares determine this order. */
+/** Checks that a recording and the simulation first offer identical agents to frameworks in the same (DRF) order. */
 import { isOffers } from './eventLog.ts'
 import type { Difference, Sides } from './matching.ts'
 import type { Side } from './names.ts'
 
-interface First {
+interface FirstOffer {
   readonly at: number
   readonly to: string
 }
 
 /** Offers within this time have no order. */
-const MOMENT_MS = 2
+const SIMULTANEOUS_MS = 2
 
 function numberOf(offer: string): number {
   return Number(/O(\d+)$/.exec(offer)?.[1] ?? 0)
 }
 
-function firstsOf({ log, names }: Side): readonly First[] {
+function firstOffersOf({ log, names }: Side): readonly FirstOffer[] {
   const seen = new Set<string>()
-  const firsts: (First & { readonly n: number })[] = []
+  const firsts: (FirstOffer & { readonly n: number })[] = []
   for (const item of log.items.filter(isOffers)) {
     for (const { id, agent, role } of item.offers) {
       if (seen.has(agent)) continue
@@ -29,11 +29,11 @@ function firstsOf({ log, names }: Side): readonly First[] {
 }
 
 /** Frameworks that got offers at the same time, as sorted lists. */
-function moments(firsts: readonly First[]): readonly (readonly string[])[] {
+function groupByTime(firsts: readonly FirstOffer[]): readonly (readonly string[])[] {
   const groups: { at: number; to: string[] }[] = []
   for (const { at, to } of firsts) {
     const last = groups.at(-1)
-    if (last && Math.abs(at - last.at) <= MOMENT_MS) {
+    if (last && Math.abs(at - last.at) <= SIMULTANEOUS_MS) {
       last.to.push(to)
       last.at = at
     } else groups.push({ at, to: [to] })
@@ -42,22 +42,23 @@ function moments(firsts: readonly First[]): readonly (readonly string[])[] {
 }
 
 /** The same names, split into groups of the same sizes as in `pattern`. */
-function inPieces(firsts: readonly First[], pattern: readonly (readonly string[])[]): string {
+function groupedLike(firsts: readonly FirstOffer[], pattern: readonly (readonly string[])[]): string {
   const names = firsts.map(({ to }) => to)
   return pattern.map(({ length }) => names.splice(0, length).sort().join(' + ')).join(', ')
 }
 
 export function firstOffersDifference({ theirs, ours }: Sides): readonly Difference[] {
-  // Agents with different resources can be distinguished.
+  // `agents` is keyed by resources, so this skips clusters whose agents are not all identical.
   if (theirs.components.agents.size > 1 || ours.components.agents.size > 1) return []
-  const recorded = firstsOf(theirs)
-  const simulated = firstsOf(ours).slice(0, recorded.length)
-  const there = moments(recorded)
-  const here = moments(simulated)
+  const recorded = firstOffersOf(theirs)
+  const simulated = firstOffersOf(ours).slice(0, recorded.length)
+  const recordedGroups = groupByTime(recorded)
+  const simulatedGroups = groupByTime(simulated)
   const alike =
-    inPieces(recorded, there) === inPieces(simulated, there) || inPieces(recorded, here) === inPieces(simulated, here)
+    groupedLike(recorded, recordedGroups) === groupedLike(simulated, recordedGroups) ||
+    groupedLike(recorded, simulatedGroups) === groupedLike(simulated, simulatedGroups)
   if (alike) return []
-  const list = (firsts: readonly First[]): string => firsts.map(({ to }) => to).join(', ')
+  const list = (firsts: readonly FirstOffer[]): string => firsts.map(({ to }) => to).join(', ')
   const at = recorded[0]?.at ?? 0
   return [{ at, text: `agents were first offered to ${list(recorded)}; in ours to ${list(simulated)}` }]
 }

@@ -1,6 +1,6 @@
 /**
- * Adds the missing ends of calls and events over HTTP: a call names no process, and an event may name none. The
- * answer to SUBSCRIBE identifies the scheduler; the task or the executor's id identifies the executor.
+ * Fills in the senders of HTTP calls and the receivers of HTTP events where a recording omits them. The answer to
+ * SUBSCRIBE identifies the scheduler; the task or the executor's id identifies the executor.
  */
 import { actorOf, type Line, nameOf, text } from './lines.ts'
 
@@ -36,7 +36,7 @@ export function labelsOf(lines: readonly Line[]): Labels {
 }
 
 /** Whether a line is the SUBSCRIBED event of a scheduler, not of an executor. */
-function subscribes(line: Line, id: string | null): boolean {
+function isSubscribedEvent(line: Line, id: string | null): boolean {
   const isAnswer = nameOf(line) === 'SUBSCRIBED' && actorOf(line['to'], null)?.role === 'framework'
   return isAnswer && (id === null || (text(line['framework']) ?? id) === id)
 }
@@ -46,13 +46,13 @@ function subscribes(line: Line, id: string | null): boolean {
  * is null.
  */
 function nextSubscribed(lines: readonly Line[], at: number, id: string | null): string | null {
-  const answer = lines.slice(at).find((line) => subscribes(line, id))
+  const answer = lines.slice(at).find((line) => isSubscribedEvent(line, id))
   return (answer && actorOf(answer['to'], null)?.id) ?? null
 }
 
 /** Label of the process that last subscribed for the framework: after a takeover, the new scheduler. */
 function lastSubscribed(lines: readonly Line[], at: number, id: string): string | null {
-  const before = lines.slice(0, at).findLast((line) => text(line['framework']) === id && subscribes(line, id))
+  const before = lines.slice(0, at).findLast((line) => text(line['framework']) === id && isSubscribedEvent(line, id))
   return (before && actorOf(before['to'], null)?.id) ?? null
 }
 
@@ -96,7 +96,7 @@ function withReceiver(lines: readonly Line[], at: number): Line {
 
 /** The same lines with both ends of each call and event, as far as they are known. */
 export function withEnds(lines: readonly Line[]): readonly Line[] {
-  const heard = lines.map((_, at) => withReceiver(lines, at))
-  const labels = labelsOf(heard)
-  return heard.map((_, at) => withCaller(heard, at, labels))
+  const withReceivers = lines.map((_, at) => withReceiver(lines, at))
+  const labels = labelsOf(withReceivers)
+  return withReceivers.map((_, at) => withCaller(withReceivers, at, labels))
 }

@@ -15,13 +15,13 @@ export function withoutLastCall({ items, endMs }: EventLog, untilMs = endMs): Ev
     if (item.name === 'SUBSCRIBED' && item.to.role === 'framework') streams.add(item.framework)
     if (item.from.role === 'framework' && item.at <= untilMs) last.set(item.framework, item)
   }
-  const follows = (item: Item): boolean => {
+  const forwardsLastAck = (item: Item): boolean => {
     const call = last.get(item.framework ?? '')
     if (call?.name !== 'ACKNOWLEDGE' || !streams.has(item.framework ?? '')) return false
     const isPassedOn = isAcknowledgement(item) && item.from.role === 'master' && item.to.role === 'agent'
     return isPassedOn && item.task === call.task && item.acknowledges === call.acknowledges && item.at >= call.at
   }
-  return { items: items.filter((item) => !follows(item)), endMs }
+  return { items: items.filter((item) => !forwardsLastAck(item)), endMs }
 }
 
 /** An executor ends 1 s after its last task; because of latencies the agent may see it slightly earlier. */

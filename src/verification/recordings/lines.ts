@@ -1,4 +1,4 @@
-/** Reads the lines of a recording, their ends and their names. README.md describes the format. */
+/** Parses the JSON lines of a real cluster's recording: senders, receivers and message names. Format: README.md. */
 import { isPlainObject, parseOrUndefined } from '#base/json.ts'
 import { err, ok, type Result } from '#base/result.ts'
 import type { Actor } from './eventLog.ts'
@@ -45,7 +45,7 @@ export function readLines(source: string): Result<readonly Line[], string> {
     if (!isPlainObject(line)) return err(`the recording's line ${at + 1} is no JSON object`)
     lines.push(line)
   }
-  const back = lines.findIndex((line, at) => (number(line['t']) ?? 0) < (number(lines[at - 1]?.['t']) ?? 0))
-  if (back > 0) return err(`the recording's line ${back + 1} is earlier than the line before it`)
+  const outOfOrder = lines.findIndex((line, at) => (number(line['t']) ?? 0) < (number(lines[at - 1]?.['t']) ?? 0))
+  if (outOfOrder > 0) return err(`the recording's line ${outOfOrder + 1} is earlier than the line before it`)
   return lines.length === 0 ? err('the recording is empty') : ok(lines)
 }

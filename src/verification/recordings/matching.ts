@@ -8,6 +8,7 @@ import type { Side } from './names.ts'
 import type { Item } from './eventLog.ts'
 import { breaksOf, strandsOf, type TopicItem } from './topics.ts'
 
+/** `theirs`: the recording of a real cluster. `ours`: the simulated run. Strands are explained in `topics.ts`. */
 export interface Sides {
   readonly theirs: Side
   readonly ours: Side
@@ -98,20 +99,20 @@ function compareStrand(
 /** One difference for each message without a counterpart; two with the same name count as one difference. */
 function strandDifferences({ theirs, ours }: Unmatched): readonly Difference[] {
   const rest = [...ours]
-  const differences = theirs.map((described): Difference => {
-    const same = rest.findIndex(({ key }) => key === described.key)
-    const alike = same >= 0 ? same : rest.findIndex(({ item }) => item.name === described.item.name)
-    const [mine] = alike >= 0 ? rest.splice(alike, 1) : []
-    const at = described.item.at
+  const differences = theirs.map((entry): Difference => {
+    const same = rest.findIndex(({ key }) => key === entry.key)
+    const alike = same >= 0 ? same : rest.findIndex(({ item }) => item.name === entry.item.name)
+    const [counterpart] = alike >= 0 ? rest.splice(alike, 1) : []
+    const at = entry.item.at
     const when = `recorded at ${seconds(at)}`
-    if (!mine) return { at, text: `${words(described)}: ${when}, missing in ours` }
-    if (mine.key === described.key)
-      return { at, text: `${words(described)}: in another order (${when}, ours at ${seconds(mine.item.at)})` }
-    return { at, text: `${words(described)}: ${when}, ours is ${mine.key} at ${seconds(mine.item.at)}` }
+    if (!counterpart) return { at, text: `${words(entry)}: ${when}, missing in ours` }
+    if (counterpart.key === entry.key)
+      return { at, text: `${words(entry)}: in another order (${when}, ours at ${seconds(counterpart.item.at)})` }
+    return { at, text: `${words(entry)}: ${when}, ours is ${counterpart.key} at ${seconds(counterpart.item.at)}` }
   })
-  const extra = rest.map((described) => ({
-    at: described.item.at,
-    text: `${words(described)}: ours at ${seconds(described.item.at)}, not recorded`,
+  const extra = rest.map((entry) => ({
+    at: entry.item.at,
+    text: `${words(entry)}: ours at ${seconds(entry.item.at)}, not recorded`,
   }))
   return [...differences, ...extra]
 }
@@ -120,23 +121,23 @@ function strandDifferences({ theirs, ours }: Unmatched): readonly Difference[] {
 function withoutTail(
   unmatched: Unmatched,
   strand: readonly TopicItem[],
-  isLate: (described: TopicItem) => boolean,
+  isLate: (entry: TopicItem) => boolean,
 ): Unmatched {
   const late = new Set<TopicItem>()
-  for (const described of [...strand].reverse()) {
-    if (!unmatched.ours.includes(described) || !isLate(described)) break
-    late.add(described)
+  for (const entry of [...strand].reverse()) {
+    if (!unmatched.ours.includes(entry) || !isLate(entry)) break
+    late.add(entry)
   }
-  return { theirs: unmatched.theirs, ours: unmatched.ours.filter((described) => !late.has(described)) }
+  return { theirs: unmatched.theirs, ours: unmatched.ours.filter((entry) => !late.has(entry)) }
 }
 
 function receptionDifferences(pairs: readonly Pair[], endMs: number, ourEndMs: number): readonly Difference[] {
   return pairs.flatMap(({ theirs, ours }): readonly Difference[] => {
-    const [r, o] = [theirs.item, ours.item]
-    const isUnderWay = r.at > endMs - TAIL_MS || o.at > ourEndMs - TAIL_MS
-    if ((r.receivedAt === null) === (o.receivedAt === null) || isUnderWay) return []
-    const what = r.receivedAt === null ? 'never received there, received in ours' : 'received there, lost in ours'
-    return [{ at: r.at, text: `${words(theirs)}: recorded at ${seconds(r.at)}: ${what}` }]
+    const [their, our] = [theirs.item, ours.item]
+    const isUnderWay = their.at > endMs - TAIL_MS || our.at > ourEndMs - TAIL_MS
+    if ((their.receivedAt === null) === (our.receivedAt === null) || isUnderWay) return []
+    const what = their.receivedAt === null ? 'never received there, received in ours' : 'received there, lost in ours'
+    return [{ at: their.at, text: `${words(theirs)}: recorded at ${seconds(their.at)}: ${what}` }]
   })
 }
 
@@ -144,7 +145,7 @@ function receptionDifferences(pairs: readonly Pair[], endMs: number, ourEndMs: n
  * Returns whether a message may be later than the recording's end. A batch may be up to an interval later in the
  * real cluster, and so may all its effects.
  */
-function lateness(trace: TraceStore, scenario: Scenario, endMs: number): (described: TopicItem) => boolean {
+function makeIsLate(trace: TraceStore, scenario: Scenario, endMs: number): (entry: TopicItem) => boolean {
   const batchMs = endMs - scenario.master.allocationIntervalMs
   return ({ item }) => {
     if (item.at > endMs - TAIL_MS) return true
@@ -154,17 +155,17 @@ function lateness(trace: TraceStore, scenario: Scenario, endMs: number): (descri
   }
 }
 
-export function matched(trace: TraceStore, { theirs, ours }: Sides, scenario: Scenario): Matching {
+export function matchLogs(trace: TraceStore, { theirs, ours }: Sides, scenario: Scenario): Matching {
   const [recorded, simulated] = [strandsOf(theirs), strandsOf(ours)]
   const sorts = new Set([...recorded.values()].flat().map(({ sort }) => sort))
   const shortened = isShortened(theirs.log.items)
-  const counts = ({ sort, item }: TopicItem): boolean => sorts.has(sort) || (!shortened && !NOISE.has(item.name))
+  const isCompared = ({ sort, item }: TopicItem): boolean => sorts.has(sort) || (!shortened && !NOISE.has(item.name))
   const strands = [...new Set([...recorded.keys(), ...simulated.keys()])].map((strand) => {
-    const own = (simulated.get(strand) ?? []).filter(counts)
+    const own = (simulated.get(strand) ?? []).filter(isCompared)
     return { own, ...compareStrand(recorded.get(strand) ?? [], own) }
   })
   const pairs = strands.flatMap((strand) => strand.pairs)
-  const isLate = lateness(trace, scenario, theirs.log.endMs + Math.min(0, shiftOf(pairs)))
+  const isLate = makeIsLate(trace, scenario, theirs.log.endMs + Math.min(0, shiftOf(pairs)))
   const differences = strands.flatMap(({ unmatched, own }) => strandDifferences(withoutTail(unmatched, own, isLate)))
   return {
     pairs,
@@ -178,8 +179,8 @@ function matchedBreaks(theirs: Side, ours: Side): Matching['breaks'] {
   return [...breaksOf(theirs)].flatMap(([strand, list]) => {
     const own = simulated.get(strand) ?? []
     return list.flatMap((item, at): readonly (readonly [Item, Item])[] => {
-      const mine = own[at]
-      return mine ? [[item, mine]] : []
+      const counterpart = own[at]
+      return counterpart ? [[item, counterpart]] : []
     })
   })
 }

@@ -1,7 +1,7 @@
 /**
- * Matches the names of two logs: frameworks by name or order of registration, agents with the same resources by
- * order of registration, tasks of a framework by name or order of launch, executors by their tasks or order of
- * appearance.
+ * Maps the names in a recording (`theirs`) to those in the simulated run (`ours`): frameworks by name or order of
+ * registration, agents with the same resources by order of registration, tasks of a framework by name or order of
+ * launch, executors by their tasks or order of appearance.
  */
 import { isTerminal } from '#model/taskState.ts'
 import { isUpdate, type Item, type EventLog } from './eventLog.ts'
@@ -47,17 +47,17 @@ export function agentAt({ from, to }: Item): string | null {
 }
 
 /** Agent of each task: that of the offer that launched it, or where it first appeared. */
-function homesOf(items: readonly Item[]): ReadonlyMap<string, string> {
+function agentsByTask(items: readonly Item[]): ReadonlyMap<string, string> {
   const offers = new Map<string, string>()
   const homes = new Map<string, string>()
-  const settle = (framework: string | null, task: string, agent: string | null | undefined): void => {
+  const assignAgent = (framework: string | null, task: string, agent: string | null | undefined): void => {
     const key = `${framework ?? ''}/${task}`
     if (agent && !homes.has(key)) homes.set(key, agent)
   }
   for (const item of items) {
     for (const { id, agent } of item.offers) offers.set(id, agent)
-    for (const { task } of item.launches) settle(item.framework, task, offers.get(item.offerIds[0] ?? ''))
-    if (item.task !== null) settle(item.framework, item.task, agentAt(item))
+    for (const { task } of item.launches) assignAgent(item.framework, task, offers.get(item.offerIds[0] ?? ''))
+    if (item.task !== null) assignAgent(item.framework, item.task, agentAt(item))
   }
   return homes
 }
@@ -111,7 +111,7 @@ export function componentsOf({ items }: EventLog): Components {
   sortByTask(executors.map, tasks.map, items)
   const maps = { instances: instances.map, agents: agents.map, tasks: tasks.map, executors: executors.map }
   const endings = endingsOf(items, tasks.map)
-  return { frameworks: frameworksOf(items), ...maps, endings, homes: homesOf(items), owners }
+  return { frameworks: frameworksOf(items), ...maps, endings, homes: agentsByTask(items), owners }
 }
 
 /**
@@ -151,7 +151,7 @@ export const OWN_NAMES: Names = {
 }
 
 /** Pairs equal names first, then the remaining ones in order. */
-function paired(
+function pairNames(
   theirs: readonly string[],
   ours: readonly string[],
   label: (id: string) => readonly string[],
@@ -172,7 +172,7 @@ function paired(
 }
 
 /** Pairs tasks by name, else in order of launch, or in order of their end for the frameworks in `byEnding`. */
-function tasksPaired(
+function pairTasks(
   theirs: Components,
   ours: Components,
   frameworks: ReadonlyMap<string, string>,
@@ -202,7 +202,7 @@ export interface Pairing {
 }
 
 /** Pairs equal agents with the most tasks in common; those without a common task in their order. */
-function agentsPaired(
+function pairAgents(
   theirs: Components,
   ours: Components,
   taskOf: (key: string) => string,
@@ -225,10 +225,10 @@ function agentsPaired(
 }
 
 export function translate(theirs: Components, ours: Components, { byEnding, byTasks }: Pairing): Names {
-  const frameworks = paired(theirs.frameworks, ours.frameworks, (id) => [id, ...(theirs.instances.get(id) ?? [])])
-  const tasks = tasksPaired(theirs, ours, frameworks, byEnding)
+  const frameworks = pairNames(theirs.frameworks, ours.frameworks, (id) => [id, ...(theirs.instances.get(id) ?? [])])
+  const tasks = pairTasks(theirs, ours, frameworks, byEnding)
   const taskOf = (key: string): string => `${frameworks.get(key.split('/', 1)[0] ?? '') ?? ''}/${tasks.get(key) ?? ''}`
-  const agents = agentsPaired(theirs, ours, taskOf, byTasks)
+  const agents = pairAgents(theirs, ours, taskOf, byTasks)
   const tellsInstances = theirs.frameworks.every((id) => {
     const own = ours.instances.get(frameworks.get(id) ?? '')
     return theirs.instances.get(id)?.length === own?.length

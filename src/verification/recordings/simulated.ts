@@ -40,7 +40,7 @@ interface AnyBody {
   readonly message?: string
 }
 
-interface Knowledge {
+interface ScanState {
   readonly trace: TraceStore
   readonly isAgent: (id: string) => boolean
   /** Ids of the scenario by framework id, of agents by agent id, and states by uuid; collected while reading. */
@@ -49,7 +49,7 @@ interface Knowledge {
   readonly states: Map<string, string>
 }
 
-function actorOf({ isAgent }: Knowledge, id: string): Actor | null {
+function actorOf({ isAgent }: ScanState, id: string): Actor | null {
   switch (roleOf(id, isAgent)) {
     case 'driver':
       return { role: 'framework', id: id.slice('driver:'.length) }
@@ -71,17 +71,17 @@ function frameworkOf(actor: Actor): string {
   return actor.id.replace(/~2$/, '')
 }
 
-function learn(knowledge: Knowledge, to: Actor, name: string, body: AnyBody): void {
+function collectIds(scan: ScanState, to: Actor, name: string, body: AnyBody): void {
   const { frameworkId, slaveId, update, status } = body
   const registers = name === 'FrameworkRegisteredMessage' || name === 'SUBSCRIBED'
   if (registers && frameworkId !== undefined && to.role === 'framework')
-    knowledge.frameworks.set(frameworkId, frameworkOf(to))
+    scan.frameworks.set(frameworkId, frameworkOf(to))
   const admits = name === 'SlaveRegisteredMessage' || name === 'SlaveReregisteredMessage'
-  if (admits && slaveId !== undefined) knowledge.agents.set(slaveId, to.id)
-  for (const { slaveId: agent, hostname } of body.offers ?? []) knowledge.agents.set(agent, hostname)
+  if (admits && slaveId !== undefined) scan.agents.set(slaveId, to.id)
+  for (const { slaveId: agent, hostname } of body.offers ?? []) scan.agents.set(agent, hostname)
   const reported = update?.status ?? status
   const uuid = update?.uuid ?? reported?.uuid
-  if (reported && uuid !== undefined) knowledge.states.set(uuid, reported.state)
+  if (reported && uuid !== undefined) scan.states.set(uuid, reported.state)
 }
 
 function launchesOf(operations: readonly Operation[] | undefined): Item['launches'] {
@@ -136,7 +136,7 @@ function answersOf(name: string, body: AnyBody): Partial<Item> {
   }
 }
 
-function updateOf(knowledge: Knowledge, name: string, body: AnyBody): Partial<Item> {
+function updateOf(scan: ScanState, name: string, body: AnyBody): Partial<Item> {
   const { update, status, uuid } = body
   const reported = isUpdate({ name }) ? (update?.status ?? status) : undefined
   return {
@@ -144,39 +144,39 @@ function updateOf(knowledge: Knowledge, name: string, body: AnyBody): Partial<It
     reason: reported?.reason ?? null,
     source: reported?.source ?? null,
     latestState: update?.latestState ?? null,
-    acknowledges: isAcknowledgement({ name }) && uuid !== undefined ? (knowledge.states.get(uuid) ?? null) : null,
+    acknowledges: isAcknowledgement({ name }) && uuid !== undefined ? (scan.states.get(uuid) ?? null) : null,
   }
 }
 
-function subjectsOf(knowledge: Knowledge, from: Actor, to: Actor, body: AnyBody): Partial<Item> {
+function subjectsOf(scan: ScanState, from: Actor, to: Actor, body: AnyBody): Partial<Item> {
   const { update, status, task } = body
   const end = [from, to].find(({ role }) => role === 'framework')
   const frameworkId = body.frameworkId ?? update?.frameworkId ?? body.frameworkInfo?.id
-  const named = frameworkId === undefined ? undefined : knowledge.frameworks.get(frameworkId)
+  const frameworkById = frameworkId === undefined ? undefined : scan.frameworks.get(frameworkId)
   const agentId = body.slaveId ?? update?.slaveId ?? status?.slaveId ?? body.slave?.id
   return {
-    framework: end ? frameworkOf(end) : (named ?? null),
+    framework: end ? frameworkOf(end) : (frameworkById ?? null),
     task: body.taskId ?? update?.status.taskId ?? status?.taskId ?? task?.taskId ?? null,
     executor: [from, to].find(({ role }) => role === 'executor')?.id ?? body.executorId ?? null,
-    agent: agentId === undefined ? null : (knowledge.agents.get(agentId) ?? agentId),
+    agent: agentId === undefined ? null : (scan.agents.get(agentId) ?? agentId),
     resources: task?.resources ?? body.slave?.resources ?? null,
   }
 }
 
 /** Whether an actor is part of the master's process, like observers. */
-function isMasters({ role }: Actor): boolean {
+function isInMasterProcess({ role }: Actor): boolean {
   return role === 'master' || role === 'observer'
 }
 
 /** Item for a message between two processes; null for others, and for HTTP answers, which recordings lack. */
-function sentItem(knowledge: Knowledge, i: number): Item | null {
-  const { trace } = knowledge
-  const from = actorOf(knowledge, trace.fromAt(i))
-  const to = actorOf(knowledge, trace.toAt(i))
+function sentItem(scan: ScanState, i: number): Item | null {
+  const { trace } = scan
+  const from = actorOf(scan, trace.fromAt(i))
+  const to = actorOf(scan, trace.toAt(i))
   const name = trace.nameAt(i)
-  if (!from || !to || /^\d{3}$/.test(name) || (isMasters(from) && isMasters(to))) return null
+  if (!from || !to || /^\d{3}$/.test(name) || (isInMasterProcess(from) && isInMasterProcess(to))) return null
   const body = devolve<AnyBody>((trace.body(i) ?? {}) as AnyBody)
-  learn(knowledge, to, name, body)
+  collectIds(scan, to, name, body)
   const fate = trace.fate[i] as number
   const delivered = fate >= 0 && trace.type[fate] === RECORD.delivered
   return anItem({
@@ -187,17 +187,17 @@ function sentItem(knowledge: Knowledge, i: number): Item | null {
     from,
     to,
     name,
-    ...subjectsOf(knowledge, from, to, body),
-    ...updateOf(knowledge, name, body),
+    ...subjectsOf(scan, from, to, body),
+    ...updateOf(scan, name, body),
     ...answersOf(name, body),
     detail: detailOf(name, body),
   })
 }
 
-function brokenItem(knowledge: Knowledge, i: number): Item | null {
-  const { trace } = knowledge
-  const from = actorOf(knowledge, trace.toAt(i))
-  const to = actorOf(knowledge, trace.fromAt(i))
+function brokenItem(scan: ScanState, i: number): Item | null {
+  const { trace } = scan
+  const from = actorOf(scan, trace.toAt(i))
+  const to = actorOf(scan, trace.fromAt(i))
   const at = trace.at[i] as number
   return from && to ? anItem({ n: i, kind: 'broken', at, receivedAt: at, from, to, name: 'link broken' }) : null
 }
@@ -205,7 +205,7 @@ function brokenItem(knowledge: Knowledge, i: number): Item | null {
 /** Creates the log; `n` of an item is the ordinal of its record. */
 export function simulatedLog(trace: TraceStore, scenario: Scenario): EventLog {
   const agents = agentIds(scenario)
-  const knowledge: Knowledge = {
+  const scan: ScanState = {
     trace,
     isAgent: (id) => agents.has(id),
     frameworks: new Map(),
@@ -215,11 +215,7 @@ export function simulatedLog(trace: TraceStore, scenario: Scenario): EventLog {
   const items: Item[] = []
   for (let i = 0; i < trace.count; i += 1) {
     const item =
-      trace.type[i] === RECORD.sent
-        ? sentItem(knowledge, i)
-        : trace.type[i] === RECORD.exited
-          ? brokenItem(knowledge, i)
-          : null
+      trace.type[i] === RECORD.sent ? sentItem(scan, i) : trace.type[i] === RECORD.exited ? brokenItem(scan, i) : null
     if (item) items.push(item)
   }
   return { items, endMs: trace.count === 0 ? 0 : (trace.at[trace.count - 1] as number) }

@@ -21,7 +21,7 @@ const SCRIPT_TIMERS: ReadonlySet<string> = new Set(['stopAt'])
 const SCRIPT_MS = 1500
 /** Additional delay of each batch, because the next interval begins when a run is over. */
 const DRIFT_PER_BATCH_MS = 3
-const PHASE_MS = 60
+const PHASE_TOLERANCE_MS = 60
 /** Maximum delay of a batch on a busy machine, which never begins early: 45 ms in one of three recordings. */
 const LATE_BATCH_MS = 150
 /** Maximum difference between the recorded time of an answer and the time at which the allocator handles it. */
@@ -44,6 +44,7 @@ function counterpartsOf({ pairs, breaks }: Matching): Counterparts {
   return new Map([...counterparts].sort(([a], [b]) => a - b))
 }
 
+/** Time in ms from a reference event, described by `what`, to a message, in each of the two logs. */
 interface Wait {
   readonly theirs: number
   readonly ours: number
@@ -58,7 +59,7 @@ function waitOf(
   at: number,
   described: DescribedItem,
   counterparts: Counterparts,
-  first: Map<string, Wait>,
+  firstByRoot: Map<string, Wait>,
   spreadMs: number,
 ): Wait | null {
   const own = described.item.at
@@ -66,10 +67,10 @@ function waitOf(
     const before = counterparts.get(cause.trigger)
     return before ? { theirs: own - heardAt(before.item), ours: at - cause.at, what: before.words, spreadMs } : null
   }
-  const begun = first.get(cause.root)
+  const begun = firstByRoot.get(cause.root)
   if (begun)
     return { theirs: own - begun.theirs, ours: at - begun.ours, what: begun.what, spreadMs: begun.spreadMs + spreadMs }
-  first.set(cause.root, { theirs: own, ours: at, what: described.words, spreadMs })
+  firstByRoot.set(cause.root, { theirs: own, ours: at, what: described.words, spreadMs })
   return null
 }
 
@@ -86,12 +87,12 @@ function waitDifference(wait: Wait, cause: Cause, described: DescribedItem): Dif
 
 /** Differences in times that messages and timers determine; offers of batches are compared separately. */
 function waitDifferences(trace: TraceStore, scenario: Scenario, counterparts: Counterparts): readonly Difference[] {
-  const first = new Map<string, Wait>()
+  const firstByRoot = new Map<string, Wait>()
   return [...counterparts].flatMap(([ordinal, described]) => {
     const cause = causeOf(trace, ordinal, (other) => counterparts.has(other))
     if (cause.timers.includes(BATCH_TIMER)) return []
     const spreadMs = cause.timers.reduce((sum, timer) => sum + randomWaitMs(timer, scenario), 0)
-    const wait = waitOf(cause, trace.at[ordinal] as number, described, counterparts, first, spreadMs)
+    const wait = waitOf(cause, trace.at[ordinal] as number, described, counterparts, firstByRoot, spreadMs)
     const difference = wait && waitDifference(wait, cause, described)
     return difference ? [difference] : []
   })
@@ -125,6 +126,7 @@ function orderDifferences(trace: TraceStore, counterparts: Counterparts, theirs:
   })
 }
 
+/** An offer of a periodic allocation, and the ms since it became possible in each log; null if unknown. */
 interface Batch {
   readonly pair: Pair
   readonly theirs: number | null
@@ -155,7 +157,7 @@ function batchDifference({ pair, theirs, ours }: Batch, intervalMs: number): Dif
  */
 function phaseDifferences(batches: readonly Batch[], intervalMs: number): readonly Difference[] {
   const times = batches
-    .filter(({ theirs }) => theirs === null || theirs > PHASE_MS)
+    .filter(({ theirs }) => theirs === null || theirs > PHASE_TOLERANCE_MS)
     .map(({ pair }) => pair.theirs)
     .sort((a, b) => a.item.at - b.item.at)
   return times.flatMap((described, at): readonly Difference[] => {
@@ -164,7 +166,7 @@ function phaseDifferences(batches: readonly Batch[], intervalMs: number): readon
     const gap = described.item.at - before.item.at
     const off = gap - Math.round(gap / intervalMs) * intervalMs
     const drift = (DRIFT_PER_BATCH_MS * gap) / intervalMs
-    if (off >= -PHASE_MS - drift && off <= LATE_BATCH_MS + drift) return []
+    if (off >= -PHASE_TOLERANCE_MS - drift && off <= LATE_BATCH_MS + drift) return []
     const text = `${words(described)}: recorded at ${seconds(described.item.at)}, ${seconds(gap)} after the batch before: no whole number of intervals`
     return [{ at: described.item.at, text }]
   })

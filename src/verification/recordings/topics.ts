@@ -19,7 +19,7 @@ export interface TopicItem {
 }
 
 /** Number of a framework's process, if both logs have several. */
-function instance({ components, names }: Side, { role, id }: Actor, framework: string | null): string {
+function instanceSuffix({ components, names }: Side, { role, id }: Actor, framework: string | null): string {
   if (role !== 'framework' || !names.tellsInstances || framework === null) return ''
   const at = components.instances.get(framework)?.indexOf(id) ?? 0
   return at > 0 ? `(${at + 1})` : ''
@@ -27,7 +27,7 @@ function instance({ components, names }: Side, { role, id }: Actor, framework: s
 
 function route(side: Side, item: Item): string {
   const { from, to, framework } = item
-  const end = (actor: Actor): string => `${actor.role}${instance(side, actor, framework)}`
+  const end = (actor: Actor): string => `${actor.role}${instanceSuffix(side, actor, framework)}`
   return `${end(from)} → ${end(to)}`
 }
 
@@ -64,8 +64,8 @@ function topicOf(side: Side, item: Item): string {
   return agent === null ? own : `${own} on ${agent}`
 }
 
-/** Name of the agent in a message about a task: where it was launched, or as given. */
-function agentMark(side: Side, item: Item): string {
+/** `on AGENT` if a message about a task involves another agent than the one that launched the task; else empty. */
+function unexpectedAgentText(side: Side, item: Item): string {
   const agent = agentAt(item)
   const id = item.task ?? item.executor
   if (agent === null || id === null) return ''
@@ -96,7 +96,7 @@ function keyOf(side: Side, item: Item): string {
     launchText(side, item),
     name === 'LostSlaveMessage' && item.agent !== null ? side.names.agent(item.agent) : null,
     detail,
-    agentMark(side, item),
+    unexpectedAgentText(side, item),
   ]
   return parts.filter((part) => part !== null && part !== '').join(' ')
 }
@@ -126,10 +126,10 @@ function inBurst(before: TopicItem | undefined, next: TopicItem): boolean {
 
 function withSortedBursts(list: readonly TopicItem[]): readonly TopicItem[] {
   const bursts: TopicItem[][] = []
-  for (const described of list) {
+  for (const entry of list) {
     const burst = bursts.at(-1)
-    if (burst && inBurst(burst.at(-1), described)) burst.push(described)
-    else bursts.push([described])
+    if (burst && inBurst(burst.at(-1), entry)) burst.push(entry)
+    else bursts.push([entry])
   }
   return bursts.flatMap((burst) => burst.sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0)))
 }
@@ -139,7 +139,7 @@ export function strandsOf(side: Side): ReadonlyMap<string, readonly TopicItem[]>
   const strands = new Map<string, TopicItem[]>()
   for (const item of side.log.items) {
     if (item.kind !== 'message') continue
-    for (const described of topicItemsOf(side, item)) pushTo(strands, described.strand, described)
+    for (const entry of topicItemsOf(side, item)) pushTo(strands, entry.strand, entry)
   }
   return new Map([...strands].map(([strand, list]) => [strand, withSortedBursts(list)]))
 }

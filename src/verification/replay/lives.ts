@@ -9,6 +9,7 @@ import type { MakeStepper } from '#sim/kernel/sim.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { assert } from '#base/assert.ts'
 
+/** One instance of a state machine (chart): its initial input and all events that it received. */
 interface Life {
   readonly input: unknown
   readonly events: ChartEvent[]
@@ -19,17 +20,17 @@ const BUDGET = 20_000
 const MAX_EVENTS = 4000
 
 /** A stepper that records the events of each component. A state object belongs to one component. */
-function listening(lives: Map<string, Life[]>): MakeStepper {
+function recordingStepper(lives: Map<string, Life[]>): MakeStepper {
   return (machine) => {
     const stepper = compiledStepper(machine)
-    const known = getOrAdd(lives, machine.id, () => [])
+    const chartLives = getOrAdd(lives, machine.id, () => [])
     const lifeOf = new WeakMap<ChartState, Life>()
-    const heard: Stepper = {
+    const recorder: Stepper = {
       machine,
       initial: (input) => {
         const step = stepper.initial(input)
         const life: Life = { input, events: [] }
-        known.push(life)
+        chartLives.push(life)
         lifeOf.set(step.state, life)
         return step
       },
@@ -41,7 +42,7 @@ function listening(lives: Map<string, Life[]>): MakeStepper {
         return step
       },
     }
-    return heard
+    return recorder
   }
 }
 
@@ -63,7 +64,7 @@ export function replayCases(documents: readonly unknown[]): readonly BenchCase[]
   for (const document of documents) {
     const scenario = parseScenario(document)
     assert(scenario.ok, 'a scenario to replay reads')
-    Run.start(scenario.value, CLUSTER, { makeStepper: listening(lives), budget: BUDGET }).advance()
+    Run.start(scenario.value, CLUSTER, { makeStepper: recordingStepper(lives), budget: BUDGET }).advance()
   }
   const cases = [...CLUSTER.definitions.values()].flatMap(({ kind, machine }) => {
     const track = trackOf(compiledStepper(machine), lives.get(machine.id) ?? [])

@@ -86,9 +86,9 @@ function noteSent(trace: TraceStore, tracking: Tracking, i: number): string | nu
 }
 
 function noteState(trace: TraceStore, tracking: Tracking, i: number): void {
-  const of = trace.fromAt(i)
-  tracking.states.set(of, trace.toAt(i))
-  tracking.changed.set(of, i)
+  const component = trace.fromAt(i)
+  tracking.states.set(component, trace.toAt(i))
+  tracking.changed.set(component, i)
 }
 
 /**
@@ -98,15 +98,15 @@ function noteState(trace: TraceStore, tracking: Tracking, i: number): void {
 function overdue(tracking: Tracking, callbackMs: number, now: number): string | null {
   const late = tracking.owed.filter(({ at }) => at + callbackMs + TIMEOUT_MS < now)
   if (late.length === 0) return null
-  const left = new Set(late)
-  tracking.owed = tracking.owed.filter((update) => !left.has(update))
+  const expired = new Set(late)
+  tracking.owed = tracking.owed.filter((update) => !expired.has(update))
   const forgotten = late.find(({ framework, ordinal }) =>
     [framework, `driver:${framework}`].every((id) => (tracking.changed.get(id) ?? -1) < ordinal),
   )
   return forgotten ? `${forgotten.framework} never acknowledged an update of ${forgotten.taskId}` : null
 }
 
-/** Maximum duration of a callback that the fuzz draws, because the trace does not contain it. */
+/** Upper bound for a scheduler's callback time in fuzzed scenarios; the trace does not contain the actual value. */
 const CALLBACK_MS = 1000
 
 export function acknowledgementError(trace: TraceStore): string | null {

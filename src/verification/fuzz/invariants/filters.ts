@@ -6,7 +6,7 @@ import { containsResources, resourcesOf, type Resources } from '#model/resources
 import type { Grant } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 
-interface Refused {
+interface ActiveFilter {
   readonly framework: string
   readonly role: string
   readonly agent: string
@@ -27,7 +27,7 @@ interface Call {
 interface AllocatorInput {
   /** Names of frameworks by id. */
   readonly names: Map<string, string>
-  refused: Refused[]
+  refused: ActiveFilter[]
 }
 
 const DEFAULT_REFUSE_SECONDS = 5
@@ -52,7 +52,7 @@ function hasUniqueName(input: AllocatorInput, framework: string): boolean {
   return [...input.names.values()].filter((name) => name === framework).length === 1
 }
 
-function drop(input: AllocatorInput, isDropped: (refused: Refused) => boolean): void {
+function drop(input: AllocatorInput, isDropped: (refused: ActiveFilter) => boolean): void {
   input.refused = input.refused.filter((refused) => !isDropped(refused))
 }
 
@@ -70,18 +70,18 @@ function applyCall(input: AllocatorInput, name: string, call: Call, at: number):
     input.refused.push({ framework, role, agent, resources: resourcesOf(resources), untilMs })
 }
 
-function againstFilter(input: AllocatorInput, grants: readonly Grant[], at: number): string | null {
+function filterViolation(input: AllocatorInput, grants: readonly Grant[], at: number): string | null {
   drop(input, ({ untilMs }) => untilMs <= at)
   for (const { framework, role, agent, resources } of grants) {
-    const against = input.refused.find(
+    const violated = input.refused.find(
       (refused) =>
         refused.framework === framework &&
         refused.role === role &&
         refused.agent === agent &&
         containsResources(refused.resources, resourcesOf(resources)),
     )
-    if (against)
-      return `${framework} is offered ${resources} of ${agent} at ${at} ms and refused it until ${against.untilMs} ms`
+    if (violated)
+      return `${framework} is offered ${resources} of ${agent} at ${at} ms and refused it until ${violated.untilMs} ms`
   }
   return null
 }
@@ -93,10 +93,11 @@ export function filterError(trace: TraceStore): string | null {
     if (type === 'delivered' && trace.toAt(i) === 'allocator') {
       applyCall(input, trace.nameAt(i), trace.body(trace.link[i] as number) as Call, trace.at[i] as number)
     } else if (type === 'state' && trace.fromAt(i) === 'allocator' && trace.toAt(i) === '') {
+      // An empty state means that the allocator has stopped; its filters end with it.
       input = { names: new Map(), refused: [] }
     } else if (type === 'allocation') {
       const { grants } = trace.body(i) as { grants: readonly Grant[] }
-      const fault = againstFilter(input, grants, trace.at[i] as number)
+      const fault = filterViolation(input, grants, trace.at[i] as number)
       if (fault !== null) return fault
     }
   }
