@@ -1,6 +1,6 @@
 /**
- * Compares `explain` with `state` on imported clusters with ten tasks on each agent; each command is a new process. On
- * three agents, compares `next` with a tried fix.
+ * Benchmarks the command `explain` against `state`, each in a new process, on imported clusters with ten tasks per
+ * agent. On three agents, compares the look-ahead for the answer's field `next` with the cost of trying one fix.
  */
 import { spawnSync } from 'node:child_process'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
@@ -106,8 +106,8 @@ function smallRows(file: string): readonly BenchRow[] {
   const scenario = parsedScenario(document)
   const { trace } = simulate(scenario)
   const moment = { trace, scenario, ordinal: trace.count - 1, at: 60_000 }
-  const asked = explainMoment(moment, { app: app.id })
-  const search = (nextEvents: number) => findFixes(document, moment, asked, { ...FULL_BUDGET, nextEvents })
+  const explanation = explainMoment(moment, { app: app.id })
+  const search = (nextEvents: number) => findFixes(document, moment, explanation, { ...FULL_BUDGET, nextEvents })
   const [withoutNext, withNext] = [cpuMs(() => search(0)), cpuMs(() => search(FULL_BUDGET.nextEvents))]
   const oneFix = withoutNext / search(0).changesTried
   const figures = [

@@ -29,7 +29,7 @@ const LARGE = {
   untilMs: 60_000,
 }
 
-function builtIn(): BenchRow[] {
+function benchBuiltIn(): BenchRow[] {
   return SCENARIOS.flatMap(({ id, document }) => {
     const scenario = parsedScenario({ ...document, untilMs: document.untilMs ?? 60_000 })
     let records = 0
@@ -44,8 +44,8 @@ function builtIn(): BenchRow[] {
 
 const NAME = '10,000 agents × 50 frameworks, 60 s'
 
-/** Adds the time of a fixed loop to each row, as a measure of the machine's current speed. */
-function calibrated(rows: readonly BenchRow[]): BenchRow[] {
+/** Appends a row with the time of a fixed loop, as a measure of the machine's current speed. */
+function withCalibration(rows: readonly BenchRow[]): BenchRow[] {
   const [name = ''] = rows[0]?.case.split(':') ?? []
   return [...rows, row(`${name}: calibration loop`, 'ms', calibration(nowMs))]
 }
@@ -58,7 +58,7 @@ function memoryMiB(): number {
  * Measures a run as the command `run` prints it: without series, as text without bodies, in a thread if it is
  * large.
  */
-async function printed(name: string, document: ScenarioDocument): Promise<BenchRow[]> {
+async function benchTextOutput(name: string, document: ScenarioDocument): Promise<BenchRow[]> {
   const scenario = parsedScenario(document)
   const started = nowMs()
   const log = new TextLog({ ordinals: true, components: componentsOf(scenario) })
@@ -73,7 +73,7 @@ async function printed(name: string, document: ScenarioDocument): Promise<BenchR
   for (const block of log.end()) bytes += block.length
   const ended = nowMs()
   assert(bytes > records, 'each record is told')
-  return calibrated([
+  return withCalibration([
     row(`${name}: records`, 'records', records),
     row(`${name}: whole run, as text`, 'ms', ended - started),
     row(`${name}: most memory of the process`, 'MiB', memory),
@@ -84,7 +84,7 @@ async function printed(name: string, document: ScenarioDocument): Promise<BenchR
  * The large scenario with several roles and Mesos' default filter, so that each agent is offered and declined once a
  * second.
  */
-const RESTLESS = {
+const LARGE_WITH_SHORT_FILTERS = {
   ...LARGE,
   frameworks: LARGE.frameworks.map(({ refuseMs: _refuseMs, ...framework }, k) => {
     return { ...framework, role: k % 2 === 1 ? '*' : `r${k % 5}` }
@@ -92,16 +92,16 @@ const RESTLESS = {
 }
 
 /** Measures the large run with all bodies, as JSON lines need them; bodies are released after printing. */
-function largeBodies(): BenchRow[] {
+function benchWithBodies(): BenchRow[] {
   const scenario = parsedScenario(LARGE)
   const started = nowMs()
   const run = Run.start(scenario, CLUSTER, { recordsSeries: false })
   while (run.advance({ events: EVENTS_PER_CHUNK })) run.takeChunk()
-  return calibrated([row(`${NAME}, with bodies: whole run`, 'ms', nowMs() - started)])
+  return withCalibration([row(`${NAME}, with bodies: whole run`, 'ms', nowMs() - started)])
 }
 
 /** Measures the large built-in scenario as the page's worker runs it: with series and bodies. */
-function inThePage(): BenchRow[] {
+function benchAsInWorker(): BenchRow[] {
   const document = BUILT_IN.find(({ id }) => id === 'large')?.document
   assert(document, 'the large scenario is built in')
   const started = nowMs()
@@ -109,7 +109,7 @@ function inThePage(): BenchRow[] {
   const trace = new TraceStore()
   while (run.advance({ events: EVENTS_PER_CHUNK })) trace.append(run.takeChunk())
   trace.append(run.takeChunk())
-  return calibrated([
+  return withCalibration([
     row('large, with timelines: records', 'records', trace.count),
     row('large, with timelines: whole run', 'ms', nowMs() - started),
   ])
@@ -117,10 +117,10 @@ function inThePage(): BenchRow[] {
 
 export async function benchKernel(): Promise<BenchRow[]> {
   return [
-    ...builtIn(),
-    ...inThePage(),
-    ...(await printed(`${NAME}, declined for 120 s`, LARGE)),
-    ...(await printed(`${NAME}, declined for 5 s`, RESTLESS)),
-    ...largeBodies(),
+    ...benchBuiltIn(),
+    ...benchAsInWorker(),
+    ...(await benchTextOutput(`${NAME}, declined for 120 s`, LARGE)),
+    ...(await benchTextOutput(`${NAME}, declined for 5 s`, LARGE_WITH_SHORT_FILTERS)),
+    ...benchWithBodies(),
   ]
 }

@@ -17,7 +17,7 @@ const HEADERS = { host: 'localhost:4173', 'content-type': 'application/json', 'u
 const NO_QUERY: Query = new Map()
 
 /** A cluster with 1,000 running apps, whose clock the benchmark controls. */
-class Loaded {
+class LoadedCluster {
   private readonly cluster: Cluster
   private wallMs = 0
 
@@ -57,7 +57,7 @@ class Loaded {
 }
 
 export function benchLive(): readonly BenchRow[] {
-  const cluster = new Loaded()
+  const cluster = new LoadedCluster()
   const row = rowMaker('live')
   const poll = medianMs(() => cluster.ask('GET', '/v2/apps'))
   const seconds = [1, 10, 100].map((speed) => {

@@ -42,19 +42,19 @@ export async function benchLogs(): Promise<readonly BenchRow[]> {
   const read = (log: Buffer) => () =>
     readLogs([{ name: 'log', size: log.length, isInside: false, bytes: async (from, to) => log.subarray(from, to) }])
   const [large, small] = [logOf(64), logOf(16)]
-  const plain = await best(() =>
+  const baselineMs = await best(() =>
     large
       .toString()
       .split('\n')
       .filter((line) => /TASK_[A-Z]+ .* for task (\S+)/.test(line)),
   )
-  const [whole, quarter] = [await best(read(large)), await best(read(small))]
+  const [largeMs, smallMs] = [await best(read(large)), await best(read(small))]
   const row = rowMaker('logs')
   return [
-    row('64 MB: reading', 'ms', whole),
-    row('64 MB: splitting and one pattern', 'ms', plain),
-    row('64 MB: ratio to splitting and one pattern', '×', whole / plain),
-    row('64 MB: ratio to 16 MB', '×', whole / quarter),
+    row('64 MB: reading', 'ms', largeMs),
+    row('64 MB: splitting and one pattern', 'ms', baselineMs),
+    row('64 MB: ratio to splitting and one pattern', '×', largeMs / baselineMs),
+    row('64 MB: ratio to 16 MB', '×', largeMs / smallMs),
     row('one line of 10 MB', 'ms', await best(read(Buffer.from('Handling status update '.repeat((10 * MB) / 23))))),
   ]
 }

@@ -11,8 +11,8 @@ import { runChunks, type ThreadInput } from './runChunks.ts'
  */
 export const MANY_AGENTS = 500
 /**
- * Heap size for young objects. Ten thousand simultaneous offers take some 20 MB and live for a few virtual
- * milliseconds; with room for several such seconds the collector copies hardly any of them.
+ * Size of V8's young generation. Ten thousand simultaneous offers take some 20 MB and live for a few virtual
+ * milliseconds; if several such allocation rounds fit, the garbage collector copies hardly any offers.
  */
 const YOUNG_MB = 256
 

@@ -1,5 +1,6 @@
 /**
- * The search of `explain` in a large cluster: the cause and the progress go to standard error, and Ctrl+C ends it.
+ * Runs the search for fixes of `explain` in a large cluster. Prints the cause and the progress to standard error;
+ * Ctrl+C ends the search early.
  */
 import type { Explanation, Remedies, Subject } from '#model/questions.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -13,17 +14,17 @@ export async function searchUntil(
   signal: AbortSignal,
   report: (line: string) => void,
 ): Promise<Remedies> {
-  let known: Remedies = { fixes: [], launchesAnywayAtMs: null, changesTried: 0 }
+  let latest: Remedies = { fixes: [], launchesAnywayAtMs: null, changesTried: 0 }
   while (!signal.aborted) {
     const { done, value } = steps.next()
     if (done === true) return value
-    known = value ?? known
-    const { changesTried, changesPlanned = 0 } = known
+    latest = value ?? latest
+    const { changesTried, changesPlanned = 0 } = latest
     if (value && changesTried < changesPlanned) report(`trying change ${changesTried + 1} of ${changesPlanned}`)
     // Lets the signal's handler run.
     await new Promise((resolve) => setImmediate(resolve))
   }
-  const { changesPlanned = 0, ...found } = known
+  const { changesPlanned = 0, ...found } = latest
   return { ...found, changesSkipped: Math.max(1, changesPlanned - found.changesTried) }
 }
 

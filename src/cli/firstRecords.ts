@@ -12,15 +12,16 @@ const LIMITS = { records: 250, untilMs: 15_000 }
 
 function firstRecordsOf(document: ScenarioDocument): string {
   const scenario = parsedScenario(document)
-  const [ahead, run] = [startRun(scenario), startRun(scenario)]
+  const [probe, run] = [startRun(scenario), startRun(scenario)]
   const idleMs = idleUntilMs(scenario) - 1
   const ends = idleMs > 0 && idleMs < LIMITS.untilMs ? [idleMs, LIMITS.untilMs] : [LIMITS.untilMs]
   const parts = ends.flatMap((untilMs) => {
-    ahead.advance({ ...LIMITS, untilMs })
-    if (ahead.records === run.records) return []
-    // The worker goes on directly after the last record, so the chunk must hold no point of a later event.
-    run.advance({ records: ahead.records })
-    return { chunk: run.takeChunk(), aheadMs: ahead.now }
+    probe.advance({ ...LIMITS, untilMs })
+    if (probe.records === run.records) return []
+    // `probe` only counts the records. The worker resumes right after the last one, so `run` must stop exactly there: a
+    // later event could add series points to the chunk.
+    run.advance({ records: probe.records })
+    return { chunk: run.takeChunk(), aheadMs: probe.now }
   })
   return printFirstRecords({ text: printScenario(document), parts })
 }

@@ -10,7 +10,7 @@ export const SCENARIO_IS =
   'SCENARIO is a file, the id of a built-in scenario, a link, or - (standard input). Files with apps and answers of a cluster are accepted too.'
 
 /** Commands of this program; an installed one omits those that need the project's sources. */
-function shownIn({ program }: CliContext): readonly (readonly [string, Command])[] {
+function availableCommands({ program }: CliContext): readonly (readonly [string, Command])[] {
   return [...COMMANDS].filter(([, command]) => program === undefined || !command.isForDevelopers)
 }
 
@@ -25,7 +25,7 @@ export function helpText(context: CliContext): string {
   return [
     `${program} COMMAND`,
     '',
-    ...columns(shownIn(context).map(([name, { purpose }]) => [name, purpose])),
+    ...columns(availableCommands(context).map(([name, { purpose }]) => [name, purpose])),
     '',
     SCENARIO_IS,
     ...columns([

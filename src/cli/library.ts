@@ -20,7 +20,7 @@ import { simulate as runWhole } from '#sim/simulate.ts'
 import { appSubject, explainWithFixes, isKnown, unknownSubject } from '#analysis/why/explainWithFixes.ts'
 import { deflate } from './deflate.ts'
 import { chaptersOf } from './overviewText.ts'
-import { checkChoice, checkOptions, described, withoutModule } from './libraryArguments.ts'
+import { checkChoice, checkOptions, formatArg, unwrapDefaultExport } from './libraryArguments.ts'
 
 export type { ScenarioDocument } from '#model/scenario/document.ts'
 export type { ChapterRecord, RowRecord } from '#derive/overview/summary.ts'
@@ -81,7 +81,7 @@ export class Simulation {
   /** The scenario that was run, with the options' seed and end. */
   readonly scenario: ScenarioDocument
   private readonly trace: TraceStore
-  private known: readonly TraceRecord[] | null = null
+  private cachedRecords: readonly TraceRecord[] | null = null
 
   /** Use `simulate`. */
   constructor(scenario: ScenarioDocument, trace: TraceStore) {
@@ -110,14 +110,14 @@ export class Simulation {
 
   /** All records in order, created at the first access. For a large run `record` and `ofType` need less memory. */
   get records(): readonly TraceRecord[] {
-    this.known ??= Array.from({ length: this.count }, (_, i) => recordAt(this.trace, i))
-    return this.known
+    this.cachedRecords ??= Array.from({ length: this.count }, (_, i) => recordAt(this.trace, i))
+    return this.cachedRecords
   }
 
   /** One record by its ordinal `i`. */
   record(i: number): TraceRecord {
     if (!Number.isInteger(i) || i < 0 || i >= this.count)
-      throw new RangeError(`there is no record ${described(i)}; the run has ${this.count}`)
+      throw new RangeError(`there is no record ${formatArg(i)}; the run has ${this.count}`)
     return recordAt(this.trace, i)
   }
 
@@ -135,13 +135,13 @@ export class Simulation {
    * `RangeError` for an app that the scenario never has.
    */
   explain(app: string, options: { readonly atMs?: number } = {}): Explanation {
-    if (typeof app !== 'string') throw new TypeError(`app: expected the id of an app, found ${described(app)}`)
+    if (typeof app !== 'string') throw new TypeError(`app: expected the id of an app, found ${formatArg(app)}`)
     checkOptions(options, ['atMs'])
     const { atMs = this.endMs } = options
     if (!(atMs >= 0 && atMs <= this.endMs)) throw new RangeError(`atMs: the run goes from 0 to ${this.endMs}`)
     const { trace } = this
     const subject = appSubject(app, this.scenario)
-    if (!isKnown(subject, this.scenario, trace)) throw new RangeError(unknownSubject({ app: described(subject.app) }))
+    if (!isKnown(subject, this.scenario, trace)) throw new RangeError(unknownSubject({ app: formatArg(subject.app) }))
     const moment = { trace, scenario: parseOrThrow(this.scenario), ordinal: trace.ordinalAt(atMs), at: atMs }
     return explainWithFixes(this.scenario, moment, subject)
   }
@@ -182,9 +182,9 @@ function documentOf(scenario: unknown): ScenarioDocument {
     const found = BUILT_IN.find(({ id }) => id === scenario)
     if (found) return found.document
     if (scenario.includes('#/')) throw new RangeError('this is a link; `mesoscope import LINK` prints its scenario')
-    throw new RangeError(`${described(scenario)}: there is no such built-in scenario; \`builtIn\` lists them`)
+    throw new RangeError(`${formatArg(scenario)}: there is no such built-in scenario; \`builtIn\` lists them`)
   }
-  const read = readScenario(withoutModule(scenario))
+  const read = readScenario(unwrapDefaultExport(scenario))
   if (!read.ok) throw new ScenarioError(read.error)
   return read.value.document
 }

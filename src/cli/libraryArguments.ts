@@ -3,36 +3,36 @@ import { escapeControls } from '#base/controls.ts'
 import { isPlainObject } from '#base/json.ts'
 import { closest } from '#model/scenario/closest.ts'
 
-/** A short name as it is; anything else only by its kind. */
-export function described(value: unknown): string {
+/** Describes an argument for an error message: short names and numbers literally, anything else by its type. */
+export function formatArg(value: unknown): string {
   if (typeof value === 'string') return /^[\w./ -]{1,60}$/.test(value) ? value : 'this text'
   if (typeof value !== 'object' && typeof value !== 'function') return escapeControls(String(value))
   return value === null ? 'null' : Array.isArray(value) ? 'a list' : `an object`
 }
 
-function choices(name: unknown, known: readonly string[]): string {
+function hint(name: unknown, known: readonly string[]): string {
   const meant = typeof name === 'string' ? (closest(name, known) ?? known.find((one) => one.startsWith(name))) : null
   return meant ? `did you mean ${meant}?` : `expected one of ${known.join(', ')}`
 }
 
 export function checkChoice(what: string, value: unknown, known: readonly string[]): void {
   if (typeof value !== 'string' || !known.includes(value))
-    throw new RangeError(`${described(value)}: there is no such ${what}; ${choices(value, known)}`)
+    throw new RangeError(`${formatArg(value)}: there is no such ${what}; ${hint(value, known)}`)
 }
 
 /** All options of the library are numbers. Their ranges are checked where they are used. */
 export function checkOptions(options: unknown, known: readonly string[]): void {
   if (!isPlainObject(options))
-    throw new TypeError(`options: expected an object with ${known.join(' or ')}, found ${described(options)}`)
+    throw new TypeError(`options: expected an object with ${known.join(' or ')}, found ${formatArg(options)}`)
   for (const [key, value] of Object.entries(options)) {
-    if (!known.includes(key)) throw new TypeError(`${described(key)}: there is no such option; ${choices(key, known)}`)
+    if (!known.includes(key)) throw new TypeError(`${formatArg(key)}: there is no such option; ${hint(key, known)}`)
     if (value !== undefined && value !== null && typeof value !== 'number')
-      throw new TypeError(`${key}: expected a number, found ${typeof value === 'string' ? 'a text' : described(value)}`)
+      throw new TypeError(`${key}: expected a number, found ${typeof value === 'string' ? 'a text' : formatArg(value)}`)
   }
 }
 
 /** `import * as scenario from './a.json'` has the document under `default`. */
-export function withoutModule(scenario: unknown): unknown {
+export function unwrapDefaultExport(scenario: unknown): unknown {
   const inner = typeof scenario === 'object' && scenario !== null && 'default' in scenario ? scenario.default : null
   return isPlainObject(inner) ? inner : scenario
 }

@@ -22,14 +22,14 @@ function isAtTerminal(): boolean {
   return Boolean(process.stdout.isTTY && process.stdin.isTTY) && process.env['CI'] !== 'true'
 }
 
-async function printed(text: string): Promise<number> {
+async function printAndSucceed(text: string): Promise<number> {
   await print(text)
   return 0
 }
 
 async function help([name]: readonly string[], context: CliContext): Promise<number> {
-  if (name === undefined) return printed(helpText(context))
-  return printed(commandHelp(name, commandNamed(name), context))
+  if (name === undefined) return printAndSucceed(helpText(context))
+  return printAndSucceed(commandHelp(name, commandNamed(name), context))
 }
 
 function commandNamed(name: string): Command {
@@ -42,11 +42,11 @@ async function dispatch(words: readonly string[], context: CliContext): Promise<
   const [name, ...rest] = words
   if (name === undefined) return isAtTerminal() ? openPage([], context) : help([], context)
   if (name === 'help' || name === '--help' || name === '-h') return help(rest, context)
-  if (name === 'version' || name === '--version' || name === '-v') return printed(`${versionIn(context)}\n`)
+  if (name === 'version' || name === '--version' || name === '-v') return printAndSucceed(`${versionIn(context)}\n`)
   if (!COMMANDS.has(name) && isScenario(words, context)) return openPage(words, context)
   const command = commandNamed(name)
   if (rest.includes('--help') || rest.includes('-h')) return help([name], context)
-  if (rest.includes('--version')) return printed(`${versionIn(context)}\n`)
+  if (rest.includes('--version')) return printAndSucceed(`${versionIn(context)}\n`)
   return command.run(readArgs(rest, command.options), context)
 }
 

@@ -7,13 +7,13 @@ import { AHEAD, runChunks, type ThreadInput } from './runChunks.ts'
 const { scenario, options, taken } = workerData as ThreadInput
 assert(parentPort !== null, 'somebody waits for the chunks')
 
-// `taken[0]` is shared: the main thread counts in it the chunks that it has printed. With AHEAD = 16, 20 chunks given
+// `taken[0]` is shared: the main thread counts in it the chunks that it has printed. With AHEAD = 16, 20 chunks posted
 // and 3 taken, this thread sleeps until the main thread takes the fourth. `Atomics.wait` returns at once if the count
 // is no longer `seen`, so a change between the load and the wait is not missed.
-let given = 0
+let posted = 0
 for (const chunk of runChunks(scenario, options)) {
   parentPort.postMessage(chunk, transferables(chunk))
-  given += 1
-  for (let seen = Atomics.load(taken, 0); given - seen > AHEAD; seen = Atomics.load(taken, 0))
+  posted += 1
+  for (let seen = Atomics.load(taken, 0); posted - seen > AHEAD; seen = Atomics.load(taken, 0))
     Atomics.wait(taken, 0, seen)
 }

@@ -35,7 +35,7 @@ function refusal({ name, found }: Named): string {
   }
 }
 
-/** Prints a one-line summary of the log that a post contains. */
+/** If the file is a post (prose with pasted JSON or logs) that contains a log, prints a one-line summary of the log. */
 function printPostedLog({ name, post }: ReadFile): void {
   if (!post?.log) return
   const collector = new LogCollector()
@@ -53,7 +53,7 @@ export function printNotes({ files, unneeded }: ReadFiles, notes = new Notes()):
   for (const file of new Map(files.map((one) => [one.name, one])).values()) printPostedLog(file)
 }
 
-/** Names the files besides a scenario or a link, which is opened alone. */
+/** A scenario or a link is opened alone; this reports the other given files as ignored. */
 export function printOthers(read: ReadFiles, opened: Named): void {
   const notes = new Notes()
   for (const file of read.files) if (file !== opened) notes.add('besideScenario', file.name)

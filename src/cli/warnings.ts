@@ -12,8 +12,8 @@ import { printNote } from './problem.ts'
 const MAX_PRINTED = 20
 
 /**
- * `document`: as the user wrote it. `scenario` may have the end of an option: an earlier one is meant to cut actions off,
- * so it causes no warning.
+ * `document` is as the user wrote it; `scenario` may have another end, from an option such as `--until`. Actions that
+ * such an option cuts off cause no warning.
  */
 export function printWarnings(document: ScenarioDocument, scenario: Scenario, ofRun: readonly Warning[] = []): void {
   const endMs = Math.max(document.untilMs ?? DEFAULT_END_MS, scenario.untilMs ?? 0)

@@ -24,7 +24,7 @@ export const MIB = 1024 * 1024
 
 /** Default maximum file size. */
 const LARGEST_MIB = 256
-const PIECE = 1 << 16
+const READ_BYTES = 1 << 16
 
 /**
  * Reads a file, or throws a problem that names the file and the reason. `-` is standard input. A file above the
@@ -34,7 +34,7 @@ export function readBytes(context: CliContext, name: string, maxMib = LARGEST_MI
   const maxBytes = maxMib * MIB
   const tooLarge = (): Problem => new Problem(`${name}: this is larger than ${maxMib} MiB and was not read`)
   const file = name === '-' ? null : path.resolve(context.cwd, name)
-  if (file !== null && (found(file)?.size ?? 0) > maxBytes) throw tooLarge()
+  if (file !== null && (statOrUndefined(file)?.size ?? 0) > maxBytes) throw tooLarge()
   let handle = 0
   try {
     handle = file === null ? 0 : openSync(file, 'r')
@@ -63,7 +63,7 @@ function readAll(handle: number, maxBytes: number, tooLarge: () => Problem): Uin
   const pieces: Buffer[] = []
   let length = 0
   for (;;) {
-    const piece = Buffer.allocUnsafe(PIECE)
+    const piece = Buffer.allocUnsafe(READ_BYTES)
     const read = readPiece(handle, piece)
     if (read === 0) return Buffer.concat(pieces, length)
     length += read
@@ -106,7 +106,7 @@ function reasonOf(error: unknown): string {
  * File information, or undefined if there is no such file, also for impossible names: too long, below a file, with a
  * NUL.
  */
-function found(file: string): Stats | undefined {
+function statOrUndefined(file: string): Stats | undefined {
   try {
     return statSync(file)
   } catch {
@@ -115,11 +115,11 @@ function found(file: string): Stats | undefined {
 }
 
 export function isFile(context: CliContext, name: string): boolean {
-  return found(path.resolve(context.cwd, name))?.isFile() ?? false
+  return statOrUndefined(path.resolve(context.cwd, name))?.isFile() ?? false
 }
 
 export function isFolder(context: CliContext, name: string): boolean {
-  return found(path.resolve(context.cwd, name))?.isDirectory() ?? false
+  return statOrUndefined(path.resolve(context.cwd, name))?.isDirectory() ?? false
 }
 
 /** Files below a folder, sorted, as paths that start with the folder's own name. Hidden folders are skipped. */
@@ -135,19 +135,19 @@ export function filesBelow(context: CliContext, folder: string): string[] {
 }
 
 /** Number of bytes that a stream may keep although it accepts more. Source: Node, stream highWaterMark. */
-const KEPT = 1 << 16
+const HIGH_WATER_MARK = 1 << 16
 
 /**
  * Writes to standard output and waits until the data is taken, so that a large trace does not fill the memory and
  * the bytes may be reused.
  */
 export async function print(text: string | Uint8Array): Promise<void> {
-  if (!process.stdout.write(harmless(typeof text === 'string' ? text : buffered(text))))
+  if (!process.stdout.write(escapeOutput(typeof text === 'string' ? text : toBuffer(text))))
     await new Promise<void>((resolve) => process.stdout.once('drain', resolve))
 }
 
 /** Escapes control characters. JSON has escaped those below the space, but neither DEL nor U+0080 to U+009F. */
-function harmless(text: string | Buffer): string | Buffer {
+function escapeOutput(text: string | Buffer): string | Buffer {
   if (typeof text === 'string') return escapeControlsInLines(text)
   let hasControl = text.includes(0x7f)
   for (let at = text.indexOf(0xc2); at >= 0 && !hasControl; at = text.indexOf(0xc2, at + 1))
@@ -155,8 +155,8 @@ function harmless(text: string | Buffer): string | Buffer {
   return hasControl ? escapeControlsInLines(text.toString()) : text
 }
 
-/** Large arrays unchanged, copies of small ones. */
-function buffered(bytes: Uint8Array): Buffer {
-  if (bytes.length < KEPT) return Buffer.from(bytes)
+/** Copies small arrays: the stream may still hold them when `print` returns and the caller reuses the bytes. */
+function toBuffer(bytes: Uint8Array): Buffer {
+  if (bytes.length < HIGH_WATER_MARK) return Buffer.from(bytes)
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
 }

@@ -43,18 +43,18 @@ export class ActionLog {
     const found = this.actions.length < FOLD_FROM ? null : seriesKey(action)
     const series = found && this.byKey.get(found.key)
     if (!found || !series) return { action }
-    const steps = found.offers.map((offer, i) => offer - (found.offers[i - 1] ?? series.offer))
-    return { repeat: [series.index, action.atMs - series.atMs, ...steps] }
+    const offerDeltas = found.offers.map((offer, i) => offer - (found.offers[i - 1] ?? series.offer))
+    return { repeat: [series.index, action.atMs - series.atMs, ...offerDeltas] }
   }
 
   add(entry: LogEntry): void {
     if ('action' in entry) return this.addAction(entry.action)
-    const [index = -1, afterMs = 0, ...steps] = entry.repeat
+    const [index = -1, afterMs = 0, ...offerDeltas] = entry.repeat
     const series = must(this.byIndex.get(index), `action ${index} is a call that can be repeated`)
     if (series.repeats.length === 0) this.actions[index] = { ...this.actions[index], repeats: series.repeats } as Action
-    series.repeats.push([afterMs, ...steps])
+    series.repeats.push([afterMs, ...offerDeltas])
     series.atMs += afterMs
-    for (const step of steps) series.offer += step
+    for (const delta of offerDeltas) series.offer += delta
   }
 
   private addAction(action: Action): void {

@@ -23,7 +23,7 @@ const POLL_MS = 250
 /** Time until Marathon has received its first offers and has told Mesos whether it needs more. */
 const AFTER_SETTLING_MS = 10_000
 /** Maximum number of events per tick: a few ms of work, so that requests are not delayed. */
-const EVENTS_A_TICK = 20_000
+const EVENTS_PER_TICK = 20_000
 
 const MARATHON = /^(?:\/(?:service\/)?marathon)?(\/(?:v2(?:\/.*)?|ping|metrics))$/
 const SCHEDULER = /^(?:\/mesos)?(?:\/master)?\/api\/v1\/scheduler$/
@@ -112,8 +112,8 @@ export class Cluster {
   tick(wallMs: number): void {
     const { clock, session } = this
     if (!this.isStarted) return
-    const wanted = clock.at(wallMs)
-    if (wanted > session.now && !session.advance(wanted, EVENTS_A_TICK)) clock.setAt(wallMs, session.now)
+    const targetMs = clock.at(wallMs)
+    if (targetMs > session.now && !session.advance(targetMs, EVENTS_PER_TICK)) clock.setAt(wallMs, session.now)
     this.streams.schedulers.sweep()
     this.streams.events.sweep()
     this.journal.tick({ now: session.now, ...clock.state, full: session.isFull })
@@ -143,7 +143,7 @@ export class Cluster {
     if (!path.startsWith('/live')) this.start(wallMs)
     this.tick(wallMs)
     if (/^\/live(?:\/|$)/.test(path)) return controlApi(this, request, wallMs)
-    return this.noted(request, this.answerAs(request))
+    return this.noted(request, this.route(request))
   }
 
   /** Adds a request and the status of its response to the journal. */
@@ -166,7 +166,7 @@ export class Cluster {
     this.clock.setAt(wallMs, this.session.now)
   }
 
-  private answerAs(request: HttpRequest): Response {
+  private route(request: HttpRequest): Response {
     const { session, streams } = this
     const marathon = MARATHON.exec(request.path)?.[1]
     if (marathon !== undefined) return marathonApi(session, streams.events, { ...request, path: marathon })
@@ -179,9 +179,9 @@ export class Cluster {
 }
 
 function settledSession(document: unknown): Result<Session, readonly ParseIssue[]> {
-  const made = Session.of(document)
-  if (!made.ok) return made
-  const session = made.value
+  const created = Session.of(document)
+  if (!created.ok) return created
+  const session = created.value
   while (session.now < SETTLING_MS && !isSettled(session.view(), session.start)) session.advance(session.now + POLL_MS)
   session.advance(session.now + AFTER_SETTLING_MS)
   return ok(session)

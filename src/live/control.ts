@@ -5,10 +5,10 @@ import { type HttpRequest, message, type Reply, type Response, success } from '.
 import { type ActionRequest, type Done, FULL, issuesText, type Refusal, type Session } from './session.ts'
 
 /** Maximum speed. The cluster is designed for × 1 to × 100; a thousand is as fast as the machine allows. */
-const FASTEST = 1000
+const MAX_SPEED = 1000
 /** Maximum jump: one day. */
 const LONGEST_JUMP_MS = 86_400_000
-const EVENTS_A_STEP = 20_000
+const EVENTS_PER_STEP = 20_000
 /** Minimum virtual time between the crash of a scheduler and its restart. */
 const RESTART_MS = 100
 
@@ -51,9 +51,9 @@ function clockJson({ session, clock }: Cluster): object {
 }
 
 /** Advances virtual time in steps, between which other requests are answered. */
-function* advancing(cluster: Cluster, session: Session, byMs: number, wallMs: number): Generator<void, Reply> {
+function* advanceInSteps(cluster: Cluster, session: Session, byMs: number, wallMs: number): Generator<void, Reply> {
   const until = session.now + byMs
-  while (!session.isOver && !session.advance(until, EVENTS_A_STEP)) yield
+  while (!session.isOver && !session.advance(until, EVENTS_PER_STEP)) yield
   cluster.clock.setAt(wallMs, session.now)
   return success(clockJson(cluster))
 }
@@ -61,7 +61,7 @@ function* advancing(cluster: Cluster, session: Session, byMs: number, wallMs: nu
 function setClock(cluster: Cluster, value: unknown, wallMs: number): Response {
   const request = isPlainObject(value) ? value : {}
   const { speed, paused, advanceMs, ...rest } = request
-  const isSpeed = speed === undefined || (typeof speed === 'number' && speed > 0 && speed <= FASTEST)
+  const isSpeed = speed === undefined || (typeof speed === 'number' && speed > 0 && speed <= MAX_SPEED)
   const isJump =
     advanceMs === undefined ||
     (Number.isInteger(advanceMs) && Number(advanceMs) >= 0 && Number(advanceMs) <= LONGEST_JUMP_MS)
@@ -69,12 +69,12 @@ function setClock(cluster: Cluster, value: unknown, wallMs: number): Response {
   if (!isSpeed || !isJump || !isPaused || Object.keys(rest).length > 0 || Object.keys(request).length === 0)
     return message(
       422,
-      `expected { "speed": above 0 to ${FASTEST} }, { "paused": true or false } or { "advanceMs": 0 to ${LONGEST_JUMP_MS} }`,
+      `expected { "speed": above 0 to ${MAX_SPEED} }, { "paused": true or false } or { "advanceMs": 0 to ${LONGEST_JUMP_MS} }`,
     )
   const { clock, session } = cluster
   clock.change(wallMs, { speed, paused })
   if (advanceMs === undefined) return success(clockJson(cluster))
-  return { steps: advancing(cluster, session, Number(advanceMs), wallMs) }
+  return { steps: advanceInSteps(cluster, session, Number(advanceMs), wallMs) }
 }
 
 function ready(cluster: Cluster): Reply {

@@ -41,11 +41,11 @@ export class Growth {
     if ('action' in change && change.action.do === 'addAgent') this.addedAgents.push(change.action)
   }
 
-  /** Whether the document stays within its limits. Each external scheduler keeps one action for its disconnection. */
+  /** Whether the entries fit within the limits. One action per external scheduler is reserved for its disconnection. */
   fits(entries: readonly LogEntry[]): boolean {
     const added = entries.filter((entry) => 'action' in entry).length
-    const kept = this.frameworks.filter(({ kind }) => kind === 'external').length
-    const count = (this.start.actions?.length ?? 0) + this.log.actions.length + added + kept
+    const reserved = this.frameworks.filter(({ kind }) => kind === 'external').length
+    const count = (this.start.actions?.length ?? 0) + this.log.actions.length + added + reserved
     return (added === 0 || count <= MAX_ACTIONS) && entries.reduce((sum, one) => sum + sizeOf(one), 0) <= this.capacity
   }
 

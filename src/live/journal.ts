@@ -1,8 +1,9 @@
-/** Events of the session for the page: edits, the virtual time, and requests of programs. */
+/** The event stream `/live/events`, with which the page follows a session: actions, virtual time and API requests. */
 import type { SimTime } from '#base/units.ts'
 import type { Action } from '#model/scenario/document.ts'
 import { EVENT_STREAM, type Sink, type Stream } from './http.ts'
 
+/** One HTTP request of an external program, as the page lists it. */
 export interface Talk {
   readonly atMs: SimTime
   /** Program that sent the request, such as `curl`. */
@@ -20,7 +21,7 @@ interface Time {
   readonly full: boolean
 }
 
-const KEPT_TALKS = 50
+const MAX_RECENT_REQUESTS = 50
 /** Number of ticks between two messages about the time: half a second. */
 const TICKS_PER_TIME_EVENT = 20
 
@@ -47,7 +48,7 @@ export class Journal {
     const same = this.talks.findIndex(({ who, what }) => who === talk.who && what === talk.what)
     if (same >= 0) this.talks.splice(same, 1)
     this.talks.push(talk)
-    if (this.talks.length > KEPT_TALKS) this.talks.shift()
+    if (this.talks.length > MAX_RECENT_REQUESTS) this.talks.shift()
     if (same < 0 || !talk.what.startsWith('GET ')) this.broadcast('talk', talk)
   }
 

@@ -17,7 +17,7 @@ import type { LiveRun, RecordWatcher } from './run.ts'
 import { appMembers, launchedMembers, networkOf, submittedMembers } from './taskMembers.ts'
 
 const NO_DETAILS: TaskDetails = { members: {}, network: null }
-/** Number of container addresses: 127.1.0.1 to 127.254.255.254. They are loopback ones, so clients reach no stranger. */
+/** Number of container addresses, 127.1.0.1 to 127.254.255.254: all loopback, so clients never reach another host. */
 const ADDRESSES = 254 * 256 * 254
 
 interface RunBody {
@@ -37,13 +37,13 @@ export class Launches {
 
   constructor(run: LiveRun) {
     this.run = run
-    run.watch(this.note)
+    run.watch(this.onRecord)
   }
 
   readonly detailsOf = (frameworkId: string, taskId: string): TaskDetails =>
     this.details.get(taskKey(frameworkId, taskId)) ?? this.earlierTask(frameworkId, taskId)
 
-  private readonly note: RecordWatcher = (piece, i) => {
+  private readonly onRecord: RecordWatcher = (piece, i) => {
     const type = piece.type[i]
     if (type !== RECORD.sent && type !== RECORD.action) return
     const name = piece.nameAt(i)

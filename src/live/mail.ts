@@ -28,6 +28,7 @@ export class Mailbox {
     }
   }
 
+  /** Call for each new record: saves a message's body when it is sent, and calls the listeners when it is delivered. */
   note(piece: TracePiece, i: number): void {
     const type = piece.type[i]
     if (type !== RECORD.sent && type !== RECORD.delivered && type !== RECORD.lost) return

@@ -8,7 +8,7 @@ import { startRun } from '#sim/simulate.ts'
 import { Mailbox, type MailListener } from './mail.ts'
 
 /** Maximum number of events between two reads of the records, which limits their memory. */
-const EVENTS_A_BATCH = 5000
+const EVENTS_PER_BATCH = 5000
 
 /** Called for each new record, in order. */
 export type RecordWatcher = (piece: TracePiece, i: number) => void
@@ -17,7 +17,7 @@ export class LiveRun {
   protected readonly run: Run
   private readonly strings: string[] = []
   private readonly mail = new Mailbox()
-  /** A list, which is quicker than a set to visit for every record. It is replaced, never changed. */
+  /** An array, because it is iterated for every record and a Set is slower. Replaced on change, never mutated. */
   private watchers: readonly RecordWatcher[] = []
   private readonly afterEvents = new Set<() => void>()
   private time: SimTime = 0
@@ -72,7 +72,7 @@ export class LiveRun {
   /** Advances to a virtual time, by at most `events` events. Returns whether the time was reached. */
   advance(untilMs: SimTime, events = Number.POSITIVE_INFINITY, watch?: RecordWatcher): boolean {
     for (let left = events; left > 0;) {
-      const batch = Math.min(left, this.afterEvents.size > 0 ? 1 : EVENTS_A_BATCH)
+      const batch = Math.min(left, this.afterEvents.size > 0 ? 1 : EVENTS_PER_BATCH)
       const { events: eventsBefore, records: recordsBefore } = this.run
       this.run.advance({ untilMs, events: batch })
       const used = this.run.events - eventsBefore

@@ -50,7 +50,7 @@ export class Session extends LiveRun {
   private readonly growth: Growth
   /** Times of the initial document's actions. A repetition at such a time would be sorted before them. */
   private readonly plannedAt: ReadonlySet<number>
-  private wasRefused = false
+  private hitSizeLimit = false
 
   private constructor(growth: Growth, scenario: Scenario) {
     super(scenario)
@@ -80,7 +80,7 @@ export class Session extends LiveRun {
 
   /** Whether the session refuses changes because of its size. */
   get isFull(): boolean {
-    return this.isOver || this.wasRefused || this.growth.capacity < MIN_CAPACITY
+    return this.isOver || this.hitSizeLimit || this.growth.capacity < MIN_CAPACITY
   }
 
   /** The session up to now as a scenario. */
@@ -93,22 +93,22 @@ export class Session extends LiveRun {
    * millisecond.
    */
   perform(request: ActionRequest, watch?: RecordWatcher): Result<Done, Refusal> {
-    const action = this.timed(request)
+    const action = this.stampAction(request)
     const entry = this.plannedAt.has(action.atMs) ? { action } : this.growth.log.entryFor(action)
     // A repetition is valid, because the call that it repeats was.
-    const read = 'repeat' in entry ? ok([action]) : this.read(action)
+    const read = 'repeat' in entry ? ok([action]) : this.parseAction(action)
     if (!read.ok) return read
-    const refusal = this.refusalIfFull([entry]) ?? this.whyNotAll(read.value)
+    const refusal = this.refusalIfFull([entry]) ?? this.refusalIfImpossible(read.value)
     if (refusal) return err(refusal)
-    this.wasRefused = false
+    this.hitSizeLimit = false
     return ok(this.commit(entry, action, read.value, watch))
   }
 
   /** Why a list of actions is invalid or does not fit, or null. Performs none of them. */
   whyInvalid(requests: readonly ActionRequest[]): Refusal | null {
-    const actions = requests.map((request) => this.timed(request))
+    const actions = requests.map((request) => this.stampAction(request))
     for (const action of actions) {
-      const read = this.read(action)
+      const read = this.parseAction(action)
       if (!read.ok) return read.error
     }
     return this.refusalIfFull(actions.map((action) => ({ action })))
@@ -116,14 +116,14 @@ export class Session extends LiveRun {
 
   /** Why an action would be refused now, or null. */
   whyRefused(request: ActionRequest): Refusal | null {
-    const read = this.read(this.timed(request))
-    return read.ok ? this.whyNotAll(read.value) : read.error
+    const read = this.parseAction(this.stampAction(request))
+    return read.ok ? this.refusalIfImpossible(read.value) : read.error
   }
 
   /** Records that an external scheduler has lost its connection. A full session accepts this too. */
   disconnect(framework: string): void {
-    const action = this.timed({ do: 'crashScheduler', framework })
-    if (!this.isOver && !this.whyNotAll([action])) this.commit({ action }, action, [action])
+    const action = this.stampAction({ do: 'crashScheduler', framework })
+    if (!this.isOver && !this.refusalIfImpossible([action])) this.commit({ action }, action, [action])
   }
 
   /**
@@ -140,19 +140,19 @@ export class Session extends LiveRun {
   }
 
   /** Completes the current millisecond, and returns the action for the next one. */
-  private timed(request: ActionRequest): Action {
+  private stampAction(request: ActionRequest): Action {
     this.advance(this.now)
     return { atMs: this.now + 1, ...request } as unknown as Action
   }
 
   private refusalIfFull(entries: readonly LogEntry[]): Refusal | null {
     if (!this.isOver && this.growth.fits(entries)) return null
-    // An action that would not fit into an empty session says nothing about this one.
-    if (entries.every((entry) => sizeOf(entry) <= MAX_GROWTH)) this.wasRefused = true
+    // An action that is too large even for an empty session does not mark this session as full.
+    if (entries.every((entry) => sizeOf(entry) <= MAX_GROWTH)) this.hitSizeLimit = true
     return { why: 'full', message: FULL }
   }
 
-  private whyNotAll(actions: readonly Action[]): Refusal | null {
+  private refusalIfImpossible(actions: readonly Action[]): Refusal | null {
     const message = actions.map((action) => this.run.whyNot(action)).find((why) => why !== null)
     return message === undefined ? null : { why: 'impossible', message }
   }
@@ -167,7 +167,7 @@ export class Session extends LiveRun {
   }
 
   /** The action in the kernel's form; an `addAgent` with a count becomes several. */
-  private read(action: Action): Result<readonly Action[], Refusal> {
+  private parseAction(action: Action): Result<readonly Action[], Refusal> {
     if ('repeats' in action)
       return err({
         why: 'invalid',

@@ -1,4 +1,4 @@
-/** Checks whether a cluster is settled, so that requests are answered as by one that has run for a long time. */
+/** Checks whether a live cluster has finished starting up ("settled"), so that clients find everything registered. */
 import { actsOn, takesDown } from '#model/actions/traits.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { WorldView } from '#sim/kernel/definition.ts'
@@ -6,7 +6,7 @@ import type { WorldView } from '#sim/kernel/definition.ts'
 const UP = /^(?:running|serving|leading)(?:\.registered)?$|^hoarding$/
 
 /** Agents and frameworks that the document itself stops before a given time; they are not waited for. */
-function takenDown({ actions = [] }: ScenarioDocument, now: number): ReadonlySet<string> {
+function stoppedByScenario({ actions = [] }: ScenarioDocument, now: number): ReadonlySet<string> {
   const done = actions.filter(
     (action) =>
       (action.atMs ?? 0) <= now && takesDown(action) && actsOn(action, 'agent', 'agentUse', 'machine', 'scheduler'),
@@ -21,9 +21,9 @@ function takenDown({ actions = [] }: ScenarioDocument, now: number): ReadonlySet
 
 /** Whether all masters, agents and schedulers that should run do, and the client receives Marathon's events. */
 export function isSettled(world: WorldView, start: ScenarioDocument): boolean {
-  const away = takenDown(start, world.now)
+  const stoppedIds = stoppedByScenario(start, world.now)
   const isDue = ({ id, startAtMs }: { readonly id: string; readonly startAtMs: number }): boolean =>
-    startAtMs <= world.now && !away.has(id)
+    startAtMs <= world.now && !stoppedIds.has(id)
   const agents = world.scenario.agents.filter(isDue)
   // External schedulers may connect and disconnect at any time.
   const frameworks = world.scenario.frameworks.filter((framework) => framework.kind !== 'external' && isDue(framework))

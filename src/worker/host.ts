@@ -1,4 +1,4 @@
-/** Entry point of the Web Worker: handles the page's messages, and between them runs simulations and questions in slices. */
+/** Entry point of the Web Worker: handles the page's messages, and runs simulations and questions in time slices. */
 import { compiledStepper } from '#sim/charts/compile.ts'
 import { CORE } from '#sim/components/cluster.ts'
 import { LoadingCluster } from '#sim/components/loading.ts'
@@ -10,13 +10,13 @@ import type { Questions } from './questions.ts'
 
 const scope = globalThis as unknown as DedicatedWorkerGlobalScope
 
-const parts = new LoadingCluster()
+const componentLoader = new LoadingCluster()
 const runManager = new RunManager(CORE, {
   nowMs: () => performance.now(),
   post: (message: FromWorker, transfer: ArrayBuffer[]) => scope.postMessage(message, transfer),
 })
 
-// The first run would do this; the page is still starting, so the time is free.
+// Compiles the state machines while the page is still starting, so that the first run need not wait for that.
 for (const { machine } of CORE.definitions.values()) compiledStepper(machine)
 
 const SLICE_MS = 10
@@ -63,7 +63,7 @@ async function ask(n: number, question: Question): Promise<void> {
 
 async function open(request: Open): Promise<void> {
   const parsed = parseScenario(request.text)
-  const cluster = parsed.ok ? await parts.loadFor(parsed.value).catch(() => null) : runManager.cluster
+  const cluster = parsed.ok ? await componentLoader.loadFor(parsed.value).catch(() => null) : runManager.cluster
   const { run, epoch } = request
   if (!cluster) return scope.postMessage({ type: 'crashed', run, epoch } satisfies FromWorker)
   runManager.cluster = cluster
@@ -94,9 +94,9 @@ async function handle(message: ToWorker): Promise<void> {
   schedule()
 }
 
-let handled = Promise.resolve()
+let messageQueue = Promise.resolve()
 
-// Messages keep their order while parts are loading. After an error the page starts a new worker.
+// Messages keep their order while the code of components is loading. After an error the page starts a new worker.
 scope.onmessage = ({ data }: MessageEvent<ToWorker>) => {
-  handled = handled.then(() => handle(data)).catch(reportError)
+  messageQueue = messageQueue.then(() => handle(data)).catch(reportError)
 }

@@ -1,8 +1,8 @@
-/** Prepares a checkpoint at a resting cursor, so that an edit there need not replay the events since the last one. */
+/** Prepares a checkpoint where the cursor has stopped, so that an edit there need not replay from an older one. */
 import type { Checkpoint, Run } from '#sim/kernel/run.ts'
 
 /** Number of events that are replayed in one slice. */
-const EVENTS = 1600
+const EVENTS_PER_SLICE = 1600
 
 export class RestingPoint {
   /** The run that the checkpoint belongs to. */
@@ -28,10 +28,10 @@ export class RestingPoint {
     const { replay } = this
     if (!replay) return
     const before = replay.events
-    const goesOn = replay.advance({ events: EVENTS, untilMs: this.atMs })
+    const canContinue = replay.advance({ events: EVENTS_PER_SLICE, untilMs: this.atMs })
     replay.takeChunk()
-    if (goesOn && replay.events - before === EVENTS) return
-    this.checkpoint = goesOn ? replay.checkpoint() : null
+    if (canContinue && replay.events - before === EVENTS_PER_SLICE) return
+    this.checkpoint = canContinue ? replay.checkpoint() : null
     this.replay = null
   }
 }

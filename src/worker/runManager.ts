@@ -24,7 +24,7 @@ interface ManagedRun {
   nextCheckpoint: number
   /** Time for which the run was advanced since its last checkpoint, ms. */
   advancedMs: number
-  /** Time that a checkpoint takes for each object of the run, ms: that of the last checkpoint. */
+  /** Cost of a checkpoint per object of the run, in ms, as measured at the last checkpoint. */
   copyMs: number
   /**
    * Number of records of this run that the page already holds. They are replayed without being sent; then a `reset`
@@ -45,15 +45,15 @@ export interface RunManagerHost {
 
 /** Wall time of one slice, ms, and the number of events between two reads of the clock. */
 const SLICE_MS = 10
-const EVENTS_PER_LOOK = 400
+const EVENTS_PER_CLOCK_READ = 400
 /** Number of events after which the first records that follow an edit are sent: the user is waiting for them. */
 const EVENTS_AFTER_EDIT = 16
 /**
  * Minimum interval between two chunks sent to the page, ms: short for the first chunks of a run, which the user waits
  * for, then long, because each chunk causes a redraw.
  */
-const TELL_EVERY_MS = 32
-const TELL_LATER_MS = 160
+const EARLY_CHUNK_INTERVAL_MS = 32
+const CHUNK_INTERVAL_MS = 160
 const FIRST_CHUNKS = 20
 const CHECKPOINT_RECORDS = 1000
 const CHECKPOINTS_KEPT = 24
@@ -69,7 +69,7 @@ const CHECKPOINT_COST = 0.15
 /** The same in a long run, whose checkpoints are thinned out soon. */
 const LONG_CHECKPOINT_COST = 0.04
 const LONG_RECORDS = 50_000
-/** Weight of a checkpoint above which a copy for each rest of the cursor costs too much time and memory. */
+/** Above this weight, an extra checkpoint wherever the cursor stops would cost too much time and memory. */
 const MAX_RESTING_WEIGHT = 5000
 export const MAX_RUNS = 12
 
@@ -77,6 +77,7 @@ export class RunManager {
   private readonly runs = new Map<string, ManagedRun>()
   /** Requests that start unfinished runs again after they were dropped for newer ones. */
   private readonly dropped = new Map<string, Open>()
+  /** Id of the run on the screen, which advances first. */
   private watched: string | null = null
   /** Id of the run that is compared with the watched run. It advances only while the watched run has no work. */
   private beside: string | null = null
@@ -84,22 +85,22 @@ export class RunManager {
 
   /** The components of the runs that start from now on. */
   cluster: ClusterDefinition
-  private readonly world: RunManagerHost
+  private readonly host: RunManagerHost
 
-  constructor(cluster: ClusterDefinition, world: RunManagerHost) {
+  constructor(cluster: ClusterDefinition, host: RunManagerHost) {
     this.cluster = cluster
-    this.world = world
+    this.host = host
   }
 
   open(request: Open, parsed = parseScenario(request.text), beside = false): void {
     const { run: id, epoch, text } = request
     if (!parsed.ok) {
-      this.world.post({ type: 'issues', run: id, epoch, issues: parsed.error }, [])
+      this.host.post({ type: 'issues', run: id, epoch, issues: parsed.error }, [])
       return
     }
     const document: unknown = JSON.parse(text)
     const base = this.runs.get(request.from ?? id)
-    const managed = this.begin(request, document, parsed.value, base)
+    const managed = this.createRun(request, document, parsed.value, base)
     this.resting = null
     this.runs.delete(id)
     this.dropped.delete(id)
@@ -107,19 +108,19 @@ export class RunManager {
     if (beside) this.beside = id
     else this.watched = id
     this.forgetOldest()
-    if (!this.mayReplay(managed)) this.tellCut(managed)
+    if (!this.mayReplay(managed)) this.postReset(managed)
   }
 
   /**
    * Creates the run: resumed from the last checkpoint that precedes the first difference and lies within the page's
    * records, or started from the beginning.
    */
-  private begin(request: Open, document: unknown, scenario: Scenario, base: ManagedRun | undefined): ManagedRun {
+  private createRun(request: Open, document: unknown, scenario: Scenario, base: ManagedRun | undefined): ManagedRun {
     const { run: id, epoch } = request
-    const same = base ? samePrefix(base.document as never, document as never) : 0
+    const sameUntilMs = base ? samePrefix(base.document as never, document as never) : 0
     // The page's records of another run are valid only if that run is known here.
-    const have = request.from === null || same > 0 ? request.have : 0
-    const isUsable = (known: Checkpoint): boolean => known.at < same && known.records <= have
+    const have = request.from === null || sameUntilMs > 0 ? request.have : 0
+    const isUsable = (checkpoint: Checkpoint): boolean => checkpoint.at < sameUntilMs && checkpoint.records <= have
     const usable = base?.checkpoints.filter(isUsable) ?? []
     const last = base && this.lastCheckpoint(base, isUsable)
     if (last && last !== usable.at(-1) && usable.length < CHECKPOINTS_KEPT) usable.push(last)
@@ -132,10 +133,10 @@ export class RunManager {
   }
 
   /** The latest usable one among the checkpoints of a run and that of the resting cursor. */
-  private lastCheckpoint(managed: ManagedRun, isUsable: (known: Checkpoint) => boolean): Checkpoint | undefined {
+  private lastCheckpoint(managed: ManagedRun, isUsable: (checkpoint: Checkpoint) => boolean): Checkpoint | undefined {
     const last = managed.checkpoints.findLast(isUsable)
-    const rested = this.resting?.of === managed.run ? this.resting.checkpoint : null
-    return rested && isUsable(rested) && rested.records > (last?.records ?? 0) ? rested : last
+    const atCursor = this.resting?.of === managed.run ? this.resting.checkpoint : null
+    return atCursor && isUsable(atCursor) && atCursor.records > (last?.records ?? 0) ? atCursor : last
   }
 
   /** Prepares a checkpoint at a time that the run has passed, after its first checkpoint. */
@@ -209,22 +210,22 @@ export class RunManager {
     this.resting?.advance()
     const managed = this.next()
     if (!managed) return
-    const started = this.world.nowMs()
+    const started = this.host.nowMs()
     try {
       let now = started
       while (this.hasWork(managed) && now - started < SLICE_MS) {
         this.advance(managed)
-        const after = this.world.nowMs()
+        const after = this.host.nowMs()
         managed.advancedMs += after - now
         if (this.isCheckpointDue(managed)) this.keepCheckpoint(managed)
-        now = this.world.nowMs()
+        now = this.host.nowMs()
       }
-      if (managed.have === null) this.postSoon(managed)
+      if (managed.have === null) this.postChunkIfDue(managed)
       if (managed.have === null && managed.run.halted !== null) managed.run.release()
     } catch (error) {
       const message = error instanceof Error ? `${error.message}` : String(error)
       this.runs.delete(managed.id)
-      this.world.post({ type: 'crashed', run: managed.id, epoch: managed.epoch, message }, [])
+      this.host.post({ type: 'crashed', run: managed.id, epoch: managed.epoch, message }, [])
     }
   }
 
@@ -236,7 +237,7 @@ export class RunManager {
     const { run, have, goal } = managed
     if (have === null) {
       const isEdited = managed.chunks === 0 && run.records > 0
-      const events = isEdited ? EVENTS_AFTER_EDIT : EVENTS_PER_LOOK
+      const events = isEdited ? EVENTS_AFTER_EDIT : EVENTS_PER_CLOCK_READ
       const before = run.records
       // The page can show an idle start before it has all its code, so the first chunk holds nothing else.
       const idleMs = before === 0 ? idleUntilMs(run.scenario) - 1 : 0
@@ -245,41 +246,41 @@ export class RunManager {
       if ((isEdited || idleMs > 0) && run.records > before) this.postChunk(managed)
     } else if (this.mayReplay(managed)) {
       const before = { records: run.records, strings: run.strings.length }
-      // A run that has lost its last action can go quiet before the page's last record. The page gets its end.
-      if (run.advance({ events: EVENTS_PER_LOOK, records: have })) run.takeChunk()
-      else this.tellCut(managed, before)
-    } else this.tellCut(managed)
+      // After an edit removes the last action, the run may end before the page's last record. Send its final records.
+      if (run.advance({ events: EVENTS_PER_CLOCK_READ, records: have })) run.takeChunk()
+      else this.postReset(managed, before)
+    } else this.postReset(managed)
   }
 
   private mayReplay({ run, have }: ManagedRun): boolean {
     return have !== null && run.halted === null && run.records < have
   }
 
-  private tellCut(
+  private postReset(
     managed: ManagedRun,
     at = { records: managed.run.records, strings: managed.run.strings.length },
   ): void {
     managed.have = null
-    this.world.post({ type: 'reset', run: managed.id, epoch: managed.epoch, ...at }, [])
+    this.host.post({ type: 'reset', run: managed.id, epoch: managed.epoch, ...at }, [])
   }
 
   /** Posts the chunk if the run has no more work or the last message was sent long enough ago. */
-  private postSoon(managed: ManagedRun): void {
-    const everyMs = managed.chunks < FIRST_CHUNKS ? TELL_EVERY_MS : TELL_LATER_MS
-    if (!this.hasWork(managed) || this.world.nowMs() - managed.reportedAt >= everyMs) this.postChunk(managed)
+  private postChunkIfDue(managed: ManagedRun): void {
+    const everyMs = managed.chunks < FIRST_CHUNKS ? EARLY_CHUNK_INTERVAL_MS : CHUNK_INTERVAL_MS
+    if (!this.hasWork(managed) || this.host.nowMs() - managed.reportedAt >= everyMs) this.postChunk(managed)
   }
 
   /** Posts the new records and then the run's progress; the page draws when the progress arrives. */
   private postChunk(managed: ManagedRun): void {
     const { id: run, epoch } = managed
-    managed.reportedAt = this.world.nowMs()
+    managed.reportedAt = this.host.nowMs()
     const chunk = managed.run.takeChunk()
     if (chunk.count > 0) {
       managed.chunks += 1
-      this.world.post({ type: 'chunk', run, epoch, chunk }, transferables(chunk))
+      this.host.post({ type: 'chunk', run, epoch, chunk }, transferables(chunk))
     }
     const { now: aheadMs, records, halted } = managed.run
-    this.world.post({ type: 'progress', run, epoch, aheadMs, records, halted }, [])
+    this.host.post({ type: 'progress', run, epoch, aheadMs, records, halted }, [])
   }
 
   /**
@@ -295,16 +296,16 @@ export class RunManager {
   /** Adds a checkpoint and thins out the older ones. */
   private keepCheckpoint(managed: ManagedRun): void {
     if (managed.have === null) this.postChunk(managed)
-    const before = this.world.nowMs()
+    const before = this.host.nowMs()
     managed.checkpoints.push(managed.run.checkpoint())
-    managed.copyMs = (this.world.nowMs() - before) / managed.run.objects
+    managed.copyMs = (this.host.nowMs() - before) / managed.run.objects
     managed.advancedMs = 0
     managed.nextCheckpoint = managed.run.records + CHECKPOINT_RECORDS
     if (managed.checkpoints.length > CHECKPOINTS_KEPT) {
       const newest = managed.checkpoints.length - 4
       managed.checkpoints = managed.checkpoints.filter((_, k) => k % 2 === 0 || k >= newest)
     }
-    let weight = managed.checkpoints.reduce((sum, known) => sum + known.weight, 0)
+    let weight = managed.checkpoints.reduce((sum, checkpoint) => sum + checkpoint.weight, 0)
     while (weight > MAX_WEIGHT && managed.checkpoints.length > 1) weight -= managed.checkpoints.shift()?.weight ?? 0
   }
 }

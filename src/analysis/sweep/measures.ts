@@ -18,20 +18,20 @@ export interface Measured {
 
 type Measure = (trace: TraceStore, words: readonly string[]) => Measured
 
-function last(trace: TraceStore): number {
+function lastOrdinal(trace: TraceStore): number {
   return trace.count - 1
 }
 
 /** Number of matching records, with the first of them. */
-function count(trace: TraceStore, fits: Matcher): Measured {
+function count(trace: TraceStore, matches: Matcher): Measured {
   let value = 0
   let ordinal = -1
   for (let i = 0; i < trace.count; i += 1) {
-    if (!fits(i)) continue
+    if (!matches(i)) continue
     value += 1
     if (ordinal < 0) ordinal = i
   }
-  return { value, ordinal: ordinal < 0 ? last(trace) : ordinal }
+  return { value, ordinal: ordinal < 0 ? lastOrdinal(trace) : ordinal }
 }
 
 interface StatusBody {
@@ -52,11 +52,11 @@ function lost(trace: TraceStore, name: string | undefined): Measured {
 /** Longest virtual time in ms during which the app wanted more instances than were running, healthy or not. */
 function waits(trace: TraceStore, app: string): Measured {
   const periods = periodsBelowWanted(trace, app)
-  const longest = periods.reduce((best, one) => (one.ms > best.ms ? one : best), { ms: 0, ordinal: last(trace) })
+  const longest = periods.reduce((best, one) => (one.ms > best.ms ? one : best), { ms: 0, ordinal: lastOrdinal(trace) })
   // The first record after the moment at which any wait exceeded the bound.
   const above = (bound: number): number => {
     const first = periods.find(({ ms }) => ms > bound)
-    return first ? Math.min(last(trace), trace.ordinalAt(first.fromMs + bound) + 1) : longest.ordinal
+    return first ? Math.min(lastOrdinal(trace), trace.ordinalAt(first.fromMs + bound) + 1) : longest.ordinal
   }
   return { value: longest.ms, ordinal: longest.ordinal, above }
 }
@@ -64,7 +64,7 @@ function waits(trace: TraceStore, app: string): Measured {
 /** Maximum of a dominant share. */
 function share(trace: TraceStore, words: readonly string[]): Measured {
   const series = trace.series.get(`share/${words.join('/')}`)
-  let best: Measured = { value: 0, ordinal: last(trace) }
+  let best: Measured = { value: 0, ordinal: lastOrdinal(trace) }
   series?.values.forEach((value, k) => {
     if (value > best.value) best = { value, ordinal: series.ordinals[k] as number }
   })
@@ -102,5 +102,5 @@ export const MEASURES: Readonly<Record<MeasureName, Measure>> = {
   timer: (t, [name]) => count(t, (i) => t.typeOf(i) === 'timer' && t.whatOf(i) === 'fired' && t.nameAt(i) === name),
   rescindedDuringAccept,
   broken: (t) => count(t, ofType(t, 'broken')),
-  records: (t) => ({ value: t.count, ordinal: last(t) }),
+  records: (t) => ({ value: t.count, ordinal: lastOrdinal(t) }),
 }

@@ -31,26 +31,26 @@ function isAbove(operator: Operator): boolean {
   return operator === '>' || operator === '>='
 }
 
-function judge(expression: Expression, trace: TraceStore): Verdict {
+function evaluate(expression: Expression, trace: TraceStore): Verdict {
   switch (expression.kind) {
     case 'not':
-      return { holds: !judge(expression.of, trace).holds, ordinal: trace.count - 1 }
+      return { holds: !evaluate(expression.of, trace).holds, ordinal: trace.count - 1 }
     case 'and': {
-      const left = judge(expression.left, trace)
+      const left = evaluate(expression.left, trace)
       if (!left.holds) return left
-      const right = judge(expression.right, trace)
+      const right = evaluate(expression.right, trace)
       return { holds: right.holds, ordinal: Math.max(left.ordinal, right.ordinal) }
     }
     case 'or': {
-      const left = judge(expression.left, trace)
-      return left.holds ? left : judge(expression.right, trace)
+      const left = evaluate(expression.left, trace)
+      return left.holds ? left : evaluate(expression.right, trace)
     }
     case 'compare': {
       const left = measure(expression.left, trace)
       const right = measure(expression.right, trace)
       const holds = COMPARE[expression.operator](left.value, right.value)
-      const shown = holds && expression.right.kind === 'number' && isAbove(expression.operator)
-      return { holds, ordinal: shown && left.above ? left.above(right.value) : Math.max(left.ordinal, right.ordinal) }
+      const isOver = holds && expression.right.kind === 'number' && isAbove(expression.operator)
+      return { holds, ordinal: isOver && left.above ? left.above(right.value) : Math.max(left.ordinal, right.ordinal) }
     }
   }
 }
@@ -59,5 +59,5 @@ function judge(expression: Expression, trace: TraceStore): Verdict {
 export function makePredicate(text: string): Result<Predicate, SyntaxIssue> {
   const parsed = readPredicate(text)
   if (!parsed.ok) return parsed
-  return ok((trace) => judge(parsed.value, trace))
+  return ok((trace) => evaluate(parsed.value, trace))
 }

@@ -41,8 +41,8 @@ export function shardOf(from: number, to: number, index = 1, count = 1): Shard {
 }
 
 /**
- * Text of the figure's messages up to the hit, without repetitions. Hits with equal texts count as one; messages of
- * greater depth are ignored, because latencies change their order.
+ * Grouping key of a hit: the names of the depth-1 messages up to it, without immediate repetitions. Deeper messages are
+ * ignored, because latencies change their order.
  */
 function likenessOf(trace: TraceStore, ordinal: number): string {
   const names: string[] = []
@@ -56,11 +56,11 @@ function likenessOf(trace: TraceStore, ordinal: number): string {
 
 const EVENTS_PER_STEP = 2000
 
-/** `impossible`: the document is invalid, because a parameter may set a value that a scenario cannot have. */
+/** `none`: the predicate does not hold. `impossible`: a varied parameter has made the scenario invalid. */
 export type Tried = Hit | 'none' | 'impossible'
 
 /** Runs a document in steps and evaluates the predicate. */
-export function* trying(document: ScenarioDocument, predicate: Predicate): Generator<void, Tried> {
+export function* runTrial(document: ScenarioDocument, predicate: Predicate): Generator<void, Tried> {
   const parsed = parseScenario(document)
   if (!parsed.ok) return 'impossible'
   const run = startRun({ ...parsed.value, untilMs: parsed.value.untilMs ?? DEFAULT_END_MS })
@@ -75,12 +75,12 @@ export function* trying(document: ScenarioDocument, predicate: Predicate): Gener
 }
 
 /** The smallest document that still matches with the same seed, as a new hit. */
-export function* shrinkingHit(hit: Hit, predicate: Predicate): Generator<void, Hit> {
+export function* shrinkHit(hit: Hit, predicate: Predicate): Generator<void, Hit> {
   const small = yield* shrinking(hit.document, function* (smaller) {
-    return typeof (yield* trying(smaller, predicate)) === 'object'
+    return typeof (yield* runTrial(smaller, predicate)) === 'object'
   })
-  const again = yield* trying(small, predicate)
-  return typeof again === 'object' ? again : hit
+  const rerun = yield* runTrial(small, predicate)
+  return typeof rerun === 'object' ? rerun : hit
 }
 
 /** Position of a hit, for the link that opens it. */

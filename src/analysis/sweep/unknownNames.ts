@@ -1,6 +1,6 @@
 /**
- * Names in a predicate that no run has: probably typing errors, with which the predicate can never hold. Names of
- * messages and task states are also known if they occur in no run.
+ * Finds likely typos in a sweep's predicate: names that occur in none of the runs. Names from the message catalogue and
+ * task states are never reported.
  */
 import { MESSAGE_ENTRIES } from '#model/messages/index.ts'
 import { closest } from '#model/scenario/closest.ts'
@@ -11,14 +11,14 @@ import type { TraceStore } from '#model/trace/store.ts'
 
 const NAMES: readonly string[] = [...new Set(MESSAGE_ENTRIES.map(({ name }) => name)), ...TASK_STATES]
 
-interface Sought {
+interface NameUse {
   /** Such as `waits(/web)`. */
   readonly call: string
   readonly word: string
   readonly isIn: (trace: TraceStore) => boolean
 }
 
-function soughtBy({ name, words: [word] }: Call): Sought | [] {
+function uncheckedNameIn({ name, words: [word] }: Call): NameUse | [] {
   if (word === undefined || name === 'share' || NAMES.includes(word)) return []
   const isIn = (trace: TraceStore): boolean => (name === 'waits' ? hasApp(trace, word) : trace.numberOf(word) >= 0)
   return { call: `${name}(${word})`, word, isIn }
@@ -29,14 +29,14 @@ function hasApp({ series }: TraceStore, app: string): boolean {
 }
 
 export class SoughtWords {
-  private missing: readonly Sought[]
+  private missing: readonly NameUse[]
 
   constructor(predicate: string) {
     const read = readPredicate(predicate)
-    this.missing = read.ok ? callsIn(read.value).flatMap(soughtBy) : []
+    this.missing = read.ok ? callsIn(read.value).flatMap(uncheckedNameIn) : []
   }
 
-  /** Removes the names that a run has. */
+  /** Call with the trace of each run: the names that occur in it are no longer missing. */
   look(trace: TraceStore): void {
     if (this.missing.length > 0) this.missing = this.missing.filter(({ isIn }) => !isIn(trace))
   }
@@ -44,8 +44,8 @@ export class SoughtWords {
   /** Descriptions of the names that were in no run, with a similar known one. */
   unknown(): readonly string[] {
     return this.missing.map(({ call, word }) => {
-      const near = word.startsWith('/') ? null : closest(word, NAMES)
-      return `${word}, named in ${call}${near === null ? '' : `; did you mean ${near}?`}`
+      const suggestion = word.startsWith('/') ? null : closest(word, NAMES)
+      return `${word}, named in ${call}${suggestion === null ? '' : `; did you mean ${suggestion}?`}`
     })
   }
 }

@@ -35,8 +35,8 @@ import { print, readBytes, refusedWords, type CliContext } from '../world.ts'
 /** The cluster with the settings that the options choose. */
 function clusterFor({ flags, options }: Args): ClusterView {
   const dcos = flags.has('dcos')
-  const named = options.get('features')
-  const features = named === undefined ? (dcos ? DCOS_FLAGS.enableFeatures : []) : named.split(',')
+  const featureList = options.get('features')
+  const features = featureList === undefined ? (dcos ? DCOS_FLAGS.enableFeatures : []) : featureList.split(',')
   const defaultRole = options.get('role') ?? (dcos ? DCOS_ROLE : '*')
   return { ...EMPTY_CLUSTER, defaultRole, features: new Set([features].flat().map((name) => name?.trim() ?? '')) }
 }
@@ -75,7 +75,7 @@ function unknownDocumentErrors(file: string, found: Judged['found']): readonly s
   return found.kind === 'unknown' ? [`${file}:1: this is no app, group or list of apps`] : []
 }
 
-/** Prints what Marathon accepts, but probably is not meant. */
+/** Warns of values that Marathon accepts but that are probably mistakes. */
 function printWarnings(file: ReadFile, apps: readonly JudgedApp[], known: KnownIds): void {
   const { name, text, lineAt } = file
   const offsetOf = offsetsIn(text)
@@ -95,11 +95,11 @@ function printWarnings(file: ReadFile, apps: readonly JudgedApp[], known: KnownI
     for (const bug of app ? releaseBugs(app) : []) printNote(`${name}: note: ${id}: ${say(`release.${bug}`)}`)
   }
   const members = membersIn(file)
-  // Marathon's saved answers list pods in their groups, and an import submits them.
-  const ofGroups = members.flatMap(({ kind, path, document: { pods: _pods, ...own } }) =>
+  // A group's `pods` causes no warning: saved answers of Marathon have that key, and an import submits those pods.
+  const groupWarnings = members.flatMap(({ kind, path, document: { pods: _pods, ...own } }) =>
     kind === 'group' ? below(path, keyWarnings(own, kind)) : [],
   )
-  for (const one of [...ofGroups, ...dependencyWarnings(members, known), ...scenarioAppWarnings(file)])
+  for (const one of [...groupWarnings, ...dependencyWarnings(members, known), ...scenarioAppWarnings(file)])
     printWarning(one)
 }
 

@@ -10,14 +10,14 @@ import { givenScenario, parsedScenario } from '../scenario.ts'
 import { print, readText, type CliContext } from '../world.ts'
 
 /** Maximum number of printed differences; later ones mostly follow from the first. */
-const SHOWN = 10
+const MAX_DIFFERENCES = 10
 
 /** Maximum delay that a filter or a batch can have in the simulated run. */
-const LATER_MS = 3000
+const END_MARGIN_MS = 3000
 
 /** Extends the run beyond the recording's end, so that slightly later messages are not reported as missing. */
-function asLongAs(document: ScenarioDocument, recording: string): ScenarioDocument {
-  const endMs = Math.ceil(recordingEnd(recording) ?? 0) + LATER_MS
+function extendPastRecording(document: ScenarioDocument, recording: string): ScenarioDocument {
+  const endMs = Math.ceil(recordingEnd(recording) ?? 0) + END_MARGIN_MS
   return { ...document, untilMs: Math.max(document.untilMs ?? 0, endMs) }
 }
 
@@ -28,14 +28,14 @@ async function compare(args: Args, context: CliContext): Promise<number> {
   const text = readText(context, recording)
   if (recordingEnd(text) === null) throw new Problem(`${recording}: this is not a recording of a cluster`)
   const { document } = await givenScenario(name, context)
-  const whole = withEnd(asLongAs(document, text))
-  const { seed } = parsedScenario(whole)
-  const differences = differencesOf(whole, text)
-  if (differences.length === 0) return printAlike()
+  const extended = withEnd(extendPastRecording(document, text))
+  const { seed } = parsedScenario(extended)
+  const differences = differencesOf(extended, text)
+  if (differences.length === 0) return printMatch()
   for (const other of OTHER_SEEDS)
-    if (other !== seed && differencesOf({ ...whole, seed: other }, text).length === 0) return printAlike(other)
-  for (const difference of differences.slice(0, SHOWN)) await print(`${difference}\n`)
-  if (differences.length > SHOWN) await print(`… and ${differences.length - SHOWN} more\n`)
+    if (other !== seed && differencesOf({ ...extended, seed: other }, text).length === 0) return printMatch(other)
+  for (const difference of differences.slice(0, MAX_DIFFERENCES)) await print(`${difference}\n`)
+  if (differences.length > MAX_DIFFERENCES) await print(`… and ${differences.length - MAX_DIFFERENCES} more\n`)
   return 1
 }
 
@@ -44,7 +44,7 @@ function differencesOf(document: ScenarioDocument, recording: string): readonly 
   return compareRecording(simulate(scenario).trace, scenario, recording)
 }
 
-async function printAlike(seed?: number): Promise<number> {
+async function printMatch(seed?: number): Promise<number> {
   await print(seed === undefined ? 'told alike\n' : `told alike\nwith seed ${seed}\n`)
   return 0
 }

@@ -55,8 +55,8 @@ async function answerOf(args: Args, document: ScenarioDocument, subject: Subject
   return explainWithFixes(document, { trace, scenario, ordinal: trace.ordinalAt(at), at }, subject, budget)
 }
 
-async function explain(args: Args, place: CliContext): Promise<number> {
-  const given = await givenScenario(oneValue(args, 'SCENARIO'), place)
+async function explain(args: Args, context: CliContext): Promise<number> {
+  const given = await givenScenario(oneValue(args, 'SCENARIO'), context)
   const format = choiceOption(args, 'format', ['json', 'text'], 'json')
   const words = wordsFor(choiceOption(args, 'lang', LANGS, 'en'), CHAPTERS_TEXTS)
   const subject = subjectOf(args, given.document)

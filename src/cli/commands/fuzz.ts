@@ -22,7 +22,7 @@ function remark(name: string, count: number, runs: number): string {
   return isRare(count, runs) ? '  rare' : ''
 }
 
-async function table(
+async function printCoverageTable(
   title: string,
   names: readonly string[],
   counts: ReadonlyMap<string, number>,
@@ -40,7 +40,7 @@ async function table(
 const MESSAGES = MESSAGE_ENTRIES.map(({ name }) => name)
 
 /** Prints the smallest scenario that still fails in the same way. */
-async function tell(seed: number, { document, what }: Failure): Promise<void> {
+async function printShrunkFailure(seed: number, { document, what }: Failure): Promise<void> {
   const kind = what.split(':')[0] as string
   const small = shrink(document, (smaller) => whatBreaks(smaller)?.startsWith(kind) ?? false)
   const link = await encodeLink({ document: small }, deflate)
@@ -51,7 +51,7 @@ async function tell(seed: number, { document, what }: Failure): Promise<void> {
  * Handles signals: the first Ctrl+C or TERM ends the runs, so that their coverage is still printed; the second ends
  * the program.
  */
-function interruption(): { readonly asked: () => boolean; readonly release: () => void } {
+function watchInterrupts(): { readonly asked: () => boolean; readonly release: () => void } {
   let isAsked = false
   const ask = (): void => void (isAsked = true)
   process.once('SIGINT', ask).once('SIGTERM', ask)
@@ -64,9 +64,9 @@ async function fuzz(args: Args): Promise<number> {
   const first = wholeOption(args, 'seed', 0, 1)
   const coverage = makeCoverage()
   const progress = new Progress()
-  const cutOff = interruption()
+  const interrupt = watchInterrupts()
   let failures = 0
-  for (let seed = first; seed < first + runs && failures < 3 && !cutOff.asked(); seed += 1) {
+  for (let seed = first; seed < first + runs && failures < 3 && !interrupt.asked(); seed += 1) {
     const { trace, failure } = fuzzRun(seed)
     cover(coverage, trace)
     progress.show(() => `${coverage.runs} of ${runs} runs, ${failures} broke an invariant`)
@@ -74,13 +74,13 @@ async function fuzz(args: Args): Promise<number> {
     if (!failure) continue
     failures += 1
     progress.clear()
-    await tell(seed, failure)
+    await printShrunkFailure(seed, failure)
   }
   progress.clear()
-  cutOff.release()
-  if (cutOff.asked()) await print(`cut off after ${coverage.runs} of ${runs} runs\n`)
-  await table('messages', MESSAGES, coverage.messages, coverage.runs)
-  await table('actions', ACTION_NAMES, coverage.actions, coverage.runs)
+  interrupt.release()
+  if (interrupt.asked()) await print(`cut off after ${coverage.runs} of ${runs} runs\n`)
+  await printCoverageTable('messages', MESSAGES, coverage.messages, coverage.runs)
+  await printCoverageTable('actions', ACTION_NAMES, coverage.actions, coverage.runs)
   const gaps = coverageGaps(coverage, MESSAGES, ACTION_NAMES)
   await print(`\n${gaps.map((gap) => `FAIL ${gap}\n`).join('')}`)
   await print(`${coverage.runs} runs, ${failures} broke an invariant\n`)

@@ -40,7 +40,7 @@ function chapterText(
   return [isTrouble ? title : headline, ...details.filter((line) => isTrouble || line !== headline)].join('\n  ')
 }
 
-/** The main trouble comes first, and unexplained errors next to it. */
+/** The report as text. The chapter with the main failure and the unexplained errors come first. */
 function textOf(say: SayLogs, read: ReadLogs): string {
   const { report } = read
   const chapters = logChapters(say, report)
@@ -58,7 +58,7 @@ function textOf(say: SayLogs, read: ReadLogs): string {
   return lines.flatMap((text) => text.split('\n').map(escapeControls)).join('\n')
 }
 
-/** Why a text is no log, and what it has instead. */
+/** Error lines for input that is not a log, with a summary of what it contains instead. */
 function refusalOf(say: SayLogs, read: ReadLogs, name: string): readonly string[] {
   const errors = unexplainedSummary(say, read.report)
   return [say('notLog', { name }), ...(errors ? [errors.headline, ...errors.quotes] : []), ...postedSummary(say, read)]

@@ -22,7 +22,7 @@ import { Progress } from '../progress.ts'
 import { printWarnings } from '../warnings.ts'
 import { print, type CliContext } from '../world.ts'
 
-function optionsIn(document: ScenarioDocument, args: Args): ScenarioDocument {
+function withOverrides(document: ScenarioDocument, args: Args): ScenarioDocument {
   const until = secondsOption(args, 'until')
   const seed = wholeOption(args, 'seed', 0, null)
   return { ...document, ...(until === null ? {} : { untilMs: until }), ...(seed === null ? {} : { seed }) }
@@ -45,53 +45,53 @@ function overviewFormat(args: Args, format: (typeof FORMATS)[number]): OverviewF
 async function printRun(args: Args, context: CliContext): Promise<number> {
   const given = await givenScenario(oneValue(args, 'SCENARIO'), context)
   const format = choiceOption(args, 'format', FORMATS, 'text')
-  const ofOverview = overviewFormat(args, format)
+  const overviewAs = overviewFormat(args, format)
   const depth = Number(choiceOption(args, 'depth', ['1', '2', '3'], '3')) as Depth
   const lang = choiceOption(args, 'lang', LANGS, 'en')
   const labels = args.options.has('lang') ? await translatedLabels(lang) : null
-  const scenario = parsedScenario(optionsIn(given.document, args))
-  const refused = new RunWarnings(given.document)
-  const run = chunksOf(scenario, { recordsSeries: ofOverview !== null, bodies: format !== 'text', strings: false })
-  const chunks = counted(run, refused)
-  const shown = { depth, components: componentsOf(scenario) }
-  if (ofOverview)
-    await printFitting(
-      overviewText(ofOverview, await collectTrace(chunks), scenario, lang),
+  const scenario = parsedScenario(withOverrides(given.document, args))
+  const runWarnings = new RunWarnings(given.document)
+  const run = chunksOf(scenario, { recordsSeries: overviewAs !== null, bodies: format !== 'text', strings: false })
+  const chunks = withProgress(run, runWarnings)
+  const display = { depth, components: componentsOf(scenario) }
+  if (overviewAs)
+    await printWithSizeHint(
+      overviewText(overviewAs, await collectTrace(chunks), scenario, lang),
       format,
       'an earlier --until',
     )
-  else if (format === 'text') await printText(chunks, shown, labels)
-  else if (format === 'jsonl') await printJson(chunks, shown)
-  else if (format === 'mermaid' || format === 'plantuml') await printFigure(chunks, format, shown, labels)
-  printWarnings(given.document, scenario, refused.found)
+  else if (format === 'text') await printText(chunks, display, labels)
+  else if (format === 'jsonl') await printJson(chunks, display)
+  else if (format === 'mermaid' || format === 'plantuml') await printFigure(chunks, format, display, labels)
+  printWarnings(given.document, scenario, runWarnings.found)
   return 0
 }
 
 type Chunks = ReturnType<typeof chunksOf>
 
-/** Passes chunks on. If the trace is written to a file or a pipe, the terminal shows the number of records. */
-async function* counted(chunks: Chunks, refused: RunWarnings): Chunks {
+/** Passes chunks on and collects their warnings. If output is redirected, the terminal shows the record count. */
+async function* withProgress(chunks: Chunks, runWarnings: RunWarnings): Chunks {
   const progress = new Progress()
   for await (const chunk of chunks) {
-    refused.addChunk(chunk)
+    runWarnings.addChunk(chunk)
     if (!process.stdout.isTTY) progress.show(() => `${chunk.first} records`)
     yield chunk
   }
   progress.clear()
 }
 
-interface Shown {
+interface DisplayOptions {
   readonly depth: Depth
   readonly components: Components
 }
 
-async function printText(chunks: Chunks, shown: Shown, labels: TranslatedLabels | null): Promise<void> {
-  const log = new TextLog({ ...shown, ordinals: true, ...(labels ? { stepText: labels.step } : {}) })
+async function printText(chunks: Chunks, display: DisplayOptions, labels: TranslatedLabels | null): Promise<void> {
+  const log = new TextLog({ ...display, ordinals: true, ...(labels ? { stepText: labels.step } : {}) })
   for await (const chunk of chunks) for (const block of log.add(chunk)) await print(block)
   for (const block of log.end()) await print(block)
 }
 
-async function printJson(chunks: Chunks, { depth, components }: Shown): Promise<void> {
+async function printJson(chunks: Chunks, { depth, components }: DisplayOptions): Promise<void> {
   const trace = new TraceStore()
   const writer = new JsonWriter(trace)
   const { out } = writer
@@ -115,7 +115,7 @@ async function collectTrace(chunks: Chunks): Promise<TraceStore> {
 }
 
 /** Prints a diagram. If it is too long for Mermaid, also prints the options that shorten it. */
-async function printFitting(text: string, format: string, shorter: string): Promise<void> {
+async function printWithSizeHint(text: string, format: string, shorter: string): Promise<void> {
   await print(text)
   if (format === 'mermaid' && text.length > MERMAID_DRAWS)
     console.error(
@@ -126,12 +126,12 @@ async function printFitting(text: string, format: string, shorter: string): Prom
 async function printFigure(
   chunks: Chunks,
   format: ExportFormat,
-  shown: Shown,
+  display: DisplayOptions,
   labels: TranslatedLabels | null,
 ): Promise<void> {
   const translated = labels ? ({ dialect: 'figure', words: labels.words, laneName: labels.laneName } as const) : {}
-  await printFitting(
-    sequenceDiagram(format, await collectTrace(chunks), { ...shown, ...translated }),
+  await printWithSizeHint(
+    sequenceDiagram(format, await collectTrace(chunks), { ...display, ...translated }),
     format,
     'a lower --depth',
   )

@@ -18,14 +18,14 @@ import { targetOf } from '../serve/target.ts'
 import { print, type CliContext } from '../world.ts'
 
 /** Element that tells the page that the server also has a live cluster, and whether to show it at once. */
-function liveMark({ isLiveShown }: Opened): string {
+function liveMetaTag({ isLiveShown }: Opened): string {
   return `<meta name="mesoscope-live" content="${isLiveShown ? 'shown' : 'live'}" />`
 }
 
 export const DEFAULT_PORT = 4173
 
-interface Served extends ListenOptions {
-  /** Absent: 1, or that of the resumed session. */
+interface Options extends ListenOptions {
+  /** Clock speed; default: 1, or the saved speed of a resumed session. */
   readonly speed?: number | undefined
   /** File that keeps the session. */
   readonly state?: string | undefined
@@ -42,10 +42,14 @@ function builtPage(context: CliContext): string {
   return page
 }
 
-async function serverOf(page: string, wanted: Served, { cluster, opened, save }: ServedSession): Promise<Listening> {
+async function startServer(
+  page: string,
+  wanted: Options,
+  { cluster, opened, save }: ServedSession,
+): Promise<Listening> {
   const { host, jsonp = null } = wanted
   const live = new LiveServer(cluster, { names: hostNames(host, hostname()), host, jsonp, save, warn: console.error })
-  const files = serveFiles(page, liveMark(opened))
+  const files = serveFiles(page, liveMetaTag(opened))
   const listening = await listen((request, response) => {
     const answer = isClusterPath(targetOf(request).pathname) ? live.answer : files
     answer(request, response).catch((error: unknown) => {
@@ -67,7 +71,7 @@ async function serverOf(page: string, wanted: Served, { cluster, opened, save }:
  * Resolves when the user or the system stops the program. The handlers stay: npm forwards Ctrl+C, and the second signal
  * must not end the program before it has saved the session.
  */
-function stopped(): Promise<void> {
+function waitForStopSignal(): Promise<void> {
   return new Promise((resolve) => {
     for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, () => resolve())
   })
@@ -82,23 +86,23 @@ function resumeCommand({ program = 'npm run mesoscope --' }: CliContext, file: s
   return `${program} serve --state ${word}`
 }
 
-async function serveUntilStopped(names: readonly string[], context: CliContext, wanted: Served): Promise<number> {
+async function serveUntilStopped(names: readonly string[], context: CliContext, wanted: Options): Promise<number> {
   const { state, speed } = wanted
-  const kept = await (state === undefined
+  const served = await (state === undefined
     ? sessionInMemory(names, context, speed)
     : sessionInFile(state, names, context, speed))
   let file: string | null
   try {
-    const { url, close } = await serverOf(builtPage(context), wanted, kept)
-    const stop = stopped()
-    const address = `${url}${kept.opened.fragment}`
-    const resumed = kept.isResumed ? `Resumed ${state} at ${(kept.cluster.session.now / 1000).toFixed(3)} s.\n` : ''
+    const { url, close } = await startServer(builtPage(context), wanted, served)
+    const stop = waitForStopSignal()
+    const address = `${url}${served.opened.fragment}`
+    const resumed = served.isResumed ? `Resumed ${state} at ${(served.cluster.session.now / 1000).toFixed(3)} s.\n` : ''
     await print(`Mesoscope is ready${readyAfter(context)}: ${address}  (Ctrl+C stops)\n${resumed}`)
     if (wanted.isShown) openBrowser(address)
     await stop
     await close()
   } finally {
-    file = kept.close()
+    file = served.close()
   }
   if (file !== null) console.log(`The session is saved. To resume it: ${resumeCommand(context, file)}`)
   return 0

@@ -10,7 +10,7 @@ import { withEnd } from '#model/scenario/edit.ts'
 import { readParameters, variantOf, type Parameter } from '#model/sweep/parameters.ts'
 import { makePredicate, type Predicate } from '#analysis/sweep/predicate.ts'
 import { SoughtWords } from '#analysis/sweep/unknownNames.ts'
-import { positionOfHit, shardOf, shrinkingHit, trying, type Hit, type Shard } from '#analysis/sweep/sweep.ts'
+import { positionOfHit, shardOf, shrinkHit, runTrial, type Hit, type Shard } from '#analysis/sweep/sweep.ts'
 import { oneValue, type Args } from '../args.ts'
 import { deflate } from '../deflate.ts'
 import type { Command } from '../command.ts'
@@ -35,9 +35,9 @@ function seedsOf(args: Args): Shard {
 function predicateOf(args: Args): Predicate {
   const text = args.options.get('find')
   if (text === undefined) throw new Problem('--find: a predicate is needed')
-  const made = makePredicate(text)
-  if (!made.ok) throw new Problem(`--find: at ${made.error.at + 1}: ${made.error.message}`)
-  return made.value
+  const parsed = makePredicate(text)
+  if (!parsed.ok) throw new Problem(`--find: at ${parsed.error.at + 1}: ${parsed.error.message}`)
+  return parsed.value
 }
 
 function parametersOf(args: Args, document: ScenarioDocument): readonly Parameter[] {
@@ -59,11 +59,11 @@ async function sweep(args: Args, context: CliContext): Promise<number> {
   printWarnings(document, parsedScenario(document))
   warnOfSecrets(document, 'give it the output of `import --redact` to share the links')
   const { size, seeds } = seedsOf(args)
-  const words = new SoughtWords(args.options.get('find') ?? '')
-  const found = predicateOf(args)
+  const typoCheck = new SoughtWords(args.options.get('find') ?? '')
+  const evaluate = predicateOf(args)
   const predicate: Predicate = (trace) => {
-    words.look(trace)
-    return found(trace)
+    typoCheck.look(trace)
+    return evaluate(trace)
   }
   const parameters = parametersOf(args, document)
   const hitGroups = new Set<string>()
@@ -74,7 +74,7 @@ async function sweep(args: Args, context: CliContext): Promise<number> {
   for (const seed of seeds) {
     progress.show(() => `${tried} of ${size} runs, ${hits} hits`)
     tried += 1
-    const hit = atOnce(trying(variantOf(document, seed, parameters), predicate))
+    const hit = atOnce(runTrial(variantOf(document, seed, parameters), predicate))
     if (hit === 'impossible') impossible += 1
     if (typeof hit !== 'object') continue
     hits += 1
@@ -82,10 +82,10 @@ async function sweep(args: Args, context: CliContext): Promise<number> {
     hitGroups.add(hit.likeness)
     if (isKnown && args.flags.has('distinct')) continue
     progress.clear()
-    await reportHit(given, args.flags.has('shrink') ? atOnce(shrinkingHit(hit, predicate)) : hit)
+    await reportHit(given, args.flags.has('shrink') ? atOnce(shrinkHit(hit, predicate)) : hit)
   }
   progress.clear()
-  for (const word of words.unknown()) printNote(`note: --find: no run has ${word}`)
+  for (const word of typoCheck.unknown()) printNote(`note: --find: no run has ${word}`)
   const summary = { runs: tried, hits, distinct: hitGroups.size, ...(impossible > 0 ? { impossible } : {}) }
   await print(`${JSON.stringify(summary)}\n`)
   return 0

@@ -16,15 +16,15 @@ const TYPES: Readonly<Record<string, string>> = {
   '.map': 'application/json',
   '.webmanifest': 'application/manifest+json',
 }
-const PACKED = new Set(['.html', '.js', '.css', '.svg', '.json', '.map', '.webmanifest'])
+const COMPRESSIBLE = new Set(['.html', '.js', '.css', '.svg', '.json', '.map', '.webmanifest'])
 
-interface Page {
+interface CachedFile {
   readonly etag: string
   readonly bytes: Buffer
   readonly packed: Buffer | null
 }
 
-const pack = promisify(gzip)
+const gzipAsync = promisify(gzip)
 
 /** Path of the requested file, or null if it is outside the folder. */
 function fileOf(folder: string, url: string): string | null {
@@ -40,12 +40,12 @@ function fileOf(folder: string, url: string): string | null {
 export type Answer = (request: IncomingMessage, response: ServerResponse) => Promise<void>
 
 /** Cache header. Names of assets contain a hash of their content, so browsers may cache them permanently. */
-function lifetimeOf(folder: string, file: string): string {
+function cacheControlOf(folder: string, file: string): string {
   return path.relative(folder, file).startsWith('assets') ? 'public, max-age=31536000, immutable' : 'no-cache'
 }
 
 /** Page with an additional element in its head. */
-function marked(bytes: Buffer, mark: string): Buffer {
+function withHeadElement(bytes: Buffer, mark: string): Buffer {
   return mark === '' ? bytes : Buffer.from(bytes.toString('utf8').replace('<title>', `${mark}<title>`))
 }
 
@@ -54,18 +54,18 @@ function marked(bytes: Buffer, mark: string): Buffer {
  * is read again.
  */
 export function serveFiles(folder: string, mark = ''): Answer {
-  const known = new Map<string, Page>()
+  const cache = new Map<string, CachedFile>()
 
-  async function pageOf(file: string): Promise<Page | null> {
+  async function loadFile(file: string): Promise<CachedFile | null> {
     const found = await disk.stat(file).catch(() => null)
     if (!found?.isFile()) return null
     const etag = `"${found.size.toString(36)}-${Math.trunc(found.mtimeMs).toString(36)}"`
-    const old = known.get(file)
+    const old = cache.get(file)
     if (old?.etag === etag) return old
-    const bytes = marked(await disk.readFile(file), path.relative(folder, file) === 'index.html' ? mark : '')
-    const page = { etag, bytes, packed: PACKED.has(path.extname(file)) ? await pack(bytes) : null }
-    known.set(file, page)
-    return page
+    const bytes = withHeadElement(await disk.readFile(file), path.relative(folder, file) === 'index.html' ? mark : '')
+    const entry = { etag, bytes, packed: COMPRESSIBLE.has(path.extname(file)) ? await gzipAsync(bytes) : null }
+    cache.set(file, entry)
+    return entry
   }
 
   return async (request, response) => {
@@ -74,13 +74,13 @@ export function serveFiles(folder: string, mark = ''): Answer {
       return
     }
     const file = fileOf(folder, request.url ?? '/')
-    const page = file === null ? null : await pageOf(file)
-    if (file === null || page === null) {
+    const entry = file === null ? null : await loadFile(file)
+    if (file === null || entry === null) {
       response.writeHead(404, { 'content-type': 'text/plain; charset=utf-8' }).end('There is no such page here.\n')
       return
     }
-    const { etag, bytes, packed } = page
-    const headers = { etag, 'cache-control': lifetimeOf(folder, file), vary: 'accept-encoding' }
+    const { etag, bytes, packed } = entry
+    const headers = { etag, 'cache-control': cacheControlOf(folder, file), vary: 'accept-encoding' }
     if (request.headers['if-none-match'] === etag) {
       response.writeHead(304, headers).end()
       return

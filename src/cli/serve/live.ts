@@ -19,7 +19,7 @@ const LIMITS = { body: 10 * 1024 * 1024, streams: 500, requests: 1000 }
  */
 const KEEP_ALIVE_MS = 10_000
 /** Maximum number of unsent bytes for a slow reader; above it the stream is closed. */
-const MAX_BEHIND = 4 * 1024 * 1024
+const MAX_UNSENT_BYTES = 4 * 1024 * 1024
 
 function queryOf(params: URLSearchParams): Query {
   const query = new Map<string, string[]>()
@@ -27,7 +27,7 @@ function queryOf(params: URLSearchParams): Query {
   return query
 }
 
-function decoded(path: string): string {
+function decodePath(path: string): string {
   try {
     return decodeURIComponent(path)
   } catch {
@@ -42,13 +42,13 @@ function headersOf({ headers }: IncomingMessage): HttpRequest['headers'] {
 }
 
 /** Reads the body; null if it is too long. */
-async function bodyOf(request: IncomingMessage, most: number): Promise<string | null> {
-  if (Number(request.headers['content-length'] ?? 0) > most) return null
+async function bodyOf(request: IncomingMessage, maxBytes: number): Promise<string | null> {
+  if (Number(request.headers['content-length'] ?? 0) > maxBytes) return null
   const parts: Buffer[] = []
   let length = 0
   for await (const part of request as AsyncIterable<Buffer>) {
     length += part.length
-    if (length > most) return null
+    if (length > maxBytes) return null
     parts.push(part)
   }
   return Buffer.concat(parts).toString('utf8')
@@ -89,7 +89,7 @@ export interface LiveOptions {
   readonly limits?: Partial<typeof LIMITS>
 }
 
-const NOWHERE: Sink = { write: () => undefined, close: () => undefined }
+const NULL_SINK: Sink = { write: () => undefined, close: () => undefined }
 
 /** Serves the cluster's answers. */
 export class LiveServer {
@@ -123,22 +123,22 @@ export class LiveServer {
 
   readonly answer: Answer = async (request, response) => {
     const { pathname, searchParams } = targetOf(request)
-    const asked = {
+    const httpRequest = {
       method: request.method ?? 'GET',
-      path: decoded(pathname),
+      path: decodePath(pathname),
       query: queryOf(searchParams),
       headers: headersOf(request),
       body: '',
       ip: advertisedIp(this.options.host ?? 'localhost', request.headers.host, request.socket.localAddress),
     }
-    const refusal = guard(asked, this.options.names, this.options.jsonp)
+    const refusal = guard(httpRequest, this.options.names, this.options.jsonp)
     if (refusal) return writeReply(response, refusal)
     if (this.requests >= this.limits.requests) return refuse(response, 503, 'Too many requests at once')
     this.requests += 1
     try {
       const body = await bodyOf(request, this.limits.body)
       if (body === null) return refuse(response, 413, `A body may have ${this.limits.body} bytes`)
-      await this.respond(response, { ...asked, body })
+      await this.respond(response, { ...httpRequest, body })
     } catch (error) {
       // A client that disconnects while it sends its body is not a fault of the server.
       if (error !== request.errored) throw error
@@ -162,21 +162,21 @@ export class LiveServer {
     warn?.('The session is full: changes get 507. POST /live/reset begins a new one.')
   }
 
-  private async respond(response: ServerResponse, asked: HttpRequest): Promise<void> {
+  private async respond(response: ServerResponse, httpRequest: HttpRequest): Promise<void> {
     if (this.isClosed) return refuse(response, 503, 'The server is stopping')
-    const isRead = asked.method === 'GET' || asked.method === 'HEAD'
+    const isRead = httpRequest.method === 'GET' || httpRequest.method === 'HEAD'
     if (this.saveFailure !== null && !isRead) return refuse(response, 507, this.saveFailure)
-    let answer = this.cluster.answer(asked, performance.now())
-    if ('steps' in answer) answer = await this.finished(answer)
+    let answer = this.cluster.answer(httpRequest, performance.now())
+    if ('steps' in answer) answer = await this.runSteps(answer)
     if (!this.isClosed) this.afterChange()
     if (this.saveFailure !== null && !isRead) {
-      if ('open' in answer) answer.open(NOWHERE)()
+      if ('open' in answer) answer.open(NULL_SINK)()
       return refuse(response, 507, `The request was performed, but not saved. ${this.saveFailure}`)
     }
     return 'open' in answer ? this.stream(response, answer) : writeReply(response, answer)
   }
 
-  private async finished({ steps }: Steps): Promise<Reply> {
+  private async runSteps({ steps }: Steps): Promise<Reply> {
     while (!this.isClosed) {
       const { done, value } = steps.next()
       if (done === true) return value
@@ -188,8 +188,8 @@ export class LiveServer {
 
   private stream(response: ServerResponse, { status, headers, open }: Stream): void {
     if (this.streams >= this.limits.streams) {
-      // A scheduler has subscribed already, and must not stay connected.
-      open(NOWHERE)()
+      // Open and close the stream at once: a scheduler has already subscribed, and must be disconnected again.
+      open(NULL_SINK)()
       return refuse(response, 503, 'Too many open streams')
     }
     response.writeHead(status, headers)
@@ -200,7 +200,7 @@ export class LiveServer {
       write: (text) => {
         if (response.destroyed || response.writableEnded) return
         response.write(text)
-        if (response.writableLength > MAX_BEHIND) response.destroy()
+        if (response.writableLength > MAX_UNSENT_BYTES) response.destroy()
       },
       close: () => response.end(),
     }

@@ -16,7 +16,7 @@ export interface Opened {
   readonly isLiveShown: boolean
 }
 
-function isDumped({ agents }: ScenarioDocument): boolean {
+function hasRunningTasks({ agents }: ScenarioDocument): boolean {
   return agents.some(({ tasks = [] }) => tasks.length > 0)
 }
 
@@ -28,7 +28,7 @@ export async function openedWith(names: readonly string[], context: CliContext):
   parsedScenario(document)
   const base = BUILT_IN.find(({ id }) => id === builtIn) ?? null
   const isPrivate =
-    base === null && (isImported || isDumped(document) || redactForSharing(document).replaced.length > 0)
+    base === null && (isImported || hasRunningTasks(document) || redactForSharing(document).replaced.length > 0)
   const link = isPrivate ? null : await encodeLink({ document, base }, deflate)
   return link?.ok
     ? { document, fragment: link.value, isLiveShown: false }

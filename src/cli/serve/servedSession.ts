@@ -35,9 +35,9 @@ function cannotWrite(name: string, error: unknown): string {
   return `${name} cannot be written: ${REASONS[code] ?? message}`
 }
 
-function clusterOf(made: Result<Cluster, readonly ParseIssue[]>, heading: readonly string[] = []): Cluster {
-  if (made.ok) return made.value
-  throw new Problem([...heading, ...made.error.map((issue) => `${issue.path}: ${issue.message}`)])
+function clusterOrThrow(result: Result<Cluster, readonly ParseIssue[]>, heading: readonly string[] = []): Cluster {
+  if (result.ok) return result.value
+  throw new Problem([...heading, ...result.error.map((issue) => `${issue.path}: ${issue.message}`)])
 }
 
 /** Folders for a session without `--state`, best first. The second one lasts only until the machine restarts. */
@@ -73,7 +73,7 @@ export async function sessionInMemory(
   speed = 1,
 ): Promise<ServedSession> {
   const opened = await openedWith(names, context)
-  const cluster = clusterOf(Cluster.of(opened.document, speed))
+  const cluster = clusterOrThrow(Cluster.of(opened.document, speed))
   const close = () => {
     const { saved } = cluster
     return saved.changes.length > 0 || saved.start !== saved.first ? saveToNewFile(saved) : null
@@ -96,8 +96,8 @@ async function resumeSession(
     throw new Problem(`${name} holds a session of another scenario: leave out ${names.join(' ')} to resume it`)
   const hours = saved.value.now / 3_600_000
   if (hours >= 1) console.error(`Replaying ${hours.toFixed(1)} hours of ${name}…`)
-  const made = Cluster.resume({ ...saved.value, speed: speed ?? saved.value.speed })
-  const cluster = clusterOf(made, [`${name} holds an invalid session, and was left unchanged:`])
+  const result = Cluster.resume({ ...saved.value, speed: speed ?? saved.value.speed })
+  const cluster = clusterOrThrow(result, [`${name} holds an invalid session, and was left unchanged:`])
   return { cluster, opened: { document: start, fragment: '', isLiveShown: true }, isResumed: true }
 }
 

@@ -1,10 +1,10 @@
 /** Parses the requested address in any of its forms. */
 import type { IncomingMessage } from 'node:http'
 
-const ANYWHERE = 'http://localhost'
+const DUMMY_ORIGIN = 'http://localhost'
 
 /** Paths under which DC/OS' Admin Router serves Marathon and the leading master. */
-const ROUTED = /^\/+(?:service\/+marathon|mesos)(?=\/)/
+const ADMIN_ROUTER_PREFIX = /^\/+(?:service\/+marathon|mesos)(?=\/)/
 
 /**
  * Address of a request. Clients that join a base address with a trailing slash and a path request `//v2/apps`;
@@ -12,14 +12,14 @@ const ROUTED = /^\/+(?:service\/+marathon|mesos)(?=\/)/
  */
 export function targetOf(request: IncomingMessage): URL {
   const target = absoluteUrl(request)
-  target.pathname = target.pathname.replace(ROUTED, '')
+  target.pathname = target.pathname.replace(ADMIN_ROUTER_PREFIX, '')
   return target
 }
 
 function absoluteUrl({ url = '/' }: IncomingMessage): URL {
   try {
-    return /^https?:\/\//i.test(url) ? new URL(url) : new URL(`${ANYWHERE}${url.startsWith('/') ? '' : '/'}${url}`)
+    return /^https?:\/\//i.test(url) ? new URL(url) : new URL(`${DUMMY_ORIGIN}${url.startsWith('/') ? '' : '/'}${url}`)
   } catch {
-    return new URL(ANYWHERE)
+    return new URL(DUMMY_ORIGIN)
   }
 }

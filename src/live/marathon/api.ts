@@ -59,7 +59,7 @@ function takesBody({ method, path }: HttpRequest): boolean {
 const GROUP = /^\/v2\/groups(?:\/(.+))?$/
 
 /** Answers a dry run of a group, and a change of only its role, which has no effect here. Null for other requests. */
-function aboutGroup(view: MarathonView, { method, path, query }: HttpRequest, body: unknown): Reply | null {
+function answerGroupNoOp(view: MarathonView, { method, path, query }: HttpRequest, body: unknown): Reply | null {
   const [isGroup, name = ''] = GROUP.exec(path) ?? []
   if (isGroup === undefined) return null
   const id = canonicalPath(name)
@@ -70,15 +70,15 @@ function aboutGroup(view: MarathonView, { method, path, query }: HttpRequest, bo
   return steps.ok ? success(steps.value) : errorReply(steps.error)
 }
 
-function change(session: Session, framework: string, view: MarathonView, asked: HttpRequest): Reply {
-  const hasBody = takesBody(asked) && asked.body !== ''
-  const given = hasBody ? parseOrUndefined(asked.body.replace(/^\uFEFF/, '')) : undefined
-  if (hasBody && given === undefined) return syntaxError(asked.body)
-  const answered = aboutGroup(view, asked, given)
-  if (answered) return answered
-  const request = changeOf(asked, given, view)
-  if (!request) return noRoute(asked)
-  if (!hasBody && takesBody(asked) && !asked.path.endsWith('/restart')) return syntaxError('')
+function change(session: Session, framework: string, view: MarathonView, httpRequest: HttpRequest): Reply {
+  const hasBody = takesBody(httpRequest) && httpRequest.body !== ''
+  const json = hasBody ? parseOrUndefined(httpRequest.body.replace(/^\uFEFF/, '')) : undefined
+  if (hasBody && json === undefined) return syntaxError(httpRequest.body)
+  const groupReply = answerGroupNoOp(view, httpRequest, json)
+  if (groupReply) return groupReply
+  const request = changeOf(httpRequest, json, view)
+  if (!request) return noRoute(httpRequest)
+  if (!hasBody && takesBody(httpRequest) && !httpRequest.path.endsWith('/restart')) return syntaxError('')
   const outcome = ask(session, { ...request, framework })
   if (!outcome.ok) {
     const { error } = outcome
@@ -94,23 +94,23 @@ function change(session: Session, framework: string, view: MarathonView, asked: 
 /** Answer of a Marathon that is not the leader. Source: LeaderProxyFilter.scala. */
 const NO_LEADER = 'Could not determine the current leader'
 
-export function marathonApi(session: Session, streams: EventStreams, asked: HttpRequest): Response {
-  const { method, path } = asked
+export function marathonApi(session: Session, streams: EventStreams, httpRequest: HttpRequest): Response {
+  const { method, path } = httpRequest
   const framework = marathonOf(session)
   if (framework !== null && isDown(session, framework)) return message(503, NO_LEADER)
-  if (path === '/ping') return ping(asked)
+  if (path === '/ping') return ping(httpRequest)
   if (path === '/metrics') return metrics(session)
   if (framework === null) return message(503, 'This cluster has no Marathon')
-  const view = marathonView(session.view(), framework, servedTo(asked, session))
+  const view = marathonView(session.view(), framework, servedTo(httpRequest, session))
   if (!view) return message(503, NO_LEADER)
   const isRead = method === 'GET' || method === 'HEAD'
-  if (isRead && path === '/v2/events') return streams.open(view, asked)
-  const refusal = mediaRefusal(asked)
+  if (isRead && path === '/v2/events') return streams.open(view, httpRequest)
+  const refusal = mediaRefusal(httpRequest)
   if (refusal) return refusal
-  if (!isRead) return change(session, framework, view, asked)
+  if (!isRead) return change(session, framework, view, httpRequest)
   for (const [pattern, read] of READS) {
     const [match, name = '', rest] = pattern.exec(path) ?? []
-    if (match !== undefined) return read(view, { ...asked, name, id: canonicalPath(name), rest })
+    if (match !== undefined) return read(view, { ...httpRequest, name, id: canonicalPath(name), rest })
   }
-  return noRoute(asked)
+  return noRoute(httpRequest)
 }

@@ -9,7 +9,7 @@ import { type HttpRequest, flag } from '../http.ts'
 import type { ActionRequest } from '../session.ts'
 import { podSpec } from '#sim/components/marathon/store.ts'
 
-type Change = (asked: HttpRequest, parts: readonly string[], body: unknown, view: MarathonView) => ActionRequest | null
+type Change = (http: HttpRequest, parts: readonly string[], body: unknown, view: MarathonView) => ActionRequest | null
 
 function forceKey({ query }: HttpRequest): object {
   const force = flag(query, 'force')
@@ -21,42 +21,42 @@ function hasOnly({ query }: HttpRequest, ...names: readonly string[]): boolean {
   return [...query.keys()].every((name) => names.includes(name))
 }
 
-function submit(asked: HttpRequest, _: readonly string[], body: unknown): ActionRequest | null {
-  return isPlainObject(body) && hasOnly(asked, 'force') ? { do: 'submitApp', app: body, ...forceKey(asked) } : null
+function submit(http: HttpRequest, _: readonly string[], body: unknown): ActionRequest | null {
+  return isPlainObject(body) && hasOnly(http, 'force') ? { do: 'submitApp', app: body, ...forceKey(http) } : null
 }
 
 /**
  * Converts an update; a document with only the number of instances becomes a scaling. The path names the app, and an
  * id in the body is ignored.
  */
-function update(asked: HttpRequest, [path = '']: readonly string[], body: unknown): ActionRequest | null {
-  if (!isPlainObject(body) || !hasOnly(asked, 'force')) return null
+function update(http: HttpRequest, [path = '']: readonly string[], body: unknown): ActionRequest | null {
+  if (!isPlainObject(body) || !hasOnly(http, 'force')) return null
   const app = canonicalPath(path)
   const { id: _id, ...rest } = body
   const { instances } = rest
   if (Object.keys(rest).length === 1 && Number.isInteger(instances) && Number(instances) >= 0)
-    return { do: 'scaleApp', app, instances, ...forceKey(asked) }
-  return { do: 'updateApp', app: { id: app, ...rest }, ...forceKey(asked) }
+    return { do: 'scaleApp', app, instances, ...forceKey(http) }
+  return { do: 'updateApp', app: { id: app, ...rest }, ...forceKey(http) }
 }
 
 /** The action `killTask` needs a current task of the app. Marathon itself answers requests with any other id. */
 function killOne(
-  asked: HttpRequest,
+  http: HttpRequest,
   [path = '', task = '']: readonly string[],
   _body: unknown,
   { data }: MarathonView,
 ): ActionRequest | null {
   const name = parseTaskId(task)
   const isCurrent = name !== null && data.store.instances.get(name.instance)?.task?.id === task
-  if (!isCurrent || name.app !== canonicalPath(path) || !hasOnly(asked, 'scale', 'wipe')) return null
-  const setFlags = ['scale', 'wipe'].filter((name) => flag(asked.query, name) === true)
+  if (!isCurrent || name.app !== canonicalPath(path) || !hasOnly(http, 'scale', 'wipe')) return null
+  const setFlags = ['scale', 'wipe'].filter((name) => flag(http.query, name) === true)
   return { do: 'killTask', task, ...Object.fromEntries(setFlags.map((name) => [name, true])) }
 }
 
 const onApp =
   (name: string): Change =>
-  (asked, [path = '']) =>
-    hasOnly(asked, 'force') ? { do: name, app: canonicalPath(path), ...forceKey(asked) } : null
+  (http, [path = '']) =>
+    hasOnly(http, 'force') ? { do: name, app: canonicalPath(path), ...forceKey(http) } : null
 
 /** A request without its own kind of action, stored unchanged. */
 const asSent: Change = () => null
@@ -84,27 +84,27 @@ const CHANGES: readonly (readonly [method: string, path: RegExp, change: Change]
   ['DELETE', /^\/v2\/leader$/, asSent],
 ]
 
-function request({ method, path, query }: HttpRequest, body: unknown): ActionRequest {
+function rawRequestAction({ method, path, query }: HttpRequest, body: unknown): ActionRequest {
   // Java also parses `True` as `true`.
-  const plain = (value: string) => (/^(?:true|false)$/i.test(value) ? value.toLowerCase() : value)
-  const said = Object.fromEntries([...query].map(([name, [value = '']]) => [name, plain(value)]))
+  const normalize = (value: string) => (/^(?:true|false)$/i.test(value) ? value.toLowerCase() : value)
+  const params = Object.fromEntries([...query].map(([name, [value = '']]) => [name, normalize(value)]))
   return {
     do: 'request',
     method,
     path,
-    ...(query.size === 0 ? {} : { query: said }),
+    ...(query.size === 0 ? {} : { query: params }),
     ...(body === undefined ? {} : Array.isArray(body) ? { list: body } : { body }),
   }
 }
 
 /** Action for a request, or null if Marathon has no such route. */
-export function changeOf(asked: HttpRequest, body: unknown, view: MarathonView): ActionRequest | null {
+export function changeOf(http: HttpRequest, body: unknown, view: MarathonView): ActionRequest | null {
   for (const [method, path, change] of CHANGES) {
-    const [match, ...parts] = (method === asked.method && path.exec(asked.path)) || []
+    const [match, ...parts] = (method === http.method && path.exec(http.path)) || []
     if (match === undefined) continue
     // The named actions also work on pods, but the routes of apps do not.
     const isPod = podSpec(view.data.store, canonicalPath(parts[0] ?? '')) !== undefined
-    return (isPod ? null : change(asked, parts, body, view)) ?? request(asked, body)
+    return (isPod ? null : change(http, parts, body, view)) ?? rawRequestAction(http, body)
   }
   return null
 }

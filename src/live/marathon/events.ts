@@ -36,6 +36,7 @@ const connectionOf = ({ data }: MarathonView): string => `client/connection:${da
 
 interface Listener {
   readonly view: MarathonView
+  /** Writes an event to the stream, unless the client's `event_type` filter excludes it. */
   readonly tell: (type: string, event: object) => void
   /** Stops listening to the session. */
   readonly stop: () => void
@@ -76,9 +77,9 @@ export class EventStreams {
     const isLight = query.get('plan-format')?.includes('light') ?? false
     const tell = (type: string, event: object) => {
       if (types.size > 0 && !types.has(type)) return
-      const planned = isLight || !WITH_PLAN.test(type) ? event : withGroups(event)
-      const whole = type === 'status_update_event' ? withAddress(view, event) : planned
-      sink.write(`event: ${type}\ndata: ${JSON.stringify(whole)}\n\n`)
+      const withPlan = isLight || !WITH_PLAN.test(type) ? event : withGroups(event)
+      const payload = type === 'status_update_event' ? withAddress(view, event) : withPlan
+      sink.write(`event: ${type}\ndata: ${JSON.stringify(payload)}\n\n`)
     }
     const stopMail = this.session.listen('client', ({ from, name, body }) => {
       // Answers have numeric names, and events about the simulated client's own stream are skipped.
@@ -95,10 +96,10 @@ export class EventStreams {
     }
     const listener = { view, tell, sink, stop }
     this.listeners.add(listener)
-    this.tellAll('event_stream_attached')
+    this.broadcast('event_stream_attached')
     return () => {
       stop()
-      if (this.listeners.delete(listener)) this.tellAll('event_stream_detached')
+      if (this.listeners.delete(listener)) this.broadcast('event_stream_detached')
     }
   }
 
@@ -108,7 +109,7 @@ export class EventStreams {
     listener.sink.close()
   }
 
-  private tellAll(type: string): void {
+  private broadcast(type: string): void {
     const event = { remoteAddress: LOOPBACK, eventType: type, timestamp: formatIso(this.session.now) }
     for (const { tell } of this.listeners) tell(type, event)
   }

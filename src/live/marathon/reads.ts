@@ -28,14 +28,14 @@ export interface Routed extends HttpRequest {
   readonly rest: string | undefined
 }
 
-const found = (json: unknown, missing: string): Reply => (json === null ? message(404, missing) : success(json))
+const jsonOr404 = (json: unknown, missing: string): Reply => (json === null ? message(404, missing) : success(json))
 const embeds = ({ query }: HttpRequest) => query.get('embed') ?? []
 const noApp = (id: string): string => `App '${id}' does not exist`
 const noGroup = (id: string): string => `Group '${id}' does not exist`
 
 /** The answer about a group, which must exist. */
 function ofGroup(view: MarathonView, id: string, answer: () => unknown): Reply {
-  return found(groupAnswer(view, id, ['group.apps']) && answer(), noGroup(id))
+  return jsonOr404(groupAnswer(view, id, ['group.apps']) && answer(), noGroup(id))
 }
 
 /** Parses `shop/*`, which stands for the apps of a group and its subgroups. Null if the path names a single app. */
@@ -46,7 +46,7 @@ function groupIn({ name }: Routed): string | null {
 function showApp(view: MarathonView, request: Routed): Reply {
   const wanted = embedsOf(embeds(request))
   const group = groupIn(request)
-  if (group === null) return found(appAnswer(view, request.id, wanted), noApp(request.id))
+  if (group === null) return jsonOr404(appAnswer(view, request.id, wanted), noApp(request.id))
   return ofGroup(view, group, () => appsBelow(view, group, wanted))
 }
 
@@ -61,7 +61,7 @@ function appTasks(view: MarathonView, request: Routed): Reply {
   const { store } = view.data
   const { id } = request
   const group = groupIn(request)
-  if (group === null) return found(appSpec(store, id) ? { tasks: tasksOf(view, id) } : null, noApp(id))
+  if (group === null) return jsonOr404(appSpec(store, id) ? { tasks: tasksOf(view, id) } : null, noApp(id))
   return ofGroup(view, group, () => ({ tasks: appSpecs(store, group).flatMap(({ app }) => tasksOf(view, app.id)) }))
 }
 
@@ -76,7 +76,7 @@ function appVersion(view: MarathonView, { id, rest: version = '' }: Routed): Rep
   const at = timeOf(version)
   if (Number.isNaN(at))
     return message(422, `Invalid timestamp provided '${version}'. Expecting ISO-8601 datetime string.`)
-  return found(versionAnswer(view, id, at), `${noApp(id)} in version ${formatIso(at)}`)
+  return jsonOr404(versionAnswer(view, id, at), `${noApp(id)} in version ${formatIso(at)}`)
 }
 
 function listTasks(view: MarathonView, { query }: HttpRequest): Reply {
@@ -107,14 +107,14 @@ function showPod(view: MarathonView, { id, rest }: Routed): Reply {
 export const READS: readonly (readonly [path: RegExp, read: (view: MarathonView, request: Routed) => Reply])[] = [
   [/^\/v2\/apps$/, listApps],
   [/^\/v2\/apps\/(.+)\/tasks$/, appTasks],
-  [/^\/v2\/apps\/(.+)\/versions$/, (view, { id }) => found(versionsAnswer(view, id), noApp(id))],
+  [/^\/v2\/apps\/(.+)\/versions$/, (view, { id }) => jsonOr404(versionsAnswer(view, id), noApp(id))],
   [/^\/v2\/apps\/(.+)\/versions\/([^/]+)$/, appVersion],
   [/^\/v2\/apps\/(.+)$/, showApp],
   [/^\/v2\/groups(?:\/(.+))?\/versions$/, (view, { id }) => ofGroup(view, id, () => groupVersions(view, id))],
   [/^\/v2\/groups(?:\/(.+))?\/apps$/, (view, request) => success(groupApps(view, request.id, embeds(request)))],
   [
     /^\/v2\/groups(?:\/(.+))?$/,
-    (view, request) => found(groupAnswer(view, request.id, embeds(request)), noGroup(request.id)),
+    (view, request) => jsonOr404(groupAnswer(view, request.id, embeds(request)), noGroup(request.id)),
   ],
   [/^\/v2\/tasks$/, listTasks],
   [/^\/v2\/deployments$/, (view) => success(deploymentsAnswer(view))],

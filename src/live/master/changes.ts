@@ -17,7 +17,7 @@ function msOf(given: unknown): number | undefined {
   return Number(given['seconds'] ?? 0) * 1000 + Math.round(Number(given['nanos'] ?? given['nanoseconds'] ?? 0) / 1e6)
 }
 
-/** The scenario's name of an agent. A former id of an agent that has registered again names none. */
+/** The scenario's name for an agent id. Undefined for an unknown id, or if the agent has a newer id by now. */
 function agentNamed({ data }: MasterView, id = ''): string | undefined {
   const name = data.names.get(id)
   return name !== undefined && slaveIdBy(data, name) === id ? name : undefined

@@ -124,11 +124,11 @@ export class MasterEvents {
     const { taskId, state, statuses } = task
     const framework = this.data.frameworks.get(task.frameworkId)
     const isUnreachable = framework?.unreachable.get(taskId) === task
-    const same = this.tasks.get(taskId) ?? new Map<TaskRecord, KnownTask>()
-    if (isUnreachable || framework?.tasks.get(taskId) === task) same.set(task, { state, statuses, isUnreachable })
-    else same.delete(task)
-    if (same.size === 0) this.tasks.delete(taskId)
-    else this.tasks.set(taskId, same)
+    const withSameId = this.tasks.get(taskId) ?? new Map<TaskRecord, KnownTask>()
+    if (isUnreachable || framework?.tasks.get(taskId) === task) withSameId.set(task, { state, statuses, isUnreachable })
+    else withSameId.delete(task)
+    if (withSameId.size === 0) this.tasks.delete(taskId)
+    else this.tasks.set(taskId, withSameId)
   }
 }
 
@@ -137,15 +137,15 @@ function taskIdIn(body: string): string {
 }
 
 /**
- * An event for each new status, unless it only repeats the state and is no result of a check. An agent that repeats an
- * unacknowledged update adds the task's newest state. Mesos sends no event then, but here no state goes unreported.
+ * A TASK_UPDATED event for each new status that changes the state or reports a check. A task's state can also change
+ * without a new status, through a retried update's latest state; unlike Mesos, this reports that change too.
  */
 function* updatesOf(task: TaskRecord, known: KnownTask): Generator<MasterEvent> {
-  const isNews = (status: StoredStatus): boolean =>
+  const isReportable = (status: StoredStatus): boolean =>
     !known.statuses.includes(status) &&
     (status.state !== known.statuses.at(-1)?.state || (status.reason?.endsWith('CHECK_STATUS_UPDATED') ?? false))
-  const news = task.statuses.filter(isNews)
-  for (const status of news.length === 0 && task.state !== known.state ? task.statuses.slice(-1) : news) {
+  const reportable = task.statuses.filter(isReportable)
+  for (const status of reportable.length === 0 && task.state !== known.state ? task.statuses.slice(-1) : reportable) {
     yield (view) => {
       const framework_id = { value: task.frameworkId }
       const task_updated = { framework_id, status: statusResponse(view, task, status), state: task.state }

@@ -45,30 +45,30 @@ const READS = new Map<string, (view: MasterView, session: Session) => object>([
   ['GET_MAINTENANCE_STATUS', (view) => ({ status: maintenanceStatus(view) })],
 ])
 
-type Change = (master: Master, own: Fields) => Reply
+type Change = (master: Master, payload: Fields) => Reply
 
 const reservation =
   (action: 'reserve' | 'unreserve'): Change =>
-  (master, own) =>
-    changeReservation(master, action, idOf(own['agent_id']) ?? '', {
-      resources: own['resources'],
-      source: asObjects(own['source'])[0],
+  (master, payload) =>
+    changeReservation(master, action, idOf(payload['agent_id']) ?? '', {
+      resources: payload['resources'],
+      source: asObjects(payload['source'])[0],
     })
 
 /** Calls that change the cluster. Each gets its own member of the call: `drain_agent` for DRAIN_AGENT. */
 const CHANGES = new Map<string, Change>([
   ['DRAIN_AGENT', drainAgent],
   ['DEACTIVATE_AGENT', deactivateAgent],
-  ['REACTIVATE_AGENT', (master, own) => onAgent(master, 'reactivateAgent', own)],
+  ['REACTIVATE_AGENT', (master, payload) => onAgent(master, 'reactivateAgent', payload)],
   ['MARK_AGENT_GONE', markAgentGone],
-  ['TEARDOWN', (master, own) => teardown(master, idOf(own['framework_id']) ?? '')],
-  ['UPDATE_WEIGHTS', (master, own) => updateWeights(master, own['weight_infos'])],
+  ['TEARDOWN', (master, payload) => teardown(master, idOf(payload['framework_id']) ?? '')],
+  ['UPDATE_WEIGHTS', (master, payload) => updateWeights(master, payload['weight_infos'])],
   ['UPDATE_QUOTA', updateQuota],
-  ['SET_QUOTA', (master, own) => requestQuota(master, own['quota_request'])],
-  ['REMOVE_QUOTA', (master, own) => removeQuota(master, asText(own['role']) ?? '')],
-  ['UPDATE_MAINTENANCE_SCHEDULE', (master, own) => updateSchedule(master, own['schedule'])],
-  ['START_MAINTENANCE', (master, own) => changeMachines(master, 'startMaintenance', own['machines'])],
-  ['STOP_MAINTENANCE', (master, own) => changeMachines(master, 'stopMaintenance', own['machines'])],
+  ['SET_QUOTA', (master, payload) => requestQuota(master, payload['quota_request'])],
+  ['REMOVE_QUOTA', (master, payload) => removeQuota(master, asText(payload['role']) ?? '')],
+  ['UPDATE_MAINTENANCE_SCHEDULE', (master, payload) => updateSchedule(master, payload['schedule'])],
+  ['START_MAINTENANCE', (master, payload) => changeMachines(master, 'startMaintenance', payload['machines'])],
+  ['STOP_MAINTENANCE', (master, payload) => changeMachines(master, 'stopMaintenance', payload['machines'])],
   ['RESERVE_RESOURCES', reservation('reserve')],
   ['UNRESERVE_RESOURCES', reservation('unreserve')],
 ])
@@ -89,16 +89,16 @@ const NOT_SIMULATED: ReadonlySet<string> = new Set([
 const invalid = (why: string): Reply => plain(400, `Failed to validate master::Call: ${why}`)
 
 /** Refusal of a call that Mesos cannot parse or finds incomplete, or null. */
-function validate(type: string, own: Fields | undefined): Reply | null {
+function validate(type: string, payload: Fields | undefined): Reply | null {
   if (NOT_SIMULATED.has(type)) return plain(501, `The simulated master does not answer ${type}`)
   // Protobuf drops an unknown value of an enum.
   if (type !== 'SUBSCRIBE' && !READS.has(type) && !CHANGES.has(type)) return invalid("Expecting 'type' to be present")
   const member = type.toLowerCase()
-  if (!own && (CHANGES.has(type) || type === 'GET_METRICS')) return invalid(`Expecting '${member}' to be present`)
-  if (/_(?:AGENT|AGENT_GONE|RESOURCES)$/.test(type) && idOf(own?.['agent_id']) === undefined)
+  if (!payload && (CHANGES.has(type) || type === 'GET_METRICS')) return invalid(`Expecting '${member}' to be present`)
+  if (/_(?:AGENT|AGENT_GONE|RESOURCES)$/.test(type) && idOf(payload?.['agent_id']) === undefined)
     return invalid(`Not initialized: ${member}.agent_id`)
-  const lists = ['weight_infos', 'quota_configs'].filter((name) => own?.[name] !== undefined)
-  const wrong = lists.find((name) => !isObjectList(own?.[name]))
+  const lists = ['weight_infos', 'quota_configs'].filter((name) => payload?.[name] !== undefined)
+  const wrong = lists.find((name) => !isObjectList(payload?.[name]))
   return wrong === undefined ? null : invalid(`Expecting '${wrong}' to be a list of objects`)
 }
 
@@ -112,11 +112,11 @@ export function operatorApi(session: Session, streams: OperatorStreams, request:
   if (json === undefined) return NOT_JSON
   const call = asObject(withoutNulls(json)) ?? {}
   const type = asText(call['type']) ?? ''
-  const own = asObject(call[type.toLowerCase()])
-  const error = validate(type, own)
+  const payload = asObject(call[type.toLowerCase()])
+  const error = validate(type, payload)
   if (error) return error
   if (!acceptsJson(request)) return plain(406, JSON_ALONE)
   const read = READS.get(type)
   if (read) return { status: 200, json: { type, [type.toLowerCase()]: read(view, session) } }
-  return CHANGES.get(type)?.({ session, view }, own ?? {}) ?? streams.stream(served)
+  return CHANGES.get(type)?.({ session, view }, payload ?? {}) ?? streams.stream(served)
 }

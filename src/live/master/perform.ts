@@ -1,4 +1,4 @@
-/** Performs an operator's request as actions of the session: all of them or none, and answers after their effect. */
+/** Performs an operator's request as session actions, all or none, and answers once the registry is written. */
 import type { MasterView } from '#sim/components/master/answers/view.ts'
 import type { Reply } from '../http.ts'
 import { refusalText, type Refusal, type Session, type ActionRequest } from '../session.ts'
@@ -13,6 +13,7 @@ export interface Master {
   readonly view: MasterView
 }
 
+/** `impossible`: the HTTP status for a valid action that the cluster's current state does not allow. */
 export function refusalReply(refusal: Refusal, impossible = 400): Reply {
   const status = { full: 507, invalid: 400, impossible }[refusal.why]
   return plain(status, refusalText(refusal))

@@ -28,7 +28,7 @@ interface Subscriber {
   readonly sink: Sink
   readonly view: MasterView
   /** Virtual time of the next heartbeat. */
-  beatAt: number
+  nextHeartbeatAt: number
 }
 
 export class OperatorStreams {
@@ -66,7 +66,7 @@ export class OperatorStreams {
       const events = new MasterEvents(view.data)
       this.stopWatching = session.watch(events.note, () => this.send(events))
     }
-    const subscriber = { sink, view, beatAt: session.now + HEARTBEAT_MS }
+    const subscriber = { sink, view, nextHeartbeatAt: session.now + HEARTBEAT_MS }
     this.subscribers.add(subscriber)
     return () => this.remove(subscriber)
   }
@@ -82,7 +82,7 @@ export class OperatorStreams {
     const events = source.take()
     for (const subscriber of this.subscribers) {
       const { sink, view } = subscriber
-      for (; subscriber.beatAt <= world.now; subscriber.beatAt += HEARTBEAT_MS) sink.write(HEARTBEAT)
+      for (; subscriber.nextHeartbeatAt <= world.now; subscriber.nextHeartbeatAt += HEARTBEAT_MS) sink.write(HEARTBEAT)
       for (const event of events) sink.write(recordOf(event(view)))
     }
   }

@@ -19,26 +19,26 @@ import { frameworkIdFor } from './names.ts'
 /** Maximum virtual time that a subscription waits for its first event. */
 const MAX_WAIT_MS = 10_000
 /** Maximum virtual time that an answer waits until the end of a connection is noticed. */
-const NOTICE_MS = 100
+const DETECT_CLOSE_MS = 100
 
 type Subscribe = Extract<SchedulerCall, { readonly type: 'SUBSCRIBE' }>
 
 export class SchedulerApi {
   private readonly session: Session
-  private readonly open = new Set<Connection>()
-  private readonly ids: RngState
+  private readonly connections = new Set<Connection>()
+  private readonly streamIdRng: RngState
   private isMasterUp = true
 
   constructor(session: Session) {
     this.session = session
     // A resumed session must not give out the stream ids of its earlier run.
-    this.ids = makeRng(session.changes.length, 'streams')
+    this.streamIdRng = makeRng(session.changes.length, 'streams')
   }
 
   answer(request: HttpRequest): Response {
     const refusal = refusalOf(request)
     if (refusal) return refusal
-    const data = this.data()
+    const data = this.masterData()
     if (!data) return plain(503, 'Master has not finished recovery')
     const json = parseOrUndefined(request.body)
     if (json === undefined) return NOT_JSON
@@ -53,9 +53,9 @@ export class SchedulerApi {
   sweep(): void {
     this.noticeCrash()
     const view = this.session.view()
-    for (const connection of this.open) {
+    for (const connection of this.connections) {
       if (view.stateOf(connection.component) !== null) continue
-      this.open.delete(connection)
+      this.connections.delete(connection)
       connection.close()
     }
   }
@@ -66,13 +66,13 @@ export class SchedulerApi {
     this.isMasterUp = session.view().stateOf('master') !== null
     if (!wasUp || this.isMasterUp) return
     const isEnded = ({ component }: Connection) => session.view().stateOf(component) === null
-    session.advanceUntil(() => [...this.open].every(isEnded), NOTICE_MS)
+    session.advanceUntil(() => [...this.connections].every(isEnded), DETECT_CLOSE_MS)
   }
 
   /** Closes every stream, because the cluster restarts. */
   end(): void {
-    for (const connection of this.open) connection.close()
-    this.open.clear()
+    for (const connection of this.connections) connection.close()
+    this.connections.clear()
   }
 
   private stateOf(instance: string): string | null {
@@ -90,13 +90,14 @@ export class SchedulerApi {
     const state = this.session.view().stateOf(component)
     if (state === null || state === 'closed') return
     this.session.disconnect(framework)
-    this.session.advanceUntil(() => !(this.data()?.frameworkAt.has(component) ?? false), NOTICE_MS)
+    this.session.advanceUntil(() => !(this.masterData()?.frameworkAt.has(component) ?? false), DETECT_CLOSE_MS)
   }
 
-  private data(): MasterData | undefined {
+  private masterData(): MasterData | undefined {
     return masterView(this.session.view())?.data
   }
 
+  /** True during a failover: `ID~2` names the second scheduler instance of the framework `ID`. */
   private hasTwoConnections(framework: string): boolean {
     return this.stateOf(framework) !== null && this.stateOf(`${framework}~2`) !== null
   }
@@ -134,38 +135,38 @@ export class SchedulerApi {
       if (!added.ok) return plain(400, added.error.map(({ message }) => message).join('; '))
     }
     const served = servedTo(request, this.session)
-    const connection = new Connection(framework, connectionOf(instance), nextUuid(this.ids), served)
-    const stop = this.session.listen(connection.component, connection.hear)
-    const refused = replyTo(ask(this.session, { do: 'call', framework, call: json }, connection.component))
-    if (refused.status !== 200) {
+    const connection = new Connection(framework, connectionOf(instance), nextUuid(this.streamIdRng), served)
+    const stop = this.session.listen(connection.component, connection.onEvent)
+    const reply = replyTo(ask(this.session, { do: 'call', framework, call: json }, connection.component))
+    if (reply.status !== 200) {
       stop()
-      return refused
+      return reply
     }
     // The master's first event, SUBSCRIBED or ERROR, arrives a millisecond after its HTTP status.
-    this.session.advanceUntil(() => connection.hasSpoken, MAX_WAIT_MS)
+    this.session.advanceUntil(() => connection.hasReceivedEvent, MAX_WAIT_MS)
     // A connection that was taken over ends before the new one sends its calls.
-    this.session.advanceUntil(() => !this.hasTwoConnections(framework), NOTICE_MS)
+    this.session.advanceUntil(() => !this.hasTwoConnections(framework), DETECT_CLOSE_MS)
     this.sweep()
     return {
       status: 200,
       headers: { 'content-type': 'application/json', 'mesos-stream-id': connection.streamId },
-      open: (sink) => this.opened(connection, sink, stop),
+      open: (sink) => this.attachStream(connection, sink, stop),
     }
   }
 
-  private opened(connection: Connection, sink: Sink, stop: () => void): () => void {
-    this.open.add(connection)
+  private attachStream(connection: Connection, sink: Sink, stop: () => void): () => void {
+    this.connections.add(connection)
     connection.open(sink)
     return () => {
       stop()
-      if (this.open.delete(connection)) this.disconnect(connection.framework, connection.component)
+      if (this.connections.delete(connection)) this.disconnect(connection.framework, connection.component)
     }
   }
 
   private call(request: HttpRequest, json: unknown, data: MasterData): Reply {
     const id = (json as { readonly framework_id: { readonly value: string } }).framework_id.value
     if (!data.frameworks.has(id)) return plain(400, 'Framework cannot be found')
-    const connection = [...this.open].find(
+    const connection = [...this.connections].find(
       (one) => one.frameworkId === id && this.session.view().stateOf(one.component) === 'subscribed',
     )
     if (!connection) return plain(403, 'Framework is not subscribed')

@@ -26,10 +26,10 @@ export class Connection {
   /** Id of the scheduler's component in the simulated cluster. */
   readonly component: string
   readonly streamId: string
-  /** Id assigned by the master; empty before. */
+  /** Framework id assigned by the master; empty until SUBSCRIBED arrives. */
   frameworkId = ''
   /** Whether an event was received. */
-  hasSpoken = false
+  hasReceivedEvent = false
   private readonly served: Served
   private sink: Sink | null = null
   private waiting: string[] = []
@@ -42,10 +42,10 @@ export class Connection {
   }
 
   /** Handles an event; those that arrive before the stream is open are queued. */
-  readonly hear = ({ name, body }: Mail): void => {
+  readonly onEvent = ({ name, body }: Mail): void => {
     const event = eventJson(name, body)
     if (!event) return
-    this.hasSpoken = true
+    this.hasReceivedEvent = true
     if (name === 'SUBSCRIBED') this.frameworkId = (body as { readonly frameworkId: string }).frameworkId
     const record = recordOf(this.withAddresses(event, body))
     if (this.sink) this.sink.write(record)
