@@ -131,8 +131,8 @@ export const STATE_MACHINES = lesson({
       subjects: [at('chart', IN_MARATHON), ...THREE_VIEWS],
       title: both('Marathon is told: unreachable', 'Marathon 得知：不可达'),
       text: both(
-        'After five pings have timed out, the master gives up on the agent and sends TASK_UNREACHABLE. Marathon’s instance moves into the group “out of reach”. This app is set to wait five minutes before it is replaced.',
-        '连续五次 ping 超时后，管理节点放弃了代理节点，发出 TASK_UNREACHABLE。Marathon 的实例进入“失去联系”分组。这个应用设定为等待五分钟再替换实例。',
+        'Five pings have timed out. As it sends the sixth, the master gives up on the agent and sends TASK_UNREACHABLE. Marathon’s instance moves into the group “out of reach”. This app is set to wait five minutes before it is replaced.',
+        '连续五次 ping 超时。发出第六次的同时，管理节点放弃了代理节点，发出 TASK_UNREACHABLE。Marathon 的实例进入“失去联系”分组。这个应用设定为等待五分钟再替换实例。',
       ),
       notes: both(
         'The wait is the app’s unreachableStrategy. This status update comes from the master, not from the executor.',

@@ -137,8 +137,8 @@ export const TICKETS = lesson({
       subjects: [ROW, at('track', '/proxy')],
       title: both('The master gives up on the node', '管理节点放弃这个节点'),
       text: both(
-        'Five pings have timed out. Only now, {elapsed} after the kill, can Marathon start a replacement. A health check detects a failure quickly, but cannot prove that a task is dead.',
-        '连续五次 ping 超时。直到现在，即发出终止指令 {elapsed}后，Marathon 才能启动替代实例。健康检查能很快发现故障，却不能证明任务已经结束。',
+        'Five pings have timed out, and a sixth is lost. Only now, {elapsed} after the kill, can Marathon start a replacement. A health check detects a failure quickly, but cannot prove that a task is dead.',
+        '连续五次 ping 超时，第六次也已丢失。直到现在，即发出终止指令 {elapsed}后，Marathon 才能启动替代实例。健康检查能很快发现故障，却不能证明任务已经结束。',
       ),
       notes: both(
         'Compare the times: the check failed within seconds, but the master took more than a minute.',
@@ -199,7 +199,7 @@ export const TICKETS = lesson({
         experiment: {
           actions: [{ do: 'healLink', between: ['public-1', 'master'] }],
           moment: task('TASK_KILLED', 'scheduler'),
-          subjects: [row(arrived('ReregisterSlaveMessage')), row(sent('killTask', { from: 'marathon' })), ROW],
+          subjects: [row(arrived('ReregisterSlaveMessage')), row(sent('KILL')), ROW],
         },
         explanation: both(
           'The first kill is lost for good. The master takes the agent back, Marathon hears of the old instance, and sends a new kill.',

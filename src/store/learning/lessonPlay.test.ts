@@ -10,6 +10,7 @@ import { learningOf } from './learning.ts'
 import { chooseAnswer } from './lessonAnswer.ts'
 import { beginLesson, resolveLesson } from './lessonOpening.ts'
 import { backward, goToPart } from './lessonPlay.ts'
+import { missedParts } from './subjectMessage.ts'
 
 const lessonOf = (...parts: Part[]): Lesson => ({ version: 1, kind: 'lesson', title: 'T', scenario: FIRST_APP, parts })
 const OFFER = { type: 'delivered', where: { name: 'ResourceOffersMessage' } } as const
@@ -81,9 +82,11 @@ it('continues by itself after a task at a part that stops at a time', async () =
 
 it('says so if the run lacks the next moment', async () => {
   const user = await opened(lessonOf({}, { moment: { type: 'broken' } }))
+  const before = missedParts.getState()
   const result = user.press()
   await user.watch()
   expect(await result).toBe('missing')
+  expect(missedParts.getState()).toBe(before + 1)
 })
 
 it('stays at a part with a goal when the learner goes back in time', async () => {

@@ -7,6 +7,7 @@ import type { App } from '../app.ts'
 import { currentBranch } from '../session/session.ts'
 import { nameByText, performAction, undoAnswer } from './lessonAnswer.ts'
 import { jumpTo, playTo, type SearchResult, simulateUntil } from './lessonSearch.ts'
+import { missedParts } from './subjectMessage.ts'
 import { uncoverSubjects } from './uncover.ts'
 
 export function progressNow({ store, panels }: App, lesson: Lesson): LessonProgress {
@@ -126,7 +127,10 @@ function showStrayAction(app: App, lesson: Lesson): NextResult {
   const shown = app.panels.getState().part
   const { strayActions } = lessonProgress(lesson, trace, { ordinal: trace.count - 1, shown })
   const ordinal = strayActions.find((action) => action > session.cursor.ordinal)
-  if (ordinal === undefined) return 'missing'
+  if (ordinal === undefined) {
+    missedParts.setState((count) => count + 1)
+    return 'missing'
+  }
   playTo(app, { ordinal, at: trace.at[ordinal] as number })
   return 'moved'
 }

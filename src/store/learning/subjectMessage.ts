@@ -18,3 +18,6 @@ export const openTask = createStore<string | null>(() => null)
 
 /** The goal whose root cause the learner has revealed or found. Until then, the Overview does not name it. */
 export const explainedGoal = createStore<Goal | null>(() => null)
+
+/** Counts how often Next has found no further part, whether a button or a key asked for it. The card then says so. */
+export const missedParts = createStore(() => 0)

@@ -10,7 +10,7 @@ import { Footer } from './Footer.tsx'
 import form from './form.module.css'
 import { Parts } from './Parts.tsx'
 import { Recording } from './Recording.tsx'
-import { Toolbar, travel } from './Toolbar.tsx'
+import { Toolbar, undoOrRedo } from './Toolbar.tsx'
 import { focusSoon, type OnChange, useEditor, useEditorWords } from './useEditor.ts'
 import { useMarkedSubject } from './useMarkedSubject.ts'
 import { usePicking } from './usePicking.ts'
@@ -80,7 +80,7 @@ function Editor({ lesson, children }: { readonly lesson: Lesson; readonly childr
   const onKeyDown = (event: KeyboardEvent): void => {
     if (tab !== 'lesson' || !(event.ctrlKey || event.metaKey) || event.key.toLowerCase() !== 'z') return
     event.preventDefault()
-    travel(app, event.shiftKey ? 'redo' : 'undo')
+    undoOrRedo(app, event.shiftKey ? 'redo' : 'undo')
   }
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- delegated from the fields and buttons

@@ -14,7 +14,7 @@ import { chooseLessonFile } from './lessonFiles.ts'
 import { addParts, stepParts } from './newParts.ts'
 import { useEditor, useEditorWords } from './useEditor.ts'
 
-export function travel(app: App, way: 'undo' | 'redo'): void {
+export function undoOrRedo(app: App, way: 'undo' | 'redo'): void {
   const before = editorOf(app).getState()
   if (!travelLesson(app, way)) return
   const { draft, part } = editorOf(app).getState()
@@ -44,8 +44,8 @@ export function Toolbar({ lesson }: { readonly lesson: Lesson }): ReactNode {
   }
   return (
     <span className={styles.toolbar}>
-      <IconButton icon="undo" label={t('undo')} aria-disabled={!canUndo} onClick={() => travel(app, 'undo')} />
-      <IconButton icon="redo" label={t('redo')} aria-disabled={!canRedo} onClick={() => travel(app, 'redo')} />
+      <IconButton icon="undo" label={t('undo')} aria-disabled={!canUndo} onClick={() => undoOrRedo(app, 'undo')} />
+      <IconButton icon="redo" label={t('redo')} aria-disabled={!canRedo} onClick={() => undoOrRedo(app, 'redo')} />
       <MenuButton groups={groups} trigger={<IconButton icon="more" label={t('menu')} />} />
       <IconButton icon="cross" label={t('close')} onClick={close} />
     </span>

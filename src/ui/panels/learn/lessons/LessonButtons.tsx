@@ -35,11 +35,9 @@ function usePresenterKeys(): void {
 interface ButtonsProps {
   readonly lesson: Lesson
   readonly progress: LessonProgress
-  /** Called if the run does not contain the next part. */
-  readonly onMissing: () => void
 }
 
-export function LessonButtons({ lesson, progress: { part, task }, onMissing }: ButtonsProps): ReactNode {
+export function LessonButtons({ lesson, progress: { part, task } }: ButtonsProps): ReactNode {
   const app = useApp()
   const { t } = useWords(LESSON_TEXTS)
   usePresenterKeys()
@@ -62,8 +60,7 @@ export function LessonButtons({ lesson, progress: { part, task }, onMissing }: B
     else endLesson(app)
   }
   // The second click of a double click belongs to the former part, so it must not perform a task.
-  const advance = ({ detail }: { readonly detail: number }): void =>
-    void (detail > 1 ? onward : lead)(app).then((result) => (result === 'missing' ? onMissing() : undefined))
+  const advance = ({ detail }: { readonly detail: number }): void => void (detail > 1 ? onward : lead)(app)
   const last = t(following ? 'lesson.following' : index >= 0 ? 'real' : 'finish')
   const forward = task === 'open' ? t('lesson.do') : t('narration.next')
   if (lesson.parts.length === 1 && isEnd) return null

@@ -8,6 +8,7 @@ import { type Lesson, type Part, pointsAt, type Subject, subjectsOf } from '#mod
 import { learningOf } from '#store/learning/learning.ts'
 import { noteStep } from '#store/learning/learningNotes.ts'
 import { keepPace } from '#store/learning/lessonPace.ts'
+import { missedParts } from '#store/learning/subjectMessage.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { memo, type ReactNode, useCallback, useEffect, useLayoutEffect, useMemo, useState } from 'react'
 import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
@@ -100,6 +101,7 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
   const say = usePartTexts(lesson, part)
   const subjects = useSubjects(lesson, progress)
   const [isMissing, onMissing] = useFlag()
+  useEffect(() => missedParts.subscribe(onMissing), [onMissing])
   const [isHeld, onHeld] = useFlag()
   useEffect(() => keepPace(app, lesson, onHeld), [app, lesson, onHeld])
   useEffect(() => {
@@ -134,7 +136,7 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
       <SubjectPanels subjects={subjects} part={lesson.parts[part] as Part} />
       <div className={styles.foot}>
         {goal ? null : <Terms key={part} lesson={lesson} part={part} />}
-        <LessonButtons lesson={lesson} progress={progress} onMissing={onMissing} />
+        <LessonButtons lesson={lesson} progress={progress} />
       </div>
     </section>
   )
