@@ -82,8 +82,8 @@ export const QUOTA = lesson({
       subjects: [ROW, at('share', 'prod')],
       title: both('Guarantees are served first', '先满足保证量'),
       text: both(
-        'dev’s tasks have ended. An allocation has two stages: first prod is offered the 4 CPUs that its guarantee lacks, and only then is the rest shared by DRF.',
-        'dev 的任务结束了。每次分配有两个阶段：先把保证量所缺的 4 个 CPU 邀约给 prod，然后才按 DRF 分配其余资源。',
+        'dev’s tasks have ended. An allocation has two stages: first prod is offered the 4 CPUs that its guarantee lacks, and only then is the rest shared by DRF, which makes it dev’s turn.',
+        'dev 的任务结束了。每次分配有两个阶段：先把保证量所缺的 4 个 CPU 邀约给 prod，然后才按 DRF 分配其余资源，这时才轮到 dev。',
       ),
       notes: both(
         'The DRF order names the stage: the first is for guarantees, the second for everyone.',
