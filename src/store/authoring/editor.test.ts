@@ -13,7 +13,7 @@ import { memoryStorage } from '../persistence/storage.fixture.ts'
 import { currentBranch } from '../session/session.ts'
 import { deleteDraft, listDrafts } from './draftStorage.ts'
 import { closeEditor, editLesson, openDraft, previewLesson, writeLesson } from './editorOpening.ts'
-import { changeLesson, editorOf, travelLesson } from './editorState.ts'
+import { changeLesson, editorOf, undoOrRedoLesson } from './editorState.ts'
 import { finishedLesson, insertParts, movePart, removePart, withPart, withText } from './lessonEdits.ts'
 
 function browserWith(entries = {}) {
@@ -60,9 +60,9 @@ describe('a draft', () => {
   it('undoes the typing in one field as one step, and redoes it', async () => {
     const { app, lesson, stored } = await writing()
     for (const text of ['T', 'Tw', 'Two']) type(app, text)
-    travelLesson(app, 'undo')
+    undoOrRedoLesson(app, 'undo')
     expect(lesson().parts[0].text).toBe('One')
-    travelLesson(app, 'redo')
+    undoOrRedoLesson(app, 'redo')
     expect((await stored())[0].lesson.parts[0].text).toBe('Two')
   })
 

@@ -117,7 +117,7 @@ export function changeLesson(app: App, change: (lesson: Lesson) => Lesson, optio
 }
 
 /** Undoes or redoes one change; returns false if there is none. */
-export function travelLesson(app: App, way: 'undo' | 'redo'): boolean {
+export function undoOrRedoLesson(app: App, way: 'undo' | 'redo'): boolean {
   const editor = editorOf(app)
   const state = editor.getState()
   const { draft } = state

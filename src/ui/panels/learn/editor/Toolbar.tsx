@@ -3,7 +3,7 @@ import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'
 import { closeEditor, startLesson } from '#store/authoring/editorOpening.ts'
 import { openPart } from '#store/authoring/editorRun.ts'
-import { editorOf, travelLesson } from '#store/authoring/editorState.ts'
+import { editorOf, undoOrRedoLesson } from '#store/authoring/editorState.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { IconButton } from '../../../widgets/Button.tsx'
@@ -16,7 +16,7 @@ import { useEditor, useEditorWords } from './useEditor.ts'
 
 export function undoOrRedo(app: App, way: 'undo' | 'redo'): void {
   const before = editorOf(app).getState()
-  if (!travelLesson(app, way)) return
+  if (!undoOrRedoLesson(app, way)) return
   const { draft, part } = editorOf(app).getState()
   const isSamePlace = part === before.part && draft?.lesson.scenario === before.draft?.lesson.scenario
   if (!isSamePlace || before.run === 'solution') openPart(app, part)
