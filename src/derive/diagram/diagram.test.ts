@@ -226,3 +226,12 @@ describe('rows of the Overview', () => {
     expect(run.rows({ figure }, run.end, id).map(rowText).join(' ')).toMatch(/supervisor starts it again.*subscribes/)
   })
 })
+
+it('calls a message late although another link is slower', () => {
+  const actions = [next('delayNext', 'master', 'agent-1', 'RunTaskMessage', { byMs: 300 }), submit('/web', 12)]
+  const network = { links: [{ between: ['master', 'agent-3'], latencyMs: [400, 400] }] }
+  const text = lastChapter({ ...cluster(actions, 14_000), network }).text({ depth: 1 })
+  expect(text).toMatch(/agent-1 RunTaskMessage.*!delayed/)
+  expect(text).toMatch(/agent-3 RunTaskMessage/)
+  expect(text).not.toMatch(/agent-3 RunTaskMessage.*!delayed/)
+})

@@ -2,6 +2,7 @@
 import { getOrAdd } from '#base/collections.ts'
 import type { MessageEntry, MessageKind } from '#model/messages/catalogue.ts'
 import { messageEntry } from '#model/messages/index.ts'
+import { agentOf } from '#model/roles.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { type Depth, RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -163,12 +164,19 @@ export class RunIndex {
     }
   }
 
-  /** A message's time in transit, virtual ms, if that exceeds every configured latency; else 0. */
+  /** A message's time in transit, virtual ms, if that exceeds the latency that the scenario gives its link; else 0. */
   delayOf(sent: number): number {
     const { trace, scenario } = this
     const transitMs = (trace.due[sent] as number) - (trace.at[sent] as number)
     if (!(transitMs > scenario.network.latencyMs[1])) return 0
-    return scenario.network.links.some(({ latencyMs }) => transitMs <= latencyMs[1]) ? 0 : transitMs
+    const ends = [this.from(sent), this.to(sent)].flatMap(({ component, program, framework }) => [
+      component,
+      program,
+      framework,
+      agentOf(component),
+    ])
+    const link = scenario.network.links.findLast(({ between }) => between.every((end) => ends.includes(end)))
+    return link && transitMs <= link.latencyMs[1] ? 0 : transitMs
   }
 
   /** The `sent` records of the messages that are in the network at a cursor, ascending. */
