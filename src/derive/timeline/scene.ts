@@ -214,20 +214,20 @@ function beginnings(text: string): readonly string[] {
 }
 
 /** The labels of actions that share one place, longest first. */
-function actionTexts(marks: readonly Mark[], { t, series }: TimelineWords): readonly string[] {
+function actionTexts(marks: readonly Mark[], { t }: TimelineWords): readonly string[] {
   const count = marks.length
   if (count > MAX_NAMED_ACTIONS) return [t('actions', { count })]
   const labels = marks.map((mark) => mark.text(0).labels)
   const [long, short] = [labels.map((one) => one[0] ?? ''), labels.map((one) => one.at(-1) ?? '')]
   if (count === 1) return [...long, ...short, ...long.flatMap(beginnings)]
   return [
-    series(long),
-    new Set(short).size === 1 ? t('times', { what: short[0] ?? '', count }) : series(short),
+    long.join(t('mark.separator')),
+    new Set(short).size === 1 ? t('times', { what: short[0] ?? '', count }) : short.join(t('mark.separator')),
     t('actions', { count }),
   ]
 }
 
-/** Labels to the right of marks. An action that has no room for its label is named with the next one. */
+/** Labels to the right of marks. An action that has no room for its label is named with the next one, if that is close. */
 function markLabels(row: TrackRow, glyphs: readonly Glyph[], boxes: readonly Box[], context: SceneContext): Label[] {
   let unlabelled: readonly Mark[] = []
   return glyphs.flatMap(({ x: left, y, width, height, mark, marks }, k) => {
@@ -242,7 +242,7 @@ function markLabels(row: TrackRow, glyphs: readonly Glyph[], boxes: readonly Box
     const all = [...unlabelled, ...marks]
     // The plate keeps the edges of a fold out of the text.
     const found = fitted(actionTexts(all, context.words), room, { ...at, ground: 'pattern' }, context)
-    unlabelled = found.length === 0 ? all : []
+    unlabelled = found.length === 0 && room < 2 * MARK_PX ? all : []
     return found
   })
 }

@@ -8,6 +8,7 @@ export default {
   period: '{from} to {to}',
   since: 'since {from}',
   lasting: '{what} for {time}',
+  'mark.separator': ', then ',
   times: '{what} × {count}',
   percent: '{n} %',
   // Tracks

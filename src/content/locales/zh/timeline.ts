@@ -7,6 +7,7 @@ export default {
   period: '{from}至 {to}',
   since: '自 {from}起',
   lasting: '{what}，持续 {time}',
+  'mark.separator': '，然后',
   times: '{what} × {count}',
   percent: '{n}%',
   'track.actions': '你的操作',
