@@ -78,15 +78,14 @@ async function submit(page) {
   await page.getByRole('dialog').getByRole('textbox').first().waitFor()
 }
 
-/** Moves the cursor to the first message with a name, and then presses `keys`. */
+/** Moves the cursor to the first message with a name, presses `keys`, and lets the message arrive. */
 async function jump(page, name, keys = '') {
   await page.evaluate(async (wanted) => {
-    const { records } = window.mesoscope.getState()
-    const lines = (await window.mesoscope.lines(0, records - 1)).trim().split('\n')
+    const lines = (await window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER)).trim().split('\n')
     const found = lines.findIndex((line) => line.includes(`"name":"${wanted}"`) && line.includes('"type":"sent"'))
     await window.mesoscope.goto(Math.max(0, found))
   }, name)
-  for (const key of keys) await page.keyboard.press(key === 'p' ? 'Shift+P' : key)
+  for (const key of [...keys, 'ArrowRight']) await page.keyboard.press(key === 'p' ? 'Shift+P' : key)
 }
 
 /** Takes a picture at each row of a launch in the playground, and of the crash of its agent. */
@@ -118,10 +117,7 @@ async function playground() {
     }
   }
   await play(page.getByRole('button', { name: 'Submit app', exact: true }))
-  const agent = await page.locator('[data-app]').first().innerText()
-  await page.getByRole('button', { name: 'Break it' }).click()
-  await page.getByRole('menuitem', { name: 'Crash…' }).click()
-  await play(page.getByRole('menuitem', { name: `Crash ${/agent-\d/.exec(agent)[0]}` }))
+  await play(page.locator('[data-caption]').getByRole('button', { name: /^Crash agent/ }))
   await take(6000)
   await page.close()
   return frames
