@@ -73,7 +73,13 @@ export function batchPendingWorkload(moment: TraceMoment, spec: BatchSpec, job?:
 /** Sites of the instances that count for the constraints of the next one; an UnreachableInactive one still does. */
 export function sitesOf({ placed, point }: PendingWorkload, sites: ReadonlyMap<string, Site>): readonly Site[] {
   if (point?.outdated) return point.outdated.placedOn.flatMap((agent) => sites.get(agent) ?? [])
-  return placed.flatMap(({ agent, stage, leaves, hold, keepsPlace }) =>
-    (leaves && !keepsPlace) || (stage === 'lost' && hold !== 'expunge') ? [] : (sites.get(agent) ?? []),
+  const active = placed.filter(
+    ({ stage, leaves, hold, keepsPlace }) => (!leaves || keepsPlace) && (stage !== 'lost' || hold === 'expunge'),
   )
+  // Marathon also counts the stopped instances that keep their reservation.
+  const stopped = (point?.tasks ?? []).filter(
+    ({ keptMb, keepsPlace, condition, id }) =>
+      keptMb !== undefined && condition !== 'Scheduled' && keepsPlace && placed.every(({ task }) => task !== id),
+  )
+  return [...active, ...stopped].flatMap(({ agent }) => sites.get(agent ?? '') ?? [])
 }

@@ -78,7 +78,11 @@ function passedObstacles(moment: TraceMoment, before: readonly Checked[], now: r
       why === 'MasterGone' && workload.kind === 'app' && history.component('master')?.steps.at(-1)?.down === 'crash'
     const isLeftAlone = (history.actions.at(-1)?.atMs ?? 0) <= atMs
     const runs = isStillDown && isLeftAlone && !now.some((one) => one.workload === workload) && isRunning(workload)
-    return runs ? `${atMs} ms: ${workload.id} waits for the master, and runs without it at ${moment.at} ms` : []
+    // A hanging stop is another matter: a restarted Marathon does not wait for it again.
+    const then = runs && explain({ ...moment, ordinal: moment.trace.ordinalAt(atMs), at: atMs }, subjectOf(workload))
+    return then && then.instances.running < then.instances.wanted
+      ? `${atMs} ms: ${workload.id} waits for the master, and runs without it at ${moment.at} ms`
+      : []
   })
 }
 

@@ -37,7 +37,8 @@ describe('a generated run', () => {
 
   // 444: a drain ends one container of a pod before the other gets its kill. 446: the last failure of a BCS process.
   // 685, 846: a stop hangs while no master leads. 1046: an unreachable instance has an open kill.
-  it.each([444, 446, 685, 846, 1046])('with a rare race is told truly: seed %i', (seed) => {
+  // 1237, 1305: a wait begins late in a chapter. 1272: a stopped instance with a volume counts for a constraint.
+  it.each([444, 446, 685, 846, 1046, 1237, 1272, 1305])('with a rare race is told truly: seed %i', (seed) => {
     expect(verdict(seed).problems).toEqual([])
   })
 

@@ -134,9 +134,17 @@ export class Progress {
       const { why, facts } = diagnoseAt(scan, topic, seen)
       const isOnlyCause = lastingWaits(scan, chapter, seen).every((wait) => wait.why === why)
       if (why === null || !isObstacle(why) || !isOnlyCause) continue
+      if (this.hadNoWait(chapter, seen.at - WAIT_MS)) continue
       chapter.wait = { at: i, why, facts, seen }
       scan.mark(chapter, i)
     }
+  }
+
+  /** Whether nothing was missing at a time well within a chapter, as during a slow stop. A later wait is another story. */
+  private hadNoWait({ topic, first }: ChapterLog, at: number): boolean {
+    const { scan } = this
+    if (at <= scan.ms(first) + TICK_MS) return false
+    return diagnoseAt(scan, topic as Topic, { ordinal: scan.trace.ordinalAt(at), at }).why === null
   }
 
   /** Above 1, there are too many agents and launches to diagnose every short wait. */
@@ -283,12 +291,9 @@ export class Progress {
     const other = waits.findLast((wait) => wait.why !== why)
     const failure = current.failures.at(-1)
     const last = waits.at(-1)
-    // A stop counts as a wait only once it has hung for a while.
+    const isWanted = Boolean(countsAt(current.topic as Topic, i)?.wanted)
     const isLate =
-      !current.wait &&
-      isObstacle(why) &&
-      hangsSince(scan, current.topic as Topic, moment) === last?.fromMs &&
-      last.fromMs > scan.ms(current.first)
+      !current.wait && (isObstacle(why) || isWanted) && last && this.hadNoWait(current, last.fromMs - WAIT_MS)
     if (!other && !failure && !isLate && (current.wait?.why ?? why) === why) return current
     const earlier = other?.seen ?? current.wait?.seen
     const isOther = (one: Moment): boolean => diagnoseAt(scan, current.topic as Topic, one).why !== why
