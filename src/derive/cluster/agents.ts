@@ -83,7 +83,7 @@ function troubleOf(moment: TraceMoment, { id, steps }: Component): AgentStatus |
   return status === 'draining' && masterViewOf(moment, 'agent', id).state?.endsWith('drained') ? 'drained' : status
 }
 
-interface Known {
+interface CachedAgent {
   series: Series | undefined
   /** Index of the point that `view` shows; -1 before the agent has registered. */
   point: number
@@ -91,7 +91,7 @@ interface Known {
 }
 
 /** The last view of each agent: most agents do not change between two frames. */
-const knownAgents = perTrace(() => ({ byId: new Map<string, Known>(), grow: () => undefined }))
+const agentCache = perTrace(() => ({ byId: new Map<string, CachedAgent>(), grow: () => undefined }))
 
 function unregistered({ id, resources }: AgentSpec): AgentView {
   const total = amountsOf(resources)
@@ -101,22 +101,22 @@ function unregistered({ id, resources }: AgentSpec): AgentView {
 /** In the scenario's order. An unchanged agent is the same object as in the last call. */
 export const agentViews = perMoment((moment): readonly AgentView[] => {
   const { trace, ordinal } = moment
-  const { byId } = knownAgents(trace)
+  const { byId } = agentCache(trace)
   const history = historyOf(moment)
   return agentsOf(moment).map((spec) => {
     const { id } = spec
-    let known = byId.get(id)
-    if (!known) byId.set(id, (known = { series: undefined, point: -1, view: unregistered(spec) }))
-    const series = (known.series ??= trace.series.get(agentSeries(id)))
+    let cached = byId.get(id)
+    if (!cached) byId.set(id, (cached = { series: undefined, point: -1, view: unregistered(spec) }))
+    const series = (cached.series ??= trace.series.get(agentSeries(id)))
     const k = series ? trace.pointAt(series, ordinal) : -1
     const component = history.component(id)
     const status = (component && troubleOf(moment, component)) ?? (series?.values[k] === 1 ? 'active' : 'joining')
-    if (k !== known.point) {
+    if (k !== cached.point) {
       const usage = series && k >= 0 ? usageOf(trace.pointBody(series, k) as AgentPoint) : unregistered(spec)
-      known.view = { ...usage, id, status }
-      known.point = k
-    } else if (status !== known.view.status) known.view = { ...known.view, status }
-    return known.view
+      cached.view = { ...usage, id, status }
+      cached.point = k
+    } else if (status !== cached.view.status) cached.view = { ...cached.view, status }
+    return cached.view
   })
 })
 

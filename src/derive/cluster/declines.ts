@@ -29,7 +29,7 @@ const offerIndex = perTrace((trace: TraceStore) => {
   return { byAgent, grow }
 })
 
-/** The framework that declined the agent's latest offer, unless that is long ago or only the rest after an accept. */
+/** The framework that last declined an offer of the agent within `RECENT_MS`; null if one was accepted in that time. */
 export function declinedBy({ trace, ordinal, at }: TraceMoment, agent: string): string | null {
   const { starts = [], series = [] } = offerIndex(trace).byAgent.get(agent) ?? {}
   let framework: string | null = null

@@ -44,7 +44,7 @@ export interface Launch {
   readonly progress: 'underWay' | 'done' | 'failed'
 }
 
-interface Sighting {
+interface StateRecord {
   readonly ordinal: number
   readonly at: number
   readonly state: string
@@ -52,11 +52,11 @@ interface Sighting {
 }
 
 const MAX_HISTORY = 200
-/** Waits before a launch that are shown, and the length below which one counts to the next. */
+/** At most `MAX_WAITS` phases before a launch are shown. One under `MIN_PHASE_MS` merges into the next backoff. */
 const MAX_WAITS = 4
 const MIN_PHASE_MS = 100
 
-function sightingsOf({ trace, ordinal }: TraceMoment, { records }: Task): Sighting[] {
+function stateRecordsOf({ trace, ordinal }: TraceMoment, { records }: Task): StateRecord[] {
   return records
     .filter((i) => i <= ordinal)
     .map((i) => ({
@@ -67,7 +67,7 @@ function sightingsOf({ trace, ordinal }: TraceMoment, { records }: Task): Sighti
     }))
 }
 
-/** When the instance of a task last lacked one: the end of its previous task. */
+/** Virtual ms at which the previous task of the same instance ended; 0 if there was none. */
 function previousEnd(task: Task, launched: number): number {
   const earlier = tasksUntil(task.workload, launched - 1)
   const isPrevious = ({ instance, steps }: Task): boolean =>
@@ -87,7 +87,7 @@ function queuedSince({ trace }: TraceMoment, { framework, app }: Owner, ordinal:
   return series && k >= 0 ? (appHead(trace, series, k)?.since ?? null) : null
 }
 
-/** Since when the scheduler wanted to launch the task; null if it does not tell. */
+/** Virtual ms since which the scheduler wanted to launch the task; null if the trace does not record that. */
 function wantedSince(moment: TraceMoment, task: Task, owner: Owner, launched: number): number | null {
   const { trace } = moment
   if (task.workload.kind === 'tasks') return null
@@ -98,16 +98,21 @@ function wantedSince(moment: TraceMoment, task: Task, owner: Owner, launched: nu
   return since === null ? null : Math.max(since, previousEnd(task, launched))
 }
 
-type Start = readonly [kind: PhaseKind, atMs: number]
+type PhaseStart = readonly [kind: PhaseKind, atMs: number]
 
 /**
  * The wait before a launch: for an offer, and for Marathon's delays after failures. Any launch of the app renews the
  * delay, so that the two may alternate.
  */
-function startsOfWait({ trace }: TraceMoment, { framework, app }: Owner, wantedMs: number, launch: Sighting): Start[] {
+function startsOfWait(
+  { trace }: TraceMoment,
+  { framework, app }: Owner,
+  wantedMs: number,
+  launch: StateRecord,
+): PhaseStart[] {
   const series = app === null ? undefined : trace.series.get(appSeries(framework, app))
   const last = series ? trace.pointAt(series, launch.ordinal) : -1
-  const starts: Start[] = [['offer', wantedMs]]
+  const starts: PhaseStart[] = [['offer', wantedMs]]
   const begin = (kind: PhaseKind, atMs: number): void => {
     if (atMs - (starts.at(-1)?.[1] ?? 0) < MIN_PHASE_MS) starts.push([kind, starts.pop()?.[1] ?? atMs])
     else starts.push([kind, atMs])
@@ -128,40 +133,40 @@ function startsOfWait({ trace }: TraceMoment, { framework, app }: Owner, wantedM
   return starts.slice(-MAX_WAITS)
 }
 
-function startsOnAgent(moment: TraceMoment, machine: string, launched: number): Start[] {
+function startsOnAgent(moment: TraceMoment, machine: string, launched: number): PhaseStart[] {
   return stateIndex(moment.trace)
     .history(machine, moment.ordinal, MAX_HISTORY)
     .filter(({ ordinal, state }) => ordinal > launched && /(?:^|\.)(?:pulling|fetching|starting)$/.test(state))
-    .map(({ ordinal, state }): Start => [state.split('.').at(-1) as PhaseKind, moment.trace.at[ordinal] as number])
+    .map(({ ordinal, state }): PhaseStart => [state.split('.').at(-1) as PhaseKind, moment.trace.at[ordinal] as number])
     .toReversed()
 }
 
 function launchOf(moment: TraceMoment, entry: Task): Launch | null {
   const seen = masterView(moment, entry)
-  const sightings = sightingsOf(moment, entry)
-  const [first] = sightings
+  const stateRecords = stateRecordsOf(moment, entry)
+  const [first] = stateRecords
   if (!seen || !first) return null
   const { agent, reason } = seen
   const own = { id: entry.id, owner: ownerOf(entry.workload) }
   const task = { ...own, awaited: awaitedTask(moment, agent, own) }
-  const byMaster = sightings.filter(({ seenBy }) => seenBy === 'master').map(({ state }) => state)
+  const byMaster = stateRecords.filter(({ seenBy }) => seenBy === 'master').map(({ state }) => state)
   const states = byMaster.filter((state, k) => state !== byMaster[k - 1])
   // An update carries the task's latest state, so the master may never store a short TASK_STARTING.
-  const hasStarted = sightings.some(({ state }) => state === 'TASK_STARTING') && !states.includes('TASK_STARTING')
+  const hasStarted = stateRecords.some(({ state }) => state === 'TASK_STARTING') && !states.includes('TASK_STARTING')
   if (hasStarted && states.length > 1) states.splice(1, 0, 'TASK_STARTING')
   // A task that ran before the scenario began has no launch.
   if (first.state !== 'TASK_STAGING') return { ...task, agent, states, reason, phases: [], progress: 'done' }
-  const running = sightings.find(({ state }) => state === 'TASK_RUNNING')
-  const known = sightings.find(({ state, seenBy }) => state === 'TASK_RUNNING' && seenBy === 'scheduler')
-  const end = known ?? sightings.find(({ state }) => isTerminal(state))
+  const running = stateRecords.find(({ state }) => state === 'TASK_RUNNING')
+  const known = stateRecords.find(({ state, seenBy }) => state === 'TASK_RUNNING' && seenBy === 'scheduler')
+  const end = known ?? stateRecords.find(({ state }) => isTerminal(state))
   const checks = known && checkWait(moment, task.owner, entry.id, known.ordinal)
   const endMs = checks?.endMs ?? end?.at ?? moment.at
   const wanted = wantedSince(moment, entry, task.owner, first.ordinal)
   const onAgent = launchMachines(moment, agent, task).flatMap((machine) =>
     startsOnAgent(moment, machine, first.ordinal),
   )
-  const arrived = sightings.find(({ seenBy }) => seenBy === 'agent')
-  const starts: Start[] = [
+  const arrived = stateRecords.find(({ seenBy }) => seenBy === 'agent')
+  const starts: PhaseStart[] = [
     ...(wanted === null ? [] : startsOfWait(moment, task.owner, Math.min(wanted, first.at), first)),
     ['sending', first.at],
     ...(onAgent.length === 0 && arrived ? [['starting', arrived.at] as const] : onAgent),

@@ -23,7 +23,7 @@ export interface TaskView {
   readonly amounts: Amounts
 }
 
-/** The master's record of a task at a record; undefined if it has had none. */
+/** The master's view of a task at a moment; undefined if the master has not seen the task yet. */
 export function masterView({ trace, ordinal }: TraceMoment, { id, workload, records }: Task): TaskPoint | undefined {
   const last = records.findLast((i) => i <= ordinal && trace.seenBy(i) === 'master')
   if (last === undefined) return undefined
@@ -56,7 +56,7 @@ export interface TaskMarks {
   readonly isServing: boolean
   /** Whether its scheduler or its agent is stopping it. */
   readonly isStopping: boolean
-  /** Where the master is wrong about it. */
+  /** How the task's actual state differs from the master's view; null if they agree. */
   readonly discrepancy: Discrepancy | null
 }
 

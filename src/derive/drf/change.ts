@@ -11,7 +11,7 @@ import type { TraceMoment } from '../trace/moment.ts'
 import { type NextOffer, nextOffer } from './next.ts'
 import { orderNow } from './order.ts'
 
-/** A moment without open offers is searched so far from the change, in steps of virtual ms. */
+/** How far from the change to search for a moment without open offers, and the step size, in virtual ms. */
 export const SEARCH_MS = 2000
 const STEP_MS = 100
 

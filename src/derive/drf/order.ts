@@ -79,8 +79,8 @@ function weighted({ share, weight }: Contender): number {
   return share / weight
 }
 
-/** Lists the frameworks below the entries in the sorter's order; `skipped` has only their idleness so far. */
-function placesOf(
+/** Lists the frameworks below the entries in DRF order. Sets `skipped` only for suppressed and inactive ones. */
+function rankFrameworks(
   sorters: Sorters,
   holdingOf: (entry: SorterEntry) => Holding,
   entries: readonly SorterEntry[] = sorters.roles,
@@ -91,7 +91,7 @@ function placesOf(
     .sort((a, b) => weighted(a.own) - weighted(b.own) || a.own.count - b.own.count)
     .flatMap(({ entry, own }) => {
       const levels = [...above, own]
-      if (entry.children) return placesOf(sorters, holdingOf, entry.children, levels)
+      if (entry.children) return rankFrameworks(sorters, holdingOf, entry.children, levels)
       const role = above.at(-1)?.name ?? ''
       const weight = above.find(({ name }) => name === role)?.weight ?? 1
       const { name: framework, share, dominant, amounts } = own
@@ -106,15 +106,15 @@ export function orderAt(trace: TraceStore, allocation: number, grantIndex: numbe
   if (!round || !grant) return null
   const { stage, agent } = grant
   const turn = round.firstTurns.get(visitKey(stage, agent)) ?? 0
-  const entries = placesOf(round.sorters, (entry) => holdingBefore(round, entry, turn))
+  const entries = rankFrameworks(round.sorters, (entry) => holdingBefore(round, entry, turn))
   const winner = entries.findIndex(({ framework, role }) => framework === grant.framework && role === grant.role)
-  const silent = stage === 1 && round.record.refusalsOmitted === 0 ? 'NoGuarantee' : 'Unrecorded'
+  const defaultReason = stage === 1 && round.record.refusalsOmitted === 0 ? 'NoGuarantee' : 'Unrecorded'
   // A role's further frameworks are not visited once nothing is left for the role.
   const exhausted = new Set<string>()
   for (const [index, place] of entries.slice(0, winner).entries()) {
     const outcome = round.outcomes.get(outcomeKey(stage, { ...place, agent }))
     if (outcome === 'NothingAllocatable') exhausted.add(place.role)
-    const skipped = place.skipped ?? outcome ?? (exhausted.has(place.role) ? 'NothingAllocatable' : silent)
+    const skipped = place.skipped ?? outcome ?? (exhausted.has(place.role) ? 'NothingAllocatable' : defaultReason)
     entries[index] = { ...place, skipped }
   }
   return { grant, entries, winner }
@@ -124,7 +124,7 @@ export function orderAt(trace: TraceStore, allocation: number, grantIndex: numbe
 export function orderNow(trace: TraceStore, ordinal: number): Order | null {
   const sorters = sortersAt(trace, ordinal)
   if (!sorters) return null
-  const entries = placesOf(sorters, ({ count, held }) => ({ count, held, granted: [] }))
+  const entries = rankFrameworks(sorters, ({ count, held }) => ({ count, held, granted: [] }))
   return { entries, winner: entries.findIndex(({ skipped }) => skipped === null) }
 }
 

@@ -6,7 +6,7 @@ import { type SorterEntry, type SortersPoint, sortersSeries } from '#model/trace
 import type { TraceStore } from '#model/trace/store.ts'
 import { perTrace } from '../trace/perTrace.ts'
 
-/** The run's grants to a sorter entry: their turns, and the sums of their amounts before each turn and after the last. */
+/** Grants to one sorter entry: their turns (positions in the order of granting) and prefix sums of their amounts. */
 interface Granted {
   readonly turns: number[]
   readonly sums: (readonly number[])[]

@@ -6,10 +6,10 @@ import type { FrameworkSpec } from '#model/scenario/types.ts'
 import { historyOf } from '../history/history.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 
-/** Of the framework's first role. An action changes them from its moment on, as an operator does in Mesos. */
+/** Settings of the framework's first role. An action changes them during the run, as an operator does in Mesos. */
 export type RoleSetting = 'weight' | 'guarantee' | 'limit'
 
-/** Of the first kind of a batch framework's tasks. They are part of the scenario, so a change replays the run. */
+/** Settings of a batch framework's first task type. They are part of the scenario, so a change replays the run. */
 export const TASK_SETTINGS = ['cpus', 'mem', 'count'] as const
 export type TaskSetting = (typeof TASK_SETTINGS)[number]
 
@@ -73,7 +73,10 @@ type RoleAction =
   | ({ readonly do: 'setWeight' } & ActionKeys['setWeight'])
   | ({ readonly do: 'setQuota' } & ActionKeys['setQuota'])
 
-/** A guarantee cannot exceed the limit, so the other one follows. Only `force` sets a limit below what is in use. */
+/**
+ * The action that changes a role's setting. If the guarantee would exceed the limit, both get the new value. `force` is
+ * needed for a limit below current usage.
+ */
 export function roleAction(moment: TraceMoment, role: string, setting: RoleSetting, value: number | null): RoleAction {
   if (setting === 'weight') return { do: 'setWeight', role, weight: value ?? 1 }
   const { guarantees, limits } = roleAt(moment, role)

@@ -20,7 +20,7 @@ const TICK_STEPS_MS = [1, 2, 5, 10, 20, 50, 100, 200, 500].concat(
   [1, 2, 5, 10, 15, 30, 60, 120, 300, 600, 1800, 3600, 7200, 21_600, 86_400].map((s) => s * 1000),
 )
 
-/** The periods to fold: those that are long, and at least half as long as everything that stays. */
+/** The quiet periods to fold: at least `MIN_QUIET_MS`, and at least half as long as the unfolded time. */
 export function foldsOf(changesMs: readonly number[], endMs: number): readonly Period[] {
   const quiet = pairs([0, ...changesMs, endMs])
     .filter(([from, to]) => to - from >= MIN_QUIET_MS)

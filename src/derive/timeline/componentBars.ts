@@ -4,14 +4,14 @@ import type { Component, ComponentState, ComponentStep } from '../history/types.
 import { lengthText } from './times.ts'
 import type { Bar, BarVariant, ItemText, SeenRun } from './types.ts'
 
-const FACTS: readonly ComponentState[] = ['down', 'cutOff']
-const NOTICED: readonly ComponentState[] = ['disconnected', 'unreachable', 'removed']
+const ACTUAL_OUTAGES: readonly ComponentState[] = ['down', 'cutOff']
+const NOTICED_BY_MASTER: readonly ComponentState[] = ['disconnected', 'unreachable', 'removed']
 
 function variantOf({ kind }: Component, { states, down }: ComponentStep): BarVariant {
-  const hasFact = states.some((state) => FACTS.includes(state))
+  const hasOutage = states.some((state) => ACTUAL_OUTAGES.includes(state))
   if (states.includes('maintenance') || down === 'shutdown' || down === 'restarting') return 'planned'
-  if (states.some((state) => NOTICED.includes(state))) return 'outage'
-  return !hasFact ? 'planned' : kind === 'master' ? 'outage' : 'unnoticed'
+  if (states.some((state) => NOTICED_BY_MASTER.includes(state))) return 'outage'
+  return !hasOutage ? 'planned' : kind === 'master' ? 'outage' : 'unnoticed'
 }
 
 function textOf({ words }: SeenRun, step: ComponentStep, variant: BarVariant, durationMs: number): ItemText {

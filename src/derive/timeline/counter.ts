@@ -1,4 +1,4 @@
-/** Who counts a task that is out of contact. */
+/** Names who still counts an out-of-contact task as running, for the labels of bars: the master or the scheduler. */
 import type { SeenRun } from './types.ts'
 
 /**

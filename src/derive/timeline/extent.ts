@@ -4,7 +4,7 @@ import { foldsOf, type Period } from './axis.ts'
 import { outlineOf } from './outline.ts'
 import type { SeenRun } from './types.ts'
 
-/** The axis of a run in which nothing has been done yet, and the shortest one after that. */
+/** Minimum length of the axis: `IDLE_MS` before the first action or workload, `MIN_MS` counted from it. */
 const IDLE_MS = 15_000
 const MIN_MS = 2500
 const GROWTH = 1.6

@@ -1,4 +1,4 @@
-/** What the choice and order of rows depend on. Extended with the history, so that a long run is read once. */
+/** Incremental index of the history for the timeline: times of changes, troubled workloads, and each task's row. */
 import { firstNot } from '#base/search.ts'
 import type { History, HistoryEvent, Task, TaskState, Workload } from '../history/types.ts'
 
@@ -22,8 +22,8 @@ function isReplacement(event: HistoryEvent): boolean {
 }
 
 /**
- * A task that was out of reach keeps its row: a successor there would look as if it had resumed. One that has served
- * leaves it only to its own version: the failure of another would look like its end.
+ * Whether `next` may reuse the row of an ended task. Not if that task was lost or unreachable: it would seem to have
+ * resumed. Nor if it ran in another version: a failure of `next` would look like its own end.
  */
 function isFree(lane: Lane, next: Task): boolean {
   const { steps, version } = lane.at(-1) as Task
@@ -83,7 +83,7 @@ class Outline {
     return (this.troubles.get(workload) ?? Infinity) <= ordinal
   }
 
-  /** Whether it had trouble, or instances were replaced on purpose: then its instances are worth a look. */
+  /** Whether the workload had trouble or planned replacements, so that its instance rows are worth unfolding. */
   isEventful(workload: Workload, ordinal: number): boolean {
     return this.hadTrouble(workload, ordinal) || (this.replacements.get(workload) ?? Infinity) <= ordinal
   }

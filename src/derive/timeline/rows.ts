@@ -85,7 +85,7 @@ function namedAndRest(run: SeenRun, { isSelected, chosen }: Unfolding): readonly
   return [[...named], all.filter((workload) => !named.has(workload))]
 }
 
-/** The components above and below the workloads. Where the tracks overflow, only the newest lasting outage stays above. */
+/** Splits components into rows above and below the workloads. On overflow only the last current outage is above. */
 function splitComponents({ history, ordinal }: SeenRun, { spareRows }: Unfolding): readonly (readonly Component[])[] {
   const all = componentsUntil(history, ordinal)
   if (spareRows >= 0) return [all, []]

@@ -15,7 +15,7 @@ import {
   type TimelineWords,
 } from './types.ts'
 
-/** Anything that happened is at least so wide. */
+/** Minimum width of a bar, so that brief states stay visible. */
 const MIN_PX = 3
 /** Marks that are closer than this are drawn as one. */
 const MARK_PX = 8
@@ -69,7 +69,7 @@ export interface Label {
   readonly y: number
   readonly width: number
   readonly text: string
-  /** What it is written on. On a pattern and on dots it needs a plate. */
+  /** The label's background. On a pattern or on dots, an opaque rectangle (a plate) is drawn behind the text. */
   readonly ground: 'solid' | 'dots' | 'pattern' | 'plain'
   readonly owner?: Owner
 }
@@ -162,13 +162,13 @@ function glyphsOf(marks: readonly Mark[], band: Band, { axis }: SceneContext): r
   })
 }
 
-function fitted(
+function firstFittingLabel(
   texts: readonly string[],
-  room: number,
+  freePx: number,
   at: Omit<Label, 'text' | 'width'>,
   context: SceneContext,
 ): Label[] {
-  const text = texts.find((one) => context.measure(one) <= room)
+  const text = texts.find((one) => context.measure(one) <= freePx)
   return text === undefined ? [] : [{ ...at, text, width: context.measure(text) }]
 }
 
@@ -190,7 +190,7 @@ function barLabels(row: TrackRow, boxes: readonly Box[], covers: readonly Extent
     const [left, right] = freePart(box, [...covers, ...slivers])
     // Some dots stay before the plate, to show where the bar begins.
     const x = left + (ground === 'dots' ? 3 : 1) * PAD_PX
-    return fitted(labels, right - x - 2, { x, y: box.y + box.height / 2, ground }, context)
+    return firstFittingLabel(labels, right - x - 2, { x, y: box.y + box.height / 2, ground }, context)
   })
   // A crash loop would repeat its label for every launch.
   return found.sort((a, b) => a.x - b.x).filter(({ text }, k) => row.kind === 'instance' || text !== found[k - 1]?.text)
@@ -205,11 +205,11 @@ function newestLabel(bars: readonly Bar[], band: Band, labels: readonly Label[],
   const last = greatest(labels, ({ x }) => x)
   if (last && (last.x >= axis.x(bar.fromMs) || texts.includes(last.text))) return []
   const at = { x: axis.x(seenMs) + 2 * PAD_PX, y: band.y + band.height / 2, ground: 'plain' } as const
-  return fitted(texts, axis.width + 4 * PAD_PX - at.x, at, context)
+  return firstFittingLabel(texts, axis.width + 4 * PAD_PX - at.x, at, context)
 }
 
 /** `Crash the master` gives `Crash the…` and `Crash…`. */
-function beginnings(text: string): readonly string[] {
+function truncations(text: string): readonly string[] {
   return [...text.matchAll(/ /g)].map(({ index }) => `${text.slice(0, index)}…`).reverse()
 }
 
@@ -219,7 +219,7 @@ function actionTexts(marks: readonly Mark[], { t }: TimelineWords): readonly str
   if (count > MAX_NAMED_ACTIONS) return [t('actions', { count })]
   const labels = marks.map((mark) => mark.text(0).labels)
   const [long, short] = [labels.map((one) => one[0] ?? ''), labels.map((one) => one.at(-1) ?? '')]
-  if (count === 1) return [...long, ...short, ...long.flatMap(beginnings)]
+  if (count === 1) return [...long, ...short, ...long.flatMap(truncations)]
   return [
     long.join(t('mark.separator')),
     new Set(short).size === 1 ? t('times', { what: short[0] ?? '', count }) : short.join(t('mark.separator')),
@@ -233,16 +233,17 @@ function markLabels(row: TrackRow, glyphs: readonly Glyph[], boxes: readonly Box
   return glyphs.flatMap(({ x: left, y, width, height, mark, marks }, k) => {
     const at = { x: left + width + 2, y: y + height / 2, ground: 'plain' } as const
     const nextBar = boxes.reduce((least, box) => (box.x + box.width > at.x ? Math.min(least, box.x) : least), Infinity)
-    const room = Math.min(glyphs[k + 1]?.x ?? Infinity, context.axis.width + 2 * PAD_PX) - at.x - PAD_PX
-    // On the bar of those that serve, a failure says which version it is of.
+    const freePx = Math.min(glyphs[k + 1]?.x ?? Infinity, context.axis.width + 2 * PAD_PX) - at.x - PAD_PX
+    // On a workload's bar, a failure mark is labelled with the failed task's version.
     const version = mark.task?.version ?? 1
     if (row.kind === 'workload')
-      return version > 1 ? fitted([`v${version}`], room, { ...at, ground: 'pattern' }, context) : []
-    if (row.kind === 'instance') return fitted(mark.text(0).labels, Math.min(room, nextBar - at.x), at, context)
+      return version > 1 ? firstFittingLabel([`v${version}`], freePx, { ...at, ground: 'pattern' }, context) : []
+    if (row.kind === 'instance')
+      return firstFittingLabel(mark.text(0).labels, Math.min(freePx, nextBar - at.x), at, context)
     const all = [...unlabelled, ...marks]
     // The plate keeps the edges of a fold out of the text.
-    const found = fitted(actionTexts(all, context.words), room, { ...at, ground: 'pattern' }, context)
-    unlabelled = found.length === 0 && room < 2 * MARK_PX ? all : []
+    const found = firstFittingLabel(actionTexts(all, context.words), freePx, { ...at, ground: 'pattern' }, context)
+    unlabelled = found.length === 0 && freePx < 2 * MARK_PX ? all : []
     return found
   })
 }
@@ -280,7 +281,7 @@ function shareLabels(lines: readonly ShareLine[], band: Band, context: SceneCont
         labels.filter((it) => Math.abs(it.y - y) < INSTANCE_PX),
       )
       const [value, at] = [shareText(words, share), { x: from + 2 * PAD_PX, y, ground: 'pattern', owner } as const]
-      labels.push(...fitted([`${name} ${value}`, value], to - at.x - PAD_PX, at, context))
+      labels.push(...firstFittingLabel([`${name} ${value}`, value], to - at.x - PAD_PX, at, context))
     }
   return labels
 }

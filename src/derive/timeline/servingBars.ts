@@ -1,4 +1,4 @@
-/** The row of a workload, or of several together: how many instances serve, of how many that are wanted. */
+/** Timeline bars for one workload, or the sum of several: serving instances out of the desired number. */
 import type { Why } from '#model/questions.ts'
 import { countUntil, spansOf, tasksUntil } from '../history/steps.ts'
 import type { Counts, Span, Stamp, Wait, Workload } from '../history/types.ts'
@@ -16,7 +16,7 @@ interface Stretch extends Level {
   readonly wait: Wait | null
 }
 
-/** Waits that every launch has. */
+/** Causes of waiting that occur in a normal launch, and do not mark instances as missing. */
 const ORDINARY: ReadonlySet<Why | null> = new Set([
   null,
   'OffersSuppressed',
@@ -30,7 +30,7 @@ function isSame(a: Stretch, b: Stretch): boolean {
   return (['wanted', 'running', 'serving', 'unconfirmed', 'wait'] as const).every((key) => a[key] === b[key])
 }
 
-/** Cuts the levels where the cause of a shortage changes, and joins neighbours that look the same. */
+/** Splits the counts into periods wherever the cause of a shortage changes, and merges equal neighbours. */
 function stretchesOf(run: SeenRun, levels: readonly Level[], waits: readonly Span<Wait>[]): readonly Stretch[] {
   const stretches: Stretch[] = []
   let k = 0
@@ -51,7 +51,7 @@ function stretchesOf(run: SeenRun, levels: readonly Level[], waits: readonly Spa
   return stretches
 }
 
-/** Longest first; empty if there is no cause to tell. */
+/** Alternative labels for the cause of a wait, longest first; empty if the cause is unknown or hidden. */
 function causeTexts({ names, words }: SeenRun, wait: Wait | null, workload: Workload | null): readonly string[] {
   const cause = wait && workload ? names.cause(wait, workload) : null
   if (cause === null) return []
@@ -84,7 +84,7 @@ function stretchText(
   if (serving > newest && stretch.old > 0) return texts(t('count.old', versions), t('count.oldShort', versions))
   if (serving > Math.min(newest, wanted)) return texts(t('count.surplus', { serving, wanted }))
   if (serving === wanted) return texts(t('count.serving', { serving, wanted }), short)
-  // “0 of 4” would look like the present beside a list that says “4 of 4”.
+  // A past bar labelled “0 of 4” would seem to contradict the list of apps, which says “4 of 4” by now.
   if (serving === 0 && variant === 'starting') return texts(t('count.starting'))
   const lasting = durationMs < 1000 ? short : t('lasting', { what: short, time: lengthText(run.words, durationMs) })
   const [detail = lasting, ...shorter] = causes.map((cause) => lasting + colon + cause)

@@ -1,4 +1,4 @@
-/** The bars of a task: one for each state that the master knew, with the fact where it differs. */
+/** Timeline bars of a task: one for each state in the master's view, marked where the actual state differs. */
 import { maskCredentials } from '#model/secrets/mask.ts'
 import { spansOf } from '../history/steps.ts'
 import type { EndStep, Task, TaskState, TaskStep } from '../history/types.ts'
@@ -40,12 +40,12 @@ function versionLabel({ ordinal }: SeenRun, { workload, version }: Task): string
 function barText(run: SeenRun, task: Task, step: TaskStep, durationMs: number): ItemText {
   const states = stateTexts(run, step, step.atMs + durationMs)
   const version = versionLabel(run, task)
-  const said = variantOf(step) === 'serving' ? [] : states
+  const stateLabels = variantOf(step) === 'serving' ? [] : states
   // A short text would hide the pattern, and the bar before has named the version.
   const labels =
     version === null || step.state === 'unhealthy' || step.discrepancy !== null
-      ? said
-      : [...said.map((state) => `${version} · ${state}`), version]
+      ? stateLabels
+      : [...stateLabels.map((state) => `${version} · ${state}`), version]
   return { labels, detail: detailOf(run, task, states[0]) }
 }
 
@@ -63,7 +63,7 @@ export function taskBars(run: SeenRun, task: Task): readonly Bar[] {
   return bars
 }
 
-/** The first step of the task's last end; undefined if the master has it as alive. */
+/** The step at which the task last changed to `ended`; undefined if the master considers it alive at `ordinal`. */
 export function endOf({ steps }: Task, ordinal: number): EndStep | undefined {
   const alive = steps.findLastIndex((step) => step.ordinal <= ordinal && step.state !== 'ended')
   const next = steps[alive + 1]

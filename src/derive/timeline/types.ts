@@ -36,7 +36,7 @@ export interface ItemText {
 
 interface Item {
   readonly fromMs: number
-  /** The record that began it. */
+  /** Ordinal of the record at which the bar or mark begins. */
   readonly ordinal: number
   readonly task?: Task
   /** A function, because most bars of a long run are too narrow for a text. */
@@ -94,9 +94,9 @@ export interface Names {
   readonly component: (id: string) => string
   readonly task: (id: string) => string
   readonly action: (action: Action) => string
-  /** Null if the cause must not be given away. */
+  /** Short text for the cause of a wait; null while causes are hidden from a learner. */
   readonly cause: (wait: Wait, workload: Workload) => string | null
-  /** Whether Mesos' message about a failure must not be given away either. */
+  /** Whether causes are hidden from a learner, including Mesos' message about a failure. */
   readonly hidesCauses?: boolean
 }
 
@@ -109,5 +109,5 @@ export interface SeenRun extends TraceMoment {
   readonly names: Names
 }
 
-/** A track by its `Row.track`, or the bars of a task. */
+/** A track by its `TrackRow.track`, or the bars of a task. */
 export type TimelineTarget = { readonly track: string } | { readonly task: string }

@@ -1,4 +1,4 @@
-/** The records of the twelve steps in a run, for the narration and for playing step by step. Grows with the trace. */
+/** Indexes the messages of a run that are among the twelve launch steps of the DC/OS figure. Grows with the trace. */
 import type { IntColumn } from '#derive/trace/columns.ts'
 import { Ordinals } from '#derive/trace/ordinals.ts'
 import { perTrace } from '#derive/trace/perTrace.ts'
@@ -42,5 +42,5 @@ export class LaunchSteps {
   }
 }
 
-/** The memoized beats of a trace, up to date; rebuilt after the trace was truncated. */
+/** The memoized launch steps of a trace, up to date; rebuilt after the trace was truncated. */
 export const launchStepsIn = perTrace((trace) => new LaunchSteps(trace))

@@ -1,4 +1,7 @@
-/** After an action of the user, plays the run until the action has its outcome, and pauses there. */
+/**
+ * After a user's action, plays the run and pauses at the action's outcome (see `derive/outcome.ts`). The outcome is
+ * unknown when playback starts, so it is searched again each time the worker delivers records.
+ */
 import { loadDictionary } from '#content/locales/index.ts'
 import { type Lang, makeWords } from '#content/locales/words.ts'
 import type { Change } from '#derive/outcome.ts'
@@ -6,7 +9,7 @@ import type { App } from '../app.ts'
 import { isLive, live } from '../live/live.ts'
 import { currentBranch } from '../session/session.ts'
 
-async function loadCode(lang: Lang) {
+async function loadOutcomeCode(lang: Lang) {
   const [{ overviewOf }, { outcomeOf }, dictionary] = await Promise.all([
     import('#derive/overview/overview.ts'),
     import('#derive/outcome.ts'),
@@ -15,61 +18,64 @@ async function loadCode(lang: Lang) {
   return { overviewOf, outcomeOf, words: makeWords(lang, dictionary) }
 }
 
-type Code = Awaited<ReturnType<typeof loadCode>>
+type OutcomeCode = Awaited<ReturnType<typeof loadOutcomeCode>>
 
-/** Kept, because on a busy page even a repeated import can take longer than fast playing needs to pass the outcome. */
-let loaded: Code | null = null
+/** Cached: on a busy page, fast playback could pass the outcome while even a repeated `import()` is pending. */
+let cachedCode: OutcomeCode | null = null
 
-/** Sets the end of playing once it is simulated. Ends when playing stops or the scenario is edited again. */
-function watch(app: App, { overviewOf, outcomeOf, words }: Code, change: Change, epoch: number): void {
+/**
+ * Once the outcome is simulated, tells playback to stop there. Unsubscribes when playback stops, or when another edit
+ * changes the branch's `epoch`.
+ */
+function pauseAtOutcome(app: App, { overviewOf, outcomeOf, words }: OutcomeCode, change: Change, epoch: number): void {
   const { store, intents, playback } = app
-  let goal: number | null = null
-  let revision = -1
-  const check = (): void => {
+  let stopOrdinal: number | null = null
+  let searchedRevision = -1
+  const onSessionChange = (): void => {
     const session = store.getState()
     const branch = currentBranch(session)
     const { trace, scenario, halted, aheadMs } = branch
     const overview = overviewOf(trace, scenario, words)
     if (!session.playing || branch.epoch !== epoch) {
       unsubscribe()
-      const reached = branch.epoch === epoch ? goal : null
-      // The cursor arrives right after playing has stopped.
+      const reached = branch.epoch === epoch ? stopOrdinal : null
+      // Playback may stop just before it moves the cursor, so read the cursor in a microtask.
       queueMicrotask(() => {
         const { cursor } = store.getState()
-        // A row that was under way when the outcome became known ends a little later.
+        // If a row was being animated when the outcome became known, playback stopped at the end of that row.
         const stops = reached === null ? [] : [reached, overview.nextStop(reached)?.ordinal]
         if (stops.includes(cursor.ordinal)) playback.pace.setState({ pause: { reason: 'outcome', cursor } })
       })
       return
     }
-    if (goal !== null || branch.revision === revision) return
-    revision = branch.revision
-    const settled = outcomeOf(overview, { trace, scenario, at: halted === null ? aheadMs : Infinity }, change)
-    if (settled === null) return
-    goal = Math.max(settled, session.cursor.ordinal)
-    intents.playUntil(goal)
+    if (stopOrdinal !== null || branch.revision === searchedRevision) return
+    searchedRevision = branch.revision
+    const outcomeOrdinal = outcomeOf(overview, { trace, scenario, at: halted === null ? aheadMs : Infinity }, change)
+    if (outcomeOrdinal === null) return
+    stopOrdinal = Math.max(outcomeOrdinal, session.cursor.ordinal)
+    intents.playUntil(stopOrdinal)
   }
-  const unsubscribe = store.subscribe(check)
-  check()
+  const unsubscribe = store.subscribe(onSessionChange)
+  onSessionChange()
 }
 
-/** `change`: by default an action right after the cursor. */
+/** Starts playback. `change` tells when the edit takes effect; by default 1 ms after the cursor. */
 export function playToOutcome(
   app: App,
   change: Change = { atMs: Math.floor(app.store.getState().cursor.at) + 1 },
 ): void {
   const { store, intents, panels } = app
-  // A lesson waits for Next.
+  // In a lesson the learner advances with Next, unless the current part is a goal to solve.
   const { lesson, part } = panels.getState()
   if (lesson !== null && !lesson.parts[part]?.goal) return
   intents.setPlaying(true)
-  // The clock of a live cluster does not pause.
+  // A live cluster cannot pause at the outcome, so playback follows its present instead.
   if (isLive(store.getState())) return live.setState({ follows: true })
   const { epoch } = currentBranch(store.getState())
   const { lang } = store.getState()
-  if (loaded?.words.lang === lang) return watch(app, loaded, change, epoch)
-  void loadCode(lang).then((code) => {
-    loaded = code
-    watch(app, code, change, epoch)
+  if (cachedCode?.words.lang === lang) return pauseAtOutcome(app, cachedCode, change, epoch)
+  void loadOutcomeCode(lang).then((code) => {
+    cachedCode = code
+    pauseAtOutcome(app, code, change, epoch)
   })
 }

@@ -12,7 +12,7 @@ export interface Flight {
 
 export interface Pace {
   readonly flight: Flight | null
-  /** Holds as long as the session has this cursor. */
+  /** Why playback paused by itself. Valid only while the session's cursor is still this `cursor`. */
   readonly pause: { readonly reason: 'outcome' | 'quiet'; readonly cursor: Cursor } | null
   /** The app or framework of the open chapter. */
   readonly owner: Owner | null

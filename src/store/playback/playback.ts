@@ -23,7 +23,7 @@ export class Playback {
     withDiagram((diagram) => run((this.player ??= new RowPlayer(this.host, diagram))))
   }
 
-  /** Plays whenever the session says so, until the returned function is called. */
+  /** Starts the player, which advances while `session.playing` is set. Returns a function that stops it. */
   start(): () => void {
     let stop: (() => void) | undefined
     this.withPlayer((player) => (stop = player.start()))

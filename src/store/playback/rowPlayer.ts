@@ -8,14 +8,14 @@ import { currentBranch, type Cursor, type Session } from '../session/session.ts'
 /** Real ms at speed 1 in the Overview: a message travels, then its row rests. */
 export const FLIGHT_MS = 700
 export const REST_MS = 350
-/** How much faster the rows of each depth play, since they say less. */
+/** Speed factor by depth, relative to the Overview: a detailed row has less to read. */
 const PACES = { 1: 1.25, 2: 2, 3: 2 } as const
 /** Records after the cursor in which the next row is searched. */
 const SEARCH_RECORDS = 20_000
 /** A run without a new row for so many virtual ms has become quiet; Play then skips `SKIP_MS` at a time. */
 const QUIET_MS = 600_000
 const SKIP_MS = 120_000
-/** Rows that a followed live cluster, or the end of playing, may be ahead before playing speeds up, and before it jumps. */
+/** Rows left until a live run's present or `playUntil`: above `hurry` playback speeds up, at `jump` it skips. */
 const BACKLOG = { hurry: 15, jump: 60 }
 
 export type Host = Pick<App, 'store' | 'intents' | 'playback' | 'opener' | 'reducedMotion'>
@@ -55,7 +55,7 @@ export class RowPlayer {
     this.diagram = diagram
   }
 
-  /** Plays whenever the session says so, until the returned function is called. */
+  /** Advances the cursor whenever `session.playing` is set, until the returned function is called. */
   start(): () => void {
     const { store, intents } = this.app
     const unsubscribe = store.subscribe((session, before) => this.onChange(session, before))
@@ -95,7 +95,7 @@ export class RowPlayer {
     else if ((before.playing && !session.playing) || isOtherDepth) this.finishFlight()
     const hasOpened = (before.opening && !session.opening) || (before.replaying ?? null) !== (session.replaying ?? null)
     if (isOtherDepth || hasOpened) this.diagram.followCursor(this.app.store.getState(), this.app.intents)
-    // Other subscribers come first: a lesson may refuse to play on, or set the end of playing from new records.
+    // Let other subscribers run first: a lesson may pause playback, or set `playUntil` from the new records.
     if (session.cursor === before.cursor && session.playing) queueMicrotask(() => this.proceed())
     else this.proceed()
   }
@@ -129,15 +129,15 @@ export class RowPlayer {
   }
 
   private fly(stop: Stop, speed: number): void {
-    const isStill = this.app.reducedMotion()
+    const isMotionReduced = this.app.reducedMotion()
     const arrive = (): void => {
       this.seek(stop.ordinal)
       this.cancel()
       const { playing, playUntil } = this.app.store.getState()
       if (playUntil !== null && stop.ordinal >= playUntil) this.app.intents.setPlaying(false)
-      else if (playing) this.after((isStill ? FLIGHT_MS + REST_MS : REST_MS) / speed, () => this.proceed())
+      else if (playing) this.after((isMotionReduced ? FLIGHT_MS + REST_MS : REST_MS) / speed, () => this.proceed())
     }
-    if (isStill) return arrive()
+    if (isMotionReduced) return arrive()
     this.after(FLIGHT_MS / speed, arrive)
     this.app.playback.pace.setState({ flight: { stop, durationMs: FLIGHT_MS / speed } })
   }
@@ -149,26 +149,26 @@ export class RowPlayer {
     if (this.timer !== null || !(playing || this.isStepPending) || session.order.length === 0 || isBehind(session))
       return
     const { trace, halted, aheadMs } = currentBranch(session)
-    const isKnown = (ordinal: number): boolean =>
+    const isSimulated = (ordinal: number): boolean =>
       ordinal < trace.count && (halted !== null || (trace.at[ordinal] as number) <= aheadMs)
     const found = this.diagram.stopsIn(session).nextStop(cursor.ordinal)
-    const stop = found && isKnown(found.ordinal) ? found : null
-    // An end of playing within the effects of the next row is still animated.
+    const stop = found && isSimulated(found.ordinal) ? found : null
+    // `playUntil` lies inside the next row: animate that row, but stop at `playUntil`.
     const endsInRow = playUntil !== null && playUntil > cursor.ordinal && session.view.figure !== 'overview'
     if (playing && endsInRow && stop && stop.ordinal > playUntil && trace.at[stop.ordinal] === trace.at[playUntil])
       return this.fly({ ...stop, ordinal: playUntil }, paceOf(session))
-    if (playing && playUntil !== null && isKnown(playUntil) && (stop?.ordinal ?? Infinity) > playUntil)
+    if (playing && playUntil !== null && isSimulated(playUntil) && (stop?.ordinal ?? Infinity) > playUntil)
       return this.app.playback.land(Math.max(playUntil, cursor.ordinal))
     if (isFollowed(session) && playing) return this.followLive(stop)
     if (!stop) return this.passQuiet()
     this.isStepPending = false
-    // The Overview has few rows, and each of them is worth its time.
+    // The Overview never speeds up: it has few rows, and all of them matter.
     const backlog =
       playing && playUntil !== null && session.view.figure !== 'overview' ? this.backlog(stop, playUntil) : []
     this.fly(backlog[BACKLOG.jump - 1] ?? stop, paceOf(session) * Math.max(1, backlog.length / BACKLOG.hurry))
   }
 
-  /** The stops from `stop` up to a record, as far as they matter for the speed. */
+  /** The stops from `stop` up to the ordinal `until`, at most `BACKLOG.jump` of them. */
   private backlog(stop: Stop | null, until: number): readonly Stop[] {
     const stops = this.diagram.stopsIn(this.app.store.getState())
     const found: Stop[] = []

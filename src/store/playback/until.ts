@@ -8,7 +8,7 @@ import { currentBranch } from '../session/session.ts'
 export const BOUND = 200_000
 const SLICE = 2000
 /** Length of a search slice, ms: the page can draw between two slices. */
-const BREATH_MS = 8
+const TIME_SLICE_MS = 8
 /** Number of further records requested from the worker at a time. */
 const AHEAD = 20_000
 
@@ -31,7 +31,7 @@ export interface Search {
   /** Ordinal to begin at. */
   readonly from: number
   readonly signal: AbortSignal
-  readonly onLooked: (looked: Looked) => void
+  readonly onLooked: (progress: Looked) => void
 }
 
 /** Searches the run ahead. Returns how the search ended and the position to continue from. */
@@ -43,33 +43,37 @@ export async function searchAhead(app: App, { condition, from, signal, onLooked 
     const session = store.getState()
     if (signal.aborted || session.current !== id) return ended({ how: 'stopped' })
     const { trace, halted } = currentBranch(session)
-    const found = scanned(app, condition, next)
+    const found = scanTimeSlice(app, condition, next)
     if (found.ordinal >= 0) return ended({ how: 'found', ordinal: found.ordinal })
     next = found.next
-    onLooked(looked())
+    onLooked(progress())
     if (next - from >= BOUND) return ended({ how: 'bound' })
-    if (next < trace.count) await breath()
+    if (next < trace.count) await yieldToBrowser()
     else if (halted !== null) return ended({ how: 'halted', why: halted })
-    else await more(app, next, signal)
+    else await waitForRecords(app, next, signal)
   }
 
-  function looked(): Looked {
+  function progress(): Looked {
     const { trace } = currentBranch(store.getState())
     const last = Math.min(next, trace.count) - 1
     return { records: next, at: last < 0 ? 0 : (trace.at[last] as number) }
   }
 
   function ended(how: Ended): Ended & Looked {
-    return { ...how, ...looked() }
+    return { ...how, ...progress() }
   }
 }
 
-/** Searches the trace slice by slice until a record matches or `BREATH_MS` has passed. */
-function scanned(app: App, condition: Condition, from: number): { readonly ordinal: number; readonly next: number } {
+/** Searches the trace slice by slice until a record matches or `TIME_SLICE_MS` has passed. */
+function scanTimeSlice(
+  app: App,
+  condition: Condition,
+  from: number,
+): { readonly ordinal: number; readonly next: number } {
   const { trace, scenario } = currentBranch(app.store.getState())
   const start = performance.now()
   let next = from
-  while (next < trace.count && performance.now() - start < BREATH_MS) {
+  while (next < trace.count && performance.now() - start < TIME_SLICE_MS) {
     const end = Math.min(trace.count, next + SLICE)
     const ordinal = firstHolding({ trace, scenario }, condition, [next, end])
     if (ordinal >= 0) return { ordinal, next }
@@ -78,14 +82,14 @@ function scanned(app: App, condition: Condition, from: number): { readonly ordin
   return { ordinal: -1, next }
 }
 
-function breath(): Promise<void> {
+function yieldToBrowser(): Promise<void> {
   return new Promise((resolve) => {
     setTimeout(resolve, 0)
   })
 }
 
 /** Resolves when the run has more than `count` records or has ended, or when the search was stopped. */
-function more(app: App, count: number, signal: AbortSignal): Promise<void> {
+function waitForRecords(app: App, count: number, signal: AbortSignal): Promise<void> {
   const { store, opener } = app
   const { current } = store.getState()
   opener.writer.reach(count + AHEAD)

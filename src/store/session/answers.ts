@@ -6,7 +6,7 @@ import type { SessionWriter } from './sessionWriter.ts'
 import type { Branch, Cursor, Session } from './session.ts'
 import type { SimHandlers } from '../simulator/simClient.ts'
 
-function changed(session: Session, run: string, change: Partial<Branch>): Partial<Session> {
+function withBranchChange(session: Session, run: string, change: Partial<Branch>): Partial<Session> {
   const branch = session.branches[run]
   return branch
     ? { branches: { ...session.branches, [run]: { ...branch, ...change, revision: branch.revision + 1 } } }
@@ -17,7 +17,7 @@ function changed(session: Session, run: string, change: Partial<Branch>): Partia
  * Moves the cursor to an existing record once the trace covers the cursor's time again: to the same record if the past
  * is unchanged, else to the last record before that time. Until then the cursor is kept.
  */
-function settled(branch: Branch, cursor: Cursor): Cursor {
+function alignCursor(branch: Branch, cursor: Cursor): Cursor {
   const { trace } = branch
   if (branch.aheadMs <= cursor.at && branch.halted === null) return cursor
   const at = trace.at[cursor.ordinal]
@@ -33,8 +33,8 @@ export function makeHandlers(writer: SessionWriter): SimHandlers {
       const branch = writer.session.branches[run]
       if (!branch) return
       branch.trace.truncate(records, strings)
-      // The records that were cut off belonged to another run: seeing them is no reason for a branch.
-      writer.set(changed(writer.session, run, { halted: null, seen: Math.min(branch.seen, records - 1) }))
+      // The truncated records no longer count as seen, so they do not make the next edit create a branch.
+      writer.set(withBranchChange(writer.session, run, { halted: null, seen: Math.min(branch.seen, records - 1) }))
     },
     // `onProgress` follows each chunk immediately and changes the session once for both.
     onChunk: (run, chunk) => writer.session.branches[run]?.trace.append(chunk),
@@ -66,14 +66,14 @@ export function makeHandlers(writer: SessionWriter): SimHandlers {
 
 function onProgress(writer: SessionWriter, run: string, aheadMs: number, halted: Halt | null): void {
   if (!writer.session.branches[run]) return
-  const change = changed(writer.session, run, { aheadMs, halted })
+  const change = withBranchChange(writer.session, run, { aheadMs, halted })
   if (run !== writer.session.current) return writer.set(change)
   const branch = change.branches?.[run] as Branch
   const opening = writer.session.opening && branch.trace.count === 0
   const { cursor, replaying } = writer.session
   // A link may name only the record: its time is unknown until the run has reached that record.
   const isReplaying = typeof replaying === 'number'
-  const moved = isReplaying ? cursor : settled(branch, cursor)
+  const moved = isReplaying ? cursor : alignCursor(branch, cursor)
   writer.set({ ...change, opening, cursor: moved })
   if (moved !== cursor && moved.ordinal > branch.seen) writer.setBranch(run, { seen: moved.ordinal })
   writer.goneOn()

@@ -9,7 +9,7 @@ export async function copyText(text: string): Promise<boolean> {
     await navigator.clipboard.writeText(text)
     return true
   } catch {
-    return copiedFromField(text)
+    return copyViaTextarea(text)
   }
 }
 
@@ -17,7 +17,7 @@ export async function copyText(text: string): Promise<boolean> {
  * Puts the field into the open dialog, if there is one: elements outside a modal dialog are inert and cannot be
  * selected.
  */
-function copiedFromField(text: string): boolean {
+function copyViaTextarea(text: string): boolean {
   const focused = document.activeElement
   const field = document.createElement('textarea')
   field.value = text

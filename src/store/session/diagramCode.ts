@@ -1,4 +1,4 @@
-/** Gives the store the diagram's rows. Their code is large and comes with the diagram, after the lab's first script. */
+/** Lazy access to `shownDiagram.ts`, which is too large for the lab's entry chunk and loads with the diagram. */
 import type * as shownDiagram from './shownDiagram.ts'
 
 export type DiagramCode = typeof shownDiagram
@@ -22,7 +22,7 @@ export function withDiagram(run: (code: DiagramCode) => void): void {
       setDiagramCode(code)
       run(code)
     },
-    // The diagram, which is in the same file, reports that it could not be loaded.
+    // The diagram component is in the same chunk and reports the failed download.
     () => undefined,
   )
 }

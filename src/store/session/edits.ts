@@ -139,14 +139,14 @@ function recordsBefore(trace: TraceStore, ms: number): number {
   return trace.ordinalAt(ms - 1) + 1
 }
 
-/** Number of records that two runs share up to a time. Its end is shared only by an equal run: a later action moves it. */
+/** Number of records before `ms` that an edited run can reuse. Excludes a final `halted`, which an edit may move. */
 function sharedRecords(trace: TraceStore, ms: number): number {
   const count = recordsBefore(trace, ms)
   return ms < Infinity && count > 0 && trace.typeOf(count - 1) === 'halted' ? count - 1 : count
 }
 
 function replaceDocument(writer: SessionWriter, branch: Branch, parsed: Parsed, undoable: boolean): void {
-  const same = samePrefix(branch.document, parsed.document)
+  const sameUntilMs = samePrefix(branch.document, parsed.document)
   const changed: Branch = {
     ...branch,
     ...parsed,
@@ -155,10 +155,10 @@ function replaceDocument(writer: SessionWriter, branch: Branch, parsed: Parsed, 
     epoch: writer.nextEpoch(),
     halted: null,
     // The new run is unknown after this time, so playing waits for it.
-    aheadMs: Math.min(branch.aheadMs, Math.max(0, same - 1)),
+    aheadMs: Math.min(branch.aheadMs, Math.max(0, sameUntilMs - 1)),
   }
   writer.setBranch(branch.id, changed)
-  writer.send(changed, branch.id, sharedRecords(branch.trace, same))
+  writer.send(changed, branch.id, sharedRecords(branch.trace, sameUntilMs))
 }
 
 /** Random id for a workspace: unique across browser tabs. */
@@ -182,14 +182,14 @@ export function branchHere(writer: SessionWriter, name: BranchName): void {
 function makeBranch(writer: SessionWriter, parent: Branch, parsed: Parsed, name: BranchName): void {
   const { cursor, order, branches } = writer.session
   const id = freeId(writer)
-  const same = samePrefix(parent.document, parsed.document)
-  const have = sharedRecords(parent.trace, same)
+  const sameUntilMs = samePrefix(parent.document, parsed.document)
+  const sharedCount = sharedRecords(parent.trace, sameUntilMs)
   // Outdated records before the cursor stay on the screen until the worker replaces them.
-  const copy = parent.trace.fork(have > cursor.ordinal ? have : parent.trace.count)
+  const copy = parent.trace.fork(sharedCount > cursor.ordinal ? sharedCount : parent.trace.count)
   const branch: Branch = {
     ...freshBranch(id, name, parsed, copy, writer.nextEpoch()),
     parent: parent.id,
-    forkedAtMs: Math.min(Math.floor(cursor.at), same),
+    forkedAtMs: Math.min(Math.floor(cursor.at), sameUntilMs),
     seen: cursor.ordinal,
     // Records after the fork belong to the parent's future.
     markers: parent.markers.filter(({ ordinal }) => ordinal <= cursor.ordinal),
@@ -201,7 +201,7 @@ function makeBranch(writer: SessionWriter, parent: Branch, parsed: Parsed, name:
     current: id,
     selection: null,
   })
-  writer.send(branch, parent.id, have)
+  writer.send(branch, parent.id, sharedCount)
   writer.notify({ key: 'notice.branched', params: { name: nameParts(name).name }, tone: 'info' })
 }
 

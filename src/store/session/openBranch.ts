@@ -19,11 +19,11 @@ function cursorOf(moment: BranchPosition): Cursor {
   return { ordinal: moment.position.ordinal, at: moment.position.at }
 }
 
-/** A change of the past is played from so long before its effect: enough for the offer that launches an instance. */
+/** For a change in the past, playback starts this long before its effect, to include the offer for the launch. */
 const LEAD_MS = 1200
 
-/** A change that acts now is played from its beginning. `sameUntilMs`: the time from which the two runs differ. */
-function playedFrom(parent: Branch, cursor: Cursor, sameUntilMs: number, effectMs: number): Cursor {
+/** Where playback starts: just before the runs diverge at `sameUntilMs`, or for a past change near its effect. */
+function playbackStart(parent: Branch, cursor: Cursor, sameUntilMs: number, effectMs: number): Cursor {
   const at = Math.max(0, sameUntilMs - 1)
   if (sameUntilMs < cursor.at && effectMs - LEAD_MS > at) return { ordinal: -1, at: effectMs - LEAD_MS }
   return { ordinal: sameUntilMs === 0 ? -1 : parent.trace.ordinalAt(at), at }
@@ -47,7 +47,7 @@ export function openBranch(
   const id = freeId(writer)
   const same = samePrefix(parent.document, document)
   const isPlayed = 'atMs' in moment && same <= moment.atMs
-  const cursor = isPlayed ? playedFrom(parent, session.cursor, same, moment.atMs) : cursorOf(moment)
+  const cursor = isPlayed ? playbackStart(parent, session.cursor, same, moment.atMs) : cursorOf(moment)
   const branch: Branch = {
     ...freshBranch(
       id,

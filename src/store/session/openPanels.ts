@@ -43,12 +43,12 @@ export interface OpenPanels {
   /** The lesson that is playing, and the index of its part on the screen. */
   readonly lesson: Lesson | null
   readonly part: number
-  /** The panels that the lesson's part wants open or closed; null: it has no wish. */
+  /** The panels that the lesson's current part opens or closes; null if it does not set them. */
   readonly lessonPanels: Readonly<Record<'order' | 'apps' | 'cluster' | 'timeline', boolean>> | null
   /** Whether the run is being simulated up to that part. */
   readonly isSeekingPart: boolean
   readonly answer: ChosenAnswer | null
-  /** Presentation mode: only the diagram and its caption, in large type; each key press plays one beat. */
+  /** Presentation mode: only the diagram and its caption, in large type; each key press plays one step. */
   readonly presenting: boolean
   /** The mode of the lesson editor, or null while it is closed. A preview shows the player instead of the editor. */
   readonly editor: 'writing' | 'preview' | null

@@ -55,7 +55,7 @@ export function clusterStatusAt(moment: TraceMoment): ClusterStatus {
     if (down !== undefined && down !== 'recovering') sets.down.add(id)
     if (kind === 'scheduler' && states.includes('removed')) sets.down.add(id)
     if (isMarkedGone) sets.gone.add(id)
-    // An operator's order outlasts the time in which the agent is away.
+    // A drain or deactivation stays in force while the agent is disconnected or unreachable.
     const ordered = steps.findLast((step) => !step.states.some(isAway))?.states ?? []
     if (ordered.includes('draining')) sets.draining.add(id)
     if (ordered.includes('draining') || ordered.includes('deactivated')) sets.deactivated.add(id)

@@ -47,7 +47,7 @@ export interface Branch {
    * Whether the user named the branch. Otherwise the first branch is shown as the main one, in the user's language.
    */
   readonly isNamed?: boolean
-  /** Cause of a name that the page made; absent if the user typed the name. */
+  /** What a generated name was derived from, so that it can be translated; absent if the user typed the name. */
   readonly made?: Made | undefined
   readonly parent: string | null
   /** Virtual ms at which the branch diverges from its parent. */
@@ -56,12 +56,14 @@ export interface Branch {
   readonly scenario: Scenario
   readonly undo: readonly ScenarioDocument[]
   readonly redo: readonly ScenarioDocument[]
+  /** Number of the last document sent to the worker, which rises with each edit; 0: not sent yet. */
   readonly epoch: number
   /** The trace grows and is truncated in place: compare `revision`, not the reference. */
   readonly trace: TraceStore
   readonly revision: number
   /** Virtual ms up to which the worker has simulated the run. */
   readonly aheadMs: number
+  /** Why the run has ended; null while it can continue. */
   readonly halted: Halt | null
   /** Ordinal of the last record that the user has seen. */
   readonly seen: number

@@ -37,9 +37,9 @@ export class SessionWriter {
     return this.store.getState()
   }
 
-  /** Calls `heard` after each change; returns a function that unsubscribes. */
-  subscribe(heard: () => void): () => void {
-    return this.store.subscribe(heard)
+  /** Calls `listener` after each change; returns a function that unsubscribes. */
+  subscribe(listener: () => void): () => void {
+    return this.store.subscribe(listener)
   }
 
   set(change: Partial<Session>): void {

@@ -1,4 +1,4 @@
-/** The diagram of the current run and view, for the player, commands and menus. The first script uses it through `diagramCode.ts`. */
+/** Queries on the current diagram for the player, commands and menus. Loaded lazily through `diagramCode.ts`. */
 import { sameJson } from '#base/json.ts'
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
@@ -35,7 +35,7 @@ export function stopsIn(session: Session): DiagramStops {
   return stopsOf(trace, scenario, session.view)
 }
 
-/** The next or previous of the twelve steps. In the Overview every row counts, and its step is not told. */
+/** The next or previous of the twelve launch steps. In the Overview: the adjacent row, without `step`. */
 export function launchStep(session: Session, by: 1 | -1): { readonly ordinal: number; readonly step?: number } | null {
   const { trace, scenario } = currentBranch(session)
   const { view, cursor } = session

@@ -2,7 +2,7 @@
 import type { App } from '../app.ts'
 import type { Session } from './session.ts'
 
-/** `capacity` is the cluster and `shares` the order of offers; the keys of their commands are stored by these names. */
+/** `capacity` is the cluster panel, `shares` the DRF order of offers. Stored key bindings use these names. */
 export const SIDE_PANELS = ['inspector', 'capacity', 'shares'] as const
 export type SidePanel = (typeof SIDE_PANELS)[number]
 
@@ -38,8 +38,9 @@ export function togglePanel({ store, intents }: App, name: SidePanel): void {
   const key = CHOICE_KEY[name]
   const { [key]: choice, ...others } = session.settings.panels
   const open = !isPanelOpen(name, session)
-  const follows = name === 'inspector' && (open ? session.selection !== null : choice === true && !session.selection)
-  // The order of offers stands in the cluster's column.
+  const staysAutomatic =
+    name === 'inspector' && (open ? session.selection !== null : choice === true && !session.selection)
+  // The order of offers is part of the cluster column, so opening it opens that column too.
   const column = name === 'shares' && open ? { cluster: true } : {}
-  intents.setSettings({ panels: follows ? others : { ...others, ...column, [key]: open } })
+  intents.setSettings({ panels: staysAutomatic ? others : { ...others, ...column, [key]: open } })
 }

@@ -15,7 +15,7 @@ function openedDocument(session: Session): ScenarioDocument {
 export function startAgain(app: App): void {
   const { store, intents, opener, panels } = app
   const { lesson, part } = panels.getState()
-  // A goal starts again at its symptom.
+  // In a lesson's goal, restart at the symptom that the learner has to fix.
   if (lesson?.parts[part]?.goal) return void import('../learning/challenge.ts').then(({ retry }) => retry(app, lesson))
   const session = store.getState()
   const { id, name, document } = currentBranch(session)

@@ -14,7 +14,7 @@ export interface TimelineView {
   readonly chosen: Readonly<Record<string, boolean>>
   /** What a lesson points at. */
   readonly targets: readonly TimelineTarget[]
-  /** The patterns on the screen, joined by spaces, for the key in the play bar. */
+  /** The visible bar and mark variants, joined by spaces, for the legend in the play bar. */
   readonly variants: string
 }
 

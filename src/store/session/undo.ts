@@ -12,7 +12,7 @@ type Direction = 'undo' | 'redo'
 /** Limit of closed branches that can be brought back, in each direction. */
 const MAX_STEPS = 10
 
-function withStep(writer: SessionWriter, to: Direction, step: Omit<BranchStep, 'edits' | 'to'>): void {
+function pushBranchStep(writer: SessionWriter, to: Direction, step: Omit<BranchStep, 'edits' | 'to'>): void {
   const { order, branches, branchSteps = [] } = writer.session
   const edits = Object.fromEntries(order.map((id) => [id, branches[id]?.undo.length ?? 0]))
   const own = [...branchSteps.filter((one) => one.to === to), { ...step, to, edits }].slice(-MAX_STEPS)
@@ -29,7 +29,7 @@ function close(writer: SessionWriter, id: string, to: Direction): void {
   // The trace is dropped and simulated again if the branch comes back.
   const dormant = { epoch: 0, trace: new TraceStore(), aheadMs: 0, halted: null }
   const closed = { ...branch, ...dormant, cursor: id === current ? cursor : branch.cursor }
-  withStep(writer, to, { does: 'reopen', branch: closed, index: order.indexOf(id) })
+  pushBranchStep(writer, to, { does: 'reopen', branch: closed, index: order.indexOf(id) })
   writer.notify({ key: `notice.closed.${to}`, params: { name: branch.name }, tone: 'info' })
 }
 
@@ -44,7 +44,7 @@ function reopen(writer: SessionWriter, step: BranchStep): void {
   writer.set({ branches: { ...branches, [id]: branch }, order: order.toSpliced(step.index, 0, id) })
   switchBranch(writer, id)
   // A branch that redo brought back needs no step: undo closes it like any new branch.
-  if (step.to === 'undo') withStep(writer, 'redo', { does: 'close', branch, index: step.index })
+  if (step.to === 'undo') pushBranchStep(writer, 'redo', { does: 'close', branch, index: step.index })
 }
 
 /** The newest step of a direction, unless an edit of the current branch comes first. */

@@ -4,7 +4,7 @@ import { openDialog, type OpenPanelsStore } from './openPanels.ts'
 
 export type Work = 'app' | 'process' | 'job'
 
-const TAKERS = [
+const FRAMEWORK_KIND_BY_WORK = [
   ['app', 'marathon'],
   ['process', 'bcs'],
   ['job', 'batch'],
@@ -15,8 +15,8 @@ const TAKERS = [
  * framework.
  */
 export function workOf({ frameworks }: Scenario): readonly [Work, ...Work[]] {
-  const taken = TAKERS.filter(([, kind]) => frameworks.some((framework) => framework.kind === kind))
-  const [main = 'job', ...others] = taken.map(([work]) => work)
+  const accepted = FRAMEWORK_KIND_BY_WORK.filter(([, kind]) => frameworks.some((framework) => framework.kind === kind))
+  const [main = 'job', ...others] = accepted.map(([work]) => work)
   return [main, ...others]
 }
 

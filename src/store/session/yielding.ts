@@ -1,11 +1,11 @@
 /**
- * The session for the panels around the diagram. An edit changes it several times: the document, the cut of the trace, the
- * new records. The panels hear of these once, after the diagram has drawn them. They always read the present state.
+ * Wraps the session store for the panels around the diagram. One edit updates the store several times (new document,
+ * truncated trace, new records); subscribers are notified once, after the diagram. `getState` is never delayed.
  */
 import { isLive } from '../live/live.ts'
 import type { Session, SessionStore } from './session.ts'
 
-/** Time from the first new records until the panels follow, and their longest wait for these. */
+/** Delay from the first new records to the notification, and the longest wait for those records. */
 const AFTER_RECORDS_MS = 100
 const MAX_WAIT_MS = 600
 
@@ -22,23 +22,23 @@ function isEdit(session: Session, before: Session): boolean {
 
 export function yielding(store: SessionStore): SessionStore {
   const listeners = new Set<(session: Session, before: Session) => void>()
-  let told = store.getState()
+  let lastNotified = store.getState()
   let wait: { readonly timer: ReturnType<typeof setTimeout>; readonly hasRecords: boolean } | null = null
-  const tell = (): void => {
-    const before = told
+  const notify = (): void => {
+    const before = lastNotified
     clearTimeout(wait?.timer)
     wait = null
-    told = store.getState()
-    for (const listener of listeners) listener(told, before)
+    lastNotified = store.getState()
+    for (const listener of listeners) listener(lastNotified, before)
   }
   store.subscribe((session, before) => {
-    if (!keepsPast(session, before) || !(wait || isEdit(session, before))) return tell()
+    if (!keepsPast(session, before) || !(wait || isEdit(session, before))) return notify()
     const { halted, aheadMs = 0, revision } = session.branches[session.current] ?? {}
     const isAnswer = session.current === before.current && revision !== before.branches[before.current]?.revision
     const hasRecords = isAnswer && (halted !== null || aheadMs > session.cursor.at)
     if (wait && (wait.hasRecords || !hasRecords)) return
     clearTimeout(wait?.timer)
-    wait = { timer: setTimeout(tell, hasRecords ? AFTER_RECORDS_MS : MAX_WAIT_MS), hasRecords }
+    wait = { timer: setTimeout(notify, hasRecords ? AFTER_RECORDS_MS : MAX_WAIT_MS), hasRecords }
   })
   const subscribe: SessionStore['subscribe'] = (listener) => {
     listeners.add(listener)

@@ -1,11 +1,11 @@
-/** Names for the branches of the user's actions, with their causes, so that they follow the language. */
+/** Builds branch names. Each records what it was derived from, so that it can be translated later. */
 import type { Key, FeatureTexts, Sentence, Texts, Words } from '#content/locales/words.ts'
 import type { Action } from '#model/scenario/types.ts'
 import type { BranchName, Origin, Part } from '#store/session/branchName.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { actionLabel } from './actionLabel.ts'
 
-type Sentenced = Extract<Origin, { readonly is: 'sentence' }>
+type SentenceOrigin = Extract<Origin, { readonly is: 'sentence' }>
 
 export function actionBranch(words: Words, action: ActionDraft): BranchName {
   return {
@@ -26,11 +26,11 @@ export function textBranch(
   text: { readonly en: Sentence; readonly zh: Sentence },
   parts: Readonly<Record<string, Part>> = {},
 ): BranchName {
-  const from: Sentenced = { is: 'sentence', en: text.en, zh: text.zh, parts }
+  const from: SentenceOrigin = { is: 'sentence', en: text.en, zh: text.zh, parts }
   return { text: sentenceName(words, from), lang: words.lang, from }
 }
 
-/** Named by a sentence of a part's own translations. */
+/** Named by an entry of a feature's own texts. */
 export function partBranch<D extends Texts>(
   words: Words,
   texts: FeatureTexts<D>,
@@ -40,7 +40,7 @@ export function partBranch<D extends Texts>(
   return textBranch(words, { en: texts.en[key] as Sentence, zh: texts.zh[key] }, parts)
 }
 
-export function sentenceName(words: Words, from: Sentenced): string {
+export function sentenceName(words: Words, from: SentenceOrigin): string {
   const parts = Object.entries(from.parts ?? {}).map(([place, part]) => [place, valueOf(words, part)] as const)
   return words.say(from[words.documentLang], Object.fromEntries(parts))
 }

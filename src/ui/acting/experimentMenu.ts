@@ -62,7 +62,7 @@ export function experimentEntries(
 ): readonly MenuAction[] {
   const entries = experiments.map((one) => entryOf(app, words, moment, one))
   const comparison = mayCompare ? comparisonEntries(app, words, moment) : []
-  // After a fix or a fault that is over, the comparison shows what that has changed, and takes the place of an experiment.
+  // After a fix, or once a fault is over, the comparison replaces one experiment if the list is full.
   const { made, undo, parent } = currentBranch(app.store.getState())
   const isOver = parent === null ? experiments[0]?.kind !== 'repair' : made?.from.is === 'fix' && undo.length === 0
   const isFull = entries.length + comparison.length > MAX_EXPERIMENTS

@@ -23,15 +23,16 @@ import { actionLabel } from './actionLabel.ts'
 import { actionBranch } from './branchName.ts'
 
 /** Plays to the outcome of what the user did at `atMs`, and closes a sheet that would hide it. */
-export function showOutcome(app: App, atMs: number, isInOrder = false): void {
+export function showOutcome(app: App, atMs: number, showsInOfferOrder = false): void {
   const { sheet, editor, dialog } = app.panels.getState()
   if (dialog !== null) focusResultAfterDialog()
   const covers = sheet.size === 'high' || (sheet.size === 'low' && editor === null && isPhone())
-  if (covers && !(isInOrder && sheet.tab === 'cluster')) app.panels.setState({ sheet: { ...sheet, size: 'closed' } })
+  if (covers && !(showsInOfferOrder && sheet.tab === 'cluster'))
+    app.panels.setState({ sheet: { ...sheet, size: 'closed' } })
   playToOutcome(app, { atMs })
 }
 
-/** The result of a weight or quota is in the order of offers, so that becomes the subject of the right column. */
+/** Opens the order of offers in the right column, where a new weight or quota shows, and plays to the outcome. */
 function showOrder(app: App, atMs: number): void {
   app.intents.select(null)
   openBeside(null)
@@ -43,12 +44,12 @@ function showOrder(app: App, atMs: number): void {
 async function reportRefusal(app: App, words: Words, draft: ActionDraft, atMs: number): Promise<void> {
   const { writer } = app.opener
   const { id, epoch } = currentBranch(writer.session)
-  const isLeft = (): boolean => writer.session.current !== id || currentBranch(writer.session).epoch !== epoch
+  const isSuperseded = (): boolean => writer.session.current !== id || currentBranch(writer.session).epoch !== epoch
   await until(writer, () => {
     const { halted, aheadMs } = currentBranch(writer.session)
-    return isLeft() || halted !== null || aheadMs >= atMs + RESPONDS_WITHIN_MS
+    return isSuperseded() || halted !== null || aheadMs >= atMs + RESPONDS_WITHIN_MS
   })
-  const refusal = isLeft() ? null : refusalOfAction(currentBranch(writer.session).trace, draft.do, atMs)
+  const refusal = isSuperseded() ? null : refusalOfAction(currentBranch(writer.session).trace, draft.do, atMs)
   if (!refusal) return
   const { status, reasons } = refusal
   const { translatedRefusal } = await import('#content/locales/refusalText.ts')

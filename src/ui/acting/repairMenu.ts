@@ -1,4 +1,4 @@
-/** Entries that end the trouble at the cursor, for the caption and the menus. */
+/** Menu entries that repair what is broken at the cursor, such as a crash, a cut link or a bad deployment. */
 import type { Words } from '#content/locales/words.ts'
 import { type Repair, repairsAt } from '#derive/repairs.ts'
 import type { App } from '#store/app.ts'

@@ -1,4 +1,4 @@
-/** For each action, the subjects on which it has an effect at a moment, as values of its keys. */
+/** Finds each action's valid targets at a moment, as action parameters: `{ agent: 'agent-1' }` for `crashAgent`. */
 import type { AppAt } from '#derive/trace/seriesIndex.ts'
 import { type ActionName, ACTIONS } from '#model/actions/actions.ts'
 import { launchFaultsAt } from '#model/launchFaults.ts'
@@ -59,7 +59,7 @@ function agentsAfter(related: readonly ActionName[], wanted: readonly (ActionNam
 const MAINTENANCE = ['scheduleMaintenance', 'cancelMaintenance', 'startMaintenance', 'stopMaintenance'] as const
 const DAEMON = ['crashDaemon', 'restartDaemon'] as const
 
-const agentsWithRoom: Finder = (cluster) =>
+const agentsWithUnreservedCpus: Finder = (cluster) =>
   cluster.registered.flatMap(({ agent, point }) => {
     const role = rolesOf(cluster).find((name) => name !== '*') ?? NEW_ROLE
     const unreserved = (text: string): number =>
@@ -119,7 +119,7 @@ const FINDERS: Readonly<Partial<Record<ActionName, Finder>>> = {
   stopMaintenance: agentsAfter(MAINTENANCE, ['startMaintenance']),
   setWeight: (cluster) => rolesOf(cluster).map((role) => ({ role })),
   setQuota: (cluster) => [...rolesOf(cluster).filter(takesQuota), NEW_ROLE].map((role) => ({ role })),
-  reserve: agentsWithRoom,
+  reserve: agentsWithUnreservedCpus,
   unreserve: reservations,
   addAgent: () => [{}],
   cutLink: (cluster) => cluster.agents.map((agent) => ({ between: [agent, 'master'] })),

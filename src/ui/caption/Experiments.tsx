@@ -58,7 +58,7 @@ export function Experiments({ chapter, isAtRow }: ExperimentsProps): ReactNode {
   const words = useWords(CAPTION_TEXTS)
   const moment = useShownMoment()
   const controls = useRef<HTMLDivElement>(null)
-  // The buttons leave as soon as one of them starts playing.
+  // A click starts playback, which unmounts these buttons; the focus must not be lost with them.
   useFocusKept(controls)
   // On a smaller screen the order of offers is in the sheet, which is usually closed.
   const isSheetOnOrder = useOpenPanels(({ sheet }) => sheet.tab === 'cluster' && sheet.size !== 'closed')

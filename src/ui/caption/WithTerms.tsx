@@ -4,7 +4,7 @@ import { useWords } from '../widgets/context.ts'
 import { Unbroken } from '../widgets/Unbroken.tsx'
 import { Term } from './Term.tsx'
 
-/** A text in which the first use of each term explains itself. */
+/** Renders a text in which the first use of each glossary term offers its definition. */
 export function WithTerms({ text }: { readonly text: string }): ReactNode {
   const found = termPatterns(useWords().lang)
     .flatMap(([id, words]) => {

@@ -6,7 +6,7 @@ import { SessionContext, useApp } from '../widgets/context.ts'
 
 const STORES = new WeakMap<SessionStore, SessionStore>()
 
-/** Its content follows an edit after the diagram has. */
+/** Delays the children's rendering after an edit, so that the diagram is drawn first (see `yielding.ts`). */
 export function AfterDiagram({ children }: { readonly children: ReactNode }): ReactNode {
   const { store } = useApp()
   return <SessionContext value={getOrAdd(STORES, store, () => yielding(store))}>{children}</SessionContext>

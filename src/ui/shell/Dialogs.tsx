@@ -51,7 +51,7 @@ function Loading(): ReactNode {
 }
 
 /** Preloads dialogs early: the network may fail before the page is stored for offline use, 5 s after it was opened. */
-function useFetched(): void {
+function usePreloadDialogs(): void {
   const isWanted = useSession(({ embed, opening }) => !embed && !opening)
   useEffect(() => {
     if (!isWanted) return
@@ -63,7 +63,7 @@ function useFetched(): void {
 }
 
 export function Dialogs(): ReactNode {
-  useFetched()
+  usePreloadDialogs()
   const { panels } = useApp()
   const open = useOpenPanels((s) => s.dialog)
   if (!open) return null

@@ -7,7 +7,7 @@ import { WordsContext } from '../widgets/context.ts'
 import styles from './shell.module.css'
 
 /** The browsers' error messages for a module that could not be loaded. */
-const GONE = /dynamically imported module|Importing a module script|Unable to preload/
+const MODULE_LOAD_ERROR = /dynamically imported module|Importing a module script|Unable to preload/
 
 interface ErrorBoundaryProps {
   readonly children: ReactNode
@@ -25,7 +25,7 @@ export class ErrorBoundary extends Component<ErrorBoundaryProps, { readonly mess
 
   /** Shows the card at each try, because browsers do not request a failed module again. */
   override componentDidCatch(error: unknown): void {
-    if (!GONE.test(String(error))) return
+    if (!MODULE_LOAD_ERROR.test(String(error))) return
     dispatchEvent(new Event('vite:preloadError'))
     this.props.onLeave?.()
   }
@@ -34,8 +34,8 @@ export class ErrorBoundary extends Component<ErrorBoundaryProps, { readonly mess
     const { message } = this.state
     if (message === null) return this.props.children
     const words = this.context
-    if (GONE.test(message)) return null
-    const again = (): void => {
+    if (MODULE_LOAD_ERROR.test(message)) return null
+    const retry = (): void => {
       this.setState({ message: null })
       this.props.onLeave?.()
     }
@@ -43,7 +43,7 @@ export class ErrorBoundary extends Component<ErrorBoundaryProps, { readonly mess
       <div className={styles.broken} role="alert">
         <p>{words ? words.t('broken.text') : 'This part of the page broke.'}</p>
         <code>{message}</code>
-        <button type="button" onClick={again}>
+        <button type="button" onClick={retry}>
           {words ? words.t('broken.again') : 'Try again'}
         </button>
       </div>

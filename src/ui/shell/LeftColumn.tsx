@@ -1,4 +1,4 @@
-/** The words of the page, and on a wide screen the column that has them above the apps and the buttons. */
+/** The box with the caption or lesson text, and the left column, which shows it above the apps and buttons. */
 import { TRAITS } from '#model/actions/traits.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { ReactNode } from 'react'

@@ -1,6 +1,6 @@
 /**
- * The frame of the page, the same at every depth: top bar, words and apps on the left, the diagram, one subject on the
- * right, timeline and play bar. A smaller screen has the words in a box of their own, and the rest in a sheet.
+ * The lab's layout at every depth: top bar, caption and apps on the left, the diagram, one panel on the right, timeline
+ * and play bar. A smaller screen has the caption in a box of its own, and the panels in a bottom sheet.
  */
 import { LANGUAGES } from '#content/locales/languages.ts'
 import { comparedBranch, comparing } from '#store/compare/comparing.ts'
@@ -54,7 +54,7 @@ function useRootAttributes(): void {
   }, [theme, still, lang])
 }
 
-/** Apart from the frame, which would otherwise render the whole page again at each Play and Pause. */
+/** Page-wide effects. Separate from `Shell`, so that their state changes do not render the whole page again. */
 export function PageEffects(): ReactNode {
   useKeys()
   usePlayback()
@@ -84,7 +84,7 @@ interface CentreProps {
 }
 
 function Centre({ compared, hasStrip, hasColumns }: CentreProps): ReactNode {
-  const placed = useOpenPanels((s) => s.menu !== null)
+  const hasContextMenu = useOpenPanels((s) => s.menu !== null)
   const shownIn = useStore(live, (state) => state.shownIn)
   const isShownLive = useSession((session) => shownIn !== null && isLive(session))
   const tab = useBeside((state) => state.tab)
@@ -105,7 +105,7 @@ function Centre({ compared, hasStrip, hasColumns }: CentreProps): ReactNode {
         <Notices />
       </div>
       {isShownLive ? <LiveBar /> : null}
-      {placed ? <PlaceMenu /> : null}
+      {hasContextMenu ? <PlaceMenu /> : null}
     </main>
   )
 }
@@ -118,7 +118,7 @@ export function Shell(): ReactNode {
   const wanted = useStore(comparing, (state) => state.with)
   const compared = useSession((session) => comparedBranch(session, wanted))
   const isSingleRun = compared === null
-  // A comparison brings its own words.
+  // A comparison has its own caption.
   const hasWords = useOpenPanels(({ lesson }) => lesson !== null || isSingleRun) && !presenting
   const hasColumns = screenSize === 'desktop' && !embed && !presenting
   const hasSheet = screenSize !== 'desktop' && !embed && !presenting && isSingleRun

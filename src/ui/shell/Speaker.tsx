@@ -1,4 +1,4 @@
-/** Live region that announces the event at the cursor, from Messages on. The caption has the event's meaning. */
+/** ARIA live region that announces the message at the cursor, at every depth except the Overview. */
 import { shownBody } from '#store/session/shownDiagram.ts'
 import { isOverviewShown } from '#store/session/overviewShown.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
@@ -9,36 +9,36 @@ import { eventText } from './momentText.ts'
 /** Time, ms, that the cursor must rest before its event is announced. */
 const REST_MS = 250
 
-/** The message that has left at the cursor, or else the last one of the newest row; -1 if there is none. */
+/** Ordinal of the message just sent at the cursor, or else of the newest row's last record; -1 if there is none. */
 function newest(session: Session): number {
   const { ordinal } = session.cursor
   const body = shownBody({ ...session, selection: null })
   const row = body?.slice(body.newest, body.newest + 1)[0]
-  const hasLeft = row?.stop !== ordinal && (body?.indexOf(ordinal) ?? -1) > (body?.newest ?? -1)
-  return hasLeft ? ordinal : (row?.records.at(-1) ?? -1)
+  const isJustSent = row?.stop !== ordinal && (body?.indexOf(ordinal) ?? -1) > (body?.newest ?? -1)
+  return isJustSent ? ordinal : (row?.records.at(-1) ?? -1)
 }
 
 function EventSpeaker(): ReactNode {
   const { store } = useApp()
   const words = useWords()
   const resting = useSession(({ playing, cursor }) => (playing ? null : cursor.ordinal))
-  const [said, setSaid] = useState('')
+  const [announcement, setAnnouncement] = useState('')
   useEffect(() => {
     if (resting === null) return undefined
     const timer = setTimeout(() => {
       const session = store.getState()
-      setSaid(eventText(words, currentBranch(session), newest(session)))
+      setAnnouncement(eventText(words, currentBranch(session), newest(session)))
     }, REST_MS)
     return () => clearTimeout(timer)
   }, [resting, store, words])
   return (
     <output className="unseen" aria-live="polite">
-      {said}
+      {announcement}
     </output>
   )
 }
 
-/** In the Overview a step is a row, which the caption names. */
+/** Silent in the Overview, where the caption already announces each row. */
 export function Speaker(): ReactNode {
   return useSession(isOverviewShown) ? null : <EventSpeaker />
 }

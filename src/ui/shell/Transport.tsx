@@ -46,7 +46,7 @@ function PlayButton(): ReactNode {
   )
 }
 
-/** The menu of speeds, and the name of what opens it. */
+/** The current speed, the menu of speeds, and the label of its button. */
 function useSpeeds(): { readonly speed: number; readonly label: string; readonly groups: () => readonly MenuGroup[] } {
   const { intents } = useApp()
   const { t } = useWords()

@@ -2,7 +2,7 @@
 // story or the lab opens. Inlined by the build, which adds its hash to the content policy. Keep in line with persist.ts, app.ts
 // and start.ts.
 const { dataset } = document.documentElement
-const kept = (key) => {
+const readStored = (key) => {
   try {
     return localStorage.getItem(key)
   } catch {
@@ -11,7 +11,7 @@ const kept = (key) => {
 }
 let settings = {}
 try {
-  settings = JSON.parse(kept('mesoscope.settings') ?? '{}') ?? {}
+  settings = JSON.parse(readStored('mesoscope.settings') ?? '{}') ?? {}
 } catch {
   // The stored value is invalid: the system's settings apply.
 }
@@ -22,17 +22,17 @@ if (reducedMotion === true) dataset.still = ''
 const codes = [lang, ...navigator.languages].map((tag) => String(tag).toLowerCase().split('-')[0])
 const language = codes.find((code) => Object.keys(TAGS).includes(code)) ?? 'en'
 document.documentElement.lang = TAGS[language]
-const asked = new URLSearchParams(location.search)
-if (asked.get('embed') === '1') dataset.embed = ''
+const query = new URLSearchParams(location.search)
+if (query.get('embed') === '1') dataset.embed = ''
 // Links, embedded pages and lessons open the lab, and so do later visits of users who used it before.
-const returns = kept('mesoscope.lab') ?? kept('mesoscope.branches') ?? invited
+const hasUsedLab = readStored('mesoscope.lab') ?? readStored('mesoscope.branches') ?? invited
 const isStory = /^#\/story(\/|$)/.test(location.hash)
 const isPlain = /^#?\/?$/.test(location.hash)
-const opens = asked.has('embed') || asked.has('lesson') || !(isStory || (isPlain && !returns)) ? 'lab' : 'story'
+const opens = query.has('embed') || query.has('lesson') || !(isStory || (isPlain && !hasUsedLab)) ? 'lab' : 'story'
 dataset.opens = opens
 // A guess at the link's view, which only decides what is loaded early.
 const isDetailed =
-  /[?&](at|depth|view)=/.test(location.hash) || asked.has('embed') || kept('mesoscope.view') === 'sequence'
+  /[?&](at|depth|view)=/.test(location.hash) || query.has('embed') || readStored('mesoscope.view') === 'sequence'
 const isOverview = !isDetailed || location.hash.includes('view=overview')
 const preload = ([rel, href]) => {
   const link = Object.assign(document.createElement('link'), { rel, href, crossOrigin: '' })
@@ -42,7 +42,7 @@ const preload = ([rel, href]) => {
 }
 // A link without a moment or changes opens at the start of its run. The code about workloads then comes later (main.tsx).
 const [isAtStart, id] = /^#\/(?:s\/([\w-]+)|d\/[\w-]+)(?:[?&](?:v|view|lang)=\w+)*$/.exec(location.hash) ?? []
-if (isAtStart && !asked.has('lesson')) dataset.atStart = ''
+if (isAtStart && !query.has('lesson')) dataset.atStart = ''
 const viewFiles = [...FILES.diagram, ...('atStart' in dataset ? [] : FILES.workloads)]
 // Such a link to a built-in scenario starts with records from the build, unless the worker is stored for offline use.
 const hasRecords = Object.hasOwn(FILES.runs, id) && isOverview && !navigator.serviceWorker?.controller
@@ -54,13 +54,13 @@ const labFiles = [
 ]
 const firstFiles = opens === 'lab' ? labFiles : FILES.story
 // The worker finds its files in the browser's cache, and saves the round trip between them.
-const store = (href) =>
+const prefetch = (href) =>
   fetch(href, { priority: 'low' })
     .then((response) => response.blob())
     .catch(() => null)
-const loadWorker = () => FILES.worker.filter((file) => !firstFiles.some(([, href]) => href === file)).map(store)
+const loadWorker = () => FILES.worker.filter((file) => !firstFiles.some(([, href]) => href === file)).map(prefetch)
 const loadNext = () => (opens === 'lab' ? viewFiles.map(preload) : loadWorker())
-// The next files are requested when one is left: on a slow network the page then starts while they load.
+// Request the next files when only one of the first is pending, so that the page starts while they load.
 let missing = firstFiles.length
 for (const loaded of firstFiles.map(preload)) void loaded.then(() => (missing -= 1) === 1 && loadNext())
 if (opens === 'lab' && !hasRecords) void loadWorker()

@@ -10,7 +10,7 @@ const isServed = () =>
     () => false,
   )
 let card = null
-const say = (key) => {
+const showCard = (key) => {
   if (!card?.isConnected) {
     card = Object.assign(document.createElement('div'), { id: 'gone' })
     card.setAttribute('role', 'alert')
@@ -24,21 +24,22 @@ const say = (key) => {
   card.lastChild.textContent = words().reload
   card.lastChild.hidden = key === 'file' || key === 'old'
 }
-const tell = async () => say(location.protocol === 'file:' ? 'file' : (await isServed()) ? 'fresh' : 'away')
+const showLoadError = async () =>
+  showCard(location.protocol === 'file:' ? 'file' : (await isServed()) ? 'fresh' : 'away')
 // Without a server, a reload works only if a service worker has the page; otherwise the browser would show its error
 // page.
 const reload = async () => {
   if (navigator.serviceWorker?.controller || (await isServed())) location.reload()
-  else say('away')
+  else showCard('away')
 }
-addEventListener('vite:preloadError', () => void tell())
-addEventListener('error', ({ target }) => target instanceof HTMLScriptElement && void tell(), true)
+addEventListener('vite:preloadError', () => void showLoadError())
+addEventListener('error', ({ target }) => target instanceof HTMLScriptElement && void showLoadError(), true)
 // Popovers are the newest browser feature that the page needs.
 const isOld = !('popover' in HTMLElement.prototype)
-if (isOld) addEventListener('DOMContentLoaded', () => say('old'))
+if (isOld) addEventListener('DOMContentLoaded', () => showCard('old'))
 setTimeout(() => {
   if (window.mesoscope || card) return
-  say('slow')
+  showCard('slow')
   const waiting = setInterval(() => {
     if (!window.mesoscope) return
     clearInterval(waiting)

@@ -13,8 +13,8 @@ const TEXT = 'input:not([type=radio], [type=checkbox]), textarea, select, [conte
 const ALL_KEYS = '[role=menu], [role=menuitem], [role=menuitemradio], [role=dialog]'
 /** Elements that use arrows, Home and End. */
 const ARROWS = '[role=tab], [type=radio], [role=listbox]'
-const PRESSED = 'button, a[href], summary, input, [role=button]'
-const OF_SELECTION = new Set(['selectNext', 'selectPrevious', 'effect', 'cause', 'deliver', 'faults'])
+const PRESSABLE = 'button, a[href], summary, input, [role=button]'
+const SELECTION_COMMANDS = new Set(['selectNext', 'selectPrevious', 'effect', 'cause', 'deliver', 'faults'])
 const MOVES = new Set(['ArrowUp', 'ArrowDown', 'ArrowLeft', 'ArrowRight', 'Home', 'End', 'PageUp', 'PageDown'])
 
 /** Whether the focused element uses the key itself. */
@@ -22,7 +22,7 @@ function belongsTo(target: Element, event: KeyboardEvent): boolean {
   const modified = event.ctrlKey || event.metaKey
   if (target.matches(TEXT)) return !modified || event.key.toLowerCase() === 'z'
   if (target.closest(ALL_KEYS)) return event.key !== 'F1' && !modified
-  if ((event.key === ' ' || event.key === 'Enter') && target.closest(PRESSED)) return true
+  if ((event.key === ' ' || event.key === 'Enter') && target.closest(PRESSABLE)) return true
   return MOVES.has(event.key) && target.closest(ARROWS) !== null
 }
 
@@ -32,7 +32,7 @@ const ENTER = '\n'
 /**
  * Buffers keys that are typed while the palette or the search is still loading; their field then starts with this text.
  */
-function typedAhead({ panels }: App, event: KeyboardEvent): boolean {
+function bufferTypeAhead({ panels }: App, event: KeyboardEvent): boolean {
   const { dialog, find } = panels.getState()
   const isPalette = dialog?.name === 'palette'
   const key = event.key === 'Enter' && isPalette ? ENTER : event.key
@@ -45,8 +45,8 @@ function typedAhead({ panels }: App, event: KeyboardEvent): boolean {
 }
 
 /** In comparison mode, commands for the selection act on the focused side. */
-function actedOn(app: App, { id }: Command): App {
-  return OF_SELECTION.has(id) ? (comparing.getState().acting?.() ?? app) : app
+function targetApp(app: App, { id }: Command): App {
+  return SELECTION_COMMANDS.has(id) ? (comparing.getState().acting?.() ?? app) : app
 }
 
 function isDialogThere(): boolean {
@@ -54,7 +54,7 @@ function isDialogThere(): boolean {
 }
 
 /** Maximum time between the two keys of a sequence. */
-const SECOND_MS = 1500
+const SEQUENCE_TIMEOUT_MS = 1500
 const MODIFIERS = new Set(['Shift+Shift', 'Mod+Control', 'Mod+Meta'])
 
 /** Recognizes sequences of two keys such as `g 1`; a second key that completes no sequence counts as a single key. */
@@ -63,7 +63,7 @@ class Sequence {
 
   pressed(app: App, chords: readonly string[], at: number): Command | 'begun' | null {
     if (chords.some((chord) => MODIFIERS.has(chord))) return null
-    const first = this.begun !== null && at - this.begun.at < SECOND_MS ? this.begun.key : null
+    const first = this.begun !== null && at - this.begun.at < SEQUENCE_TIMEOUT_MS ? this.begun.key : null
     this.begun = null
     const together = first === null ? null : commandFor(app, chordsAfter(first, chords))
     if (together) return together
@@ -82,7 +82,7 @@ export function useKeys(): void {
       if (event.defaultPrevented || event.isComposing) return
       const target = event.target instanceof Element ? event.target : document.body
       if (belongsTo(target, event)) return
-      if (typedAhead(app, event)) return event.preventDefault()
+      if (bufferTypeAhead(app, event)) return event.preventDefault()
       const chords = chordsOf(event)
       const open = app.panels.getState().dialog !== null
       const command = sequence.current.pressed(app, chords, event.timeStamp)
@@ -93,7 +93,7 @@ export function useKeys(): void {
       if (open && chords.some(isSingle)) return
       // The browser also uses Esc, to close its own layers.
       if (command.id !== 'escape') event.preventDefault()
-      const acting = actedOn(app, command)
+      const acting = targetApp(app, command)
       if (command.when?.(acting) ?? true) command.run(acting)
     }
     document.addEventListener('keydown', onKeyDown)

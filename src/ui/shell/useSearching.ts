@@ -9,22 +9,22 @@ import { useEffect, useRef } from 'react'
 import { useApp, useBranch, useSession, useOpenPanels, useWords } from '../widgets/context.ts'
 import { messageText } from '../widgets/names.ts'
 
-const WAIT_MS = 150
+const DEBOUNCE_MS = 150
 /** Duration of a search slice, and interval at which matches are reported. */
 const SLICE_MS = 5
-const TELL_MS = 200
+const REPORT_MS = 200
 /** Number of messages searched before the time is checked. */
-const AT_ONCE = 64
+const BATCH_SIZE = 64
 
 /** Searches slice by slice until all messages are searched; returns a function that stops it. */
-function goOn(search: Search, text: string): () => void {
+function searchInSlices(search: Search, text: string): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined
   let reportedAt = -Infinity
   const slice = (): void => {
     const began = performance.now()
     let isDone = false
-    while (!isDone && performance.now() - began < SLICE_MS) isDone = search.work(AT_ONCE)
-    if (isDone || began - reportedAt > TELL_MS) {
+    while (!isDone && performance.now() - began < SLICE_MS) isDone = search.work(BATCH_SIZE)
+    if (isDone || began - reportedAt > REPORT_MS) {
       reportedAt = began
       found.setState({ ...search.found, text }, true)
     }
@@ -58,15 +58,15 @@ export function useSearching(): void {
       const session = store.getState()
       const key = keyOf(session, text)
       const before = known.current
-      const grows = before?.key.every((part, n) => part === key[n]) === true
+      const canResume = before?.key.every((part, n) => part === key[n]) === true
       const labelOf = (messageType: Parameters<typeof messageText>[1]): string =>
         messageText(words, messageType, session.view.dialect)
-      const search = grows && before ? before.search : new Search(session, text, labelOf)
+      const search = canResume && before ? before.search : new Search(session, text, labelOf)
       known.current = { key, search }
       if (search.isEmpty) forgetFound()
-      else stop = goOn(search, text)
+      else stop = searchInSlices(search, text)
     }
-    const timer = setTimeout(begin, text === '' ? 0 : WAIT_MS)
+    const timer = setTimeout(begin, text === '' ? 0 : DEBOUNCE_MS)
     return () => {
       clearTimeout(timer)
       stop?.()

@@ -8,6 +8,7 @@ export type BoxRole = StoryRole | 'task'
 
 export interface BoxText {
   readonly text: string
+  /** False for the executor and the task until they are launched. */
   readonly isBorn: boolean
 }
 

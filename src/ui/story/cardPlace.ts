@@ -10,16 +10,16 @@ export interface CardPlace extends Bounds {
 }
 
 /** Minimum distance between the card and a number. */
-const CLEAR = 8
+const CLEARANCE_PX = 8
 /** Maximum sideways shift of the card that is accepted to uncover another number, px. */
-const WORTH = 72
+const SHIFT_PER_NUMBER_PX = 72
 /** Distance of the pointer from the card's round corners, px. */
 const CORNER = 20
 
 /** Whether the card covers the number of a later message. */
 export function isCovered(message: StoryMessage, n: number, grid: Grid, card: Bounds): boolean {
   const [x, y] = [(grid.lane(message.from) + grid.lane(message.to)) / 2, grid.row(n)]
-  const by = grid.radius + CLEAR
+  const by = grid.radius + CLEARANCE_PX
   return x > card.left - by && x < card.right + by && y > card.top - by && y < card.bottom + by
 }
 
@@ -36,14 +36,14 @@ export function cardPlace(
   const isAbove = grid.row(n) + gap + height > room.bottom + (isStacked ? 12 : 32)
   const top = isAbove ? grid.row(n) - gap - (grid.isTight ? 0 : 14) - height : grid.row(n) + gap
   const at = (left: number): Bounds => ({ left, top, right: left + width, bottom: top + height })
-  const within = (left: number): number =>
+  const clampLeft = (left: number): number =>
     Math.max(room.left, middle + CORNER - width, Math.min(room.right - width, middle - CORNER, left))
   const cost = (left: number): number =>
     Math.abs(left - (middle - width / 2)) +
-    WORTH * narrated.filter((message, i) => i >= n && isCovered(message, i + 1, grid, at(left))).length
-  let best = within(middle - width / 2)
-  for (let by = -WORTH * 2; by <= WORTH * 2; by += 4) {
-    const left = within(middle - width / 2 + by)
+    SHIFT_PER_NUMBER_PX * narrated.filter((message, i) => i >= n && isCovered(message, i + 1, grid, at(left))).length
+  let best = clampLeft(middle - width / 2)
+  for (let by = -SHIFT_PER_NUMBER_PX * 2; by <= SHIFT_PER_NUMBER_PX * 2; by += 4) {
+    const left = clampLeft(middle - width / 2 + by)
     if (cost(left) < cost(best)) best = left
   }
   return { ...at(best), tip: middle - best, isAbove }

@@ -5,10 +5,10 @@ import type { StoryKey, StoryWords } from './storyWords.ts'
 const ICONS = { pause: 'M7.5 5v10M12.5 5v10', play: 'M7 4.5v11l8.5-5.5z' } as const
 
 export function element(tag: string, className: string, text = ''): HTMLElement {
-  const made = document.createElement(tag)
-  if (className !== '') made.className = className
-  made.textContent = text
-  return made
+  const node = document.createElement(tag)
+  if (className !== '') node.className = className
+  node.textContent = text
+  return node
 }
 
 export function find<E extends HTMLElement = HTMLElement>(host: HTMLElement, selector: string): E {

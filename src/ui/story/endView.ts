@@ -8,20 +8,20 @@ import type { StoryWords } from './storyWords.ts'
 const CHEVRON = '<svg viewBox="0 0 20 20" aria-hidden="true"><path d="M8 5l5 5-5 5"/></svg>'
 
 function button(className: string, action: string, text = ''): HTMLElement {
-  const made = element('button', className, text)
-  made.setAttribute('type', 'button')
-  made.dataset['do'] = action
-  return made
+  const node = element('button', className, text)
+  node.setAttribute('type', 'button')
+  node.dataset['do'] = action
+  return node
 }
 
 function labLinkOf({ id, picture }: LabLink, index: number, { say }: StoryWords): HTMLElement {
   const key = `door.${id}` as const
-  const made = button('door', key)
-  made.style.setProperty('--turn', String(index))
+  const node = button('door', key)
+  node.style.setProperty('--turn', String(index))
   // The markup contains only the project's own drawings, no text of a run or user.
-  made.innerHTML = `<svg class="sketch" viewBox="0 0 72 48" aria-hidden="true">${picture}</svg>${CHEVRON}`
-  made.firstElementChild?.after(element('b', '', say(key)), inHalves(element('span', ''), say(`${key}.about`)))
-  return made
+  node.innerHTML = `<svg class="sketch" viewBox="0 0 72 48" aria-hidden="true">${picture}</svg>${CHEVRON}`
+  node.firstElementChild?.after(element('b', '', say(key)), inHalves(element('span', ''), say(`${key}.about`)))
+  return node
 }
 
 /** The picture as a list of messages, for screen readers. */

@@ -18,7 +18,7 @@ export interface StoryRun {
 }
 
 /** `Promise.withResolvers`, which ES2023 lacks. */
-function later() {
+function deferred() {
   let settle!: { readonly resolve: () => void; readonly reject: (error: Error) => void }
   const promise = new Promise<void>((resolve, reject) => void (settle = { resolve, reject }))
   return { promise, ...settle }
@@ -26,8 +26,8 @@ function later() {
 
 export function startRun(makeWorker: () => Worker): StoryRun {
   const trace = new TraceStore()
-  const ready = later()
-  const whole = later()
+  const ready = deferred()
+  const whole = deferred()
   const client = new SimClient(makeWorker, {
     onReset: (_, records, strings) => trace.truncate(records, strings),
     onChunk: (_, chunk) => trace.append(chunk),

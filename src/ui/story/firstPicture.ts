@@ -21,7 +21,7 @@ function textOf(lang: Lang): (key: string) => string {
   }
 }
 
-const PLACE = /\{\{([\w.]+)\}\}/g
+const PLACEHOLDER = /\{\{([\w.]+)\}\}/g
 
 function byTag<T>(langs: readonly Lang[], of: (lang: Lang) => T): Readonly<Record<string, T>> {
   return Object.fromEntries(langs.map((lang) => [LANGUAGES[lang].tag, of(lang)]))
@@ -29,10 +29,10 @@ function byTag<T>(langs: readonly Lang[], of: (lang: Lang) => T): Readonly<Recor
 
 export function firstPicture() {
   const en = textOf('en')
-  const keys = [...template.matchAll(PLACE)].map(([, key]) => key as string)
+  const keys = [...template.matchAll(PLACEHOLDER)].map(([, key]) => key as string)
   const others = LANGS.filter((lang) => lang !== 'en')
   return {
-    html: template.replace(PLACE, (_, key: string) => en(key)).replace(/>\s+</g, '><'),
+    html: template.replace(PLACEHOLDER, (_, key: string) => en(key)).replace(/>\s+</g, '><'),
     translations: byTag(others, (lang) => Object.fromEntries(keys.map((key) => [key, textOf(lang)(key)]))),
     loadErrors: byTag(LANGS, (lang) => LOAD_ERRORS_TEXTS[lang]),
     tags: Object.fromEntries(LANGS.map((lang) => [lang, LANGUAGES[lang].tag])),

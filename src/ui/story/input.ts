@@ -48,7 +48,7 @@ async function share(button: HTMLElement, story: StoryPage, openLab: OpenLab): P
   setTimeout(() => (button.textContent = story.words.say('share')), 2000)
 }
 
-function doing(story: StoryPage, openLab: OpenLab): Readonly<Record<string, (button: HTMLElement) => void>> {
+function buttonHandlers(story: StoryPage, openLab: OpenLab): Readonly<Record<string, (button: HTMLElement) => void>> {
   const event = (event: StoryEvent) => () => act(story, event)
   return {
     follow: event({ do: 'next' }),
@@ -89,12 +89,12 @@ export function follow(story: StoryPage, openLab: OpenLab): boolean {
 /** Adds listeners for buttons and keys; returns a function that removes them. */
 export function listen(story: StoryPage, openLab: OpenLab): () => void {
   const { host } = story
-  const acts = doing(story, openLab)
+  const handlers = buttonHandlers(story, openLab)
   const stop = new AbortController()
   const { signal } = stop
   const onClick = (event: MouseEvent): void => {
     const button = (event.target as Element).closest<HTMLElement>('[data-do]')
-    const run = acts[button?.dataset['do'] ?? '']
+    const run = handlers[button?.dataset['do'] ?? '']
     // A click with Ctrl, ⌘ or Shift opens the link in a new tab or window.
     if (!button || !run || event.ctrlKey || event.metaKey || event.shiftKey) return
     event.preventDefault()

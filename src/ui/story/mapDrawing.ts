@@ -46,7 +46,7 @@ export interface Saying {
   readonly isNew: boolean
 }
 
-interface Beside {
+interface TextPosition {
   readonly x: number
   readonly y: number
   readonly anchor: 'start' | 'middle' | 'end'
@@ -55,36 +55,36 @@ interface Beside {
 }
 
 /** Distance between the outermost track and its text, px. */
-const BESIDE = 26
+const TEXT_GAP = 26
 /** The same distance on a narrow map, where texts are between the two columns. */
-const CLOSE = 14
+const NARROW_TEXT_GAP = 14
 
 /**
  * Minimum distance between two columns with text in between; in a smaller one, the text would cover the tracks of the
  * first column.
  */
-const LEVEL_ROOM = 130
+const MIN_COLUMN_GAP = 130
 
 /** Text position on a vertically stacked map: between the columns, directly above the border of two layers. */
-function besideStacked(message: StoryMessage, places: Places): Beside {
+function besideStacked(message: StoryMessage, places: Places): TextPosition {
   const { master, agent } = places.boxes
   const { x1, y1, x2, y2 } = wayOf(message, places)
   const y = (y1 + y2) / 2 - 13
   if (x1 !== x2) {
-    const isBelow = x2 < x1 || agent.left - master.right < LEVEL_ROOM
+    const isBelow = x2 < x1 || agent.left - master.right < MIN_COLUMN_GAP
     return { x: (x1 + x2) / 2, y: isBelow ? agent.bottom + 24 : agent.top - 32, anchor: 'middle', room: Infinity }
   }
   const track = trackWidth(master)
-  const outer = (master.left + master.right) / 2 + 2 * track + CLOSE
-  const inner = (agent.left + agent.right) / 2 - track - CLOSE
+  const outer = (master.left + master.right) / 2 + 2 * track + NARROW_TEXT_GAP
+  const inner = (agent.left + agent.right) / 2 - track - NARROW_TEXT_GAP
   const isRight = message.from === 'executor' || message.to === 'executor'
   return isRight
     ? { x: inner, y, anchor: 'end', room: inner - outer }
-    : { x: Math.max(outer, Math.min(master.right, inner - LEVEL_ROOM)), y, anchor: 'start', room: inner - outer }
+    : { x: Math.max(outer, Math.min(master.right, inner - MIN_COLUMN_GAP)), y, anchor: 'start', room: inner - outer }
 }
 
 /** Text position of a message: next to its track, on the side with more room. */
-function besideTrack(message: StoryMessage, places: Places): Beside {
+function besideTrack(message: StoryMessage, places: Places): TextPosition {
   if (places.isStacked) return besideStacked(message, places)
   const { client, scheduler, agent, executor } = places.boxes
   const { x1, y1, x2, y2 } = wayOf(message, places)
@@ -99,7 +99,7 @@ function besideTrack(message: StoryMessage, places: Places): Beside {
   if (message.from === 'executor' || message.to === 'executor')
     return { x: (executor.left + executor.right) / 2 - track - 20, y, anchor: 'end', room }
   if (message.meaning.is === 'offers') return { x: middle - 2 * track - 20, y, anchor: 'end', room }
-  return { x: middle + (isAbove ? 1.36 : 2) * track + BESIDE, y, anchor: 'start', room }
+  return { x: middle + (isAbove ? 1.36 : 2) * track + TEXT_GAP, y, anchor: 'start', room }
 }
 
 /** Whether the texts of two messages have the same position. */
@@ -115,7 +115,7 @@ const TWO_LINES = 84
 const MIDDLE = 5
 
 /** Connects a text with its vertical track, because other tracks may lie between them. */
-function leader(message: StoryMessage, { x, y, anchor }: Beside, places: Places): readonly Drawn[] {
+function leader(message: StoryMessage, { x, y, anchor }: TextPosition, places: Places): readonly Drawn[] {
   const { x1, x2 } = wayOf(message, places)
   if (x1 !== x2) return []
   const start = x + (anchor === 'end' ? MIDDLE : -MIDDLE)

@@ -1,6 +1,6 @@
 /**
- * The state of the story as data. Each message is animated; then time stops until the user continues. Pressing Next
- * during a flight ends the flight. Source: the story waits for its user.
+ * The story's state and its reducer. In the phase `told`, each message is animated; then time stops until the user
+ * continues. Pressing Next during a flight ends the flight. Source: the story waits for its user.
  */
 export interface StoryState {
   readonly phase: 'opening' | 'told' | 'end'
@@ -20,23 +20,23 @@ export type StoryEvent =
   | { readonly do: 'next' | 'back' | 'arrive' | 'play' | 'pause' | 'more' | 'whole' | 'leave' }
   | { readonly do: 'go'; readonly n: number }
 
-function narrated(state: StoryState, n: number, isMoving: boolean): StoryState {
+function atMessage(state: StoryState, n: number, isMoving: boolean): StoryState {
   return { ...state, phase: 'told', n, isMoving, isOpen: false }
 }
 
-function ended(isMoving: boolean, n: number): StoryState {
+function atEnd(isMoving: boolean, n: number): StoryState {
   return { phase: 'end', n, isMoving, isPlaying: false, isOpen: false }
 }
 
 function next(state: StoryState, count: number): StoryState {
   if (state.isMoving) return { ...state, isMoving: false }
   if (state.phase === 'end') return state
-  return state.n < count ? narrated(state, state.n + 1, true) : ended(true, count)
+  return state.n < count ? atMessage(state, state.n + 1, true) : atEnd(true, count)
 }
 
 function back(state: StoryState, count: number): StoryState {
-  if (state.phase === 'end') return narrated({ ...state, isPlaying: false }, count, false)
-  return state.n > 1 ? narrated({ ...state, isPlaying: false }, state.n - 1, false) : OPENING
+  if (state.phase === 'end') return atMessage({ ...state, isPlaying: false }, count, false)
+  return state.n > 1 ? atMessage({ ...state, isPlaying: false }, state.n - 1, false) : OPENING
 }
 
 /** Returns the state after an event, in a story with `count` messages. */
@@ -57,12 +57,12 @@ export function after(state: StoryState, event: StoryEvent, count: number): Stor
     case 'more':
       return { ...state, isOpen: !state.isOpen, isPlaying: false, isMoving: false }
     case 'whole':
-      return ended(false, count)
+      return atEnd(false, count)
     case 'leave':
       return OPENING
     case 'go': {
       const isMoving = event.n === 1 || event.n === state.n + 1
-      return narrated({ ...state, isPlaying: false }, Math.max(1, Math.min(count, event.n)), isMoving)
+      return atMessage({ ...state, isPlaying: false }, Math.max(1, Math.min(count, event.n)), isMoving)
     }
   }
 }
@@ -76,8 +76,8 @@ export const ECHO_MS = 2000
  * word.
  */
 export function holdMs(sentence: string): number {
-  const signs = sentence.match(/\p{Script=Han}/gu)?.length ?? 0
+  const hanCharacters = sentence.match(/\p{Script=Han}/gu)?.length ?? 0
   const words = sentence.match(/[\p{L}\p{N}][^\s\p{Script=Han}]*/gu)?.length ?? 0
-  const latin = signs > 0 ? (sentence.match(/[A-Za-z0-9][\w-]*/g)?.length ?? 0) : words
-  return 1200 + 300 * (latin + signs / 2)
+  const latin = hanCharacters > 0 ? (sentence.match(/[A-Za-z0-9][\w-]*/g)?.length ?? 0) : words
+  return 1200 + 300 * (latin + hanCharacters / 2)
 }

@@ -56,7 +56,7 @@ export function laneOf(
   role: StoryRole,
   grid: Grid,
   words: StoryWords,
-  narrated: { until: number; isDimmed: boolean },
+  lifeline: { until: number; isDimmed: boolean },
 ): Drawn {
   const x = grid.lane(role)
   const { isTight } = grid
@@ -64,10 +64,10 @@ export function laneOf(
   const dot = isTight
     ? { cx: x, cy: grid.lifeTop, r: 3.5 }
     : { cx: nameX - DOT.room + DOT.radius, cy: grid.headY(role) - 5 }
-  return drawn('g', { key: `lane ${role}`, class: `lane ${role}${narrated.isDimmed ? ' dim' : ''}` }, [
+  return drawn('g', { key: `lane ${role}`, class: `lane ${role}${lifeline.isDimmed ? ' dim' : ''}` }, [
     drawn('text', { x: nameX, y: grid.headY(role), class: isTight ? 'head small' : 'head' }, words.say(role)),
-    drawn('path', { d: `M${x} ${grid.lifeTop}V${narrated.until}`, class: 'life' }),
-    drawn('path', { d: `M${x} ${narrated.until}V${Math.max(narrated.until, grid.lifeEnd)}`, class: 'life ahead' }),
+    drawn('path', { d: `M${x} ${grid.lifeTop}V${lifeline.until}`, class: 'life' }),
+    drawn('path', { d: `M${x} ${lifeline.until}V${Math.max(lifeline.until, grid.lifeEnd)}`, class: 'life ahead' }),
     drawn('circle', { r: DOT.radius, ...dot }),
   ])
 }

@@ -6,8 +6,8 @@ const SETTINGS_KEY = 'mesoscope.settings'
 
 export function saveSetting(choice: { readonly lang: Lang } | { readonly theme: 'light' | 'dark' }): void {
   try {
-    const kept: unknown = JSON.parse(localStorage.getItem(SETTINGS_KEY) ?? '{}')
-    const before = typeof kept === 'object' && kept !== null ? kept : {}
+    const stored: unknown = JSON.parse(localStorage.getItem(SETTINGS_KEY) ?? '{}')
+    const before = typeof stored === 'object' && stored !== null ? stored : {}
     localStorage.setItem(SETTINGS_KEY, JSON.stringify({ version: 1, ...before, ...choice }))
   } catch {
     // Storage is full or denied: the choice is valid until the page is closed.

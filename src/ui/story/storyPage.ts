@@ -1,4 +1,7 @@
-/** Controls the opening and the story on the page: renders the state, the run and the texts. */
+/**
+ * Controller of the landing page: an animated opening, then the story, which explains one launch message by message.
+ * `narrated` are the explained messages; `echo` are the later status updates, which are only animated.
+ */
 import { type StoryMessage, storyOf } from '#derive/story/messages.ts'
 import type { Arrival } from '#store/session/arrival.ts'
 import { boxTexts } from './boxes.ts'
@@ -78,8 +81,8 @@ export class StoryPage {
   start(phase: StoryState['phase']): void {
     if (phase !== 'opening') this.host.dataset['phase'] = phase
     else {
-      const painted = performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? performance.now()
-      if (!this.isStill) this.loop.start(Math.max(0, FIRST_MS - (performance.now() - painted)))
+      const firstPaintMs = performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? performance.now()
+      if (!this.isStill) this.loop.start(Math.max(0, FIRST_MS - (performance.now() - firstPaintMs)))
       this.render()
     }
   }
@@ -174,10 +177,10 @@ export class StoryPage {
     if (!message) return
     const grid = gridOf(places.room, narrated.length, words)
     const card = find(host, '.say')
-    const isSaid = !state.isMoving
+    const showsCard = !state.isMoving
     const more = state.isOpen ? words.explain(message) : ''
-    writeCard(card, isSaid ? { message, n: state.n, count: narrated.length, more } : null, words)
-    const place = isSaid ? cardPlace(narrated, state.n, places, grid, fitCard(card)) : null
+    writeCard(card, showsCard ? { message, n: state.n, count: narrated.length, more } : null, words)
+    const place = showsCard ? cardPlace(narrated, state.n, places, grid, fitCard(card)) : null
     if (place) placeCard(card, place)
     draw(picture, stepPicture({ narrated, grid, n: state.n, isMoving: state.isMoving, echo }, places, words, place))
   }

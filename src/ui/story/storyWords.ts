@@ -29,7 +29,7 @@ export interface StoryWords {
   readonly means: (message: StoryMessage, isBrief?: boolean) => string
 }
 
-function ending(meaning: Meaning): string {
+function keySuffix(meaning: Meaning): string {
   if (meaning.is === 'declines') return 'nothingWaits'
   if (meaning.is === 'reports') return meaning.state === 'running' ? 'running' : 'starting'
   return meaning.is
@@ -61,7 +61,7 @@ export function storyWords(lang: Lang): StoryWords {
     ...(meaning.is === 'offers' ? { cpus: cpus(meaning.amount.cpus), amount: amount(meaning.amount) } : {}),
   })
   const of = (kind: 'said' | 'means' | 'brief', meaning: Meaning): string =>
-    say(`${kind}.${ending(meaning)}` as StoryKey, paramsOf(meaning))
+    say(`${kind}.${keySuffix(meaning)}` as StoryKey, paramsOf(meaning))
   return {
     lang,
     say,

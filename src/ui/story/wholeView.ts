@@ -7,7 +7,7 @@ import { type Grid, headWidth, LANES, laneOf, rowOf } from './sequence.ts'
 import type { StoryKey, StoryWords } from './storyWords.ts'
 import { widthOf } from '../widgets/textWidth.ts'
 
-interface Sheet extends Grid {
+interface Layout extends Grid {
   readonly pitch: number
   readonly labelX: number
   readonly bracketX: number
@@ -40,13 +40,13 @@ const BRIEF_NAMES = ['bracket.offer', 'bracket.decision', 'bracket.launch', 'bra
 /** Horizontal positions of lanes, labels and brackets, depending on the widths of their texts. */
 function columnsOf(
   { left, right }: Bounds,
-  isSide: boolean,
+  hasSideLabels: boolean,
   messages: readonly StoryMessage[],
   words: StoryWords,
-): Pick<Sheet, 'labelX' | 'bracketX'> & { readonly start: number; readonly end: number } {
+): Pick<Layout, 'labelX' | 'bracketX'> & { readonly start: number; readonly end: number } {
   const { say, means } = words
-  const start = left + headWidth('client', isSide, words) / 2
-  if (!isSide) {
+  const start = left + headWidth('client', hasSideLabels, words) / 2
+  if (!hasSideLabels) {
     const about = [say('bracket.launch.by'), ...say('bracket.report.twice').split('\n')]
     const names = NAMES.map((key) => say(key))
     const text = Math.max(widest(names, '600 15px'), widest(about, '400 13px'))
@@ -61,7 +61,7 @@ function columnsOf(
   return { start, end: labelX - SIDE_LABEL.afterLane, labelX, bracketX }
 }
 
-function sheetOf(place: Bounds, messages: readonly StoryMessage[], words: StoryWords): Sheet {
+function layoutOf(place: Bounds, messages: readonly StoryMessage[], words: StoryWords): Layout {
   const { left, top, right, bottom } = place
   const width = right - left
   const isNarrow = width < 640 || bottom - top < 520
@@ -69,39 +69,39 @@ function sheetOf(place: Bounds, messages: readonly StoryMessage[], words: StoryW
   const rows = messages.length - 1 + (extra.at(-1) ?? 0)
   const first = top + (isNarrow ? 60 : 70)
   const pitch = Math.min(isNarrow ? 40 : 43, (bottom - first - 14) / rows)
-  const isSide = isNarrow || pitch < 34
-  const { start, end, labelX, bracketX } = columnsOf(place, isSide, messages, words)
+  const hasSideLabels = isNarrow || pitch < 34
+  const { start, end, labelX, bracketX } = columnsOf(place, hasSideLabels, messages, words)
   const row = (n: number): number => first + (n - 1 + (extra[n - 1] ?? 0)) * pitch
   return {
     lane: (role) => start + (LANES.indexOf(role) * (end - start)) / (LANES.length - 1),
     row,
     pitch,
     // Neighbouring names would touch, so every second one is lower.
-    headY: (role) => top + (isSide ? 8 + 14 * (LANES.indexOf(role) % 2) : 28),
-    lifeTop: top + (isSide ? 36 : 40),
+    headY: (role) => top + (hasSideLabels ? 8 + 14 * (LANES.indexOf(role) % 2) : 28),
+    lifeTop: top + (hasSideLabels ? 36 : 40),
     lifeEnd: row(messages.length) + 14,
-    isTight: isSide,
-    radius: isSide ? 9 : 10,
+    isTight: hasSideLabels,
+    radius: hasSideLabels ? 9 : 10,
     labelX,
     bracketX,
   }
 }
 
-function bracket({ kind, first, last }: Bracket, index: number, sheet: Sheet, words: StoryWords): Drawn {
-  const half = Math.min(13, sheet.pitch / 2 - 4)
-  const [y1, y2] = [sheet.row(first + 1) - half, sheet.row(last + 1) + half]
-  const [wide, gap] = sheet.isTight ? [BRACKET.narrow, BRACKET.narrowGap] : [BRACKET.wide, BRACKET.gap]
-  const x = sheet.bracketX
+function bracket({ kind, first, last }: Bracket, index: number, layout: Layout, words: StoryWords): Drawn {
+  const half = Math.min(13, layout.pitch / 2 - 4)
+  const [y1, y2] = [layout.row(first + 1) - half, layout.row(last + 1) + half]
+  const [wide, gap] = layout.isTight ? [BRACKET.narrow, BRACKET.narrowGap] : [BRACKET.wide, BRACKET.gap]
+  const x = layout.bracketX
   const textX = x + wide + gap
   const isDecision = kind === 'yes' || kind === 'no'
-  const name = words.say(sheet.isTight && isDecision ? 'bracket.decision' : `bracket.${kind}`)
+  const name = words.say(layout.isTight && isDecision ? 'bracket.decision' : `bracket.${kind}`)
   const about: StoryKey | null =
     kind === 'launch' ? 'bracket.launch.by' : kind === 'report' ? 'bracket.report.twice' : null
-  const lines = about === null || sheet.isTight ? [] : words.say(about).split('\n')
+  const lines = about === null || layout.isTight ? [] : words.say(about).split('\n')
   const y = (y1 + y2) / 2 + 5 - lines.length * 9
   return drawn('g', { key: `bracket ${first}`, class: 'bracket', style: `--turn: ${index}` }, [
     drawn('path', { d: `M${x} ${y1}h${wide}V${y2}h${-wide}` }),
-    drawn('text', { x: textX, y, class: sheet.isTight ? 'name small' : 'name' }, name),
+    drawn('text', { x: textX, y, class: layout.isTight ? 'name small' : 'name' }, name),
     ...lines.map((line, i) => drawn('text', { x: textX, y: y + 18 * (i + 1), class: 'about' }, line)),
   ])
 }
@@ -113,28 +113,28 @@ export function wholePicture(
   words: StoryWords,
 ): readonly Drawn[] {
   const messages = [...narrated, ...echo].sort((a, b) => a.sent - b.sent)
-  const sheet = sheetOf(places.room, messages, words)
+  const layout = layoutOf(places.room, messages, words)
   const keyOf = (message: StoryMessage): string =>
     echo.includes(message) ? `echo ${echo.indexOf(message)}` : `told ${narrated.indexOf(message)}`
-  // A later report has the number of the first one on its way.
+  // A later status update reuses the number of the narrated message with the same step.
   const numberOf = (message: StoryMessage): number =>
     narrated.findIndex((one) => (echo.includes(message) ? one.step === message.step : one === message)) + 1
   return [
-    ...LANES.map((role) => laneOf(role, sheet, words, { until: sheet.lifeEnd, isDimmed: false })),
+    ...LANES.map((role) => laneOf(role, layout, words, { until: layout.lifeEnd, isDimmed: false })),
     ...messages.map((message, i) => {
       const variant = echo.includes(message) ? 'past' : 'plain'
-      const row = rowOf({ key: keyOf(message), message, y: sheet.row(i + 1), variant, label: '', number: 0 }, sheet)
-      return { ...row, children: [...row.children, labelOf(message, numberOf(message), sheet, words)] }
+      const row = rowOf({ key: keyOf(message), message, y: layout.row(i + 1), variant, label: '', number: 0 }, layout)
+      return { ...row, children: [...row.children, labelOf(message, numberOf(message), layout, words)] }
     }),
-    ...bracketsOf(messages).map((one, i) => bracket(one, i, sheet, words)),
+    ...bracketsOf(messages).map((one, i) => bracket(one, i, layout, words)),
   ]
 }
 
-function labelOf(message: StoryMessage, n: number, sheet: Sheet, words: StoryWords): Drawn {
-  const middle = (sheet.lane(message.from) + sheet.lane(message.to)) / 2
-  const place = sheet.isTight ? { x: sheet.labelX, y: 4 } : { x: middle, y: -8, 'text-anchor': 'middle' }
+function labelOf(message: StoryMessage, n: number, layout: Layout, words: StoryWords): Drawn {
+  const middle = (layout.lane(message.from) + layout.lane(message.to)) / 2
+  const place = layout.isTight ? { x: layout.labelX, y: 4 } : { x: middle, y: -8, 'text-anchor': 'middle' }
   return drawn('text', { key: 'meaning', class: 'label meaning', ...place }, [
     drawn('tspan', { class: 'strong' }, String(n)),
-    drawn('tspan', { dx: SIDE_LABEL.afterNumber }, words.means(message, sheet.isTight)),
+    drawn('tspan', { dx: SIDE_LABEL.afterNumber }, words.means(message, layout.isTight)),
   ])
 }

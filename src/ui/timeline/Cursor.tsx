@@ -24,7 +24,7 @@ interface CursorProps extends Plot {
   readonly seenMs?: number
 }
 
-/** The bars after the cursor are pale, but not the labels behind their ends. */
+/** The cursor's line and time label, with an overlay that dims the bars from the cursor to `seenMs`. */
 export function CursorLine({ axis, left, width, at, seenMs = at }: CursorProps & { readonly at: number }): ReactNode {
   const words = useWords(TIMELINE_TEXTS)
   const x = axis.x(at)
@@ -70,7 +70,7 @@ export function MovingCursor(props: CursorProps): ReactNode {
   return <CursorLine {...props} at={at} />
 }
 
-/** `onHold`: the axis must stand still under a drag. */
+/** `onHold` reports the start and end of a drag, so that the parent can freeze the axis meanwhile. */
 export function Slider({ axis, left, onHold }: Plot & { readonly onHold: (isHeld: boolean) => void }): ReactNode {
   const { store, panels, playback } = useApp()
   const words = useWords()

@@ -1,4 +1,4 @@
-/** Explains a bar or a mark: as a tooltip, or after a click with why its task ended and a way to that moment. */
+/** Tooltip of a bar or mark. After a click it stays open, adds why the task ended, and links to that moment. */
 import type { Box, Glyph } from '#derive/timeline/scene.ts'
 import { endOf, endText } from '#derive/timeline/taskBars.ts'
 import { momentText, periodText } from '#derive/timeline/times.ts'

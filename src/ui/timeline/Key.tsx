@@ -1,4 +1,4 @@
-/** The key: the patterns on the screen in the play bar, and all of them in a dialog. */
+/** The timeline's legend (“key”): the play bar explains the visible patterns, and a dialog all of them. */
 import { TIMELINE_TEXTS } from '#content/locales/features/timeline.ts'
 import { type BarVariant, MARK_VARIANTS, type MarkVariant } from '#derive/timeline/types.ts'
 import { openDialog } from '#store/session/openPanels.ts'

@@ -8,7 +8,7 @@ import { drawRows, drawRuler } from './draw.ts'
 import { RULER_PX } from './height.ts'
 import styles from './picture.module.css'
 
-/** `id`: prefix of their ids. They have no owner's colour, so that all rows can share them. */
+/** SVG fill patterns, with `id` as the prefix of their ids. They use no app's colour, so all rows share them. */
 export function Patterns({ id }: { readonly id: string }): ReactNode {
   return (
     <defs>

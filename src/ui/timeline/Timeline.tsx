@@ -24,7 +24,7 @@ export { InlineKey } from './Key.tsx'
 /** Space beside the plot. On the left it holds the names; on a desktop it matches the left column. */
 const MARGINS = { desktop: [304, 28], tablet: [132, 28], phone: [92, 22] } as const
 
-/** Another scenario starts with the whole run and its own unfolding. */
+/** Resets the zoom and the unfolded rows when another scenario opens. */
 function useFreshView(): void {
   const { store } = useApp()
   useEffect(
@@ -45,7 +45,7 @@ export function Timeline({ screenSize }: { readonly screenSize: ScreenSize }): R
   const rows = useRows(sides, screenSize, height)
   const zoom = useStore(timelineView, (view) => view.zoom)
   const isLiveRun = useSession(isLive)
-  const [held, setHeld] = useState<Extent | null>(null)
+  const [frozenExtent, setFrozenExtent] = useState<Extent | null>(null)
   const ownExtent = useMemo(
     () =>
       extentOf(
@@ -54,7 +54,7 @@ export function Timeline({ screenSize }: { readonly screenSize: ScreenSize }): R
       ),
     [sides, isLiveRun],
   )
-  const extent = held ?? ownExtent
+  const extent = frozenExtent ?? ownExtent
   const [left, right] = MARGINS[screenSize]
   // The idle beginning of the run returns when the cursor goes there.
   const startMs = useSession(({ cursor }) => (cursor.at < extent.startMs ? 0 : extent.startMs))
@@ -80,7 +80,7 @@ export function Timeline({ screenSize }: { readonly screenSize: ScreenSize }): R
     >
       {screenSize === 'desktop' ? <ResizeEdge height={height} /> : null}
       <Tools isNarrow={screenSize !== 'desktop'} />
-      <Slider axis={axis} left={left} onHold={(isHeld) => setHeld(isHeld ? extent : null)} />
+      <Slider axis={axis} left={left} onHold={(isHeld) => setFrozenExtent(isHeld ? extent : null)} />
       <Tracks {...{ rows, sides, context, left, width, height }} />
       <MovingCursor {...{ axis, left, width, seenMs }} />
     </section>

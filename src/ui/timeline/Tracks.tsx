@@ -71,13 +71,15 @@ function useReveal(
   rows: readonly PlacedRow[],
   targets: readonly TimelineTarget[],
 ): void {
-  const held = rows.filter((row) => targets.some((target) => holdsTarget(row, target)))
+  const targetRows = rows.filter((row) => targets.some((target) => holdsTarget(row, target)))
   const reveal = useEffectEvent(() => {
     const view = area.current
-    if (!view || !held[0]) return
-    view.scrollTo({ top: Math.min(held[0].top, Math.max(view.scrollTop, heightOf(held) - view.clientHeight)) })
+    if (!view || !targetRows[0]) return
+    view.scrollTo({
+      top: Math.min(targetRows[0].top, Math.max(view.scrollTop, heightOf(targetRows) - view.clientHeight)),
+    })
   })
-  const key = `${held[0]?.row.key} ${held.length}`
+  const key = `${targetRows[0]?.row.key} ${targetRows.length}`
   useEffect(() => reveal(), [key])
 }
 
@@ -104,7 +106,7 @@ export function Tracks({ rows, sides, context, left, width, height }: TracksProp
   useEffect(() => timelineView.setState({ variants }), [variants])
   const [hovered, setHovered] = useState<Pointed | null>(null)
   const [clicked, setClicked] = useState<Pointed | null>(null)
-  // A card ends with the moment that it describes.
+  // A card is hidden once the run has advanced, because its text would be stale.
   const isCurrent = (one: Pointed | null): one is Pointed => sides.some(({ run }) => run === one?.run)
   const pointedBy = ({ clientX, clientY, currentTarget }: PointerEvent): Pointed | null => {
     const box = currentTarget.getBoundingClientRect()

@@ -23,7 +23,7 @@ export const SYMBOLS: Readonly<Record<MarkVariant | 'open' | 'closed', string>> 
   closed: 'M-2,-4v8l5,-4z',
 }
 
-/** Looks that have a pattern over their colour (`Patterns.tsx`). */
+/** Bar variants that have a pattern over their colour (`Patterns` in `Picture.tsx`). */
 const PATTERNED = ['missing', 'unhealthy', 'unconfirmed'] as const satisfies readonly BarVariant[]
 
 /** A rectangle, and how it is painted. */

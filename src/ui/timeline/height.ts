@@ -6,7 +6,7 @@ import { useOpenPanels, useSession } from '../widgets/context.ts'
 import type { ScreenSize } from '../widgets/media.ts'
 
 export const RULER_PX = 24
-/** The actions and two apps; a wide screen also has room for two outages. */
+/** Default height of the tracks: fits the actions and two apps, and on a wide screen also two outages. */
 const MIN_PX = { narrow: 66, wide: 102 }
 /** Part of a tall window that the tracks take. */
 const SHARE = 0.13

@@ -20,7 +20,7 @@ import { useMoment, usePast } from '../widgets/moment.ts'
 import { componentName, markerName, shortTask } from '../widgets/names.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
 
-/** A branch stores the furthest record only, but the cursor may have rested long after it. */
+/** The furthest time seen in each trace. `Branch.seen` has only the record; the cursor may have been much later. */
 const FURTHEST = new WeakMap<TraceStore, Cursor & { readonly cuts: number }>()
 
 function furthestOf(session: Session): Cursor {
@@ -34,7 +34,7 @@ function furthestOf(session: Session): Cursor {
   return { ordinal, at }
 }
 
-/** Changes only when the cursor passes it, and then a few times a second. */
+/** The furthest moment seen. Changes only when the cursor passes it, at most a few times a second. */
 function useFurthest(): Cursor {
   const { store } = useApp()
   useMoment()

@@ -13,7 +13,7 @@ function rescale(axis: TimeAxis, from: number, to: number, factor: number): void
   timelineView.setState({ zoom: windowBetween(axis, left, left + axis.width / factor) })
 }
 
-/** `left`: of the plot within the element. */
+/** `left`: offset of the plot from the element's left edge, px. */
 export function useWheelZoom(element: RefObject<HTMLElement | null>, axis: TimeAxis, left: number): void {
   useEffect(() => {
     const target = element.current
