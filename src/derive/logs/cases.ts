@@ -1,4 +1,7 @@
-/** The tasks and troubles of logs as chapters of the Overview. Tasks of one app with the same fate share a chapter. */
+/**
+ * Turns a `LogReport` into chapters of the diagram. Tasks of one app with the same outcome share a chapter. Step
+ * numbers are those of the twelve steps of a launch (docs/reference/launch-steps.md).
+ */
 import type { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import type { Say } from '#content/locales/words.ts'
 import { adviceFor, nextLogFor } from '#model/logs/patterns/advice.ts'
@@ -17,7 +20,7 @@ import { quoteOf } from './quotes.ts'
 
 export type SayLogs = Say<typeof LOGS_TEXTS.en>
 
-/** One task, or a trouble that names none. */
+/** What one diagram shows: a task, or a finding that belongs to no known task. */
 export interface LogCase {
   readonly name: string
   readonly task: LoggedTask | null
@@ -36,7 +39,7 @@ export function printedTime({ text }: LogLine): string {
   return (own ?? /(\d\d:\d\d:\d\d)/.exec(text))?.[1]?.replace(',', '.') ?? ''
 }
 
-/** The step at which a stated trouble stopped the launch; 0 if it came later, or none is stated. */
+/** The step at which the case's finding stopped the launch; 0 if there is no finding or it did not stop the launch. */
 export function brokenStep({ finding, task }: LogCase): number {
   const step = finding ? CAUSES[finding.cause].step : 0
   const hasStarted = task?.updates.some(({ state }) => state === 'TASK_RUNNING' || state === 'TASK_STARTING')
@@ -53,7 +56,7 @@ export function placeOf(say: SayLogs, report: LogReport, { file, line }: LogLine
 }
 
 export function troubleOf(say: SayLogs, { cause, isGuess }: Finding): string {
-  // Marathon's line about any mismatch does not even suggest which one.
+  // This guess comes from a line that Marathon prints for any declined offer, so no specific cause is named.
   if (isGuess && cause === 'insufficient-resources') return say('noMatch')
   return isGuess ? say('unproven', { trouble: say(cause) }) : say(cause)
 }
@@ -117,7 +120,7 @@ function chapterOf(say: SayLogs, cases: LogChapter['cases'], index: number): Log
   }
 }
 
-/** In the order of their first lines: the clocks of different hosts cannot be compared. */
+/** Chapters are sorted by file and line, not by time: the clocks of different hosts cannot be compared. */
 export function logChapters(say: SayLogs, report: LogReport): readonly LogChapter[] {
   const groups = new Map<string, [LogCase, ...LogCase[]]>()
   for (const task of report.tasks) {
@@ -132,7 +135,7 @@ export function logChapters(say: SayLogs, report: LogReport): readonly LogChapte
     ])
     if (!groups.get(key)?.push(one)) groups.set(key, [one])
   }
-  const loose = report.findings.map((finding): LogChapter['cases'] => {
+  const withoutTask = report.findings.map((finding): LogChapter['cases'] => {
     const { step: upTo, isOfCluster, isDecline } = CAUSES[finding.cause]
     const steps = Object.fromEntries(Object.entries(report.steps).filter(([step]) => Number(step) < upTo))
     const unnamed =
@@ -140,9 +143,9 @@ export function logChapters(say: SayLogs, report: LogReport): readonly LogChapte
     return [{ name: finding.app ?? say(unnamed), task: null, finding, steps, first: finding.line }]
   })
   const [seen] = Object.values(report.steps)
-  if (groups.size + loose.length === 0 && seen)
-    loose.push([{ name: say('cluster'), task: null, finding: null, steps: report.steps, first: seen }])
-  return [...groups.values(), ...loose]
+  if (groups.size + withoutTask.length === 0 && seen)
+    withoutTask.push([{ name: say('cluster'), task: null, finding: null, steps: report.steps, first: seen }])
+  return [...groups.values(), ...withoutTask]
     .sort(([a], [b]) => a.first.file - b.first.file || a.first.line - b.first.line)
     .map((cases, index) => chapterOf(say, cases, index))
 }

@@ -3,7 +3,7 @@ import type { LogLine } from '#model/logs/report.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
 
 const MAX_QUOTE = 320
-/** Of a longer quote, the beginning tells what failed and the end why. */
+/** Characters kept from the start of an overlong quote, which tells what failed. The rest comes from its end. */
 const QUOTE_HEAD = 100
 
 /** The executor prints `docker run` with the task's whole environment. */
@@ -24,7 +24,9 @@ export function quoteOf({ line: { text }, offset }: { readonly line: LogLine; re
     .replace(/('docker (?:-H \S+ )?run ).*(': exit)/, '$1…$2')
     .trim()
   const count = (mark: string): number => words.split(mark).length - 1
-  const isUnopened = words.endsWith(')') ? count(')') > count('(') : words.endsWith("'") && count("'") % 2 === 1
-  const quote = isUnopened ? words.slice(0, -1) : words
+  const endsWithStrayCloser = words.endsWith(')')
+    ? count(')') > count('(')
+    : words.endsWith("'") && count("'") % 2 === 1
+  const quote = endsWithStrayCloser ? words.slice(0, -1) : words
   return quote.length > MAX_QUOTE ? `${quote.slice(0, QUOTE_HEAD)} … ${quote.slice(QUOTE_HEAD - MAX_QUOTE)}` : quote
 }

@@ -1,4 +1,4 @@
-/** One task on the twelve steps, in the order of cause: the printed times come from different clocks. */
+/** Builds the diagram rows of one logged task, in launch-step order: the printed times come from different clocks. */
 import { CAUSES, FAILED_STATES, type LoggedUpdate, type LogLine, stateRank } from '#model/logs/report.ts'
 import type { Hop, LaneId, Row } from '../overview/chapter.ts'
 import { brokenStep, type LogCase, printedTime, type SayLogs, troubleOf } from './cases.ts'
@@ -10,7 +10,7 @@ export interface LogRow extends Row {
 const SCHEDULER = 'framework:scheduler'
 
 /** Sender and receiver of steps 1 to 12. */
-const ENDS: readonly (readonly [LaneId, LaneId])[] = [
+const STEP_ENDPOINTS: readonly (readonly [LaneId, LaneId])[] = [
   [SCHEDULER, 'master'],
   ['master', SCHEDULER],
   [SCHEDULER, 'master'],
@@ -26,7 +26,7 @@ const ENDS: readonly (readonly [LaneId, LaneId])[] = [
 ]
 
 function hopOf(step: number, fate: Hop['fate']): Hop {
-  const [from, to] = ENDS[step - 1] as (typeof ENDS)[number]
+  const [from, to] = STEP_ENDPOINTS[step - 1] as (typeof STEP_ENDPOINTS)[number]
   return { from, to, step, fate }
 }
 
@@ -82,7 +82,7 @@ export function logRows(say: SayLogs, one: LogCase): readonly LogRow[] {
     statuses.push(rowOf(say, say('step.status'), { id: 'status', shape: 'status', hops, lines: [] }))
   }
   if (finding) {
-    const lane = ENDS[broken - 1]?.[0] ?? 'agents'
+    const lane = STEP_ENDPOINTS[broken - 1]?.[0] ?? 'agents'
     const note = rowOf(say, troubleOf(say, finding), {
       id: 'cause',
       shape: 'note',

@@ -1,4 +1,4 @@
-/** What was read, and what was not understood, in sentences. */
+/** Sentences that summarize a log report: how much was read, and which errors no pattern explains. */
 import type { ReadLogs } from '#model/logs/readLogs.ts'
 import { isProven, type LogReport, MAX_TASKS, type UnexplainedError } from '#model/logs/report.ts'
 import { placeOf, type SayLogs } from './cases.ts'
@@ -13,7 +13,7 @@ function quoted(say: SayLogs, report: LogReport, error: UnexplainedError): strin
   return say('quote', { place: placeOf(say, report, error.line), quote: quoteOf(error) })
 }
 
-/** What may matter besides the troubles: those that ended, and warnings if no cause is proven. */
+/** Side notes: problems from which the cluster recovered and, if no cause is proven, the last unexplained warning. */
 export function remarksOn(say: SayLogs, report: LogReport): readonly string[] {
   const { ended, warning, evidence } = report
   const over = ended.map(({ cause, line }) => say('ended', { trouble: say(cause), place: placeOf(say, report, line) }))
@@ -47,7 +47,7 @@ export interface UnexplainedSummary {
   readonly headline: string
   /** One for each kind; fatal ones first. */
   readonly quotes: readonly string[]
-  /** Whether they come before everything else, because no cause is proven. */
+  /** Whether these errors are shown before everything else, because no cause is proven. */
   readonly isFirst: boolean
 }
 

@@ -38,7 +38,7 @@ export interface Advice {
 
 const advice = (key: AdviceKey, params: Advice['params'] = {}): Advice => ({ key, params })
 
-const shown = (value: unknown): string => (JSON.stringify(value) ?? '').slice(0, 80)
+const previewOf = (value: unknown): string => (JSON.stringify(value) ?? '').slice(0, 80)
 
 /** Most similar id that Marathon accepts: lower case, with dashes for forbidden characters. */
 export function nearestId(id: string): string {
@@ -49,7 +49,7 @@ export function nearestId(id: string): string {
     .join('/')
 }
 
-function ofText(value: string, path: string, error: string): Advice | null {
+function adviceForString(value: string, path: string, error: string): Advice | null {
   const [placeholder] = findJsonDeviations(JSON.stringify(value)).placeholders
   if (placeholder) return advice('placeholder', { name: placeholder.text })
   const number = value.trim() !== '' && Number.isFinite(Number(value))
@@ -88,8 +88,8 @@ const BY_WORDS: readonly (readonly [string, AdviceKey])[] = [
  * there is none.
  */
 export function adviceFor(path: string, error: string, value: unknown): Advice | null {
-  const own = typeof value === 'string' ? ofText(value, path, error) : null
-  if (own) return own
+  const stringAdvice = typeof value === 'string' ? adviceForString(value, path, error) : null
+  if (stringAdvice) return stringAdvice
   const missing = /^'([^']+)' is undefined on object/.exec(error)?.[1]
   if (missing !== undefined) return advice('missing', { name: missing })
   if (error === 'error.path.missing') return advice('missing', { name: path.split('/').at(-1) ?? '' })
@@ -105,5 +105,5 @@ export function adviceFor(path: string, error: string, value: unknown): Advice |
   )
     return advice('quote', { value: JSON.stringify(String(value)) })
   const key = BY_ERROR[error]
-  return key === undefined ? null : advice(key, { value: shown(value) })
+  return key === undefined ? null : advice(key, { value: previewOf(value) })
 }

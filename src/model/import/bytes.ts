@@ -18,7 +18,7 @@ export function textOfBytes(bytes: Uint8Array): Result<string, Refused> {
   if (utf16) return ok(decoderOf(utf16).decode(bytes.subarray(0, bytes.length & ~1)))
   const known = SIGNATURES.find(({ first }) => first.every((byte, i) => bytes[i] === byte))
   if (known) return err({ why: 'binary', what: known.what })
-  return bytes.subarray(0, LOOKED_AT).includes(0) ? err({ why: 'binary', what: 'no text' }) : utf8(bytes)
+  return bytes.subarray(0, SNIFF_BYTES).includes(0) ? err({ why: 'binary', what: 'no text' }) : utf8(bytes)
 }
 
 const SIGNATURES = [
@@ -30,7 +30,7 @@ const SIGNATURES = [
 ] as const
 
 /** Number of bytes inspected to distinguish text from binary data. */
-const LOOKED_AT = 4096
+const SNIFF_BYTES = 4096
 
 /** Detects UTF-16, also without a byte order mark: JSON begins with two ASCII characters. Source: RFC 4627, section 3. */
 export function utf16Of([a, b, c, d]: Uint8Array): string | null {

@@ -17,7 +17,7 @@ export interface ReadFile {
   readonly found: Recognised
   /** For YAML and posts: the file's own line for an offset in `text`. */
   readonly lineAt?: (offset: number) => number
-  /** For a document in a post: its first line, and the post's text if that has a log too. */
+  /** For a document found in a mail or issue (post.ts): its first line, and the whole text if that has a log too. */
   readonly post?: { readonly line: number; readonly log: string | null }
 }
 
@@ -38,10 +38,10 @@ const MB = 1024 * 1024
 /** The YAML parser needs about a second and 100 MB for each MB. */
 const MAX_YAML_MB = 4
 /** Bytes that are enough to tell JSON from a log. */
-const HEAD = 512
+const SNIFF_BYTES = 512
 
 const DOCUMENT_NAME = /\.(?:json[5c]?|ya?ml)(?:\.gz)?$/i
-/** Names of templates, and names that say nothing. */
+/** Files that may or may not hold a document: templates, `.js`, `.txt`, and names without an extension. */
 const VAGUE_NAME = /\.(?:js|txt|template|tmpl|tpl|j2)$|(?:^|[/\\])[^./\\]+$/i
 const UNNEEDED_NAME = /\.(?:log|service|output|gz|tgz|xz|bz2|zip|jar|png|jpe?g|pdf|md|html)$/i
 
@@ -53,7 +53,7 @@ function startsWith(bytes: Uint8Array, ...first: readonly number[]): boolean {
 async function isNeeded({ name, size, bytes }: Input): Promise<boolean> {
   if (DOCUMENT_NAME.test(name) || (VAGUE_NAME.test(name) && size <= MB)) return true
   if (UNNEEDED_NAME.test(name)) return false
-  const head = await bytes(0, Math.min(size, HEAD)).catch(() => new Uint8Array())
+  const head = await bytes(0, Math.min(size, SNIFF_BYTES)).catch(() => new Uint8Array())
   const ascii = String.fromCharCode(...head.filter((byte) => byte > 0 && byte < 128))
   return /^\s*(?:\[\s*)?\{\s*"/.test(ascii)
 }
@@ -121,8 +121,8 @@ class FileCollector implements ReadFiles {
 
   async open(input: Input, isZipped = false): Promise<void> {
     // An archive within an archive stays closed: it would have to be unpacked as a whole.
-    const isClosed = input.isInside && (isZipped || !/\.zip$/i.test(input.name))
-    const head = isClosed ? new Uint8Array() : await input.bytes(0, Math.min(input.size, 4))
+    const skipsZipCheck = input.isInside && (isZipped || !/\.zip$/i.test(input.name))
+    const head = skipsZipCheck ? new Uint8Array() : await input.bytes(0, Math.min(input.size, 4))
     if (startsWith(head, 0x50, 0x4b, 3, 4) || startsWith(head, 0x50, 0x4b, 5, 6)) {
       const { filesInZip } = await import('./archives.ts')
       for (const file of await filesInZip(input)) await this.attempt(file, () => this.open(file, true))

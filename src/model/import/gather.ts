@@ -51,12 +51,12 @@ function noteUnused({ name, found }: Named, notes: Notes): void {
 
 /** Combined scenario, or null if no document is a cluster, an app, a pod or a group. */
 export function gathered(files: readonly Named[], notes = new Notes()): Gathered | null {
-  const document = combined(files, notes)
+  const document = buildScenario(files, notes)
   const found = files.map((file) => file.found)
   return document && { document: withEvidence(document, found, notes), notes }
 }
 
-function combined(files: readonly Named[], notes: Notes): ScenarioDocument | null {
+function buildScenario(files: readonly Named[], notes: Notes): ScenarioDocument | null {
   const cluster = clusterIn(files, notes)
   for (const file of files) if (podsOf(file.found).length === 0) noteUnused(file, notes)
   const waiting = waitingApps(partsOf(files, 'queue'), notes)
@@ -102,20 +102,20 @@ function clusterIn(files: readonly Named[], notes: Notes): DumpedCluster | null 
     ...partsOf(files, 'summary', 'slaves', 'frameworks'),
   ]
   const dumps = answers.map(readAnswer)
-  const [first, ...rest] = [...dumps].sort((a, b) => b.agents.length - a.agents.length || tasksIn(b) - tasksIn(a))
+  const [first, ...rest] = [...dumps].sort((a, b) => b.agents.length - a.agents.length || countTasks(b) - countTasks(a))
   if (!first) return null
   const known = new Set(first.agents.map(({ id }) => id))
   const others = dumps.flatMap(({ agents }, n) => (agents.some(({ id }) => !known.has(id)) ? [answers[n]] : []))
   for (const { name, found } of files)
     if (found.kind === 'cluster' && others.includes(found.value)) notes.add('otherAgents', name)
-  return rest.reduce(joined, first)
+  return rest.reduce(mergeClusters, first)
 }
 
-function tasksIn({ frameworks }: DumpedCluster): number {
+function countTasks({ frameworks }: DumpedCluster): number {
   return frameworks.reduce((sum, { tasks }) => sum + tasks.length, 0)
 }
 
-function joined(one: DumpedCluster, other: DumpedCluster): DumpedCluster {
+function mergeClusters(one: DumpedCluster, other: DumpedCluster): DumpedCluster {
   const known = new Map(other.agents.map((agent) => [agent.id, agent]))
   const agents = one.agents.map((agent): DumpedAgent => {
     const more = known.get(agent.id)
@@ -123,7 +123,7 @@ function joined(one: DumpedCluster, other: DumpedCluster): DumpedCluster {
       ? { ...agent, total: more.total, reserved: more.reserved }
       : agent
   })
-  const frameworks = tasksIn(one) === 0 && tasksIn(other) > 0 ? other.frameworks : one.frameworks
+  const frameworks = countTasks(one) === 0 && countTasks(other) > 0 ? other.frameworks : one.frameworks
   return {
     ...one,
     agents: agents.length === 0 ? other.agents : agents,

@@ -16,13 +16,13 @@ interface Platform {
 }
 
 /** A browser unpacks each piece at once, and a piece can grow a thousandfold. */
-const PIECE = 1 << 14
-/** The most that deflate can reach. */
+const PIECE_BYTES = 1 << 14
+/** The highest compression ratio that deflate can reach. */
 const MAX_RATIO = 1032
 
 type Source = AsyncIterable<Uint8Array> | Iterable<Uint8Array>
 
-const HEADER = 10
+const HEADER_BYTES = 10
 /** The values of the byte OS in a header: FAT, Unix, Macintosh, TOPS-20, NTFS, macOS, unknown. */
 const SYSTEMS = [0, 3, 7, 10, 11, 19, 255]
 
@@ -32,7 +32,7 @@ const SYSTEMS = [0, 3, 7, 10, 11, 19, 255]
  */
 function isMemberStart(bytes: Uint8Array, at: number): boolean {
   if (bytes[at + 1] !== 0x8b || bytes[at + 2] !== 8) return false
-  const [flags = 0, , , , time = 0, level = 0, system = 0] = bytes.subarray(at + 3, at + HEADER)
+  const [flags = 0, , , , time = 0, level = 0, system = 0] = bytes.subarray(at + 3, at + HEADER_BYTES)
   return flags < 32 && time < 128 && [0, 2, 4].includes(level) && SYSTEMS.includes(system)
 }
 
@@ -42,7 +42,7 @@ async function* splitAtMembers(source: Source): AsyncGenerator<Uint8Array | null
   let [held, isFirst]: [Uint8Array, boolean] = [new Uint8Array(), true]
   for await (const chunk of source) {
     const bytes = joinBytes([held, chunk])
-    const end = Math.max(0, bytes.length - HEADER)
+    const end = Math.max(0, bytes.length - HEADER_BYTES)
     let from = 0
     for (let at = bytes.indexOf(0x1f, isFirst ? 1 : 0); at >= 0 && at < end; at = bytes.indexOf(0x1f, at + 1)) {
       if (!isMemberStart(bytes, at)) continue
@@ -76,7 +76,7 @@ async function* gunzippedMember(source: Source): AsyncGenerator<Uint8Array> {
   const [reader, writer] = [readable.getReader(), writable.getWriter()]
   const feed = async (): Promise<void> => {
     for await (const bytes of source)
-      for (let at = 0; at < bytes.length; at += PIECE) await writer.write(bytes.subarray(at, at + PIECE))
+      for (let at = 0; at < bytes.length; at += PIECE_BYTES) await writer.write(bytes.subarray(at, at + PIECE_BYTES))
     await writer.close()
   }
   // The reader reports the error.

@@ -14,6 +14,7 @@ export interface Placeholder {
   readonly isQuoted: boolean
 }
 
+/** The places at which a text that is nearly JSON deviates from it. */
 export interface Near {
   /** Offsets of commas before a closing brace or bracket. */
   readonly commas: readonly number[]
@@ -26,7 +27,7 @@ const PART =
   /"(?:[^"\\]|\\[\s\S])*"?|\/\/[^\n]*|\/\*[\s\S]*?(?:\*\/|$)|#[^\n]*|\$\{[^{}"\n]*\}|\{\{[^{}"\n]*\}\}|<%[^"\n]*?%>|,|[\]}]|\s+|[^"/#${<,\]}\s]+|[\s\S]/g
 const PLACEHOLDER = /\$\{([^{}\n]*)\}|\{\{([^{}\n]*)\}\}|<%=?([^\n]*?)%>/g
 
-function named({ 0: text, 1: a, 2: b, 3: c }: RegExpMatchArray): { readonly text: string; readonly name: string } {
+function parse({ 0: text, 1: a, 2: b, 3: c }: RegExpMatchArray): { readonly text: string; readonly name: string } {
   return { text, name: (a ?? b ?? c ?? '').trim() }
 }
 
@@ -49,12 +50,12 @@ export function findJsonDeviations(text: string): Near {
     const isQuoted = first === '"'
     if (!isQuoted && !/^(?:\$\{|\{\{|<%)/.test(part)) continue
     for (const found of part.matchAll(PLACEHOLDER))
-      placeholders.push({ ...named(found), from: from + found.index, isQuoted })
+      placeholders.push({ ...parse(found), from: from + found.index, isQuoted })
   }
   return { commas, comments, placeholders }
 }
 
-function blanked(text: string, ranges: readonly { readonly from: number; readonly to: number }[]): string {
+function blankOut(text: string, ranges: readonly { readonly from: number; readonly to: number }[]): string {
   let at = 0
   let out = ''
   for (const { from, to } of [...ranges].sort((a, b) => a.from - b.from)) {
@@ -67,7 +68,7 @@ function blanked(text: string, ranges: readonly { readonly from: number; readonl
 /** Text without comments and without commas before a closing bracket. */
 export function repairJson(text: string): string {
   const { commas, comments } = findJsonDeviations(text)
-  const plain = blanked(text, [...comments, ...commas.map((from) => ({ from, to: from + 1 }))])
+  const plain = blankOut(text, [...comments, ...commas.map((from) => ({ from, to: from + 1 }))])
   return plain.replace(/[^\S\n]+$/gm, '')
 }
 
@@ -84,10 +85,10 @@ export function fillPlaceholders(text: string, values: Readonly<Record<string, s
   for (const { from, text: written, name, isQuoted } of placeholders) {
     const value = Object.hasOwn(values, name) ? values[name] : undefined
     if (value === undefined) continue
-    out += text.slice(at, from) + (isQuoted ? JSON.stringify(value).slice(1, -1) : bare(value))
+    out += text.slice(at, from) + (isQuoted ? JSON.stringify(value).slice(1, -1) : asJsonValue(value))
     at = from + written.length
   }
   return out + text.slice(at)
 }
 
-const bare = (value: string): string => (parseOrUndefined(value) === undefined ? JSON.stringify(value) : value)
+const asJsonValue = (value: string): string => (parseOrUndefined(value) === undefined ? JSON.stringify(value) : value)

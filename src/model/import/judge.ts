@@ -24,6 +24,7 @@ export interface AppError {
   readonly offset: number
   /** Marathon's path within the app; empty for the whole document. */
   readonly path: string
+  /** Marathon's error message. */
   readonly words: string
   readonly advice: Advice | null
 }
@@ -66,8 +67,8 @@ function judgeInvalidJson(text: string, found: Extract<Recognised, { kind: 'notJ
   const known = causesOf(found.near)
   const causes = known.length > 0 ? known : [{ at: offset, advice: text[offset] === '\u00A0' ? NO_BREAK_SPACE : null }]
   const problems = causes.map(({ at, advice }) => ({ line: lineOf(text, at), offset: at, path: '', words, advice }))
-  const readable = repairJson(text)
-  return { found, problems, apps: hasRunSpecs(recogniseText(readable)) ? judgeApps(readable, cluster) : [] }
+  const repaired = repairJson(text)
+  return { found, problems, apps: hasRunSpecs(recogniseText(repaired)) ? judgeApps(repaired, cluster) : [] }
 }
 
 interface Cause {
@@ -85,15 +86,15 @@ function causesOf({ commas, comments, placeholders }: Near): readonly Cause[] {
 }
 
 function judgeApps(text: string, cluster: ClusterView): readonly JudgedApp[] {
-  const taken: App[] = [...cluster.apps]
+  const acceptedApps: App[] = [...cluster.apps]
   const pods = [...cluster.pods]
   const offsetOf = offsetsIn(text)
   const members = membersOf(JSON.parse(text)).filter(({ kind }) => kind !== 'group')
   return members.map((member): JudgedApp => {
     const { document: app, path } = member
-    const read = parseRunSpec(asWritten(app), { ...cluster, apps: taken, pods })
+    const read = parseRunSpec(asWritten(app), { ...cluster, apps: acceptedApps, pods })
     if (read.ok && read.value.pod) pods.push(read.value.id)
-    else if (read.ok) taken.push(read.value)
+    else if (read.ok) acceptedApps.push(read.value)
     const id = typeof app['id'] === 'string' ? app['id'] : ''
     if (read.ok) return { id: read.value.id, app: read.value, problems: [], member }
     const problems = appErrorsOf(read.error, app, cluster).map(({ parts, ...problem }) => {

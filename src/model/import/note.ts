@@ -40,7 +40,7 @@ export interface Note {
   readonly params: Readonly<Record<string, string | number>>
 }
 
-/** Notes about tasks and agents, of which a dump can have thousands. They always name only the first. */
+/** Notes about tasks and agents, of which a dump can have thousands. They list at most `FIRST_FEW` names. */
 const COUNTED: ReadonlySet<NoteKey> = new Set([
   'taskTooLarge',
   'taskUnreadable',

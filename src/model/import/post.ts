@@ -1,6 +1,6 @@
 /** Finds the documents in a post: a mail, an issue or a chat message, with prose, fences and logs around them. */
 
-/** A longer text is a file, not a post. */
+/** Texts with more characters than this are not searched for embedded documents. */
 export const MAX_POST = 1024 * 1024
 
 export interface PostedDocument {
@@ -12,7 +12,7 @@ export interface PostedDocument {
   readonly isYaml: boolean
 }
 
-/** Markdown, Jira and HTML. */
+/** A line that opens or closes a code block in Markdown, Jira or HTML. */
 const FENCE = /^[ \t]{0,3}(?:```+|~~~+|\{(?:code|noformat)[^}\n]*\}|<\/?pre>)[ \w-]*$/gm
 const KEYS = 'cmd|args|container|containers|cpus|mem|instances|apps|groups|agents|slaves|queue'
 const JSON_KEY = new RegExp(`"(?:${KEYS})"\\s*:`)
@@ -21,7 +21,7 @@ const YAML_KEY = new RegExp(`^[ -]*(?:${KEYS}):`, 'm')
 const JSON_START = /(?:\[\s*)?\{\s*(?:"|\/[/*])/g
 const TOKEN = /"(?:[^"\\\n]|\\.)*"|[{}[\]]/g
 /** A line of a log or an event may quote an app, but is no document. */
-const LOGGED = /\d\d:\d\d:\d\d|^data: /
+const LOG_LINE = /\d\d:\d\d:\d\d|^data: /
 /** A line that no JSON file has: it begins with words, or with the time of a log entry. */
 const PROSE = /^[ \t]*(?:\p{L}[^\s"]* +\S|\p{L}+[,:]\s*$|[^\p{ASCII}\s]|\[?\d{4}-\d\d-\d\d)/mu
 
@@ -29,7 +29,7 @@ const PROSE = /^[ \t]*(?:\p{L}[^\s"]* +\S|\p{L}+[,:]\s*$|[^\p{ASCII}\s]|\[?\d{4}
 const GREETING = /^\s*(?:[@*]*\p{L}{2}|\d+[.)] )/u
 
 /** Undoes what web pages and mail programs do to a document. Spaces in strings stay. */
-function plain(post: string): string {
+function undoMailFormatting(post: string): string {
   const lines = post.replace(/\r\n?/g, '\n').replace(/^(?:> ?)+/gm, '')
   const quoted = /[{,]\s*“\w+”\s*:/.test(lines) ? lines.replace(/[“”]/g, '"') : lines
   return quoted.replace(/"(?:[^"\\\n]|\\.)*"|\u00A0/g, (part) => (part.length === 1 ? ' ' : part))
@@ -53,7 +53,7 @@ function jsonRanges(text: string): readonly Range[] {
   JSON_START.lastIndex = 0
   for (let start = JSON_START.exec(text); start; start = JSON_START.exec(text)) {
     const before = text.slice(Math.max(0, start.index - 500), start.index).split('\n')
-    if (LOGGED.test(before.at(-1) ?? '')) {
+    if (LOG_LINE.test(before.at(-1) ?? '')) {
       JSON_START.lastIndex = text.indexOf('\n', start.index) + 1 || text.length
       continue
     }
@@ -71,19 +71,19 @@ const isYaml = (block: string): boolean =>
   /^[ -]*(?:id|apps|agents):/m.test(block) &&
   YAML_KEY.test(block)
 
-/** None if the text is one document, however broken, or has none. */
+/** The documents embedded in a post. Empty if the whole text is itself a document, even a malformed one. */
 export function documentsInPost(given: string): readonly PostedDocument[] {
   if (given.length > MAX_POST) return []
-  const post = plain(given)
+  const post = undoMailFormatting(given)
   const blocks = post.split(FENCE)
   if (blocks.length === 1 && isYaml(post)) return []
   const documents: PostedDocument[] = []
   let [line, hasProse] = [1, blocks.length > 1]
-  const take = (text: string, kind: 'prose' | 'json' | 'yaml'): void => {
+  const consume = (text: string, kind: 'prose' | 'json' | 'yaml'): void => {
     const id = /(?:"id"\s*|^[ -]*id):\s*["']?([^\s"',]+)/m.exec(text)?.[1] ?? ''
-    const own = text.replace(/^\n+/, '')
+    const trimmed = text.replace(/^\n+/, '')
     if (kind === 'prose') hasProse ||= PROSE.test(text)
-    else documents.push({ text: own, line: line + text.length - own.length, id, isYaml: kind === 'yaml' })
+    else documents.push({ text: trimmed, line: line + text.length - trimmed.length, id, isYaml: kind === 'yaml' })
     line += text.split('\n').length - 1
   }
   for (const block of blocks) {
@@ -91,10 +91,10 @@ export function documentsInPost(given: string): readonly PostedDocument[] {
     for (const [from, to] of isYaml(block) ? [] : jsonRanges(block)) {
       if (!isDocument(block.slice(from, to))) continue
       hasProse ||= at === 0 && GREETING.test(block)
-      take(block.slice(at, from), 'prose')
-      take(block.slice(from, (at = to)), 'json')
+      consume(block.slice(at, from), 'prose')
+      consume(block.slice(from, (at = to)), 'json')
     }
-    take(block.slice(at), isYaml(block) ? 'yaml' : 'prose')
+    consume(block.slice(at), isYaml(block) ? 'yaml' : 'prose')
   }
   return hasProse ? documents : []
 }

@@ -10,6 +10,7 @@ import { findJsonDeviations, type Near } from './jsonDeviations.ts'
 /** Answers of a Mesos master, and of Marathon's queue and info endpoints. */
 export type ClusterPart = 'state' | 'summary' | 'slaves' | 'frameworks' | 'roles' | 'getState' | 'queue' | 'info'
 
+/** Formats that are recognised, but are neither apps, groups, cluster dumps nor scenarios. */
 export type Foreign = 'pod' | 'job' | 'chronos' | 'compose' | 'kubernetes' | 'tasks' | 'bcs' | 'log'
 
 export type Recognised =
@@ -81,14 +82,15 @@ function recogniseList(value: readonly unknown[]): Recognised {
  * frameworks.
  */
 function scenarioIn(value: ForeignDocument): Recognised | null {
-  const hasOwn = 'agents' in value || 'frameworks' in value
+  const hasScenarioKeys = 'agents' in value || 'frameworks' in value
   const isScenario =
-    (hasOwn && !('slaves' in value) && !isAnswer(value)) || (value['version'] === 1 && !('id' in value))
+    (hasScenarioKeys && !('slaves' in value) && !isMasterResponse(value)) ||
+    (value['version'] === 1 && !('id' in value))
   return isScenario ? { kind: 'scenario', value } : null
 }
 
 /** Recognises the answer to `GET /frameworks` of a master. */
-function isAnswer(value: ForeignDocument): boolean {
+function isMasterResponse(value: ForeignDocument): boolean {
   return 'completed_frameworks' in value || 'get_agents' in value
 }
 

@@ -1,4 +1,4 @@
-/** Collects tasks and troubles from the entries of logs. Memory grows with the number of tasks, not of lines. */
+/** Builds a `LogReport` (report.ts) from the entries of logs. Memory grows with the number of tasks, not of lines. */
 import { EntryReader } from './entries.ts'
 import { Findings, isExit } from './findings.ts'
 import { type LineMatch, looksLikeLog, matchLine } from './matchLine.ts'
@@ -23,7 +23,7 @@ import {
 } from './report.ts'
 import { UnexplainedErrors } from './unexplained.ts'
 
-/** Characters that are kept of a line that states no trouble. */
+/** A stored line is cut to this length, unless it matches a cause or an error pattern. */
 const MAX_KEPT = 1200
 /** Lines that the master prints about a subscription and its first offers. */
 const SUBSCRIPTION_LINES = 12
@@ -34,7 +34,7 @@ const OFFER_LINE = /(?:[{}]|(?:^|\s)[a-z_]+: (?:".*"|[\w.]+))\s*$/
 
 type Groups = LineMatch['groups']
 
-/** An entry while it is read. `line` makes the copy that is kept. */
+/** The log entry being read. `line()` copies the text for the report, and is called only if the entry is stored. */
 interface Entry {
   readonly file: number
   readonly text: string
@@ -62,7 +62,7 @@ export class LogCollector {
   private readonly files: LogFile[] = []
   private readonly tasks = new Map<string, LoggedTask>()
   private readonly executors = new Map<string, Set<LoggedTask>>()
-  /** By the UUID in their ids: Marathon names instances, not tasks. Filled when it first does. */
+  /** Tasks by the UUID in their ids, since Marathon logs instance ids. Filled from `unindexed` on demand. */
   private readonly instances = new Map<string, Set<LoggedTask>>()
   private readonly unindexed: LoggedTask[] = []
   private readonly findings = new Findings()
@@ -82,7 +82,7 @@ export class LogCollector {
   private isKilling = false
   /** The last line with `isContext`, until the scheduler subscribes again. */
   private context: string | undefined
-  /** A trouble whose offer is printed in the following lines. */
+  /** A declined offer that Marathon prints over several lines; `text` collects them until `closeOffer`. */
   private offer: { readonly match: LineMatch; readonly entry: Entry; text: string } | null = null
   /** For patterns with `minLines`: the number of matching lines so far, by the pattern's rank and the task's id. */
   private repeats = new Map<string, number>()
@@ -129,9 +129,9 @@ export class LogCollector {
     const { step, error } = found
     // A known status line is read as a whole, not by its bare state.
     const cause = step && found.cause?.rule.cause === 'task-failed' ? null : found.cause
-    let kept: LogLine | null = null
+    let cachedLine: LogLine | null = null
     const line = (): LogLine =>
-      (kept ??= { file, line: number, text: detached(found.cause || error ? text : text.slice(0, MAX_KEPT)) })
+      (cachedLine ??= { file, line: number, text: detached(found.cause || error ? text : text.slice(0, MAX_KEPT)) })
     const isHarmless = error?.groups['harmless'] !== undefined
     if (error && !isHarmless && !cause && !step?.groups['state'] && !step?.rule.confirms && !step?.rule.isContext)
       this.errors.add(text, error.index, line)
@@ -154,7 +154,7 @@ export class LogCollector {
     return true
   }
 
-  /** An offer that is too small proves the cause that its first line only suggests. */
+  /** Reports the collected offer. If its amounts show a shortage, the guessed cause becomes a certain one. */
   private closeOffer(): void {
     if (!this.offer) return
     const { match, entry, text } = this.offer
@@ -164,7 +164,7 @@ export class LogCollector {
     else this.readTrouble(match, [], undefined, entry)
   }
 
-  /** Counts the line of a guess about a task, and returns whether the task has had enough of them. */
+  /** Counts a match of the pattern for this task, and returns whether the pattern's `minLines` is reached. */
   private isRepeated({ rule: { minLines = 1 }, rank }: LineMatch, { id }: LoggedTask): boolean {
     if (minLines === 1) return true
     const count = (this.repeats.get(`${rank} ${id}`) ?? 0) + 1
@@ -172,7 +172,7 @@ export class LogCollector {
     return count >= minLines
   }
 
-  /** `own`, `state`: the tasks and the state of a status line. */
+  /** Records the finding of a matched line. If it is a status line too, `own` and `state` are its tasks and state. */
   private readTrouble(
     match: LineMatch,
     own: readonly LoggedTask[],
@@ -220,8 +220,8 @@ export class LogCollector {
     const { 1: line, 3: decline, 6: accept } = this.recent
     if (finding.cause !== 'scheduler-disconnected' || !line || finding.line.line - line.line > SUBSCRIPTION_LINES)
       return finding
-    const isHeard = [decline, accept].some((call) => call && call.line > line.line)
-    return isHeard ? finding : { ...finding, cause: 'scheduler-not-registered', isGuess: true }
+    const hasCalledMaster = [decline, accept].some((call) => call && call.line > line.line)
+    return hasCalledMaster ? finding : { ...finding, cause: 'scheduler-not-registered', isGuess: true }
   }
 
   private readStep(rule: LinePattern, groups: Groups, entry: Entry): readonly LoggedTask[] {
@@ -300,7 +300,7 @@ export class LogCollector {
       this.findings.end(isHealthy ? 'taskHealthy' : 'taskEnded', { file, text: task.id }, [task])
   }
 
-  /** The known tasks with an id, or of the executor or the instance with it. */
+  /** Resolves the id of a task, an executor or a Marathon instance to known tasks. */
   private tasksNamed(id: string | undefined): readonly LoggedTask[] {
     if (id === undefined) return []
     const task = this.tasks.get(id)

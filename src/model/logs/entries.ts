@@ -6,7 +6,7 @@ import { MAX_ENTRY } from './report.ts'
 const TAIL = 1000
 /** Characters from which the kind of wrapping is guessed. */
 const SAMPLE = 32_768
-/** Stray line breaks come from pasting. Past this line a text is a file, and is not searched for them. */
+/** Stray line breaks come from pasting, and pasted logs are short: after this many lines, none are looked for. */
 const MAX_PASTED_LINES = 2000
 const SPACE = 32
 
@@ -14,26 +14,26 @@ const SPACE = 32
 const COLOUR = /(?:\u001B|#033|\^\[)\[[\d;]*[mK]/g
 const COLOUR_STARTS = ['\u001B', '#033', '^[']
 /** The time with which glog, Marathon, syslog and journald begin an entry; Compose's prefix; an event; a fence; a gap. */
-const BEGINNING = /^.{0,60}?\d\d:\d\d:\d\d|^[\w.-]+ +\| |^[\s>]*(?:event:|data:|\{"|```|~~~|\.\.\.|$)/
+const ENTRY_START = /^.{0,60}?\d\d:\d\d:\d\d|^[\w.-]+ +\| |^[\s>]*(?:event:|data:|\{"|```|~~~|\.\.\.|$)/
 const QUOTED = /^(?:> ?)+/
 const TIME = /\d\d:\d\d:\d\d/
 const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/
 
-/** `stray`: some lines may be broken, by no rule. */
+/** How long lines were wrapped: at a fixed width, between `words`, at arbitrary places (`stray`), or not (null). */
 type Wrapping = { readonly width: number; readonly indent: number } | 'words' | 'stray' | null
 
-function shortened(line: string): string {
+function truncateMiddle(line: string): string {
   return line.length > MAX_ENTRY ? `${line.slice(0, MAX_ENTRY - TAIL - 3)} … ${line.slice(-TAIL)}` : line
 }
 
 /** Undoes what web pages and mail programs do to spaces and quotes. */
-function plain(text: string): string {
+function normalizeTypography(text: string): string {
   return text.replaceAll('\u00A0', ' ').replace(/[‘’]/g, "'")
 }
 
 /** Old executors print their messages without a time. */
 function beginsEntry(line: string): boolean {
-  if (BEGINNING.test(line)) return true
+  if (ENTRY_START.test(line)) return true
   const step = matchLine(line)?.step
   return step?.rule.program === 'executor' && step.index === line.search(/[^\s>]/)
 }
@@ -108,17 +108,17 @@ export class EntryReader {
     if (this.wrapping === undefined && text.length < SAMPLE && !isLast) return
     if (this.wrapping === undefined) {
       const sample = text.slice(0, SAMPLE)
-      this.isFromWeb = plain(sample) !== sample
-      this.wrapping = wrappingOf(plain(sample))
+      this.isFromWeb = normalizeTypography(sample) !== sample
+      this.wrapping = wrappingOf(normalizeTypography(sample))
     }
-    if (this.isFromWeb) text = plain(text)
+    if (this.isFromWeb) text = normalizeTypography(text)
     // A carriage return at the end may be half of a line break.
     const held = !isLast && text.endsWith('\r') ? '\r' : ''
     const whole = held === '' ? text : text.slice(0, -1)
     const hasColours = COLOUR_STARTS.some((start) => whole.includes(start))
     const lines = whole.split(whole.includes('\r') ? /\r\n?|\n/ : '\n')
     const last = lines.pop() as string
-    this.rest = shortened(last) + held
+    this.rest = truncateMiddle(last) + held
     for (const line of lines) this.add(line, hasColours)
     if (!isLast) return
     if (last !== '') this.add(last, hasColours)
@@ -131,7 +131,7 @@ export class EntryReader {
       this.flush()
       this.wrapping = null
     }
-    const cut = shortened(raw)
+    const cut = truncateMiddle(raw)
     const line = hasColours ? cut.replace(COLOUR, '') : cut
     const count = line.charCodeAt(0) > SPACE || line.trim() !== '' ? 1 : 0
     this.blankLines += 1 - count
@@ -148,7 +148,7 @@ export class EntryReader {
     this.open = { text: line, line: this.lines, count, lastLength: line.length }
   }
 
-  /** The open entry with a line added; null if it begins another one. */
+  /** The text of the current entry with `line` appended; null if `line` begins a new entry. */
   private continuation({ text, lastLength }: { text: string; lastLength: number }, line: string): string | null {
     const { wrapping } = this
     if (typeof wrapping === 'object' && wrapping?.width === lastLength) {
@@ -156,7 +156,7 @@ export class EntryReader {
         /^\s*(?:[IWEF]\d{4} |\[\d{4}-|\w{3} [ \d]\d )\S*\s?\d\d:\d\d:/.test(line) && text.length > wrapping.width
       return isOwnEntry || /^(?:```|~~~)/.test(line) ? null : text + line.slice(wrapping.indent)
     }
-    if (BEGINNING.test(line)) return null
+    if (ENTRY_START.test(line)) return null
     const words = line.replace(QUOTED, '').trim()
     if (splitsWord(text, words)) return text + words
     // The lines of a stack trace or of a printed message are indented, and many.

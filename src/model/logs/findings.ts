@@ -1,4 +1,4 @@
-/** Keeps the troubles that logs state, drops those that later lines show to be over, and names the main one. */
+/** Stores the problems ("troubles") that `LogCollector` finds, drops those that recover, and picks the main cause. */
 import { causesEndedBy, type Recovery } from './patterns/recoveries.ts'
 import {
   CAUSES,
@@ -54,7 +54,7 @@ interface Unattributed {
 }
 
 /** A line that shows troubles to be over. */
-interface Ending {
+interface RecoveryLine {
   readonly file: number
   /** The line or id in which a trouble's subject must occur; null if the line ends the troubles of all subjects. */
   readonly text: string | null
@@ -62,11 +62,11 @@ interface Ending {
 
 const byRank = (a: Finding, b: Finding): number => findingRank(a) - findingRank(b)
 
-const hasEndedWell = ({ updates }: LoggedTask): boolean =>
+const endedWithoutFailure = ({ updates }: LoggedTask): boolean =>
   updates.some(({ state }) => isTerminal(state) && !FAILED_STATES.has(state))
 
 /** Whether a text names a subject: agent `S1` is not `S10`, and Marathon's instance has the UUID of its task. */
-function names(text: string, subject: string): boolean {
+function mentions(text: string, subject: string): boolean {
   const id = MARATHON_ID.exec(subject)?.[2] ?? subject
   for (let at = text.indexOf(id); at >= 0; at = text.indexOf(id, at + 1))
     if (!/\w/.test(text.charAt(at + id.length))) return true
@@ -136,7 +136,7 @@ export class Findings {
     return { ...unnamed, app: finding.app }
   }
 
-  /** A failed status whose line states no known cause. `offset`: of its message, else of its state. */
+  /** Records a failed status with no known cause. `offset`: where its message, or else its state, is in the line. */
   addFailure(task: LoggedTask, state: string, seen: { line: LogLine; offset: number; hasMessage: boolean }): void {
     const { line, offset, hasMessage } = seen
     const known = task.finding?.cause === 'update-unacknowledged' ? null : task.finding
@@ -155,7 +155,7 @@ export class Findings {
         : { cause, line, offset, app: task.app, isGuess: false }
   }
 
-  /** A line that makes guessed causes more likely. */
+  /** Counts one confirming line towards the `minLines` of the pending guesses with these causes. */
   confirm(causes: readonly LogCause[]): void {
     for (const cause of causes)
       for (const unattributed of this.unattributed.get(cause)?.values() ?? []) unattributed.missing -= 1
@@ -172,7 +172,7 @@ export class Findings {
    * Only a line of the same log ends a trouble: another log may be older, or of another host. The exception is the end
    * of a task, which comes after all of its troubles.
    */
-  end(recovery: Recovery, { file, text }: Ending, tasks: readonly LoggedTask[]): void {
+  end(recovery: Recovery, { file, text }: RecoveryLine, tasks: readonly LoggedTask[]): void {
     for (const cause of causesEndedBy(recovery)) {
       for (const task of tasks) {
         if (task.finding?.cause !== cause || task.finding.isFinal) continue
@@ -185,7 +185,7 @@ export class Findings {
       if (!this.unattributed.has(cause)) continue
       this.drop(cause, ({ finding, subject, isFinal }) => {
         const isOver =
-          !isFinal && finding.line.file === file && (subject === null || text === null || names(text, subject))
+          !isFinal && finding.line.file === file && (subject === null || text === null || mentions(text, subject))
         if (isOver) this.noteEnded(finding)
         return isOver
       })
@@ -205,7 +205,7 @@ export class Findings {
       })
   }
 
-  /** Offers that did not fit are no trouble once the app has a new task. */
+  /** Drops the findings about declined or stale offers once the app has a new task. */
   launched(app: string | null): void {
     for (const cause of causesEndedBy('taskLaunched'))
       this.drop(cause, ({ finding }) => app === null || (finding.app ?? app) === app)
@@ -223,25 +223,25 @@ export class Findings {
     steps: StepLines,
   ): Pick<LogReport, 'findings' | 'cause' | 'evidence' | 'ended'> {
     for (const task of tasks)
-      if (task.finding && hasEndedWell(task) && (isExit(task.finding) || isRepeatedKill(task.finding)))
+      if (task.finding && endedWithoutFailure(task) && (isExit(task.finding) || isRepeatedKill(task.finding)))
         task.finding = null
     const ofTasks = tasks.flatMap(({ finding }) => finding ?? [])
-    const counted = [...this.unattributed.values()]
+    const confirmed = [...this.unattributed.values()]
       .flatMap((all) => [...all.values()])
       .filter(({ missing }) => missing <= 0)
-    const holds = ({ finding: { cause }, subject }: Unattributed): boolean => {
+    const stillApplies = ({ finding: { cause }, subject }: Unattributed): boolean => {
       if (cause.endsWith('-not-registered')) return subject !== null || tasks.length === 0
       if (cause === 'no-agents') return steps[1] !== undefined && tasks.length === 0
       // A line that has only a failed state adds nothing if another line gives the reason.
       if (cause === 'task-failed')
-        return ofTasks.length === 0 && !counted.some(({ finding }) => explainsFailure(finding))
+        return ofTasks.length === 0 && !confirmed.some(({ finding }) => explainsFailure(finding))
       if (cause === 'scheduler-gone' || cause === 'scheduler-disconnected' || cause === 'executor-exited')
-        return tasks.length === 0 || !tasks.every(hasEndedWell)
+        return tasks.length === 0 || !tasks.every(endedWithoutFailure)
       return true
     }
-    const held = counted.filter(holds).map(({ finding }) => finding)
-    const unattributed = held
-      .filter((one) => !held.some(({ cause }) => CONSEQUENCE_OF[one.cause]?.includes(cause)))
+    const applicable = confirmed.filter(stillApplies).map(({ finding }) => finding)
+    const unattributed = applicable
+      .filter((one) => !applicable.some(({ cause }) => CONSEQUENCE_OF[one.cause]?.includes(cause)))
       .sort(byRank)
     const all = [...ofTasks, ...unattributed].sort(byRank)
     const cause = all[0]?.cause ?? null

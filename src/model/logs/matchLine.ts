@@ -15,7 +15,7 @@ type Kind = keyof typeof TABLES
 
 const KEY_LENGTH = 4
 const SLOT_BITS = 16
-/** Characters of a beginning that the tree has; they tell nearly all patterns apart. */
+/** Depth of the prefix tree; this many characters tell nearly all patterns apart. */
 const MAX_DEPTH = 20
 const NO_GROUPS = {}
 /** The line that was matched last, one byte for each character: these are read several times faster than a text. */
@@ -92,7 +92,7 @@ for (const kind of ['step', 'cause', 'error'] as const)
 
 export interface LineMatch {
   readonly rule: LinePattern
-  /** Position in its table, and in the line. */
+  /** `rank`: the pattern's position in its table; lower wins. `index`: the offset of the match in the line. */
   readonly rank: number
   readonly index: number
   readonly groups: Readonly<Partial<Record<string, string>>>
@@ -142,7 +142,7 @@ const WORDS: ReadonlySet<string> = new Set([
 
 export const isPatternWord = (word: string): boolean => WORDS.has(word)
 
-const OWN_LINE =
+const MESOS_OR_MARATHON_LINE =
   /\b(?:master|slave|sched|exec|executor|hierarchical|containerizer|fetcher)\.[ch]pp:\d+\]|\b[IWEF]\d{4,8} [\d:.]{15} +\d+ \w+\.[ch]pp:\d+\]|mesosphere\.(?:marathon|chaos)\.|akka:\/\/marathon|\d\d:\d\d:\d\d.{1,80}(?:org\.apache\.mesos\.|(?:mesos-(?:master|slave|agent)|marathon)\[\d+\]: )/
 
 /**
@@ -153,7 +153,7 @@ export function looksLikeLog(text: string, isPost = false): boolean {
   const head = text.slice(0, 65_536)
   const isLogged = /^.{0,4000}"(?:eventType|log|MESSAGE|@timestamp)"/.test(head.trimStart())
   if (!isPost && /^\s*(?:\[\s*)?\{\s*["/}]/.test(head) && !isLogged) return false
-  if (OWN_LINE.test(head)) return true
+  if (MESOS_OR_MARATHON_LINE.test(head)) return true
   if (!isPost && /^[ -]{0,20}(?:id|agents|apps): /m.test(head.slice(0, 2000)) && !head.includes('"eventType"'))
     return false
   return head.split('\n').some((one) => {

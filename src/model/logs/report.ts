@@ -1,4 +1,7 @@
-/** What logs tell about launches, as plain data. */
+/**
+ * The result of reading logs, as plain data. A "trouble" is a problem that a log line reports, stored as a `Finding`.
+ * Step numbers are those of the twelve steps of a launch (docs/reference/launch-steps.md).
+ */
 
 /** All causes in order of priority: of those that logs state, the first one is the main cause. */
 const TABLE = {
@@ -50,7 +53,7 @@ export type LogCause = keyof typeof TABLE
 interface CauseFacts {
   /** The step at which the trouble stops a launch; 0 if it comes after the launch. */
   readonly step: number
-  /** The log that tells more. */
+  /** The log or page that the user should read next. */
   readonly nextLog: (typeof TABLE)[LogCause]['nextLog']
   /** Set if Marathon declines an offer for this reason. */
   readonly isDecline?: true
@@ -82,7 +85,7 @@ export interface Finding {
   readonly app: string | null
   /** Whether the line only suggests the cause. */
   readonly isGuess: boolean
-  /** Whether no later line ends it. */
+  /** Whether the finding stays even if a later line shows recovery. */
   readonly isFinal?: boolean
   /** Other lines that tell its reason: Marathon's "Disconnected" before its exit, or the offer that it quotes. */
   readonly context?: string
@@ -90,7 +93,7 @@ export interface Finding {
 
 /** Errors of one kind that no pattern explains. */
 export interface UnexplainedError {
-  /** The first of them. */
+  /** The first line with this kind of error. */
   readonly line: LogLine
   /** Where in the line's text its message begins. */
   readonly offset: number
@@ -106,7 +109,7 @@ export interface LoggedUpdate {
   readonly first: LogLine
   /** Steps 9 to 12. */
   readonly steps: StepLines
-  /** Step at which the update began, if the agent (10) or the master (11) made it. */
+  /** The update's first step, which tells who created it: the executor (9), the agent (10) or the master (11). */
   origin: 9 | 10 | 11
 }
 
@@ -176,7 +179,7 @@ export const isTerminal = (state: string): boolean => stateRank(state) === 5
 
 const FIRST_UNKNOWN = LOG_CAUSES.indexOf('task-failed')
 
-/** Lower numbers explain more. A guess comes after every stated cause of a failure. */
+/** Sort key: the finding with the lowest rank is the main one. A guess follows every stated cause of a failure. */
 export function findingRank({ cause, isGuess }: Pick<Finding, 'cause' | 'isGuess'>): number {
   const rank = LOG_CAUSES.indexOf(cause)
   if (!isGuess) return rank

@@ -11,7 +11,7 @@ const [SPACE, QUOTE, SLASH, NINE, OPEN, CLOSE] = [32, 39, 47, 57, 91, 93]
 const SEVERITY =
   /\b([IWEF])\d{4}(?:\d{4})? \d\d:[\d:.]+(?: +\d+)?(?: \S+:\d+\])? *|(?:\b|_)(TRACE|DEBUG|INFO|WARN|WARNING|ERROR|SEVERE|FATAL)\b[\]: ]*/
 const FATAL = /^(?:EXIT with status|ABORT: |Check failed|\*\*\* Aborted|terminate called|panic: )/
-/** "I get an ERROR", in a post. */
+/** Matches prose around a pasted log, such as "I get an ERROR". */
 const PROSE = /^(?:[A-Za-z',.]+ ){2,}(?:ERROR|FATAL|SEVERE|WARN)/
 
 /**
@@ -27,14 +27,14 @@ function kindOf(from: number, to: number): number {
     const closer = bytes[k] === QUOTE ? QUOTE : bytes[k] === OPEN ? CLOSE : 0
     if (closer !== 0) for (k += 1; k < to && bytes[k] !== closer;) k += 1
     let isVariable = closer !== 0
-    let longer = kind
+    let hashWithWord = kind
     for (; k < to && bytes[k] !== SPACE; k += 1) {
       const code = bytes[k] as number
       if (code <= NINE && code >= SLASH) isVariable = true
-      longer = (Math.imul(longer, 31) + code) | 0
+      hashWithWord = (Math.imul(hashWithWord, 31) + code) | 0
     }
     if (isVariable) continue
-    kind = longer
+    kind = hashWithWord
     length += k - start + 1
   }
   // Maps find small integers faster.
@@ -44,7 +44,7 @@ function kindOf(from: number, to: number): number {
 export class UnexplainedErrors {
   private readonly kinds = new Map<number, UnexplainedError>()
   private lines = 0
-  /** Only the last one is quoted, so its line is copied at the end. */
+  /** The latest warning. Only the last warning is quoted, so its line is not copied until `report`. */
   private warning: { line: () => LogLine; offset: number; count: number } | null = null
 
   /** `index`: where the mark of an error was found in the text, which `matchLine` has just read. */

@@ -1,4 +1,4 @@
-/** Warnings about a constraint that names an agent by its id. It is met here, but on a real cluster the app waits. */
+/** Warns of a constraint that names an agent by its id: the simulation matches it, but a real cluster would not. */
 import { fieldOf, listOf } from '#base/json.ts'
 import { appsInGroup } from '../import/apps.ts'
 import { prepareConstraints } from '../marathon/constraints.ts'

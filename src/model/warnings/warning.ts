@@ -39,6 +39,7 @@ export function warning(code: WarningCode, path: string, params: Warning['params
   return { code, path, params }
 }
 
+/** The parameter for a "did you mean" suggestion; empty if there is none. */
 export function meant(name: string | null): Warning['params'] {
   return name === null ? {} : { meant: name }
 }

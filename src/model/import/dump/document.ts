@@ -49,7 +49,7 @@ interface AgentSlot {
   readonly freeResources: FreeResources
   readonly tasks: RunningDocument[]
   readonly executors: ExecutorDocument[]
-  /** Resources of the assigned tasks and executors, by name only. */
+  /** Resources of the assigned tasks and executors, summed without their roles. */
   held: Resources
 }
 
@@ -62,7 +62,7 @@ interface Owner {
 
 /** Time at which inactive agents and frameworks of the dump become inactive: all are registered by then. */
 const SETTLED_MS = 4000
-const AFTERWARDS_MS = 6000
+const DRAIN_AND_KILL_MS = 6000
 
 export function scenarioOf(cluster: DumpedCluster, beside: Beside, notes: Notes): ScenarioDocument {
   const names = new Names()
@@ -70,7 +70,7 @@ export function scenarioOf(cluster: DumpedCluster, beside: Beside, notes: Notes)
     const id = names.idFor(framework.name || framework.id)
     return { framework, id, role: framework.roles[0] ?? '*', tasks: [] }
   })
-  const places = new Map(
+  const slots = new Map(
     cluster.agents.map((agent): [string, AgentSlot] => {
       const id = names.idFor(agent.hostname || agent.id)
       return [
@@ -79,67 +79,67 @@ export function scenarioOf(cluster: DumpedCluster, beside: Beside, notes: Notes)
       ]
     }),
   )
-  for (const owner of owners) putAll(owner, places, notes)
-  const rest = takeRest(owners, places, names, notes)
-  const actions = [...agentActions(places.values(), notes), ...frameworkActions(owners, notes)]
+  for (const owner of owners) assignTasksAndExecutors(owner, slots, notes)
+  const rest = addPlaceholderTasks(owners, slots, names, notes)
+  const actions = [...agentActions(slots.values(), notes), ...frameworkActions(owners, notes)]
   const roles = Object.entries(beside.roles)
   const saved = appsByMarathon(cluster.frameworks, beside, notes)
-  for (const { agent, id } of places.values())
+  for (const { agent, id } of slots.values())
     if (scalarMilli(agent.total, 'cpus') === 0 || scalarMilli(agent.total, 'mem') === 0) notes.add('emptyAgent', id)
   return {
     version: 1,
     title: cluster.name || 'A cluster',
     ...masterOf(cluster),
     ...(roles.length === 0 ? {} : { roles: beside.roles }),
-    agents: [...places.values()].map(agentDocument),
+    agents: [...slots.values()].map(agentDocument),
     frameworks: [...owners.map((owner) => frameworkDocument(owner, saved.get(owner.framework), notes)), ...rest],
     ...(actions.length === 0 ? {} : { actions: actions.sort((a, b) => a.atMs - b.atMs) }),
   }
 }
 
-function putAll(owner: Owner, places: ReadonlyMap<string, AgentSlot>, notes: Notes): void {
+function assignTasksAndExecutors(owner: Owner, slots: ReadonlyMap<string, AgentSlot>, notes: Notes): void {
   // Not all versions of the master name an executor's type.
   const ofPods = new Set(owner.framework.tasks.flatMap(({ id, executorId }) => (parsePodTaskId(id) ? executorId : [])))
   for (const executor of owner.framework.executors) {
     const isDefault = executor.isDefault || ofPods.has(executor.id)
-    putExecutor(owner, { ...executor, isDefault }, places.get(executor.agentId), notes)
+    assignExecutor(owner, { ...executor, isDefault }, slots.get(executor.agentId), notes)
   }
   for (const id of owner.framework.unreachable) notes.add('unreachable', id)
   const seen = new Set<string>()
   for (const task of owner.framework.tasks) {
-    const place = places.get(task.agentId)
-    if (place && !seen.has(task.id)) putTask(owner, task, place, notes)
+    const slot = slots.get(task.agentId)
+    if (slot && !seen.has(task.id)) assignTask(owner, task, slot, notes)
     else notes.add('taskWithoutAgent', task.id)
     seen.add(task.id)
   }
 }
 
-function putExecutor(owner: Owner, executor: DumpedExecutor, place: AgentSlot | undefined, notes: Notes): void {
+function assignExecutor(owner: Owner, executor: DumpedExecutor, slot: AgentSlot | undefined, notes: Notes): void {
   const role = executor.role || owner.role
-  const held = place?.freeResources.take(executor.resources, role)
-  if (!place || !held) return notes.add(place ? 'taskTooLarge' : 'taskWithoutAgent', executor.id)
-  place.executors.push({
+  const held = slot?.freeResources.take(executor.resources, role)
+  if (!slot || !held) return notes.add(slot ? 'taskTooLarge' : 'taskWithoutAgent', executor.id)
+  slot.executors.push({
     id: executor.id,
     framework: owner.id,
     ...(held.length === 0 ? {} : { resources: formatResources(held) }),
     ...(role === owner.role ? {} : { role }),
     ...(executor.isDefault ? { type: 'DEFAULT' } : {}),
   })
-  place.held = addResources(place.held, withRole(held, '*'))
+  slot.held = addResources(slot.held, withRole(held, '*'))
 }
 
 function isTaskId(id: string): boolean {
   return id.length <= LONGEST_TASK_ID && badTaskId(id) === null
 }
 
-function putTask(owner: Owner, task: DumpedTask, place: AgentSlot, notes: Notes): void {
+function assignTask(owner: Owner, task: DumpedTask, slot: AgentSlot, notes: Notes): void {
   const state = RUNNING_STATES.find((one) => one === task.state)
   const role = task.role || owner.role
   if (state === undefined || !isTaskId(task.id)) return notes.add('taskUnreadable', task.id)
   // A task that has ended and waits for its acknowledgement uses no resources.
-  const held = isTerminal(state) ? task.resources : place.freeResources.take(task.resources, role)
+  const held = isTerminal(state) ? task.resources : slot.freeResources.take(task.resources, role)
   if (!held) return notes.add('taskTooLarge', task.id)
-  place.tasks.push({
+  slot.tasks.push({
     id: task.id,
     framework: owner.id,
     ...(task.name === task.id || task.name === '' ? {} : { name: task.name }),
@@ -150,34 +150,36 @@ function putTask(owner: Owner, task: DumpedTask, place: AgentSlot, notes: Notes)
     ...(task.image === '' ? {} : { image: task.image }),
   })
   if (isTerminal(state)) return
-  const executor = place.executors.find(({ id, framework }) => id === task.executorId && framework === owner.id)
+  const executor = slot.executors.find(({ id, framework }) => id === task.executorId && framework === owner.id)
   owner.tasks.push({ task, held, executor: executor?.resources ? resourcesOf(executor.resources) : NO_RESOURCES })
-  place.held = addResources(place.held, withRole(held, '*'))
+  slot.held = addResources(slot.held, withRole(held, '*'))
 }
 
 /** Adds a task for the used resources that no dumped task explains: a summary, or `/slaves` alone, lists no tasks. */
-function takeRest(
+function addPlaceholderTasks(
   owners: readonly Owner[],
-  places: ReadonlyMap<string, AgentSlot>,
+  slots: ReadonlyMap<string, AgentSlot>,
   names: Names,
   notes: Notes,
 ): readonly FrameworkDocument[] {
-  let nobody: string | null = null
-  for (const place of places.values()) {
-    const { agent, freeResources } = place
+  let placeholderId: string | null = null
+  for (const slot of slots.values()) {
+    const { agent, freeResources } = slot
     const rest =
-      agent.used && subtractResources(agent.used, place.held).filter(({ milli, ranges }) => ranges || milli > 10)
+      agent.used && subtractResources(agent.used, slot.held).filter(({ milli, ranges }) => ranges || milli > 10)
     if (!rest || rest.length === 0) continue
     const owner = owners.find(({ framework }) => agent.frameworkIds.includes(framework.id))
     const role = owner?.role ?? freeResources.left.find((resource) => resource.role !== '*')?.role ?? '*'
     const held = freeResources.take(rest, role)
     if (!held) continue
-    nobody ??= owner ? null : names.idFor('in-use')
-    const id = `in-use-on-${place.id}`
-    place.tasks.push({ id, framework: owner?.id ?? nobody ?? '', resources: formatResources(held), role })
-    notes.add('usedWithoutTasks', place.id)
+    placeholderId ??= owner ? null : names.idFor('in-use')
+    const id = `in-use-on-${slot.id}`
+    slot.tasks.push({ id, framework: owner?.id ?? placeholderId ?? '', resources: formatResources(held), role })
+    notes.add('usedWithoutTasks', slot.id)
   }
-  return nobody === null ? [] : [{ id: nobody, kind: 'batch', checkpoint: true, failoverTimeoutMs: 604_800_000 }]
+  return placeholderId === null
+    ? []
+    : [{ id: placeholderId, kind: 'batch', checkpoint: true, failoverTimeoutMs: 604_800_000 }]
 }
 
 function agentDocument({ agent, id, tasks, executors }: AgentSlot): AgentDocument {
@@ -225,9 +227,9 @@ function frameworkDocument(owner: Owner, saved: SavedApps | undefined, notes: No
   }
 }
 
-function* agentActions(places: Iterable<AgentSlot>, notes: Notes): Generator<Action> {
-  for (const { agent, id: on } of places) {
-    if (agent.draining) yield { atMs: AFTERWARDS_MS, do: 'drainAgent', agent: on }
+function* agentActions(slots: Iterable<AgentSlot>, notes: Notes): Generator<Action> {
+  for (const { agent, id: on } of slots) {
+    if (agent.draining) yield { atMs: DRAIN_AND_KILL_MS, do: 'drainAgent', agent: on }
     if (agent.deactivated) yield { atMs: SETTLED_MS, do: 'deactivateAgent', agent: on }
     else if (!agent.active) {
       yield { atMs: SETTLED_MS, do: 'crashAgent', agent: on }
@@ -242,6 +244,6 @@ function* frameworkActions(owners: readonly Owner[], notes: Notes): Generator<Ac
     if (!framework.active && tasks.length === 0) yield { atMs: SETTLED_MS, do: 'crashScheduler', framework: id }
     for (const { task } of tasks)
       if (task.state === 'TASK_KILLING' && framework.active)
-        yield { atMs: AFTERWARDS_MS, do: 'killTask', framework: id, task: task.id }
+        yield { atMs: DRAIN_AND_KILL_MS, do: 'killTask', framework: id, task: task.id }
   }
 }

@@ -15,7 +15,7 @@ import type { Notes } from '../note.ts'
 import { amountsOf, guessedPod } from './guessedPod.ts'
 import type { HeldTask } from './types.ts'
 
-function guessed(id: string, tasks: readonly HeldTask[], role: string): ForeignDocument {
+function guessedApp(id: string, tasks: readonly HeldTask[], role: string): ForeignDocument {
   const { held, task } = tasks.at(-1) as HeldTask
   const ports = countRanges(portRanges(held))
   const { cpus, mem, disk, gpus } = amountsOf(held)
@@ -66,10 +66,10 @@ export function appsOf(
     }
   }
   const listed = new Set(apps.map(({ id }) => canonicalPath(String(id))))
-  for (const [id, own] of running) {
+  for (const [id, appTasks] of running) {
     if (listed.has(id)) continue
-    const ofPod = own.filter(({ task }) => parsePodTaskId(task.id) !== null)
-    apps.push(ofPod.length > 0 ? guessedPod(id, ofPod, role) : guessed(id, own, role))
+    const ofPod = appTasks.filter(({ task }) => parsePodTaskId(task.id) !== null)
+    apps.push(ofPod.length > 0 ? guessedPod(id, ofPod, role) : guessedApp(id, appTasks, role))
     if (saved.size > 0) notes.add('appGuessed', id)
   }
   return apps

@@ -1,7 +1,7 @@
 /** Converts names of a real cluster to unique ids of components, without reserved characters. */
 import { OWN_IDS } from '../../scenario/leaves.ts'
 
-const LONGEST = 90
+const MAX_ID_LENGTH = 90
 
 export class Names {
   readonly #taken = new Set<string>(OWN_IDS)
@@ -12,7 +12,7 @@ export class Names {
       name
         .replace(/[:@/#~\s\p{Cc}]+/gu, '-')
         .replace(/^-+|-+$/g, '')
-        .slice(0, LONGEST) || 'unnamed'
+        .slice(0, MAX_ID_LENGTH) || 'unnamed'
     let id = plain
     for (let n = 2; this.#taken.has(id); n += 1) id = `${plain}-${n}`
     this.#taken.add(id)

@@ -53,16 +53,16 @@ function attributesOf(value: Fields): Readonly<Record<string, string>> {
  */
 function unreservedOf(agent: Fields): Resources {
   const all = listAt(agent, 'unreserved_resources_full')
-  const kept = all.flatMap((entry) => {
+  const withSources = all.flatMap((entry) => {
     const source = sourceIn(entry['disk'])
     return protobufs([entry]).map((resource) => (source === undefined ? resource : { ...resource, source }))
   })
   const reserved = Object.values(docAt(agent, 'reserved_resources_full')).flatMap(protobufs)
-  const plain = scalarMilli(
-    [...kept, ...reserved].filter(({ source }) => source === undefined),
+  const rootDiskMilli = scalarMilli(
+    [...withSources, ...reserved].filter(({ source }) => source === undefined),
     'disk',
   )
-  return scalarMilli(amounts(agent['used_resources']), 'disk') > plain ? protobufs(all) : kept
+  return scalarMilli(amounts(agent['used_resources']), 'disk') > rootDiskMilli ? protobufs(all) : withSources
 }
 
 /** Total resources, with reservations if the answer lists them; masters before 0.26 only return the sum. */
@@ -123,10 +123,10 @@ function frameworkOf(framework: Fields): DumpedFramework {
 /** Separates unreachable tasks, which older masters list among the others. */
 function tasksOf(listed: readonly Fields[], away: readonly Fields[]): Pick<DumpedFramework, 'tasks' | 'unreachable'> {
   const all = listed.map(taskOf)
-  const isAway = ({ state }: DumpedTask): boolean => state === 'TASK_UNREACHABLE'
+  const isUnreachable = ({ state }: DumpedTask): boolean => state === 'TASK_UNREACHABLE'
   return {
-    tasks: all.filter((task) => !isAway(task)),
-    unreachable: [...all.filter(isAway), ...away.map(taskOf)].map(({ id }) => id),
+    tasks: all.filter((task) => !isUnreachable(task)),
+    unreachable: [...all.filter(isUnreachable), ...away.map(taskOf)].map(({ id }) => id),
   }
 }
 

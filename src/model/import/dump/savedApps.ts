@@ -27,7 +27,7 @@ function appOf(taskId: string): string | null {
   return app !== undefined && isPathText(app) ? app : null
 }
 
-/** A Marathon has task ids in its format, and is known by its name, its id or the tasks of saved apps. */
+/** A framework is a Marathon if all task ids have Marathon's format, and its name, id or a saved app confirms it. */
 function asMarathon(framework: DumpedFramework, saved: SavedByMarathon): Marathon | null {
   const { id, name, tasks } = framework
   if (!tasks.every((task) => appOf(task.id) !== null)) return null

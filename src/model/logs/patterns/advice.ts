@@ -1,4 +1,4 @@
-/** Advice, each with the words that justify it. Without them a trouble gets only its explanation. */
+/** Chooses advice for a finding by the wording of its log line. Without a match, only the cause is explained. */
 import { CAUSES, type Finding, type LogCause } from '../report.ts'
 
 const START = ['container-start-failed'] as const

@@ -1,4 +1,4 @@
-/** Troubles of masters, agents and schedulers, before any task. */
+/** Log patterns for failures of masters, agents and schedulers. A row is [pattern, source file, example line]. */
 import { guessed, guessedFrom, stated, type TroublePattern } from './pattern.ts'
 
 export const CLUSTER_TROUBLES: readonly TroublePattern[] = [

@@ -1,4 +1,4 @@
-/** Troubles from the master's check of a task to the registration of its executor: steps 7 and 8. */
+/** Log patterns for failures from task validation to executor registration. Rows: [pattern, source file, example]. */
 import { guessed, stated, type TroublePattern } from './pattern.ts'
 
 export const LAUNCH_TROUBLES: readonly TroublePattern[] = [

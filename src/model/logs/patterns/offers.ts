@@ -1,4 +1,4 @@
-/** Reasons for which Marathon refuses an app or declines offers: steps 4 to 6. */
+/** Log patterns for Marathon refusing an app or declining offers. A row is [pattern, source file, example line]. */
 import { guessed, stated, type TroublePattern } from './pattern.ts'
 
 export const OFFER_TROUBLES: readonly TroublePattern[] = [

@@ -10,7 +10,7 @@ export interface LinePattern {
   /** Without named groups, a match is only tested, which is faster. */
   readonly hasGroups: boolean
   readonly program: Program | null
-  /** Number among the twelve steps. */
+  /** The launch step, 1 to 12, that the line belongs to (docs/reference/launch-steps.md). */
   readonly step?: number
   /** What this line shows to work, which ends earlier troubles. */
   readonly shows?: Recovery
@@ -31,7 +31,7 @@ export interface LinePattern {
 
 export interface TroublePattern extends LinePattern {
   readonly cause: LogCause
-  /** The file that prints it; with a version, if the last release has no such text. */
+  /** The source file that prints the line; with a version, if the last release no longer has the text. */
   readonly source: string
   readonly example: string
 }
@@ -54,15 +54,16 @@ const PLACEHOLDERS: Readonly<Record<string, string>> = {
   '<N>': `[1-9]\\d*`,
 }
 
-type More = Omit<LinePattern, 'pattern' | 'hasGroups' | 'program' | 'cause'>
+type PatternOptions = Omit<LinePattern, 'pattern' | 'hasGroups' | 'program' | 'cause'>
 
-export function line(program: Program | null, source: string, more: More = {}): LinePattern {
+export function line(program: Program | null, source: string, options: PatternOptions = {}): LinePattern {
   const filled = source.replace(/<[A-Z]+>/g, (name) => PLACEHOLDERS[name] as string)
-  return { pattern: new RegExp(filled, 'y'), hasGroups: /\(\?<\w/.test(filled), program, ...more }
+  return { pattern: new RegExp(filled, 'y'), hasGroups: /\(\?<\w/.test(filled), program, ...options }
 }
 
 type Row = readonly [pattern: string, source: string, example: string]
 
+/** Patterns whose lines prove their cause. */
 export function stated(cause: LogCause, program: Program | null, rows: readonly Row[]): readonly TroublePattern[] {
   return rows.map(([pattern, source, example]) => ({ ...line(program, pattern), cause, source, example }))
 }
@@ -76,7 +77,7 @@ export function final(...table: Parameters<typeof stated>): readonly TroublePatt
   return stated(...table).map((row) => ({ ...row, isFinal: true }))
 }
 
-/** A guess that counts from a number of lines on. */
+/** Patterns that only suggest their cause, which is reported after `minLines` matching or confirming lines. */
 export function guessedFrom(minLines: number, ...table: Parameters<typeof stated>): readonly TroublePattern[] {
   return stated(...table).map((row) => ({ ...row, isGuess: true, minLines }))
 }

@@ -1,4 +1,4 @@
-/** Which later lines show a trouble to be over. */
+/** For each cause of failure, the later log events that show recovery. `Findings` then drops the finding. */
 import { pushTo } from '#base/collections.ts'
 import { LOG_CAUSES, type LogCause } from '../report.ts'
 

@@ -1,4 +1,4 @@
-/** Troubles that end a task after its launch. */
+/** Log patterns for failures of a task after its launch. A row is [pattern, source file, example line]. */
 import { final, guessed, guessedFrom, stated, type TroublePattern } from './pattern.ts'
 
 export const RUNNING_TROUBLES: readonly TroublePattern[] = [

@@ -16,7 +16,7 @@ function msOf(text: string): number | null {
   return /^\d{1,9}(\.\d{1,3})?$/.test(plain) ? Math.round(Number(plain) * 1000) : null
 }
 
-function useTyped(sent: number, sentAt: number, first: number) {
+function useArrivalFields(sent: number, sentAt: number, first: number) {
   const { seconds } = useWords()
   const draft = useFieldsDraft(`deliver ${sent}`, () => ({ at: seconds(first), delay: String(first - sentAt) }))
   const { fields: typed, change: setTyped, clear } = draft
@@ -31,14 +31,14 @@ function useTyped(sent: number, sentAt: number, first: number) {
   return { typed, setAt, setDelay, clear, deliverMs: msOf(typed.at) }
 }
 
-function Known({ delivery, arrivesAt }: { readonly delivery: Delivery; readonly arrivesAt: number }): ReactNode {
+function ArrivalForm({ delivery, arrivesAt }: { readonly delivery: Delivery; readonly arrivesAt: number }): ReactNode {
   const app = useApp()
   const words = useWords(DELIVERY_TEXTS)
   const { seconds, duration } = words
   const { sentAt, sent } = delivery
-  const { typed, setAt, setDelay, clear, deliverMs } = useTyped(sent, sentAt, arrivesAt)
+  const { typed, setAt, setDelay, clear, deliverMs } = useArrivalFields(sent, sentAt, arrivesAt)
   const early = deliverMs !== null && deliverMs < sentAt
-  const wrong =
+  const error =
     deliverMs === null
       ? words.t('number', { s: seconds(arrivesAt) })
       : early
@@ -52,7 +52,7 @@ function Known({ delivery, arrivesAt }: { readonly delivery: Delivery; readonly 
     closeDialog(app.panels)
   }
   return (
-    <FormDialog title={words.t('title')} submitLabel={words.t('do')} canSubmit={wrong === null} onSubmit={send}>
+    <FormDialog title={words.t('title')} submitLabel={words.t('do')} canSubmit={error === null} onSubmit={send}>
       <p className="muted">
         {words.t('message', { name: messageNameOf(app, words, sent), s: seconds(sentAt) })}
         {words.gap + words.t('now', { s: seconds(arrivesAt), span: duration(arrivesAt - sentAt) })}
@@ -66,7 +66,7 @@ function Known({ delivery, arrivesAt }: { readonly delivery: Delivery; readonly 
         data-first
       />
       <TextField label={words.t('delay')} value={typed.delay} onChange={setDelay} inputMode="numeric" />
-      <output className="muted">{wrong ?? words.t('hint')}</output>
+      <output className="muted">{error ?? words.t('hint')}</output>
     </FormDialog>
   )
 }
@@ -77,7 +77,7 @@ export function DeliverDialog({ about }: { readonly about: string | null }): Rea
   const { t } = useWords(DELIVERY_TEXTS)
   // Read once when the dialog opens, as the typed values refer to this message.
   const [delivery] = useState(() => deliveryOf(currentBranch(store.getState()).trace, Number(about ?? -1)))
-  if (delivery && delivery.arrivesAt !== null) return <Known delivery={delivery} arrivesAt={delivery.arrivesAt} />
+  if (delivery && delivery.arrivesAt !== null) return <ArrivalForm delivery={delivery} arrivesAt={delivery.arrivesAt} />
   return (
     <DialogFrame title={t('title')} size="small">
       {t(delivery ? 'lost' : 'gone')}

@@ -24,7 +24,7 @@ function fieldName(words: Words, key: string): string {
   return words.with(OPERATE_TEXTS).maybe(`key.${key}`, {}, key)
 }
 
-function Named({ field, text, onText }: { field: ActField; text: string; onText: (text: string) => void }): ReactNode {
+function Input({ field, text, onText }: { field: ActField; text: string; onText: (text: string) => void }): ReactNode {
   const { key, type, needed, choices } = field
   const words = useWords(OPERATE_TEXTS)
 
@@ -60,7 +60,7 @@ function processErrors(action: ActionDraft): readonly ParseIssue[] {
 }
 
 /** Parses the texts of a stored draft, by key. */
-function writtenIn(draft: string): Readonly<Record<string, string>> {
+function parseDraft(draft: string): Readonly<Record<string, string>> {
   const value = JSON.parse(draft) as Readonly<Record<string, unknown>>
   return Object.fromEntries(Object.entries(value).map(([key, text]) => [key, String(text)]))
 }
@@ -72,10 +72,10 @@ function useActionForm(first: ActionName, cluster: Cluster) {
   const session = app.store.getState()
   const { document } = currentBranch(session)
   const [name, setName] = useState<ActionName>(first)
-  const { text: kept, setText, clear } = useDraft(`operate ${name}`, () => '{}')
-  const written = useMemo(() => writtenIn(kept), [kept])
+  const { text: draftJson, setText, clear } = useDraft(`operate ${name}`, () => '{}')
+  const entered = useMemo(() => parseDraft(draftJson), [draftJson])
   const [issues, setIssues] = useState<readonly ParseIssue[]>([])
-  const draft = useMemo(() => draftOf(document, name, cluster, written), [document, name, cluster, written])
+  const draft = useMemo(() => draftOf(document, name, cluster, entered), [document, name, cluster, entered])
   const texts = draft?.texts ?? {}
   const send = (): void => {
     const read = actOf(name, draft?.fields ?? [], texts)
@@ -96,7 +96,7 @@ function useActionForm(first: ActionName, cluster: Cluster) {
     fields: draft?.fields ?? [],
     texts,
     write: (key: string, text: string) => {
-      setText((before) => JSON.stringify({ ...writtenIn(before), [key]: text }))
+      setText((before) => JSON.stringify({ ...parseDraft(before), [key]: text }))
       setIssues([])
     },
     issues,
@@ -137,7 +137,7 @@ function AllActions({ about }: Props): ReactNode {
         ))}
       </SelectField>
       {fields.map((field) => (
-        <Named
+        <Input
           key={`${name} ${field.key}`}
           field={field}
           text={texts[field.key] ?? ''}

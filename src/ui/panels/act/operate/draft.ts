@@ -28,7 +28,7 @@ function rolesOf({ roles = {}, frameworks }: ScenarioDocument): readonly string[
   return [...new Set([...own, ...Object.keys(roles)])].filter((role) => role !== undefined && role !== '*') as string[]
 }
 
-/** Suggestions for a key that is no subject of its action; empty if any text is allowed. */
+/** Suggested values for a key whose choices do not come from `subjectsOf`; empty if there are none. */
 function suggestionsOf(document: ScenarioDocument, key: string, { agents, apps }: Cluster): readonly string[] {
   if (key === 'app') return apps.map(({ point }) => point.id)
   if (key === 'agent') return agents

@@ -41,7 +41,7 @@ function freeName(base: string, taken: readonly unknown[]): string {
   return name
 }
 
-/** Valid fields. Without a framework that takes the work, `framework` is the id for a new one. */
+/** The form's initial, valid values. If no framework accepts this kind of work, `framework` is an id for a new one. */
 export function firstFields(scenario: Scenario, kind: WorkKind): WorkFields {
   const ids = [...scenario.frameworks, ...scenario.agents].map(({ id }) => id)
   return {

@@ -14,12 +14,12 @@ interface AppFieldsProps {
   readonly onChange: (edit: (doc: Doc) => Doc) => void
 }
 
-interface OneProps extends AppFieldsProps {
+interface FormFieldProps extends AppFieldsProps {
   readonly field: Field
 }
 
 /** The typed text while it is equivalent to the document's value; else the document's value. */
-function useTyped({ field, doc, onChange }: OneProps): readonly [string, (text: string) => void] {
+function useFieldText({ field, doc, onChange }: FormFieldProps): readonly [string, (text: string) => void] {
   const [typed, setTyped] = useState<{ readonly text: string; readonly printed: string } | null>(null)
   const printed = field.read(doc)
   const text = typed !== null && typed.printed === printed ? typed.text : printed
@@ -55,11 +55,11 @@ const ADVICE: Readonly<Record<string, 'id' | 'cpus' | 'number' | 'whole' | 'port
     maxDelay: 'number',
   }
 
-function One(props: OneProps): ReactNode {
+function FormField(props: FormFieldProps): ReactNode {
   const { id, kind, choices = [] } = props.field
   const words = useWords(SUBMIT_TEXTS)
   const { t, maybe } = words
-  const [value, onChange] = useTyped(props)
+  const [value, onChange] = useFieldText(props)
   const errors = props.errors.get(id) ?? []
   const field = {
     label: maybe(`submit.${id}`, {}, id),
@@ -83,12 +83,12 @@ function One(props: OneProps): ReactNode {
 }
 
 /** A section of the form. It opens when one of its fields gets an error or a value, and only the user closes it. */
-function Part({ section, ...rest }: AppFieldsProps & { readonly section: Section }): ReactNode {
+function FormSection({ section, ...rest }: AppFieldsProps & { readonly section: Section }): ReactNode {
   const { t } = useWords(SUBMIT_TEXTS)
   const fields = (
     <div className={styles.fields}>
       {section.fields.map((field) => (
-        <One key={field.id} field={field} {...rest} />
+        <FormField key={field.id} field={field} {...rest} />
       ))}
     </div>
   )
@@ -113,5 +113,5 @@ function Part({ section, ...rest }: AppFieldsProps & { readonly section: Section
 }
 
 export function AppFields(props: AppFieldsProps): ReactNode {
-  return SECTIONS.map((section) => <Part key={section.id} section={section} {...props} />)
+  return SECTIONS.map((section) => <FormSection key={section.id} section={section} {...props} />)
 }

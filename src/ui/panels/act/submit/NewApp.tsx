@@ -38,7 +38,7 @@ function AmountField({ form, note, field }: FieldProps & { readonly field: Amoun
   )
 }
 
-function Outlook({ form: { error, forecast, framework }, note }: FieldProps): ReactNode {
+function ForecastOrError({ form: { error, forecast, framework }, note }: FieldProps): ReactNode {
   const words = useWords(NEW_APP_TEXTS)
   const text = (): string => {
     if (error || !forecast) return error?.text ?? ''
@@ -87,7 +87,7 @@ function Form(): ReactNode {
       {AMOUNTS.map((field) => (
         <AmountField key={field} form={form} note={note} field={field} />
       ))}
-      <Outlook form={form} note={note} />
+      <ForecastOrError form={form} note={note} />
       <div className={styles.buttons}>
         <Button variant="primary" type="submit" data-first onClick={ignoreSecondClick}>
           {t('submit')}
@@ -111,18 +111,18 @@ function Form(): ReactNode {
   )
 }
 
-/** In the left column, until the first app is submitted. */
+/** The form as a panel of the left column, shown until the first app is submitted. */
 export function NewApp(): ReactNode {
   const { t } = useWords(NEW_APP_TEXTS)
   const { panels } = useApp()
-  const isWanted = useOpenPanels(({ focusesForm }) => focusesForm)
+  const shouldFocus = useOpenPanels(({ focusesForm }) => focusesForm)
   const section = useRef<HTMLElement>(null)
   useFocusKept(section)
   useEffect(() => {
-    if (!isWanted) return
+    if (!shouldFocus) return
     section.current?.querySelector('input')?.focus()
     panels.setState({ focusesForm: false })
-  }, [isWanted, panels])
+  }, [shouldFocus, panels])
   return (
     <section ref={section} className={styles.panel} aria-label={t('title')}>
       <h2>{t('title')}</h2>

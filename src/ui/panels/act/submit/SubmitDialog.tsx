@@ -33,7 +33,7 @@ import styles from './submit.module.css'
 function Verdict({ judgement }: { readonly judgement: Judgement }): ReactNode {
   const words = useWords(SUBMIT_TEXTS)
   const { t } = words
-  const whole = (judgement.errors.get('') ?? []).map((error) => explainErrorKeys(words, error))
+  const appErrors = (judgement.errors.get('') ?? []).map((error) => explainErrorKeys(words, error))
   const good = judgement.status < 300
   return (
     <div className={styles.verdict} data-good={good || undefined} aria-live="polite">
@@ -43,9 +43,9 @@ function Verdict({ judgement }: { readonly judgement: Judgement }): ReactNode {
           ? t('submit.ready')
           : t('submit.answer', { status: String(judgement.status), message: judgement.message })}
       </p>
-      {whole.length > 0 ? (
+      {appErrors.length > 0 ? (
         <ul aria-label={t('submit.atWhole')}>
-          {whole.map((error) => (
+          {appErrors.map((error) => (
             <li key={error}>{error}</li>
           ))}
         </ul>
@@ -55,7 +55,7 @@ function Verdict({ judgement }: { readonly judgement: Judgement }): ReactNode {
 }
 
 /** Edits a field of the document; text that is not valid JSON is returned unchanged. */
-function edited(text: string, edit: (doc: Doc) => Doc): string {
+function applyEdit(text: string, edit: (doc: Doc) => Doc): string {
   const { doc } = readText(text)
   return doc ? printed(edit(doc)) : text
 }
@@ -76,7 +76,7 @@ function FormTab({ read, setText, judgement, setTab }: AppDraft): ReactNode {
       <AppFields
         doc={read.doc}
         errors={judgement.errors}
-        onChange={(edit) => setText((newest) => edited(newest, edit))}
+        onChange={(edit) => setText((newest) => applyEdit(newest, edit))}
       />
       {others.length > 0 ? <p className={styles.others}>{t('submit.unknown', { list: list(others) })}</p> : null}
     </>
@@ -101,7 +101,7 @@ function Examples({ choose }: { readonly choose: (text: string) => void }): Reac
 
 type AppDraft = ReturnType<typeof useAppDraft>
 
-function Marathons({ marathons, framework, setFramework }: AppDraft): ReactNode {
+function MarathonSelect({ marathons, framework, setFramework }: AppDraft): ReactNode {
   const label = useWords(SUBMIT_TEXTS).t('submit.framework')
   if (marathons.length < 2) return null
   return <SelectField label={label} hidesLabel value={framework} options={marathons} onChange={setFramework} />
@@ -157,8 +157,8 @@ function needsJson(text: string): boolean {
   return doc === null || isPodDocument(doc)
 }
 
-function Content(writing: AppDraft): ReactNode {
-  const { text, setText, judgement, cluster, framework, isNew, tab, setTab } = writing
+function Content(appDraft: AppDraft): ReactNode {
+  const { text, setText, judgement, cluster, framework, isNew, tab, setTab } = appDraft
   const words = useWords(SUBMIT_TEXTS)
   const { t } = words
   const lines = tab === 'json' || needsJson(text)
@@ -173,7 +173,7 @@ function Content(writing: AppDraft): ReactNode {
         <Corrections text={text} setText={setText} cluster={cluster} framework={framework} lines={lines} />
       ) : null}
       {tab === 'form' ? (
-        <FormTab {...writing} />
+        <FormTab {...appDraft} />
       ) : (
         <TextField
           label={t('submit.json')}
@@ -193,14 +193,14 @@ function Content(writing: AppDraft): ReactNode {
 export function SubmitDialog({ about }: { readonly about: string | null }): ReactNode {
   const { panels } = useApp()
   const { t } = useWords(SUBMIT_TEXTS)
-  const writing = useAppDraft(about)
-  const { text, read, judgement, force, setForce, framework, tab, setTab } = writing
+  const appDraft = useAppDraft(about)
+  const { text, read, judgement, force, setForce, framework, tab, setTab } = appDraft
   const isRefused = judgement.status >= 300
   const isImported = planned.getState().refused.some((one) => one.text === text)
-  const room = useForecast(about === null ? judgement.app : null, framework)
+  const forecast = useForecast(about === null ? judgement.app : null, framework)
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()
-    if (!isRefused) return writing.send()
+    if (!isRefused) return appDraft.send()
     // An error of the app as a whole belongs to no field; then the first field gets the focus.
     const find = (selector: string) => event.currentTarget.querySelector<HTMLElement>(selector)
     const field = find('[aria-invalid=true]') ?? find('input, textarea')
@@ -209,9 +209,9 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
   const actions = (
     <>
       <Verdict judgement={judgement} />
-      {judgement.app && read.doc ? <Warnings doc={read.doc} app={judgement.app} cluster={writing.cluster} /> : null}
-      {room ? <NoCapacity found={room} framework={framework} /> : null}
-      {isRefused && read.doc !== null ? <Button onClick={writing.send}>{t('sendAnyway')}</Button> : null}
+      {judgement.app && read.doc ? <Warnings doc={read.doc} app={judgement.app} cluster={appDraft.cluster} /> : null}
+      {forecast ? <NoCapacity found={forecast} framework={framework} /> : null}
+      {isRefused && read.doc !== null ? <Button onClick={appDraft.send}>{t('sendAnyway')}</Button> : null}
       <Button onClick={() => closeDialog(panels)}>{t('dialog.cancel')}</Button>
       <Button variant="primary" type="submit" form="submit-app" disabled={read.doc === null}>
         {t(about !== null ? 'submit.update' : isPodDocument(read.doc) ? 'submit.doPod' : 'submit.do')}
@@ -224,18 +224,18 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
       actions={actions}
     >
       <form id="submit-app" onSubmit={submit}>
-        {isImported ? null : <DraftNote draft={writing} />}
+        {isImported ? null : <DraftNote draft={appDraft} />}
         <Tabs
           label={t('submit.title')}
           value={tab}
           options={['form', 'json']}
           nameOf={(value) => t(`submit.${value}`)}
           onChange={setTab}
-          aside={<Marathons {...writing} />}
+          aside={<MarathonSelect {...appDraft} />}
         >
-          <Content {...writing} />
+          <Content {...appDraft} />
         </Tabs>
-        {room ? <CapacityPicture found={room} framework={framework} name={judgement.app?.id ?? ''} /> : null}
+        {forecast ? <CapacityPicture found={forecast} framework={framework} name={judgement.app?.id ?? ''} /> : null}
         {about === null ? null : <CheckField label={t('submit.force')} checked={force} onChange={setForce} />}
       </form>
     </DialogFrame>

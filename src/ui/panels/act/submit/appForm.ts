@@ -20,24 +20,24 @@ export interface Field {
 }
 
 /** Returns a copy with a value at a path; undefined removes the value and objects that become empty. */
-function put(doc: unknown, path: readonly string[], value: unknown): unknown {
+function setAtPath(doc: unknown, path: readonly string[], value: unknown): unknown {
   const [key, ...rest] = path
   if (key === undefined) return value
   if (Array.isArray(doc) || (!isPlainObject(doc) && /^\d+$/.test(key))) {
     const list = Array.isArray(doc) ? [...(doc as unknown[])] : []
-    const inner = put(list[Number(key)], rest, value)
+    const inner = setAtPath(list[Number(key)], rest, value)
     if (inner === undefined) list.splice(Number(key), 1)
     else list[Number(key)] = inner
     return list.length === 0 ? undefined : list
   }
   const { [key]: old, ...others } = isPlainObject(doc) ? doc : {}
-  const inner = put(old, rest, value)
+  const inner = setAtPath(old, rest, value)
   if (inner === undefined) return Object.keys(others).length > 0 ? others : undefined
   return isPlainObject(doc) && key in doc ? { ...doc, [key]: inner } : { ...others, [key]: inner }
 }
 
 function withValue(doc: Doc, path: readonly string[], value: unknown): Doc {
-  const changed = put(doc, path, value)
+  const changed = setAtPath(doc, path, value)
   return isPlainObject(changed) ? changed : {}
 }
 
@@ -129,8 +129,8 @@ const PORTS: Field = {
       .map(numberOf)
     if (doc['ports'] !== undefined) return withValue(doc, ['ports'], numbers.length === 0 ? undefined : numbers)
     const old = asList(doc['portDefinitions'])
-    const made = numbers.map((port, i) => ({ ...(isPlainObject(old[i]) ? old[i] : { protocol: 'tcp' }), port }))
-    return withValue(doc, ['portDefinitions'], made.length === 0 ? undefined : made)
+    const definitions = numbers.map((port, i) => ({ ...(isPlainObject(old[i]) ? old[i] : { protocol: 'tcp' }), port }))
+    return withValue(doc, ['portDefinitions'], definitions.length === 0 ? undefined : definitions)
   },
 }
 

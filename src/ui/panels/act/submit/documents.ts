@@ -40,16 +40,16 @@ function defaultsIn(session: Session, framework: string): Doc {
 }
 
 /** The keys beside the main ones whose values are not the defaults. */
-function ownKeys(app: Doc, defaults: Doc): readonly string[] {
-  const isOwn = (key: string): boolean => !sameJson(app[key], defaults[key] ?? null)
-  return Object.keys(app).filter((key) => !MAIN_KEYS.includes(key) && !READ_ONLY.includes(key) && isOwn(key))
+function nonDefaultKeys(app: Doc, defaults: Doc): readonly string[] {
+  const differs = (key: string): boolean => !sameJson(app[key], defaults[key] ?? null)
+  return Object.keys(app).filter((key) => !MAIN_KEYS.includes(key) && !READ_ONLY.includes(key) && differs(key))
 }
 
 /** Initial document for an update: the app's or pod's whole definition, without what equals Marathon's defaults. */
 export function changeText(session: Session, id: string): string {
   const found = appNamed(session, id)
   const app = (found?.point.app ?? { id }) as Doc
-  const keys = [...MAIN_KEYS, ...ownKeys(app, defaultsIn(session, found?.framework ?? ''))]
+  const keys = [...MAIN_KEYS, ...nonDefaultKeys(app, defaultsIn(session, found?.framework ?? ''))]
   return printed(podBehind(app) ?? Object.fromEntries(keys.map((key) => [key, app[key]])))
 }
 
@@ -57,7 +57,7 @@ export function changeText(session: Session, id: string): string {
 export function withRemovedKeys(session: Session, id: string, update: Doc): Doc {
   const found = appNamed(session, id)
   const defaults = defaultsIn(session, found?.framework ?? '')
-  const removed = ownKeys((found?.point.app ?? {}) as Doc, defaults).filter(
+  const removed = nonDefaultKeys((found?.point.app ?? {}) as Doc, defaults).filter(
     (key) => !(key in update) && key in defaults,
   )
   return { ...update, ...Object.fromEntries(removed.map((key) => [key, defaults[key]])) }

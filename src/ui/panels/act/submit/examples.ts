@@ -1,4 +1,4 @@
-/** The examples of both forms. */
+/** Example apps offered by the short form (NewApp.tsx) and the full dialog (SubmitDialog.tsx). */
 import { scalarMilli } from '#model/resources.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 

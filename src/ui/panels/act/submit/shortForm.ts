@@ -3,7 +3,7 @@
 export const AMOUNTS = ['cpus', 'mem', 'instances'] as const
 export type Amount = (typeof AMOUNTS)[number]
 
-/** As typed. `name` counts only once `isNamed`; until then the form proposes an unused one. */
+/** The fields' raw texts. `isNamed`: the user has edited the name; until then the form proposes an unused one. */
 export type ShortFields = Readonly<Record<Amount | 'name', string>> & { readonly isNamed: boolean }
 
 export const FIRST_FIELDS: ShortFields = { name: '', isNamed: false, cpus: '1', mem: '512', instances: '3' }

@@ -54,10 +54,10 @@ function openWithLogs(
   read: ReadFiles,
   { logs, ...arrival }: Arrival & { readonly logs: readonly LogFileRef[] },
 ): void {
-  if (logs.length === 0) return openRead(app, words, read, arrival)
+  if (logs.length === 0) return openFiles(app, words, read, arrival)
   const run = (): void => openLogs(app, logs)
   if (read.files.every((file) => file.found.kind === 'unknown' || isLogOnly(file))) return run()
-  openRead(app, words, { ...read, files: read.files.filter((file) => !isLogOnly(file)) }, arrival)
+  openFiles(app, words, { ...read, files: read.files.filter((file) => !isLogOnly(file)) }, arrival)
   const { t } = words.with(LOGS_TEXTS)
   const offer = (text: string, tone: 'info' | 'warning', act: NonNullable<Notice['act']>): void =>
     app.intents.notify({ key: 'notice.import.said', params: { text }, tone, act })
@@ -78,7 +78,7 @@ export async function openText(app: App, words: Words, text: string, arrival: Ar
   openWithLogs(app, words, read, { ...arrival, logs })
 }
 
-function openRead(app: App, words: Words, { files, unreadable, unneeded }: ReadFiles, arrival: Arrival): void {
+function openFiles(app: App, words: Words, { files, unreadable, unneeded }: ReadFiles, arrival: Arrival): void {
   // The notices of the previous import would be taken for those of this one.
   for (const { n, key } of app.store.getState().notices) if (key.startsWith('notice.import.')) app.intents.dismiss(n)
   const notes = new Notes()
@@ -94,9 +94,9 @@ function openRead(app: App, words: Words, { files, unreadable, unneeded }: ReadF
   for (const name of unneeded) notes.add('unneeded', name)
   notePosts(files, notes)
   const { maybe, gap } = words.with(IMPORT_TEXTS)
-  const said = notes.all(MAX_NAMES)
-  const isHarmless = files.length > 0 && said.every(({ key }) => key === 'unneeded' || key === 'posted')
-  const remarks = said.map(({ key, params }) => maybe(`note.${key}`, params, key))
+  const allNotes = notes.all(MAX_NAMES)
+  const isHarmless = files.length > 0 && allNotes.every(({ key }) => key === 'unneeded' || key === 'posted')
+  const remarks = allNotes.map(({ key, params }) => maybe(`note.${key}`, params, key))
   if (remarks.length > 0) showNotice(app, remarks.join(gap), isHarmless ? 'info' : 'warning')
   const errors = unreadable.map(({ name, reason }) => maybe(`unread.${reason.why}`, { name, ...reason }, name))
   if (errors.length > 0) showNotice(app, firstSentences(errors, gap), 'error')
@@ -133,12 +133,12 @@ const SETTLED_MS = 5000
 /** Moves the cursor to a time at which a dumped cluster is running, instead of showing how it starts. */
 async function seekOnceSimulated({ opener, intents, store }: App, atMs: number): Promise<void> {
   const { current } = store.getState()
-  const isThere = (): boolean => {
+  const isSimulated = (): boolean => {
     const branch = store.getState().branches[current]
     return !branch || branch.halted !== null || branch.aheadMs >= atMs
   }
   opener.writer.reach(0)
-  await until(opener.writer, isThere)
+  await until(opener.writer, isSimulated)
   const { current: now, cursor } = store.getState()
   if (now !== current || cursor.ordinal >= 0) return
   const ordinal = currentBranch(store.getState()).trace.ordinalAt(atMs)

@@ -73,7 +73,7 @@ function appSubmission(app: ForeignDocument, isChange: boolean): Submission {
   return { ids: [idOf(app)], submit: { do: 'submitApp', app }, isChange }
 }
 
-/** Null if Marathon accepts the text. */
+/** Validates the text, and returns it with Marathon's errors; null if Marathon accepts it. */
 function refusal(id: string, name: string, text: string, cluster: ClusterView): RefusedApp | null {
   const problems = judgeText(text, cluster).apps.flatMap((one) => one.problems)
   return problems.length > 0 ? { id: id || name, name, text, problems } : null
@@ -99,18 +99,18 @@ function podOutcome({ name }: ReadFile, pod: ForeignDocument, cluster: ClusterVi
  */
 function groupOutcomes({ name, text }: ReadFile, group: ForeignDocument, cluster: ClusterView): readonly Outcome[] {
   const pods = new Set(podsInGroup(group).map(idOf))
-  const wrong = judgeText(text, cluster).apps.filter(({ id, problems }) => problems.length > 0 && !pods.has(id))
-  if (wrong.length === 0) {
+  const invalid = judgeText(text, cluster).apps.filter(({ id, problems }) => problems.length > 0 && !pods.has(id))
+  if (invalid.length === 0) {
     const submits = groupSubmits(withWrittenApps(group))
     return submits.map((submit) => ({ ids: appsOfSubmit(submit).map(idOf), submit, isChange: false }))
   }
   const apps = appsInGroup(group)
-  const refused = wrong.map(({ id, problems }) => {
+  const refused = invalid.map(({ id, problems }) => {
     const app = apps.find((one) => idOf(one) === canonicalPath(id)) ?? { id }
     return { id: canonicalPath(id), name, text: printed(asWritten(app)), problems }
   })
-  const good = apps.filter((app) => !refused.some(({ id }) => id === idOf(app)))
-  return [...refused, ...good.map((app) => appSubmission(asWritten(app), false))]
+  const valid = apps.filter((app) => !refused.some(({ id }) => id === idOf(app)))
+  return [...refused, ...valid.map((app) => appSubmission(asWritten(app), false))]
 }
 
 function actionOf({ submit, isChange }: Submission, framework: string): Omit<Action, 'atMs'> {

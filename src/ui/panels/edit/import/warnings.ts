@@ -16,7 +16,7 @@ export interface ShownWarnings {
 
 export function warningsIn(document: ScenarioDocument, lang: Lang): ShownWarnings {
   const parsed = parseScenario(document)
-  // Without `untilMs` the page goes on as long as it is watched.
+  // Without `untilMs`, a run in the page has no end, so no action is too late.
   const warnings = parsed.ok ? scenarioWarnings(document, parsed.value, document.untilMs ?? Infinity) : []
   const text = warningText(lang)
   return {

@@ -74,7 +74,7 @@ function Row({ id, point, upgrade, settled }: RowProps): ReactNode {
         return words.t(settled ? 'plan.none' : 'plan.soon')
     }
   }
-  const upgraded = (): string => {
+  const upgradeText = (): string => {
     if (!upgrade) return ''
     const { tookMs, least, most } = upgrade
     if (tookMs !== null) return words.t('plan.upgraded', { seconds: Math.ceil(tookMs / 1000), least, most })
@@ -84,7 +84,7 @@ function Row({ id, point, upgrade, settled }: RowProps): ReactNode {
     <li className={styles.row} data-state={state}>
       <Icon name={state === 'runs' ? 'check' : state === 'waits' ? 'warning' : 'info'} />
       <b>{id}</b>
-      <span>{[upgraded(), text()].filter(Boolean).join(' ')}</span>
+      <span>{[upgradeText(), text()].filter(Boolean).join(' ')}</span>
       {state === 'waits' ? <Button onClick={() => openDialog(panels, 'why', id)}>{words.t('apps.why')}</Button> : null}
     </li>
   )
@@ -100,14 +100,14 @@ function Refused({ app: { id, text, problems } }: { readonly app: RefusedApp }):
   const [first] = problems
   const { path = '', words = '', advice = null } = first ?? {}
   const verdict = [path === '/' ? '' : path, words].filter(Boolean).join(': ')
-  const plain = advice && (say as (key: string, params: object) => string)(`advice.${advice.key}`, advice.params)
+  const adviceText = advice && (say as (key: string, params: object) => string)(`advice.${advice.key}`, advice.params)
   return (
     <li className={styles.row} data-state="refused">
       <Icon name="warning" />
       <b>{id}</b>
       <span>
-        {say('plan.refused', { words: plain ?? verdict })}
-        {plain ? <small lang="en">{verdict}</small> : null}
+        {say('plan.refused', { words: adviceText ?? verdict })}
+        {adviceText ? <small lang="en">{verdict}</small> : null}
       </span>
       <Button onClick={correct}>{say('plan.mend')}</Button>
     </li>
@@ -115,7 +115,7 @@ function Refused({ app: { id, text, problems } }: { readonly app: RefusedApp }):
 }
 
 /** Whether an app runs; apps with problems are listed first. */
-function isFine({ point }: Pick<RowProps, 'point'>): boolean {
+function isRunning({ point }: Pick<RowProps, 'point'>): boolean {
   return outcomeOf(point).kind === 'runs'
 }
 
@@ -139,8 +139,8 @@ export function Plan(): ReactNode {
   const points = new Map(appsAt(trace, trace.ordinalAt(horizon)).map(({ point }) => [point.id, point]))
   const rows = apps.map((id) => ({ id, point: points.get(id), upgrade: upgrades.get(id) ?? null }))
   const settled = useSettled(horizon)
-  const running = rows.filter(isFine).length
-  const inOrder = settled ? rows.toSorted((a, b) => Number(isFine(a)) - Number(isFine(b))) : rows
+  const running = rows.filter(isRunning).length
+  const inOrder = settled ? rows.toSorted((a, b) => Number(isRunning(a)) - Number(isRunning(b))) : rows
   return (
     <DialogFrame
       title={t('plan.title')}

@@ -10,7 +10,7 @@ export type Outcome =
   | { readonly kind: 'ends' }
   | { readonly kind: 'none' }
 
-/** More launches than a lost agent would cause within a minute. */
+/** An instance with more launches than this counts as restarting: a lost agent would not cause so many in a minute. */
 const MAX_ATTEMPTS = 2
 
 /** Number of the launch, with which a task's id ends: `web.instance-1234….web.3`. */
@@ -30,8 +30,8 @@ export function outcomeOf(point: AppPoint | undefined): Outcome {
   const declined = funnelLastOffers.filter((step) => step.declined > 0)
   if (queued === 0 || declined.length === 0) return { kind: 'starts', running }
   // Agents with another role are given as a reason only if there is no other.
-  const meant = declined.filter(({ reason }) => reason !== 'UnfulfilledRole')
-  const relevant = meant.length > 0 ? meant : declined
+  const notByRole = declined.filter(({ reason }) => reason !== 'UnfulfilledRole')
+  const relevant = notByRole.length > 0 ? notByRole : declined
   const reasons = relevant.toSorted((a, b) => b.declined - a.declined).map(({ reason }) => reason)
   return { kind: 'waits', running, reasons }
 }

@@ -6,12 +6,12 @@ import { createStore } from 'zustand'
 
 export const openedLogs = createStore<{ readonly files: readonly LogFileRef[] }>(() => ({ files: [] }))
 
-/** Shows logs; while others are shown, it adds them. */
+/** Opens the log dialog with these files. If the dialog is already open, adds them to the files that it shows. */
 export function openLogs({ panels }: App, files: readonly LogFileRef[]): void {
   const before = panels.getState().dialog?.name === 'logs' ? openedLogs.getState().files : []
-  const named = files.map((file) =>
+  const uniquelyNamed = files.map((file) =>
     before.some(({ name }) => name === file.name) ? { ...file, name: `${file.name} (${before.length + 1})` } : file,
   )
-  openedLogs.setState({ files: [...before, ...named] })
+  openedLogs.setState({ files: [...before, ...uniquelyNamed] })
   openDialog(panels, 'logs')
 }

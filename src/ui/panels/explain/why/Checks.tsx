@@ -46,24 +46,24 @@ function List({ title, rows }: { readonly title: string; readonly rows: readonly
 export function Checks({ explanation }: { readonly explanation: Explanation }): ReactNode {
   const { t, maybe, colon, series, seconds, duration } = useWords(WHY_TEXTS)
   const { funnel, offers, refusals, filters, at } = explanation
-  const looked = funnel[0]?.processed ?? 0
-  if (looked === 0 && refusals.length === 0 && filters.length === 0) return null
+  const offerCount = funnel[0]?.processed ?? 0
+  if (offerCount === 0 && refusals.length === 0 && filters.length === 0) return null
   const declined = offers.map(
     ({ agent, reasons }) => agent + colon + series(reasons.map((reason) => maybe(`reason.${reason}`, {}, reason))),
   )
   const refused = refusals
     .slice(0, MAX_ROWS)
     .map(({ agent, reason }) => agent + colon + maybe(`check.${reason}`, {}, reason))
-  const hidden = filters
+  const filterRows = filters
     .slice(0, MAX_ROWS)
     .map(({ agent, untilMs }) => t('why.filter', { agent, s: seconds(untilMs), left: duration(untilMs - at) }))
   return (
     <details className={styles.checks}>
-      <summary>{looked > 0 ? t('checks', { count: looked }) : t('refusals')}</summary>
-      {looked > 0 ? <Funnel steps={funnel} /> : null}
+      <summary>{offerCount > 0 ? t('checks', { count: offerCount }) : t('refusals')}</summary>
+      {offerCount > 0 ? <Funnel steps={funnel} /> : null}
       <List title={t('why.last')} rows={declined} />
       <List title={t('refusals')} rows={refused} />
-      <List title={t('why.filters')} rows={hidden} />
+      <List title={t('why.filters')} rows={filterRows} />
     </details>
   )
 }

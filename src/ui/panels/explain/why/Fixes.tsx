@@ -21,29 +21,29 @@ import styles from './why.module.css'
 /** Virtual ms that a new branch continues after the launch. */
 const AFTER_MS = 30_000
 
-function longEnough(document: ScenarioDocument, launchesAtMs: number): ScenarioDocument {
+function extendPastLaunch(document: ScenarioDocument, launchesAtMs: number): ScenarioDocument {
   const { untilMs } = document
   if (typeof untilMs !== 'number' || untilMs > launchesAtMs) return document
   return { ...document, untilMs: launchesAtMs + AFTER_MS }
 }
 
 /** The scenario and the moment that the changes were tried on. */
-interface Asked {
+interface Baseline {
   readonly document: ScenarioDocument
   readonly cursor: Cursor
 }
 
-function One({ document, cursor, fix }: Asked & { readonly fix: Fix }): ReactNode {
+function FixButton({ document, cursor, fix }: Baseline & { readonly fix: Fix }): ReactNode {
   const app = useApp()
   const words = useWords(WHY_TEXTS)
   const text = fixText(words, fix)
   const when = clauses(words, [timingText(words, fix, cursor.at), launchText(words, fix, cursor.at)])
-  const price = displacesText(words, fix)
+  const displacedText = displacesText(words, fix)
   const open = (): void => {
     const patched = applyPatch(document, fix.change)
     if (!patched.ok) return
     closeDialog(app.panels)
-    const changed = longEnough(patched.value as ScenarioDocument, fix.launchesAtMs)
+    const changed = extendPastLaunch(patched.value as ScenarioDocument, fix.launchesAtMs)
     const from = { is: 'fix', does: fix.does, facts: fix.facts, ...(fix.also && { also: fix.also }) } as const
     openBranch(app, changed, { text, lang: words.lang, from }, { atMs: fix.launchesAtMs })
   }
@@ -59,14 +59,14 @@ function One({ document, cursor, fix }: Asked & { readonly fix: Fix }): ReactNod
       >
         <b>{text}</b>
         <span id={description}>
-          {when} {price === null ? null : <strong>{price}</strong>}
+          {when} {displacedText === null ? null : <strong>{displacedText}</strong>}
         </span>
       </button>
     </li>
   )
 }
 
-function List({ fixes, ...asked }: Asked & { readonly fixes: readonly Fix[] }): ReactNode {
+function List({ fixes, ...asked }: Baseline & { readonly fixes: readonly Fix[] }): ReactNode {
   const { t } = useWords(WHY_TEXTS)
   if (fixes.length === 0) return null
   return (
@@ -76,7 +76,7 @@ function List({ fixes, ...asked }: Asked & { readonly fixes: readonly Fix[] }): 
       </h3>
       <ul className={styles.fixes}>
         {fixes.map((fix) => (
-          <One key={JSON.stringify(fix.change)} {...asked} fix={fix} />
+          <FixButton key={JSON.stringify(fix.change)} {...asked} fix={fix} />
         ))}
       </ul>
     </section>
@@ -121,7 +121,7 @@ function Progress({ part, onStop }: { readonly part: Remedies | undefined; reado
 }
 
 /** `isOffered`: whether the page has another button for a fix. */
-type FixesProps = Asked & { readonly subject: Subject; readonly isOffered?: (fix: Fix) => boolean }
+type FixesProps = Baseline & { readonly subject: Subject; readonly isOffered?: (fix: Fix) => boolean }
 
 function Search({ subject, cursor, document, isOffered }: FixesProps): ReactNode {
   const { t } = useWords(WHY_TEXTS)

@@ -1,4 +1,4 @@
-/** What happens to a wait if nobody acts, with a button that goes there. */
+/** Shows the next event for a waiting app or framework if nobody acts, with a button that jumps to its time. */
 import { FIXES_TEXTS } from '#content/locales/features/fixes.ts'
 import { nextText } from '#derive/text/nextText.ts'
 import type { Next } from '#model/next.ts'

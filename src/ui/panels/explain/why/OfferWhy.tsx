@@ -21,20 +21,22 @@ const MAX_OFFERS = 60
 
 /** Offers made up to a record, the newest first. */
 function offersUpTo(trace: TraceStore, ordinal: number): readonly OfferPoint[] {
-  const madeAt = ({ ordinals }: Series): number => ordinals[0] ?? Infinity
-  const made = seriesIndex(trace)
+  const firstOrdinal = ({ ordinals }: Series): number => ordinals[0] ?? Infinity
+  const offerSeries = seriesIndex(trace)
     .of('offer')
-    .filter((series) => madeAt(series) <= ordinal)
-  const newest = made.sort((a, b) => madeAt(b) - madeAt(a)).slice(0, MAX_OFFERS)
+    .filter((series) => firstOrdinal(series) <= ordinal)
+  const newest = offerSeries.sort((a, b) => firstOrdinal(b) - firstOrdinal(a)).slice(0, MAX_OFFERS)
   return newest.flatMap((series) => (trace.pointBody(series, 0) as OfferPoint | null) ?? [])
 }
 
 /** Id of the offer in the selected message, or of the newest offer. */
 function firstOffer({ selection, cursor }: Session, trace: TraceStore): string {
   const chosen = selection?.kind === 'record' ? trace.body(selection.ordinal) : null
-  const named = String(memberAt(chosen, ['offers', 0, 'id']) ?? memberAt(chosen, ['offerIds', 0]) ?? '')
+  const selectedId = String(memberAt(chosen, ['offers', 0, 'id']) ?? memberAt(chosen, ['offerIds', 0]) ?? '')
   const newest = offersUpTo(trace, cursor.ordinal)
-  const found = newest.find(({ offer }) => named !== '' && (named === offer || named.endsWith(`-${offer}`)))
+  const found = newest.find(
+    ({ offer }) => selectedId !== '' && (selectedId === offer || selectedId.endsWith(`-${offer}`)),
+  )
   return (found ?? newest[0])?.offer ?? ''
 }
 
@@ -42,11 +44,12 @@ function Order({ why }: { readonly why: WhyFramework }): ReactNode {
   const words = useWords(WHY_TEXTS)
   const { number, maybe } = words
   const { order, passedOver, framework, role, agent } = why
-  const isGot = (one: { framework: string; role: string }): boolean => one.framework === framework && one.role === role
+  const isRecipient = (one: { framework: string; role: string }): boolean =>
+    one.framework === framework && one.role === role
   const outcome = (one: { framework: string; role: string }): string => {
-    if (isGot(one)) return words.t('got')
-    const over = passedOver.find((other) => other.framework === one.framework && other.role === one.role)
-    return over ? maybe(`check.${over.reason}`, {}, over.reason) : words.t('notAsked')
+    if (isRecipient(one)) return words.t('got')
+    const skipped = passedOver.find((other) => other.framework === one.framework && other.role === one.role)
+    return skipped ? maybe(`check.${skipped.reason}`, {}, skipped.reason) : words.t('notAsked')
   }
   if (order.length === 0) return <p>{words.t('first')}</p>
   return (
@@ -56,7 +59,7 @@ function Order({ why }: { readonly why: WhyFramework }): ReactNode {
       columns={[words.t('name.framework'), words.t('share'), words.t('grants'), words.t('outcome', { agent })]}
     >
       {order.map((one) => (
-        <tr key={`${one.role} ${one.framework}`} data-got={isGot(one) || undefined}>
+        <tr key={`${one.role} ${one.framework}`} data-got={isRecipient(one) || undefined}>
           <th scope="row">
             {frameworkName(one.framework)} <small>{one.role}</small>
           </th>
@@ -116,14 +119,14 @@ function Answer({ answer }: { readonly answer: QuestionMap['offer']['answer'] })
   )
 }
 
-function Asked({ offer }: { readonly offer: string }): ReactNode {
+function OfferExplanation({ offer }: { readonly offer: string }): ReactNode {
   const { store } = useApp()
   const { t } = useWords(WHY_TEXTS)
-  const [of] = useState(() => {
+  const [snapshot] = useState(() => {
     const session = store.getState()
     return { text: printScenario(currentBranch(session).document), at: Math.floor(session.cursor.at) }
   })
-  const asked = useAsked({ kind: 'offer', ...of, offer })
+  const asked = useAsked({ kind: 'offer', ...snapshot, offer })
   if (asked.state === 'asking') return <output className={styles.note}>{t('asking')}</output>
   if (asked.state === 'failed') return <output className={styles.note}>{t('failed', { why: asked.why })}</output>
   return <Answer answer={asked.answer} />
@@ -146,7 +149,7 @@ export function OfferWhy(): ReactNode {
           </option>
         ))}
       </SelectField>
-      <Asked offer={offer} />
+      <OfferExplanation offer={offer} />
     </>
   )
 }

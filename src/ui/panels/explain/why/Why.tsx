@@ -37,9 +37,9 @@ function useAskedMoment(): TraceMoment {
   const live = useMoment()
   useBranch((branch) => branch.revision)
   const { trace, scenario } = currentBranch(store.getState())
-  const [kept, setKept] = useState<Cursor | null>(null)
-  if (kept === null && live.ordinal >= 0 && live.ordinal < trace.count) setKept(live)
-  const { ordinal, at } = kept ?? live
+  const [pinned, setPinned] = useState<Cursor | null>(null)
+  if (pinned === null && live.ordinal >= 0 && live.ordinal < trace.count) setPinned(live)
+  const { ordinal, at } = pinned ?? live
   return { trace, scenario, ordinal, at }
 }
 
@@ -47,7 +47,7 @@ function nameOf(subject: Subject): string {
   return 'app' in subject ? subject.app : frameworkName(subject.framework)
 }
 
-function Waits({ explanation, subject, framework }: Choice & { readonly explanation: Explanation }): ReactNode {
+function WaitSummary({ explanation, subject, framework }: Choice & { readonly explanation: Explanation }): ReactNode {
   const name = nameOf(subject)
   const words = useWords(WHY_TEXTS)
   const { wanted, running, unready = 0, old = 0 } = explanation.instances
@@ -95,7 +95,7 @@ function Failures({ explanation: { failures, facts } }: { readonly explanation: 
   )
 }
 
-/** A batch framework does not launch a failed task again. */
+/** Whether to search for fixes. Not for a batch framework's failed task, which is never launched again. */
 function mayHaveFixes({ waiting, failures, why }: Explanation): boolean {
   return waiting ? why !== 'NotDeployed' : failures !== null && failures.launched === undefined
 }
@@ -105,7 +105,7 @@ interface Choice {
   readonly framework: string
 }
 
-function About({ choice, moment }: { readonly choice: Choice; readonly moment: TraceMoment }): ReactNode {
+function SubjectDetails({ choice, moment }: { readonly choice: Choice; readonly moment: TraceMoment }): ReactNode {
   const { document } = currentBranch(useApp().store.getState())
   const { subject, framework } = choice
   const explanation = explain(moment, subject)
@@ -116,7 +116,7 @@ function About({ choice, moment }: { readonly choice: Choice; readonly moment: T
     <>
       <div className={styles.about}>
         <div>
-          <Waits explanation={explanation} {...choice} />
+          <WaitSummary explanation={explanation} {...choice} />
           <Failures explanation={explanation} />
           {hostWarningsAt(moment.scenario, owner.app ?? '', moment.at).map((one, k) => (
             <p key={k}>{warningSentence(lang, one)}</p>
@@ -165,7 +165,7 @@ function Waiting({ about, kind }: { readonly about: string | null; readonly kind
           onChange={setChosen}
         />
       ) : null}
-      <About choice={choice} moment={moment} />
+      <SubjectDetails choice={choice} moment={moment} />
     </>
   )
 }

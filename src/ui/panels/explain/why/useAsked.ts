@@ -10,7 +10,7 @@ export type Asked<T> =
   | { readonly state: 'answered'; readonly answer: T }
   | { readonly state: 'failed'; readonly why: string }
 
-/** Null asks nothing, and stops the worker. */
+/** Returns the state of the answer. A null question stops the worker. */
 export function useAsked<Kind extends QuestionKind>(
   question: Question<Kind> | null,
 ): Asked<QuestionMap[Kind]['answer']> {
@@ -21,16 +21,16 @@ export function useAsked<Kind extends QuestionKind>(
     const asking = JSON.parse(key) as Question<Kind> | null
     if (!asking) return undefined
     const pool = new WorkerPool(makeWorker, 1)
-    let wanted = true
-    const tell = (asked: Asked<QuestionMap[Kind]['answer']>) => wanted && setKnown({ key, asked })
+    let isCurrent = true
+    const publish = (asked: Asked<QuestionMap[Kind]['answer']>) => isCurrent && setKnown({ key, asked })
     void pool
-      .ask(asking, (part) => tell({ state: 'asking', part }))
+      .ask(asking, (part) => publish({ state: 'asking', part }))
       .then((reply) => {
-        tell(reply.ok ? { state: 'answered', answer: reply.answer } : { state: 'failed', why: String(reply.answer) })
+        publish(reply.ok ? { state: 'answered', answer: reply.answer } : { state: 'failed', why: String(reply.answer) })
         pool.stop()
       })
     return () => {
-      wanted = false
+      isCurrent = false
       pool.stop()
     }
   }, [key, makeWorker])

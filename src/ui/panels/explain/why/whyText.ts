@@ -7,15 +7,15 @@ import { componentName } from '../../../widgets/names.ts'
 
 export { roomText } from '#derive/text/whyText.ts'
 
-function named(words: Words) {
+function withDisplayNames(words: Words) {
   const names = { agent: String, component: (id: string) => (/^agent-\d+$/.test(id) ? id : componentName(words, id)) }
   return { ...words, names }
 }
 
 export function whyText(words: Words, why: Why, facts: WhyFacts, framework: string): string {
-  return texts.whyText(named(words), why, facts, framework)
+  return texts.whyText(withDisplayNames(words), why, facts, framework)
 }
 
 export function fixText(words: Words, label: FixLabel): string {
-  return fixes.fixText(named(words), label)
+  return fixes.fixText(withDisplayNames(words), label)
 }

@@ -46,7 +46,7 @@ function ProcessButtons({ row: { framework, point } }: { readonly row: AppAt }):
 }
 
 /** Resources of an instance such as `1 CPU, 128 MB, nginx`; empty if the app's document is unknown. */
-function needsOf(words: Words, { app }: AppPoint): string {
+function resourcesText(words: Words, { app }: AppPoint): string {
   const amounts = (['cpus', 'mem', 'disk', 'gpus'] as const).flatMap((resource) => {
     const amount = fieldOf(app, resource)
     const isShown = typeof amount === 'number' && (amount > 0 || resource === 'cpus' || resource === 'mem')
@@ -81,9 +81,9 @@ export function AppRow({ row, state, cause }: AppRowProps): ReactNode {
   const isProcess = useBranch((branch) => kindOf(branch.scenario, framework) === 'bcs')
   const status = statusOf(state)
   // A check may never pass, so an app that waits for one has the button too.
-  const asksWhy = status === 'waits' || status === 'sick' || countIn(state, 'checking') > 0
+  const hasWhyButton = status === 'waits' || status === 'sick' || countIn(state, 'checking') > 0
   const [isAsking, showsCause] = [useIsAsking(), useShowsCause(owner)]
-  const needs = needsOf(words, point)
+  const needs = resourcesText(words, point)
   const groups = (): readonly MenuGroup[] => [{ items: appActions(app, words, row) }]
   return (
     <OwnerRow ref={forwardClicks} data-app={point.id} name={title} {...{ owner, status, isSelected }}>
@@ -99,7 +99,7 @@ export function AppRow({ row, state, cause }: AppRowProps): ReactNode {
           )}{' '}
           {clauseOf(words, state, { framework: frameworkName(framework), cause: showsCause ? cause : null })}
         </p>
-        {asksWhy && !isAsking ? <WhyButton id={point.id} /> : null}
+        {hasWhyButton && !isAsking ? <WhyButton id={point.id} /> : null}
       </div>
       {isProcess && state.counts.wanted > 0 ? <ProcessButtons row={row} /> : null}
       {isSelected ? (

@@ -15,7 +15,7 @@ import { appStateAt, STATUSES, statusOf } from '#derive/history/appState.ts'
 import { causeText } from './causeText.ts'
 import { Frameworks } from './Frameworks.tsx'
 
-/** A cause needs a look at the whole cluster. Further waiting apps have theirs behind “Why?”. */
+/** Diagnosing a wait scans the whole cluster, so only this many rows show a cause. The others still have “Why?”. */
 const MAX_CAUSES = 12
 
 /** Rows for the apps that exist, in the order of the list. */
@@ -38,7 +38,7 @@ function rowsAt(words: Words, moment: TraceMoment): readonly AppRowProps[] {
 const STORED_WITHIN_MS = 10_000
 
 /** Whether an app was submitted a moment ago that Marathon has neither stored nor refused yet. */
-function isOnWay(moment: TraceMoment): boolean {
+function hasPendingSubmit(moment: TraceMoment): boolean {
   return moment.scenario.actions.some((action) => {
     const ago = moment.at - (action.atMs ?? 0)
     if (action.do !== 'submitApp' || ago < 0 || ago >= STORED_WITHIN_MS) return false
@@ -66,7 +66,7 @@ export function Apps({ only }: { readonly only?: string | undefined }): ReactNod
         </ul>
       )}
       {hasApps && rows.length === 0 ? (
-        <p className={styles.empty}>{t(now.ordinal >= 0 && isOnWay(now) ? 'onWay' : 'apps.none')}</p>
+        <p className={styles.empty}>{t(now.ordinal >= 0 && hasPendingSubmit(now) ? 'onWay' : 'apps.none')}</p>
       ) : null}
       {single ? null : <Frameworks moment={now} />}
       {hasApps ? null : <p className={styles.empty}>{t('apps.noTasks')}</p>}

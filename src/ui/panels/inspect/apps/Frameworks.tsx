@@ -49,9 +49,9 @@ function statusOf(
     const rest = t(`scheduler.${trouble}`, { framework: frameworkName(spec.id) })
     return { status: 'sick', text: t('and', { first, rest }) }
   }
-  const short = workloads.find((one) => !hasOwnRow(one) && countOf(one, 'serving') < countOf(one, 'wanted'))
-  if (!short) return { status: running > 0 ? 'runs' : 'stopped', text: first }
-  const cause = showsCause ? causeText(words, moment, short) : null
+  const waiting = workloads.find((one) => !hasOwnRow(one) && countOf(one, 'serving') < countOf(one, 'wanted'))
+  if (!waiting) return { status: running > 0 ? 'runs' : 'stopped', text: first }
+  const cause = showsCause ? causeText(words, moment, waiting) : null
   return { status: 'waits', text: cause === null ? first : t('and', { first, rest: t('waitsFor', { cause }) }) }
 }
 
@@ -62,7 +62,7 @@ function Row(props: RowProps): ReactNode {
   const isSelected = isHighlighted(useHighlight().owner, owner)
   const { status, text } = statusOf(useWords(), props, useShowsCause(owner))
   const framework = frameworkName(spec.id)
-  const asksWhy = spec.kind === 'batch' && (status === 'waits' || status === 'sick')
+  const hasWhyButton = spec.kind === 'batch' && (status === 'waits' || status === 'sick')
   return (
     <OwnerRow data-framework={spec.id} name={framework} {...{ owner, status, isSelected }}>
       <div className={styles.state}>
@@ -72,7 +72,7 @@ function Row(props: RowProps): ReactNode {
             <small>{drf.t('role', { role: drf.series(spec.roles) })}</small>
           ) : null}
         </p>
-        {asksWhy ? <WhyButton id={spec.id} name={framework} /> : null}
+        {hasWhyButton ? <WhyButton id={spec.id} name={framework} /> : null}
       </div>
     </OwnerRow>
   )

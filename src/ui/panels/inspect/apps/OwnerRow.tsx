@@ -12,8 +12,8 @@ import { breakable } from './appName.ts'
 import styles from './apps.module.css'
 import type { AppStatus } from '#derive/history/appState.ts'
 
-/** Dashed ring if it waits, triangle if in trouble, disc if it runs, ring if it starts or is stopped. */
-function Mark({ status }: { readonly status: AppStatus }): ReactNode {
+/** Dashed ring: waiting. Triangle: in trouble (`sick`). Disc: running. Ring: starting or stopped. */
+function StatusIcon({ status }: { readonly status: AppStatus }): ReactNode {
   return (
     <svg className={styles.mark} data-status={status} viewBox="0 0 20 20" aria-hidden="true">
       {status === 'sick' ? (
@@ -25,7 +25,7 @@ function Mark({ status }: { readonly status: AppStatus }): ReactNode {
   )
 }
 
-/** Longer parts may wrap anywhere. */
+/** A path segment longer than this may wrap at any letter. */
 const MAX_LETTERS = 28
 
 /** A name that wraps only after slashes. */
@@ -52,7 +52,7 @@ export function WhyButton({ id, name = id }: { readonly id: string; readonly nam
   )
 }
 
-/** Whether a row says why it waits: not if a lesson hides the cause, or the open chapter and its caption are about it. */
+/** Whether a row shows why its owner waits: not if a lesson hides causes, or the open chapter's caption covers it. */
 export function useShowsCause(owner: Owner): boolean {
   const isInCaption = useStore(useApp().playback.pace, (pace) => isHighlighted(pace.owner, owner))
   const hasCaption = useOpenPanels(({ lesson }) => lesson === null)
@@ -71,7 +71,7 @@ export function OwnerRow({ owner, name, status, isSelected, children, ...row }: 
   const style = { '--owner': useOwnerColor()(owner) } as CSSProperties
   return (
     <li {...row} className={styles.app} style={style} data-selected={isSelected || undefined}>
-      <Mark status={status} />
+      <StatusIcon status={status} />
       <button
         type="button"
         className={styles.name}

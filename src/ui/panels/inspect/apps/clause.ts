@@ -14,8 +14,8 @@ function agentsIn({ tasks }: AppState, state: LiveTask['state']): readonly strin
   return [...new Set(tasks.filter((task) => task.isCurrent && task.state === state).map(({ agent }) => agent))]
 }
 
-/** Why the master counts instances as running that may not be. */
-function doubtText(words: Words, { counts, tasks }: AppState): string | null {
+/** Text for instances that the master counts as running, although they are dead or cut off; null if there are none. */
+function unconfirmedText(words: Words, { counts, tasks }: AppState): string | null {
   const { t } = words.with(APP_TEXTS)
   if (counts.unconfirmed === 0) return null
   const dead = new Set(tasks.filter(({ discrepancy }) => discrepancy === 'dead').map(({ instance }) => instance)).size
@@ -42,7 +42,7 @@ function troubleText(words: Words, state: AppState, { framework, cause }: Names)
   if (state.isLooping) return t('failing')
   // During an upgrade, “new version: 0 of 4 ready” already says that the new instances await their checks.
   const checking = old > 0 ? countIn(state, 'checking') : 0
-  return doubtText(words, state) ?? (running + checking < wanted ? missingText(words, state, cause) : null)
+  return unconfirmedText(words, state) ?? (running + checking < wanted ? missingText(words, state, cause) : null)
 }
 
 export function clauseOf(words: Words, state: AppState, names: Names): string {

@@ -1,4 +1,4 @@
-/** The cluster at the cursor: agents with their tasks as blocks, free and offered room, waiting instances. */
+/** The cluster at the cursor: agents with their tasks as blocks, free and offered resources, waiting instances. */
 import type { AgentStatus } from '#derive/cluster/agents.ts'
 import { ownerKey, type Owner } from '#derive/trace/owners.ts'
 import { stateOf } from '#derive/why/moment.ts'
@@ -62,15 +62,16 @@ function Legend({ model }: { readonly model: ClusterModel }): ReactNode {
 /** Agents whose resources are not available. */
 const ABSENT: readonly AgentStatus[] = ['gone', 'down', 'unreachable', 'maintenance']
 
+/** The cluster panel. An empty state of the master means that the master is down. */
 export function Cluster(): ReactNode {
   const { highlight, playback } = useApp()
-  const ofChapter = useStore(playback.pace, (pace) => pace.owner)
+  const chapterOwner = useStore(playback.pace, (pace) => pace.owner)
   const style = useStyle()
   const { words } = style
   const { t } = words
   const moment = useShownMoment()
   const [open, setOpen] = useState<string | null>(null)
-  const diagnosed = clusterModel(moment, style.highlight.owner ?? ofChapter)
+  const diagnosed = clusterModel(moment, style.highlight.owner ?? chapterOwner)
   const model = useHidesCauses() ? { ...diagnosed, fit: null } : diagnosed
   const { agents } = model
   const present = agents.filter(({ status }) => !ABSENT.includes(status))

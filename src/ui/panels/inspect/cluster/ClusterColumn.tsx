@@ -13,7 +13,7 @@ import styles from './cluster.module.css'
 import { Cluster } from './Cluster.tsx'
 import { Selected } from './Selected.tsx'
 
-function Additions(): ReactNode {
+function AddButtons(): ReactNode {
   const app = useApp()
   const words = useWords(DRF_TEXTS)
   const agent = addAgentEntry(app, words)
@@ -35,13 +35,13 @@ function Additions(): ReactNode {
 }
 
 export function ClusterColumn(): ReactNode {
-  // A longer order would push the cluster out of view.
+  // With more frameworks, the DRF order goes below the cluster, which it would otherwise push out of view.
   const isOrderShort = useBranch(({ scenario }) => scenario.frameworks.length <= 3)
   const { task, agent } = useHighlight()
   const isSelected = task !== null || agent !== null
   const isOrderOpen = usePanel('shares')
   const isChosen = useSession((session) => panelChoice('shares', session) === true)
-  // A lesson shows the order only where its part is about it.
+  // In a lesson, the current part decides whether the DRF order is shown.
   const lessonChoice = useOpenPanels(({ lesson, lessonPanels }) => (lesson === null ? undefined : lessonPanels?.order))
   const isInLesson = useOpenPanels(({ lessonPanels }) => lessonPanels !== null)
   const showsShares = isChosen || (lessonChoice ?? isOrderOpen)
@@ -51,7 +51,7 @@ export function ClusterColumn(): ReactNode {
       <Cluster />
       {isSelected ? <Selected /> : null}
       {showsShares && !isOrderShort ? <Order /> : null}
-      <Additions />
+      <AddButtons />
       {isSelected || isInLesson ? null : <Selected />}
     </div>
   )

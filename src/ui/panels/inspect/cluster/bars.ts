@@ -1,4 +1,4 @@
-/** One resource of one agent as a bar: tasks, executors, then unused room with its offers and reservations. */
+/** Lays out one resource of one agent as a bar: tasks, executors, then the unused part with offers and reservations. */
 import type { AgentView, Parts, Usage } from '#derive/cluster/agents.ts'
 import type { Measure } from '#derive/cluster/amounts.ts'
 import { marksOf, type TaskMarks, type TaskView } from '#derive/cluster/tasks.ts'
@@ -27,7 +27,7 @@ export function barScale(total: number | undefined, [left, right]: readonly [num
   return (amount) => left + (right - left) * Math.max(0, Math.min(1, amount / (total || 1)))
 }
 
-/** Lower bars have no labels, and their blocks are no buttons. */
+/** Bars thinner than this, in px, have no labels, and their blocks are not buttons. */
 const LABELLED_HEIGHT = 20
 /** Narrower tasks of one owner are drawn as one block. */
 const MIN_BLOCK = 4
@@ -61,7 +61,7 @@ export function waitingKey(owner: Owner, measure: Measure): string {
   return `waiting ${ownerKey(owner)} ${measure}`
 }
 
-/** As in the timeline: solid serves, pale does not. */
+/** As in the timeline, a task that counts as serving is solid, and other tasks are pale. */
 function variantOf(state: string, { isServing }: TaskMarks): Box['variant'] {
   if (state === 'TASK_STAGING' || state === 'TASK_STARTING') return 'pending'
   return isServing ? 'solid' : 'faded'
@@ -128,27 +128,27 @@ function ownerBoxes(model: ClusterModel, style: Style, bar: Bar, tasks: readonly
     next += task.amounts[bar.measure]
     return taskBox(model, style, bar, task, next - task.amounts[bar.measure])
   })
-  const wanted = version ? style.words.t(`version.${version}`) : ''
-  const isNamed = boxes.some((box) => box.label?.includes(wanted) && !box.label.endsWith('…'))
+  const versionText = version ? style.words.t(`version.${version}`) : ''
+  const isNamed = boxes.some((box) => box.label?.includes(versionText) && !box.label.endsWith('…'))
   if (label === undefined || isNamed) return boxes
   const width = textWidth(label) * BOLD + 4
   const middle = { x: whole.x + (whole.width - width) / 2, y: bar.y + bar.height / 2 - 8, width, height: 16 }
   return [...boxes.map((box) => ({ ...box, label: undefined })), { ...all, ...middle, isOverlay: true }]
 }
 
-function present(parts: Parts, measure: Measure): (readonly [string, number])[] {
+function nonZeroParts(parts: Parts, measure: Measure): (readonly [string, number])[] {
   return parts.map(([name, amounts]) => [name, amounts[measure]] as const).filter(([, amount]) => amount > 0)
 }
 
 /**
- * Offers from the left of the unused room, reservations from its right. They leave out the blocks up to `drawn`,
- * which include running tasks that the master no longer counts.
+ * Boxes in the unused part of a bar: offers from its left, reservations from its right. None starts before `drawn`, the
+ * amount covered by task blocks, which include running tasks that the master no longer counts.
  */
 function unusedBoxes({ words, color }: Style, bar: Bar, usage: Usage, drawn = 0): Box[] {
   const { measure } = bar
   const between = (from: number, to: number) => span(bar, Math.max(from, drawn), to - Math.max(from, drawn))
   let [left, right] = [usage.used[measure], usage.total[measure]]
-  const offers = present(usage.offeredTo, measure).map(([framework, amount]): Box => {
+  const offers = nonZeroParts(usage.offeredTo, measure).map(([framework, amount]): Box => {
     left += amount
     const tip = words.t('offered', { amount: amountText(words, measure, amount), framework: frameworkName(framework) })
     const rect = between(left - amount, left)
@@ -160,7 +160,7 @@ function unusedBoxes({ words, color }: Style, bar: Bar, usage: Usage, drawn = 0)
       tip,
     }
   })
-  const reservations = present(usage.reservedFor, measure).map(([role, amount]): Box => {
+  const reservations = nonZeroParts(usage.reservedFor, measure).map(([role, amount]): Box => {
     right -= amount
     const rect = between(right, right + amount)
     const tip = words.t('reserved', { amount: amountText(words, measure, amount), role })
@@ -178,8 +178,8 @@ function track(bar: Bar, usage: Usage): Box[] {
 export function agentBar(model: ClusterModel, style: Style, bar: Bar, agent: AgentView): Box[] {
   const tasks = model.tasksOf(agent).filter(({ amounts }) => amounts[bar.measure] > 0)
   let from = 0
-  const alike = groups(tasks, (task) => `${ownerKey(task.owner)} ${marksOf(model.moment, task).version}`)
-  const blocks = alike.flatMap(([, same]) => {
+  const byOwnerAndVersion = groups(tasks, (task) => `${ownerKey(task.owner)} ${marksOf(model.moment, task).version}`)
+  const blocks = byOwnerAndVersion.flatMap(([, same]) => {
     const boxes = ownerBoxes(model, style, bar, same, from)
     from += amountOf(same, bar)
     return boxes
@@ -201,7 +201,7 @@ export function agentBar(model: ClusterModel, style: Style, bar: Bar, agent: Age
 /** A bar of many agents together: one block for each framework. */
 export function summedBar(style: Style, bar: Bar, usage: Usage): Box[] {
   let from = 0
-  const blocks = present(usage.usedBy, bar.measure).map(([framework, amount]): Box => {
+  const blocks = nonZeroParts(usage.usedBy, bar.measure).map(([framework, amount]): Box => {
     from += amount
     const tip = `${frameworkName(framework)}${style.words.colon}${amountText(style.words, bar.measure, amount)}`
     const color = style.color({ framework, app: null })

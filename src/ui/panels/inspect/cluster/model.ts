@@ -1,4 +1,4 @@
-/** What the layouts of the cluster picture draw. */
+/** Collects the data that the layouts of the cluster picture (cards.ts, tiles.ts, strip.ts) draw. */
 import { getOrAdd } from '#base/collections.ts'
 import { type AgentView, agentViews } from '#derive/cluster/agents.ts'
 import { type Measure, MEASURES } from '#derive/cluster/amounts.ts'
@@ -12,6 +12,7 @@ import { type Highlight, isHighlighted } from '#store/session/highlight.ts'
 import type { OwnerColor } from '../../../widgets/useOwnerColor.ts'
 import type { ClusterWords } from './clusterText.ts'
 
+/** Numbers of agents from which the picture shows tiles instead of cards, and groups instead of tiles. */
 export const TILES_FROM = 12
 export const GROUPS_FROM = 200
 const MAX_WAITING = 3
@@ -48,7 +49,7 @@ function fitOf(moment: TraceMoment, waiting: readonly Waiting[], selected: Owner
     moment,
     owner.app === null ? { framework: owner.framework } : { app: owner.app },
   )
-  // Room is not what an app lacks that keeps failing.
+  // An app in backoff waits because its tasks fail, not for resources, so its fit is not shown.
   return why === 'Backoff'
     ? null
     : { owner, candidates: agents, filtered: why === 'Filtered' ? filters.map(({ agent }) => agent) : [] }
@@ -63,7 +64,7 @@ export function clusterModel(moment: TraceMoment, selected: Owner | null): Clust
   return { moment, agents, tasksOf, waiting, moreWaiting, fit }
 }
 
-/** Disk and ports matter from this part of an agent's total on. */
+/** Disk and ports get a bar once used plus needed amounts exceed this fraction of an agent's total. */
 const SCARCE = 0.25
 
 /** CPUs and memory; GPUs if an agent has some; disk and ports if they are, or are about to be, scarce. */

@@ -1,4 +1,4 @@
-/** The notes on an agent's card: its trouble, its offers, its downloads, its overdue updates, and why a waiting instance does not fit. */
+/** The notes on an agent's card: status, offers, downloads, overdue updates, why a waiting instance does not fit. */
 import type { AgentStatus, AgentView } from '#derive/cluster/agents.ts'
 import { imageOf } from '#derive/cluster/apps.ts'
 import { declinedBy } from '#derive/cluster/declines.ts'
@@ -42,29 +42,34 @@ function fitText(words: ClusterWords, name: string, { standing, misfits }: Agent
   if (standing === 'unlisted' || standing === 'avoided') return words.t(`fit.${standing}`)
   if (standing === 'maintenance') return words.t('fit.maintenance', { name })
   const other = misfits.find(({ reason }) => !shortResource(reason))
-  const lacks = misfits.flatMap(({ reason, needed, offered }) => {
+  const shortages = misfits.flatMap(({ reason, needed, offered }) => {
     const resource = shortResource(reason)
     return resource ? [amountText(words, resource, Math.round((Number(needed) - Number(offered)) * 1000) / 1000)] : []
   })
   // The allocator's refusals and Marathon's checks of role and constraints come before amounts.
-  if (other && (other === misfits[0] || lacks.length === 0)) return misfitText(words, name, other)
-  return lacks.length > 0 ? words.t('fit.short', { amounts: words.list(lacks), name }) : words.t('fit.room', { name })
+  if (other && (other === misfits[0] || shortages.length === 0)) return misfitText(words, name, other)
+  return shortages.length > 0
+    ? words.t('fit.short', { amounts: words.list(shortages), name })
+    : words.t('fit.room', { name })
 }
 
-/** Red only if the instance fits nowhere. A batch framework that fits somewhere gets no note: it always wants more. */
+/**
+ * Says whether the waiting instance fits on this agent; red only if an app fits on no agent. A batch framework that
+ * fits somewhere gets no note, since it always has more tasks queued.
+ */
 export function fitNote(words: ClusterWords, fit: Fit | null, agent: AgentView): Note | null {
-  const room = fit?.candidates.find((one) => one.agent === agent.id)
-  if (!fit || !room || agent.status !== 'active') return null
+  const candidate = fit?.candidates.find((one) => one.agent === agent.id)
+  if (!fit || !candidate || agent.status !== 'active') return null
   const fitsNowhere = fit.candidates.every(({ standing, misfits }) => standing !== 'active' || misfits.length > 0)
-  // If it fits everywhere, the agents are not what it waits for.
+  // An instance that fits on every agent waits for some other reason, so the agents get no note.
   const fitsEverywhere = !fit.filtered?.length && fit.candidates.every(({ misfits }) => misfits.length === 0)
   if (!fitsNowhere && (fit.owner.app === null || fitsEverywhere)) return null
   const name = ownerName(fit.owner)
-  if (room.standing === 'active' && room.misfits.length === 0) {
-    if (room.heldBy !== undefined) return null
+  if (candidate.standing === 'active' && candidate.misfits.length === 0) {
+    if (candidate.heldBy !== undefined) return null
     if (fit.filtered?.includes(agent.id)) return { text: words.t('fit.filtered', { name }), isTrouble: false }
   }
-  return { text: fitText(words, name, room), isTrouble: fitsNowhere && fit.owner.app !== null }
+  return { text: fitText(words, name, candidate), isTrouble: fitsNowhere && fit.owner.app !== null }
 }
 
 function downloadText(words: ClusterWords, model: ClusterModel, agent: AgentView): string | null {
@@ -81,9 +86,9 @@ function downloadText(words: ClusterWords, model: ClusterModel, agent: AgentView
 function statusNotes({ t }: ClusterWords, { moment, tasksOf }: ClusterModel, agent: AgentView): readonly Note[] {
   const { status } = agent
   if (status === 'active') return []
-  const facts = tasksOf(agent).map((task) => marksOf(moment, task).discrepancy)
+  const discrepancies = tasksOf(agent).map((task) => marksOf(moment, task).discrepancy)
   const counted = (['cutOff', 'stillRunning', 'dead'] as const).flatMap((discrepancy) => {
-    const count = facts.filter((one) => one === discrepancy).length
+    const count = discrepancies.filter((one) => one === discrepancy).length
     return count > 0 ? [{ text: t(`tasks.${discrepancy}`, { count }), isTrouble: false }] : []
   })
   return [{ text: t(`status.${status}.note`), isTrouble: isTrouble(status) }, ...counted]
@@ -99,8 +104,10 @@ export function notesOf(words: ClusterWords, model: ClusterModel, agent: AgentVi
     t('note.offered', { amount: offerText(words, amounts), framework: frameworkName(framework) }),
   )
   const download = downloadText(words, model, agent)
-  const hasRoom = model.fit?.candidates.some((room) => room.agent === agent.id && room.misfits.length === 0)
-  const isQuiet = offers.length === 0 && download === null && !fit?.isTrouble && !hasRoom
+  const fitsHere = model.fit?.candidates.some(
+    (candidate) => candidate.agent === agent.id && candidate.misfits.length === 0,
+  )
+  const isQuiet = offers.length === 0 && download === null && !fit?.isTrouble && !fitsHere
   const declined = isQuiet ? declinedBy(model.moment, agent.id) : null
   const reserved = agent.reservedFor.length > 0 ? words.list(agent.reservedFor.map(([role]) => role)) : null
   const texts = [
@@ -108,7 +115,7 @@ export function notesOf(words: ClusterWords, model: ClusterModel, agent: AgentVi
     ...(declined === null ? [] : [t('note.declined', { framework: frameworkName(declined), agent: agent.id })]),
   ]
   if (reserved !== null && texts.length === 0 && !fit) texts.push(t('note.reserved', { role: reserved }))
-  // An offer says more than that there is room.
+  // A note about an offer or a download replaces the note about the fit, unless that one is red.
   const isRedundant = fit?.isTrouble === false && (offers.length > 0 || download !== null)
   return [...(fit && !isRedundant ? [fit] : []), ...texts.map((text) => ({ text, isTrouble: false })), ...updates]
 }

@@ -16,7 +16,7 @@ export function phaseTime({ duration, number, t }: Style['words'], ms: number): 
   return ms < 1000 ? t('unit.s', { n: number(ms / 1000, 1) }) : duration(Math.round(ms / TENTH_MS) * TENTH_MS)
 }
 
-/** `isProcess`: of BCS, which runs without a container. */
+/** `isProcess`: whether the task is a BCS process, which runs without a container. */
 export function phasesScene({ id, phases, owner }: Launch, { words, color, width }: Style, isProcess = false): Scene {
   const names = phases.map(({ kind }) => words.t(`phase.${kind === 'starting' && isProcess ? 'process' : kind}`))
   const [from, to] = [phases[0]?.fromMs ?? 0, phases.at(-1)?.toMs ?? 0]

@@ -33,14 +33,14 @@ export interface Box extends Rect {
   readonly isTrouble?: boolean
   /** The box only carries a label across other boxes. */
   readonly isOverlay?: boolean
-  /** Key of a box of the previous scene from which this one enters. */
+  /** Key of a box in the previous scene. A new box is animated from that box's position. */
   readonly origin?: string
 }
 
 export interface Label {
   readonly key: string
   readonly x: number
-  /** Of the line's middle. */
+  /** The vertical centre of the text. */
   readonly y: number
   readonly text: string
   readonly tone?: 'title' | 'strong' | 'trouble' | 'figure' | undefined

@@ -31,8 +31,8 @@ function tileBar(model: ClusterModel, style: Style, bar: Bar, agent: AgentView):
     const colors = { color: style.color(first.owner), isDimmed: isDimmed(style, first.owner) }
     return [{ key: `${bar.key} ${key}`, ...span(bar, from - amount, amount), variant, ...colors, isOverlay: true }]
   })
-  const room = summedBar(style, bar, { ...agent, usedBy: [], reservedFor: [] })
-  return [...room.map((box) => ({ ...box, isOverlay: true })), ...owners]
+  const trackAndOffers = summedBar(style, bar, { ...agent, usedBy: [], reservedFor: [] })
+  return [...trackAndOffers.map((box) => ({ ...box, isOverlay: true })), ...owners]
 }
 
 function tile(model: ClusterModel, style: Style, agent: AgentView, rect: Rect): Scene {
@@ -80,24 +80,25 @@ function tileGrid(model: ClusterModel, style: Style, agents: readonly AgentView[
   }
 }
 
-function groupCard(model: ClusterModel, style: Style, one: AgentGroup, isOpen: boolean, top: number): Scene {
+function groupCard(model: ClusterModel, style: Style, agentGroup: AgentGroup, isOpen: boolean, top: number): Scene {
   const { words, width, highlight } = style
-  const key = `group ${one.key}`
-  const state = one.status === 'active' ? words.t(`load.${one.load}`) : words.t(`status.${one.status}`)
-  const title = words.t('group.title', { count: one.agents.length, state })
-  const size = one.size
-    ? words.t('group.each', { amount: amountsText(words, one.size, MEASURES) })
+  const key = `group ${agentGroup.key}`
+  const state =
+    agentGroup.status === 'active' ? words.t(`load.${agentGroup.load}`) : words.t(`status.${agentGroup.status}`)
+  const title = words.t('group.title', { count: agentGroup.agents.length, state })
+  const size = agentGroup.size
+    ? words.t('group.each', { amount: amountsText(words, agentGroup.size, MEASURES) })
     : words.t('group.others')
   const { owner } = highlight
   const count = owner
-    ? sum(one.agents, (agent) => model.tasksOf(agent).filter((task) => isHighlighted(owner, task.owner)).length)
+    ? sum(agentGroup.agents, (agent) => model.tasksOf(agent).filter((task) => isHighlighted(owner, task.owner)).length)
     : 0
-  const free = words.t('free', { amount: amountsText(words, one.unused, MEASURES) })
+  const free = words.t('free', { amount: amountsText(words, agentGroup.unused, MEASURES) })
   const note = owner && count > 0 ? words.t('group.tasks', { count, name: ownerName(owner) }) : free
   const bars = MEASURES.flatMap((measure, n) => {
-    const scale = barScale(one.total[measure], [PAD, width - PAD])
+    const scale = barScale(agentGroup.total[measure], [PAD, width - PAD])
     const bar = { key: `${key} ${measure}`, measure, scale, y: top + 42 + n * 15, height: n === 0 ? 12 : 7 }
-    return summedBar(style, bar, one).map((box) => ({ ...box, isOverlay: true }))
+    return summedBar(style, bar, agentGroup).map((box) => ({ ...box, isOverlay: true }))
   })
   const rect = { key, x: 0, y: top, width, height: 86 }
   const name = `${title}${words.colon}${size}; ${note}`
@@ -108,20 +109,20 @@ function groupCard(model: ClusterModel, style: Style, one: AgentGroup, isOpen: b
     { key: `${key} size`, x: PAD, y: top + 30, text: size },
   ]
   const frame: Box[] = [
-    { ...rect, variant: 'card', ...color, isTrouble: isTrouble(one.status) },
-    { ...rect, variant: 'area', name, target: { kind: 'group', key: one.key }, isSelected: isOpen },
+    { ...rect, variant: 'card', ...color, isTrouble: isTrouble(agentGroup.status) },
+    { ...rect, variant: 'area', name, target: { kind: 'group', key: agentGroup.key }, isSelected: isOpen },
   ]
   return { height: rect.height, boxes: [...frame, ...bars], labels }
 }
 
 function groupParts(model: ClusterModel, style: Style, open: string | null): Part[] {
-  return groupAgents(model.agents).flatMap((one) => {
-    const head = (top: number): Scene => groupCard(model, style, one, one.key === open, top)
-    if (one.key !== open) return [head]
-    const tiles = (top: number): Scene => tileGrid(model, style, one.agents.slice(0, MAX_OPENED), top)
-    const text = style.words.t('moreAgents', { count: one.agents.length - MAX_OPENED })
+  return groupAgents(model.agents).flatMap((agentGroup) => {
+    const head = (top: number): Scene => groupCard(model, style, agentGroup, agentGroup.key === open, top)
+    if (agentGroup.key !== open) return [head]
+    const tiles = (top: number): Scene => tileGrid(model, style, agentGroup.agents.slice(0, MAX_OPENED), top)
+    const text = style.words.t('moreAgents', { count: agentGroup.agents.length - MAX_OPENED })
     const more = (top: number): Scene => paragraph({ key: 'more', x: 0, text }, style.width, top)
-    return one.agents.length > MAX_OPENED ? [head, tiles, more] : [head, tiles]
+    return agentGroup.agents.length > MAX_OPENED ? [head, tiles, more] : [head, tiles]
   })
 }
 

@@ -1,4 +1,4 @@
-/** Steppers for the weights and quotas of frameworks, which act from now on, and for their tasks, which replay the run. */
+/** Controls for each framework. A new weight or quota applies from the cursor on; new task settings replay the run. */
 import {
   roleAction,
   type RoleSetting,
@@ -23,11 +23,11 @@ import styles from './drf.module.css'
 import { useDrfWords } from './drfText.ts'
 import { SettingStepper } from './SettingStepper.tsx'
 
-/** With more frameworks, the others have their controls only while they are selected. */
+/** Only the first frameworks always have controls; a later one has them while it is selected. */
 const MAX_LISTED = 4
 const FOLDED_SETTINGS = ['guarantee', 'limit', ...TASK_SETTINGS] as const
 
-function isOfTasks(setting: Setting): setting is TaskSetting {
+function isTaskSetting(setting: Setting): setting is TaskSetting {
   return TASK_SETTINGS.some((one) => one === setting)
 }
 
@@ -43,7 +43,7 @@ export function FrameworkControls(): ReactNode {
   const changeRole = ({ roles: [role = '*'] }: FrameworkSpec, setting: RoleSetting, value: number | null): void =>
     void perform(app, words, roleAction(shownMoment(app.store.getState()), role, setting, value))
   const change = (spec: FrameworkSpec, setting: Setting, value: number | null): void => {
-    if (!isOfTasks(setting)) return changeRole(spec, setting, value)
+    if (!isTaskSetting(setting)) return changeRole(spec, setting, value)
     const { document } = currentBranch(app.store.getState())
     if (value !== null) editScenario(app, words, withTaskSetting(document, spec.id, setting, value))
   }

@@ -1,4 +1,4 @@
-/** The order of offers: who is next and why, or the order that the allocator used for its latest offer. */
+/** The DRF panel: which framework gets the next offer and why, or the order that produced the latest offer. */
 import { agentViews, sumUsage } from '#derive/cluster/agents.ts'
 import { latestOffer } from '#derive/drf/latest.ts'
 import { nextOffer, quotaAt } from '#derive/drf/next.ts'
@@ -14,7 +14,7 @@ import styles from '../cluster/cluster.module.css'
 import { SceneView } from '../cluster/SceneView.tsx'
 import { useShownMoment } from '../../../widgets/moment.ts'
 import { Decisions } from './Decisions.tsx'
-import own from './drf.module.css'
+import drfStyles from './drf.module.css'
 import { nextText, useDrfWords, type Verdict, verdictOf } from './drfText.ts'
 import { FrameworkControls } from './FrameworkControls.tsx'
 import { OrderChange } from './OrderChange.tsx'
@@ -64,7 +64,7 @@ function Latest({ moment, ordinal }: { readonly moment: TraceMoment; readonly or
       <Cards order={order} verdict={verdictOf(words, order)} moment={before} />
       {count > 1 ? (
         // The allocator sorts again for each agent, so each offer of the run has its own order.
-        <div className={own.turns}>
+        <div className={drfStyles.turns}>
           <p>{words.t('turn', { n: turn + 1, count })}</p>
           <IconButton icon="left" label={words.t('turn.previous')} onClick={() => go(-1)} />
           <IconButton icon="right" label={words.t('turn.next')} onClick={() => go(1)} />
@@ -78,6 +78,7 @@ function Next({ moment }: { readonly moment: TraceMoment }): ReactNode {
   const words = useDrfWords()
   const next = nextOffer(moment)
   if (!next || next.entries.length === 0) return <p>{words.t('next.noFramework')}</p>
+  // An empty state means that the master is down.
   if (stateOf(moment, 'master').state === '') return <p data-lead>{words.t('next.noMaster')}</p>
   return <Cards order={next} verdict={nextText(words, next)} moment={moment} />
 }
@@ -91,7 +92,7 @@ export function Order({ only }: { readonly only?: Time }): ReactNode {
   const moment = useShownMoment()
   const selected = useSession(({ selection }) => (selection?.kind === 'record' ? selection.ordinal : Infinity))
   const ordinal = Math.min(moment.ordinal, selected)
-  // Lessons and a selected message are about an offer that was made.
+  // The default tab. Lessons and a selected message are about an offer that was already made.
   const usual = useOpenPanels(({ lesson }) => lesson !== null) || selected !== Infinity ? 'latest' : 'next'
   const [chosen, setChosen] = useState<{ readonly usual: Time; readonly time: Time } | null>(null)
   const time = only ?? (chosen?.usual === usual ? chosen.time : usual)

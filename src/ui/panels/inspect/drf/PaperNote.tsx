@@ -1,4 +1,4 @@
-/** For the scenario `two-frameworks`: its source, and its result once no further task fits. */
+/** Note for `two-frameworks`, the DRF paper's example: cites the paper, and gives the shares once no more tasks fit. */
 import { agentViews, sumUsage } from '#derive/cluster/agents.ts'
 import { tasksOn } from '#derive/cluster/tasks.ts'
 import { waitingAt } from '#derive/cluster/waiting.ts'

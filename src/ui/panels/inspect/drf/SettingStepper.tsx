@@ -1,4 +1,4 @@
-/** A number of a framework's settings, typed or stepped. */
+/** Input with − and + buttons for one numeric setting of a framework, such as its weight. */
 import type { Setting } from '#derive/drf/settings.ts'
 import { type ReactNode, useEffect, useEffectEvent, useState } from 'react'
 import { Stepper } from '../../../widgets/Stepper.tsx'
@@ -15,7 +15,7 @@ const STEPS: Readonly<Record<Setting, { readonly small: readonly (number | null)
 }
 
 /** The next value up or down; undefined at the lower end. */
-function stepped(setting: Setting, value: number | null, direction: 1 | -1): number | null | undefined {
+function nextValue(setting: Setting, value: number | null, direction: 1 | -1): number | null | undefined {
   const { small, step } = STEPS[setting]
   const now = value ?? -1
   if (direction === 1) return small.find((one) => (one ?? -1) > now) ?? (Math.floor(Math.max(0, now) / step) + 1) * step
@@ -30,7 +30,7 @@ interface StepperProps {
 }
 
 /** Several clicks or digits within this time make one change. */
-const SETTLE_MS = 600
+const DEBOUNCE_MS = 600
 
 /** Undefined if the text is no valid value. */
 function parse(setting: Setting, text: string): number | null | undefined {
@@ -52,11 +52,11 @@ export function SettingStepper({ setting, label, value, onChange }: StepperProps
   // A text that is empty or ends in a separator is still being typed.
   const settle = useEffectEvent(() => entered !== undefined && /[1-9]$|^[1-9]\d*$/.test(typed ?? '') && commit())
   useEffect(() => {
-    const timer = setTimeout(settle, SETTLE_MS)
+    const timer = setTimeout(settle, DEBOUNCE_MS)
     return () => clearTimeout(timer)
   }, [typed])
   const onStep = (by: 1 | -1): void => {
-    const next = stepped(setting, shown, by)
+    const next = nextValue(setting, shown, by)
     if (next !== undefined) setTyped(next === null ? null : String(next))
     if (next === null && value !== null) onChange(null)
   }

@@ -36,9 +36,9 @@ export function weightedText(
 }
 
 /** The share that decides a framework's place: divided by the weight if the framework has its role to itself. */
-export function decidingShare(words: DrfWords, { entries }: Order, place: RankedFramework): string {
-  const isAlone = place.levels.length === 2 && entries.every((other) => other === place || other.role !== place.role)
-  return percent(words, isAlone ? place.share / place.weight : place.share)
+export function decidingShare(words: DrfWords, { entries }: Order, entry: RankedFramework): string {
+  const isAlone = entry.levels.length === 2 && entries.every((other) => other === entry || other.role !== entry.role)
+  return percent(words, isAlone ? entry.share / entry.weight : entry.share)
 }
 
 const OWN_REASONS = ['Filtered', 'Suppressed', 'Served', 'NoGuarantee', 'Unrecorded'] as const
@@ -48,7 +48,7 @@ export function skipText({ t, maybe }: DrfWords, reason: string): string {
   return own ? t(`skip.${own}`) : t('skip.other', { reason: maybe(`check.${reason}`, {}, reason) })
 }
 
-/** A role stands for its framework if it has no other. */
+/** Display name of a role or framework in the order. A role with a single framework is named after that framework. */
 function nameAt(words: DrfWords, order: Order, contender: Contender): string {
   const members = order.entries.filter(({ levels }) => levels.includes(contender))
   return members.length === 1 ? frameworkName(members[0]?.framework ?? '') : words.t('role', { role: contender.name })
@@ -74,10 +74,10 @@ export type Verdict = readonly [headline: string, reason: string]
 export function nextText(words: DrfWords, order: NextOffer): Verdict {
   const { t } = words
   const { entries, winner, guaranteed, reached, filtered } = order
-  const place = entries[winner]
-  if (!place) return [t('next.nobody'), t('next.nobody.why')]
+  const entry = entries[winner]
+  if (!entry) return [t('next.nobody'), t('next.nobody.why')]
   const rival = entries.slice(winner + 1).find(({ skipped }) => skipped === null)
-  const byShare = rival ? comparisonText(words, order, place, rival) : t('why.alone')
+  const byShare = rival ? comparisonText(words, order, entry, rival) : t('why.alone')
   const reasons = [
     guaranteed === null ? byShare : t('why.guarantee', { role: guaranteed }),
     ...reached.map(({ role, resource, limit }) =>
@@ -85,7 +85,7 @@ export function nextText(words: DrfWords, order: NextOffer): Verdict {
     ),
     ...(filtered > 0 ? [t('next.filtered', { count: filtered })] : []),
   ]
-  return [t('next', { framework: frameworkName(place.framework) }), reasons.join(words.gap)]
+  return [t('next', { framework: frameworkName(entry.framework) }), reasons.join(words.gap)]
 }
 
 /** Who gets which resources, and why. */
@@ -99,13 +99,13 @@ export function verdictOf(words: DrfWords, order: GrantOrder): Verdict {
     agent: grant.agent,
   })
   const next = entries.slice(winner + 1).find(({ skipped }) => skipped === null)
-  const [place] = entries.slice(winner)
+  const [entry] = entries.slice(winner)
   if (grant.stage === 1) return [headline, t('why.guarantee', { role: grant.role })]
   const served = entries.filter(({ skipped }) => skipped === 'Served').length
   const reasons = [
     ...(served > 0 ? [t('why.served')] : []),
     ...(winner > served ? [t('why.skipped', { count: winner - served })] : []),
-    ...(place && next ? [comparisonText(words, order, place, next)] : []),
+    ...(entry && next ? [comparisonText(words, order, entry, next)] : []),
   ]
   return [headline, reasons.join(words.gap) || t('why.alone')]
 }

@@ -23,15 +23,15 @@ export interface OrderView {
   readonly width: number
 }
 
-/** Cards before and after the winner's; a longer order is cut. */
+/** At most `MAX_CARDS` cards are shown, of which at most `MAX_AHEAD` precede the framework that gets the offer. */
 const MAX_AHEAD = 3
 export const MAX_CARDS = 5
-const LEFT = 64
-const MIN_FIGURES = 118
-const MIN_BAR = 20
-const BAR = 14
+const BAR_LEFT = 64
+const MIN_FIGURE_WIDTH = 118
+const MIN_BAR_WIDTH = 20
+const BAR_HEIGHT = 14
 
-/** What no task uses is on offer, or on its way back from one. */
+/** The part of a framework's allocation that no task uses: it is on offer, or not yet recovered from an offer. */
 function offeredOf({ usage }: OrderView, { framework }: RankedFramework, { resource, held, granted }: Amount): number {
   if (!isMeasure(resource)) return Math.min(held, granted)
   const of = (parts: Parts): number => parts.find(([name]) => name === framework)?.[1][resource] ?? 0
@@ -54,9 +54,9 @@ function shownAmounts({ entries }: Order, { amounts }: RankedFramework): readonl
 
 /** All bars end before the widest figure. */
 function barEnd({ order, words, width }: OrderView): number {
-  const figures = shownEntries(order).flatMap((place) => shownAmounts(order, place))
-  const widest = Math.max(MIN_FIGURES, ...figures.map((amount) => textWidth(figureText(words, amount))))
-  return Math.max(LEFT + MIN_BAR, width - PAD - widest - 6)
+  const figures = shownEntries(order).flatMap((entry) => shownAmounts(order, entry))
+  const widest = Math.max(MIN_FIGURE_WIDTH, ...figures.map((amount) => textWidth(figureText(words, amount))))
+  return Math.max(BAR_LEFT + MIN_BAR_WIDTH, width - PAD - widest - 6)
 }
 
 function firstShown({ winner }: Order): number {
@@ -67,28 +67,28 @@ function shownEntries(order: Order): readonly RankedFramework[] {
   return order.entries.slice(firstShown(order), firstShown(order) + MAX_CARDS)
 }
 
-function resourceRow(view: OrderView, place: RankedFramework, amount: Amount, y: number): Scene {
+function resourceRow(view: OrderView, entry: RankedFramework, amount: Amount, y: number): Scene {
   const { words, width } = view
   const { resource, held, total } = amount
-  const key = `${place.role} ${place.framework} ${resource}`
-  const x = scaleLinear([0, total], [LEFT, barEnd(view)]).clamp(true)
-  const color = view.color({ framework: place.framework, app: null })
-  const isDominant = resource === place.dominant
-  const used = held - offeredOf(view, place, amount)
+  const key = `${entry.role} ${entry.framework} ${resource}`
+  const x = scaleLinear([0, total], [BAR_LEFT, barEnd(view)]).clamp(true)
+  const color = view.color({ framework: entry.framework, app: null })
+  const isDominant = resource === entry.dominant
+  const used = held - offeredOf(view, entry, amount)
   const box = (name: string, variant: Box['variant'], from: number, to: number): Box => ({
     key: `${key} ${name}`,
     x: x(from),
     y,
     width: x(to) - x(from),
-    height: BAR,
+    height: BAR_HEIGHT,
     variant,
     color,
   })
-  const quota = view.quotaOf(place.role)
+  const quota = view.quotaOf(entry.role)
   const marks = (['guarantees', 'limits'] as const).flatMap((part): Box[] => {
     const milli = quota?.[part][resource]
     if (milli === undefined) return []
-    const mark = { x: x(milli / 1000) - 1, y: y - 2, width: 2, height: BAR + 4 }
+    const mark = { x: x(milli / 1000) - 1, y: y - 2, width: 2, height: BAR_HEIGHT + 4 }
     return [
       {
         key: `${key} ${part}`,
@@ -98,9 +98,9 @@ function resourceRow(view: OrderView, place: RankedFramework, amount: Amount, y:
       },
     ]
   })
-  const line = { y: y + BAR / 2, tone: isDominant ? ('strong' as const) : undefined }
+  const line = { y: y + BAR_HEIGHT / 2, tone: isDominant ? ('strong' as const) : undefined }
   const labels: Label[] = [
-    { key, x: PAD, text: truncate(resourceName(words, resource), LEFT - PAD - 2), ...line },
+    { key, x: PAD, text: truncate(resourceName(words, resource), BAR_LEFT - PAD - 2), ...line },
     { key: `${key} part`, x: width - PAD, text: figureText(words, amount), anchor: 'end', ...line },
   ]
   const boxes = [
@@ -108,7 +108,7 @@ function resourceRow(view: OrderView, place: RankedFramework, amount: Amount, y:
     box('used', isDominant ? 'solid' : 'faded', 0, used),
     box('offered', 'hatched', used, held),
   ]
-  return { height: BAR, boxes: [...boxes, ...marks], labels }
+  return { height: BAR_HEIGHT, boxes: [...boxes, ...marks], labels }
 }
 
 function quotaLines({ words, quotaOf }: OrderView, role: string): string[] {
@@ -120,17 +120,17 @@ function quotaLines({ words, quotaOf }: OrderView, role: string): string[] {
   })
 }
 
-/** The dominant resource, the roles that count for the place, and their quota. */
-function linesOf(view: OrderView, place: RankedFramework): string[] {
+/** A card's text lines: the dominant resource, the roles whose shares affect the framework's rank, and the quota. */
+function linesOf(view: OrderView, entry: RankedFramework): string[] {
   const { words, order } = view
   const { t } = words
-  const roles = place.levels.filter((level, depth) => {
-    const isShared = order.entries.some((other) => other !== place && other.levels[depth] === level)
-    return level.kind === 'role' && (level.weight !== 1 || isShared || place.levels.length > 2)
+  const roles = entry.levels.filter((level, depth) => {
+    const isShared = order.entries.some((other) => other !== entry && other.levels[depth] === level)
+    return level.kind === 'role' && (level.weight !== 1 || isShared || entry.levels.length > 2)
   })
-  const hasOffers = place.amounts.some((amount) => offeredOf(view, place, amount) > 0)
+  const hasOffers = entry.amounts.some((amount) => offeredOf(view, entry, amount) > 0)
   const dominant =
-    place.dominant === null ? t('holdsNothing') : t('dominant', { resource: resourceName(words, place.dominant) })
+    entry.dominant === null ? t('holdsNothing') : t('dominant', { resource: resourceName(words, entry.dominant) })
   return [
     dominant,
     ...(hasOffers ? [t('hatched')] : []),
@@ -141,27 +141,27 @@ function linesOf(view: OrderView, place: RankedFramework): string[] {
         share: weightedText(words, role),
       }),
     ),
-    ...quotaLines(view, place.role),
+    ...quotaLines(view, entry.role),
   ]
 }
 
-function placeCard(view: OrderView, place: RankedFramework, index: number, top: number): Scene {
+function frameworkCard(view: OrderView, entry: RankedFramework, index: number, top: number): Scene {
   const { words, width, order } = view
-  const key = `${place.role} ${place.framework}`
-  const owner = { framework: place.framework, app: null }
+  const key = `${entry.role} ${entry.framework}`
+  const owner = { framework: entry.framework, app: null }
   const [color, isWinner] = [view.color(owner), index === order.winner]
-  const shown = shownAmounts(order, place)
-  const skipped = place.skipped === null ? [] : [skipText(words, place.skipped)]
-  const lines = [...linesOf(view, place), ...skipped]
+  const shown = shownAmounts(order, entry)
+  const skipped = entry.skipped === null ? [] : [skipText(words, entry.skipped)]
+  const lines = [...linesOf(view, entry), ...skipped]
   const texts = lines.map((text, n) => (y: number) => {
     const tone = skipped.includes(text) ? 'strong' : undefined
     return paragraph({ key: `${key} line ${n}`, x: PAD, text, tone }, width - 2 * PAD, y)
   })
-  const rows = shown.map((amount) => (y: number) => resourceRow(view, place, amount, y))
+  const rows = shown.map((amount) => (y: number) => resourceRow(view, entry, amount, y))
   const body = stack([...rows, (y) => stack(texts, 0, y)], 4, top + 30)
   const rect = { key, x: 0, y: top, width, height: 30 + body.height + 6 }
-  const title = `${index + 1}. ${frameworkName(place.framework)}`
-  const share = decidingShare(words, order, place)
+  const title = `${index + 1}. ${frameworkName(entry.framework)}`
+  const share = decidingShare(words, order, entry)
   const badge = isWinner ? words.t('grant' in order ? 'winner' : 'winner.next') : ''
   const parts = shown.map(
     ({ resource, held, total }) => `${resourceName(words, resource)} ${partText(words, resource, held, total)}`,
@@ -175,7 +175,7 @@ function placeCard(view: OrderView, place: RankedFramework, index: number, top: 
   ]
   const frame: Box[] = [
     { ...rect, variant: 'card', color: isWinner ? color : undefined, isSelected: isWinner },
-    { ...rect, variant: 'area', name, share: place.framework },
+    { ...rect, variant: 'area', name, share: entry.framework },
   ]
   return { height: rect.height, boxes: [...frame, ...body.boxes], labels: [...head, ...body.labels] }
 }
@@ -185,7 +185,7 @@ export function orderScene(view: OrderView): Scene {
   const [first, shown] = [firstShown(view.order), shownEntries(view.order)]
   const omitted = (key: 'more.ahead' | 'more.behind', count: number): Part[] =>
     count > 0 ? [(top) => paragraph({ key, x: 0, text: view.words.t(key, { count }) }, view.width, top)] : []
-  const cards = shown.map((place, n) => (top: number) => placeCard(view, place, first + n, top))
+  const cards = shown.map((entry, n) => (top: number) => frameworkCard(view, entry, first + n, top))
   return stack(
     [...omitted('more.ahead', first), ...cards, ...omitted('more.behind', entries.length - first - shown.length)],
     6,
