@@ -11,7 +11,7 @@ function textsIn(value: unknown): readonly string[] {
   return Object.values(value).flatMap(textsIn)
 }
 
-/** By the heading under which they are listed. A text is listed once, at its first use. */
+/** The texts, grouped by their heading in the translators' file. A text is listed once, at its first use. */
 async function builtInTexts(): Promise<ReadonlyMap<string, readonly string[]>> {
   const groups: readonly (readonly [string, unknown])[] = [
     ['Scenarios', BUILT_IN],

@@ -1,24 +1,24 @@
-/** Counts over time, read from the history of a run. */
+/** Numbers of instances and tasks as step functions of time, against which a goal's conditions are judged. */
 import { historyOf } from '#derive/history/history.ts'
 import { isProcessRunning } from '#derive/history/steps.ts'
 import type { Counts, Task } from '#derive/history/types.ts'
 import type { JudgedRun } from './judgedRun.ts'
 
-/** A count from a time on; null while the app does not exist. */
+/** `count` holds from `atMs` until the next step; it is null while the app does not exist. */
 export interface Step {
   readonly atMs: number
   readonly count: number | null
 }
 
 /** Keeps the last step of each millisecond: values in between are never seen. */
-function settled(steps: readonly Step[]): readonly Step[] {
+function lastPerMillisecond(steps: readonly Step[]): readonly Step[] {
   return steps.filter((step, i) => steps[i + 1]?.atMs !== step.atMs)
 }
 
 export function appCounts(run: JudgedRun, app: string, count: (counts: Counts) => number): readonly Step[] {
   const { counts = [] } = historyOf(run).workload(app) ?? {}
   const steps = counts.map((step) => ({ atMs: step.atMs, count: step.presence === 'gone' ? null : count(step) }))
-  return settled([{ atMs: 0, count: null }, ...steps])
+  return lastPerMillisecond([{ atMs: 0, count: null }, ...steps])
 }
 
 /** Number of tasks whose processes run, also behind a partition. */
@@ -31,5 +31,5 @@ export function taskCounts(run: JudgedRun, isCounted: (task: Task) => boolean): 
     else running.delete(event.task)
     steps.push({ atMs: event.step.atMs, count: running.size })
   }
-  return settled(steps)
+  return lastPerMillisecond(steps)
 }

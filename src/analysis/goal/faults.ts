@@ -1,9 +1,9 @@
-/** Faults that a learner adds. A problem that one of them hides is not solved. */
+/** Finds faults that the learner injected. Hiding a challenge's problem behind a fault does not solve it. */
 import { TRAITS } from '#model/actions/traits.ts'
 import type { Action, Scenario } from '#model/scenario/types.ts'
 import { addedActions } from './rules.ts'
 
-/** A crash is the first half of a restart, unless the component stays down or misses an event of the scenario. */
+/** A crash is an outage, and not a mere restart, if the component stays down or misses an action of the lesson. */
 function isOutage(crash: Action, scenario: Scenario, original: Scenario): boolean {
   const restart = scenario.actions
     .slice(scenario.actions.indexOf(crash))

@@ -22,7 +22,7 @@ const SHORTCUT_FINDERS = { editEvents: editedEvent, removeWork: removedWork }
 
 function judgeConditions({ conditions }: Goal, run: JudgedRun, original: JudgedRun): readonly ItemVerdict[] {
   const states = conditions.map((condition) => (isState(condition) ? judgeState(condition, run, original) : null))
-  // Periods end when all states have lasted long enough.
+  // Period conditions are checked until every state condition that was reached has held for `HOLD_MS`.
   const reached = states.map((state) => (state?.finding?.is === 'reached' ? state.finding.atMs : 0))
   return conditions.map((condition, i) => {
     if (isState(condition)) return states[i] as ItemVerdict
@@ -30,7 +30,7 @@ function judgeConditions({ conditions }: Goal, run: JudgedRun, original: JudgedR
   })
 }
 
-function unless(finding: Finding | null): ItemVerdict {
+function metUnless(finding: Finding | null): ItemVerdict {
   return finding ? { met: false, finding } : { met: true }
 }
 
@@ -40,15 +40,17 @@ const ORIGINAL_RUNS = new WeakMap<Scenario, JudgedRun>()
 /** `original`: the lesson's own scenario. Null if a run is too large to be judged. */
 export function* judge(goal: Goal, original: Scenario, scenario: Scenario): Generator<void, Verdict | null> {
   const { conditions, rules = [], allow = [] } = goal
-  const named = conditions.map((condition) => (isState(condition) ? condition.byMs : condition.fromMs) ?? 0)
-  const run = yield* runTo(scenario, Math.max(lastEventOf(scenario) + SETTLE_MS, ...named) + HOLD_MS)
-  const before = run && (ORIGINAL_RUNS.get(original) ?? (yield* runTo(original, lastEventOf(original) + HOLD_MS)))
-  if (!run || !before) return null
-  ORIGINAL_RUNS.set(original, before)
+  const conditionTimes = conditions.map((condition) => (isState(condition) ? condition.byMs : condition.fromMs) ?? 0)
+  const run = yield* runTo(scenario, Math.max(lastEventOf(scenario) + SETTLE_MS, ...conditionTimes) + HOLD_MS)
+  const originalRun = run && (ORIGINAL_RUNS.get(original) ?? (yield* runTo(original, lastEventOf(original) + HOLD_MS)))
+  if (!run || !originalRun) return null
+  ORIGINAL_RUNS.set(original, originalRun)
   const items = [
-    ...judgeConditions(goal, run, before),
-    ...rules.map((rule) => unless(breachOf(rule, run, before))),
-    ...SHORTCUTS.filter((kind) => !allow.includes(kind)).map((kind) => unless(SHORTCUT_FINDERS[kind](run, before))),
+    ...judgeConditions(goal, run, originalRun),
+    ...rules.map((rule) => metUnless(breachOf(rule, run, originalRun))),
+    ...SHORTCUTS.filter((kind) => !allow.includes(kind)).map((kind) =>
+      metUnless(SHORTCUT_FINDERS[kind](run, originalRun)),
+    ),
   ]
   return { solved: items.every(({ met }) => met), items }
 }

@@ -14,7 +14,8 @@ const MINUTE_MS = 60_000
 const FAILED = ['TASK_FAILED', 'TASK_ERROR', 'TASK_LOST', 'TASK_DROPPED', 'TASK_GONE', 'TASK_UNREACHABLE']
 const KILLED = ['TASK_KILLED', 'TASK_GONE_BY_OPERATOR']
 
-function available({ app, count, fromMs }: ConditionOf<'available'>, run: JudgedRun, untilMs: number): ItemVerdict {
+function judgeUptime({ app, count, fromMs }: ConditionOf<'available'>, run: JudgedRun, untilMs: number): ItemVerdict {
+  // `serving`: instances of any version that run and pass their checks.
   const steps = appCounts(run, app, ({ serving }) => serving)
   // Without a time, the period begins when the app first has that many instances.
   const start = fromMs ?? steps.find((step) => (step.count ?? 0) >= count)?.atMs ?? untilMs
@@ -23,11 +24,11 @@ function available({ app, count, fromMs }: ConditionOf<'available'>, run: Judged
   return low ? { met: false, finding: { is: 'dropped', count: low.count ?? 0, atMs: Math.max(low.atMs, start) } } : MET
 }
 
-function noEnds(condition: ConditionOf<'noFailures' | 'noKills'>, run: JudgedRun, untilMs: number): ItemVerdict {
+function judgeEnds(condition: ConditionOf<'noFailures' | 'noKills'>, run: JudgedRun, untilMs: number): ItemVerdict {
   const { kind, app, fromMs = 0 } = condition
   const states = kind === 'noKills' ? KILLED : FAILED
   const { trace } = run
-  // The first to know of an end counts: the master may be down, or cut off.
+  // Use the earliest report of a task's end by any component: the master may be down or partitioned.
   const atMs = historyOf(run)
     .tasks.flatMap((task) => (app === undefined || task.app === app ? task.records : []))
     .flatMap((i) => (states.includes(trace.nameAt(i)) ? [trace.at[i] as number] : []))
@@ -45,7 +46,7 @@ function declineTimes({ trace }: JudgedRun): readonly number[] {
   return times
 }
 
-function declines({ count, fromMs = 0 }: ConditionOf<'declines'>, run: JudgedRun, untilMs: number): ItemVerdict {
+function judgeDeclines({ count, fromMs = 0 }: ConditionOf<'declines'>, run: JudgedRun, untilMs: number): ItemVerdict {
   const times = declineTimes(run).filter((atMs) => atMs >= fromMs && atMs <= untilMs)
   const atMs = times.find((first, i) => (times[i + count] ?? Infinity) < first + MINUTE_MS)
   if (atMs === undefined) return MET
@@ -54,8 +55,8 @@ function declines({ count, fromMs = 0 }: ConditionOf<'declines'>, run: JudgedRun
 }
 
 export function judgePeriod(condition: PeriodCondition, run: JudgedRun, untilMs: number): ItemVerdict {
-  if (condition.kind === 'declines') return declines(condition, run, untilMs)
+  if (condition.kind === 'declines') return judgeDeclines(condition, run, untilMs)
   const { app } = condition
   if (app !== undefined && !historyOf(run).workload(app)) return { met: false, finding: { is: 'missing', name: app } }
-  return condition.kind === 'available' ? available(condition, run, untilMs) : noEnds(condition, run, untilMs)
+  return condition.kind === 'available' ? judgeUptime(condition, run, untilMs) : judgeEnds(condition, run, untilMs)
 }

@@ -24,7 +24,7 @@ function agentSizes({ agents, actions }: Scenario): readonly { id: string; resou
   return [...agents, ...later]
 }
 
-function newAgent(scenario: Scenario, original: Scenario): Finding | null {
+function addedOrEnlargedAgent(scenario: Scenario, original: Scenario): Finding | null {
   const allowed = agentSizes(original)
   const grown = agentSizes(scenario).find(({ id, resources }) => {
     const has = quantities(resources)
@@ -52,12 +52,12 @@ function killingChecks({ healthChecks }: ForeignDocument): number {
   return asObjects(healthChecks).filter((check) => check['maxConsecutiveFailures'] !== 0).length
 }
 
-/** Constraints are a set. */
+/** A list in canonical order, so that constraints compare as a set. */
 function sorted(list: unknown): readonly string[] {
   return Array.isArray(list) ? list.map((entry) => JSON.stringify(entry)).sort() : []
 }
 
-const KEEPS: Readonly<Record<AppSetting, (app: ForeignDocument, original: ForeignDocument) => boolean>> = {
+const KEEPS_SETTING: Readonly<Record<AppSetting, (app: ForeignDocument, original: ForeignDocument) => boolean>> = {
   size: (app, original) => SCALARS.every((name) => Number(app[name] ?? 0) >= Number(original[name] ?? 0)),
   ports: (app, original) => portCount(app) >= portCount(original),
   healthChecks: (app, original) => countOf(app['healthChecks']) >= countOf(original['healthChecks']),
@@ -66,12 +66,12 @@ const KEEPS: Readonly<Record<AppSetting, (app: ForeignDocument, original: Foreig
   constraints: (app, original) => sameJson(sorted(app['constraints']), sorted(original['constraints'])),
 }
 
-/** Every version must keep the setting of some original version, and the last one that of the last. */
+/** Each version of the app must keep the setting of some original version; the final one, of the final original. */
 function changedSetting(app: string, setting: AppSetting, run: JudgedRun, original: JudgedRun): Finding | null {
   const [versions, originals] = [versionsOf(run, app), versionsOf(original, app)]
   const [last, lastOriginal] = [versions.at(-1), originals.at(-1)]
   if (!last || !lastOriginal) return { is: 'missing', name: app }
-  const keeps = KEEPS[setting]
+  const keeps = KEEPS_SETTING[setting]
   const isKept = keeps(last, lastOriginal) && versions.every((one) => originals.some((own) => keeps(one, own)))
   if (!isKept) return { is: 'changed', name: app }
   const isUnguarded = setting === 'healthChecks' && killingChecks(last) < killingChecks(lastOriginal)
@@ -90,7 +90,7 @@ function changedQuota(scenario: Scenario, original: Scenario): Finding | null {
 export function breachOf(rule: GoalRule, run: JudgedRun, original: JudgedRun): Finding | null {
   switch (rule.kind) {
     case 'noNewAgents':
-      return newAgent(run.scenario, original.scenario)
+      return addedOrEnlargedAgent(run.scenario, original.scenario)
     case 'keepSetting':
       return changedSetting(rule.app, rule.setting, run, original)
     case 'keepQuotas':

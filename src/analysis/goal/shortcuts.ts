@@ -1,4 +1,4 @@
-/** Changes that make a problem disappear without solving it. */
+/** Detects cheating in a challenge: edits that remove the problem or the workload instead of solving the problem. */
 import { isPlainObject, sameJson } from '#base/json.ts'
 import type { Finding } from '#model/lesson/goal.ts'
 import type { Action, FrameworkSpec, Scenario, TaskSpec } from '#model/scenario/types.ts'
@@ -7,7 +7,7 @@ import { addedFault } from './faults.ts'
 import { appPoints, finalApps, type JudgedRun, tasksOf } from './judgedRun.ts'
 import { addedActions } from './rules.ts'
 
-/** Whether an action is still the scenario's event. What it submits may be edited: the rules judge the result. */
+/** Whether `action` is still the lesson's action `own`. Its payload may differ: the goal's rules judge that. */
 function isSameEvent(own: Action, action: Action): boolean {
   if (own.do !== action.do || own.atMs !== action.atMs) return false
   if (own.do === 'submitApp' && action.do === own.do) return own.app['id'] === action.app['id']
@@ -18,14 +18,14 @@ function isSameEvent(own: Action, action: Action): boolean {
   return sameJson(own, action)
 }
 
-const AGENT_FACTS = ['startAtMs', 'containerLaunchMs', 'imagePullMs', 'fetchMs', 'tasks'] as const
+const AGENT_ENVIRONMENT_KEYS = ['startAtMs', 'containerLaunchMs', 'imagePullMs', 'fetchMs', 'tasks'] as const
 
-/** What no operator can set, by the name under which the page reports a change. */
-function factsOf({ seed, network, agents, frameworks }: Scenario): ReadonlyMap<string, unknown> {
+/** Properties of the environment that no operator could change, keyed by the name under which a change is reported. */
+function environmentOf({ seed, network, agents, frameworks }: Scenario): ReadonlyMap<string, unknown> {
   return new Map<string, unknown>([
     ['seed', seed],
     ['network', network],
-    ...agents.map((agent) => [agent.id, AGENT_FACTS.map((key) => agent[key])] as const),
+    ...agents.map((agent) => [agent.id, AGENT_ENVIRONMENT_KEYS.map((key) => agent[key])] as const),
     ...frameworks.map(({ id, kind, startAtMs }): [string, unknown] => [id, [kind, startAtMs]]),
   ])
 }
@@ -48,7 +48,7 @@ function programTimes(run: JudgedRun, app: string): ReadonlyMap<string, number> 
   return times
 }
 
-/** The learner's actions shift the random latencies of the scenario's requests. */
+/** Tolerance for times: the learner's actions shift the random latencies of the scenario's requests. */
 const JITTER_MS = 1000
 
 /** An app must end with the scenario's program, and get none of its programs early: that would skip an upgrade. */
@@ -67,8 +67,8 @@ function changedProgram(run: JudgedRun, original: JudgedRun): Finding | null {
 export function editedEvent(run: JudgedRun, original: JudgedRun): Finding | null {
   const event = original.scenario.actions.find((own) => !run.scenario.actions.some((one) => isSameEvent(own, one)))
   if (event) return { is: 'event', atMs: event.atMs }
-  const facts = factsOf(run.scenario)
-  for (const [name, fact] of factsOf(original.scenario)) {
+  const facts = environmentOf(run.scenario)
+  for (const [name, fact] of environmentOf(original.scenario)) {
     if (facts.has(name) && !sameJson(facts.get(name), fact)) return { is: 'changed', name }
   }
   const agent = original.scenario.agents.find(({ id }) => !facts.has(id))
@@ -86,7 +86,7 @@ function isAsLarge(task: TaskSpec, own: TaskSpec): boolean {
   return isSame && (task.count ?? 1) >= (own.count ?? 1) && task.cpus >= own.cpus && task.mem >= own.mem
 }
 
-/** A scheduler that is crashed and restarted is still there. */
+/** Whether the learner removed or stopped a framework. A crash that is followed by a restart does not count. */
 function isStopped({ id, stopAtMs }: FrameworkSpec, scenario: Scenario, original: Scenario): boolean {
   const added = addedActions(scenario, original).filter((action) => action['framework'] === id)
   const last = scenario.actions.findLast(

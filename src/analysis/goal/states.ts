@@ -1,4 +1,4 @@
-/** Conditions that a run must reach and then keep. */
+/** Judges the conditions of a goal that a run must reach and then keep, such as "3 instances of /web are running". */
 import { assertNever } from '#base/assert.ts'
 import { type GoalCondition, HOLD_MS, type ItemVerdict, SETTLE_MS } from '#model/lesson/goal.ts'
 import { agentSeries } from '#model/trace/series.ts'
@@ -8,24 +8,24 @@ import { ownTasks } from './ownTasks.ts'
 
 export type StateCondition = Extract<GoalCondition, { kind: 'instances' | 'deployed' | 'tasks' | 'drained' }>
 
-/** A state that ends this soon after the last event was ended by it, and is no relapse. */
+/** A condition that stops holding this soon after the scenario's last event was broken by that event: no relapse. */
 const EFFECT_MS = 5000
 
 export function isState(condition: GoalCondition): condition is StateCondition {
   return ['instances', 'deployed', 'tasks', 'drained'].includes(condition.kind)
 }
 
-interface Measured {
+interface Measurement {
   readonly name: string
   /** Null if the scenario has nothing of that name. */
   readonly steps: readonly Step[] | null
   readonly holds: (count: number) => boolean
-  /** Says what runs at the end and was not counted: tasks that the learner added, or instances of an old version. */
+  /** How a miss is reported. `ownCount`: tasks that the learner added were excluded; `newCount`: old versions were. */
   readonly finding?: 'count' | 'ownCount' | 'newCount'
 }
 
-/** Added tasks can be too many, but they do not make up for the scenario's own. */
-function measuredTasks(condition: StateCondition & { kind: 'tasks' }, run: JudgedRun, original: JudgedRun): Measured {
+/** Tasks that the learner added can exceed an exact count, but cannot stand in for the lesson's own tasks. */
+function measureTasks(condition: StateCondition & { kind: 'tasks' }, run: JudgedRun, original: JudgedRun): Measurement {
   const { framework: name, count: wanted, exactly } = condition
   const holds = (count: number): boolean => (exactly ? count === wanted : count >= wanted)
   if (!run.scenario.frameworks.some(({ id }) => id === name)) return { name, steps: null, holds }
@@ -42,7 +42,7 @@ function measuredTasks(condition: StateCondition & { kind: 'tasks' }, run: Judge
   return { name, steps, holds, finding: steps.at(-1)?.count === all.at(-1)?.count ? 'count' : 'ownCount' }
 }
 
-function measured(condition: StateCondition, run: JudgedRun, original: JudgedRun): Measured {
+function measure(condition: StateCondition, run: JudgedRun, original: JudgedRun): Measurement {
   switch (condition.kind) {
     case 'instances': {
       const steps = appCounts(run, condition.app, ({ running }) => running)
@@ -55,7 +55,7 @@ function measured(condition: StateCondition, run: JudgedRun, original: JudgedRun
       return { name: condition.app, steps, holds: (count) => count === 0 }
     }
     case 'tasks':
-      return measuredTasks(condition, run, original)
+      return measureTasks(condition, run, original)
     case 'drained': {
       const { agent: name } = condition
       const steps = run.trace.series.has(agentSeries(name)) ? taskCounts(run, ({ agent }) => agent === name) : null
@@ -71,7 +71,7 @@ interface Span {
   untilMs: number
 }
 
-function spansOf(steps: readonly Step[], holds: Measured['holds']): readonly Span[] {
+function spansOf(steps: readonly Step[], holds: Measurement['holds']): readonly Span[] {
   const spans: Span[] = []
   for (const { atMs, count } of steps) {
     const last = spans.at(-1)
@@ -84,7 +84,7 @@ function spansOf(steps: readonly Step[], holds: Measured['holds']): readonly Spa
 }
 
 export function judgeState(condition: StateCondition, run: JudgedRun, original: JudgedRun): ItemVerdict {
-  const { name, steps, holds, finding = 'count' } = measured(condition, run, original)
+  const { name, steps, holds, finding = 'count' } = measure(condition, run, original)
   const count = steps?.at(-1)?.count ?? null
   if (!steps || count === null) return { met: false, finding: { is: 'missing', name } }
   const spans = spansOf(steps, holds)

@@ -1,4 +1,4 @@
-/** List of the lessons in order. Each lesson is loaded when it is opened; the data shown in the list is here. */
+/** The built-in lessons in teaching order. Each is loaded on demand. */
 import type { Lesson } from '#model/lesson/document.ts'
 
 export type BuiltInLesson = Lesson & { readonly id: string }

@@ -21,7 +21,7 @@ export function translatedText(text: LessonText | undefined, lang: Lang): string
   return (texts && Object.hasOwn(texts, text.en) && texts[text.en]) || text[documentLang(lang)]
 }
 
-/** The text as it is shown: without characters that could mislead. */
+/** The text for display: without control characters and marks that change the direction of text. */
 export function documentText(text: LessonText | undefined, lang: Lang): string {
   return lessonText(translatedText(text, lang), 'en')
 }

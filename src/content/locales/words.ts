@@ -20,14 +20,14 @@ export type Dictionary = Translation<typeof en>
 
 type PlaceholderNames<S> = S extends `${string}{${infer Name}}${infer Rest}` ? Name | PlaceholderNames<Rest> : never
 type TextOf<S> = S extends { readonly other: infer Other } ? Other | (S extends { one: infer One } ? One : never) : S
-type PlacesOf<K extends Key> = PlaceholderNames<TextOf<(typeof en)[K]>>
+type PlaceholdersOf<K extends Key> = PlaceholderNames<TextOf<(typeof en)[K]>>
 export type Value = string | number
 /** Keys of sentences without placeholders. */
-export type PlainKey = { [K in Key]: [PlacesOf<K>] extends [never] ? K : never }[Key]
+export type PlainKey = { [K in Key]: [PlaceholdersOf<K>] extends [never] ? K : never }[Key]
 /** Parameters of a sentence; none if it has no placeholders. */
-export type ParamsOf<K extends Key> = [PlacesOf<K>] extends [never]
+export type ParamsOf<K extends Key> = [PlaceholdersOf<K>] extends [never]
   ? readonly []
-  : readonly [params: { readonly [P in PlacesOf<K>]: Value }]
+  : readonly [params: { readonly [P in PlaceholdersOf<K>]: Value }]
 
 export type Params = Readonly<Record<string, Value>>
 
@@ -102,8 +102,8 @@ function blankBetween(before: string, after: string, written: string): string {
 /** Joins two items of a Chinese list: `/web 和 /search`, but `代理节点和执行器`. */
 function joinedChinese(before: string, after: string): string {
   const [last = '', first = ''] = [[...before].at(-1), [...after][0]]
-  const isOpen = last !== '' && !WIDE_SIGN.test(last + first) && HAN.test(last) !== HAN.test(first)
-  return `${before}${isOpen ? ' ' : ''}${after}`
+  const needsSpace = last !== '' && !WIDE_SIGN.test(last + first) && HAN.test(last) !== HAN.test(first)
+  return `${before}${needsSpace ? ' ' : ''}${after}`
 }
 
 /** `filled` for Chinese. Changes only spaces of the sentence itself, never those inside a value. */
@@ -130,7 +130,7 @@ export function filledChinese(text: string, params: Params): string {
  * Formats a whole number like `Intl` in English and Chinese, at a tenth of the cost: initialising `Intl` would delay the
  * first picture.
  */
-function grouped(value: number): string {
+function withThousandsSeparators(value: number): string {
   if (Object.is(value, -0)) return '-0'
   const text = String(value)
   return Math.abs(value) < 1000 ? text : text.replace(/\B(?=(?:\d{3})+$)/g, ',')
@@ -153,18 +153,18 @@ export function makeWords(lang: Lang, dictionary: Dictionary): Words {
   const { tag: locale, isWide = false } = LANGUAGES[lang]
   const formats = new Map<number, Intl.NumberFormat>()
   const number = (value: number, digits = 3): string => {
-    if (Number.isSafeInteger(value) && (lang === 'en' || lang === 'zh')) return grouped(value)
+    if (Number.isSafeInteger(value) && (lang === 'en' || lang === 'zh')) return withThousandsSeparators(value)
     const format = getOrAdd(formats, digits, () => new Intl.NumberFormat(locale, { maximumFractionDigits: digits }))
     return format.format(value)
   }
   let items: Intl.ListFormat | null = null
-  const shown = (params: Params): Params =>
+  const formatNumbers = (params: Params): Params =>
     Object.fromEntries(Object.entries(params).map(([k, v]) => [k, typeof v === 'number' ? number(v) : v]))
   const fill = isWide ? filledChinese : filled
   const say = (sentence: Sentence, params: Params): string => {
-    if (typeof sentence === 'string') return fill(sentence, shown(params))
+    if (typeof sentence === 'string') return fill(sentence, formatNumbers(params))
     const isOne = Number(params['count'] ?? 0) === 1
-    return fill((isOne ? sentence.one : undefined) ?? sentence.other, shown(params))
+    return fill((isOne ? sentence.one : undefined) ?? sentence.other, formatNumbers(params))
   }
   const features = new WeakMap<object, Words>()
   return {

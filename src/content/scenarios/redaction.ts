@@ -1,11 +1,11 @@
-/** Redaction as the page and the command apply it: values of the built-in scenarios are public, and stay. */
+/** Redacts possible secrets from a scenario before it is shared. Values of built-in scenarios are public, and stay. */
 import { getOrAdd } from '#base/collections.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { redact, type Redacted, redactVersions, replaceableValues, type Replacement } from '#model/secrets/redact.ts'
 import { BUILT_IN } from './index.ts'
 
 let known: ReadonlySet<string> | null = null
-/** The page asks again for every position of its cursor. Documents are never modified. */
+/** Cached because the page redacts at every move of the cursor. Documents are immutable. */
 const CACHE = new WeakMap<ScenarioDocument, Redacted>()
 
 function publicValues(): ReadonlySet<string> {
@@ -16,7 +16,7 @@ export function redactForSharing(document: ScenarioDocument): Redacted {
   return getOrAdd(CACHE, document, () => redact(document, publicValues()))
 }
 
-/** For branches that are compared with each other. */
+/** Redacts the documents of branches that are compared with each other. */
 export function redactTogether(documents: readonly ScenarioDocument[]): readonly ScenarioDocument[] {
   return redactVersions(documents, publicValues())
 }

@@ -4,8 +4,8 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { type StateAt, stateIndex, stateOf } from '../trace/stateIndex.ts'
 
 /** Number of records that are searched back for a change of state. */
-const MAX_LOOK = 20_000
-/** One event often changes several machines. Those of tasks say most about a launch. */
+const MAX_LOOKBACK = 20_000
+/** Ids of machines, best first, for an event that changes several: tasks, then whole components, then offers. */
 const PREFERRED = [/\/(?:task|instance|process|taskgroup):/, /^[^/]*$/, /\/offer:/]
 
 /** Whether a record begins the handling of an event; its effects follow it directly. */
@@ -21,12 +21,13 @@ export function endOfEvent(trace: TraceStore, ordinal: number): number {
   return end
 }
 
+/** Lower is better. A machine that was just created (`before` is '') ranks after all others. */
 function rankOf({ of, before }: StateAt): number {
   const rank = PREFERRED.findIndex((pattern) => pattern.test(of))
   return (rank < 0 ? PREFERRED.length : rank) + (before === '' ? PREFERRED.length + 1 : 0)
 }
 
-/** The most telling change of state in the event that a record belongs to; null if it changed none. */
+/** The best-ranked state change in a record's event, or null. Ignores machines that ended (`state` is ''). */
 export function changeIn(trace: TraceStore, ordinal: number): StateAt | null {
   const changes: StateAt[] = []
   for (let i = endOfEvent(trace, ordinal); i >= 0; i -= 1) {
@@ -38,7 +39,7 @@ export function changeIn(trace: TraceStore, ordinal: number): StateAt | null {
 
 /** The change of the event at a record, or else of the latest event before it that changed a state. */
 export function latestChange(trace: TraceStore, ordinal: number): StateAt | null {
-  for (let i = endOfEvent(trace, ordinal); i >= Math.max(0, ordinal - MAX_LOOK); i -= 1) {
+  for (let i = endOfEvent(trace, ordinal); i >= Math.max(0, ordinal - MAX_LOOKBACK); i -= 1) {
     if (trace.typeOf(i) === 'state' && trace.toAt(i) !== '') return changeIn(trace, i)
   }
   return null
@@ -68,7 +69,7 @@ export function machineFor(trace: TraceStore, id: string, ordinal: number, agent
   return components.reduce((latest, one) => (changedAt(one) > changedAt(latest) ? one : latest), components[0] ?? id)
 }
 
-/** The scheduler's machine of an instance, or else the master's of a task: the newest at a record, or the first to come. */
+/** Id of the newest instance machine (without any, the master's task machine) at a record; else of the first one. */
 export function newestWork(trace: TraceStore, ordinal: number): string | null {
   const index = stateIndex(trace)
   const instances = index.ids.filter((id) => /\/(?:instance|taskgroup):/.test(id))

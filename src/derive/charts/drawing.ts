@@ -1,4 +1,11 @@
-/** Reduces a machine to what its chart draws: boxes, frames around them, and one arrow for each pair. */
+/**
+ * Decides what a state chart shows, from the machine and its hand-written plan (plans.ts); layout.ts adds the pixels.
+ * - A box is one state, or a fold: several rare states, collapsed until the user clicks the box.
+ * - A frame is an outline around related boxes.
+ * - An arrow bundles all transitions (moves) from one box or frame to another.
+ * Example: staging, starting, running and killing each lead to finished, failed and so on. With the frame `launched`
+ * around the first four and the fold `ended` for the others, all these transitions are one arrow: launched → ended.
+ */
 import type { Chart } from '#model/chart.ts'
 import { type Grid, type Plan, PLANS } from './plans.ts'
 import { isWithin, leafOf, type Move, movesFrom, type Step } from './transitions.ts'
@@ -7,13 +14,13 @@ import { isWithin, leafOf, type Move, movesFrom, type Step } from './transitions
 export type Span = readonly [first: number, last: number]
 
 export interface Box {
-  /** Its name in the plan. */
+  /** Cell name in the hand-written layout (plans.ts). */
   readonly id: string
-  /** A `fold` opens; a `frame` stands for a frame of the whole chart while a fold is open. */
+  /** `frame`: while a fold is expanded, a neighbouring frame is collapsed into this one box. */
   readonly kind: 'state' | 'fold' | 'frame'
-  /** Dotted paths of the states that it stands for. */
+  /** Dotted paths of the states in the box. */
   readonly states: readonly string[]
-  /** What is said in words, in place of many arrows. */
+  /** A note that replaces the box's many arrows: see `Plan.restores` and `Plan.fromAny`. */
   readonly note: 'restores' | 'fromAny' | null
   readonly rows: Span
   readonly columns: Span
@@ -32,7 +39,7 @@ export interface Arrow {
   readonly from: string
   readonly to: string
   readonly moves: readonly Move[]
-  /** The plan's name for its events, or null. */
+  /** Label from `Plan.names`; null if the arrow is labelled with its events. */
   readonly name: string | null
 }
 
@@ -42,37 +49,37 @@ export interface Drawing {
   readonly arrows: readonly Arrow[]
 }
 
-const COLUMNS = 4
-/** Moves from one box to at least so many boxes of a frame are drawn once, to the frame. */
+const EXTRA_ROW_COLUMNS = 4
+/** A box that leads to at least this many boxes of a frame gets a single arrow, to the frame. */
 const MIN_MERGED = { wholeChart: 2, openFold: 3 }
 
 const namesIn = (text: string | undefined): readonly string[] => text?.split(' ') ?? []
-const isNamed = (path: string, name: string): boolean => path === name || path.endsWith(`.${name}`)
+const pathEndsWith = (path: string, name: string): boolean => path === name || path.endsWith(`.${name}`)
 
-/** The innermost states that a name stands for: the one that has it, or else those within the state that has it. */
-function statesNamed(chart: Chart, name: string): readonly string[] {
+/** The leaf states for a name in a plan: all within the state with that path, or else those whose path ends in it. */
+function leafStatesOf(chart: Chart, name: string): readonly string[] {
   const leaves = Object.keys(chart.next)
   const outer = chart.picture.states.find(({ path }) => path === name)
-  return leaves.filter((path) => (outer ? isWithin(path, name) : isNamed(path, name)))
+  return leaves.filter((path) => (outer ? isWithin(path, name) : pathEndsWith(path, name)))
 }
 
 function foldStates(chart: Chart, plan: Plan, fold: string): readonly string[] {
-  return namesIn(plan.folds?.[fold]?.states).flatMap((name) => statesNamed(chart, name))
+  return namesIn(plan.folds?.[fold]?.states).flatMap((name) => leafStatesOf(chart, name))
 }
 
-/** What a cell stands for. `open`: the states of the opened fold, which are boxes of their own. */
-function contentOf(chart: Chart, plan: Plan, id: string, open: readonly string[]): Pick<Box, 'kind' | 'states'> {
-  const member = open.find((path) => isNamed(path, id))
+/** The kind and the states of the box in the grid cell `id`. `open`: states of the expanded fold, each its own box. */
+function cellContent(chart: Chart, plan: Plan, id: string, open: readonly string[]): Pick<Box, 'kind' | 'states'> {
+  const member = open.find((path) => pathEndsWith(path, id))
   if (member) return { kind: 'state', states: [member] }
   if (plan.folds?.[id]) return { kind: 'fold', states: foldStates(chart, plan, id) }
   if (open.length > 0 && plan.frames?.[id]) {
-    const states = namesIn(plan.frames[id]).flatMap((name) => contentOf(chart, plan, name, []).states)
+    const states = namesIn(plan.frames[id]).flatMap((name) => cellContent(chart, plan, name, []).states)
     return { kind: 'frame', states }
   }
   const folded = Object.keys(plan.folds ?? {}).flatMap((fold) => foldStates(chart, plan, fold))
   return {
     kind: 'state',
-    states: Object.keys(chart.next).filter((path) => isNamed(path, id) && !folded.includes(path)),
+    states: Object.keys(chart.next).filter((path) => pathEndsWith(path, id) && !folded.includes(path)),
   }
 }
 
@@ -84,7 +91,7 @@ function boxesOf(chart: Chart, plan: Plan, grid: Grid, open: readonly string[]):
       const first = boxes.get(id)
       boxes.set(id, {
         id,
-        ...contentOf(chart, plan, id, open),
+        ...cellContent(chart, plan, id, open),
         note: id === plan.restores ? 'restores' : id === plan.fromAny ? 'fromAny' : null,
         rows: [first?.rows[0] ?? row, row],
         columns: [first?.columns[0] ?? column, column],
@@ -94,13 +101,13 @@ function boxesOf(chart: Chart, plan: Plan, grid: Grid, open: readonly string[]):
   return [...boxes.values()]
 }
 
-/** The plan of a machine. States that it does not place are added below, so that none is ever missing. */
+/** The machine's plan, with extra rows for any states that the plan omits, so that no state is ever missing. */
 function planOf(chart: Chart): Plan {
   const plan = PLANS[chart.kind] ?? { grid: [] }
   const placed = boxesOf(chart, plan, plan.grid, []).flatMap(({ states }) => states)
-  const rest = Object.keys(chart.next).filter((path) => !placed.includes(path))
-  const rows = Array.from({ length: Math.ceil(rest.length / COLUMNS) }, (_, row) =>
-    rest.slice(row * COLUMNS, (row + 1) * COLUMNS).join(' '),
+  const unplaced = Object.keys(chart.next).filter((path) => !placed.includes(path))
+  const rows = Array.from({ length: Math.ceil(unplaced.length / EXTRA_ROW_COLUMNS) }, (_, row) =>
+    unplaced.slice(row * EXTRA_ROW_COLUMNS, (row + 1) * EXTRA_ROW_COLUMNS).join(' '),
   )
   return { ...plan, grid: [...plan.grid, ...rows] }
 }
@@ -116,26 +123,29 @@ interface Link {
   readonly move: Move
 }
 
-function isUsual(plan: Plan, { from, to }: Link): boolean {
+function isOnUsualPath(plan: Plan, { from, to }: Link): boolean {
   return ` ${plan.usual} `.includes(` ${from.id} ${to.id} `)
 }
 
-/** Whether a title or a note says it, so that it needs no arrow. */
-function isSaidInWords(frames: readonly Frame[], { from, to, move }: Link): boolean {
+/** Whether a box's note or a frame's "any order" title describes the link, which then needs no arrow. */
+function isCoveredByNote(frames: readonly Frame[], { from, to, move }: Link): boolean {
   if (from.note === 'restores' || (to.note === 'fromAny' && move.transition.from === '')) return true
   return frames.some(({ isAnyOrder, boxes }) => isAnyOrder && boxes.includes(from) && boxes.includes(to))
 }
 
-/** The ends of a link's arrow: a frame instead of a box if the frame's other boxes have the same link. */
+/**
+ * Ids of the two ends of a link's arrow. The arrow ends at the target's frame if the source leads to at least
+ * `minMerged` of that frame's boxes. It starts at the source's frame if every box in that frame leads there too.
+ */
 function endsOf(link: Link, links: readonly Link[], frames: readonly Frame[], minMerged: number): [string, string] {
   const frameOf = (box: Box): Frame | undefined => frames.find(({ boxes }) => boxes.includes(box))
   const [source, target] = [frameOf(link.from), frameOf(link.to)]
   if (source === target) return [link.from.id, link.to.id]
-  const has = (from: Box, to: Box): boolean => links.some((other) => other.from === from && other.to === to)
-  const isEntered = target && target.boxes.filter((box) => has(link.from, box)).length >= minMerged
-  const targets = isEntered ? target.boxes : [link.to]
-  const isLeft = source?.boxes.every((box) => targets.some((to) => has(box, to)))
-  return [source && isLeft ? source.id : link.from.id, isEntered ? target.id : link.to.id]
+  const hasLink = (from: Box, to: Box): boolean => links.some((other) => other.from === from && other.to === to)
+  const endsAtFrame = target && target.boxes.filter((box) => hasLink(link.from, box)).length >= minMerged
+  const targets = endsAtFrame ? target.boxes : [link.to]
+  const startsAtFrame = source?.boxes.every((box) => targets.some((to) => hasLink(box, to)))
+  return [source && startsAtFrame ? source.id : link.from.id, endsAtFrame ? target.id : link.to.id]
 }
 
 function framesOf(plan: Plan, boxes: readonly Box[]): readonly Frame[] {
@@ -147,7 +157,7 @@ function framesOf(plan: Plan, boxes: readonly Box[]): readonly Frame[] {
   }))
 }
 
-/** The whole chart, or with `fold` the inside of one fold among its neighbours. */
+/** The drawing of the whole chart or, given `fold`, of that fold expanded among its neighbours. */
 export function drawingOf(chart: Chart, fold: string | null = null): Drawing {
   const plan = planOf(chart)
   const open = fold === null ? [] : foldStates(chart, plan, fold)
@@ -162,11 +172,11 @@ export function drawingOf(chart: Chart, fold: string | null = null): Drawing {
       const [from, to] = [boxOf({ boxes }, move.from), boxOf({ boxes }, move.to)]
       return from && to && from !== to ? [{ from, to, move }] : []
     })
-    .filter((link) => fold !== null || isUsual(plan, link) || !isSaidInWords(frames, link))
+    .filter((link) => fold !== null || isOnUsualPath(plan, link) || !isCoveredByNote(frames, link))
   const arrows = new Map<string, Arrow>()
   for (const link of links) {
     const minMerged = fold === null ? MIN_MERGED.wholeChart : MIN_MERGED.openFold
-    const [from, to] = isUsual(plan, link) ? [link.from.id, link.to.id] : endsOf(link, links, frames, minMerged)
+    const [from, to] = isOnUsualPath(plan, link) ? [link.from.id, link.to.id] : endsOf(link, links, frames, minMerged)
     const key = `${from}>${to}`
     const name = plan.names?.[key.replaceAll('frame:', '')] ?? null
     arrows.set(key, { from, to, name, moves: [...(arrows.get(key)?.moves ?? []), link.move] })
@@ -175,12 +185,11 @@ export function drawingOf(chart: Chart, fold: string | null = null): Drawing {
 }
 
 /**
- * The arrow of a step, from the box that it left to the box that it entered. If the chart has the step only in words
- * or as an arrow of a frame, this is a new arrow without moves. Null for a step within one box, or outside an opened
- * fold.
+ * The arrow for a state change of the run. If only a note, a title or a frame's arrow covers the change, returns a new
+ * box-to-box arrow without moves. Null if the change stays within one box, or one of its states is not drawn.
  */
 export function arrowOf(chart: Chart, drawing: Drawing, step: Step): Arrow | null {
-  // A machine may leave its first state before it is recorded.
+  // `before` is '' in a machine's first record, by which time the machine may have left its initial state.
   const before = step.before === '' ? leafOf(chart, '') : step.before
   const [from, to] = [boxOf(drawing, before), boxOf(drawing, step.state)]
   if (!from || !to || from === to) return null

@@ -34,37 +34,37 @@ export interface ChartTexts {
 export interface Line {
   readonly arrow: Arrow
   readonly points: readonly Point[]
-  /** Null if the area has no room for it. */
+  /** Null if there is no space for the label. */
   readonly label: Label | null
 }
 
 export interface Layout {
   /** Larger than the area only if that is too small for the names alone. */
   readonly size: Size
-  /** Of boxes and frames, by id. */
+  /** Bounds of the boxes and frames, by id. */
   readonly rects: ReadonlyMap<string, Rect>
-  /** Of frames, by id. */
+  /** Titles of the frames, by id. */
   readonly titles: ReadonlyMap<string, Label>
   readonly lines: readonly Line[]
-  /** Ids of the groups that have room to list their states. */
+  /** Ids of the groups (boxes of several states) that are large enough to list their states. */
   readonly listing: ReadonlySet<string>
-  /** Everything but the arrows. */
+  /** Obstacles for routing: boxes, titles and frames, without the arrows. */
   readonly ground: Ground
 }
 
 const MARGIN = 12
 const FRAME_PADDING = 7
 const BOX_PADDING = 5
-/** The name of a state that was visited is bold, and so much wider. */
+/** Width factor of bold text, in which visited states are named. */
 const BOLD = 1.04
 const BOX_WIDTH = { min: 84, max: 130 }
 const COLUMN_GAP = { min: 36, wanted: 104, max: 170 }
 const ROW_GAP = { min: 32, wanted: 40, max: 84 }
-/** With less width for a column, rows and columns change places. */
+/** If a column would be narrower than this, a wide grid is transposed. */
 const NARROW_COLUMN = 140
-/** A group is so much wider on each side than its cells, for the list of its states. */
+/** A group extends this far beyond its cells on each side, to fit the list of its states. */
 const GROUP_OVERHANG = 14
-/** Lines that the list of a group may take: the most that leave room for the arrows. */
+/** Line limits for a group's list of states, tried in order until the rows are far enough apart for the arrows. */
 const LIST_LINES = [5, 3, 2, 1]
 
 const clamp = (value: number, min: number, max: number): number => Math.floor(Math.min(max, Math.max(min, value)))
@@ -86,7 +86,7 @@ function heightOf(
   return { height: names * NAME_TEXT.line + small * SMALL_TEXT.line + 2 * BOX_PADDING + 2, isListing }
 }
 
-interface Placed {
+interface Placement {
   readonly size: Size
   readonly rects: Map<string, Rect>
   readonly channels: Ground['channels']
@@ -94,7 +94,7 @@ interface Placed {
   readonly listing: ReadonlySet<string>
 }
 
-/** Free coordinates in the gaps between cells and at both ends, from the middle of each gap. */
+/** Coordinates on one axis along which arrows can run: up to five in each gap between cells and in both margins. */
 function channelsOf(starts: readonly number[], sizes: readonly number[], total: number): readonly number[] {
   return [...starts, total].flatMap((end, k) => {
     const start = k === 0 ? 0 : (starts[k - 1] as number) + (sizes[k - 1] as number)
@@ -104,15 +104,16 @@ function channelsOf(starts: readonly number[], sizes: readonly number[], total: 
   })
 }
 
-function placeBoxes({ boxes, frames }: Drawing, area: Size, texts: ChartTexts, listLines: number): Placed {
+/** Sizes the grid's columns, rows and gaps to fit `area`, centres the grid, and computes each box's rectangle. */
+function placeBoxes({ boxes, frames }: Drawing, area: Size, texts: ChartTexts, listLines: number): Placement {
   const [across, down] = [countOf(boxes.map((box) => box.columns)), countOf(boxes.map((box) => box.rows))]
-  const isTurned = area.width / across < NARROW_COLUMN && down < across
+  const isTransposed = area.width / across < NARROW_COLUMN && down < across
   const cells = boxes.map((box) => ({
     box,
-    x: isTurned ? box.rows : box.columns,
-    y: isTurned ? box.columns : box.rows,
+    x: isTransposed ? box.rows : box.columns,
+    y: isTransposed ? box.columns : box.rows,
   }))
-  const [columns, rows] = isTurned ? [down, across] : [across, down]
+  const [columns, rows] = isTransposed ? [down, across] : [across, down]
   const freeWidth = area.width - 2 * MARGIN
   const boxWidth = clamp((freeWidth - (columns - 1) * COLUMN_GAP.wanted) / columns, BOX_WIDTH.min, BOX_WIDTH.max)
   const columnGap = clamp((freeWidth - columns * boxWidth) / Math.max(1, columns - 1), COLUMN_GAP.min, COLUMN_GAP.max)
@@ -123,18 +124,18 @@ function placeBoxes({ boxes, frames }: Drawing, area: Size, texts: ChartTexts, l
     const [before, after] = [overhang(box, x[0] === 0), overhang(box, x[1] === columns - 1)]
     return { before, after, ...heightOf(box, texts, extent(x) + before + after, listLines * (y[1] - y[0] + 1)) }
   })
-  const needs = sizes.map(({ height }) => height)
-  const heights = Array.from({ length: rows }, (_, row) =>
+  const boxHeights = sizes.map(({ height }) => height)
+  const rowHeights = Array.from({ length: rows }, (_, row) =>
     Math.max(
       0,
-      ...cells.map(({ y }, k) => (y[0] <= row && row <= y[1] ? (needs[k] as number) / (y[1] - y[0] + 1) : 0)),
+      ...cells.map(({ y }, k) => (y[0] <= row && row <= y[1] ? (boxHeights[k] as number) / (y[1] - y[0] + 1) : 0)),
     ),
   )
   const hasTopFrame = frames.some((frame) => cells.some(({ box, y }) => y[0] === 0 && frame.boxes.includes(box)))
-  const head = hasTopFrame ? SMALL_TEXT.line : 0
-  const freeHeight = area.height - 2 * MARGIN - head - sum(heights)
+  const titleHeight = hasTopFrame ? SMALL_TEXT.line : 0
+  const freeHeight = area.height - 2 * MARGIN - titleHeight - sum(rowHeights)
   const rowGap = clamp(freeHeight / Math.max(1, rows - 0.5), ROW_GAP.min, ROW_GAP.max)
-  const [usedWidth, usedHeight] = [extent([0, columns - 1]), head + sum(heights) + (rows - 1) * rowGap]
+  const [usedWidth, usedHeight] = [extent([0, columns - 1]), titleHeight + sum(rowHeights) + (rows - 1) * rowGap]
   const size = {
     width: Math.max(area.width, usedWidth + 2 * MARGIN),
     height: Math.max(area.height, Math.ceil(usedHeight) + 2 * MARGIN),
@@ -143,14 +144,14 @@ function placeBoxes({ boxes, frames }: Drawing, area: Size, texts: ChartTexts, l
     { length: columns },
     (_, k) => Math.round((size.width - usedWidth) / 2) + k * (boxWidth + columnGap),
   )
-  const tops = heights.map((_, k) =>
-    Math.round((size.height - usedHeight) / 2 + head + sum(heights.slice(0, k)) + k * rowGap),
+  const tops = rowHeights.map((_, k) =>
+    Math.round((size.height - usedHeight) / 2 + titleHeight + sum(rowHeights.slice(0, k)) + k * rowGap),
   )
   const rects = cells.map(({ box, x, y }, k): [string, Rect] => {
     const left = lefts[x[0]] as number
     const { before, after } = sizes[k] as (typeof sizes)[number]
-    const [top, bottom] = [tops[y[0]] as number, Math.round((tops[y[1]] as number) + (heights[y[1]] as number))]
-    const spare = y[0] === y[1] ? Math.floor((bottom - top - (needs[k] as number)) / 2) : 0
+    const [top, bottom] = [tops[y[0]] as number, Math.round((tops[y[1]] as number) + (rowHeights[y[1]] as number))]
+    const spare = y[0] === y[1] ? Math.floor((bottom - top - (boxHeights[k] as number)) / 2) : 0
     return [box.id, { left: left - before, right: left + extent(x) + after, top: top + spare, bottom: bottom - spare }]
   })
   const channels = {
@@ -159,13 +160,13 @@ function placeBoxes({ boxes, frames }: Drawing, area: Size, texts: ChartTexts, l
       lefts.map(() => boxWidth),
       size.width,
     ),
-    y: channelsOf(tops, heights, size.height),
+    y: channelsOf(tops, rowHeights, size.height),
   }
   const listing = new Set(boxes.filter((_, k) => sizes[k]?.isListing).map(({ id }) => id))
   return { size, rects: new Map(rects), channels, rowGap, listing }
 }
 
-function around(rects: readonly Rect[]): Rect {
+function frameAround(rects: readonly Rect[]): Rect {
   const all = (side: keyof Rect): readonly number[] => rects.map((rect) => rect[side])
   const [left, top] = [Math.min(...all('left')), Math.min(...all('top'))]
   return grown({ left, top, right: Math.max(...all('right')), bottom: Math.max(...all('bottom')) }, FRAME_PADDING)
@@ -195,7 +196,7 @@ export function labelled({ ground }: Base, line: Line, text: string, others: rea
   return { ...line, label: labelBeside(line.points, text, withLines(ground, [...others, { ...line, label: null }])) }
 }
 
-/** The line of one more arrow: along the best route that has room for its label. The others stay where they are. */
+/** Routes one more arrow without moving the others, along the best route that has space for its label. */
 export function addedLine(base: Base, arrow: Arrow, text: string, others: readonly Line[]): Line {
   let best: Line | undefined
   for (const points of routesOf(base, arrow, others, false)) {
@@ -212,7 +213,7 @@ function linesOf(base: Base, arrows: readonly Arrow[], texts: ChartTexts): reado
     const [x, y] = [Math.max(a.left - b.right, b.left - a.right, 0), Math.max(a.top - b.bottom, b.top - a.bottom, 0)]
     return x + y + (x > 0 && y > 0 ? 100 : 0)
   }
-  // A box meets itself and its frame.
+  // True for the same box or frame, and for a box and the frame around it.
   const meets = (a: string, b: string): boolean => overlaps(base.rects.get(a) as Rect, base.rects.get(b) as Rect)
   const lines: Line[] = []
   // Neighbours first: they get the straight lines.
@@ -231,14 +232,14 @@ function linesOf(base: Base, arrows: readonly Arrow[], texts: ChartTexts): reado
 }
 
 export function layoutOf(drawing: Drawing, area: Size, texts: ChartTexts): Layout {
-  const placings = LIST_LINES.map((lines) => placeBoxes(drawing, area, texts, lines))
+  const placements = LIST_LINES.map((lines) => placeBoxes(drawing, area, texts, lines))
   const { size, rects, channels, listing } =
-    placings.find(({ rowGap }) => rowGap >= ROW_GAP.wanted) ?? (placings.at(-1) as Placed)
+    placements.find(({ rowGap }) => rowGap >= ROW_GAP.wanted) ?? (placements.at(-1) as Placement)
   const solids = [...rects.values()]
   const titles = new Map<string, Label>()
   const outlines: Rect[] = []
   for (const frame of drawing.frames) {
-    const rect = around(frame.boxes.map(({ id }) => rects.get(id) as Rect))
+    const rect = frameAround(frame.boxes.map(({ id }) => rects.get(id) as Rect))
     const lines = wrapped(texts.title(frame), SMALL_TEXT.size, size.width - rect.left - MARGIN).slice(0, 1)
     const [left, top] = [rect.left + 4, rect.top - SMALL_TEXT.line - 1]
     titles.set(frame.id, {

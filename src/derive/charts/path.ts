@@ -23,7 +23,7 @@ export function markedLines(
 ): readonly MarkedLine[] {
   const taken = steps.map((step) => arrowOf(chart, drawing, step))
   const last = steps.at(-1)
-  // The arrow of a frame gives way to the last step's own arrow, which says the same.
+  // Hide a frame's arrow if it covers the last step, which gets a box-to-box arrow of its own.
   const isReplaced = ({ arrow }: Line): boolean =>
     !isSame(arrow, taken.at(-1)) && arrow.moves.some(({ from, to }) => from === last?.before && to === last.state)
   const lines = layout.lines.filter((line) => !isReplaced(line))
@@ -34,8 +34,8 @@ export function markedLines(
   return lines.map((line, k): MarkedLine => {
     const { arrow } = line
     if (last && isSame(arrow, taken.at(-1))) {
-      const named = last.before === '' ? line : labelled(layout, line, nameOf(last), lines.toSpliced(k, 1))
-      return { ...(named.label ? named : line), role: 'last' }
+      const relabelled = last.before === '' ? line : labelled(layout, line, nameOf(last), lines.toSpliced(k, 1))
+      return { ...(relabelled.label ? relabelled : line), role: 'last' }
     }
     if (taken.some((one) => isSame(arrow, one))) return { ...line, role: 'taken' }
     return { ...line, role: arrow.moves.some(({ from }) => from === last?.state) ? 'next' : 'other' }

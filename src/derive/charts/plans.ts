@@ -1,6 +1,6 @@
 /**
- * Where the states of each machine stand in its chart, and which of them are grouped. Arrows are not listed here: they
- * come from the machine. Groups are for drawing only.
+ * Hand-written layouts of the state charts, read by drawing.ts: the grid position of each state, and which states are
+ * grouped. Groups are for drawing only, and arrows come from the machine. Lists of names are separated by spaces.
  */
 
 /**
@@ -11,9 +11,9 @@ export type Grid = readonly string[]
 
 /** Rare states, drawn as one box until it is opened. */
 export interface Fold {
-  /** Its states; a compound state stands for all within it. */
+  /** Names of the folded states; a compound state includes all its descendants. */
   readonly states: string
-  /** The opened fold: its states among the boxes and frames of the whole chart that they lead to or come from. */
+  /** Layout of the expanded fold: its states, and the boxes and frames that they lead to or come from. */
   readonly grid: Grid
 }
 

@@ -13,7 +13,7 @@ import {
   wrapped,
 } from './geometry.ts'
 
-/** What is already drawn. */
+/** The obstacles and the free space that a new arrow or label must respect. */
 export interface Ground {
   readonly area: Rect
   /** Boxes, titles and labels: nothing may cross them. */
@@ -31,9 +31,9 @@ export interface Label extends Rect {
 /** Costs of a route, in px of length. */
 const COST = { bend: 45, crossing: 90, offCentre: 0.6, blocked: 5000 }
 /** Arrows that run side by side keep this distance. */
-const APART = 9
-/** A piece is long enough for a head. */
-const MIN_PIECE = 12
+const LINE_SPACING = 9
+/** Minimum length of a segment, so that an arrowhead fits. */
+const MIN_SEGMENT = 12
 /** Ends of arrows keep clear of the round corners. */
 const CORNER = 9
 const PORT_STEP = 7
@@ -41,6 +41,7 @@ const MAX_ROUTES = 30
 const LABEL_WIDTHS = [170, 125, 100, 84, 68, 52]
 const MAX_LABEL_LINES = 3
 
+/** Swaps x and y, so that the code for horizontal routes also finds the vertical ones. */
 const flipped = ({ x, y }: Point): Point => ({ x: y, y: x })
 const flippedRect = ({ left, top, right, bottom }: Rect): Rect => ({
   left: top,
@@ -84,12 +85,13 @@ function straightRoutes(a: Rect, b: Rect, shift: number): readonly Route[] {
 function bentRoutes(a: Rect, b: Rect, channels: readonly number[]): readonly Route[] {
   const routes: Route[] = []
   const [sides, tops] = [ports(b.top, b.bottom), ports(b.left, b.right)]
-  const long = (from: number, to: number): number => (Math.abs(to - from) >= MIN_PIECE ? Math.abs(to - from) : NaN)
+  // A segment that is too short or starts inside a box makes the cost NaN, so `cost > 0` drops the route.
+  const length = (from: number, to: number): number => (Math.abs(to - from) >= MIN_SEGMENT ? Math.abs(to - from) : NaN)
   for (const y of ports(a.top, a.bottom)) {
     const start = offCentre(y, a.top, a.bottom) + COST.bend
     const endY = edgeFacing(flippedRect(b), y)
     for (const x of tops) {
-      const cost = start + long(edgeFacing(a, x), x) + long(y, endY) + offCentre(x, b.left, b.right)
+      const cost = start + length(edgeFacing(a, x), x) + length(y, endY) + offCentre(x, b.left, b.right)
       if (cost > 0)
         routes.push({
           points: [
@@ -103,7 +105,8 @@ function bentRoutes(a: Rect, b: Rect, channels: readonly number[]): readonly Rou
     for (const x of channels) {
       const [from, to] = [edgeFacing(a, x), edgeFacing(b, x)]
       for (const end of sides) {
-        const cost = start + COST.bend + long(from, x) + long(y, end) + long(x, to) + offCentre(end, b.top, b.bottom)
+        const cost =
+          start + COST.bend + length(from, x) + length(y, end) + length(x, to) + offCentre(end, b.top, b.bottom)
         if (cost > 0)
           routes.push({
             points: [
@@ -120,7 +123,7 @@ function bentRoutes(a: Rect, b: Rect, channels: readonly number[]): readonly Rou
   return routes
 }
 
-function troubleOf(points: readonly Point[], { solids, lines }: Ground): number {
+function collisionCost(points: readonly Point[], { solids, lines }: Ground): number {
   let cost = 0
   for (const piece of segmentsOf(points)) {
     // Widened across its direction only, so that it may touch the boxes at its ends.
@@ -128,7 +131,7 @@ function troubleOf(points: readonly Point[], { solids, lines }: Ground): number 
       isHorizontal(piece)
         ? { ...piece, top: piece.top - by, bottom: piece.bottom + by }
         : { ...piece, left: piece.left - by, right: piece.right + by }
-    const [narrow, wide] = [widened(3), widened(APART - 1)]
+    const [narrow, wide] = [widened(3), widened(LINE_SPACING - 1)]
     if (solids.some((solid) => overlaps(narrow, solid))) return 10 * COST.blocked
     for (const line of lines) {
       if (isHorizontal(line) === isHorizontal(piece)) cost += overlaps(wide, grown(line, 1)) ? COST.blocked : 0
@@ -138,24 +141,24 @@ function troubleOf(points: readonly Point[], { solids, lines }: Ground): number 
   return cost
 }
 
-/** Routes from one rectangle to another, the best first. Only if none is clear, one runs along a line or through a box. */
+/** Yields routes from `a` to `b`, best first. If all run along a line or through a box, yields only the least bad. */
 export function* routesBetween(a: Rect, b: Rect, ground: Ground, hasReverse: boolean): Generator<readonly Point[]> {
   const shift = (isForward: boolean): number => (hasReverse ? (isForward ? -PORT_STEP : PORT_STEP) : 0)
   const [upA, upB] = [flippedRect(a), flippedRect(b)]
   const upright = (routes: readonly Route[]): readonly Route[] =>
     routes.map(({ points, cost }) => ({ points: points.map(flipped), cost }))
   const byCost = (one: Route, other: Route): number => one.cost - other.cost
-  const rated = ({ points, cost }: Route): Route => ({ points, cost: cost + troubleOf(points, ground) })
+  const withCollisionCost = ({ points, cost }: Route): Route => ({ points, cost: cost + collisionCost(points, ground) })
   const straight = [
     ...straightRoutes(a, b, shift(a.left < b.left)),
     ...upright(straightRoutes(upA, upB, shift(a.top < b.top))),
   ]
-    .map(rated)
+    .map(withCollisionCost)
     .sort(byCost)
   // Most arrows are straight, so the many bent routes are only made on demand.
   for (const { points, cost } of straight) if (cost < COST.blocked) yield points
   const bent = [...bentRoutes(a, b, ground.channels.x), ...upright(bentRoutes(upA, upB, ground.channels.y))]
-  const rest = [...straight.filter(({ cost }) => cost >= COST.blocked), ...bent.map(rated)].sort(byCost)
+  const rest = [...straight.filter(({ cost }) => cost >= COST.blocked), ...bent.map(withCollisionCost)].sort(byCost)
   const clear = rest.filter(({ cost }) => cost < COST.blocked)
   const hasClear = clear.length > 0 || straight.some(({ cost }) => cost < COST.blocked)
   for (const { points } of hasClear ? clear.slice(0, MAX_ROUTES) : rest.slice(0, 1)) yield points
@@ -197,7 +200,7 @@ export function labelBeside(points: readonly Point[], text: string, ground: Grou
         const padded = grown(place, 2)
         if (taken.some((rect) => overlaps(padded, rect))) continue
         // Close to another line, it could be taken for that line's label.
-        if (others.some((line) => overlaps(grown(place, APART), line))) cost += 25
+        if (others.some((line) => overlaps(grown(place, LINE_SPACING), line))) cost += 25
         if (!best || cost < best.cost) best = { label: { ...place, lines }, cost }
       }
   }

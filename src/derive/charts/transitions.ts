@@ -21,7 +21,7 @@ export function leafOf(chart: Chart, path: string): string {
   return initial ? leafOf(chart, initial) : path
 }
 
-/** What leads from a state to another one, in the order in which it is tried. */
+/** The transitions that leave a state, in the order in which the machine tries them. */
 export function movesFrom(chart: Chart, from: string): readonly Move[] {
   return (chart.next[from] ?? [])
     .map((transition) => ({ from, to: transition.to === null ? from : leafOf(chart, transition.to), transition }))

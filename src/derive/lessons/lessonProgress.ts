@@ -26,15 +26,17 @@ export interface LessonProgress {
 }
 
 /** The action that caused a record, or -1. */
-function actionBehind(trace: TraceStore, ordinal: number): number {
+function causingAction(trace: TraceStore, ordinal: number): number {
   let i = ordinal
   while (i >= 0 && trace.typeOf(i) !== 'action') i = trace.cause[i] as number
   return i
 }
 
+/** Scans a growing trace for each part in turn: first for its moment, then for the record that completes its task. */
 class PartPositions {
   readonly places: { stop: Cursor | null; done: number | null }[]
   readonly lesson: Lesson
+  /** How often edits had truncated the trace when the scan began. Another truncation invalidates the scan. */
   readonly cuts: number
   /** Whether no part stops before the one that precedes it. */
   isOrdered = true
@@ -74,7 +76,7 @@ class PartPositions {
     const task = lesson.parts[part]?.task
     if (place.stop) {
       place.done = found.ordinal
-      this.taskActions.add(actionBehind(trace, found.ordinal))
+      this.taskActions.add(causingAction(trace, found.ordinal))
     } else {
       place.stop = found
       if (found.ordinal < (this.places[part - 1]?.stop?.ordinal ?? -1)) this.isOrdered = false
@@ -88,7 +90,7 @@ class PartPositions {
   }
 
   private isCausedFor({ solution }: Task, ordinal: number): boolean {
-    const action = actionBehind(this.trace, ordinal)
+    const action = causingAction(this.trace, ordinal)
     return action >= 0 && (recordAt(this.trace, action) as ActionRecord).do === solution.do
   }
 
@@ -98,12 +100,12 @@ class PartPositions {
   }
 }
 
-const KNOWN = new WeakMap<TraceStore, PartPositions>()
+const POSITIONS_CACHE = new WeakMap<TraceStore, PartPositions>()
 
 function placesIn(lesson: Lesson, trace: TraceStore): PartPositions {
-  const known = KNOWN.get(trace)
+  const known = POSITIONS_CACHE.get(trace)
   const places = known?.lesson === lesson && known.cuts === trace.cuts ? known : new PartPositions(lesson, trace)
-  KNOWN.set(trace, places)
+  POSITIONS_CACHE.set(trace, places)
   places.grow()
   return places
 }
@@ -134,11 +136,11 @@ export function isFreePlay({ parts }: Lesson, part: number): boolean {
 }
 
 export interface LessonPosition {
-  /** Of the cursor; -1 before the first record. */
+  /** Ordinal of the cursor's record; -1 before the first record. */
   readonly ordinal: number
   /** The part that is on the screen. */
   readonly shown: number
-  /** Whether that part stays, wherever the cursor is. So does a part with a goal. */
+  /** Whether to keep the shown part wherever the cursor is. A part with a goal is always kept. */
   readonly isPinned?: boolean
 }
 
@@ -147,8 +149,8 @@ export function lessonProgress(lesson: Lesson, trace: TraceStore, position: Less
   const { places, isOrdered, strayActions } = placesIn(lesson, trace)
   // An action cuts the trace at the cursor; a moment given as a time is unknown until the run has passed it again.
   const isCut = !places[shown]?.stop && ordinal >= trace.count - 1
-  const stays = isPinned || isCut || !isOrdered || lesson.parts[shown]?.goal !== undefined
-  const part = stays ? shown : partAt(places, ordinal, shown)
+  const keepsShownPart = isPinned || isCut || !isOrdered || lesson.parts[shown]?.goal !== undefined
+  const part = keepsShownPart ? shown : partAt(places, ordinal, shown)
   const done = places[part]?.done ?? null
   const task = !lesson.parts[part]?.task ? 'none' : done === null ? 'open' : done <= ordinal ? 'done' : 'ahead'
   const isFree = isPinned || isFreePlay(lesson, part)

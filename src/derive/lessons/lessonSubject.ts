@@ -1,4 +1,4 @@
-/** Finds what shows the subjects of a part: rows, lanes and states of the diagram, tracks of the timeline, a chart. */
+/** Resolves the subjects of a lesson's part (what its text points at) to diagram rows, lanes, tracks and charts. */
 import type { RecordPattern, Subject } from '#model/lesson/document.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -9,7 +9,7 @@ import type { TimelineTarget } from '../timeline/types.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 import { matchesRecord, matchesValue } from './recordPattern.ts'
 
-/** A record without a row stands for the messages that caused it within this virtual time. */
+/** For a record without a row, its chain of causes is searched this far back (virtual ms) for one that has a row. */
 const CAUSE_MS = 20
 const MESSAGE_TYPES: readonly string[] = ['sent', 'delivered', 'lost']
 
@@ -60,7 +60,7 @@ function recordOfSubject(shown: Shown, { match, ordinal }: Subject & { readonly 
   const record = match ? newestMatch(trace, cursor, match) : Math.min(cursor, ordinal ?? cursor)
   if (record < 0) return undefined
   const type = trace.typeOf(record)
-  // The Overview retells messages in rows of its own, so it gets another row only for a record that a part names.
+  // The Overview summarizes messages, so a message gets an extra row there only if the subject names it by `match`.
   const isDrawnItself = match
     ? type === 'timer' || MESSAGE_TYPES.includes(type)
     : !isOverview && MESSAGE_TYPES.includes(type)

@@ -11,12 +11,12 @@ export interface TermWords {
 type Lang = keyof Bilingual
 
 /** The term without parentheses and without the part after a comma. */
-function bare(term: TermWords, lang: Lang): string {
+function headword(term: TermWords, lang: Lang): string {
   return (term[lang].split(/[(（,、]/)[0] as string).trim()
 }
 
 function pattern(term: TermWords, lang: Lang): RegExp {
-  const word = bare(term, lang).replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
+  const word = headword(term, lang).replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
   return lang === 'zh' ? new RegExp(word, 'u') : new RegExp(`\\b${word.replace(/e$/, 'e?')}(s|es|d|ed|ing)?\\b`, 'iu')
 }
 
@@ -26,11 +26,11 @@ function textOf({ title, text, task }: Part, lang: Lang): string {
 
 /** For each part, the terms that no earlier part used, in the glossary's order. */
 export function termsOfParts<T extends TermWords>(lesson: Lesson, terms: readonly T[], lang: Lang): readonly T[][] {
-  const waiting = new Map(terms.map((term) => [term, pattern(term, lang)]))
+  const unusedTerms = new Map(terms.map((term) => [term, pattern(term, lang)]))
   return lesson.parts.map((part) => {
     const text = textOf(part, lang)
-    const found = [...waiting].flatMap(([term, wanted]) => (wanted.test(text) ? [term] : []))
-    for (const term of found) waiting.delete(term)
+    const found = [...unusedTerms].flatMap(([term, wanted]) => (wanted.test(text) ? [term] : []))
+    for (const term of found) unusedTerms.delete(term)
     return found
   })
 }

@@ -13,7 +13,7 @@ export interface Draft {
   readonly edition: number
   readonly savedAtMs: number
   readonly lesson: Lesson
-  /** Whether the scenario stays out of the address. */
+  /** Whether the scenario was imported, and so must not be written to the page's URL. */
   readonly isImported: boolean
 }
 
@@ -37,7 +37,7 @@ export async function listDrafts(storage: KeyValueStorage): Promise<readonly Dra
   return entries.flatMap((entry) => parseDraft(entry) ?? []).toSorted((a, b) => b.savedAtMs - a.savedAtMs)
 }
 
-/** `deleted`: the id has an entry that is no draft. */
+/** `deleted`: the entry is a tombstone or unreadable. Null: the id was never stored. */
 export async function loadDraft(storage: KeyValueStorage, id: string): Promise<Draft | 'deleted' | null> {
   const entry = await storage.get(PREFIX + id)
   return entry === undefined ? null : (parseDraft(entry) ?? 'deleted')
@@ -54,7 +54,7 @@ export async function saveDraft(storage: KeyValueStorage, draft: Draft, spareId:
   return saved
 }
 
-/** Leaves an empty entry, so that a deleted lesson is not made from its storyboard again. */
+/** Leaves a tombstone, so that a deleted lesson is not migrated from its storyboard again. */
 export function deleteDraft(storage: KeyValueStorage, id: string): Promise<void> {
   return storage.change([], () => ({ [PREFIX + id]: { version: VERSION } }))
 }

@@ -15,7 +15,7 @@ import { finishedLesson } from './lessonEdits.ts'
 import { storyboardLesson } from './storyboardLesson.ts'
 
 /** What the user does to the run while writing becomes part of the lesson's scenario. */
-function follow(app: App, session: Session, before: Session): void {
+function copyScenarioToDraft(app: App, session: Session, before: Session): void {
   const { draft, run } = editorOf(app).getState()
   if (!draft || session.branches === before.branches) return
   if (session.workspace !== before.workspace && draft.lesson.parts.length > 0) return closeEditor(app)
@@ -28,9 +28,9 @@ function follow(app: App, session: Session, before: Session): void {
   else editorOf(app).setState({ draft: { ...draft, lesson: { ...draft.lesson, scenario: document } } })
 }
 
-function watch(app: App): () => void {
+function subscribeEditor(app: App): () => void {
   return allOf(
-    app.store.subscribe((session, before) => follow(app, session, before)),
+    app.store.subscribe((session, before) => copyScenarioToDraft(app, session, before)),
     app.panels.subscribe(({ lesson, editor }, before) => {
       if (lesson === before.lesson) return
       if (lesson !== null && (editor === 'writing' || before.lesson !== null)) closeEditor(app)
@@ -45,7 +45,7 @@ export function closeEditor(app: App): void {
   editorOf(app).setState(CLOSED)
 }
 
-/** `part`: opened and shown; null leaves the cursor where it is. */
+/** Opens a draft in the editor and goes to its part `part`; null leaves the cursor where it is. */
 export async function openDraft(app: App, draft: Draft, part: number | null): Promise<void> {
   closeEditor(app)
   endLesson(app)
@@ -55,7 +55,7 @@ export async function openDraft(app: App, draft: Draft, part: number | null): Pr
   editorOf(app).setState({ ...CLOSED, draft, part, saving, run: 'scenario' })
   compareWith(null)
   app.panels.setState({ editor: 'writing', dialog: null })
-  editorOf(app).stopWatching = watch(app)
+  editorOf(app).stopWatching = subscribeEditor(app)
   if (part !== null) openPart(app, part)
 }
 
@@ -131,7 +131,7 @@ export function previewLesson(app: App, lesson: Lesson, part: number): void {
   beginLesson(app, lesson, { part, keepRun: true })
 }
 
-/** The player also ends a lesson when another scenario opens, so this waits until the session has told everyone. */
+/** Deferred until all store listeners have run: if another scenario ended the preview, the editor closes instead. */
 function leavePreview(app: App, part: number): void {
   queueMicrotask(() => {
     if (app.panels.getState().editor !== 'preview') return

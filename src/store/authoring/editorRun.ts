@@ -52,15 +52,15 @@ async function runOfPart({ makeWorker }: App, lesson: Lesson, n: number): Promis
 async function showPart(app: App, lesson: Lesson, n: number): Promise<void> {
   const { store, intents } = app
   const editor = editorOf(app)
-  const isLeft = (): boolean => editor.getState().part !== n || app.panels.getState().editor !== 'writing'
-  const solved = lesson.parts.slice(0, n).some(({ task }) => task) ? await runOfPart(app, lesson, n) : null
-  if (isLeft()) return
-  showRun(app, solved ?? lesson.scenario, solved ? 'afterTask' : 'scenario')
+  const isStale = (): boolean => editor.getState().part !== n || app.panels.getState().editor !== 'writing'
+  const withTasksDone = lesson.parts.slice(0, n).some(({ task }) => task) ? await runOfPart(app, lesson, n) : null
+  if (isStale()) return
+  showRun(app, withTasksDone ?? lesson.scenario, withTasksDone ? 'afterTask' : 'scenario')
   intents.setPlaying(false)
   intents.setView({ figure: store.getState().view.figure, ...viewOfPart(lesson, n) })
   const find = (): Cursor | null => stopOfPart(lesson, currentBranch(store.getState()).trace, n)
   const stop = await simulateUntil(app, lesson.parts[n]?.moment, find)
-  if (isLeft()) return
+  if (isStale()) return
   if (stop === 'missing') editor.setState({ isLost: true })
   else if (stop !== 'left') jumpTo(app, stop)
 }

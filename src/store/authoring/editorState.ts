@@ -21,7 +21,7 @@ export interface EditorState {
   readonly part: number | null
   readonly undo: readonly Snapshot[]
   readonly redo: readonly Snapshot[]
-  /** The field that was changed last: typing on in it is one step of undo. */
+  /** The text field that was changed last. Consecutive edits of one field are a single undo step. */
   readonly field: string | null
   /**
    * What the run on the screen is. `scenario`: the lesson's own, so changes to it change the lesson. `afterTask`: it
@@ -29,7 +29,7 @@ export interface EditorState {
    * editor is switching runs, or a preview plays.
    */
   readonly run: 'scenario' | 'afterTask' | 'solution' | 'other'
-  /** What the user clicked away from the open part's moment; the next new part points at it. */
+  /** What the user clicked while the cursor was not at the open part's moment: the subject of the next new part. */
   readonly picked: Subject | null
   /** Whether the run lacks the moment of the open part. */
   readonly isLost: boolean

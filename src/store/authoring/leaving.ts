@@ -1,4 +1,4 @@
-/** Notes in `sessionStorage` what `reload.ts` needs, when the page closes. */
+/** Saves the open draft or lesson to `sessionStorage` when the page closes, for `reload.ts` to restore. */
 import type { App } from '../app.ts'
 import { keptIn } from '../links/ownAddress.ts'
 import { ownLesson } from '../links/playingLesson.ts'
@@ -8,7 +8,7 @@ import { tryStorage } from '../persistence/failure.ts'
 
 const KEY = 'mesoscope.lesson'
 
-function noteOf(app: App, page: Window): object | null {
+function snapshotOf(app: App, page: Window): object | null {
   const { draft, part, saving } = editorOf(app).getState()
   if (draft) return { draft: storedDraft(asStored(app, draft)), part, isChanged: saving !== 'new' }
   const playing = ownLesson(app.panels.getState())
@@ -17,13 +17,13 @@ function noteOf(app: App, page: Window): object | null {
   return { lesson: playing.source, part: playing.part, workspace: app.store.getState().workspace }
 }
 
-/** Resumes what the page was left with, if this is a reload, and prepares the same for the next one. */
+/** Restores the saved draft or lesson if this page load is a reload, and saves it again on `pagehide`. */
 export function keepThroughReload(app: App, page: Window): void {
   page.addEventListener('pagehide', () => {
-    const note = noteOf(app, page)
-    // Without room here, the draft is still in the list of the user's lessons.
+    const snapshot = snapshotOf(app, page)
+    // If `sessionStorage` is full, the draft is still in the list of the user's lessons.
     tryStorage(() =>
-      note ? page.sessionStorage.setItem(KEY, JSON.stringify(note)) : page.sessionStorage.removeItem(KEY),
+      snapshot ? page.sessionStorage.setItem(KEY, JSON.stringify(snapshot)) : page.sessionStorage.removeItem(KEY),
     )
   })
   const text = tryStorage(() => page.sessionStorage.getItem(KEY))

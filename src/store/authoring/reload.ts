@@ -10,20 +10,21 @@ import { openDraft } from './editorOpening.ts'
 import { saveOpenDraft } from './editorState.ts'
 
 export async function resumeAfterReload(app: App, text: string): Promise<void> {
-  const left: unknown = JSON.parse(text)
-  if (!isPlainObject(left)) return
-  const part = Number.isInteger(left['part']) ? (left['part'] as number) : null
-  const draft = parseDraft(left['draft'])
+  const snapshot: unknown = JSON.parse(text)
+  if (!isPlainObject(snapshot)) return
+  const part = Number.isInteger(snapshot['part']) ? (snapshot['part'] as number) : null
+  const draft = parseDraft(snapshot['draft'])
   if (!draft) {
-    const lesson = await readLessonInput(left['lesson'])
+    const lesson = await readLessonInput(snapshot['lesson'])
     await app.page.ready
-    if (lesson.ok && left['workspace'] === app.store.getState().workspace) await playHere(app, lesson.value, part ?? 0)
+    if (lesson.ok && snapshot['workspace'] === app.store.getState().workspace)
+      await playHere(app, lesson.value, part ?? 0)
     return
   }
   const found = await loadDraft(await app.opener.persistence.entries(), draft.id).catch(() => null)
   const stored = found === 'deleted' ? null : found
-  // One more edition is this tab's own last save; a later one is another tab's.
+  // If the stored edition is one ahead, it is this tab's own last save; if further ahead, another tab wrote it.
   const edition = stored && stored.edition <= draft.edition + 1 ? stored.edition : draft.edition
   await openDraft(app, { ...draft, edition }, part)
-  if (left['isChanged'] === true && !sameJson(stored?.lesson, draft.lesson)) saveOpenDraft(app)
+  if (snapshot['isChanged'] === true && !sameJson(stored?.lesson, draft.lesson)) saveOpenDraft(app)
 }

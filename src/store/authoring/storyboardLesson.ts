@@ -1,4 +1,4 @@
-/** Converts a stored storyboard, with the title, note and question that were typed for its link, to a lesson. */
+/** Migrates a storyboard (captioned pictures of a run, an older format) and the texts of its link to a lesson. */
 import { isPlainObject, parseOrUndefined } from '#base/json.ts'
 import { hashText } from '#base/rng.ts'
 import type { Lesson, Part } from '#model/lesson/document.ts'

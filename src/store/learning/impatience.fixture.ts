@@ -6,8 +6,8 @@ import type { App } from '../app.ts'
 import { nearApp } from '../nearApp.fixture.ts'
 import { currentBranch } from '../session/session.ts'
 import { beginLesson } from './lessonOpening.ts'
-import { keepPace } from './lessonPace.ts'
-import { lead, type NextResult, progressNow } from './lessonPlay.ts'
+import { syncPlayback } from './lessonPace.ts'
+import { pressNext, type NextResult, progressNow } from './lessonPlay.ts'
 
 /** One frame of playing, ms: long, so that a skipped part of the lesson is noticed. */
 const FRAME_MS = 250
@@ -33,7 +33,7 @@ export class ImpatientUser {
     this.lesson = lesson
     onTestFinished(app.playback.start())
     beginLesson(app, lesson)
-    onTestFinished(keepPace(app, lesson, () => (this.held += 1)))
+    onTestFinished(syncPlayback(app, lesson, () => (this.held += 1)))
     onTestFinished(app.store.subscribe(() => this.hear()))
   }
 
@@ -56,7 +56,7 @@ export class ImpatientUser {
 
   /** Presses the Next button without waiting for its effect. */
   press(): Promise<NextResult> {
-    return lead(this.app)
+    return pressNext(this.app)
   }
 
   /** Plays frames until playing stops. */

@@ -13,7 +13,7 @@ import { mergedLearning } from './learningMerge.ts'
 const KEY = 'mesoscope.learning'
 const VERSION = 1
 const MAX_ENTRIES = 500
-const LONGEST_ID = 120
+const MAX_ID_LENGTH = 120
 
 export interface LessonRecord {
   /** Number of steps reached. */
@@ -44,7 +44,7 @@ export type LearningStore = StoreApi<Learning>
 
 export const NOTHING_LEARNT: Learning = { current: null, lessons: {}, predicted: {}, missed: {}, predicting: false }
 
-const isShort = (id: string): boolean => id.length <= LONGEST_ID
+const isShort = (id: string): boolean => id.length <= MAX_ID_LENGTH
 
 function count(value: unknown): number {
   return Number.isInteger(value) ? Math.min(1_000_000, Math.max(0, value as number)) : 0
@@ -68,7 +68,7 @@ function missedOf(value: unknown): Record<string, readonly string[]> {
   )
 }
 
-function learningIn(value: Readonly<Record<string, unknown>>): Learning {
+function sanitizeLearning(value: Readonly<Record<string, unknown>>): Learning {
   const { current, lessons, predicted, missed, predicting, cleared } = value
   return {
     current: typeof current === 'string' && isShort(current) ? current : null,
@@ -87,7 +87,7 @@ function learningIn(value: Readonly<Record<string, unknown>>): Learning {
 /** Parses exported progress; returns null if the text is not valid. */
 export function parseLearning(text: string): Learning | null {
   const value = parseOrUndefined(text)
-  return isPlainObject(value) && value['version'] === VERSION ? learningIn(value) : null
+  return isPlainObject(value) && value['version'] === VERSION ? sanitizeLearning(value) : null
 }
 
 export function printLearning(learning: Learning): string {
@@ -95,34 +95,34 @@ export function printLearning(learning: Learning): string {
 }
 
 function read(storage: Store): Learning {
-  const kept = readVersioned(storage, KEY, VERSION)
-  return kept ? learningIn(kept) : NOTHING_LEARNT
+  const stored = readVersioned(storage, KEY, VERSION)
+  return stored ? sanitizeLearning(stored) : NOTHING_LEARNT
 }
 
 /**
  * Creates the store of the progress. Each change is merged with the changes of other tabs before it is written;
  * `follow` merges what another tab stored.
  */
-export function keepLearning(storage: Store, tell: (trouble: Failure | 'aside') => void) {
-  let known = read(storage)
-  const store = createStore<Learning>(() => known)
+export function keepLearning(storage: Store, reportFailure: (trouble: Failure | 'aside') => void) {
+  let lastMerged = read(storage)
+  const store = createStore<Learning>(() => lastMerged)
   const follow = (): void => {
-    known = mergedLearning(known, store.getState(), read(storage))
-    store.setState(known, true)
+    lastMerged = mergedLearning(lastMerged, store.getState(), read(storage))
+    store.setState(lastMerged, true)
   }
   store.subscribe((learning) => {
-    if (learning === known) return
+    if (learning === lastMerged) return
     follow()
-    const trouble = writeVersioned(storage, KEY, VERSION, known)
-    if (trouble) tell(trouble)
+    const trouble = writeVersioned(storage, KEY, VERSION, lastMerged)
+    if (trouble) reportFailure(trouble)
   })
   return { store, follow }
 }
 
-const KNOWN = new WeakMap<App, LearningStore>()
+const STORES = new WeakMap<App, LearningStore>()
 
 export function learningOf(app: App): LearningStore {
-  return getOrAdd(KNOWN, app, () => {
+  return getOrAdd(STORES, app, () => {
     const { storage, persistence } = app.opener
     const { store, follow } = keepLearning(storage, persistence.tell)
     globalThis.addEventListener?.('storage', (event: StorageEvent) => {

@@ -21,7 +21,7 @@ export function undoAnswer(app: App): void {
   app.panels.setState({ answer: null })
 }
 
-/** Names a branch by a text of the lesson, without what `ending` matches. */
+/** Makes a branch name from a text of the lesson, with the match of `ending` cut off. */
 export function nameByText({ store }: App, text: LessonText, ending: RegExp | string = ''): BranchName {
   const { lang } = store.getState()
   const names = { en: lessonText(text, 'en').replace(ending, ''), zh: lessonText(text, 'zh').replace(ending, '') }

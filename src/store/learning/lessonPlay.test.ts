@@ -9,7 +9,7 @@ import { ImpatientUser } from './impatience.fixture.ts'
 import { learningOf } from './learning.ts'
 import { chooseAnswer } from './lessonAnswer.ts'
 import { beginLesson, resolveLesson } from './lessonOpening.ts'
-import { backward, goToPart } from './lessonPlay.ts'
+import { pressBack, goToPart } from './lessonPlay.ts'
 import { missedParts } from './subjectMessage.ts'
 
 const lessonOf = (...parts: Part[]): Lesson => ({ version: 1, kind: 'lesson', title: 'T', scenario: FIRST_APP, parts })
@@ -42,7 +42,7 @@ describe.each([true, false])('a lesson of any author, reduced motion %s', (isSti
     expect(await next(user)).toMatchObject({ part: 4, at: 3500 })
     expect((await next(user)).at).toBeGreaterThan(4000)
     for (const part of [4, 3, 2, 1, 0]) {
-      backward(user.app)
+      pressBack(user.app)
       await user.watch()
       expect(position(user).part).toBe(part)
     }

@@ -71,11 +71,11 @@ export async function goToPart(app: App, part: number): Promise<void> {
   panels.setState({ isSeekingPart: false })
 }
 
-/** `moved`: also if the user has moved elsewhere in the meantime. `task`: a task is open. `missing`: no next part. */
+/** `moved`: done, or the user went elsewhere. `task`: an open task blocks. `missing`: the run lacks the next part. */
 export type NextResult = 'moved' | 'task' | 'missing'
 
 /** Waits until the part that is being sought is shown. Returns false if the user has left it in the meantime. */
-function arrival({ panels }: App): Promise<boolean> {
+function waitForSeek({ panels }: App): Promise<boolean> {
   const { lesson, part } = panels.getState()
   return new Promise((resolve) => {
     const stop = panels.subscribe((now) => {
@@ -88,15 +88,15 @@ function arrival({ panels }: App): Promise<boolean> {
 }
 
 /** Plays to the next part; a second call on the way jumps there. A call during a seek takes effect after it. */
-export async function onward(app: App): Promise<NextResult> {
+export async function playToNextPart(app: App): Promise<NextResult> {
   const { lesson, isSeekingPart } = app.panels.getState()
   const { playing, playUntil } = app.store.getState()
   if (!lesson) return 'moved'
   if (isSeekingPart) {
-    // A task that appears only now was not what the user pressed Next for.
+    // Drop the press if the seek ends at a task that the user had not seen when pressing Next.
     const { task: before } = progressNow(app, lesson)
-    const isWanted = (await arrival(app)) && (before === 'open' || progressNow(app, lesson).task !== 'open')
-    return isWanted ? onward(app) : 'moved'
+    const isWanted = (await waitForSeek(app)) && (before === 'open' || progressNow(app, lesson).task !== 'open')
+    return isWanted ? playToNextPart(app) : 'moved'
   }
   if (playing && playUntil !== null) {
     app.playback.land(playUntil)
@@ -105,7 +105,7 @@ export async function onward(app: App): Promise<NextResult> {
   const { part, task } = progressNow(app, lesson)
   if (task === 'open') return 'task'
   if (part === lesson.parts.length - 1) return 'moved'
-  // Pausing comes first: `keepPace` calls this function on every change while the run is playing.
+  // Pausing comes first: `syncPlayback` calls this function on every change while the run is playing.
   app.intents.setPlaying(false)
   undoAnswer(app)
   uncoverSubjects(app, lesson.parts[part + 1])
@@ -120,7 +120,7 @@ export async function onward(app: App): Promise<NextResult> {
   return 'moved'
 }
 
-/** An action of the user's may have made the next part impossible: the lesson says so at that action. */
+/** When the next part is unreachable, plays to the user's next off-script action, where the card explains why. */
 function showStrayAction(app: App, lesson: Lesson): NextResult {
   const session = app.store.getState()
   const { trace } = currentBranch(session)
@@ -136,7 +136,7 @@ function showStrayAction(app: App, lesson: Lesson): NextResult {
 }
 
 /** Returns to the moment of the current part, or goes to the previous part if the cursor is already there. */
-export function backward(app: App): void {
+export function pressBack(app: App): void {
   const { lesson } = app.panels.getState()
   if (!lesson) return
   const { part, places } = progressNow(app, lesson)
@@ -154,8 +154,8 @@ export function isSettled({ store }: App): boolean {
 }
 
 /** The Next button and its key. At an open task, it performs the solution. */
-export async function lead(app: App): Promise<NextResult> {
-  const result = await onward(app)
+export async function pressNext(app: App): Promise<NextResult> {
+  const result = await playToNextPart(app)
   const { lesson } = app.panels.getState()
   if (!lesson || result !== 'task') return result
   // An action that completes the task may be on its way, so the run must first be simulated past the cursor.

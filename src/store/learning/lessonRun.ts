@@ -17,18 +17,18 @@ export type RunScenario = (document: ScenarioDocument) => Promise<TraceStore | n
  * Virtual ms after the last action that are simulated to find the next part, tried in order: a lost agent is replaced
  * after 90 s.
  */
-const PATIENCE_MS = [12_000, 45_000, 100_000, 200_000, 1_200_000]
+const LOOKAHEADS_MS = [12_000, 45_000, 100_000, 200_000, 1_200_000]
 
 /** Returns a run that is long enough for a part to begin, or null if the part never begins. */
-async function reaching(
+async function simulateToPart(
   lesson: Lesson,
   document: ScenarioDocument,
   { part, fromMs }: { readonly part: number; readonly fromMs: number },
   run: RunScenario,
 ): Promise<TraceStore | null> {
   const times = lesson.parts.slice(0, part + 1).map(({ moment }) => (moment && 'atMs' in moment ? moment.atMs : 0))
-  for (const patience of PATIENCE_MS) {
-    const untilMs = Math.max(fromMs, ...times) + patience
+  for (const lookaheadMs of LOOKAHEADS_MS) {
+    const untilMs = Math.max(fromMs, ...times) + lookaheadMs
     const trace = await run({ ...document, untilMs })
     const stop = trace && lessonPlaces(lesson, trace)[part]?.stop
     if (stop && stop.at < untilMs) return trace
@@ -46,7 +46,7 @@ export async function lessonRun(
   let fromMs = 0
   for (const [part, { task }] of lesson.parts.entries()) {
     if (!task && part !== last) continue
-    const trace = await reaching(lesson, document, { part, fromMs }, run)
+    const trace = await simulateToPart(lesson, document, { part, fromMs }, run)
     if (!trace) return null
     const places = lessonPlaces(lesson, trace)
     if (!task || part === last) return { document, trace, places }

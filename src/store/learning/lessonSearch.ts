@@ -5,12 +5,12 @@ import { until } from '../links/opening.ts'
 import { currentBranch, type Cursor, type Session } from '../session/session.ts'
 
 /** Virtual ms in which a pattern is searched: longer than the master's timeouts for an agent. */
-const PATIENCE_MS = 1_200_000
+const SEARCH_WINDOW_MS = 1_200_000
 const MAX_RECORDS = 500_000
 /** Records that are requested at a time. */
 const BATCH = 5000
-/** Real time after which the rest of the way to a moment is skipped. */
-const MAX_TRAVEL_MS = 3000
+/** Real ms after which playback towards a moment is cut short by a jump. */
+const MAX_PLAY_MS = 3000
 
 /** `left`: the user has moved, edited or opened something else in the meantime. `missing`: the run lacks the moment. */
 export type SearchResult = Cursor | 'left' | 'missing'
@@ -32,7 +32,7 @@ export async function simulateUntil(
   const { cursor, current, workspace } = store.getState()
   const { epoch } = currentBranch(store.getState())
   const { lesson } = panels.getState()
-  const endMs = moment && 'type' in moment ? Math.max(cursor.at, moment.fromMs ?? 0) + PATIENCE_MS : Infinity
+  const endMs = moment && 'type' in moment ? Math.max(cursor.at, moment.fromMs ?? 0) + SEARCH_WINDOW_MS : Infinity
   const result = (): SearchResult | null => {
     const session = store.getState()
     const branch = currentBranch(session)
@@ -61,5 +61,5 @@ export function playTo(app: App, stop: Cursor): void {
   setTimeout(() => {
     const { playing, playUntil } = app.store.getState()
     if (playing && playUntil === stop.ordinal) jumpTo(app, stop)
-  }, MAX_TRAVEL_MS)
+  }, MAX_PLAY_MS)
 }

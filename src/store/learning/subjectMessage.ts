@@ -1,8 +1,9 @@
+/** Small global stores through which the open lesson informs the diagram, the forms and its own card. */
 import type { DiagramSubjects } from '#derive/lessons/lessonSubject.ts'
 import type { Goal } from '#model/lesson/goal.ts'
 import { createStore } from 'zustand/vanilla'
 
-/** `chapter`: the one to open, which has the last of the rows. */
+/** Nothing is highlighted. `chapter`: the diagram's chapter to open, which contains the last of `records`. */
 export const NO_SUBJECTS: DiagramSubjects & { readonly chapter: string | null } = {
   records: [],
   lanes: [],

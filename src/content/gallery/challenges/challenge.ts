@@ -1,4 +1,4 @@
-/** Makes a challenge from an incident. The incident's own document is released, so the challenge has a variant of it. */
+/** Makes a challenge from an incident. Released scenarios must not change, so the challenge runs a modified copy. */
 import type { Lesson, Moment, Subject } from '#model/lesson/document.ts'
 import type { Goal, GoalRule } from '#model/lesson/goal.ts'
 import type { Bilingual } from '#model/lesson/text.ts'
@@ -38,15 +38,15 @@ export function incidentOf(id: string): Incident {
 
 /** The run has no end and its apps never exit, however long the learner takes. */
 function endless({ untilMs: _untilMs, actions = [], ...document }: ScenarioDocument): ScenarioDocument {
-  const serving = (action: Action): Action =>
+  const withEndlessCommand = (action: Action): Action =>
     action.do === 'submitApp' ? { ...action, app: { ...action.app, cmd: 'sleep infinity' } } : action
-  return { ...document, actions: actions.map(serving) }
+  return { ...document, actions: actions.map(withEndlessCommand) }
 }
 
 export function challenge(difficulty: NonNullable<Lesson['difficulty']>, source: ChallengeSource): IncidentLesson {
   const { id, title, text, moment, subject, variant, goal } = source
   const { document, look, cure, cureText, sources } = incidentOf(id)
-  const own = { cause: look, solution: { text: cureText, change: source.change ?? cure } }
+  const incidentHelp = { cause: look, solution: { text: cureText, change: source.change ?? cure } }
   return {
     version: 1,
     kind: 'lesson',
@@ -56,7 +56,7 @@ export function challenge(difficulty: NonNullable<Lesson['difficulty']>, source:
     sources,
     scenario: endless({ ...document, ...variant?.(document), title }),
     view: { figure: 'overview' },
-    parts: [{ moment, subject, text, goal: { ...own, ...goal } }],
+    parts: [{ moment, subject, text, goal: { ...incidentHelp, ...goal } }],
   }
 }
 

@@ -1,4 +1,4 @@
-/** Draws a state chart into the room that it has: the path taken with its times, the current state, the last step. */
+/** Draws a state chart to fit its panel, and marks the path taken, its times, the current state and the last step. */
 import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import type { Box, Drawing } from '#derive/charts/drawing.ts'
 import type { Rect } from '#derive/charts/geometry.ts'
@@ -28,7 +28,7 @@ const PRECISE_UNTIL_MS = 1_000_000
 const NOTES = { restores: 'machine.restores', fromAny: 'machine.fromAny' } as const
 const ROLES = ['other', 'next', 'taken', 'last'] as const
 
-function placed({ left, top, right, bottom }: Rect): CSSProperties {
+function styleOf({ left, top, right, bottom }: Rect): CSSProperties {
   return { left, top, width: right - left, height: bottom - top }
 }
 
@@ -71,7 +71,7 @@ function StateBox({ box, chart, steps, layout, texts, onOpen }: BoxProps): React
   )
   const shared = {
     className: styles.box,
-    style: placed(layout.rects.get(box.id) as Rect),
+    style: styleOf(layout.rects.get(box.id) as Rect),
     'data-chart-state': states.join(' '),
     'data-kind': chart.picture.states.find(({ path }) => kind === 'state' && path === states[0])?.kind ?? 'group',
     'data-taken': visit !== undefined || (isStart && steps.length > 0) || undefined,
@@ -121,7 +121,7 @@ function Arrows({ lines, layout, last }: { lines: readonly MarkedLine[]; layout:
   )
 }
 
-function Drawn({ width, height, ...props }: PictureProps & { readonly width: number; readonly height: number }) {
+function SizedChart({ width, height, ...props }: PictureProps & { readonly width: number; readonly height: number }) {
   const { chart, drawing, steps } = props
   const words = useWords()
   const texts = useMemo(() => chartTexts(words, chart), [words, chart])
@@ -135,8 +135,8 @@ function Drawn({ width, height, ...props }: PictureProps & { readonly width: num
     <>
       {[...layout.titles].map(([id, title]) => (
         <Fragment key={id}>
-          <div className={styles.frame} style={placed(layout.rects.get(id) as Rect)} />
-          <span className={styles.title} style={placed(title)}>
+          <div className={styles.frame} style={styleOf(layout.rects.get(id) as Rect)} />
+          <span className={styles.title} style={styleOf(title)}>
             {title.lines}
           </span>
         </Fragment>
@@ -147,7 +147,13 @@ function Drawn({ width, height, ...props }: PictureProps & { readonly width: num
       ))}
       {lines.map((line) =>
         line.label ? (
-          <span key={keyOf(line)} className={styles.label} data-role={line.role} style={placed(line.label)} aria-hidden>
+          <span
+            key={keyOf(line)}
+            className={styles.label}
+            data-role={line.role}
+            style={styleOf(line.label)}
+            aria-hidden
+          >
             {line.label.lines.join('\n')}
           </span>
         ) : null,
@@ -165,7 +171,7 @@ export function ChartPicture(props: PictureProps): ReactNode {
   const label = words.t('machine.chart', { name: props.name, count: Object.keys(props.chart.next).length, now })
   return (
     <figure ref={area} className={styles.figure} aria-label={label} data-chart>
-      {size.width > 0 ? <Drawn {...props} {...size} /> : null}
+      {size.width > 0 ? <SizedChart {...props} {...size} /> : null}
     </figure>
   )
 }

@@ -80,7 +80,7 @@ function CopyButton({ chart }: { readonly chart: Chart }): ReactNode {
   )
 }
 
-function Shown({ chart, of, ordinal, isTable }: Subject & { readonly chart: Chart; readonly isTable: boolean }) {
+function ChartOrTable({ chart, of, ordinal, isTable }: Subject & { readonly chart: Chart; readonly isTable: boolean }) {
   const words = useWords(MACHINE_TEXTS)
   const trace = useBranch((branch) => branch.trace)
   const [fold, setFold] = useState<string | null>(null)
@@ -133,7 +133,7 @@ export function Machine(): ReactNode {
         {subject.isPast ? <PastNote ordinal={subject.ordinal} /> : null}
       </div>
       {chart ? (
-        <Shown key={chart.kind} chart={chart} isTable={isTable} {...subject} />
+        <ChartOrTable key={chart.kind} chart={chart} isTable={isTable} {...subject} />
       ) : (
         <output className={styles.meta}>{chart === null ? t('machine.unknown') : t('machine.loading')}</output>
       )}

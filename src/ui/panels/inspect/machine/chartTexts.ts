@@ -9,7 +9,7 @@ import type { Chart } from '#model/chart.ts'
 import { groups } from 'd3'
 import { stateText } from '../../../widgets/names.ts'
 
-/** Two events share a label up to so many characters; beyond that it names the first. */
+/** Maximum length of a label that names two events; a longer one names only the first. */
 const MAX_LABEL = 28
 
 /** Task states and HTTP statuses keep the names that logs and APIs have for them. */
@@ -52,7 +52,7 @@ export function movesText(words: Words, moves: readonly Move[]): string {
     .join('; ')
 }
 
-/** A move on its arrow. Where the same event can lead elsewhere, the guard says more than the event. */
+/** Label of one transition: its event, or its guard if the same event can also lead to another state. */
 function shortText(words: Words, chart: Chart, move: Move): string {
   const { t } = words.with(MACHINE_TEXTS)
   const event = eventOf(move.transition)

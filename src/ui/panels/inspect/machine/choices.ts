@@ -19,7 +19,7 @@ const MAX_COMPONENTS = 80
 const MAX_WITHIN = 24
 /** Number of offered machines of the shown machine's kind, such as the other agents. */
 const MAX_SIBLINGS = 4
-/** Machines of the plumbing. They are offered only beside one of their kind; a click on a state mark opens any. */
+/** Low-level machines, listed only while one of their kind is shown. A click on a state mark still opens them. */
 const INTERNAL = /^(?:client$|observer:|driver:|execdriver:|updates:[^/]*$)/
 const UUID = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/
 

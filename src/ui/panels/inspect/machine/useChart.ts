@@ -21,7 +21,7 @@ function questionOf(session: Session, of: string): ChartQuestion {
 }
 
 /** Cache of charts by question. */
-const KNOWN = new Map<string, Chart | null>()
+const CHART_CACHE = new Map<string, Chart | null>()
 
 /** The chart of a component; undefined while it is loading, null if there is none. */
 export function useChart(of: string): Chart | null | undefined {
@@ -29,13 +29,13 @@ export function useChart(of: string): Chart | null | undefined {
   const key = JSON.stringify(questionOf(store.getState(), of))
   const [last, setLast] = useState<{ readonly of: string; readonly chart: Chart | null } | null>(null)
   useEffect(() => {
-    if (KNOWN.has(key)) return
+    if (CHART_CACHE.has(key)) return
     void client.ask(JSON.parse(key) as ChartQuestion).then((reply) => {
       const chart = reply.ok ? reply.answer : null
-      KNOWN.set(key, chart)
+      CHART_CACHE.set(key, chart)
       setLast({ of, chart })
     })
   }, [client, key, of])
   // A machine's question changes as its run grows; its chart stays in view until the new answer is there.
-  return KNOWN.has(key) ? KNOWN.get(key) : last?.of === of ? last.chart : undefined
+  return CHART_CACHE.has(key) ? CHART_CACHE.get(key) : last?.of === of ? last.chart : undefined
 }

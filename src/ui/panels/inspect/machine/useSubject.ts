@@ -18,7 +18,7 @@ export const FOLLOW = '/follow'
 
 export interface Subject {
   readonly of: string
-  /** The record at which its state is shown. */
+  /** The record at which the state of the machine with the id `of` is shown. */
   readonly ordinal: number
   /** Whether the chart shows a clicked transition, and the machine is in another state at the cursor. */
   readonly isPast?: boolean

@@ -82,7 +82,7 @@ function SolvedButtons({ lesson, atMs }: { readonly lesson: Lesson; readonly atM
   )
 }
 
-/** Opens the sample solution, and plays it to its result as soon as the judge has found that. */
+/** Returns a function that opens the sample solution. Once the verdict arrives, the run plays up to its result. */
 function useSample({ lesson, goal }: GoalProps, { outcome, verdict }: Attempt): () => boolean {
   const app = useApp()
   const isWanted = useRef(false)
@@ -97,7 +97,7 @@ function useSample({ lesson, goal }: GoalProps, { outcome, verdict }: Attempt): 
   }
 }
 
-/** A challenge has no Next button to take the focus. An embedded page leaves it with its host. */
+/** Focuses the panel of a challenge, which has no Next button. An embedded page leaves the focus with its host. */
 function useOpeningFocus(lesson: Lesson): Ref<HTMLDivElement> {
   const { store, panels } = useApp()
   const panel = useRef<HTMLDivElement>(null)

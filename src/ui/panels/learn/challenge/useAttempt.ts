@@ -5,6 +5,7 @@ import { useEffect, useState } from 'react'
 import { useApp, useBranch, useSession } from '../../../widgets/context.ts'
 import { useVerdict } from './useVerdict.ts'
 
+/** `open`: not solved yet. `watched`: solved by the sample solution. `tooLarge`: too many records to judge. */
 export type Outcome = 'checking' | 'open' | 'ruleBroken' | 'solved' | 'watched' | 'tooLarge' | 'error'
 
 export interface Attempt {
@@ -21,8 +22,8 @@ function outcomeOf(verdict: Verdict | null, goal: Goal, isWatched: boolean): Out
 }
 
 /**
- * Judges the current branch, and saves a challenge as solved. A run that is solved when it opens is someone's link, and
- * no progress of this user.
+ * Judges the current branch, and saves a challenge as solved. A run that is already solved when it opens came from a
+ * shared link, so it does not count as this user's progress.
  */
 export function useAttempt(lesson: Lesson, goal: Goal): Attempt {
   const app = useApp()

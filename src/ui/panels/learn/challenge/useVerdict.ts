@@ -5,15 +5,15 @@ import { useMemo } from 'react'
 import { useBranch } from '../../../widgets/context.ts'
 import { type Asked, useAsked } from '../../explain/why/useAsked.ts'
 
-/** The judge sets its own end, so a longer run is no reason to judge again. */
-function endless(document: ScenarioDocument): string {
+/** Drops `untilMs`, which the judge ignores, so that extending the run does not trigger a new verdict. */
+function endlessText(document: ScenarioDocument): string {
   return printScenario({ ...document, untilMs: null })
 }
 
 /** Judges the current branch, or else `other`, again after every edit. `original`: the lesson's own scenario. */
 export function useVerdict(goal: Goal, original: ScenarioDocument, other?: ScenarioDocument): Asked<Verdict | null> {
   const document = useBranch((branch) => other ?? branch.document)
-  const texts = useMemo(() => ({ text: endless(document), original: endless(original) }), [document, original])
+  const texts = useMemo(() => ({ text: endlessText(document), original: endlessText(original) }), [document, original])
   return useAsked({ kind: 'goal', goal, ...texts })
 }
 

@@ -38,7 +38,7 @@ const LATER_MS = 10_000
  * Title and introduction of a question. The title gets the focus, so that screen readers start with it and Tab
  * continues from there.
  */
-function Lead({ title, children }: { readonly title: string; readonly children: ReactNode }): ReactNode {
+function Intro({ title, children }: { readonly title: string; readonly children: ReactNode }): ReactNode {
   const heading = useRef<HTMLHeadingElement>(null)
   useEffect(() => heading.current?.focus({ preventScroll: true }), [])
   return (
@@ -52,13 +52,13 @@ function Lead({ title, children }: { readonly title: string; readonly children: 
   )
 }
 
-interface OnwardProps {
+interface NavigationProps {
   readonly onNext: () => void
   /** Returns to the first offer. */
   readonly onAgain: () => void
 }
 
-function Onward({ label, onNext, onAgain }: OnwardProps & { readonly label: string }): ReactNode {
+function NextButtons({ label, onNext, onAgain }: NavigationProps & { readonly label: string }): ReactNode {
   const { tell } = useDecideWords()
   return (
     <div className={styles.actions}>
@@ -70,7 +70,7 @@ function Onward({ label, onNext, onAgain }: OnwardProps & { readonly label: stri
   )
 }
 
-function Core({ says }: { readonly says: 'waits' | 'heard' | 'you' }): ReactNode {
+function MasterLayer({ says }: { readonly says: 'waits' | 'heard' | 'you' }): ReactNode {
   const { tell } = useDecideWords()
   return (
     <div className={styles.core}>
@@ -105,9 +105,9 @@ function Scheduler({ onAnswered }: { readonly onAnswered: (answered: Answered) =
   }
   return (
     <OfferQuestion choice={choice} onAnswer={answer}>
-      <Lead title={tell('scheduler.title')}>
+      <Intro title={tell('scheduler.title')}>
         <p>{tell('scheduler.about')}</p>
-      </Lead>
+      </Intro>
     </OfferQuestion>
   )
 }
@@ -134,7 +134,7 @@ function OnAgent({ choice, own, running }: Answered & Pick<AppStates, 'running'>
   return <OfferCard title={title} choice={choice} launch={launch} label={launch.join(', ')} />
 }
 
-function Outcome({ answered, ...onward }: OnwardProps & { readonly answered: Answered }): ReactNode {
+function Outcome({ answered, ...navigation }: NavigationProps & { readonly answered: Answered }): ReactNode {
   const words = useDecideWords()
   const { tell } = words
   const { choice, own, atMs } = answered
@@ -142,14 +142,14 @@ function Outcome({ answered, ...onward }: OnwardProps & { readonly answered: Ans
   const later = trace && appsRunning(trace, trace.ordinalAt(atMs + LATER_MS), choice.framework)
   return (
     <div className={styles.told} aria-live="polite">
-      <Lead title={tell(isSame(own, answered.theirs) ? 'agrees.title' : 'differs.title')}>
+      <Intro title={tell(isSame(own, answered.theirs) ? 'agrees.title' : 'differs.title')}>
         <OfferResult {...answered} />
-      </Lead>
+      </Intro>
       <section className={styles.result}>
         <h3>{tell('yours')}</h3>
         {later ? laterText(words, later, own).map((text) => <p key={text}>{text}</p>) : <p>{tell('computing')}</p>}
         {later ? <OnAgent {...answered} running={later.running} /> : null}
-        <Onward label={tell('next')} {...onward} />
+        <NextButtons label={tell('next')} {...navigation} />
       </section>
     </div>
   )
@@ -173,7 +173,7 @@ function useAllocation() {
 }
 
 /** Result of the run with the user's weight: the framework that gets the first offer. */
-function Weighted({ atMs, weight }: { readonly atMs: number; readonly weight: number }): ReactNode {
+function WeightResult({ atMs, weight }: { readonly atMs: number; readonly weight: number }): ReactNode {
   const { tell } = useDecideWords()
   const trace = useTraceAfter(atMs)
   const first = trace && grantedTo(trace, trace.ordinalAt(atMs - EARLIER_MS), NEW_AGENT)
@@ -181,7 +181,7 @@ function Weighted({ atMs, weight }: { readonly atMs: number; readonly weight: nu
   return <p>{tell('weight.done', { weight, framework: frameworkName(first) })}</p>
 }
 
-function Allocator(onward: OnwardProps): ReactNode {
+function Allocator(navigation: NavigationProps): ReactNode {
   const app = useApp()
   const words = useDecideWords()
   const { tell } = words
@@ -196,9 +196,9 @@ function Allocator(onward: OnwardProps): ReactNode {
   const right = frameworkName(decision.framework)
   return (
     <div className={styles.told}>
-      <Lead title={tell('allocator.title')}>
+      <Intro title={tell('allocator.title')}>
         <p>{tell('allocator.about', { agent: NEW_AGENT, amount: words.amount(free) })}</p>
-      </Lead>
+      </Intro>
       <Holdings
         contenders={contenders}
         first={answer === null ? null : decision.framework}
@@ -224,10 +224,10 @@ function Allocator(onward: OnwardProps): ReactNode {
             {answer === decision.framework || weight !== null ? null : (
               <WeightButton contenders={contenders} wanted={answer} atMs={atMs} onDone={setWeight} />
             )}
-            {weight === null ? null : <Weighted atMs={atMs} weight={weight} />}
+            {weight === null ? null : <WeightResult atMs={atMs} weight={weight} />}
             <h3>{tell('end')}</h3>
             <p>{tell('conclusion')}</p>
-            <Onward label={tell('lab')} {...onward} />
+            <NextButtons label={tell('lab')} {...navigation} />
           </>
         )}
       </section>
@@ -267,7 +267,7 @@ export function DecideRoom(): ReactNode {
               ) : (
                 <Scheduler onAnswered={setAnswered} />
               )}
-              <Core says={isAllocator ? 'you' : answered ? 'heard' : 'waits'} />
+              <MasterLayer says={isAllocator ? 'you' : answered ? 'heard' : 'waits'} />
             </div>
           </div>
         </Dialog.Popup>

@@ -11,8 +11,8 @@ import { Layer } from './Layer.tsx'
 import { OfferFigure, scaleOf } from './OfferFigure.tsx'
 
 /** Durations of a decline's filter: Mesos' default, Marathon's, and a long one with a noticeable effect. */
-const TIMES = ['5000', '120000', '3600000'] as const
-type Time = (typeof TIMES)[number]
+const REFUSE_TIMES_MS = ['5000', '120000', '3600000'] as const
+type Time = (typeof REFUSE_TIMES_MS)[number]
 
 interface QuestionProps {
   readonly choice: OfferChoice
@@ -42,7 +42,7 @@ function Answers({ choice, launch, onAnswer }: QuestionProps & { readonly launch
         <Segmented
           label={tell('decline.time')}
           value={time}
-          options={TIMES}
+          options={REFUSE_TIMES_MS}
           nameOf={(value) => (value === '3600000' ? tell('hour') : words.duration(Number(value)))}
           onChange={setTime}
         />
@@ -69,7 +69,7 @@ export function OfferQuestion({ choice, onAnswer, children }: PropsWithChildren<
   const number = { count, n: tell('counts').split(' ')[count] ?? count }
   const waits = tell('apps.wait', number)
   const left = tell('left.amount', { amount: words.amount(rest) })
-  const said = launch.length === 0 ? '' : `${tell('isIn')}: ${words.list(launch)}. ${left}`
+  const announcement = launch.length === 0 ? '' : `${tell('isIn')}: ${words.list(launch)}. ${left}`
   return (
     <div className={styles.question} style={scaleOf(choice)}>
       <fieldset className={styles.shelf} aria-label={waits}>
@@ -100,12 +100,12 @@ export function OfferQuestion({ choice, onAnswer, children }: PropsWithChildren<
           choice={choice}
           launch={launch}
           drops={drops}
-          label={launch.length === 0 ? left : said}
+          label={launch.length === 0 ? left : announcement}
         />
         <p className={styles.left}>{launch.length === 0 ? null : `${left}${words.gap}${tell('hatched')}`}</p>
       </div>
       <Answers choice={choice} launch={launch} onAnswer={onAnswer} />
-      <output className="unseen">{said}</output>
+      <output className="unseen">{announcement}</output>
     </div>
   )
 }

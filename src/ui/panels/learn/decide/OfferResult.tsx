@@ -28,19 +28,19 @@ export function OfferResult({ choice, own, theirs }: Answered): ReactNode {
   const hasAccepted = own.length > 0
   const you = hasAccepted ? tell('you.accepted', { apps: list(own) }) : tell('you.declined')
   if (!theirs) return <p>{you}</p>
-  const isTaken = theirs.length > 0
+  const schedulerAccepted = theirs.length > 0
   const apps = list(theirs)
-  const isLike = isSame(own, theirs)
-  const they = isTaken ? tell('they.accepted', { framework, apps }) : tell('they.declined', { framework })
-  const like = tell(hasAccepted ? 'same.accepted' : 'same.declined')
-  const why = tell(isTaken ? 'why.marathon' : 'why.none')
+  const isSameAnswer = isSame(own, theirs)
+  const they = schedulerAccepted ? tell('they.accepted', { framework, apps }) : tell('they.declined', { framework })
+  const sameText = tell(hasAccepted ? 'same.accepted' : 'same.declined')
+  const why = tell(schedulerAccepted ? 'why.marathon' : 'why.none')
   return (
     <div className={styles.result} style={scaleOf(choice)}>
       <p>
-        <strong>{[you, isLike ? like : they].join(gap)}</strong>
+        <strong>{[you, isSameAnswer ? sameText : they].join(gap)}</strong>
         {gap + why}
       </p>
-      {isTaken && !isLike ? (
+      {schedulerAccepted && !isSameAnswer ? (
         <OfferCard title={tell('theirs', { framework })} choice={choice} launch={theirs} label={they} />
       ) : null}
     </div>

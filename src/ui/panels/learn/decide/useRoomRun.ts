@@ -28,20 +28,20 @@ export function useFirstDecision(wanted: (decision: Decision) => boolean): Decis
   useEffect(() => {
     let isWanted = true
     const { writer } = app.opener
-    const look = async (): Promise<void> => {
+    const seekDecision = async (): Promise<void> => {
       await until(writer, () => writer.session.order.length > 0 && !writer.session.opening)
       const decision = (await decisionsOf(app)).find(wanted) ?? null
-      const isThere = (): boolean => {
+      const isSimulated = (): boolean => {
         const { trace, halted, aheadMs } = currentBranch(writer.session)
         const at = decision ? (trace.at[decision.ordinal] ?? Infinity) : 0
         return halted !== null || (trace.count > (decision?.ordinal ?? 0) && aheadMs > at)
       }
-      if (decision) await until(writer, isThere)
+      if (decision) await until(writer, isSimulated)
       if (!isWanted) return
       if (decision) app.playback.land(decision.ordinal - 1)
       setFound(decision)
     }
-    void look()
+    void seekDecision()
     return () => {
       isWanted = false
     }

@@ -34,9 +34,9 @@ function AddPart({ lesson: { parts }, onForm }: FooterProps): ReactNode {
     onForm()
     focusSoon('[name=text]')
   }
-  const isAsked = useOpenPanels(({ addsPart }) => addsPart)
+  const isAddRequested = useOpenPanels(({ addsPart }) => addsPart)
   useEffect(() => {
-    if (!isAsked || !app.panels.getState().addsPart) return
+    if (!isAddRequested || !app.panels.getState().addsPart) return
     app.panels.setState({ addsPart: false })
     add()
   })
@@ -72,7 +72,7 @@ export function Footer({ lesson, onForm }: FooterProps): ReactNode {
   const part = useEditor((state) => state.part)
   const problems = isChecked ? problemsOf(words, lesson) : []
   const isEmpty = lesson.parts.length === 0
-  const ifSound = (run: () => void) => (): void => {
+  const ifValid = (run: () => void) => (): void => {
     const [first] = problemsOf(words, lesson)
     setChecked(first !== undefined)
     if (!first) return run()
@@ -91,14 +91,14 @@ export function Footer({ lesson, onForm }: FooterProps): ReactNode {
         name="preview"
         disabled={isEmpty}
         data-tip={t('previewHere', { n: (part ?? 0) + 1 })}
-        onClick={ifSound(() => previewLesson(app, finishedLesson(lesson), part ?? 0))}
+        onClick={ifValid(() => previewLesson(app, finishedLesson(lesson), part ?? 0))}
       >
         {t('preview')}
       </Button>
       <Button
         variant={isEmpty ? 'outline' : 'primary'}
         disabled={isEmpty}
-        onClick={ifSound(() => openDialog(app.panels, 'shareLesson'))}
+        onClick={ifValid(() => openDialog(app.panels, 'shareLesson'))}
       >
         {t('share')}
       </Button>

@@ -16,13 +16,13 @@ const STEPS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const
 
 /** Ordinals at which each of the twelve steps first arrives, as far as the run is simulated. */
 export function stepRecords(trace: TraceStore): readonly number[] {
-  const beats = launchStepsIn(trace)
-  return STEPS.map((step) => beats.firstOf(step))
+  const launchSteps = launchStepsIn(trace)
+  return STEPS.map((step) => launchSteps.firstOf(step))
     .filter((ordinal) => ordinal >= 0)
     .toSorted((a, b) => a - b)
 }
 
-/** The steps are the numbered arrows of the depth Messages. */
+/** One part for each of the twelve steps of a launch: the numbered arrows at the diagram's depth "Messages". */
 export function stepParts(words: Words, trace: TraceStore): readonly Part[] {
   return stepRecords(trace).map((ordinal) => ({
     moment: momentAt(trace, ordinal),
@@ -60,7 +60,7 @@ export function addPartHere(app: App, words: Words): void {
   const session = app.store.getState()
   const { picked, draft } = editorOf(app).getState()
   const headline = headlineNow(words, session, picked).slice(0, LESSON_LIMITS.title)
-  // A second part at one moment says something else.
+  // Leave the title blank if another part already has this headline.
   const title = draft?.lesson.parts.some((part) => part.title === headline) ? '' : headline
   addParts(app, [{ ...placeNow(session), ...(picked ? { subject: picked } : {}), title }], true)
   app.intents.select(null)

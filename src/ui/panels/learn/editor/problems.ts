@@ -1,4 +1,4 @@
-/** What keeps a draft from being played or shared. */
+/** Validates a draft lesson before it is previewed or shared. */
 import { translatedError } from '#content/locales/errorText.ts'
 import type { Lesson, Part } from '#model/lesson/document.ts'
 import { parseLesson } from '#model/lesson/parse.ts'
@@ -20,7 +20,7 @@ function applies(change: readonly PatchOperation[], scenario: ScenarioDocument):
   return patched.ok && parseScenario(patched.value).ok
 }
 
-function gapOf(
+function incompleteFieldOf(
   { question, goal }: Part,
   scenario: ScenarioDocument,
 ): 'question' | 'correct' | 'name' | 'solution' | null {
@@ -36,7 +36,7 @@ function gapOf(
 export function problemsOf(words: EditorWords, lesson: Lesson): readonly Problem[] {
   const { t } = words
   const gaps = lesson.parts.flatMap((one, part) => {
-    const gap = gapOf(one, lesson.scenario)
+    const gap = incompleteFieldOf(one, lesson.scenario)
     return gap ? [{ part, text: t(`problem.${gap}`, { n: part + 1 }) }] : []
   })
   const parsed = parseLesson(finishedLesson(lesson))

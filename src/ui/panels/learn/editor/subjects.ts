@@ -1,4 +1,4 @@
-/** What a part can point at in a moment of the run, with names for people. */
+/** Options for the editor's subject lists: everything that a part can highlight at a moment, with display names. */
 import { agentViews } from '#derive/cluster/agents.ts'
 import { tasksOn } from '#derive/cluster/tasks.ts'
 import { historyOf } from '#derive/history/history.ts'
@@ -13,7 +13,7 @@ import { componentName, frameworkName, shortTask, stateText } from '../../../wid
 import { choicesAt, machineName } from '../../inspect/machine/choices.ts'
 import type { EditorWords } from './useEditor.ts'
 
-/** Of each kind; in a larger cluster the others are selected by a click. */
+/** Limit for each kind of subject. In a larger cluster, the author picks the others by clicking them. */
 const MAX_OPTIONS = 60
 
 export const LISTED_KINDS = ['row', 'app', 'agent', 'task', 'share', 'track', 'bar', 'chart'] as const
@@ -84,7 +84,7 @@ export function subjectOptions(
 ): readonly SubjectOption[] {
   const { trace, scenario, ordinal } = moment
   const agents = agentViews(moment).slice(0, MAX_OPTIONS)
-  const named = (kind: 'app' | 'agent' | 'share' | 'track' | 'bar', things: readonly { readonly id: string }[]) =>
+  const optionsFor = (kind: 'app' | 'agent' | 'share' | 'track' | 'bar', things: readonly { readonly id: string }[]) =>
     things.slice(0, MAX_OPTIONS).map(({ id }) => ({ subject: { kind, id }, label: plainName(words, { kind, id }) }))
   const tasks = agents.flatMap((agent) =>
     tasksOn(moment, agent).map(({ id }): SubjectOption => {
@@ -100,12 +100,12 @@ export function subjectOptions(
   const bars = workloads.flatMap((workload) => tasksUntil(workload, ordinal))
   return [
     ...rowOptions(words, moment, view),
-    ...named('app', apps),
-    ...named('agent', agents),
+    ...optionsFor('app', apps),
+    ...optionsFor('agent', agents),
     ...tasks.slice(0, MAX_OPTIONS),
-    ...named('share', competing),
-    ...named('track', [{ id: 'actions' }, ...(competing.length > 0 ? [{ id: 'shares' }] : []), ...tracks]),
-    ...named('bar', bars.slice(-MAX_OPTIONS)),
+    ...optionsFor('share', competing),
+    ...optionsFor('track', [{ id: 'actions' }, ...(competing.length > 0 ? [{ id: 'shares' }] : []), ...tracks]),
+    ...optionsFor('bar', bars.slice(-MAX_OPTIONS)),
     ...chartOptions(words, moment),
   ]
 }

@@ -1,4 +1,7 @@
-/** What the user selects on the page becomes the subject of the open part, or away from its moment, of the next part. */
+/**
+ * Lets a lesson's author pick subjects by clicking the page. While the cursor is at the open part's moment, a click
+ * sets that part's subject; otherwise it is kept for the next new part.
+ */
 import { allOf } from '#base/collections.ts'
 import type { Shown } from '#derive/lessons/lessonSubject.ts'
 import { type Subject, subjectsOf } from '#model/lesson/document.ts'
@@ -20,7 +23,7 @@ function ofHighlight({ task, agent, owner }: Highlight): Subject | null {
   return owner && (owner.app === null ? { kind: 'share', id: owner.framework } : { kind: 'app', id: owner.app })
 }
 
-/** A press that moves further drags the timeline's zoom. */
+/** A press that moves further than this is a drag that zooms the timeline, and not a click. */
 const CLICK_PX = 4
 
 /** The timeline highlights the same tasks as the cluster picture; a click there means the task's bar. */
@@ -28,7 +31,7 @@ function inTimeline(subject: Subject | null): Subject | null {
   return subject?.kind === 'task' ? { kind: 'bar', id: subject.id } : subject
 }
 
-/** The track at a height of the window. The timeline takes the pointer on a layer above its drawing. */
+/** The track at a viewport y. Found by position, because an overlay receives the timeline's pointer events. */
 function trackAt(y: number): Subject | null {
   const row = [...document.querySelectorAll<SVGElement>('[data-timeline] [data-track]')].find((one) => {
     const { top, bottom } = one.getBoundingClientRect()
@@ -57,8 +60,8 @@ function ofSelection(selection: Selection | null): Subject | null {
 }
 
 /**
- * The subject replaces the last one of the open part, or with `adds` joins them. A row that is a part's only subject
- * takes the part to its `stop`, so that the picture does not show what comes later.
+ * Replaces the open part's last subject, or with `adds` (Shift-click) appends one. If a row becomes the only subject,
+ * the part moves back to `stop`, the record that completes the row, so that later rows are not shown.
  */
 function pick(app: App, subject: Subject | null, adds: boolean, stop = Infinity): void {
   const editor = editorOf(app)
@@ -66,17 +69,17 @@ function pick(app: App, subject: Subject | null, adds: boolean, stop = Infinity)
   if (!draft || run === 'solution' || run === 'other') return
   const session = app.store.getState()
   const { cursor } = session
-  const isThere =
+  const isAtPart =
     part !== null && stopOfPart(draft.lesson, currentBranch(session).trace, part)?.ordinal === cursor.ordinal
-  const others = isThere ? subjectsOf(draft.lesson.parts[part]).slice(0, adds ? LESSON_LIMITS.subjects - 1 : -1) : []
+  const others = isAtPart ? subjectsOf(draft.lesson.parts[part]).slice(0, adds ? LESSON_LIMITS.subjects - 1 : -1) : []
   const goesBack = others.length === 0 && stop < cursor.ordinal
   if (goesBack) app.playback.land(stop)
-  if (!subject || !isThere) return editor.setState({ picked: subject })
+  if (!subject || !isAtPart) return editor.setState({ picked: subject })
   const subjects = [...others.filter((one) => subjectKey(one) !== subjectKey(subject)), subject]
   changeLesson(app, (lesson) =>
     withPart(goesBack ? withPlace(lesson, part, placeNow(app.store.getState())) : lesson, part, pointingAt(subjects)),
   )
-  // The subject's own frame takes over, and the inspector does not cover the cluster.
+  // Clear the selection: the subject has its own highlight, and the inspector would cover the cluster.
   queueMicrotask(() => {
     app.intents.select(null)
     app.highlight.clear()
@@ -114,12 +117,12 @@ export function usePicking(): void {
     const listening = new AbortController()
     const { signal } = listening
     for (const type of ['click', 'keydown']) document.addEventListener(type, onPress, { signal })
-    const notePlace = (event: Event): void => {
+    const notePress = (event: Event): void => {
       isInTimeline = event.target instanceof Element && event.target.closest('[data-timeline]') !== null
       adds = event instanceof PointerEvent && event.shiftKey
       if (event instanceof PointerEvent) pressedX = event.clientX
     }
-    for (const type of ['pointerdown', 'keydown']) document.addEventListener(type, notePlace, { capture: true, signal })
+    for (const type of ['pointerdown', 'keydown']) document.addEventListener(type, notePress, { capture: true, signal })
     // The ruler is a slider, and the names of the tracks are buttons that unfold them.
     const onTracks = ({ target, clientX, clientY }: MouseEvent): void => {
       const isPlot = isInTimeline && target instanceof Element && !target.closest('button, [role]')

@@ -25,8 +25,8 @@ export function Apart({ lesson, progress: { part, strayActions: apart }, isOver 
   const words = useWords(LESSON_TEXTS)
   const document = useBranch((branch) => branch.document)
   const isFree = useOpenPanels(({ answer }) => Boolean(answer?.from)) || isFreePlay(lesson, part)
-  const isOther = useMemo(() => !isFree && !isOfLesson(lesson, document), [isFree, lesson, document])
-  const isShown = apart.length > 0 || isOver || isOther
+  const isOtherScenario = useMemo(() => !isFree && !isOfLesson(lesson, document), [isFree, lesson, document])
+  const isShown = apart.length > 0 || isOver || isOtherScenario
   const box = useRef<HTMLOutputElement>(null)
   useEffect(() => {
     box.current?.scrollIntoView({ block: 'nearest' })
@@ -36,11 +36,11 @@ export function Apart({ lesson, progress: { part, strayActions: apart }, isOver 
   const list = words.list(apart.map((i) => actionLabel(words, recordAt(trace, i) as unknown as ActionDraft)))
   return (
     <output ref={box} className={styles.apart}>
-      {isOther ? <p>{words.t('other')}</p> : null}
-      {apart.length > 0 && !isOther ? <p>{words.t('apart', { list })}</p> : null}
-      {isOver && !isOther ? <p>{words.t('over')}</p> : null}
+      {isOtherScenario ? <p>{words.t('other')}</p> : null}
+      {apart.length > 0 && !isOtherScenario ? <p>{words.t('apart', { list })}</p> : null}
+      {isOver && !isOtherScenario ? <p>{words.t('over')}</p> : null}
       <Button onClick={() => takeBack(app, lesson, partBranch(words, LESSON_TEXTS, 'back'))}>
-        {words.t(isOther ? 'toLesson' : 'takeBack')}
+        {words.t(isOtherScenario ? 'toLesson' : 'takeBack')}
       </Button>
     </output>
   )

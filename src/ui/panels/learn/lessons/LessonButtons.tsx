@@ -4,7 +4,7 @@ import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { LessonProgress } from '#derive/lessons/lessonProgress.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { beginLesson, endLesson, loadLesson } from '#store/learning/lessonOpening.ts'
-import { backward, lead, onward } from '#store/learning/lessonPlay.ts'
+import { pressBack, pressNext, playToNextPart } from '#store/learning/lessonPlay.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
@@ -12,7 +12,7 @@ import { useApp, useWords } from '../../../widgets/context.ts'
 import styles from './lesson.module.css'
 
 /** Time after reaching the last part during which Next is ignored, so that the part is not skipped. */
-const LEAVES_MS = 800
+const LEAVE_GUARD_MS = 800
 
 /** Page Down and Page Up step through the lesson regardless of the focus, unless a dialog is open. */
 function usePresenterKeys(): void {
@@ -24,8 +24,8 @@ function usePresenterKeys(): void {
       if ((event.key !== 'PageDown' && event.key !== 'PageUp') || dialog !== null || presenting) return
       event.preventDefault()
       event.stopPropagation()
-      if (event.key === 'PageUp') backward(app)
-      else void lead(app)
+      if (event.key === 'PageUp') pressBack(app)
+      else void pressNext(app)
     }
     window.addEventListener('keydown', onKeyDown, true)
     return () => window.removeEventListener('keydown', onKeyDown, true)
@@ -54,21 +54,21 @@ export function LessonButtons({ lesson, progress: { part, task } }: ButtonsProps
   const index = LESSONS.findIndex(({ id }) => id === lesson.id)
   const following = index < 0 ? undefined : LESSONS[index + 1]
   const leave = (): void => {
-    if (performance.now() - since.current < LEAVES_MS) return
+    if (performance.now() - since.current < LEAVE_GUARD_MS) return
     if (following) void loadLesson(following.id).then((other) => other && beginLesson(app, other))
     else if (index >= 0) openDialog(app.panels, 'gallery')
     else endLesson(app)
   }
   // The second click of a double click belongs to the former part, so it must not perform a task.
-  const advance = ({ detail }: { readonly detail: number }): void => void (detail > 1 ? onward : lead)(app)
-  const last = t(following ? 'lesson.following' : index >= 0 ? 'real' : 'finish')
-  const forward = task === 'open' ? t('lesson.do') : t('narration.next')
+  const advance = ({ detail }: { readonly detail: number }): void => void (detail > 1 ? playToNextPart : pressNext)(app)
+  const endLabel = t(following ? 'lesson.following' : index >= 0 ? 'real' : 'finish')
+  const nextLabel = task === 'open' ? t('lesson.do') : t('narration.next')
   if (lesson.parts.length === 1 && isEnd) return null
   return (
     <div className={styles.actions}>
-      <Button onClick={() => backward(app)}>{t('narration.back')}</Button>
+      <Button onClick={() => pressBack(app)}>{t('narration.back')}</Button>
       <Button variant={task === 'open' ? 'outline' : 'primary'} ref={next} onClick={isEnd ? leave : advance}>
-        {isEnd ? last : forward}
+        {isEnd ? endLabel : nextLabel}
       </Button>
     </div>
   )

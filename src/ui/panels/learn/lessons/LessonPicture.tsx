@@ -49,7 +49,7 @@ function run(lanes: readonly Lane[], messages: readonly ReturnType<typeof messag
   )
 }
 
-/** An app within an agent's free resources; with `lack`, it exceeds them. */
+/** A rectangle that the style sheet colours by `kind`, such as `room` (capacity), `want` (demand), `lack` (excess). */
 function block(kind: string, x: number, y: number, width: number, height: number): ReactNode {
   return <rect key={`${kind} ${x} ${y}`} data-k={kind} x={x} y={y} width={width} height={height} rx={2} />
 }

@@ -7,7 +7,7 @@ import { termsOfParts } from '#derive/lessons/lessonTerms.ts'
 import { type Lesson, type Part, pointsAt, type Subject, subjectsOf } from '#model/lesson/document.ts'
 import { learningOf } from '#store/learning/learning.ts'
 import { noteStep } from '#store/learning/learningNotes.ts'
-import { keepPace } from '#store/learning/lessonPace.ts'
+import { syncPlayback } from '#store/learning/lessonPace.ts'
 import { missedParts } from '#store/learning/subjectMessage.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { memo, type ReactNode, useCallback, useEffect, useLayoutEffect, useMemo, useState } from 'react'
@@ -47,8 +47,10 @@ const Terms = memo(function Terms({ lesson, part }: { readonly lesson: Lesson; r
   )
 })
 
-/** Opens the panels that the part uses, and folds the others. Its apps stand in the card, so that Next keeps its place. A
- * goal needs the whole page as evidence. */
+/**
+ * Opens the panels that the part points at, and folds the others. Apps are shown inside the card, so that Next does not
+ * move. A part with a goal folds nothing: the learner needs the whole page to investigate.
+ */
 function usePanelsOf({ goal }: Part, subjects: readonly Subject[]): void {
   const { panels } = useApp()
   useLayoutEffect(() => {
@@ -103,7 +105,7 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
   const [isMissing, onMissing] = useFlag()
   useEffect(() => missedParts.subscribe(onMissing), [onMissing])
   const [isHeld, onHeld] = useFlag()
-  useEffect(() => keepPace(app, lesson, onHeld), [app, lesson, onHeld])
+  useEffect(() => syncPlayback(app, lesson, onHeld), [app, lesson, onHeld])
   useEffect(() => {
     const entry = LESSONS.find(({ id }) => id === lesson.id)
     if (entry) noteStep(learningOf(app), entry.id, part, lesson.parts.length)

@@ -26,7 +26,7 @@ export function allLessons(): Promise<readonly BuiltInLesson[]> {
   return all
 }
 
-const LONGEST_FILE = 200_000
+const MAX_FILE_BYTES = 200_000
 
 function Progress(): ReactNode {
   const learning = learningOf(useApp())
@@ -39,7 +39,7 @@ function Progress(): ReactNode {
     const [chosen] = event.target.files ?? []
     event.target.value = ''
     if (!chosen) return
-    const read = chosen.size > LONGEST_FILE ? null : parseLearning(await chosen.text())
+    const read = chosen.size > MAX_FILE_BYTES ? null : parseLearning(await chosen.text())
     setRefused(read === null)
     if (read) learning.setState((own) => withProgress(own, read))
   }
@@ -61,7 +61,7 @@ function Progress(): ReactNode {
   )
 }
 
-interface StopProps {
+interface LessonItemProps {
   readonly lesson: BuiltInLesson
   readonly n: number
   readonly record: LessonRecord | undefined
@@ -70,12 +70,12 @@ interface StopProps {
 }
 
 /** A lesson in the list: its question, length, progress, and a button to start it. */
-function Stop({ lesson, n, record, isNext }: StopProps): ReactNode {
+function LessonItem({ lesson, n, record, isNext }: LessonItemProps): ReactNode {
   const app = useApp()
   const { t, lang, colon } = useWords(LESSON_TEXTS)
   const title = t('lesson.name', { n, title: documentText(lesson.title, lang) })
   const isBegun = record !== undefined && !record.done
-  const named = (name: string): string => `${name}${colon}${title}`
+  const withTitle = (name: string): string => `${name}${colon}${title}`
   const again = t(record ? 'lesson.again' : 'lesson.begin')
   const state = record?.done ? 'done' : isNext ? 'next' : 'ahead'
   const notes = [t('minutes', { count: lessonMinutes(lesson) })]
@@ -97,7 +97,7 @@ function Stop({ lesson, n, record, isNext }: StopProps): ReactNode {
           <Button
             variant={isNext ? 'primary' : 'outline'}
             {...(isNext ? { 'data-first': '' } : {})}
-            aria-label={named(t('goOn'))}
+            aria-label={withTitle(t('goOn'))}
             onClick={() => void continueLesson(app, lesson)}
           >
             {t('goOn')}
@@ -106,14 +106,14 @@ function Stop({ lesson, n, record, isNext }: StopProps): ReactNode {
         <Button
           variant={isBegun ? 'bare' : isNext ? 'primary' : 'outline'}
           {...(isNext && !isBegun ? { 'data-first': '' } : {})}
-          aria-label={named(again)}
+          aria-label={withTitle(again)}
           onClick={() => void beginLesson(app, lesson)}
         >
           {again}
         </Button>
         <Button
           variant="bare"
-          aria-label={named(t('handout'))}
+          aria-label={withTitle(t('handout'))}
           onClick={() => openDialog(app.panels, 'handout', lesson.id)}
         >
           {t('handout')}
@@ -124,7 +124,7 @@ function Stop({ lesson, n, record, isNext }: StopProps): ReactNode {
 }
 
 /** Link to the gallery of real incidents, after the lessons. */
-function Real(): ReactNode {
+function GalleryLink(): ReactNode {
   const { panels } = useApp()
   const { t } = useWords(LESSON_TEXTS)
   return (
@@ -142,16 +142,22 @@ export function Lessons(): ReactNode {
   const learning = learningOf(useApp())
   const records = useStore(learning, (state) => state.lessons)
   const lessons = use(allLessons())
-  const isOpen = ({ id }: BuiltInLesson): boolean => records[id]?.done !== true
-  const next = lessons.find((lesson) => isOpen(lesson) && records[lesson.id]) ?? lessons.find(isOpen)
+  const isUnfinished = ({ id }: BuiltInLesson): boolean => records[id]?.done !== true
+  const next = lessons.find((lesson) => isUnfinished(lesson) && records[lesson.id]) ?? lessons.find(isUnfinished)
   return (
     <>
       <ol>
         {lessons.map((lesson, k) => (
-          <Stop key={lesson.id} lesson={lesson} n={k + 1} record={records[lesson.id]} isNext={lesson.id === next?.id} />
+          <LessonItem
+            key={lesson.id}
+            lesson={lesson}
+            n={k + 1}
+            record={records[lesson.id]}
+            isNext={lesson.id === next?.id}
+          />
         ))}
       </ol>
-      <Real />
+      <GalleryLink />
       <OwnLessons />
       <Progress />
     </>

@@ -22,7 +22,7 @@ export interface HeadProps {
   readonly isOriginal: boolean
 }
 
-/** A built-in lesson has a link that is short enough to be typed; of another one, at most its run has. */
+/** Link and QR code. Only URLs short enough to type are printed: that of a built-in lesson or a built-in scenario. */
 function Link({ lesson, page, isOriginal }: HeadProps): ReactNode {
   const { t, colon } = useWords(HANDOUT_TEXTS)
   const { id } = lesson

@@ -11,17 +11,17 @@ export interface Frame {
 const GAP = 24
 const LINE = 22
 /** Width of a caption's letter, and of a letter in scripts without spaces. */
-const LETTER = 8.2
-const WIDE = 16.2
+const LETTER_PX = 8.2
+const WIDE_LETTER_PX = 16.2
 
 /** Escapes a text for XML and removes characters that XML does not allow. */
-function escaped(text: string): string {
+function escapeXml(text: string): string {
   const known = [...text].filter((letter) => letter >= ' ' && letter !== '\uFFFE' && letter !== '\uFFFF').join('')
   return known.replace(/[&<>"]/g, (letter) => `&#${letter.charCodeAt(0)};`)
 }
 
 function sizeOf(letter: string): number {
-  return /[\u2E80-\u9FFF\uAC00-\uD7FF\uFF00-\uFF60]/.test(letter) ? WIDE : LETTER
+  return /[\u2E80-\u9FFF\uAC00-\uD7FF\uFF00-\uFF60]/.test(letter) ? WIDE_LETTER_PX : LETTER_PX
 }
 
 const UNSPACED = /[\u2e80-\u9fff\uac00-\ud7af\uf900-\ufaff\uff00-\uffef]/u
@@ -57,7 +57,7 @@ export function linesOf(text: string, width: number): readonly string[] {
 }
 
 /** Makes the ids of a frame's patterns unique. */
-function ownIds(svg: string, n: number): string {
+function prefixIds(svg: string, n: number): string {
   return svg.replace(
     /(\bid="|url\((?:'|&quot;)?#)([^"'&)]+)/g,
     (_, before: string, id: string) => `${before}f${n}-${id}`,
@@ -71,11 +71,11 @@ export function sheetPicture(frames: readonly Frame[]): Picture {
   let y = GAP
   const parts = frames.map(({ picture, caption, isStored }, n) => {
     const lines = linesOf(`${n + 1}. ${caption}`, inner)
-    const spans = lines.map((line, k) => `<tspan x="${GAP}" y="${y + 16 + k * LINE}">${escaped(line)}</tspan>`)
+    const spans = lines.map((line, k) => `<tspan x="${GAP}" y="${y + 16 + k * LINE}">${escapeXml(line)}</tspan>`)
     const title = `<text font-family="system-ui, sans-serif" font-size="16" fill="#1b2230">${spans.join('')}</text>`
     y += lines.length * LINE + GAP / 2
     const image = `<image width="${picture.width}" height="${picture.height}" href="${imageUrl(picture)}"/>`
-    const drawn = `<g transform="translate(${GAP} ${y})">${isStored ? image : ownIds(picture.svg, n)}</g>`
+    const drawn = `<g transform="translate(${GAP} ${y})">${isStored ? image : prefixIds(picture.svg, n)}</g>`
     y += picture.height + GAP
     return title + drawn
   })

@@ -46,7 +46,7 @@ export interface Pictures {
   /** The finished pictures, by part. */
   readonly pictures: readonly (Picture | null)[]
   readonly isDone: boolean
-  /** Must be rendered. */
+  /** The off-screen element that draws the next picture. The caller must render it, or drawing stalls. */
   readonly drawer: ReactNode
 }
 

@@ -1,5 +1,5 @@
 /**
- * Presentation mode: the diagram and its explanation in large type; each key press plays one beat. Notes are shown on
+ * Presentation mode: the diagram and its explanation in large type; each key press plays one step. Notes are shown on
  * the page or in a separate window; B blanks the screen; Esc ends the presentation and restores the page.
  */
 import { PRESENTATION_TEXTS } from '#content/locales/features/presentation.ts'
@@ -22,8 +22,8 @@ import { type Press, usePresenterKeys } from './usePresenterKeys.ts'
  * Ends the presentation when the user leaves full screen. Opening the notes window may also leave full screen and
  * must not end it.
  */
-function useFullScreenEnd(end: () => void, keeps: () => boolean): void {
-  const onExit = useEffectEvent(() => document.fullscreenElement || keeps() || end())
+function useFullScreenEnd(end: () => void, shouldContinue: () => boolean): void {
+  const onExit = useEffectEvent(() => document.fullscreenElement || shouldContinue() || end())
   useEffect(() => {
     const onChange = (): void => void onExit()
     document.addEventListener('fullscreenchange', onChange)
@@ -32,16 +32,16 @@ function useFullScreenEnd(end: () => void, keeps: () => boolean): void {
 }
 
 /** Time within which a browser leaves full screen after it opened a window, ms. */
-const LEAVES_MS = 1500
+const FULL_SCREEN_EXIT_MS = 1500
 
 interface BarProps {
   readonly notes: NotesWindow
-  readonly noted: boolean
+  readonly showsNotes: boolean
   readonly onPress: (press: Press) => void
   readonly onWindow: () => void
 }
 
-function Bar({ notes, noted, onPress, onWindow }: BarProps): ReactNode {
+function Bar({ notes, showsNotes, onPress, onWindow }: BarProps): ReactNode {
   const { t } = useWords(PRESENTATION_TEXTS)
   const { intents, playback } = useApp()
   const playing = useSession((session) => session.playing)
@@ -57,7 +57,7 @@ function Bar({ notes, noted, onPress, onWindow }: BarProps): ReactNode {
         chord={useChord('play')}
         onClick={play}
       />
-      <Button variant="bare" aria-pressed={noted} data-chord="s" onClick={() => onPress('notes')}>
+      <Button variant="bare" aria-pressed={showsNotes} data-chord="s" onClick={() => onPress('notes')}>
         {t('notes')}
       </Button>
       {notes.other ? null : (
@@ -80,7 +80,7 @@ export function Presentation(): ReactNode {
   const hasTimeline = useOpenPanels(({ lessonPanels }) => lessonPanels?.timeline === true)
   const screenSize = useScreenSize()
   const [blank, setBlank] = useState(false)
-  const [noted, setNoted] = useState(false)
+  const [showsNotes, setShowsNotes] = useState(false)
   const [since] = useState(() => Date.now())
   const notes = useNotesWindow()
   const openedAt = useRef(0)
@@ -92,18 +92,18 @@ export function Presentation(): ReactNode {
   // Moves the focus away from the diagram, as its focus ring would be projected.
   const ref = useRef<HTMLElement>(null)
   useEffect(() => ref.current?.focus({ preventScroll: true }), [])
-  useFullScreenEnd(end, () => Date.now() - openedAt.current < LEAVES_MS)
+  useFullScreenEnd(end, () => Date.now() - openedAt.current < FULL_SCREEN_EXIT_MS)
   const onPress = (press: Press): void => {
     if (press === 'end') end()
     else if (press === 'blank' || blank) setBlank(!blank)
-    else if (press === 'notes') setNoted(!noted)
+    else if (press === 'notes') setShowsNotes(!showsNotes)
     else present(app, lesson, press)
   }
   usePresenterKeys(notes.other, onPress)
   const onWindow = (): void => {
     openedAt.current = Date.now()
     notes.open(t('notes'))
-    setNoted(false)
+    setShowsNotes(false)
   }
   const page = <Notes lesson={lesson} since={since} />
   return (
@@ -111,7 +111,7 @@ export function Presentation(): ReactNode {
       <aside ref={ref} tabIndex={-1} className={styles.told} aria-label={t('name')}>
         <h1 className="unseen">Mesoscope</h1>
         <div className={styles.scroll}>{lesson ? <LessonRunner lesson={lesson} /> : <PresentedCaption />}</div>
-        <Bar notes={notes} noted={noted} onPress={onPress} onWindow={onWindow} />
+        <Bar notes={notes} showsNotes={showsNotes} onPress={onPress} onWindow={onWindow} />
       </aside>
       {hasTimeline ? (
         <div className={styles.timeline}>
@@ -119,7 +119,7 @@ export function Presentation(): ReactNode {
         </div>
       ) : null}
       {notes.blocked ? <output className={styles.blocked}>{t('blocked')}</output> : null}
-      {noted || notes.blocked ? <div className={styles.over}>{page}</div> : null}
+      {showsNotes || notes.blocked ? <div className={styles.over}>{page}</div> : null}
       {notes.other ? createPortal(page, notes.other.document.body) : null}
       {blank ? <output className={styles.blank} aria-label={t('blanked')} /> : null}
     </>

@@ -7,16 +7,16 @@ const WINDOW_FEATURES = 'popup,width=640,height=520'
  * Copies the page's styles into the window. Its address is blank, so it inherits the page's origin and content policy.
  */
 function copyStyles(other: Window, title: string): void {
-  const { document: its } = other
-  its.title = title
-  its.documentElement.lang = document.documentElement.lang
+  const { document: notesDocument } = other
+  notesDocument.title = title
+  notesDocument.documentElement.lang = document.documentElement.lang
   const { theme } = document.documentElement.dataset
-  if (theme) its.documentElement.dataset['theme'] = theme
-  its.documentElement.dataset['notes'] = ''
+  if (theme) notesDocument.documentElement.dataset['theme'] = theme
+  notesDocument.documentElement.dataset['notes'] = ''
   for (const sheet of document.querySelectorAll('link[rel=stylesheet], style')) {
-    const copy = its.importNode(sheet, true)
+    const copy = notesDocument.importNode(sheet, true)
     if (sheet instanceof HTMLLinkElement) (copy as HTMLLinkElement).href = sheet.href
-    its.head.append(copy)
+    notesDocument.head.append(copy)
   }
 }
 
@@ -32,12 +32,12 @@ export function useNotesWindow(): NotesWindow {
   const [blocked, setBlocked] = useState(false)
   useEffect(() => {
     if (!other) return
-    const gone = (): void => setOther(null)
+    const onClosed = (): void => setOther(null)
     const close = (): void => other.close()
-    other.addEventListener('pagehide', gone)
+    other.addEventListener('pagehide', onClosed)
     window.addEventListener('pagehide', close)
     return () => {
-      other.removeEventListener('pagehide', gone)
+      other.removeEventListener('pagehide', onClosed)
       window.removeEventListener('pagehide', close)
       other.close()
     }

@@ -1,9 +1,7 @@
-/**
- * Subject of a presentation, with steps forwards and backwards: the open lesson, or the twelve steps.
- */
+/** Steps a presentation and supplies its notes: for the open lesson, or else for the twelve steps of a launch. */
 import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'
-import { backward, lead } from '#store/learning/lessonPlay.ts'
+import { pressBack, pressNext } from '#store/learning/lessonPlay.ts'
 import { launchStepsIn } from '#store/playback/launchSteps.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { useApp, useWords } from '../../../widgets/context.ts'
@@ -11,7 +9,7 @@ import { usePartTexts, useProgress } from '../../learn/lessons/useLesson.ts'
 import { useMoment } from '../../../widgets/moment.ts'
 
 export function present(app: App, lesson: Lesson | null, way: 'forward' | 'backward'): void {
-  if (lesson) return way === 'forward' ? void lead(app) : backward(app)
+  if (lesson) return way === 'forward' ? void pressNext(app) : pressBack(app)
   if (way === 'forward') app.playback.playLaunchStep(app.reducedMotion())
   else app.playback.previousLaunchStep()
 }

@@ -21,7 +21,7 @@ const PRESSES: Readonly<Record<string, Press>> = {
 }
 
 /** Elements that use letters and arrows themselves. */
-const OWN = 'input, textarea, select, [role=menu], [role=dialog], [role=tab], [role=listbox]'
+const KEY_HANDLING_ELEMENTS = 'input, textarea, select, [role=menu], [role=dialog], [role=tab], [role=listbox]'
 
 export function pressOf(
   event: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey' | 'altKey' | 'shiftKey'>,
@@ -39,7 +39,7 @@ export function usePresenterKeys(other: Window | null, onPress: (press: Press) =
       const press = pressOf(event)
       const target = event.target as Element | null
       if (press === null || event.isComposing || panels.getState().dialog !== null) return
-      if (target?.closest?.(OWN)) return
+      if (target?.closest?.(KEY_HANDLING_ELEMENTS)) return
       event.preventDefault()
       event.stopPropagation()
       report(press)
