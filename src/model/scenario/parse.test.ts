@@ -186,3 +186,8 @@ describe('a text that is not a scenario', () => {
     ])
   })
 })
+
+it('finds a syntax error behind a byte order mark', () => {
+  const text = '{\n"version": 1,,\n}'
+  expect(parseScenario(`\ufeff${text}`)).toEqual(parseScenario(text))
+})

@@ -69,10 +69,11 @@ export function parseJson(input: unknown): Result<unknown, CodedError> {
 
 function parseJsonText(text: string): Result<unknown, CodedError> {
   if (text.length > MAX_TEXT) return err(coded('textTooLong', { max: MAX_TEXT_MB }))
+  const json = text.replace(/^\ufeff/, '')
   try {
-    return checkedValue(JSON.parse(text.replace(/^\ufeff/, '')) as unknown)
+    return checkedValue(JSON.parse(json) as unknown)
   } catch {
-    return err(syntaxError(text))
+    return err(syntaxError(json))
   }
 }
 
