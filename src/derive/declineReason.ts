@@ -1,4 +1,4 @@
-/** Why a scheduler declined an offer. Every view asks here. */
+/** Finds why a scheduler declined an offer. All views use this module, so that they give the same reason. */
 import type { Misfit } from '#model/questions.ts'
 import { resourcesOf } from '#model/resources.ts'
 import type { BatchSpec, MarathonSpec } from '#model/scenario/types.ts'
@@ -61,7 +61,7 @@ function byAmounts({ id, demand }: Candidate): Finder {
 }
 
 /** Whether Marathon's reason is about another amount or role than the app's newest version asks for. */
-function asksOther({ reason, needed }: NoMatch, demand: Demand, newest: NoMatch | undefined): boolean {
+function isAboutOlderVersion({ reason, needed }: NoMatch, demand: Demand, newest: NoMatch | undefined): boolean {
   if (reason === 'UnfulfilledRole') return newest?.reason !== reason
   const resource = shortResource(reason)
   return resource !== undefined && demand.scalars[resource] / 1000 !== Number(needed)
@@ -83,7 +83,7 @@ function forApp(point: AppPoint, spec: MarathonSpec, atMs: number): Finder {
     if (!own && isQueued(point) && (delayUntilMs ?? 0) > atMs) return { kind: 'backoff', subject }
     const found = own ?? lack(offer)
     if (!found) return isQueued(point) ? null : { kind: 'idle' }
-    const isOldVersion = hasOld && asksOther(found, demand, lack(offer))
+    const isOldVersion = hasOld && isAboutOlderVersion(found, demand, lack(offer))
     return { ...found, kind: 'misfit', subject, ...(isOldVersion ? { isOldVersion } : {}) }
   }
 }

@@ -1,4 +1,4 @@
-/** Where playing pauses after a change by the user: at the first record that shows its result. */
+/** Finds where playback pauses after a change by the user: at the first record that shows the result. */
 import { firstNot } from '#base/search.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import { least } from 'd3'

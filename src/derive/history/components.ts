@@ -86,7 +86,7 @@ export class ComponentWriter {
     if (down === undefined) entry.processes.add(process)
     else entry.processes.delete(process)
     entry.down = entry.processes.size > 0 ? undefined : down
-    return this.settle(entry)
+    return this.recordStep(entry)
   }
 
   /** `registration`: the id of the component, for a later registration with `~` and a suffix. */
@@ -100,17 +100,17 @@ export class ComponentWriter {
     if (view === undefined || entry.registrations.at(-1) !== registration) return false
     entry.view = view
     entry.isMarkedGone = state === 'gone'
-    return this.settle(entry)
+    return this.recordStep(entry)
   }
 
-  /** Returns the components that the action has changed. `kindOf` is null for the end of a link that is none. */
+  /** Returns the components that the action has changed. `kindOf` gives null for other ids, such as the client. */
   act(step: UserAction, kindOf: (id: string) => Component['kind'] | null): readonly Component[] {
     const { action } = step
     this.addMaintenance(step)
     if (action.do === 'startMaintenance' || action.do === 'stopMaintenance') {
       const entry = this.entryOf(action.agent, 'agent')
       entry.isInMaintenance = action.do === 'startMaintenance'
-      return this.settle(entry) ? [entry.component] : []
+      return this.recordStep(entry) ? [entry.component] : []
     }
     if (action.do !== 'cutLink' && action.do !== 'healLink' && action.do !== 'cutOneWay') return []
     this.log.links.add(step)
@@ -120,7 +120,7 @@ export class ComponentWriter {
     if (kind === null || kind === 'master') return []
     const entry = this.entryOf(id, kind)
     entry.cut = this.log.links.directionAt(endsOf(entry.component), step.ordinal)
-    return this.settle(entry) ? [entry.component] : []
+    return this.recordStep(entry) ? [entry.component] : []
   }
 
   private addMaintenance({ action, ordinal, atMs }: UserAction): void {
@@ -137,7 +137,7 @@ export class ComponentWriter {
     else if (action.do === 'restartAgent' && before.window === null) add({ isDown: false })
   }
 
-  private settle({ component, down, cut, view, isInMaintenance, isMarkedGone }: ComponentEntry): boolean {
+  private recordStep({ component, down, cut, view, isInMaintenance, isMarkedGone }: ComponentEntry): boolean {
     const { log } = this
     const last = component.steps.at(-1)
     const states: ComponentState[] = []

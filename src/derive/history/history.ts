@@ -1,4 +1,4 @@
-/** The history of a trace: derived once, extended as the trace grows, and rebuilt after a cut. */
+/** Builds the history (types.ts), which the views share: what happened to each workload, task and component. */
 import { fieldOf } from '#base/json.ts'
 import { firstNot } from '#base/search.ts'
 import { TRAITS } from '#model/actions/traits.ts'
@@ -17,8 +17,17 @@ import { Log } from './log.ts'
 import { TaskWriter } from './tasks.ts'
 import type { Component, History, Task, UserAction, Workload } from './types.ts'
 
-/** What the `state` records of a machine are about. */
-const SUBJECT = { unread: 0, other: 1, master: 2, agent: 3, scheduler: 4, agentView: 5, frameworkView: 6, process: 7 }
+/** Kinds of state machines. `unread`: not classified yet. A view is the master's machine for a component. */
+const MACHINE_KIND = {
+  unread: 0,
+  other: 1,
+  master: 2,
+  agent: 3,
+  scheduler: 4,
+  agentView: 5,
+  frameworkView: 6,
+  process: 7,
+}
 
 /** States in which the process of a task lives; BCS has three. */
 const ALIVE: ReadonlySet<string> = new Set(['running', 'launching', 'foreground'])
@@ -33,7 +42,7 @@ function launchedUntil(tasks: readonly Task[] = [], ordinal = 0): readonly Task[
   return count === tasks.length ? tasks : tasks.slice(0, count)
 }
 
-/** Reads each record and each point of the timeline `causes` once, in order, and passes it to the writers. */
+/** Reads each record and each point of the series `causes` once, in order, and passes it to the writers. */
 class HistoryReader extends Log implements History {
   private readonly trace: TraceStore
   private readonly componentWriter: ComponentWriter
@@ -41,8 +50,8 @@ class HistoryReader extends Log implements History {
   private scenario: Scenario | null = null
   private readonly frameworks = new Map<string, FrameworkSpec['kind']>()
   private readonly agents = new Set<string>()
-  /** `SUBJECT` by the number of a machine's id among the trace's strings. */
-  private subjects = new Uint8Array(1024)
+  /** Cache of `classify`, indexed by the position of a machine's id in the trace's string table. */
+  private machineKinds = new Uint8Array(1024)
   /** Batch frameworks that left because all their tasks had ended. That is not an outage. */
   private readonly done = new Set<string>()
   private recordsRead = 0
@@ -182,46 +191,48 @@ class HistoryReader extends Log implements History {
     this.taskWriter.addRecord(status)
   }
 
+  /** The `MACHINE_KIND` of a machine's id. The suffix `~2` marks the second process of a scheduler. */
   private classify(id: string): number {
-    if (id.startsWith('task:') || id.startsWith('process:')) return SUBJECT.process
-    if (id.startsWith(AGENT_VIEW)) return SUBJECT.agentView
-    if (id.startsWith(FRAMEWORK_VIEW)) return SUBJECT.frameworkView
-    if (id.includes('/')) return SUBJECT.other
+    if (id.startsWith('task:') || id.startsWith('process:')) return MACHINE_KIND.process
+    if (id.startsWith(AGENT_VIEW)) return MACHINE_KIND.agentView
+    if (id.startsWith(FRAMEWORK_VIEW)) return MACHINE_KIND.frameworkView
+    if (id.includes('/')) return MACHINE_KIND.other
     // Of an outside scheduler only the connection is simulated.
     if (id.startsWith('driver:'))
-      return this.frameworks.get(baseComponentOf(id)) === 'external' ? SUBJECT.scheduler : SUBJECT.other
-    return SUBJECT[this.kindOf(id.endsWith('~2') ? baseComponentOf(id) : id) ?? 'other']
+      return this.frameworks.get(baseComponentOf(id)) === 'external' ? MACHINE_KIND.scheduler : MACHINE_KIND.other
+    return MACHINE_KIND[this.kindOf(id.endsWith('~2') ? baseComponentOf(id) : id) ?? 'other']
   }
 
-  private subjectOf(number: number): number {
-    if (number >= this.subjects.length) {
+  private machineKindOf(number: number): number {
+    if (number >= this.machineKinds.length) {
       const longer = new Uint8Array(2 * number)
-      longer.set(this.subjects)
-      this.subjects = longer
+      longer.set(this.machineKinds)
+      this.machineKinds = longer
     }
-    return (this.subjects[number] ||= this.classify(this.trace.text(number)))
+    return (this.machineKinds[number] ||= this.classify(this.trace.text(number)))
   }
 
+  /** In a `state` record, `from` is the machine, `to` the new state and `link` the old; '' means not running. */
   private readState(i: number): void {
     const { trace, componentWriter, taskWriter } = this
-    const subject = this.subjectOf(trace.from[i] as number)
-    if (subject === SUBJECT.other) return
+    const machineKind = this.machineKindOf(trace.from[i] as number)
+    if (machineKind === MACHINE_KIND.other) return
     const [id, state] = [trace.fromAt(i), trace.toAt(i)]
     this.moveTo(i)
-    if (subject === SUBJECT.process) this.readProcess(id, state)
-    else if (subject === SUBJECT.master) this.readMaster(state)
-    else if (subject === SUBJECT.scheduler) this.readScheduler(id, state)
-    else if (subject === SUBJECT.frameworkView) this.readFrameworkView(id.slice(FRAMEWORK_VIEW.length), state)
-    else if (subject === SUBJECT.agentView) {
+    if (machineKind === MACHINE_KIND.process) this.readProcess(id, state)
+    else if (machineKind === MACHINE_KIND.master) this.readMaster(state)
+    else if (machineKind === MACHINE_KIND.scheduler) this.readScheduler(id, state)
+    else if (machineKind === MACHINE_KIND.frameworkView) this.readFrameworkView(id.slice(FRAMEWORK_VIEW.length), state)
+    else if (machineKind === MACHINE_KIND.agentView) {
       const registration = id.slice(AGENT_VIEW.length)
       if (componentWriter.masterSees(registration, 'agent', state))
         taskWriter.agentChanges(registration.replace(/~.*/, ''))
-    } else if (componentWriter.processChanges(id, 'agent', state === '' ? this.howEnded() : undefined))
+    } else if (componentWriter.processChanges(id, 'agent', state === '' ? this.exitCause() : undefined))
       taskWriter.agentChanges(id)
   }
 
   /** Only an action crashes an agent or a scheduler; otherwise it exits by itself. */
-  private howEnded(): 'crash' | 'shutdown' {
+  private exitCause(): 'crash' | 'shutdown' {
     const last = this.actions.at(-1)
     const isByAction = last !== undefined && this.trace.cause[this.ordinal] === last.ordinal
     return isByAction && TRAITS[last.action.do].fault === 'crash' ? 'crash' : 'shutdown'
@@ -248,15 +259,15 @@ class HistoryReader extends Log implements History {
   }
 
   private hasLeftWhenDone(framework: string): boolean {
-    const isWell = this.componentWriter.statesOf(framework).length === 0
-    if (isWell && this.taskWriter.isDone(framework)) this.done.add(framework)
+    const hasNoOutage = this.componentWriter.statesOf(framework).length === 0
+    if (hasNoOutage && this.taskWriter.isDone(framework)) this.done.add(framework)
     return this.done.has(framework)
   }
 
   private readScheduler(process: string, state: string): void {
     const framework = baseComponentOf(process)
     const before = this.trace.text(this.trace.link[this.ordinal] as number)
-    const ended = state === '' ? this.howEnded() : undefined
+    const ended = state === '' ? this.exitCause() : undefined
     const down = ended === 'shutdown' && before === 'abdicating' ? 'restarting' : ended
     if (before === '') this.done.delete(framework)
     if (down === 'shutdown' && this.hasLeftWhenDone(framework)) return
@@ -272,7 +283,7 @@ class HistoryReader extends Log implements History {
 
 const readerOf = perTrace((trace) => ({ reader: new HistoryReader(trace), grow: () => undefined }))
 
-/** The same object, extended, until the trace is cut. */
+/** Returns the same object, extended by any new records; it is rebuilt when an edit truncates the trace. */
 export function historyOf({ trace, scenario }: { readonly trace: TraceStore; readonly scenario: Scenario }): History {
   const { reader } = readerOf(trace)
   reader.read(scenario)

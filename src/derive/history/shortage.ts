@@ -62,7 +62,7 @@ export interface Probe {
 }
 
 /** A wait, and the samples that found its cause. */
-interface Found {
+interface SampledWait {
   readonly from: Stamp
   /** Time of the sample from which on the wait is known. */
   readonly knownAtMs: number
@@ -76,12 +76,12 @@ export class Shortage {
   readonly start: Stamp
   end: Stamp | null = null
   private readonly probe: Probe
-  private readonly waits: Found[] = []
-  private tail: readonly Found[] | undefined
+  private readonly waits: SampledWait[] = []
+  private tail: readonly SampledWait[] | undefined
   private newest: Sample | null = null
   /** The moment at which the current cause ended, until it returns or another one has lasted. */
   private changedAt: Stamp | null
-  /** The first of the newest samples that have the same, other cause. */
+  /** First sample of a new cause that has not lasted long enough to begin a wait. */
   private candidate: Sample | null = null
   private quietMs = SAMPLE_MS
   /** Time of the latest sample. Sampling goes back to a change that it has noticed late. */
@@ -100,7 +100,7 @@ export class Shortage {
     if (toMs - this.start.atMs > (this.probe.scale > 1 ? BUSY_LAUNCH_MS : LASTING_MS)) this.sampleUntil(toMs)
     const known = this.waits.filter(({ knownAtMs }) => knownAtMs < toMs)
     if (known[0]?.from !== this.start) known.unshift({ from: this.start, knownAtMs: 0, why: null, samples: [] })
-    if (end) known.push(...(this.tail ??= this.tailAfter(known.at(-1) as Found, end.atMs)))
+    if (end) known.push(...(this.tail ??= this.tailAfter(known.at(-1) as SampledWait, end.atMs)))
     return known.map((wait, k) => {
       const next = known[k + 1]?.from ?? end
       const seen = next ? this.lastOf(wait, next.atMs) : wait.samples.findLast(({ atMs }) => atMs < toMs)
@@ -121,7 +121,7 @@ export class Shortage {
   }
 
   /** A further wait, if the last cause was over long before the shortage, but no other one was sampled twice. */
-  private tailAfter(wait: Found, endMs: number): readonly Found[] {
+  private tailAfter(wait: SampledWait, endMs: number): readonly SampledWait[] {
     const last = this.lastOf(wait, endMs)
     if (!last || this.probe.scale > 1 || endMs - last.atMs <= LASTING_MS + PRECISION_MS) return []
     const sample = this.probe.sampleAt(endMs - PRECISION_MS)
@@ -129,7 +129,7 @@ export class Shortage {
     return [{ from: this.changeBefore(sample, last), knownAtMs: endMs, why: sample.why, samples: [sample] }]
   }
 
-  private lastOf(wait: Found, endMs: number): Sample | undefined {
+  private lastOf(wait: SampledWait, endMs: number): Sample | undefined {
     const seen = wait.samples.at(-1)
     if (seen && wait.why !== null) wait.last ??= this.lastWithCause(seen, endMs)
     return wait.last
@@ -149,7 +149,7 @@ export class Shortage {
   private sampleUntil(endMs: number): void {
     for (let atMs = this.nextMs(); atMs < endMs; atMs = this.nextMs()) {
       const isQuiet = this.newest !== null && atMs - this.newest.atMs >= this.quietMs
-      this.take(this.probe.sampleAt(atMs))
+      this.addSample(this.probe.sampleAt(atMs))
       this.quietMs = isQuiet ? Math.min(2 * this.quietMs, MAX_QUIET_MS * this.probe.scale) : 2 * SAMPLE_MS
     }
   }
@@ -168,7 +168,7 @@ export class Shortage {
     )
   }
 
-  private take(sample: Sample): void {
+  private addSample(sample: Sample): void {
     const current = this.waits.at(-1)
     this.newest = sample
     this.reachedMs = Math.max(this.reachedMs, sample.atMs)
@@ -180,7 +180,7 @@ export class Shortage {
     const isNew = this.changedAt === null
     const changedAt = (this.changedAt ??= this.changeBefore(sample, current?.samples.at(-1)))
     if (isNew && sample.atMs - changedAt.atMs > LASTING_MS)
-      return this.take(this.probe.sampleAt(changedAt.atMs + SAMPLE_MS))
+      return this.addSample(this.probe.sampleAt(changedAt.atMs + SAMPLE_MS))
     const first = this.candidate?.why === sample.why && this.hasHeld(sample) ? this.candidate : sample
     this.candidate = first
     if (first === sample || sample.atMs - changedAt.atMs < LASTING_MS) {

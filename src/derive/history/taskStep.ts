@@ -1,4 +1,4 @@
-/** The rules that turn what is known about a task into its step: state, cause of its end, and the fact beside it. */
+/** Derives a task's step in the history: its state, why it ended, and whether the master's view is wrong. */
 import { failureKind } from '#model/failureKind.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { CheckResult, EndNote } from '#model/trace/causes.ts'
@@ -13,7 +13,7 @@ export interface TaskKnowledge {
   scheduler: CheckResult
   /** The first reason for its kill. */
   kill: EndCause | null
-  /** Whether the master has its kill, or drains its agent. */
+  /** Whether the master has received a KILL for the task, or drains the task's agent. */
   isKillReceived: boolean
   /** Whether that kill came before its process had ended. */
   isKilledAlive: boolean

@@ -1,4 +1,4 @@
-/** Writes the steps of tasks, and passes their effect on to the counts of their workloads. */
+/** Records each state change (step) of a task in the history, and updates the counts of the task's workload. */
 import { pushTo } from '#base/collections.ts'
 import type { FrameworkSpec } from '#model/scenario/types.ts'
 import { ownerOfTaskId } from '#model/taskOwner.ts'
@@ -178,7 +178,7 @@ export class TaskWriter {
     entry.early.delete(id)
     // An ACCEPT with an invalid offer names no agent.
     if (agent !== '' && agent !== task.agent) Object.assign(task, { agent })
-    if (writer.list().unlaunched > 0) writer.unlaunched -= 1
+    if (writer.addToHistory().unlaunched > 0) writer.unlaunched -= 1
     const launch = (launchKey === null ? null : entry.launches.get(launchKey)) ?? { tasks: [], tally: NO_TALLY }
     if (launchKey !== null) entry.launches.set(launchKey, launch)
     const added: TaskEntry = {
@@ -199,7 +199,7 @@ export class TaskWriter {
       process: this.unclaimed.get(id) ?? 'notStarted',
     }
     this.unclaimed.delete(id)
-    for (const note of notes) learn(added, note)
+    for (const note of notes) applyNote(added, note)
     entry.tasks.set(id, added)
     writer.workload.tasks.push(task)
     launch.tasks.push(task)
@@ -222,7 +222,9 @@ export class TaskWriter {
     const known = entry.tasks.get(status.task)
     const wasLaunched = status.agent !== '' || status.state === 'TASK_ERROR' || status.state === 'TASK_DROPPED'
     if (
-      known ? stateOf(known) !== 'ended' && known.status !== 'TASK_UNREACHABLE' && this.isForgotten(known) : wasLaunched
+      known
+        ? stateOf(known) !== 'ended' && known.status !== 'TASK_UNREACHABLE' && this.predatesMasterCrash(known)
+        : wasLaunched
     )
       this.setStatus(known ?? this.add(status), status)
   }
@@ -231,7 +233,7 @@ export class TaskWriter {
     this.frameworks.get(framework)?.tasks.get(task)?.task.records.push(this.log.ordinal)
   }
 
-  private isForgotten({ crashesBefore }: TaskEntry): boolean {
+  private predatesMasterCrash({ crashesBefore }: TaskEntry): boolean {
     return crashesBefore < this.crashes
   }
 
@@ -240,22 +242,23 @@ export class TaskWriter {
     entry.reason = reason
     entry.crashesBefore = this.crashes
     if (state === 'TASK_UNREACHABLE') entry.isKillReceived = false
-    this.settle(entry)
+    this.recordStep(entry)
   }
 
   note(point: CausePoint): void {
     const entry = this.entryOf(point.framework)
-    if (point.note === 'workload') return this.writerOf(point.framework, point.id, point.kind).list().intend(point)
-    if (point.note === 'fresh') return forgetIntentions(entry)
+    if (point.note === 'workload')
+      return this.writerOf(point.framework, point.id, point.kind).addToHistory().setDesiredState(point)
+    if (point.note === 'fresh') return clearDesiredState(entry)
     if (point.note === 'job') {
-      const writer = this.writerOf(point.framework, point.id, 'job').list()
+      const writer = this.writerOf(point.framework, point.id, 'job').addToHistory()
       writer.unlaunched = point.unlaunched
-      return writer.settle()
+      return writer.recordCounts()
     }
     const known = entry.tasks.get(point.task)
     if (!known) return void entry.early.set(point.task, [...(entry.early.get(point.task) ?? []), point])
-    learn(known, point)
-    this.settle(known)
+    applyNote(known, point)
+    this.recordStep(known)
   }
 
   /** `framework` is given if two frameworks use the task's id. */
@@ -270,14 +273,14 @@ export class TaskWriter {
       const isDraining = this.components.statesOf(entry.task.agent).includes('draining')
       if (process === 'alive') entry.hasSurvivedDrain = isDraining && entry.task.workload.kind === 'pod'
       entry.diedUnattended = process === 'dead' && this.components.wasDownUntilNow(entry.task.agent)
-      this.settle(entry)
+      this.recordStep(entry)
     } else if (process === 'alive') this.unclaimed.set(task, process)
     else this.unclaimed.delete(task)
   }
 
   masterChanges(hasCrashed: boolean): void {
     if (hasCrashed) this.crashes += 1
-    for (const data of this.onAgent.values()) for (const entry of data) this.settle(entry)
+    for (const data of this.onAgent.values()) for (const entry of data) this.recordStep(entry)
   }
 
   /** A new master knows no tasks of an agent that has not returned, and so has no records of their fate. */
@@ -287,13 +290,13 @@ export class TaskWriter {
     const isLost = states.includes('removed') || states.includes('unreachable')
     for (const entry of this.onAgent.get(agent) ?? []) {
       const isOpen = stateOf(entry) !== 'ended'
-      if (isLost && isOpen && this.isForgotten(entry)) entry.status = state
-      this.settle(entry)
+      if (isLost && isOpen && this.predatesMasterCrash(entry)) entry.status = state
+      this.recordStep(entry)
     }
   }
 
   /** Appends a step if the task has changed. */
-  private settle(entry: TaskEntry): void {
+  private recordStep(entry: TaskEntry): void {
     const { task, writer, launch } = entry
     const step = this.stepOf(entry)
     const isOver = step.state === 'ended' && !mayReturn(entry.status)
@@ -305,10 +308,10 @@ export class TaskWriter {
     if (last && sameStep(last, step)) return
     task.steps.push(step)
     this.log.events.push({ kind: 'task', step, task })
-    writer.add(launch.tally, task.version, -1)
+    writer.addTally(launch.tally, task.version, -1)
     launch.tally = tallyOf(launch.tasks)
-    writer.add(launch.tally, task.version, 1)
-    writer.settle()
+    writer.addTally(launch.tally, task.version, 1)
+    writer.recordCounts()
   }
 
   private stepOf(entry: TaskEntry): TaskStep {
@@ -326,10 +329,10 @@ export class TaskWriter {
       return { ordinal, atMs, state, discrepancy, end }
     }
     // The order to drain does not reach an agent that is away.
-    const isTold = !isAway || (last?.state === 'stopping' && last.stopping === 'drain')
+    const hasDrainOrder = !isAway || (last?.state === 'stopping' && last.stopping === 'drain')
     // The executor of BCS does not handle KILL. Source: docs/reference/bcs.md#executor.
     const survives = entry.hasSurvivedDrain || workload.kind === 'process'
-    const isDrained = state !== 'unreachable' && states.includes('draining') && isTold && !survives
+    const isDrained = state !== 'unreachable' && states.includes('draining') && hasDrainOrder && !survives
     const stopping = entry.kill ?? (isDrained ? 'drain' : entry.isKillReceived ? 'killed' : null)
     return { ordinal, atMs, state: isDrained ? 'stopping' : state, discrepancy, stopping }
   }
@@ -348,7 +351,7 @@ function isAnotherTask(known: TaskEntry, { state, agent }: Status): boolean {
   return !mayReturn(known.status) || known.process !== 'notStarted' || known.endNote !== null
 }
 
-function learn(known: TaskKnowledge, note: Note): void {
+function applyNote(known: TaskKnowledge, note: Note): void {
   if (note.note === 'launch') for (const by of note.checkers) known[by] = 'pending'
   else if (note.note === 'check') known[note.by] = note.result
   else if (note.note === 'kill') known.kill ??= note.reason
@@ -359,13 +362,13 @@ function learn(known: TaskKnowledge, note: Note): void {
   else if (note.note === 'dropped' && known.status === 'TASK_UNREACHABLE') known.status = 'TASK_UNKNOWN'
 }
 
-/** A scheduler without its earlier state wants nothing that it wanted before. */
-function forgetIntentions({ workloads }: FrameworkEntry): void {
+/** A scheduler that starts without its stored state no longer wants any of its earlier instances. */
+function clearDesiredState({ workloads }: FrameworkEntry): void {
   for (const writer of workloads.values()) {
     const { kind, versions } = writer.workload
     writer.unlaunched = 0
     if (!writer.listed) continue
-    if (kind === 'job' || kind === 'tasks') writer.settle()
-    else if (versions.length > 0) writer.intend({ wanted: 0, deploying: false, presence: 'gone' })
+    if (kind === 'job' || kind === 'tasks') writer.recordCounts()
+    else if (versions.length > 0) writer.setDesiredState({ wanted: 0, deploying: false, presence: 'gone' })
   }
 }

@@ -14,6 +14,7 @@ export const SMALL_CLUSTER = 100
 /** In a larger cluster, time alone changes the cause at the cursor only this often, not at every frame. */
 const COARSE_MS = 1000
 
+/** The periods in which one workload has too few instances. Each period is split into waits, one per cause. */
 class Shortages {
   private readonly all: Shortage[] = []
   private readonly workload: Workload
@@ -23,7 +24,7 @@ class Shortages {
   private run: TraceMoment
   private countsRead = 0
   private schedulerRead = 0
-  /** The waits of the first shortages, which are over, and their number after each of these. */
+  /** Cached waits of the shortages that are over; `finishedCounts[k]` is their number up to shortage k. */
   private readonly finished: Span<Wait>[] = []
   private readonly finishedCounts: number[] = []
   private present: Sample | null = null

@@ -1,17 +1,19 @@
-/** Writes the versions and counts of workloads. */
+/** Records the versions and instance counts of a workload in the history. `TaskWriter` (tasks.ts) calls it. */
 import type { DefinitionNote, WorkloadNote } from '#model/trace/causes.ts'
 import type { Growing, Log } from './log.ts'
 import type { Counts, Workload, WorkloadKind } from './types.ts'
 
 /** What one instance adds to the counts of its workload. */
 export interface Tally {
-  /** Whether a task of it has not ended. */
+  /** Whether any task of the instance has not ended. */
   readonly open: boolean
-  /** Whether it is open, reachable and not being stopped. */
+  /** Whether the instance is open, reachable and not being stopped. */
   readonly active: boolean
+  /** Whether all tasks that have not finished are running and have passed their checks. */
   readonly serving: boolean
+  /** Whether the master takes the instance for serving, although a task is cut off or dead. */
   readonly unconfirmed: boolean
-  /** Whether its end has been decided. */
+  /** Whether a kill or a drain of the instance has been decided. */
   readonly leaving: boolean
 }
 
@@ -30,18 +32,18 @@ function sameCounts(a: Counts, b: Counts): boolean {
 
 export class WorkloadWriter {
   readonly workload: Growing<Workload>
-  /** The workload, once it is in the history. */
+  /** Undefined until `addToHistory` is called, then the same object as `workload`. */
   listed: Workload | undefined
   /** Tasks of a job that are due and not launched. */
   unlaunched = 0
   private readonly log: Log
-  private intent: Pick<WorkloadNote, 'wanted' | 'deploying' | 'presence'> = {
+  private desiredState: Pick<WorkloadNote, 'wanted' | 'deploying' | 'presence'> = {
     wanted: 0,
     deploying: false,
     presence: 'present',
   }
-  /** Numbers of versions by the scheduler's keys. */
-  private readonly numbers = new Map<number, number>()
+  /** Maps the scheduler's key for a definition to the version number, which counts from 1. */
+  private readonly versionByKey = new Map<number, number>()
   private readonly sums = { open: 0, active: 0, serving: 0, unconfirmed: 0 }
   /** Sums over the instances of the newest version. */
   private newest = { active: 0, running: 0, confirmed: 0 }
@@ -52,13 +54,13 @@ export class WorkloadWriter {
   }
 
   /** Adds the workload to the history. An ACCEPT alone does not: the master may never hear of its tasks. */
-  list(): this {
+  addToHistory(): this {
     if (this.listed) return this
     const { ordinal, atMs, workloads } = this.log
     this.listed = Object.assign(this.workload, { since: { ordinal, atMs } })
     workloads.push(this.workload)
     // Only Marathon and BCS name their definitions.
-    if (this.isCountedByTasks) this.define({ key: 0, cause: 'created', changes: [] })
+    if (this.isCountedByTasks) this.addVersion({ key: 0, cause: 'created', changes: [] })
     return this
   }
 
@@ -68,28 +70,28 @@ export class WorkloadWriter {
 
   /** Number of the version with a scheduler's key, else of the newest. A task may be known before any definition. */
   versionOf(key?: number): number {
-    return (key === undefined ? undefined : this.numbers.get(key)) ?? Math.max(1, this.workload.versions.length)
+    return (key === undefined ? undefined : this.versionByKey.get(key)) ?? Math.max(1, this.workload.versions.length)
   }
 
-  intend({ wanted, deploying, presence, definition }: Omit<WorkloadNote, 'note' | 'id' | 'kind'>): void {
-    this.intent = { wanted, deploying, presence }
-    if (definition) this.define(definition)
-    this.settle()
+  setDesiredState({ wanted, deploying, presence, definition }: Omit<WorkloadNote, 'note' | 'id' | 'kind'>): void {
+    this.desiredState = { wanted, deploying, presence }
+    if (definition) this.addVersion(definition)
+    this.recordCounts()
   }
 
-  private define({ key, cause, changes, restores: restoredKey }: DefinitionNote): void {
+  private addVersion({ key, cause, changes, restores: restoredKey }: DefinitionNote): void {
     const { workload, log } = this
     const number = workload.versions.length + 1
-    const restores = restoredKey === undefined ? undefined : this.numbers.get(restoredKey)
+    const restores = restoredKey === undefined ? undefined : this.versionByKey.get(restoredKey)
     const step = { ordinal: log.ordinal, atMs: log.atMs, number, cause, changes, ...(restores && { restores }) }
-    this.numbers.set(key, number)
+    this.versionByKey.set(key, number)
     if (number > 1) this.newest = { active: 0, running: 0, confirmed: 0 }
     workload.versions.push(step)
     log.events.push({ kind: 'version', step, workload })
   }
 
   /** Adds an instance to the sums, or with the sign -1 takes it out. */
-  add({ open, active, serving, unconfirmed, leaving }: Tally, version: number, sign: 1 | -1): void {
+  addTally({ open, active, serving, unconfirmed, leaving }: Tally, version: number, sign: 1 | -1): void {
     const { sums, newest } = this
     if (open) sums.open += sign
     if (active) sums.active += sign
@@ -102,19 +104,19 @@ export class WorkloadWriter {
   }
 
   /** Appends a step if a count has changed. */
-  settle(): void {
-    const { workload, log, sums, newest, intent } = this
+  recordCounts(): void {
+    const { workload, log, sums, newest, desiredState } = this
     const step: Counts = {
       ordinal: log.ordinal,
       atMs: log.atMs,
-      wanted: this.isCountedByTasks ? this.unlaunched + sums.open : intent.wanted,
+      wanted: this.isCountedByTasks ? this.unlaunched + sums.open : desiredState.wanted,
       running: newest.running,
       serving: sums.serving,
       unconfirmed: sums.unconfirmed,
       confirmed: newest.confirmed,
       old: sums.active - newest.active,
-      deploying: intent.deploying,
-      presence: intent.presence,
+      deploying: desiredState.deploying,
+      presence: desiredState.presence,
     }
     const last = workload.counts.at(-1)
     if (last && sameCounts(last, step)) return

@@ -31,7 +31,7 @@ export function eventsOf({ events, next }: ChapterLog, cursor: number): readonly
   return eventsUntil(events, next && next.at <= cursor && next.from < next.at ? next.from - 1 : cursor)
 }
 
-/** The last record that a chapter tells about: a later chapter of its workload ends it. */
+/** The last record that a chapter covers: the cursor, or the record before its workload's next chapter. */
 export function horizonOf({ next }: ChapterLog, cursor: number): number {
   return next && next.at <= cursor ? next.from - 1 : cursor
 }

@@ -136,7 +136,7 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
   }
 }
 
-/** Equal arguments return the same object. It reads new records at each call, and starts again after a cut. */
+/** Memoized. The result reads new records at each call, and starts again when an edit truncates the trace. */
 export function overviewOf(trace: TraceStore, scenario: Scenario, words: Formats): Overview {
   const known = OVERVIEWS.get(trace) ?? new Map()
   OVERVIEWS.set(trace, known)

@@ -29,8 +29,8 @@ const MAX_SHORT_LABEL = 36
 const MAX_SENTENCES = 3
 
 const SMALL_WORD = /^(?:the|a|an|its?|no|one|you|tasks?) /
-/** The texts that begin with such a word, up to their first placeholder: an agent may be named `a`, too. */
-const BEGINNINGS = Object.values<Sentence>({ ...CHAPTERS_TEXTS.en, ...CHAPTER_ROWS_TEXTS.en })
+/** Prefixes of our texts that begin with a `SMALL_WORD`. Only these get a capital: an agent may be named `a`. */
+const LOWERCASE_PREFIXES = Object.values<Sentence>({ ...CHAPTERS_TEXTS.en, ...CHAPTER_ROWS_TEXTS.en })
   .flatMap((sentence) => (typeof sentence === 'string' ? [sentence] : Object.values(sentence)))
   .flatMap((text) => (SMALL_WORD.test(text) ? text.split('{', 1) : []))
 
@@ -92,7 +92,7 @@ export class Phrases {
 
   /** Begins a label with a capital. Names keep their case. */
   capital(label: string): string {
-    const isOwn = SMALL_WORD.test(label) && BEGINNINGS.some((beginning) => label.startsWith(beginning))
+    const isOwn = SMALL_WORD.test(label) && LOWERCASE_PREFIXES.some((beginning) => label.startsWith(beginning))
     return isOwn ? label.charAt(0).toUpperCase() + label.slice(1) : label
   }
 

@@ -19,7 +19,7 @@ const RESTART_QUIET_MS = 15_000
 /** Time for a status update to get from the scheduler to the user. */
 const REPORT_MS = 200
 
-interface Known {
+interface ChapterStops {
   /** These stops were computed for this length of the trace, and this number of the chapter's marks. */
   readonly count: number
   readonly marks: number
@@ -32,7 +32,7 @@ interface Known {
 
 export class Stops {
   private readonly scan: Scan
-  private readonly known = new Map<ChapterLog, Known>()
+  private readonly known = new Map<ChapterLog, ChapterStops>()
   private readonly settled = new Map<ChapterLog, { readonly count: number; readonly at: number | null }>()
 
   constructor(scan: Scan) {
@@ -45,7 +45,7 @@ export class Stops {
     return plans.map((plan) => ({ plan, stop: stops.get(plan.id) as number }))
   }
 
-  of(chapter: ChapterLog): Known {
+  of(chapter: ChapterLog): ChapterStops {
     const { scan } = this
     const { count } = scan.trace
     const marks = chapter.marks.length
@@ -66,7 +66,7 @@ export class Stops {
       )
       .sort((a, b) => a.stop - b.stop)
     const isOld = scan.ms(count - 1) - scan.ms(chapter.marks.at(-1) as number) > MAX_IDLE_MS
-    const made: Known = {
+    const chapterStops: ChapterStops = {
       count,
       marks,
       isFinal: isOld && all.every(({ stop }) => stop < Infinity),
@@ -74,8 +74,8 @@ export class Stops {
       ordinals: own.map(({ stop }) => stop),
       rows: own.map(({ plan }) => `${chapter.id}/${plan.id}`),
     }
-    this.known.set(chapter, made)
-    return made
+    this.known.set(chapter, chapterStops)
+    return chapterStops
   }
 
   private stopIn(chapter: ChapterLog, ordinal: number | undefined): Stop | null {
@@ -222,14 +222,14 @@ export class Stops {
     const end = scan.trace.count - 1
     if (scan.trace.typeOf(end) !== 'halted' && scan.ms(end) - scan.ms(last) < this.maxQuietMs(chapter, seen))
       return null
-    const others = [...chapter.children, ...this.helped(chapter)].map((child) =>
+    const others = [...chapter.children, ...this.chaptersUnblockedBy(chapter)].map((child) =>
       this.outcomeAfter(child, chapter.first),
     )
     return others.includes(null) ? null : others.reduce<number>((latest, at) => Math.max(latest, at as number), last)
   }
 
   /** The chapters of waiting workloads that launch soon after an action, such as the addition of an agent. */
-  private helped(action: ChapterLog): readonly ChapterLog[] {
+  private chaptersUnblockedBy(action: ChapterLog): readonly ChapterLog[] {
     const { scan } = this
     if (action.origin !== 'action' || action.kind === 'fault') return []
     const isSoon = (at: number): boolean => at > action.first && scan.ms(at) - scan.ms(action.first) < WAIT_MS

@@ -20,7 +20,7 @@ const PRECISION_MS = 100
 /** Causes that are steps of a launch. They get no chapter of their own, however long they take. */
 const STEPS: ReadonlySet<Why> = new Set(['Pulling', 'Starting', 'Unhealthy', 'NotReady', 'DeploymentWaits'])
 /** Causes that a plain launch has for some seconds. */
-const PASSING: ReadonlySet<Why> = new Set([
+const TRANSIENT: ReadonlySet<Why> = new Set([
   'NoOffers',
   'Filtered',
   'OffersSuppressed',
@@ -35,7 +35,7 @@ export function isStep(why: Why): boolean {
 
 /** Whether a cause does not usually end by itself. */
 export function isObstacle(why: Why): boolean {
-  return !STEPS.has(why) && !PASSING.has(why)
+  return !STEPS.has(why) && !TRANSIENT.has(why)
 }
 
 export interface ChapterWait {
@@ -75,7 +75,7 @@ export function lastingWaits(scan: Scan, chapter: ChapterLog, moment: Moment): r
   return lastingWaitsOf(momentAt(scan, moment), workload).flatMap(({ step, toMs, open, ...span }) => {
     const { why, seen } = step
     const fromMs = Math.max(span.fromMs, startMs)
-    if (why === null || toMs - fromMs < (PASSING.has(why) ? WAIT_MS : LASTING_MS)) return []
+    if (why === null || toMs - fromMs < (TRANSIENT.has(why) ? WAIT_MS : LASTING_MS)) return []
     return [{ why, fromMs, toMs, isOpen: open, seen: { ordinal: seen.ordinal, at: seen.atMs } }]
   })
 }

@@ -1,4 +1,4 @@
-/** The scheduler's delay after a task has ended. */
+/** Detects a wait that is due to the scheduler's launch delay (backoff) after a task has ended. */
 import { appHead } from '#model/trace/appPoints.ts'
 import { appSeries } from '#model/trace/series.ts'
 import type { TraceMoment } from '../trace/moment.ts'

@@ -85,7 +85,7 @@ function availabilityOf(
 /** The point of each agent that was parsed last: most agents are the same at the next moment. */
 const PARSED = new WeakMap<Series, { readonly point: number | undefined; readonly body: AgentPoint | null }>()
 
-function pointOf(
+function agentPointAt(
   { trace, ordinal }: TraceMoment,
   agent: string,
 ): { readonly active: boolean; body: AgentPoint } | null {
@@ -146,11 +146,11 @@ export function passedTo(
     offers += holders.length
     for (const holder of holders) asked.add(holder)
   }
-  return offers < MANY ? [] : [...asked].toSorted()
+  return offers < MIN_OFFERS_TO_OTHERS ? [] : [...asked].toSorted()
 }
 
 /** Minimum number of offers to others in that period; fewer are coincidence. */
-const MANY = 5
+const MIN_OFFERS_TO_OTHERS = 5
 
 /** Frameworks that have started and keep every offer: BCS and a hoarder. */
 export function keepersOf({ scenario, at }: TraceMoment): readonly string[] {
@@ -197,7 +197,7 @@ function amountsOf(spec: AgentSpec, point: AgentPoint | undefined): Amounts {
 
 /** What is the same about an agent for every framework. `isWell`: it has had no trouble in the whole trace. */
 function usageOf(moment: TraceMoment, spec: AgentSpec, isWell: boolean, isKnown: boolean) {
-  const point = pointOf(moment, spec.id)
+  const point = agentPointAt(moment, spec.id)
   const offers = heldOffers(moment, spec.id, point?.body.offered ?? {})
   let site = SITES.get(spec)
   if (!site) SITES.set(spec, (site = siteOf(spec)))

@@ -50,16 +50,16 @@ function deploymentWaits(
 ): Cause | null {
   if (!point || point.deployments.length === 0 || unmatched > 0) return null
   if (placed.filter(({ leaves }) => !leaves).length + point.tasksOmitted >= wanted) return null
-  const works = (app: string): boolean =>
+  const isBeingDeployed = (app: string): boolean =>
     ['scale', 'replace', 'stop'].some((kind) => {
       const found = stateIndex(trace).at(`${framework}/${kind}:${app}`, ordinal)
       return found !== null && !/^(?:|scaled|replaced|stopped|cancelled|planned)$/.test(found.state)
     })
-  if (works(point.id)) return null
+  if (isBeingDeployed(point.id)) return null
   const others = appsAt(trace, ordinal).filter(
     (other) => other.framework === framework && other.point.deployments.some((id) => point.deployments.includes(id)),
   )
-  const first = others.find((other) => other.point.id !== point.id && works(other.point.id))
+  const first = others.find((other) => other.point.id !== point.id && isBeingDeployed(other.point.id))
   return { why: 'DeploymentWaits', facts: { app: first?.point.id ?? '' } }
 }
 
@@ -133,7 +133,7 @@ function noOffers(moment: TraceMoment, { framework, unmatched, point }: PendingW
   }
 }
 
-/** Start of the unbroken wait, as the timeline has it; else the scheduler has not heard yet what the master knows. */
+/** Start of the current wait according to the history; if that has none, according to the scheduler's counts. */
 function sinceOf(moment: TraceMoment, { framework, point, isStuck }: PendingWorkload, cause: Cause): number {
   const { trace, ordinal, at } = moment
   const history = historyOf(moment)
@@ -160,7 +160,7 @@ function diagnosisOf(moment: TraceMoment, pending: PendingWorkload, assessment =
   return { why: cause?.why ?? null, facts }
 }
 
-function explained<S extends Subject>(moment: TraceMoment, subject: S, pending: PendingWorkload): Explanation<S> {
+function explainPending<S extends Subject>(moment: TraceMoment, subject: S, pending: PendingWorkload): Explanation<S> {
   const { wanted, serving, current, old, framework, roles, point, kind, demand } = pending
   const assessment = assess(moment, pending)
   const { cause = null, search = null } = assessment ?? {}
@@ -263,7 +263,7 @@ export function pendingWorkloadOf(moment: TraceMoment, subject: Subject): Pendin
 
 export function explain<S extends Subject>(moment: TraceMoment, subject: S): Explanation<S> {
   const pending = pendingWorkloadOf(moment, subject)
-  return pending ? explained(moment, subject, pending) : missing(moment, subject)
+  return pending ? explainPending(moment, subject, pending) : missing(moment, subject)
 }
 
 /** `why` and `facts` of `explain`, without the work of listing agents and filters. */

@@ -141,22 +141,22 @@ function wasCutOff(moment: TraceMoment, framework: string, task: string): boolea
 export function instancesOf(moment: TraceMoment, { framework, point }: AppAt): Instances {
   const all = placedOf(point)
   // Tasks that ended while their scheduler was disconnected count as ended.
-  const isDeaf = schedulerTrouble(moment, framework) !== null
+  const isCutOff = schedulerTrouble(moment, framework) !== null
   const seen = masterTaskLookup(moment, framework)
   const hasEnded = (task: string): boolean => isTerminal(seen(task)?.state ?? '')
-  const isUnheard = (one: Placed): boolean => isDeaf || (isServing(one) && wasCutOff(moment, framework, one.task))
+  const isUnheard = (one: Placed): boolean => isCutOff || (isServing(one) && wasCutOff(moment, framework, one.task))
   const unheard = all.filter((one) => hasEnded(one.task) && isUnheard(one))
   const ended = new Set(unheard.map(({ task }) => task))
   const agents = [...new Set(all.map(({ agent }) => agent))]
-  const far = new Set(agents.filter((agent) => unreachableSince(moment, agent) !== null))
-  const dead = all.filter((one) => isServing(one) && !far.has(one.agent) && isDeadUnnoticed(moment, framework, one))
-  const isMissed = (one: Placed): boolean => ended.has(one.task) || far.has(one.agent) || dead.includes(one)
+  const cutOff = new Set(agents.filter((agent) => unreachableSince(moment, agent) !== null))
+  const dead = all.filter((one) => isServing(one) && !cutOff.has(one.agent) && isDeadUnnoticed(moment, framework, one))
+  const isMissed = (one: Placed): boolean => ended.has(one.task) || cutOff.has(one.agent) || dead.includes(one)
   const missed = all.filter((one) => isServing(one) && isMissed(one)).length
   const runs = all.filter(({ stage, isKilled }) => stage === 'running' && !isKilled)
   const running = Math.max(0, point.running - runs.filter(({ task }) => ended.has(task)).length)
   const alive = runs.filter(({ task }) => !ended.has(task))
   const old = alive.filter(({ leaves }) => leaves).length
-  const unreached = alive.filter((one) => !one.leaves && (far.has(one.agent) || dead.includes(one))).length
+  const unreached = alive.filter((one) => !one.leaves && (cutOff.has(one.agent) || dead.includes(one))).length
   return {
     wanted: point.wanted,
     serving: Math.max(0, (point.serving ?? point.running) - missed),
@@ -165,8 +165,8 @@ export function instancesOf(moment: TraceMoment, { framework, point }: AppAt): I
     old,
     isStuck: moment.at >= (point.stopSinceMs ?? Infinity) + STUCK_MS,
     // A connected scheduler places further instances by what it believes.
-    placed: isDeaf ? all.filter(({ task }) => !ended.has(task)) : all,
-    ...(!isDeaf && unheard[0] && { missedEnd: unheard[0] }),
+    placed: isCutOff ? all.filter(({ task }) => !ended.has(task)) : all,
+    ...(!isCutOff && unheard[0] && { missedEnd: unheard[0] }),
     ...(dead[0] && { unnoticedEnd: dead[0] }),
   }
 }

@@ -11,7 +11,7 @@ import { type Demand, misfitsOf } from './demand.ts'
 import { openTo, siteOf } from './candidates.ts'
 
 /** A value of an attribute that no other agent has. */
-const NAME = 'new'
+const NEW_VALUE = 'new'
 const PORTS = [31_000, 32_000] as const
 
 export interface NewAgent {
@@ -52,7 +52,7 @@ function valueFor({ field, operator, value }: PreparedConstraint, placed: readon
   const isNamed = operator === 'CLUSTER' || operator === 'IS' || operator === 'LIKE'
   if (isNamed && value !== null && value !== '') return (value.split('|')[0] ?? value).replaceAll(/[()^$\\]|\.\*/g, '')
   const there = operator === 'CLUSTER' && placed[0] ? fieldAttribute(field, placed[0]) : null
-  return there ? attributeText(there) : NAME
+  return there ? attributeText(there) : NEW_VALUE
 }
 
 interface Traits {
@@ -69,14 +69,16 @@ function traitsFor({ demand, placed }: Shortage, { master }: Scenario): Traits {
       return value === null ? [] : [[constraint.field, value] as const]
     }),
   )
-  const named = [wanted.get('hostname'), wanted.get('@hostname')].find((name) => name !== undefined && name !== NAME)
+  const named = [wanted.get('hostname'), wanted.get('@hostname')].find(
+    (name) => name !== undefined && name !== NEW_VALUE,
+  )
   const [region, zone] = [wanted.get('@region'), wanted.get('@zone')]
   const home = master.domain
   const isSomewhere = home !== null || region !== undefined || zone !== undefined
   return {
     name: named ?? null,
     attributes: Object.fromEntries([...wanted].filter(([field]) => !field.startsWith('@') && field !== 'hostname')),
-    domain: isSomewhere ? { region: region ?? home?.region ?? NAME, zone: zone ?? home?.zone ?? NAME } : null,
+    domain: isSomewhere ? { region: region ?? home?.region ?? NEW_VALUE, zone: zone ?? home?.zone ?? NEW_VALUE } : null,
   }
 }
 
@@ -105,7 +107,7 @@ function portsFor({ fixedPorts }: Demand): string {
  * Whether an empty copy of an agent with another id would be offered to the framework and have room for `each`
  * instances. Agents with GPUs or in another region may be excluded.
  */
-function holds({ demand, placed, roles }: Shortage, each: number, agent: AgentSpec, scenario: Scenario): boolean {
+function copyFits({ demand, placed, roles }: Shortage, each: number, agent: AgentSpec, scenario: Scenario): boolean {
   const many = Object.fromEntries(SCALARS.map((name) => [name, demand.scalars[name] * each])) as Demand['scalars']
   const sparesGpus = demand.scalars.gpus === 0
   const asked = {
@@ -118,12 +120,12 @@ function holds({ demand, placed, roles }: Shortage, each: number, agent: AgentSp
   }
   const mastersRegion = scenario.master.domain?.region ?? null
   const hosts = hostsAt(scenario, Infinity)
-  const site = { ...siteOf(agent), hostname: NAME }
+  const site = { ...siteOf(agent), hostname: NEW_VALUE }
   return misfitsOf(asked, openTo(roles, agent.resources), { site, placed, hosts, mastersRegion }).length === 0
 }
 
 /** Keys of an agent's document that a copy of it has too. */
-function likeness({ resources, attributes, domain }: AgentDocument): Partial<AgentDocument> {
+function copyableFields({ resources, attributes, domain }: AgentDocument): Partial<AgentDocument> {
   return JSON.parse(JSON.stringify({ resources, attributes, domain })) as Partial<AgentDocument>
 }
 
@@ -139,10 +141,10 @@ export function agentFor(shortage: Shortage, scenario: Scenario, document: Scena
   const { count, each } = spreadOf(shortage)
   const many = count === 1 ? {} : { count }
   const specs = new Map(scenario.agents.map((spec) => [spec.id, spec]))
-  for (const said of document.agents) {
-    const one = specs.get(said.id) ?? specs.get(`${said.id}-1`)
-    if (!one || !holds(shortage, each, one, scenario)) continue
-    const agent = { id: nextAgentId(scenario, count), ...many, ...likeness(said) }
+  for (const agentDocument of document.agents) {
+    const one = specs.get(agentDocument.id) ?? specs.get(`${agentDocument.id}-1`)
+    if (!one || !copyFits(shortage, each, one, scenario)) continue
+    const agent = { id: nextAgentId(scenario, count), ...many, ...copyableFields(agentDocument) }
     return { agent, does: 'addAgentLike', facts: { agent: one.id, count } }
   }
   const role = demand.accepted?.includes('*') === false ? (demand.accepted[0] ?? null) : null
@@ -160,17 +162,21 @@ export function agentFor(shortage: Shortage, scenario: Scenario, document: Scena
     ...(Object.keys(attributes).length === 0 ? {} : { attributes }),
     ...(domain === null ? {} : { domain }),
   }
-  return { agent, ...nameOf(shortage, { scalars, traits, role }, count) }
+  return { agent, ...describeAgent(shortage, { scalars, traits, role }, count) }
 }
 
-interface Made {
+interface AgentDesign {
   readonly scalars: readonly string[]
   readonly traits: Traits
   readonly role: string | null
 }
 
 /** The facts name everything that the new agent has; its kind is the most unusual of these. */
-function nameOf({ demand }: Shortage, { scalars, traits, role }: Made, count: number): Omit<NewAgent, 'agent'> {
+function describeAgent(
+  { demand }: Shortage,
+  { scalars, traits, role }: AgentDesign,
+  count: number,
+): Omit<NewAgent, 'agent'> {
   const { attributes, domain, name } = traits
   const places = demand.constraints.flatMap(({ field }): readonly string[] => {
     if (field === '@region') return [`region ${domain?.region ?? ''}`]

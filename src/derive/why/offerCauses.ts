@@ -42,12 +42,12 @@ function returning({ moment, trials }: Search): Cause | null {
 function heldByOthers(search: Search): Cause | null {
   if (search.trials.some(isReady)) return null
   const held = search.trials.filter((trial) => isActive(trial) && trial.returned.misfits.length === 0)
-  const { agent, holders = [] } = held.find(({ returned }) => !stopAt(search, returned.free))?.candidate ?? {}
+  const { agent, holders = [] } = held.find(({ returned }) => !blockingQuota(search, returned.free))?.candidate ?? {}
   return agent ? { why: 'HeldByOthers', facts: { agent, framework: holders.join(', ') } } : null
 }
 
 /** The quota that keeps free resources from the framework in each of its roles. */
-function stopAt({ quotaStop, pending, demand }: Search, free: Resources): Cause | null {
+function blockingQuota({ quotaStop, pending, demand }: Search, free: Resources): Cause | null {
   const stops = pending.roles.map((role) => quotaStop(role, demand, free))
   return stops.every((stop) => stop !== null) ? (stops[0] ?? null) : null
 }
@@ -56,7 +56,7 @@ function filtered(search: Search): Cause | null {
   const { moment, pending, trials } = search
   for (const trial of trials) {
     const { agent } = trial.candidate
-    if (!isReady(trial) || stopAt(search, trial.free) || search.hardRefusal(agent)) continue
+    if (!isReady(trial) || blockingQuota(search, trial.free) || search.hardRefusal(agent)) continue
     const [filter] = pending.roles.flatMap((role) => filtersOn(moment, pending.framework, role, agent))
     if (!filter) continue
     const { framework, role, untilMs } = filter
@@ -109,8 +109,8 @@ function otherRole({ trials, demand, pending, fit }: Search): Cause | null {
     // Labelled reservations of the pending workload's own roles are held for its other instances.
     const own = openTo(pending.roles, unused, true)
     const all = withoutVolumes(withoutLabels(unused.filter((entry) => !entry.labels || !own.includes(entry))))
-    const isRoomy = shortScalars(demand, returned.free).length === 0
-    return candidate.standing === 'active' && !isRoomy && fit(candidate, all, anyRole).length === 0
+    const hasEnoughScalars = shortScalars(demand, returned.free).length === 0
+    return candidate.standing === 'active' && !hasEnoughScalars && fit(candidate, all, anyRole).length === 0
   })
   if (!found) return null
   const closed = addResources(found.candidate.unused, found.candidate.held)
@@ -147,12 +147,12 @@ function refused(search: Search): Cause | null {
     const facts = { agent, framework: pending.framework, ...(site.region !== null && { region: site.region }) }
     const hard = search.hardRefusal(agent)
     if (hard) return { why: hard, facts }
-    const stop = stopAt(search, trial.returned.free)
+    const stop = blockingQuota(search, trial.returned.free)
     if (stop) return { ...stop, facts: { ...stop.facts, agent } }
     if (trial.misfits.length === 1 && trial.misfits[0]?.reason === 'Region') return { why: 'Region', facts }
   }
   // No agent has room, and the role's limit would not allow its use either.
-  const stop = stopAt(search, [])
+  const stop = blockingQuota(search, [])
   return stop?.why === 'QuotaLimit' ? stop : null
 }
 
@@ -161,14 +161,14 @@ const LASTING = [heldByOthers, agentsUnavailable, otherRole, clusterFull, refuse
 const CAUSES = [paused, ownRules, returning, reservationMissing, heldByOthers, filtered, ...LASTING.slice(1)]
 
 /** Causes that end when the scheduler requests offers again. */
-const PASSING: ReadonlySet<string> = new Set(['OffersSuppressed', 'Filtered'])
+const TRANSIENT: ReadonlySet<string> = new Set(['OffersSuppressed', 'Filtered'])
 
 /** Cause for missing offers, or null if nothing prevents the next one from being used. */
 export function offerCause(search: Search): Cause | null {
   const cause = firstCause(CAUSES, search)
   const isAboutVolume = cause?.why === 'AgentsUnavailable' || cause?.why === 'UnfulfilledConstraint'
   if (isAboutVolume && search.pending.bound) return { ...cause, facts: { ...cause.facts, how: 'volume' } }
-  if (cause && !PASSING.has(cause.why)) return cause
+  if (cause && !TRANSIENT.has(cause.why)) return cause
   // If a program fails repeatedly, the failure is the cause, also in the seconds between delay and launch.
   const failed = backoff(search.moment, search.pending, true)
   return failed && search.trials.length > 0 && !lastingCause(search) ? failed : cause

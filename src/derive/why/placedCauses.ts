@@ -26,7 +26,7 @@ const executorState = (moment: TraceMoment, placed: Placed): string => executorO
 const NEAR_RECORDS = 12
 
 /** Whether the agent's timer for the executor's registration is due before that of the download. */
-function isDoomed(moment: TraceMoment, placed: Placed): boolean {
+function timesOutDuringDownload(moment: TraceMoment, placed: Placed): boolean {
   const { trace } = moment
   const executor = executorOf(moment, placed)
   if (!executor || !/pulling|fetching/.test(executor.state)) return false
@@ -42,14 +42,14 @@ function isDoomed(moment: TraceMoment, placed: Placed): boolean {
 }
 
 /** Whether the agent's process daemon is unpacking a package before the process starts. */
-function isFetched(moment: TraceMoment, placed: Placed): boolean {
+function isDownloading(moment: TraceMoment, placed: Placed): boolean {
   const { agent, task } = placed
   const daemon = stateOf(moment, `daemon:${agent}/process:${task}`).state ?? ''
   return /pulling|fetching/.test(executorState(moment, placed)) || /download|unpack/.test(daemon)
 }
 
 /** Whether the agent pulls an image or fetches a file for one of a pod's containers. */
-function isPodFetched(moment: TraceMoment, { agent, task }: Placed): boolean {
+function isPodDownloading(moment: TraceMoment, { agent, task }: Placed): boolean {
   const pod = parsePodTaskId(task)
   const slowest = pod && slowestContainer(moment, agent, podExecutorId(pod.instance), task)
   return slowest !== null && /pulling|fetching/.test(stateOf(moment, slowest.machine).state ?? '')
@@ -73,10 +73,12 @@ function launching(moment: TraceMoment, pending: PendingWorkload): Cause | null 
   const coming = placed.filter(({ stage, leaves, agent }) => {
     return stage === 'launching' && !leaves && unreachableSince(moment, agent) === null
   })
-  const pulling = coming.find((one) => isFetched(moment, one) || isPodFetched(moment, one))
+  const pulling = coming.find((one) => isDownloading(moment, one) || isPodDownloading(moment, one))
   if (pulling) {
     const { agent, task } = pulling
-    const aborts = isDoomed(moment, pulling) && ({ how: 'aborts', ...registrationTimeoutFacts(moment, agent) } as const)
+    const aborts =
+      timesOutDuringDownload(moment, pulling) &&
+      ({ how: 'aborts', ...registrationTimeoutFacts(moment, agent) } as const)
     return { why: 'Pulling', facts: { agent, task, ...aborts } }
   }
   const [first] = coming

@@ -45,13 +45,13 @@ export function registrationAt(trace: TraceStore, kind: Kind, name: string, ordi
   return newest
 }
 
-const LONG = 10_000
+const MAX_STATES_SEARCHED = 10_000
 
 /**
  * Ordinal at which the registration began if an earlier one with the same name was completed; the master's older
  * records are then about the earlier one's tasks.
  */
 export function beginOf(trace: TraceStore, { now }: Registration): number {
-  const newestFirst = stateIndex(trace).history(now.of, now.ordinal, LONG)
+  const newestFirst = stateIndex(trace).history(now.of, now.ordinal, MAX_STATES_SEARCHED)
   return newestFirst.find((_, k) => newestFirst[k + 1]?.state === 'completed')?.ordinal ?? 0
 }

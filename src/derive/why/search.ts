@@ -1,4 +1,4 @@
-/** The search for room: each agent, and whether one more waiting instance would fit on it. */
+/** Tests each agent for whether one more waiting instance would fit. Causes of waits are derived from this. */
 import { once } from '#base/once.ts'
 import { hostsAt } from '#model/marathon/hosts.ts'
 import type { Findings, Misfit, Why } from '#model/questions.ts'

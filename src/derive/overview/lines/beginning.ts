@@ -6,7 +6,7 @@ import { lossOf } from './failures.ts'
 import { launchedTasks } from './launchTime.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
-/** A sequel has no action of its own, and is named after what it tells. */
+/** Label of a sequel: a chapter that continues an earlier one, and has no action to be named after. */
 function sequelLabel(own: WorkloadContext, name: string): string {
   const { phrases, chapter, topic, state } = own
   if (state === 'ended') return phrases.t('label.ends', { name })

@@ -13,7 +13,7 @@ export const NOTABLE_MS = 2500
 /** Two measurements of one launch differ by less than this. */
 const SAME_MS = 50
 
-/** The running tasks that a chapter has launched, the last to run last. */
+/** The running tasks that a chapter has launched, ordered by their latest change of state. */
 export function launchedTasks({ topic, chapter, cursor }: WorkloadContext): readonly Task[] {
   const since = (task: Task): number => stepOf(task, cursor)?.ordinal ?? 0
   const first = (chapter.root ?? chapter).first
@@ -29,7 +29,7 @@ function waitsSoFar({ scan, topic: { workload }, moment }: WorkloadContext) {
     : []
 }
 
-/** What took more than a time before an agent began to start the task; empty if nothing did. */
+/** Names a wait of more than `ms` for a deployment or for the launch to reach its agent; else empty. */
 function delayText(own: WorkloadContext, ms: number): string {
   const { scan, phrases, chapter } = own
   const long = waitsSoFar(own).find(({ fromMs, toMs }) => toMs - Math.max(fromMs, scan.ms(chapter.first)) > ms)
@@ -49,7 +49,7 @@ function waitText(own: WorkloadContext, { fromMs, toMs }: Phase): string {
   return phrases.t(hasDeclined ? 'phase.fittingOffer' : 'phase.offer')
 }
 
-/** The phase of a launch that took more than a time, as `pulling nginx`; empty if there is none. */
+/** The phase of a launch that took more than `ms`, as `pulling nginx`; empty if there is none. */
 function longPhase(own: WorkloadContext, task: Task, ms: number): string {
   const { scan, phrases, topic, chapter, moment } = own
   const launch = launchOfTask(momentAt(scan, moment), topic.framework, task.id)

@@ -15,7 +15,7 @@ import type { ChapterLog, Event, Topic } from '../scan/types.ts'
 import { shortWhy } from './why.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
-/** Apps whose doubled processes are told. */
+/** Maximum number of apps for which a caption reports duplicate processes. */
 const MAX_DOUBLED = 2
 
 /** One consequence of an action. */
@@ -71,7 +71,7 @@ function killResult({ phrases }: Context, kills: readonly Event[]): Result | nul
   return { kind: 'lateKills', text, headline: text, brief: phrases.t('brief.lateKills', params), at: last.at }
 }
 
-/** The newest news of each task: `t-0 is lost; 2 instances of /web are unreachable`. */
+/** Summarizes the latest status of each task: `t-0 is lost; 2 instances of /web are unreachable`. */
 function newsResult(context: Context, chapter: ChapterLog, events: readonly Event[]): Result | null {
   const { phrases, scan, cursor } = context
   const killed = new Set(lateKills(events).map(({ task }) => task))

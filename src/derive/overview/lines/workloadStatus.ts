@@ -1,4 +1,4 @@
-/** How a workload stands in a chapter: the state, and the moment at which it holds, without texts. */
+/** Determines the state that a chapter's line reports for its workload, and the moment at which it holds. */
 import { continues } from '../../history/shortage.ts'
 import { stepAt } from '../../history/steps.ts'
 import type { Counts } from '../../history/types.ts'
@@ -30,7 +30,7 @@ export interface WorkloadContext extends Context, WorkloadStatus {
   readonly counts: Pick<Counts, 'wanted' | 'running' | 'old' | 'presence'>
   /** Whether the chapter has ended, so that its line is final. */
   readonly isOver: boolean
-  /** Also those after the moment. */
+  /** The chapter's events, including those after `moment`. */
   readonly events: readonly Event[]
 }
 

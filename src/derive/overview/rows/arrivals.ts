@@ -1,4 +1,4 @@
-/** The record at which each row is complete. */
+/** Finds the trace record at which each row of the Overview is complete; the Next button stops there. */
 import { isKind } from '../scan/eventKinds.ts'
 import type { Scan } from '../scan/scan.ts'
 import { BRIEF_MS, type Plan } from './plan.ts'

@@ -37,7 +37,7 @@ function isOfRound(kind: EventKind): boolean {
   return isKind(kind, 'offer', 'decline', 'timeout', 'compare')
 }
 
-function derived(kind: EventKind, at: number, base: Event, more: Partial<Event> = {}): Event {
+function derivedEvent(kind: EventKind, at: number, base: Event, more: Partial<Event> = {}): Event {
   return { at, kind, messages: NO_MESSAGES, isSkippedByNext: base.isSkippedByNext, ...more }
 }
 
@@ -54,11 +54,11 @@ function longWait(scan: Scan, chapter: ChapterLog, last: Event, before: number):
   const isNews = last.status && last.task && !hasEnded(last.task, last.at)
   const isUnheard = isNews && !until(last.messages, at).some((sent) => scan.trace.stepOf(sent) === 11)
   const more = { since: last.at, isSkippedByNext: false, ...(isUnheard && last.task ? { task: last.task } : {}) }
-  return isShort(topic, at) ? derived(isUnheard ? 'unheard' : 'wait', at, last, more) : null
+  return isShort(topic, at) ? derivedEvent(isUnheard ? 'unheard' : 'wait', at, last, more) : null
 }
 
 /** The events of a chapter, with the answers to its offers and the notes on its waits. */
-function expanded(scan: Scan, chapter: ChapterLog, cursor: number): readonly Event[] {
+function withDerivedEvents(scan: Scan, chapter: ChapterLog, cursor: number): readonly Event[] {
   const all: Event[] = []
   let last: Event | null = null
   const checkedByMesos = new Set<Task | undefined>()
@@ -77,9 +77,9 @@ function expanded(scan: Scan, chapter: ChapterLog, cursor: number): readonly Eve
       pause >= BRIEF_MS &&
       !isKind(last.kind, 'offer', 'backoff', 'wait')
     )
-      all.push(derived('round', at, event, { since: last.at }))
+      all.push(derivedEvent('round', at, event, { since: last.at }))
     if (kind === 'accept' && round && chapter.topic && round.sent < chapter.first)
-      all.push(derived('kept', at, event, { round, ...(event.task ? { task: event.task } : {}) }))
+      all.push(derivedEvent('kept', at, event, { round, ...(event.task ? { task: event.task } : {}) }))
     if (
       kind === 'offer' &&
       round &&
@@ -87,7 +87,7 @@ function expanded(scan: Scan, chapter: ChapterLog, cursor: number): readonly Eve
       round.allocation >= 0 &&
       last?.round?.allocation !== round.allocation
     )
-      all.push(derived('compare', at, event, { round }))
+      all.push(derivedEvent('compare', at, event, { round }))
     all.push(event)
     if (kind === 'offer' && round)
       for (const [name, list] of [
@@ -98,7 +98,7 @@ function expanded(scan: Scan, chapter: ChapterLog, cursor: number): readonly Eve
         // Next stops for a rescind in the chapter of the action that caused it.
         const isSkippedByNext = event.isSkippedByNext || scan.rescindedByAction.has(messages[0] as number)
         if (messages.length > 0)
-          all.push(derived(name, messages[0] as number, event, { round, messages, isSkippedByNext }))
+          all.push(derivedEvent(name, messages[0] as number, event, { round, messages, isSkippedByNext }))
       }
     last = event
   }
@@ -151,7 +151,7 @@ class Planner {
   /** The first declined round with each signature. */
   private readonly declined = new Map<string, Round>()
   /** The kinds of events so far, each with its subject. */
-  private readonly named = new Set<string>()
+  private readonly seenSubjects = new Set<string>()
   private readonly offered = new Map<Plan, Set<string>>()
   private readonly ofRound = new Map<Round, Map<EventKind, Plan>>()
 
@@ -185,7 +185,7 @@ class Planner {
   }
 
   private isNewSubject({ kind, subject }: Event): boolean {
-    return subject === undefined || !this.named.has(`${kind} ${subject}`)
+    return subject === undefined || !this.seenSubjects.has(`${kind} ${subject}`)
   }
 
   /** After a failover, Marathon subscribes much later than other frameworks, and gets a row of its own. */
@@ -214,7 +214,9 @@ class Planner {
   add(event: Event): void {
     const request = ANSWERS[event.kind]
     const answered =
-      request && this.named.has(`${request} ${event.subject}`) && this.plans.findLast(({ kind }) => kind === request)
+      request &&
+      this.seenSubjects.has(`${request} ${event.subject}`) &&
+      this.plans.findLast(({ kind }) => kind === request)
     if (answered) return void answered.events.push(event)
     const key = keyOf(this.chapter, event, this.cursor) + (this.isCutOffKill(event) ? ' lost' : '')
     const alike = this.alike.get(key) ?? []
@@ -242,7 +244,7 @@ class Planner {
       this.plans.push(plan)
       this.alike.set(key, [...alike, plan])
     }
-    if (event.subject !== undefined) this.named.add(`${event.kind} ${event.subject}`)
+    if (event.subject !== undefined) this.seenSubjects.add(`${event.kind} ${event.subject}`)
     if (event.round) this.ofRound.set(event.round, (this.ofRound.get(event.round) ?? new Map()).set(event.kind, plan))
   }
 }
@@ -250,7 +252,7 @@ class Planner {
 /** The rows of a chapter at a record, in the order of their first events. */
 export function plansAt(scan: Scan, chapter: ChapterLog, cursor: number): readonly Plan[] {
   const planner = new Planner(scan, chapter, cursor)
-  for (const event of expanded(scan, chapter, cursor)) planner.add(event)
+  for (const event of withDerivedEvents(scan, chapter, cursor)) planner.add(event)
   const notes = failedAgain(scan, chapter, cursor).map((event): Plan => ({
     id: `failedAgain-${event.at}`,
     kind: event.kind,

@@ -47,7 +47,7 @@ export function endsOf(action: ActionBody): readonly string[] {
   return [...listOf(action, 'between'), from, to, of, peer, sender].filter((end) => typeof end === 'string')
 }
 
-/** The key under which a chapter watches a component. */
+/** A component's key in `Scan.watchers`, which maps it to the chapter that gets its events. */
 export function keyOf(scan: Scan, component: string): string {
   const role = scan.role(component)
   if (role === 'master' || role === 'allocator' || role === 'observer') return 'master'

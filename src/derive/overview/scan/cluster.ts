@@ -33,7 +33,7 @@ function startOf(scan: Scan): ChapterLog {
   return scan.chapters[0] as ChapterLog
 }
 
-function own(scan: Scan, i: number, origin: 'join' | 'leave', key: string): ChapterLog {
+function ownChapter(scan: Scan, i: number, origin: 'join' | 'leave', key: string): ChapterLog {
   const last = scan.watchers.get(origin)
   const isShared = origin === 'join' && last !== undefined && scan.ms(i) - scan.ms(last.first) <= TOGETHER_MS
   const subject = key.slice(key.indexOf(':') + 1)
@@ -51,7 +51,9 @@ export function joined(scan: Scan, i: number, key: string): ChapterLog {
   if (watcher && scan.ms(watcher.first) >= (spec?.startAtMs ?? 0)) return watcher
   if (scan.ms(i) <= START_MS) return watcher ?? startOf(scan)
   const isEarly = spec !== undefined && spec.startAtMs <= START_MS
-  return isEarly && (isStarting(scan, i) || startOf(scan).kind === 'import') ? startOf(scan) : own(scan, i, 'join', key)
+  return isEarly && (isStarting(scan, i) || startOf(scan).kind === 'import')
+    ? startOf(scan)
+    : ownChapter(scan, i, 'join', key)
 }
 
 /** The chapter that got an event at this very moment. */
@@ -83,7 +85,7 @@ function scanAgentState(scan: Scan, i: number, agent: string, before: string): v
   const key = `agent:${agent}`
   const fault = scan.watcher(key, 'master')
   if (!isKind(kind, 'agentBack', 'agentDeactivated', 'agentDraining', 'agentDrained'))
-    return note(scan, fault ?? own(scan, i, 'leave', key), i, kind, agent)
+    return note(scan, fault ?? ownChapter(scan, i, 'leave', key), i, kind, agent)
   // An agent that returns is in the state that its operator had left it in.
   if (!before.startsWith('registered.connected')) {
     if (fault) scan.watchers.set('returned', fault)
@@ -100,7 +102,7 @@ function scanFrameworkState(scan: Scan, i: number, framework: string, before: st
   if (kind === undefined) return
   const watcher = scan.watcher(key, 'master')
   const isCause = watcher !== null && (watcher.kind !== 'other' || watcher.action?.do === 'call')
-  note(scan, isCause ? watcher : own(scan, i, 'leave', key), i, kind, framework)
+  note(scan, isCause ? watcher : ownChapter(scan, i, 'leave', key), i, kind, framework)
 }
 
 export function scanClusterState(scan: Scan, i: number): void {
@@ -126,7 +128,7 @@ function toAgent(kind: ClusterEventKind, key: 'agent' | 'operator'): Handler {
 }
 
 /** A message that follows at once from the newest event, such as the news of a lost agent. */
-function atOnce(kind: ClusterEventKind): Handler {
+function immediateFollowUp(kind: ClusterEventKind): Handler {
   return (scan, i) => note(scan, justNoted(scan, i), i, kind, baseComponentOf(scan.to(i)))
 }
 
@@ -163,7 +165,7 @@ const teardown: Handler = (scan, i) => {
   const key = `framework:${framework}`
   const watcher = scan.causeOf(i)
   const isCause = watcher?.action?.do === 'teardown' || watcher?.action?.do === 'call'
-  note(scan, isCause ? watcher : own(scan, i, 'leave', key), i, 'teardown', framework)
+  note(scan, isCause ? watcher : ownChapter(scan, i, 'leave', key), i, 'teardown', framework)
 }
 
 const frameworkError: Handler = (scan, i) => {
@@ -190,9 +192,9 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
     const order = scan.watcher(`operator:${scan.to(i)}`)?.action?.do
     if (order === 'reserve' || order === 'unreserve') toAgent('operation', 'operator')(scan, i)
   },
-  LostSlaveMessage: atOnce('agentLost'),
+  LostSlaveMessage: immediateFollowUp('agentLost'),
   FAILURE: (scan, i) => {
-    if (scan.trace.member(i, 'executorId') === undefined) atOnce('agentLost')(scan, i)
+    if (scan.trace.member(i, 'executorId') === undefined) immediateFollowUp('agentLost')(scan, i)
   },
   SUBSCRIBE: subscribe,
   TEARDOWN: teardown,

@@ -63,7 +63,7 @@ export class OfferScan {
   /** The chapter of the rounds that change nothing. */
   private idle: ChapterLog | null = null
   private lastContest = -1
-  /** Rounds that were declined although a workload seemed to fit, with the number of chapters at that time. */
+  /** Signatures of rounds declined although a workload seemed to fit, with the ordinal of the last action then. */
   private readonly useless = new Map<string, number>()
   private outstanding = 0
 

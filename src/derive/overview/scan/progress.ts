@@ -79,11 +79,11 @@ export class Progress {
     for (; (events[this.read]?.step.ordinal ?? Infinity) <= i; this.read += 1)
       this.follow(events[this.read] as HistoryEvent, i)
     if (due.size > 0) for (const topic of due.get(i) ?? []) touched.add(topic)
-    if (touched.size > 0) this.look(i)
+    if (touched.size > 0) this.checkTouchedTopics(i)
     if (scan.trace.type[i] === RECORD.halted) this.conclude(i)
   }
 
-  private look(i: number): void {
+  private checkTouchedTopics(i: number): void {
     const { scan } = this
     const moment = { ordinal: i, at: scan.ms(i) }
     for (const topic of scan.touched) {

@@ -105,6 +105,7 @@ export class Scan {
     return chapter
   }
 
+  /** Notes that the chapter's line may change at record `i`, so that the cached line is computed again. */
   mark(chapter: ChapterLog, i: number): void {
     if ((chapter.marks.at(-1) as number) < i) chapter.marks.push(i)
   }

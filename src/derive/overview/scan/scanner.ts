@@ -19,7 +19,7 @@ import { scanNestedPull, scanPull, scanRun } from './tasks.ts'
 type Handler = (i: number) => void
 type Rule = readonly [names: readonly string[], handler: Handler]
 
-/** Handlers by the number of a string. */
+/** Finds the handler for a name, cached by the name's index in the trace's string table. */
 class Table {
   private readonly byName: ReadonlyMap<string, Handler>
   private readonly byNumber: (Handler | null)[] = []

@@ -43,7 +43,7 @@ export class StatusScan {
     this.scan = scan
   }
 
-  /** A message of steps 9 to 12. */
+  /** One hop of a status update. Step 9 goes to the agent, 10 to the master, 11 the scheduler, 12 the client. */
   hop(i: number): void {
     const { scan } = this
     const step = scan.trace.stepOf(i)

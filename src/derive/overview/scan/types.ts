@@ -91,6 +91,7 @@ export interface Round {
   readonly declinedIds: (readonly string[])[]
 }
 
+/** Something that happened in a chapter. `at` is the ordinal of its trace record, not a time. */
 export interface Event {
   readonly at: number
   readonly kind: EventKind
