@@ -188,7 +188,7 @@ export interface Findings {
   readonly agents: readonly AgentCapacity[]
 }
 
-/** Kinds of changes; each has a label on the page. */
+/** Kinds of fixes (`Fix.does`); `derive/text/fixText.ts` words their labels. */
 export const DEEDS = [
   'ask',
   'smallerVolume',
@@ -271,7 +271,7 @@ export const DEEDS = [
 ] as const
 export type Deed = (typeof DEEDS)[number]
 
-/** The kind of a change that also adds an agent, by the kind of its first part. */
+/** Maps a kind of fix to the combined kind that does the same and also adds an agent. */
 export const WITH_AGENT: Readonly<Partial<Record<Deed, Deed>>> = {
   raiseLimit: 'raiseAndAdd',
   stopHolders: 'stopAndAdd',

@@ -14,7 +14,7 @@ export type AgentAvailability =
   | 'unlisted'
   | 'avoided'
 
-/** The cases of each cause that has several. */
+/** Possible values of `WhyFacts.how`, for each cause that has several variants. */
 interface Cases {
   NotDeployed: 'refused' | 'unheard' | 'deleted'
   SchedulerGone: 'ended' | 'removed' | 'restarting'
@@ -57,7 +57,7 @@ export type WhyFacts = Readonly<{
   /** The app that the deployment starts first. */
   app?: string
   task?: string
-  /** Of a link that is cut in one direction only. */
+  /** The broken direction of a link that is cut one way only. */
   direction?: 'toMaster' | 'fromMaster'
   /** What is known of an instance that does not serve; `ended`: its scheduler waits for a task that has ended. */
   check?: 'cutOff' | 'ended' | 'unseen' | 'fails' | 'silent'
@@ -115,14 +115,14 @@ export type WhyFacts = Readonly<{
   others?: string
   limit?: string
   used?: string
-  /** Held back for the guarantees of `others`. */
+  /** Amount that the allocator holds back for the quota guarantees of the roles in `others`. */
   kept?: string
   /** Roles without a framework, or frameworks without a scheduler, that hold room on the agent `leftOn`. */
   orphaned?: string
   abandoned?: string
   leftOn?: string
 
-  /** Of a refusal, or of the failure that caused the delay. */
+  /** Error message of the refused request, or of the task failure that caused the backoff. */
   message?: string
   /** Paths of the refused values, joined by spaces. */
   paths?: string

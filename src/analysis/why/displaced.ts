@@ -1,4 +1,4 @@
-/** The price of a fix: apps with fewer instances, and batch frameworks with fewer tasks, than in the unchanged run. */
+/** Finds the side effects (`Price`) of a fix: apps and batch frameworks with fewer tasks than in the unchanged run. */
 import { taskPoint } from '#derive/trace/seriesIndex.ts'
 import type { Fix } from '#model/questions.ts'
 import { ownerOfTaskId } from '#model/taskOwner.ts'
@@ -25,7 +25,7 @@ interface Holding {
   readonly launches: Map<string, number>
 }
 
-/** A framework and a BCS process may have the same name. */
+/** Key of an app or a batch framework. The prefix separates a framework from a BCS process of the same name. */
 export const ownerKey = (framework: string, app: string | null | undefined): string => app ?? `framework:${framework}`
 
 function* taskSeriesOf(trace: TraceStore, changedFromMs = 0) {
@@ -64,7 +64,7 @@ export interface Comparison {
 }
 
 export interface Price extends Pick<Fix, 'displaces' | 'displacesTasksOf'> {
-  /** Whether the change only wins an offer for which such an app of the same scheduler was waiting too. */
+  /** Whether the helped app merely wins an offer for which a displaced app of the same scheduler was waiting too. */
   readonly isRace: boolean
 }
 

@@ -14,7 +14,7 @@ import { samePrefix } from '#model/scenario/edit.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { candidates } from './changes/candidates.ts'
 import type { Case, Change } from './changes/case.ts'
-import { ANSWER_MS, answerTimes, lockedOut } from './changes/locked.ts'
+import { ANSWER_MS, answerTimes, actionsRefusedByLock } from './changes/locked.ts'
 import { sourceOfApp, sourceOfTasks } from './changes/source.ts'
 import { sourceOfPod } from './changes/pod.ts'
 import { inOrder } from './changes/order.ts'
@@ -33,11 +33,11 @@ const MAX_FIXES = 5
  * Minimum gain of a fix: less than one batch of the allocator is coincidence, and less than a tenth of the wait does
  * not count.
  */
-const WORTH_MS = 1000
-const WORTH_SHARE = 0.1
+const MIN_GAIN_MS = 1000
+const MIN_GAIN_SHARE = 0.1
 /** Maximum time to a launch without any change for which no fix is searched. */
 const SOON_MS = 6000
-/** Causes that a launch follows by itself; fixes are searched only if the wait continues. */
+/** Causes that usually end in a launch without help; fixes are searched only if the wait continues. */
 const ON_ITS_WAY: ReadonlySet<Why | null> = new Set(['OffersSuppressed', 'Pulling', 'Starting', 'NoOffers', null])
 
 interface Candidate {
@@ -74,7 +74,7 @@ function caseOf(document: ScenarioDocument, moment: TraceMoment, explanation: Ex
   const { framework, firstTask } = pending
   const { at } = moment
   const app = 'app' in explanation ? explanation.app : pending.point?.id
-  const refused = app ? lockedOut(document, moment) : []
+  const refused = app ? actionsRefusedByLock(document, moment) : []
   const ofPod = app && (!pending.point || podBehind(pending.point.app)) ? sourceOfPod(document, app, at, refused) : null
   const source = app
     ? (ofPod ?? sourceOfApp(document, app, at, refused))
@@ -85,14 +85,14 @@ function caseOf(document: ScenarioDocument, moment: TraceMoment, explanation: Ex
 }
 
 /** Test case of the app for which a deployment waits: the deployment continues once that app is helped. */
-function blocker({ document, moment, explanation }: Case): Case | null {
+function blockingCase({ document, moment, explanation }: Case): Case | null {
   const app = explanation.why === 'DeploymentWaits' ? explanation.facts['app'] : undefined
   return typeof app === 'string' && app !== '' ? caseOf(document, moment, explain(moment, { app })) : null
 }
 
-/** The earliest launch without a change at which one that launches at a time is still worth it. */
-function worthFrom(launchesAtMs: number, { since }: Baseline): number {
-  return Math.max(launchesAtMs + WORTH_MS, (launchesAtMs - since * WORTH_SHARE) / (1 - WORTH_SHARE))
+/** A change that launches at `launchesAtMs` is a fix only if the unchanged run launches no earlier than this time. */
+function minUnchangedLaunchMs(launchesAtMs: number, { since }: Baseline): number {
+  return Math.max(launchesAtMs + MIN_GAIN_MS, (launchesAtMs - since * MIN_GAIN_SHARE) / (1 - MIN_GAIN_SHARE))
 }
 
 const NOTHING: Remedies = { fixes: [], launchesAnywayAtMs: null, changesTried: 0 }
@@ -107,7 +107,7 @@ function goalOf(of: Case, budget: Budget): Goal {
     // An app that does not exist counts as wanted from the start.
     since: since ?? failures?.atMs ?? 0,
     at,
-    lastMs: at + budget.horizonMs + slownessMs(blocker(of) ?? of),
+    lastMs: at + budget.horizonMs + slownessMs(blockingCase(of) ?? of),
     lastsMs: lastsMs(of),
     stepMs: budget.stepMs,
   }
@@ -146,16 +146,16 @@ function* fixOf(plan: Plan, tried: Candidate, changed: Trial, unchanged: Trial):
   const { launchesAtMs } = changed
   if (launchesAtMs === null || isRefused(plan.of, changed)) return null
   const fromMs = samePrefix(plan.of.document, tried.document)
-  // What ran before the change acted is not its merit.
+  // A launch before the change took effect was not caused by the change.
   if (launchesAtMs < fromMs) return null
-  const worth = endsFailures ? 0 : worthFrom(launchesAtMs, plan.goal)
+  const worth = endsFailures ? 0 : minUnchangedLaunchMs(launchesAtMs, plan.goal)
   if (((yield* unchanged.lookTo(worth, () => unchanged.replay.events > MAX_EVENTS)) ?? Infinity) < worth) return null
   const comparison = comparisonOf(plan, tried.document, launchesAtMs)
   const { isRace, ...price } = yield* priceOf({ ...comparison, changed, unchanged })
   return isRace ? null : { change: operations, launchesAtMs, fromMs, ...price, does, facts, ...(also && { also }) }
 }
 
-/** The tasks of a scheduler that is gone are named as a price, but nobody wants them any more. */
+/** Whether the fix displaces batch tasks that are still wanted, unlike those of an abandoned framework. */
 const takesWantedTasks = ({ does, displacesTasksOf }: Fix): boolean =>
   displacesTasksOf.length > 0 && does !== 'removeAbandoned'
 
@@ -163,10 +163,10 @@ function* tryAll(plan: Plan, runs: TestRuns): Generator<Remedies | void, Remedie
   const { of, goal, tries, skipped } = plan
   const { meter } = runs
   const last = meter.events + MAX_EVENTS
-  const anyway = new Trial(runs.unchanged(), goal)
+  const unchangedTrial = new Trial(runs.unchanged(), goal)
   const isSpent = (): boolean => meter.events > last
   const isOnItsWay = ON_ITS_WAY.has(of.explanation.why) && of.explanation.facts.how !== 'aborts'
-  const soon = isOnItsWay ? yield* anyway.lookTo(goal.at + SOON_MS, isSpent) : null
+  const soon = isOnItsWay ? yield* unchangedTrial.lookTo(goal.at + SOON_MS, isSpent) : null
   if (soon !== null && (soon - goal.at <= SOON_MS || !of.explanation.waiting))
     return of.explanation.waiting ? { ...NOTHING, launchesAnywayAtMs: soon } : NOTHING
   const [harmless, costsTasks, costsApps]: [Fix[], Fix[], Fix[]] = [[], [], []]
@@ -179,7 +179,7 @@ function* tryAll(plan: Plan, runs: TestRuns): Generator<Remedies | void, Remedie
       changesSkipped += tries.length - k
       break
     }
-    if (tried.change.isLastResort && (yield* anyway.lookTo(Infinity, isSpent)) !== null) continue
+    if (tried.change.isLastResort && (yield* unchangedTrial.lookTo(Infinity, isSpent)) !== null) continue
     yield { fixes: found(), launchesAnywayAtMs: null, changesTried, changesPlanned: changesTried + tries.length - k }
     const replay = runs.changed(tried.document)
     if (!replay) continue
@@ -187,12 +187,12 @@ function* tryAll(plan: Plan, runs: TestRuns): Generator<Remedies | void, Remedie
     yield* trial.lookTo(Infinity, () => replay.events > MAX_EVENTS_OF_ONE)
     changesTried += 1
     failsAnyway = trial.relapse?.message ?? failsAnyway
-    const fix = yield* fixOf(plan, tried, trial, anyway)
+    const fix = yield* fixOf(plan, tried, trial, unchangedTrial)
     if (fix) (fix.displaces.length > 0 ? costsApps : takesWantedTasks(fix) ? costsTasks : harmless).push(fix)
   }
   const fixes = found()
   yield { fixes, launchesAnywayAtMs: null, changesTried, changesPlanned: changesTried }
-  const launchesAnywayAtMs = yield* anyway.lookTo(Infinity, isSpent)
+  const launchesAnywayAtMs = yield* unchangedTrial.lookTo(Infinity, isSpent)
   const isHopeless = fixes.length === 0 && launchesAnywayAtMs === null
   return {
     fixes,
@@ -204,7 +204,7 @@ function* tryAll(plan: Plan, runs: TestRuns): Generator<Remedies | void, Remedie
 }
 
 function planOf(of: Case, budget: Budget): Plan {
-  const helped = blocker(of) ?? of
+  const helped = blockingCase(of) ?? of
   const all = inOrder(candidates(helped))
   const possible = budget.fromMoment ? inOrder(all.flatMap((change) => asActions(helped, change) ?? [])) : all
   const chosen = possible.slice(0, budget.maxRuns)

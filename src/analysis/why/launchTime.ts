@@ -49,11 +49,11 @@ function mayHelp({ pending }: Baseline, served: Served | null): boolean {
  * The first millisecond, from `fromMs` on, of the improvement that holds at `helpsMs`. The scheduler's counts may have
  * been as high before, with instances on an agent that was cut off, so every change of a component is checked.
  */
-function beginning(run: Run, fromMs: number, helpsMs: number, isHelp: (at: number) => boolean): number {
+function improvementStart(run: Run, fromMs: number, helpsMs: number, isImprovedAt: (at: number) => boolean): number {
   const changes = historyOf(run).components.flatMap(({ steps }) => steps.map(({ atMs }) => atMs - 1))
   const before = [fromMs, ...changes.filter((ms) => ms > fromMs && ms < helpsMs).sort((a, b) => a - b)]
-  const last = before.findLastIndex((ms) => !isHelp(ms))
-  return last < 0 ? fromMs : firstNot(before[last] as number, before[last + 1] ?? helpsMs, (ms) => !isHelp(ms))
+  const last = before.findLastIndex((ms) => !isImprovedAt(ms))
+  return last < 0 ? fromMs : firstNot(before[last] as number, before[last + 1] ?? helpsMs, (ms) => !isImprovedAt(ms))
 }
 
 export function helpIn(run: Run, baseline: Baseline): (at: number) => boolean {
@@ -65,7 +65,7 @@ function appTime(run: Run, baseline: Baseline, app: string): number | null {
   const { since, at: asked } = baseline
   const { trace } = run
   const end = endOf(run)
-  const isHelp = helpIn(run, baseline)
+  const isImprovedAt = helpIn(run, baseline)
   const series = trace.series.get(appSeries(baseline.pending.framework, app))
   const ats = series?.ats ?? []
   const mayHelpAt = (k: number): boolean => series !== undefined && mayHelp(baseline, servedAt(trace, series, k))
@@ -84,8 +84,8 @@ function appTime(run: Run, baseline: Baseline, app: string): number | null {
     const later = Math.max(asked, start) + LASTS_MS
     const lastMs = (ats[k + 1] ?? end) - 1
     // A repaired link or agent helps without a point in the app's own series.
-    const helpsAt = lastMs < later ? undefined : [later, lastMs].find(isHelp)
-    if (helpsAt !== undefined) return beginning(run, start, helpsAt, isHelp)
+    const helpsAt = lastMs < later ? undefined : [later, lastMs].find(isImprovedAt)
+    if (helpsAt !== undefined) return improvementStart(run, start, helpsAt, isImprovedAt)
   }
   return null
 }
@@ -112,7 +112,7 @@ function taskTime(run: Run, baseline: Baseline): number | null {
   const { pending, since, at: asked } = baseline
   const steps = stepsOf(run, pending.framework)
   const end = endOf(run)
-  const isHelp = helpIn(run, baseline)
+  const isImprovedAt = helpIn(run, baseline)
   let running = 0
   let start: number | null = null
   let first: number | null = null
@@ -121,16 +121,17 @@ function taskTime(run: Run, baseline: Baseline): number | null {
     const until = steps[k + 1]?.[0] ?? end
     start = running > pending.serving ? (start ?? at) : null
     if (start === null || until < since) continue
-    if (first === null && isHelp(Math.max(start, since))) first = Math.max(start, since)
+    if (first === null && isImprovedAt(Math.max(start, since))) first = Math.max(start, since)
     const later = Math.max(asked, start) + LASTS_MS
-    if (until > later && isHelp(later)) return beginning(run, Math.max(start, since), later, isHelp)
+    if (until > later && isImprovedAt(later)) return improvementStart(run, Math.max(start, since), later, isImprovedAt)
   }
-  if (end <= asked || !isHelp(end)) return null
+  if (end <= asked || !isImprovedAt(end)) return null
   // The number of running tasks does not increase if a scheduler reconnects to its tasks; lost tasks are no longer
   // wanted.
   const now = pendingWorkloadOf({ ...run, ordinal: run.trace.count - 1, at: end }, baseline.subject)
   return (
-    first ?? ((now?.serving ?? 0) > 0 && now?.wanted === pending.wanted ? beginning(run, asked, end, isHelp) : null)
+    first ??
+    ((now?.serving ?? 0) > 0 && now?.wanted === pending.wanted ? improvementStart(run, asked, end, isImprovedAt) : null)
   )
 }
 

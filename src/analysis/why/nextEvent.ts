@@ -1,4 +1,4 @@
-/** Names the event that ended a cause: the timer from which the last records descend, or the end that the cause had. */
+/** For `next.ts`: names the event that ended a cause of waiting, such as a fired timer or an expired backoff. */
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { Diagnosis } from '#derive/why/explain.ts'
 import type { Next, NextEvent } from '#model/next.ts'

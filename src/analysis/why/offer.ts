@@ -14,7 +14,7 @@ function isGrantOf({ framework, role, agent }: Pick<Grant, 'framework' | 'role' 
   return (grant: Grant): boolean => grant.framework === framework && grant.role === role && grant.agent === agent
 }
 
-function found(trace: TraceStore, offer: string): { about: WhyOffer; allocation: AllocationRecord } | null {
+function findAllocation(trace: TraceStore, offer: string): { about: WhyOffer; allocation: AllocationRecord } | null {
   const series = trace.series.get(offerSeries(offer))
   const point = series ? (trace.pointBody(series, 0) as OfferPoint | null) : null
   if (!series || !point) return null
@@ -33,7 +33,7 @@ function found(trace: TraceStore, offer: string): { about: WhyOffer; allocation:
 
 /** Null if there is no such offer. */
 export function whyFramework(trace: TraceStore, offer: string): WhyFramework | null {
-  const known = found(trace, offer)
+  const known = findAllocation(trace, offer)
   if (!known) return null
   const { about, allocation } = known
   const passedOver = allocation.refusals
@@ -51,7 +51,7 @@ export function whyFramework(trace: TraceStore, offer: string): WhyFramework | n
 
 /** Null if there is no such offer. */
 export function whyAgent(trace: TraceStore, offer: string): WhyAgent | null {
-  const known = found(trace, offer)
+  const known = findAllocation(trace, offer)
   if (!known) return null
   const { about, allocation } = known
   const others = new Map<string, { agent: string; granted: string | null; reason: string | null }>()

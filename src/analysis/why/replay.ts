@@ -13,7 +13,7 @@ import type { Focus } from '#sim/kernel/definition.ts'
 import { Run, type Checkpoint } from '#sim/kernel/run.ts'
 import { startRun } from '#sim/simulate.ts'
 
-/** Work of all runs of a search together, and the restriction of their series. */
+/** Shared by all runs of a search: the count of simulated events, and the app to which series are restricted. */
 export interface Meter {
   events: number
   readonly focus: Focus | null
@@ -33,7 +33,7 @@ export interface TestRuns {
   changed(document: ScenarioDocument): Replay | null
 }
 
-/** A run and its trace, which grows by `take`. */
+/** A run and its trace, which grows with each `advance`. */
 export class Replay {
   readonly trace: TraceStore
   readonly scenario: Scenario
@@ -60,7 +60,7 @@ export class Replay {
     return new Replay(startRun(scenario, { bodies: false }), new TraceStore(), scenario, { events: 0, focus: null })
   }
 
-  /** A run up to a moment about which somebody asks, with all that it tells. */
+  /** Runs up to the time of the question, `atMs`, and records all series and message bodies. */
   static *upTo(document: ScenarioDocument, atMs: number, untilMs: number): Generator<void, Begun | null> {
     const replay = Replay.from(document, untilMs, { events: 0, focus: null }, true)
     if (!replay) return null
@@ -123,8 +123,8 @@ export function* replaysOf(
   focus: Focus | null = null,
 ): Generator<void, TestRuns | null> {
   const meter = { events: 0, focus }
-  const partings = new Set(changed.map((one) => Math.min(samePrefix(document, one), atMs)))
-  const times = [...partings].filter((time) => time > 0).sort((a, b) => a - b)
+  const divergenceTimes = new Set(changed.map((one) => Math.min(samePrefix(document, one), atMs)))
+  const times = [...divergenceTimes].filter((time) => time > 0).sort((a, b) => a - b)
   const reused = times.every((time) => time === atMs) ? begun : null
   const base = reused?.replay ?? Replay.from(document, untilMs, meter)
   if (!base) return null

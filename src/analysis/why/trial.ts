@@ -1,4 +1,4 @@
-/** One test run: finds the time from which more instances work, and stay up. */
+/** One test run of the search for fixes: finds the time from which more instances run and stay up. */
 import { appAt } from '#derive/trace/seriesIndex.ts'
 import { actsOn, takesDown } from '#model/actions/traits.ts'
 import type { Action } from '#model/scenario/types.ts'

@@ -22,13 +22,13 @@ export class ByteNames {
   /** Appends the string with an index; -1 stands for the unformatted empty text. Reserves the room itself. */
   put(to: ByteText, number: number): void {
     if (number < 0) return
-    const start = (this.starts[number] ?? 0) || this.made(number)
+    const start = (this.starts[number] ?? 0) || this.formatAndStore(number)
     const length = this.lengths[number] as number
     to.reserve(length)
     to.piece(this.out.bytes, start - 1, length)
   }
 
-  private made(number: number): number {
+  private formatAndStore(number: number): number {
     if (number >= this.starts.length) this.grow()
     const { out } = this
     const start = out.used

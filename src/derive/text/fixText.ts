@@ -1,4 +1,4 @@
-/** Labels of the changes that help, and what each of them costs. */
+/** Words a fix that `analysis/why` found for a waiting app: what it changes, when it acts, and who loses tasks. */
 import { FIXES_TEXTS } from '#content/locales/features/fixes.ts'
 import type { Params, Sentence } from '#content/locales/words.ts'
 import { DEEDS, type Fix, type FixFacts, type FixLabel, WITH_AGENT } from '#model/questions.ts'
@@ -10,9 +10,9 @@ function say(words: Naming, key: Key, params: Params = {}): string {
   return words.say(FIXES_TEXTS[words.lang][key], params)
 }
 
-/** An agent that is made for the app, with everything that it has. */
+/** Label of a fix that adds agents: their number, name, role and resources. */
 function agentText(words: Naming, { count = 1, name, role, what, disk, mb, port, resources }: FixFacts): string {
-  const all = [
+  const features = [
     what,
     disk && say(words, 'agent.disk', { disk, amount: roomText(words, `mem:${mb}`) }),
     port && say(words, 'agent.port', { port }),
@@ -22,7 +22,7 @@ function agentText(words: Naming, { count = 1, name, role, what, disk, mb, port,
     count,
     name: name ? say(words, 'agent.name', { name }) : '',
     role: role ? say(words, 'agent.role', { role }) : '',
-    all: words.series(all.filter(Boolean).map(String)),
+    all: words.series(features.filter(Boolean).map(String)),
   })
 }
 
@@ -32,18 +32,18 @@ function partText(words: Naming, { does, facts }: FixLabel): string {
   return words.say(texts[`fix.${does}.${facts['how']}`] ?? texts[`fix.${does}`] ?? does, placesOf(words, facts))
 }
 
-/** Names every part of a change. */
+/** The whole label of a fix. A combined kind such as `raiseAndAdd` is worded as its parts, joined by “and”. */
 export function fixText(words: Naming, { does, facts, also }: FixLabel): string {
-  const withoutAgent = DEEDS.find((deed) => WITH_AGENT[deed] === does)
-  // The name of a stored branch may lack the parts.
-  const more = also?.map((part) => partText(words, part)) ?? (withoutAgent ? [say(words, 'anotherAgent')] : [])
-  return more.reduce(
+  const firstKind = DEEDS.find((kind) => WITH_AGENT[kind] === does)
+  // A label restored from a saved branch may lack `also`; the added agent then gets a generic text.
+  const furtherParts = also?.map((part) => partText(words, part)) ?? (firstKind ? [say(words, 'anotherAgent')] : [])
+  return furtherParts.reduce(
     (one, other) => say(words, 'and', { one, other: other.charAt(0).toLowerCase() + other.slice(1) }),
-    partText(words, { does: withoutAgent ?? does, facts }),
+    partText(words, { does: firstKind ?? does, facts }),
   )
 }
 
-/** Whether a change acts at the moment of the question, `atMs`, or rewrites the past. */
+/** Says whether the fix applies at `atMs`, the time that the user asked about, or reruns from an earlier time. */
 export function timingText(words: Naming, { fromMs }: Fix, atMs: number): string {
   if (fromMs >= Math.floor(atMs)) return say(words, 'now')
   return fromMs === 0 ? say(words, 'fromStart') : say(words, 'replays', { from: words.number(fromMs / 1000, 1) })
@@ -53,7 +53,7 @@ export function launchText(words: Naming, { launchesAtMs }: Fix, atMs: number): 
   return say(words, launchesAtMs < atMs ? 'wouldHaveRun' : 'runs', { at: words.number(launchesAtMs / 1000, 1) })
 }
 
-/** Null if no other app or framework pays for the change. */
+/** Names the apps and frameworks that lose tasks because of the fix; null if there are none. */
 export function displacesText(words: Naming, fix: Fix): string | null {
   const texts = (['displaces', 'displacesTasksOf'] as const)
     .filter((key) => fix[key].length > 0)
@@ -61,7 +61,7 @@ export function displacesText(words: Naming, fix: Fix): string | null {
   return texts.length === 0 ? null : clauses(words, texts)
 }
 
-/** Joins what is said about one change. */
+/** Joins the non-null texts about one fix into a sentence. At least one text must be non-null. */
 export function clauses(words: Naming, texts: readonly (string | null)[]): string {
   return texts.filter((text) => text !== null).reduce((one, other) => say(words, 'clauses', { one, other }))
 }

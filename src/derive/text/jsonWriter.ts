@@ -25,7 +25,7 @@ const EMPTY = new Phrase('""')
 const HASH = 35
 const QUOTE = 34
 const COMMA = 44
-const END = 125
+const CLOSING_BRACE = 125
 const LINE_END = 10
 /** Room for the fixed texts and numbers of a line, without names and body. */
 const RESERVED_BYTES = 256
@@ -68,7 +68,7 @@ export class JsonWriter {
       this.orNull(trace.cause[i] as number)
       this.keys(chunk, type, i)
       out.reserve(2)
-      out.byte(END)
+      out.byte(CLOSING_BRACE)
     }
     out.reserve(1)
     out.byte(LINE_END)
@@ -76,7 +76,7 @@ export class JsonWriter {
 
   private keys(chunk: TraceChunk, type: number, i: number): void {
     if (type === RECORD.sent) this.sent(chunk, i)
-    else if (type === RECORD.delivered) this.way(i, this.trace.link[i] as number)
+    else if (type === RECORD.delivered) this.messageHeader(i, this.trace.link[i] as number)
     else if (type === RECORD.state) this.state(i)
     else if (type === RECORD.timer) this.timer(i)
     else this.members(chunk, i - chunk.first)
@@ -84,7 +84,7 @@ export class JsonWriter {
 
   private sent(chunk: TraceChunk, i: number): void {
     const { out, trace } = this
-    this.way(i, i)
+    this.messageHeader(i, i)
     ARRIVES.put(out)
     this.orNull(trace.due[i] as number)
     DEPTH.put(out)
@@ -111,7 +111,7 @@ export class JsonWriter {
     this.copy(chunk, start + 1, end - 1)
   }
 
-  private way(i: number, sent: number): void {
+  private messageHeader(i: number, sent: number): void {
     const { out, trace, names } = this
     ID.put(out)
     this.inner.put(out, trace.from[sent] as number)

@@ -15,10 +15,10 @@ export interface LineOptions {
 
 const BLANKS = new Phrase('  ')
 const TIME = new Phrase(' ms  ')
-const GOES = new Phrase(' -> ')
-const COMES = new Phrase(' >> ')
+const ARROW = new Phrase(' -> ')
+const DELIVERED_ARROW = new Phrase(' >> ')
 const OF = new Phrase(': ')
-const NOWHERE = new Phrase(NONE)
+const NO_STATE = new Phrase(NONE)
 const ON = new Phrase('  on ')
 const HAS_TIMER = new Phrase(': timer ')
 const WHATS = TIMER_WHATS.map((what) => new Phrase(` ${what}, due `))
@@ -58,23 +58,23 @@ export class LineWriter {
     }
     out.number(trace.at[i] as number, widths.at)
     TIME.put(out)
-    if (!this.hot(trace, i)) out.text(escapeControls(recordLine(trace, i, widths, this.stepText).trimEnd()))
+    if (!this.writeFast(trace, i)) out.text(escapeControls(recordLine(trace, i, widths, this.stepText).trimEnd()))
     out.reserve(1)
     out.byte(LINE_END)
   }
 
   /** Fast path for most records whose line does not end in a space. Returns false if nothing was written. */
-  private hot(trace: Readable, i: number): boolean {
+  private writeFast(trace: Readable, i: number): boolean {
     const name = trace.name[i] as number
-    if (name < 0 || !endsWell(this.strings[name] as string)) return false
+    if (name < 0 || !needsNoTrim(this.strings[name] as string)) return false
     switch (trace.type[i]) {
       case RECORD.sent:
         if (Number.isNaN(trace.due[i])) return false
-        this.way(trace, i, GOES, name)
+        this.message(trace, i, ARROW, name)
         if (trace.stepOf(i) !== 0) this.step(trace.stepOf(i))
         return true
       case RECORD.delivered:
-        this.way(trace, i, COMES, name)
+        this.message(trace, i, DELIVERED_ARROW, name)
         return true
       case RECORD.state:
         this.change(trace, i, name)
@@ -88,7 +88,7 @@ export class LineWriter {
     }
   }
 
-  private way(trace: Readable, i: number, arrow: Phrase, name: number): void {
+  private message(trace: Readable, i: number, arrow: Phrase, name: number): void {
     const { out } = this
     this.senders.put(out, trace.from[i] as number)
     arrow.put(out)
@@ -106,14 +106,14 @@ export class LineWriter {
     names.put(out, trace.from[i] as number)
     OF.put(out)
     this.state(trace.link[i] as number)
-    GOES.put(out)
+    ARROW.put(out)
     this.state(trace.to[i] as number)
     ON.put(out)
     names.put(out, name)
   }
 
   private state(number: number): void {
-    if (number < 0 || this.strings[number] === '') NOWHERE.put(this.out)
+    if (number < 0 || this.strings[number] === '') NO_STATE.put(this.out)
     else this.names.put(this.out, number)
   }
 
@@ -130,7 +130,7 @@ export class LineWriter {
 }
 
 /** Whether a text is not empty and does not end in a space. */
-function endsWell(text: string): boolean {
+function needsNoTrim(text: string): boolean {
   return text !== '' && text.charCodeAt(text.length - 1) !== 32
 }
 

@@ -4,7 +4,7 @@ import type { Next } from '#model/next.ts'
 import type { Remedies } from '#model/questions.ts'
 import { frameworkName, type Naming, whyText } from './whyText.ts'
 
-/** Launches this close together are told as one. */
+/** Two times this close together are reported as the same launch. */
 const SAME_MS = 100
 
 /** The time at which more instances run in the scenario as it is, unless `next` already tells it. */

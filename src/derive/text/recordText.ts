@@ -22,12 +22,12 @@ export function recordLine(trace: Readable, i: number, widths: Widths, stepText:
   switch (trace.typeOf(i)) {
     case 'sent': {
       const step = trace.stepOf(i)
-      return `${way(from, '->', to, widths)}  ${name}${step === 0 ? '' : `  ${stepText(step)}`}${Number.isNaN(due) ? '  lost' : ''}`
+      return `${routeText(from, '->', to, widths)}  ${name}${step === 0 ? '' : `  ${stepText(step)}`}${Number.isNaN(due) ? '  lost' : ''}`
     }
     case 'delivered':
-      return `${way(from, '>>', to, widths)}  ${name}`
+      return `${routeText(from, '>>', to, widths)}  ${name}`
     case 'lost':
-      return `${way(from, '-x', to, widths)}  ${name}  ${bodyOf<{ why: string }>(trace, i).why}`
+      return `${routeText(from, '-x', to, widths)}  ${name}  ${bodyOf<{ why: string }>(trace, i).why}`
     case 'state':
       return `${from}: ${trace.text(trace.link[i] as number) || NONE} -> ${to || NONE}  on ${name}`
     case 'allocation':
@@ -54,7 +54,7 @@ function bodyOf<T>(trace: Readable, i: number): T {
   return JSON.parse(trace.bodyText(i)) as T
 }
 
-function way(from: string, arrow: string, to: string, widths: Widths): string {
+function routeText(from: string, arrow: string, to: string, widths: Widths): string {
   return `${from.padEnd(widths.from)} ${arrow} ${to.padEnd(widths.to)}`
 }
 
@@ -66,8 +66,8 @@ const GRANT =
 /** Parses the grants from the text: parsing ten thousand of them as objects takes five times as long. */
 function allocationText(json: string): string {
   const first = json.indexOf(GRANTS) + GRANTS.length
-  const given: string[] = []
-  const addGrant = grantWriter(given)
+  const grantTexts: string[] = []
+  const addGrant = grantWriter(grantTexts)
   let end = first
   GRANT.lastIndex = first
   for (let match = GRANT.exec(json); match; match = GRANT.exec(json)) {
@@ -80,12 +80,14 @@ function allocationText(json: string): string {
   for (const { reason } of rest.refusals) reasons.set(reason, (reasons.get(reason) ?? 0) + 1)
   if (rest.refusalsOmitted > 0) reasons.set('omitted', rest.refusalsOmitted)
   const refused = [...reasons].map(([reason, count]) => `${reason} × ${count}`)
-  const what = [...(given.length > 0 ? given : ['nothing granted']), ...refused].join(', ')
+  const what = [...(grantTexts.length > 0 ? grantTexts : ['nothing granted']), ...refused].join(', ')
   return `allocation ${rest.run}, ${rest.trigger}: ${what}`
 }
 
 /** Caches the text of resources: equal agents are granted equal amounts. */
-function grantWriter(given: string[]): (framework: string, role: string, agent: string, resources: string) => void {
+function grantWriter(
+  grantTexts: string[],
+): (framework: string, role: string, agent: string, resources: string) => void {
   let newest = ''
   let short = ''
   return (framework, role, agent, resources) => {
@@ -93,7 +95,7 @@ function grantWriter(given: string[]): (framework: string, role: string, agent: 
       newest = resources
       short = shortResources(resources)
     }
-    given.push(`${framework}[${role}] ${agent} ${short}`)
+    grantTexts.push(`${framework}[${role}] ${agent} ${short}`)
   }
 }
 

@@ -39,7 +39,7 @@ const BLOCK = 4096
  */
 export const FITTED = 20_000
 /** Minimum widths of numbers for a longer run: for the longest possible run, and for 16 virtual minutes. */
-const LONG = { ordinal: 7, at: 6 } as const
+const LONG_RUN_WIDTHS = { ordinal: 7, at: 6 } as const
 
 /** Prints a run chunk by chunk while it is computed, so that a large one is never stored completely. */
 export class TextLog {
@@ -66,7 +66,7 @@ export class TextLog {
     this.text.measure(piece, piece.first, Math.min(piece.count, FITTED - this.count))
     this.pending.push(piece)
     this.count += piece.count
-    if (this.count > FITTED) yield* this.flushPending(LONG)
+    if (this.count > FITTED) yield* this.flushPending(LONG_RUN_WIDTHS)
   }
 
   /** Yields the remaining lines at the end of the run. */
@@ -92,7 +92,7 @@ export class TextLog {
 }
 
 /** Maximum column width; longer names do not widen the column. */
-const WIDEST = 28
+const MAX_NAME_WIDTH = 28
 
 /** Selected records, and their column widths. */
 class RecordSelection {
@@ -133,8 +133,8 @@ class RecordSelection {
     const widths: Widths = {
       ordinal: String(this.last).length,
       at: Math.max(1, String(this.at).length),
-      from: Math.min(WIDEST, this.from),
-      to: Math.min(WIDEST, this.to),
+      from: Math.min(MAX_NAME_WIDTH, this.from),
+      to: Math.min(MAX_NAME_WIDTH, this.to),
       ...wider,
     }
     return new LineWriter(strings, widths, this.options)

@@ -1,4 +1,4 @@
-/** Texts of causes, with translated names and amounts. */
+/** Turns the diagnosed cause of a wait (`Why`, `WhyFacts`) into translated sentences. */
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import type { Params, Sentence, Words } from '#content/locales/words.ts'
 import type { Findings, FixFacts, Misfit, Why, WhyFacts } from '#model/questions.ts'
@@ -21,14 +21,14 @@ export function frameworkName(id: string): string {
   return id.replace(/^marathon(?=$|~)/, 'Marathon')
 }
 
-function sayer({ lang, say }: Formats): (key: string, params?: Params) => string {
+function translator({ lang, say }: Formats): (key: string, params?: Params) => string {
   const texts = WHY_TEXTS[lang] as Readonly<Record<string, Sentence>>
   return (key, params = {}) => say(texts[key] ?? key, params)
 }
 
 /** `cpus:2;mem:2048;ports:[…]` becomes `2 CPUs, 2 GB`. */
 export function roomText(words: Naming, resources: string): string {
-  const say = sayer(words)
+  const say = translator(words)
   const parts = resources.split(';').flatMap((part) => {
     const [, name, value] = /^(\w+)[^:]*:([\d.]+)$/.exec(part) ?? []
     return SCALARS.flatMap((one) => (one === name ? amountText(words, one, Number(value), { exact: true }) : []))
@@ -79,12 +79,12 @@ export function portsText(needed: string): { readonly port: string; readonly cou
 
 function portText(words: Naming, part: string, places: Params): string {
   const { port, count } = portsText(String(places['needed'] ?? ''))
-  return sayer(words)(port === '' ? `${part}.any` : part, { ...places, needed: port, count })
+  return translator(words)(port === '' ? `${part}.any` : part, { ...places, needed: port, count })
 }
 
 /** `cpus:2;mem:2048` becomes `2 CPUs and 2 GB together`. */
 export function togetherText(words: Naming, together: string): string {
-  const say = sayer(words)
+  const say = translator(words)
   const needs = together.split(';').map((part) => {
     const [name = '', mb] = part.split(':')
     if (name === 'mount' || name === 'path')
@@ -97,18 +97,18 @@ export function togetherText(words: Naming, together: string): string {
 /** Describes the agent that comes closest to fitting, if agents lack different things. */
 function nearText(words: Naming, near: string, places: Params): string {
   if (near === 'InsufficientPorts') return portText(words, 'near.InsufficientPorts', places)
-  if (near === 'InsufficientDisk' && 'disk' in places) return sayer(words)('near.InsufficientDisk.typed', places)
+  if (near === 'InsufficientDisk' && 'disk' in places) return translator(words)('near.InsufficientDisk.typed', places)
   const key = shortResource(near) ? 'near.Insufficient' : `near.${near}`
-  return sayer(words)(key in WHY_TEXTS.en ? key : `why.${near}`, places)
+  return translator(words)(key in WHY_TEXTS.en ? key : `why.${near}`, places)
 }
 
-/** Facts with a sentence of their own. Of those that say what takes the room, only the first is told. */
+/** Facts that add a sentence each. `OCCUPANTS` say who holds the resources; only the first one present is shown. */
 const OCCUPANTS = ['oldOn', 'orphaned', 'abandoned', 'reservedOn', 'busy'] as const
 const FURTHER_FACTS = ['unaccepted', 'excluded', 'unreachable', 'outdated', 'factor', 'gaveUp', 'reported'] as const
 
 /** A cause in sentences. `framework`: the waiting framework, used if the cause does not name another one. */
 export function whyText(words: Naming, why: Why, facts: WhyFacts, framework: string): string {
-  const say = sayer(words)
+  const say = translator(words)
   const resource = shortResource(facts.near ?? why)
   const places = placesOf(words, { framework, ...(resource && { resource }), ...facts })
   const has = (name: keyof WhyFacts): boolean => facts[name] !== undefined
@@ -136,7 +136,7 @@ export function whyText(words: Naming, why: Why, facts: WhyFacts, framework: str
 }
 
 function causeText(words: Naming, why: Why, facts: WhyFacts, places: Params): string {
-  const say = sayer(words)
+  const say = translator(words)
   const { how, near, needed = '', offered } = facts
   if (facts.disk !== undefined && near === undefined)
     return say('why.InsufficientDisk.typed', { ...places, size: roomText(words, `mem:${needed}`) })
@@ -157,20 +157,20 @@ function causeText(words: Naming, why: Why, facts: WhyFacts, places: Params): st
     facts.app && 'app',
     facts.agent && 'agent',
   ]
-  const special = cases.map((one) => `why.${why}.${one}`).find((key) => key in WHY_TEXTS.en)
+  const specificKey = cases.map((one) => `why.${why}.${one}`).find((key) => key in WHY_TEXTS.en)
   const instances = say('instances', { count: facts.count ?? 1 })
   const standing = how === 'volume' && facts.standing ? say(`standing.${facts.standing}`) : ''
-  return say(special ?? `why.${why}`, { count: 1, ...places, instances, standing })
+  return say(specificKey ?? `why.${why}`, { count: 1, ...places, instances, standing })
 }
 
-/** The facts for a cause that stands beside the failures, which quote Mesos' message themselves. */
+/** Drops `message` from the facts if there are failures, whose text already quotes Mesos' message. */
 export function withoutMessage({ facts, failures }: Pick<Findings, 'facts' | 'failures'>): WhyFacts {
   const { message: _message, ...others } = facts
   return failures ? others : facts
 }
 
 function obstacleText(words: Naming, { reason, needed = '', offered = '', disk }: Misfit): string {
-  const say = sayer(words)
+  const say = translator(words)
   const resource = shortResource(reason)
   if (disk !== undefined) return say('obstacle.InsufficientDisk.typed', { disk })
   if (resource !== undefined) return say('obstacle.Insufficient', placesOf(words, { resource, needed, offered }))
@@ -182,6 +182,6 @@ function obstacleText(words: Naming, { reason, needed = '', offered = '', disk }
 export function obstaclesText(words: Naming, { closest }: Pick<Findings, 'closest'>): string | null {
   if (!closest || closest.misfits.length < 2) return null
   const { agent, misfits } = closest
-  const all = misfits.map((misfit) => obstacleText(words, misfit)).join(sayer(words)('obstacles.and'))
-  return sayer(words)('obstacles', { agent, count: misfits.length, all })
+  const all = misfits.map((misfit) => obstacleText(words, misfit)).join(translator(words)('obstacles.and'))
+  return translator(words)('obstacles', { agent, count: misfits.length, all })
 }

@@ -17,10 +17,10 @@ import {
 } from './cluster.ts'
 import { longerTimeouts, repairLaunches } from './failures.ts'
 import { releaseLeftovers } from './leftovers.ts'
-import { forced } from './locked.ts'
-import { allObstacles, lowered, otherDemands } from './demands.ts'
+import { forceLockedChange } from './locked.ts'
+import { allObstacles, lowerDemands, otherDemands } from './demands.ts'
 import { moreMemory } from './memory.ts'
-import { accepted, anew, submitAgain } from './refused.ts'
+import { fixRefusedApp, restartAsNewFramework, submitAgain } from './refused.ts'
 import { repairs } from './repairs.ts'
 import { cancelUpgrade, otherChecks, SCHEDULER_CHANGES, withoutReadiness } from './scheduler.ts'
 
@@ -35,7 +35,7 @@ const CLUSTER_CHANGES: Readonly<Record<string, readonly ((of: Case) => readonly 
  * Causes for which an additional agent or a smaller demand does not help, because a quota or the scheduler itself
  * holds the instance back.
  */
-const NO_ROOM_NEEDED: ReadonlySet<string> = new Set(['Backoff', 'LaunchTokens', 'OffersSuppressed', 'QuotaLimit'])
+const NOT_ABOUT_CAPACITY: ReadonlySet<string> = new Set(['Backoff', 'LaunchTokens', 'OffersSuppressed', 'QuotaLimit'])
 
 /** Adds an agent and changes the checks, for an app that would not pass them on the new agent either. */
 function capacityWithoutChecks(of: Case): readonly Change[] {
@@ -44,7 +44,7 @@ function capacityWithoutChecks(of: Case): readonly Change[] {
 }
 
 /** Changes against failures that have happened, or that the launch in progress is heading for. */
-function cures(of: Case): readonly Change[] {
+function failureFixes(of: Case): readonly Change[] {
   const { failures } = of.explanation
   return [
     ...moreMemory(of),
@@ -57,14 +57,14 @@ function cures(of: Case): readonly Change[] {
 
 export function candidates(of: Case): readonly Change[] {
   const why = of.explanation.why ?? ''
-  if (why === 'NotDeployed') return of.explanation.facts['how'] === 'refused' ? accepted(of) : submitAgain(of)
+  if (why === 'NotDeployed') return of.explanation.facts['how'] === 'refused' ? fixRefusedApp(of) : submitAgain(of)
   const special = [...(SCHEDULER_CHANGES[why] ?? []), ...(CLUSTER_CHANGES[why] ?? [])].flatMap((changes) => changes(of))
   const isWaitingForOffer = of.pending.unmatched > 0
-  const candidate =
-    isWaitingForOffer && !NO_ROOM_NEEDED.has(why)
+  const capacityProposers =
+    isWaitingForOffer && !NOT_ABOUT_CAPACITY.has(why)
       ? [
           releaseLeftovers,
-          lowered,
+          lowerDemands,
           otherDemands,
           allObstacles,
           anotherAgent,
@@ -74,11 +74,11 @@ export function candidates(of: Case): readonly Change[] {
         ]
       : []
   return [
-    ...cures(of),
+    ...failureFixes(of),
     ...repairs(of),
-    ...anew(of),
-    ...forced(of),
+    ...restartAsNewFramework(of),
+    ...forceLockedChange(of),
     ...special,
-    ...candidate.flatMap((changes) => changes(of)),
+    ...capacityProposers.flatMap((changes) => changes(of)),
   ]
 }

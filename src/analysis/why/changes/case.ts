@@ -96,7 +96,7 @@ export function together(changes: readonly Change[]): Change {
   return { ...first, operations, size, ...(also.length === 0 ? {} : { also }) }
 }
 
-/** Index of the waiting framework in the document, and its keys. */
+/** The waiting framework in the document: its index, its entry as written (`said`), and its flags. */
 export function frameworkIn({ document, pending }: Case) {
   const index = document.frameworks.findIndex(({ id }) => id === pending.framework)
   const said = (document.frameworks[index] ?? {}) as Readonly<Record<string, unknown>>

@@ -8,12 +8,12 @@ import { formatMilli, quantities, resourcesOf } from '#model/resources.ts'
 import { SCALARS, type ScalarName, shortResource } from '#model/shortages.ts'
 import { type Case, type Change, change, type Path, removal, setting, together } from './case.ts'
 import type { AppSource } from './source.ts'
-import { containersOf, shrunk } from './pod.ts'
+import { containersOf, shrinkContainers } from './pod.ts'
 
 /** Minimum share of each resource that a program needs: it is slow with few CPUs, and killed with too little memory. */
 const MIN_SHARES: Readonly<Record<ScalarName, number>> = { cpus: 0.25, gpus: 0.25, mem: 0.5, disk: 0.5 }
 
-interface KeptVolume {
+interface PersistentVolume {
   /** Path of its key `persistent`. */
   readonly path: Path
   readonly size: number
@@ -21,7 +21,7 @@ interface KeptVolume {
 }
 
 /** Persistent volumes of a resident app, which take disk in addition to the app's own. */
-function volumesOf({ values, pathOf, podPath }: AppSource): readonly KeptVolume[] {
+function volumesOf({ values, pathOf, podPath }: AppSource): readonly PersistentVolume[] {
   const holder = podPath ? values : (values['container'] ?? {})
   const { volumes = [] } = holder as { volumes?: { persistent?: Partial<DiskNeed> }[] }
   return volumes.flatMap(({ persistent }, index) => {
@@ -41,33 +41,33 @@ function smallerVolume({ document }: Case, source: AppSource, missingMb: number)
 }
 
 /** Lowers the demand to the free resources of an agent; null if these are too few for the program. */
-function less(of: Case, source: AppSource, resources: string): Change | null {
+function reduceDemand(of: Case, source: AppSource, resources: string): Change | null {
   const free = quantities(resourcesOf(resources).filter(({ source }) => source === undefined))
   const { demand } = of.pending
   if (!demand || demand.disks.length > 0) return null
   const short = SCALARS.filter((name) => demand.scalars[name] > (free.get(name) ?? 0))
-  const there = (name: ScalarName): number => free.get(name) ?? 0
+  const freeMilli = (name: ScalarName): number => free.get(name) ?? 0
   if (short.length === 1 && short[0] === 'disk' && volumesOf(source).length > 0)
-    return smallerVolume(of, source, (demand.scalars.disk - there('disk')) / 1000)
-  if (short.length === 0 || short.some((name) => there(name) < demand.scalars[name] * MIN_SHARES[name])) return null
+    return smallerVolume(of, source, (demand.scalars.disk - freeMilli('disk')) / 1000)
+  if (short.length === 0 || short.some((name) => freeMilli(name) < demand.scalars[name] * MIN_SHARES[name])) return null
   const operations = short.flatMap((name) =>
     source.podPath
-      ? shrunk(of.document, source, name, (demand.scalars[name] - there(name)) / 1000)
-      : [setting(of.document, source.pathOf(name), there(name) / 1000)],
+      ? shrinkContainers(of.document, source, name, (demand.scalars[name] - freeMilli(name)) / 1000)
+      : [setting(of.document, source.pathOf(name), freeMilli(name) / 1000)],
   )
-  const size = short.reduce((sum, name) => sum + 1 - there(name) / demand.scalars[name], 0)
-  const asked = short.map((name) => `${name}:${formatMilli(there(name))}`).join(';')
+  const size = short.reduce((sum, name) => sum + 1 - freeMilli(name) / demand.scalars[name], 0)
+  const asked = short.map((name) => `${name}:${formatMilli(freeMilli(name))}`).join(';')
   return change(operations, 'ask', { resources: asked }, size)
 }
 
-export function lowered(of: Case): readonly Change[] {
+export function lowerDemands(of: Case): readonly Change[] {
   const { source, explanation } = of
   if (!source) return []
   const near = explanation.agents.filter(
     ({ standing, misfits }) =>
       standing === 'active' && misfits.length > 0 && misfits.every(({ reason }) => shortResource(reason)),
   )
-  return near.flatMap(({ free }) => less(of, source, free) ?? [])
+  return near.flatMap(({ free }) => reduceDemand(of, source, free) ?? [])
 }
 
 /** Moves volumes from path and mount disks to the root disk, without the keys that only those disks have. */
@@ -111,8 +111,10 @@ function drop(source: AppSource, key: string, does: Change['does']): readonly Ch
 
 /** Removes the port that an app gets by default. */
 function withoutPorts({ document }: Case, source: AppSource): readonly Change[] {
-  const says = ['ports', 'portDefinitions', 'container', 'containers', 'networks'].some((key) => key in source.values)
-  if (says) return []
+  const declaresPorts = ['ports', 'portDefinitions', 'container', 'containers', 'networks'].some(
+    (key) => key in source.values,
+  )
+  if (declaresPorts) return []
   return [change([setting(document, source.pathOf('portDefinitions'), [])], 'noPorts', {})]
 }
 
@@ -133,8 +135,10 @@ function correctConstraints({ document, moment, explanation }: Case, source: App
   const k = constraintsOf(source).findIndex((one) => one[0] === field && needed.includes(one.join(':')))
   const [, operator] = constraintsOf(source)[k] ?? []
   if (field === undefined || operator === undefined) return []
-  const roomy = new Set(explanation.agents.flatMap(({ agent, misfits }) => (misfits.length === 1 ? agent : [])))
-  const sites = agentsOf(moment).flatMap((spec) => (roomy.has(spec.id) ? siteOf(spec) : []))
+  const agentsWithCapacity = new Set(
+    explanation.agents.flatMap(({ agent, misfits }) => (misfits.length === 1 ? agent : [])),
+  )
+  const sites = agentsOf(moment).flatMap((spec) => (agentsWithCapacity.has(spec.id) ? siteOf(spec) : []))
   const path = [...source.pathOf('constraints'), k, source.podPath ? 'value' : 2]
   return valuesOf(field, sites, hostsAt(moment.scenario, moment.at))
     .slice(0, MAX_CORRECTIONS)
@@ -238,7 +242,7 @@ export function allObstacles(of: Case): readonly Change[] {
   const others = closest.misfits.filter((misfit) => !isScalar(misfit))
   const ordered = others.toSorted((a, b) => Number(b.reason === 'Region') - Number(a.reason === 'Region'))
   const removals = [
-    ...(closest.misfits.some(isScalar) ? [[less(of, source, closest.free) ?? []].flat()] : []),
+    ...(closest.misfits.some(isScalar) ? [[reduceDemand(of, source, closest.free) ?? []].flat()] : []),
     ...ordered.map((misfit) => removalOf(of, source, misfit)),
   ]
   const parts = removals.flat()

@@ -20,7 +20,7 @@ export function answerTimes(trace: TraceStore, status: string, ordinal: number):
 }
 
 /** Indexes of the refused changes among the document's actions. */
-export function lockedOut({ actions = [] }: ScenarioDocument, moment: TraceMoment): readonly number[] {
+export function actionsRefusedByLock({ actions = [] }: ScenarioDocument, moment: TraceMoment): readonly number[] {
   const times = answerTimes(moment.trace, '409', moment.ordinal)
   return actions.flatMap((action, index) => {
     const isRefused = times.some((at) => at >= action.atMs && at < action.atMs + ANSWER_MS)
@@ -29,9 +29,9 @@ export function lockedOut({ actions = [] }: ScenarioDocument, moment: TraceMomen
 }
 
 /** Sends the newest refused change of the app again, with `force`. */
-export function forced({ document, moment, pending }: Case): readonly Change[] {
+export function forceLockedChange({ document, moment, pending }: Case): readonly Change[] {
   const app = pending.point?.id
-  const index = lockedOut(document, moment).findLast((k) => {
+  const index = actionsRefusedByLock(document, moment).findLast((k) => {
     const action = document.actions?.[k] ?? {}
     const { app: own = podOfAction(action) ?? '' } = action as { readonly app?: string | { readonly id?: string } }
     return (typeof own === 'object' ? own.id : own) === app

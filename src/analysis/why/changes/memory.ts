@@ -62,7 +62,7 @@ function withMargin(mb: number): number {
   return Math.ceil((mb * MARGIN) / STEP_MB) * STEP_MB
 }
 
-function raised({ document }: Case, overuses: readonly Overuse[], round: (mb: number) => number): Change {
+function raiseMemory({ document }: Case, overuses: readonly Overuse[], round: (mb: number) => number): Change {
   const changes = overuses.map(({ container, usedMb, hasLimit, requestPath, limitsPath }): Change => {
     const mb = round(usedMb)
     const operation = setting(document, hasLimit ? [...limitsPath, 'mem'] : requestPath, mb)
@@ -89,11 +89,11 @@ function needingMore(of: Case, overuses: readonly Overuse[]): Case {
 export function moreMemory(of: Case): readonly Change[] {
   const overuses = overusesOf(of)
   if (overuses.length === 0) return []
-  const roomy = raised(of, overuses, withMargin)
-  const exact = raised(of, overuses, Math.ceil)
-  const elsewhere = anotherAgent(needingMore(of, overuses)).map((agent) => withAgent(roomy, agent))
+  const generous = raiseMemory(of, overuses, withMargin)
+  const exact = raiseMemory(of, overuses, Math.ceil)
+  const elsewhere = anotherAgent(needingMore(of, overuses)).map((agent) => withAgent(generous, agent))
   return [
-    roomy,
+    generous,
     { ...exact, size: 2, unless: 'moreMemory' },
     ...elsewhere.map((change): Change => ({ ...change, size: 3, unless: 'moreMemory' })),
   ]

@@ -1,4 +1,4 @@
-/** Where a pod's document has what changes need: most of it is in its containers. */
+/** Locates a pod's settings in the scenario document, so that fixes can patch pods as well as apps. */
 import type { Fields } from '#base/json.ts'
 import type { ScalarName } from '#model/shortages.ts'
 import { docAt, listAt, numberOf, textAt } from '#model/import/dump/values.ts'
@@ -63,7 +63,7 @@ export function amountOf({ values }: ContainerSource, name: ScalarName): number 
 }
 
 /** Takes `missing` from the containers, from each by its share. */
-export function shrunk(
+export function shrinkContainers(
   document: ScenarioDocument,
   source: AppSource,
   name: ScalarName,

@@ -30,7 +30,7 @@ export function submitAgain(of: Case): readonly Change[] {
  * Restarts a framework that the master has removed and therefore refuses: it returns with an empty store, and
  * without its apps.
  */
-export function anew(of: Case): readonly Change[] {
+export function restartAsNewFramework(of: Case): readonly Change[] {
   const { moment, pending, explanation } = of
   if (explanation.why !== 'SchedulerGone' || explanation.facts['how'] !== 'removed') return []
   const { framework, point } = pending
@@ -52,7 +52,7 @@ function ownRole(of: Case): readonly Change[] {
 }
 
 /** Removes the key that the refusal names, or enables the missing feature. */
-export function accepted(of: Case): readonly Change[] {
+export function fixRefusedApp(of: Case): readonly Change[] {
   const { explanation, source } = of
   const { message = '', paths = '' } = explanation.facts
   if (!source) return []

@@ -7,7 +7,7 @@ import { podBehind } from '#model/marathon/podDocument.ts'
 import { acting, actionChange, type Case, type Change, change, setting, together } from './case.ts'
 
 /** Heals the cut links, with the names of the action that cut them. */
-function healings(of: Case): readonly Change[] {
+function linkRepairs(of: Case): readonly Change[] {
   const { document, moment } = of
   const found = new Map<string, Change>()
   for (const action of document.actions ?? []) {
@@ -28,7 +28,7 @@ function registerAgain(of: Case): readonly Change[] {
   const { framework } = of.pending
   const spec = of.moment.scenario.frameworks.find(({ id }) => id === framework)
   const forgets = spec?.kind === 'batch' && spec.failoverTimeoutMs === 0 ? { forgets: true } : {}
-  const cuts = healings(of).flatMap(({ operations }) => operations)
+  const cuts = linkRepairs(of).flatMap(({ operations }) => operations)
   const crash = acting(of, { do: 'crashScheduler', framework })
   const restart = acting(of, { do: 'restartScheduler', framework, ...forgets }, 1000)
   const does = cuts.length > 0 ? 'healAndRestart' : 'restartScheduler'
@@ -47,7 +47,8 @@ function relaunches(of: Case): readonly Change[] {
   const { agent, how } = facts
   const { kind } = of.pending
   if (typeof agent !== 'string' || (how !== 'unheard' && how !== 'launching')) return []
-  const cuts = healings(of).flatMap(({ operations }) => operations)
+  const cuts = linkRepairs(of).flatMap(({ operations }) => operations)
+  // The state is '' while the agent's process is not running.
   const isUp = stateOf(of.moment, agent).state !== ''
   const crash = isUp ? [acting(of, { do: 'crashAgent', agent })] : []
   const restart = acting(of, { do: 'restartAgent', agent }, isUp ? 1000 : 0)
@@ -93,7 +94,7 @@ function agentRepairs(of: Case): readonly Change[] {
 }
 
 /** Restarts agents that were shut down; those marked gone cannot return. */
-function comebacks(of: Case): readonly Change[] {
+function agentRestarts(of: Case): readonly Change[] {
   const { moment, pending } = of
   if (pending.unmatched === 0) return []
   return agentsOf(moment).flatMap(({ id }) => {
@@ -124,14 +125,14 @@ export function repairs(of: Case): readonly Change[] {
     ...(scheduler ? [actionChange(of, 'restartScheduler', { do: 'restartScheduler', framework })] : []),
     ...(explanation.why === 'MasterGone' ? [actionChange(of, 'restartMaster', { do: 'restartMaster' })] : []),
   ]
-  const others = [...healings(of), ...agentRepairs(of)]
+  const others = [...linkRepairs(of), ...agentRepairs(of)]
   return [
     ...restarts,
     // With overlapping faults, the restart only uncovers the next one; without it, no repair removes the cause.
     ...others.map((other) => (restarts[0] ? together([restarts[0], other]) : other)),
     ...(explanation.why === 'MasterUnreachable' || isUnanswered ? registerAgain(of) : []),
     ...relaunches(of),
-    ...comebacks(of),
+    ...agentRestarts(of),
     ...daemonRestarts(of),
   ]
 }

@@ -163,11 +163,11 @@ export function otherChecks({ document, moment, source, pending }: Case): readon
   const startupMs = pending.point ? (behaviorOf(moment, pending.point).startupMs ?? 0) : 0
   // Half as much again as the start takes, in whole minutes.
   const seconds = Math.max(LONG_GRACE_S, Math.ceil((1.5 * startupMs) / 60_000) * 60)
-  const patient = checks.flatMap(({ gracePeriodSeconds = LONG_GRACE_S, path }) =>
+  const graceOperations = checks.flatMap(({ gracePeriodSeconds = LONG_GRACE_S, path }) =>
     gracePeriodSeconds < seconds ? [setting(document, [...path, 'gracePeriodSeconds'], seconds)] : [],
   )
   return [
-    ...(patient.length > 0 ? [change(patient, 'longerGrace', { app, ms: seconds * 1000 })] : []),
+    ...(graceOperations.length > 0 ? [change(graceOperations, 'longerGrace', { app, ms: seconds * 1000 })] : []),
     { ...change(paths.map(removal), 'dropHealthChecks', { app }, 2), isLastResort: true },
   ]
 }

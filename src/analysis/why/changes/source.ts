@@ -13,13 +13,13 @@ export interface AppSource {
   readonly podPath?: Path
 }
 
-interface Given {
+interface AppDefinition {
   readonly path: Path
   readonly own: Fields
 }
 
 /** Apps of a group document, including those of its subgroups. */
-function appsIn(group: Fields, path: Path, base: string, app: string): readonly Given[] {
+function appsIn(group: Fields, path: Path, base: string, app: string): readonly AppDefinition[] {
   const at = canonicalPath(String(group['id'] ?? '/'), base)
   const own = ((group['apps'] ?? []) as readonly Fields[]).flatMap((one, k) =>
     canonicalPath(String(one['id'] ?? ''), at) === app ? [{ path: [...path, 'apps', k], own: one }] : [],
@@ -30,7 +30,7 @@ function appsIn(group: Fields, path: Path, base: string, app: string): readonly 
   return [...own, ...inner]
 }
 
-function givenBy(action: Fields, index: number, app: string): readonly Given[] {
+function definitionsIn(action: Fields, index: number, app: string): readonly AppDefinition[] {
   const group = action['group'] as Fields | undefined
   if (group) return appsIn(group, ['actions', index, 'group'], '/', app)
   const own = action['app'] as Fields | undefined
@@ -54,22 +54,22 @@ export function sourceOfApp(
     )
   })
   const actions = (document.actions ?? []) as readonly Fields[]
-  const acted = actions.flatMap((action, index) =>
-    Number(action['atMs']) <= at && !refused.includes(index) ? givenBy(action, index, app) : [],
+  const fromActions = actions.flatMap((action, index) =>
+    Number(action['atMs']) <= at && !refused.includes(index) ? definitionsIn(action, index, app) : [],
   )
-  const lastNew = acted.findLastIndex(({ path }) => actions[Number(path[1])]?.['do'] !== 'updateApp')
-  const given = lastNew < 0 ? [...stored, ...acted] : acted.slice(lastNew)
-  const [first] = given
+  const lastNew = fromActions.findLastIndex(({ path }) => actions[Number(path[1])]?.['do'] !== 'updateApp')
+  const definitions = lastNew < 0 ? [...stored, ...fromActions] : fromActions.slice(lastNew)
+  const [first] = definitions
   if (!first) return null
-  const said = new Map<string, Path>()
+  const lastSetAt = new Map<string, Path>()
   const values: Record<string, unknown> = {}
-  for (const { path, own } of given)
+  for (const { path, own } of definitions)
     for (const [key, value] of Object.entries(own)) {
       if (key in values && sameJson(values[key], value)) continue
       values[key] = value
-      said.set(key, path)
+      lastSetAt.set(key, path)
     }
-  return { values, pathOf: (key) => [...(said.get(key) ?? first.path), key] }
+  return { values, pathOf: (key) => [...(lastSetAt.get(key) ?? first.path), key] }
 }
 
 /** The first tasks of a batch framework, by id, of which some are not launched. */

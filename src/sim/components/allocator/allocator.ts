@@ -14,7 +14,7 @@ import { allocationJson } from './json.ts'
 import { type AllocatorApi, AllocatorData, type FilterEntry } from './data.ts'
 import { ENTRY_CALLS, recover } from './calls.ts'
 import { allocatorMachine } from './machine.ts'
-import { endInverseFilter, generateInverseOffers, maintained } from './maintenance.ts'
+import { endInverseFilter, generateInverseOffers, agentsWithMaintenance } from './maintenance.ts'
 import { writeChangedSorters, writeSorters } from './sorters.ts'
 import { endFilter, nameOf, touch, touchAll, writeQuotas, writeShares } from './series.ts'
 
@@ -34,7 +34,7 @@ function batch(api: AllocatorApi): void {
 
 function run(api: AllocatorApi): void {
   const { data } = api
-  const agents = maintained(api)
+  const agents = agentsWithMaintenance(api)
   const plan = runAllocation(data.state, api.rng)
   if (plan) publish(api, plan)
   if (agents.length > 0) generateInverseOffers(api, agents)
@@ -61,20 +61,20 @@ function publish(api: AllocatorApi, plan: AllocationPlan): void {
 
 /** One callback per framework. Grants of both stages for the same role and agent are merged into one offer. */
 function callbacks(api: AllocatorApi, plan: AllocationPlan): OfferCallback[] {
-  const made: OfferCallback[] = []
+  const result: OfferCallback[] = []
   let frameworkId = ''
   let offers: GrantedOffer[] = []
   for (const { framework, agent, role, resources } of plan.grants) {
     if (framework !== frameworkId) {
       frameworkId = framework
       offers = []
-      made.push({ framework: nameOf(api, framework), frameworkId, offers })
+      result.push({ framework: nameOf(api, framework), frameworkId, offers })
     }
     const last = mergeable(offers, agent, role)
     if (last) last.resources = resourceText(addResources(resourcesIn(last.resources), resources))
     else offers.push({ agent, role, resources: resourceText(resources) })
   }
-  return made
+  return result
 }
 
 type GrantedOffer = { readonly agent: string; readonly role: string; resources: string }

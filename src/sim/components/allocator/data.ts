@@ -29,7 +29,7 @@ export interface FilterEntry extends SimEvent {
   number: number
 }
 
-/** Data shared by the filters of a framework in a role. Their names are `start`, the agent and `end`. */
+/** Data shared by the filters of a framework in a role. A filter's name is `start` + agent + `end`. */
 export interface FilterFamily {
   /** Framework id. */
   readonly framework: string

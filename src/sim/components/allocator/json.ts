@@ -21,16 +21,16 @@ const PIECE = 4096
 function grantsJson(grants: AllocationPlan['grants'], nameOf: (framework: string) => string): string[] {
   const pieces: string[] = []
   let text = ''
-  let who = ''
-  let what = ''
+  let prefix = ''
+  let suffix = ''
   let before: AllocationPlan['grants'][number] | null = null
   for (const grant of grants) {
     const { framework, role, agent, resources, stage } = grant
     if (framework !== before?.framework || role !== before.role)
-      who = `${front({ framework: nameOf(framework), role })},"agent":`
+      prefix = `${jsonWithoutEnd({ framework: nameOf(framework), role })},"agent":`
     if (resources !== before?.resources || stage !== before.stage)
-      what = `,${back({ resources: resourceText(resources), stage })}`
-    text += `${before === null ? '' : ','}${who}${quoted(agent)}${what}`
+      suffix = `,${jsonWithoutStart({ resources: resourceText(resources), stage })}`
+    text += `${before === null ? '' : ','}${prefix}${quoted(agent)}${suffix}`
     before = grant
     if (text.length < PIECE) continue
     pieces.push(text)
@@ -47,10 +47,10 @@ function quoted(name: string): string {
   return PLAIN.test(name) ? `"${name}"` : JSON.stringify(name)
 }
 
-function front(part: Pick<Grant, 'framework' | 'role'>): string {
+function jsonWithoutEnd(part: Pick<Grant, 'framework' | 'role'>): string {
   return JSON.stringify(part).slice(0, -1)
 }
 
-function back(part: Pick<Grant, 'resources' | 'stage'>): string {
+function jsonWithoutStart(part: Pick<Grant, 'resources' | 'stage'>): string {
   return JSON.stringify(part).slice(1)
 }

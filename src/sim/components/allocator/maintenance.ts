@@ -55,7 +55,7 @@ export function forgetInverseOffers(api: AllocatorApi, frameworkId: string): voi
 /**
  * Agents of the queued run with scheduled maintenance. Must be called before the run, which clears its list of agents.
  */
-export function maintained({ data }: AllocatorApi): readonly string[] {
+export function agentsWithMaintenance({ data }: AllocatorApi): readonly string[] {
   const { state, maintenance } = data
   if (maintenance.size === 0 || state.paused) return []
   return [...maintenance.keys()].filter((agent) => state.agents.candidate[state.agents.index.get(agent) ?? -1] === 1)

@@ -160,12 +160,12 @@ function filtersOf({ data: { filters } }: AllocatorApi, frameworkId: string): Wi
 /** Removes an expired filter. */
 export function endFilter(api: AllocatorApi, entry: FilterEntry): void {
   if (entry.number < 0) return
-  leave(api, filtersOf(api, entry.framework), entry)
+  unregisterFilter(api, filtersOf(api, entry.framework), entry)
   expireFilter(api.data.state, entry.id)
   api.point(entry.series, 0)
 }
 
-function leave({ data }: AllocatorApi, own: Window<FilterEntry>, entry: FilterEntry): void {
+function unregisterFilter({ data }: AllocatorApi, own: Window<FilterEntry>, entry: FilterEntry): void {
   removeFrom(own, entry.number)
   entry.number = -1
   data.lasting[entry.series] = 0
@@ -180,7 +180,7 @@ export function dropFilters(api: AllocatorApi, frameworkId: string, isDropped: (
   if (!own) return
   for (const entry of valuesIn(own)) {
     if (!isDropped(entry)) continue
-    leave(api, own, entry)
+    unregisterFilter(api, own, entry)
     if (entry.timer) api.bulk.cancel(entry.timer)
     api.point(entry.series, 0)
   }

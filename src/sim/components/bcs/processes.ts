@@ -1,4 +1,4 @@
-/** The processes of BCS. They name their components by kind, so that only a run with BCS has to load those. */
+/** Start plans of the BCS daemons and registry. Components are named, not imported, so only BCS runs load them. */
 import type { Scenario } from '#model/scenario/types.ts'
 import type { ProcessPlan } from '../../kernel/definition.ts'
 import type { DaemonInput } from './daemon/daemon.ts'

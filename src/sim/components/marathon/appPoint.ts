@@ -186,10 +186,10 @@ function excludedByBugs(data: MarathonData, app: string): Pick<AppPoint, 'exclud
   return unmet.length === 0 ? {} : { excluded: Object.fromEntries(unmet) }
 }
 
-function firstOf<T>(values: Iterable<T>, most: number): readonly T[] {
+function firstOf<T>(values: Iterable<T>, limit: number): readonly T[] {
   const first: T[] = []
   for (const value of values) {
-    if (first.length === most) break
+    if (first.length === limit) break
     first.push(value)
   }
   return first
@@ -258,7 +258,7 @@ export function touchByTokens(data: MarathonData): void {
   for (const { app, scheduled } of data.launchers.values()) if (scheduled.size > 0) data.touched.add(app)
 }
 
-/** A focus on all points of an app includes the apps that are being deployed, for which it may wait. */
+/** Whether an app's series is recorded. `focus.serving < 0` adds deploying apps, which may block the focused one. */
 function isInFocus({ focus, data }: MarathonApi, id: string): boolean {
   return focus === null || focus.app === id || (focus.serving < 0 && isInDeployment(data, id))
 }

@@ -18,7 +18,7 @@ import { answer, answerDeployment, appInPath, isForced, refuse, type Request } f
 import { recount } from './launcher.ts'
 
 /** Answers 404 for a missing app. Marathon looks for the app during the change, so a failed change is published too. */
-function missing(api: MarathonApi, request: Request, app: string): void {
+function refuseMissingApp(api: MarathonApi, request: Request, app: string): void {
   const change = { request, group: parentGroup(app), version: nextVersion(api) }
   refuseChange(api, change, { status: 404, message: `App '${app}' does not exist` })
 }
@@ -72,7 +72,7 @@ function deployApp(
 export function patchApp(api: MarathonApi, request: Request): void {
   const id = canonicalPath(appInPath(request, '/v2/apps'))
   if (appSpec(api.data.store, id)) putApp(api, request)
-  else missing(api, request, id)
+  else refuseMissingApp(api, request, id)
 }
 
 /**
@@ -91,7 +91,7 @@ function rollBack(api: MarathonApi, request: Request, before: RunSpec, wanted: s
   const at = Date.parse(wanted)
   const then = api.data.store.versions.get(id)?.find((one) => Date.parse(formatIso(one.version)) === at)
   if (then) deployApp(api, request, before, then.app, true)
-  else missing(api, request, id)
+  else refuseMissingApp(api, request, id)
 }
 
 export function putApp(api: MarathonApi, request: Request): void {
@@ -111,7 +111,7 @@ export function putApp(api: MarathonApi, request: Request): void {
 export function restartApp(api: MarathonApi, request: Request): void {
   const id = canonicalPath(appInPath(request, '/v2/apps', '/restart'))
   const before = appSpec(api.data.store, id)
-  if (!before) return missing(api, request, id)
+  if (!before) return refuseMissingApp(api, request, id)
   const version = nextVersion(api)
   deploy(api, { request, ...onlyApp({ ...before, version, configVersion: version }), version })
 }
@@ -119,7 +119,7 @@ export function restartApp(api: MarathonApi, request: Request): void {
 /** Deletes an app. Unlike other requests it overrides a running deployment unless `force` is false. */
 export function deleteApp(api: MarathonApi, request: Request): void {
   const id = canonicalPath(appInPath(request, '/v2/apps'))
-  if (!appSpec(api.data.store, id)) return missing(api, request, id)
+  if (!appSpec(api.data.store, id)) return refuseMissingApp(api, request, id)
   deploy(api, { request, ...withoutApp(id), version: nextVersion(api), force: isForced(request, true) })
 }
 
@@ -135,7 +135,7 @@ export function withoutVictims(app: App, victims: readonly InstanceRecord[]): Ap
 /** Reduces the number of instances by the number of victims, which are killed first. */
 export function scaleBy(api: MarathonApi, request: Request, id: string, victims: readonly InstanceRecord[]): void {
   const before = appSpec(api.data.store, id)
-  if (!before) return missing(api, request, id)
+  if (!before) return refuseMissingApp(api, request, id)
   const version = nextVersion(api)
   const app = withoutVictims(before.app, victims)
   const sentenced = victims.map((victim) => victim.id)

@@ -8,7 +8,7 @@ const NS = 1e9
 /** Interval of the removal of expired delays (`cleanup`). Source: RateLimiterActor.scala. */
 export const DELAY_CLEANUP_MS = 10_000
 
-const ADDS: ReadonlySet<string> = new Set(['Failed', 'Error', 'Dropped', 'Gone', 'Finished'])
+const DELAYING_CONDITIONS: ReadonlySet<string> = new Set(['Failed', 'Error', 'Dropped', 'Gone', 'Finished'])
 /** Conditions of an instance that makes progress. Source: NotifyRateLimiterStepImpl.scala, advanceWorthy. */
 export const ADVANCES: ReadonlySet<string> = new Set(['Provisioned', 'Staging', 'Starting', 'Running'])
 
@@ -63,7 +63,7 @@ export function noteCondition(api: MarathonApi, { condition, spec }: InstanceRec
   const { data } = api
   const drained = reason === 'REASON_SLAVE_DRAINING' && (condition === 'Killed' || condition === 'Gone')
   if (drained) dropDelay(data, spec)
-  else if (ADDS.has(condition)) addDelay(data, spec, api.now)
+  else if (DELAYING_CONDITIONS.has(condition)) addDelay(data, spec, api.now)
   else if (ADVANCES.has(condition)) {
     const delay = delayOf(data, spec)
     if (delay) delay.reference = api.now

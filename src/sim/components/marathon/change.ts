@@ -58,17 +58,17 @@ const LOCKED =
   'App is locked by one or more deployments. Override with the option ' +
   `'?force=true'. View details at '/v2/deployments/<DEPLOYMENT_ID>'.`
 
-function tooMany(most: number): string {
+function tooMany(limit: number): string {
   return (
-    `Max number (${most}) of running deployments is achieved. Wait for existing deployments to complete or cancel one` +
+    `Max number (${limit}) of running deployments is achieved. Wait for existing deployments to complete or cancel one` +
     'using force=true parameter. You can increase max deployment number by using --max_running_deployments parameter ' +
     'but be advised that this can have negative effects on the performance.'
   )
 }
 
 function limitRefusal({ spec, store }: MarathonData): Refusal | null {
-  const most = spec.flags.maxRunningDeployments
-  return store.deployments.size >= most ? { status: 403, message: tooMany(most) } : null
+  const limit = spec.flags.maxRunningDeployments
+  return store.deployments.size >= limit ? { status: 403, message: tooMany(limit) } : null
 }
 
 /** Returns whether the change can be deployed now. With `force`, cancels running deployments of the same apps. */

@@ -138,7 +138,7 @@ export interface ActionEntry {
   readonly old: Set<string>
   /** Ids of old instances in kill order; only in a replacement. */
   readonly toKill: string[]
-  /** Number of instances to start; `started`: number started so far. */
+  /** Number of instances to start (in a replacement: the maximum capacity); `started`: number started so far. */
   toStart: number
   started: number
   /** Ids of new instances that are healthy and ready. */
@@ -170,7 +170,7 @@ export class MarathonData {
   readonly mastersRegion: string | null
   driver = ''
   store: MarathonStore
-  /** Waiting instances that may be launched. An offer is step 5 if there are any, else step 2. */
+  /** Number of launchable instances. The trace labels an offer as step 5 if there are any, else as step 2. */
   pending = 0
   /** Clients with an open event stream. */
   readonly streams: string[] = []

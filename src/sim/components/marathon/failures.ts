@@ -85,7 +85,7 @@ function historyOf({ store }: MarathonData, app: string): AppFailures | null {
   return history && history.configVersion === store.apps.get(app)?.configVersion ? history.failures : null
 }
 
-/** Failures of the app's current configuration. A single task that finished is none. */
+/** Failures of the app's current configuration. A single task that finished early does not count. */
 export function failuresOf(data: MarathonData, app: string): AppFailures | null {
   const failures = historyOf(data, app)
   return failures?.kind === 'finished' && failures.count === 1 ? null : failures

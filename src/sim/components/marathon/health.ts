@@ -144,7 +144,7 @@ function instanceWith(api: MarathonApi, task: string): InstanceRecord | undefine
 }
 
 /** Records a result. `cause`: reason of the failure, or null for a success. */
-function take(api: MarathonApi, task: string, cause: string | null): void {
+function recordProbeResult(api: MarathonApi, task: string, cause: string | null): void {
   const entry = entryOf(api)
   const instance = instanceWith(api, task)
   if (!entry || !instance) return
@@ -184,11 +184,11 @@ export const HEALTH_EFFECTS = {
     const [newest] = open.sort((a, b) => Number(api.dueAt(b)) - Number(api.dueAt(a)))
     if (newest === undefined) return
     api.cancel(newest)
-    take(api, task, CAUSES[event['status'] as string] ?? null)
+    recordProbeResult(api, task, CAUSES[event['status'] as string] ?? null)
   },
   noteTimeout: (api: MarathonApi, event: SimEvent) => {
     const task = event['task'] as string
-    take(api, task, timeoutText(entryOf(api)?.check, instanceWith(api, task)))
+    recordProbeResult(api, task, timeoutText(entryOf(api)?.check, instanceWith(api, task)))
   },
 }
 

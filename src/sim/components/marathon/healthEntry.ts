@@ -71,8 +71,8 @@ export function noteResult(api: MarathonApi, instance: InstanceRecord, result: H
         taskId: instance.id,
         healthCheck: writeHealthCheck(check),
       })
-    const { maxConsecutiveFailures: most } = check
-    const isTooMany = !isMesosLevel(check) && most > 0 && health.failures >= most
+    const { maxConsecutiveFailures: limit } = check
+    const isTooMany = !isMesosLevel(check) && limit > 0 && health.failures >= limit
     if (isTooMany) kill = { cause: health.lastFailureCause, at: health.lastFailure }
     health.failures += 1
     health.lastFailure = now

@@ -110,12 +110,12 @@ export function changed(api: MarathonApi, event: SimEvent): void {
   afterChange(api, instance, before, status)
 }
 
-const UNBORN: ReadonlySet<string> = new Set(['Provisioned', 'Staging', 'Starting'])
+const LAUNCHING: ReadonlySet<string> = new Set(['Provisioned', 'Staging', 'Starting'])
 
 /** Updates the sets of instances that the leader's periodic checks process. */
 function noteWatched({ data, now }: MarathonApi, instance: InstanceRecord, status?: TaskStatus): void {
   const { id, condition } = instance
-  if (UNBORN.has(condition)) data.unborn.add(id)
+  if (LAUNCHING.has(condition)) data.unborn.add(id)
   else data.unborn.delete(id)
   const lost = condition === 'Unreachable' || condition === 'UnreachableInactive'
   instance.lostSince = lost ? (instance.lostSince ?? unreachableSince(status, now)) : null

@@ -53,13 +53,13 @@ function killById(api: MarathonApi, task: string): void {
 
 function issueKills(api: MarathonApi): void {
   const { data } = api
-  let room = data.spec.flags.killChunkSize
-  for (const issued of data.kills.values()) if (issued) room -= 1
+  let freeSlots = data.spec.flags.killChunkSize
+  for (const issued of data.kills.values()) if (issued) freeSlots -= 1
   for (const [task, issued] of data.kills) {
-    if (room <= 0) return
+    if (freeSlots <= 0) return
     if (issued) continue
     data.kills.set(task, true)
-    room -= 1
+    freeSlots -= 1
     api.step(machineOf(data, task), { type: 'issue' })
   }
 }

@@ -168,19 +168,19 @@ export function marathonWith(code: PodCode | null): Definition {
 export const INSTANCE_EFFECTS = { changed, provision }
 
 /** Defines a kind of child machine, which shares Marathon's data. */
-function ofData(kind: string, machine: Definition['machine'], effects: MarathonEffects): Definition {
+function childMachine(kind: string, machine: Definition['machine'], effects: MarathonEffects): Definition {
   return defineComponent<MarathonApi>({ kind: `marathon/${kind}`, machine, effects: settling(effects) })
 }
 
 export const MARATHON_DEFINITIONS: readonly Definition[] = [
   marathonWith(null),
-  ofData('instance', instanceChart, INSTANCE_EFFECTS),
-  ofData('launcher', launcherChart, LAUNCHER_EFFECTS),
-  ofData('deployment', deploymentChart, DEPLOYMENT_EFFECTS),
-  ofData('scale', scaleChart, SCALE_EFFECTS),
-  ofData('replace', replaceChart, REPLACE_EFFECTS),
-  ofData('stop', stopChart, STOP_EFFECTS),
-  ofData('kill', killMachine, KILL_EFFECTS),
-  ofData('health', healthChart, HEALTH_EFFECTS),
-  ofData('readiness', readinessChart, READINESS_EFFECTS),
+  childMachine('instance', instanceChart, INSTANCE_EFFECTS),
+  childMachine('launcher', launcherChart, LAUNCHER_EFFECTS),
+  childMachine('deployment', deploymentChart, DEPLOYMENT_EFFECTS),
+  childMachine('scale', scaleChart, SCALE_EFFECTS),
+  childMachine('replace', replaceChart, REPLACE_EFFECTS),
+  childMachine('stop', stopChart, STOP_EFFECTS),
+  childMachine('kill', killMachine, KILL_EFFECTS),
+  childMachine('health', healthChart, HEALTH_EFFECTS),
+  childMachine('readiness', readinessChart, READINESS_EFFECTS),
 ]

@@ -131,8 +131,8 @@ export function matchOffer(request: MatchRequest, offered: Resources): MatchResu
       ? []
       : [{ reason: 'UnfulfilledRole', needed: roles.join(', '), offered: offeredRoles.join(', ') }]
   const reasons = [...scalars.reasons, ...noRole, ...placeReasons(request), ...gpuReasons(request, offered)]
-  const abroad = !regionAllowed(constraints, site.region, mastersRegion)
-  if (reasons.length > 0 || abroad) return { fits: false, reasons: inFunnelOrder(reasons) }
+  const isWrongRegion = !regionAllowed(constraints, site.region, mastersRegion)
+  if (reasons.length > 0 || isWrongRegion) return { fits: false, reasons: inFunnelOrder(reasons) }
   const matched = matchPorts(
     request.rng,
     needs.ports,

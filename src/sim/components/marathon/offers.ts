@@ -159,7 +159,7 @@ function decline(api: MarathonApi, offerId: string, resend: boolean, answer: Off
  * Releases reservations that are not needed any more. Such an offer is used for nothing else. Source:
  * StopOnFirstMatchingOfferMatcher.scala.
  */
-function released(api: MarathonApi, round: Round): boolean {
+function releaseReservations(api: MarathonApi, round: Round): boolean {
   const { data } = api
   const found = releases(data, round.rest)
   for (const [instance, resources] of found) {
@@ -179,7 +179,7 @@ function processOffer(api: MarathonApi, offer: Offer, pods: () => PodCode): void
   const rest = resourcesIn(offer.resources)
   const placement = placementOf(offer)
   const round: Round = { offer, placement, rest, operations: [], decisions: 0, reserved: new Set(), pods }
-  const isReleased = released(api, round)
+  const isReleased = releaseReservations(api, round)
   const wanted = !isReleased && data.launchableApps.size > 0
   const exhausted = wanted && data.tokens <= 0
   const answer = takeAnswer(data.answers, offer.hostname)

@@ -107,7 +107,7 @@ function probe(api: MarathonApi): void {
 }
 
 /** Records a response. The interval until the next probe begins now. */
-function take(api: MarathonApi, status: number): void {
+function recordResponse(api: MarathonApi, status: number): void {
   const { data } = api
   const found = checkOf(api)
   if (!found) return endMachine(api, api.id, 'remove')
@@ -128,9 +128,9 @@ export const READINESS_EFFECTS = {
   noteResult: (api: MarathonApi, event: SimEvent) => {
     if (api.dueAt('readinessTimeout') === null) return
     api.cancel('readinessTimeout')
-    take(api, Number(event['status']))
+    recordResponse(api, Number(event['status']))
   },
-  noteTimeout: (api: MarathonApi) => take(api, NO_ANSWER),
+  noteTimeout: (api: MarathonApi) => recordResponse(api, NO_ANSWER),
   stop: (api: MarathonApi) => {
     api.cancel('readinessCheck')
     api.cancel('readinessTimeout')

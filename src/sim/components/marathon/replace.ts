@@ -59,7 +59,7 @@ export function startNow(app: App, maxCapacity: number, oldLeft: number, started
   return Math.max(0, Math.min(app.instances - started, maxCapacity - oldLeft - started))
 }
 
-function newOf(api: MarathonApi, { spec }: ActionOnSpec): readonly InstanceRecord[] {
+function newInstances(api: MarathonApi, { spec }: ActionOnSpec): readonly InstanceRecord[] {
   return instancesOf(api.data, spec.app.id).filter((instance) => instance.spec.version === spec.version)
 }
 
@@ -67,8 +67,13 @@ function newOf(api: MarathonApi, { spec }: ActionOnSpec): readonly InstanceRecor
  * Kill order: unhealthy instances first, otherwise in the order of the list. `killSelection` applies only to scaling
  * down.
  */
-function inOrderOfKilling(old: readonly InstanceRecord[], isWell: (instance: InstanceRecord) => boolean): string[] {
-  return [...old.filter((instance) => !isWell(instance)), ...old.filter(isWell)].map(({ id }) => id)
+function inOrderOfKilling(
+  old: readonly InstanceRecord[],
+  isConsideredHealthy: (instance: InstanceRecord) => boolean,
+): string[] {
+  return [...old.filter((instance) => !isConsideredHealthy(instance)), ...old.filter(isConsideredHealthy)].map(
+    ({ id }) => id,
+  )
 }
 
 /** Plans the replacement. Old instances that are already being killed are not waited for, but count as current. */
@@ -78,15 +83,15 @@ function plan(api: MarathonApi): void {
   if (!action) return
   const { app, version } = action.spec
   if (dropDelay(data, action.spec)) recount(api, app.id)
-  const isWell = (instance: InstanceRecord): boolean => countsAsHealthy(instance, data.spec.asImplemented)
+  const isConsideredHealthy = (instance: InstanceRecord): boolean => countsAsHealthy(instance, data.spec.asImplemented)
   const all = instancesOf(data, app.id)
   const wanted = all.filter(({ goal }) => goal === 'Running')
   const old = wanted.filter(({ spec }) => spec.version !== version)
-  const { maxCapacity, killNow } = ignitionOf(app, wanted.filter(isWell).length, all.length)
+  const { maxCapacity, killNow } = ignitionOf(app, wanted.filter(isConsideredHealthy).length, all.length)
   action.toStart = maxCapacity
-  action.started = newOf(api, action).length
+  action.started = newInstances(api, action).length
   for (const { id } of old) action.old.add(id)
-  action.toKill.push(...inOrderOfKilling(old, isWell))
+  action.toKill.push(...inOrderOfKilling(old, isConsideredHealthy))
   takeOver(api, action)
   startMore(api, action)
   for (let n = 0; n < killNow; n += 1) killNext(api, action)
@@ -99,7 +104,7 @@ function plan(api: MarathonApi): void {
  */
 function takeOver(api: MarathonApi, action: ActionOnSpec): void {
   const { healthChecks, readinessChecks } = action.spec.app
-  for (const instance of newOf(api, action)) {
+  for (const instance of newInstances(api, action)) {
     const isUp = isDone(api.data, instance)
     if (isUp) action.seen.add(instance.id)
     if (isUp || (healthChecks.length === 0 && readinessChecks.length === 0)) action.ready.add(instance.id)
@@ -126,7 +131,7 @@ function look(api: MarathonApi, event: SimEvent): void {
   if (!action) return
   const id = event['instance'] as string | undefined
   const instance = api.data.store.instances.get(id ?? '')
-  if (id === undefined) for (const one of newOf(api, action)) watchReadiness(api, one)
+  if (id === undefined) for (const one of newInstances(api, action)) watchReadiness(api, one)
   else if (action.old.has(id)) noteOld(api, action, id, instance)
   else if (instance?.goal === 'Running') noteNew(api, action, instance)
   else replenish(api, action, id)
@@ -159,7 +164,7 @@ function noteNew(api: MarathonApi, action: ActionOnSpec, instance: InstanceRecor
 /** Handles a new instance that was given up, for example because its agent is lost: another one is started. */
 function replenish(api: MarathonApi, action: ActionOnSpec, gone: string): void {
   action.ready.delete(gone)
-  action.started = newOf(api, action).filter(({ goal }) => goal === 'Running').length
+  action.started = newInstances(api, action).filter(({ goal }) => goal === 'Running').length
 }
 
 export const REPLACE_EFFECTS = { plan, look, finish: actionDone }

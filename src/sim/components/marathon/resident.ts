@@ -135,9 +135,9 @@ function makeVolumes(api: MarathonApi, app: App, offered: Resources): readonly L
   )
   const disks = match.fits ? [...match.taken] : []
   return volumesOf(app).map((volume) => {
-    const made = makeVolume(api, app, volume)
+    const localVolume = makeVolume(api, app, volume)
     const { source, milli = 0 } = (isOnRoot(volume) ? undefined : disks.shift()) ?? {}
-    return source === undefined ? made : { ...made, source, sizeMilli: milli }
+    return source === undefined ? localVolume : { ...localVolume, source, sizeMilli: milli }
   })
 }
 

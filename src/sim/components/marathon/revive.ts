@@ -43,7 +43,7 @@ function offersWanted({ launchers, leftovers, revive }: MarathonData): OffersWan
   return wanted
 }
 
-function take({ data, now }: MarathonApi, next: OffersWanted): void {
+function passLimiter({ data, now }: MarathonApi, next: OffersWanted): void {
   const { revive, spec } = data
   revive.isWaiting = false
   revive.taken.push(next)
@@ -64,7 +64,7 @@ export function noteElement(api: MarathonApi): void {
   if (revive.loadedAt === null || revive.isWaiting) return
   const next = offersWanted(data)
   if (!data.spec.asImplemented && isSame(next, revive.taken.at(-1) ?? revive.announced)) return
-  if (api.now >= revive.takesAt) take(api, next)
+  if (api.now >= revive.takesAt) passLimiter(api, next)
   else revive.isWaiting = true
 }
 
@@ -100,7 +100,7 @@ function directives(announced: OffersWanted, next: OffersWanted, suppresses: boo
 }
 
 /** Sends the calls for a change and stores it as `announced`. */
-function direct(api: MarathonApi, next: OffersWanted): void {
+function sendDirectives(api: MarathonApi, next: OffersWanted): void {
   const { data } = api
   const { revive: entry, driver, spec } = data
   const { update, suppressed, revive, repeat } = directives(entry.announced, next, !spec.flags.disableSuppressOffers)
@@ -117,8 +117,8 @@ function direct(api: MarathonApi, next: OffersWanted): void {
  */
 export function considerOffers(api: MarathonApi): void {
   const { revive } = api.data
-  if (revive.isWaiting && api.now >= revive.takesAt) take(api, offersWanted(api.data))
-  for (const next of revive.taken.splice(0)) direct(api, next)
+  if (revive.isWaiting && api.now >= revive.takesAt) passLimiter(api, offersWanted(api.data))
+  for (const next of revive.taken.splice(0)) sendDirectives(api, next)
   if (revive.isWaiting && api.dueAt('reviveInterval') === null)
     api.arm('reviveInterval', revive.takesAt - api.now, { type: 'reviveInterval' })
   armRepeat(api)
@@ -185,6 +185,6 @@ export function snapshotLoaded(api: MarathonApi): void {
   const { revive } = api.data
   revive.loadedAt = api.now
   revive.takesAt = api.now
-  take(api, offersWanted(api.data))
+  passLimiter(api, offersWanted(api.data))
   revive.takesAt = api.now + api.data.spec.flags.minReviveOffersIntervalMs
 }

@@ -64,11 +64,11 @@ export function killSurplusOf(
   sentenced: readonly string[] = [],
 ): readonly InstanceRecord[] {
   const instances = counted(api.data, spec.app.id)
-  const named = instances.filter(({ id }) => sentenced.includes(id))
+  const requested = instances.filter(({ id }) => sentenced.includes(id))
   const others = instances.filter(({ id }) => !sentenced.includes(id))
-  const surplus = Math.max(0, instances.length - spec.app.instances - named.length)
-  const victims = [...named, ...(surplus === 0 ? [] : chooseVictims(spec, others, surplus))]
-  for (const victim of victims) retire(api, victim, named.includes(victim) ? 'user' : reason)
+  const surplus = Math.max(0, instances.length - spec.app.instances - requested.length)
+  const victims = [...requested, ...(surplus === 0 ? [] : chooseVictims(spec, others, surplus))]
+  for (const victim of victims) retire(api, victim, requested.includes(victim) ? 'user' : reason)
   return victims
 }
 

@@ -10,10 +10,10 @@ import type { RunSpec, TaskRecord } from './store.ts'
 function commandLine({ cmd, args, container }: App): Pick<CommandInfo, 'shell' | 'value' | 'arguments'> {
   if (cmd !== null) return { shell: true, value: cmd }
   const [program] = args
-  const named = container?.docker === undefined || container.docker === null
+  const hasNoImage = container?.docker === undefined || container.docker === null
   return {
     shell: false,
-    ...(named && program !== undefined ? { value: program } : {}),
+    ...(hasNoImage && program !== undefined ? { value: program } : {}),
     ...(args.length > 0 ? { arguments: args } : {}),
   }
 }

@@ -2,7 +2,7 @@
  * The leader's periodic timers. A timer is armed only if there is something to do. Source:
  * docs/reference/marathon.md#launch-tokens, #backoff.
  */
-import { cleanDelays as cleaned, DELAY_CLEANUP_MS } from './backoff.ts'
+import { cleanDelays as removeExpiredDelays, DELAY_CLEANUP_MS } from './backoff.ts'
 import { isInDeployment, type MarathonApi } from './data.ts'
 import type { InstanceRecord } from './store.ts'
 import { isTerminalCondition } from './conditions.ts'
@@ -19,8 +19,8 @@ import { openTaskIds } from './podState.ts'
 const OVERDUE_FIRST_MS = 30_000
 const OVERDUE_MS = 5000
 
-/** Arms a periodic timer on its grid, unless it is running. */
-function beat(api: MarathonApi, name: string, firstMs: number, everyMs: number): void {
+/** Arms a timer for its next tick (Marathon's start + `firstMs` + n × `everyMs`), unless it is armed already. */
+function armPeriodic(api: MarathonApi, name: string, firstMs: number, everyMs: number): void {
   if (api.dueAt(name) !== null) return
   const due = nextOnGrid(api.now, api.data.startedAt + firstMs, everyMs)
   api.arm(name, due - api.now, { type: name }, { periodic: true })
@@ -28,8 +28,8 @@ function beat(api: MarathonApi, name: string, firstMs: number, everyMs: number):
 
 export function startBeats(api: MarathonApi): void {
   const { flags } = api.data.spec
-  beat(api, 'reconciliation', flags.reconciliationInitialDelayMs, flags.reconciliationIntervalMs)
-  beat(api, 'scaleApps', flags.scaleAppsInitialDelayMs, flags.scaleAppsIntervalMs)
+  armPeriodic(api, 'reconciliation', flags.reconciliationInitialDelayMs, flags.reconciliationIntervalMs)
+  armPeriodic(api, 'scaleApps', flags.scaleAppsInitialDelayMs, flags.scaleAppsIntervalMs)
 }
 
 /** Called after every event: arms the timers that have something to do. */
@@ -37,11 +37,11 @@ export function considerBeats(api: MarathonApi): void {
   const { data } = api
   const { flags } = data.spec
   const refreshMs = flags.launchTokenRefreshIntervalMs
-  if (data.tokens !== flags.launchTokens) beat(api, 'launchTokenRefresh', refreshMs, refreshMs)
-  if (data.delays.size > 0) beat(api, 'delayCleanup', DELAY_CLEANUP_MS, DELAY_CLEANUP_MS)
-  if (data.unborn.size > 0 || data.reserving.size > 0) beat(api, 'overdueTasks', OVERDUE_FIRST_MS, OVERDUE_MS)
+  if (data.tokens !== flags.launchTokens) armPeriodic(api, 'launchTokenRefresh', refreshMs, refreshMs)
+  if (data.delays.size > 0) armPeriodic(api, 'delayCleanup', DELAY_CLEANUP_MS, DELAY_CLEANUP_MS)
+  if (data.unborn.size > 0 || data.reserving.size > 0) armPeriodic(api, 'overdueTasks', OVERDUE_FIRST_MS, OVERDUE_MS)
   if (data.lost.size > 0) {
-    beat(api, 'taskLostExpunge', flags.taskLostExpungeInitialDelayMs, flags.taskLostExpungeIntervalMs)
+    armPeriodic(api, 'taskLostExpunge', flags.taskLostExpungeInitialDelayMs, flags.taskLostExpungeIntervalMs)
   }
 }
 
@@ -51,7 +51,7 @@ export function refreshTokens(api: MarathonApi): void {
 }
 
 export function cleanDelays(api: MarathonApi): void {
-  for (const app of cleaned(api.data, api.now)) recount(api, app)
+  for (const app of removeExpiredDelays(api.data, api.now)) recount(api, app)
 }
 
 /**

@@ -46,19 +46,19 @@ export function extractedName(file: string, asImplemented: boolean): string {
 }
 
 /** Replaces the variables whose values only the daemon knows. Source: docs/reference/bcs.md#process-documents. */
-function filledIn(text: string): string {
+function expandVariables(text: string): string {
   return text
     .replaceAll('${work_base_dir}', `${WORKSPACE}/work_dir`)
     .replaceAll('${run_base_dir}', `${WORKSPACE}/run_dir`)
 }
 
-function prepared(api: DaemonApi, info: ProcessInfo): ProcessInfo {
+function withLocalPaths(api: DaemonApi, info: ProcessInfo): ProcessInfo {
   const { asImplemented } = api.data
   const uris = info.uris.map((uri) => {
     const file = fileOf(uri.value)
     return {
       ...uri,
-      outputDir: filledIn(uri.outputDir),
+      outputDir: expandVariables(uri.outputDir),
       packagesFile: `${WORKSPACE}/packages_dir/${file}`,
       extractDir: `${WORKSPACE}/extract_dir/${extractedName(file, asImplemented)}`,
     }
@@ -67,12 +67,12 @@ function prepared(api: DaemonApi, info: ProcessInfo): ProcessInfo {
   return {
     ...info,
     uris,
-    workDir: filledIn(workDir),
-    pidFile: filledIn(pidFile),
-    startCmd: filledIn(startCmd),
-    stopCmd: filledIn(stopCmd),
-    reloadCmd: filledIn(reloadCmd),
-    envs: envs.map(filledIn),
+    workDir: expandVariables(workDir),
+    pidFile: expandVariables(pidFile),
+    startCmd: expandVariables(startCmd),
+    stopCmd: expandVariables(stopCmd),
+    reloadCmd: expandVariables(reloadCmd),
+    envs: envs.map(expandVariables),
   }
 }
 
@@ -93,7 +93,7 @@ function createProcess(api: DaemonApi, event: Received<'daemon', 'POST /process'
   if (processes.has(process.id)) return fail(api, to, CODES.create, `process ${process.id} already exists`)
   const now = unixSeconds(api)
   const entry: ProcessEntry = {
-    info: prepared(api, process),
+    info: withLocalPaths(api, process),
     message: '',
     pid: 0,
     exitCode: api.data.asImplemented ? 0 : null,
@@ -119,7 +119,7 @@ type Request = MessageEvent<string, { readonly call: number; readonly id: string
 const senderOf = ({ from = '', body }: Request): Waiting => ({ call: body.call, to: from })
 
 /** The process that a request names. If there is none, the request fails with `code`. */
-function found(api: DaemonApi, request: Request, code: number): ProcessEntry | undefined {
+function findProcessOrFail(api: DaemonApi, request: Request, code: number): ProcessEntry | undefined {
   const entry = api.data.processes.get(request.body.id)
   if (!entry) fail(api, senderOf(request), code, `process ${request.body.id} not found`)
   return entry
@@ -130,12 +130,12 @@ const on = receiver<DaemonApi, 'daemon'>()
 export const ANSWER_EFFECTS = {
   createProcess: on('POST /process', createProcess),
   inspectProcess: on('GET /process/{id}/status', (api, request) => {
-    const entry = found(api, request, CODES.inspect)
+    const entry = findProcessOrFail(api, request, CODES.inspect)
     if (entry) answer(api, senderOf(request), { result: true, data: statusInfo(api, entry) })
   }),
   stopProcess: on('PUT /process/{id}/stop/{timeout}', (api, request) => {
     const { id, timeout } = request.body
-    if (found(api, request, CODES.stop))
+    if (findProcessOrFail(api, request, CODES.stop))
       api.step(machineOf(api, id), { type: 'stop', timeout, waiting: senderOf(request) })
   }),
   /** Deletes only a stopped process. For an unknown process it also reports success. */
@@ -156,7 +156,7 @@ export const ANSWER_EFFECTS = {
   reloadProcess: on('PUT /process/{id}/reload', (api, request) => {
     const { id } = request.body
     if (
-      found(api, request, CODES.stop) &&
+      findProcessOrFail(api, request, CODES.stop) &&
       !api.step(machineOf(api, id), { type: 'reload', waiting: senderOf(request) })
     )
       fail(api, senderOf(request), CODES.stop, `process ${id} does not run`)
@@ -164,7 +164,7 @@ export const ANSWER_EFFECTS = {
   /** Stops the process as StopProcess does, then starts it again, beginning with its package. */
   restartProcess: on('PUT /process/{id}/restart', (api, request) => {
     const { id } = request.body
-    const entry = found(api, request, CODES.stop)
+    const entry = findProcessOrFail(api, request, CODES.stop)
     if (!entry) return
     if (statusOf(api, id) !== 'running') return fail(api, senderOf(request), CODES.stop, `process ${id} does not run`)
     entry.restarting = senderOf(request)

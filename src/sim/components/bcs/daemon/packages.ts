@@ -27,22 +27,22 @@ export function takeLock(api: DaemonApi): void {
     api.step(api.id, { type: 'locked', needsRegistry: false })
     return
   }
-  const line = api.data.locks.get(fileOf(uri)) ?? []
-  api.data.locks.set(fileOf(uri), line)
-  line.push(info.id)
-  if (line.length === 1) api.step(api.id, { type: 'locked', needsRegistry: needsRegistry(api, uri) })
+  const queue = api.data.locks.get(fileOf(uri)) ?? []
+  api.data.locks.set(fileOf(uri), queue)
+  queue.push(info.id)
+  if (queue.length === 1) api.step(api.id, { type: 'locked', needsRegistry: needsRegistry(api, uri) })
 }
 
 /** Releases the lock and passes it to the next process in the queue. */
 export function releaseLock(api: DaemonApi): void {
   const { info } = ownProcess(api)
   const { locks, processes } = api.data
-  for (const [file, line] of locks) {
-    if (line[0] !== info.id) continue
-    line.shift()
-    const next = processes.get(line[0] ?? '')
+  for (const [file, queue] of locks) {
+    if (queue[0] !== info.id) continue
+    queue.shift()
+    const next = processes.get(queue[0] ?? '')
     const [uri] = next?.info.uris ?? []
-    if (line.length === 0) locks.delete(file)
+    if (queue.length === 0) locks.delete(file)
     if (next && uri) api.step(machineOf(api, next.info.id), { type: 'locked', needsRegistry: needsRegistry(api, uri) })
   }
 }

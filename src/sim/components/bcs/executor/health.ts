@@ -30,29 +30,29 @@ export function check(api: ExecutorApi, event: SimEvent): void {
   if (!task) return
   const to = processId(task.id)
   if (api.isUp(to)) api.send(to, 'healthCheck', { type: task.process.healthChecks[0]?.type ?? 'TCP' })
-  else settle(api, task, false)
+  else recordResult(api, task, false)
   waitToCheck(api, { type: 'checkFrom', task: task.id, delayMs: 0 })
 }
 
 export function checked(api: ExecutorApi, event: Received<'executor', 'checked'>): void {
   const { id, healthy } = event.body
   const task = api.data.tasks.get(id)
-  if (task) settle(api, task, healthy)
+  if (task) recordResult(api, task, healthy)
 }
 
 /**
  * Records a result. Failures in the grace period before the first success do not count; too many consecutive failures
  * end the group.
  */
-function settle(api: ExecutorApi, task: TaskEntry, healthy: boolean): void {
-  const [about] = task.process.healthChecks
-  if (!about) return
-  const inGrace = task.healthy === null && api.now - task.runningAt < about.gracePeriodSeconds * 1000
+function recordResult(api: ExecutorApi, task: TaskEntry, healthy: boolean): void {
+  const [definition] = task.process.healthChecks
+  if (!definition) return
+  const inGrace = task.healthy === null && api.now - task.runningAt < definition.gracePeriodSeconds * 1000
   if (!healthy && inGrace) return
   const changed = task.healthy !== healthy
   task.healthy = healthy
   task.failures = healthy ? 0 : task.failures + 1
   if (changed) api.step(taskMachineOf(api.id, task.id), { type: 'again' })
-  if (about.consecutiveFailures > 0 && task.failures === about.consecutiveFailures)
+  if (definition.consecutiveFailures > 0 && task.failures === definition.consecutiveFailures)
     api.step(api.id, { type: 'unhealthy' })
 }

@@ -5,7 +5,7 @@ import type { Received } from '../../../kernel/handlers.ts'
 import { type Call, decodeData, type ExecutorApi, type LoopName, LOOPS, type TaskEntry, taskMachineOf } from './data.ts'
 import { ask, settle, tell } from './requests.ts'
 
-const LOOK_MS = 1000
+const POLL_MS = 1000
 /** ReportTaskStatusPeriod: number of rounds between two reports of an unchanged status. */
 const REPORT_ROUNDS = 30
 /** Simplified: BCS does not define the interval of heartbeats; ours equals that of the reports. */
@@ -69,7 +69,7 @@ function createFailed(api: ExecutorApi, id: string, message: string): void {
 
 function waitFor(api: ExecutorApi, loop: 'inspect' | 'shutdown'): void {
   const type = `${loop}Look`
-  api.arm(type, LOOK_MS, { type })
+  api.arm(type, POLL_MS, { type })
 }
 
 export function startInspecting(api: ExecutorApi): void {
@@ -99,7 +99,7 @@ function inspectNext(api: ExecutorApi): void {
 }
 
 /** Passes a process's status from the daemon to its task, whose machine reports changes. */
-function note(api: ExecutorApi, id: string, info: StatusInfo): void {
+function applyStatus(api: ExecutorApi, id: string, info: StatusInfo): void {
   const { data } = api
   const task = data.tasks.get(id)
   if (task) task.message = info.message
@@ -110,7 +110,7 @@ function note(api: ExecutorApi, id: string, info: StatusInfo): void {
 function inspected(api: ExecutorApi, { task }: Call, { data }: DaemonAnswer): void {
   if (data) {
     const before = stateOf(api, task)
-    note(api, task, data)
+    applyStatus(api, task, data)
     const after = stateOf(api, task)
     if (after === before && api.data.rounds % REPORT_ROUNDS === 0) api.step(machineOf(api, task), { type: 'again' })
     if (after === 'finish' || after === 'failed') return
@@ -151,7 +151,7 @@ function endShutdownRound(api: ExecutorApi): void {
 function shutdownStep(api: ExecutorApi, { task: id, name }: Call, { data, result }: DaemonAnswer): void {
   if (name !== 'GET /process/{id}/status') return shutdownNext(api)
   if (!result || !data) return endShutdownRound(api)
-  note(api, id, data)
+  applyStatus(api, id, data)
   const task = api.data.tasks.get(id)
   const state = stateOf(api, id)
   if (!task || state === 'killing') return shutdownNext(api)
@@ -176,7 +176,7 @@ export function answered(api: ExecutorApi, { body: answer }: Received<'executor'
 }
 
 /** Continues a loop whose request timed out or whose daemon has ended. */
-function goOn(api: ExecutorApi, loop: LoopName, message: string): void {
+function continueAfterFailure(api: ExecutorApi, loop: LoopName, message: string): void {
   const of = settle(api, loop)
   if (!of) return
   if (loop === 'inspect') inspectNext(api)
@@ -186,11 +186,11 @@ function goOn(api: ExecutorApi, loop: LoopName, message: string): void {
 }
 
 export function requestTimedOut(api: ExecutorApi, event: SimEvent): void {
-  goOn(api, event['loop'] as LoopName, 'timeout awaiting response headers')
+  continueAfterFailure(api, event['loop'] as LoopName, 'timeout awaiting response headers')
 }
 
 export function daemonGone(api: ExecutorApi): void {
-  for (const loop of LOOPS) goOn(api, loop, 'EOF')
+  for (const loop of LOOPS) continueAfterFailure(api, loop, 'EOF')
 }
 
 /** Handles the scheduler's RELOAD and RESTART. The code of BCS does not dispatch messages. */

@@ -1,5 +1,6 @@
 /**
- * Applications: created, updated, rescheduled, removed. Source: docs/reference/bcs.md#scheduler-states, #reschedule.
+ * The BCS scheduler's handlers for users' requests and Mesos' status updates. An application (a “process” in the HTTP
+ * API) runs one taskgroup per instance. Source: docs/reference/bcs.md#scheduler-states, #reschedule.
  */
 import type { AnswerStatus } from '#model/messages/marathon.ts'
 import { parseProcess } from '#model/bcs/process.ts'
@@ -9,13 +10,13 @@ import type { MessageEvent, Received } from '../../../kernel/handlers.ts'
 import { sendAcknowledge, sendCall } from '../../driver/v1.ts'
 import { type App, appMachineOf, type BcsApi, groupMachineOf, groupsOf, ownGroup, type Taskgroup } from './data.ts'
 import * as calls from './calls.ts'
-import { noteProcess, pointOf, settleApp } from './settle.ts'
+import { noteProcess, recordAppCounts, updateAppStatus } from './settle.ts'
 import { isOver, taskState, worstOf } from './status.ts'
 import { notePassedOver, openTransaction, stopApp } from './transactions.ts'
 
 type HttpEvent = MessageEvent<string, HttpRequest>
 
-/** Time without a reschedule after which `times` is reset to 0. */
+/** Time without a reschedule after which an application's count of reschedules (`App.times`) is reset to 0. */
 const RESET_MS = 1_800_000
 /**
  * Interval of the check for taskgroups without updates, and the time without updates (4 × 180 s) after which a
@@ -31,7 +32,7 @@ export function submitProcess(api: BcsApi, event: HttpEvent): void {
   const { name, instance } = parsed.value
   if (api.data.store.apps.has(name)) return answer(api, event, '409', { message: `${name} is there already` })
   answer(api, event, '201', { name })
-  const made: App = {
+  const newApp: App = {
     spec: parsed.value,
     status: 'staging',
     stopping: false,
@@ -40,11 +41,11 @@ export function submitProcess(api: BcsApi, event: HttpEvent): void {
     gaveUp: false,
     passedOver: {},
   }
-  api.data.store.apps.set(name, made)
+  api.data.store.apps.set(name, newApp)
   noteProcess(api, name, instance, 'present')
   openTransaction(api, { kind: 'launch', app: name, left: Array.from({ length: instance }, (_, index) => index) })
   api.spawn('bcs/app', appMachineOf(api, name), { id: name })
-  notePassedOver(api, made)
+  notePassedOver(api, newApp)
 }
 
 function answer(api: BcsApi, event: HttpEvent, status: AnswerStatus, body: unknown): void {
@@ -54,7 +55,7 @@ function answer(api: BcsApi, event: HttpEvent, status: AnswerStatus, body: unkno
 }
 
 /** The application in the request's path. Answers the request and returns null if it is unknown or being stopped. */
-function named(api: BcsApi, event: HttpEvent): App | null {
+function findAppOrReject(api: BcsApi, event: HttpEvent): App | null {
   const name = event.body.path.split('/')[2] ?? ''
   const app = api.data.store.apps.get(name)
   if (!app) answer(api, event, '404', { message: `there is no process ${name}` })
@@ -63,7 +64,7 @@ function named(api: BcsApi, event: HttpEvent): App | null {
 }
 
 export function stopProcess(api: BcsApi, event: HttpEvent): void {
-  const app = named(api, event)
+  const app = findAppOrReject(api, event)
   if (!app) return
   answer(api, event, '200', { name: app.spec.name })
   stopApp(api, app)
@@ -71,7 +72,7 @@ export function stopProcess(api: BcsApi, event: HttpEvent): void {
 
 /** Sends RELOAD or RESTART to every running taskgroup. */
 export function commandProcess(api: BcsApi, event: HttpEvent): void {
-  const app = named(api, event)
+  const app = findAppOrReject(api, event)
   if (!app) return
   answer(api, event, '200', { name: app.spec.name })
   const data = event.type.endsWith('reload') ? 'RELOAD' : 'RESTART'
@@ -102,24 +103,24 @@ export function noteUpdate(api: BcsApi, event: Received<'driver', 'UPDATE'>): vo
   if (!group || !before || next === null) return
   group.lastNewsAt = api.now
   if (!isOver(before)) group.tasks.set(taskId, next)
-  settleGroup(api, group)
+  updateGroupStatus(api, group)
 }
 
-function settleGroup(api: BcsApi, group: Taskgroup): void {
+function updateGroupStatus(api: BcsApi, group: Taskgroup): void {
   const worst = worstOf([...group.tasks.values()])
   if (worst !== group.status) api.step(groupMachineOf(api, group.id), { type: worst })
-  else pointOf(api, group.app)
+  else recordAppCounts(api, group.app)
 }
 
 export function noteStatus(api: BcsApi): void {
   const group = ownGroup(api)
   group.status = api.stateOf(api.id) as Taskgroup['status']
-  settleApp(api, group.app)
+  updateAppStatus(api, group.app)
 }
 
 /**
- * Reschedules a taskgroup if the restart policy allows it. Source: docs/reference/bcs.md#reschedule. The code writes
- * the delay to its log only.
+ * Reschedules a taskgroup if its restart policy is one of `policies`. The code of BCS (`asImplemented`) only logs the
+ * delay and does not wait. Source: docs/reference/bcs.md#reschedule.
  */
 export function reschedule(api: BcsApi, policies: readonly string[]): void {
   const group = ownGroup(api)
@@ -130,14 +131,14 @@ export function reschedule(api: BcsApi, policies: readonly string[]): void {
   if (!policies.includes(policy)) return
   if (maxtimes > 0 && app.times >= maxtimes) {
     group.isOutOfRestarts = true
-    return pointOf(api, group.app)
+    return recordAppCounts(api, group.app)
   }
   const delayMs = api.data.spec.asImplemented ? 0 : (interval + app.times * backoff) * 1000
   app.times += 1
   app.lastRescheduleAt = api.now
   group.replaced = true
   openTransaction(api, { kind: 'reschedule', app: group.app, left: [group.index], delayMs, replaces: group.id })
-  settleApp(api, group.app)
+  updateAppStatus(api, group.app)
 }
 
 /** Marks the tasks of executors without recent updates as lost. */
@@ -146,7 +147,7 @@ export function checkSilence(api: BcsApi): void {
     const isLive = group.status === 'running' || group.status === 'starting'
     if (!isLive || api.now - group.lastNewsAt < SILENCE_MS) continue
     for (const task of group.tasks.keys()) group.tasks.set(task, 'lost')
-    settleGroup(api, group)
+    updateGroupStatus(api, group)
   }
   api.arm('silenceCheck', SILENCE_CHECK_MS, { type: 'silenceCheck' }, { periodic: true })
 }

@@ -33,7 +33,7 @@ const GRACE_SECONDS = { asDesigned: 1, asImplemented: 0 }
 /** A process takes only cpus and memory as a plain task does; its ports are chosen at random. */
 const SIZE = { disk: 0, gpus: 0, ports: 0 }
 
-interface Sized {
+interface SizedProcess {
   readonly template: ProcessTemplate
   readonly resources: Resources
   /** Ports by their names in the document. */
@@ -62,7 +62,7 @@ function choosePorts(api: BcsApi, template: ProcessTemplate, free: number[]): Re
   return chosen
 }
 
-function claimed({ ports }: ProcessTemplate, chosen: Readonly<Record<string, number>>): Resources {
+function claimedPorts({ ports }: ProcessTemplate, chosen: Readonly<Record<string, number>>): Resources {
   const asked = ports.filter(({ hostPort }) => hostPort === 0).map(({ name }) => chosen[name] ?? 0)
   return asked.length === 0 ? NO_RESOURCES : [portResource(asked.sort((a, b) => a - b).map((port) => [port, port]))]
 }
@@ -91,7 +91,7 @@ export function fits({ processes }: ProcessSpec, offer: Offer): boolean {
   return wanted <= portsIn(rest).length
 }
 
-function sized(api: BcsApi, { processes }: ProcessSpec, offer: Offer): readonly Sized[] {
+function assignResources(api: BcsApi, { processes }: ProcessSpec, offer: Offer): readonly SizedProcess[] {
   let rest = subtractResources(resourcesIn(offer.resources), resourcesOf(EXECUTOR_RESOURCES))
   const free = portsIn(rest)
   return processes.map((template) => {
@@ -99,12 +99,17 @@ function sized(api: BcsApi, { processes }: ProcessSpec, offer: Offer): readonly 
     const part = take(rest, { ...SIZE, cpus, mem }) ?? NO_RESOURCES
     const ports = choosePorts(api, template, free) ?? {}
     rest = subtractResources(rest, part)
-    return { template, ports, resources: addResources(part, claimed(template, ports)) }
+    return { template, ports, resources: addResources(part, claimedPorts(template, ports)) }
   })
 }
 
 /** Returns a function that replaces the variables whose values the scheduler knows. */
-function filler(spec: ProcessSpec, index: number, host: string, { template, ports }: Sized): (text: string) => string {
+function variableExpander(
+  spec: ProcessSpec,
+  index: number,
+  host: string,
+  { template, ports }: SizedProcess,
+): (text: string) => string {
   const known: Readonly<Record<string, string>> = {
     namespace: spec.namespace,
     processname: spec.name,
@@ -120,15 +125,15 @@ function filler(spec: ProcessSpec, index: number, host: string, { template, port
 }
 
 /** Environment variables from secrets and config maps of type `env`. Their values are not part of a scenario. */
-function mounted({ secrets, configmaps }: ProcessTemplate): readonly string[] {
+function mountedVariables({ secrets, configmaps }: ProcessTemplate): readonly string[] {
   const items = [...secrets, ...configmaps].flatMap((source) => source.items)
   return items.filter(({ type }) => type === 'env').map(({ keyOrPath, dataKey }) => `${keyOrPath}=${dataKey}`)
 }
 
-function environment(one: Sized, fill: (text: string) => string): readonly string[] {
+function environment(one: SizedProcess, fill: (text: string) => string): readonly string[] {
   const { template, ports } = one
   const own = template.env.map(({ name, value }) => `${name}=${fill(value)}`)
-  return [...own, ...mounted(template), ...Object.entries(ports).map(([name, port]) => `PORT_${name}=${port}`)]
+  return [...own, ...mountedVariables(template), ...Object.entries(ports).map(([name, port]) => `PORT_${name}=${port}`)]
 }
 
 export function gracePeriod(template: ProcessTemplate, asImplemented: boolean): number {
@@ -153,10 +158,10 @@ interface Target {
   readonly asImplemented: boolean
 }
 
-function processInfo(target: Target, one: Sized, id: string): ProcessInfo {
+function processInfo(target: Target, one: SizedProcess, id: string): ProcessInfo {
   const { spec, index, offer, groupId, asImplemented } = target
   const { template } = one
-  const fill = filler(spec, index, offer.hostname, one)
+  const fill = variableExpander(spec, index, offer.hostname, one)
   const uris = template.uris.map(({ value, user, pwd, outputDir, pullPolicy }) => {
     const policy = asImplemented || pullPolicy === undefined ? {} : { pullPolicy }
     return { value, user, pwd, outputDir: fill(outputDir), ...policy }
@@ -181,7 +186,7 @@ function processInfo(target: Target, one: Sized, id: string): ProcessInfo {
   }
 }
 
-function taskInfo(target: Target, one: Sized, taskId: string): TaskInfo {
+function taskInfo(target: Target, one: SizedProcess, taskId: string): TaskInfo {
   const process = processInfo(target, one, taskId)
   const variables = process.envs.map((line): [string, string] => {
     const at = line.indexOf('=')
@@ -228,7 +233,9 @@ export function newGroup(api: BcsApi, spec: ProcessSpec, index: number, offer: O
   const tail = `${index}.${spec.name}.${spec.namespace}.${framework}`
   const id = `${tail}.${nanotime(api)}`
   const target: Target = { spec, groupId: id, index, offer, asImplemented: scheduler.asImplemented }
-  const tasks = sized(api, spec, offer).map((one, i) => taskInfo(target, one, `${nanotime(api)}.${i}.${tail}`))
+  const tasks = assignResources(api, spec, offer).map((one, i) =>
+    taskInfo(target, one, `${nanotime(api)}.${i}.${tail}`),
+  )
   const executor = executorInfo(id, store.frameworkId)
   const operation: Operation = { type: 'LAUNCH_GROUP', executor, taskGroup: { tasks } }
   return { id, taskIds: tasks.map(({ taskId }) => taskId), operation }

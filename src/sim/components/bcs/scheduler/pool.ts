@@ -25,10 +25,10 @@ export function keepOffers(api: BcsApi, event: Received<'driver', 'OFFERS'>): vo
   const { pool } = api.data
   for (const offer of event.body.offers) {
     const { hostname } = offer
-    const kept = pool.get(hostname)
-    if (kept) {
+    const pooled = pool.get(hostname)
+    if (pooled) {
       drop(api, hostname)
-      calls.decline(api, [kept.offer.id, offer.id])
+      calls.decline(api, [pooled.offer.id, offer.id])
     } else {
       pool.set(hostname, { offer, since: api.now })
       api.arm(timerOf(hostname), OFFER_LIFE_MS, { type: 'offerLife', host: hostname }, { periodic: true })
@@ -43,10 +43,10 @@ function drop(api: BcsApi, host: string): void {
 
 export function giveBack(api: BcsApi, event: SimEvent): void {
   const host = event['host'] as string
-  const kept = api.data.pool.get(host)
-  if (!kept) return
+  const pooled = api.data.pool.get(host)
+  if (!pooled) return
   api.data.pool.delete(host)
-  calls.decline(api, [kept.offer.id])
+  calls.decline(api, [pooled.offer.id])
 }
 
 export function rescinded(api: BcsApi, event: Received<'driver', 'RESCIND'>): void {
@@ -91,7 +91,7 @@ function isUsable(api: BcsApi, { offer, since }: PooledOffer): boolean {
 
 /** Usable offers, the one with the largest free share first; equal ones by hostname. */
 export function ranked(api: BcsApi): readonly Offer[] {
-  const usable = [...api.data.pool.values()].filter((kept) => isUsable(api, kept)).map(({ offer }) => offer)
+  const usable = [...api.data.pool.values()].filter((pooled) => isUsable(api, pooled)).map(({ offer }) => offer)
   const scores = new Map(usable.map((offer) => [offer.hostname, score(api, offer)]))
   const of = ({ hostname }: Offer): number => scores.get(hostname) ?? 0
   return usable.sort((a, b) => of(b) - of(a) || (a.hostname < b.hostname ? -1 : 1))

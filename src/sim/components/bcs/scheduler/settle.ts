@@ -6,7 +6,7 @@ import { appStatus, isOver } from './status.ts'
 import { noteCause } from '../../causes.ts'
 import type { WorkloadNote } from '#model/trace/causes.ts'
 
-export function settleApp(api: BcsApi, name: string): void {
+export function updateAppStatus(api: BcsApi, name: string): void {
   const { store } = api.data
   const app = store.apps.get(name)
   if (!app || !api.has(appMachineOf(api, name))) return
@@ -21,7 +21,7 @@ export function settleApp(api: BcsApi, name: string): void {
   if (status !== app.status) {
     app.status = status
     api.step(appMachineOf(api, name), { type: status })
-  } else pointOf(api, name)
+  } else recordAppCounts(api, name)
 }
 
 export function forgetGroup(api: BcsApi, id: string): void {
@@ -38,7 +38,7 @@ export function forgetApp(api: BcsApi, name: string): void {
   noteProcess(api, name, 0, 'gone')
 }
 
-/** A process has one definition, from its submission until it is stopped. */
+/** Records a BCS application in the timeline `causes`. Its definition never changes, so only `present` has one. */
 export function noteProcess(api: BcsApi, id: string, wanted: number, presence: WorkloadNote['presence']): void {
   const { framework } = api.data
   const created = presence === 'present' ? { definition: { key: api.now, cause: 'created', changes: [] } as const } : {}
@@ -47,7 +47,7 @@ export function noteProcess(api: BcsApi, id: string, wanted: number, presence: W
 
 /** Writes the timeline of the application whose machine's effect runs. */
 export function notePoint(api: BcsApi): void {
-  pointOf(api, (api.context as { readonly id: string }).id)
+  recordAppCounts(api, (api.context as { readonly id: string }).id)
 }
 
 function holdOf({ status, replaced, isOutOfRestarts }: Taskgroup): Pick<AppTask, 'hold'> {
@@ -55,7 +55,7 @@ function holdOf({ status, replaced, isOutOfRestarts }: Taskgroup): Pick<AppTask,
   return { hold: isOutOfRestarts ? 'maxtimes' : 'policy' }
 }
 
-export function pointOf(api: BcsApi, name: string): void {
+export function recordAppCounts(api: BcsApi, name: string): void {
   const { store, framework } = api.data
   const app = store.apps.get(name)
   if (!app) return

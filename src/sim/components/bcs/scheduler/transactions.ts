@@ -19,10 +19,10 @@ import * as calls from './calls.ts'
 import { type Placed, unmetConstraint } from './constraints.ts'
 import { fits, newGroup } from './launch.ts'
 import { isAvoided, ranked } from './pool.ts'
-import { forgetApp, forgetGroup, noteProcess, pointOf, settleApp } from './settle.ts'
+import { forgetApp, forgetGroup, noteProcess, recordAppCounts, updateAppStatus } from './settle.ts'
 import { isOver } from './status.ts'
 
-const LOOK_MS: Readonly<Record<TransactionKind, number>> = { launch: 1000, reschedule: 3000, delete: 1000 }
+const ATTEMPT_INTERVAL_MS: Readonly<Record<TransactionKind, number>> = { launch: 1000, reschedule: 3000, delete: 1000 }
 const LIFETIME_MS: Readonly<Record<TransactionKind, number>> = {
   launch: 1_800_000,
   reschedule: 86_400_000,
@@ -49,27 +49,27 @@ export function openTransaction(api: BcsApi, request: TransactionRequest): void 
  */
 export function begin(api: BcsApi): void {
   const { kind, createdAt, delayMs } = ownTransaction(api)
-  const first = kind === 'reschedule' ? delayMs : LOOK_MS[kind]
+  const first = kind === 'reschedule' ? delayMs : ATTEMPT_INTERVAL_MS[kind]
   const wait = createdAt === api.now ? first : Math.max(0, createdAt + first - api.now)
   api.arm('transactionLook', wait, { type: 'transactionLook' })
   api.arm('lifetime', Math.max(0, createdAt + LIFETIME_MS[kind] - api.now), { type: 'lifetime' })
 }
 
 export function lookLater(api: BcsApi): void {
-  api.arm('transactionLook', LOOK_MS[ownTransaction(api).kind], { type: 'transactionLook' })
+  api.arm('transactionLook', ATTEMPT_INTERVAL_MS[ownTransaction(api).kind], { type: 'transactionLook' })
 }
 
 export function look(api: BcsApi): void {
-  const own = ownTransaction(api)
-  const app = api.data.store.apps.get(own.app)
+  const transaction = ownTransaction(api)
+  const app = api.data.store.apps.get(transaction.app)
   const isConnected = api.stateOf(ownerOf(api)) === 'running.registered'
   if (!app) api.step(api.id, { type: 'cancelled' })
   else if (!isConnected) api.step(api.id, { type: 'looked' })
-  else if (own.kind === 'delete') lookForEnds(api, own)
-  else lookForOffers(api, own, app)
+  else if (transaction.kind === 'delete') lookForEnds(api, transaction)
+  else lookForOffers(api, transaction, app)
 }
 
-function placed(api: BcsApi): readonly Placed[] {
+function placedGroups(api: BcsApi): readonly Placed[] {
   const { apps, groups } = api.data.store
   const attributes = new Map(api.scenario.agents.map((agent) => [agent.id, agent.attributes]))
   return [...groups.values()]
@@ -88,9 +88,9 @@ export function notePassedOver(api: BcsApi, app: App): void {
   const added = actions.flatMap((action) =>
     action.do === 'addAgent' && action.atMs <= api.now ? addedAgent(action) : [],
   )
-  const there = app.spec.constraint.length === 0 ? null : placed(api)
-  const unmet = (there ? [...agents, ...added] : []).flatMap(({ id, attributes }) => {
-    const constraint = unmetConstraint(app.spec, { hostname: id, attributes }, there ?? [])
+  const placements = app.spec.constraint.length === 0 ? null : placedGroups(api)
+  const unmet = (placements ? [...agents, ...added] : []).flatMap(({ id, attributes }) => {
+    const constraint = unmetConstraint(app.spec, { hostname: id, attributes }, placements ?? [])
     return constraint === null ? [] : [[id, constraint] as const]
   })
   const avoided = [...api.data.lost.keys()].filter((host) => isAvoided(api, host))
@@ -100,37 +100,37 @@ export function notePassedOver(api: BcsApi, app: App): void {
   }
   if (sameJson(passedOver, app.passedOver)) return
   app.passedOver = passedOver
-  pointOf(api, app.spec.name)
+  recordAppCounts(api, app.spec.name)
 }
 
 /** Launches each missing taskgroup on the best offer that fits and meets the constraints. An offer is used once. */
-function lookForOffers(api: BcsApi, own: Transaction, app: App): void {
+function lookForOffers(api: BcsApi, transaction: Transaction, app: App): void {
   const { spec } = app
   const missing: number[] = []
   let offers = ranked(api).filter((offer) => fits(spec, offer))
-  for (const index of own.left) {
-    const there = spec.constraint.length === 0 ? [] : placed(api)
-    const offer = offers.find((one) => unmetConstraint(spec, one, there) === null)
+  for (const index of transaction.left) {
+    const placements = spec.constraint.length === 0 ? [] : placedGroups(api)
+    const offer = offers.find((one) => unmetConstraint(spec, one, placements) === null)
     if (offer) {
-      launchOn(api, own, spec, index, offer)
+      launchOn(api, transaction, spec, index, offer)
       offers = offers.filter((one) => one !== offer)
     } else missing.push(index)
   }
-  own.misses = missing.length < own.left.length ? 0 : own.misses + 1
-  own.left = missing
+  transaction.misses = missing.length < transaction.left.length ? 0 : transaction.misses + 1
+  transaction.left = missing
   countPending(api)
   if (missing.length > 0) notePassedOver(api, app)
-  const missed = own.kind === 'launch' && own.misses >= MAX_MISSES
+  const missed = transaction.kind === 'launch' && transaction.misses >= MAX_MISSES
   api.step(api.id, { type: 'looked', done: missing.length === 0, missed })
 }
 
-function launchOn(api: BcsApi, own: Transaction, spec: App['spec'], index: number, offer: Offer): void {
+function launchOn(api: BcsApi, transaction: Transaction, spec: App['spec'], index: number, offer: Offer): void {
   api.step(ownerOf(api), { type: 'offerTaken', host: offer.hostname })
   const { id, taskIds, operation } = newGroup(api, spec, index, offer)
   calls.accept(api, offer.id, operation)
-  const made: Taskgroup = {
+  const taskgroup: Taskgroup = {
     id,
-    app: own.app,
+    app: transaction.app,
     index,
     agent: offer.hostname,
     slaveId: offer.agentId,
@@ -139,8 +139,8 @@ function launchOn(api: BcsApi, own: Transaction, spec: App['spec'], index: numbe
     lastNewsAt: api.now,
     replaced: false,
   }
-  api.data.store.groups.set(id, made)
-  if (own.replaces !== null) forgetGroup(api, own.replaces)
+  api.data.store.groups.set(id, taskgroup)
+  if (transaction.replaces !== null) forgetGroup(api, transaction.replaces)
   api.spawn('bcs/taskgroup', groupMachineOf(api, id), { id })
 }
 
@@ -150,17 +150,17 @@ function lookForEnds(api: BcsApi, { app }: Transaction): void {
 }
 
 function closeOwn(api: BcsApi): Transaction {
-  const own = ownTransaction(api)
-  api.data.store.transactions.delete(own.id)
+  const transaction = ownTransaction(api)
+  api.data.store.transactions.delete(transaction.id)
   countPending(api)
   api.remove(api.id)
-  return own
+  return transaction
 }
 
 export function close(api: BcsApi): void {
   const { kind, app } = closeOwn(api)
   if (kind === 'delete') forgetApp(api, app)
-  else settleApp(api, app)
+  else updateAppStatus(api, app)
 }
 
 /** Called when no fitting offer was found in time. Launched taskgroups stay. */
@@ -168,7 +168,7 @@ export function giveUp(api: BcsApi): void {
   const { kind, app } = closeOwn(api)
   const entry = api.data.store.apps.get(app)
   if (entry && kind === 'launch') entry.gaveUp = true
-  settleApp(api, app)
+  updateAppStatus(api, app)
 }
 
 /** Cancels all transactions of an application and shuts down its taskgroups. */
@@ -181,5 +181,5 @@ export function stopApp(api: BcsApi, app: App): void {
     if (of === name) api.step(transactionMachineOf(api, id), { type: 'cancelled' })
   for (const group of groupsOf(api.data, name)) if (!isOver(group.status)) calls.shutdown(api, group, 'destroy')
   openTransaction(api, { kind: 'delete', app: name })
-  settleApp(api, name)
+  updateAppStatus(api, name)
 }
