@@ -7,7 +7,7 @@
  *     with two frameworks    raise a weight, set a limit
  */
 import { asList, asObject } from '#base/json.ts'
-import { MANNER_VARIABLES } from '#model/process.ts'
+import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
 import type { Subject } from '#model/questions.ts'
 import { type Order, orderNow } from './drf/order.ts'
 import { roleAction, takesQuota } from './drf/settings.ts'
@@ -45,7 +45,7 @@ function brokenVersion({ trace, ordinal }: TraceMoment, { id, framework }: Workl
   const { env, healthChecks } = asObject(appAt(trace, framework, id, ordinal)?.point.app) ?? {}
   const app = {
     id,
-    env: { ...asObject(env), [MANNER_VARIABLES.healthyAfter]: 'never' },
+    env: { ...asObject(env), [BEHAVIOUR_VARIABLES.healthyAfter]: 'never' },
     ...(asList(healthChecks).length === 0 && { healthChecks: [HEALTH_CHECK] }),
   }
   return { kind: 'brokenVersion', name: id, action: { do: 'updateApp', framework, app } }

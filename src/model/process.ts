@@ -40,7 +40,7 @@ export interface ProcessBehaviour {
 }
 
 /** Variables of an app's `env` that set the behaviour: seconds, or `never`. */
-export const MANNER_VARIABLES = {
+export const BEHAVIOUR_VARIABLES = {
   healthyAfter: 'MESOSCOPE_HEALTHY_AFTER',
   readyAfter: 'MESOSCOPE_READY_AFTER',
   shutdown: 'MESOSCOPE_SHUTDOWN',
@@ -59,8 +59,8 @@ function msIn(environment: Environment, name: string): number | null {
  * Parses the variables. By default a process is healthy at once, ends immediately after SIGTERM, and is ready as
  * soon as it is healthy.
  */
-export function mannerOf(environment: Environment = {}): ProcessBehaviour {
-  const { healthyAfter, readyAfter, shutdown } = MANNER_VARIABLES
+export function behaviourInEnvironment(environment: Environment = {}): ProcessBehaviour {
+  const { healthyAfter, readyAfter, shutdown } = BEHAVIOUR_VARIABLES
   const healthyAfterMs = msIn(environment, healthyAfter)
   const readyAfterMs = readyAfter in environment ? msIn(environment, readyAfter) : healthyAfterMs
   return { healthyAfterMs, readyAfterMs, shutdownMs: msIn(environment, shutdown) ?? 0 }
@@ -68,7 +68,7 @@ export function mannerOf(environment: Environment = {}): ProcessBehaviour {
 
 /** The subset of the environment that sets the behaviour, or undefined if there is none. */
 export function behaviourVariablesIn(environment: Environment = {}): Environment | undefined {
-  const present = Object.values(MANNER_VARIABLES).filter((name) => name in environment)
+  const present = Object.values(BEHAVIOUR_VARIABLES).filter((name) => name in environment)
   return present.length === 0 ? undefined : Object.fromEntries(present.map((name) => [name, environment[name] ?? '']))
 }
 

@@ -7,7 +7,7 @@ import { isLooping } from '../why/failures.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 
 /** Order of the list: waiting apps, apps in trouble, all others. */
-export const STATUSES = ['waits', 'sick', 'starts', 'runs', 'stopped'] as const
+export const STATUSES = ['waits', 'unhealthy', 'starts', 'runs', 'stopped'] as const
 export type AppStatus = (typeof STATUSES)[number]
 
 export interface LiveTask extends Pick<LiveStep, 'state' | 'discrepancy'> {
@@ -68,8 +68,9 @@ export function countIn({ tasks }: AppState, state: LiveTask['state']): number {
 export function statusOf(state: AppState): AppStatus {
   const { wanted, running, unconfirmed } = state.counts
   if (wanted === 0) return 'stopped'
-  if (state.scheduler !== null || state.isLooping || unconfirmed > 0 || countIn(state, 'unhealthy') > 0) return 'sick'
+  if (state.scheduler !== null || state.isLooping || unconfirmed > 0 || countIn(state, 'unhealthy') > 0)
+    return 'unhealthy'
   if (running >= wanted) return 'runs'
   if (countIn(state, 'launching') + countIn(state, 'checking') > 0) return 'starts'
-  return countIn(state, 'unreachable') > 0 ? 'sick' : 'waits'
+  return countIn(state, 'unreachable') > 0 ? 'unhealthy' : 'waits'
 }

@@ -183,7 +183,7 @@ export class Phrases {
   }
 
   /** The CPUs, memory and GPUs in the sum of resource texts. */
-  room(texts: readonly string[]): string {
+  totalResources(texts: readonly string[]): string {
     const sums = new Map<string, number>()
     for (const [text, times] of countBy(texts, (one) => one.replace(/;?ports[^;]*/g, '')))
       for (const [name, milli] of quantities(resourcesOf(text))) sums.set(name, (sums.get(name) ?? 0) + milli * times)

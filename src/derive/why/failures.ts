@@ -3,7 +3,7 @@ import type { FailureKind } from '#model/failureKind.ts'
 import { type LaunchFailures, MEMORY_GROWTH_MS } from '#model/launchFailures.ts'
 import { failuresOfLaunch, launchFaultsAt } from '#model/launchFaults.ts'
 import { podBehind } from '#model/marathon/podDocument.ts'
-import { mannerOf, processOf } from '#model/process.ts'
+import { behaviourInEnvironment, processOf } from '#model/process.ts'
 import type { Failures, WhyFacts } from '#model/questions.ts'
 import { type AppFailures, type AppPoint, appSeries } from '#model/trace/series.ts'
 import { type AppAt, servingSince } from '../trace/seriesIndex.ts'
@@ -79,7 +79,7 @@ function processBehavior(
   const { runMs, exitCode } = processOf((cmd ?? args.join(' ')) || 'sleep infinity')
   const scripted = runMs !== null && runMs <= (own.exit?.afterMs ?? Infinity) ? { afterMs: runMs, exitCode } : null
   const exit = scripted ?? own.exit
-  const { healthyAfterMs, readyAfterMs } = mannerOf(environment)
+  const { healthyAfterMs, readyAfterMs } = behaviourInEnvironment(environment)
   return {
     ...own,
     exit,

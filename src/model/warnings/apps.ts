@@ -11,7 +11,7 @@ import { parseRunSpec } from '../marathon/pod.ts'
 import { podOfAction } from '../marathon/podDocument.ts'
 import type { App } from '../marathon/shape.ts'
 import { pointer } from '../pointer.ts'
-import { MANNER_VARIABLES } from '../process.ts'
+import { BEHAVIOUR_VARIABLES } from '../process.ts'
 import { closest } from '../scenario/closest.ts'
 import type { ForeignDocument, ScenarioDocument } from '../scenario/document.ts'
 import type { MarathonSpec, Scenario } from '../scenario/types.ts'
@@ -23,10 +23,10 @@ const NUMBER = /^\s*\d+(?:\.\d+)?\s*$/
 
 /** The valid values of each variable, and examples of them. */
 const VARIABLES = new Map<string, readonly [isValid: (value: string) => boolean, examples: string]>([
-  ...[MANNER_VARIABLES.healthyAfter, MANNER_VARIABLES.readyAfter].map(
+  ...[BEHAVIOUR_VARIABLES.healthyAfter, BEHAVIOUR_VARIABLES.readyAfter].map(
     (name) => [name, [(value: string) => NUMBER.test(value) || value.trim() === 'never', '"30", "never"']] as const,
   ),
-  ...[MANNER_VARIABLES.shutdown, FAILURE_VARIABLES.exit, FAILURE_VARIABLES.exitAfter].map(
+  ...[BEHAVIOUR_VARIABLES.shutdown, FAILURE_VARIABLES.exit, FAILURE_VARIABLES.exitAfter].map(
     (name) => [name, [(value: string) => NUMBER.test(value), '"1", "30"']] as const,
   ),
   ...CONTAINER_STEPS.map(

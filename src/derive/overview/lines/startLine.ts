@@ -38,7 +38,7 @@ function importLine({ phrases, scan: { scenario } }: Context): Line {
     phrases.t('agents', { count: agents.length }),
     phrases.t('tasks', { count: tasks.length }),
   ])
-  const total = phrases.room(agents.map(({ resources }) => formatResources(resources)))
+  const total = phrases.totalResources(agents.map(({ resources }) => formatResources(resources)))
   const frameworks = phrases.cut(scenario.frameworks.map(({ id }) => phrases.framework(id))) || phrases.t('none')
   return {
     label: phrases.t('label.import'),

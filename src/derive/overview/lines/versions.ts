@@ -82,7 +82,7 @@ export function oldGoneText(own: WorkloadContext): string | false {
 }
 
 /** For a replacement that lacks resources: how many new instances have found room beside the old ones. */
-export function roomText({ phrases, topic, cursor, counts, found }: WorkloadContext): string | false {
+export function blockedByOldText({ phrases, topic, cursor, counts, found }: WorkloadContext): string | false {
   if (counts.old === 0 || shortResource(found?.why ?? '') === undefined || found?.facts.oldOn === undefined)
     return false
   const newest = versionAt(topic, cursor)?.number

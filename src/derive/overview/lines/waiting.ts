@@ -10,7 +10,7 @@ import { unhealthyText } from '../rows/rules.ts'
 import { launchedTasks } from './launchTime.ts'
 import type { Parts } from './line.ts'
 import { tasksIn } from './tasks.ts'
-import { progressText, roomText, runningCount } from './versions.ts'
+import { progressText, blockedByOldText, runningCount } from './versions.ts'
 import { shortWhy } from './why.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
@@ -41,7 +41,7 @@ function waitSentences(own: WorkloadContext): readonly (string | false)[] {
   const isScattered =
     resource !== undefined && resource !== 'disk' && free >= needed && agents.every(({ closed }) => closed === '')
   return [
-    roomText(own),
+    blockedByOldText(own),
     why !== null && whyText(phrases.words, why, facts, topic.framework),
     isScattered && !phrases.words.hidesCauses && phrases.t('tell.scattered', { free: amount(free) }),
     next,

@@ -49,7 +49,7 @@ function withheld({ scan, phrases, first }: RowContext, framework: string, offer
 function offerDraft(context: RowContext, framework: string, offers: readonly Offered[], notes: string[] = []): Draft {
   const { phrases, chapter } = context
   const agents = offers.map(({ agent }) => agent)
-  const amount = phrases.room(offers.map(({ resources }) => resources))
+  const amount = phrases.totalResources(offers.map(({ resources }) => resources))
   const params = {
     scheduler: phrases.framework(framework),
     agents: phrases.agents(agents),
@@ -58,7 +58,7 @@ function offerDraft(context: RowContext, framework: string, offers: readonly Off
   }
   const sorted = offers.length > MAX_LISTED ? [] : offers.toSorted((a, b) => naturalOrder(a.agent, b.agent))
   const each = sorted.map(({ agent, resources }) =>
-    phrases.t('offer.each', { agent, amount: phrases.room([resources]) }),
+    phrases.t('offer.each', { agent, amount: phrases.totalResources([resources]) }),
   )
   const cpus = sorted.map(({ agent, resources }) =>
     phrases.t('offer.part', { agent, amount: phrases.amount('cpus', amountOf(resources).cpus) }),

@@ -75,7 +75,7 @@ function accept(context: RowContext<'accept'>): Draft {
   return plain(context, {
     caption: phrases.caption(
       phrases.t('head.accept', places),
-      phrases.t('tell.accept', { amount: phrases.room(resources), places: phrases.places(tasks) }),
+      phrases.t('tell.accept', { amount: phrases.totalResources(resources), places: phrases.places(tasks) }),
       isFirst && phrases.t('tell.instance'),
     ),
   })

@@ -3,7 +3,7 @@ import type { SentBy } from '#model/messages/channels.ts'
 import { assign } from 'xstate'
 import { nextInt } from '#base/rng.ts'
 import type { ProcessExit } from '#model/launchFailures.ts'
-import { mannerOf, processOf, type ProcessBehaviour } from '#model/process.ts'
+import { behaviourInEnvironment, processOf, type ProcessBehaviour } from '#model/process.ts'
 import type { Api, Definition, Effects } from '../../kernel/definition.ts'
 import { isMessage, on, type Received } from '../../kernel/handlers.ts'
 import { defineComponent, chartWith } from '../define.ts'
@@ -37,7 +37,7 @@ const task = chartWith<typeof EFFECTS, TaskProcess, TaskProcessInput>().extend({
   actions: {
     readCommand: assign(({ context: { exit }, event }) => {
       if (!isMessage(event, 'task', 'fork')) return {}
-      const behaviour = mannerOf(event.body.environment)
+      const behaviour = behaviourInEnvironment(event.body.environment)
       const [healthy, ready] = [behaviour.healthyAfterMs === 0, behaviour.readyAfterMs === 0]
       const script = processOf(event.body.command)
       const forced =

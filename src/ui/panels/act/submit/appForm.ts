@@ -5,7 +5,7 @@
  */
 import { asList, asObject, isPlainObject, memberAt, parseOrUndefined } from '#base/json.ts'
 import { CONTAINER_STEPS, FAILURE_VARIABLES, failuresIn } from '#model/launchFailures.ts'
-import { MANNER_VARIABLES } from '#model/process.ts'
+import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
 
 export type Doc = Readonly<Record<string, unknown>>
 
@@ -223,8 +223,8 @@ export const SECTIONS: readonly Section[] = [
       line('memoryUse', ['env', FAILURE_VARIABLES.memory]),
       line('exitAfter', ['env', FAILURE_VARIABLES.exitAfter]),
       line('exitCode', ['env', FAILURE_VARIABLES.exit]),
-      line('healthyAfter', ['env', MANNER_VARIABLES.healthyAfter]),
-      line('shutdown', ['env', MANNER_VARIABLES.shutdown]),
+      line('healthyAfter', ['env', BEHAVIOUR_VARIABLES.healthyAfter]),
+      line('shutdown', ['env', BEHAVIOUR_VARIABLES.shutdown]),
     ],
   },
   // After `behavior`, whose fields set variables: this section then opens without moving the field in use.

@@ -81,7 +81,7 @@ export function AppRow({ row, state, cause }: AppRowProps): ReactNode {
   const isProcess = useBranch((branch) => kindOf(branch.scenario, framework) === 'bcs')
   const status = statusOf(state)
   // A check may never pass, so an app that waits for one has the button too.
-  const hasWhyButton = status === 'waits' || status === 'sick' || countIn(state, 'checking') > 0
+  const hasWhyButton = status === 'waits' || status === 'unhealthy' || countIn(state, 'checking') > 0
   const [isAsking, showsCause] = [useIsAsking(), useShowsCause(owner)]
   const needs = resourcesText(words, point)
   const groups = (): readonly MenuGroup[] => [{ items: appActions(app, words, row) }]

@@ -47,7 +47,7 @@ function statusOf(
   // A batch framework leaves by itself once its tasks are done.
   if (trouble !== null && (wanted > 0 || spec.kind !== 'batch')) {
     const rest = t(`scheduler.${trouble}`, { framework: frameworkName(spec.id) })
-    return { status: 'sick', text: t('and', { first, rest }) }
+    return { status: 'unhealthy', text: t('and', { first, rest }) }
   }
   const waiting = workloads.find((one) => !hasOwnRow(one) && countOf(one, 'serving') < countOf(one, 'wanted'))
   if (!waiting) return { status: running > 0 ? 'runs' : 'stopped', text: first }
@@ -62,7 +62,7 @@ function Row(props: RowProps): ReactNode {
   const isSelected = isHighlighted(useHighlight().owner, owner)
   const { status, text } = statusOf(useWords(), props, useShowsCause(owner))
   const framework = frameworkName(spec.id)
-  const hasWhyButton = spec.kind === 'batch' && (status === 'waits' || status === 'sick')
+  const hasWhyButton = spec.kind === 'batch' && (status === 'waits' || status === 'unhealthy')
   return (
     <OwnerRow data-framework={spec.id} name={framework} {...{ owner, status, isSelected }}>
       <div className={styles.state}>

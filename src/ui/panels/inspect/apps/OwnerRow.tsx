@@ -12,11 +12,11 @@ import { breakable } from './appName.ts'
 import styles from './apps.module.css'
 import type { AppStatus } from '#derive/history/appState.ts'
 
-/** Dashed ring: waiting. Triangle: in trouble (`sick`). Disc: running. Ring: starting or stopped. */
+/** Dashed ring: waiting. Triangle: in trouble (`unhealthy`). Disc: running. Ring: starting or stopped. */
 function StatusIcon({ status }: { readonly status: AppStatus }): ReactNode {
   return (
     <svg className={styles.mark} data-status={status} viewBox="0 0 20 20" aria-hidden="true">
-      {status === 'sick' ? (
+      {status === 'unhealthy' ? (
         <path d="M10 3.5l7 12.5H3zM10 8.5v3.5M10 14.2v.2" />
       ) : (
         <circle cx="10" cy="10" r={status === 'runs' ? 5 : 5.5} />

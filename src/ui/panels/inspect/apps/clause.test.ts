@@ -43,8 +43,8 @@ it.each([
   ['waits: 2 of 3 running; waiting: no agent has 1.5 CPUs free', scale(3), 30_000],
   ['stopped: stopped (0 instances)', scale(0), 10_000],
   [null, { do: 'destroyApp', framework, app: '/web' }, 10_000],
-  ['sick: 2 of 2 running; the master still counts 1 that is cut off', CUT, 5000],
-  ['sick: 2 of 2 running; Marathon is down', { do: 'crashScheduler', framework }, 5000],
+  ['unhealthy: 2 of 2 running; the master still counts 1 that is cut off', CUT, 5000],
+  ['unhealthy: 2 of 2 running; Marathon is down', { do: 'crashScheduler', framework }, 5000],
   ['starts: new version: 0 of 2 ready; 2 old instances are serving', update({ cpus: 0.1, ...FAILING }), 10_000],
 ])('reads “%s” after %j', (text, action, afterMs) => {
   expect(rowAfter(action, afterMs)).toBe(text)
