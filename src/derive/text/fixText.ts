@@ -2,7 +2,7 @@
 import { FIXES_TEXTS } from '#content/locales/features/fixes.ts'
 import type { Params, Sentence } from '#content/locales/words.ts'
 import { DEEDS, type Fix, type FixFacts, type FixLabel, WITH_AGENT } from '#model/questions.ts'
-import { type Naming, placesOf, resourcesText } from './whyText.ts'
+import { type Naming, placesOf, capacityText } from './whyText.ts'
 
 type Key = keyof (typeof FIXES_TEXTS)['en']
 
@@ -14,9 +14,9 @@ function say(words: Naming, key: Key, params: Params = {}): string {
 function agentText(words: Naming, { count = 1, name, role, what, disk, mb, port, resources }: FixFacts): string {
   const features = [
     what,
-    disk && say(words, 'agent.disk', { disk, amount: resourcesText(words, `mem:${mb}`) }),
+    disk && say(words, 'agent.disk', { disk, amount: capacityText(words, `mem:${mb}`) }),
     port && say(words, 'agent.port', { port }),
-    resources && resourcesText(words, String(resources)),
+    resources && capacityText(words, String(resources)),
   ]
   return say(words, 'agent', {
     count,

@@ -27,7 +27,7 @@ function translator({ lang, say }: Formats): (key: string, params?: Params) => s
 }
 
 /** `cpus:2;mem:2048;ports:[…]` becomes `2 CPUs, 2 GB`. */
-export function resourcesText(words: Naming, resources: string): string {
+export function capacityText(words: Naming, resources: string): string {
   const say = translator(words)
   const parts = resources.split(';').flatMap((part) => {
     const [, name, value] = /^(\w+)[^:]*:([\d.]+)$/.exec(part) ?? []
@@ -43,7 +43,7 @@ function factAmount(words: Naming, name: string, resource: string, value: number
   const isSecond = words.lang === 'en' && (name === 'used' || name === 'offered')
   return isSecond && (resource === 'cpus' || resource === 'gpus')
     ? words.number(value)
-    : resourcesText(words, `${resource}:${value}`)
+    : capacityText(words, `${resource}:${value}`)
 }
 
 /** Converts facts to the placeholder values of a sentence. */
@@ -54,8 +54,8 @@ export function placesOf(words: Naming, facts: FixFacts | WhyFacts): Params {
       return [name, words.names?.agent(String(value)) ?? String(value)]
     if (name === 'framework') return [name, String(value).split(', ').map(frameworkName).join(', ')]
     if (name === 'one' || name === 'other') return [name, words.names?.component(String(value)) ?? String(value)]
-    if (name === 'resources') return ['amount', resourcesText(words, String(value))]
-    if (name === 'mb') return ['amount', resourcesText(words, `mem:${value}`)]
+    if (name === 'resources') return ['amount', capacityText(words, String(value))]
+    if (name === 'mb') return ['amount', capacityText(words, `mem:${value}`)]
     if (name === 'ms') return ['s', Number(value) / 1000]
     if (name === 'revivesAtMs') return ['revives', words.number(Number(value) / 1000, 1)]
     if (name === 'fromMs') return ['from', words.number(Number(value) / 1000, 1)]
@@ -88,8 +88,8 @@ export function togetherText(words: Naming, together: string): string {
   const needs = together.split(';').map((part) => {
     const [name = '', mb] = part.split(':')
     if (name === 'mount' || name === 'path')
-      return say('needs.disk', { disk: name, size: resourcesText(words, `mem:${mb}`) })
-    return part === 'ports' ? say('needs.ports') : resourcesText(words, part)
+      return say('needs.disk', { disk: name, size: capacityText(words, `mem:${mb}`) })
+    return part === 'ports' ? say('needs.ports') : capacityText(words, part)
   })
   return needs.length === 1 ? words.list(needs) : say('needs.together', { all: words.list(needs) })
 }
@@ -139,7 +139,7 @@ function causeText(words: Naming, why: Why, facts: WhyFacts, places: Params): st
   const say = translator(words)
   const { how, near, needed = '', offered } = facts
   if (facts.disk !== undefined && near === undefined)
-    return say('why.InsufficientDisk.typed', { ...places, size: resourcesText(words, `mem:${needed}`) })
+    return say('why.InsufficientDisk.typed', { ...places, size: capacityText(words, `mem:${needed}`) })
   if (near !== undefined) return nearText(words, near, places)
   if (facts.withheld) return say('why.InsufficientWithheld', places)
   if (shortResource(why)) return say(Number(offered ?? 0) > 0 ? 'why.Insufficient' : 'why.InsufficientNothing', places)

@@ -3,7 +3,7 @@ import { fieldOf } from '#base/json.ts'
 import type { Params } from '#content/locales/words.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import { changedFields } from '../../history/changes.ts'
-import { resourcesText } from '../../text/whyText.ts'
+import { capacityText } from '../../text/whyText.ts'
 import type { Context } from '../context.ts'
 import { eventsUntil } from '../context.ts'
 import { countsAt, newVersionOf } from '../facts.ts'
@@ -68,7 +68,7 @@ export function paramsOf(context: Context, chapter: ChapterLog, action: ActionBo
       ? phrases.words.series(
           action[key]
             .split(';')
-            .map((part) => (/^(?:cpus|mem|disk|gpus):[\d.]+$/.test(part) ? resourcesText(phrases.words, part) : part)),
+            .map((part) => (/^(?:cpus|mem|disk|gpus):[\d.]+$/.test(part) ? capacityText(phrases.words, part) : part)),
         )
       : phrases.t('none')
   const executorAgent = String(action['executor']).split('@').at(-1)

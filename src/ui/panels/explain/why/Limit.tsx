@@ -3,7 +3,7 @@ import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import type { WhyFacts } from '#model/questions.ts'
 import { type ReactNode, useId } from 'react'
 import { useWords } from '../../../widgets/context.ts'
-import { resourcesText } from './whyText.ts'
+import { capacityText } from './whyText.ts'
 import styles from './limit.module.css'
 
 const WIDTH = 360
@@ -16,7 +16,7 @@ export function Limit({ facts }: { readonly facts: WhyFacts }): ReactNode {
   const [limit, used, needed] = [Number(facts['limit']), Number(facts['used']), Number(facts['needed'])]
   const missing = Math.max(0, used + needed - limit)
   const scale = WIDTH / Math.max(limit + missing, 0.001)
-  const amount = (value: number): string => resourcesText(words, `${resource}:${Math.round(value * 1000) / 1000}`)
+  const amount = (value: number): string => capacityText(words, `${resource}:${Math.round(value * 1000) / 1000}`)
   const bar = { y: 1, height: HEIGHT, rx: 2 }
   return (
     <section className={styles.picture}>

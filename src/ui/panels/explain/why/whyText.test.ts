@@ -4,7 +4,7 @@ import { makeWords } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
 import { DEEDS, type Why, WHYS, type WhyFacts } from '#model/questions.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
-import { fixText, resourcesText, whyText } from './whyText.ts'
+import { fixText, capacityText, whyText } from './whyText.ts'
 
 const english = makeWords('en', en)
 const chinese = makeWords('zh', zh)
@@ -71,7 +71,7 @@ describe('the text of a change', () => {
 })
 
 it('memory is given in GB only if it is a round number', () => {
-  expect(resourcesText(english, 'cpus:0.5;mem:1536;ports:[31000-32000]')).toBe('0.5 CPUs, 1.5 GB')
-  expect(resourcesText(english, 'mem:1000;disk:188')).toBe('1,000 MB, 188 MB of disk')
-  expect(resourcesText(english, '')).toBe('nothing')
+  expect(capacityText(english, 'cpus:0.5;mem:1536;ports:[31000-32000]')).toBe('0.5 CPUs, 1.5 GB')
+  expect(capacityText(english, 'mem:1000;disk:188')).toBe('1,000 MB, 188 MB of disk')
+  expect(capacityText(english, '')).toBe('nothing')
 })

@@ -5,7 +5,7 @@ import * as texts from '#derive/text/whyText.ts'
 import type { FixLabel, Why, WhyFacts } from '#model/questions.ts'
 import { componentName } from '../../../widgets/names.ts'
 
-export { resourcesText } from '#derive/text/whyText.ts'
+export { capacityText } from '#derive/text/whyText.ts'
 
 function withDisplayNames(words: Words) {
   const names = { agent: String, component: (id: string) => (/^agent-\d+$/.test(id) ? id : componentName(words, id)) }
