@@ -77,6 +77,7 @@ class Matcher {
   ends(steps: readonly Step[], look: LookAround | null): Uint8Array {
     const { length } = this.#codes
     const ends = new Uint8Array(length + 1)
+    // A state is an index (`pc`) into `steps`. `seen` has its last round, so that it is visited once per character.
     const seen = new Int32Array(steps.length)
     let activeStates = [0]
     for (let n = 0; n <= length && activeStates.length > 0; n += 1) {

@@ -28,6 +28,7 @@ export function asOffered(taken: Resources, offered: Resources): Resources {
   if (offered.every(({ labels }) => labels === undefined)) return taken
   let wanted = taken
   return offered.flatMap(({ labels, ...entry }) => {
+    // a − (a − b) is the intersection of a and b.
     const part = subtractResources([entry], subtractResources([entry], wanted))
     wanted = subtractResources(wanted, part)
     return labels === undefined ? part : part.map((one) => ({ ...one, labels }))

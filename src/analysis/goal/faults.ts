@@ -15,7 +15,7 @@ export function addedFault(scenario: Scenario, original: Scenario): Action | und
   return addedActions(scenario, original).find((action) => {
     const { fault, repair } = TRAITS[action.do]
     if (fault === undefined) return false
-    // An action that also undoes its own fault is allowed if the scenario uses it.
+    // A self-undoing action, such as `setHealth`, may be a repair. It is allowed if the lesson uses it too.
     if (repair === action.do) return !original.actions.some((own) => own.do === action.do)
     return fault !== 'crash' || isOutage(action, scenario, original)
   })

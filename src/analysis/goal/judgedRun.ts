@@ -1,4 +1,4 @@
-/** A run that is simulated far enough to be judged. */
+/** Simulates a lesson's scenario, or a learner's edit of it, for `judge.ts`, and reads apps and tasks from the run. */
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import { submittedTasks } from '#model/scenario/action.ts'
 import type { Scenario, TaskSpec } from '#model/scenario/types.ts'
@@ -40,16 +40,16 @@ export function lastEventOf(scenario: Scenario): number {
 export function* runTo(scenario: Scenario, endMs: number): Generator<void, JudgedRun | null> {
   const run = startRun({ ...scenario, untilMs: endMs }, { bodies: false })
   const trace = new TraceStore()
-  for (let goesOn = true; goesOn; yield) {
+  for (let hasMore = true; hasMore; yield) {
     const before = run.events
-    goesOn = run.advance({ untilMs: endMs, events: EVENTS_PER_STEP }) && run.events - before === EVENTS_PER_STEP
+    hasMore = run.advance({ untilMs: endMs, events: EVENTS_PER_STEP }) && run.events - before === EVENTS_PER_STEP
     trace.append(run.takeChunk())
     if (trace.count > MAX_RECORDS) return null
   }
   return { scenario, trace, lastEventMs: lastEventOf(scenario), endMs }
 }
 
-/** Each point of an app's timeline with its time; empty if the app never exists. */
+/** The scheduler's snapshots of an app, each with its time; empty if the app never exists. */
 export function appPoints(
   { trace, scenario }: JudgedRun,
   app: string,

@@ -1,4 +1,4 @@
-/** Conditions that must hold during a period of the run. */
+/** Judges the conditions of a lesson's goal that must hold throughout a period, such as "no task of /web fails". */
 import { historyOf } from '#derive/history/history.ts'
 import type { GoalCondition, ItemVerdict } from '#model/lesson/goal.ts'
 import { RECORD } from '#model/trace/records.ts'
@@ -24,7 +24,7 @@ function judgeUptime({ app, count, fromMs }: ConditionOf<'available'>, run: Judg
   return low ? { met: false, finding: { is: 'dropped', count: low.count ?? 0, atMs: Math.max(low.atMs, start) } } : MET
 }
 
-function judgeEnds(condition: ConditionOf<'noFailures' | 'noKills'>, run: JudgedRun, untilMs: number): ItemVerdict {
+function judgeTaskEnds(condition: ConditionOf<'noFailures' | 'noKills'>, run: JudgedRun, untilMs: number): ItemVerdict {
   const { kind, app, fromMs = 0 } = condition
   const states = kind === 'noKills' ? KILLED : FAILED
   const { trace } = run
@@ -58,5 +58,5 @@ export function judgePeriod(condition: PeriodCondition, run: JudgedRun, untilMs:
   if (condition.kind === 'declines') return judgeDeclines(condition, run, untilMs)
   const { app } = condition
   if (app !== undefined && !historyOf(run).workload(app)) return { met: false, finding: { is: 'missing', name: app } }
-  return condition.kind === 'available' ? judgeUptime(condition, run, untilMs) : judgeEnds(condition, run, untilMs)
+  return condition.kind === 'available' ? judgeUptime(condition, run, untilMs) : judgeTaskEnds(condition, run, untilMs)
 }

@@ -1,4 +1,4 @@
-/** Rules of a goal: the learner's run is compared with the run of the lesson's own scenario. */
+/** Checks a goal's rules, such as "add no agents": compares the learner's `run` with the unedited `original`. */
 import { assertNever } from '#base/assert.ts'
 import { asList, asObjects, listOf, sameJson } from '#base/json.ts'
 import type { AppSetting, Finding, GoalRule } from '#model/lesson/goal.ts'
@@ -53,7 +53,7 @@ function killingChecks({ healthChecks }: ForeignDocument): number {
 }
 
 /** A list in canonical order, so that constraints compare as a set. */
-function sorted(list: unknown): readonly string[] {
+function canonicalList(list: unknown): readonly string[] {
   return Array.isArray(list) ? list.map((entry) => JSON.stringify(entry)).sort() : []
 }
 
@@ -63,7 +63,7 @@ const KEEPS_SETTING: Readonly<Record<AppSetting, (app: ForeignDocument, original
   healthChecks: (app, original) => countOf(app['healthChecks']) >= countOf(original['healthChecks']),
   exactHealthChecks: (app, original) => sameJson(app['healthChecks'], original['healthChecks']),
   readinessChecks: (app, original) => countOf(app['readinessChecks']) >= countOf(original['readinessChecks']),
-  constraints: (app, original) => sameJson(sorted(app['constraints']), sorted(original['constraints'])),
+  constraints: (app, original) => sameJson(canonicalList(app['constraints']), canonicalList(original['constraints'])),
 }
 
 /** Each version of the app must keep the setting of some original version; the final one, of the final original. */

@@ -1,4 +1,7 @@
-/** Detects cheating in a challenge: edits that remove the problem or the workload instead of solving the problem. */
+/**
+ * Detects cheating in a challenge: edits that remove the problem or the workload instead of solving the problem.
+ * `run` is the learner's attempt. `original` is the run of the unedited lesson, and `own` an item of its scenario.
+ */
 import { isPlainObject, sameJson } from '#base/json.ts'
 import type { Finding } from '#model/lesson/goal.ts'
 import type { Action, FrameworkSpec, Scenario, TaskSpec } from '#model/scenario/types.ts'
@@ -67,11 +70,11 @@ function changedProgram(run: JudgedRun, original: JudgedRun): Finding | null {
 export function editedEvent(run: JudgedRun, original: JudgedRun): Finding | null {
   const event = original.scenario.actions.find((own) => !run.scenario.actions.some((one) => isSameEvent(own, one)))
   if (event) return { is: 'event', atMs: event.atMs }
-  const facts = environmentOf(run.scenario)
-  for (const [name, fact] of environmentOf(original.scenario)) {
-    if (facts.has(name) && !sameJson(facts.get(name), fact)) return { is: 'changed', name }
+  const environment = environmentOf(run.scenario)
+  for (const [name, value] of environmentOf(original.scenario)) {
+    if (environment.has(name) && !sameJson(environment.get(name), value)) return { is: 'changed', name }
   }
-  const agent = original.scenario.agents.find(({ id }) => !facts.has(id))
+  const agent = original.scenario.agents.find(({ id }) => !environment.has(id))
   if (agent) return { is: 'removed', name: agent.id }
   const slowed = run.scenario.frameworks.find(({ id, callbackMs }) =>
     original.scenario.frameworks.some((own) => own.id === id && own.callbackMs < callbackMs),

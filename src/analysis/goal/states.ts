@@ -1,4 +1,8 @@
-/** Judges the conditions of a goal that a run must reach and then keep, such as "3 instances of /web are running". */
+/**
+ * Judges the conditions of a goal that a run must reach and then keep, such as "3 instances of /web are running".
+ * `run` is the learner's attempt, `original` the unedited lesson. A condition is met if it begins to hold by its
+ * deadline, and still holds `HOLD_MS` after both that moment and the scenario's last scheduled event.
+ */
 import { assertNever } from '#base/assert.ts'
 import { type GoalCondition, HOLD_MS, type ItemVerdict, SETTLE_MS } from '#model/lesson/goal.ts'
 import { agentSeries } from '#model/trace/series.ts'
@@ -32,11 +36,11 @@ function measureTasks(condition: StateCondition & { kind: 'tasks' }, run: Judged
   const all = taskCounts(run, ({ framework }) => framework === name)
   const own = ownTasks(name, run, original)
   if (own.count < wanted) return { name, steps: all, holds }
-  const owned = taskCounts(run, (task) => task.framework === name && own.includes(task))
+  const lessonTaskSteps = taskCounts(run, (task) => task.framework === name && own.includes(task))
   let k = 0
   const steps = all.map((step) => {
-    while ((owned[k + 1]?.atMs ?? Infinity) <= step.atMs) k += 1
-    const count = owned[k]?.count ?? 0
+    while ((lessonTaskSteps[k + 1]?.atMs ?? Infinity) <= step.atMs) k += 1
+    const count = lessonTaskSteps[k]?.count ?? 0
     return count < wanted ? { ...step, count } : step
   })
   return { name, steps, holds, finding: steps.at(-1)?.count === all.at(-1)?.count ? 'count' : 'ownCount' }
@@ -71,7 +75,7 @@ interface Span {
   untilMs: number
 }
 
-function spansOf(steps: readonly Step[], holds: Measurement['holds']): readonly Span[] {
+function spansWhereMet(steps: readonly Step[], holds: Measurement['holds']): readonly Span[] {
   const spans: Span[] = []
   for (const { atMs, count } of steps) {
     const last = spans.at(-1)
@@ -87,17 +91,18 @@ export function judgeState(condition: StateCondition, run: JudgedRun, original: 
   const { name, steps, holds, finding = 'count' } = measure(condition, run, original)
   const count = steps?.at(-1)?.count ?? null
   if (!steps || count === null) return { met: false, finding: { is: 'missing', name } }
-  const spans = spansOf(steps, holds)
+  const spans = spansWhereMet(steps, holds)
   const lasting = spans.find(({ fromMs, untilMs }) => {
     return Math.min(untilMs, run.endMs) >= Math.max(fromMs, run.lastEventMs) + HOLD_MS
   })
   if (lasting) {
     const dueMs = condition.byMs ?? run.lastEventMs + SETTLE_MS
     if (lasting.fromMs <= dueMs) return { met: true, finding: { is: 'reached', atMs: lasting.fromMs } }
-    const inTime = spans.find(({ fromMs, untilMs }) => fromMs <= dueMs && dueMs < untilMs)
-    if (inTime) return { met: false, finding: { is: 'interrupted', atMs: inTime.untilMs } }
+    const spanAtDeadline = spans.find(({ fromMs, untilMs }) => fromMs <= dueMs && dueMs < untilMs)
+    if (spanAtDeadline) return { met: false, finding: { is: 'interrupted', atMs: spanAtDeadline.untilMs } }
     return { met: false, finding: { is: 'late', atMs: lasting.fromMs } }
   }
+  // The condition never lasted. Report a span that outlived the last event if there is one, else the final count.
   const brief = spans.find(({ fromMs, untilMs }) => fromMs > run.lastEventMs || untilMs > run.lastEventMs + EFFECT_MS)
   if (!brief) return { met: false, finding: { is: finding, count } }
   const isOpen = brief.untilMs === Infinity

@@ -1,6 +1,6 @@
 /**
- * Computes the measures of a predicate (`model/sweep/measures.ts`). Each returns a number and the record that shows
- * it.
+ * Computes the measures of a run that a search such as `waits(/web) > 5s` can use (`model/sweep/measures.ts`). Each
+ * returns a number and the ordinal (index) of the trace record that shows it. `words` are the measure's arguments.
  */
 import type { MeasureName } from '#model/sweep/measures.ts'
 import { lastAtMost } from '#base/search.ts'
@@ -85,6 +85,7 @@ function rescindedDuringAccept(trace: TraceStore): Measured {
   })
 }
 
+/** Whether an offer's time series went from 1 (outstanding) to 0 (ended) between two records. */
 function endedBetween(trace: TraceStore, offer: string, sent: number, arrived: number): boolean {
   const series = trace.series.get(`offer/${offer.slice(offer.lastIndexOf('-') + 1)}`)
   if (!series || arrived < 0) return false

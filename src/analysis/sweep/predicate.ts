@@ -1,4 +1,4 @@
-/** A predicate over a whole run: parsed once, evaluated for many traces. */
+/** Evaluates a search condition such as `waits(/web) > 5s and lost(ACCEPT)` on the trace of a finished run. */
 import { ok, type Result } from '#base/result.ts'
 import type { Expression, Operator, SyntaxIssue, Value } from '#model/sweep/grammar.ts'
 import { readPredicate, type MeasureName } from '#model/sweep/measures.ts'

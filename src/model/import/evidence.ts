@@ -1,6 +1,6 @@
 /**
- * What Marathon's answers say about why an app does not run: the offers that it declined, and its last failed task.
- * The evidence stays in the app's document, under keys that Marathon ignores and `explain` reads.
+ * Extracts evidence of why an app does not run from imported Marathon responses (`found`): declined offers and the last
+ * failed task. It is stored in the app's document, under keys that Marathon ignores and `explain` reads.
  */
 import { type Fields, isPlainObject } from '#base/json.ts'
 import { canonicalPath } from '../marathon/ids.ts'

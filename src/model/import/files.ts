@@ -1,6 +1,7 @@
 /**
  * Reads the files of an import, for the page and the command alike: opens archives, decodes texts, converts YAML, and
  * recognises each text. Every file ends up in exactly one list of the result.
+ * A post is a mail or issue with embedded documents. `isInside` marks files from a folder or an archive.
  */
 import { looksLikeLog } from '../logs/matchLine.ts'
 import { textOfBytes } from './bytes.ts'
@@ -123,6 +124,7 @@ class FileCollector implements ReadFiles {
     // An archive within an archive stays closed: it would have to be unpacked as a whole.
     const skipsZipCheck = input.isInside && (isZipped || !/\.zip$/i.test(input.name))
     const head = skipsZipCheck ? new Uint8Array() : await input.bytes(0, Math.min(input.size, 4))
+    // The signatures of a zip archive and of an empty one.
     if (startsWith(head, 0x50, 0x4b, 3, 4) || startsWith(head, 0x50, 0x4b, 5, 6)) {
       const { filesInZip } = await import('./archives.ts')
       for (const file of await filesInZip(input)) await this.attempt(file, () => this.open(file, true))
@@ -138,8 +140,8 @@ class FileCollector implements ReadFiles {
     const text = textOfBytes(bytes)
     if (!text.ok) throw new UnreadableFile(text.error)
     const files = await readText(name, text.value)
-    const isGuess = isInside && !DOCUMENT_NAME.test(name) && !VAGUE_NAME.test(name)
-    if (isGuess && !files.some(({ found }) => ['apps', 'group', 'cluster'].includes(found.kind)))
+    const isOnlySniffed = isInside && !DOCUMENT_NAME.test(name) && !VAGUE_NAME.test(name)
+    if (isOnlySniffed && !files.some(({ found }) => ['apps', 'group', 'cluster'].includes(found.kind)))
       return void this.unneeded.push(name)
     this.#bytesLeft -= bytes.length
     for (const file of files) this.files.push(file)

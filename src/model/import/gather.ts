@@ -1,6 +1,7 @@
 /**
- * Combines several documents into one scenario: a cluster from its dumps, or the DC/OS cluster for apps without a
- * dump.
+ * Combines imported files into one scenario. With dumps (saved responses of a Mesos master) it rebuilds that cluster;
+ * without, it submits the apps to a default DC/OS cluster. A file's `found` is its recognised kind and content, a
+ * `Submit` is a request to Marathon, and `notes` collects warnings for the user.
  */
 import { isPlainObject, sameJson } from '#base/json.ts'
 import { canonicalPath } from '../marathon/ids.ts'
@@ -37,7 +38,7 @@ const DEFAULT_MAX_DEPLOYMENTS = 100
 /** Marathon's 100 launch tokens would not launch many more apps within a run's default minute. */
 const MAX_WITH_DEFAULT_TOKENS = 1000
 
-function partsOf(files: readonly Named[], ...parts: readonly ClusterPart[]): readonly ForeignDocument[] {
+function responsesOfKind(files: readonly Named[], ...parts: readonly ClusterPart[]): readonly ForeignDocument[] {
   const found = files.flatMap(({ found: one }) => (one.kind === 'cluster' ? [one] : []))
   return parts.flatMap((part) => found.filter((one) => one.part === part).map(({ value }) => value))
 }
@@ -59,14 +60,14 @@ export function gathered(files: readonly Named[], notes = new Notes()): Gathered
 function buildScenario(files: readonly Named[], notes: Notes): ScenarioDocument | null {
   const cluster = clusterIn(files, notes)
   for (const file of files) if (podsOf(file.found).length === 0) noteUnused(file, notes)
-  const waiting = waitingApps(partsOf(files, 'queue'), notes)
+  const waiting = waitingApps(responsesOfKind(files, 'queue'), notes)
   if (cluster) {
     if (cluster.agents.length === 0)
       for (const { name, found } of files) if (found.kind === 'cluster') notes.add('noAgents', name)
     const saved = files.map((file) => savedApps(file, notes)).filter(({ size }) => size > 0)
     const apps = [new Map([...waiting].filter(([id]) => !saved.some((one) => one.has(id)))), ...saved]
-    const frameworkIds = partsOf(files, 'info').map((info) => textAt(info, 'frameworkId'))
-    return scenarioOf(cluster, { apps, frameworkIds, roles: rolesIn(partsOf(files, 'roles')) }, notes)
+    const frameworkIds = responsesOfKind(files, 'info').map((info) => textAt(info, 'frameworkId'))
+    return scenarioOf(cluster, { apps, frameworkIds, roles: rolesIn(responsesOfKind(files, 'roles')) }, notes)
   }
   for (const { name, found } of files)
     if (found.kind === 'cluster' && found.part !== 'queue') notes.add('noState', name)
@@ -92,14 +93,14 @@ function buildScenario(files: readonly Named[], notes: Notes): ScenarioDocument 
  * others fill in missing data.
  */
 function clusterIn(files: readonly Named[], notes: Notes): DumpedCluster | null {
-  const operator = partsOf(files, 'getState')
+  const operator = responsesOfKind(files, 'getState')
   const pieces = operator.filter((answer) => !('get_state' in answer))
   const answers = [
-    ...partsOf(files, 'state'),
+    ...responsesOfKind(files, 'state'),
     ...operator.filter((answer) => 'get_state' in answer),
     // Merges GET_AGENTS, GET_FRAMEWORKS and GET_TASKS if they were saved separately.
     ...(pieces.length > 0 ? [Object.assign({}, ...pieces) as ForeignDocument] : []),
-    ...partsOf(files, 'summary', 'slaves', 'frameworks'),
+    ...responsesOfKind(files, 'summary', 'slaves', 'frameworks'),
   ]
   const dumps = answers.map(readAnswer)
   const [first, ...rest] = [...dumps].sort((a, b) => b.agents.length - a.agents.length || countTasks(b) - countTasks(a))

@@ -1,6 +1,7 @@
 /**
  * Checks documents by Marathon's rules and reports each error with its line and advice. Used for pull requests and
  * by the page.
+ * `found` is the recognised kind of a text; a member is one app or pod in it.
  */
 import { asList } from '#base/json.ts'
 import { type ClusterView, EMPTY_CLUSTER } from '../marathon/answer.ts'
@@ -64,7 +65,7 @@ function judgeInvalidJson(text: string, found: Extract<Recognised, { kind: 'notJ
   const fault = parsed.ok ? null : parsed.error
   const words = fault ? `Invalid JSON: ${describeJsonError(fault)}` : found.fault
   const offset = fault?.offset ?? 0
-  const known = causesOf(found.near)
+  const known = syntaxCausesOf(found.near)
   const causes = known.length > 0 ? known : [{ at: offset, advice: text[offset] === '\u00A0' ? NO_BREAK_SPACE : null }]
   const problems = causes.map(({ at, advice }) => ({ line: lineOf(text, at), offset: at, path: '', words, advice }))
   const repaired = repairJson(text)
@@ -76,7 +77,7 @@ interface Cause {
   readonly advice: Advice
 }
 
-function causesOf({ commas, comments, placeholders }: Near): readonly Cause[] {
+function syntaxCausesOf({ commas, comments, placeholders }: Near): readonly Cause[] {
   const bare = placeholders.filter(({ isQuoted }) => !isQuoted)
   return [
     ...comments.map(({ from }): Cause => ({ at: from, advice: { key: 'comment', params: {} } })),

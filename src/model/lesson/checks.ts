@@ -1,4 +1,7 @@
-/** Rules of a lesson that its shape cannot express. They assume a document that has the shape. */
+/**
+ * Checks the rules of a lesson that its schema cannot express. A lesson is a list of parts. Each stops at a moment of
+ * the run, points at subjects on the page, and may have a question, an exercise (`task`) or a goal.
+ */
 import { coded } from '../errors/coded.ts'
 import { ACTION } from '../scenario/action.ts'
 import { readScenario } from '../scenario/parse.ts'

@@ -1,4 +1,4 @@
-/** Decodes a link. Its content is not trusted, and valid parts are returned even if others are invalid. */
+/** Decodes a shared URL into a scenario, a position and view settings. Valid parts are returned even if others fail. */
 import { type Result, err, ok } from '#base/result.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import { readScenario } from '../scenario/parse.ts'
@@ -87,7 +87,7 @@ function ofBuiltIn(id: string, builtIn: BuiltIn): Result<unknown, LinkProblem> {
   return err(problem('unknownScenario', about, `there is no built-in scenario "${about}"`))
 }
 
-/** Applies the link's seed and operations to the built-in document. */
+/** Applies the parameters `seed` and `x` (a compressed JSON Patch) to the built-in scenario. */
 async function withChanges(
   document: unknown,
   params: RawLink['params'],

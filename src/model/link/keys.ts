@@ -13,6 +13,7 @@ export function paramsOf(values: Readonly<Record<string, string | number | undef
   )
 }
 
+/** Parameters: `at` is the trace record's index, `t` its time in ms, `n` its name, `r` its type, `k` a checksum. */
 export function positionKeys({ ordinal, at, name, type, checksum }: LinkPosition): Params {
   const t = at === UNTIMED ? undefined : at
   return paramsOf({ at: ordinal, t, n: name || undefined, r: type, k: checksum ?? undefined })

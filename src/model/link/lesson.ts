@@ -8,7 +8,7 @@ import { packedChanges, withPackedChanges } from './operations.ts'
 import { pack, problem, unpack } from './pack.ts'
 import type { Deflate, Inflate, LinkLesson, LinkProblem } from './types.ts'
 
-/** The lesson's scenario is written as its difference from the link's run, which is usually none. */
+/** Stores the lesson's scenario as a patch against `run`, the link's own scenario. The patch is usually empty. */
 function packedLesson(run: ScenarioDocument, { id: _id, kind: _kind, scenario, parts, ...rest }: Lesson): object {
   const changes = packedChanges(run, scenario)
   const withoutPictures = parts.map(({ picture: _picture, ...part }) => part)
@@ -20,11 +20,11 @@ export async function lessonKeys(
   { source, part }: LinkLesson<Lesson>,
   deflate: Deflate,
 ): Promise<Result<Params, LinkProblem>> {
-  const place = part > 0 ? { p: String(part + 1) } : {}
-  if (typeof source === 'string') return ok({ lesson: source, ...place })
+  const partParam = part > 0 ? { p: String(part + 1) } : {}
+  if (typeof source === 'string') return ok({ lesson: source, ...partParam })
   const packed = await pack(packedLesson(run, source), deflate)
   if (!packed.ok) return err(problem('lessonTooLarge', '', 'this lesson is too large for a link; save it as a file'))
-  return ok({ ...place, l: packed.value })
+  return ok({ ...partParam, l: packed.value })
 }
 
 /** The lesson of a link, not yet validated; null if it has none. */

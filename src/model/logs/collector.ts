@@ -1,4 +1,10 @@
-/** Builds a `LogReport` (report.ts) from the entries of logs. Memory grows with the number of tasks, not of lines. */
+/**
+ * Builds a `LogReport` (report.ts) from real Mesos and Marathon logs. Memory grows with tasks, not with lines. A line
+ * can match a `step` pattern (normal progress), a `cause` pattern (a problem, or "trouble", stored as a finding) and an
+ * `error` pattern. A pattern's `shows` names a recovery, which ends earlier troubles. Steps number the messages of a
+ * launch (docs/reference/launch-steps.md): 1 subscription, 2 and 5 offers, 3 decline, 4 app request, 6 accept, 7 and 8
+ * launch, 9 to 12 a status update on its way to agent, master, scheduler and client.
+ */
 import { EntryReader } from './entries.ts'
 import { Findings, isExit } from './findings.ts'
 import { type LineMatch, looksLikeLog, matchLine } from './matchLine.ts'
@@ -52,7 +58,7 @@ function idIn(text: string, groups: Groups): string | undefined {
   return named ?? /(?:for executor '{1,2}|\b[Tt]ask [['"]|(?:for|of) task (?![['"]))([^\s\]'",]+)/.exec(text)?.[1]
 }
 
-/** An event's keys come in any order. */
+/** Reads the task and message from the JSON of a Marathon event, whose keys come in any order. */
 function eventGroups(text: string, state: string | undefined): Groups {
   const value = (key: string) => new RegExp(`"${key}": ?"((?:[^"\\\\]|\\\\.)*)`).exec(text)?.[1]
   return { state, task: value('taskId'), message: value('message') } as Groups
@@ -127,7 +133,7 @@ export class LogCollector {
     if (!found) return false
     this.closeOffer()
     const { step, error } = found
-    // A known status line is read as a whole, not by its bare state.
+    // `task-failed` matches any mention of a failed state. Ignore it if a step pattern has parsed the line.
     const cause = step && found.cause?.rule.cause === 'task-failed' ? null : found.cause
     let cachedLine: LogLine | null = null
     const line = (): LogLine =>
@@ -165,7 +171,7 @@ export class LogCollector {
   }
 
   /** Counts a match of the pattern for this task, and returns whether the pattern's `minLines` is reached. */
-  private isRepeated({ rule: { minLines = 1 }, rank }: LineMatch, { id }: LoggedTask): boolean {
+  private countTowardsMinLines({ rule: { minLines = 1 }, rank }: LineMatch, { id }: LoggedTask): boolean {
     if (minLines === 1) return true
     const count = (this.repeats.get(`${rank} ${id}`) ?? 0) + 1
     this.repeats.set(`${rank} ${id}`, count)
@@ -210,7 +216,7 @@ export class LogCollector {
         rule.minLines,
       )
     for (const task of tasks) {
-      if (this.isRepeated(match, task)) this.findings.addToTask(task, finding)
+      if (this.countTowardsMinLines(match, task)) this.findings.addToTask(task, finding)
       task.isKilled ||= (cause === 'health-check-failed' && finding.isFinal) || text.startsWith('Should kill', offset)
     }
   }
@@ -234,10 +240,11 @@ export class LogCollector {
     else if (shows === 'schedulerSubscribed') this.context = undefined
     const ids = groups['tasks']?.split(/,\s*/) ?? (groups['task'] === undefined ? [] : [groups['task']])
     if (ids.length === 0 && step !== undefined && step <= 6) {
+      // Offers are first stored as step 5. A decline shows that the last one was step 2.
       if (step === 3 && this.recent[5]) this.steps[2] = this.recent[2] = this.recent[5]
       this.steps[step] = this.recent[step] = line()
     }
-    const tasks = ids.flatMap((id) => this.taskOf(id, rule, entry) ?? [])
+    const tasks = ids.flatMap((id) => this.findOrAddTask(id, rule, entry) ?? [])
     const { state, executor } = groups
     for (const task of tasks) {
       if (state !== undefined) this.addUpdate(task, state, step, entry)
@@ -264,7 +271,7 @@ export class LogCollector {
     return tasks
   }
 
-  private taskOf(id: string, rule: LinePattern, { text, line }: Entry): LoggedTask | null {
+  private findOrAddTask(id: string, rule: LinePattern, { text, line }: Entry): LoggedTask | null {
     let task = this.tasks.get(id)
     if (!task) {
       if (this.tasks.size >= MAX_TASKS) this.hasMoreTasks = true
@@ -289,6 +296,7 @@ export class LogCollector {
     let update = task.updates.find((one) => one.state === state)
     if (!update) task.updates.push((update = { state: detached(state), first: line(), steps: {}, origin: 9 }))
     this.lastStates.set(task, update.state)
+    // `origin` is an update's first step: 10 if the agent created it (no sender address), 11 if the master did.
     if (step === 9 && text.includes('from @0.0.0.0:0') && !update.steps[9]) update.origin = 10
     else if (step !== undefined) update.steps[step] ??= line()
     if (step === 11 && text.includes('Sending status update') && !update.steps[10] && !update.steps[9])

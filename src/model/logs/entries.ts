@@ -3,9 +3,9 @@ import { isPatternWord, matchLine } from './matchLine.ts'
 import { MAX_ENTRY } from './report.ts'
 
 /** Characters that are kept of the end of a long line, where the cause of a failed command is. */
-const TAIL = 1000
+const TAIL_LENGTH = 1000
 /** Characters from which the kind of wrapping is guessed. */
-const SAMPLE = 32_768
+const SAMPLE_LENGTH = 32_768
 /** Stray line breaks come from pasting, and pasted logs are short: after this many lines, none are looked for. */
 const MAX_PASTED_LINES = 2000
 const SPACE = 32
@@ -23,7 +23,7 @@ const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/
 type Wrapping = { readonly width: number; readonly indent: number } | 'words' | 'stray' | null
 
 function truncateMiddle(line: string): string {
-  return line.length > MAX_ENTRY ? `${line.slice(0, MAX_ENTRY - TAIL - 3)} … ${line.slice(-TAIL)}` : line
+  return line.length > MAX_ENTRY ? `${line.slice(0, MAX_ENTRY - TAIL_LENGTH - 3)} … ${line.slice(-TAIL_LENGTH)}` : line
 }
 
 /** Undoes what web pages and mail programs do to spaces and quotes. */
@@ -44,19 +44,21 @@ function wrappingOf(sample: string): Wrapping {
     .replace(COLOUR, '')
     .split(/\r\n?|\n/)
     .filter((line) => !/^(?:```|~~~)/.test(line))
-  const broken = lines.filter(
+  const continued = lines.filter(
     (line, k) => k + 1 < lines.length && line.length >= 40 && !beginsEntry(lines[k + 1] as string),
   )
-  if (broken.length === 0) return null
+  if (continued.length === 0) return null
   const logged = lines.filter((line) => TIME.test(line) || matchLine(line))
   const width = logged.reduce((most, { length }) => Math.max(most, length), 0)
-  const full = broken.filter((line) => line.length === width && !line.endsWith('  ')).length
-  if (width <= 320 && full * 2 > broken.length && (full > 1 || width % 4 === 0)) {
+  const fullWidthCount = continued.filter((line) => line.length === width && !line.endsWith('  ')).length
+  // Fixed width: most continued lines are exactly as long as the longest log line, which fits a terminal.
+  if (width <= 320 && fullWidthCount * 2 > continued.length && (fullWidthCount > 1 || width % 4 === 0)) {
     const parts = lines.filter(
       (line, k) => line.trim() !== '' && (line.length === width || lines[k - 1]?.length === width),
     )
     return { width, indent: parts.reduce((least, line) => Math.min(least, line.search(/\S/)), width) }
   }
+  // Word wrap: about 80 % of the lines have at most 100 characters.
   const lengths = lines.flatMap((line) => line.trim().length || []).sort((a, b) => a - b)
   return (lengths[Math.floor(lengths.length * 0.8)] ?? 0) <= 100 ? 'words' : 'stray'
 }
@@ -95,6 +97,7 @@ export class EntryReader {
   private wrapping: Wrapping | undefined
   private isFromWeb = false
   private rest = ''
+  /** The entry that the next line may continue. `lastLength` is the length of its last line. */
   private open: { text: string; readonly line: number; count: number; lastLength: number } | null = null
   private readonly onEntry: OnEntry
 
@@ -105,9 +108,9 @@ export class EntryReader {
   write(chunk: string, isLast = false): void {
     let text = this.rest + chunk
     this.rest = text
-    if (this.wrapping === undefined && text.length < SAMPLE && !isLast) return
+    if (this.wrapping === undefined && text.length < SAMPLE_LENGTH && !isLast) return
     if (this.wrapping === undefined) {
-      const sample = text.slice(0, SAMPLE)
+      const sample = text.slice(0, SAMPLE_LENGTH)
       this.isFromWeb = normalizeTypography(sample) !== sample
       this.wrapping = wrappingOf(normalizeTypography(sample))
     }

@@ -1,4 +1,8 @@
-/** Stores the problems ("troubles") that `LogCollector` finds, drops those that recover, and picks the main cause. */
+/**
+ * Stores the problems ("troubles") that `LogCollector` finds, drops those that recover, and picks the main cause.
+ * A finding is a cause with the log line that shows it. A guess is a finding that its line only suggests; some are
+ * reported only after `minLines` such lines.
+ */
 import { causesEndedBy, type Recovery } from './patterns/recoveries.ts'
 import {
   CAUSES,
@@ -73,10 +77,11 @@ function mentions(text: string, subject: string): boolean {
   return false
 }
 
+/** Step 8 of a launch: the agent starts the container and the executor. */
 const isStartFailure = ({ cause }: Finding): boolean => CAUSES[cause].step === 8
 
 /** Whether a task's trouble is better explained by a later line than by the known one. */
-function replaces(later: Finding, { finding: known, updates }: LoggedTask): boolean {
+function isBetterExplanation(later: Finding, { finding: known, updates }: LoggedTask): boolean {
   // An executor ends after its task did; that is not why the task ended.
   const hasEnded = updates.some(({ state, first }) => isTerminal(state) && first !== later.line)
   if (later.cause === 'executor-exited' && hasEnded) return false
@@ -105,7 +110,7 @@ export class Findings {
   private unnamed: Finding | null = null
 
   addToTask(task: LoggedTask, finding: Finding): void {
-    if (replaces(finding, task)) task.finding = finding
+    if (isBetterExplanation(finding, task)) task.finding = finding
   }
 
   addUnattributed(given: Finding, subject: string | null, minLines = 1): void {
@@ -145,6 +150,7 @@ export class Findings {
     if (known && !(hasMessage && isSuperseded)) return
     const isLost = /LOST|DROPPED|GONE/.test(state)
     const cause = BY_STATE[state] ?? (hasMessage ? (isLost ? 'task-lost' : 'task-failed') : 'reason-not-logged')
+    // If the status gives no reason, blame the best-ranked trouble shortly before it in the same file.
     const [near] = [...this.latest.values()]
       .filter(({ finding }) => finding.line.file === line.file && line.line - finding.line.line <= NEAR_LINES)
       .filter(({ finding }) => finding.app === null || finding.app === task.app)
@@ -169,8 +175,8 @@ export class Findings {
   }
 
   /**
-   * Only a line of the same log ends a trouble: another log may be older, or of another host. The exception is the end
-   * of a task, which comes after all of its troubles.
+   * Removes the troubles that a recovery resolves. The line must be in the same log: another may be older, or of
+   * another host. The exception is the end of a task, which comes after all of its troubles.
    */
   end(recovery: Recovery, { file, text }: RecoveryLine, tasks: readonly LoggedTask[]): void {
     for (const cause of causesEndedBy(recovery)) {
@@ -179,20 +185,20 @@ export class Findings {
         if (task.finding.line.file !== file && recovery !== 'taskEnded') continue
         // A check that passes does not save a task whose kill has begun.
         if (recovery === 'taskHealthy' && task.isKilled) continue
-        this.noteEnded(task.finding)
+        this.recordRecovered(task.finding)
         task.finding = null
       }
       if (!this.unattributed.has(cause)) continue
       this.drop(cause, ({ finding, subject, isFinal }) => {
         const isOver =
           !isFinal && finding.line.file === file && (subject === null || text === null || mentions(text, subject))
-        if (isOver) this.noteEnded(finding)
+        if (isOver) this.recordRecovered(finding)
         return isOver
       })
     }
   }
 
-  private noteEnded(finding: Finding): void {
+  private recordRecovered(finding: Finding): void {
     if (!finding.isGuess && !this.ended.has(finding.cause)) this.ended.set(finding.cause, finding)
   }
 
@@ -218,6 +224,7 @@ export class Findings {
       this.end('taskBack', { file, text: task.id }, [task])
   }
 
+  /** Drops unconfirmed, outdated and secondary findings, and reports the best-ranked cause with its log lines. */
   conclude(
     tasks: readonly LoggedTask[],
     steps: StepLines,
@@ -261,6 +268,7 @@ export class Findings {
 
 const isRepeatedKill = ({ cause, isGuess }: Finding): boolean => cause === 'kill-unanswered' && isGuess
 
+/** Step 7 of a launch: the master sends the task to its agent. */
 const explainsFailure = ({ cause }: Finding): boolean => CAUSES[cause].failsTask || CAUSES[cause].step === 7
 
 /** Whether a trouble is only the end of a process or of a launch, which a kill causes too. */

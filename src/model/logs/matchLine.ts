@@ -2,6 +2,7 @@
  * Finds the patterns of a line in one pass, in a time that does not depend on their number. At every second position,
  * a hash of four characters tells whether a pattern may begin there or one character earlier; a tree of the patterns'
  * fixed beginnings then tells which.
+ * The patterns are regular expressions for log lines: `step` (a launch's progress), `cause` (a known problem), `error`.
  */
 import { encodeText } from '#base/platform.ts'
 import { ERROR_PATTERNS } from './patterns/errors.ts'
@@ -20,7 +21,7 @@ const MAX_DEPTH = 20
 const NO_GROUPS = {}
 /** The line that was matched last, one byte for each character: these are read several times faster than a text. */
 export const LINE_BYTES = new Uint8Array(3 * MAX_ENTRY + KEY_LENGTH)
-const KEYS = new DataView(LINE_BYTES.buffer)
+const LINE_VIEW = new DataView(LINE_BYTES.buffer)
 
 /** `key`: four characters as one number, the first in the highest byte. */
 const slotOf = (key: number): number => Math.imul(key, 0x9e37_79b1) >>> (32 - SLOT_BITS)
@@ -28,6 +29,7 @@ const keyOf = (codes: readonly number[]): number => codes.reduce((key, code) => 
 
 /** The fixed texts with which a pattern's matches begin: `Got (?:it|one) \d` gives "Got it " and "Got one ". */
 export function beginningsOf(source: string): readonly string[] {
+  // Take the literal prefix, less its last character if a quantifier follows; then expand a required `(?:a|b)`.
   const [, escaped = '', rest = ''] = /^((?:[^\\()[\]{}.*+?|^$]|\\\W)*)(.*)$/.exec(source) ?? []
   const fixed = escaped.replace(/\\(.)/g, '$1')
   if (/^[?*{]/.test(rest)) return [fixed.slice(0, -1)]
@@ -56,13 +58,13 @@ interface TreeNode {
 /** The trees, by the key of their first four characters. Their roots have no character. */
 const ROOTS = new Map<number, TreeNode>()
 /** By slot: whether a pattern may begin at these four characters, or one before them. */
-const BEGINS = new Uint8Array(2 ** SLOT_BITS)
+const START_FLAGS = new Uint8Array(2 ** SLOT_BITS)
 const [HERE, BEFORE] = [1, 2]
 const ANY_CODE = Array.from({ length: 128 }, (_, code) => code)
 
 function mark(codes: readonly number[], where: number): void {
   const slot = slotOf(keyOf(codes))
-  BEGINS[slot] = (BEGINS[slot] as number) | where
+  START_FLAGS[slot] = (START_FLAGS[slot] as number) | where
 }
 
 function childOf(parent: TreeNode, code: number): TreeNode | null {
@@ -102,7 +104,7 @@ type LineMatches = Record<Kind, LineMatch | null>
 
 function matchAt(text: string, index: number, before: LineMatches | null): LineMatches | null {
   let matches = before
-  const root = ROOTS.get(KEYS.getInt32(index)) ?? null
+  const root = ROOTS.get(LINE_VIEW.getInt32(index)) ?? null
   for (let k = index, node: TreeNode | null = root; node; node = childOf(node, LINE_BYTES[k++] as number)) {
     if (!node.candidates) continue
     for (const { kind, rank, rule } of node.candidates) {
@@ -121,10 +123,11 @@ function matchAt(text: string, index: number, before: LineMatches | null): LineM
 export function matchLine(text: string): LineMatches | null {
   let matches: LineMatches | null = null
   const line = text.slice(0, MAX_ENTRY)
+  // Replace non-ASCII characters if there are any, so that byte offsets equal string offsets.
   if (encodeText(LINE_BYTES, 0, line) !== line.length) encodeText(LINE_BYTES, 0, line.replace(/[^ -~]/g, '?'))
   LINE_BYTES[line.length] = 0
   for (let k = 0, last = line.length + 1 - KEY_LENGTH; k <= last; k += 2) {
-    const begins = BEGINS[slotOf(KEYS.getInt32(k))] as number
+    const begins = START_FLAGS[slotOf(LINE_VIEW.getInt32(k))] as number
     if (begins === 0) continue
     if (begins & BEFORE && k > 0) matches = matchAt(text, k - 1, matches)
     if (begins & HERE) matches = matchAt(text, k, matches)
@@ -146,13 +149,13 @@ const MESOS_OR_MARATHON_LINE =
   /\b(?:master|slave|sched|exec|executor|hierarchical|containerizer|fetcher)\.[ch]pp:\d+\]|\b[IWEF]\d{4,8} [\d:.]{15} +\d+ \w+\.[ch]pp:\d+\]|mesosphere\.(?:marathon|chaos)\.|akka:\/\/marathon|\d\d:\d\d:\d\d.{1,80}(?:org\.apache\.mesos\.|(?:mesos-(?:master|slave|agent)|marathon)\[\d+\]: )/
 
 /**
- * Whether the beginning of a text has lines of Mesos, Marathon or the kernel's OOM killer. A document has none,
- * whatever its strings say, but a post may begin with one.
+ * Whether a text begins with log lines of Mesos, Marathon or the kernel's OOM killer. A JSON or YAML document is no
+ * log, even if it quotes such lines. `isPost`: the text is a mail or issue, in which a log may follow a document.
  */
 export function looksLikeLog(text: string, isPost = false): boolean {
   const head = text.slice(0, 65_536)
-  const isLogged = /^.{0,4000}"(?:eventType|log|MESSAGE|@timestamp)"/.test(head.trimStart())
-  if (!isPost && /^\s*(?:\[\s*)?\{\s*["/}]/.test(head) && !isLogged) return false
+  const isJsonLog = /^.{0,4000}"(?:eventType|log|MESSAGE|@timestamp)"/.test(head.trimStart())
+  if (!isPost && /^\s*(?:\[\s*)?\{\s*["/}]/.test(head) && !isJsonLog) return false
   if (MESOS_OR_MARATHON_LINE.test(head)) return true
   if (!isPost && /^[ -]{0,20}(?:id|agents|apps): /m.test(head.slice(0, 2000)) && !head.includes('"eventType"'))
     return false

@@ -66,7 +66,7 @@ export interface ReadLogs {
   readonly unreadable: readonly UnreadFile[]
   /** Number of files in folders and archives whose names are not those of logs. */
   readonly skipped: number
-  /** The documents that posts have besides their logs. */
+  /** JSON or YAML documents found in posts: mails or issues that mix prose, documents and logs. */
   readonly posted: readonly { readonly file: string; readonly line: number; readonly id: string }[]
 }
 
@@ -81,6 +81,7 @@ async function logInputs(
     const bytes: Input['bytes'] = async (from, to) => {
       if (file.size > MAX_ZIPPED_MB * MB) throw new UnreadableFile({ why: 'tooLarge', limit: MAX_ZIPPED_MB })
       const part = (await (whole ??= file.bytes(0, file.size))).subarray(from, to)
+      // Free the unpacked file after its last piece, but not after the two-byte check for gzip's signature.
       if (to === file.size && to > 2) whole = null
       return part
     }

@@ -1,4 +1,4 @@
-/** Collects the errors that no pattern explains, by kind. */
+/** Collects the error lines of a log that match no known cause, and groups those with the same wording (a "kind"). */
 import { LINE_BYTES } from './matchLine.ts'
 import { type LogLine, type LogReport, MAX_ENTRY, type UnexplainedError } from './report.ts'
 
@@ -18,7 +18,7 @@ const PROSE = /^(?:[A-Za-z',.]+ ){2,}(?:ERROR|FATAL|SEVERE|WARN)/
  * A hash of the first words of the message in the line that was matched last, without texts in quotes or brackets and
  * words with a digit or a slash: "Cannot open 'a b' on agent S1" counts as "Cannot open on agent".
  */
-function kindOf(from: number, to: number): number {
+function hashOfWording(from: number, to: number): number {
   const bytes = LINE_BYTES
   let kind = 0
   let length = 0
@@ -60,7 +60,7 @@ export class UnexplainedErrors {
       this.warning = { line, offset, count: (this.warning?.count ?? 0) + 1 }
       return
     }
-    const kind = kindOf(offset, Math.min(text.length, MAX_ENTRY))
+    const kind = hashOfWording(offset, Math.min(text.length, MAX_ENTRY))
     const known = this.kinds.get(kind)
     this.lines += 1
     if (known) return void (known.count += 1)

@@ -17,13 +17,13 @@ export interface GroupChange {
   readonly dependencies: GroupDependencies
 }
 
-/** An app of the document, with the id of its group. */
+/** An app of the request, with the id of the group that lists it. */
 interface AppInGroup {
   readonly app: RawApp
   readonly group: string
 }
 
-interface Tree {
+interface CollectedUpdate {
   readonly placed: AppInGroup[]
   /** Predicates that return whether an existing app stays although the document does not list it. */
   readonly keeps: ((app: string) => boolean)[]
@@ -36,7 +36,7 @@ interface Tree {
  * Collects the apps and groups of a document. If it omits a list, the existing entries stay; a given list replaces
  * all existing entries.
  */
-function collect(update: GroupUpdate, group: string, tree: Tree): void {
+function collect(update: GroupUpdate, group: string, tree: CollectedUpdate): void {
   for (const app of update.apps ?? []) tree.placed.push({ app, group })
   if (update.apps === null) tree.keeps.push((app) => parentGroup(app) === group)
   if (update.groups === null) tree.keeps.push((app) => isBelow(app, group) && parentGroup(app) !== group)
@@ -66,7 +66,7 @@ export function changeGroup(document: unknown, cluster: ClusterView, path = '/')
   const id = canonicalPath(read.value.id ?? '', path)
   if (read.value.scaleBy !== null) return ok(scaleGroup(cluster, id, read.value.scaleBy))
   const known: GroupDependencies = cluster.groupDependencies ?? new Map()
-  const tree: Tree = { placed: [], keeps: [], known, dependencies: new Map(known) }
+  const tree: CollectedUpdate = { placed: [], keeps: [], known, dependencies: new Map(known) }
   collect(read.value, id, tree)
   const stays = (app: string): boolean => !isBelow(app, id) || tree.keeps.some((keep) => keep(app))
   const apps = cluster.apps.filter((app) => stays(app.id))

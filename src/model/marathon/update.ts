@@ -36,12 +36,12 @@ export function merged(app: App, update: AppUpdate, bridgeName?: string): Result
     update.container === null && update.ipAddress === null ? null : asRawContainer(updatedContainer(updateAsApp))
   const old = asRaw(app)
   const given = Object.fromEntries(Object.entries(update).filter(([, value]) => value !== null)) as Partial<RawApp>
-  const networked = update.networks ?? update.ipAddress ?? update.container?.docker?.network ?? null
+  const networkSetting = update.networks ?? update.ipAddress ?? update.container?.docker?.network ?? null
   return ok({
     ...old,
     ...given,
     id: app.id,
-    networks: networked === null ? old.networks : networks,
+    networks: networkSetting === null ? old.networks : networks,
     fetch: update.fetch === null && update.uris === null ? old.fetch : fetch,
     healthChecks: update.healthChecks === null ? old.healthChecks : healthChecks,
     container: container ?? old.container,

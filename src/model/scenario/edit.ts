@@ -68,7 +68,7 @@ function firstEnd(a: ScenarioDocument, b: ScenarioDocument): number {
   return one === other ? Infinity : Math.min(one, other)
 }
 
-/** Time of the first repetition in which two calls differ; null if they differ in more than their `repeats`. */
+/** When two repeated calls first differ; null if more than `repeats` differs. A repeat is `[delayMs, ...offers]`. */
 function firstRepeatDifference(a: Action, b: Action): number | null {
   if (a.do !== 'call' || b.do !== 'call' || !sameJson({ ...a, repeats: 0 }, { ...b, repeats: 0 })) return null
   const [one = [], other = []] = [a.repeats, b.repeats]

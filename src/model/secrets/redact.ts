@@ -1,4 +1,8 @@
-/** Redacts a scenario for sharing: replaces every string that is not on the allowlists in `kept/` (docs/privacy.md). */
+/**
+ * Redacts a scenario for sharing: replaces every string that is not on the allowlists in `kept/` (docs/privacy.md).
+ * It walks the document together with a tree of rules (`rules.ts`). A rule is a `TextRule` that cleans a string,
+ * `[rule]` for a list, an object of rules by key (`*`: any other key), or a function that picks one of these.
+ */
 import { type Fields, isPlainObject } from '#base/json.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import { below } from '../scenario/read.ts'

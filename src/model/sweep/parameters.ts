@@ -28,7 +28,7 @@ export const MAX_PARAMETERS = 8
 const PARAMETER =
   /^\s*(\/[^=]*|[A-Za-z]+(?:\([^()]+\))?)\s*=\s*(-?\d{1,12}(?:\.\d{1,3})?)\s*\.\.\s*(-?\d{1,12}(?:\.\d{1,3})?)\s*$/
 
-function withRefuse(document: ScenarioDocument, ms: number, of: string | null): ScenarioDocument {
+function withRefuseMs(document: ScenarioDocument, ms: number, of: string | null): ScenarioDocument {
   const frameworks = document.frameworks.map((one) => {
     if (!hasRefuseSetting(one, of)) return one
     return one.kind === 'marathon'
@@ -126,7 +126,7 @@ const KINDS = new Map<string, ParameterKind>([
   ['latencyMs', { most: 600_000, isIn: hasNoArgument, turn: withLatency }],
   ['losses', { most: 100, isIn: hasNoArgument, turn: withLosses }],
   ['agents', { most: 1000, isIn: hasNoArgument, turn: withAgents }],
-  ['refuseMs', { most: 31_536_000_000, isIn: hasRefusing, turn: withRefuse }],
+  ['refuseMs', { most: 31_536_000_000, isIn: hasRefusing, turn: withRefuseMs }],
   ['instances', { most: 1000, isIn: hasApp, turn: withInstances }],
 ])
 
@@ -168,21 +168,21 @@ function issue(at: number, code: SyntaxCode, about: string, message: string): Re
 }
 
 function readParameter(text: string, at: number, document: ScenarioDocument): Result<Parameter, SyntaxIssue> {
-  const place = at + text.length - text.trimStart().length
+  const offset = at + text.length - text.trimStart().length
   const match = PARAMETER.exec(text)
-  if (!match) return issue(place, 'parameter', text.trim(), `'${text.trim()}' is not a parameter: NAME=A..B is`)
+  if (!match) return issue(offset, 'parameter', text.trim(), `'${text.trim()}' is not a parameter: NAME=A..B is`)
   const [, written = '', low = '', high = ''] = match
   const name = written.trim()
   const parameter: Parameter = { name, from: Number(low), to: Number(high) }
   const { kind, of } = parseName(name)
   if (!name.startsWith('/') && !kind?.isIn(document, of))
-    return issue(place, 'parameter', name, `this scenario has no parameter '${name}'`)
+    return issue(offset, 'parameter', name, `this scenario has no parameter '${name}'`)
   const isWhole = Number.isInteger(parameter.from) && Number.isInteger(parameter.to)
   const isOutside = kind && (parameter.from < 0 || parameter.to > kind.most || !isWhole)
   const rule = kind ? `whole numbers from 0 to ${kind.most}, upwards` : 'upwards'
-  if (parameter.from > parameter.to || isOutside) return issue(place, 'range', name, `${name}: ${rule}`)
+  if (parameter.from > parameter.to || isOutside) return issue(offset, 'range', name, `${name}: ${rule}`)
   const tried = withParameter(document, name, parameter.from, makeRng(0, name))
-  return tried.ok ? ok(parameter) : issue(place, 'parameter', name, `${name}: ${tried.error}`)
+  return tried.ok ? ok(parameter) : issue(offset, 'parameter', name, `${name}: ${tried.error}`)
 }
 
 /** Parses parameters in the format of the command's option; an empty text means none. */

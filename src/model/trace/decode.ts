@@ -1,4 +1,4 @@
-/** Decodes one record from the columns, with the keys and key order of `records.ts`. */
+/** Converts record `i` of a trace to an object (`records.ts`) or a JSON line. `chunk.ts` explains the columns. */
 import { RECORD, type RecordType, type SeenBy, type TraceRecord } from './records.ts'
 import type { TraceStore } from './store.ts'
 

@@ -1,6 +1,7 @@
 /**
- * A whole trace for readers: chunks appended to growing columns, O(1) access by ordinal. Bodies are decoded on request.
- * The writer is `sim/kernel/recorder.ts`.
+ * Stores a trace, the log of a simulated run, as one typed array per field (`chunk.ts` explains these columns). An
+ * ordinal is a record's index, a body its JSON payload, decoded on request. A series is a named value over time, made
+ * of points. The chunks come from `sim/kernel/recorder.ts`.
  */
 import { assert } from '#base/assert.ts'
 import { growColumns } from '#base/collections.ts'

@@ -1,4 +1,7 @@
-/** The `do` steps of an allocator case. */
+/**
+ * Performs the `do` steps of a conformance case, a JSON script that tests the allocator. `Play` is the allocator with
+ * its test clock. `step(schema, handler)` defines a command; the handler returns a text only if the step fails.
+ */
 import { isPlainObject } from '#base/json.ts'
 import { type Resources, containsResources, formatResources, withRole } from '#model/resources.ts'
 import { boolean, choice, optional, required, nullable, object, withDefault } from '#model/scenario/shape.ts'
@@ -67,6 +70,7 @@ const doAddAgent = step(
   },
 )
 
+/** Whether the agent was added with these resources in use. Their row is not `counted` until the framework is known. */
 function isListed(play: Play, framework: string, use: { agent: string; role: string; resources: Resources }): boolean {
   const row = heldRows(play.state).find(
     (each) => each.framework === framework && each.role === use.role && each.agent === use.agent && !each.counted,
@@ -141,7 +145,7 @@ const doUpdateWeights = step({ weights: required(mapOf(NUMBER)) }, (play: Play, 
   updateWeights(play.state, weights)
 })
 
-function succeeds(done: boolean, fails: boolean): string | null {
+function outcomeMismatch(done: boolean, fails: boolean): string | null {
   if (done && fails) return 'there is enough, but the step should fail'
   return !done && !fails ? 'there is not enough' : null
 }
@@ -154,11 +158,11 @@ const doReserve = (isReserve: boolean) =>
       onAgent(play, agent, () => {
         const [unreserved, reserved] = [withRole(resources, '*'), withRole(resources, role)]
         const [from, to] = isReserve ? [unreserved, reserved] : [reserved, unreserved]
-        if (framework === undefined) return succeeds(agents.updateAvailable(play.state, agent, from, to), fails)
+        if (framework === undefined) return outcomeMismatch(agents.updateAvailable(play.state, agent, from, to), fails)
         const held = heldBy(play, framework, role, agent)[0]?.resources ?? []
-        if (!containsResources(held, from)) return succeeds(false, fails)
+        if (!containsResources(held, from)) return outcomeMismatch(false, fails)
         agents.updateAllocation(play.state, { framework, role, agent }, from, to)
-        return succeeds(true, fails)
+        return outcomeMismatch(true, fails)
       }),
   )
 

@@ -1,4 +1,4 @@
-/** The `expect` steps of an allocator case. Each returns the difference or null. Queued runs must be settled before. */
+/** Checks the `expect` steps of a JSON test script against the allocator (`Play`), once its queued allocations ran. */
 import { type Resources, addResources, equalResources, formatResources } from '#model/resources.ts'
 import { optional, required, nullable, object } from '#model/scenario/shape.ts'
 import { filterCount, heldRows, roleShare, totalResources } from '#sim/allocator/views.ts'

@@ -1,4 +1,4 @@
-/** Shapes of the records in a case file, read by the parser of scenarios. Only the wording of errors differs. */
+/** Schemas for the steps of conformance cases (JSON test scripts). Uses the scenario parser, with other error texts. */
 import { isPlainObject } from '#base/json.ts'
 import { type Result, err, ok } from '#base/result.ts'
 import type { ErrorParam } from '#model/errors/coded.ts'

@@ -1,5 +1,6 @@
 /**
- * Random draws for the actions of a random cluster, mostly about existing objects. `sequences.ts` chooses the actions.
+ * Draws the arguments (`Keys`) of the fuzzer's actions; `sequences.ts` chooses the actions. Targets come mostly from
+ * the scenario (`document`) and from the tasks and messages that the run has had (`seen`) up to the time `at`.
  */
 import { nextInt, type RngState } from '#base/rng.ts'
 import type { ActionName } from '#model/actions/actions.ts'
@@ -68,9 +69,9 @@ function app({ rng }: FuzzContext): Keys {
 }
 
 function randomLinkEnds({ rng, seen, document }: FuzzContext): readonly [string, string] {
-  const places = ['master', ...document.agents.map(({ id }) => id), ...document.frameworks.map(({ id }) => id)]
-  const from = seen.messages.length > 0 && chance(rng, 50) ? pick(rng, seen.messages).from : pick(rng, places)
-  const to = pick(rng, places)
+  const endpoints = ['master', ...document.agents.map(({ id }) => id), ...document.frameworks.map(({ id }) => id)]
+  const from = seen.messages.length > 0 && chance(rng, 50) ? pick(rng, seen.messages).from : pick(rng, endpoints)
+  const to = pick(rng, endpoints)
   return from === to ? ['master', document.agents[0]?.id ?? 'agent-1'] : [from, to]
 }
 
@@ -80,7 +81,7 @@ function randomRoute({ rng, seen }: FuzzContext): Keys | null {
   return { from, to, ...(chance(rng, 50) ? { name } : {}) }
 }
 
-/** A message in flight, or one that its sender will send soon; the scenario may name both. */
+/** Id (`SENDER#n`) of a message in flight, or of one of the next five that a recent sender will send. */
 function movableMessage({ rng, seen, at }: FuzzContext): string | null {
   const inFlight = seen.messages.filter(({ due }) => due >= at)
   if (inFlight.length > 0 && chance(rng, 70)) return pick(rng, inFlight).id

@@ -1,6 +1,7 @@
 /**
  * Sequences that produce rare messages: a lost answer to a re-registration, a scheduler takeover, a reservation that
  * never reached its agent, tasks that return when their framework has forgotten them.
+ * `step(rng, [minMs, maxMs], action, keys)` is one action of the fuzzer after a random delay, with its fixed arguments.
  */
 import { nextInt } from '#base/rng.ts'
 import type { AgentDocument, FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'

@@ -2,6 +2,7 @@
  * Short random sequences: single actions, or sequences that only together have an effect (a crash and a restart, a
  * reservation and its end, an app and its changes). The subject of a sequence is drawn at its begin, the keys of each
  * step when its time has come.
+ * `step(rng, [minMs, maxMs], action, keys)` is an action after a random delay; `keys` are its fixed arguments.
  */
 import { nextInt, type RngState } from '#base/rng.ts'
 import { ACTION_NAMES, type ActionName } from '#model/actions/actions.ts'

@@ -2,6 +2,7 @@
  * Computes the earliest time at which an offer was possible. The offer follows at most one batch interval later: a
  * filter of 5 s lasts 5 to 6 s, because only the batch run offers the resources again. Source: hierarchical.cpp,
  * recoverResources, expire.
+ * A batch is the allocator's periodic run. `times.ts` uses this to compare real and simulated offers.
  */
 import { containsResources, parseResources, type Resources } from '#model/resources.ts'
 import { heardAt, isUpdate, type Item, type EventLog, type LoggedOffer } from './eventLog.ts'
@@ -63,16 +64,17 @@ function without(whole: Resources, part: Resources): Resources {
     .filter(({ milli, ranges }) => ranges !== null || milli > 0)
 }
 
+/** Collects the filters and the releases of resources in a log. `homes`: the agent of each `FRAMEWORK/TASK`. */
 export function openingsOf({ items }: EventLog, homes: ReadonlyMap<string, string>, intervalMs: number): Openings {
-  const held = new Map<string, OutstandingOffer>()
+  const offersById = new Map<string, OutstandingOffer>()
   const filters: Filter[] = []
   const releases: Release[] = []
   for (const item of items) {
     const { framework, name, task } = item
     const at = heardAt(item)
-    for (const offer of item.offers) held.set(offer.id, { ...offer, framework: framework ?? '' })
+    for (const offer of item.offers) offersById.set(offer.id, { ...offer, framework: framework ?? '' })
     for (const id of item.offerIds) {
-      const offer = held.get(id)
+      const offer = offersById.get(id)
       if (!offer) continue
       const isRescinded = name === 'RescindResourceOfferMessage' || name === 'RESCIND'
       if (item.refuseMs && !isRescinded) filters.push(filterOf(item, offer, intervalMs))
@@ -100,6 +102,7 @@ export function openSince({ filters, releases }: Openings, item: Item, offer: Lo
     const isSameFramework = release.framework === null || release.framework === framework
     if (!isSameAgent || !isSameFramework) continue
     since = Math.max(since ?? 0, release.at)
+    // Only SUBSCRIBE, REVIVE and UPDATE_FRAMEWORK name a framework; they count as clearing its filters.
     if (release.agent === null && release.framework !== null) filtersClearedAt = Math.max(filtersClearedAt, release.at)
   }
   for (const filter of filters) {

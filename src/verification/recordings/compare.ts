@@ -21,6 +21,7 @@ import { firstOffersDifference } from './firstOffers.ts'
 export function compareRecording(trace: TraceStore, scenario: Scenario, recording: string): readonly string[] {
   const read = recordedLog(recording)
   if (!read.ok) return [read.error]
+  // Throughout this folder, `theirs` is the recording and `ours` the simulated run.
   const theirs = withOwners(withoutLateShutdowns(withoutLastCall(read.value)))
   const ours = withOwners(withoutLateShutdowns(withoutLastCall(simulatedLog(trace, scenario), theirs.endMs)))
   const differences = fewestDifferences([...componentsOf(theirs).tasks.keys()], (pairing) =>
@@ -38,7 +39,7 @@ function fewestDifferences(
   differencesBy: (pairing: Pairing) => readonly Difference[],
 ): readonly Difference[] {
   let pairing: Pairing = { byEnding: new Set(), byTasks: false }
-  let least = differencesBy(pairing)
+  let fewest = differencesBy(pairing)
   const changes = [
     (): Pairing => ({ ...pairing, byTasks: true }),
     ...frameworks.map((framework) => (): Pairing => ({
@@ -47,12 +48,12 @@ function fewestDifferences(
     })),
   ]
   for (const change of changes) {
-    if (least.length === 0) break
+    if (fewest.length === 0) break
     const other = change()
     const differences = differencesBy(other)
-    if (differences.length < least.length) [least, pairing] = [differences, other]
+    if (differences.length < fewest.length) [fewest, pairing] = [differences, other]
   }
-  return least
+  return fewest
 }
 
 function sidesOf(theirs: EventLog, ours: EventLog, pairing: Pairing): Sides {

@@ -1,6 +1,7 @@
 /**
  * Fills in the senders of HTTP calls and the receivers of HTTP events where a recording omits them. The answer to
  * SUBSCRIBE identifies the scheduler; the task or the executor's id identifies the executor.
+ * A label is the recording's name for a process, such as `agent1`. `at` is the index of a line.
  */
 import { actorOf, type Line, nameOf, text } from './lines.ts'
 

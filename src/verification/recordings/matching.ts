@@ -1,4 +1,7 @@
-/** Pairs the messages of a recording with those of a simulated run, and lists the messages without a counterpart. */
+/**
+ * Pairs the messages of a recording with those of a simulated run, and lists the messages without a counterpart.
+ * Messages are compared by strand: those from one actor to another about one subject, such as a task (`topics.ts`).
+ */
 import { median } from '#base/collections.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -8,7 +11,7 @@ import type { Side } from './names.ts'
 import type { Item } from './eventLog.ts'
 import { breaksOf, strandsOf, type TopicItem } from './topics.ts'
 
-/** `theirs`: the recording of a real cluster. `ours`: the simulated run. Strands are explained in `topics.ts`. */
+/** `theirs`: the recording of a real cluster. `ours`: the simulated run. */
 export interface Sides {
   readonly theirs: Side
   readonly ours: Side
@@ -70,7 +73,7 @@ export function words({ strand, key }: TopicItem): string {
 /**
  * Median delay of the simulated messages relative to the recorded ones; below 0 if the simulated run ends earlier.
  */
-function shiftOf(pairs: readonly Pair[]): number {
+function medianShiftMs(pairs: readonly Pair[]): number {
   return median(pairs.map(({ theirs, ours }) => ours.item.at - theirs.item.at)) || 0
 }
 
@@ -142,16 +145,16 @@ function receptionDifferences(pairs: readonly Pair[], endMs: number, ourEndMs: n
 }
 
 /**
- * Returns whether a message may be later than the recording's end. A batch may be up to an interval later in the
- * real cluster, and so may all its effects.
+ * Makes a test of whether a simulated message may fall after the recording's end. The real cluster's periodic
+ * allocation (batch) may be up to an interval later, and so may all its effects.
  */
 function makeIsLate(trace: TraceStore, scenario: Scenario, endMs: number): (entry: TopicItem) => boolean {
-  const batchMs = endMs - scenario.master.allocationIntervalMs
+  const lastIntervalStartMs = endMs - scenario.master.allocationIntervalMs
   return ({ item }) => {
     if (item.at > endMs - TAIL_MS) return true
-    if (item.at <= batchMs) return false
+    if (item.at <= lastIntervalStartMs) return false
     const { root, at } = causeOf(trace, item.n, () => false)
-    return root === BATCH_TIMER && at > batchMs
+    return root === BATCH_TIMER && at > lastIntervalStartMs
   }
 }
 
@@ -165,7 +168,7 @@ export function matchLogs(trace: TraceStore, { theirs, ours }: Sides, scenario: 
     return { own, ...compareStrand(recorded.get(strand) ?? [], own) }
   })
   const pairs = strands.flatMap((strand) => strand.pairs)
-  const isLate = makeIsLate(trace, scenario, theirs.log.endMs + Math.min(0, shiftOf(pairs)))
+  const isLate = makeIsLate(trace, scenario, theirs.log.endMs + Math.min(0, medianShiftMs(pairs)))
   const differences = strands.flatMap(({ unmatched, own }) => strandDifferences(withoutTail(unmatched, own, isLate)))
   return {
     pairs,

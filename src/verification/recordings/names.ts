@@ -184,10 +184,10 @@ function pairTasks(
       (byEnding.has(framework) ? endings : tasks).get(id) ?? []
     const list = listOf(theirs, framework)
     const own = listOf(ours, frameworks.get(framework) ?? '')
-    const alike = !byEnding.has(framework) && list.every((task) => own.includes(task))
+    const hasSameNames = !byEnding.has(framework) && list.every((task) => own.includes(task))
     for (const [at, task] of list.entries()) {
-      const mine = alike ? task : own[at]
-      if (mine !== undefined) map.set(`${framework}/${task}`, mine)
+      const ourTask = hasSameNames ? task : own[at]
+      if (ourTask !== undefined) map.set(`${framework}/${task}`, ourTask)
     }
   }
   return map

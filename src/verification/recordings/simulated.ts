@@ -1,4 +1,4 @@
-/** Converts a simulated run to an event log: messages between its processes, and broken links. */
+/** Converts a simulated trace to an event log (messages and broken links), for comparison with a real recording. */
 import { devolve } from '#model/dialects.ts'
 import type {
   Filters,
@@ -43,7 +43,7 @@ interface AnyBody {
 interface ScanState {
   readonly trace: TraceStore
   readonly isAgent: (id: string) => boolean
-  /** Ids of the scenario by framework id, of agents by agent id, and states by uuid; collected while reading. */
+  /** Filled while reading: the scenario's names by Mesos' framework and agent ids, and task states by update uuid. */
   readonly frameworks: Map<string, string>
   readonly agents: Map<string, string>
   readonly states: Map<string, string>
@@ -117,11 +117,11 @@ function detailOf(name: string, body: AnyBody): string {
 /** Default filter duration of Mesos, in seconds. */
 const REFUSE_SECONDS = 5
 
-function refuseOf(name: string, { filters }: AnyBody): number | null {
+function refuseMsOf(name: string, { filters }: AnyBody): number | null {
   return name === 'ACCEPT' || name === 'DECLINE' ? (filters?.refuseSeconds ?? REFUSE_SECONDS) * 1000 : null
 }
 
-function answersOf(name: string, body: AnyBody): Partial<Item> {
+function offerFieldsOf(name: string, body: AnyBody): Partial<Item> {
   const { offers = [], offerIds, offerId } = body
   return {
     offers: offers.map(({ id, resources, allocationInfo, hostname }) => ({
@@ -131,12 +131,12 @@ function answersOf(name: string, body: AnyBody): Partial<Item> {
       agent: hostname,
     })),
     offerIds: offerIds ?? (offerId === undefined ? [] : [offerId]),
-    refuseMs: refuseOf(name, body),
+    refuseMs: refuseMsOf(name, body),
     launches: launchesOf(body.operations),
   }
 }
 
-function updateOf(scan: ScanState, name: string, body: AnyBody): Partial<Item> {
+function statusFieldsOf(scan: ScanState, name: string, body: AnyBody): Partial<Item> {
   const { update, status, uuid } = body
   const reported = isUpdate({ name }) ? (update?.status ?? status) : undefined
   return {
@@ -188,8 +188,8 @@ function sentItem(scan: ScanState, i: number): Item | null {
     to,
     name,
     ...subjectsOf(scan, from, to, body),
-    ...updateOf(scan, name, body),
-    ...answersOf(name, body),
+    ...statusFieldsOf(scan, name, body),
+    ...offerFieldsOf(name, body),
     detail: detailOf(name, body),
   })
 }

@@ -2,6 +2,8 @@
  * Compares the causal order and the timer-driven times of messages that both logs contain. `theirs` is the recording
  * of a real cluster, and `ours` the simulated run. Times count from a message's cause: a retry that was recorded
  * 10.2 s after the first attempt matches a simulated one after 10 s, whenever the first attempts happened.
+ * A batch is the allocator's periodic run. An ordinal is the index of a record in the simulated trace. `words`
+ * describes a message as `SENDER → RECEIVER about TOPIC: MESSAGE`.
  */
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -32,7 +34,7 @@ interface DescribedItem {
   readonly words: string
 }
 
-/** Counterparts of simulated records by their ordinals, in ascending order. */
+/** The recorded event that matches each simulated record, by the record's ordinal, in ascending order. */
 type Counterparts = ReadonlyMap<number, DescribedItem>
 
 function counterpartsOf({ pairs, breaks }: Matching): Counterparts {
@@ -67,9 +69,10 @@ function waitOf(
     const before = counterparts.get(cause.trigger)
     return before ? { theirs: own - heardAt(before.item), ours: at - cause.at, what: before.words, spreadMs } : null
   }
-  const begun = firstByRoot.get(cause.root)
-  if (begun)
-    return { theirs: own - begun.theirs, ours: at - begun.ours, what: begun.what, spreadMs: begun.spreadMs + spreadMs }
+  const first = firstByRoot.get(cause.root)
+  if (first)
+    return { theirs: own - first.theirs, ours: at - first.ours, what: first.what, spreadMs: first.spreadMs + spreadMs }
+  // The first message of an origin becomes the reference for later ones, so this entry holds absolute times.
   firstByRoot.set(cause.root, { theirs: own, ours: at, what: described.words, spreadMs })
   return null
 }
@@ -164,9 +167,9 @@ function phaseDifferences(batches: readonly Batch[], intervalMs: number): readon
     const before = times[at - 1]
     if (!before) return []
     const gap = described.item.at - before.item.at
-    const off = gap - Math.round(gap / intervalMs) * intervalMs
+    const phaseErrorMs = gap - Math.round(gap / intervalMs) * intervalMs
     const drift = (DRIFT_PER_BATCH_MS * gap) / intervalMs
-    if (off >= -PHASE_TOLERANCE_MS - drift && off <= LATE_BATCH_MS + drift) return []
+    if (phaseErrorMs >= -PHASE_TOLERANCE_MS - drift && phaseErrorMs <= LATE_BATCH_MS + drift) return []
     const text = `${words(described)}: recorded at ${seconds(described.item.at)}, ${seconds(gap)} after the batch before: no whole number of intervals`
     return [{ at: described.item.at, text }]
   })

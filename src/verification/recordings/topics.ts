@@ -2,6 +2,8 @@
  * Splits a log into strands. A strand contains the messages from one actor to another about one subject (a task, an
  * executor, a framework's offers, an agent's registration). Causes determine its order, independently of latencies; the
  * order across strands is random.
+ * `matching.ts` compares a real cluster's recording with a simulated run strand by strand. A `Side` is one of the two
+ * logs, with `names` that translate its ids to those of the simulation.
  */
 import { pushTo } from '#base/collections.ts'
 import { agentAt, executorKey, type Components, type Side } from './names.ts'

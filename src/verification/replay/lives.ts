@@ -46,7 +46,7 @@ function recordingStepper(lives: Map<string, Life[]>): MakeStepper {
   }
 }
 
-/** Concatenates complete lives, longest first, until there are enough events. */
+/** Joins the events of instances, longest first, into one `tape`. `birth` marks the first event of each instance. */
 function trackOf(compiled: Stepper, lives: readonly Life[]): Track | null {
   const tape: { event: ChartEvent; birth: { input: unknown } | null }[] = []
   const eventful = lives.filter(({ events }) => events.length > 0)

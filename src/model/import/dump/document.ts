@@ -1,6 +1,6 @@
 /**
- * Converts a dumped cluster to a scenario with the same agents, frameworks and running tasks. Linear in the number
- * of agents and tasks.
+ * Converts a dump (a real master's saved `/state` or similar) to a scenario with the same agents, frameworks and
+ * running tasks. `notes` collects warnings for the user. Linear in the number of agents and tasks.
  */
 import { parsePodTaskId } from '../../marathon/ids.ts'
 import { isPodDocument } from '../../marathon/podDocument.ts'
@@ -165,6 +165,7 @@ function addPlaceholderTasks(
   let placeholderId: string | null = null
   for (const slot of slots.values()) {
     const { agent, freeResources } = slot
+    // Remainders of at most 0.01 (`milli` is in thousandths) are rounding errors.
     const rest =
       agent.used && subtractResources(agent.used, slot.held).filter(({ milli, ranges }) => ranges || milli > 10)
     if (!rest || rest.length === 0) continue

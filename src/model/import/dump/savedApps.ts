@@ -1,4 +1,4 @@
-/** Finds the Marathons of a dump, whatever their names, and the one to which each saved app belongs. */
+/** Finds the Marathon frameworks in a master's saved state, and assigns each imported app definition to one of them. */
 import { sameJson } from '#base/json.ts'
 import { isPathText, parsePodTaskId, parseTaskId } from '../../marathon/ids.ts'
 import type { ForeignDocument } from '../../scenario/document.ts'

@@ -1,6 +1,7 @@
 /**
  * The form of a row in the tables of this folder (docs/logs.md). A pattern is searched anywhere in a line, so prefixes do
  * not matter. It begins with at least four fixed characters, or a choice of such.
+ * A trouble is a problem that a log line reveals; its `cause` is the diagnosis reported to the user.
  */
 import type { LogCause, Program } from '../report.ts'
 import type { Recovery } from './recoveries.ts'

@@ -14,6 +14,7 @@ function mapValues<T>(members: Readonly<Record<string, T>>, rule: (member: T, ke
   return Object.fromEntries(Object.entries(members).map(([key, member]) => [key, rule(member, key)]))
 }
 
+/** Walks the schema and the allowlist together. The rule `NAME` keeps a string; `OTHER` replaces it. */
 export function ruleOf(spec: Spec, allowlist: Rule | undefined, defaultRule: DefaultRule = () => OTHER): Rule {
   const recurse = (part: Spec, own: Rule | undefined): Rule => ruleOf(part, own, defaultRule)
   if (typeof allowlist === 'function') return (value, place) => recurse(spec, allowlist(value, place))

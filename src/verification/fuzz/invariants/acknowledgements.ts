@@ -2,6 +2,7 @@
  * Checks that no acknowledgement is forgotten by a component on its way: the scheduler that received an update, the
  * driver, the agent, its status-update manager. Source: docs/reference/mesos.md#scheduler-callbacks,
  * #acknowledgements.
+ * An ordinal is the index of a trace record; `trace.link` leads from a delivery to the `sent` record with the body.
  */
 import type { TraceStore } from '#model/trace/store.ts'
 
@@ -32,7 +33,7 @@ interface Tracking {
   owed: Update[]
   /** Acknowledgements to agents that they must forward to their manager: ordinals of `delivered`. */
   readonly toManager: Set<number>
-  /** `updates:A` and uuid of each acknowledged update. */
+  /** `MANAGER UUID` of each acknowledged update. The id of an agent's status-update manager is `updates:AGENT`. */
   readonly acknowledged: Set<string>
 }
 
@@ -53,7 +54,7 @@ function isConnected(state: string | undefined): boolean {
   return state === 'running.connected' || state === 'started.linked.subscribed'
 }
 
-function noteDelivered(trace: TraceStore, tracking: Tracking, i: number): string | null {
+function trackDelivery(trace: TraceStore, tracking: Tracking, i: number): string | null {
   const name = trace.nameAt(i)
   const to = trace.toAt(i)
   const from = trace.fromAt(i)
@@ -69,7 +70,7 @@ function noteDelivered(trace: TraceStore, tracking: Tracking, i: number): string
   return null
 }
 
-function noteSent(trace: TraceStore, tracking: Tracking, i: number): string | null {
+function checkSentMessage(trace: TraceStore, tracking: Tracking, i: number): string | null {
   const name = trace.nameAt(i)
   const from = trace.fromAt(i)
   if (name === 'acknowledgement') tracking.toManager.delete(trace.cause[i] as number)
@@ -85,7 +86,7 @@ function noteSent(trace: TraceStore, tracking: Tracking, i: number): string | nu
   return null
 }
 
-function noteState(trace: TraceStore, tracking: Tracking, i: number): void {
+function trackStateChange(trace: TraceStore, tracking: Tracking, i: number): void {
   const component = trace.fromAt(i)
   tracking.states.set(component, trace.toAt(i))
   tracking.changed.set(component, i)
@@ -119,12 +120,12 @@ export function acknowledgementError(trace: TraceStore): string | null {
   }
   for (let i = 0; i < trace.count; i += 1) {
     const type = trace.typeOf(i)
-    if (type === 'state') noteState(trace, tracking, i)
+    if (type === 'state') trackStateChange(trace, tracking, i)
     const fault =
       type === 'sent'
-        ? noteSent(trace, tracking, i)
+        ? checkSentMessage(trace, tracking, i)
         : type === 'delivered'
-          ? noteDelivered(trace, tracking, i)
+          ? trackDelivery(trace, tracking, i)
           : overdue(tracking, CALLBACK_MS, trace.at[i] as number)
     if (fault !== null) return fault
   }
