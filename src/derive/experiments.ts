@@ -94,7 +94,7 @@ function newExperiments(moment: TraceMoment, hasFault: boolean): readonly Experi
     const now = stepAt(counts, ordinal)
     return kind === 'app' && now !== undefined && now.wanted > 0 && now.running >= now.wanted && !now.deploying
   })
-  const isUntouched = stableApp && !stepsUntil(stableApp.versions, ordinal).some(({ cause }) => cause === 'rollback')
+  const hadNoRollback = stableApp && !stepsUntil(stableApp.versions, ordinal).some(({ cause }) => cause === 'rollback')
   const order = scenario.frameworks.length > 1 ? orderNow(trace, ordinal) : null
   const crashMaster: Experiment = { kind: 'crash', action: { do: 'crashMaster' } }
   const faults: readonly Experiment[] = [
@@ -106,7 +106,7 @@ function newExperiments(moment: TraceMoment, hasFault: boolean): readonly Experi
   if (hasFault) return [crashMaster, ...addFramework].filter(isNew)
   return [
     ...(order ? [...higherWeight(order), ...cpuLimit(moment, order)].filter(isNew) : []),
-    ...(isUntouched ? [brokenVersion(moment, stableApp)] : []),
+    ...(hadNoRollback ? [brokenVersion(moment, stableApp)] : []),
     ...[{ kind: 'crash', action: { do: 'crashAgent', agent } } as const, ...addFramework, ...faults].filter(isNew),
   ]
 }

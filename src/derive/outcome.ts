@@ -1,4 +1,7 @@
-/** Finds where playback pauses after a change by the user: at the first record that shows the result. */
+/**
+ * Finds the index of the trace record that first shows the result of a user's change, where playback then pauses. A fix
+ * is a suggested change that gets waiting instances running. A chapter is an episode of the run, such as a launch.
+ */
 import { firstNot } from '#base/search.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import { least } from 'd3'
@@ -17,7 +20,7 @@ type Run = Omit<TraceMoment, 'ordinal'>
 
 /** After a fix's first instance, the others are awaited for this long. */
 const REST_OF_FIX_MS = 30_000
-/** The search for fixes dates a launch by the scheduler's knowledge, the history by the master's. */
+/** Tolerance around `worksAtMs`, which is when the scheduler saw the launch; the history has the master's time. */
 const LAUNCH_SLACK_MS = 5000
 /** Time in which a status update gets from the master to the client. */
 const REPORT_MS = 50
@@ -29,6 +32,7 @@ function fixOutcome(overview: Overview, run: Run, worksAtMs: number): number | n
   const { events } = historyOf(run)
   const firstAfter = (ms: number): number =>
     firstNot(0, events.length, (k) => (events[k] as HistoryEvent).step.atMs < ms)
+  // Find the rise in running instances nearest to `worksAtMs`, then follow that workload until it is complete.
   const rises = events
     .slice(firstAfter(worksAtMs - LAUNCH_SLACK_MS), firstAfter(worksAtMs + REST_OF_FIX_MS))
     .filter((event) => event.kind === 'counts')

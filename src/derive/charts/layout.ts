@@ -1,6 +1,6 @@
 /**
- * Fits a drawing into an area: the boxes on the grid of their plan, then the arrows, then the labels. The layout does
- * not depend on the run, so nothing moves while the user steps.
+ * Computes the pixel layout of a state chart: boxes (states) on a hand-written grid, frames (outlines around related
+ * boxes), then arrows, then labels. The layout does not depend on the run, so nothing moves while the user steps.
  */
 import type { Arrow, Box, Drawing, Frame, Span } from './drawing.ts'
 import {
@@ -223,6 +223,7 @@ function linesOf(base: Base, arrows: readonly Arrow[], texts: ChartTexts): reado
     lines.push({ arrow, points, label: null })
   }
   const without = (k: number): readonly Line[] => lines.toSpliced(k, 1)
+  // Label every line; then reroute those whose label found no space.
   lines.forEach((line, k) => (lines[k] = labelled(base, line, texts.label(line.arrow), without(k))))
   lines.forEach(({ arrow, label }, k) => {
     const moved = label ? null : addedLine(base, arrow, texts.label(arrow), without(k))

@@ -1,4 +1,4 @@
-/** Marks on a laid-out chart what a machine has done, and what it can do next. */
+/** Classifies the arrows of a state chart by a machine's steps (its state changes so far), for highlighting. */
 import type { Chart } from '#model/chart.ts'
 import { type Arrow, arrowOf, type Drawing } from './drawing.ts'
 import { addedLine, labelled, type Layout, type Line } from './layout.ts'

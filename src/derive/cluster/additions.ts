@@ -1,4 +1,4 @@
-/** What "Add agent" and "Add framework" add to a scenario. */
+/** Default names and settings for the agent or framework that the "Add agent" and "Add framework" buttons create. */
 import { formatResources } from '#model/resources.ts'
 import type { AgentDocument, FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -6,8 +6,8 @@ import type { Scenario } from '#model/scenario/types.ts'
 export const ADDED_KINDS = ['batch', 'marathon', 'bcs'] as const
 export type AddedKind = (typeof ADDED_KINDS)[number]
 
-/** A run with an end is extended to this long after the new framework's start. */
-const RUN_ON_MS = 30_000
+/** If the scenario has an end time, the run lasts at least this long after the new framework starts. */
+const MIN_RUN_AFTER_START_MS = 30_000
 
 function takenNames({ agents, actions, frameworks, roles }: Scenario): Set<string> {
   return new Set([
@@ -18,20 +18,20 @@ function takenNames({ agents, actions, frameworks, roles }: Scenario): Set<strin
   ])
 }
 
-function numbered(taken: ReadonlySet<string>, stem: string, first: number): string {
+function freeName(taken: ReadonlySet<string>, stem: string, first: number): string {
   let n = first
   while (taken.has(`${stem}-${n}`)) n += 1
   return `${stem}-${n}`
 }
 
 /**
- * `wanted` if it is free, else the next name like those of the other agents: `agent-4`. Several agents get their own
- * numbers after that id, so that no other name may begin with it.
+ * An unused agent id: `wanted` if it is free, else one in the style of the first agent, such as `agent-4`. With `count`
+ * > 1 the id is a prefix (`rack` yields `rack-1`, `rack-2`), so an existing `rack-1` also rules out `rack`.
  */
 export function nextAgentId(scenario: Scenario, count = 1, wanted?: string): string {
   const taken = new Set([...takenNames(scenario)].flatMap((id) => (count > 1 ? [id, id.replace(/-\d+$/, '')] : id)))
   if (wanted !== undefined && !taken.has(wanted)) return wanted
-  return numbered(taken, /^(.+)-\d+$/.exec(scenario.agents[0]?.id ?? '')?.[1] ?? 'agent', scenario.agents.length + 1)
+  return freeName(taken, /^(.+)-\d+$/.exec(scenario.agents[0]?.id ?? '')?.[1] ?? 'agent', scenario.agents.length + 1)
 }
 
 /** An agent of the size of the first one. */
@@ -41,7 +41,7 @@ export function nextAgent(scenario: Scenario): AgentDocument {
   return first ? { id, resources: formatResources(first.resources) } : { id }
 }
 
-/** Each new framework has a role of its own, because weights and quotas belong to roles. */
+/** Adds a framework to `document` (`scenario` is its parsed form), in a new role: weights and quotas are per role. */
 export function withFramework(
   document: ScenarioDocument,
   scenario: Scenario,
@@ -49,12 +49,12 @@ export function withFramework(
   startAtMs: number,
 ): ScenarioDocument {
   const taken = takenNames(scenario)
-  const id = taken.has(kind) ? numbered(taken, kind, 2) : kind
+  const id = taken.has(kind) ? freeName(taken, kind, 2) : kind
   const common = { id, role: id, startAtMs }
-  // One task for each offer and no filter, so that every task is a decision of the allocator.
+  // A batch framework launches one task per offer and sets no decline filter, so DRF decides anew before every task.
   const tasks = [{ id, count: 8, cpus: 1, mem: 512, perOffer: 1 }]
   const framework: FrameworkDocument = kind === 'batch' ? { ...common, kind, refuseMs: 0, tasks } : { ...common, kind }
   const { untilMs } = document
-  const end = typeof untilMs === 'number' ? { untilMs: Math.max(untilMs, startAtMs + RUN_ON_MS) } : {}
+  const end = typeof untilMs === 'number' ? { untilMs: Math.max(untilMs, startAtMs + MIN_RUN_AFTER_START_MS) } : {}
   return { ...document, frameworks: [...document.frameworks, framework], ...end }
 }

@@ -1,4 +1,4 @@
-/** The life of one task up to a moment: its states, and where the time of its launch went. */
+/** Splits a task's launch into timed phases. `ordinal` and `launched` (its first record) are indexes into the trace. */
 import { isTerminal } from '#model/taskState.ts'
 import { appHead } from '#model/trace/appPoints.ts'
 import type { SeenBy } from '#model/trace/records.ts'
@@ -75,7 +75,7 @@ function previousEnd(task: Task, launched: number): number {
   return stepAt(earlier.findLast(isPrevious)?.steps ?? [], launched)?.atMs ?? 0
 }
 
-/** When tasks of a job last became due. */
+/** Virtual ms at which a batch job's desired task count last rose before the launch. */
 function dueSince({ workload }: Task, launched: number): number | null {
   const isRise = ({ wanted }: Counts, k: number): boolean => wanted > (workload.counts[k - 1]?.wanted ?? 0)
   return stepsUntil(workload.counts, launched).findLast(isRise)?.atMs ?? null
@@ -157,9 +157,9 @@ function launchOf(moment: TraceMoment, entry: Task): Launch | null {
   // A task that ran before the scenario began has no launch.
   if (first.state !== 'TASK_STAGING') return { ...task, agent, states, reason, phases: [], progress: 'done' }
   const running = stateRecords.find(({ state }) => state === 'TASK_RUNNING')
-  const known = stateRecords.find(({ state, seenBy }) => state === 'TASK_RUNNING' && seenBy === 'scheduler')
-  const end = known ?? stateRecords.find(({ state }) => isTerminal(state))
-  const checks = known && checkWait(moment, task.owner, entry.id, known.ordinal)
+  const confirmed = stateRecords.find(({ state, seenBy }) => state === 'TASK_RUNNING' && seenBy === 'scheduler')
+  const end = confirmed ?? stateRecords.find(({ state }) => isTerminal(state))
+  const checks = confirmed && checkWait(moment, task.owner, entry.id, confirmed.ordinal)
   const endMs = checks?.endMs ?? end?.at ?? moment.at
   const wanted = wantedSince(moment, entry, task.owner, first.ordinal)
   const onAgent = launchMachines(moment, agent, task).flatMap((machine) =>
@@ -176,7 +176,7 @@ function launchOf(moment: TraceMoment, entry: Task): Launch | null {
   const phases = starts
     .filter(([, atMs]) => atMs <= endMs)
     .map(([kind, fromMs], k, all) => ({ kind, fromMs, toMs: all[k + 1]?.[1] ?? endMs }))
-  const progress = checks?.progress ?? (known ? 'done' : end ? 'failed' : 'underWay')
+  const progress = checks?.progress ?? (confirmed ? 'done' : end ? 'failed' : 'underWay')
   return { ...task, agent, states, reason, phases, progress }
 }
 

@@ -11,10 +11,10 @@ const OVERDUE_MS = 1000
 
 /** A stream is a queue: if it held 3 updates a second ago and 1 has left since, 2 are overdue. */
 function overdueIn({ values, ats }: Series, last: number, at: number): number {
-  let [k, left] = [last, 0]
+  let [k, dequeued] = [last, 0]
   for (; k >= 0 && at - (ats[k] as number) <= OVERDUE_MS; k -= 1)
-    left += Math.max(0, (values[k - 1] ?? 0) - (values[k] as number))
-  return Math.max(0, (values[k] ?? 0) - left)
+    dequeued += Math.max(0, (values[k - 1] ?? 0) - (values[k] as number))
+  return Math.max(0, (values[k] ?? 0) - dequeued)
 }
 
 export function overdueUpdates(moment: TraceMoment, agent: string): number {

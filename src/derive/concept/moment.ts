@@ -1,4 +1,4 @@
-/** State of the concept figure at a moment: the state of each box, and the messages in flight between boxes. */
+/** State of the concept figure, an animated architecture diagram: its component boxes and the messages between them. */
 import { resourcesOf, scalarMilli } from '#model/resources.ts'
 import { agentSeries, updatesSeries, type AgentPoint } from '#model/trace/series.ts'
 import type { Series } from '#model/trace/store.ts'
@@ -55,6 +55,7 @@ function sentUntil(transcript: Transcript, ordinal: number): readonly number[] {
 
 export function flightsOf(transcript: Transcript, components: ConceptComponents, cursor: Cursor): Flights {
   const { trace } = transcript
+  // `trace.fate` holds the index of the record at which a message arrives or is lost; negative if there is none yet.
   const endOf = (sent: number): number => ((trace.fate[sent] as number) < 0 ? Infinity : (trace.fate[sent] as number))
   const endMs = (sent: number): number => trace.at[endOf(sent)] ?? Infinity
   const messages = sentUntil(transcript, cursor.ordinal)

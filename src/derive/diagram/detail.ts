@@ -1,4 +1,8 @@
-/** The diagram at the depths Messages, Inside and Wire: a chapter's rows, and the stops of Next and Back. */
+/**
+ * The sequence diagram at its three detailed zoom levels (Messages, Inside, Wire): the rows of a section, which is the
+ * range of trace records of one chapter, and the stops, the records at which the Next and Back buttons land. `cursor`
+ * is the index of the user's current record; `newest` is the index of the last row that has arrived by then.
+ */
 import { getOrAdd } from '#base/collections.ts'
 import { sameJson } from '#base/json.ts'
 import type { Stop } from '../overview/chapter.ts'
@@ -23,7 +27,7 @@ type Context = Pick<LabelContext, 'run' | 'words' | 'cursor'>
 /** Maximum number of instances, and of apps, in the Follow menu. Others can be followed from a row's menu. */
 const MAX_CHOICES = 20
 
-function followOf({ run, words }: Context, sections: Sections, section: Section): DiagramBody['follow'] {
+function followMenuOf({ run, words }: Context, sections: Sections, section: Section): DiagramBody['follow'] {
   const { chapter, end, follow } = section
   const launched = (owner = followedOwner(run.trace, follow) ?? chapter.owner) =>
     sections.launched(chapter.first, end, owner, Infinity)
@@ -51,7 +55,7 @@ function followOf({ run, words }: Context, sections: Sections, section: Section)
 /** The messages in flight that get a row. Those that will be folded on arrival get one only if the run has halted. */
 function flightsOf({ run, list, cursor, end, revealed }: RowContext, newest: number): readonly number[] {
   if (cursor >= end) return []
-  // A link may stop at the very record that sends a call. Next stops there only if that record ends a step.
+  // A shared URL may put the cursor on a `sent` record. Show that message leaving, unless the cursor is at a stop.
   const isAtStop = newest >= 0 && list.stopOf(newest, end) === cursor
   const leaving = !isAtStop && run.sentOf(cursor) === cursor && list.shows(cursor) ? [cursor] : []
   const isFlying = (i: number): boolean =>
@@ -64,22 +68,22 @@ function flightsOf({ run, list, cursor, end, revealed }: RowContext, newest: num
   return [...flights].sort((a, b) => (due[a] as number) - (due[b] as number) || a - b)
 }
 
-interface Outline {
+interface FlightsAndLanes {
   readonly key: string
   readonly flights: readonly number[]
   readonly lanes: readonly Lane[]
 }
 
-const OUTLINES = new WeakMap<RowList, Outline>()
+const FLIGHTS_AND_LANES = new WeakMap<RowList, FlightsAndLanes>()
 
 /**
  * The messages in flight and the lanes at a cursor. A large cluster has thousands in flight, so the newest result is
  * cached. Equal lanes stay the same array.
  */
-function outlineOf(context: RowContext, newest: number): Outline {
+function flightsAndLanesOf(context: RowContext, newest: number): FlightsAndLanes {
   const { run, list, cursor, end, revealed, words, dialect } = context
   const key = [cursor, end, run.trace.count, words.lang, dialect, ...revealed].join()
-  const cached = OUTLINES.get(list)
+  const cached = FLIGHTS_AND_LANES.get(list)
   if (cached?.key === key) return cached
   const flights = flightsOf(context, newest)
   const uses = new Map(list.lanes)
@@ -89,9 +93,9 @@ function outlineOf(context: RowContext, newest: number): Outline {
   for (const record of [...flights.filter(lacksOwnRow), ...states])
     for (const part of list.partsOf(record)) getOrAdd(uses, list.laneOf(part), () => ({ part, rows: 0 }))
   const lanes = lanesOf(context, run.scenario, uses)
-  const outline = { key, flights, lanes: cached && sameJson(cached.lanes, lanes) ? cached.lanes : lanes }
-  OUTLINES.set(list, outline)
-  return outline
+  const computed = { key, flights, lanes: cached && sameJson(cached.lanes, lanes) ? cached.lanes : lanes }
+  FLIGHTS_AND_LANES.set(list, computed)
+  return computed
 }
 
 export function detailBody(base: Context, view: ViewOptions, sections: Sections, section: Section): DiagramBody {
@@ -101,7 +105,7 @@ export function detailBody(base: Context, view: ViewOptions, sections: Sections,
   const revealed = (view.revealed ?? []).filter((record) => record < run.trace.count)
   const context = { ...base, dialect: view.dialect, isOneInstance: follow.kind === 'instance', list, end, revealed }
   const newest = list.rowAt(Math.min(cursor, end - 1))
-  const { flights, lanes } = outlineOf(context, newest)
+  const { flights, lanes } = flightsAndLanesOf(context, newest)
   const count = newest + 1 + flights.length
   const rowOf = (k: number) =>
     k <= newest ? rowAt(context, k) : messageRow(context, flights[k - newest - 1] as number, [], Infinity)
@@ -122,7 +126,7 @@ export function detailBody(base: Context, view: ViewOptions, sections: Sections,
     markOf: (state) => markOf(run, base.words, state, list.laneOf(run.from(state))),
     hidden: list.hidden.lastAtMost(cursor) + 1,
     lanes,
-    follow: followOf(base, sections, section),
+    follow: followMenuOf(base, sections, section),
   }
 }
 
@@ -184,9 +188,9 @@ export function launchStop(run: RunIndex, sections: Sections, cursor: number, by
     const list = section && sections.listOf(section)
     if (!list || list.kinds.at(list.rowOf(i)) !== ROW.events) continue
     const { last, sent } = effectsOf(run, i, list.options.depth)
-    const leaves = sent.find((record) => trace.stepOf(record) > 0) ?? Infinity
+    const nextStepSent = sent.find((record) => trace.stepOf(record) > 0) ?? Infinity
     const k = list.events.lastAtMost(i) + 1
-    const ordinal = Math.min(last, leaves - 1, k < list.events.length ? list.events.at(k) - 1 : Infinity)
+    const ordinal = Math.min(last, nextStepSent - 1, k < list.events.length ? list.events.at(k) - 1 : Infinity)
     if ((ordinal - cursor) * by > 0) return { ordinal, step: trace.stepOf(i) }
   }
   return null

@@ -1,4 +1,8 @@
-/** The sequence diagram of a run, at the depth of a view (docs/diagram.md). */
+/**
+ * Entry point for the data of the sequence diagram (docs/diagram.md). A run is divided into chapters, such as a launch.
+ * The Overview summarizes each; "below" it, depths 1 to 3 (Messages, Inside, Wire) show single messages and can follow
+ * (filter by) one app or instance. `cursor` and `record` are indexes of trace records.
+ */
 import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -97,7 +101,7 @@ export function diagramOf(
       const app = chapterStarts(trace, scenario).find(({ id }) => id === chapter)?.owner?.app
       const context = { ...contextAt(cursor), app }
       const { rows } = overview.bodyAt(chapter, cursor)
-      // At a stop, the messages that are still under way are the next steps.
+      // Where Next has landed, hide the rows still in flight: later presses of Next will show them.
       const isAtStop = overview.previousStop(context.cursor + 1)?.ordinal === context.cursor
       const revealed =
         view.revealed?.filter((i) => i >= 0 && i <= context.cursor && chapterOf(i, cursor) === chapter) ?? []

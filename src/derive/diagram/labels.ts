@@ -1,4 +1,4 @@
-/** The label of a message's row: its real name, and then what distinguishes it from others of that name. */
+/** Labels a message in the sequence diagram: its name, then details. `sent` is the index of its trace record. */
 import { fieldOf } from '#base/json.ts'
 import type { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
@@ -42,7 +42,7 @@ function withPath({ trace }: RunIndex, sent: number, name: string): string {
   return name.slice(0, name.indexOf(name.endsWith('{path}') ? '{' : '/')) + maskCredentials(path)
 }
 
-/** A message's name in the chosen dialect. The dialect `figure` uses the name from the trace. */
+/** A message's name in the user's naming scheme (`dialect`): the driver's, the HTTP API's or the trace's (`figure`). */
 export function nameOf({ run, dialect }: Pick<LabelContext, 'run' | 'dialect'>, sent: number): string {
   const { name, entry } = run.typeOf(sent)
   const call = dialect === 'http' ? undefined : bcsCallOf(run.trace, sent)
@@ -172,6 +172,7 @@ function detailsOf(context: LabelContext, sent: number, event: number): string[]
   return [...instanceDetails(context, sent), ...(kind === 'status' ? statusDetails(context, sent, event) : [])]
 }
 
+/** Returns "name (gloss): details", where the gloss explains the name in plain words. `shortLabel` omits the gloss. */
 export function messageLabel(context: LabelContext, sent: number, event: number) {
   const { run, words, dialect } = context
   const { entry, kind, isStatusUpdate } = run.typeOf(sent)

@@ -1,4 +1,4 @@
-/** Names and orders the lanes that take part in a chapter. */
+/** Names and orders the lanes (lifelines). Each is a program (the master) or a part of one (its allocator). */
 import { naturalOrder } from '#base/naturalOrder.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { Role } from '#model/roles.ts'
@@ -11,7 +11,7 @@ import type { Lane } from './types.ts'
 
 type Naming = Pick<LabelContext, 'words' | 'dialect'>
 
-/** Roles that have no machine. */
+/** Kinds of component that have no state machine, and so no state chart to open. */
 const WITHOUT_CHART: ReadonlySet<Role> = new Set(['client', 'registry'])
 const PROGRAM_ORDER: readonly string[] = [
   'client',

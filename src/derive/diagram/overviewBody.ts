@@ -1,4 +1,8 @@
-/** Converts the Overview's rows to rows of the diagram, by adding arrival times, state marks and pauses. */
+/**
+ * Prepares the rows of the Overview, the least detailed sequence diagram, for drawing: adds arrival times, pauses and
+ * marks (state changes shown on a lane, or lifeline). A row summarizes the trace records whose indexes are in
+ * `records`, and is complete at the record `stop`. It has hops (arrows), or is a note on a single `lane`.
+ */
 import { canonicalPath } from '#model/marathon/ids.ts'
 import type { Role } from '#model/roles.ts'
 import { appOfId } from '#model/taskOwner.ts'
@@ -56,6 +60,7 @@ function withStatus({ run, words }: Context, row: Row, states: readonly number[]
   return { row: { ...row, label: glossed(row.label), shortLabel: glossed(row.shortLabel) }, states }
 }
 
+/** Adds to a row its marks, its arrival time and, for a lost, delayed or queued message, a remark. */
 function withMarks(context: Context, source: Row, revealed: readonly number[]): DiagramRow {
   const { run, words, cursor } = context
   const { trace } = run
@@ -154,7 +159,7 @@ function withUniqueMarks(rows: readonly DiagramRow[]): readonly DiagramRow[] {
   })
 }
 
-/** Lets a late message slope from the row after which it left. */
+/** Sets `sentAfter` on each delayed message, so that its arrow slants down from the row after which it was sent. */
 function withSlopes({ run }: Context, rows: readonly DiagramRow[]): readonly DiagramRow[] {
   return rows.map((row, k) => {
     const [[hop, second], [sent = -1]] = [row.hops, row.records]
@@ -173,11 +178,11 @@ const isPause = (row: DiagramRow): boolean => row.shape === 'note' && row.id.inc
 
 /** Sorts rows by their arrival. A pause stands above the added rows that come late in it, such as a REVIVE. */
 function inOrder(own: readonly DiagramRow[], added: readonly DiagramRow[]): readonly DiagramRow[] {
-  const placeOf = (row: DiagramRow): number => {
+  const sortKey = (row: DiagramRow): number => {
     const beganMs = (isPause(row) ? own[own.indexOf(row) - 1]?.atMs : undefined) ?? Infinity
     return Math.min(row.stop, ...added.filter(({ atMs = 0 }) => atMs >= beganMs + PAUSE_MS).map(({ stop }) => stop))
   }
-  return [...own, ...added].sort((a, b) => placeOf(a) - placeOf(b) || 0)
+  return [...own, ...added].sort((a, b) => sortKey(a) - sortKey(b) || 0)
 }
 
 function withPauses({ run, words }: Context, rows: readonly DiagramRow[]): readonly DiagramRow[] {

@@ -4,6 +4,7 @@ import { baseComponentOf, ownerOf, type Role, roleOf } from '#model/roles.ts'
 import type { Depth } from '#model/trace/records.ts'
 import type { Tone } from './types.ts'
 
+/** The colour group of each role. A role here is a kind of component, not a Mesos role. */
 export const TONES: Readonly<Record<Role, Tone>> = {
   client: 'client',
   scheduler: 'scheduler',
@@ -80,7 +81,7 @@ export function partOf(id: string, agents: ReadonlySet<string>): Part {
   }
 }
 
-/** Messages has a lane for each program. Inside adds the parts, except the two that only Wire shows. */
+/** Id of a part's lifeline. Depth 1 has one per program; 2 adds its components; 3 also `observer` and `updates`. */
 export function laneOf({ role, program, component }: Part, depth: Depth): string {
   if (depth === 1 || (depth === 2 && (role === 'observer' || role === 'updates'))) return program
   return role === 'observer' || TONES[role] === 'executor' ? role : component

@@ -1,6 +1,7 @@
 /**
- * The rows of one chapter at Messages, Inside or Wire, as numbers only: texts are made for the visible rows. The list
- * is the same at every cursor; a cursor shows the events up to its ordinal.
+ * Decides which events (arrivals, losses, timers, actions) of one chapter get a row in the sequence diagram, at depth
+ * 1 to 3 (Messages, Inside, Wire). Stores only ordinals, the indexes of trace records; rows.ts adds the texts.
+ * A fold is a row of collapsed repetitions, a lane is a lifeline, and a part is a component shown on a lane.
  *
  *     events   [381, 453, 460, 529, 533, 625]     ordinals, ascending
  *     starts   [0,   1,     1,     3,    5]       each row's first index in `events`
@@ -144,10 +145,10 @@ export class RowList {
     if (!this.isAtDepth(sent)) return
     if (!this.isFollowed(sent)) return this.hidden.push(event)
     const isRepeated = repetitions.isRepeated(event) && !this.causesNewState(event)
-    const isUsual = run.delayOf(sent) === 0 && run.endOf(sent) === event
+    const isOnTime = run.delayOf(sent) === 0 && run.endOf(sent) === event
     const isDelivered = run.trace.type[event] === RECORD.delivered
-    if (isUsual && (isRepeated || (isDelivered && repetitions.isOneOfMany(event)))) return this.add(event, true)
-    if (!isUsual || !isDelivered || !this.continuesLastRow(sent)) return this.add(event, false)
+    if (isOnTime && (isRepeated || (isDelivered && repetitions.isOneOfMany(event)))) return this.add(event, true)
+    if (!isOnTime || !isDelivered || !this.continuesLastRow(sent)) return this.add(event, false)
     this.events.push(event)
     this.useLane(run.to(event))
   }
@@ -193,6 +194,7 @@ export class RowList {
     this.add(event, isTimer && (isRoutine || repetitions.isOneOfMany(event)))
   }
 
+  /** Appends an event to the current closed fold, or else starts a row for it, preceded by a pause after a long gap. */
   private add(event: number, isRepetition: boolean): void {
     const { events, run } = this
     const continues = isRepetition && this.fold >= 0

@@ -1,4 +1,9 @@
-/** Makes the rows of a `RowList` that are on the screen: hops, labels, marks and folds. */
+/**
+ * Builds the visible rows of the sequence diagram from a `RowList`, the index of one chapter (an episode of the run).
+ * Lane: a lifeline. Hop: one arrow. Mark: a state change shown on a lane. Fold: collapsed repetitions. `sent`, `event`,
+ * `cursor` and `stop` are indexes of trace records: a message's sending; its arrival or loss (or a timer, an action);
+ * the user's position; and where the Next button lands for the row.
+ */
 import { getOrAdd } from '#base/collections.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { Owner } from '../trace/owners.ts'
@@ -16,10 +21,11 @@ export interface RowContext extends LabelContext {
   readonly list: RowList
   /** The record after the chapter's last. */
   readonly end: number
+  /** Records that the user or a lesson asked to see. Their state changes are marked in preference to others. */
   readonly revealed: readonly number[]
 }
 
-const BLANK = { hops: [], lane: null, owner: null, isTrouble: false, records: [], repeat: null } as const
+const ROW_DEFAULTS = { hops: [], lane: null, owner: null, isTrouble: false, records: [], repeat: null } as const
 /** Maximum number of a fold's events that are read for its label. */
 const FOLD_SAMPLE = 60
 /** Number of events before and after a message that are searched for a message that crosses it. */
@@ -35,26 +41,27 @@ function texts(label: string): Texts {
   return { label, shortLabel: label }
 }
 
-/** Names the agent of a row on the lane that many agents share. */
+/** Adds the agent's name to the labels if the row is on the lane `agents`, which many agents share. */
 function withAgent({ list, words }: RowContext, event: number, { label, shortLabel }: Texts): Texts {
   const gloss = list.partsOf(event).find((part) => list.laneOf(part) === 'agents')?.program
   const withAgentName = (name: string): string => (gloss === undefined ? name : words.t('glossed', { name, gloss }))
   return { label: withAgentName(label), shortLabel: withAgentName(shortLabel) }
 }
 
-const LABELS = new WeakMap<RowList, Map<string, Texts>>()
+const LABEL_CACHE = new WeakMap<RowList, Map<string, Texts>>()
 const MAX_LABELS = 500
 
 /** Cached, since a label may need to read the offers of a thousand agents. Only an offer's label changes with time. */
 function labelOf(context: RowContext, sent: number, event: number): Texts {
   const { run, list, words, dialect, cursor } = context
-  const labels = getOrAdd(LABELS, list, () => new Map<string, Texts>())
+  const labels = getOrAdd(LABEL_CACHE, list, () => new Map<string, Texts>())
   if (labels.size > MAX_LABELS) labels.clear()
   const moment = run.typeOf(sent).kind === 'offer' ? run.trace.at[cursor] : ''
   const key = [sent, event, moment, words.lang, words.hidesCauses, dialect, instancesOf(run.trace).byId.size > 1].join()
   return getOrAdd(labels, key, () => withAgent(context, sent, messageLabel(context, sent, event)))
 }
 
+/** The mark of the most important state change that `event` has caused on `lane` up to the cursor, if any. */
 function marksAt(context: RowContext, event: number, lane: string | null): readonly StateMark[] {
   const { run, words, list, cursor, revealed } = context
   const states = effectsOf(run, event, list.options.depth).states
@@ -91,24 +98,25 @@ function isCrossed({ run, list, cursor }: RowContext, event: number): boolean {
   })
 }
 
-/** `event`: the message's `delivered` or `lost` record, or -1 while it is in flight. */
+/** `event` is -1 in flight. With `canSlope`, a late or crossing arrow slants down from the row where it was sent. */
 function hopOf(context: RowContext, sent: number, event: number, canSlope: boolean): DiagramHop {
   const { run, list } = context
   const fate = event < 0 ? 'sent' : run.trace.type[event] === RECORD.lost ? 'lost' : 'arrived'
-  const slopes =
+  const isSloped =
     canSlope && fate !== 'sent' && (run.delayOf(sent) > 0 || (!run.isInner(sent) && isCrossed(context, event)))
   const step = run.trace.stepOf(sent)
   return {
     from: list.laneOf(run.from(sent)),
     to: list.laneOf(run.to(sent)),
-    // Steps 2 and 3 are the offers before a launch; a decline beside an accept is none of the twelve.
-    step: step === 0 || (step === 3 && run.trace.stepOf(offerBefore(context, sent)) === 5) ? null : step,
+    // A launch has twelve numbered steps. A DECLINE (3) of the offers message that led to a launch (5) gets no number.
+    step: step === 0 || (step === 3 && run.trace.stepOf(outerCauseOf(context, sent)) === 5) ? null : step,
     fate,
-    ...(slopes ? { sentAfter: list.rowAt(sent) } : {}),
+    ...(isSloped ? { sentAfter: list.rowAt(sent) } : {}),
   }
 }
 
-function offerBefore({ run }: RowContext, sent: number): number {
+/** The record that caused a message, skipping calls within one program. For a DECLINE: the arrival of the offers. */
+function outerCauseOf({ run }: RowContext, sent: number): number {
   let i = run.trace.cause[sent] as number
   while (run.sentOf(i) >= 0 && run.isInner(i)) i = run.trace.cause[i] as number
   return i
@@ -132,7 +140,7 @@ function ownerOfMessage({ run }: RowContext, sent: number): Owner | null {
   return second && first ? { framework: first.framework, app: null } : (first ?? null)
 }
 
-/** The row of one message, or of the hops of one status. Without `events` the message is in flight. */
+/** The row of a message. `events`: its arrival or loss; one per hop for a relayed status update; none in flight. */
 export function messageRow(context: RowContext, sent: number, events: readonly number[], stop: number): DiagramRow {
   const { run } = context
   const [event = -1] = events
@@ -143,7 +151,7 @@ export function messageRow(context: RowContext, sent: number, events: readonly n
       : events.map((i) => hopOf(context, run.sentOf(i), i, events.length === 1))
   const remark = remarkOf(context, sent, event)
   return {
-    ...BLANK,
+    ...ROW_DEFAULTS,
     ...labelOf(context, sent, event),
     id: rowId(event < 0 ? Math.max(sent, run.endOf(sent)) : event),
     shape: kind === 'decline' || kind === 'status' ? kind : 'message',
@@ -165,7 +173,7 @@ export function eventRow(context: RowContext, event: number, stop: number): Diag
   const [part] = list.partsOf(event)
   const lane = part ? list.laneOf(part) : null
   return {
-    ...BLANK,
+    ...ROW_DEFAULTS,
     ...withAgent(context, event, texts(eventLabel(context, event))),
     id: rowId(event),
     shape: run.trace.type[event] === RECORD.timer ? 'timer' : 'note',
@@ -186,7 +194,7 @@ function pauseRow(context: RowContext, row: number): DiagramRow {
   const next = list.events.at(k)
   const span = words.duration((at[next] as number) - (at[k > 0 ? list.events.at(k - 1) : list.first] as number))
   return {
-    ...BLANK,
+    ...ROW_DEFAULTS,
     label: pauseLabel(context, next, span),
     shortLabel: span,
     id: `pause-${next}`,
@@ -200,9 +208,10 @@ function foldRow(context: RowContext, events: Int32Array, isOpen: boolean, stop:
   const { at, type } = run.trace
   const [first, last] = [events[0] as number, events.at(-1) as number]
   const sample = [...events.subarray(0, FOLD_SAMPLE)]
+  // Count the messages; in a fold of timers only, count the timers.
   const count = events.reduce((sum, event) => sum + Number(type[event] !== RECORD.timer), 0) || events.length
   return {
-    ...BLANK,
+    ...ROW_DEFAULTS,
     ...texts(foldLabel(context, sample, count, (at[last] as number) - (at[first] as number))),
     id: isOpen ? `fold-${first}` : rowId(first),
     shape: 'fold',
@@ -228,8 +237,8 @@ export function rowAt(context: RowContext, row: number): DiagramRow {
   }
   const events = list.eventsOf(row, last)
   const stop = list.stopOf(row, end)
-  const isAlone = events.length === 1 && isClientEvent(run, events[0] as number)
-  if (kind === ROW.fold && !isAlone) return foldRow(context, events, false, stop)
+  const isSingleClientEvent = events.length === 1 && isClientEvent(run, events[0] as number)
+  if (kind === ROW.fold && !isSingleClientEvent) return foldRow(context, events, false, stop)
   const sent = run.sentOf(events[0] as number)
   return sent < 0 ? eventRow(context, events[0] as number, stop) : messageRow(context, sent, [...events], stop)
 }

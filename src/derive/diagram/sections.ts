@@ -1,6 +1,7 @@
 /**
- * Divides a run into the sections that the chapters show at Messages, Inside and Wire. A section begins with its
- * chapter. It ends where the next chapter begins; while an app is followed, the chapters of other apps do not end it.
+ * Maps each chapter (an episode of the run, such as a launch) to its section: the range of trace records that the
+ * detailed sequence diagram shows for it. A section ends where the next chapter begins. While the user follows (filters
+ * by) an app, the chapters of other apps do not end it.
  */
 import { firstNot } from '#base/search.ts'
 import type { ChapterStart } from '../overview/chapter.ts'
@@ -65,6 +66,7 @@ export class Sections {
     return [...found]
   }
 
+  /** What the k-th chapter is filtered by: the user's choice if it applies, else a default for the view's depth. */
   private followIn(k: number): Follow {
     const { view, followed, run } = this
     const chapter = this.chapters[k] as ChapterStart

@@ -26,7 +26,7 @@ const DEFAULT_RANK = 2
 const PROGRAMS: ReadonlySet<string> = new Set(['master', 'agent', 'scheduler'])
 const PROGRAM_STATE_RANK = 7
 const START_OR_END_RANK = 11
-/** The least rank that the Overview marks, and that gives a timer a row below Wire. */
+/** Minimum rank for a mark in the Overview, and for giving the causing timer a row at depths 1 and 2. */
 export const MAJOR_RANK = 5
 
 const TROUBLE =
@@ -44,6 +44,7 @@ export function rankOf(run: RunIndex, state: number): number {
   const { trace } = run
   // The allocator passes through `queued` in every round.
   if (kind === 'allocator') return trace.toAt(state) === 'paused' ? 1 : 0
+  // In a `state` record, the column `to` holds the new state and `link` the previous one.
   const to = shownPath(run, trace.to[state] as number)
   if (to === shownPath(run, trace.link[state] as number) || to === 'absent') return 0
   // An empty state means that the machine has ended. That is marked only for a whole program.

@@ -1,4 +1,4 @@
-/** Finds the offer that the DRF picture explains at a cursor. */
+/** Finds the latest offer at a record, for the DRF panel. A grant is the allocator's decision behind an offer. */
 import { RECORD } from '#model/trace/records.ts'
 import { sortersSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -46,6 +46,7 @@ export function latestOffer(trace: TraceStore, ordinal: number): LatestOffer | n
   const series = trace.series.get(sortersSeries())
   const newest = series?.ordinals[trace.pointAt(series, ordinal)]
   if (!series || newest === undefined) return null
+  // Prefer the allocation run behind the offer or answer that the user saw last; else take the newest run.
   const exchange = lastExchange(trace, newest, ordinal)
   const last = exchange ? trace.pointAt(series, exchange.sent) : -1
   for (let k = last; exchange && k >= Math.max(0, last - MAX_RUNS_BACK); k -= 1) {

@@ -98,7 +98,7 @@ export interface Holding {
   readonly granted: readonly number[]
 }
 
-/** What an entry held before the grant with this turn. */
+/** What an entry held before the grant with this turn. Entries record the run's end, so later grants are subtracted. */
 export function holdingBefore(round: Round, entry: SorterEntry, turn: number): Holding {
   const own = round.granted.get(entry)
   if (!own) return { count: entry.count, held: entry.held, granted: [] }

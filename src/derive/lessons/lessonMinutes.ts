@@ -1,4 +1,4 @@
-/** Duration of a lesson: reading time at a learner's pace, plus time for its messages and tasks. */
+/** Estimates a lesson's duration: reading time, plus time for each part (page) and its exercise (`task`). */
 import type { Lesson } from '#model/lesson/document.ts'
 import { lessonText } from '#model/lesson/text.ts'
 

@@ -1,4 +1,7 @@
-/** Where each part of a lesson stops in a run, and which part a cursor is in. Extended as the trace grows. */
+/**
+ * Tracks progress through a lesson, which is a list of parts. Each part stops at a moment of the run and may set the
+ * user an exercise (`task`, not a Mesos task) or an open-ended `goal`. An ordinal is the index of a trace record.
+ */
 import type { Lesson, Task } from '#model/lesson/document.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { ActionRecord } from '#model/trace/records.ts'
@@ -82,14 +85,14 @@ class PartPositions {
       if (found.ordinal < (this.places[part - 1]?.stop?.ordinal ?? -1)) this.isOrdered = false
     }
     if (task && place.done === null) {
-      this.search = searchPattern(trace, task.event, found, (ordinal) => this.isCausedFor(task, ordinal))
+      this.search = searchPattern(trace, task.event, found, (ordinal) => this.isCausedBySolution(task, ordinal))
       return
     }
     this.part += 1
     this.search = searchMoment(trace, lesson.parts[this.part]?.moment, found)
   }
 
-  private isCausedFor({ solution }: Task, ordinal: number): boolean {
+  private isCausedBySolution({ solution }: Task, ordinal: number): boolean {
     const action = causingAction(this.trace, ordinal)
     return action >= 0 && (recordAt(this.trace, action) as ActionRecord).do === solution.do
   }

@@ -1,4 +1,4 @@
-/** Finds a moment of a lesson in a trace that may still grow. */
+/** Finds where a lesson pauses in a growing trace: at a record pattern, a record index (ordinal) or a time. */
 import type { Moment, OrdinalMoment, RecordPattern } from '#model/lesson/document.ts'
 import { foundMoment } from '#model/link/moment.ts'
 import { UNTIMED } from '#model/link/types.ts'
@@ -30,6 +30,7 @@ function byTime(trace: TraceStore, at: number): Cursor | null {
   return ordinal === trace.count - 1 ? cursorAt(trace, ordinal) : { ordinal, at }
 }
 
+/** Waits until the trace reaches the saved record; `foundMoment` then locates it by index, time and name. */
 function byOrdinal(trace: TraceStore, { ordinal, atMs, name = '' }: OrdinalMoment): Cursor | null {
   if (ordinal < 0) return START
   if (atMs === undefined ? trace.count <= ordinal && !hasEnded(trace) : !isPast(trace, atMs)) return null

@@ -1,6 +1,7 @@
 /**
- * Turns a `LogReport` into chapters of the diagram. Tasks of one app with the same outcome share a chapter. Step
- * numbers are those of the twelve steps of a launch (docs/reference/launch-steps.md).
+ * Turns the analysis of real logs (`LogReport`) into chapters of the diagram; a finding is a diagnosed problem. Tasks
+ * of one app with the same outcome share a chapter. Steps (docs/reference/launch-steps.md): 1 subscribe, 2 and 5 offer,
+ * 3 decline, 4 app submitted, 6 accept, 7 task to agent, 8 task to executor, 9 to 12 status update back to the client.
  */
 import type { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import type { Say } from '#content/locales/words.ts'

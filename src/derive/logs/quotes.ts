@@ -17,6 +17,7 @@ export function maskedText(text: string): string {
 /** The words of a line from an offset on, without the logger's name and what else follows the message. */
 export function quoteOf({ line: { text }, offset }: { readonly line: LogLine; readonly offset: number }): string {
   const start = text.slice(0, offset).search(/\w{0,20}$/)
+  // Strip in turn: a logger name or trailing JSON fields, a protobuf dump, the health flag, `docker run` arguments.
   const words = maskedText(text.slice(start))
     .replace(/\s*\((?:mesosphere|akka|org|com)\.[^)]*\)?\s*$|(?:\\n)?","\w+":.*$/, '')
     .replace(/(?<=\)) : id \{.*/, '')

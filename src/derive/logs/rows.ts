@@ -9,7 +9,7 @@ export interface LogRow extends Row {
 
 const SCHEDULER = 'framework:scheduler'
 
-/** Sender and receiver of steps 1 to 12. */
+/** Ends of steps 1 to 12: subscribe, offer, decline, submit, offer, accept, launch (7, 8), status update (9 to 12). */
 const STEP_ENDPOINTS: readonly (readonly [LaneId, LaneId])[] = [
   [SCHEDULER, 'master'],
   ['master', SCHEDULER],
@@ -60,29 +60,29 @@ export function logRows(say: SayLogs, one: LogCase): readonly LogRow[] {
   const { task, finding, steps } = one
   const app = task?.app ?? finding?.app
   const name = app ?? task?.id ?? say('theApp')
-  const broken = brokenStep(one)
+  const failedStep = brokenStep(one)
   const launch = ([1, 2, 3, 4, 5, 6, 7, 8] as const)
-    .filter((step) => broken === 0 || step <= broken)
+    .filter((step) => failedStep === 0 || step <= failedStep)
     .map((step) => {
-      const line = step === broken ? finding?.line : steps[step]
-      const isDecline = step === 3 || (step === 6 && broken === 6 && finding && CAUSES[finding.cause].isDecline)
-      const hops = [hopOf(step, step === broken && !isDecline ? 'lost' : line ? 'arrived' : 'unseen')]
-      const parts = { id: `step ${step}`, hops, lines: line ? [line] : [], isTrouble: step === broken }
+      const line = step === failedStep ? finding?.line : steps[step]
+      const isDecline = step === 3 || (step === 6 && failedStep === 6 && finding && CAUSES[finding.cause].isDecline)
+      const hops = [hopOf(step, step === failedStep && !isDecline ? 'lost' : line ? 'arrived' : 'unseen')]
+      const parts = { id: `step ${step}`, hops, lines: line ? [line] : [], isTrouble: step === failedStep }
       const label = isDecline
         ? say('step.3')
-        : step === broken && finding?.cause === 'backoff'
+        : step === failedStep && finding?.cause === 'backoff'
           ? say('step.waits')
           : say(`step.${step}`, { name })
       return rowOf(say, label, { ...parts, shape: isDecline ? 'decline' : 'message' })
     })
   const updates = (task?.updates ?? []).toSorted((a, b) => stateRank(a.state) - stateRank(b.state))
   const statuses = updates.map((update) => statusRow(say, update))
-  if (statuses.length === 0 && (broken === 0 || broken > 8)) {
+  if (statuses.length === 0 && (failedStep === 0 || failedStep > 8)) {
     const hops = [9, 10, 11, 12].map((step) => hopOf(step, 'unseen'))
     statuses.push(rowOf(say, say('step.status'), { id: 'status', shape: 'status', hops, lines: [] }))
   }
   if (finding) {
-    const lane = STEP_ENDPOINTS[broken - 1]?.[0] ?? 'agents'
+    const lane = STEP_ENDPOINTS[failedStep - 1]?.[0] ?? 'agents'
     const note = rowOf(say, troubleOf(say, finding), {
       id: 'cause',
       shape: 'note',
@@ -91,8 +91,9 @@ export function logRows(say: SayLogs, one: LogCase): readonly LogRow[] {
       lines: [finding.line],
       isTrouble: true,
     })
+    // The note goes before TASK_KILLING (rank 3) or a later state; else first if the launch itself broke; else last.
     const failure = updates.findIndex(({ state }) => stateRank(state) >= 3)
-    statuses.splice(failure >= 0 ? failure : broken > 0 && broken <= 8 ? 0 : statuses.length, 0, note)
+    statuses.splice(failure >= 0 ? failure : failedStep > 0 && failedStep <= 8 ? 0 : statuses.length, 0, note)
   }
   return [...launch, ...statuses].map((row) => ({ ...row, owner: app ? { framework: 'scheduler', app } : null }))
 }

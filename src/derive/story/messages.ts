@@ -1,6 +1,6 @@
 /**
- * The messages of the twelve steps as a story, with sender, receiver and meaning of each. The meaning follows the
- * cause in the trace, not the number of the step.
+ * Extracts the messages that the introductory story narrates. The trace numbers a launch's messages as steps: 1 first
+ * contact, 2 and 5 offer, 3 decline, 4 app submitted, 6 accept, 7 and 8 launch, 9 to 12 status update.
  */
 import type { MessageKind } from '#model/messages/catalogue.ts'
 import { RECORD } from '#model/trace/records.ts'

@@ -26,9 +26,9 @@ export function foldsOf(changesMs: readonly number[], endMs: number): readonly P
     .filter(([from, to]) => to - from >= MIN_QUIET_MS)
     .sort((a, b) => b[1] - b[0] - (a[1] - a[0]))
     .slice(0, MAX_FOLDS)
-  const keptMs = (count: number): number => endMs - sum(quiet.slice(0, count), ([from, to]) => to - from)
-  const count = quiet.findLastIndex(([from, to], k) => to - from >= keptMs(k + 1) / 2) + 1
-  const marginMs = Math.max(MIN_MARGIN_MS, keptMs(count) / 10)
+  const unfoldedMs = (count: number): number => endMs - sum(quiet.slice(0, count), ([from, to]) => to - from)
+  const count = quiet.findLastIndex(([from, to], k) => to - from >= unfoldedMs(k + 1) / 2) + 1
+  const marginMs = Math.max(MIN_MARGIN_MS, unfoldedMs(count) / 10)
   return quiet
     .slice(0, count)
     .map(([from, to]): Period => [from + marginMs, to - marginMs])
@@ -48,14 +48,15 @@ export interface TimeAxis {
 }
 
 export function timeAxis(endMs: number, folds: readonly Period[], width: number, zoom: Period | null): TimeAxis {
-  const corners = [0, ...folds.flat(), endMs]
+  // A piecewise linear scale whose segments alternate: even ones are normal time, odd ones are folds.
+  const breakpointsMs = [0, ...folds.flat(), endMs]
   const sharePerMs = (1 - folds.length * FOLD_SHARE) / (endMs - sum(folds, ([from, to]) => to - from))
-  const places = [0]
-  for (const [k, [from, to]] of pairs(corners).entries())
-    places.push((places[k] as number) + (k % 2 === 1 ? FOLD_SHARE : (to - from) * sharePerMs))
-  const whole = scaleLinear(corners, places)
+  const fractions = [0]
+  for (const [k, [from, to]] of pairs(breakpointsMs).entries())
+    fractions.push((fractions[k] as number) + (k % 2 === 1 ? FOLD_SHARE : (to - from) * sharePerMs))
+  const whole = scaleLinear(breakpointsMs, fractions)
   const window: Period = zoom && zoom[0] < endMs ? [zoom[0], Math.min(zoom[1], endMs)] : [0, endMs]
-  const scale = scaleLinear(corners, places.map(scaleLinear([whole(window[0]), whole(window[1])], [0, width])))
+  const scale = scaleLinear(breakpointsMs, fractions.map(scaleLinear([whole(window[0]), whole(window[1])], [0, width])))
   const timeAt = (x: number): number => Math.min(endMs, Math.max(0, scale.invert(x)))
   return { endMs, width, window, folds, x: (ms) => scale(ms), timeAt }
 }
@@ -74,8 +75,8 @@ export function ticksOf({ x, endMs, folds, window }: TimeAxis): readonly (readon
   return pairs([0, ...folds.flat(), endMs]).flatMap(([start, end], k) => {
     const [from, to] = [Math.max(start, window[0]), Math.min(end, window[1])]
     if (k % 2 === 1 || from >= to) return []
-    const leastMs = ((to - from) * TICK_PX) / (x(to) - x(from))
-    const step = TICK_STEPS_MS.find((ms) => ms >= leastMs) ?? Math.ceil(leastMs / 86_400_000) * 86_400_000
+    const minStepMs = ((to - from) * TICK_PX) / (x(to) - x(from))
+    const step = TICK_STEPS_MS.find((ms) => ms >= minStepMs) ?? Math.ceil(minStepMs / 86_400_000) * 86_400_000
     return range(Math.ceil(from / step) * step, to + 0.001, step).map((ms) => [ms, step] as const)
   })
 }

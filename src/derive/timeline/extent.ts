@@ -1,4 +1,4 @@
-/** Where the time axis starts and ends, and where it is folded. */
+/** Where the timeline's axis starts and ends, and which long quiet periods it collapses (`folds`). */
 import { max, min, sort } from 'd3'
 import { foldsOf, type Period } from './axis.ts'
 import { outlineOf } from './outline.ts'
@@ -24,10 +24,10 @@ function axisEndMs(run: SeenRun, isLive: boolean): number {
   const { untilMs, actions } = run.scenario
   if (untilMs !== null && !isLive) return Math.max(untilMs, run.at, 1)
   const firstMs = firstActivityMs(run)
-  const [fromMs, leastMs] = firstMs === undefined ? [0, IDLE_MS] : [firstMs, MIN_MS]
+  const [fromMs, minLengthMs] = firstMs === undefined ? [0, IDLE_MS] : [firstMs, MIN_MS]
   const neededMs = (1 + MARGIN) * (Math.max(run.at, actions.at(-1)?.atMs ?? 0) - fromMs)
-  const steps = Math.max(0, Math.ceil(Math.log(neededMs / leastMs) / Math.log(GROWTH)))
-  return Math.round(fromMs + leastMs * GROWTH ** steps)
+  const steps = Math.max(0, Math.ceil(Math.log(neededMs / minLengthMs) / Math.log(GROWTH)))
+  return Math.round(fromMs + minLengthMs * GROWTH ** steps)
 }
 
 export interface Extent {

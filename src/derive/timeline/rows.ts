@@ -1,4 +1,7 @@
-/** Chooses the rows of the timeline and their order. Nothing here depends on a record that the user has not seen. */
+/**
+ * Chooses and orders the timeline's rows, from the part of the run that the user has seen: actions, component outages,
+ * workloads (apps or jobs, which unfold into instance rows), one `rest` row that sums further workloads, and shares.
+ */
 import { once } from '#base/once.ts'
 import { componentsUntil, ownerOf, stepAt, tasksUntil, workloadsUntil } from '../history/steps.ts'
 import type { Component, Workload } from '../history/types.ts'
@@ -10,7 +13,7 @@ import { shareLines } from './shareLines.ts'
 import { endMark, taskBars } from './taskBars.ts'
 import type { TrackRow, RowContent, SeenRun, TimelineTarget } from './types.ts'
 
-const MAX_NAMED = 3
+const USUAL_WORKLOAD_ROWS = 3
 const REST_KEY = 'rest rest'
 /** A workload that lacks instances for so long counts as in trouble. */
 const LASTING_MS = 10_000
@@ -72,14 +75,14 @@ function isInTrouble(run: SeenRun, workload: Workload): boolean {
   return isShort || outlineOf(run.history).hadTrouble(workload, run.ordinal)
 }
 
-/** The workloads with a row of their own, and those that share one. */
+/** Splits workloads into those with their own row (troubled, updated, selected or among the first) and the rest. */
 function namedAndRest(run: SeenRun, { isSelected, chosen }: Unfolding): readonly [Workload[], Workload[]] {
   const all = workloadsUntil(run.history, run.ordinal)
-  if (all.length <= MAX_NAMED) return [[...all], []]
+  if (all.length <= USUAL_WORKLOAD_ROWS) return [[...all], []]
   const outline = outlineOf(run.history)
   const named = new Set(all.filter((workload) => isInTrouble(run, workload)))
   for (const workload of all) if (outline.isEventful(workload, run.ordinal)) named.add(workload)
-  for (const workload of all) if (named.size < MAX_NAMED) named.add(workload)
+  for (const workload of all) if (named.size < USUAL_WORKLOAD_ROWS) named.add(workload)
   if (!chosen[REST_KEY]) for (const workload of all) if (isSelected(workload)) named.add(workload)
   if (all.length - named.size === 1) for (const workload of all) named.add(workload)
   return [[...named], all.filter((workload) => !named.has(workload))]

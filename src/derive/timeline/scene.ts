@@ -1,4 +1,7 @@
-/** Turns the visible rows into shapes. Positions are px from the left edge of the plot and the top of the first row. */
+/**
+ * Lays out the timeline's visible rows: a bar (a period) becomes a `Box`, marks (instants) a `Glyph`. Positions are px
+ * from the plot's left edge and the first row's top. Bars end at `seenMs`, the furthest time that the user has seen.
+ */
 import { firstNot } from '#base/search.ts'
 import { curveStepAfter, greatest, line, max, pairs, scaleLinear } from 'd3'
 import type { Owner } from '../trace/owners.ts'
@@ -134,7 +137,7 @@ function boxesOf(bars: readonly Bar[], band: Band, { axis, seenMs }: SceneContex
     const rival = narrow.get(cell)
     if (width >= MIN_PX) wide.push({ ...band, x, width, bar })
     else if (!rival) narrow.set(cell, { ...band, x, width: MIN_PX, bar })
-    // The winner covers the place of both, or a gap would open in the row.
+    // Two narrow bars share a cell: show the worse one, wide enough for both so that no gap opens.
     else
       narrow.set(cell, {
         ...rival,
@@ -188,7 +191,7 @@ function barLabels(row: TrackRow, boxes: readonly Box[], covers: readonly Extent
     const { labels } = text(Math.min(toMs, context.seenMs) - fromMs)
     const ground = level > 0 ? 'pattern' : (GROUNDS[variant] ?? 'plain')
     const [left, right] = freePart(box, [...covers, ...slivers])
-    // Some dots stay before the plate, to show where the bar begins.
+    // On a dotted bar, indent the label so that some dots show where the bar begins.
     const x = left + (ground === 'dots' ? 3 : 1) * PAD_PX
     return firstFittingLabel(labels, right - x - 2, { x, y: box.y + box.height / 2, ground }, context)
   })
@@ -241,7 +244,7 @@ function markLabels(row: TrackRow, glyphs: readonly Glyph[], boxes: readonly Box
     if (row.kind === 'instance')
       return firstFittingLabel(mark.text(0).labels, Math.min(freePx, nextBar - at.x), at, context)
     const all = [...unlabelled, ...marks]
-    // The plate keeps the edges of a fold out of the text.
+    // `pattern` gives the text an opaque background, which hides the zigzag of a collapsed period behind it.
     const found = firstFittingLabel(actionTexts(all, context.words), freePx, { ...at, ground: 'pattern' }, context)
     unlabelled = found.length === 0 && freePx < 2 * MARK_PX ? all : []
     return found

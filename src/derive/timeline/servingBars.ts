@@ -8,6 +8,7 @@ import { endMark, endOf } from './taskBars.ts'
 import { lengthText } from './times.ts'
 import type { Bar, BarVariant, ItemText, Mark, RowContent, SeenRun } from './types.ts'
 
+/** Instances. `serving`: of any version; `running`: of the newest; `unconfirmed`: counted, but cut off or dead. */
 type Level = Stamp & Pick<Counts, 'wanted' | 'running' | 'serving' | 'unconfirmed' | 'old'>
 
 /** A period with the same numbers and the same cause. */
@@ -103,15 +104,15 @@ function barsOf(
   workload: Workload | null,
   failures: readonly Mark[],
 ): Bar[] {
-  let reached = 0
+  let peak = 0
   let k = 0
   return stretches.flatMap((stretch): Bar[] => {
     const { atMs: fromMs, toMs, ordinal, serving, wanted, unconfirmed, wait } = stretch
-    reached = workload?.kind === 'job' ? 0 : Math.min(wanted, Math.max(reached, serving))
+    peak = workload?.kind === 'job' ? 0 : Math.min(wanted, Math.max(peak, serving))
     // Failures before the last complete stretch do not belong to this shortage.
     if (serving >= wanted) while ((failures[k]?.fromMs ?? Infinity) < toMs) k += 1
     if (wanted === 0 && serving === 0) return []
-    const isMissing = serving < reached || !ORDINARY.has(wait?.why ?? null) || (failures[k]?.fromMs ?? Infinity) < toMs
+    const isMissing = serving < peak || !ORDINARY.has(wait?.why ?? null) || (failures[k]?.fromMs ?? Infinity) < toMs
     const complete: BarVariant = unconfirmed > 0 ? 'unconfirmed' : 'serving'
     const variant = serving >= wanted ? complete : isMissing ? 'missing' : 'starting'
     const text = (durationMs: number): ItemText => stretchText(run, { ...stretch, variant }, workload, durationMs)

@@ -1,4 +1,7 @@
-/** The sequence diagram of a run at one record, at any depth. It reads nothing from the session. */
+/**
+ * The sequence diagram of a run, driven only by its props. It lists chapters (episodes, such as a launch); the open one
+ * shows its rows (`body`). Subjects are what a lesson points at. Ordinals and records are indexes into the trace.
+ */
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import { diagramOf } from '#derive/diagram/diagram.ts'
 import type { DiagramBody, DiagramRow, Lane, StateMark } from '#derive/diagram/types.ts'
@@ -104,7 +107,7 @@ function sharedLanes(props: DiagramProps, body: DiagramBody | null, open: string
   return body ? mergedLanes(own, lanes) : lanes
 }
 
-/** The rows for a picture: `maxRows`, or more to span the subjects, ending after them or with the newest row. */
+/** Crops the rows for an image: `maxRows` (up to 3 times that to span the subjects, else ending at the newest). */
 function stillBody(body: DiagramBody, { subjects, marked = [] }: DiagramProps, maxRows: number): DiagramBody {
   const indexes = [...(subjects?.records ?? []), ...marked].map(body.indexOf).filter((index) => index >= 0)
   const end = Math.min(body.count, indexes.length > 0 ? Math.max(maxRows, Math.max(...indexes) + 2) : body.newest + 1)

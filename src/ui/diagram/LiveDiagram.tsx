@@ -1,4 +1,7 @@
-/** The diagram of the current branch at the cursor. While a message travels, it shows the moment of its arrival. */
+/**
+ * Connects `Diagram` to the session, and publishes the state of the caption, the text that explains the current step.
+ * `ordinal` is the last trace record shown: the cursor's or, while a message is animated (`flight`), its arrival.
+ */
 import { diagramOf } from '#derive/diagram/diagram.ts'
 import type { DiagramModel } from '#derive/diagram/types.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
@@ -35,7 +38,7 @@ function PublishedCaption(state: CaptionState): null {
 }
 
 /** Below the Overview, the caption needs rows that the diagram does not build, so its updates are throttled. */
-const PacedCaption = memo(
+const ThrottledCaption = memo(
   ({ opened, flight }: Pick<CaptionState, 'flight'> & { readonly opened: string | undefined }) => {
     const { open, pause } = useCaptionState(opened)
     return <PublishedCaption open={open} pause={flight ? null : pause} flight={flight} />
@@ -119,7 +122,7 @@ export function LiveDiagram(): ReactNode {
       {isOverview ? (
         <PublishedCaption open={explained} {...{ pause, flight }} />
       ) : (
-        <PacedCaption opened={chosen?.id} flight={flight} />
+        <ThrottledCaption opened={chosen?.id} flight={flight} />
       )}
       <Diagram
         {...{ trace, scenario, ordinal, view, flight }}

@@ -95,10 +95,11 @@ function allotColumns(programs: readonly Program[], space: number, { width, fold
   ]
   for (const program of requested)
     for (const count of [1, program.lanes.length]) tryAllot(program, count, STEP_PX.requested)
+  // After the requested programs, serve all non-agents and the busiest agent, then the other agents.
   const busiest = programs.toSorted((a, b) => b.rows - a.rows).slice(0, MAX_CANDIDATES)
-  const isLeading = (program: Program): boolean =>
+  const hasPriority = (program: Program): boolean =>
     program.role !== 'agent' || busiest.find(({ role }) => role === program.role) === program
-  for (const rank of [busiest.filter(isLeading), busiest]) {
+  for (const rank of [busiest.filter(hasPriority), busiest]) {
     rank.forEach(separate)
     rank.forEach(unfold)
   }

@@ -8,7 +8,7 @@
 import type { DiagramBody, DiagramRow } from '#derive/diagram/types.ts'
 import { mergedLanes } from './lanes.ts'
 
-/** A row that the lesson points at, in place of the rows [from, to). One of another chapter replaces only a pause. */
+/** A row to keep in view. It replaces the open chapter's rows [from, to): itself or, if foreign, a pause or nothing. */
 interface Anchor {
   readonly row: DiagramRow
   readonly record: number
@@ -74,6 +74,7 @@ export function gatheredRows(body: DiagramBody, { records, maxRows, bodyOf, gapL
     span -= gap - 1
   }
   if (leftOut.size === 0 && distinct.every(({ record }) => body.indexOf(record) >= 0)) return body
+  // Rebuild the rows from the first anchor to the last. Earlier rows keep their index; later ones move by `shift`.
   const middle = distinct.flatMap(({ row, from }, n) => {
     const gap = gaps[n] ?? 0
     return [...(leftOut.has(n) ? [gapRow(from, gapLabel(gap), row.stop)] : body.slice(from - gap, from)), row]

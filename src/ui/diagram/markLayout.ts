@@ -1,4 +1,7 @@
-/** Places the state marks of one row on their lifelines, and its arrows between them. */
+/**
+ * Horizontal layout of one row of the sequence diagram, in px. A mark is a pill on a lifeline that names a new state
+ * ("task staging"). A hop is an arrow between lifelines; it may start with a round badge that holds its step number.
+ */
 import type { DiagramHop, DiagramRow, StateMark } from '#derive/diagram/types.ts'
 import type { WidthOf } from '../widgets/textWidth.ts'
 import type { Columns } from './columns.ts'
@@ -60,7 +63,7 @@ function sizeMark(mark: StateMark, x: number, maxWidth: number, { smallWidthOf, 
   return { mark, x, lines, width, left: x - width / 2, height: lines.length * MARK_LINE_PX + 5 }
 }
 
-/** Moves marks sideways until they leave room for arrows and stay within the diagram. */
+/** Separates marks in two passes: pushes them right to leave room for arrows, then back left to end before `max`. */
 function spread(marks: readonly PlacedMark[], lifelines: readonly number[], [min, max]: readonly [number, number]) {
   let edge = min
   const pushedRight = marks.map((mark) => {
@@ -94,6 +97,7 @@ export function placeMarks(row: DiagramRow, min: number, space: Space): readonly
   const ends = row.hops.flatMap(({ from, to }) => [x(from) ?? [], x(to) ?? []].flat())
   const lifelines = [...new Set([...ends, ...byColumn.keys()])].toSorted((a, b) => a - b)
   const spaceAt = (at: number): number => {
+    // Free px on one side: up to the edge, halfway to a neighbouring mark, or to a bare lifeline, less arrow space.
     const side = (next: number | undefined, edge: number): number => {
       if (next === undefined) return Math.min(step - 10, Math.abs(edge - at))
       return byColumn.has(next) ? Math.abs(next - at) / 2 - 18 : Math.min(step - 10, Math.abs(next - at) - 32)

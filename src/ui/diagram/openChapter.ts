@@ -1,4 +1,7 @@
-/** The chapter that is open at a record, and the row of the Overview that the caption explains. */
+/**
+ * Chooses the open chapter (an episode of the run) and the row that the caption text explains. Rows are those of the
+ * Overview, the least detailed diagram. `ordinal` is the current trace record; a row is complete at the record `stop`.
+ */
 import type { Caption, Chapter, Overview, Row } from '#derive/overview/chapter.ts'
 
 export interface OpenChapter {
@@ -57,7 +60,7 @@ export function openChapter(overview: Overview, chapter: Chapter, position: Posi
   if (position.hasFinerSteps && ordinal - chapter.first > MAX_RECORDS)
     return { chapter, rows: [], current: null, selected: null, caption: overview.captionAt(chapter.id, ordinal) }
   const body = overview.bodyAt(chapter.id, ordinal)
-  // At a stop, messages that are still under way are the next steps.
+  // Where the Next button has landed, hide the rows still in flight: later presses will show them.
   const rows = isAtStop(overview, ordinal) ? body.rows.filter(({ stop }) => stop <= ordinal) : body.rows
   const current = explainedRow(chapter, rows, position)
   return { chapter, rows, current, selected: selectedRow(rows, position), caption: (current ?? body).caption }

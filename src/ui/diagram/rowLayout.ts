@@ -1,5 +1,6 @@
 /**
- * Places rows below each other. A row has its label on top, and under it one level line with its arrows and marks:
+ * Lays out the sequence diagram's rows, in px. A row has its label on top, and under it its hops (arrows) and marks
+ * (state changes). The gutter is the column of times at the left:
  *
  *                  accepts agent-1
  *     11.006 s   (6)─────────▶( task staging )
@@ -109,14 +110,14 @@ function textsOf(row: DiagramRow, { columns, widthOf }: Space): readonly string[
   return [`${fold}${[label, ...missing].join(' · ')}`, row.remark ?? '']
 }
 
-function labelAbove(label: Label, marks: readonly PlacedMark[], least: number) {
-  const half = Math.max(least, ...marks.map(({ height }) => height / 2))
+function labelAbove(label: Label, marks: readonly PlacedMark[], minPx: number) {
+  const half = Math.max(minPx, ...marks.map(({ height }) => height / 2))
   const y = label.top + label.lines.length * LINE_PX + half
   return { label, y, height: y + half + 1 }
 }
 
-function labelOnLine(label: Label, least: number) {
-  const height = Math.max(least, label.lines.length * LINE_PX) + 10
+function labelOnLine(label: Label, minPx: number) {
+  const height = Math.max(minPx, label.lines.length * LINE_PX) + 10
   return { label: { ...label, top: (height - label.lines.length * LINE_PX) / 2 }, y: height / 2, height }
 }
 
@@ -214,7 +215,7 @@ export function layoutRows(rows: readonly DiagramRow[], space: RowSpace): RowLay
     frames.push(frame)
     top = frame.label.top + frame.label.lines.length * LINE_PX + 8
   }
-  // Only neighbours share a frame.
+  // Group consecutive rows of the same repeated exchange, which share a frame. Any other row is a group of its own.
   const runs = group(rows, (row, k) => (row.repeat && rows[k - 1]?.repeat?.id === row.repeat.id ? run : (run += 1)))
   for (const members of runs.values()) {
     const { repeat } = members.at(-1) as DiagramRow

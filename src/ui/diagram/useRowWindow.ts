@@ -77,7 +77,7 @@ function topIn(area: HTMLElement, element: Element): number {
 const headHeightOf = (area: HTMLElement): number =>
   (area.querySelector<HTMLElement>('[aria-expanded=true]')?.offsetHeight ?? 0) + HEAD_GAP_PX
 
-function reveal(area: HTMLElement, svg: SVGSVGElement, layout: RowLayout, first: number, target: Target): void {
+function scrollToTarget(area: HTMLElement, svg: SVGSVGElement, layout: RowLayout, first: number, target: Target): void {
   const [origin, head, height] = [topIn(area, svg), headHeightOf(area), area.clientHeight]
   const [upper, lower] = [layout.rows[target.from - first], layout.rows[target.to - first]]
   const isLast = !lower || lower === layout.rows.at(-1)
@@ -129,8 +129,8 @@ export function useScrolling({ area, svg, layout, rows, target }: Scrolled): voi
     if (!area.current || !svg.current || !isPlaced()) return
     const y = area.current.scrollTop - topIn(area.current, svg.current)
     markCovered(svg.current, layout, y + headHeightOf(area.current))
-    const isUncovered = (first > 0 && y < 0) || (end < count && y + area.current.clientHeight > layout.height)
-    if (!isUncovered) return
+    const showsUndrawnRows = (first > 0 && y < 0) || (end < count && y + area.current.clientHeight > layout.height)
+    if (!showsUndrawnRows) return
     const within = layout.rows.findIndex(({ top, height }) => top + height > y)
     const beyond = y < 0 ? first + y / rowHeightOf(count) : end + (y - layout.height) / rowHeightOf(count)
     rows.moveTo(Math.floor(y < 0 || within < 0 ? beyond : first + within))
@@ -139,11 +139,12 @@ export function useScrolling({ area, svg, layout, rows, target }: Scrolled): voi
     const before = last.current
     last.current = { first, above, layout, key: target.key }
     if (!area.current || !svg.current) return
+    // Real heights differ from the estimate, so scroll by as much as a row drawn in both windows has moved.
     const common = Math.max(first, before.first) + 1
     const [old, now] = [before.layout.rows[common - before.first], layout.rows[common - first]]
     if (first !== before.first && old && old.row.id === now?.row.id)
       area.current.scrollBy(0, above + now.top - (before.above + old.top))
-    if (target.key !== before.key) reveal(area.current, svg.current, layout, first, target)
+    if (target.key !== before.key) scrollToTarget(area.current, svg.current, layout, first, target)
     onScroll()
   })
   useLayoutEffect(() => {

@@ -1,4 +1,4 @@
-/** The cursor, and the ruler as a slider that moves it. Its keys are the page's: arrows, Home and End. */
+/** The timeline's playhead, and the ruler as a slider that moves it. Global shortcuts handle arrows, Home and End. */
 import { TIMELINE_TEXTS } from '#content/locales/features/timeline.ts'
 import { type TimeAxis, windowBetween } from '#derive/timeline/axis.ts'
 import { momentText as timeText } from '#derive/timeline/times.ts'
@@ -53,7 +53,7 @@ export function CursorLine({ axis, left, width, at, seenMs = at }: CursorProps &
   )
 }
 
-/** The cursor of the page. A zoomed timeline turns to the next page when the cursor leaves it. */
+/** The playhead at the session's time. When it leaves a zoomed view, the view pans to put it 30% from the left. */
 export function MovingCursor(props: CursorProps): ReactNode {
   const { axis } = props
   const { store } = useApp()

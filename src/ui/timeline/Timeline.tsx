@@ -1,4 +1,4 @@
-/** The timeline: what the run has done so far, and the one scrubber of all depths. */
+/** The timeline panel: a Gantt chart of the run so far (`sides`: one run, or two compared), with the time scrubber. */
 import { timeAxis } from '#derive/timeline/axis.ts'
 import { type Extent, extentOf } from '#derive/timeline/extent.ts'
 import type { SceneContext } from '#derive/timeline/scene.ts'

@@ -1,4 +1,7 @@
-/** The rows of the page's timeline. */
+/**
+ * Chooses and positions the timeline's rows. A workload (an app or job) has one row, which can unfold into rows for its
+ * instances: by a click (`chosen`), when it is selected or a lesson points at it (`targets`), or automatically.
+ */
 import { ownerOf } from '#derive/history/steps.ts'
 import { ownerKey } from '#derive/trace/owners.ts'
 import { isTarget, rowsOf, sideRows, type Unfolding } from '#derive/timeline/rows.ts'
@@ -19,20 +22,20 @@ function rowsOfSides(sides: readonly Side[], unfolding: (run: SeenRun) => Unfold
   )
 }
 
-/** `sides`: the current branch, and the compared one if there is one. */
+/** `sides`: the run on screen and, in a comparison, the other run. `height`: px available for the rows. */
 export function useRows(sides: readonly Side[], screenSize: ScreenSize, height: number): readonly PlacedRow[] {
   const chosen = useStore(timelineView, (view) => view.chosen)
   const targets = useStore(timelineView, (view) => view.targets)
-  // A phone shows one side of a comparison, whose tracks come first.
+  // A phone shows one of two compared runs at a time, so put that run's rows first.
   const isReversed = useStore(comparing, ({ side }) => screenSize === 'phone' && side === 'right')
   const { owner } = useHighlight()
   const embed = useSession((session) => session.embed)
   const hasLesson = useOpenPanels(({ lesson }) => lesson !== null)
   // Where room is scarce, nothing unfolds until the user asks for it.
-  const unfoldsItself = screenSize === 'desktop' && !embed && !hasLesson && sides.length === 1
+  const canAutoUnfold = screenSize === 'desktop' && !embed && !hasLesson && sides.length === 1
   return useMemo(() => {
     const selectedKey = owner && !embed ? ownerKey(owner) : null
-    const place = (spareRows: number): readonly PlacedRow[] => {
+    const layOut = (spareRows: number): readonly PlacedRow[] => {
       const unfolding = (run: SeenRun): Unfolding => ({
         chosen,
         spareRows,
@@ -41,9 +44,11 @@ export function useRows(sides: readonly Side[], screenSize: ScreenSize, height: 
       return placeRows(rowsOfSides(isReversed ? sides.toReversed() : sides, unfolding))
     }
     if (height === 0) return []
-    const least = place(0)
-    const opened = least.filter(({ row }) => row.kind === 'instance').length
-    const spareRows = Math.floor((height - heightOf(least)) / INSTANCE_PX + opened)
-    return spareRows < 0 || (unfoldsItself && spareRows > 0) ? place(spareRows) : least
-  }, [sides, isReversed, chosen, targets, owner, embed, height, unfoldsItself])
+    // Lay out once without automatic unfolding to see how many instance rows fit. A negative number means overflow:
+    // the second layout then moves all outage rows but a current one below the workloads.
+    const baseLayout = layOut(0)
+    const openInstanceRows = baseLayout.filter(({ row }) => row.kind === 'instance').length
+    const spareRows = Math.floor((height - heightOf(baseLayout)) / INSTANCE_PX + openInstanceRows)
+    return spareRows < 0 || (canAutoUnfold && spareRows > 0) ? layOut(spareRows) : baseLayout
+  }, [sides, isReversed, chosen, targets, owner, embed, height, canAutoUnfold])
 }

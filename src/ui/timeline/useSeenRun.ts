@@ -28,8 +28,9 @@ function furthestOf(session: Session): Cursor {
   const { trace, seen, halted, aheadMs } = currentBranch(session)
   const ordinal = Math.min(Math.max(seen, session.cursor.ordinal), trace.count - 1)
   const known = FURTHEST.get(trace)
-  const restedMs = known?.ordinal === ordinal && known.cuts === trace.cuts ? known.at : 0
-  const at = Math.max(trace.at[ordinal] ?? 0, restedMs, Math.min(session.cursor.at, halted ? Infinity : aheadMs))
+  const cachedMs = known?.ordinal === ordinal && known.cuts === trace.cuts ? known.at : 0
+  // The cursor's time counts only up to `aheadMs`, the time simulated so far, unless the run has ended.
+  const at = Math.max(trace.at[ordinal] ?? 0, cachedMs, Math.min(session.cursor.at, halted ? Infinity : aheadMs))
   FURTHEST.set(trace, { ordinal, at, cuts: trace.cuts })
   return { ordinal, at }
 }
