@@ -1,4 +1,7 @@
-/** Finds the chart of a component by its id and by its states and events in the trace. */
+/**
+ * Finds the statechart to draw for a machine in the trace. The machine's id (`of`; `OWNER/CHILD:NAME` for a child) and
+ * its role in the cluster (not a Mesos role) give candidates; its recorded states and events decide among them.
+ */
 import type { Chart, ChartQuestion } from '#model/chart.ts'
 import { ownerOf, type Role } from '#model/roles.ts'
 import type { AnyStateMachine } from 'xstate'
@@ -29,13 +32,14 @@ const BCS_ID = /:\d+\.[^.]+\.[^.]+\.[^.]+\.\d{16,}@/
 /** Marathon names the executor of a pod after its instance. */
 const POD_EXECUTOR = 'executor:instance-'
 
+/** Kinds that the machine may have, likeliest first: BCS' `process-…` kinds lead for an id of BCS, else come last. */
 function candidateKinds(cluster: ClusterDefinition, { of, role, framework }: ChartQuestion): readonly string[] {
   if (ownerOf(of) === null) {
     if (role === 'scheduler') return [framework ?? '']
     if (of.startsWith(POD_EXECUTOR)) return ['default-executor']
-    const isProcess = BCS_ID.test(of)
+    const isBcs = BCS_ID.test(of)
     return KINDS[role].toSorted(
-      (a, b) => Number(b.startsWith('process-') === isProcess) - Number(a.startsWith('process-') === isProcess),
+      (a, b) => Number(b.startsWith('process-') === isBcs) - Number(a.startsWith('process-') === isBcs),
     )
   }
   const executor = BCS_ID.test(of) ? 'process-executor' : 'default-executor'

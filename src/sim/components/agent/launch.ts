@@ -1,6 +1,7 @@
 /**
- * Launches tasks: a launch is pending until it is authorized, then checked, then queued on its executor. Source:
- * slave.cpp, run, _run, __run.
+ * Launches tasks: a launch is pending until it is authorized, then checked, then queued on its executor. `generated`:
+ * the agent created the executor for a command task. `launchExecutor`: whether the master expects a new executor.
+ * Source: slave.cpp, run, _run, __run.
  */
 import type { FrameworkInfo, ExecutorInfo } from '#model/messages/objects.ts'
 import type { Received } from '../../kernel/handlers.ts'

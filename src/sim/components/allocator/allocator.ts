@@ -1,5 +1,6 @@
 /**
- * The allocator as a component of the master's process: `#sim/allocator` with messages, timers and series. Source:
+ * The allocator as a component of the master's process: `#sim/allocator` with messages, timers and series. A run is one
+ * allocation cycle, a batch the periodic run, and a grant the resources that a run picks for an offer. Source:
  * hierarchical.cpp.
  */
 import type { OfferCallback } from '#model/messages/allocatorBodies.ts'

@@ -1,4 +1,7 @@
-/** The master's calls to the allocator. Source: hierarchical.cpp. */
+/**
+ * The master's calls to the allocator. Each changes the allocator's state; `queued` says whether that requested an
+ * allocation run. `touch` and `touchAll` mark DRF shares to be written to the trace. Source: hierarchical.cpp.
+ */
 import { AGENT_CAPABILITIES } from '../../allocator/tables.ts'
 import { type MessageEvent, on } from '../../kernel/handlers.ts'
 import type { AllocatorCalls } from '#model/messages/allocatorBodies.ts'
@@ -63,7 +66,7 @@ function leavePause(api: AllocatorApi): void {
   api.step(api.id, { type: 'resumed' })
 }
 
-/** Filters.refuse_seconds in whole ms; absent: the default of Mesos. */
+/** Filters.refuse_seconds in whole ms; 5 s by default, -1 if invalid, undefined without filters. */
 function refuseMsOf(filters: AllocatorCalls['recoverResources']['filters']): number | undefined {
   if (!filters) return undefined
   const { refuseSeconds = 5 } = filters
@@ -71,7 +74,7 @@ function refuseMsOf(filters: AllocatorCalls['recoverResources']['filters']): num
   return refuseSeconds > 0 ? Math.max(1, Math.round(refuseSeconds * 1000)) : Math.sign(refuseSeconds)
 }
 
-function rolesMeant(api: AllocatorApi, frameworkId: string, roles: readonly string[]): readonly string[] {
+function rolesOrAll(api: AllocatorApi, frameworkId: string, roles: readonly string[]): readonly string[] {
   if (roles.length > 0) return roles
   const { state } = api.data
   const row = state.frameworkIndex.get(frameworkId)
@@ -201,14 +204,14 @@ export const ENTRY_CALLS = {
 
   suppressOffers: effect('suppressOffers', (api, { frameworkId, roles }) => {
     frameworks.suppressOffers(api.data.state, frameworkId, roles)
-    for (const role of rolesMeant(api, frameworkId, roles)) writeSuppressed(api, frameworkId, role, true)
+    for (const role of rolesOrAll(api, frameworkId, roles)) writeSuppressed(api, frameworkId, role, true)
   }),
 
   reviveOffers: effect('reviveOffers', (api, { frameworkId, roles }) => {
-    const meant = rolesMeant(api, frameworkId, roles)
+    const revivedRoles = rolesOrAll(api, frameworkId, roles)
     const queued = frameworks.reviveOffers(api.data.state, frameworkId, roles)
-    dropFilters(api, frameworkId, ({ role }) => meant.includes(role))
-    for (const role of meant) writeSuppressed(api, frameworkId, role, false)
+    dropFilters(api, frameworkId, ({ role }) => revivedRoles.includes(role))
+    for (const role of revivedRoles) writeSuppressed(api, frameworkId, role, false)
     dispatchIf(api, queued)
   }),
 

@@ -16,7 +16,7 @@ export interface FilterEntry extends SimEvent {
   readonly id: number
   /** Framework id. */
   readonly framework: string
-  /** String number of the name shared by its timeline and its timer. */
+  /** Interned name (an index into the trace's strings) shared by the filter's time series and its timer. */
   readonly series: number
   readonly role: string
   readonly agent: string
@@ -37,10 +37,11 @@ export interface FilterFamily {
   readonly name: string
   readonly role: string
   readonly filters: Window<FilterEntry>
+  /** Distinguishes simultaneous filters for the same agent: 0 for the first. */
   readonly n: number
   readonly start: string
   readonly end: string
-  /** Family of their names in the trace (`BulkApi.nameNumber`). */
+  /** Key under which the trace interns these filters' names (`BulkApi.nameNumber`). */
   readonly names: string
 }
 
@@ -59,9 +60,9 @@ export class AllocatorData {
   readonly names = new Map<string, string>()
   /** Filters by framework id. */
   readonly filters = new Map<string, Window<FilterEntry>>()
-  /** 1 for each timeline number that an active filter uses. */
+  /** Indexed by `FilterEntry.series`: 1 while an active filter uses that name. */
   lasting: Uint8Array = new Uint8Array(0)
-  /** Name of each agent and its string number, by the agent's row in the allocator. Rows are reused. */
+  /** Name of each agent and its interned number, by the agent's row in the allocator. Rows are reused. */
   readonly labels: { readonly names: string[]; readonly numbers: number[] } = { names: [], numbers: [] }
   /** Cache of the newest filter's family: consecutive filters mostly share it; null: none. */
   family: FilterFamily | null = null

@@ -1,4 +1,8 @@
-/** The allocator's series: shares, quotas, filters, suppressed roles. */
+/**
+ * Writes the allocator's time series to the trace (shares, quotas, filters, suppressed roles), and runs the timers of
+ * offer filters. Each active filter has its own series, whose name is interned as a number; `data.lasting` is 1 for the
+ * numbers in use. A family caches what the filters of one framework and role share.
+ */
 import { getOrAdd, grown } from '#base/collections.ts'
 import { addTo, makeWindow, removeFrom, valuesIn, type Window } from '#base/window.ts'
 import {
@@ -28,7 +32,7 @@ export function touch(api: AllocatorApi, role: string, frameworkId: string): voi
 export function touchAll(api: AllocatorApi): void {
   if (!api.recordsSeries) return
   api.data.sortersChanged = true
-  // The order would leave out frameworks that want no offers; their shares change too.
+  // Visit all leaves: the sorted order omits frameworks that want no offers, whose shares change too.
   for (const { name: role, sorter } of api.data.state.roles)
     for (const framework of sorter?.leaves.keys() ?? []) touch(api, role, framework)
 }
@@ -94,7 +98,7 @@ export function writeQuotas(api: AllocatorApi): void {
   }
 }
 
-/** Starts a filter's timer and its bar in the timeline. */
+/** Starts a filter's timer and its series, under the first name (suffix `/0`, `/1`, …) that no active filter uses. */
 export function startFilter(api: AllocatorApi, filter: ArmedFilter, resources: string): void {
   const { id, framework, role, agent, untilMs } = filter
   const { data } = api
@@ -124,7 +128,7 @@ export function startFilter(api: AllocatorApi, filter: ArmedFilter, resources: s
   entry.timer = api.bulk.arm(series, untilMs - api.now, entry)
 }
 
-/** String number of a filter's name. Names are interned by agent, because there are too many to look up by text. */
+/** Interned name of a filter's series. Names are interned by agent, because there are too many to look up by text. */
 function filterNumber(api: AllocatorApi, { agent, row }: ArmedFilter, { names, start, end }: FilterFamily): number {
   const index = agentNumber(api, row, agent)
   const known = api.bulk.nameNumber(names, index)

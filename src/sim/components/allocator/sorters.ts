@@ -1,4 +1,7 @@
-/** Writes the series of the sorters, from which `derive/drf` computes the order of offers. */
+/**
+ * Writes snapshots of the DRF sorters to the trace, from which `derive/drf` computes the order of offers. A column is
+ * the index of a resource name. A leaf's `tag` is the index of its role, or of its client (a framework in a role).
+ */
 import {
   changedSortersSeries,
   type SorterEntry,
@@ -47,6 +50,7 @@ function sortersOf(api: AllocatorApi): Sorters {
   }
 }
 
+/** Writes the snapshot of an allocation run, if it offered something and there are at least two clients. */
 export function writeSorters(api: AllocatorApi, plan: AllocationPlan): void {
   if (!api.recordsSeries || plan.grants.length === 0) return
   if (api.data.state.roles.reduce((sum, role) => sum + (role.sorter?.leaves.size ?? 0), 0) < 2) return

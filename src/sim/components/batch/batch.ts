@@ -1,4 +1,4 @@
-/** Definition of the batch framework's component. */
+/** A simple scheduler that launches the scenario's tasks on the first offers that fit, once they are due (`atMs`). */
 import { devolve } from '#model/dialects.ts'
 import type { InverseOffer, Offer, TaskStatus } from '#model/messages/objects.ts'
 import type { Scenario, TaskSpec } from '#model/scenario/types.ts'
@@ -102,9 +102,9 @@ function answerOffers(
   const hasDueTasks = wantsAny(api.data.store, api.now)
   noteDue(api)
   for (const offer of offers) {
-    const given = takeAnswer(api.data.answers, offer.hostname)
-    if (hasDueTasks) answer(api, offer, given)
-    else declineOrUnreserve(api, offer, given)
+    const manual = takeAnswer(api.data.answers, offer.hostname)
+    if (hasDueTasks) answer(api, offer, manual)
+    else declineOrUnreserve(api, offer, manual)
   }
   countPending(api)
 }
@@ -122,11 +122,11 @@ function answerInverseOffers(
   calls.answerInverse(api, 'DECLINE_INVERSE_OFFERS', idsOf(true))
 }
 
-function answer(api: BatchApi, offer: Offer, given: OfferAnswer | null): void {
+function answer(api: BatchApi, offer: Offer, manual: OfferAnswer | null): void {
   const { data } = api
   const { role } = offer.allocationInfo
-  const { launches, reserved } = reserving(firstFit(data.store.batches, offer.resources, api.now, given?.launch), role)
-  if (launches.length === 0) return declineOrUnreserve(api, offer, given)
+  const { launches, reserved } = reserving(firstFit(data.store.batches, offer.resources, api.now, manual?.launch), role)
+  if (launches.length === 0) return declineOrUnreserve(api, offer, manual)
   const first = reserved.length === 0 ? [] : [reserveOperation(reserved, role)]
   calls.accept(api, offer.id, [...first, ...operationsOf(data, launches, offer.slaveId)])
   noteReserved(data.store, offer.slaveId, reserved)
@@ -134,9 +134,9 @@ function answer(api: BatchApi, offer: Offer, given: OfferAnswer | null): void {
 }
 
 /** Declines an offer without a launch, or accepts it to unreserve resources that are not needed any more. */
-function declineOrUnreserve(api: BatchApi, offer: Offer, given: OfferAnswer | null): void {
+function declineOrUnreserve(api: BatchApi, offer: Offer, manual: OfferAnswer | null): void {
   const operation = unreserveOperation(api.data.store, offer)
-  if (operation === null) calls.decline(api, offer.id, filtersOf(given, api.data.filters))
+  if (operation === null) calls.decline(api, offer.id, filtersOf(manual, api.data.filters))
   else calls.accept(api, offer.id, [operation])
 }
 

@@ -77,8 +77,8 @@ export function take(all: Resources, spec: Pick<TaskSpec, (typeof SCALARS)[numbe
     if (part === null) return null
     taken = addResources(taken, part)
   }
-  const numbers = takePorts(offered, spec.ports)
-  return numbers === null ? null : asOffered(addResources(taken, numbers), own)
+  const takenPorts = takePorts(offered, spec.ports)
+  return takenPorts === null ? null : asOffered(addResources(taken, takenPorts), own)
 }
 
 interface Fitted {
@@ -107,21 +107,21 @@ function fitGroup(offered: Resources, spec: TaskSpec, left: number): Fitted {
 }
 
 /**
- * Returns the launches that fit the offer, in the order of the document, without changing the batches. `chosen`: the
+ * Returns the launches that fit the offer, in the order of the document, without changing the batches. `picked`: the
  * batch ids that the user picked, one for each task to launch; absent: all tasks.
  */
 export function firstFit(
   batches: readonly Batch[],
   offered: string,
   now: number,
-  chosen?: readonly string[],
+  picked?: readonly string[],
 ): readonly Launch[] {
   let rest = resourcesIn(offered)
   const launches: Launch[] = []
   for (const batch of batches) {
     const { spec, next } = batch
-    const chosenCount = chosen?.filter((id) => id === spec.id).length ?? Infinity
-    const left = Math.min(chosenCount, sizeOf(spec) - next)
+    const pickedCount = picked?.filter((id) => id === spec.id).length ?? Infinity
+    const left = Math.min(pickedCount, sizeOf(spec) - next)
     if (left === 0 || spec.atMs > now) continue
     const fitted = spec.group ? fitGroup(rest, spec, left) : fitSome(rest, spec, Math.min(left, spec.perOffer ?? left))
     rest = fitted.rest

@@ -1,6 +1,8 @@
 /**
  * A user's process, with the scripts that start and stop it. It is not a child of a Mesos process, so it continues when
- * executor, agent or daemon end. Source: docs/reference/bcs.md#components, #starting-a-process.
+ * executor, agent or daemon end. The events `StartCmd`, `StopCmd` and `ReloadCmd` come from BCS' daemon; `startCmd`
+ * etc. are the timers that end those scripts. `run` ends the process's run time; `end` is a user's action. Source:
+ * docs/reference/bcs.md#components, #starting-a-process.
  */
 import type { Exit } from '#model/messages/bcsBodies.ts'
 import type { SentBy } from '#model/messages/channels.ts'
@@ -92,7 +94,7 @@ type OsApi = Api<object, SentBy['process']>
 
 const contextOf = (api: OsApi): OsContext => api.contextOf(api.id) as OsContext
 
-function tell(api: OsApi, of: Exit['of'], exitCode: number | null, gone: boolean): void {
+function reportExitToDaemon(api: OsApi, of: Exit['of'], exitCode: number | null, gone: boolean): void {
   const { id, agent } = contextOf(api)
   api.send(daemonId(agent), 'exit', { id, of, exitCode, gone })
 }
@@ -104,19 +106,19 @@ function startClock(api: OsApi): void {
 
 const EFFECTS = {
   runStartCmd: (api) => api.arm('startCmd', contextOf(api).behaviour.startMs, { type: 'startCmd' }),
-  startCmdDone: (api) => tell(api, 'StartCmd', 0, false),
-  startCmdFailed: (api) => tell(api, 'StartCmd', contextOf(api).behaviour.startExitCode, true),
-  foregroundDone: (api) => tell(api, 'StartCmd', contextOf(api).behaviour.exitCode, true),
+  startCmdDone: (api) => reportExitToDaemon(api, 'StartCmd', 0, false),
+  startCmdFailed: (api) => reportExitToDaemon(api, 'StartCmd', contextOf(api).behaviour.startExitCode, true),
+  foregroundDone: (api) => reportExitToDaemon(api, 'StartCmd', contextOf(api).behaviour.exitCode, true),
   startClock,
   stopClock: (api) => api.cancel('run'),
   runStopCmd: (api) => api.arm('stopCmd', contextOf(api).behaviour.stopMs, { type: 'stopCmd' }),
-  stopCmdDone: (api) => tell(api, 'StopCmd', 0, false),
-  stopCmdEnded: (api) => tell(api, 'StopCmd', 0, true),
+  stopCmdDone: (api) => reportExitToDaemon(api, 'StopCmd', 0, false),
+  stopCmdEnded: (api) => reportExitToDaemon(api, 'StopCmd', 0, true),
   runReloadCmd: (api) => api.arm('reloadCmd', contextOf(api).behaviour.stopMs, { type: 'reloadCmd' }),
-  reloadCmdDone: (api) => tell(api, 'ReloadCmd', 0, false),
-  survived: (api) => tell(api, 'SIGKILL', null, false),
-  killed: (api) => tell(api, 'SIGKILL', null, true),
-  tellExit: (api) => tell(api, 'process', contextOf(api).ended, true),
+  reloadCmdDone: (api) => reportExitToDaemon(api, 'ReloadCmd', 0, false),
+  survived: (api) => reportExitToDaemon(api, 'SIGKILL', null, false),
+  killed: (api) => reportExitToDaemon(api, 'SIGKILL', null, true),
+  tellExit: (api) => reportExitToDaemon(api, 'process', contextOf(api).ended, true),
   answerCheck: (api, event) => {
     const { id, healthy } = contextOf(api)
     api.send(event.from ?? '', 'checked', { id, healthy })

@@ -47,8 +47,8 @@ export function memoryKillMs(api: Now, agent: string, task: TaskInfo, sharedMb =
 }
 
 /**
- * The first end of a process that its command does not describe. Only Docker reports a memory kill as an exit; the
- * agent watches the memory of executors' containers (`../agent/memory.ts`).
+ * The earliest exit that a variable or fault forces on the task, or null. Only Docker reports a memory kill as an exit;
+ * the agent watches the memory of executors' containers (`../agent/memory.ts`).
  */
 export function forcedExit(api: Now, agent: string, task: TaskInfo, isDocker: boolean): ProcessExit | null {
   const { exit } = failuresNow(api, agent, task.command)

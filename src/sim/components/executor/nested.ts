@@ -69,12 +69,12 @@ function machineOf(api: ExecutorApi, taskId: string): string {
 
 function downloadsOf(api: ExecutorApi, { taskId, container, command }: TaskInfo): Downloads {
   const { agent, fetchMs, pulls = [] } = api.data.input
-  // A group that is sent to a running executor shares the outcome of its first pulls.
-  const isFirst = pulls.some((one) => one.taskId === taskId)
-  const pull = pulls.find((one) => (isFirst ? one.taskId === taskId : one.image === container?.image))
+  // `pulls` covers the tasks that the executor started with. A later task reuses the pull of the same image.
+  const hasOwnPull = pulls.some((one) => one.taskId === taskId)
+  const pull = pulls.find((one) => (hasOwnPull ? one.taskId === taskId : one.image === container?.image))
   const leftMs = Math.max(0, (pull?.endsAt ?? 0) - api.now)
   if (pull?.fails === true) return { pullMs: leftMs, fetchMs: null, failing: 'pull' }
-  const pullMs = isFirst || leftMs > 0 ? leftMs : null
+  const pullMs = hasOwnPull || leftMs > 0 ? leftMs : null
   const uris = command?.uris ?? []
   if (uris.length === 0) return { pullMs, fetchMs: null, failing: null }
   const { steps } = failuresNow(api, agent, command)

@@ -105,14 +105,14 @@ export function taskNamed(
 export function onTaskNamed<A extends Action & { readonly task: string; readonly framework?: unknown }>(
   definition: ActionDefinition<A>,
 ): ActionDefinition<A> {
-  const named = (api: ActionApi, { task, framework }: A) =>
+  const resolveTask = (api: ActionApi, { task, framework }: A) =>
     taskNamed(api, task, typeof framework === 'string' ? framework : undefined)
   return {
     possible: (api, action) => {
-      const found = named(api, action)
+      const found = resolveTask(api, action)
       return 'problem' in found ? found.problem : definition.possible(api, { ...action, ...found })
     },
-    perform: (api, action) => definition.perform(api, { ...action, ...named(api, action) }),
+    perform: (api, action) => definition.perform(api, { ...action, ...resolveTask(api, action) }),
   }
 }
 
@@ -136,15 +136,15 @@ function unknownTask(api: ActionApi, { framework, task, scale }: ActionOf<'killT
   return instance?.task?.id === task ? null : refuse('noTask', { framework, task })
 }
 
-const NEVER: ActionDefinition<OnFramework> = {
+const ALWAYS_REFUSED: ActionDefinition<OnFramework> = {
   possible: (_, { framework }) => refuse('marathonManagesRoles', { framework }),
   perform: () => undefined,
 }
 
 export const MARATHON_CALLS: ActionTable<'killTask' | 'suppress' | 'revive' | 'reconcile'> = {
   killTask: { possible: (api, action) => notLeading(api, action) ?? unknownTask(api, action), perform: tellClient },
-  suppress: NEVER,
-  revive: NEVER,
+  suppress: ALWAYS_REFUSED,
+  revive: ALWAYS_REFUSED,
   reconcile: {
     possible: (api, action) => {
       const isRegistered = api.stateOf(instanceOf(api, action.framework)) === 'leading.registered'

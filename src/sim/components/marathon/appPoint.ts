@@ -1,5 +1,6 @@
 /**
- * State of an app at one time, for the page and for `explain`, as Marathon's own page and queue would show it. Source:
+ * Writes each app's time series to the trace, for the page and for `explain`. A point is the app's state at one time,
+ * as Marathon's own page and queue would show it. `api.focus`, if set, restricts the series to one app. Source:
  * docs/reference/marathon.md#appinfo, #queue-and-statistics.
  */
 import { podJson } from '#model/marathon/writePod.ts'
@@ -15,7 +16,7 @@ import {
   isInDeployment,
 } from './data.ts'
 import type { InstanceRecord, RunSpec } from './store.ts'
-import { isHealthy, isLive, isOutOfTheWay, isScheduled } from './conditions.ts'
+import { isHealthy, isLive, isEndedOrUnreachable, isScheduled } from './conditions.ts'
 import { failuresOf } from './failures.ts'
 import { placedOf } from './fit.ts'
 import { funnelSteps, lastOffersFunnel } from './funnel.ts'
@@ -103,7 +104,8 @@ export function lackOf(api: MarathonApi, instance: InstanceRecord): AppTask['lac
   return hasCheck && isBecomingReady(api, instance.task?.id ?? '') ? 'readiness' : undefined
 }
 
-function servingOf(api: MarathonApi, app: string): number {
+/** Number of serving instances: running with the current configuration, not told to stop, and passing all checks. */
+function countServing(api: MarathonApi, app: string): number {
   const version = api.data.store.apps.get(app)?.configVersion
   let count = 0
   for (const instance of eachInstanceOf(api.data, app)) {
@@ -114,6 +116,7 @@ function servingOf(api: MarathonApi, app: string): number {
   return count
 }
 
+/** What keeps an unreachable instance, or a waiting one with a reservation, from being replaced or expunged. */
 function holdOf(instance: InstanceRecord): Pick<AppTask, 'hold' | 'holdUntilMs'> {
   const { reservation, lostSince, condition, spec } = instance
   if (lostSince === null) return reservation !== null && isScheduled(instance) ? { hold: 'reservation' } : {}
@@ -154,7 +157,7 @@ function shownTask(api: MarathonApi, instance: InstanceRecord): AppTask {
   }
 }
 
-function queueMembers(entry: LauncherEntry | undefined): Pick<AppPoint, 'funnel' | 'funnelLastOffers' | 'offers'> {
+function offerStatistics(entry: LauncherEntry | undefined): Pick<AppPoint, 'funnel' | 'funnelLastOffers' | 'offers'> {
   if (!entry || entry.funnel.processed === 0) return {}
   return {
     funnel: funnelSteps(entry.funnel),
@@ -195,8 +198,8 @@ function firstOf<T>(values: Iterable<T>, limit: number): readonly T[] {
   return first
 }
 
-/** Whether a point needs only the counts of the app (`Focus`). */
-function isBrief({ focus }: MarathonApi, { serving = 0, wanted }: Pick<AppPoint, 'serving' | 'wanted'>): boolean {
+/** Whether a point omits the lists of tasks and offers: in a focused run, until enough instances serve. */
+function isCountsOnly({ focus }: MarathonApi, { serving = 0, wanted }: Pick<AppPoint, 'serving' | 'wanted'>): boolean {
   return focus !== null && serving <= focus.serving && serving < wanted
 }
 
@@ -207,7 +210,7 @@ function isBrief({ focus }: MarathonApi, { serving = 0, wanted }: Pick<AppPoint,
 export function isGone(data: MarathonData, id: string): boolean {
   if (data.store.apps.has(id)) return false
   const isStopping = isInDeployment(data, id)
-  for (const instance of eachInstanceOf(data, id)) if (isStopping || !isOutOfTheWay(instance)) return false
+  for (const instance of eachInstanceOf(data, id)) if (isStopping || !isEndedOrUnreachable(instance)) return false
   return true
 }
 
@@ -225,7 +228,7 @@ function appPoint(api: MarathonApi, id: string): AppPoint {
     running: counts.tasksRunning,
     healthy: counts.tasksHealthy,
     unhealthy: counts.tasksUnhealthy,
-    serving: servingOf(api, id),
+    serving: countServing(api, id),
     queued: queued.count,
     unmatched: data.launchers.get(id)?.scheduled.size ?? 0,
     since: queued.since,
@@ -234,7 +237,7 @@ function appPoint(api: MarathonApi, id: string): AppPoint {
     deployments: deploymentsOf(data, id),
   }
   const failures = failuresOf(data, id)
-  const shown = isBrief(api, point) ? 0 : MAX_TASKS_SHOWN
+  const shown = isCountsOnly(api, point) ? 0 : MAX_TASKS_SHOWN
   return {
     ...point,
     ...(point.serving >= point.wanted && awaitsStop(data, id)
@@ -242,7 +245,7 @@ function appPoint(api: MarathonApi, id: string): AppPoint {
       : {}),
     status: statusOf(point),
     ...(isGone(data, id) ? { gone: true } : {}),
-    ...(shown === 0 ? {} : queueMembers(data.launchers.get(id))),
+    ...(shown === 0 ? {} : offerStatistics(data.launchers.get(id))),
     tasks: firstOf(instances?.values() ?? [], shown).map((instance) => shownTask(api, instance)),
     tasksOmitted: Math.max(0, total - shown),
     ...(failures ? { failures } : {}),

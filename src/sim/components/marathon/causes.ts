@@ -1,4 +1,7 @@
-/** Marathon's notes in the timeline `causes`: definitions, wanted instances, launches, results of its own checks. */
+/**
+ * Writes notes to the trace's `causes` series, which later explains why tasks started and ended: changes of a workload
+ * (an app or pod), launches, and results of Marathon's own checks. A note's `key` is the app's `configVersion`.
+ */
 import { fieldChanges } from '#model/fieldChanges.ts'
 import { isMesosLevel } from '#model/marathon/migrate.ts'
 import { podJson, healthCheckOf } from '#model/marathon/writePod.ts'
@@ -23,13 +26,13 @@ function noteWorkload(api: MarathonApi, id: string, definition?: DefinitionNote)
   noteCause(api, { note: 'workload', ...about, wanted, deploying, presence, ...(definition && { definition }) })
 }
 
-/** The document of a definition, in which scaling changes nothing. */
+/** The app's JSON without its number of instances, so that scaling does not count as a changed field. */
 function documentOf(app: App): unknown {
   return app.pod ? { ...podJson(app), scaling: null } : { ...normalisedApp(app), instances: null }
 }
 
 /** An update fills in the port of a health check that has none, which the user has not changed. */
-function isDefault({ path, from, to }: FieldChange): boolean {
+function isFilledInPortIndex({ path, from, to }: FieldChange): boolean {
   return path.endsWith('.portIndex') && (from ?? 0) === (to ?? 0)
 }
 
@@ -42,7 +45,7 @@ function definitionOf(
   const { app, configVersion: key } = spec
   if (!before) return { key, cause: 'created', changes: [] }
   if (!isConfigChange(before.app, app)) return { key, cause: 'restart', changes: [] }
-  const changes = fieldChanges(documentOf(before.app), documentOf(app)).filter((change) => !isDefault(change))
+  const changes = fieldChanges(documentOf(before.app), documentOf(app)).filter((change) => !isFilledInPortIndex(change))
   if (!isRollback) return { key, cause: 'update', changes }
   const earlier = api.data.store.versions.get(app.id)?.findLast((one) => !isConfigChange(one.app, app))
   return { key, cause: 'rollback', changes, ...(earlier && { restores: earlier.configVersion }) }

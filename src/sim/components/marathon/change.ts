@@ -72,21 +72,21 @@ function limitRefusal({ spec, store }: MarathonData): Refusal | null {
 }
 
 /** Returns whether the change can be deployed now. With `force`, cancels running deployments of the same apps. */
-function clearTheWay(api: MarathonApi, change: AppsChange, apps: readonly string[]): boolean {
+function resolveConflicts(api: MarathonApi, change: AppsChange, apps: readonly string[]): boolean {
   const { data } = api
-  const inTheWay = [...new Set(apps.flatMap((app) => deploymentsOf(data, app)))]
-  const isLocked = inTheWay.length > 0 && !(change.force ?? isForced(change.request, false))
+  const conflicting = [...new Set(apps.flatMap((app) => deploymentsOf(data, app)))]
+  const isLocked = conflicting.length > 0 && !(change.force ?? isForced(change.request, false))
   if (isLocked || limitRefusal(data)) {
-    refuseChange(api, change, { status: 409, message: LOCKED, deployments: inTheWay.map((id) => ({ id })) })
+    refuseChange(api, change, { status: 409, message: LOCKED, deployments: conflicting.map((id) => ({ id })) })
     return false
   }
-  for (const id of inTheWay) cancelDeployment(api, id)
+  for (const id of conflicting) cancelDeployment(api, id)
   return true
 }
 
 /**
- * Stores the new apps and starts their deployment, or answers with the reason of its refusal. `reply` answers the request
- * in between.
+ * Stores the new apps and starts their deployment, or answers with the reason of its refusal. `reply` answers the
+ * request after the apps are stored and before the deployment starts.
  */
 export function deploy(
   api: MarathonApi,
@@ -100,7 +100,7 @@ export function deploy(
   const original = new Map(only === undefined ? store.apps : before ? [[only, before]] : [])
   const steps = { original, target, groups, sentenced }
   const affected = affectedApps(steps)
-  if (!clearTheWay(api, change, affected)) return
+  if (!resolveConflicts(api, change, affected)) return
   const record = makePlan(api.uuid(), version, steps)
   if (only === undefined) store.apps.clear()
   else if (!target.has(only)) store.apps.delete(only)

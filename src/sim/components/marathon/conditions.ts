@@ -55,7 +55,7 @@ export function unreachableSince(status: TaskStatus | undefined, now: SimTime): 
 }
 
 /** Whether a deployment no longer waits for the instance. Source: InstanceChangedPredicates.scala, considerTerminal. */
-export function isOutOfTheWay({ condition }: InstanceRecord): boolean {
+export function isEndedOrUnreachable({ condition }: InstanceRecord): boolean {
   return TERMINAL.has(condition) || condition === 'Unreachable' || condition === 'UnreachableInactive'
 }
 

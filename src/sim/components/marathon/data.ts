@@ -20,6 +20,7 @@ export interface Delay {
   reference: SimTime
 }
 
+/** Statistics of the offers matched with an app, as in `GET /v2/queue`. */
 export interface Funnel {
   processed: number
   /** Number of declined offers by their first reason. */
@@ -170,7 +171,7 @@ export class MarathonData {
   readonly mastersRegion: string | null
   driver = ''
   store: MarathonStore
-  /** Number of launchable instances. The trace labels an offer as step 5 if there are any, else as step 2. */
+  /** Number of launchable instances. The trace uses it to tell whether an offer was needed for a launch. */
   pending = 0
   /** Clients with an open event stream. */
   readonly streams: string[] = []
@@ -178,7 +179,7 @@ export class MarathonData {
   launchersMade = 0
   /** Ids of the apps with a launchable instance, so that an offer need not look at all apps. */
   readonly launchableApps = new Set<string>()
-  /** Answers to offers that actions have set, by agent. */
+  /** The user's decisions on the next offer (action `answerOffer`), by agent. */
   readonly answers: OfferAnswers = new Map()
   readonly delays = new Map<string, Delay>()
   readonly revive: ReviveEntry
@@ -278,6 +279,7 @@ export function isInDeployment({ store }: MarathonData, app: string): boolean {
   return store.locks.has(app)
 }
 
+/** Marks the app as changed, so that its time series is written at the end of the event. */
 export function touch(data: MarathonData, app: string): void {
   data.touched.add(app)
 }

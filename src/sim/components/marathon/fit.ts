@@ -74,7 +74,7 @@ export function placedOf(data: MarathonData, { app, configVersion }: RunSpec): r
  * Target number of the app's instances. Marathon's last release reads it from the first placed instance. Source:
  * Constraints.scala, checkGroupBy.
  */
-function targetOf({ spec, store }: MarathonData, { app }: RunSpec, placed: readonly InstanceRecord[]): number {
+function targetCount({ spec, store }: MarathonData, { app }: RunSpec, placed: readonly InstanceRecord[]): number {
   if (spec.asImplemented) return placed[0]?.spec.app.instances ?? 1
   return store.apps.get(app.id)?.app.instances ?? app.instances
 }
@@ -87,7 +87,7 @@ function isInMaintenance({ unavailability }: Offer, now: number, flags: Marathon
   return now > startMs - flags.drainingSeconds * 1000 && now <= endMs
 }
 
-/** State of an offer while the launchers are asked. */
+/** One offer while the apps take turns to use it. `rest`: its unused resources; `operations`: the ACCEPT so far. */
 export interface Round {
   readonly offer: Offer
   readonly placement: Placement
@@ -112,13 +112,13 @@ export interface Terms {
 
 export function tryFit(api: MarathonApi, round: Round, instance: InstanceRecord, terms: Terms): MatchResult {
   const { data } = api
-  const { offered, ...special } = terms
+  const { offered, ...overrides } = terms
   const { app } = instance.spec
   const placed = placedOf(data, instance.spec)
   const request = {
     ...prepare(app, data),
-    ...special,
-    instances: targetOf(data, instance.spec, placed),
+    ...overrides,
+    instances: targetCount(data, instance.spec, placed),
     asImplemented: data.spec.asImplemented,
     site: siteOf(round.placement),
     placed: placed.flatMap(({ task }) => (task ? [siteOf(task.placement)] : [])),

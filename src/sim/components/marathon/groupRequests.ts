@@ -15,13 +15,13 @@ export function versioned(before: Apps, { apps }: GroupChange, version: number):
 }
 
 /** The group's apps at an earlier version, if the document requests one; else null. */
-function asBefore(api: MarathonApi, { body }: Request, path: string, version: number): Apps | null {
+function rollbackTarget(api: MarathonApi, { body }: Request, path: string, version: number): Apps | null {
   const { apps, versions } = api.data.store
   const wanted = isPlainObject(body) ? body['version'] : undefined
   if (typeof wanted !== 'string') return null
   const older = [...apps].map(([id, spec]) => {
-    const then = isBelow(id, path) && versions.get(id)?.findLast((one) => formatIso(one.version) <= wanted)
-    return [id, then ? updatedSpec(spec, then.app, version) : spec] as const
+    const earlier = isBelow(id, path) && versions.get(id)?.findLast((one) => formatIso(one.version) <= wanted)
+    return [id, earlier ? updatedSpec(spec, earlier.app, version) : spec] as const
   })
   return new Map(older)
 }
@@ -32,7 +32,7 @@ export function putGroup(api: MarathonApi, request: Request): void {
   const path = canonicalPath(appInPath(request, '/v2/groups'))
   const version = nextVersion(api)
   const about = { request, group: parentGroup(path), version }
-  const before = isPost ? null : asBefore(api, request, path, version)
+  const before = isPost ? null : rollbackTarget(api, request, path, version)
   if (before) return deploy(api, { ...about, target: before })
   const change = (isPost ? createGroup : changeGroup)(request.body, clusterOf(api.data), path)
   if (!change.ok) return answer(api, request, change.error.status, change.error.body)
@@ -48,12 +48,12 @@ export function deleteGroup(api: MarathonApi, request: Request): void {
   const { apps, groups } = api.data.store
   if (group !== '/' && !groups.has(group) && ![...apps.keys(), ...groups.keys()].some((id) => isBelow(id, group)))
     return refuse(api, request, 404, `Group '${group}' does not exist`)
-  const isLeft = (id: string): boolean => id !== group && !isBelow(id, group)
+  const survives = (id: string): boolean => id !== group && !isBelow(id, group)
   deploy(api, {
     request,
     group: parentGroup(group),
     version: nextVersion(api),
-    target: new Map([...apps].filter(([id]) => isLeft(id))),
-    groups: new Map([...groups].filter(([id]) => isLeft(id))),
+    target: new Map([...apps].filter(([id]) => survives(id))),
+    groups: new Map([...groups].filter(([id]) => survives(id))),
   })
 }

@@ -180,7 +180,7 @@ export const HEALTH_EFFECTS = {
     const task = event['task'] as string
     const check = entryOf(api)?.check
     const open = (check ? timeoutNames(check, task) : []).filter((name) => api.dueAt(name) !== null)
-    // A response is taken for that of the newest probe.
+    // Responses carry no probe id, so a response is attributed to the newest open probe.
     const [newest] = open.sort((a, b) => Number(api.dueAt(b)) - Number(api.dueAt(a)))
     if (newest === undefined) return
     api.cancel(newest)

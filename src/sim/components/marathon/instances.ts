@@ -24,13 +24,13 @@ import { publishInstanceChanged, publishStatusUpdate } from './events.ts'
 import { noteHealthOfTask } from './healthEntry.ts'
 import { noteFailure } from './failures.ts'
 import { killTask, noteEnded, noteKillReason } from './kills.ts'
-import { askAgain, dropLauncher, requeue } from './launcher.ts'
+import { requestOffersAgain, dropLauncher, requeue } from './launcher.ts'
 import { tellDeployment } from './progress.ts'
 import { isLeftover } from './resident.ts'
 import type { KillReason } from '#model/trace/causes.ts'
 
 /** Adds an instance to those of its app, and starts its machine in its condition. */
-function remember(api: MarathonApi, instance: InstanceRecord): void {
+function registerInstance(api: MarathonApi, instance: InstanceRecord): void {
   const { id, spec, condition } = instance
   getOrAdd(api.data.byApp, spec.app.id, () => new Map()).set(id, instance)
   api.spawn('marathon/instance', instanceMachine(api.data, id), { condition })
@@ -38,8 +38,8 @@ function remember(api: MarathonApi, instance: InstanceRecord): void {
 
 /** Restores an instance from the store with its condition. */
 export function restoreInstance(api: MarathonApi, instance: InstanceRecord): void {
-  remember(api, instance)
-  noteWatched(api, instance)
+  registerInstance(api, instance)
+  trackForPeriodicChecks(api, instance)
   requeue(api, instance)
 }
 
@@ -48,9 +48,9 @@ export function restoreInstance(api: MarathonApi, instance: InstanceRecord): voi
  * Source: LaunchQueueActor.scala.
  */
 export function schedule(api: MarathonApi, spec: RunSpec, count: number): void {
-  const again = instancesOf(api.data, spec.app.id).filter(isStopped).slice(0, count)
-  for (const instance of again) reschedule(api, instance, spec)
-  for (let n = again.length; n < count; n += 1) add(api, spec)
+  const reusable = instancesOf(api.data, spec.app.id).filter(isStopped).slice(0, count)
+  for (const instance of reusable) reschedule(api, instance, spec)
+  for (let n = reusable.length; n < count; n += 1) add(api, spec)
 }
 
 function isStopped({ goal, condition, reservation }: InstanceRecord): boolean {
@@ -66,13 +66,13 @@ function reschedule(api: MarathonApi, instance: InstanceRecord, spec: RunSpec): 
 function add(api: MarathonApi, spec: RunSpec): void {
   const instance = newInstance(instanceId(spec.app.id, timeBased(api.uuid())), spec, api.now)
   api.data.store.instances.set(instance.id, instance)
-  remember(api, instance)
+  registerInstance(api, instance)
   requeue(api, instance)
   publishInstanceChanged(api, instance)
 }
 
 export function provision(api: MarathonApi, event: SimEvent): void {
-  const instance = recordOf(api)
+  const instance = ownInstance(api)
   if (!instance) return
   instance.task = event['task'] as TaskRecord
   if (instance.reservation) instance.reservation.timeoutAt = null
@@ -80,11 +80,11 @@ export function provision(api: MarathonApi, event: SimEvent): void {
   instance.healthy = null
 }
 
-function recordOf(api: MarathonApi): InstanceRecord | undefined {
+function ownInstance(api: MarathonApi): InstanceRecord | undefined {
   return api.data.store.instances.get(ownName(api.id))
 }
 
-function noteStatus(api: MarathonApi, instance: InstanceRecord, status: TaskStatus): void {
+function storeTaskStatus(api: MarathonApi, instance: InstanceRecord, status: TaskStatus): void {
   const { task } = instance
   if (!task) return
   task.state = status.state
@@ -96,7 +96,7 @@ function noteStatus(api: MarathonApi, instance: InstanceRecord, status: TaskStat
  * Called after a transition of the instance's machine: stores the change, then updates everything that depends on it.
  */
 export function changed(api: MarathonApi, event: SimEvent): void {
-  const instance = recordOf(api)
+  const instance = ownInstance(api)
   const condition = api.stateOf(api.id)
   if (!instance || condition === null) return
   const status = event['status'] as TaskStatus | undefined
@@ -104,16 +104,16 @@ export function changed(api: MarathonApi, event: SimEvent): void {
   instance.condition = condition
   if (before !== condition) instance.since = api.now
   instance.activeSince = isActive(instance) ? (instance.activeSince ?? api.now) : null
-  if (status) noteStatus(api, instance, status)
+  if (status) storeTaskStatus(api, instance, status)
   if (status?.state === 'TASK_GONE_BY_OPERATOR') instance.reservation = null
-  noteWatched(api, instance, status)
+  trackForPeriodicChecks(api, instance, status)
   afterChange(api, instance, before, status)
 }
 
 const LAUNCHING: ReadonlySet<string> = new Set(['Provisioned', 'Staging', 'Starting'])
 
 /** Updates the sets of instances that the leader's periodic checks process. */
-function noteWatched({ data, now }: MarathonApi, instance: InstanceRecord, status?: TaskStatus): void {
+function trackForPeriodicChecks({ data, now }: MarathonApi, instance: InstanceRecord, status?: TaskStatus): void {
   const { id, condition } = instance
   if (LAUNCHING.has(condition)) data.unborn.add(id)
   else data.unborn.delete(id)
@@ -121,11 +121,11 @@ function noteWatched({ data, now }: MarathonApi, instance: InstanceRecord, statu
   instance.lostSince = lost ? (instance.lostSince ?? unreachableSince(status, now)) : null
   if (condition === 'UnreachableInactive') data.lost.add(id)
   else data.lost.delete(id)
-  noteReservation(data, instance)
+  trackReservation(data, instance)
 }
 
 /** Tracks reservations that may expire, and those of ended instances, which are to be released. */
-function noteReservation(data: MarathonData, instance: InstanceRecord): void {
+function trackReservation(data: MarathonData, instance: InstanceRecord): void {
   const { id, reservation, spec } = instance
   if (reservation !== null && reservation.timeoutAt !== null) data.reserving.add(id)
   else data.reserving.delete(id)
@@ -139,13 +139,13 @@ function noteReservation(data: MarathonData, instance: InstanceRecord): void {
 function afterChange(api: MarathonApi, instance: InstanceRecord, before: string, status?: TaskStatus): void {
   const { data } = api
   const { condition } = instance
-  const moved = before !== condition
+  const hasNewCondition = before !== condition
   noteHealthOfTask(api, instance, status?.healthy)
-  if (moved) noteCondition(api, instance, status?.reason ?? null)
+  if (hasNewCondition) noteCondition(api, instance, status?.reason ?? null)
   requeue(api, instance)
-  if (moved && ADVANCES.has(condition)) askAgain(api, instance)
+  if (hasNewCondition && ADVANCES.has(condition)) requestOffersAgain(api, instance)
   if (status && !instance.spec.app.pod) publishStatusUpdate(api, instance, status)
-  if (moved) tellChanged(api, instance)
+  if (hasNewCondition) tellChanged(api, instance)
   if (status) noteFailure(api, instance, status)
   const ended = isTerminalCondition(condition)
   const abandoned = condition === 'Scheduled' && status !== undefined
@@ -154,7 +154,7 @@ function afterChange(api: MarathonApi, instance: InstanceRecord, before: string,
   if (ended || condition === 'UnreachableInactive') data.toScale.add(instance.spec.app.id)
   touch(data, instance.spec.app.id)
   if (instance.goal !== 'Running' && isLive(instance)) killTask(api, instance)
-  if (isOver(instance) || isGivenUp(instance, api.now)) expunge(api, instance)
+  if (isReadyToExpunge(instance) || isGivenUp(instance, api.now)) expunge(api, instance)
   else tellDeployment(api, instance)
 }
 
@@ -192,7 +192,7 @@ export function isGivenUp({ lostSince, spec }: InstanceRecord, now: number): boo
  * Whether the instance is decommissioned, and its task has ended. An unreachable task may return, so that its instance
  * is kept. Source: InstanceUpdater.scala, isTerminalDecomissionedAndEphemeral.
  */
-function isOver(instance: InstanceRecord): boolean {
+function isReadyToExpunge(instance: InstanceRecord): boolean {
   const { goal, lostSince, reservation } = instance
   return goal === 'Decommissioned' && !isLive(instance) && lostSince === null && reservation === null
 }
@@ -253,9 +253,9 @@ export function setGoal(
   tellChanged(api, instance)
   requeue(api, instance)
   touch(api.data, instance.spec.app.id)
-  noteReservation(api.data, instance)
+  trackReservation(api.data, instance)
   if (isLive(instance)) killTask(api, instance)
-  else if (isOver(instance)) expunge(api, instance)
+  else if (isReadyToExpunge(instance)) expunge(api, instance)
 }
 
 /**

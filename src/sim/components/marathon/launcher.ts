@@ -1,6 +1,8 @@
 /**
- * Launch queue: one launcher per app. Offers are matched with an app only while one of its instances waits and may be
- * launched. Source: LaunchQueueActor.scala, TaskLauncherActor.scala; docs/reference/marathon.md#launch-queue.
+ * Launch queue: one launcher per app. An instance is `scheduled` while it waits for an offer, and `launchable` if its
+ * version of the app is also not in backoff. Offers are matched only with apps that have a launchable instance. Raising
+ * a version's `requestNumber` makes `revive.ts` ask Mesos for offers again. Source: LaunchQueueActor.scala,
+ * TaskLauncherActor.scala; docs/reference/marathon.md#launch-queue.
  */
 import { cancel } from 'xstate'
 import { chartWith } from '../define.ts'
@@ -17,7 +19,7 @@ import {
 import type { InstanceRecord } from './store.ts'
 import { isScheduled } from './conditions.ts'
 import { makeFunnel } from './funnel.ts'
-import { noteChange, noteElement } from './revive.ts'
+import { updateOfferDemandFor, updateOfferDemand } from './revive.ts'
 
 const launcher = chartWith<typeof LAUNCHER_EFFECTS>().extend({
   guards: {
@@ -26,7 +28,7 @@ const launcher = chartWith<typeof LAUNCHER_EFFECTS>().extend({
   },
 })
 
-/** `count` carries the number of waiting instances and the number of those that may be launched. */
+/** The state follows the event `count`, which carries the numbers of scheduled and of launchable instances. */
 export const launcherChart = launcher.createMachine({
   id: 'launcher',
   context: {},
@@ -47,7 +49,7 @@ export const launcherChart = launcher.createMachine({
   },
 })
 
-function launcherOf(api: MarathonApi, app: string): LauncherEntry {
+function ensureLauncher(api: MarathonApi, app: string): LauncherEntry {
   const { data } = api
   const known = data.launchers.get(app)
   if (known) return known
@@ -63,12 +65,12 @@ function launcherOf(api: MarathonApi, app: string): LauncherEntry {
  */
 export function requeue(api: MarathonApi, instance: InstanceRecord, gone = false): void {
   const { data } = api
-  const entry = launcherOf(api, instance.spec.app.id)
+  const entry = ensureLauncher(api, instance.spec.app.id)
   const waits = !gone && isScheduled(instance)
   if (!waits || entry.scheduled.get(instance.id) !== instance.spec.version) dequeue(data, entry, instance.id)
   if (waits) enqueue(api, entry, instance)
   recount(api, instance.spec.app.id)
-  noteChange(api, instance)
+  updateOfferDemandFor(api, instance)
 }
 
 function enqueue({ data, now }: MarathonApi, entry: LauncherEntry, { id, spec }: InstanceRecord): void {
@@ -79,35 +81,36 @@ function enqueue({ data, now }: MarathonApi, entry: LauncherEntry, { id, spec }:
   version.count += 1
   version.requestNumber = data.revive.requestCount += 1
   entry.scheduled.set(id, spec.version)
-  noteWanted(data, entry, id, version.isLaunchable)
+  setLaunchable(data, entry, id, version.isLaunchable)
 }
 
 function dequeue(data: MarathonData, entry: LauncherEntry, id: string): void {
-  const key = entry.scheduled.get(id)
-  if (key === undefined) return
-  const version = entry.versions.get(key)
-  if (version && --version.count === 0) entry.versions.delete(key)
+  const versionKey = entry.scheduled.get(id)
+  if (versionKey === undefined) return
+  const version = entry.versions.get(versionKey)
+  if (version && --version.count === 0) entry.versions.delete(versionKey)
   entry.scheduled.delete(id)
-  noteWanted(data, entry, id, false)
+  setLaunchable(data, entry, id, false)
 }
 
-/** Counts the launchable instances again: after a change of the delay, or of the instances that wait. */
+/** Recomputes which instances are launchable, and the launcher's state, after the backoff or the queue changed. */
 export function recount(api: MarathonApi, app: string): void {
   const { data } = api
   const entry = data.launchers.get(app)
   if (!entry) return
   let isChanged = false
-  for (const [key, version] of entry.versions) {
+  for (const [versionKey, version] of entry.versions) {
     const isLaunchable = !isDelayed(data, version.spec, api.now)
     if (isLaunchable === version.isLaunchable) continue
     isChanged = true
     version.isLaunchable = isLaunchable
     if (isLaunchable) version.requestNumber = data.revive.requestCount += 1
-    for (const [id, waitsWith] of entry.scheduled) if (waitsWith === key) noteWanted(data, entry, id, isLaunchable)
+    for (const [id, instanceVersion] of entry.scheduled)
+      if (instanceVersion === versionKey) setLaunchable(data, entry, id, isLaunchable)
   }
   const event = { type: 'count', scheduled: entry.scheduled.size, launchable: entry.launchable.size }
   api.step(launcherMachine(data, app), event)
-  if (isChanged) noteElement(api)
+  if (isChanged) updateOfferDemand(api)
   touch(data, app)
 }
 
@@ -119,48 +122,51 @@ export function dropLauncher(api: MarathonApi, app: string): void {
   endMachine(api, launcherMachine(data, app), 'remove')
 }
 
-function noteWanted(data: MarathonData, entry: LauncherEntry, id: string, wants: boolean): void {
-  if (entry.launchable.has(id) === wants) return
-  data.pending += wants ? 1 : -1
-  if (wants) entry.launchable.add(id)
+/** Updates the app's launchable instances, and Marathon's totals over all apps (`pending`, `launchableApps`). */
+function setLaunchable(data: MarathonData, entry: LauncherEntry, id: string, isLaunchable: boolean): void {
+  if (entry.launchable.has(id) === isLaunchable) return
+  data.pending += isLaunchable ? 1 : -1
+  if (isLaunchable) entry.launchable.add(id)
   else entry.launchable.delete(id)
   if (entry.launchable.size > 0) data.launchableApps.add(entry.app)
   else data.launchableApps.delete(entry.app)
 }
 
 /**
- * Called when an instance makes progress. In Marathon's last release, this requests offers again for all waiting
- * instances with the same configuration, unless they have a delay. Source: NotifyRateLimiterStepImpl.scala;
- * RateLimiterActor.scala, AdvanceDelay; ReviveOffersState.scala, withoutDelay.
+ * Called when an instance makes progress. Only with `asImplemented` (the bugs of Marathon's last release), this
+ * requests offers again for all waiting instances with the same configuration, unless they have a delay. Source:
+ * NotifyRateLimiterStepImpl.scala; RateLimiterActor.scala, AdvanceDelay; ReviveOffersState.scala, withoutDelay.
  */
-export function askAgain(api: MarathonApi, { spec }: InstanceRecord): void {
+export function requestOffersAgain(api: MarathonApi, { spec }: InstanceRecord): void {
   const { data } = api
   if (!data.spec.asImplemented || isDelayed(data, spec, api.now)) return
   for (const version of data.launchers.get(spec.app.id)?.versions.values() ?? [])
     if (version.spec.configVersion === spec.configVersion) version.requestNumber = data.revive.requestCount += 1
-  noteElement(api)
+  updateOfferDemand(api)
 }
 
-function entryOf(api: MarathonApi): LauncherEntry | undefined {
+function ownLauncher(api: MarathonApi): LauncherEntry | undefined {
   return api.data.launchers.get(ownName(api.id))
 }
 
 /** Arms the timer for the end of the shortest delay. */
 function awaitBackoff(api: MarathonApi): void {
   const { data, now } = api
-  const ends = [...(entryOf(api)?.versions.values() ?? [])].map(({ spec }) => delayedUntil(data, spec) ?? now)
-  api.arm('backoff', Math.max(0, Math.min(...ends) - now), { type: 'backoff' })
+  const backoffEnds = [...(ownLauncher(api)?.versions.values() ?? [])].map(
+    ({ spec }) => delayedUntil(data, spec) ?? now,
+  )
+  api.arm('backoff', Math.max(0, Math.min(...backoffEnds) - now), { type: 'backoff' })
 }
 
 export const LAUNCHER_EFFECTS = {
   awaitBackoff,
   backoffOver: (api: MarathonApi) => recount(api, ownName(api.id)),
   /**
-   * Clears the statistics when no instance waits any more: the next launch starts with an empty funnel. Source:
+   * Clears the statistics of declined offers (`funnel`, `unused`) when no instance waits any more. Source:
    * OfferMatchStatisticsActor, LaunchFinished.
    */
   forgetStatistics: (api: MarathonApi) => {
-    const entry = entryOf(api)
+    const entry = ownLauncher(api)
     if (!entry) return
     entry.funnel = makeFunnel()
     entry.unused.clear()

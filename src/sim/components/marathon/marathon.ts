@@ -58,7 +58,7 @@ function start(api: MarathonApi, event: Started<MarathonInput>): void {
   // Marathon acknowledges updates itself, once they are stored.
   const options = { implicitAcknowledgements: false, stopsWhenDisconnected: true }
   startDriver(api, 'driver', { frameworkInfo: frameworkInfo(data), suppressedRoles, ...options })
-  timers.startBeats(api)
+  timers.armStandingTimers(api)
   api.arm('snapshot', SNAPSHOT_MS, { type: 'snapshot' })
   for (const plan of data.store.deployments.values()) startDeployment(api, plan)
   armStop(api, stopAtMs)
@@ -88,11 +88,12 @@ function settling(effects: MarathonEffects): MarathonEffects {
   return Object.fromEntries(wrapped)
 }
 
+/** The follow-up work of every event: scale checks, revive or suppress, periodic timers, and writing the trace. */
 function settle(api: MarathonApi): void {
   api.data.depth += 1
   timers.scaleTouched(api)
   considerOffers(api)
-  timers.considerBeats(api)
+  timers.armTimersWithWork(api)
   touchByTokens(api.data)
   noteTouched(api)
   writePoints(api)
@@ -146,9 +147,9 @@ const OWN_EFFECTS = {
   teardown: (api) => api.send(api.data.driver, 'stop', { failover: false }),
 } satisfies MarathonEffects
 
-const LEAVING = { settle, exitForRestart, ...EXIT_EFFECTS }
+const EFFECTS_WITHOUT_SETTLE = { settle, exitForRestart, ...EXIT_EFFECTS }
 
-export type EffectName = keyof typeof OWN_EFFECTS | keyof typeof LEAVING | 'resourceOffers'
+export type EffectName = keyof typeof OWN_EFFECTS | keyof typeof EFFECTS_WITHOUT_SETTLE | 'resourceOffers'
 
 /** Defines Marathon with or without its code for pods. */
 export function marathonWith(code: PodCode | null): Definition {
@@ -161,7 +162,7 @@ export function marathonWith(code: PodCode | null): Definition {
     kind: 'marathon',
     machine: marathonMachine,
     data: (input, scenario) => marathonData(input as MarathonInput, scenario, pods), // -- written by frameworkProcess
-    effects: { ...settling({ ...OWN_EFFECTS, ...withPods }), ...LEAVING },
+    effects: { ...settling({ ...OWN_EFFECTS, ...withPods }), ...EFFECTS_WITHOUT_SETTLE },
   })
 }
 

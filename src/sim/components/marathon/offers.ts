@@ -1,6 +1,8 @@
 /**
- * Handles an offer: asks the launchers in turn, stores each launch, then sends one ACCEPT or one DECLINE. Source:
- * OfferMatcherManagerActor.scala, OfferProcessor.scala; docs/reference/marathon.md#matching-offers, #answers-to-offers.
+ * Handles an offer: asks the launchers (one per app) in turn, stores each launch, then sends one ACCEPT or one DECLINE.
+ * A `Round` holds the offer's unused resources and the operations so far. Each launch or reservation costs a token.
+ * Source: OfferMatcherManagerActor.scala, OfferProcessor.scala; docs/reference/marathon.md#matching-offers,
+ * #answers-to-offers.
  */
 import { shuffle } from '#base/rng.ts'
 import { taskId } from '#model/marathon/ids.ts'
@@ -38,8 +40,8 @@ function candidates(data: MarathonData, entry: LauncherEntry, { offer, reserved 
   for (const id of entry.launchable) {
     const instance = data.store.instances.get(id)
     if (!instance || instance.spec.app.role !== role || reserved.has(id)) continue
-    const isAlike = found.some(({ spec }) => spec.version === instance.spec.version)
-    if (isAlike && !isResident(instance.spec.app)) continue
+    const hasSameVersion = found.some(({ spec }) => spec.version === instance.spec.version)
+    if (hasSameVersion && !isResident(instance.spec.app)) continue
     found.push(instance)
     if (found.length === entry.versions.size && !isResident(instance.spec.app)) break
   }
@@ -115,7 +117,7 @@ function launch(api: MarathonApi, round: Round, instance: InstanceRecord, { take
   round.rest = subtractResources(round.rest, taken)
 }
 
-function matchers(api: MarathonApi): LauncherEntry[] {
+function launchersWithWork(api: MarathonApi): LauncherEntry[] {
   const { data } = api
   const found = [...data.launchableApps].flatMap((app) => data.launchers.get(app) ?? [])
   return found.sort((a, b) => a.order - b.order)
@@ -124,7 +126,7 @@ function matchers(api: MarathonApi): LauncherEntry[] {
 /** Launchers in random order, but apps with a reservation in the offer come first. */
 function inOrderOfAsking(api: MarathonApi, { offer }: Round): LauncherEntry[] {
   const preferred = appsWithReservations(api.data, offer.resources)
-  const all = matchers(api)
+  const all = launchersWithWork(api)
   const first = all.filter(({ app }) => preferred.has(app))
   const others = all.filter(({ app }) => !preferred.has(app))
   return [...shuffle(api.rng, first), ...shuffle(api.rng, others)]
@@ -141,18 +143,21 @@ function askInTurn(api: MarathonApi, round: Round): void {
   }
 }
 
-/** Uses an answer that an action has set: asks each of its apps once, and no others. */
-function askChosen(api: MarathonApi, round: Round, { launch: chosen }: OfferAnswer): void {
-  for (const id of chosen) {
-    const entry = matchers(api).find(({ app }) => app === id)
+/** Follows the user's own decision on this offer (action `answerOffer`): asks only the apps that it lists. */
+function askAppsPickedByUser(api: MarathonApi, round: Round, { launch: appIds }: OfferAnswer): void {
+  for (const id of appIds) {
+    const entry = launchersWithWork(api).find(({ app }) => app === id)
     if (entry) askLauncher(api, round, entry)
   }
 }
 
-function decline(api: MarathonApi, offerId: string, resend: boolean, answer: OfferAnswer | null = null): void {
+function decline(api: MarathonApi, offerId: string, wantsOfferAgain: boolean, answer: OfferAnswer | null = null): void {
   const { data } = api
   const refuseSeconds = data.spec.flags.declineOfferDurationMs / 1000
-  api.send(data.driver, 'declineOffer', { offerId, filters: filtersOf(answer, resend ? {} : { refuseSeconds }) })
+  api.send(data.driver, 'declineOffer', {
+    offerId,
+    filters: filtersOf(answer, wantsOfferAgain ? {} : { refuseSeconds }),
+  })
 }
 
 /**
@@ -181,11 +186,11 @@ function processOffer(api: MarathonApi, offer: Offer, pods: () => PodCode): void
   const round: Round = { offer, placement, rest, operations: [], decisions: 0, reserved: new Set(), pods }
   const isReleased = releaseReservations(api, round)
   const wanted = !isReleased && data.launchableApps.size > 0
-  const exhausted = wanted && data.tokens <= 0
+  const isOutOfTokens = wanted && data.tokens <= 0
   const answer = takeAnswer(data.answers, offer.hostname)
-  if (answer && !isReleased) askChosen(api, round, answer)
-  else if (wanted && !exhausted) askInTurn(api, round)
-  if (round.operations.length === 0) return decline(api, offer.id, exhausted, answer)
+  if (answer && !isReleased) askAppsPickedByUser(api, round, answer)
+  else if (wanted && !isOutOfTokens) askInTurn(api, round)
+  if (round.operations.length === 0) return decline(api, offer.id, isOutOfTokens, answer)
   const { operations } = round
   api.send(data.driver, 'acceptOffers', { offerIds: [offer.id], operations, filters: { refuseSeconds: 0 } })
 }

@@ -1,6 +1,8 @@
 /**
- * RestartApplication replaces old instances with new ones within the limits of the upgrade strategy. Source:
- * TaskReplaceActor.scala; docs/reference/marathon.md#rolling-upgrade.
+ * RestartApplication replaces old instances with new ones within the limits of the upgrade strategy. In its `action`,
+ * `old` holds the old instances yet to end, `toStart` the maximum of old plus new instances, `ready` the new ones that
+ * passed their checks, and `seen` those whose readiness must not kill another old one. Source: TaskReplaceActor.scala;
+ * docs/reference/marathon.md#rolling-upgrade.
  */
 import type { App } from '#model/marathon/shape.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
@@ -8,7 +10,7 @@ import { chartWith } from '../define.ts'
 import { dropDelay } from './backoff.ts'
 import { actionOf, type ActionOnSpec, instancesOf, type MarathonApi } from './data.ts'
 import type { InstanceRecord } from './store.ts'
-import { countsAsHealthy, isOutOfTheWay } from './conditions.ts'
+import { countsAsHealthy, isEndedOrUnreachable } from './conditions.ts'
 import { actionDone } from './deployment.ts'
 import { retire, schedule } from './instances.ts'
 import { recount } from './launcher.ts'
@@ -92,7 +94,7 @@ function plan(api: MarathonApi): void {
   action.started = newInstances(api, action).length
   for (const { id } of old) action.old.add(id)
   action.toKill.push(...inOrderOfKilling(old, isConsideredHealthy))
-  takeOver(api, action)
+  adoptStartedInstances(api, action)
   startMore(api, action)
   for (let n = 0; n < killNow; n += 1) killNext(api, action)
   api.step(api.id, { type: 'look' })
@@ -102,7 +104,7 @@ function plan(api: MarathonApi): void {
  * Counts new instances that were started before a failover. Without checks they count as ready in any condition.
  * Source: ReadinessBehavior.scala, reconcileHealthAndReadinessCheck.
  */
-function takeOver(api: MarathonApi, action: ActionOnSpec): void {
+function adoptStartedInstances(api: MarathonApi, action: ActionOnSpec): void {
   const { healthChecks, readinessChecks } = action.spec.app
   for (const instance of newInstances(api, action)) {
     const isUp = isDone(api.data, instance)
@@ -132,26 +134,26 @@ function look(api: MarathonApi, event: SimEvent): void {
   const id = event['instance'] as string | undefined
   const instance = api.data.store.instances.get(id ?? '')
   if (id === undefined) for (const one of newInstances(api, action)) watchReadiness(api, one)
-  else if (action.old.has(id)) noteOld(api, action, id, instance)
-  else if (instance?.goal === 'Running') noteNew(api, action, instance)
+  else if (action.old.has(id)) onOldChanged(api, action, id, instance)
+  else if (instance?.goal === 'Running') onNewChanged(api, action, instance)
   else replenish(api, action, id)
   startMore(api, action)
   if (action.old.size === 0 && action.ready.size >= action.spec.app.instances) api.step(api.id, { type: 'allReplaced' })
 }
 
 /** Handles a change of an old instance. One that ended by itself is not restarted. */
-function noteOld(api: MarathonApi, { old }: ActionOnSpec, id: string, instance: InstanceRecord | undefined): void {
+function onOldChanged(api: MarathonApi, { old }: ActionOnSpec, id: string, instance: InstanceRecord | undefined): void {
   const isWanted = instance?.goal === 'Running'
-  if (instance && !isOutOfTheWay(instance) && (isWanted || instance.condition !== 'Scheduled')) return
+  if (instance && !isEndedOrUnreachable(instance) && (isWanted || instance.condition !== 'Scheduled')) return
   old.delete(id)
   if (instance && isWanted) retire(api, instance, 'upgrade')
 }
 
-function noteNew(api: MarathonApi, action: ActionOnSpec, instance: InstanceRecord): void {
+function onNewChanged(api: MarathonApi, action: ActionOnSpec, instance: InstanceRecord): void {
   const { ready, seen } = action
   const { id } = instance
   watchReadiness(api, instance)
-  if (isOutOfTheWay(instance)) {
+  if (isEndedOrUnreachable(instance)) {
     ready.delete(id)
     seen.delete(id)
   } else if (!seen.has(id) && isDone(api.data, instance)) {

@@ -1,6 +1,6 @@
 /**
- * Resident apps: first the resources of an instance are reserved and its volumes created, then it is launched there,
- * repeatedly, until reservation and volumes are released. Source: InstanceOpFactoryImpl.scala,
+ * Apps with persistent volumes: first the resources of an instance are reserved and its volumes created, then it is
+ * launched there, repeatedly, until reservation and volumes are released. Source: InstanceOpFactoryImpl.scala,
  * PersistentVolumeMatcher.scala, TaskLabels.scala, OfferMatcherReconciler.scala;
  * docs/reference/marathon.md#matching-offers, #revive-and-suppress.
  */
@@ -32,7 +32,7 @@ import { isScheduled } from './conditions.ts'
 import { publishInstanceChanged } from './events.ts'
 import { prepare, type Fit, type Round, tryFit } from './fit.ts'
 import type { MatchResult } from './match.ts'
-import { noteChange } from './revive.ts'
+import { updateOfferDemandFor } from './revive.ts'
 
 export function isResident(app: App): boolean {
   return hasVolumes(app, 'persistent')
@@ -70,6 +70,7 @@ function otherDisksNeeded(app: App): readonly DiskNeed[] {
   return volumesOf(app).flatMap((volume) => (isOnRoot(volume) ? [] : [volume.persistent]))
 }
 
+/** What one app does with the rest of an offer (`Round`): launch an instance, reserve for one, or nothing. */
 export type Turn =
   | { readonly kind: 'launch'; readonly instance: InstanceRecord; readonly fit: Fit }
   | { readonly kind: 'reserve'; readonly instance: InstanceRecord; readonly taken: Resources }
@@ -84,10 +85,10 @@ export function residentTurn(api: MarathonApi, round: Round, waiting: readonly I
   for (const instance of waiting) {
     const { reservation } = instance
     if (reservation?.volumes.every((volume) => offeredVolumes.has(volumeText(volume))))
-      return onReservation(api, round, instance, reservation)
+      return tryLaunch(api, round, instance, reservation)
   }
-  const without = waiting.find(({ reservation }) => reservation === null)
-  if (without) return reservable(api, round, without)
+  const unreserved = waiting.find(({ reservation }) => reservation === null)
+  if (unreserved) return tryReserve(api, round, unreserved)
   return { kind: 'none', result: { fits: false, reasons: [{ reason: 'NoCorrespondingReservationFound' }] } }
 }
 
@@ -96,7 +97,7 @@ function volumeText({ id, containerPath }: LocalVolume): string {
   return `${id}:${containerPath}`
 }
 
-function onReservation(api: MarathonApi, round: Round, instance: InstanceRecord, { labels }: ReservationRecord): Turn {
+function tryLaunch(api: MarathonApi, round: Round, instance: InstanceRecord, { labels }: ReservationRecord): Turn {
   const own = round.rest.filter((entry) => entry.labels === labels)
   const offered = own.filter(({ volume }) => volume === undefined)
   const result = tryFit(api, round, instance, { offered, roles: [instance.spec.app.role] })
@@ -107,7 +108,7 @@ function onReservation(api: MarathonApi, round: Round, instance: InstanceRecord,
 }
 
 /** Reserves only unreserved resources, regardless of the roles that the app accepts. Source: ResourceSelector.reservable. */
-function reservable(api: MarathonApi, round: Round, instance: InstanceRecord): Turn {
+function tryReserve(api: MarathonApi, round: Round, instance: InstanceRecord): Turn {
   const { app } = instance.spec
   const all = prepare(app, api.data)
   const diskMilli = rootDiskNeeded(app)
@@ -152,7 +153,7 @@ export function reserve(api: MarathonApi, round: Round, instance: InstanceRecord
   instance.reservation = { agent, slaveId, labels: labelsText(labels), volumes, timeoutAt }
   data.reserving.add(instance.id)
   round.reserved.add(instance.id)
-  noteChange(api, instance)
+  updateOfferDemandFor(api, instance)
   publishInstanceChanged(api, instance)
   touch(data, app.id)
   round.operations.push(

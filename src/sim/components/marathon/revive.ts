@@ -1,9 +1,9 @@
 /**
  * Notifies Mesos whether offers are needed: with UPDATE_FRAMEWORK when the suppressed roles change, with REVIVE when
- * more offers are needed for a role that is not suppressed. Each revive is repeated once. A limiter takes only the
- * newest waiting change of instances per interval. The interval begins when it requested the last one, so two changes
- * can pass at once after a pause. Source: ReviveOffersStreamLogic.scala, RateLimiterFlow.scala;
- * docs/reference/marathon.md#revive-and-suppress, #timelines.
+ * more offers are needed for a role that is not suppressed. Each revive is repeated once. The demand for offers
+ * (`OffersWanted`) is a request number per role, null for none; a new number triggers a REVIVE. A rate limiter passes
+ * only the newest demand per interval, though two can pass at once after a pause. Source:
+ * ReviveOffersStreamLogic.scala, RateLimiterFlow.scala; docs/reference/marathon.md#revive-and-suppress, #timelines.
  */
 import type { FrameworkInfo } from '#model/messages/objects.ts'
 import type { MarathonApi, MarathonData, OffersWanted } from './data.ts'
@@ -13,13 +13,13 @@ import { marathonInfo } from './info.ts'
 import { reviveSeries } from '#model/trace/series.ts'
 
 /**
- * Time from the start until the instance snapshot is loaded. The value is ours, so that T0 also occurs with agents that
- * start together with Marathon. In the source, the empty start of the stream takes the limiter's first place, so that
- * no directive is sent for the first 5 s.
+ * Time from the start until the instance snapshot is loaded. Marathon neither suppresses nor revives before then. The
+ * real wait is 5 s; ours is shorter, but lets agents that start together with Marathon be offered and declined before
+ * it suppresses its role.
  */
 export const SNAPSHOT_MS = 1200
 
-/** Ticks between a revive and its repetition. */
+/** Ticks of the timer `reviveRepeat` between a revive and its repetition. */
 const REPEAT_TICKS = 2
 
 /**
@@ -55,10 +55,10 @@ function isSame(a: OffersWanted, b: OffersWanted): boolean {
 }
 
 /**
- * Called when an instance or a delay changed. The change takes a place in the limiter if it changes the needed offers;
- * in Marathon's last release every change does, so that an app may wait 5 s longer while others start.
+ * Called when an instance or a delay changed. Passes the demand to the rate limiter if it differs. Marathon's last
+ * release (`asImplemented`) also passes an equal one, so an app may wait 5 s longer while others start.
  */
-export function noteElement(api: MarathonApi): void {
+export function updateOfferDemand(api: MarathonApi): void {
   const { data } = api
   const { revive } = data
   if (revive.loadedAt === null || revive.isWaiting) return
@@ -68,9 +68,9 @@ export function noteElement(api: MarathonApi): void {
   else revive.isWaiting = true
 }
 
-export function noteChange(api: MarathonApi, { spec }: InstanceRecord): void {
+export function updateOfferDemandFor(api: MarathonApi, { spec }: InstanceRecord): void {
   api.data.revive.roles.add(spec.app.role)
-  noteElement(api)
+  updateOfferDemand(api)
 }
 
 interface Directives {
@@ -84,19 +84,20 @@ interface Directives {
 /** Calls to Mesos that follow from a change. Source: ReviveDirectiveFlowLogic. */
 function directives(announced: OffersWanted, next: OffersWanted, suppresses: boolean): Directives {
   const roles = [...next.keys()].sort()
-  const isNew = roles.length !== announced.size || roles.some((role) => !announced.has(role))
+  const haveRolesChanged = roles.length !== announced.size || roles.some((role) => !announced.has(role))
   const isWanted = (role: string): boolean => (next.get(role) ?? null) !== null
   const wasWanted = (role: string): boolean => (announced.get(role) ?? null) !== null
-  const isMore = (role: string): boolean => isWanted(role) && wasWanted(role) && next.get(role) !== announced.get(role)
+  const wantsMore = (role: string): boolean =>
+    isWanted(role) && wasWanted(role) && next.get(role) !== announced.get(role)
   if (!suppresses) {
-    const revive = roles.filter((role) => isMore(role) || (isWanted(role) && !wasWanted(role)))
+    const revive = roles.filter((role) => wantsMore(role) || (isWanted(role) && !wasWanted(role)))
     const added = roles.filter((role) => !announced.has(role))
-    return { update: isNew, suppressed: [], revive, repeat: [...revive, ...added] }
+    return { update: haveRolesChanged, suppressed: [], revive, repeat: [...revive, ...added] }
   }
-  const update = isNew || roles.some((role) => isWanted(role) !== wasWanted(role))
-  const revive = roles.filter(isMore)
-  const newly = roles.filter((role) => isWanted(role) && !wasWanted(role))
-  return { update, suppressed: roles.filter((role) => !isWanted(role)), revive, repeat: [...newly, ...revive] }
+  const update = haveRolesChanged || roles.some((role) => isWanted(role) !== wasWanted(role))
+  const revive = roles.filter(wantsMore)
+  const newlyWanted = roles.filter((role) => isWanted(role) && !wasWanted(role))
+  return { update, suppressed: roles.filter((role) => !isWanted(role)), revive, repeat: [...newlyWanted, ...revive] }
 }
 
 /** Sends the calls for a change and stores it as `announced`. */
@@ -122,7 +123,7 @@ export function considerOffers(api: MarathonApi): void {
   if (revive.isWaiting && api.dueAt('reviveInterval') === null)
     api.arm('reviveInterval', revive.takesAt - api.now, { type: 'reviveInterval' })
   armRepeat(api)
-  if (api.recordsSeries) writePlans(api)
+  if (api.recordsSeries) recordNextRevives(api)
 }
 
 /**
@@ -142,7 +143,8 @@ function nextRevive(api: MarathonApi, role: string): number {
   return at === Infinity ? 0 : at
 }
 
-function writePlans(api: MarathonApi): void {
+/** Records in the trace when each role will next be revived. */
+function recordNextRevives(api: MarathonApi): void {
   const { revive, framework } = api.data
   for (const role of revive.roles) {
     const at = nextRevive(api, role)

@@ -1,13 +1,15 @@
 /**
- * ScaleApplication kills surplus instances first, then starts missing ones. Source: DeploymentActor.scala,
- * TaskStartActor.scala; docs/reference/marathon.md#scaling.
+ * ScaleApplication kills surplus instances first, then starts missing ones. In its `action`, `sentenced` holds the
+ * instances that the request named as victims, `old` the victims yet to end, `ready` the instances that passed their
+ * checks since the start, and `seen` also those that had before. Source: DeploymentActor.scala, TaskStartActor.scala;
+ * docs/reference/marathon.md#scaling.
  */
 import { cancel } from 'xstate'
 import type { SimEvent } from '../../kernel/definition.ts'
 import { chartWith } from '../define.ts'
 import { type ActionEntry, actionOf, instancesOf, type MarathonApi, type MarathonData } from './data.ts'
 import type { InstanceRecord, RunSpec } from './store.ts'
-import { isActive, isOutOfTheWay, isScheduled, isTerminalCondition } from './conditions.ts'
+import { isActive, isEndedOrUnreachable, isScheduled, isTerminalCondition } from './conditions.ts'
 import { actionDone } from './deployment.ts'
 import { retire, schedule } from './instances.ts'
 import { isDone, watchReadiness } from './readiness.ts'
@@ -89,7 +91,7 @@ function lookForSurplus(api: MarathonApi): void {
   const old = actionOf(api)?.old ?? new Set<string>()
   for (const id of old) {
     const instance = api.data.store.instances.get(id)
-    if (!instance || isOutOfTheWay(instance)) old.delete(id)
+    if (!instance || isEndedOrUnreachable(instance)) old.delete(id)
   }
   if (old.size === 0) api.step(api.id, { type: 'noneLeft' })
 }
@@ -122,12 +124,12 @@ function lookForReady(api: MarathonApi, event: SimEvent): void {
   if (!action) return
   const id = event['instance'] as string | undefined
   const instance = api.data.store.instances.get(id ?? '')
-  if (instance?.spec.version === action.spec.version) noteNew(api, action, instance)
+  if (instance?.spec.version === action.spec.version) updateReadyInstances(api, action, instance)
   else if (id !== undefined && !instance) action.ready.delete(id)
   if (action.ready.size >= action.toStart) api.step(api.id, { type: 'allReady' })
 }
 
-function noteNew(api: MarathonApi, { ready, seen }: ActionEntry, instance: InstanceRecord): void {
+function updateReadyInstances(api: MarathonApi, { ready, seen }: ActionEntry, instance: InstanceRecord): void {
   const { id, condition } = instance
   watchReadiness(api, instance)
   if (isTerminalCondition(condition)) {

@@ -5,7 +5,7 @@
 import { chartWith } from '../define.ts'
 import { dropDelaysOf } from './backoff.ts'
 import { eachInstanceOf, type MarathonApi, instancesOf, ownName } from './data.ts'
-import { isOutOfTheWay } from './conditions.ts'
+import { isEndedOrUnreachable } from './conditions.ts'
 import { actionDone } from './deployment.ts'
 import { publish } from './events.ts'
 import { removeChecks } from './health.ts'
@@ -40,7 +40,7 @@ function decommissionAll(api: MarathonApi): void {
  * watchForDecommissionedInstances.
  */
 function look(api: MarathonApi): void {
-  for (const instance of eachInstanceOf(api.data, ownName(api.id))) if (!isOutOfTheWay(instance)) return
+  for (const instance of eachInstanceOf(api.data, ownName(api.id))) if (!isEndedOrUnreachable(instance)) return
   api.step(api.id, { type: 'allGone' })
 }
 

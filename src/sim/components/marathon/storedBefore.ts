@@ -27,18 +27,18 @@ import { combinedStatus } from './podState.ts'
  * linear time, with its own service ports.
  */
 function* storedApps(spec: MarathonSpec, pods: () => PodCode): Generator<App> {
-  const alone = clusterOf({ spec, store: new MarathonStore() })
+  const emptyCluster = clusterOf({ spec, store: new MarathonStore() })
   const { localPortMin: low, localPortMax: high } = spec.flags
-  let next = low
+  let nextPort = low
   for (const document of spec.apps) {
-    const app = parseApp(document, { ...alone, servicePorts: { low: next, high } })
+    const app = parseApp(document, { ...emptyCluster, servicePorts: { low: nextPort, high } })
     if (!app.ok) continue
-    const last = Math.max(next - 1, ...servicePorts(app.value).filter((port) => port >= low && port <= high))
-    next = last < high ? last + 1 : low
+    const lastPort = Math.max(nextPort - 1, ...servicePorts(app.value).filter((port) => port >= low && port <= high))
+    nextPort = lastPort < high ? lastPort + 1 : low
     yield app.value
   }
   for (const document of spec.pods) {
-    const pod = pods().parsePod(document, alone)
+    const pod = pods().parsePod(document, emptyCluster)
     if (pod.ok) yield pod.value
   }
 }
@@ -75,7 +75,7 @@ function hostPortsOf({ app }: RunSpec, resources: Resources): readonly (number |
 
 type TaskFacts = Pick<RunningTask, 'id' | 'resources'> & { readonly state: string }
 
-function taskBefore(spec: RunSpec, agent: AgentSpec, { id, state, resources }: TaskFacts): TaskRecord {
+function initialTask(spec: RunSpec, agent: AgentSpec, { id, state, resources }: TaskFacts): TaskRecord {
   return {
     id,
     placement: placementOn(agent),
@@ -87,7 +87,7 @@ function taskBefore(spec: RunSpec, agent: AgentSpec, { id, state, resources }: T
   }
 }
 
-function instanceBefore(spec: RunSpec, { instance, incarnation }: TaskName, task: TaskRecord): InstanceRecord {
+function initialInstance(spec: RunSpec, { instance, incarnation }: TaskName, task: TaskRecord): InstanceRecord {
   return {
     ...newInstance(instance, spec, 0),
     condition: conditionNamed(task.state ?? ''),
@@ -101,7 +101,7 @@ function instanceBefore(spec: RunSpec, { instance, incarnation }: TaskName, task
 function appInstance(store: MarathonStore, agent: AgentSpec, task: RunningTask): InstanceRecord | null {
   const name = parseTaskId(task.id)
   const spec = name && appSpec(store, name.app)
-  return name && spec ? instanceBefore(spec, name, taskBefore(spec, agent, task)) : null
+  return name && spec ? initialInstance(spec, name, initialTask(spec, agent, task)) : null
 }
 
 /**
@@ -130,5 +130,5 @@ function podInstance(
   const executor = agent.executors.find(({ id }) => id === task.executor)
   const resources = normalise([executor?.resources ?? [], ...own.map((one) => one.resources)].flat())
   const facts = { id: declared[0] ?? task.id, state: combinedStatus(containers)?.state ?? task.state, resources }
-  return instanceBefore(spec, name, { ...taskBefore(spec, agent, facts), containers })
+  return initialInstance(spec, name, { ...initialTask(spec, agent, facts), containers })
 }

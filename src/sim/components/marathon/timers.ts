@@ -26,14 +26,14 @@ function armPeriodic(api: MarathonApi, name: string, firstMs: number, everyMs: n
   api.arm(name, due - api.now, { type: name }, { periodic: true })
 }
 
-export function startBeats(api: MarathonApi): void {
+export function armStandingTimers(api: MarathonApi): void {
   const { flags } = api.data.spec
   armPeriodic(api, 'reconciliation', flags.reconciliationInitialDelayMs, flags.reconciliationIntervalMs)
   armPeriodic(api, 'scaleApps', flags.scaleAppsInitialDelayMs, flags.scaleAppsIntervalMs)
 }
 
 /** Called after every event: arms the timers that have something to do. */
-export function considerBeats(api: MarathonApi): void {
+export function armTimersWithWork(api: MarathonApi): void {
   const { data } = api
   const { flags } = data.spec
   const refreshMs = flags.launchTokenRefreshIntervalMs
@@ -69,7 +69,7 @@ export function reconcile(api: MarathonApi): void {
   if (known.length > 0) api.send(data.driver, 'reconcileTasks', { statuses: known })
   api.send(data.driver, 'reconcileTasks', { statuses: [] })
   reconcileChecks(api)
-  startBeats(api)
+  armStandingTimers(api)
 }
 
 /** Scales an app to its target, unless a deployment affects it. Source: SchedulerActions, scale. */
@@ -83,7 +83,7 @@ function scaleApp(api: MarathonApi, app: string): void {
 
 export function scaleApps(api: MarathonApi): void {
   for (const app of api.data.store.apps.keys()) scaleApp(api, app)
-  startBeats(api)
+  armStandingTimers(api)
 }
 
 /** Runs the scale checks that the event requested. */

@@ -17,7 +17,7 @@ function rank({ condition }: InstanceRecord): number {
  * Time from which the age of an instance counts; null if it never ran. Source: ScalingProposition.scala,
  * sortByConditionAndDate.
  */
-function bornAt({ task, condition, since }: InstanceRecord): number | null {
+function ageCountsFrom({ task, condition, since }: InstanceRecord): number | null {
   if (condition === 'Staging') return task?.stagedAt ?? null
   return condition === 'Starting' ? since : (task?.startedAt ?? null)
 }
@@ -26,12 +26,12 @@ function bornAt({ task, condition, since }: InstanceRecord): number | null {
  * Compares by condition, then by age as `killSelection` demands. Instances that never ran come first within their
  * condition.
  */
-function byChoice({ app }: RunSpec) {
-  const youngest = app.killSelection === 'YOUNGEST_FIRST' ? -1 : 1
+function byKillOrder({ app }: RunSpec) {
+  const ageSign = app.killSelection === 'YOUNGEST_FIRST' ? -1 : 1
   return (a: InstanceRecord, b: InstanceRecord): number => {
-    const [left, right] = [bornAt(a), bornAt(b)]
+    const [left, right] = [ageCountsFrom(a), ageCountsFrom(b)]
     const byAge = left === null || right === null ? Number(left !== null) - Number(right !== null) : left - right
-    return rank(a) - rank(b) || (left === null || right === null ? byAge : youngest * byAge)
+    return rank(a) - rank(b) || (left === null || right === null ? byAge : ageSign * byAge)
   }
 }
 
@@ -51,10 +51,10 @@ class Spread {
     this.#before = this.difference()
   }
 
-  /** Difference between the largest and the smallest group, optionally without one more instance. */
+  /** Difference between the largest and the smallest group, optionally as if the instance `without` were killed. */
   difference(without?: InstanceRecord): number {
-    const lessened = without && this.#groupOf.get(without)
-    const sizes = [...this.#sizes].map(([group, size]) => (group === lessened ? size - 1 : size))
+    const shrunkGroup = without && this.#groupOf.get(without)
+    const sizes = [...this.#sizes].map(([group, size]) => (group === shrunkGroup ? size - 1 : size))
     return Math.max(...sizes) - Math.min(...sizes)
   }
 
@@ -82,9 +82,12 @@ function keepingBalance({ app }: RunSpec, instances: readonly InstanceRecord[], 
   while (victims.size < count) {
     const left = instances.filter((instance) => !victims.has(instance))
     const uneven = spreads.filter((spread) => spread.difference() > 0).sort((a, b) => b.difference() - a.difference())
-    const keeps = (instance: InstanceRecord): boolean => spreads.every((spread) => spread.isEvenWithout(instance))
-    const first = uneven.map((spread) => left.find((instance) => spread.isInLargest(instance) && keeps(instance)))
-    const victim = first.find((instance) => instance !== undefined) ?? left.find(keeps)
+    const keepsBalance = (instance: InstanceRecord): boolean =>
+      spreads.every((spread) => spread.isEvenWithout(instance))
+    const candidates = uneven.map((spread) =>
+      left.find((instance) => spread.isInLargest(instance) && keepsBalance(instance)),
+    )
+    const victim = candidates.find((instance) => instance !== undefined) ?? left.find(keepsBalance)
     if (!victim) break
     victims.add(victim)
     for (const spread of spreads) spread.remove(victim)
@@ -99,6 +102,6 @@ export function chooseVictims(
   count: number,
 ): readonly InstanceRecord[] {
   const balanced = keepingBalance(spec, instances, count)
-  const rest = instances.filter((instance) => !balanced.has(instance)).toSorted(byChoice(spec))
+  const rest = instances.filter((instance) => !balanced.has(instance)).toSorted(byKillOrder(spec))
   return [...balanced, ...rest].slice(0, count)
 }

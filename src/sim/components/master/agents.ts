@@ -30,6 +30,7 @@ export function recordOf(api: MasterApi): AgentRecord {
   return must(api.data.agents.get(id), `the agent ${id} is registered`)
 }
 
+/** The agent's part of the running machine's id, `master/agent:KEY`. */
 export function keyOf(api: MasterApi): string {
   return api.id.slice('master/agent:'.length)
 }

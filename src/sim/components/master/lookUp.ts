@@ -45,7 +45,7 @@ export function isAgentActive(api: MasterApi, agent: AgentRecord): boolean {
   return agentState(api, agent) === 'registered.connected.active'
 }
 
-/** Registered agent by name. `place`: its index in the allocator's call, used for the cache `named`. */
+/** Registered agent by name. Fast path: `named` caches the agent at this index (`place`) of the last offer callback. */
 export function agentNamed({ agentAt, named }: MasterData, place: number, name: string): AgentRecord | undefined {
   const guess = named[place]
   if (guess?.registered && guess.name === name) return guess

@@ -87,7 +87,7 @@ export function setQuota(api: MasterApi, event: SimEvent): void {
   apply(api, { kind: 'quota', role, quota: { guarantees, limits } })
 }
 
-/** Applies a stored registry operation that no agent's machine waits for to the master's data. */
+/** Updates the master's data after a registry write. Writes that an agent's machine waits for do not come here. */
 export function settled(api: MasterApi, event: SimEvent): void {
   const operation = event['operation'] as RegistryOperation
   switch (operation.kind) {

@@ -17,32 +17,32 @@ export function rescindForQuota(api: MasterApi, role: string, quota: QuotaRecord
   const { data } = api
   const isOwn = (offer: OfferRecord): boolean => isWithin(offer.role, role)
   const held = consumedQuota(data, role)
-  const count = (offer: OfferRecord, sign: 1 | -1): void => {
+  const addToHeld = (offer: OfferRecord, sign: 1 | -1): void => {
     for (const [name, amount] of quantities(offer.resources))
       held.set(name, Math.max(0, (held.get(name) ?? 0) + sign * amount))
   }
-  for (const offer of valuesIn(data.offers)) if (isOwn(offer)) count(offer, 1)
+  for (const offer of valuesIn(data.offers)) if (isOwn(offer)) addToHeld(offer, 1)
 
   const limits = [...quantitiesOf(quota.limits)]
-  const isFitting = (): boolean => limits.every(([name, limit]) => (held.get(name) ?? 0) <= limit)
+  const isWithinLimits = (): boolean => limits.every(([name, limit]) => (held.get(name) ?? 0) <= limit)
   for (const framework of data.frameworks.values()) {
-    if (isFitting()) break
+    if (isWithinLimits()) break
     for (const offer of offersOf(data, framework)) {
-      if (isFitting()) break
+      if (isWithinLimits()) break
       if (!isOwn(offer)) continue
-      count(offer, -1)
+      addToHeld(offer, -1)
       endOffer(api, offer, 'rescind')
     }
   }
 
   const guarantees = [...quantitiesOf(quota.guarantees)]
-  const isReached = (): boolean => guarantees.every(([name, wanted]) => (held.get(name) ?? 0) >= wanted)
+  const meetsGuarantees = (): boolean => guarantees.every(([name, wanted]) => (held.get(name) ?? 0) >= wanted)
   for (const agent of data.agents.values()) {
-    if (isReached()) return
+    if (meetsGuarantees()) return
     for (const offer of offersOn(agent)) {
-      if (isReached()) return
+      if (meetsGuarantees()) return
       if (isOwn(offer)) continue
-      count(offer, 1)
+      addToHeld(offer, 1)
       endOffer(api, offer, 'rescind')
     }
   }

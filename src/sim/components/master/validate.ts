@@ -185,8 +185,8 @@ function groupExecutorError(target: LaunchGround, executor: ExecutorInfo, tasks:
   )
 }
 
-function minimumError(id: string, what: string, has: number, least: number, unit: string): string | null {
-  if (has >= least) return null
+function minimumError(id: string, what: string, has: number, min: number, unit: string): string | null {
+  if (has >= min) return null
   const text = (milli: number): string => `${formatMilli(milli)}${unit}`
-  return `Executor '${id}' uses ${what} (${has === 0 ? 'None' : text(has)}) than the minimum required (${text(least)})`
+  return `Executor '${id}' uses ${what} (${has === 0 ? 'None' : text(has)}) than the minimum required (${text(min)})`
 }

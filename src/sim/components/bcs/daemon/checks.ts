@@ -11,8 +11,8 @@ export const CHECK_INTERVAL_MS = 5000
 const HEARTBEAT_SECONDS = 600
 
 /**
- * Looks for the process of the pid file by the name of its executable. The code of BCS cannot parse a number followed
- * by a newline.
+ * Whether the daemon finds the process through its pid file. The real code of BCS (`asImplemented`) cannot parse a pid
+ * followed by a newline.
  */
 export function isRunning(api: DaemonApi, { info }: ProcessEntry): boolean {
   const unreadable = api.data.asImplemented && info.behaviour.pidFileNewline
@@ -25,7 +25,7 @@ export function armCheck(api: DaemonApi, delayMs = CHECK_INTERVAL_MS): void {
   api.arm('checkInterval', delayMs, { type: 'checkInterval' }, { periodic: isIdle })
 }
 
-function isSilent(api: DaemonApi, entry: ProcessEntry): boolean {
+function hasMissedHeartbeats(api: DaemonApi, entry: ProcessEntry): boolean {
   return !api.data.asImplemented && unixSeconds(api) - entry.executorHeartBeatTime > HEARTBEAT_SECONDS
 }
 
@@ -39,7 +39,7 @@ function cleanUp(api: DaemonApi, { info }: ProcessEntry): void {
 /** Checks all processes in sequence. */
 export function checkAll(api: DaemonApi): void {
   for (const [id, entry] of api.data.processes) {
-    if (isSilent(api, entry)) {
+    if (hasMissedHeartbeats(api, entry)) {
       cleanUp(api, entry)
       continue
     }

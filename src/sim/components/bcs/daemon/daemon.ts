@@ -1,6 +1,6 @@
 /**
- * The process-daemon: one per host, always running, without a connection to Mesos. Source:
- * docs/reference/bcs.md#components, #daemon.
+ * BCS' process-daemon starts and watches users' processes for the executors on its host. It is always running and has
+ * no connection to Mesos. Source: docs/reference/bcs.md#components, #daemon.
  */
 import { nextInt } from '#base/rng.ts'
 import type { Scenario } from '#model/scenario/types.ts'

@@ -1,6 +1,6 @@
 /**
- * Gets the package of a process: lock, md5, download, link. Only the first uri is used. Source:
- * docs/reference/bcs.md#packages.
+ * How BCS' per-host daemon gets the package (archive) of a process: lock, md5, download, link. Only the first uri is
+ * used. Source: docs/reference/bcs.md#packages.
  */
 import type { PackageUri } from '#model/messages/bcsBodies.ts'
 import type { Received } from '../../../kernel/handlers.ts'
@@ -12,8 +12,8 @@ const REGISTRY = 'registry'
 const fileOf = (uri: PackageUri): string => uri.packagesFile ?? ''
 
 /**
- * Whether to ask the registry for the package's md5. The design observes the pull policy; the code of BCS always asks,
- * and so does the design without a policy.
+ * Whether to ask the registry for the package's md5. As designed, BCS skips this for a cached package with the policy
+ * IfNotPresent; its real code (`asImplemented`) always asks.
  */
 function needsRegistry({ data }: DaemonApi, uri: PackageUri): boolean {
   return data.asImplemented || uri.pullPolicy !== 'IfNotPresent' || data.packages[fileOf(uri)] === undefined

@@ -1,4 +1,8 @@
-/** Starts, checks and stops a process. Source: docs/reference/bcs.md#starting-a-process, #stopping-a-process. */
+/**
+ * Effects with which BCS' per-host daemon starts, checks and stops a user's process. `asImplemented`: follow the code
+ * of BCS where it differs from its design. `Waiting`: an executor's request that is still to be answered. Source:
+ * docs/reference/bcs.md#starting-a-process, #stopping-a-process.
+ */
 import type { Exit } from '#model/messages/bcsBodies.ts'
 import { nextInt } from '#base/rng.ts'
 import type { SimEvent } from '../../../kernel/definition.ts'

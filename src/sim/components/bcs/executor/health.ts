@@ -1,6 +1,6 @@
 /**
- * Health checks of the design: the executor performs them and reports the result as `healthy` to Mesos. Source:
- * docs/reference/bcs.md#process-documents, #design-and-code.
+ * Health checks that BCS' design describes but its code (`asImplemented`) lacks: the executor performs them and reports
+ * the result as `healthy` to Mesos. Source: docs/reference/bcs.md#process-documents, #design-and-code.
  */
 import type { SimEvent } from '../../../kernel/definition.ts'
 import type { Received } from '../../../kernel/handlers.ts'

@@ -1,4 +1,9 @@
-/** The launch, inspect and shutdown loops of a process-executor. Source: docs/reference/bcs.md#executor. */
+/**
+ * The three loops in which BCS' executor asks its host's daemon to launch, inspect and shut down the tasks' processes.
+ * A round is one pass over the tasks, one request at a time. `ask` awaits a response and returns false if the daemon is
+ * down; `tell` awaits none. `asImplemented`: follow the code of BCS where it differs from its design. Source:
+ * docs/reference/bcs.md#executor.
+ */
 import type { DaemonAnswer, ProcessInfo, StatusInfo } from '#model/messages/bcsBodies.ts'
 import type { SimEvent } from '../../../kernel/definition.ts'
 import type { Received } from '../../../kernel/handlers.ts'
@@ -42,7 +47,7 @@ function refuse(api: ExecutorApi, id: string): void {
 }
 
 /** The next task of the round, or null at its end. */
-function nextOf(api: ExecutorApi, name: LoopName): string | null {
+function takeNextTask(api: ExecutorApi, name: LoopName): string | null {
   const loop = api.data.loops[name]
   const [id = null, ...rest] = loop.queue
   loop.queue = rest
@@ -50,7 +55,7 @@ function nextOf(api: ExecutorApi, name: LoopName): string | null {
 }
 
 function createNext(api: ExecutorApi): void {
-  const id = nextOf(api, 'launch')
+  const id = takeNextTask(api, 'launch')
   const task = api.data.tasks.get(id ?? '')
   if (!task) {
     api.step(api.id, { type: 'launched' })
@@ -67,17 +72,17 @@ function createFailed(api: ExecutorApi, id: string, message: string): void {
   api.step(api.id, { type: 'launchFailed' })
 }
 
-function waitFor(api: ExecutorApi, loop: 'inspect' | 'shutdown'): void {
+function armNextRound(api: ExecutorApi, loop: 'inspect' | 'shutdown'): void {
   const type = `${loop}Look`
   api.arm(type, POLL_MS, { type })
 }
 
 export function startInspecting(api: ExecutorApi): void {
-  waitFor(api, 'inspect')
+  armNextRound(api, 'inspect')
   if (!api.data.asImplemented) api.arm('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' })
 }
 
-export const waitToLook = (api: ExecutorApi): void => waitFor(api, 'shutdown')
+export const waitToLook = (api: ExecutorApi): void => armNextRound(api, 'shutdown')
 
 /** Sends the design's heartbeat. The code of BCS has the function but never calls it. */
 export function beat(api: ExecutorApi): void {
@@ -93,8 +98,8 @@ export function inspectRound(api: ExecutorApi): void {
 }
 
 function inspectNext(api: ExecutorApi): void {
-  const id = nextOf(api, 'inspect')
-  if (id === null) return waitFor(api, 'inspect')
+  const id = takeNextTask(api, 'inspect')
+  if (id === null) return armNextRound(api, 'inspect')
   if (!ask(api, 'inspect', id, 'GET /process/{id}/status', { id })) inspectNext(api)
 }
 
@@ -107,7 +112,7 @@ function applyStatus(api: ExecutorApi, id: string, info: StatusInfo): void {
   api.step(machineOf(api, id), { type: info.status, asked: data.asked, endedWell })
 }
 
-function inspected(api: ExecutorApi, { task }: Call, { data }: DaemonAnswer): void {
+function onInspectAnswer(api: ExecutorApi, { task }: Call, { data }: DaemonAnswer): void {
   if (data) {
     const before = stateOf(api, task)
     applyStatus(api, task, data)
@@ -136,7 +141,7 @@ export function shutdownRound(api: ExecutorApi): void {
 }
 
 function shutdownNext(api: ExecutorApi): void {
-  const id = nextOf(api, 'shutdown')
+  const id = takeNextTask(api, 'shutdown')
   if (id === null) return endShutdownRound(api)
   if (!ask(api, 'shutdown', id, 'GET /process/{id}/status', { id })) endShutdownRound(api)
 }
@@ -144,7 +149,7 @@ function shutdownNext(api: ExecutorApi): void {
 function endShutdownRound(api: ExecutorApi): void {
   const isDown = [...api.data.tasks.values()].every(({ down }) => down)
   if (isDown) api.step(api.id, { type: 'allDown' })
-  else waitFor(api, 'shutdown')
+  else armNextRound(api, 'shutdown')
 }
 
 /** Stops a starting or running process. One that is staging, failed or finished counts as stopped and is deleted. */
@@ -169,7 +174,7 @@ export function answered(api: ExecutorApi, { body: answer }: Received<'executor'
   // The request may have been given up.
   const of = loop && settle(api, loop)
   if (!of) return
-  if (of.loop === 'inspect') return inspected(api, of, answer)
+  if (of.loop === 'inspect') return onInspectAnswer(api, of, answer)
   if (of.loop === 'shutdown') return shutdownStep(api, of, answer)
   if (answer.result) createNext(api)
   else createFailed(api, of.task, answer.message)

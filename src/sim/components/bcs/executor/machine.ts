@@ -1,6 +1,7 @@
 /**
  * The process-executor: runs a single task group, requests its status from the daemon every second, and exits when the
- * group has ended. Source: docs/reference/bcs.md#executor-states, #executor.
+ * group has ended. Events named `…Look` are the ticks of its polling timers. Source:
+ * docs/reference/bcs.md#executor-states, #executor.
  */
 import { chartWith } from '../../define.ts'
 import type { EXECUTOR_EFFECTS } from './executor.ts'

@@ -1,6 +1,6 @@
 /**
- * A task of a process-executor: turns the daemon's status into status updates for Mesos. Source:
- * docs/reference/bcs.md#task-states, row by row.
+ * A task of a process-executor: turns the daemon's status into status updates for Mesos. The event `again` repeats the
+ * update; `asked`: the shutdown was requested. Source: docs/reference/bcs.md#task-states, row by row.
  */
 import { chartWith } from '../../define.ts'
 import type { TASK_EFFECTS } from './executor.ts'

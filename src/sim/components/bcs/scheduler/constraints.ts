@@ -1,4 +1,8 @@
-/** Placement constraints of a taskgroup: an intersection of unions. Source: docs/reference/bcs.md#process-documents. */
+/**
+ * Placement constraints of a BCS taskgroup: lists of alternatives, of which each list must have one that holds. `Union`
+ * is BCS' name for one alternative: an attribute, an operator and its values. Source:
+ * docs/reference/bcs.md#process-documents.
+ */
 import type { ProcessSpec, Union } from '#model/bcs/process.ts'
 import type { Offer } from '#model/messages/objects.ts'
 import { compilePattern, matchesWhole } from '#model/pattern.ts'
@@ -22,19 +26,19 @@ function matches(pattern: string, value: string): boolean {
   return compiled.ok && matchesWhole(compiled.value, value)
 }
 
-function wanted({ set, text }: Union): readonly string[] {
+function operandsOf({ set, text }: Union): readonly string[] {
   return set?.item ?? (text ? [text.value] : [])
 }
 
 /** Number of the application's groups on hosts with the same value. */
-function sameValue(union: Union, app: string, value: string, placed: readonly Placed[]): number {
+function countWithValue(union: Union, app: string, value: string, placed: readonly Placed[]): number {
   return placed.filter((group) => group.app === app && valueOf(group, union.name) === value).length
 }
 
 /** Whether no other value of the set has fewer groups, so that the counts differ by at most 1. */
 function isEven(union: Union, app: string, value: string, placed: readonly Placed[]): boolean {
-  const counts = wanted(union).map((one) => sameValue(union, app, one, placed))
-  return wanted(union).includes(value) && sameValue(union, app, value, placed) <= Math.min(...counts)
+  const counts = operandsOf(union).map((one) => countWithValue(union, app, one, placed))
+  return operandsOf(union).includes(value) && countWithValue(union, app, value, placed) <= Math.min(...counts)
 }
 
 function hasLabel({ labels }: Placed, label: string): boolean {
@@ -45,21 +49,21 @@ function hasLabel({ labels }: Placed, label: string): boolean {
 function holds(union: Union, { name: app }: ProcessSpec, place: AgentPlace, placed: readonly Placed[]): boolean {
   if (union.operate === 'EXCLUDE')
     return !placed.some(
-      (group) => group.hostname === place.hostname && wanted(union).some((label) => hasLabel(group, label)),
+      (group) => group.hostname === place.hostname && operandsOf(union).some((label) => hasLabel(group, label)),
     )
   const value = valueOf(place, union.name)
   if (value === null) return false
   switch (union.operate) {
     case 'UNIQUE':
-      return sameValue(union, app, value, placed) === 0
+      return countWithValue(union, app, value, placed) === 0
     case 'MAXPER':
-      return sameValue(union, app, value, placed) < Number(union.text?.value ?? 0)
+      return countWithValue(union, app, value, placed) < Number(union.text?.value ?? 0)
     case 'CLUSTER':
-      return wanted(union).includes(value)
+      return operandsOf(union).includes(value)
     case 'LIKE':
-      return wanted(union).some((pattern) => matches(pattern, value))
+      return operandsOf(union).some((pattern) => matches(pattern, value))
     case 'UNLIKE':
-      return !wanted(union).some((pattern) => matches(pattern, value))
+      return !operandsOf(union).some((pattern) => matches(pattern, value))
     case 'GROUPBY':
       return isEven(union, app, value, placed)
     case 'GREATER':
@@ -68,7 +72,7 @@ function holds(union: Union, { name: app }: ProcessSpec, place: AgentPlace, plac
 }
 
 function unionText(union: Union): string {
-  const values = union.scalar ? [union.scalar.value] : wanted(union)
+  const values = union.scalar ? [union.scalar.value] : operandsOf(union)
   return [union.name, union.operate, ...(values.length > 0 ? [values.join('|')] : [])].join(':')
 }
 

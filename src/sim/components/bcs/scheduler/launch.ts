@@ -1,4 +1,8 @@
-/** Creates the LAUNCH_GROUP operation of a taskgroup. Source: docs/reference/bcs.md#ids, #process-documents. */
+/**
+ * Creates the LAUNCH_GROUP operation of a BCS taskgroup: one instance of an application, with a task per process.
+ * `asImplemented`: follow the code of BCS where it differs from its design. Source: docs/reference/bcs.md#ids,
+ * #process-documents.
+ */
 import type { HealthCheck, ProcessInfo } from '#model/messages/bcsBodies.ts'
 import { nextInt } from '#base/rng.ts'
 import { EPOCH_MS, NANOS_PER_SECOND } from '#base/units.ts'
@@ -31,7 +35,7 @@ const EXECUTOR_RESOURCES = 'cpus:0.01;mem:64;disk:64'
 const GRACE_SECONDS = { asDesigned: 1, asImplemented: 0 }
 
 /** A process takes only cpus and memory as a plain task does; its ports are chosen at random. */
-const SIZE = { disk: 0, gpus: 0, ports: 0 }
+const NO_OTHER_NEEDS = { disk: 0, gpus: 0, ports: 0 }
 
 interface SizedProcess {
   readonly template: ProcessTemplate
@@ -50,20 +54,20 @@ function portsIn(offered: Resources): number[] {
  * free.
  */
 function choosePorts(api: BcsApi, template: ProcessTemplate, free: number[]): Readonly<Record<string, number>> | null {
-  const chosen: Record<string, number> = {}
+  const portsByName: Record<string, number> = {}
   for (const { name, hostPort } of template.ports) {
-    if (hostPort !== 0) chosen[name] = hostPort
+    if (hostPort !== 0) portsByName[name] = hostPort
     else {
       const [port] = free.splice(nextInt(api.rng, 0, free.length - 1), 1)
       if (port === undefined) return null
-      chosen[name] = port
+      portsByName[name] = port
     }
   }
-  return chosen
+  return portsByName
 }
 
-function claimedPorts({ ports }: ProcessTemplate, chosen: Readonly<Record<string, number>>): Resources {
-  const asked = ports.filter(({ hostPort }) => hostPort === 0).map(({ name }) => chosen[name] ?? 0)
+function claimedPorts({ ports }: ProcessTemplate, portsByName: Readonly<Record<string, number>>): Resources {
+  const asked = ports.filter(({ hostPort }) => hostPort === 0).map(({ name }) => portsByName[name] ?? 0)
   return asked.length === 0 ? NO_RESOURCES : [portResource(asked.sort((a, b) => a - b).map((port) => [port, port]))]
 }
 
@@ -83,7 +87,7 @@ export function fits({ processes }: ProcessSpec, offer: Offer): boolean {
   if (!containsResources(offered, executor)) return false
   let rest = subtractResources(offered, executor)
   for (const { cpus, mem } of processes) {
-    const part = take(rest, { ...SIZE, cpus, mem })
+    const part = take(rest, { ...NO_OTHER_NEEDS, cpus, mem })
     if (part === null) return false
     rest = subtractResources(rest, part)
   }
@@ -96,7 +100,7 @@ function assignResources(api: BcsApi, { processes }: ProcessSpec, offer: Offer):
   const free = portsIn(rest)
   return processes.map((template) => {
     const { cpus, mem } = template
-    const part = take(rest, { ...SIZE, cpus, mem }) ?? NO_RESOURCES
+    const part = take(rest, { ...NO_OTHER_NEEDS, cpus, mem }) ?? NO_RESOURCES
     const ports = choosePorts(api, template, free) ?? {}
     rest = subtractResources(rest, part)
     return { template, ports, resources: addResources(part, claimedPorts(template, ports)) }
@@ -117,11 +121,11 @@ function variableExpander(
     hostip: host,
     ...Object.fromEntries(Object.entries(ports).map(([name, port]) => [`ports.${name}`, String(port)])),
   }
-  const simple = (text: string): string =>
+  const expandKnown = (text: string): string =>
     text.replaceAll(/\$\{([^}]+)\}/g, (whole, name: string) => known[name] ?? whole)
-  const workPath = simple(template.workPath)
-  const pidFile = simple(template.pidFile)
-  return (text) => simple(text.replaceAll('${workPath}', workPath).replaceAll('${pidFile}', pidFile))
+  const workPath = expandKnown(template.workPath)
+  const pidFile = expandKnown(template.pidFile)
+  return (text) => expandKnown(text.replaceAll('${workPath}', workPath).replaceAll('${pidFile}', pidFile))
 }
 
 /** Environment variables from secrets and config maps of type `env`. Their values are not part of a scenario. */
@@ -130,9 +134,9 @@ function mountedVariables({ secrets, configmaps }: ProcessTemplate): readonly st
   return items.filter(({ type }) => type === 'env').map(({ keyOrPath, dataKey }) => `${keyOrPath}=${dataKey}`)
 }
 
-function environment(one: SizedProcess, fill: (text: string) => string): readonly string[] {
+function environment(one: SizedProcess, expand: (text: string) => string): readonly string[] {
   const { template, ports } = one
-  const own = template.env.map(({ name, value }) => `${name}=${fill(value)}`)
+  const own = template.env.map(({ name, value }) => `${name}=${expand(value)}`)
   return [...own, ...mountedVariables(template), ...Object.entries(ports).map(([name, port]) => `PORT_${name}=${port}`)]
 }
 
@@ -161,24 +165,24 @@ interface Target {
 function processInfo(target: Target, one: SizedProcess, id: string): ProcessInfo {
   const { spec, index, offer, groupId, asImplemented } = target
   const { template } = one
-  const fill = variableExpander(spec, index, offer.hostname, one)
+  const expand = variableExpander(spec, index, offer.hostname, one)
   const uris = template.uris.map(({ value, user, pwd, outputDir, pullPolicy }) => {
     const policy = asImplemented || pullPolicy === undefined ? {} : { pullPolicy }
-    return { value, user, pwd, outputDir: fill(outputDir), ...policy }
+    return { value, user, pwd, outputDir: expand(outputDir), ...policy }
   })
   return {
     id,
-    workDir: fill(template.workPath),
+    workDir: expand(template.workPath),
     processName: template.procName,
     uris,
-    pidFile: fill(template.pidFile),
-    startCmd: fill(template.startCmd),
-    stopCmd: fill(template.stopCmd),
-    reloadCmd: fill(template.reloadCmd),
+    pidFile: expand(template.pidFile),
+    startCmd: expand(template.startCmd),
+    stopCmd: expand(template.stopCmd),
+    reloadCmd: expand(template.reloadCmd),
     startGracePeriod: template.startGracePeriod,
     stopTimeout: gracePeriod(template, asImplemented),
     resource: { cpus: template.cpus, mem: template.mem },
-    envs: environment(one, fill),
+    envs: environment(one, expand),
     user: asImplemented ? '' : template.user,
     healthChecks: asImplemented ? [] : checksOf(template),
     executorId: groupId,

@@ -69,7 +69,7 @@ const transaction = chartWith<typeof TRANSACTION_EFFECTS, EntryInput>().extend({
   },
 })
 
-/** A transaction needs several attempts: launch, reschedule or delete. */
+/** A launch, reschedule or delete that is retried: `look` makes one attempt, and `looked` reports its result. */
 export const transactionMachine = transaction.createMachine({
   id: 'transaction',
   context: ({ input }) => input,

@@ -50,6 +50,7 @@ export function notePoint(api: BcsApi): void {
   recordAppCounts(api, (api.context as { readonly id: string }).id)
 }
 
+/** Why an ended or lost taskgroup is not replaced: its restarts are used up, or the restart policy excludes it. */
 function holdOf({ status, replaced, isOutOfRestarts }: Taskgroup): Pick<AppTask, 'hold'> {
   if (replaced || (!isOver(status) && status !== 'lost')) return {}
   return { hold: isOutOfRestarts ? 'maxtimes' : 'policy' }

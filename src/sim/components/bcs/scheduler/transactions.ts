@@ -1,4 +1,8 @@
-/** Transactions: launch, reschedule, delete. Source: docs/reference/bcs.md#offers-and-launches, #stopping-a-taskgroup. */
+/**
+ * A transaction is a job that the BCS scheduler retries until it succeeds or expires: launch, reschedule or delete an
+ * application's taskgroups (one per instance). `look` is one attempt; `left` lists the instances still to launch.
+ * Source: docs/reference/bcs.md#offers-and-launches, #stopping-a-taskgroup.
+ */
 import { sameJson } from '#base/json.ts'
 import { addedAgent } from '#model/scenario/action.ts'
 import {
@@ -65,8 +69,8 @@ export function look(api: BcsApi): void {
   const isConnected = api.stateOf(ownerOf(api)) === 'running.registered'
   if (!app) api.step(api.id, { type: 'cancelled' })
   else if (!isConnected) api.step(api.id, { type: 'looked' })
-  else if (transaction.kind === 'delete') lookForEnds(api, transaction)
-  else lookForOffers(api, transaction, app)
+  else if (transaction.kind === 'delete') checkAllEnded(api, transaction)
+  else launchMissing(api, transaction, app)
 }
 
 function placedGroups(api: BcsApi): readonly Placed[] {
@@ -104,7 +108,7 @@ export function notePassedOver(api: BcsApi, app: App): void {
 }
 
 /** Launches each missing taskgroup on the best offer that fits and meets the constraints. An offer is used once. */
-function lookForOffers(api: BcsApi, transaction: Transaction, app: App): void {
+function launchMissing(api: BcsApi, transaction: Transaction, app: App): void {
   const { spec } = app
   const missing: number[] = []
   let offers = ranked(api).filter((offer) => fits(spec, offer))
@@ -144,7 +148,7 @@ function launchOn(api: BcsApi, transaction: Transaction, spec: App['spec'], inde
   api.spawn('bcs/taskgroup', groupMachineOf(api, id), { id })
 }
 
-function lookForEnds(api: BcsApi, { app }: Transaction): void {
+function checkAllEnded(api: BcsApi, { app }: Transaction): void {
   const done = groupsOf(api.data, app).every(({ status }) => isOver(status) || status === 'lost')
   api.step(api.id, { type: 'looked', done })
 }

@@ -32,11 +32,11 @@ export function embedsOf(words: readonly string[]): ReadonlySet<Embed> {
   return new Set(words.flatMap((word) => EMBEDS.get(word.replace(PREFIX, '')) ?? []))
 }
 
-const written = new WeakMap<RunSpec, object>()
+const jsonCache = new WeakMap<RunSpec, object>()
 
 /** The app's document with all defaults. Cached, because apps are requested much more often than changed. */
 export function specJson(spec: RunSpec): object {
-  return getOrAdd(written, spec, () =>
+  return getOrAdd(jsonCache, spec, () =>
     spec.app.pod
       ? podJson(spec.app, spec.version)
       : normalisedApp(spec.app, { ...spec, lastConfigChangeAt: spec.configVersion }),
@@ -77,11 +77,11 @@ export interface AppSearch {
 }
 
 function fits({ cmd, id, label }: AppSearch): (app: App) => boolean {
-  const chosen = label === undefined ? null : labelSelector(label)
+  const matchesLabels = label === undefined ? null : labelSelector(label)
   return (app) =>
     (cmd === undefined || (app.cmd ?? '').toLowerCase().includes(cmd.toLowerCase())) &&
     (id === undefined || app.id.toLowerCase().includes(id.toLowerCase())) &&
-    (chosen === null || chosen(app.labels))
+    (matchesLabels === null || matchesLabels(app.labels))
 }
 
 /** `GET /v2/apps`. */
@@ -92,17 +92,17 @@ export function appsAnswer(view: MarathonView, search: AppSearch, embeds: Readon
   return { apps: apps.map((spec) => appInfo(view, spec, all)) }
 }
 
-const ALWAYS: readonly Embed[] = ['counts', 'tasks', 'lastTaskFailure', 'deployments']
+const DEFAULT_EMBEDS: readonly Embed[] = ['counts', 'tasks', 'lastTaskFailure', 'deployments']
 
 /** `GET /v2/apps/{id}`, or null if there is no such app. */
 export function appAnswer(view: MarathonView, id: string, embeds: ReadonlySet<Embed>): object | null {
   const spec = appSpec(view.data.store, id)
-  return spec ? { app: appInfo(view, spec, new Set([...embeds, ...ALWAYS])) } : null
+  return spec ? { app: appInfo(view, spec, new Set([...embeds, ...DEFAULT_EMBEDS])) } : null
 }
 
 /** `GET /v2/apps/{group}/*`. */
 export function appsBelow(view: MarathonView, group: string, embeds: ReadonlySet<Embed>): object {
-  const all = new Set([...embeds, ...ALWAYS])
+  const all = new Set([...embeds, ...DEFAULT_EMBEDS])
   return { '*': appSpecs(view.data.store, group).map((spec) => appInfo(view, spec, all)) }
 }
 

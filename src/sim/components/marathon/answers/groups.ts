@@ -22,7 +22,7 @@ interface Group {
 
 const emptyGroup = (id: string): Group => ({ id, apps: [], groups: new Map(), version: 0 })
 
-function below({ id, groups }: Group, name: string): Group {
+function ensureSubgroup({ id, groups }: Group, name: string): Group {
   return getOrAdd(groups, name, () => emptyGroup(`${id === '/' ? '' : id}/${name}`))
 }
 
@@ -32,19 +32,19 @@ function below({ id, groups }: Group, name: string): Group {
  */
 function treeOf({ data: { store } }: MarathonView): Group {
   const root = emptyGroup('/')
-  const enter = (names: readonly string[], version: SimTime): Group => {
+  const ensurePath = (names: readonly string[], version: SimTime): Group => {
     root.version = Math.max(root.version, version)
     let group = root
     for (const name of names) {
-      group = below(group, name)
+      group = ensureSubgroup(group, name)
       group.version = Math.max(group.version, version)
     }
     return group
   }
-  for (const spec of store.apps.values()) enter(spec.app.id.split('/').slice(1, -1), spec.version).apps.push(spec)
+  for (const spec of store.apps.values()) ensurePath(spec.app.id.split('/').slice(1, -1), spec.version).apps.push(spec)
   for (const id of store.groups.keys()) {
     const names = id.split('/').filter(Boolean)
-    if (enter(names, 0).version === 0) enter(names, store.lastVersion)
+    if (ensurePath(names, 0).version === 0) ensurePath(names, store.lastVersion)
   }
   return root
 }
@@ -72,19 +72,19 @@ function groupJson(view: MarathonView, group: Group, members: ReadonlySet<string
   }
 }
 
-const ALL = ['group.apps', 'group.pods', 'group.groups']
+const DEFAULT_EMBEDS = ['group.apps', 'group.pods', 'group.groups']
 
 /** `GET /v2/groups/{id}`, or null if there is no such group. The root always exists. */
-export function groupAnswer(view: MarathonView, id: string, words: readonly string[]): object | null {
+export function groupAnswer(view: MarathonView, id: string, embedValues: readonly string[]): object | null {
   const group = groupAt(view, id)
   if (!group) return null
-  const embeds = embedsOf(words.filter((word) => word.startsWith('group.apps.')))
-  return groupJson(view, group, new Set(words.length === 0 ? ALL : words), embeds)
+  const embeds = embedsOf(embedValues.filter((word) => word.startsWith('group.apps.')))
+  return groupJson(view, group, new Set(embedValues.length === 0 ? DEFAULT_EMBEDS : embedValues), embeds)
 }
 
 /** `GET /v2/groups/{id}/apps`. */
-export function groupApps(view: MarathonView, id: string, words: readonly string[]): readonly object[] {
-  const embeds = embedsOf(words.filter((word) => word.startsWith('group.apps.')))
+export function groupApps(view: MarathonView, id: string, embedValues: readonly string[]): readonly object[] {
+  const embeds = embedsOf(embedValues.filter((word) => word.startsWith('group.apps.')))
   return appSpecs(view.data.store, id).map((spec) => appInfo(view, spec, embeds))
 }
 

@@ -10,19 +10,19 @@ const TERM = String.raw`((?:\\.|[-\w.])+)`
 const ONE_TERM = new RegExp(`^${TERM}$`)
 const CONDITION = new RegExp(String.raw`\s*${TERM}\s*(?:(==|!=)\s*${TERM}|(in|notin)\s*\(([^)]*)\))?\s*(?:,|$)`, 'y')
 
-const plain = (term: string): string => term.replace(/\\(.)/g, '$1')
+const unescapeTerm = (term: string): string => term.replace(/\\(.)/g, '$1')
 
 /** Returns null if a value of the set is invalid. */
-function selectorOf([, term = '', sign, value = '', set, values = '']: RegExpExecArray): Selector | null {
-  const key = plain(term)
+function selectorOf([, term = '', equalOp, value = '', setOp, values = '']: RegExpExecArray): Selector | null {
+  const key = unescapeTerm(term)
   const listed = values.trim() === '' ? [] : values.split(',').map((one) => one.trim())
   if (!listed.every((one) => ONE_TERM.test(one))) return null
-  const known = new Set(listed.map(plain))
+  const known = new Set(listed.map(unescapeTerm))
   return (labels) => {
-    const own = Object.hasOwn(labels, key) ? labels[key] : undefined
-    if (own === undefined) return false
-    if (sign !== undefined) return (own === plain(value)) === (sign === '==')
-    return set === undefined || known.has(own) === (set === 'in')
+    const labelValue = Object.hasOwn(labels, key) ? labels[key] : undefined
+    if (labelValue === undefined) return false
+    if (equalOp !== undefined) return (labelValue === unescapeTerm(value)) === (equalOp === '==')
+    return setOp === undefined || known.has(labelValue) === (setOp === 'in')
   }
 }
 

@@ -40,7 +40,7 @@ function containerStatus(instance: InstanceRecord, task: TaskRecord, record: Con
   const isReserved = instance.reservation !== null
   const hasStarted = state !== 'TASK_STAGING' && state !== 'TASK_STARTING'
   const isChecked = spec.healthCheck !== null && hasStarted && (isActive || !isReserved)
-  // The result of a check on an endpoint ends with the endpoint.
+  // An ended container keeps only the result of a command check, not that of an HTTP or TCP check.
   const result = isActive || spec.healthCheck?.exec ? healthy : undefined
   const reason = result === undefined ? 'health-unreported-by-mesos' : 'health-reported-by-mesos'
   const holdsResources = isReserved || (isActive && record.status !== null)

@@ -18,6 +18,7 @@ interface FrameworkContext {
  * next offers from the next batch.
  */
 const FAIL_OVER = ['keepTimeout', 'update', 'tellFailedOver', 'take', 'discardOffers'] as const
+/** Actions when the same scheduler subscribes again. `take` stores the sender as the scheduler's address. */
 const RETURN = ['keepTimeout', 'update', 'rescindOffers', 'take'] as const
 const REGISTERED = ['answerRegistered', 'tellAgents'] as const
 const REREGISTERED = ['answerReregistered', 'tellAgents'] as const
