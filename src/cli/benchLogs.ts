@@ -30,31 +30,35 @@ function logOf(megabytes: number): Buffer {
 }
 
 export async function benchLogs(): Promise<readonly BenchRow[]> {
-  const best = async (work: () => unknown): Promise<number> => {
-    let least = Infinity
+  const fastestOfThreeMs = async (work: () => unknown): Promise<number> => {
+    let fastestMs = Infinity
     for (let k = 0; k < 3; k += 1) {
       const started = nowMs()
       await work()
-      least = Math.min(least, nowMs() - started)
+      fastestMs = Math.min(fastestMs, nowMs() - started)
     }
-    return least
+    return fastestMs
   }
   const read = (log: Buffer) => () =>
     readLogs([{ name: 'log', size: log.length, isInside: false, bytes: async (from, to) => log.subarray(from, to) }])
   const [large, small] = [logOf(64), logOf(16)]
-  const baselineMs = await best(() =>
+  const baselineMs = await fastestOfThreeMs(() =>
     large
       .toString()
       .split('\n')
       .filter((line) => /TASK_[A-Z]+ .* for task (\S+)/.test(line)),
   )
-  const [largeMs, smallMs] = [await best(read(large)), await best(read(small))]
+  const [largeMs, smallMs] = [await fastestOfThreeMs(read(large)), await fastestOfThreeMs(read(small))]
   const row = rowMaker('logs')
   return [
     row('64 MB: reading', 'ms', largeMs),
     row('64 MB: splitting and one pattern', 'ms', baselineMs),
     row('64 MB: ratio to splitting and one pattern', '×', largeMs / baselineMs),
     row('64 MB: ratio to 16 MB', '×', largeMs / smallMs),
-    row('one line of 10 MB', 'ms', await best(read(Buffer.from('Handling status update '.repeat((10 * MB) / 23))))),
+    row(
+      'one line of 10 MB',
+      'ms',
+      await fastestOfThreeMs(read(Buffer.from('Handling status update '.repeat((10 * MB) / 23)))),
+    ),
   ]
 }

@@ -65,6 +65,7 @@ export const BENCH_PARTS: Readonly<Record<string, BenchPart>> = {
     run: (context) => benchPage(context, 'load'),
     runInTurn: (context, baseline) => {
       const rows = benchPage(context, 'load', baseline)
+      // The first half of the rows measures this checkout, the second half the baseline.
       return withBaseline(rows.slice(0, rows.length / 2), rows.slice(rows.length / 2))
     },
     headlines: matching(/^first message/, /^lab by a link/),

@@ -1,4 +1,7 @@
-/** Simulates the beginning of each built-in scenario for the build of the page (`tools/firstRecords.mjs`). */
+/**
+ * Simulates the beginning of each built-in scenario at build time (`tools/firstRecords.mjs`), so that the page can draw
+ * these trace records before its simulation worker has started.
+ */
 import { SCENARIOS } from '#content/scenarios/index.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { idleUntilMs } from '#model/scenario/idleStart.ts'
@@ -7,21 +10,22 @@ import { printFirstRecords } from '#model/trace/firstRecords.ts'
 import { startRun } from '#sim/simulate.ts'
 import { parsedScenario } from './scenario.ts'
 
-/** Enough for the first launch, and for the moment at which the playground opens. */
+/** Covers the first task launch, and the virtual time at which the playground scenario opens. */
 const LIMITS = { records: 250, untilMs: 15_000 }
 
 function firstRecordsOf(document: ScenarioDocument): string {
   const scenario = parsedScenario(document)
-  const [probe, run] = [startRun(scenario), startRun(scenario)]
+  const [countingRun, run] = [startRun(scenario), startRun(scenario)]
+  // End a separate chunk just before the first action, so that the idle start can be shown alone.
   const idleMs = idleUntilMs(scenario) - 1
-  const ends = idleMs > 0 && idleMs < LIMITS.untilMs ? [idleMs, LIMITS.untilMs] : [LIMITS.untilMs]
-  const parts = ends.flatMap((untilMs) => {
-    probe.advance({ ...LIMITS, untilMs })
-    if (probe.records === run.records) return []
-    // `probe` only counts the records. The worker resumes right after the last one, so `run` must stop exactly there: a
-    // later event could add series points to the chunk.
-    run.advance({ records: probe.records })
-    return { chunk: run.takeChunk(), aheadMs: probe.now }
+  const chunkEndsMs = idleMs > 0 && idleMs < LIMITS.untilMs ? [idleMs, LIMITS.untilMs] : [LIMITS.untilMs]
+  const parts = chunkEndsMs.flatMap((untilMs) => {
+    countingRun.advance({ ...LIMITS, untilMs })
+    if (countingRun.records === run.records) return []
+    // Stop by record count, not by time. The worker resumes right after the last record, and a later event that writes
+    // no record could still add time-series points to this chunk.
+    run.advance({ records: countingRun.records })
+    return { chunk: run.takeChunk(), aheadMs: countingRun.now }
   })
   return printFirstRecords({ text: printScenario(document), parts })
 }

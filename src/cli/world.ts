@@ -149,6 +149,7 @@ export async function print(text: string | Uint8Array): Promise<void> {
 /** Escapes control characters. JSON has escaped those below the space, but neither DEL nor U+0080 to U+009F. */
 function escapeOutput(text: string | Buffer): string | Buffer {
   if (typeof text === 'string') return escapeControlsInLines(text)
+  // In UTF-8, DEL is the byte 7F, and U+0080 to U+009F are C2 80 to C2 9F.
   let hasControl = text.includes(0x7f)
   for (let at = text.indexOf(0xc2); at >= 0 && !hasControl; at = text.indexOf(0xc2, at + 1))
     hasControl = (text[at + 1] ?? 0xff) < 0xa0

@@ -1,4 +1,7 @@
-/** The actions of a session. A scheduler's repeated calls are folded into the `repeats` of an earlier one. */
+/**
+ * The actions of a live session, compressed. A scheduler call that differs from an earlier one only in time and offer
+ * ids is stored in that call's `repeats`, as deltas: `[ms since the last one, ...differences of offer numbers]`.
+ */
 import { must } from '#base/assert.ts'
 import { isPlainObject } from '#base/json.ts'
 import type { Action } from '#model/scenario/document.ts'

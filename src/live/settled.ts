@@ -3,6 +3,7 @@ import { actsOn, takesDown } from '#model/actions/traits.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { WorldView } from '#sim/kernel/definition.ts'
 
+/** States in which a master, an agent or a scheduler of any kind has finished starting. */
 const UP = /^(?:running|serving|leading)(?:\.registered)?$|^hoarding$/
 
 /** Agents and frameworks that the document itself stops before a given time; they are not waited for. */

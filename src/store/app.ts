@@ -1,4 +1,7 @@
-/** Composition root of the store: session, worker, playback, address bar, storage. */
+/**
+ * Composition root of the lab, the full simulator page: session, worker, playback, address bar, storage. The "story" is
+ * the introductory page. A "workspace" is a scenario with the user's changes, stored in the browser.
+ */
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { makeHandlers } from './session/answers.ts'
 import { SessionWriter, START } from './session/sessionWriter.ts'
@@ -30,7 +33,7 @@ export interface App {
   readonly client: SimClient
   readonly opener: Opener
   readonly page: Page
-  /** Resolves when the first chapter is on the screen. Downloads that can wait start then. */
+  /** Resolves when the diagram is first drawn. Downloads that can wait start then. */
   readonly drawn: Promise<void>
   /** Creates another simulation worker, for runs that are not on the screen. */
   readonly makeWorker: () => Worker
@@ -133,7 +136,7 @@ export async function startApp(app: App, world: AppWorld, arrive: (() => Promise
     const trouble = writeSettings(world.storage, session.settings)
     if (trouble) opener.persistence.tell(trouble)
   })
-  // Loaded after the first chapter: nothing has to be stored before the user does something.
+  // Loaded after the diagram is drawn: nothing has to be stored before the user does something.
   await app.drawn
   const [{ AddressBar }, { startAutosave }, { keepThroughReload }, workspaceStore] = await Promise.all([
     import('./links/addressBar.ts'),

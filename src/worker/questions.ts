@@ -95,6 +95,7 @@ function* fixes(question: RawQuestion): Work<AnswerTo<'fixes'>> {
   const at = integerOf(question, 'at')
   const subject = subjectOf(question)
   const { document, scenario: whole } = parseOrThrow(textOf(question, 'text'))
+  // A large cluster is too slow to rerun for each candidate fix, so its fixes are tried from the paused moment.
   if (budgetOf(whole).fromMoment) {
     const large = yield* explainLarge(whole, subject, at)
     return yield* searchFixes(document, large.moment, large.explanation, { paused: large.replay })

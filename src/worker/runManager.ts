@@ -1,6 +1,8 @@
 /**
  * Manages the runs of a session: starts them, resumes them from checkpoints and advances the watched run in bounded
- * slices. Independent of the Web Worker: the clock and the function that posts messages are passed in.
+ * slices. Independent of the Web Worker: the clock and the function that posts messages are passed in. The page sets
+ * each run a `goal` (how far to simulate) and receives its trace records in chunks. `epoch` identifies the version of
+ * the scenario, so that the page can drop outdated chunks.
  */
 import type { ClusterDefinition } from '#sim/kernel/definition.ts'
 import { Run, type Checkpoint } from '#sim/kernel/run.ts'
@@ -57,10 +59,7 @@ const CHUNK_INTERVAL_MS = 160
 const FIRST_CHUNKS = 20
 const CHECKPOINT_RECORDS = 1000
 const CHECKPOINTS_KEPT = 24
-/**
- * Maximum total weight of a run's checkpoints, in machines: about 100 MB. Only clusters with thousands of agents
- * reach it.
- */
+/** Maximum number of state machines in all checkpoints of a run: about 100 MB, reached by thousands of agents. */
 const MAX_WEIGHT = 80_000
 /** First estimate of the time that a checkpoint takes for each object of the run, ms. */
 const COPY_MS = 0.01
@@ -239,7 +238,7 @@ export class RunManager {
       const isEdited = managed.chunks === 0 && run.records > 0
       const events = isEdited ? EVENTS_AFTER_EDIT : EVENTS_PER_CLOCK_READ
       const before = run.records
-      // The page can show an idle start before it has all its code, so the first chunk holds nothing else.
+      // End the first chunk before the first action: the page can draw that part before all its code has loaded.
       const idleMs = before === 0 ? idleUntilMs(run.scenario) - 1 : 0
       const untilMs = Math.max(goal.untilMs, run.now + 1000)
       run.advance({ events, untilMs: idleMs > 0 ? Math.min(idleMs, untilMs) : untilMs })
@@ -302,6 +301,7 @@ export class RunManager {
     managed.advancedMs = 0
     managed.nextCheckpoint = managed.run.records + CHECKPOINT_RECORDS
     if (managed.checkpoints.length > CHECKPOINTS_KEPT) {
+      // Keep the newest four, and every second one of the others.
       const newest = managed.checkpoints.length - 4
       managed.checkpoints = managed.checkpoints.filter((_, k) => k % 2 === 0 || k >= newest)
     }

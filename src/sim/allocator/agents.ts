@@ -1,4 +1,8 @@
-/** The master's calls to the allocator about agents. Source: hierarchical.cpp, addSlave, removeSlave, updateSlave. */
+/**
+ * The master's calls to the allocator about agents. An agent is a row in parallel arrays. `plain`: its unreserved,
+ * non-revocable scalars, `width` numbers per row; `rest`: its other resources. A "run" is an allocation cycle. Source:
+ * hierarchical.cpp, addSlave, removeSlave, updateSlave.
+ */
 import { assert } from '#base/assert.ts'
 import { growColumns } from '#base/collections.ts'
 import { sameJson } from '#base/json.ts'
@@ -61,10 +65,7 @@ function newRow(state: AllocatorState): number {
   return agents.rows - 1
 }
 
-/**
- * Adds (1) or subtracts (-1) an agent's scalars in the totals of the cluster and its reservations in those of the
- * roles.
- */
+/** Adds (1) or subtracts (-1) an agent's scalars in the cluster's totals, and its reservations in the roles'. */
 function countTotals(state: AllocatorState, agent: number, factor: 1 | -1): void {
   const { agents, totals, width } = state
   const rest = agents.totalRest[agent] as Resources
@@ -110,6 +111,7 @@ export function addAgent(state: AllocatorState, spec: AgentSpec): boolean {
   const { agents } = state
   assert(!agents.index.has(spec.agent), `the allocator does not know the agent ${spec.agent} yet`)
   splitResources(state, spec.resources)
+  // `splitResources` was called for its side effect: it adds a column for each new resource name.
   const row = newRow(state)
   agents.index.set(spec.agent, row)
   agents.id[row] = spec.agent

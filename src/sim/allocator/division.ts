@@ -52,7 +52,7 @@ export function divide(
   return tasks
 }
 
-/** Amount of a resource used while the level rises by 1. */
+/** Amount of a resource that is used up while the users' common weighted share (the "level") rises by 1. */
 function usage(name: string, users: readonly DivisionUser[], rates: readonly number[]): number {
   return users.reduce((sum, user, i) => sum + (user.demand.get(name) ?? 0) * (rates[i] as number), 0)
 }

@@ -23,9 +23,7 @@ export const LONGEST_REFUSE_MS = 31_536_000_000
 /** Default of Filters.refuse_seconds. Source: mesos.proto. */
 export const DEFAULT_REFUSE_MS = 5000
 
-/**
- * Duration of a filter, or 0 for none: at least one allocation interval, at most 365 days; a negative value means 5 s.
- */
+/** Duration of a filter: from one allocation interval to 365 days. 0 means no filter; a negative value means 5 s. */
 export function filterLifeMs(state: AllocatorState, refuseMs: number): number {
   if (refuseMs === 0) return 0
   const asked = refuseMs > 0 ? Math.min(refuseMs, LONGEST_REFUSE_MS) : DEFAULT_REFUSE_MS
@@ -42,6 +40,7 @@ function newShapeRow(state: AllocatorState): number {
   return shapes.rows - 1
 }
 
+/** Returns the shared row ("shape") of these refused resources, and increments its reference count. */
 function takeShape(state: AllocatorState, resources: Resources): number {
   const { shapes } = state
   if (shapes.newest === resources) return retainShape(state, shapes.newestShape)
@@ -134,6 +133,7 @@ function entryAt(state: AllocatorState, agent: number, slot: number): number {
   return ((state.agents.filterBlock[agent] as number) + slot) * ENTRY_STRIDE
 }
 
+/** Prepends a filter to the doubly linked list of its client, which is a framework in one role. */
 function linkToClient(state: AllocatorState, row: number, client: number): void {
   const { clients, filters } = state
   const next = clients.firstFilter[client] as number

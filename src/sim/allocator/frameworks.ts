@@ -1,6 +1,7 @@
 /**
- * The master's calls to the allocator about frameworks. Source: hierarchical.cpp, addFramework, removeFramework,
- * activateFramework, deactivateFramework, updateFramework, suppressOffers, reviveOffers, recoverResources.
+ * The master's calls to the allocator about frameworks. A client is a framework in one role; a "run" is an allocation
+ * cycle. Source: hierarchical.cpp, addFramework, removeFramework, activateFramework, deactivateFramework,
+ * updateFramework, suppressOffers, reviveOffers, recoverResources.
  */
 import { assert } from '#base/assert.ts'
 import type { OfferConstraints } from '#model/offerConstraints.ts'
@@ -135,9 +136,7 @@ export function removeFramework(state: AllocatorState, id: string): void {
   }
 }
 
-/**
- * Activates a reconnected framework: it gets offers for all roles that are not suppressed. Queues a run for all agents.
- */
+/** Resumes offers to a reconnected framework in its unsuppressed roles. Queues a run for all agents. */
 export function activateFramework(state: AllocatorState, id: string): boolean {
   const framework = frameworkRow(state, id)
   framework.active = true

@@ -1,7 +1,9 @@
 /**
  * Resources held by frameworks on agents. Resources are held from the moment at which they are offered until they are
- * released, and count in the shares of role and framework. Source: hierarchical.cpp, trackAllocatedResources,
- * untrackAllocatedResources, trackFrameworkUnderRole, tryUntrackFrameworkUnderRole.
+ * released, and count in the shares of role and framework. A client is a framework in one role. Each agent has a linked
+ * list of rows that say what its clients hold. `plain`: unreserved, non-revocable scalars, `width` numbers per row;
+ * `rest`: all other resources. Source: hierarchical.cpp, trackAllocatedResources, untrackAllocatedResources,
+ * trackFrameworkUnderRole, tryUntrackFrameworkUnderRole.
  */
 import { assert, must } from '#base/assert.ts'
 import { growColumns } from '#base/collections.ts'
@@ -211,10 +213,7 @@ function rowContains(holdings: HoldingTable, row: number, width: number, amounts
   return containsRest(holdings.rest[row] as Resources, amounts.rest)
 }
 
-/**
- * Removes resources from a row of an agent, and the row once it is empty. The caller updates the agent's free
- * resources.
- */
+/** Subtracts resources from a row, and drops the row once it is empty. The caller must call `refreshFree`. */
 export function takeFromRow(state: AllocatorState, agent: number, row: number, amounts: Amounts): void {
   const { holdings, width } = state
   assert(rowContains(holdings, row, width, amounts), 'what is given back was held')

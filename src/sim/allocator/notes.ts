@@ -31,10 +31,7 @@ export function noteRefusal(state: AllocatorState, notes: Notes, visit: Visit, c
   })
 }
 
-/**
- * Notes a refusal for the frameworks of a role that are not in its order: inactive ones, and those that suppressed the
- * role.
- */
+/** Notes a refusal for each framework that the role's sorter skips, because it is inactive or suppressed. */
 export function noteIdle(state: AllocatorState, notes: Notes, visit: Visit, role: RoleRow): void {
   const idle = role.sorter?.root.idle ?? []
   for (const leaf of idle) {
@@ -83,6 +80,7 @@ function sortedTurns(state: AllocatorState, notes: Notes): number[] {
   const count = clients.length
   const frameworkRank = frameworkRanks(state, clients)
   const agentRank = agentRanks(state, agents)
+  // Pack the three sort keys into one number, so that the fast numeric sort applies. `% count` recovers the turn.
   const keys = new Float64Array(count)
   for (let i = 0; i < count; i += 1) {
     const framework = frameworkRank[state.clients.framework[clients[i] as number] as number] as number

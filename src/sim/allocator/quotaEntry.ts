@@ -17,6 +17,7 @@ function plus(a: readonly number[], b: readonly number[], width: number): number
   return sums
 }
 
+/** Like all vectors here, the result has one element per scalar resource name, in thousandths. */
 function freeRevocable(state: AllocatorState): number[] {
   const sums: number[] = []
   for (const rest of state.agents.freeRest) {
@@ -28,10 +29,7 @@ function freeRevocable(state: AllocatorState): number[] {
   return sums
 }
 
-/**
- * Free resources that are neither reserved nor revocable: total minus held, minus unheld reservations, minus revocable
- * ones.
- */
+/** Free resources that can serve guarantees: the total minus held, unheld reserved, and free revocable ones. */
 function availableHeadroom(state: AllocatorState): number[] {
   const { width, totals, roleSorter, reserved, reservedHeld } = state
   const free = minus(totals.milli, roleSorter.root.alloc, width)

@@ -1,4 +1,8 @@
-/** One run of the allocator: two stages over the candidate agents. Source: hierarchical.cpp, __generateOffers. */
+/**
+ * One run of the allocator: two stages over the candidate agents. Stage 1 serves quota guarantees, stage 2 fair shares.
+ * A client is a framework in one role. Agents, roles and clients are row numbers, which the sorters call tags. A
+ * `Candidate` is the resources that a client would be offered. Source: hierarchical.cpp, __generateOffers.
+ */
 import { must } from '#base/assert.ts'
 import { type RngState, shuffle } from '#base/rng.ts'
 import type { Resources } from '#model/resources.ts'
@@ -103,10 +107,7 @@ function lookUpFilters(run: Run, agent: number): void {
   }
 }
 
-/**
- * Whether a filter of this shape hides the candidate. The last result is cached: most filters of an agent have the same
- * shape.
- */
+/** Whether a filter of this shape covers the candidate. Caches the last result: most filters share a shape. */
 function hides(state: AllocatorState, shape: number, candidate: Candidate): boolean {
   if (shape !== candidate.shape) {
     candidate.shape = shape
@@ -181,6 +182,7 @@ function serveRole(run: Run, role: RoleRow, shouldContinue: (() => boolean) | nu
       grant(run, leaf.tag, at)
       if (shouldContinue && !shouldContinue()) return
       beginVisit(state, visit, visit.agent, visit.role)
+      // If the grant moved this framework back, another one now has its index: visit the index again.
       if (order[at] !== leaf) {
         served = [...(served ?? []), leaf]
         at -= 1
@@ -201,9 +203,7 @@ function refusalCode(run: Run, client: number): number {
   return isFiltered(run, client, candidateFor(visit, abilities)) ? CODE.Filtered : 0
 }
 
-/**
- * Checks a client that has offer constraints or minimum offers, so that results cached for other clients do not apply.
- */
+/** Checks a client with its own offer constraints or minimum offers, to which cached verdicts do not apply. */
 function uncachedRefusalCode(run: Run, client: number, abilities: number): number {
   const { state, visit } = run
   const framework = clientFramework(state, client)

@@ -192,6 +192,7 @@ export function clientNamed(state: AllocatorState, framework: string, role: stri
 
 /** Row of an agent, or undefined if it is unknown. */
 export function rowOfAgent({ agents }: AllocatorState, agent: string): number | undefined {
+  // Agents are mostly looked up in the same order as last time, so try that successor before the hash map.
   const guess = agents.after[agents.newest]
   if (guess !== undefined && agents.id[guess] === agent) {
     agents.newest = guess

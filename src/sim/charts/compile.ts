@@ -1,4 +1,8 @@
-/** Builds the fast stepper of an XState machine: it looks up each transition in the tables of `tables.ts`. */
+/**
+ * Compiles an XState machine to a fast, pure step function that looks transitions up in tables (`tables.ts`). A leaf is
+ * a state without children (`over`: the machine has ended). A row lists a leaf's candidate transitions for one event
+ * type. A program is a transition's actions; `fixed` holds its effects if they are constant.
+ */
 import type { AnyStateMachine } from 'xstate'
 import { getOrAdd } from '#base/collections.ts'
 import { ActionArgs } from './actions.ts'
@@ -93,6 +97,7 @@ function isPlain(chosen: Candidate): boolean {
   return chosen.program.fixed !== null && (chosen.next.always.length === 0 || chosen.next.over)
 }
 
+/** Takes a plain transition. Reuses its last result (`newest`) where that is equal, to avoid allocating. */
 function plainStep(state: ChartState, leaf: Leaf, chosen: Candidate): ChartStep {
   const { newest, next } = chosen
   if (newest !== null && (next === leaf ? newest.state === state : newest.state.context === state.context))
@@ -143,6 +148,7 @@ function settle(machine: AnyStateMachine, from: Leaf, run: Run, event: ChartEven
       perform(chosen.program, run, current)
       leaf = chosen.next
     }
+    // An eventless transition that changed nothing is not retried before the next event, or it would loop forever.
     eventless = !tookEventless || leaf !== before || run.context !== context
   }
   return leaf

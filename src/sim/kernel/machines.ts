@@ -1,14 +1,11 @@
-/** Steps machines and performs the effects that they return. */
+/** Sends events to the components' state machines, and performs the effects and timers that the transitions return. */
 import { assert } from '#base/assert.ts'
 import type { ChartEffect, ChartStep, Stepper, ChartArm } from '../charts/stepper.ts'
 import type { Definition, Effect, SimEvent } from './definition.ts'
 import { enqueueTimer, kindOf, type Sim } from './sim.ts'
 import { API, type Instance, type Kind, type Timer } from './world.ts'
 
-/**
- * Steps a machine, records the change of its state and performs its effects. Returns false if the machine ignored the
- * event.
- */
+/** Applies an event, records a change of state and performs the effects. False if the machine ignored the event. */
 export function stepInstance(sim: Sim, instance: Instance, event: SimEvent): boolean {
   const { stepper } = kindOf(sim, instance)
   const before = instance.state.value

@@ -71,7 +71,7 @@ export function endOfStream(sim: Sim, from: string, to: string): number {
   return sim.world.now + nextInt(pairOf(sim, from, to).rng, 0, shortest)
 }
 
-function takeRule(sim: Sim, from: string, to: string, name: string): NextRule | null {
+function takeFaultRule(sim: Sim, from: string, to: string, name: string): NextRule | null {
   const { next } = sim.world.faults
   if (next.length === 0) return null
   const at = next.findIndex(
@@ -96,7 +96,10 @@ function isLaunch(body: unknown): boolean {
   return operations?.some(({ type }) => type.startsWith('LAUNCH')) ?? true
 }
 
-/** Step of the DC/OS figure: an offer is step 2 while the framework has nothing to launch, else step 5. */
+/**
+ * A message's number among the twelve steps of the DC/OS task launch figure, or 0 for none. An offer is step 2 while
+ * the framework has nothing to launch, else step 5.
+ */
 function stepNumber(sim: Sim, step: NonNullable<MessageEntry['step']>, to: string, body: unknown): number {
   if (step === LAUNCH_STEP) return isLaunch(body) ? step : 0
   if (step !== 'offer') return step
@@ -116,10 +119,7 @@ function entryOf(sim: Sim, name: string, from: Role, to: Role): MessageEntry | u
   return entry ?? undefined
 }
 
-/**
- * Route of a message. Tries the cached route of the sender's last message, then that of its last message with this
- * name.
- */
+/** Route (resolved receiver and trace ids) of a message. The sender caches its last route, and one per name. */
 function routeOf(sim: Sim, from: Instance, to: string, name: string): Route {
   const { mail } = from
   if (mail === null) return newRoute(sim, from, to, name)
@@ -180,7 +180,7 @@ function recordSent(sim: Sim, route: Route, n: number, at: number, due: number, 
 function sendOverNetwork(sim: Sim, from: Instance, route: Route, n: number, body: unknown): void {
   const { id } = from
   const { to, name } = route
-  const rule = takeRule(sim, id, to, name)
+  const rule = takeFaultRule(sim, id, to, name)
   const why = lossReason(sim, id, to, rule)
   route.pair ??= pairOf(sim, id, to)
   const drawn = arrival(sim, id, to, rule?.what === 'delay' ? rule.byMs : 0, route.pair)

@@ -1,4 +1,7 @@
-/** Writes the trace as columns. A chunk may end after any record; strings are numbered over the whole run. */
+/**
+ * Writes the simulation's trace as typed-array columns, which `take` hands out in chunks. A record is one event; its
+ * ordinal is its index in the run. A point is one sample of a time series. Strings are interned over the whole run.
+ */
 import { assert } from '#base/assert.ts'
 import { growColumns, grown } from '#base/collections.ts'
 import { encodeText } from '#base/platform.ts'
@@ -16,6 +19,7 @@ export interface RecordFields {
   readonly name?: string
   /** Ordinal of the causing record, or -1. */
   readonly cause: number
+  /** Depends on `type`: for example, the ordinal of a lost message's `sent` record. */
   readonly link?: number
   readonly due?: number | null
   readonly depth?: Depth
@@ -118,7 +122,7 @@ class PointColumns {
 }
 
 /** Copies of the used part of some columns, with their bodies. The columns are empty afterwards. */
-function taken<C extends Columns | PointColumns, K extends keyof C>(columns: C, keys: readonly K[]) {
+function drainColumns<C extends Columns | PointColumns, K extends keyof C>(columns: C, keys: readonly K[]) {
   const { count, bodyStart, arena } = columns
   const copies = keys.map((key) => [key, (columns[key] as Int32Array).slice(0, count)]) // -- all typed arrays slice alike
   columns.count = 0
@@ -156,9 +160,7 @@ export class Recorder {
     return this.forgotten + this.strings.length
   }
 
-  /**
-   * Creates the recorder of a resumed run, which continues after `next` records with the strings of the earlier run.
-   */
+  /** Creates the recorder of a resumed run: it continues after `next` records, with the earlier run's strings. */
   static resumed(next: number, strings: readonly string[]): Recorder {
     const recorder = new Recorder()
     recorder.next = next
@@ -198,10 +200,7 @@ export class Recorder {
     return n
   }
 
-  /**
-   * Adds a text that has no number yet and returns its number. The caller keeps the number: it cannot be looked up
-   * again.
-   */
+  /** Appends a new string without indexing it. The caller must keep the returned number: `number` cannot find it. */
   fresh(text: string): number {
     return this.forgotten + this.strings.push(text) - 1
   }
@@ -309,10 +308,10 @@ export class Recorder {
     assert(this.first + this.columns.count === this.next, 'a chunk holds the records since the last one')
     const chunk: TraceChunk = {
       first: this.first,
-      ...taken(this.columns, RECORD_COLUMNS),
+      ...drainColumns(this.columns, RECORD_COLUMNS),
       stringsFirst: this.stringsFirst,
       strings: this.strings.slice(this.stringsFirst - this.forgotten),
-      points: taken(this.points, POINT_COLUMNS),
+      points: drainColumns(this.points, POINT_COLUMNS),
     }
     this.first = this.next
     if (!this.keepsStrings) {

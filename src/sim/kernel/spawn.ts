@@ -20,7 +20,7 @@ import {
 
 const START = { type: 'start' } as const
 
-/** Starts a machine that is registered under its id. */
+/** Starts a machine under its id. If `owner` is that id, it is a component with a mailbox; else a child of one. */
 export function spawnMachine(sim: Sim, member: MemberPlan, process: string, owner: string): void {
   const { world } = sim
   const { kind, id, input, serviceMs = 0, state } = member

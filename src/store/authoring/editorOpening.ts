@@ -80,7 +80,7 @@ export function startLesson(app: App): Promise<void> {
   return openDraft(app, newDraft(app, { version: 1, kind: 'lesson', title: '', scenario, parts: [] }), null)
 }
 
-/** Opens the lesson that belongs to the open run: its storyboard, or else its newest draft, or else a new one. */
+/** Edits the open run's lesson: its storyboard (an older format), or else its newest draft, or else a new one. */
 export async function writeLesson(app: App): Promise<void> {
   if (app.panels.getState().editor === 'preview') return endLesson(app)
   await editorOf(app).saves

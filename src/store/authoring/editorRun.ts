@@ -1,4 +1,4 @@
-/** Shows a part of the draft on the page: its run, its view and its moment. */
+/** Shows one part (step) of the lesson being edited: opens its run, applies its view and seeks to its moment. */
 import { documentText } from '#content/locales/documentText.ts'
 import { lessonPlaces } from '#derive/lessons/lessonProgress.ts'
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
@@ -25,6 +25,7 @@ export async function openScenario(app: App, document: ScenarioDocument): Promis
   app.intents.openDocument(document, { name: titleOf(document, app.store.getState().lang), base })
 }
 
+/** Switches to the branch with `document`, adding one if needed. `run` tells the editor what that branch is for. */
 export function showRun(app: App, document: ScenarioDocument, run: EditorState['run']): void {
   const editor = editorOf(app)
   const { writer } = app.opener
@@ -43,7 +44,11 @@ export function stopOfPart(lesson: Lesson, trace: TraceStore, n: number): Cursor
   return isFixed ? searchMoment(trace, moment, START)() : (lessonPlaces(lesson, trace)[n]?.stop ?? null)
 }
 
-async function runOfPart({ makeWorker }: App, lesson: Lesson, n: number): Promise<ScenarioDocument | null> {
+async function scenarioWithEarlierSolutions(
+  { makeWorker }: App,
+  lesson: Lesson,
+  n: number,
+): Promise<ScenarioDocument | null> {
   const runs = new SideRuns(makeWorker)
   const played = await lessonRun(lesson, (document) => runs.run(document), n).finally(() => runs.stop())
   return played?.document ?? null
@@ -53,7 +58,9 @@ async function showPart(app: App, lesson: Lesson, n: number): Promise<void> {
   const { store, intents } = app
   const editor = editorOf(app)
   const isStale = (): boolean => editor.getState().part !== n || app.panels.getState().editor !== 'writing'
-  const withTasksDone = lesson.parts.slice(0, n).some(({ task }) => task) ? await runOfPart(app, lesson, n) : null
+  const withTasksDone = lesson.parts.slice(0, n).some(({ task }) => task)
+    ? await scenarioWithEarlierSolutions(app, lesson, n)
+    : null
   if (isStale()) return
   showRun(app, withTasksDone ?? lesson.scenario, withTasksDone ? 'afterTask' : 'scenario')
   intents.setPlaying(false)

@@ -33,7 +33,7 @@ function independentParts({ view: first, parts }: Lesson): readonly Part[] {
   let [view, moment]: [Part['view'], Part['moment']] = [first, { ordinal: -1 }]
   return parts.map((part) => {
     view = part.view ? { ...view, ...part.view } : view
-    // A pattern or a delay, repeated, would lead to a later record.
+    // Only an absolute moment is copied. A relative one (next matching record, delay) would move on a second time.
     const isFixed = moment !== undefined && ('ordinal' in moment || 'atMs' in moment)
     moment = part.moment ?? (isFixed ? moment : undefined)
     return changed(part, { view, moment })

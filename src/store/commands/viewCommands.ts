@@ -1,4 +1,4 @@
-/** Commands that change the view: depth, lanes, panels. */
+/** Commands for the view and the page. A lane is a component's column in the sequence diagram; a hop is an arrow. */
 import { LANGS } from '#content/locales/languages.ts'
 import type { Lane } from '#derive/diagram/types.ts'
 import { type Dialect, DIALECTS } from '#derive/view.ts'
@@ -17,7 +17,7 @@ import { togglePanel } from '../session/sidePanels.ts'
 const NEAR_ROWS = 300
 export const THEMES = ['system', 'light', 'dark'] as const
 
-/** Changes the dialect, and saves it for later visits. */
+/** Sets and saves how messages are named: as in the DC/OS figure, the driver API or the HTTP API. */
 export function chooseDialect({ intents }: App, dialect: Dialect): void {
   intents.setView({ dialect })
   intents.setSettings({ dialect })

@@ -1,4 +1,4 @@
-/** Attempts at the goal of the open lesson: starting again, the sample solution, and saving a solved challenge. */
+/** Retrying, solving and saving a challenge: a lesson whose `goal` the learner reaches by changing the cluster. */
 import { sameJson } from '#base/json.ts'
 import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
 import type { Lesson } from '#model/lesson/document.ts'

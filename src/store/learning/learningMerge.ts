@@ -27,8 +27,12 @@ function grownSince(base: Lessons, mine: Lessons): Lessons {
 /** Merges more progress: the higher value of each counts, and questions missed in either stay missed. */
 export function withProgress(learning: Learning, more: Learning): Learning {
   const [a, b] = [learning.predicted, more.predicted]
-  const most = (kind: string, side: 'right' | 'wrong'): number => Math.max(a[kind]?.[side] ?? 0, b[kind]?.[side] ?? 0)
-  const predicted = keysOf(a, b).map((kind) => [kind, { right: most(kind, 'right'), wrong: most(kind, 'wrong') }])
+  const higherCount = (kind: string, side: 'right' | 'wrong'): number =>
+    Math.max(a[kind]?.[side] ?? 0, b[kind]?.[side] ?? 0)
+  const predicted = keysOf(a, b).map((kind) => [
+    kind,
+    { right: higherCount(kind, 'right'), wrong: higherCount(kind, 'wrong') },
+  ])
   const missed = keysOf(learning.missed, more.missed).map((key) => [
     key,
     [...new Set([...(learning.missed[key] ?? []), ...(more.missed[key] ?? [])])],
@@ -43,10 +47,10 @@ export function withProgress(learning: Learning, more: Learning): Learning {
 
 /** Three-way merge: the stored progress with the changes that this tab made since `base`, their common ancestor. */
 export function mergedLearning(base: Learning, mine: Learning, stored: Learning): Learning {
-  const [own, other] = [mine.cleared ?? 0, stored.cleared ?? 0]
-  if (own > other) return mine
-  if (own === other) return withProgress(mine, stored)
+  const [ownClearCount, storedClearCount] = [mine.cleared ?? 0, stored.cleared ?? 0]
+  if (ownClearCount > storedClearCount) return mine
+  if (ownClearCount === storedClearCount) return withProgress(mine, stored)
   // Another tab cleared the progress: only steps that this tab reached since then are added.
   const lessons = grownSince(base.lessons, mine.lessons)
-  return withProgress({ ...mine, lessons, predicted: {}, missed: {}, cleared: other }, stored)
+  return withProgress({ ...mine, lessons, predicted: {}, missed: {}, cleared: storedClearCount }, stored)
 }

@@ -36,11 +36,15 @@ export function performAction({ intents }: App, action: LessonAction, name: Bran
 }
 
 /** Returns false if an action was refused. */
-function perform(app: App, { text: asked, answers = [] }: Question, { text, actions = [] }: Answer): boolean {
+function performAnswerActions(
+  app: App,
+  { text: asked, answers = [] }: Question,
+  { text, actions = [] }: Answer,
+): boolean {
   if (actions.length === 0) return true
   const { intents, store } = app
-  // All answers of a prediction run the same actions. A wrong guess must not name that run, so the question's first
-  // sentence does.
+  // If all answers run the same actions, the learner only predicts the result. Name the branch after the question's
+  // first sentence then, because the chosen answer may be wrong.
   const isPrediction = answers.length > 1 && answers.every((other) => sameJson(other.actions, actions))
   const name = isPrediction ? nameByText(app, asked, /(\.\s|。).*/s) : nameByText(app, text)
   intents.branchHere(name)
@@ -63,7 +67,7 @@ export async function chooseAnswer(app: App, index: number): Promise<void> {
   const { current: branch, cursor } = store.getState()
   const chosen = { index, from: { branch, cursor }, stop: null }
   panels.setState({ answer: chosen })
-  if (!perform(app, question, answer)) return
+  if (!performAnswerActions(app, question, answer)) return
   if (!answer.moment) return intents.setPlaying(true)
   let search: MomentSearch | undefined
   const find = (): Cursor | null => {

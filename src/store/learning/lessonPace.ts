@@ -1,6 +1,7 @@
 /**
- * Synchronizes playing with the lesson: the part follows the cursor, playing pauses at each part, and at a task until
- * it is done; then it continues to the next part.
+ * Keeps playback and the open lesson in step. A lesson is a list of parts; each stops at a moment of the run and may
+ * set an exercise (`task`). The shown part follows the cursor. Playback pauses at each part, and at an open exercise
+ * until it is done. `strayActions` are the user's actions that depart from the lesson.
  */
 import { allOf } from '#base/collections.ts'
 import type { Lesson } from '#model/lesson/document.ts'
@@ -23,6 +24,7 @@ export function syncPlayback(app: App, lesson: Lesson, onHeld: () => void): () =
     // Playing stops at records; a part may stop at a later time.
     if (part !== shown && stop?.ordinal === cursor.ordinal && cursor.at < stop.at) return intents.seek(stop)
     if (wasOpen && task !== 'open') return void playToNextPart(app)
+    // The rest gives plain Play a place to stop. A challenge (`goal`) and the last part play on freely.
     if (!playing || playUntil !== null || lesson.parts[part]?.goal || part === lesson.parts.length - 1) return
     if (next && next.ordinal > cursor.ordinal) return intents.playUntil(next.ordinal)
     if (strayActions.length > 0) return

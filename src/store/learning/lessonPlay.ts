@@ -1,4 +1,8 @@
-/** Steps through the open lesson: Next, Back, and its tasks. */
+/**
+ * Next and Back in the open lesson. A lesson is a list of parts. Each stops at a moment of the run (`stop`) and may set
+ * the user an exercise (`task`, not a Mesos task), which is `open` until it is done. Its `solution` is an action that
+ * does it. An `ordinal` is the index of a trace record.
+ */
 import { sameJson } from '#base/json.ts'
 import { EFFECT_MS, lessonPlaces, lessonProgress, type LessonProgress } from '#derive/lessons/lessonProgress.ts'
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
@@ -13,6 +17,7 @@ import { uncoverSubjects } from './uncover.ts'
 export function progressNow({ store, panels }: App, lesson: Lesson): LessonProgress {
   const session = store.getState()
   const { part: shown, answer, isSeekingPart } = panels.getState()
+  // During a jump to a part, or while a quiz answer is tried out, the shown part does not follow the cursor.
   const isPinned = isSeekingPart || Boolean(answer?.from)
   return lessonProgress(lesson, currentBranch(session).trace, { ordinal: session.cursor.ordinal, shown, isPinned })
 }
@@ -26,33 +31,33 @@ export function showPart({ panels, intents, store }: App, lesson: Lesson, part: 
   if (!sameJson(view, viewOfPart(lesson, before))) intents.setView({ figure: store.getState().view.figure, ...view })
 }
 
-function findPart(app: App, lesson: Lesson, part: number): Promise<SearchResult> {
+function simulateToPart(app: App, lesson: Lesson, part: number): Promise<SearchResult> {
   const stop = () => lessonPlaces(lesson, currentBranch(app.store.getState()).trace)[part]?.stop ?? null
   return simulateUntil(app, lesson.parts[part]?.moment, stop)
 }
 
 /** Performs the solution of a part's task at the cursor. */
-function doTask(app: App, lesson: Lesson, part: number): void {
+function performSolution(app: App, lesson: Lesson, part: number): void {
   const task = lesson.parts[part]?.task
   if (!task) return
   app.intents.setPlaying(false)
   performAction(app, task.solution, nameByText(app, task.text, /[.。]$/))
 }
 
-/** Performs the open tasks before a part by their solutions, and returns where that part stops. */
+/** Solves the open exercises before a part. Returns the part's stop, or a string that says why there is none. */
 async function reachPart(app: App, lesson: Lesson, part: number): Promise<SearchResult> {
   for (const [n, { task }] of lesson.parts.slice(0, part).entries()) {
     if (!task) continue
-    const stop = await findPart(app, lesson, n)
+    const stop = await simulateToPart(app, lesson, n)
     if (typeof stop === 'string') return stop
     if (lessonPlaces(lesson, currentBranch(app.store.getState()).trace)[n]?.done !== null) continue
-    // The run that was simulated ahead may contain the task's action, but not yet its effect.
+    // Do not add the solution twice: the scenario may already have the action, with its effect not yet simulated.
     const next = currentBranch(app.store.getState()).document.actions?.find(({ atMs }) => atMs > stop.at)
     if (next?.do === task.solution.do) continue
     jumpTo(app, stop)
-    doTask(app, lesson, n)
+    performSolution(app, lesson, n)
   }
-  return findPart(app, lesson, part)
+  return simulateToPart(app, lesson, part)
 }
 
 /** Jumps to a part of the open lesson. If the run lacks its moment, the cursor stays. */
@@ -74,7 +79,7 @@ export async function goToPart(app: App, part: number): Promise<void> {
 /** `moved`: done, or the user went elsewhere. `task`: an open task blocks. `missing`: the run lacks the next part. */
 export type NextResult = 'moved' | 'task' | 'missing'
 
-/** Waits until the part that is being sought is shown. Returns false if the user has left it in the meantime. */
+/** Waits for a running `goToPart` to finish. Resolves to false if the user has left that part in the meantime. */
 function waitForSeek({ panels }: App): Promise<boolean> {
   const { lesson, part } = panels.getState()
   return new Promise((resolve) => {
@@ -95,8 +100,8 @@ export async function playToNextPart(app: App): Promise<NextResult> {
   if (isSeekingPart) {
     // Drop the press if the seek ends at a task that the user had not seen when pressing Next.
     const { task: before } = progressNow(app, lesson)
-    const isWanted = (await waitForSeek(app)) && (before === 'open' || progressNow(app, lesson).task !== 'open')
-    return isWanted ? playToNextPart(app) : 'moved'
+    const shouldAdvance = (await waitForSeek(app)) && (before === 'open' || progressNow(app, lesson).task !== 'open')
+    return shouldAdvance ? playToNextPart(app) : 'moved'
   }
   if (playing && playUntil !== null) {
     app.playback.land(playUntil)
@@ -109,18 +114,18 @@ export async function playToNextPart(app: App): Promise<NextResult> {
   app.intents.setPlaying(false)
   undoAnswer(app)
   uncoverSubjects(app, lesson.parts[part + 1])
-  const stop = progressNow(app, lesson).next ?? (await findPart(app, lesson, part + 1))
+  const stop = progressNow(app, lesson).next ?? (await simulateToPart(app, lesson, part + 1))
   if (stop === 'left') return 'moved'
   if (stop === 'missing') return showStrayAction(app, lesson)
   const { trace } = currentBranch(app.store.getState())
-  const follows = lessonProgress(lesson, trace, { ordinal: stop.ordinal, shown: part }).part === part + 1
-  // A second call may have waited for the same search.
-  if (follows) (app.store.getState().playing ? jumpTo : playTo)(app, stop)
+  const reachesNextPart = lessonProgress(lesson, trace, { ordinal: stop.ordinal, shown: part }).part === part + 1
+  // If an earlier Next started playback while we waited for the simulation, jump instead.
+  if (reachesNextPart) (app.store.getState().playing ? jumpTo : playTo)(app, stop)
   else await goToPart(app, part + 1)
   return 'moved'
 }
 
-/** When the next part is unreachable, plays to the user's next off-script action, where the card explains why. */
+/** The next part is unreachable: plays to the user's next action that departs from the lesson, if there is one. */
 function showStrayAction(app: App, lesson: Lesson): NextResult {
   const session = app.store.getState()
   const { trace } = currentBranch(session)
@@ -158,10 +163,10 @@ export async function pressNext(app: App): Promise<NextResult> {
   const result = await playToNextPart(app)
   const { lesson } = app.panels.getState()
   if (!lesson || result !== 'task') return result
-  // An action that completes the task may be on its way, so the run must first be simulated past the cursor.
+  // The user may have just solved the exercise. Simulate past the cursor to find out before solving it again.
   const { cursor } = app.store.getState()
   if ((await simulateUntil(app, undefined, () => (isSettled(app) ? cursor : null))) !== cursor) return result
   const { part, task } = progressNow(app, lesson)
-  if (task === 'open' && isSettled(app)) doTask(app, lesson, part)
+  if (task === 'open' && isSettled(app)) performSolution(app, lesson, part)
   return result
 }

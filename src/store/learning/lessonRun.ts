@@ -1,4 +1,4 @@
-/** Simulates a lesson in the background: as soon as a part begins, its task is done by the solution. */
+/** Simulates a lesson off screen, solving each part's exercise (`task`) as soon as that part begins. */
 import { lessonPlaces, type PartPlace } from '#derive/lessons/lessonProgress.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
@@ -13,10 +13,7 @@ export interface LessonRun {
 
 export type RunScenario = (document: ScenarioDocument) => Promise<TraceStore | null>
 
-/**
- * Virtual ms after the last action that are simulated to find the next part, tried in order: a lost agent is replaced
- * after 90 s.
- */
+/** Virtual ms to simulate ahead in search of a part, tried in order. Replacing a lost agent takes 90 s. */
 const LOOKAHEADS_MS = [12_000, 45_000, 100_000, 200_000, 1_200_000]
 
 /** Returns a run that is long enough for a part to begin, or null if the part never begins. */

@@ -24,6 +24,7 @@ function hasMoved(session: Session, from: Cursor): boolean {
   return at !== from.at || (ordinal !== from.ordinal && ordinal !== currentBranch(session).trace.ordinalAt(at))
 }
 
+/** Has the worker simulate on until `find` returns a position. `moment` only limits how far to search. */
 export async function simulateUntil(
   { store, opener, panels }: App,
   moment: Moment | undefined,

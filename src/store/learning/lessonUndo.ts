@@ -30,16 +30,19 @@ export function takeBack(app: App, lesson: Lesson, name: BranchName): void {
   const session = app.store.getState()
   const { trace, document } = currentBranch(session)
   if (!isOfLesson(lesson, document)) {
-    const own = session.order.find((id) => isOfLesson(lesson, session.branches[id]?.document as ScenarioDocument))
-    if (own !== undefined) return app.intents.switchBranch(own)
+    const lessonBranch = session.order.find((id) =>
+      isOfLesson(lesson, session.branches[id]?.document as ScenarioDocument),
+    )
+    if (lessonBranch !== undefined) return app.intents.switchBranch(lessonBranch)
   }
   const { strayActions, places } = progressNow(app, lesson)
-  const [first] = strayActions
+  const [firstStray] = strayActions
+  // Find the last part before the first action that departs from the lesson, or else the last solved exercise.
   const place = places.findLast(
-    ({ stop, done }) => stop && (first === undefined ? done !== null : stop.ordinal < first),
+    ({ stop, done }) => stop && (firstStray === undefined ? done !== null : stop.ordinal < firstStray),
   )
   const to = place?.stop ?? START
-  const sinceMs = first === undefined ? (to.ordinal < 0 ? 0 : to.at + 1) : (trace.at[first] as number)
+  const sinceMs = firstStray === undefined ? (to.ordinal < 0 ? 0 : to.at + 1) : (trace.at[firstStray] as number)
   const actions = (document.actions ?? []).filter((one) => one.atMs < sinceMs || isScripted(lesson, one))
   jumpTo(app, to)
   const details = app.intents.edit({ ...lesson.scenario, actions }, name)

@@ -3,8 +3,8 @@ import type { App } from '../app.ts'
 import { openBeside } from '../session/lowerPanel.ts'
 
 /**
- * Closes what the learner has opened and would hide the next subjects: a selection dims the other rows, and its
- * inspector, a chart or the transcript takes the place of the cluster.
+ * Clears the view for what the lesson points at next (its "subjects"). A selection would dim the other diagram rows,
+ * and the inspector, a state chart or the transcript would cover the cluster panel.
  */
 export function uncoverSubjects({ intents, highlight }: App, next: Pointing | undefined): void {
   intents.select(null)

@@ -1,7 +1,7 @@
 /**
  * Keeps the current moment in the address bar. The fragment is rewritten after changes, at most once a second; a new
- * history entry is added when the scenario, the branch or the view changed. Back and Forward return to
- * these entries.
+ * history entry is added when the scenario, the branch or the view changed. Back and Forward return to these entries. A
+ * workspace is an open scenario with the user's variants of it (branches).
  */
 import { allOf } from '#base/collections.ts'
 import type { App } from '../app.ts'
@@ -141,10 +141,9 @@ export class AddressBar {
     if (hasLeftWorkspace && this.timer !== null && !this.isNavigating)
       this.previous ??= { session: before, lesson: this.lessonOf(before.workspace), push: this.push }
     const next = historyKeyOf(session)
-    // If only the id of the workspace changed, its branches are the same objects.
+    // Element 0 is the workspace id. A new id with the same branches is a save under another id, not a new scenario.
     this.awaitsNewScenario ||= next[0] !== this.historyKey[0] && session.branches !== before.branches
-    // Another scenario adds its history entry once its first records have arrived, regardless of other changes until
-    // then.
+    // A newly opened scenario gets its history entry only once its first records have arrived.
     if (session.opening && this.awaitsNewScenario) return
     const { awaitsNewScenario } = this
     this.awaitsNewScenario = false

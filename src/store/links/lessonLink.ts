@@ -40,6 +40,7 @@ export function isLessonText(text: string): boolean {
   try {
     return (JSON.parse(text) as { readonly kind?: unknown }).kind === 'lesson'
   } catch {
+    // An app may also contain `"kind": "lesson"`, in its labels or environment.
     return !/"labels"|"env"/.test(text.slice(0, text.indexOf('"lesson"')))
   }
 }

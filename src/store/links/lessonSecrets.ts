@@ -58,6 +58,7 @@ export function redactLesson(
 ): { readonly lesson: Lesson; readonly runs: readonly ScenarioDocument[] } {
   const documents = [...runs, ...lessonDocuments(lesson)]
   const redacted = redactTogether(documents)
+  // `mapDocuments` visits the documents in the order of `lessonDocuments`, so each visit takes the next redacted one.
   const queue = redacted.slice(runs.length)
   const replace: Replace = (document) => (redacted === documents ? document : (queue.shift() as ScenarioDocument))
   return { lesson: mapDocuments(lesson, replace), runs: redacted.slice(0, runs.length) }

@@ -1,4 +1,8 @@
-/** Opens links, built-in scenarios and documents, and reports the parts that could not be opened. */
+/**
+ * Opens links, built-in scenarios and documents, and reports the parts that could not be opened. A branch is one
+ * variant of a scenario document. A workspace is a scenario with all the user's branches, stored in the browser. `base`
+ * is the id of the built-in scenario that a document was derived from.
+ */
 import { LANGS } from '#content/locales/languages.ts'
 import { sameJson } from '#base/json.ts'
 import { type LinkCompared, type LinkPosition, type OpenedLink, UNTIMED } from '#model/link/types.ts'
@@ -76,10 +80,7 @@ function openLoadedBuiltIn({ writer }: Opener, id: string): boolean {
   return true
 }
 
-/**
- * Opens a document of the user's, given as JSON text or value. An invalid document changes nothing; its issues are
- * returned.
- */
+/** Opens a scenario given as JSON text or value. An invalid one changes nothing; its issues are returned. */
 export function openAnything({ writer }: Opener, input: unknown): readonly ParseIssue[] {
   const read = readScenario(input)
   if (!read.ok) return read.error
@@ -119,7 +120,7 @@ export async function openLink(opener: Opener, fragment: string, visit: Visit): 
     if (writer.session.order.length === 0) await openDefaultScenario(opener)
     return
   }
-  await goTo(opener, link, link.scenario, visit)
+  await applyLink(opener, link, link.scenario, visit)
 }
 
 function openDefaultScenario(opener: Opener): Promise<void> {
@@ -175,7 +176,12 @@ export async function openStored({ writer, persistence }: Opener, id: string): P
 
 type OpenedScenario = NonNullable<OpenedLink['scenario']>
 
-async function goTo(opener: Opener, link: OpenedLink, { document, base }: OpenedScenario, visit: Visit): Promise<void> {
+async function applyLink(
+  opener: Opener,
+  link: OpenedLink,
+  { document, base }: OpenedScenario,
+  visit: Visit,
+): Promise<void> {
   const { writer, intents } = opener
   const { view } = link
   const position = visit.place ?? link.position
@@ -234,9 +240,7 @@ async function restoreOrOpenDocument(opener: Opener, { document, base, at, visit
   openDocument(writer, document, { name: titleOf(document, writer.session.lang), base, at: at ?? startOf(base) })
 }
 
-/**
- * Moves the cursor to a link's record once the run has reached it; a notice reports if the run differs from the link's.
- */
+/** Seeks to a link's record once it is simulated. Shows a notice if that record has moved or no longer exists. */
 export async function settle({ writer, intents }: Opener, position: LinkPosition): Promise<void> {
   const { momentIn } = await loadCodec()
   const id = writer.session.current

@@ -54,6 +54,7 @@ export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStor
     await workspaceStore.save(session)
     busyUntilMs = Date.now() + (Date.now() - startMs) * BACKOFF_FACTOR
     const { workspace } = store.getState()
+    // After a conflict with another tab, the workspace was saved under a new id.
     const currentId = workspaceStore.nowOf(workspace)
     if (currentId !== workspace) store.setState({ workspace: currentId })
   }

@@ -1,7 +1,7 @@
 /**
- * Stores workspaces, each in its own entry. An entry is overwritten only if its edition is the one that this tab knows;
- * if another tab has changed it, this tab's version is stored as a separate workspace. If the browser denies storage,
- * workspaces last as long as the page.
+ * Stores workspaces (a scenario with the user's branches and markers), each in its own entry. An entry is overwritten
+ * only if its `edition`, a change counter, is the one that this tab knows; otherwise this tab's version is stored under
+ * a new id. If the browser denies storage, workspaces last as long as the page.
  */
 import { asList, isPlainObject, parseOrUndefined, sameJson } from '#base/json.ts'
 import { hashText } from '#base/rng.ts'
@@ -26,7 +26,7 @@ import {
 } from './workspace.ts'
 
 /** Id prefix of a workspace migrated from an earlier release. A hash follows, so a changed entry is imported again. */
-const RELEASED_ID = 'v1-'
+const LEGACY_ID_PREFIX = 'v1-'
 
 /** Storage key for workspaces of pages that closed before their last change was written. */
 const LEAVING_KEY = 'mesoscope.leaving'
@@ -70,7 +70,7 @@ export class WorkspaceStore {
   constructor(options: WorkspaceStoreOptions) {
     this.options = options
     this.tab = options.freshId()
-    this.imported = this.importReleased()
+    this.imported = this.migrateLegacyWorkspace()
   }
 
   /** Sets a function that writes pending changes; it is called before each read. */
@@ -212,8 +212,8 @@ export class WorkspaceStore {
       this.failedWrites.delete(id)
       const gone = { [`workspace/${id}`]: undefined, [`summary/${id}`]: undefined }
       // The earlier release's entry stays and must not be imported again.
-      const isReleased = id.startsWith(RELEASED_ID)
-      await this.options.entryStorage.change([], () => (isReleased ? { ...gone, [`forgotten/${id}`]: true } : gone))
+      const isLegacy = id.startsWith(LEGACY_ID_PREFIX)
+      await this.options.entryStorage.change([], () => (isLegacy ? { ...gone, [`forgotten/${id}`]: true } : gone))
     })
   }
 
@@ -283,11 +283,11 @@ export class WorkspaceStore {
   }
 
   /** Migrates an earlier release's workspace once. Its entry stays, in case the site is rolled back to that release. */
-  private async importReleased(): Promise<void> {
+  private async migrateLegacyWorkspace(): Promise<void> {
     const { storage, entryStorage, nowMs, tell } = this.options
     const text = tryStorage(() => storage.getItem(RELEASED_KEY)) ?? null
     if (text === null) return
-    const id = `${RELEASED_ID}${hashText(text).toString(36)}`
+    const id = `${LEGACY_ID_PREFIX}${hashText(text).toString(36)}`
     const value = parseOrUndefined(text)
     const read = parseWorkspace(value, id)
     const workspace = read && withReleasedBoards(read, storage)

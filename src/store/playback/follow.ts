@@ -31,13 +31,14 @@ export function causeOf(trace: TraceStore, ordinal: number, shown: Shown = all):
 /** The first shown message that a record caused; -1 if there is none or it is not simulated yet. */
 export function effectOf(trace: TraceStore, ordinal: number, shown: Shown = all): number {
   const head = headOf(trace, ordinal)
+  // A message's `fate` is the index of its `delivered` or `lost` record.
   const fate = trace.type[head] === RECORD.sent ? (trace.fate[head] as number) : -1
-  const roots = new Set([head, fate].filter((i) => i >= 0))
+  const consequences = new Set([head, fate].filter((i) => i >= 0))
   const end = Math.min(trace.count, head + MAX_LOOK)
   for (let i = head + 1; i < end; i += 1) {
-    if (!roots.has(trace.cause[i] as number)) continue
+    if (!consequences.has(trace.cause[i] as number)) continue
     if (trace.type[i] === RECORD.sent && shown(i)) return i
-    roots.add(i)
+    consequences.add(i)
   }
   return -1
 }

@@ -1,4 +1,4 @@
-/** Moves the cursor: playing, single steps, the twelve steps, and jumps. */
+/** Moves the cursor through the trace: by playing, by diagram row, by a launch's twelve numbered steps, by jumps. */
 import { plannedEndMs } from '#derive/timeline/runEnd.ts'
 import { diagramCode, withDiagram } from '../session/diagramCode.ts'
 import type { Intents } from '../session/intents.ts'
@@ -30,7 +30,7 @@ export class Playback {
     return () => this.withPlayer(() => stop?.())
   }
 
-  /** Moves by one row of what is followed, and stops playing. */
+  /** Moves to the next (1) or previous (-1) row of the diagram, and stops playing. */
   step(by: 1 | -1): void {
     this.withPlayer((player) => player.step(by))
   }

@@ -1,4 +1,8 @@
-/** Plays and steps through a run by the rows of the diagram, at any depth. */
+/**
+ * Plays and steps through a run by the rows of the sequence diagram. A row's "stop" is the trace record (by index,
+ * `ordinal`) on which the cursor lands. A "flight" is the animation of the row's arrow, after which the cursor moves.
+ * The worker simulates concurrently: it has reached `aheadMs`, and `halted` is set once the run has ended.
+ */
 import type { Stop } from '#derive/overview/chapter.ts'
 import type { App } from '../app.ts'
 import { isLive, live } from '../live/live.ts'
@@ -9,7 +13,7 @@ import { currentBranch, type Cursor, type Session } from '../session/session.ts'
 export const FLIGHT_MS = 700
 export const REST_MS = 350
 /** Speed factor by depth, relative to the Overview: a detailed row has less to read. */
-const PACES = { 1: 1.25, 2: 2, 3: 2 } as const
+const SPEED_BY_DEPTH = { 1: 1.25, 2: 2, 3: 2 } as const
 /** Records after the cursor in which the next row is searched. */
 const SEARCH_RECORDS = 20_000
 /** A run without a new row for so many virtual ms has become quiet; Play then skips `SKIP_MS` at a time. */
@@ -30,7 +34,7 @@ export function isFollowed(session: Session): boolean {
  * the cursor waits. A large cluster writes more records within one millisecond than are simulated ahead: the cursor
  * moves on through them.
  */
-function isBehind(session: Session): boolean {
+function isSimulationBehind(session: Session): boolean {
   const { aheadMs, halted, trace } = currentBranch(session)
   if (halted !== null || aheadMs > session.cursor.at) return false
   const next = session.cursor.ordinal + 1
@@ -38,7 +42,7 @@ function isBehind(session: Session): boolean {
 }
 
 function paceOf({ speed, view }: Session): number {
-  return view.figure === 'overview' ? speed : speed * PACES[view.depth]
+  return view.figure === 'overview' ? speed : speed * SPEED_BY_DEPTH[view.depth]
 }
 
 export class RowPlayer {
@@ -146,7 +150,12 @@ export class RowPlayer {
   private proceed(): void {
     const session = this.app.store.getState()
     const { playing, playUntil, cursor } = session
-    if (this.timer !== null || !(playing || this.isStepPending) || session.order.length === 0 || isBehind(session))
+    if (
+      this.timer !== null ||
+      !(playing || this.isStepPending) ||
+      session.order.length === 0 ||
+      isSimulationBehind(session)
+    )
       return
     const { trace, halted, aheadMs } = currentBranch(session)
     const isSimulated = (ordinal: number): boolean =>
@@ -160,7 +169,7 @@ export class RowPlayer {
     if (playing && playUntil !== null && isSimulated(playUntil) && (stop?.ordinal ?? Infinity) > playUntil)
       return this.app.playback.land(Math.max(playUntil, cursor.ordinal))
     if (isFollowed(session) && playing) return this.followLive(stop)
-    if (!stop) return this.passQuiet()
+    if (!stop) return this.handleNoNextRow()
     this.isStepPending = false
     // The Overview never speeds up: it has few rows, and all of them matter.
     const backlog =
@@ -193,7 +202,7 @@ export class RowPlayer {
   }
 
   /** No row follows in the simulated part: simulates further, moves on, or pauses because nothing changes any more. */
-  private passQuiet(): void {
+  private handleNoNextRow(): void {
     const { store, intents, playback, opener } = this.app
     const { cursor, playing } = store.getState()
     const { trace, halted, scenario } = currentBranch(store.getState())
@@ -211,6 +220,7 @@ export class RowPlayer {
       if (playing) this.after(REST_MS, () => this.proceed())
       return
     }
+    // Pause with the reason `quiet`. If playback had already paused itself at this cursor, skip ahead first.
     const isPausedHere = playback.pace.getState().pause?.cursor === cursor
     if (halted !== null) this.seek(last, cursor.at)
     else if (isPausedHere) this.seek(trace.ordinalAt(cursor.at + SKIP_MS), cursor.at + SKIP_MS)

@@ -58,6 +58,7 @@ export class Search {
     }
     if (this.read < trace.count) return false
     if (this.matches.length > 0 || this.depth === 3) return true
+    // Nothing matches at the shown level of detail: search again at depth 3, which has all messages.
     this.depth = 3
     this.read = 0
     return this.work(limit)

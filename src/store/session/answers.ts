@@ -1,4 +1,4 @@
-/** Writes the worker's answers into the session. */
+/** Applies the simulation worker's messages to the session. `run` is a branch id; `aheadMs` is how far it has run. */
 import type { Halt } from '#model/protocol.ts'
 import { jsonLine } from '#model/trace/decode.ts'
 import type { TraceStore } from '#model/trace/store.ts'

@@ -1,6 +1,4 @@
-/**
- * State with which a user comes from the story into the lab: the run, the moment, and a dialog or command to open.
- */
+/** Hands over from the story (the introductory page) to the lab (the full UI): opens a run, a moment, a dialog. */
 import type { Lesson } from '#model/lesson/document.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { App } from '../app.ts'

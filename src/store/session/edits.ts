@@ -1,6 +1,8 @@
 /**
  * Edits of the scenario document. The current branch is edited in place if the user has not seen records after the
- * cursor; else the edit creates a branch named after the action, and the original stays unchanged.
+ * cursor; else the edit creates a branch named after the action, and the original stays unchanged. A branch is one
+ * variant of the scenario with its own trace; `seen` is the index of the last record viewed in it. Each document sent
+ * to the worker gets a new `epoch` (0: not sent yet).
  */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { samePrefix, withAction } from '#model/scenario/edit.ts'
@@ -39,10 +41,7 @@ export function freshBranch(id: string, name: BranchName, parsed: Parsed, trace:
   }
 }
 
-/**
- * Document with the action one millisecond after the cursor; the run is extended if it would end too soon after the
- * action.
- */
+/** Adds the action 1 ms after the time `at`, and extends a run that would end too soon after the action. */
 export function actedDocument(document: ScenarioDocument, action: Omit<Action, 'atMs'>, at: number): ScenarioDocument {
   const atMs = Math.floor(at) + 1
   const acted = withAction(document, { ...action, atMs } as Action)

@@ -45,9 +45,9 @@ export function openBranch(
   const { session } = writer
   const parent = currentBranch(session)
   const id = freeId(writer)
-  const same = samePrefix(parent.document, document)
-  const isPlayed = 'atMs' in moment && same <= moment.atMs
-  const cursor = isPlayed ? playbackStart(parent, session.cursor, same, moment.atMs) : cursorOf(moment)
+  const divergesAtMs = samePrefix(parent.document, document)
+  const playsToEffect = 'atMs' in moment && divergesAtMs <= moment.atMs
+  const cursor = playsToEffect ? playbackStart(parent, session.cursor, divergesAtMs, moment.atMs) : cursorOf(moment)
   const branch: Branch = {
     ...freshBranch(
       id,
@@ -57,7 +57,7 @@ export function openBranch(
       writer.nextEpoch(),
     ),
     parent: parent.id,
-    forkedAtMs: Math.min(Math.floor(cursor.at), same),
+    forkedAtMs: Math.min(Math.floor(cursor.at), divergesAtMs),
     cursor,
   }
   writer.set({
@@ -72,6 +72,6 @@ export function openBranch(
   writer.send(branch, parent.id)
   writer.notify({ key: 'notice.branched', params: { name: nameParts(name).name }, tone: 'info' })
   if ('position' in moment) void settle(opener, moment.position)
-  if (isPlayed) playToOutcome(app, { worksAtMs: moment.atMs })
+  if (playsToEffect) playToOutcome(app, { worksAtMs: moment.atMs })
   return []
 }

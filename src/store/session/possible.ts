@@ -56,9 +56,10 @@ export function clusterStatusAt(moment: TraceMoment): ClusterStatus {
     if (kind === 'scheduler' && states.includes('removed')) sets.down.add(id)
     if (isMarkedGone) sets.gone.add(id)
     // A drain or deactivation stays in force while the agent is disconnected or unreachable.
-    const ordered = steps.findLast((step) => !step.states.some(isAway))?.states ?? []
-    if (ordered.includes('draining')) sets.draining.add(id)
-    if (ordered.includes('draining') || ordered.includes('deactivated')) sets.deactivated.add(id)
+    const lastConnectedStates = steps.findLast((step) => !step.states.some(isAway))?.states ?? []
+    if (lastConnectedStates.includes('draining')) sets.draining.add(id)
+    if (lastConnectedStates.includes('draining') || lastConnectedStates.includes('deactivated'))
+      sets.deactivated.add(id)
   }
   const agents = [...scenario.agents.map(({ id }) => id), ...addedAgents(scenario, at)]
   return { scenario, agents, ...sets, cut: new Set(links.waysCutAt(ordinal).map(wayKey)) }

@@ -1,4 +1,4 @@
-/** Writes that all intents share: changes of the session and requests to the worker. */
+/** Low-level writes to the page's session store, and the requests that tell the worker how far to simulate. */
 import { sameJson } from '#base/json.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import type { Branch, Cursor, Notice, Session, SessionStore } from './session.ts'
@@ -108,9 +108,7 @@ export class SessionWriter {
     else this.sendGoal(cursor.at + AHEAD_MS, Math.max(0, ordinal) + AHEAD_RECORDS)
   }
 
-  /**
-   * Called when the worker has advanced: sends the usual look-ahead target once the run has reached the cursor's time.
-   */
+  /** Called on the worker's progress: restores the usual look-ahead once the run has reached the cursor's time. */
   goneOn(): void {
     if (this.lastSent?.isShort) this.lookAhead()
   }

@@ -1,4 +1,8 @@
-/** Queries on the current diagram for the player, commands and menus. Loaded lazily through `diagramCode.ts`. */
+/**
+ * Queries on the sequence diagram for the player, commands and menus; loaded lazily through `diagramCode.ts`. The
+ * diagram groups its rows into chapters, one per cause and its outcome. It shows either a summary (the Overview) or
+ * messages at depth 1 to 3. An `ordinal` is the index of a trace record.
+ */
 import { sameJson } from '#base/json.ts'
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
@@ -8,20 +12,20 @@ import type { ViewOptions } from '#derive/view.ts'
 import type { Intents } from './intents.ts'
 import { currentBranch, type Session, shownMoment } from './session.ts'
 
-/** No caller shows the texts, and English is always loaded. */
+/** Building a diagram needs a dictionary. No caller shows the labels, so English, which is always loaded, will do. */
 const WORDS = makeWords('en', en)
 
-/** The rows of the chapter that has the selection, or else the cursor. Null before the first record. */
-export function shownBody(session: Session, change: Partial<ViewOptions> = {}): DiagramBody | null {
+/** Rows and lanes of the chapter with the selected record, or else with the cursor. Null before the first record. */
+export function shownBody(session: Session, viewOverrides: Partial<ViewOptions> = {}): DiagramBody | null {
   const { trace, scenario, ordinal } = shownMoment(session)
   const { view, selection } = session
   const revealed = selection?.kind === 'record' && selection.ordinal <= ordinal ? [selection.ordinal] : []
-  const diagram = diagramOf(trace, scenario, { ...view, revealed, ...change }, WORDS)
+  const diagram = diagramOf(trace, scenario, { ...view, revealed, ...viewOverrides }, WORDS)
   const chapter = revealed[0] === undefined ? diagram.openAt(ordinal) : diagram.chapterOf(revealed[0], ordinal)
   return chapter === null ? null : diagram.bodyAt(chapter, ordinal)
 }
 
-/** Tests whether a `sent` or `action` record has a row. The Overview counts as Messages here. */
+/** Tests whether a `sent` or `action` record has a row. In the Overview, answers as if depth 1 were open. */
 export function shownIn(session: Session): (ordinal: number) => boolean {
   const { trace, scenario } = currentBranch(session)
   const view = session.view.figure === 'overview' ? { ...session.view, depth: 1 as const } : session.view
@@ -29,13 +33,13 @@ export function shownIn(session: Session): (ordinal: number) => boolean {
     trace.typeOf(ordinal) !== 'sent' || (rowListAt(trace, scenario, view, ordinal)?.shows(ordinal) ?? true)
 }
 
-/** Where Next and Back go. */
+/** The records on which the Next and Back buttons land. */
 export function stopsIn(session: Session): DiagramStops {
   const { trace, scenario } = currentBranch(session)
   return stopsOf(trace, scenario, session.view)
 }
 
-/** The next or previous of the twelve launch steps. In the Overview: the adjacent row, without `step`. */
+/** The next (1) or previous (-1) of a task launch's twelve numbered steps. In the Overview: the adjacent row. */
 export function launchStep(session: Session, by: 1 | -1): { readonly ordinal: number; readonly step?: number } | null {
   const { trace, scenario } = currentBranch(session)
   const { view, cursor } = session
@@ -44,13 +48,14 @@ export function launchStep(session: Session, by: 1 | -1): { readonly ordinal: nu
 }
 
 /**
- * Unless the user has chosen what to follow, follows the instance that the cursor is at. Call it after a jump or a
- * change of the depth; steps keep their instance, also on rows that it shares.
+ * Makes the diagram follow the app instance at the cursor, unless the user has chosen what to follow. Call it after a
+ * jump or a change of depth, but not after Next or Back: a row shared by several instances must not switch instance.
  */
 export function followCursor(session: Session, intents: Intents): void {
   const { view, cursor, order } = session
-  const isChosen = view.follow && (view.follow.kind !== 'instance' || view.follow.chapter === undefined)
-  if (isChosen || order.length === 0) return
+  // Only an automatically followed instance has a `chapter`.
+  const isChosenByUser = view.follow && (view.follow.kind !== 'instance' || view.follow.chapter === undefined)
+  if (isChosenByUser || order.length === 0) return
   const { trace, scenario } = currentBranch(session)
   const follow = followAt(trace, scenario, view, cursor.ordinal)
   if (!sameJson(follow, view.follow ?? null)) intents.setView({ follow })

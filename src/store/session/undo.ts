@@ -1,6 +1,7 @@
 /**
  * Undo and redo. Each branch has the history of its own document. Before the first entry of that history comes the
- * action that made the branch: undoing it closes the branch. Closed branches are kept, so that they can come back.
+ * action that made the branch: undoing it closes the branch. Closed branches are kept, so that they can come back. A
+ * `BranchStep` is the closing or reopening of a branch that waits for undo or redo.
  */
 import { TraceStore } from '#model/trace/store.ts'
 import { freeId, removeBranch, switchBranch, undoOrRedo } from './edits.ts'
@@ -52,6 +53,7 @@ function dueStep(session: Session, to: Direction): BranchStep | undefined {
   const { id, undo, redo } = currentBranch(session)
   const step = session.branchSteps?.findLast((one) => one.to === to)
   if (!step) return undefined
+  // The length of this branch's undo stack when the step was recorded places the step among the branch's edits.
   const edits = step.edits[id]
   if (to === 'undo') return edits !== undefined && undo.length <= edits ? step : undefined
   if (step.does === 'close') return step.branch.id === id && undo.length === edits ? step : undefined

@@ -1,4 +1,4 @@
-/** Moves to a later moment of the run as it goes on if nobody acts. Loaded on demand by the panel that offers it. */
+/** Fast-forwards to a later time, to show what happens if nobody intervenes. Loaded on demand. */
 import type { App } from '../app.ts'
 import { isLive } from '../live/live.ts'
 import type { BranchName } from './branchName.ts'
@@ -19,17 +19,17 @@ export function waitUntil(
 ): void {
   const { document, aheadMs: knownMs } = currentBranch(store.getState())
   const { actions = [], untilMs } = document
-  const isInTheWay = actions.some(({ atMs = 0 }) => atMs > fromMs && atMs <= toMs)
+  const hasActionsBetween = actions.some(({ atMs = 0 }) => atMs > fromMs && atMs <= toMs)
   // A run without an end stops when it is quiet, and a periodic timer does not keep it going.
   const isTooShort = (untilMs ?? knownMs) <= toMs
   intents.setPlaying(false)
-  if (isInTheWay || isLive(store.getState())) intents.branchHere(name)
-  if (isInTheWay || isTooShort) {
-    const lastMs = isInTheWay ? 0 : (actions.map(({ atMs = 0 }) => atMs).sort((a, b) => b - a)[0] ?? 0)
+  if (hasActionsBetween || isLive(store.getState())) intents.branchHere(name)
+  if (hasActionsBetween || isTooShort) {
+    const lastActionMs = hasActionsBetween ? 0 : (actions.map(({ atMs = 0 }) => atMs).sort((a, b) => b - a)[0] ?? 0)
     const changed = {
       ...document,
-      ...(isInTheWay && { actions: actions.filter(({ atMs = 0 }) => atMs <= fromMs) }),
-      untilMs: Math.max(untilMs ?? lastMs + AFTER_MS, toMs + AFTER_MS),
+      ...(hasActionsBetween && { actions: actions.filter(({ atMs = 0 }) => atMs <= fromMs) }),
+      untilMs: Math.max(untilMs ?? lastActionMs + AFTER_MS, toMs + AFTER_MS),
     }
     intents.edit(changed, name, store.getState().current)
   }

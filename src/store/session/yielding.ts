@@ -36,6 +36,7 @@ export function yielding(store: SessionStore): SessionStore {
     const { halted, aheadMs = 0, revision } = session.branches[session.current] ?? {}
     const isAnswer = session.current === before.current && revision !== before.branches[before.current]?.revision
     const hasRecords = isAnswer && (halted !== null || aheadMs > session.cursor.at)
+    // The timer is set at most twice: at the edit, and again when the first new records arrive.
     if (wait && (wait.hasRecords || !hasRecords)) return
     clearTimeout(wait?.timer)
     wait = { timer: setTimeout(notify, hasRecords ? AFTER_RECORDS_MS : MAX_WAIT_MS), hasRecords }

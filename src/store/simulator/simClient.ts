@@ -1,6 +1,7 @@
 /**
  * Client of the simulation worker: sends requests, drops answers to outdated ones, detects a dead worker and restarts
- * it with the same documents. No call blocks the page.
+ * it with the same documents. No call blocks the page. A run's `epoch` rises with each edit of its document; its `goal`
+ * says how far to simulate.
  */
 import type { Question, QuestionKind, Reply } from '#model/questions.ts'
 import type { FromWorker, Halt, ToWorker } from '#model/protocol.ts'
