@@ -1,4 +1,4 @@
-/** Menu entries for actions, disabled with a reason if the action has no effect now. */
+/** Builds the menus of faults and operator actions. An entry with no effect at the cursor is disabled with a reason. */
 import type { Words } from '#content/locales/words.ts'
 import { ACTIONS } from '#model/actions/actions.ts'
 import { type MenuSection, MENU_SECTIONS } from '#model/actions/descriptions.ts'
@@ -26,19 +26,19 @@ const MAX_AGENTS = 12
 
 type MenuItemFactory = (draft: ActionDraft) => MenuAction
 
-/** The cluster at the cursor; `of` makes the entry of an action. */
-function menuMaker(app: App, words: Words): ClusterStatus & { readonly of: MenuItemFactory } {
+/** The cluster's status at the playback cursor, and `itemFor`, which builds the menu entry of an action. */
+function menuMaker(app: App, words: Words): ClusterStatus & { readonly itemFor: MenuItemFactory } {
   const session = app.store.getState()
   const status = clusterStatusAt({ ...currentBranch(session), ...session.cursor })
-  const of: MenuItemFactory = (draft) => {
+  const itemFor: MenuItemFactory = (draft) => {
     const refusal = refusalOf(draft, status)
     return { ...actionEntry(app, words, draft), refused: refusal && words.t(`refusal.${refusal}`) }
   }
-  return { ...status, of }
+  return { ...status, itemFor }
 }
 
 export function crashGroups(app: App, words: Words): readonly MenuGroup[] {
-  const { scenario, agents, of } = menuMaker(app, words)
+  const { scenario, agents, itemFor } = menuMaker(app, words)
   const session = app.store.getState()
   const executors = executorsAt(currentBranch(session).trace, session.cursor.ordinal)
   return [
@@ -46,101 +46,106 @@ export function crashGroups(app: App, words: Words): readonly MenuGroup[] {
       label: words.t('lane.scheduler'),
       items: scenario.frameworks
         .filter(({ kind }) => fitsKind('crashScheduler', kind))
-        .map(({ id }) => of({ do: 'crashScheduler', framework: id })),
+        .map(({ id }) => itemFor({ do: 'crashScheduler', framework: id })),
     },
-    { label: words.t('lane.master'), items: [of({ do: 'crashMaster' })] },
+    { label: words.t('lane.master'), items: [itemFor({ do: 'crashMaster' })] },
     {
       label: words.t('lane.agent'),
-      items: agents.slice(0, MAX_AGENTS).map((agent) => of({ do: 'crashAgent', agent })),
+      items: agents.slice(0, MAX_AGENTS).map((agent) => itemFor({ do: 'crashAgent', agent })),
     },
-    { label: words.t('lane.executor'), items: executors.map((executor) => of({ do: 'crashExecutor', executor })) },
+    { label: words.t('lane.executor'), items: executors.map((executor) => itemFor({ do: 'crashExecutor', executor })) },
   ]
 }
 
 export function cutGroups(app: App, words: Words): readonly MenuGroup[] {
-  const { scenario, agents, of } = menuMaker(app, words)
+  const { scenario, agents, itemFor } = menuMaker(app, words)
   const pairs = [
     ...scenario.frameworks.map(({ id }) => [id, 'master'] as const),
     ...agents.slice(0, MAX_AGENTS).map((agent) => ['master', agent] as const),
   ]
-  return [{ label: words.t('act.cutHint'), items: pairs.map((between) => of({ do: 'cutLink', between })) }]
+  return [{ label: words.t('act.cutHint'), items: pairs.map((between) => itemFor({ do: 'cutLink', between })) }]
 }
 
 /** One group for each direction of a link that carries messages. */
 export function loseGroups(app: App, words: Words): readonly MenuGroup[] {
-  const { scenario, agents, of } = menuMaker(app, words)
+  const { scenario, agents, itemFor } = menuMaker(app, words)
   const ways = [
     ...scenario.frameworks.map(({ id }) => ({ from: `driver:${id}`, to: 'master' })),
     ...agents.slice(0, 4).map((agent) => ({ from: 'master', to: agent })),
   ].flatMap((way) => [way, { from: way.to, to: way.from }])
   return [
-    { label: words.t('act.loseHint'), items: ways.map((way) => of({ do: 'loseNext', ...way })) },
-    { label: words.t('act.duplicateHint'), items: ways.slice(0, 4).map((way) => of({ do: 'duplicateNext', ...way })) },
+    { label: words.t('act.loseHint'), items: ways.map((way) => itemFor({ do: 'loseNext', ...way })) },
+    {
+      label: words.t('act.duplicateHint'),
+      items: ways.slice(0, 4).map((way) => itemFor({ do: 'duplicateNext', ...way })),
+    },
   ]
 }
 
-function agentGroup(agent: string, of: MenuItemFactory): MenuGroup {
-  return { label: agent, items: sectionOf('agentService', { agent }, of) }
+function agentGroup(agent: string, itemFor: MenuItemFactory): MenuGroup {
+  return { label: agent, items: sectionOf('agentService', { agent }, itemFor) }
 }
 
 export function drainGroups(app: App, words: Words): readonly MenuGroup[] {
-  const { agents, of } = menuMaker(app, words)
-  return agents.slice(0, MAX_AGENTS).map((agent) => agentGroup(agent, of))
+  const { agents, itemFor } = menuMaker(app, words)
+  return agents.slice(0, MAX_AGENTS).map((agent) => agentGroup(agent, itemFor))
 }
 
 /** Menu entries of the actions in a section. Each action gets those of `values` that match its keys. */
-function sectionOf(section: MenuSection, values: object, of: MenuItemFactory, kind?: FrameworkKind): MenuAction[] {
+function sectionOf(section: MenuSection, values: object, itemFor: MenuItemFactory, kind?: FrameworkKind): MenuAction[] {
   return MENU_SECTIONS[section]
     .filter((name) => fitsKind(name, kind))
     .map((name) => {
       const keys = Object.entries(values).filter(([key]) => Object.hasOwn(ACTIONS[name].keys, key))
-      return of({ do: name, ...Object.fromEntries(keys) } as ActionDraft)
+      return itemFor({ do: name, ...Object.fromEntries(keys) } as ActionDraft)
     })
 }
 
 /** Entries of a link. An action that affects a single direction has one entry for each direction. */
-function linkSection(a: string, b: string, of: MenuItemFactory): readonly MenuAction[] {
-  const there = sectionOf('link', { between: [a, b], from: a, to: b }, of)
-  const back = sectionOf('link', { between: [a, b], from: b, to: a }, of)
+function linkSection(a: string, b: string, itemFor: MenuItemFactory): readonly MenuAction[] {
+  const there = sectionOf('link', { between: [a, b], from: a, to: b }, itemFor)
+  const back = sectionOf('link', { between: [a, b], from: b, to: a }, itemFor)
   return there.flatMap((item, i) => {
     const other = back[i]
     return other === undefined || other.label === item.label ? [item] : [item, other]
   })
 }
 
-function schedulerGroups(framework: string, kind: FrameworkKind, of: MenuItemFactory): readonly MenuGroup[] {
-  const own = sectionOf('scheduler', { framework }, of, kind)
-  const takeover = fitsKind('restartScheduler', kind) ? [of({ do: 'restartScheduler', framework, takeover: true })] : []
+function schedulerGroups(framework: string, kind: FrameworkKind, itemFor: MenuItemFactory): readonly MenuGroup[] {
+  const schedulerItems = sectionOf('scheduler', { framework }, itemFor, kind)
+  const takeover = fitsKind('restartScheduler', kind)
+    ? [itemFor({ do: 'restartScheduler', framework, takeover: true })]
+    : []
   return [
-    { items: [...own.slice(0, 2), ...takeover, ...own.slice(2)] },
-    { items: [...sectionOf('offers', { framework }, of, kind), ...linkSection(framework, 'master', of)] },
+    { items: [...schedulerItems.slice(0, 2), ...takeover, ...schedulerItems.slice(2)] },
+    { items: [...sectionOf('offers', { framework }, itemFor, kind), ...linkSection(framework, 'master', itemFor)] },
   ]
 }
 
 /** Crashes or restarts the process-daemon of each agent. */
-function daemonActions({ store }: App, of: MenuItemFactory): readonly MenuAction[] {
+function daemonActions({ store }: App, itemFor: MenuItemFactory): readonly MenuAction[] {
   const cluster = clusterAt({ ...currentBranch(store.getState()), ...store.getState().cursor })
   return (['restartDaemon', 'crashDaemon'] as const)
-    .flatMap((name) => subjectsOf(name, cluster).map(({ agent }) => of({ do: name, agent: String(agent) })))
+    .flatMap((name) => subjectsOf(name, cluster).map(({ agent }) => itemFor({ do: name, agent: String(agent) })))
     .slice(0, MAX_AGENTS)
 }
 
-/** Menu of a lane: actions on its component. */
+/** Context menu of a lane (a component's column in the diagram). An id such as `marathon~2` is a later registration. */
 export function laneGroups(app: App, words: Words, id: string): readonly MenuGroup[] {
-  const { scenario, agents, of } = menuMaker(app, words)
+  const { scenario, agents, itemFor } = menuMaker(app, words)
   const component = id.replace(/^(driver|updates):/, '')
   const role = roleOf(component, (name) => agents.includes(name))
   const kind = role === 'scheduler' ? kindOf(scenario, component) : undefined
-  if (kind) return schedulerGroups(component.split('~')[0] as string, kind, of)
+  if (kind) return schedulerGroups(component.split('~')[0] as string, kind, itemFor)
   if (id === 'client' || id === 'registry') return []
-  if (id === 'daemon') return [{ items: daemonActions(app, of) }]
+  if (id === 'daemon') return [{ items: daemonActions(app, itemFor) }]
   if (role === 'master' || role === 'allocator')
-    return [{ items: sectionOf('master', {}, of) }, ...cutGroups(app, words)]
+    return [{ items: sectionOf('master', {}, itemFor) }, ...cutGroups(app, words)]
   if (role === 'agent') {
     return [
-      { items: sectionOf('agentProcess', { agent: component }, of) },
-      { items: linkSection('master', component, of) },
-      agentGroup(component, of),
+      { items: sectionOf('agentProcess', { agent: component }, itemFor) },
+      { items: linkSection('master', component, itemFor) },
+      agentGroup(component, itemFor),
     ]
   }
   return crashGroups(app, words).slice(-1)
@@ -153,15 +158,15 @@ export function messageGroups(app: App, words: Words, ordinal: number): readonly
   const [from, to, name] = [trace.from, trace.to, trace.name].map((column) => trace.text(column[sent] as number))
   if (!from || !to || !name) return []
   const next = { from, to, name, byMs: 5000 }
-  const { of } = menuMaker(app, words)
+  const { itemFor } = menuMaker(app, words)
   const delivery = deliveryOf(trace, sent)
-  const moved: MenuAction = {
+  const deliveryItem: MenuAction = {
     label: words.t('act.deliver'),
     refused: delivery?.refusal ? words.t(`refusal.${delivery.refusal}`) : null,
     run: () => openDialog(app.panels, 'deliver', String(sent)),
   }
   return [
-    { label: words.t('act.thisMessage'), items: [moved] },
-    { label: words.t('act.nextOfKind'), items: sectionOf('nextMessage', next, of) },
+    { label: words.t('act.thisMessage'), items: [deliveryItem] },
+    { label: words.t('act.nextOfKind'), items: sectionOf('nextMessage', next, itemFor) },
   ]
 }

@@ -1,4 +1,4 @@
-/** Builds branch names. Each records what it was derived from, so that it can be translated later. */
+/** Builds names of branches (forks of a run). Each keeps its origin in `from`, so that it can be translated later. */
 import type { Key, FeatureTexts, Sentence, Texts, Words } from '#content/locales/words.ts'
 import type { Action } from '#model/scenario/types.ts'
 import type { BranchName, Origin, Part } from '#store/session/branchName.ts'
@@ -15,12 +15,12 @@ export function actionBranch(words: Words, action: ActionDraft): BranchName {
   }
 }
 
-/** Named by a sentence of the dictionary. */
+/** Names a branch by a key of the shared translations. */
 export function keyBranch(words: Words, key: Key): BranchName {
   return { text: words.maybe(key, {}, ''), lang: words.lang, from: { is: 'key', key, params: {} } }
 }
 
-/** Named by a text that exists in all languages. */
+/** Names a branch by a template given in both languages. `parts`: the values of its placeholders. */
 export function textBranch(
   words: Words,
   text: { readonly en: Sentence; readonly zh: Sentence },
@@ -30,7 +30,7 @@ export function textBranch(
   return { text: sentenceName(words, from), lang: words.lang, from }
 }
 
-/** Named by an entry of a feature's own texts. */
+/** Names a branch by a key of one feature's translations. */
 export function partBranch<D extends Texts>(
   words: Words,
   texts: FeatureTexts<D>,

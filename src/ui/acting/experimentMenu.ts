@@ -1,4 +1,4 @@
-/** The labels of experiments, and what a click on one does. */
+/** Labels and click handlers of experiments: the suggestions under the caption for what to try next. */
 import { CAPTION_TEXTS } from '#content/locales/features/caption.ts'
 import type { Words } from '#content/locales/words.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
@@ -63,11 +63,14 @@ export function experimentEntries(
   const entries = experiments.map((one) => entryOf(app, words, moment, one))
   const comparison = mayCompare ? comparisonEntries(app, words, moment) : []
   // After a fix, or once a fault is over, the comparison replaces one experiment if the list is full.
-  const { made, undo, parent } = currentBranch(app.store.getState())
-  const isOver = parent === null ? experiments[0]?.kind !== 'repair' : made?.from.is === 'fix' && undo.length === 0
+  const { made: nameOrigin, undo, parent } = currentBranch(app.store.getState())
+  const prefersComparison =
+    parent === null ? experiments[0]?.kind !== 'repair' : nameOrigin?.from.is === 'fix' && undo.length === 0
   const isFull = entries.length + comparison.length > MAX_EXPERIMENTS
-  const dropped =
-    isOver && isFull ? experiments.findLastIndex(({ kind }) => kind !== 'addFramework' && kind !== 'repair') : -1
-  const kept = entries.filter((_, n) => n !== dropped)
+  const droppedIndex =
+    prefersComparison && isFull
+      ? experiments.findLastIndex(({ kind }) => kind !== 'addFramework' && kind !== 'repair')
+      : -1
+  const kept = entries.filter((_, n) => n !== droppedIndex)
   return [...kept, ...comparison].slice(0, MAX_EXPERIMENTS)
 }

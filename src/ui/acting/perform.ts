@@ -22,12 +22,12 @@ import type { MenuAction } from '../widgets/Menu.tsx'
 import { actionLabel } from './actionLabel.ts'
 import { actionBranch } from './branchName.ts'
 
-/** Plays to the outcome of what the user did at `atMs`, and closes a sheet that would hide it. */
+/** Plays to the outcome of the user's action at `atMs`. Closes a small screen's bottom sheet if that would hide it. */
 export function showOutcome(app: App, atMs: number, showsInOfferOrder = false): void {
   const { sheet, editor, dialog } = app.panels.getState()
   if (dialog !== null) focusResultAfterDialog()
-  const covers = sheet.size === 'high' || (sheet.size === 'low' && editor === null && isPhone())
-  if (covers && !(showsInOfferOrder && sheet.tab === 'cluster'))
+  const sheetCoversDiagram = sheet.size === 'high' || (sheet.size === 'low' && editor === null && isPhone())
+  if (sheetCoversDiagram && !(showsInOfferOrder && sheet.tab === 'cluster'))
     app.panels.setState({ sheet: { ...sheet, size: 'closed' } })
   playToOutcome(app, { atMs })
 }
@@ -43,6 +43,7 @@ function showOrder(app: App, atMs: number): void {
 /** Waits until the run has reached an action that was just added at `atMs`, and tells the user if it is refused. */
 async function reportRefusal(app: App, words: Words, draft: ActionDraft, atMs: number): Promise<void> {
   const { writer } = app.opener
+  // `epoch` rises with each edit of the branch; `aheadMs` is how far the worker has simulated it.
   const { id, epoch } = currentBranch(writer.session)
   const isSuperseded = (): boolean => writer.session.current !== id || currentBranch(writer.session).epoch !== epoch
   await until(writer, () => {
@@ -67,8 +68,8 @@ export function tryAction(app: App, words: Words, draft: ActionDraft): readonly 
   const atMs = Math.floor(app.store.getState().cursor.at) + 1
   const issues = app.intents.act(draft as Omit<Action, 'atMs'>, actionBranch(words, draft))
   // The form of an app predicts Marathon's response and reports it itself.
-  const isReported = draft.do === 'submitApp' || draft.do === 'updateApp' || podOfAction(draft) !== null
-  if (issues.length === 0 && !(isReported && app.panels.getState().dialog?.name === 'submit'))
+  const isAppRequest = draft.do === 'submitApp' || draft.do === 'updateApp' || podOfAction(draft) !== null
+  if (issues.length === 0 && !(isAppRequest && app.panels.getState().dialog?.name === 'submit'))
     void reportRefusal(app, words, draft, atMs)
   const show = TRAITS[draft.do].subject === 'role' && app.panels.getState().lesson === null ? showOrder : showOutcome
   if (issues.length === 0) show(app, atMs)

@@ -89,6 +89,7 @@ function rolesOf({ scenario }: Cluster): readonly string[] {
   return [...new Set(paths.flatMap((path) => path.map((_, depth) => path.slice(0, depth + 1).join('/'))))]
 }
 
+/** Actions with their own rule for valid targets. `defaultFinder` covers the others. */
 const FINDERS: Readonly<Partial<Record<ActionName, Finder>>> = {
   updateApp: apps((app) =>
     podBehind(app.app) ? null : { app: { id: app.id, instances: app.wanted + 1 }, ...forced(app) },
@@ -127,7 +128,7 @@ const FINDERS: Readonly<Partial<Record<ActionName, Finder>>> = {
   healLink: ({ cut }) => [...cut].map((way) => ({ between: way.split('>') })),
 }
 
-function finderOf(name: ActionName): Finder {
+function defaultFinder(name: ActionName): Finder {
   const { keys } = ACTIONS[name]
   if ('task' in keys) return tasks
   if ('framework' in keys) return frameworks
@@ -136,6 +137,6 @@ function finderOf(name: ActionName): Finder {
 
 /** Empty if the action is not possible now. An action without a subject has one empty entry. */
 export function subjectsOf(name: ActionName, cluster: Cluster): readonly Subject[] {
-  const found = (FINDERS[name] ?? finderOf(name))(cluster, name)
+  const found = (FINDERS[name] ?? defaultFinder(name))(cluster, name)
   return found.filter((keys) => refusalOf({ do: name, ...keys } as ActionDraft, cluster) === null)
 }

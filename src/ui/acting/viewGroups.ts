@@ -1,4 +1,4 @@
-/** Menu entries of a lane or message that change only the view. */
+/** Context menu entries that change only the view: fold or hide a lane (a diagram column), trace a message's cause. */
 import type { Words } from '#content/locales/words.ts'
 import { instanceOf } from '#derive/diagram/subjects.ts'
 import type { App } from '#store/app.ts'

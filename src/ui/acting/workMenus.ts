@@ -22,7 +22,7 @@ function kindIn({ store }: App, framework: string): FrameworkKind | undefined {
 
 export function appActions(app: App, words: Words, { framework, point }: AppAt): readonly MenuAction[] {
   const { id } = point
-  const of = (draft: ActionDraft): MenuAction => actionEntry(app, words, draft)
+  const itemFor = (draft: ActionDraft): MenuAction => actionEntry(app, words, draft)
   // A process has its actions as buttons in its row.
   if (kindIn(app, framework) === 'bcs') return []
   const { t } = words.with(APP_TEXTS)
@@ -30,15 +30,15 @@ export function appActions(app: App, words: Words, { framework, point }: AppAt):
   const moment = shownMoment(app.store.getState())
   const workload = historyOf(moment).workload(id, framework)
   const cancel = { do: 'cancelDeployment', ...onApp } as const
-  const undo = workload && canRollBack(workload, moment.ordinal) ? repairEntry(app, words, cancel) : of(cancel)
+  const undo = workload && canRollBack(workload, moment.ordinal) ? repairEntry(app, words, cancel) : itemFor(cancel)
   return [
     { label: t('apps.scale'), run: () => openDialog(app.panels, 'scale', id) },
     { label: t('apps.edit'), run: () => openDialog(app.panels, 'submit', id) },
     // Marathon has no request that restarts a pod.
-    ...(podBehind(point.app) ? [] : [of({ do: 'restartApp', ...onApp })]),
-    ...(point.queued > 0 && point.delayUntilMs !== null ? [of({ do: 'resetDelay', ...onApp })] : []),
+    ...(podBehind(point.app) ? [] : [itemFor({ do: 'restartApp', ...onApp })]),
+    ...(point.queued > 0 && point.delayUntilMs !== null ? [itemFor({ do: 'resetDelay', ...onApp })] : []),
     ...(point.deployments.length > 0 ? [undo] : []),
-    of({ do: 'destroyApp', ...onApp }),
+    itemFor({ do: 'destroyApp', ...onApp }),
   ]
 }
 

@@ -1,4 +1,4 @@
-/** The caption: what the current row or outcome means, then tested fixes or the next experiments. */
+/** The text that explains the diagram's current row or chapter (episode of the run), with suggestions while paused. */
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { ReactNode } from 'react'
 import { useCaptionState } from '../diagram/useOverview.ts'
@@ -14,8 +14,8 @@ const Experiments = lazily(async () => (await import('./Experiments.tsx')).Exper
 function Text({ open, pause, flight }: CaptionState): ReactNode {
   const { t, gap } = useWords(OVERVIEW_TEXTS)
   const { headline, sentences } = open?.caption ?? { headline: t('before'), sentences: [t('before.how')] }
-  const isResting = useSession(({ playing, embed }) => !playing && !embed)
-  const isHeld = useOpenPanels(({ scrubbing, presenting }) => scrubbing || presenting)
+  const isPausedInLab = useSession(({ playing, embed }) => !playing && !embed)
+  const isScrubbingOrPresenting = useOpenPanels(({ scrubbing, presenting }) => scrubbing || presenting)
   const isTrouble = open !== null && (open.current ?? open.chapter).isTrouble
   return (
     <>
@@ -29,7 +29,7 @@ function Text({ open, pause, flight }: CaptionState): ReactNode {
         </p>
         {pause === null ? null : <small>{t(`paused.${pause}`)}</small>}
       </div>
-      {open && open.chapter.kind !== 'start' && isResting && !isHeld && !flight ? (
+      {open && open.chapter.kind !== 'start' && isPausedInLab && !isScrubbingOrPresenting && !flight ? (
         <Experiments chapter={open.chapter} isAtRow={open.current !== null} />
       ) : null}
     </>

@@ -1,4 +1,8 @@
-/** The caption's buttons: repairs, then the tested fixes of a workload that waits, or else experiments. */
+/**
+ * The buttons under the caption. Experiment: a suggested next action. Repair: an experiment that undoes a fault. Fix: a
+ * change, tested by simulation, that lets a waiting app or job (`subject`) launch. Chapter: one episode of the run,
+ * such as a deployment.
+ */
 import { asObject, sameJson } from '#base/json.ts'
 import { CAPTION_TEXTS } from '#content/locales/features/caption.ts'
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
@@ -22,7 +26,7 @@ const OrderChange = lazily(async () => (await import('../panels/inspect/drf/Orde
 const Fixes = lazily(async () => (await import('../panels/explain/why/Fixes.tsx')).Fixes)
 
 /** Whether a fix only adds the action of a repair. */
-function isSameAs({ change }: Fix, repair: Repair): boolean {
+function duplicatesRepair({ change }: Fix, repair: Repair): boolean {
   const [only] = change
   const action = change.length === 1 && only && 'value' in only ? asObject(only.value) : undefined
   const sorted = (value: unknown): unknown => (Array.isArray(value) ? value.toSorted() : value)
@@ -36,7 +40,7 @@ function TestedFixes({ subject, repairs }: { readonly subject: Subject; readonly
   const cursor = useSession((session) => session.cursor)
   const document = useBranch((branch) => branch.document)
   const name = 'app' in subject ? subject.app : subject.framework
-  const isOffered = (fix: Fix): boolean => repairs.some((repair) => isSameAs(fix, repair))
+  const isOffered = (fix: Fix): boolean => repairs.some((repair) => duplicatesRepair(fix, repair))
   return (
     <div className={styles.fixes}>
       <Fixes subject={subject} cursor={cursor} document={document} isOffered={isOffered} />
@@ -62,19 +66,19 @@ export function Experiments({ chapter, isAtRow }: ExperimentsProps): ReactNode {
   useFocusKept(controls)
   // On a smaller screen the order of offers is in the sheet, which is usually closed.
   const isSheetOnOrder = useOpenPanels(({ sheet }) => sheet.tab === 'cluster' && sheet.size !== 'closed')
-  const hasOrder = useScreenSize() !== 'desktop' && !isSheetOnOrder && latestRoleChange(moment) !== null
+  const showsDrfOrder = useScreenSize() !== 'desktop' && !isSheetOnOrder && latestRoleChange(moment) !== null
   const hasResult = !isAtRow || chapter.outcome !== null
   const subject = isAtRow ? null : subjectToFix(moment, chapter)
   const all = experimentsAt(moment)
   const repairs = all.filter((experiment) => experiment.kind === 'repair')
-  // Without a repair, the fixes are the next thing to try, except for a job, whose queue is normal.
+  // A waiting app with nothing to repair gets only fixes. A batch job keeps an experiment, since its queue is normal.
   const isOnlyRepairs = !hasResult || (subject !== null && 'app' in subject && repairs.length === 0)
   // Fixes and more than one experiment would push the apps out of sight.
   const shown = isOnlyRepairs ? repairs : subject ? all.slice(0, repairs.length + 1) : all
   const entries = experimentEntries(app, words, moment, shown, hasResult && !subject)
   return (
     <div ref={controls} className={styles.controls} data-controls>
-      {hasOrder ? <OrderChange moment={moment} /> : null}
+      {showsDrfOrder ? <OrderChange moment={moment} /> : null}
       {entries.length === 0 ? null : (
         <fieldset className={styles.experiments}>
           <legend>{words.t('tryNext')}</legend>

@@ -11,6 +11,7 @@ export interface CaptionState {
     readonly current: { readonly isTrouble: boolean } | null
     readonly caption: Caption
   } | null
+  /** The playback step that is being animated, if any. */
   readonly flight: Flight | null
   /** Why playing has paused by itself at the cursor. */
   readonly pause: NonNullable<Pace['pause']>['reason'] | null

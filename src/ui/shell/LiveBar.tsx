@@ -18,6 +18,7 @@ const BEHIND_S = 5
 
 export function LiveBar(): ReactNode {
   const { t } = useWords(LIVE_TEXTS)
+  // `follows`: playback tracks the live cluster. `talks`: its latest requests. `watch`: returns to the present.
   const { follows, talks, watch, now, full } = useStore(live)
   const behind = useSession((session) => (follows ? Math.floor(delayMs(session, now) / 1000) : 0))
   const last = talks.at(-1)

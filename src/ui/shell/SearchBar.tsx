@@ -14,17 +14,17 @@ type Step = (by: 1 | -1) => void
 
 /** Holds a step back until the typed text has results. Further typing cancels the step. */
 function useStepWhenAnswered(text: string, isAnswered: boolean, step: Step): Step {
-  const held = useRef<{ readonly text: string; readonly by: 1 | -1 } | null>(null)
+  const pendingStep = useRef<{ readonly text: string; readonly by: 1 | -1 } | null>(null)
   useEffect(() => {
-    if (held.current?.text !== text) held.current = null
-    if (!held.current || !isAnswered) return
-    const { by } = held.current
-    held.current = null
+    if (pendingStep.current?.text !== text) pendingStep.current = null
+    if (!pendingStep.current || !isAnswered) return
+    const { by } = pendingStep.current
+    pendingStep.current = null
     step(by)
   })
   return (by) => {
     if (isAnswered) step(by)
-    else held.current = { text, by }
+    else pendingStep.current = { text, by }
   }
 }
 
@@ -37,13 +37,13 @@ export function SearchBar(): ReactNode {
   const { matches, part, text: searched } = useMatches()
   const isAnswered = searched === text && (matches.length > 0 || part === 1)
   const selected = useSession((session) => (session.selection?.kind === 'record' ? session.selection.ordinal : -1))
-  const place = matches.indexOf(selected)
+  const matchIndex = matches.indexOf(selected)
   useFocusWhileOpen(input)
   const close = (): void => panels.setState({ find: { open: false, text: '' } })
   const go = useStepWhenAnswered(text, isAnswered, (by) => {
     if (matches.length === 0) return
     const { cursor } = store.getState()
-    const start = place >= 0 ? place : matches.findLastIndex((i) => i <= cursor.ordinal) + (by === 1 ? 0 : 1)
+    const start = matchIndex >= 0 ? matchIndex : matches.findLastIndex((i) => i <= cursor.ordinal) + (by === 1 ? 0 : 1)
     const next = matches[(start + by + matches.length) % matches.length] as number
     intents.select({ kind: 'record', ordinal: next })
     const { trace } = currentBranch(store.getState())
@@ -75,7 +75,7 @@ export function SearchBar(): ReactNode {
           ? ''
           : part < 1
             ? t('search.soFar', { count: matches.length })
-            : t('search.found', { count: matches.length, n: place + 1 })}
+            : t('search.found', { count: matches.length, n: matchIndex + 1 })}
       </output>
       {part < 1 ? <progress className={styles.searched} value={part} aria-label={t('search.progress')} /> : null}
       <SearchFilters />

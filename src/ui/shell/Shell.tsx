@@ -119,16 +119,17 @@ export function Shell(): ReactNode {
   const compared = useSession((session) => comparedBranch(session, wanted))
   const isSingleRun = compared === null
   // A comparison has its own caption.
-  const hasWords = useOpenPanels(({ lesson }) => lesson !== null || isSingleRun) && !presenting
+  const hasCaptionOrLesson = useOpenPanels(({ lesson }) => lesson !== null || isSingleRun) && !presenting
   const hasColumns = screenSize === 'desktop' && !embed && !presenting
   const hasSheet = screenSize !== 'desktop' && !embed && !presenting && isSingleRun
-  // Without the columns, a lesson shows the cluster only where it points at it.
-  const usesCluster = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster)
-  const usesOrder = useOpenPanels(({ lessonPanels }) => lessonPanels?.order === true)
+  // Without the side columns, the cluster is shown only if the lesson's current part highlights something in it.
+  const lessonUsesCluster = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster)
+  const lessonUsesDrfOrder = useOpenPanels(({ lessonPanels }) => lessonPanels?.order === true)
   const hasChart = useBeside(({ tab }) => tab === 'machine')
-  const hasRight = hasColumns || (presenting && screenSize === 'desktop' && (hasChart || usesOrder))
-  const isClusterElsewhere = hasRight ? !hasChart || hasColumns : screenSize === 'desktop' && !presenting
-  const hasStrip = isSingleRun && !isClusterElsewhere && (usesCluster ?? !presenting)
+  const hasRightColumn = hasColumns || (presenting && screenSize === 'desktop' && (hasChart || lessonUsesDrfOrder))
+  // The strip is a compact cluster picture above the diagram, for layouts that show the cluster nowhere else.
+  const isClusterElsewhere = hasRightColumn ? !hasChart || hasColumns : screenSize === 'desktop' && !presenting
+  const hasStrip = isSingleRun && !isClusterElsewhere && (lessonUsesCluster ?? !presenting)
   if (empty) return <Opening />
   return (
     <>
@@ -140,15 +141,15 @@ export function Shell(): ReactNode {
         data-compare={compared !== null || undefined}
       >
         {embed || presenting ? null : <TopBar screenSize={screenSize} />}
-        {hasColumns && hasWords ? (
+        {hasColumns && hasCaptionOrLesson ? (
           <OrEditor>
             <LeftColumn />
           </OrEditor>
         ) : null}
-        <Centre compared={compared} hasStrip={hasStrip} hasColumns={hasRight} />
-        {hasWords && !hasColumns ? <WordsBox /> : null}
+        <Centre compared={compared} hasStrip={hasStrip} hasColumns={hasRightColumn} />
+        {hasCaptionOrLesson && !hasColumns ? <WordsBox /> : null}
         <AfterDiagram>
-          {hasRight && isSingleRun ? <RightColumn /> : null}
+          {hasRightColumn && isSingleRun ? <RightColumn /> : null}
           {hasSheet ? <SheetPlace isPhone={screenSize === 'phone'} /> : null}
         </AfterDiagram>
         {presenting ? <Presentation /> : <Transport screenSize={screenSize} hasSheet={hasSheet} />}

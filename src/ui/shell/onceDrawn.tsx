@@ -2,7 +2,7 @@ import { type ComponentType, useEffect, useState } from 'react'
 import { useApp } from '../widgets/context.ts'
 import { type Lazy, lazily } from '../widgets/lazily.tsx'
 
-/** Like `lazily`, but the download waits for the first chapter, so that it does not compete with the diagram's. */
+/** Like `lazily`, but the download starts only once the diagram is first drawn, so that it does not delay that. */
 export function onceDrawn<P extends object>(load: () => Promise<ComponentType<P>>): Lazy<P> {
   const Loaded = lazily(load)
   let wasDrawn = false

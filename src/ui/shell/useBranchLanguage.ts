@@ -1,4 +1,4 @@
-/** Translates the names that the page gave to branches, after the user changed the language. */
+/** Translates generated branch names after a language switch. A branch's `made` has its name's origin and language. */
 import { useEffect } from 'react'
 import { useApp, useSession, useWords } from '../widgets/context.ts'
 
@@ -6,15 +6,15 @@ export function useBranchLanguage(): void {
   const { store, intents } = useApp()
   const words = useWords()
   const { lang } = words
-  const isForeign = useSession(({ branches }) =>
+  const needsTranslation = useSession(({ branches }) =>
     Object.values(branches).some(({ made }) => made !== undefined && made.lang !== lang),
   )
   useEffect(() => {
-    if (!isForeign) return
-    let isOver = false
+    if (!needsTranslation) return
+    let isCancelled = false
     const translate = async (): Promise<void> => {
       const { derivedBranchName } = await import('./derivedBranchName.ts')
-      if (isOver) return
+      if (isCancelled) return
       const names = Object.values(store.getState().branches).flatMap(({ id, made }) =>
         made && made.lang !== lang ? [[id, derivedBranchName(words, made.from)] as const] : [],
       )
@@ -23,7 +23,7 @@ export function useBranchLanguage(): void {
     // Without a network, the branches keep their names.
     translate().catch(() => {})
     return () => {
-      isOver = true
+      isCancelled = true
     }
-  }, [isForeign, store, intents, words, lang])
+  }, [needsTranslation, store, intents, words, lang])
 }

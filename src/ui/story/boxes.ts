@@ -1,4 +1,4 @@
-/** Texts in the boxes of the map: the state of each component, and the free resources of the agent. */
+/** Texts in the component boxes of the landing page's diagram: each one's state, and the agent's free resources. */
 import { freeOn } from '#derive/story/amount.ts'
 import type { StoryMessage, StoryRole } from '#derive/story/messages.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -29,14 +29,14 @@ function appOf(past: readonly StoryMessage[]): string {
 
 function agentText({ trace, agent, past, isOpening }: StoryState, { say, amount, cpus }: StoryWords): string {
   const free = freeOn(trace, agent, past.at(-1)?.delivered ?? -1) ?? freeOn(trace, agent, trace.count - 1)
-  const first = freeOn(trace, agent, trace.series.get(`agent/${agent}`)?.ordinals[0] ?? -1)
-  if (!free || !first) return say('at.agent', { amount: amount({ cpus: 1, memMb: 128 }) })
-  if (isOpening) return say('at.agent', { amount: amount(first) })
-  const isKnown = past.some(({ meaning }) => meaning.is === 'offers')
-  if (!isKnown) return say('at.agent.free', { amount: amount(first) })
+  const initial = freeOn(trace, agent, trace.series.get(`agent/${agent}`)?.ordinals[0] ?? -1)
+  if (!free || !initial) return say('at.agent', { amount: amount({ cpus: 1, memMb: 128 }) })
+  if (isOpening) return say('at.agent', { amount: amount(initial) })
+  const wasOffered = past.some(({ meaning }) => meaning.is === 'offers')
+  if (!wasOffered) return say('at.agent.free', { amount: amount(initial) })
   return free.cpus > 0
     ? say('at.agent.free', { amount: amount(free) })
-    : say('at.agent.taken', { cpus: cpus(first.cpus), app: appOf(past) })
+    : say('at.agent.taken', { cpus: cpus(initial.cpus), app: appOf(past) })
 }
 
 export function boxTexts(moment: StoryState, words: StoryWords): Readonly<Record<BoxRole, BoxText>> {
@@ -44,17 +44,18 @@ export function boxTexts(moment: StoryState, words: StoryWords): Readonly<Record
   const { say } = words
   const isAsked = past.some(({ meaning }) => meaning.is === 'asks')
   const app = appOf(past)
+  // Of the twelve numbered steps of a launch, 8 goes from agent to executor, and 12 from scheduler to client.
   const isLaunched = past.some(({ step }) => step === 8)
   // The process already runs when its first report reaches the client.
   const isRunning = past.some(({ step }) => step === 12)
-  const born = (text: string, isBorn = true): BoxText => ({ text, isBorn })
+  const boxText = (text: string, isBorn = true): BoxText => ({ text, isBorn })
   return {
-    client: born(isAsked || isOpening ? say('at.client', { app }) : say('at.client.idle')),
-    scheduler: born(say('at.scheduler')),
-    master: born(say('at.master')),
-    agent: born(agentText(moment, words)),
-    executor: born(say(isLaunched ? 'at.executor' : 'at.executor.none'), isLaunched),
-    task: born(
+    client: boxText(isAsked || isOpening ? say('at.client', { app }) : say('at.client.idle')),
+    scheduler: boxText(say('at.scheduler')),
+    master: boxText(say('at.master')),
+    agent: boxText(agentText(moment, words)),
+    executor: boxText(say(isLaunched ? 'at.executor' : 'at.executor.none'), isLaunched),
+    task: boxText(
       isLaunched ? say(isRunning ? 'at.task.running' : 'at.task.starting', { app }) : say('at.task.none'),
       isLaunched,
     ),

@@ -1,4 +1,4 @@
-/** The card with the sentence at the arrow. Screen readers announce the same text at each step. */
+/** The landing page's card that explains the current message beside its arrow. Screen readers announce its text. */
 import { LANGUAGES } from '#content/locales/languages.ts'
 import type { StoryMessage } from '#derive/story/messages.ts'
 import type { CardPlace } from './cardPlace.ts'
@@ -37,7 +37,7 @@ export function writeCard(card: HTMLElement, sentence: Sentence | null, words: S
 }
 
 /** Widths of a text's lines, px. */
-function linesOf(text: Element): readonly number[] {
+function lineWidths(text: Element): readonly number[] {
   const range = document.createRange()
   range.selectNodeContents(text)
   const lines = new Map<number, readonly [left: number, right: number]>()
@@ -55,8 +55,8 @@ export function fitCard(card: HTMLElement): { readonly width: number; readonly h
   const halves = [...card.querySelectorAll('.half')]
   // If one of the halves needs two lines, the sentence is wrapped into lines of equal length instead.
   delete card.dataset['even']
-  if (halves.some((half) => linesOf(half).length > 1)) card.dataset['even'] = ''
-  const widest = [...card.querySelectorAll('.sentence, .explanation')].map((text) => Math.max(...linesOf(text)))
+  if (halves.some((half) => lineWidths(half).length > 1)) card.dataset['even'] = ''
+  const widest = [...card.querySelectorAll('.sentence, .explanation')].map((text) => Math.max(...lineWidths(text)))
   if (widest.length > 0) {
     const { paddingLeft, paddingRight } = getComputedStyle(card)
     card.style.width = `${Math.ceil(Math.max(...widest) + parseFloat(paddingLeft) + parseFloat(paddingRight)) + 1}px`

@@ -1,4 +1,4 @@
-/** Position of the card: below or above its arrow, and not covering the numbers of later messages if possible. */
+/** Places the landing page's explanation card below or above the arrow of message `n`, within the area `room`. */
 import type { StoryMessage } from '#derive/story/messages.ts'
 import type { Bounds, Places } from './places.ts'
 import type { Grid } from './sequence.ts'
@@ -38,6 +38,7 @@ export function cardPlace(
   const at = (left: number): Bounds => ({ left, top, right: left + width, bottom: top + height })
   const clampLeft = (left: number): number =>
     Math.max(room.left, middle + CORNER - width, Math.min(room.right - width, middle - CORNER, left))
+  // Tries sideways shifts, weighing the distance from the arrow against the later messages' numbers that are covered.
   const cost = (left: number): number =>
     Math.abs(left - (middle - width / 2)) +
     SHIFT_PER_NUMBER_PX * narrated.filter((message, i) => i >= n && isCovered(message, i + 1, grid, at(left))).length

@@ -1,4 +1,4 @@
-/** Updates the buttons, dots and texts around the picture to the story's state. */
+/** DOM helpers of the landing page, and updates of its buttons, progress dots and static texts. */
 import type { StoryState } from './player.ts'
 import type { StoryKey, StoryWords } from './storyWords.ts'
 

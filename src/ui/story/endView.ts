@@ -1,4 +1,4 @@
-/** The closing thought and the links, next to the whole run. */
+/** The landing page's last screen: a conclusion (`thought`), and links (`doors`) into the full simulator, the lab. */
 import { element } from './controls.ts'
 import { LAB_LINKS, type LabLink } from './labLinks.ts'
 import { inHalves } from './halves.ts'

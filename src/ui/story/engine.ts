@@ -1,4 +1,4 @@
-/** The story's run, simulated by the same worker as in the lab. */
+/** Simulates the launch shown on the landing page, in a worker that the full simulator (the lab) can take over. */
 import { SimClient } from '#store/simulator/simClient.ts'
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { TraceStore } from '#model/trace/store.ts'

@@ -1,4 +1,4 @@
-/** Input on the opening and in the story: buttons, keys, and the browser's Back. */
+/** Buttons, keys and browser history on the landing page (the story). Some inputs open the full simulator (the lab). */
 import { LANGUAGES, nextLang } from '#content/locales/languages.ts'
 import type { Arrival } from '#store/session/arrival.ts'
 import { copyText } from '#store/session/clipboard.ts'

@@ -1,6 +1,4 @@
-/**
- * The animated launch in the opening: shows one message after the other in a loop, until the user opens the story.
- */
+/** Timer of the landing page's opening animation, which shows the messages of a launch one by one, in a loop. */
 /** Delay of the first message after the first paint, or after the end of a round. */
 export const FIRST_MS = 600
 const FLIGHT_MS = 1200

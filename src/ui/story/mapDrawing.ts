@@ -1,4 +1,7 @@
-/** Draws messages on the map: their tracks, and in the opening the texts of the last two. */
+/**
+ * Draws messages on the landing page's map (a box for each component). Track: the straight line of a message's arrow.
+ * Saying: a quote (`said`) and the message's technical name (`term`) beside a track, in the opening animation.
+ */
 import { KIND_OF, type StoryMessage } from '#derive/story/messages.ts'
 import { arrow, type Arrow } from '../diagram/arrow.ts'
 import { type Drawn, drawn } from '../diagram/nodes.ts'
@@ -21,6 +24,7 @@ function liftOf({ step, from, to }: StoryMessage, { boxes }: Places): number {
   return step === 2 || step === 3 ? LIFT : -LIFT
 }
 
+/** A message's numbered arrow. `name` makes its key unique; `turn` is its position in a staggered animation. */
 export function onMap(
   message: StoryMessage,
   places: Places,

@@ -1,4 +1,4 @@
-/** The picture of the opening at a moment of its animation loop. */
+/** One frame of the landing page's opening animation: the arrows up to message `at`, and quotes for the last two. */
 import type { StoryMessage } from '#derive/story/messages.ts'
 import { isSamePlace, onMap, saying } from './mapDrawing.ts'
 import type { LoopView } from './loop.ts'
@@ -13,14 +13,14 @@ export function openingPicture(
   words: StoryWords,
 ): readonly Drawn[] {
   const shown = messages.slice(0, at + 1)
-  const traces = shown.map((message, i) => onMap(message, places, isDone ? 'plain' : i === at ? 'flying' : 'past'))
+  const arrows = shown.map((message, i) => onMap(message, places, isDone ? 'plain' : i === at ? 'flying' : 'past'))
   const isLast = at === messages.length - 1 && messages.length > 1
-  const [before, last] = shown.length > 1 ? shown.slice(-2) : [undefined, shown[0]]
-  const isFree = before && last && !isDone && !places.isStacked && !isSamePlace(before, last, places)
-  const said = [...(isFree ? [before] : []), ...(last ? [last] : [])]
+  const [previous, last] = shown.length > 1 ? shown.slice(-2) : [undefined, shown[0]]
+  const hasRoomForPrevious = previous && last && !isDone && !places.isStacked && !isSamePlace(previous, last, places)
+  const quoted = [...(hasRoomForPrevious ? [previous] : []), ...(last ? [last] : [])]
   return [
-    ...traces,
-    ...said.map((message) => {
+    ...arrows,
+    ...quoted.map((message) => {
       const isNew = message === last
       const said = isDone ? words.say('said.running') : words.said(message, isLast && isNew)
       return saying({ message, said, term: `${message.step} · ${words.term(message)}`, isNew }, places)

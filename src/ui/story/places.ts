@@ -1,7 +1,4 @@
-/**
- * Reads the positions of boxes and sequence that the style sheet defines. Measured on elements without animation, so
- * that the final positions are known before an animation starts.
- */
+/** Measures the landing page's component boxes and sequence area on unanimated elements, to get final positions. */
 import type { StoryRole } from '#derive/story/messages.ts'
 
 export interface Bounds {

@@ -1,4 +1,4 @@
-/** The sequence diagram next to the map: message n is always in row n, so that nothing scrolls. */
+/** The landing page's sequence diagram, with a lane per component. Message n is always in row n, so nothing scrolls. */
 import { KIND_OF, type StoryMessage, type StoryRole } from '#derive/story/messages.ts'
 import { arrow, type Arrow } from '../diagram/arrow.ts'
 import { type Drawn, drawn } from '../diagram/nodes.ts'
@@ -35,17 +35,17 @@ export function headWidth(role: StoryRole, isTight: boolean, { say }: StoryWords
 export function gridOf({ left, right, top, bottom }: Bounds, rows: number, words: StoryWords): Grid {
   const width = right - left
   const isNarrow = width < 480 || bottom - top < 560
-  const first = top + (isNarrow ? 56 : 76)
-  const pitch = Math.min(isNarrow ? 44 : 48, (bottom - first - 16) / (rows - 1))
-  const isTight = pitch < 40
+  const firstRowY = top + (isNarrow ? 56 : 76)
+  const rowHeight = Math.min(isNarrow ? 44 : 48, (bottom - firstRowY - 16) / (rows - 1))
+  const isTight = rowHeight < 40
   const start = left + headWidth('client', isTight, words) / 2
   const end = right - headWidth('executor', isTight, words) / 2
   return {
     lane: (role) => start + (LANES.indexOf(role) * (end - start)) / (LANES.length - 1),
-    row: (n) => first + (n - 1) * pitch,
+    row: (n) => firstRowY + (n - 1) * rowHeight,
     headY: () => top + (isNarrow ? 14 : 32),
     lifeTop: top + (isNarrow ? 28 : 46),
-    lifeEnd: Math.min(bottom, first + rows * pitch + (isTight ? 0 : 24)),
+    lifeEnd: Math.min(bottom, firstRowY + rows * rowHeight + (isTight ? 0 : 24)),
     isTight,
     radius: isTight ? 9 : 10,
   }
@@ -85,11 +85,11 @@ export interface StoryRow {
 
 export function rowOf({ key, message, y, variant, label, number, turn }: StoryRow, grid: Grid): Drawn {
   const [a, b] = [grid.lane(message.from), grid.lane(message.to)]
-  const by = a < b ? 5 : -5
+  const inset = a < b ? 5 : -5
   const dots = [message.from, message.to].map((role) =>
     drawn('circle', { key: role, class: `dot ${role}`, cx: grid.lane(role), cy: 0, r: grid.isTight ? 3.6 : 4.5 }),
   )
-  const ends = { from: [a + by, 0], to: [b - by, 0], ...(turn === undefined ? {} : { turn }) } as const
+  const ends = { from: [a + inset, 0], to: [b - inset, 0], ...(turn === undefined ? {} : { turn }) } as const
   const shape = arrow({
     ...ends,
     key: 'arrow',

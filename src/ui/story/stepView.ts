@@ -1,6 +1,4 @@
-/**
- * Picture of a step: the message on the map and in the sequence, earlier messages dimmed, later ones only as numbers.
- */
+/** Draws one step of the landing page's launch: the current message lit, earlier ones dimmed, later ones as numbers. */
 import type { StoryMessage } from '#derive/story/messages.ts'
 import type { Arrow } from '../diagram/arrow.ts'
 import { type CardPlace, isCovered } from './cardPlace.ts'
@@ -16,7 +14,7 @@ export interface StepView {
   /** Number of the explained message, from 1. */
   readonly n: number
   readonly isMoving: boolean
-  /** Reports that follow the last message automatically; empty before. */
+  /** The later status updates, which are animated without explanation after the last message; empty until then. */
   readonly echo: readonly StoryMessage[]
 }
 
@@ -47,8 +45,8 @@ function echoRows({ narrated, grid, echo }: StepView): readonly Drawn[] {
 
 export function stepPicture(view: StepView, places: Places, words: StoryWords, card: CardPlace | null): Drawn[] {
   const { narrated, grid, n, echo } = view
-  const now = narrated[n - 1] as StoryMessage
-  const isNow = (role: string): boolean => echo.length > 0 || role === now.from || role === now.to
+  const current = narrated[n - 1] as StoryMessage
+  const isInvolved = (role: string): boolean => echo.length > 0 || role === current.from || role === current.to
   const until = grid.row(n) + 16
   const ahead = narrated.flatMap((message, i) =>
     i < n || (card && isCovered(message, i + 1, grid, card)) ? [] : [{ message, n: i + 1 }],
@@ -56,7 +54,7 @@ export function stepPicture(view: StepView, places: Places, words: StoryWords, c
   return [
     ...narrated.slice(0, n).map((message, i) => onMap(message, places, variantOf(view, i), String(i))),
     ...echo.map((message, i) => onMap(message, places, 'flying', `echo ${i}`, i)),
-    ...LANES.map((role) => laneOf(role, grid, words, { until, isDimmed: !isNow(role) })),
+    ...LANES.map((role) => laneOf(role, grid, words, { until, isDimmed: !isInvolved(role) })),
     ...ahead.map(({ message, n: number }) => ghostOf(message, number, grid)),
     ...rows(view, words, card),
     ...echoRows(view),

@@ -1,6 +1,4 @@
-/**
- * `window.mesoscope` on the opening and in the story. It reads the story's run; calls that change the run open the lab.
- */
+/** `window.mesoscope` on the landing page (the story). Calls that change the run open the full simulator (the lab). */
 import { jsonLine } from '#model/trace/decode.ts'
 import type { Page, PageState } from '#store/api/pageApi.ts'
 import type { StoryPage } from './storyPage.ts'

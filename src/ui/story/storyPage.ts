@@ -45,11 +45,12 @@ export class StoryPage {
   private echo: readonly StoryMessage[] = []
   private loopView: LoopView = { at: -1, isDone: false }
   private timer: ReturnType<typeof setTimeout> | null = null
-  /** Whether the map is moving to its position in the story; no messages are drawn on it then. */
+  /** Whether the map (component boxes) is sliding from the opening's layout to the story's; it has no arrows then. */
   private isGliding = false
   private readonly loop: Loop
   readonly host: HTMLElement
   readonly run: StoryRun
+  /** Whether the user prefers reduced motion. */
   private readonly isStill: boolean
 
   constructor(host: HTMLElement, run: StoryRun, lang: Lang, isStill: boolean) {
@@ -118,30 +119,30 @@ export class StoryPage {
     // Skips the rest of the end's entrance animation if the user continues during it.
     host.toggleAttribute('data-settled', before.phase === 'end' && this.state.phase === 'end' && !before.isMoving)
     this.render()
-    this.wait()
+    this.scheduleNext()
   }
 
   /**
    * Schedules automatic events: the end of a flight, and while playing the next message after the reading time of the
    * sentence.
    */
-  private wait(): void {
+  private scheduleNext(): void {
     if (this.timer !== null) clearTimeout(this.timer)
     const { phase, isMoving, isPlaying, n } = this.state
     const after = (ms: number, event: StoryEvent): void => {
       this.timer = setTimeout(() => this.send(event), ms)
     }
     const message = this.narrated[n - 1]
-    if (this.isGliding) this.timer = setTimeout(() => this.arrive(), GLIDE_MS)
+    if (this.isGliding) this.timer = setTimeout(() => this.endGlide(), GLIDE_MS)
     else if (isMoving) after(phase === 'end' ? ECHO_MS : FLIGHT_MS, { do: 'arrive' })
     else if (isPlaying && message) after(holdMs(this.words.tell(message)), { do: 'next' })
   }
 
   /** Called when the map has reached its position: the first message is sent. */
-  private arrive(): void {
+  private endGlide(): void {
     this.isGliding = false
     this.render()
-    this.wait()
+    this.scheduleNext()
   }
 
   render(): void {
@@ -210,7 +211,7 @@ export class StoryPage {
     if (this.timer !== null) clearTimeout(this.timer)
   }
 
-  /** The user's position for the lab; empty on the opening. */
+  /** The trace record at which the full simulator (the lab) should open; empty during the opening. */
   place(): Arrival {
     const message = this.state.phase === 'opening' ? undefined : this.narrated[this.state.n - 1]
     return message && message.delivered >= 0 ? { record: message.delivered } : {}

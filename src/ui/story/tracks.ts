@@ -1,6 +1,6 @@
 /**
- * Tracks of the messages on the map: each of the twelve steps has its own, so that they never overlap. Between
- * scheduler and master, offers go up on the left, reports in the middle, and answers down on the right.
+ * Arrow positions between the landing page's component boxes. Each of a launch's twelve steps has its own line (track).
+ * Between scheduler and master, offers go up on the left, reports in the middle, and answers down on the right.
  */
 import type { StoryMessage } from '#derive/story/messages.ts'
 import type { Bounds, Places } from './places.ts'
@@ -29,7 +29,7 @@ const GAP = 3
 /**
  * Minimum offset of a horizontal track from the middle of its boxes, px, so that both directions and their numbers fit.
  */
-const LEVEL_APART = 10
+const MIN_Y_OFFSET = 10
 
 /** Distance between two tracks, depending on the width of the boxes. */
 export function trackWidth({ left, right }: Bounds): number {
@@ -45,7 +45,7 @@ export function wayOf({ step, from, to }: StoryMessage, { boxes }: Places): Way 
     const [y1, y2] = a.top < b.top ? [a.bottom + GAP, b.top - GAP] : [a.top - GAP, b.bottom + GAP]
     return { x1: x, y1, x2: x, y2 }
   }
-  const apart = Math.sign(offset) * Math.max(LEVEL_APART, Math.abs(offset))
+  const apart = Math.sign(offset) * Math.max(MIN_Y_OFFSET, Math.abs(offset))
   const y = (a.top + a.bottom) / 2 + Math.max(-(a.bottom - a.top) * 0.3, Math.min((a.bottom - a.top) * 0.3, apart))
   const [x1, x2] = a.left < b.left ? [a.right + GAP, b.left - GAP] : [a.left - GAP, b.right + GAP]
   return { x1, y1: y, x2, y2: y }

@@ -1,4 +1,7 @@
-/** The whole run on one screen: all arrows with their meaning, and brackets for offer, decision, launch and report. */
+/**
+ * The landing page's final sequence diagram of a whole launch, with brackets for offer, decision, launch and report.
+ * `narrated`: the messages that were explained; `echo`: the later status updates; `pitch`: the row height in px.
+ */
 import { bracketsOf, type Bracket } from '#derive/story/brackets.ts'
 import type { StoryMessage } from '#derive/story/messages.ts'
 import { type Drawn, drawn } from '../diagram/nodes.ts'
@@ -17,7 +20,7 @@ interface Layout extends Grid {
 const BRACKET = { wide: 8, gap: 10, narrow: 5, narrowGap: 6 }
 
 /** Additional space before each message, in rows: before the user's request, and before the first report. */
-function breaks(messages: readonly StoryMessage[]): readonly number[] {
+function cumulativeGaps(messages: readonly StoryMessage[]): readonly number[] {
   let sum = 0
   return messages.map(({ meaning }, i) => {
     if (i > 0 && meaning.is === 'asks') sum += 0.36
@@ -65,7 +68,7 @@ function layoutOf(place: Bounds, messages: readonly StoryMessage[], words: Story
   const { left, top, right, bottom } = place
   const width = right - left
   const isNarrow = width < 640 || bottom - top < 520
-  const extra = breaks(messages)
+  const extra = cumulativeGaps(messages)
   const rows = messages.length - 1 + (extra.at(-1) ?? 0)
   const first = top + (isNarrow ? 60 : 70)
   const pitch = Math.min(isNarrow ? 40 : 43, (bottom - first - 14) / rows)

@@ -44,6 +44,7 @@ export function useMoment(how: 'calmly' | 'atOnce' = 'calmly'): Cursor {
 
 /** Renders a panel again when the run changes up to a record, but not for each chunk of later records. */
 export function usePast(ordinal: number): void {
+  // `epoch` and `cuts` change with edits; `revision` changes whenever the worker delivers records.
   useBranch(({ epoch, trace, revision }) => `${epoch} ${trace.cuts} ${trace.count > ordinal + 1 ? '' : revision}`)
 }
 

@@ -5,6 +5,7 @@ import type { Words } from '#content/locales/words.ts'
 
 export { componentName, frameworkName, shortOffer, shortTask, stateText } from '#derive/text/names.ts'
 
+/** `dialect` picks the naming: `figure` gives translated plain labels, the others the names of a Mesos API. */
 export function messageText(words: Words, { name, figure, entry }: MessageType, dialect: Dialect): string {
   return dialect === 'figure' ? words.maybe(`message.${figure}`, {}, name) : (entry?.[dialect] ?? name)
 }

@@ -1,4 +1,4 @@
-/** Animations of the first view. D3's transitions would add 9 kB to a link, mostly for colours, which never move here. */
+/** Minimal numeric animations. Used instead of D3's transitions, which would add 9 kB to the initial download. */
 import { easeCubicInOut, type Timer, timer } from 'd3'
 
 const running = new WeakMap<Element, Timer>()

@@ -103,6 +103,7 @@ function messageSentence({
   const placeholders = placeholdersOf(words, body)
   const params = { ...placeholders, from, to, message, name: record.name }
   if (lost !== null) return words.t('sentence.lost', { from, to, message, why: words.maybe(`lost.${lost}`, {}, lost) })
+  // The most specific sentence wins: for the message's label (`figure`), for its wire name, or the generic one.
   const plain = words.t('sentence.message', { from, to, message })
   const fallback = words.maybe(`sentence.${record.name}`, params, plain)
   const figure = messageType?.figure ?? record.name

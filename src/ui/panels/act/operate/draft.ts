@@ -63,21 +63,21 @@ export interface Draft {
   readonly texts: Readonly<Record<string, string>>
 }
 
-/** `chosen`: the texts that the user has entered. The values of the other keys follow the chosen subject. */
+/** Builds an action's form. The user's `entered` texts select a subject (a valid target), which prefills the rest. */
 export function draftOf(
   document: ScenarioDocument,
   name: ActionName,
   cluster: Cluster,
-  chosen: Readonly<Record<string, string>> = {},
+  entered: Readonly<Record<string, string>> = {},
 ): Draft | null {
   const sample = newAction(document, name, 0)
   const all = subjectsOf(name, cluster)
-  const narrowed = (subjects: readonly Subject[], key: string): readonly Subject[] => {
-    const matching = subjects.filter((subject) => subject[key] === chosen[key])
+  const narrowByKey = (subjects: readonly Subject[], key: string): readonly Subject[] => {
+    const matching = subjects.filter((subject) => subject[key] === entered[key])
     return matching.length > 0 ? matching : subjects
   }
-  const ofFramework = 'framework' in ACTIONS[name].keys ? narrowed(all, 'framework') : all
-  const [subject] = [...SUBJECT_KEYS].reduce(narrowed, ofFramework)
+  const ofFramework = 'framework' in ACTIONS[name].keys ? narrowByKey(all, 'framework') : all
+  const [subject] = [...SUBJECT_KEYS].reduce(narrowByKey, ofFramework)
   if (!sample || !subject) return null
   const fields = actionKeys(name).map((field): ActField => {
     const { key, type } = field
@@ -90,8 +90,8 @@ export function draftOf(
   const values: Subject = { ...sample, ...subject }
   const texts = fields.map(({ key, type, choices }) => {
     // A stored choice may name an app or a task that no longer exists.
-    const isStale = SUBJECT_KEYS.has(key) && choices.length > 0 && !choices.includes(chosen[key] ?? '')
-    return [key, (isStale ? undefined : chosen[key]) ?? fieldText(values[key], type)] as const
+    const isStale = SUBJECT_KEYS.has(key) && choices.length > 0 && !choices.includes(entered[key] ?? '')
+    return [key, (isStale ? undefined : entered[key]) ?? fieldText(values[key], type)] as const
   })
   return { fields, texts: Object.fromEntries(texts) }
 }

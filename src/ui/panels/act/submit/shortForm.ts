@@ -36,7 +36,7 @@ export function amountOf(field: Amount, text: string): number | null {
   return field === 'instances' && !Number.isSafeInteger(value) ? null : value
 }
 
-/** The value after a press of − or +. */
+/** The value after a press of − or +. Memory halves or doubles; CPUs step through 0.1, 0.25, 0.5, 1, 2, 3 and so on. */
 export function stepped(field: Amount, text: string, by: 1 | -1): string {
   const value = amountOf(field, text)
   if (value === null) return FIRST_FIELDS[field]

@@ -48,6 +48,7 @@ export async function openSources(app: App, words: Words, sources: readonly Sour
 const isLogOnly = ({ found }: ReadFile): boolean => found.kind === 'foreign' && found.what === 'log'
 const holdsLog = (file: ReadFile): boolean => isLogOnly(file) || Boolean(file.post?.log)
 
+/** Shows the logs at once or offers them in a notice. A `post` is prose that quotes an app and perhaps a log. */
 function openWithLogs(
   app: App,
   words: Words,
@@ -84,13 +85,14 @@ function openFiles(app: App, words: Words, { files, unreadable, unneeded }: Read
   const notes = new Notes()
   const link = files.find(({ text }) => text.length < 200_000 && fragmentOf(text) !== null)
   const lesson = files.find(({ text }) => isLessonText(text))
-  const alone = link ?? lesson ?? files.find(({ found }) => found.kind === 'scenario')
+  // A link, lesson or scenario is opened by itself; the other files are only listed in a notice.
+  const standalone = link ?? lesson ?? files.find(({ found }) => found.kind === 'scenario')
   if (link) void openLink(app.opener, fragmentOf(link.text) ?? '', { restore: false })
   else if (lesson) void playLessonFile(app, lesson.text, lesson.name)
-  else if (alone) openDocument(app, alone.name, alone.text)
+  else if (standalone) openDocument(app, standalone.name, standalone.text)
   else if (files.some(({ found }) => found.kind === 'cluster')) openCluster(app, files, notes)
   else if (files.length > 0) openApps(app, words, files, { ...arrival, notes })
-  for (const file of alone ? files : []) if (file !== alone) notes.add('besideScenario', file.name)
+  for (const file of standalone ? files : []) if (file !== standalone) notes.add('besideScenario', file.name)
   for (const name of unneeded) notes.add('unneeded', name)
   notePosts(files, notes)
   const { maybe, gap } = words.with(IMPORT_TEXTS)
@@ -193,7 +195,7 @@ function openApps(
   notifyOfWarnings(app)
   showOutcome(app, submissions, { elsewhere: act.run, changedAtMs: at, unknownFiles })
   const [only] = submissions.all
-  // The plan lists updated apps, and the apps of a larger group.
+  // Only a single new app gets a notice. `showOutcome` lists updated or several apps in a dialog (Plan.tsx).
   if (
     only &&
     only.ids.length <= 1 &&

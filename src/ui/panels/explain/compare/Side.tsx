@@ -31,7 +31,7 @@ function BranchPicker({ ids }: Pick<SideProps, 'ids'>): ReactNode {
   return <SelectField label={t('with')} hidesLabel value={ids.right} {...{ options, nameOf }} onChange={compareWith} />
 }
 
-/** A chapter that only the other run has gets an empty line, so that the lines of both runs stay level. */
+/** This run's chapter (episode) of a pair. If only the other run has it, a placeholder keeps both diagrams aligned. */
 function lineOf(pair: ChapterPair, side: SideName): Chapter {
   const other = anyChapter(pair)
   return pair[side] ?? { ...other, id: `absent ${other.id}`, owner: null, isTrouble: false, isResultTrouble: false }

@@ -1,4 +1,7 @@
-/** The comparison in words: the outcomes, the edit that separates the runs, and one differing row. */
+/**
+ * Describes a comparison of two runs: their outcomes, the edit between them, and one differing row. A workload is an
+ * app or a job; `aspect` is its main difference. It is "short" while it has fewer instances than it wants.
+ */
 import type { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
 import { type Both, type SideName, SIDES } from '#derive/compare/chapters.ts'
@@ -38,10 +41,10 @@ function headlineOf({ t, duration }: CompareWords, { workload, aspect, left, rig
 }
 
 /** "In B, /big has 0 of 2 instances running. By 60 s it has waited 48 s: no agent has 6 CPUs." */
-function sideSentences(words: CompareWords, moment: TraceMoment, comparison: WorkloadComparison, own: SideName) {
+function sideSentences(words: CompareWords, moment: TraceMoment, comparison: WorkloadComparison, sideName: SideName) {
   const { t, duration, number } = words
-  const { aspect, [own]: outcome } = comparison
-  const subject = { name: workloadName(comparison.workload), side: t(own) }
+  const { aspect, [sideName]: outcome } = comparison
+  const subject = { name: workloadName(comparison.workload), side: t(sideName) }
   if (!outcome) return [t('outcome.absent', subject)]
   const { counts, shortFromMs, shortUntilMs, failures, version, agents, workload } = outcome
   const facts = { ...subject, running: counts.running, count: counts.wanted }

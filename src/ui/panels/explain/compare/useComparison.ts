@@ -33,6 +33,7 @@ const STALLED_MS = 1500
 const branchesOf = ({ branches }: Session, ids: Both<string>): Both<Branch> =>
   both((side) => branches[ids[side]] as Branch)
 
+/** Virtual ms up to which a branch is simulated. */
 const endOf = ({ halted, trace, aheadMs }: Branch): number => (halted ? (trace.at[trace.count - 1] ?? 0) : aheadMs)
 
 /** Time of the last action that only one run has; if they differ from the start, of the last one before the cursor. */
@@ -55,37 +56,39 @@ function advance({ store, intents }: App, branch: Branch, ms: number): void {
  */
 function useUntilMs(ids: Both<string>): number | null {
   const app = useApp()
+  // A branch's `epoch` rises with each edit, so an edit of either run resets the end.
   const epochs = useSession(({ branches }) => `${branches[ids.left]?.epoch} ${branches[ids.right]?.epoch}`)
   const [end, setEnd] = useState<{ readonly epochs: string; readonly ms: number } | null>(null)
   useEffect(() => {
     const first = app.store.getState()
     const editMs = lastEditMs(branchesOf(first, ids), first.cursor.at)
     let untilMs = -1
-    let stalled: ReturnType<typeof setTimeout> | undefined
-    const check = (isStalled = false): void => {
+    let stallTimer: ReturnType<typeof setTimeout> | undefined
+    const extendEnd = (isStalled = false): void => {
       const session = app.store.getState()
       if (session.current !== ids.left || !session.branches[ids.right] || (session.playing && untilMs >= 0)) return
       const { left, right } = branchesOf(session, ids)
       const wantedMs = Math.max(editMs + SETTLE_MS, session.cursor.at)
       const reachedMs = Math.min(wantedMs, ...[left, right].map(({ halted, aheadMs }) => (halted ? Infinity : aheadMs)))
       const ms = Math.min(reachedMs, Math.max(endOf(left), endOf(right)))
-      clearTimeout(stalled)
+      clearTimeout(stallTimer)
       if (ms <= untilMs || left.trace.count === 0 || right.trace.count === 0) return
       if (reachedMs < wantedMs && !isStalled) {
-        stalled = setTimeout(() => check(true), STALLED_MS)
+        stallTimer = setTimeout(() => extendEnd(true), STALLED_MS)
         return
       }
       untilMs = ms
       setEnd({ epochs, ms })
+      // A comparison that the user has just started moves the cursor to its end, once.
       if (!comparing.getState().seeksOutcome) return
       comparing.setState({ seeksOutcome: false })
       advance(app, left, ms)
     }
-    const stop = app.store.subscribe(() => check())
-    check()
+    const stop = app.store.subscribe(() => extendEnd())
+    extendEnd()
     return () => {
       stop()
-      clearTimeout(stalled)
+      clearTimeout(stallTimer)
     }
   }, [app, ids, epochs])
   return end?.epochs === epochs ? end.ms : null
@@ -94,8 +97,8 @@ function useUntilMs(ids: Both<string>): number | null {
 function leadOf(pairs: readonly ChapterPair[], { workloads }: Outcomes): ChapterPair | null {
   const differing = pairs.filter((pair) => !isSameOutcome(pair))
   const workload = workloads.find(({ aspect }) => aspect !== null)?.workload
-  const own = differing.filter((pair) => anyChapter(pair).subject === (workload?.id || workload?.framework))
-  return own[0] ?? differing[0] ?? pairs.at(-1) ?? null
+  const ofWorkload = differing.filter((pair) => anyChapter(pair).subject === (workload?.id || workload?.framework))
+  return ofWorkload[0] ?? differing[0] ?? pairs.at(-1) ?? null
 }
 
 /** Null while the runs are being simulated. */

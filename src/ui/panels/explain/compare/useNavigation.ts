@@ -1,4 +1,7 @@
-/** Which chapter is open in both diagrams, which rows are marked, and the steps from difference to difference. */
+/**
+ * Navigation in a comparison of two runs. Each diagram has one open chapter (an episode, such as a deployment); a
+ * `pair` is the same chapter in both runs, and `lead` the pair that differs most. One differing row is `marked`.
+ */
 import { type Both, both, type ChapterPair } from '#derive/compare/chapters.ts'
 import { type Difference, isInChapter } from '#derive/compare/differences.ts'
 import type { Cursor } from '#derive/view.ts'
@@ -38,16 +41,17 @@ export function useNavigation(comparison: Comparison): Navigation {
   const { runs, pairs, lead, differences } = comparison
   const { list } = differences
   const cursor = useSession((session) => session.cursor)
-  const [last, setChoice] = useState<Choice | null>(null)
-  const choice = last?.comparison === comparison && last.cursor === cursor ? last : null
+  const [lastChoice, setChoice] = useState<Choice | null>(null)
+  const choice = lastChoice?.comparison === comparison && lastChoice.cursor === cursor ? lastChoice : null
   const isAtEnd = cursor.at >= runs.left.at
-  const atCursor = isAtEnd ? null : runs.left.diagram.openAt(cursor.ordinal)
-  const pair = choice?.pair ?? (isAtEnd ? lead : (pairs.find(({ left }) => left?.id === atCursor) ?? null))
-  const isOpening = isAtEnd && choice === null
-  const isFirst = (one: Difference): boolean =>
-    pair !== null && one.atMs <= cursor.at && (isInChapter(one, pair) || (isOpening && one.pair === pair))
-  const marked = choice?.difference ?? list.find(isFirst) ?? null
-  const near = isOpening || choice?.difference ? marked?.near : undefined
+  const chapterAtCursor = isAtEnd ? null : runs.left.diagram.openAt(cursor.ordinal)
+  const pair = choice?.pair ?? (isAtEnd ? lead : (pairs.find(({ left }) => left?.id === chapterAtCursor) ?? null))
+  const showsLead = isAtEnd && choice === null
+  const isPastAndInPair = (one: Difference): boolean =>
+    pair !== null && one.atMs <= cursor.at && (isInChapter(one, pair) || (showsLead && one.pair === pair))
+  const marked = choice?.difference ?? list.find(isPastAndInPair) ?? null
+  // The marked row of each run, or the nearest row if the run lacks it, may override which chapter is open.
+  const near = showsLead || choice?.difference ? marked?.near : undefined
   const open = both((side) => near?.[side]?.chapter ?? pair?.[side]?.id ?? null)
   const goTo = (difference: Difference | undefined): void => {
     if (!difference) return

@@ -1,4 +1,4 @@
-/** Draws the launches in logs as chapters of the diagram, beside the log lines of each row. */
+/** Draws real logs as a sequence diagram. A case is one launch found in them; a chapter groups similar cases. */
 import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import { simulatedFailure } from '#content/scenarios/simulatedFailures.ts'

@@ -1,4 +1,4 @@
-/** Draft of a search: choices that form an expression, seeds, and varied values. */
+/** Form values of a sweep (a search over many seeds): the condition to find, the seeds, and the parameters to vary. */
 import { isPlainObject, parseOrUndefined } from '#base/json.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parameterNames } from '#model/sweep/parameters.ts'

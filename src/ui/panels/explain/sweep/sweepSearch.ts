@@ -1,4 +1,4 @@
-/** State of the search. It is kept while the page is open, so that the user can open a hit and return to the list. */
+/** State of a sweep: a search over many seeds for runs that meet a condition (hits). It outlives its dialog. */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { withEnd } from '#model/scenario/edit.ts'
 import { type HitFound } from '#model/sweep/answers.ts'
@@ -17,7 +17,7 @@ export interface ShownRun {
   readonly hit: HitFound
 }
 
-/** State of shrinking a hit's scenario. */
+/** State of shrinking: reducing a hit's scenario to a smaller one that still meets the condition. */
 export type ShrinkState =
   | { readonly state: 'working' }
   | { readonly state: 'failed'; readonly why: string }

@@ -45,19 +45,20 @@ function troubleText(words: Words, state: AppState, { framework, cause }: Names)
   return unconfirmedText(words, state) ?? (running + checking < wanted ? missingText(words, state, cause) : null)
 }
 
+/** `running` counts ready instances of the current version, `serving` those of any version. */
 export function clauseOf(words: Words, state: AppState, names: Names): string {
   const { t } = words.with(APP_TEXTS)
   const { wanted, running, serving, old } = state.counts
   if (wanted === 0) return t(state.tasks.length > 0 ? 'stopping' : 'stopped')
   // An instance that is about to be killed still serves, but need not be of an old version.
-  const uncounted = serving > running ? t(old > 0 ? 'old' : 'leaving', { count: serving - running }) : null
-  const remarks = [troubleText(words, state, names), uncounted].filter((remark) => remark !== null)
+  const outgoingText = serving > running ? t(old > 0 ? 'old' : 'leaving', { count: serving - running }) : null
+  const remarks = [troubleText(words, state, names), outgoingText].filter((remark) => remark !== null)
   const [only, ...others] = agentsIn(state, 'running')
   // Instances that fail or await a check run too, but are not counted.
-  const ownVersion = countIn(state, 'checking') + countIn(state, 'unhealthy') > 0 ? 'ready' : 'running'
-  const counted = old > 0 && uncounted !== null ? 'newReady' : ownVersion
+  const plainKey = countIn(state, 'checking') + countIn(state, 'unhealthy') > 0 ? 'ready' : 'running'
+  const countKey = old > 0 && outgoingText !== null ? 'newReady' : plainKey
   if (remarks.length > 0 || only === undefined)
-    return remarks.reduce((first, rest) => t('and', { first, rest }), t(counted, { running, wanted }))
+    return remarks.reduce((first, rest) => t('and', { first, rest }), t(countKey, { running, wanted }))
   if (others.length === 0) return t('runningOn', { running, wanted, agent: only })
   return t('runningOnSeveral', { running, wanted, agents: others.length + 1 })
 }

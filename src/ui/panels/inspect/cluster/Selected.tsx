@@ -1,4 +1,4 @@
-/** The selected agent or instance with its actions; without a selection, the latest launch of the open chapter's app. */
+/** Details and actions of the selected agent or task. By default, the latest launch of the app open in the diagram. */
 import { agentViews } from '#derive/cluster/agents.ts'
 import { type Launch, launchOfTask, newestLaunch } from '#derive/cluster/launch.ts'
 import { marksOf, tasksOn } from '#derive/cluster/tasks.ts'

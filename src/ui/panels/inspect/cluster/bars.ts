@@ -1,4 +1,7 @@
-/** Lays out one resource of one agent as a bar: tasks, executors, then the unused part with offers and reservations. */
+/**
+ * Lays out one resource (`measure`) of one agent as a bar: tasks, executors, then offers and reservations. A task's
+ * `owner` is its app or framework; its `marks` give health, version, and any discrepancy with the master's view.
+ */
 import type { AgentView, Parts, Usage } from '#derive/cluster/agents.ts'
 import type { Measure } from '#derive/cluster/amounts.ts'
 import { marksOf, type TaskMarks, type TaskView } from '#derive/cluster/tasks.ts'
@@ -77,7 +80,7 @@ function taskBox(model: ClusterModel, style: Style, bar: Bar, task: TaskView, fr
   const marks = marksOf(model.moment, task)
   const [name, remarks] = [ownerName(owner), remarksOf(words, state, marks)]
   const rect = span(bar, from, amounts[bar.measure])
-  const described = words.series([
+  const description = words.series([
     name,
     ...(state === 'TASK_RUNNING' && !marks.isStopping && marks.discrepancy !== 'dead' ? [stateText(words, state)] : []),
     ...remarks,
@@ -92,8 +95,8 @@ function taskBox(model: ClusterModel, style: Style, bar: Bar, task: TaskView, fr
       [words.series([name, ...remarks]), words.series([name, ...remarks.slice(0, 1)]), ...shortForms(name)],
       rect,
     ),
-    tip: described,
-    name: bar.height < LABELLED_HEIGHT ? undefined : described,
+    tip: description,
+    name: bar.height < LABELLED_HEIGHT ? undefined : description,
     target: { kind: 'task', task: id, owner },
     isSelected: highlight.task === id,
     isDimmed: isDimmed(style, owner),
@@ -112,9 +115,9 @@ function ownerBoxes(model: ClusterModel, style: Style, bar: Bar, tasks: readonly
   const instances = new Set(tasks.map(({ id }) => parsePodTaskId(id)?.instance ?? id)).size
   const text = `${ownerName(owner)} × ${instances}`
   const variant = variantOf(typical.state, marks)
-  const marked = version ? [style.words.series([text, style.words.t(`version.${version}`)])] : []
-  const label = fitting([...marked, text, ownerName(owner)], whole)
-  const all = {
+  const withVersion = version ? [style.words.series([text, style.words.t(`version.${version}`)])] : []
+  const label = fitting([...withVersion, text, ownerName(owner)], whole)
+  const sharedProps = {
     key: `${bar.key} ${ownerKey(owner)} ${version}`,
     variant,
     color: style.color(owner),
@@ -122,18 +125,18 @@ function ownerBoxes(model: ClusterModel, style: Style, bar: Bar, tasks: readonly
     isDimmed: isDimmed(style, owner),
   }
   if (tasks.length > 1 && whole.width < tasks.length * MIN_BLOCK)
-    return [{ ...all, ...whole, tip: text, target: { kind: 'owner', owner } }]
-  let next = from
+    return [{ ...sharedProps, ...whole, tip: text, target: { kind: 'owner', owner } }]
+  let endAmount = from
   const boxes = tasks.map((task) => {
-    next += task.amounts[bar.measure]
-    return taskBox(model, style, bar, task, next - task.amounts[bar.measure])
+    endAmount += task.amounts[bar.measure]
+    return taskBox(model, style, bar, task, endAmount - task.amounts[bar.measure])
   })
   const versionText = version ? style.words.t(`version.${version}`) : ''
   const isNamed = boxes.some((box) => box.label?.includes(versionText) && !box.label.endsWith('…'))
   if (label === undefined || isNamed) return boxes
   const width = textWidth(label) * BOLD + 4
   const middle = { x: whole.x + (whole.width - width) / 2, y: bar.y + bar.height / 2 - 8, width, height: 16 }
-  return [...boxes.map((box) => ({ ...box, label: undefined })), { ...all, ...middle, isOverlay: true }]
+  return [...boxes.map((box) => ({ ...box, label: undefined })), { ...sharedProps, ...middle, isOverlay: true }]
 }
 
 function nonZeroParts(parts: Parts, measure: Measure): (readonly [string, number])[] {
@@ -184,12 +187,12 @@ export function agentBar(model: ClusterModel, style: Style, bar: Bar, agent: Age
     from += amountOf(same, bar)
     return boxes
   })
-  const rest = agent.used[bar.measure] - from
-  if (rest > 0.0005) {
-    const tip = style.words.t('executors', { amount: amountText(style.words, bar.measure, rest) })
+  const executorAmount = agent.used[bar.measure] - from
+  if (executorAmount > 0.0005) {
+    const tip = style.words.t('executors', { amount: amountText(style.words, bar.measure, executorAmount) })
     blocks.push({
       key: `${bar.key} executors`,
-      ...span(bar, from, rest),
+      ...span(bar, from, executorAmount),
       variant: 'faded',
       color: style.color(null),
       tip,

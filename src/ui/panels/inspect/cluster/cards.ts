@@ -1,4 +1,4 @@
-/** Layout for a few agents: a card for each, and the waiting instances at the same scale below. */
+/** Lays out a small cluster as SVG boxes and labels: a card per agent, then the waiting instances at the same scale. */
 import type { AgentView } from '#derive/cluster/agents.ts'
 import type { Amounts, Measure } from '#derive/cluster/amounts.ts'
 import type { Waiting } from '#derive/cluster/waiting.ts'
@@ -39,7 +39,7 @@ export function scalesOf(model: ClusterModel, { words, width }: Style): Scales {
 }
 
 /** A labelled bar for each resource; the first is tall enough for names. */
-function rows({ words }: Style, scales: Scales, key: string, size: Amounts, draw: (bar: Bar) => Box[]): Part[] {
+function resourceRows({ words }: Style, scales: Scales, key: string, size: Amounts, draw: (bar: Bar) => Box[]): Part[] {
   return scales.measures
     .filter((measure, n) => n < 2 || size[measure] > 0)
     .map((measure, n) => (y) => {
@@ -54,11 +54,12 @@ export function agentSummary({ words }: Style, { status, unused }: AgentView): s
   return words.t('free', { amount: amountsText(words, unused, ['cpus', 'mem']) })
 }
 
+/** An agent's card: a 28 px head with its name and free resources, a bar for each resource, then its notes. */
 export function card(model: ClusterModel, style: Style, scales: Scales, agent: AgentView, top: number): Scene {
   const { words, width } = style
   const key = `agent ${agent.id}`
   const [name, summary, notes] = [agent.id, agentSummary(style, agent), notesOf(words, model, agent)]
-  const bars = rows(style, scales, key, agent.total, (bar) => agentBar(model, style, bar, agent))
+  const bars = resourceRows(style, scales, key, agent.total, (bar) => agentBar(model, style, bar, agent))
   const lines = notes.map((note, n) => (y: number) => {
     const tone = note.isTrouble ? 'trouble' : undefined
     return paragraph({ key: `${key} note ${n}`, x: PAD, text: note.text, tone }, width - 2 * PAD, y)
@@ -87,15 +88,16 @@ export function card(model: ClusterModel, style: Style, scales: Scales, agent: A
   return { height: rect.height, boxes: [...frame, ...body.boxes], labels: [...head, ...body.labels] }
 }
 
+/** What one waiting instance of an app or framework needs, as bars. A title that does not fit goes beside its bar. */
 function waitingRows(style: Style, scales: Scales, { owner, count, need }: Waiting, top: number): Scene {
   const { words, width } = style
   const key = `waiting ${ownerKey(owner)}`
-  const counted = count > 1 ? `${ownerName(owner)} × ${words.number(count)}` : ownerName(owner)
+  const nameWithCount = count > 1 ? `${ownerName(owner)} × ${words.number(count)}` : ownerName(owner)
   // A batch framework's queue is the normal case, and gets one row.
   const isBrief = owner.app === null
   const title = isBrief
-    ? words.t('waiting.each', { name: counted, amount: amountText(words, 'mem', need.mem) })
-    : counted
+    ? words.t('waiting.each', { name: nameWithCount, amount: amountText(words, 'mem', need.mem) })
+    : nameWithCount
   const name = words.t('waiting.described', { name: ownerName(owner), count, need: needText(words, need) })
   const labels: Label[] = []
   const block = (bar: Bar): Box[] => {
@@ -103,14 +105,14 @@ function waitingRows(style: Style, scales: Scales, { owner, count, need }: Waiti
     const [isFirst, label] = [bar.measure === 'cpus', fitting([title], rect)]
     const x = rect.x + rect.width + 6
     if (isFirst && !label) {
-      const text = truncate(textWidth(title) <= width - x ? title : counted, width - x)
+      const text = truncate(textWidth(title) <= width - x ? title : nameWithCount, width - x)
       labels.push({ key, x, y: bar.y + bar.height / 2, text, tone: 'strong' })
     }
     const variants = { variant: 'pending', color: style.color(owner), isDimmed: isDimmed(style, owner) } as const
     const texts = { label, tip: name, name: isFirst ? name : undefined }
     return [{ key: waitingKey(owner, bar.measure), ...rect, ...variants, ...texts, target: { kind: 'owner', owner } }]
   }
-  const scene = stack(rows(style, scales, key, need, block).slice(0, isBrief ? 1 : undefined), BAR_GAP, top)
+  const scene = stack(resourceRows(style, scales, key, need, block).slice(0, isBrief ? 1 : undefined), BAR_GAP, top)
   return { ...scene, labels: [...scene.labels, ...labels] }
 }
 

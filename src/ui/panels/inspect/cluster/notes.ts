@@ -38,6 +38,7 @@ function misfitText(words: ClusterWords, name: string, { reason, needed = '' }: 
   return t('fit.refused', { name, reason: words.maybe(`check.${reason}`, {}, reason) })
 }
 
+/** `misfits`: the checks that the waiting instance fails on this agent. `standing`: whether the agent is usable. */
 function fitText(words: ClusterWords, name: string, { standing, misfits }: AgentCapacity): string {
   if (standing === 'unlisted' || standing === 'avoided') return words.t(`fit.${standing}`)
   if (standing === 'maintenance') return words.t('fit.maintenance', { name })
@@ -107,8 +108,8 @@ export function notesOf(words: ClusterWords, model: ClusterModel, agent: AgentVi
   const fitsHere = model.fit?.candidates.some(
     (candidate) => candidate.agent === agent.id && candidate.misfits.length === 0,
   )
-  const isQuiet = offers.length === 0 && download === null && !fit?.isTrouble && !fitsHere
-  const declined = isQuiet ? declinedBy(model.moment, agent.id) : null
+  const hasNoOtherNews = offers.length === 0 && download === null && !fit?.isTrouble && !fitsHere
+  const declined = hasNoOtherNews ? declinedBy(model.moment, agent.id) : null
   const reserved = agent.reservedFor.length > 0 ? words.list(agent.reservedFor.map(([role]) => role)) : null
   const texts = [
     ...(download === null ? offers : [download]),

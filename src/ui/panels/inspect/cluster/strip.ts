@@ -1,4 +1,4 @@
-/** Layout for a phone: three rows, with one bar of CPUs for each agent (from four agents on in two columns), or the sums of a larger cluster. */
+/** Lays out the cluster for a phone: a CPU bar per agent (two columns from 4 agents), or only totals from 7 agents. */
 import { type AgentView, sumUsage } from '#derive/cluster/agents.ts'
 import { amountText } from '#derive/text/amounts.ts'
 import { max } from 'd3'
@@ -27,10 +27,10 @@ function agentRow(model: ClusterModel, style: Style, agent: AgentView, y: number
   const tone = isTrouble(agent.status) ? 'trouble' : undefined
   const end = scale(agent.total.cpus) - 6
   const amount = amountText(words, 'cpus', agent.unused.cpus)
-  // No text covers a task: the red name of an agent shows its trouble too.
-  const isFree = (text: string): boolean =>
+  // Omit a text that would cover a task. An agent in trouble is still recognizable by its red name.
+  const hasSpace = (text: string): boolean =>
     !bar.some((box) => (box.label !== undefined || box.target) && box.x + box.width > end - textWidth(text) - 6)
-  const text = (isActive ? [words.t('strip.free', { amount }), amount] : [agentSummary(style, agent)]).find(isFree)
+  const text = (isActive ? [words.t('strip.free', { amount }), amount] : [agentSummary(style, agent)]).find(hasSpace)
   const labels: Label[] = [{ key, x: 0, y: y + HEIGHT / 2, text: truncate(name, LEFT - 2), tone }]
   if (text) labels.push({ key: `${key} free`, x: end, y: y + HEIGHT / 2, text, anchor: 'end', tone: tone ?? 'strong' })
   const frame = { key, x: 0, y, width, height: HEIGHT, name: `${name}${words.colon}${agentSummary(style, agent)}` }
@@ -43,8 +43,8 @@ function column(model: ClusterModel, style: Style, agents: readonly AgentView[],
     agents.map((agent) => (y: number) => agentRow(model, style, agent, y)),
     4,
   )
-  const moved = <T extends { readonly x: number }>(item: T): T => ({ ...item, x: item.x + left })
-  return { height, boxes: boxes.map(moved), labels: labels.map(moved) }
+  const shiftRight = <T extends { readonly x: number }>(item: T): T => ({ ...item, x: item.x + left })
+  return { height, boxes: boxes.map(shiftRight), labels: labels.map(shiftRight) }
 }
 
 export function stripScene(model: ClusterModel, style: Style): Scene {

@@ -19,7 +19,7 @@ const MAX_NAMED = 48
 const MAX_OPENED = 96
 const GAP = 4
 
-/** One block for each owner, because a tile has no room for single tasks. */
+/** One block for each owner (app or framework), because a tile has no room for single tasks. */
 function tileBar(model: ClusterModel, style: Style, bar: Bar, agent: AgentView): Box[] {
   let from = 0
   const owners = [...group(model.tasksOf(agent), ({ owner }) => ownerKey(owner))].flatMap(([key, tasks]): Box[] => {
@@ -35,6 +35,7 @@ function tileBar(model: ClusterModel, style: Style, bar: Bar, agent: AgentView):
   return [...trackAndOffers.map((box) => ({ ...box, isOverlay: true })), ...owners]
 }
 
+/** One agent as bars of CPU and memory. A large tile has its name and, if inactive, its status instead of bars. */
 function tile(model: ClusterModel, style: Style, agent: AgentView, rect: Rect): Scene {
   const { words } = style
   const key = `tile ${agent.id}`
@@ -80,6 +81,7 @@ function tileGrid(model: ClusterModel, style: Style, agents: readonly AgentView[
   }
 }
 
+/** A card for a group of similar agents: their count, size and summed usage. A click opens it into tiles. */
 function groupCard(model: ClusterModel, style: Style, agentGroup: AgentGroup, isOpen: boolean, top: number): Scene {
   const { words, width, highlight } = style
   const key = `group ${agentGroup.key}`

@@ -1,6 +1,7 @@
 /**
- * The concept figure: Application, Service and Core, drawn from the trace at the cursor. React renders bands, boxes and
- * lines when they change; messages move in a separate group with every frame (ADR 0004).
+ * The concept figure: an architecture diagram in three layers (Application, Service, Core) at the playback cursor.
+ * React renders the layers, boxes and lines; messages (`flights`) and their labels (`chips`) are drawn in every frame
+ * without React (ADR 0004).
  */
 import { allOf } from '#base/collections.ts'
 import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
@@ -180,7 +181,7 @@ function pictureOf({ components, layout, naming }: FigureContext, session: Sessi
     components,
     step ? momentDuring(transcript, cursor, step.stop, step.part) : cursor,
   )
-  const chosen =
+  const selectedMessage =
     selection?.kind === 'record' && selection.ordinal < trace.count ? headOf(trace, selection.ordinal) : null
   const label = ({ messageType }: Flight): string => messageText(naming.words, messageType, view.dialect)
   const name = (flight: Flight): string => {
@@ -189,5 +190,5 @@ function pictureOf({ components, layout, naming }: FigureContext, session: Sessi
     const description = naming.words.t('message.name', { message: label(flight), from, to })
     return flight.phase === 'delivered' ? description : `${description}, ${naming.words.t(`phase.${flight.phase}`)}`
   }
-  return { layout, flights, selected: chosen, label, name }
+  return { layout, flights, selected: selectedMessage, label, name }
 }

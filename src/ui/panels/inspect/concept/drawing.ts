@@ -1,6 +1,7 @@
 /**
- * Draws the moving parts of the concept figure: lines in one SVG group and their labels in one element, both owned only
- * by this module (ADR 0004). Drawing the same moment twice changes nothing.
+ * Draws the moving messages of the concept figure (the architecture diagram) with D3; only this module touches their
+ * elements (ADR 0004). Flight: a message, `part` (0 to 1) of the way along its route. Chip: its clickable label.
+ * Drawing the same moment twice changes nothing.
  */
 import type { Point } from '#derive/charts/geometry.ts'
 import { placedChips, type Chip, type ChipRequest } from '#derive/concept/chips.ts'
@@ -45,7 +46,7 @@ function drawChips(parent: HTMLElement, drawn: readonly Drawn[], picture: Pictur
     flight.sent === selected ? -1 : flight.phase === 'flying' ? 0 : flight.age + 1
   const byRank = drawn.toSorted((a, b) => rank(a) - rank(b))
   const labelled = layout.narrow ? byRank.filter(({ flight }) => flight.age === 0) : byRank
-  const requests = labelled.map((item) => requestOf(item, picture))
+  const requests = labelled.map((item) => chipRequestOf(item, picture))
   const placed = placedChips(requests, { width: layout.width, height: layout.height, boxes: obstacles(layout) })
   // The buttons stay in the order of sending: one that moved in the document would lose the focus.
   const chips = placed
@@ -70,7 +71,7 @@ function drawChips(parent: HTMLElement, drawn: readonly Drawn[], picture: Pictur
     .text(String)
 }
 
-function requestOf({ flight, way, at }: Drawn, { label }: Picture): ChipRequest {
+function chipRequestOf({ flight, way, at }: Drawn, { label }: Picture): ChipRequest {
   const widthOf = widthsIn('500 12px')
   // Keeps a distance from both ends, so that labels do not cover the boxes.
   const place = at.done.length > 2 ? at : alongWay(way, 0.2 + 0.6 * flight.part)

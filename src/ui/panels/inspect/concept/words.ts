@@ -1,4 +1,7 @@
-/** Texts of the concept figure's boxes: name, detail, state and accessible name. */
+/**
+ * Texts of the boxes in the architecture diagram. A box may stand for several tasks or executors: `alive` counts them
+ * and `newest` is the latest one's id. `state` is null before the first has started, and empty once all have ended.
+ */
 import { memberAt } from '#base/json.ts'
 import type { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import type { FeatureWords } from '#content/locales/words.ts'

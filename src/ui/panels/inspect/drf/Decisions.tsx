@@ -1,4 +1,4 @@
-/** The allocator's decisions in one run: what it granted, and which check refused the rest. */
+/** The allocator's decisions in one allocation run: what it granted, and which check refused the rest. */
 import { naturalOrder } from '#base/naturalOrder.ts'
 import { ALLOCATION_TEXTS } from '#content/locales/features/allocation.ts'
 import { parseAmounts } from '#derive/cluster/amounts.ts'
@@ -57,6 +57,7 @@ interface DecisionsProps {
 function Run({ trace, ordinal }: DecisionsProps): ReactNode {
   const { t, seconds } = useWords(ALLOCATION_TEXTS)
   const [chosen, setChosen] = useState({ ordinal: -1, back: 0 })
+  // How many allocation runs the user has paged back; reset when `ordinal` changes.
   const back = chosen.ordinal === ordinal ? chosen.back : 0
   const { allocations } = historyOf({ trace, scenario: useBranch((branch) => branch.scenario) })
   const k = countUntil(allocations, ordinal) - 1 - back

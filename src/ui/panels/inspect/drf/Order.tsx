@@ -47,6 +47,7 @@ function Cards({ order, verdict: [headline, reason], moment }: CardsProps): Reac
   )
 }
 
+/** The order behind the latest offer up to the record `ordinal`. `turn` indexes the offers of that allocation run. */
 function Latest({ moment, ordinal }: { readonly moment: TraceMoment; readonly ordinal: number }): ReactNode {
   const words = useDrfWords()
   const { trace } = moment

@@ -1,4 +1,7 @@
-/** Layout of the allocator's order: a card for each framework with its part of each resource. */
+/**
+ * Lays out the allocator's DRF order as SVG boxes and labels: a card per framework, with a bar for its share of each
+ * resource. `winner` indexes the framework that gets the offer; an entry's `levels` are its roles, then itself.
+ */
 import type { Parts, Usage } from '#derive/cluster/agents.ts'
 import { isMeasure } from '#derive/cluster/amounts.ts'
 import type { Amount, Order, RankedFramework } from '#derive/drf/order.ts'
@@ -39,7 +42,7 @@ function offeredOf({ usage }: OrderView, { framework }: RankedFramework, { resou
   return Math.min(held, Math.max(granted + of(usage.offeredTo), unused))
 }
 
-function figureText(words: DrfWords, { resource, held, total }: Amount): string {
+function shareText(words: DrfWords, { resource, held, total }: Amount): string {
   return `${partText(words, resource, held, total)} = ${percent(words, held / total)}`
 }
 
@@ -52,10 +55,10 @@ function shownAmounts({ entries }: Order, { amounts }: RankedFramework): readonl
   )
 }
 
-/** All bars end before the widest figure. */
+/** The x at which all bars end, leaving room for the widest share text. */
 function barEnd({ order, words, width }: OrderView): number {
   const figures = shownEntries(order).flatMap((entry) => shownAmounts(order, entry))
-  const widest = Math.max(MIN_FIGURE_WIDTH, ...figures.map((amount) => textWidth(figureText(words, amount))))
+  const widest = Math.max(MIN_FIGURE_WIDTH, ...figures.map((amount) => textWidth(shareText(words, amount))))
   return Math.max(BAR_LEFT + MIN_BAR_WIDTH, width - PAD - widest - 6)
 }
 
@@ -85,7 +88,7 @@ function resourceRow(view: OrderView, entry: RankedFramework, amount: Amount, y:
     color,
   })
   const quota = view.quotaOf(entry.role)
-  const marks = (['guarantees', 'limits'] as const).flatMap((part): Box[] => {
+  const quotaMarks = (['guarantees', 'limits'] as const).flatMap((part): Box[] => {
     const milli = quota?.[part][resource]
     if (milli === undefined) return []
     const mark = { x: x(milli / 1000) - 1, y: y - 2, width: 2, height: BAR_HEIGHT + 4 }
@@ -101,14 +104,14 @@ function resourceRow(view: OrderView, entry: RankedFramework, amount: Amount, y:
   const line = { y: y + BAR_HEIGHT / 2, tone: isDominant ? ('strong' as const) : undefined }
   const labels: Label[] = [
     { key, x: PAD, text: truncate(resourceName(words, resource), BAR_LEFT - PAD - 2), ...line },
-    { key: `${key} part`, x: width - PAD, text: figureText(words, amount), anchor: 'end', ...line },
+    { key: `${key} part`, x: width - PAD, text: shareText(words, amount), anchor: 'end', ...line },
   ]
   const boxes = [
     box('track', 'track', 0, total),
     box('used', isDominant ? 'solid' : 'faded', 0, used),
     box('offered', 'hatched', used, held),
   ]
-  return { height: BAR_HEIGHT, boxes: [...boxes, ...marks], labels }
+  return { height: BAR_HEIGHT, boxes: [...boxes, ...quotaMarks], labels }
 }
 
 function quotaLines({ words, quotaOf }: OrderView, role: string): string[] {

@@ -1,4 +1,4 @@
-/** Collects the data that the inspector shows of a record and of the diagram's row that has it. */
+/** Collects what the inspector shows of a trace record and its diagram row. An ordinal is a record's index. */
 import type { Words } from '#content/locales/words.ts'
 import { diagramOf } from '#derive/diagram/diagram.ts'
 import { statesCausedBy } from '#derive/diagram/effects.ts'
@@ -80,6 +80,7 @@ export function inspectedAt(session: Session, words: Words, cursor: number): Ins
     record: recordAt(trace, i),
     messageType: trace.typeOf(i) === 'sent' ? run.typeOf(i) : null,
   })
+  // For a delivery or loss, `head` is the message's `sent` record; `trace.fate` links back from there, or is negative.
   const head = headOf(trace, ordinal)
   const { record, messageType } = withMessageType(head)
   const isMessage = record.type === 'sent'

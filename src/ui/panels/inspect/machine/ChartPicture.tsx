@@ -19,14 +19,14 @@ interface PictureProps {
   readonly drawing: Drawing
   readonly steps: readonly Step[]
   readonly name: string
-  /** Opens a fold; null returns to the whole chart. */
+  /** Opens a fold (a group of states collapsed into one box); null returns to the whole chart. */
   readonly onOpen: (fold: string | null) => void
 }
 
 /** Later times have one decimal, so that they fit a box. */
 const PRECISE_UNTIL_MS = 1_000_000
 const NOTES = { restores: 'machine.restores', fromAny: 'machine.fromAny' } as const
-const ROLES = ['other', 'next', 'taken', 'last'] as const
+const ARROW_ROLES = ['other', 'next', 'taken', 'last'] as const
 
 function styleOf({ left, top, right, bottom }: Rect): CSSProperties {
   return { left, top, width: right - left, height: bottom - top }
@@ -41,20 +41,21 @@ interface BoxProps extends Pick<PictureProps, 'chart' | 'steps' | 'onOpen'> {
   readonly texts: ChartTexts
 }
 
+/** A state or a group of states, with the time of its last visit. `steps`: the machine's transitions so far. */
 function StateBox({ box, chart, steps, layout, texts, onOpen }: BoxProps): ReactNode {
   const words = useWords(MACHINE_TEXTS)
   const { t } = words
   const { kind, states, note } = box
   const visits = steps.filter(({ state }) => states.includes(state))
   const visit = visits.at(-1)
-  const entries = visits.filter(({ before }) => !states.includes(before)).length
+  const timesEntered = visits.filter(({ before }) => !states.includes(before)).length
   const isCurrent = visit !== undefined && visit === steps.at(-1)
   const isStart = states.includes(leafOf(chart, ''))
   const atMs = visit?.atMs ?? 0
   const s = atMs < PRECISE_UNTIL_MS ? words.seconds(atMs) : words.number(atMs / 1000, 1)
   const time = isCurrent
     ? t('machine.since', { s })
-    : t(entries > 1 ? 'machine.times' : 'machine.at', { s, count: entries })
+    : t(timesEntered > 1 ? 'machine.times' : 'machine.at', { s, count: timesEntered })
   const members = states.map((state, k) => (
     <Fragment key={state}>
       {k > 0 ? BETWEEN_STATES : null}
@@ -91,7 +92,7 @@ function Arrows({ lines, layout, last }: { lines: readonly MarkedLine[]; layout:
   return (
     <svg {...layout.size} aria-hidden="true" data-picture>
       <defs>
-        {ROLES.map((role) => (
+        {ARROW_ROLES.map((role) => (
           <marker
             key={role}
             id={`${marker}${role}`}

@@ -1,4 +1,4 @@
-/** The state chart panel: a choice of the machine, its chart, its last step and what can happen next. */
+/** The state chart panel. Shows the state machine with the id `of` as it is at the trace record `ordinal`. */
 import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import { endOfEvent } from '#derive/charts/changedMachine.ts'
 import { drawingOf } from '#derive/charts/drawing.ts'

@@ -16,21 +16,20 @@ import styles from './machine.module.css'
 type Exit = readonly [events: string, target: string]
 
 /**
- * The ways out of a state. `isBrief`: the states of another group count as one target. An exit whose arrow has a name
- * of its own gets that name, because a single guard would mislead: an agent crashes on "registered, if the leader sent
- * it" only after the guard for the right id has failed.
+ * The ways out of a state, grouped by target. `isBrief`: the states of another group count as one target. An arrow's
+ * hand-written name is preferred to its event and guard: guards are tried in order, so one alone can mislead.
  */
 function exitsOf(words: Words, chart: Chart, state: string, drawing: Drawing, isBrief: boolean): readonly Exit[] {
-  const own = boxOf(drawing, state)
+  const sourceBox = boxOf(drawing, state)
   const targetOf = ({ to }: Move): string => {
     const box = boxOf(drawing, to)
-    return isBrief && box && box !== own ? boxName(words, box) : stateText(words, to)
+    return isBrief && box && box !== sourceBox ? boxName(words, box) : stateText(words, to)
   }
   return groups(movesFrom(chart, state), targetOf).map(([target, moves]) => {
     const arrow = drawing.arrows.find((one) => one.moves.some(({ transition }) => transition === moves[0]?.transition))
-    const isMany = new Set(moves.map(({ to }) => to)).size > 1
+    const hasSeveralTargets = new Set(moves.map(({ to }) => to)).size > 1
     const isNamed = arrow?.name && (isBrief || boxOf(drawing, moves[0]?.to ?? '')?.kind === 'state')
-    return [arrow && (isMany || isNamed) ? arrowText(words, chart, arrow) : movesText(words, moves), target]
+    return [arrow && (hasSeveralTargets || isNamed) ? arrowText(words, chart, arrow) : movesText(words, moves), target]
   })
 }
 

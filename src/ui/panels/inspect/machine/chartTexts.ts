@@ -1,4 +1,4 @@
-/** The texts of a chart: its states, groups, events and guards in words. */
+/** Labels of a state chart. A move is one transition between two states; an arrow draws one or more moves. */
 import { CHART_WORDS_TEXTS } from '#content/locales/features/chartWords.ts'
 import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import type { Words } from '#content/locales/words.ts'
@@ -12,7 +12,7 @@ import { stateText } from '../../../widgets/names.ts'
 /** Maximum length of a label that names two events; a longer one names only the first. */
 const MAX_LABEL = 28
 
-/** Task states and HTTP statuses keep the names that logs and APIs have for them. */
+/** Label of an event; '' is an eventless transition. Task states and HTTP statuses keep their original names. */
 export function eventText(words: Words, event: string): string {
   const { t } = words.with(MACHINE_TEXTS)
   if (event === '') return t('machine.always')

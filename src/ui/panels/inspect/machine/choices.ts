@@ -1,4 +1,4 @@
-/** The machines that the picker offers, grouped by the component that keeps them. */
+/** The state machines in the chart's picker. An id is a component (`master`) or an object in it (`master/task:ID`). */
 import { pushTo } from '#base/collections.ts'
 import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import type { Words } from '#content/locales/words.ts'
@@ -60,6 +60,7 @@ export function shortlistAt(trace: TraceStore, agents: ReadonlySet<string>, ordi
   const live = liveAt(trace, ordinal, shown)
   const task = UUID.exec(shown)?.[0] ?? shown
   const agent = live.flatMap((id) => (id.includes(task) ? groupOf(id) : [])).find((group) => agents.has(group))
+  // 3: the shown machine; 2: same task; 1: same agent; 0: unrelated.
   const nearness = (id: string): number =>
     id === shown ? 3 : id.includes(task) ? 2 : Number(groupOf(id) === agent || id.endsWith(`:${agent}`))
   const changedAt = (id: string): number => index.at(id, ordinal)?.ordinal ?? -1

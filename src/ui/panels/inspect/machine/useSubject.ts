@@ -1,4 +1,4 @@
-/** Chooses the machine of the chart: the user's choice, else the selection, else the newest instance. */
+/** Picks the state machine that the chart shows: the user's choice, else the selection, else the newest instance. */
 import { changeIn, endOfEvent, latestChange, machineFor, newestWork } from '#derive/charts/changedMachine.ts'
 import { stateIndex } from '#derive/trace/stateIndex.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -25,7 +25,7 @@ export interface Subject {
 }
 
 /** The machine that a record changed; for a message without such an effect so far, its receiver. */
-function ofRecord(trace: TraceStore, selected: number, now: number): Subject | null {
+function subjectOfRecord(trace: TraceStore, selected: number, now: number): Subject | null {
   const head = headOf(trace, selected)
   const type = trace.typeOf(head)
   if (type === 'state' || type === 'timer') return { of: trace.fromAt(head), ordinal: now }
@@ -39,9 +39,9 @@ function highlightedId(trace: TraceStore, { task, agent, owner }: Highlight, ord
   if (agent !== null || owner === null) return agent
   if (owner.app === null) return owner.framework
   // The newest machine of the app: one of its instances, or a BCS process.
-  const own = [`/instance:${owner.app.slice(1).replaceAll('/', '_')}.`, `/app:${owner.app}`]
-  const data = stateIndex(trace).dataOf(owner.framework, ordinal, Infinity)
-  return data.find(({ of }) => own.some((part) => of.includes(part)))?.of ?? owner.framework
+  const idFragments = [`/instance:${owner.app.slice(1).replaceAll('/', '_')}.`, `/app:${owner.app}`]
+  const machines = stateIndex(trace).dataOf(owner.framework, ordinal, Infinity)
+  return machines.find(({ of }) => idFragments.some((part) => of.includes(part)))?.of ?? owner.framework
 }
 
 /**
@@ -55,8 +55,8 @@ function useChoice(): Pick<MachineChoice, 'id' | 'pinned'> {
     const stops = [
       highlight.subscribe(forget),
       store.subscribe((now, before) => {
-        const isOther = now.selection !== before.selection && now.selection?.kind === 'component'
-        if (isOther || now.workspace !== before.workspace) forget()
+        const isNewComponent = now.selection !== before.selection && now.selection?.kind === 'component'
+        if (isNewComponent || now.workspace !== before.workspace) forget()
         else if (now.cursor !== before.cursor || now.current !== before.current || now.selection !== before.selection)
           machineChoice.setState({ pinned: null })
       }),
@@ -86,13 +86,14 @@ export function useSubject(): Subject {
   // The cursor stops at the arrival of a message; the chart shows what that arrival does.
   const ordinal = endOfEvent(trace, Math.min(moment.ordinal, trace.count - 1))
   const openedWith = useOpenedWith(trace, ordinal)
+  // `pinned` is the trace index of a transition that the user clicked; the chart shows that moment, not the cursor's.
   if (choice !== null && pinned !== null && pinned < trace.count) {
     const isPast = pinned !== stateIndex(trace).at(choice, ordinal)?.ordinal
     return { of: choice, ordinal: pinned, isPast }
   }
   if (choice === FOLLOW) {
     const isRecord = selection?.kind === 'record' && selection.ordinal < trace.count
-    const selected = isRecord ? ofRecord(trace, selection.ordinal, ordinal) : null
+    const selected = isRecord ? subjectOfRecord(trace, selection.ordinal, ordinal) : null
     return selected ?? latestChange(trace, ordinal) ?? { of: openedWith, ordinal }
   }
   const id = choice ?? (selection?.kind === 'component' ? selection.id : highlightedId(trace, highlight, ordinal))

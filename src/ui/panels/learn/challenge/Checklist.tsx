@@ -1,4 +1,4 @@
-/** Everything that the judge checks, each line marked as met or not. */
+/** A challenge's checklist: the conditions to reach and the rules to keep, each marked as met or not. */
 import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
 import { type Goal, type GoalItem, itemsOf, type ItemVerdict, type Verdict } from '#model/lesson/goal.ts'
 import { type ReactNode, useState } from 'react'

@@ -1,4 +1,4 @@
-/** Says why an attempt that looks right is no solution. */
+/** Explains a near miss in a challenge: the learner's change came too late, or the goal held only briefly. */
 import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { appliedFromStart } from '#model/lesson/fromStart.ts'
@@ -17,7 +17,7 @@ export interface GoalProps {
   readonly goal: Goal
 }
 
-/** Shown only if the judge accepts the same changes from the start. */
+/** Shown only if `early`, the scenario with the learner's changes applied from the start, meets the goal. */
 function TooLate({ lesson, goal, early }: GoalProps & { readonly early: ScenarioDocument }): ReactNode {
   const app = useApp()
   const { t } = useWords(CHALLENGE_TEXTS)

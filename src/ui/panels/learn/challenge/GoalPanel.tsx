@@ -1,4 +1,7 @@
-/** The goal of a lesson's part: its checklist and verdict, the help, and the buttons of an attempt. */
+/**
+ * A challenge in a lesson: the learner edits the run until it meets a goal, which is checked after each edit. Shows the
+ * checklist, the verdict, and help on request. The outcome `watched` means solved by the sample solution.
+ */
 import { documentText } from '#content/locales/documentText.ts'
 import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
 import type { Lesson } from '#model/lesson/document.ts'
@@ -102,8 +105,8 @@ function useOpeningFocus(lesson: Lesson): Ref<HTMLDivElement> {
   const { store, panels } = useApp()
   const panel = useRef<HTMLDivElement>(null)
   useEffect(() => {
-    const isFree = !store.getState().embed && panels.getState().dialog === null
-    if (isFree && lesson.difficulty) panel.current?.focus({ preventScroll: true })
+    const mayFocus = !store.getState().embed && panels.getState().dialog === null
+    if (mayFocus && lesson.difficulty) panel.current?.focus({ preventScroll: true })
   }, [store, panels, lesson])
   return panel
 }
@@ -120,11 +123,11 @@ function useShownHelp(goal: Goal, revealed: number, isSolved: boolean): readonly
 export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly children: ReactNode }): ReactNode {
   const { t } = useWords(CHALLENGE_TEXTS)
   const attempt = useAttempt(lesson, goal)
-  const watch = useSample({ lesson, goal }, attempt)
+  const openSolution = useSample({ lesson, goal }, attempt)
   const panel = useOpeningFocus(lesson)
   const canUndo = useSession((session) => canUndoOrRedo(session, 'undo'))
   const [revealed, setRevealed] = useState(() => revealedHelp(goal))
-  const [isBroken, setBroken] = useState(false)
+  const [isSolutionInvalid, setSolutionInvalid] = useState(false)
   const { outcome, verdict } = attempt
   const help = helpOf(goal)
   const shown = useShownHelp(goal, revealed, outcome === 'solved')
@@ -134,7 +137,7 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
     const count = Math.min(revealed + 1, help.length)
     setRevealed(count)
     saveRevealedHelp(goal, count)
-    if (next?.kind === 'solution') setBroken(!watch())
+    if (next?.kind === 'solution') setSolutionInvalid(!openSolution())
   }
   const labels = { cause: t('goal.showCause'), solution: t('goal.watch') }
   const hint = t('goal.hint', { n: revealed + 1, total: goal.hints?.length ?? 0 })
@@ -143,7 +146,7 @@ export function GoalPanel({ lesson, goal, children }: GoalProps & { readonly chi
       <div className={styles.story}>
         {children}
         <HelpList shown={shown} />
-        {isBroken ? <p role="alert">{t('goal.badSolution')}</p> : null}
+        {isSolutionInvalid ? <p role="alert">{t('goal.badSolution')}</p> : null}
       </div>
       <div className={styles.judged}>
         <Status {...attempt} />

@@ -19,7 +19,7 @@ export function sizeOf({ cpus, memMb }: Amount): CSSProperties {
   return { '--cpus': cpus, '--gb': memMb / GB } as CSSProperties
 }
 
-/** CSS properties with the number of columns and rows, from which the style sheet computes the scale. */
+/** CSS properties from which the style sheet computes the scale. `room`: the offer's resources; `waiting`: the apps. */
 export function scaleOf({ room, waiting }: OfferChoice): CSSProperties {
   const allCpus = waiting.reduce((sum, { cpus }) => sum + cpus, 0)
   return {

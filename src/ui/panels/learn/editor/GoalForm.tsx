@@ -1,4 +1,4 @@
-/** A part's goal: conditions, rules, and what the judge says about the run as it is. */
+/** Form for a challenge's goal in the lesson editor: conditions to reach, and rules that a solution must keep. */
 import type { Lesson } from '#model/lesson/document.ts'
 import { type Goal, type GoalCondition, type GoalItem, type GoalRule, SHORTCUTS } from '#model/lesson/goal.ts'
 import { GOAL_LIMITS } from '#model/lesson/goalShape.ts'
@@ -25,40 +25,43 @@ const SETTINGS = ['size', 'healthChecks', 'constraints'] as const
 const keyOf = (item: GoalItem): string => JSON.stringify(Object.entries(item).toSorted())
 
 /** The rules that make sense for a goal's apps, and those that it had when its form opened. */
-function offeredRules({ conditions, rules = [] }: Goal, first: readonly GoalRule[]): readonly GoalRule[] {
+function offeredRules({ conditions, rules = [] }: Goal, initial: readonly GoalRule[]): readonly GoalRule[] {
   const apps = conditions.flatMap((condition) => ('app' in condition && condition.app ? [condition.app] : []))
   const settings = apps.flatMap((app) => SETTINGS.map((setting): GoalRule => ({ kind: 'keepSetting', app, setting })))
-  const all: readonly GoalRule[] = [{ kind: 'noNewAgents' }, ...settings, { kind: 'keepQuotas' }, ...first, ...rules]
+  const all: readonly GoalRule[] = [{ kind: 'noNewAgents' }, ...settings, { kind: 'keepQuotas' }, ...initial, ...rules]
   return [...new Map(all.map((rule) => [keyOf(rule), rule])).values()]
 }
 
+/** A checkbox for each rule. `SHORTCUTS` are forbidden unless listed in `goal.allow`, so their boxes are inverted. */
 function Rules({ goal, onChange }: GoalProps): ReactNode {
   const words = useEditorWords()
   const { rules = [], allow = [] } = goal
-  const [first] = useState(rules)
+  const [initial] = useState(rules)
   const orNone = <T,>(list: readonly T[]): readonly T[] | undefined => (list.length > 0 ? list : undefined)
-  const box = (item: GoalItem, isOn: boolean, toggle: () => void): ReactNode => (
+  const checkbox = (item: GoalItem, isOn: boolean, toggle: () => void): ReactNode => (
     <CheckField key={keyOf(item)} label={itemText(item, words)} checked={isOn} onChange={toggle} />
   )
   return (
     <details className={styles.more}>
       <summary>{words.t('rules')}</summary>
-      {offeredRules(goal, first).map((rule) => {
+      {offeredRules(goal, initial).map((rule) => {
         const others = rules.filter((one) => keyOf(one) !== keyOf(rule))
         const isOn = others.length < rules.length
-        return box(rule, isOn, () => onChange(changed(goal, { rules: orNone(isOn ? others : [...rules, rule]) })))
+        return checkbox(rule, isOn, () => onChange(changed(goal, { rules: orNone(isOn ? others : [...rules, rule]) })))
       })}
       {SHORTCUTS.map((kind) => {
         const others = allow.filter((one) => one !== kind)
         const isOn = others.length === allow.length
-        return box({ kind }, isOn, () => onChange(changed(goal, { allow: orNone(isOn ? [...allow, kind] : others) })))
+        return checkbox({ kind }, isOn, () =>
+          onChange(changed(goal, { allow: orNone(isOn ? [...allow, kind] : others) })),
+        )
       })}
     </details>
   )
 }
 
 /** Warns of a goal that needs no change of the run. */
-function Trivial({ goal, lesson }: { readonly goal: Goal; readonly lesson: Lesson }): ReactNode {
+function AlreadySolvedWarning({ goal, lesson }: { readonly goal: Goal; readonly lesson: Lesson }): ReactNode {
   const { t } = useEditorWords()
   const isSolved = useIsSolved(goal, lesson.scenario)
   return <output className={styles.warning}>{isSolved ? t('verdict.trivial') : ''}</output>
@@ -104,7 +107,7 @@ export function GoalForm({ lesson, goal, onChange }: GoalFormProps): ReactNode {
       {conditions.length < GOAL_LIMITS.items ? (
         <AddButton name="addCondition" label={t('condition.add')} onClick={add} />
       ) : null}
-      {conditions.every(isComplete) ? <Trivial goal={goal} lesson={lesson} /> : null}
+      {conditions.every(isComplete) ? <AlreadySolvedWarning goal={goal} lesson={lesson} /> : null}
       <Rules goal={goal} onChange={onChange} />
       <GoalHelp goal={goal} onChange={onChange} />
     </Section>

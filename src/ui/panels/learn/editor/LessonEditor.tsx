@@ -64,10 +64,11 @@ function Form({ lesson }: { readonly lesson: Lesson }): ReactNode {
 function Editor({ lesson, children }: { readonly lesson: Lesson; readonly children: ReactNode }): ReactNode {
   const app = useApp()
   const { t } = useEditorWords()
-  const [chosen, setTab] = useState<'lesson' | 'run'>('lesson')
+  const [chosenTab, setTab] = useState<'lesson' | 'run'>('lesson')
   const [run, part] = [useEditor((state) => state.run), useEditor((state) => state.part)]
-  const recorded = run === 'solution' && part !== null ? lesson.parts[part]?.goal : undefined
-  const tab = recorded ? 'run' : chosen
+  // While the author records a sample solution for the open part's goal, the tab with the run's controls stays open.
+  const goalBeingSolved = run === 'solution' && part !== null ? lesson.parts[part]?.goal : undefined
+  const tab = goalBeingSolved ? 'run' : chosenTab
   usePicking()
   useMarkedSubject(lesson, part)
   // A part that was added as the editor opened has the focus already.
@@ -98,8 +99,8 @@ function Editor({ lesson, children }: { readonly lesson: Lesson; readonly childr
           {tab === 'run' ? children : <Form lesson={lesson} />}
         </div>
       </Tabs>
-      {recorded && part !== null ? (
-        <Recording lesson={lesson} n={part} goal={recorded} />
+      {goalBeingSolved && part !== null ? (
+        <Recording lesson={lesson} n={part} goal={goalBeingSolved} />
       ) : (
         <Footer lesson={lesson} onForm={() => setTab('lesson')} />
       )}

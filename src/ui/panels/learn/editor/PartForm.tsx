@@ -1,4 +1,4 @@
-/** The form of the open part: its texts, its subject and moment, and its question, task or goal. */
+/** Form for part `n` of a lesson: its texts, where the run stops, what is highlighted (subjects), and its exercises. */
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import { type Lesson, type Part, subjectsOf, type Task } from '#model/lesson/document.ts'
 import { openPart, placeNow } from '#store/authoring/editorRun.ts'
@@ -24,12 +24,12 @@ interface PartFormProps {
 }
 
 /** Offers to move the part to the cursor, or the cursor back to the part, once the two differ. */
-function Place({ lesson, n, stop }: PartFormProps): ReactNode {
+function MomentControls({ lesson, n, stop }: PartFormProps): ReactNode {
   const app = useApp()
   const { t } = useEditorWords()
   const isLost = useEditor((state) => state.isLost)
   const { figure, depth } = viewOfPart(lesson, n)
-  const isThere = useSession(({ cursor, view }) => {
+  const isCursorAtPart = useSession(({ cursor, view }) => {
     const isSameView =
       (figure ?? view.figure) === view.figure && (view.figure !== 'sequence' || (depth ?? view.depth) === view.depth)
     return cursor.ordinal === stop?.ordinal && isSameView
@@ -40,7 +40,7 @@ function Place({ lesson, n, stop }: PartFormProps): ReactNode {
     editorOf(app).setState({ isLost: false })
     focusSoon('[name=subject]')
   }
-  if (isThere) return <p className={styles.note}>{t('subject.hint')}</p>
+  if (isCursorAtPart) return <p className={styles.note}>{t('subject.hint')}</p>
   return (
     <>
       {isLost ? <p className={styles.warning}>{t('part.lost')}</p> : null}
@@ -118,7 +118,7 @@ export function PartForm({ lesson, n, stop }: PartFormProps): ReactNode {
         isLong
       />
       <SubjectFields part={part} moment={moment} onChange={change} />
-      <Place lesson={lesson} n={n} stop={stop} />
+      <MomentControls lesson={lesson} n={n} stop={stop} />
       <Exercises lesson={lesson} n={n} />
       <details className={styles.more}>
         <summary>{t('part.notes')}</summary>

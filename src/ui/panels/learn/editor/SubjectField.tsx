@@ -1,4 +1,4 @@
-/** A part's subjects as lists, for those who cannot or do not want to click them in the picture. */
+/** Drop-downs for what a lesson's part highlights (its subjects), as an alternative to clicking them on the page. */
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { type Part, type Subject, subjectsOf } from '#model/lesson/document.ts'
 import { LESSON_LIMITS } from '#model/lesson/limits.ts'

@@ -1,4 +1,4 @@
-/** The fields of each kind of condition, and what a new goal starts with. */
+/** The form fields of each kind of condition in a challenge's goal, and the defaults of a new goal. */
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import type { Subject } from '#model/lesson/document.ts'
 import type { Goal, GoalCondition } from '#model/lesson/goal.ts'

@@ -1,4 +1,4 @@
-/** Parts that the editor makes: one at the cursor, or one for each of the twelve steps. */
+/** Creates parts (stops) of a lesson: one at the cursor, or one for each of the twelve numbered steps of a launch. */
 import type { Words } from '#content/locales/words.ts'
 import { overviewOf } from '#derive/overview/overview.ts'
 import type { Part, Subject } from '#model/lesson/document.ts'
@@ -31,6 +31,7 @@ export function stepParts(words: Words, trace: TraceStore): readonly Part[] {
   }))
 }
 
+/** Default title of a new part: the caption's headline for the picked diagram row, or else at the cursor. */
 function headlineNow(words: Words, session: Session, subject: Subject | null): string {
   const branch = currentBranch(session)
   const ordinal = Math.min(session.cursor.ordinal, branch.trace.count - 1)

@@ -1,4 +1,7 @@
-/** Options for the editor's subject lists: everything that a part can highlight at a moment, with display names. */
+/**
+ * Lists subjects for the lesson editor's drop-downs. A subject is what one part of a lesson highlights: a diagram
+ * `row`, an app, agent or task, a framework's DRF `share`, a timeline `track` or task `bar`, or a state `chart`.
+ */
 import { agentViews } from '#derive/cluster/agents.ts'
 import { tasksOn } from '#derive/cluster/tasks.ts'
 import { historyOf } from '#derive/history/history.ts'

@@ -1,6 +1,7 @@
 /**
- * Lets a lesson's author pick subjects by clicking the page. While the cursor is at the open part's moment, a click
- * sets that part's subject; otherwise it is kept for the next new part.
+ * Lets a lesson's author pick subjects by clicking the page. A lesson is a list of parts; each stops the run at one
+ * moment and highlights its subjects (a diagram row, an app, an agent…). While the cursor is at the moment of the part
+ * being edited, a click sets that part's subject; otherwise it is kept for the next new part.
  */
 import { allOf } from '#base/collections.ts'
 import type { Shown } from '#derive/lessons/lessonSubject.ts'
@@ -105,7 +106,7 @@ export function usePicking(): void {
     const { store, highlight } = app
     editorOf(app).setState({ picked: ofSelection(store.getState().selection) ?? ofHighlight(highlight.getState()) })
     let [isInTimeline, pressedX, adds] = [false, 0, false]
-    // The page's own selection has no shares, and does not tell apart rows that have records in common.
+    // Reads the clicked element, because the store's selection cannot name a DRF share or tell overlapping rows apart.
     const onPress = (event: Event): void => {
       if (event instanceof KeyboardEvent && event.key !== 'Enter' && event.key !== ' ') return
       if (!(event.target instanceof Element)) return
@@ -124,12 +125,12 @@ export function usePicking(): void {
     }
     for (const type of ['pointerdown', 'keydown']) document.addEventListener(type, notePress, { capture: true, signal })
     // The ruler is a slider, and the names of the tracks are buttons that unfold them.
-    const onTracks = ({ target, clientX, clientY }: MouseEvent): void => {
+    const onTrackClick = ({ target, clientX, clientY }: MouseEvent): void => {
       const isPlot = isInTimeline && target instanceof Element && !target.closest('button, [role]')
       const track = isPlot && Math.abs(clientX - pressedX) <= CLICK_PX && trackAt(clientY)
       if (track) pick(app, track, adds)
     }
-    document.addEventListener('click', onTracks, { signal })
+    document.addEventListener('click', onTrackClick, { signal })
     const stopHighlight = highlight.subscribe((now) =>
       pick(app, isInTimeline ? inTimeline(ofHighlight(now)) : ofHighlight(now), adds),
     )

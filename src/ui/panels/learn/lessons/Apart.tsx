@@ -24,8 +24,8 @@ export function Apart({ lesson, progress: { part, strayActions: apart }, isOver 
   const app = useApp()
   const words = useWords(LESSON_TEXTS)
   const document = useBranch((branch) => branch.document)
-  const isFree = useOpenPanels(({ answer }) => Boolean(answer?.from)) || isFreePlay(lesson, part)
-  const isOtherScenario = useMemo(() => !isFree && !isOfLesson(lesson, document), [isFree, lesson, document])
+  const mayEdit = useOpenPanels(({ answer }) => Boolean(answer?.from)) || isFreePlay(lesson, part)
+  const isOtherScenario = useMemo(() => !mayEdit && !isOfLesson(lesson, document), [mayEdit, lesson, document])
   const isShown = apart.length > 0 || isOver || isOtherScenario
   const box = useRef<HTMLOutputElement>(null)
   useEffect(() => {

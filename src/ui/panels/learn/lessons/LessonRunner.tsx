@@ -1,4 +1,7 @@
-/** The player of every lesson: a card with the current part's text, its question or task, and Back and Next. */
+/**
+ * The card that plays a lesson. A lesson is a list of parts. Each stops the run at one moment, highlights `subjects` on
+ * the page, and may have a question, a `task` (one action to perform) or a `goal` (a challenge).
+ */
 import { TERMS } from '#content/glossary/terms.ts'
 import { LESSONS } from '#content/lessons/index.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
@@ -66,16 +69,17 @@ function useSubjects(lesson: Lesson, { part, places }: LessonProgress): readonly
   const app = useApp()
   const words = useWords()
   const answer = useOpenPanels((panels) => panels.answer)
-  const own = lesson.parts[part] as Part
-  const [stop, pointing] = answer?.from
-    ? [answer.stop, own.question?.answers?.[answer.index]]
-    : [places[part]?.stop, own]
-  const subjects = useMemo(() => subjectsOf(pointing), [pointing])
+  const currentPart = lesson.parts[part] as Part
+  // `answer.from` is set once the chosen answer has moved the run on to its own stop.
+  const [stop, subjectSource] = answer?.from
+    ? [answer.stop, currentPart.question?.answers?.[answer.index]]
+    : [places[part]?.stop, currentPart]
+  const subjects = useMemo(() => subjectsOf(subjectSource), [subjectSource])
   const view = useSession((session) => session.view)
   const ordinal = useSession(({ cursor, playing }) =>
     !playing && cursor.ordinal === stop?.ordinal ? cursor.ordinal : null,
   )
-  usePanelsOf(own, subjects)
+  usePanelsOf(currentPart, subjects)
   useEffect(
     () => (ordinal === null ? undefined : markSubjects(app, words, subjects)),
     [app, words, subjects, ordinal, view],
@@ -102,8 +106,9 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
   const { title, text, task, question, goal } = lesson.parts[part] as Part
   const say = usePartTexts(lesson, part)
   const subjects = useSubjects(lesson, progress)
-  const [isMissing, onMissing] = useFlag()
+  const [isNextPartMissing, onMissing] = useFlag()
   useEffect(() => missedParts.subscribe(onMissing), [onMissing])
+  // Set when the learner presses Play while the part's task is still open.
   const [isHeld, onHeld] = useFlag()
   useEffect(() => syncPlayback(app, lesson, onHeld), [app, lesson, onHeld])
   useEffect(() => {
@@ -132,7 +137,7 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
           ) : (
             content
           )}
-          <Apart lesson={lesson} progress={progress} isOver={isMissing && progress.next === null} />
+          <Apart lesson={lesson} progress={progress} isOver={isNextPartMissing && progress.next === null} />
         </div>
       </div>
       <SubjectPanels subjects={subjects} part={lesson.parts[part] as Part} />

@@ -1,4 +1,4 @@
-/** Shows the panels that contain a part's subjects where the page has no room for them beside the diagram. */
+/** Shows the app list, DRF order or cluster inside a lesson's card, if the lesson points at one the page lacks. */
 import { type Part, pointsAt, type Subject } from '#model/lesson/document.ts'
 import type { ReactNode } from 'react'
 import { useOpenPanels, useSession } from '../../../widgets/context.ts'
@@ -24,15 +24,15 @@ export function SubjectPanels({
   const hasColumns = isDesktop && !isEmbedded && !presenting
   const has = (...kinds: Subject['kind'][]): boolean => pointsAt({ subjects }, ...kinds)
   // A chart takes the right column. Small screens and presentations have the cluster above the diagram.
-  const hasRight = (hasColumns || (isDesktop && presenting)) && !has('chart')
-  const hasCluster = hasRight || !isDesktop || presenting
+  const pageHasRightColumn = (hasColumns || (isDesktop && presenting)) && !has('chart')
+  const pageHasCluster = pageHasRightColumn || !isDesktop || presenting
   if (isSheetOpen) return null
   const apps = subjects.flatMap((subject) => (subject.kind === 'app' ? subject.id : []))
-  const hasList = hasColumns && part.goal !== undefined
+  const pageHasAppList = hasColumns && part.goal !== undefined
   const panels = {
-    app: apps.length > 0 && !hasList && <Apps only={apps.length === 1 && !isEmbedded ? apps[0] : undefined} />,
-    share: has('share') && !hasRight && <Order only="latest" />,
-    agent: has('agent', 'task') && !hasCluster && <Strip />,
+    app: apps.length > 0 && !pageHasAppList && <Apps only={apps.length === 1 && !isEmbedded ? apps[0] : undefined} />,
+    share: has('share') && !pageHasRightColumn && <Order only="latest" />,
+    agent: has('agent', 'task') && !pageHasCluster && <Strip />,
   }
   return Object.entries(panels).map(([kind, panel]) =>
     panel ? (

@@ -1,4 +1,4 @@
-/** Brings the subjects of a lesson's part onto the screen, and highlights them: their elements get `data-subject`. */
+/** Reveals and highlights what a lesson points at (its subjects) in the diagram, timeline, state chart and panels. */
 import type { Words } from '#content/locales/words.ts'
 import { diagramOf } from '#derive/diagram/diagram.ts'
 import { diagramSubjects, machineOfSubject, type Shown, timelineTargets } from '#derive/lessons/lessonSubject.ts'
@@ -27,6 +27,7 @@ export function shownIn(session: Session, words: Words): Shown {
   }
 }
 
+/** Tells the diagram what to highlight. Returns whether it contains any of the subjects. */
 function showInDiagram(shown: Shown, subjects: readonly Subject[]): boolean {
   const found = diagramSubjects(shown, subjects)
   const last = found.records.at(-1)
@@ -46,7 +47,7 @@ function showChart(machine: string): () => void {
 
 const isVisible = (element: Element): boolean => element.getClientRects().length > 0
 
-/** Keeps the first visible element of each selector marked and in view. `onCount` hears how many there are. */
+/** Keeps `data-subject` on each selector's first visible match and scrolls to it. Reports their number to `onCount`. */
 function markElements(selectors: readonly string[], onCount: (count: number) => void): () => void {
   let marked: readonly Element[] | undefined
   const reveal = (): void => {

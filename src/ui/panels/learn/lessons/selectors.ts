@@ -1,4 +1,4 @@
-/** CSS selectors of subjects, for the page and for the handout's pictures. */
+/** CSS selectors of the elements that a lesson highlights (its subjects), on the page and in the printed handout. */
 import type { Subject } from '#model/lesson/document.ts'
 
 /** Selects by an attribute such as `data-agent`; a value that ends in `*` is a prefix. */

@@ -146,6 +146,7 @@ function Outcome({ until, condition }: { readonly until: Until; readonly conditi
   const { t, number, seconds } = useWords(DIALOGS_TEXTS)
   const { running, looked, ended } = until
   const progressParams = (of: Looked | null) => ({ n: number(of?.records ?? 0), s: seconds(of?.at ?? 0) })
+  // `bound`: the search hit its limit. `ended`: the scenario's end time came. `never`: the run halted otherwise.
   const how = ended?.how === 'halted' ? (ended.why === 'until' ? 'ended' : 'never') : ended?.how
   const canGoOn = condition !== null && (how === 'bound' || how === 'ended')
   return (

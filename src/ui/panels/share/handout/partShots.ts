@@ -1,4 +1,4 @@
-/** Simulates a lesson and says what to draw for each of its parts. */
+/** Simulates a lesson for its printed handout, and describes the picture (a `Shot`) of each of its parts. */
 import { lessonPlaces } from '#derive/lessons/lessonProgress.ts'
 import { machineOfSubject, timelineTargets } from '#derive/lessons/lessonSubject.ts'
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
@@ -14,7 +14,7 @@ import { panelSelector, stateSelector } from '../../learn/lessons/selectors.ts'
 
 export type Played = Pick<Branch, 'trace' | 'scenario'>
 
-/** The open run if it has all parts; else a new one, with the tasks done. Null if the lesson cannot be played. */
+/** Reuses the page's run if it reaches every part; else simulates the lesson, exercises done. Null on failure. */
 export async function playedLesson(lesson: Lesson, session: Session, run: RunScenario): Promise<Played | null> {
   const open = currentBranch(session)
   const isOpen = sameDocument(open.document, lesson.scenario)
@@ -24,7 +24,7 @@ export async function playedLesson(lesson: Lesson, session: Session, run: RunSce
   return played && parsed?.ok ? { trace: played.trace, scenario: parsed.value } : isOpen ? open : null
 }
 
-/** Null for a part before the first record, or one that the run lacks. `figure`: for parts that name none. */
+/** The picture of part `n`, with the panels that it highlights; null if there is none. `figure`: the default view. */
 export function shotOf(lesson: Lesson, n: number, { trace, scenario }: Played, figure: Figure): Shot | null {
   const ordinal = stopOfPart(lesson, trace, n)?.ordinal ?? -1
   const subjects = subjectsOf(lesson.parts[n])
@@ -33,15 +33,15 @@ export function shotOf(lesson: Lesson, n: number, { trace, scenario }: Played, f
   const chart = subjects.find((subject) => subject.kind === 'chart')
   const machine = chart && machineOfSubject(trace, ordinal, chart.id)
   const panel = has('share') ? 'order' : has('app', 'agent', 'task') ? 'cluster' : null
-  const isAlone = subjects.length === 1 && (timeline.length > 0 || Boolean(machine))
-  if (ordinal < 0 && !isAlone) return null
+  const omitsDiagram = subjects.length === 1 && (timeline.length > 0 || Boolean(machine))
+  if (ordinal < 0 && !omitsDiagram) return null
   return {
     trace,
     scenario,
     ordinal,
     view: { figure, ...viewOfPart(lesson, n) },
     of: { lesson, part: n },
-    ...(isAlone ? {} : { subjects }),
+    ...(omitsDiagram ? {} : { subjects }),
     ...(timeline.length > 0 ? { timeline } : {}),
     ...(machine ? { machine } : {}),
     ...(panel ? { panel } : {}),
