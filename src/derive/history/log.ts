@@ -1,6 +1,15 @@
 /** The lists of a history while it is written. */
 import { Links } from './links.ts'
-import type { Component, HistoryEvent, MaintenanceStep, Stamp, Task, UserAction, Workload } from './types.ts'
+import type {
+  Component,
+  HistoryEvent,
+  MaintenanceStep,
+  ProcessChange,
+  Stamp,
+  Task,
+  UserAction,
+  Workload,
+} from './types.ts'
 
 /** The writer's view of a type whose lists grow. */
 export type Growing<T> = { readonly [K in keyof T]: T[K] extends readonly (infer Item)[] ? Item[] : T[K] }
@@ -21,6 +30,7 @@ export class Log {
   readonly links = new Links()
   readonly maintenance = new Map<string, MaintenanceStep[]>()
   readonly events: HistoryEvent[] = []
+  readonly processChanges: ProcessChange[] = []
   /** The record that is being read, and its time. */
   ordinal = 0
   atMs = 0

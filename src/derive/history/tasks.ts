@@ -270,6 +270,7 @@ export class TaskWriter {
     })
     if (entry) {
       entry.process = process
+      this.log.processChanges.push({ ordinal: this.log.ordinal, task: entry.task, isAlive: process === 'alive' })
       const isDraining = this.components.statesOf(entry.task.agent).includes('draining')
       if (process === 'alive') entry.hasSurvivedDrain = isDraining && entry.task.workload.kind === 'pod'
       entry.diedUnattended = process === 'dead' && this.components.wasDownUntilNow(entry.task.agent)

@@ -110,6 +110,13 @@ export interface TaskEnd {
   readonly message: string
 }
 
+/** The start or end of a task's process, whether or not the master hears of it. */
+export interface ProcessChange {
+  readonly ordinal: number
+  readonly task: Task
+  readonly isAlive: boolean
+}
+
 interface StepOfTask extends Stamp {
   readonly discrepancy: Discrepancy | null
 }
@@ -226,6 +233,8 @@ export interface History {
   readonly maintenance: ReadonlyMap<string, readonly MaintenanceStep[]>
   /** All steps, ascending by ordinal. */
   readonly events: readonly HistoryEvent[]
+  /** Ascending by ordinal. */
+  readonly processChanges: readonly ProcessChange[]
   /** Without `framework`: the first workload with this id. */
   workload(id: string, framework?: string): Workload | undefined
   /** The newest task with this id, which a framework may use again; `taskAt` stops at a cursor. */

@@ -12,3 +12,13 @@ it('counts a task once that a new master has never heard of', () => {
   const run = read(cluster(actions, 660_000))
   expect(laneFacts(run, run.end)).toMatchObject({ runningTasks: 2, outOfContact: 2, agentsDown: 1 })
 })
+
+it('counts a task whose status update is lost', () => {
+  const actions = [
+    { atMs: 9000, do: 'loseNext', from: 'agent-1', to: 'master', name: 'StatusUpdateMessage' },
+    submit(10_000, { id: '/api', instances: 1, constraints: [['hostname', 'IS', 'agent-1']] }),
+  ]
+  const run = read(cluster(actions, 30_000))
+  const counts = [10_000, 15_000, 30_000].map((ms) => laneFacts(run, run.trace.ordinalAt(ms)).runningTasks)
+  expect(counts).toEqual([0, 1, 1])
+})

@@ -4,7 +4,7 @@ import { lastAtMost } from '#base/search.ts'
 import { componentsOf } from '../trace/components.ts'
 import { historyOf } from '../history/history.ts'
 import { componentsUntil, isProcessRunning, stepAt } from '../history/steps.ts'
-import type { History, Task, TaskStep } from '../history/types.ts'
+import type { History, Task } from '../history/types.ts'
 import type { LaneId } from '../overview/chapter.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { IntColumn } from '../trace/columns.ts'
@@ -48,18 +48,33 @@ class TaskCounts {
   private readonly columns = { running: new IntColumn(), outOfContact: new IntColumn() }
   private readonly running = new Set<Task>()
   private readonly outOfContact = new Set<Task>()
+  private readonly alive = new Set<Task>()
   private eventsRead = 0
+  private changesRead = 0
 
-  at({ events }: History, ordinal: number): Pick<LaneFacts, 'runningTasks' | 'outOfContact'> {
-    for (let event; (event = events[this.eventsRead]) && event.step.ordinal <= ordinal; this.eventsRead += 1)
-      if (event.kind === 'task') this.count(event.task, event.step)
+  at(history: History, ordinal: number): Pick<LaneFacts, 'runningTasks' | 'outOfContact'> {
+    for (let event; (event = history.events[this.eventsRead]) && event.step.ordinal <= ordinal; this.eventsRead += 1) {
+      this.readProcesses(history, event.step.ordinal)
+      if (event.kind === 'task') this.count(event.task, event.step.ordinal)
+    }
+    this.readProcesses(history, ordinal)
     const k = this.ordinals.lastAtMost(ordinal)
     if (k < 0) return { runningTasks: 0, outOfContact: 0 }
     return { runningTasks: this.columns.running.at(k), outOfContact: this.columns.outOfContact.at(k) }
   }
 
-  private count(task: Task, { ordinal, discrepancy }: TaskStep): void {
-    this.running[isProcessRunning(task, ordinal) ? 'add' : 'delete'](task)
+  /** A task's steps follow the master, which hears of a start late if a status update is lost. */
+  private readProcesses({ processChanges }: History, ordinal: number): void {
+    for (let change; (change = processChanges[this.changesRead]) && change.ordinal <= ordinal; this.changesRead += 1) {
+      this.alive[change.isAlive ? 'add' : 'delete'](change.task)
+      this.count(change.task, change.ordinal)
+    }
+  }
+
+  private count(task: Task, ordinal: number): void {
+    const { state, discrepancy } = stepAt(task.steps, ordinal) ?? {}
+    const runs = (this.alive.has(task) && state !== 'ended') || isProcessRunning(task, ordinal)
+    this.running[runs ? 'add' : 'delete'](task)
     this.outOfContact[discrepancy === 'stillRunning' ? 'add' : 'delete'](task)
     this.ordinals.push(ordinal)
     this.columns.running.push(this.running.size)
