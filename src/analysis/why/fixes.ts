@@ -192,8 +192,10 @@ function* tryAll(plan: Plan, runs: TestRuns): Generator<Remedies | void, Remedie
   }
   const fixes = found()
   yield { fixes, launchesAnywayAtMs: null, changesTried, changesPlanned: changesTried }
-  const launchesAnywayAtMs = yield* unchangedTrial.lookTo(Infinity, isSpent)
-  const isHopeless = fixes.length === 0 && launchesAnywayAtMs === null
+  const unchangedMs = yield* unchangedTrial.lookTo(Infinity, isSpent)
+  // More tasks of a job may have run before the question, which says nothing about the end of this wait.
+  const launchesAnywayAtMs = of.explanation.waiting && (unchangedMs ?? 0) < goal.at ? null : unchangedMs
+  const isHopeless = fixes.length === 0 && unchangedMs === null
   return {
     fixes,
     launchesAnywayAtMs,

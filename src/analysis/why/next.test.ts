@@ -47,7 +47,7 @@ describe('what happens next', () => {
     const { since, facts, next, text } = answerAt(cluster([agents(2)], [...cut, healed]), 400)
     expect([since, facts.how]).toEqual([20_000, 'overdue'])
     expect(next).toMatchObject({ why: null, event: 'reconciliation', eventAtMs: 615_000 })
-    expect(text).toContain('If nobody acts, Marathon finds out at its next reconciliation, at 615 s.')
+    expect(text).toContain('If nobody acts, Marathon reacts at its next reconciliation, at 615 s.')
   })
 
   it('is absent if the budget ends first', () => {
@@ -148,5 +148,21 @@ describe('a fix', () => {
       facts: { unaccepted: 'n' },
       fixes: [{ does: 'anyRole' }, { change: [{ value: { id: 'agent-2' } }] }],
     })
+  })
+})
+
+describe('a promised launch', () => {
+  it('includes the download on a copy of an agent', () => {
+    const actions = [web({ fetch: [{ uri: 'http://example.com/a' }] }), act(15_000, 'drainAgent', { agent: 'slow' })]
+    const { fixes } = answerAt(cluster([{ id: 'slow', resources: DISK, fetchMs: 25_000 }], actions), 30)
+    expect(fixes.find(({ does }) => does === 'addAgentLike')?.launchesAtMs).toBeGreaterThan(30_000)
+  })
+
+  it('is not that of a batch task that has ended behind a cut link', () => {
+    const job = frameworks({ id: 'etl', kind: 'batch', tasks: [{ id: 'a', cpus: 3, count: 3, runMs: 30_000 }] })
+    const link = { between: ['n-1', 'master'] }
+    const document = cluster([agents(2, DISK)], [act(10_000, 'cutLink', link), act(55_000, 'healLink', link)], job)
+    const answer = explainWithFixes(document, momentOf(document, 43_000), { framework: 'etl' })
+    expect(answer).toMatchObject({ why: 'Unreachable', launchesAnywayAtMs: null, fixes: [] })
   })
 })

@@ -109,7 +109,8 @@ class Watch {
     let seenMs = sampleMs
     while (seenMs - CONFIRM_MS > beforeMs && holds(seenMs - CONFIRM_MS)) seenMs -= CONFIRM_MS
     const fromMs = firstNot(Math.max(beforeMs + 1, seenMs - CONFIRM_MS), seenMs, (ms) => !holds(ms))
-    for (let ms = fromMs + LASTING_MS; ms > sampleMs; ms -= CONFIRM_MS) if (!holds(ms)) return null
+    for (let ms = fromMs + LASTING_MS; ms > fromMs; ms -= CONFIRM_MS)
+      if (!holds(ms)) return ms > sampleMs ? null : this.lastingFrom(ms, sampleMs)
     return fromMs
   }
 

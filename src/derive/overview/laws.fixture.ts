@@ -30,14 +30,19 @@ function agrees(run: Run, { subject, outcome, why }: Chapter, at: number): boole
   return found.failures !== null && found.why === why && (found.waiting || found.failures.looping)
 }
 
-function longestOtherCause({ trace, scenario }: Run, { subject, why, fromMs, toMs }: Chapter): number {
+function longestOtherCause({ trace, scenario }: Run, { subject, why, fromMs, toMs }: Chapter, stepMs: number): number {
   let [longest, since, other] = [0, fromMs, why]
-  for (let at = fromMs; at <= toMs; at += 3000) {
+  for (let at = fromMs; at <= toMs; at += stepMs) {
     const found = diagnose({ trace, scenario, ordinal: trace.ordinalAt(at), at }, { app: subject as string }).why
     if (found !== other) [since, other] = [at, found]
     if (found !== why) longest = Math.max(longest, at - since)
   }
   return longest
+}
+
+/** Coarse samples can take two short periods for a long one, so fine samples confirm it. */
+function hasOtherCause(run: Run, chapter: Chapter): boolean {
+  return [3000, 500].every((stepMs) => longestOtherCause(run, chapter, stepMs) > MAX_OTHER_CAUSE_MS)
 }
 
 /** The agents of the instances that Marathon counts as serving. */
@@ -114,7 +119,7 @@ export function violations(run: Run): readonly string[] {
       latest.get(subject) === chapter &&
         !agrees(run, chapter, trace.at[end] as number) &&
         'is not the state at the end',
-      outcome === 'waiting' && longestOtherCause(run, chapter) > MAX_OTHER_CAUSE_MS && 'has another lasting cause',
+      outcome === 'waiting' && hasOtherCause(run, chapter) && 'has another lasting cause',
       ...falseFacts(run, chapter, overview.factsAt(id, end) as ChapterFacts),
     ]
     return found.flatMap((problem) => (problem === false ? [] : `${fromMs} ms, ${title}: ${problem}`))

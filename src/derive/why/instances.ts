@@ -119,6 +119,12 @@ function isDeadUnnoticed(moment: TraceMoment, framework: string, { task }: Place
   return steps.length > 0 && steps.every(({ discrepancy }) => discrepancy === 'dead')
 }
 
+/** A teardown sends no updates, and a restarted master accepts the removed framework again, without its tasks. */
+function isTornDown(moment: TraceMoment, framework: string, placed: Placed): boolean {
+  const step = isServing(placed) ? stepOfTask(moment, framework, placed.task) : undefined
+  return step?.state === 'ended' && step.end.cause === 'teardown'
+}
+
 function isServing({ stage, leaves, lacks }: Placed): boolean {
   return stage === 'running' && !leaves && lacks === undefined
 }
@@ -143,9 +149,11 @@ export function instancesOf(moment: TraceMoment, { framework, point }: AppAt): I
   // Tasks that ended while their scheduler was disconnected count as ended.
   const isCutOff = schedulerTrouble(moment, framework) !== null
   const seen = masterTaskLookup(moment, framework)
-  const hasEnded = (task: string): boolean => isTerminal(seen(task)?.state ?? '')
   const isUnheard = (one: Placed): boolean => isCutOff || (isServing(one) && wasCutOff(moment, framework, one.task))
-  const unheard = all.filter((one) => hasEnded(one.task) && isUnheard(one))
+  const unheard = all.filter((one) => {
+    const known = seen(one.task)
+    return known ? isTerminal(known.state) && isUnheard(one) : isTornDown(moment, framework, one)
+  })
   const ended = new Set(unheard.map(({ task }) => task))
   const agents = [...new Set(all.map(({ agent }) => agent))]
   const cutOff = new Set(agents.filter((agent) => unreachableSince(moment, agent) !== null))
@@ -217,7 +225,9 @@ export function tasksOf(moment: TraceMoment, spec: BatchSpec, job?: string): Tas
   const placed = known.flatMap((point) => (point && !isTerminal(point.state) ? [placedTask(point)] : []))
   const running = placed.filter(({ stage }) => stage === 'running')
   const waiting = missing.reduce((sum, { count }) => sum + count, 0)
-  const serving = running.filter(({ agent }) => unreachableSince(moment, agent) === null).length
+  const reached = running.filter(({ agent }) => unreachableSince(moment, agent) === null)
+  const dead = reached.filter((one) => isDeadUnnoticed(moment, spec.id, one))
+  const serving = reached.length - dead.length
   return {
     wanted: waiting + placed.length,
     serving,
@@ -226,6 +236,7 @@ export function tasksOf(moment: TraceMoment, spec: BatchSpec, job?: string): Tas
     old: 0,
     placed,
     missing,
+    ...(dead[0] && { unnoticedEnd: dead[0] }),
     isDone: known.length > 0 && known.every((point) => point?.state === 'TASK_FINISHED'),
   }
 }

@@ -125,8 +125,10 @@ function copyFits({ demand, placed, roles }: Shortage, each: number, agent: Agen
 }
 
 /** Keys of an agent's document that a copy of it has too. */
-function copyableFields({ resources, attributes, domain }: AgentDocument): Partial<AgentDocument> {
-  return JSON.parse(JSON.stringify({ resources, attributes, domain })) as Partial<AgentDocument>
+function copyableFields(agent: AgentDocument): Partial<AgentDocument> {
+  const { resources, attributes, domain, containerLaunchMs, imagePullMs, fetchMs } = agent
+  const copy = { resources, attributes, domain, containerLaunchMs, imagePullMs, fetchMs }
+  return JSON.parse(JSON.stringify(copy)) as Partial<AgentDocument>
 }
 
 /** A host name that is not a valid id, such as one with dots, or that another agent has, is given as `hostname`. */

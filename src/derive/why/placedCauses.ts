@@ -173,12 +173,13 @@ export function stuckStop(moment: TraceMoment, { placed, point, isStuck }: Pendi
 }
 
 /** Cause for a KILL without an update that the task has ended. */
-function killUnanswered(moment: TraceMoment, { placed, framework, unmatched }: PendingWorkload): Cause | null {
+function killUnanswered(moment: TraceMoment, pending: PendingWorkload): Cause | null {
+  const { placed, framework, unmatched, missedEnd } = pending
   for (const { agent, task, stage } of placed) {
     // A queued instance does not wait for the kill of an unreachable one.
     if (stage === 'lost' && unmatched > 0) continue
     const kill = stateOf(moment, `${framework}/kill:${task}`)
-    if (kill.state !== 'issued') continue
+    if (kill.state !== 'issued' || (missedEnd && hasDied(stepOfTask(moment, framework, task)))) continue
     const isReached = unreachableSince(moment, agent) === null
     const facts: WhyFacts = { agent, task, ...(isReached ? { how: 'slow' } : {}) }
     return { why: 'KillUnanswered', facts, since: kill.since }

@@ -26,7 +26,7 @@ export default {
   'next.retries.alone': 'If nobody acts, the next attempt is running at {at} s.',
   'next.go': 'Wait until {at} s',
   'next.branch': 'Nobody acts after {at} s',
-  'event.reconciliation': '{framework} finds out at its next reconciliation,',
+  'event.reconciliation': '{framework} reacts at its next reconciliation,',
   'event.scaleCheck': '{framework} next compares the running instances with the wanted ones',
   'event.markedUnreachable': 'the master marks the agent unreachable',
   'event.expunged': '{framework} gives up the unreachable instance',

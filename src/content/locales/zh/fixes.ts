@@ -25,7 +25,7 @@ export default {
   'next.retries.alone': '如果无人干预，下一次尝试在 {at} 秒运行。',
   'next.go': '等到 {at} 秒',
   'next.branch': '{at} 秒后无人干预',
-  'event.reconciliation': '{framework} 在下一次对账中得知情况',
+  'event.reconciliation': '{framework} 在下一次对账时作出反应',
   'event.scaleCheck': '{framework} 再次核对实例数量',
   'event.markedUnreachable': '管理节点把该代理节点标记为不可达',
   'event.expunged': '{framework} 放弃不可达的实例',

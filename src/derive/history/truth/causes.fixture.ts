@@ -240,7 +240,8 @@ const CLAIMS: Readonly<Record<Exclude<Why, keyof typeof NEVER>, Claim>> = {
     isDeclined(world, 'UnfulfilledConstraint', facts) &&
     (facts.how === 'volume') === isBoundTo(world, facts.agent) &&
     (facts.unreachable === undefined || !world.isReachable(facts.unreachable)),
-  NoCorrespondingReservationFound: (world, { agent }) => isBoundTo(world, agent) && !world.fitsOn(agent),
+  NoCorrespondingReservationFound: (world, { agent }) =>
+    world.instances.some((one) => isScheduled(one) && one.reservation?.agent === agent) && !world.fitsOn(agent),
   InsufficientCpus: (world, facts) => isShort(world, 'cpus', facts),
   InsufficientMemory: (world, facts) => isShort(world, 'mem', facts),
   InsufficientDisk: (world, facts) => isShort(world, 'disk', facts),

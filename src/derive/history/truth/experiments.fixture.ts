@@ -98,16 +98,17 @@ function times(fromMs: number, toMs: number, count: number): readonly number[] {
 
 /** At its time the change has happened, and at no time before. */
 function isTrueNext({ atMs, why }: Next, asked: Explanation, alone: Answers): boolean {
-  const holdsFrom = (fromMs: number, cause: Why | null): boolean =>
-    [fromMs, ...times(fromMs, fromMs + LASTING_MS, 8)].every((ms) => alone(ms).why === cause)
-  const hasChanged = (ms: number): boolean => {
+  const holdsFrom = (fromMs: number, cause: Why | null, samples: number): boolean =>
+    [fromMs, ...times(fromMs, fromMs + LASTING_MS, samples)].every((ms) => alone(ms).why === cause)
+  const hasChanged = (ms: number, samples = 8): boolean => {
     const now = alone(ms)
-    return isBetter(now, asked) || (now.why !== asked.why && holdsFrom(ms, now.why))
+    return isBetter(now, asked) || (now.why !== asked.why && holdsFrom(ms, now.why, samples))
   }
   return (
     alone(atMs).why === why &&
     hasChanged(atMs) &&
-    !times(asked.at, atMs - 1, 8).some((ms) => ms > asked.at && hasChanged(ms))
+    // An earlier cause has not lasted if a launch interrupted it, which only fine samples show.
+    !times(asked.at, atMs - 1, 8).some((ms) => ms > asked.at && hasChanged(ms, 100))
   )
 }
 

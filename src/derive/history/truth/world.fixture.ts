@@ -84,15 +84,14 @@ export class World {
     return this.bcs ? groupsOf(this.bcs, this.workload.id) : []
   }
 
-  /** Marathon's instances of the newest definition that wait for an offer; of those, the ones without a reservation if there are any. */
+  /** Marathon's instances that wait for an offer: those without a reservation if any, and of these the newest definition's. */
   get waiting() {
     const version = this.marathon?.store.apps.get(this.workload.id)?.configVersion
     const scheduled = this.instances.filter(isScheduled)
-    const newest = scheduled.filter(({ spec }) => spec.configVersion === version)
-    const all = newest.length > 0 ? newest : scheduled
-    return all.some(({ reservation }) => reservation === null)
-      ? all.filter(({ reservation }) => reservation === null)
-      : all.slice(0, 1)
+    const unbound = scheduled.filter(({ reservation }) => reservation === null)
+    const all = unbound.length > 0 ? unbound : scheduled
+    const newest = all.filter(({ spec }) => spec.configVersion === version)
+    return (newest.length > 0 ? newest : all).slice(0, Math.max(1, unbound.length))
   }
 
   get agents(): readonly AgentRecord[] {

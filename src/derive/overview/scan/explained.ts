@@ -1,4 +1,5 @@
 /** Whether `explain` would say that an app waits, answered without its cost where that is possible. */
+import { firstNot } from '#base/search.ts'
 import { appHead } from '#model/trace/appPoints.ts'
 import { componentsUntil } from '../../history/steps.ts'
 import { servedAt } from '../../trace/seriesIndex.ts'
@@ -27,4 +28,19 @@ export function isExplainedAsWaiting(scan: Scan, topic: Topic, when: Moment | nu
   if (served) return served.serving < served.wanted || hangsSince(scan, topic, moment) !== null
   const pendingWorkload = pendingWorkloadOf(moment, subjectOf(topic))
   return pendingWorkload === null || isWaiting(moment, topic.framework, pendingWorkload)
+}
+
+/** Time within which a status update gets from the master to a connected scheduler. */
+const IN_FLIGHT_MS = 50
+
+/** The time at which a failure makes `explain` say that an app waits; the failure's own if that does not follow at once. */
+export function heardMs(scan: Scan, topic: Topic, failure: number, now: Moment): number {
+  const fromMs = scan.ms(failure)
+  const toMs = Math.min(fromMs + IN_FLIGHT_MS, now.at)
+  const found = firstNot(
+    fromMs,
+    toMs,
+    (at) => !isExplainedAsWaiting(scan, topic, { ordinal: scan.trace.ordinalAt(at), at }),
+  )
+  return found < toMs ? found : fromMs
 }

@@ -17,7 +17,7 @@ import { isLooping } from '../../why/failures.ts'
 import { diagnoseAt, firstAt, momentAt, seriesOf, unplacedAt } from '../context.ts'
 import { countsAt, isServing, isShort, stepOf } from '../facts.ts'
 import { failureRounds, isObstacle, isStep, lastingWaits, lastMoment, proofMs } from '../waits.ts'
-import { hangsSince, isExplainedAsWaiting } from './explained.ts'
+import { hangsSince, heardMs, isExplainedAsWaiting } from './explained.ts'
 import { endOf, type Scan, WAIT_MS } from './scan.ts'
 import { newsBegin, scanTaskStep } from './taskSteps.ts'
 import type { ChapterLog, End, Moment, Topic } from './types.ts'
@@ -301,7 +301,10 @@ export class Progress {
       last?.why === why && last.isOpen && last.fromMs > (current.wait?.seen.at ?? -1)
         ? last.fromMs
         : earlier && lastMoment(scan, earlier, moment, isOther).at + 1
-    const fromMs = Math.max(sinceMs ?? moment.at, scan.ms(failure?.at ?? current.first) + 1)
+    const fromMs = Math.max(
+      sinceMs ?? moment.at,
+      (failure ? heardMs(scan, current.topic as Topic, failure.at, moment) : scan.ms(current.first)) + 1,
+    )
     // The history dates a wait by the end of the one before, and its cause may come some seconds later.
     const from = { ordinal: scan.trace.ordinalAt(fromMs + TICK_MS / 2), at: fromMs + TICK_MS / 2 }
     const isEarly = from.at < moment.at && isObstacle(why) && isOther(from)

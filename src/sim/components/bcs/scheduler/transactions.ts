@@ -123,7 +123,8 @@ function launchMissing(api: BcsApi, transaction: Transaction, app: App): void {
   transaction.misses = missing.length < transaction.left.length ? 0 : transaction.misses + 1
   transaction.left = missing
   countPending(api)
-  if (missing.length > 0) notePassedOver(api, app)
+  // Other transactions of the application may still wait, and an agent may no longer be avoided.
+  if (missing.length > 0 || app.passedOver.avoided) notePassedOver(api, app)
   const missed = transaction.kind === 'launch' && transaction.misses >= MAX_MISSES
   api.step(api.id, { type: 'looked', done: missing.length === 0, missed })
 }
