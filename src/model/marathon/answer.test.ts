@@ -43,7 +43,7 @@ describe('a cluster with apps', () => {
 describe('the answer to a POST', () => {
   it('is the app with its defaults, counts and deployment', () => {
     const text = JSON.stringify({ id: 'web', cmd: 'sleep 5' })
-    const { status, body } = answerPostApp(text, EMPTY_CLUSTER, 3000)
+    const { status, body } = answerPostApp(text, EMPTY_CLUSTER)
     expect(status).toBe(201)
     expect(body).toEqual({
       id: '/web',
@@ -63,7 +63,7 @@ describe('the answer to a POST', () => {
       requirePorts: false,
       role: '*',
       upgradeStrategy: { maximumOverCapacity: 1, minimumHealthCapacity: 1 },
-      version: '2026-01-01T00:00:03.000Z',
+      version: '2026-01-01T00:00:00.000Z',
       killSelection: 'YOUNGEST_FIRST',
       unreachableStrategy: { inactiveAfterSeconds: 0, expungeAfterSeconds: 0 },
       tasksStaged: 0,
@@ -72,7 +72,7 @@ describe('the answer to a POST', () => {
       tasksUnhealthy: 0,
       deployments: [{ id: expect.stringMatching(/^[0-9a-f-]{36}$/) }],
     })
-    expect(answerPostApp(text, EMPTY_CLUSTER, 3000).body).toEqual(body)
+    expect(answerPostApp(text, EMPTY_CLUSTER).body).toEqual(body)
   })
 
   it('is the error body if the app is refused', () => {

@@ -46,7 +46,7 @@ function ProcessButtons({ row: { framework, point } }: { readonly row: AppAt }):
 }
 
 /** Resources of an instance such as `1 CPU, 128 MB, nginx`; empty if the app's document is unknown. */
-function capacityText(words: Words, { app }: AppPoint): string {
+function resourcesText(words: Words, { app }: AppPoint): string {
   const amounts = (['cpus', 'mem', 'disk', 'gpus'] as const).flatMap((resource) => {
     const amount = fieldOf(app, resource)
     const isShown = typeof amount === 'number' && (amount > 0 || resource === 'cpus' || resource === 'mem')
@@ -83,7 +83,7 @@ export function AppRow({ row, state, cause }: AppRowProps): ReactNode {
   // A check may never pass, so an app that waits for one has the button too.
   const hasWhyButton = status === 'waits' || status === 'unhealthy' || countIn(state, 'checking') > 0
   const [isAsking, showsCause] = [useIsAsking(), useShowsCause(owner)]
-  const needs = capacityText(words, point)
+  const needs = resourcesText(words, point)
   const groups = (): readonly MenuGroup[] => [{ items: appActions(app, words, row) }]
   return (
     <OwnerRow ref={forwardClicks} data-app={point.id} name={title} {...{ owner, status, isSelected }}>
