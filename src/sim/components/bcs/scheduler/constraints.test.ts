@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { type ProcessSpec, parseProcess } from '#model/bcs/process.ts'
+import { parseScenario } from '#model/scenario/parse.ts'
+import { simulate } from '../../../simulate.ts'
 import { type Placed, unmetConstraint } from './constraints.ts'
 
 const mayGo = (...args: Parameters<typeof unmetConstraint>): boolean => unmetConstraint(...args) === null
@@ -69,4 +71,22 @@ describe('a constraint', () => {
     const wanted = spec([[{ name: 'hostname', operate: 'UNIQUE' }]])
     expect(mayGo(wanted, place('a'), [on('a', {}, 'other')])).toBe(true)
   })
+})
+
+it('counts the taskgroups on an added agent for a constraint on its attribute', () => {
+  const constraint = { intersectionItem: [{ unionData: [{ name: 'rack', operate: 'UNIQUE' }] }] }
+  const process = {
+    kind: 'process',
+    metadata: { name: 'game' },
+    spec: { instance: 2, procName: 'p', startCmd: './s' },
+    constraint,
+  }
+  const actions = [
+    { atMs: 1000, do: 'addAgent', agent: { id: 'a', resources: 'cpus:8;mem:8192', attributes: { rack: 'r1' } } },
+    { atMs: 4000, do: 'submitProcess', framework: 'bcs', process },
+  ]
+  const { trace } = simulate(
+    parseScenario({ version: 1, agents: [], frameworks: [{ id: 'bcs', kind: 'bcs' }], actions, untilMs: 30_000 }).value,
+  )
+  expect([...trace.series.keys()].filter((name) => name.startsWith('task/'))).toHaveLength(1)
 })

@@ -73,9 +73,13 @@ export function look(api: BcsApi): void {
   else launchMissing(api, transaction, app)
 }
 
+function agentsSoFar({ scenario: { agents, actions }, now }: BcsApi) {
+  return [...agents, ...actions.flatMap((one) => (one.do === 'addAgent' && one.atMs <= now ? addedAgent(one) : []))]
+}
+
 function placedGroups(api: BcsApi): readonly Placed[] {
   const { apps, groups } = api.data.store
-  const attributes = new Map(api.scenario.agents.map((agent) => [agent.id, agent.attributes]))
+  const attributes = new Map(agentsSoFar(api).map((agent) => [agent.id, agent.attributes]))
   return [...groups.values()]
     .filter(({ status }) => !isOver(status))
     .map(({ app, agent }) => ({
@@ -88,12 +92,8 @@ function placedGroups(api: BcsApi): readonly Placed[] {
 
 /** Records which agents the application cannot use, however much they offer. */
 export function notePassedOver(api: BcsApi, app: App): void {
-  const { agents, actions } = api.scenario
-  const added = actions.flatMap((action) =>
-    action.do === 'addAgent' && action.atMs <= api.now ? addedAgent(action) : [],
-  )
   const placements = app.spec.constraint.length === 0 ? null : placedGroups(api)
-  const unmet = (placements ? [...agents, ...added] : []).flatMap(({ id, attributes }) => {
+  const unmet = (placements ? agentsSoFar(api) : []).flatMap(({ id, attributes }) => {
     const constraint = unmetConstraint(app.spec, { hostname: id, attributes }, placements ?? [])
     return constraint === null ? [] : [[id, constraint] as const]
   })
