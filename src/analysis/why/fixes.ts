@@ -1,6 +1,7 @@
 /**
- * Finds the smallest changes that help a waiting app or framework. Each is confirmed by a run of the changed
- * scenario.
+ * Finds the smallest changes that help a waiting app or framework. Change: a patch of the scenario. Trial: a test run.
+ * Fix: a change that its trial confirms. Case (`of`): the scenario, the waiting workload and its diagnosis at the
+ * moment that the user asks about. Work is budgeted in simulated events.
  */
 import { atOnce } from '#base/steps.ts'
 import { explain, pendingWorkloadOf } from '#derive/why/explain.ts'
@@ -148,6 +149,7 @@ function* fixOf(plan: Plan, tried: Candidate, changed: Trial, unchanged: Trial):
   const fromMs = samePrefix(plan.of.document, tried.document)
   // A launch before the change took effect was not caused by the change.
   if (launchesAtMs < fromMs) return null
+  // Reject the change if the unchanged run launches before this time anyway.
   const worth = endsFailures ? 0 : minUnchangedLaunchMs(launchesAtMs, plan.goal)
   if (((yield* unchanged.lookTo(worth, () => unchanged.replay.events > MAX_EVENTS)) ?? Infinity) < worth) return null
   const comparison = comparisonOf(plan, tried.document, launchesAtMs)
@@ -159,6 +161,7 @@ function* fixOf(plan: Plan, tried: Candidate, changed: Trial, unchanged: Trial):
 const takesWantedTasks = ({ does, displacesTasksOf }: Fix): boolean =>
   displacesTasksOf.length > 0 && does !== 'removeAbandoned'
 
+/** Tries the changes until the budget is spent. Fixes that cost others their tasks are listed last. */
 function* tryAll(plan: Plan, runs: TestRuns): Generator<Remedies | void, Remedies> {
   const { of, goal, tries, skipped } = plan
   const { meter } = runs

@@ -74,7 +74,7 @@ export class Trial {
     // A lost task is not the app's own failure, but may hide one.
     let last = lastBy(until)
     while (last?.kind === 'lost' && last.atMs > launchMs) last = lastBy(last.atMs - 1)
-    // After a relapse, silence is not enough: the agent may have been cut off before the next failure.
+    // After an earlier failure, also check that instances run: a cut-off agent would report no further failure.
     if (!last || last.atMs <= launchMs) return this.relapse === null || helpIn(replay, goal)(until)
     this.relapse = last
     const serving = Math.min(pending.serving, Math.max(0, pending.wanted - 1))

@@ -21,6 +21,7 @@ const LASTING_MS = 4000
 const BUSY_LAUNCH_MS = 7000
 /** Time between samples while something changes. */
 const SAMPLE_MS = 2000
+/** How long before a sample `hasHeld` checks the cause again. */
 const BETWEEN_MS = [650, 1300]
 /** Time after a change by which its messages have arrived and an allocation has run. */
 const SETTLE_MS = 1100
@@ -154,6 +155,7 @@ export class Shortage {
     }
   }
 
+  /** Time of the next sample: after the quiet interval, or sooner if the workload or the cluster changes. */
   private nextMs(): number {
     if (!this.newest) return this.start.atMs + SAMPLE_MS
     const { own, scale } = this.probe
@@ -168,6 +170,7 @@ export class Shortage {
     )
   }
 
+  /** Extends the current wait, or begins one if a new cause is seen twice and the old one ended `LASTING_MS` ago. */
   private addSample(sample: Sample): void {
     const current = this.waits.at(-1)
     this.newest = sample

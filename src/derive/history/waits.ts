@@ -98,7 +98,7 @@ class Shortages {
     return stuck.length === 0 ? short : [...short, ...stuck].sort((a, b) => a.fromMs - b.fromMs)
   }
 
-  /** A stop that hangs is a wait of its own only between the shortages. */
+  /** Waits for an old instance that does not stop, clipped to the periods in which enough instances run. */
   private ofStops(moment: TraceMoment): readonly Span<Wait>[] {
     const { trace, at } = moment
     const periods = this.stops.read(trace).filter(({ fromMs, toMs }) => fromMs < Math.min(toMs, at + 1))

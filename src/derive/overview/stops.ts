@@ -1,4 +1,8 @@
-/** Where Back, Next and playing stop, and where a chapter has its outcome. These look at the whole trace so far. */
+/**
+ * Finds the trace records at which Back, Next and playback stop in the Overview. Chapter: one cause and its outcome,
+ * drawn as rows. Stop: the record that completes a row. Settled: the outcome is known. Marks: records at which a
+ * chapter's summary may change. Positions (`at`, `cursor`) are record indexes; records after the cursor are read too.
+ */
 import { TRAITS } from '#model/actions/traits.ts'
 import { lastAtMost } from '#base/search.ts'
 import type { Stop } from './chapter.ts'
@@ -125,6 +129,7 @@ export class Stops {
     return end
   }
 
+  /** The record at which the chapter's action proves impossible, refused or lost; otherwise null. */
   private refusedAt(chapter: ChapterLog): number | null {
     const { trace } = this.scan
     if (chapter.action?.impossible !== undefined) return chapter.first
@@ -167,6 +172,7 @@ export class Stops {
     const { byRow } = this.of(chapter)
     const { next, ends } = chapter
     const end = endOf(chapter)
+    // A crash loop is settled at its third failure. The first failure has no `failedAgain` row, hence the 2.
     const third = [...byRow].filter(([id]) => id.startsWith('failedAgain'))[MAX_ATTEMPTS - 2]?.[1] ?? Infinity
     const stuck = this.stuckAt(chapter, Math.min(third, end ? (ends.at(-1)?.at as number) : scan.trace.count))
     if (stuck === null && third < Infinity) return third
@@ -209,6 +215,7 @@ export class Stops {
     return traits?.hasLateEffects ? RESTART_QUIET_MS : QUIET_MS
   }
 
+  /** An action is settled at its last row before a long silence, once the chapters that it affects are settled. */
   private actionSettled(chapter: ChapterLog): number | null {
     const { scan } = this
     const seen = new Set<string>()

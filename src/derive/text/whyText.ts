@@ -1,4 +1,12 @@
-/** Turns the diagnosed cause of a wait (`Why`, `WhyFacts`) into translated sentences. */
+/**
+ * Turns the cause for which an app waits into translated sentences. `why`: the cause's code, such as `QuotaLimit`.
+ * `places`: the values for a sentence's placeholders. `facts`: the cause's details, of which these select sentences:
+ *
+ * - `how`: a variant of the cause, such as `taken` for a port that exists but is in use
+ * - `together`: needs that no single agent meets at once, such as `cpus:2;mem:2048`
+ * - `near`: the reason that rules out the closest agent among those that have enough of what `why` names
+ * - `standing`: an agent's availability, such as `draining` or `maintenance`
+ */
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import type { Params, Sentence, Words } from '#content/locales/words.ts'
 import type { Findings, FixFacts, Misfit, Why, WhyFacts } from '#model/questions.ts'
@@ -77,6 +85,7 @@ export function portsText(needed: string): { readonly port: string; readonly cou
   return { port: parts.filter((part) => !isAny(part)).join(', '), count: Number.parseInt(parts.find(isAny) ?? '0', 10) }
 }
 
+/** `part` is a text key. Its `.any` variant is used if no fixed port is needed. */
 function portText(words: Naming, part: string, places: Params): string {
   const { port, count } = portsText(String(places['needed'] ?? ''))
   return translator(words)(port === '' ? `${part}.any` : part, { ...places, needed: port, count })
@@ -119,6 +128,7 @@ export function whyText(words: Naming, why: Why, facts: WhyFacts, framework: str
       ...places,
       needs: togetherText(words, facts.together),
     })
+  // The `together` sentence replaces the main one, except for unavailable agents, where it follows it.
   const cause =
     together && !isUnavailable
       ? facts.near && nearText(words, facts.near, places)
@@ -130,11 +140,12 @@ export function whyText(words: Naming, why: Why, facts: WhyFacts, framework: str
     ...FURTHER_FACTS.filter(has),
   ]
   const first = isUnavailable ? [cause, together] : [together, cause]
-  // `places.framework` may be others that hold the offers.
+  // The added sentences are about the waiting framework; `places.framework` may name those that hold the offers.
   const own = { ...places, framework: frameworkName(framework) }
   return [...first, ...more.map((name) => say(`why.${name}`, own))].filter(Boolean).join(words.gap)
 }
 
+/** The main sentence: the most specific text that exists for this cause and these facts. */
 function causeText(words: Naming, why: Why, facts: WhyFacts, places: Params): string {
   const say = translator(words)
   const { how, near, needed = '', offered } = facts
@@ -145,6 +156,7 @@ function causeText(words: Naming, why: Why, facts: WhyFacts, places: Params): st
   if (shortResource(why)) return say(Number(offered ?? 0) > 0 ? 'why.Insufficient' : 'why.InsufficientNothing', places)
   if (why === 'InsufficientPorts')
     return portText(words, `why.InsufficientPorts${how === 'taken' ? '.taken' : ''}`, places)
+  // Key suffixes by priority. The first with a text `why.CAUSE.SUFFIX` wins; false and undefined match none.
   const cases = [
     facts.message !== undefined && (how === 'over' ? 'overMessage' : 'message'),
     (facts.role === '*' || needed === '*') && 'plain',

@@ -195,7 +195,7 @@ function amountsOf(spec: AgentSpec, point: AgentPoint | undefined): Amounts {
   return amounts
 }
 
-/** What is the same about an agent for every framework. `isWell`: it has had no trouble in the whole trace. */
+/** An agent's usage. `isWell`: no outage in the whole trace. `isKnown`: not forgotten by a restarted master. */
 function usageOf(moment: TraceMoment, spec: AgentSpec, isWell: boolean, isKnown: boolean) {
   const point = agentPointAt(moment, spec.id)
   const offers = heldOffers(moment, spec.id, point?.body.offered ?? {})

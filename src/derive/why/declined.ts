@@ -1,4 +1,7 @@
-/** The cause of a wait in which no agent fits, named as Marathon names its reasons. Every agent is checked. */
+/**
+ * The cause of a wait in which no agent fits, in Marathon's terms. Trial: the test of one agent (`candidate`). Misfit:
+ * a need that the agent does not meet. `returned`: the result if other frameworks gave back their offers.
+ */
 import { hostsAt, valuesOf } from '#model/marathon/hosts.ts'
 import type { Misfit, WhyFacts } from '#model/questions.ts'
 import { portRanges, toMilli } from '#model/resources.ts'

@@ -1,6 +1,7 @@
 /**
  * Finds the reason why a waiting instance gets no suitable offer: the first cause that applies, in the order of
- * `WHYS`. Each function checks one kind of cause.
+ * `WHYS`. Each function checks one kind of cause. Trial: the test of one agent; it is ready if active with room.
+ * Misfit: an unmet need. `returned`: the trial's result if other frameworks gave back their offers.
  */
 import { withoutLabels } from '#model/reservations.ts'
 import { withoutVolumes, addResources, formatMilli, type Resources } from '#model/resources.ts'

@@ -1,4 +1,4 @@
-/** Finds causes for instances that have an agent but do not serve. */
+/** Finds why instances that have an agent (`placed`) do not serve. `why` is the cause's code, `how` its variant. */
 import { parsePodTaskId, podExecutorId } from '#model/marathon/ids.ts'
 import type { WhyFacts } from '#model/questions.ts'
 import { recordAt } from '#model/trace/decode.ts'
@@ -14,7 +14,7 @@ import { slowestContainer } from './nested.ts'
 import { slowScheduler } from './slow.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
 
-/** The agent's machine of a task's executor, which belongs to one task, a task group, or all tasks of a framework. */
+/** State of a task's executor in its agent. An executor runs one task, a task group, or all tasks of a framework. */
 function executorOf({ trace, ordinal }: TraceMoment, { agent, task, instance = task }: Placed): StateAt | undefined {
   const ids = [task, instance, podExecutorId(instance), 'custom']
   return ids.flatMap((id) => stateIndex(trace).at(`${agent}/executor:${id}`, ordinal) ?? [])[0]
@@ -22,7 +22,7 @@ function executorOf({ trace, ordinal }: TraceMoment, { agent, task, instance = t
 
 const executorState = (moment: TraceMoment, placed: Placed): string => executorOf(moment, placed)?.state ?? ''
 
-/** A machine arms the timers of a state within this many records of entering it. */
+/** A state machine arms the timers of a state within this many trace records of entering it. */
 const NEAR_RECORDS = 12
 
 /** Whether the agent's timer for the executor's registration is due before that of the download. */

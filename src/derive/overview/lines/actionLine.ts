@@ -1,4 +1,7 @@
-/** The line of a chapter about a fault, an operator's action, a refused request or several apps. */
+/**
+ * Words the summary (line) of an Overview chapter about a fault, an operator's action, a refused request or several
+ * apps. Opening: what was done. Result: one consequence. `trace.fate`: the record of a message's arrival or loss.
+ */
 import { fieldOf } from '#base/json.ts'
 import { translatedRefusal } from '#content/locales/refusalText.ts'
 import { refusalAt } from '#model/errors/refusal.ts'

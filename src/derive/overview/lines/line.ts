@@ -1,4 +1,4 @@
-/** The part of a chapter that changes with the cursor. */
+/** A line is the summary of an Overview chapter (one cause and its outcome) at the playback position. */
 import type { Caption, Chapter, ChapterFacts } from '../chapter.ts'
 
 type Optional = 'toMs' | 'result' | 'isResultTrouble' | 'remark' | 'outcome' | 'isTrouble' | 'order'

@@ -1,4 +1,4 @@
-/** The line of a chapter that ends with all instances running. */
+/** Words the summary (line) of an Overview chapter that ends with all instances of its app or job running. */
 import type { Task } from '../../history/types.ts'
 import { eventsUntil } from '../context.ts'
 import { causeIn } from '../facts.ts'

@@ -1,4 +1,7 @@
-/** The line of a chapter about an app, a process or a job: what began it, and how the workload stands at its `toMs`. */
+/**
+ * Words the summary (line) of an Overview chapter about an app, a process or a job (`topic`): what began the chapter,
+ * and the workload's state. Each state has a function that returns its `Parts` of the text.
+ */
 import type { Task } from '../../history/types.ts'
 import { whyText } from '../../text/whyText.ts'
 import type { ChapterFacts } from '../chapter.ts'
@@ -159,6 +162,7 @@ export function workloadLine({ scan, phrases, cursor }: Context, chapter: Chapte
   const name = nameOf(own, number)
   const isUnhealthy =
     state === 'launching' && tasksIn(own, 'unhealthy').some((task) => !causeIn(stepOf(task, own.cursor)))
+  // The title is only the opening sentence (`before`) while there is nothing to add to the request or the loss.
   const isEarly =
     before !== null && (state === 'asked' || ((isUnhealthy || state === 'failing') && chapter.origin === 'loss'))
   const subject = before === null ? name : number === null ? phrases.t('it') : phrases.t('version', { number })

@@ -1,4 +1,7 @@
-/** Determines the state that a chapter's line reports for its workload, and the moment at which it holds. */
+/**
+ * Determines the workload state that an Overview chapter's summary (line) reports, and when it holds. A cause of
+ * waiting is a step (part of a launch, such as a pull), transient, or an obstacle (it rarely ends by itself).
+ */
 import { continues } from '../../history/shortage.ts'
 import { stepAt } from '../../history/steps.ts'
 import type { Counts } from '../../history/types.ts'

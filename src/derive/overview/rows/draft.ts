@@ -1,4 +1,4 @@
-/** The texts of a row, and what they are made from. */
+/** Types for wording a row of the Overview's diagram: `RowContext` has the row's events, `Draft` its texts. */
 import type { Task } from '../../history/types.ts'
 import type { Caption, Row } from '../chapter.ts'
 import type { Context } from '../context.ts'

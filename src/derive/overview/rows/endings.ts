@@ -19,7 +19,7 @@ interface Body {
   readonly status?: TaskStatus
 }
 
-/** The update in its newest message so far: an agent may add the reason. */
+/** The status in the update's newest message up to the scheduler (before step 12): an agent may add the reason. */
 export function reportOf({ scan: { trace }, cursor }: Context, { messages }: Status): Report {
   const { update, status } = trace.body(
     messages.findLast((sent) => sent <= cursor && trace.stepOf(sent) < 12) as number,
@@ -49,7 +49,7 @@ function agentText({ scan, phrases }: Context, { agent }: Task, ordinal: number)
   return step?.states.includes('unreachable') ? phrases.t('end.unreachable') : ''
 }
 
-/** The reason of a failed launch is a cause that a learner may have to find. An exit code is only a symptom. */
+/** Whether to hide why a launch failed, because the user is to find that out in a challenge. */
 function isWithheld({ words }: Context['phrases'], report: Report): boolean {
   return words.hidesCauses === true && isLaunchFailure(failureKind(report))
 }

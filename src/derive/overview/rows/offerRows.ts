@@ -1,4 +1,7 @@
-/** Texts of the rows about offers: the wait for them, the allocator's order, the offers, and declines. */
+/**
+ * Texts of the Overview's rows about offers. Draft: a row's label and caption. `Round`: one offers message and its
+ * answers. Grant: the allocator gives one agent's resources to a framework. Topic: the app or job in question.
+ */
 
 import { naturalOrder } from '#base/naturalOrder.ts'
 import { type QuotaPoint, quotaSeries } from '#model/trace/series.ts'
@@ -148,6 +151,7 @@ function wait(context: RowContext): Draft {
   const ms = scan.ms(first.at) - scan.ms(first.since ?? first.at)
   const interval = scan.scenario.master.allocationIntervalMs
   const name = phrases.name(topic)
+  // `round`: a wait that an offer has ended. One allocation interval, with 10% slack, needs no diagnosis.
   if (plan.kind === 'round' && ms <= interval * 1.1) {
     const label = phrases.t('row.round', { time: phrases.time(ms) })
     const headline = phrases.t('head.round', { name })
@@ -194,6 +198,7 @@ function wait(context: RowContext): Draft {
   }
 }
 
+/** The note that a launch uses an offer which the scheduler has held since before this chapter. */
 function kept({ phrases, first, scan }: RowContext): Draft {
   const { framework, sent } = first.round as Round
   const label = phrases.t('row.kept', { scheduler: phrases.framework(framework), at: phrases.moment(scan.ms(sent)) })

@@ -1,4 +1,8 @@
-/** Groups the events of a chapter into rows: parallel messages merge, repetitions fold, and long waits get a note. */
+/**
+ * Groups the events of an Overview chapter (one cause and its outcome) into diagram rows. Parallel messages merge into
+ * one row; repetitions fold into a count on an earlier row; long waits get a note. Round: one offers message and its
+ * answers. Topic: the chapter's app or job. `at` and `cursor` are indexes of trace records.
+ */
 import { isTerminal } from '#model/taskState.ts'
 import type { Task } from '../../history/types.ts'
 import { eventsOf, eventsUntil, firstAt, horizonOf, until } from '../context.ts'
@@ -52,6 +56,7 @@ function longWait(scan: Scan, chapter: ChapterLog, last: Event, before: number):
   if (!topic || at > before || at < chapter.opened || TRAITS[last.kind].explainsPause) return null
   if (last.kind === 'offer' && until(last.round?.declines ?? [], at).length > 0) return null
   const isNews = last.status && last.task && !hasEnded(last.task, last.at)
+  // Step 11 of a launch is the status update from the master to the scheduler.
   const isUnheard = isNews && !until(last.messages, at).some((sent) => scan.trace.stepOf(sent) === 11)
   const more = { since: last.at, isSkippedByNext: false, ...(isUnheard && last.task ? { task: last.task } : {}) }
   return isShort(topic, at) ? derivedEvent(isUnheard ? 'unheard' : 'wait', at, last, more) : null
@@ -67,6 +72,7 @@ function withDerivedEvents(scan: Scan, chapter: ChapterLog, cursor: number): rea
     if (isKind(kind, 'health', 'healthFails')) checkedByMesos.add(event.task)
     // The status update with the result has a row already.
     if (isKind(kind, 'healthy', 'unhealthy') && checkedByMesos.has(event.task)) continue
+    // Added notes: `round`, a wait for an offer; `kept`, a launch on an old offer; `compare`, the allocator's order.
     const pause = last ? scan.ms(at) - scan.ms(last.at) : 0
     const wait = last && pause >= WAIT_MS ? longWait(scan, chapter, last, at - 1) : null
     if (wait) all.push(wait)
@@ -211,6 +217,7 @@ class Planner {
     return isNear && !(kind === 'offer' && round && this.isOffered(plan, round))
   }
 
+  /** Merges the event into the last row with its key, folds it into a row as a repetition, or starts a new row. */
   add(event: Event): void {
     const request = ANSWERS[event.kind]
     const answered =

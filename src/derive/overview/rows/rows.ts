@@ -1,4 +1,8 @@
-/** The rows of a chapter at a record, with their arrows and texts. */
+/**
+ * Builds the sequence diagram rows of an Overview chapter (one cause and its outcome) up to the cursor. Plan: a row's
+ * events. Draft: its texts. Hop: one arrow. Lane: a lifeline. Fold: collapsed repetitions. Stop: the trace record that
+ * completes a row. Step: a number among a launch's twelve messages; 5 is the offer, 9 to 12 are status updates.
+ */
 import { lastAtMost } from '#base/search.ts'
 import type { Hop, Row } from '../chapter.ts'
 import type { Owner } from '../../trace/owners.ts'
@@ -28,6 +32,7 @@ function hopsOf(context: Context, chapter: ChapterLog, { kind, events }: Plan): 
     lanes.get(name) ?? (lanes.set(name, laneOf(context, trace.text(name))).get(name) as Hop['from'])
   for (const sent of kind === 'failedAgain' ? [] : events.flatMap(({ messages }) => until(messages, cursor))) {
     const [from, to] = [lane(trace.from[sent] as number), lane(trace.to[sent] as number)]
+    // The record at which the message arrives or is lost; negative if there is none yet.
     const end = trace.fate[sent] as number
     const own = end < 0 || end > cursor ? 'sent' : trace.typeOf(end) === 'lost' ? 'lost' : 'arrived'
     const before = hops.get(`${from} ${to}`)?.fate
@@ -56,6 +61,7 @@ export function delaysText(context: Context, chapter: ChapterLog): string {
   return phrases.words.series(shown)
 }
 
+/** The count and label of the repetitions folded into a row; null if there are none. */
 function repeatOf(context: Context, chapter: ChapterLog, plan: Plan, plans: readonly Plan[]): Row['repeat'] {
   const { phrases, scan, cursor } = context
   if (plan.fold === null) return null

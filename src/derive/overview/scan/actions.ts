@@ -1,4 +1,7 @@
-/** Begins a chapter for each action, and follows requests to their answers. */
+/**
+ * Begins an Overview chapter (one cause and its outcome) for each scenario action, and follows requests to their
+ * answers. Topic: the app or job acted on. Trap: an action that awaits a message. `i`: index of a trace record.
+ */
 import { fieldOf, listOf } from '#base/json.ts'
 import { actsOn, TRAITS } from '#model/actions/traits.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
@@ -135,7 +138,7 @@ export function scanAction(scan: Scan, i: number): void {
   scan.lastNoted = chapter
   if (scan.firstSubmit < 0 && kind === 'launch' && topic?.kind === 'app') scan.firstSubmit = i
   scan.requests.set(i, chapter)
-  // Making a task healthy costs nothing, and the other actions on a task await its end.
+  // The chapter waits for the end of the targeted tasks, unless the action only makes them healthy.
   if (action['healthy'] !== true) for (const task of tasks) scan.logOf(task).target = chapter
   if (action.do === 'restartProcess') for (const task of topic?.tasks ?? []) scan.logOf(task).target = chapter
   for (const key of watchedBy(scan, action)) scan.watchers.set(key, chapter)

@@ -1,4 +1,4 @@
-/** Whether `explain` would say that an app waits, answered without its cost where that is possible. */
+/** Cheap tests of whether the full diagnosis (`explain`) would report an app (`topic`) as waiting. */
 import { firstNot } from '#base/search.ts'
 import { appHead } from '#model/trace/appPoints.ts'
 import { componentsUntil } from '../../history/steps.ts'

@@ -1,4 +1,7 @@
-/** Follows offers to their answers, and begins the chapters of offers among competing frameworks. */
+/**
+ * Files offers and their answers under the Overview's chapters. Round: one offers message and its answers. Contest: the
+ * chapter of an allocation in which frameworks compete. Topic: an app or job. `i`: index of a trace record.
+ */
 import { pushTo } from '#base/collections.ts'
 import { fieldOf } from '#base/json.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
@@ -135,6 +138,7 @@ export class OfferScan {
     this.scan.add(chapter, { at: round.sent, kind: 'offer', messages: [round.sent], round }, isSkippedByNext)
   }
 
+  /** Files a round under its allocation's contest if an offer seems usable, otherwise under the `idle` chapter. */
   private compete(round: Round, wanting: readonly Topic[]): void {
     const { scan } = this
     const isSkippedByNext = wanting.some(({ chapter }) => chapter && rootOf(chapter).origin === 'action')

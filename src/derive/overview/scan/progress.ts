@@ -1,11 +1,12 @@
 /**
- * Decides where the chapters of a workload end, by its history and by `explain`:
+ * Decides where a workload's chapters end. Chapter: one cause and its outcome, shown as a line in the Overview.
+ * Topic: the app or job that chapters are about. `explain` diagnoses why it waits. `i`: index of a trace record.
  *
  *     submit        cause lasts     launch      all run            a task is lost
  *       |-------------- waiting ------|-- sequel --| . . . . . . . . |-- loss --…
  *
  * A chapter ends when the workload runs or has stopped. A lasting wait or a crash loop ends its chapter when it is
- * over, and a sequel tells the rest. Each decision uses only the records so far.
+ * over, and a follow-up chapter (sequel) tells the rest. Each decision uses only the records so far.
  */
 import { pushTo } from '#base/collections.ts'
 import type { Why } from '#model/questions.ts'
@@ -24,7 +25,7 @@ import type { ChapterLog, End, Moment, Topic } from './types.ts'
 
 /** Time alone can make a wait lasting or end a crash loop; this is how often that is checked. */
 const TICK_MS = 1000
-/** A cause needs a look at every agent. Above this product of agents and launches, short waits go without one. */
+/** A diagnosis checks every agent. Above this product of agents and launches, short waits are not diagnosed. */
 const MAX_LOAD = 1000
 
 /** The offer with which the newest launch of a chapter began, if that was after a record. */
@@ -96,6 +97,7 @@ export class Progress {
     this.due.delete(i)
   }
 
+  /** Schedules a check of the topic for the next record at which its scheduler reports on it. */
   private awaitPoint(topic: Topic, i: number): void {
     const series = seriesOf(this.scan, topic)
     const next = series?.ordinals[this.scan.trace.pointAt(series, i) + 1]
@@ -123,7 +125,7 @@ export class Progress {
     if (endOf(topic.chapter) && !this.changed.has(topic)) this.changed.set(topic, i)
   }
 
-  /** An obstacle that a line names before an action on the cluster stays in that line, however short it has lasted. */
+  /** At an action on the cluster, saves the obstacle that each waiting chapter shows, even if it was only brief. */
   private keepWaits(i: number): void {
     const { scan } = this
     if (scan.lastAction?.first !== i || scan.lastAction.topic || this.load() > 1) return
@@ -140,7 +142,7 @@ export class Progress {
     }
   }
 
-  /** Whether nothing was missing at a time well within a chapter, as during a slow stop. A later wait is another story. */
+  /** Whether `at` is over a tick into the chapter and the workload was not waiting then, as during a slow stop. */
   private hadNoWait({ topic, first }: ChapterLog, at: number): boolean {
     const { scan } = this
     if (at <= scan.ms(first) + TICK_MS) return false
@@ -204,7 +206,7 @@ export class Progress {
     return true
   }
 
-  /** `isLast`: the run ends here, so that nothing is awaited any more. */
+  /** The state in which the chapter ends at this moment; null if it goes on. `isLast`: the run ends here. */
   private stateOf(chapter: ChapterLog, moment: Moment, isLast: boolean): End['state'] | null {
     const { scan } = this
     const topic = chapter.topic as Topic
@@ -238,6 +240,7 @@ export class Progress {
     return null
   }
 
+  /** Ends a chapter as running. After a lasting wait or a crash loop, the recovery gets a sequel of its own. */
   private finishRunning(chapter: ChapterLog, i: number, now: Moment): void {
     const { scan } = this
     const topic = chapter.topic as Topic
@@ -285,6 +288,7 @@ export class Progress {
     scan.mark(chapter, i)
   }
 
+  /** The chapter for cause `why`: `current`, or a new sequel after another cause, a failure or a time of no wait. */
   private chapterOfWait(current: ChapterLog, why: Why, i: number, moment: Moment): ChapterLog {
     const { scan } = this
     const waits = lastingWaits(scan, current, moment)

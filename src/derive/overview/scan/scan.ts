@@ -1,4 +1,7 @@
-/** The state of the scan: the chapters so far, and which of them gets the next event about a topic or a component. */
+/**
+ * State of the pass that sorts trace records into the Overview's chapters. Chapter: one cause and its outcome. Topic:
+ * the app or job that a series of chapters is about. Sequel: a follow-up chapter. `i`, ordinal: a record's index.
+ */
 import { getOrAdd } from '#base/collections.ts'
 import { baseComponentOf, type Role, roleOf } from '#model/roles.ts'
 import type { AgentSpec, FrameworkSpec, Scenario, TaskSpec } from '#model/scenario/types.ts'

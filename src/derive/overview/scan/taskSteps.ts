@@ -1,4 +1,7 @@
-/** Follows the history's steps of tasks: a failure, or the loss of a running task, begins or continues a chapter. */
+/**
+ * Files state changes (steps) of tasks under the Overview's chapters. Loss: a task stops serving. Failure: it ends by
+ * its own fault. `fault`, `target`: chapters of an outage, and of an action on the task. `topic.id` is empty for jobs.
+ */
 import { stepAt } from '../../history/steps.ts'
 import type { EndCause, Task, TaskStep } from '../../history/types.ts'
 import { schedulerTrouble } from '../../why/moment.ts'

@@ -1,4 +1,4 @@
-/** Follows tasks from their ACCEPT to their executors, and their kills. */
+/** Files the messages that launch and kill tasks under the Overview's chapters. `i`: index of a trace record. */
 
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { Operation } from '#model/messages/objects.ts'
@@ -27,6 +27,7 @@ export function taskIn(scan: Scan, i: number, agent: string, id = scan.trace.mem
 export function addLaunchEvent(scan: Scan, task: Task, event: NewEvent): readonly ChapterLog[] {
   const { topic, contest } = scan.logOf(task)
   const chapter = scan.current(topic, event.at) ?? scan.begin(topic, event.at, 'demand')
+  // `contest` is the chapter of an offer that frameworks competed for. Next stops in only one of the two chapters.
   const isOwn = contest === null || rootOf(chapter).origin === 'action'
   scan.add(chapter, event, !isOwn)
   if (contest) scan.add(contest, event, isOwn)

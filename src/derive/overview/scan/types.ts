@@ -1,4 +1,7 @@
-/** What the scan of a trace collects. Nothing here has a text; lists only grow, in the order of their ordinals. */
+/**
+ * What one pass over a trace collects for the Overview, which tells a run as chapters: one cause and its outcome each.
+ * Messages and positions are ordinals (indexes of trace records). Lists only grow, in ordinal order.
+ */
 import type { ActionName } from '#model/actions/actions.ts'
 import type { Why, WhyFacts } from '#model/questions.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
