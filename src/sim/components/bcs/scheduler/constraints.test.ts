@@ -82,7 +82,11 @@ it('counts the taskgroups on an added agent for a constraint on its attribute', 
     constraint,
   }
   const actions = [
-    { atMs: 1000, do: 'addAgent', agent: { id: 'a', resources: 'cpus:8;mem:8192', attributes: { rack: 'r1' } } },
+    {
+      atMs: 1000,
+      do: 'addAgent',
+      agent: { id: 'a', resources: 'cpus:8;mem:8192;disk:9000', attributes: { rack: 'r1' } },
+    },
     { atMs: 4000, do: 'submitProcess', framework: 'bcs', process },
   ]
   const { trace } = simulate(
