@@ -2,7 +2,7 @@
 import type { Depth } from '#model/trace/records.ts'
 import type { Owner } from './trace/owners.ts'
 
-/** Names of messages: on the wire with the words of the DC/OS figure, of the driver, or of the HTTP API. */
+/** Names of messages: `figure` as on the wire and in DC/OS' launch diagram, `driver` as in the v0 API, `http` as in v1. */
 export const DIALECTS = ['figure', 'driver', 'http'] as const
 export type Dialect = (typeof DIALECTS)[number]
 
@@ -27,7 +27,7 @@ export interface ViewOptions {
   readonly folded: Readonly<Record<string, boolean>>
   /** Repetitions that the user opened, by the ordinal of their first record. */
   readonly open: readonly number[]
-  /** Null or absent: Messages follows everything, Inside and Wire follow the first instance of each chapter. */
+  /** Null or absent: depth 1 follows everything, depths 2 and 3 the first instance of each chapter. */
   readonly follow?: Follow | null
   /** Records that get a row although the depth, `follow`, a hidden lane or a fold would leave them out. */
   readonly revealed?: readonly number[]
@@ -42,7 +42,7 @@ export const DEFAULT_VIEW: ViewOptions = {
   open: [],
 }
 
-/** Position of the user: the last past record, and the virtual time. */
+/** Position of the user: the index of the latest record played, and the virtual time. */
 export interface Cursor {
   readonly ordinal: number
   /** Virtual ms; may lie between the times of two records. */

@@ -43,7 +43,7 @@ type Follow = (fragment: string, workspace: string | null) => void
 interface PreviousScenario {
   readonly session: Session
   readonly lesson: PlayingLesson
-  readonly push: boolean
+  readonly addsEntry: boolean
 }
 
 /** Writes the session's links into the address bar and the history. */
@@ -54,7 +54,7 @@ export class AddressBar {
   private workspace = ''
   private wroteAt = -Infinity
   /** Whether the next fragment is written as a new history entry. */
-  private push = false
+  private addsEntry = false
   /** Whether another scenario was opened whose first records have not arrived. */
   private awaitsNewScenario = false
   /** The user went back or forward in the history; the entry is being opened. */
@@ -65,9 +65,10 @@ export class AddressBar {
    * leads there.
    */
   private previous: PreviousScenario | null = null
-  /** The lesson in the address, with its workspace. Cached: a lesson ends before a scenario switch is reported here. */
+  /** The lesson in the address, kept for the outgoing history entry: switching scenarios closes the lesson first. */
   private addressLesson: { readonly workspace: string; readonly lesson: PlayingLesson }
-  private writeCount = 0
+  /** Incremented to cancel a write that is still packing its link. */
+  private writeGeneration = 0
   private readonly unsubscribe: () => void
   private readonly store: SessionStore
   private readonly page: Window
@@ -105,7 +106,7 @@ export class AddressBar {
   /** Called after a scenario was opened from the address: it needs no new history entry. */
   settle(): void {
     const session = this.store.getState()
-    this.push = false
+    this.addsEntry = false
     this.awaitsNewScenario = false
     this.isNavigating = false
     this.historyKey = historyKeyOf(session)
@@ -135,11 +136,12 @@ export class AddressBar {
     return this.addressLesson.workspace === workspace ? this.addressLesson.lesson : null
   }
 
+  /** Schedules a new history entry, a rewrite of the current one, or nothing (while loading or navigating). */
   private onSessionChange(session: Session, before: Session): void {
     if (session.order.length === 0) return
     const hasLeftWorkspace = session.workspace !== before.workspace && before.order.length > 0
     if (hasLeftWorkspace && this.timer !== null && !this.isNavigating)
-      this.previous ??= { session: before, lesson: this.lessonOf(before.workspace), push: this.push }
+      this.previous ??= { session: before, lesson: this.lessonOf(before.workspace), addsEntry: this.addsEntry }
     const next = historyKeyOf(session)
     // Element 0 is the workspace id. A new id with the same branches is a save under another id, not a new scenario.
     this.awaitsNewScenario ||= next[0] !== this.historyKey[0] && session.branches !== before.branches
@@ -147,26 +149,26 @@ export class AddressBar {
     if (session.opening && this.awaitsNewScenario) return
     const { awaitsNewScenario } = this
     this.awaitsNewScenario = false
-    const moved = next.some((part, i) => i > 0 && part !== this.historyKey[i])
+    const keyChanged = next.some((part, i) => i > 0 && part !== this.historyKey[i])
     this.historyKey = next
     if (session.opening || this.isNavigating) return
-    this.push ||= awaitsNewScenario || (moved && !before.opening)
-    if (moved || needsReplaceState(session, before)) this.schedule()
+    this.addsEntry ||= awaitsNewScenario || (keyChanged && !before.opening)
+    if (keyChanged || needsReplaceState(session, before)) this.schedule()
   }
 
   private schedule(): void {
     if (this.timer !== null) {
-      if (!this.push) return
+      if (!this.addsEntry) return
       clearTimeout(this.timer)
     }
     const delayMs = Math.max(DEBOUNCE_MS, this.wroteAt + MIN_INTERVAL_MS - this.page.performance.now())
-    this.timer = setTimeout(() => void this.write(), this.push ? 0 : delayMs)
+    this.timer = setTimeout(() => void this.write(), this.addsEntry ? 0 : delayMs)
   }
 
   private async write(): Promise<void> {
     this.timer = null
-    this.writeCount += 1
-    const thisWrite = this.writeCount
+    this.writeGeneration += 1
+    const thisWrite = this.writeGeneration
     const session = this.store.getState()
     if (session.opening) return this.schedule()
     const { previous } = this
@@ -174,22 +176,22 @@ export class AddressBar {
     if (previous) {
       const { workspace } = previous.session
       const last = await addressOf(previous.session, previous.lesson)
-      if (thisWrite !== this.writeCount) return
-      this.push = previous.push
+      if (thisWrite !== this.writeGeneration) return
+      this.addsEntry = previous.addsEntry
       if (last !== null) this.writeEntry(last, workspace)
-      this.push = true
+      this.addsEntry = true
     }
     const link = await addressOf(session, this.lessonOf(session.workspace))
     const isNew = link !== this.written || this.workspace !== session.workspace
-    if (thisWrite === this.writeCount && isNew && link !== null) this.writeEntry(link, session.workspace)
+    if (thisWrite === this.writeGeneration && isNew && link !== null) this.writeEntry(link, session.workspace)
   }
 
   private writeEntry(link: string, workspace: string): void {
     const { history, performance } = this.page
-    if (this.push && link !== this.written) history.pushState({ workspace }, '', link)
+    if (this.addsEntry && link !== this.written) history.pushState({ workspace }, '', link)
     else history.replaceState({ workspace }, '', link)
     this.wroteAt = performance.now()
-    this.push = false
+    this.addsEntry = false
     this.written = link
     this.workspace = workspace
   }
@@ -198,7 +200,7 @@ export class AddressBar {
     const { hash } = this.page.location
     const entryWorkspace = workspaceIn(this.page.history.state)
     if (hash === this.written && (entryWorkspace ?? this.workspace) === this.workspace) return
-    this.writeCount += 1
+    this.writeGeneration += 1
     this.previous = null
     this.written = hash
     this.workspace = entryWorkspace ?? ''

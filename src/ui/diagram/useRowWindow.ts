@@ -15,7 +15,7 @@ const SPARE_ROWS = { following: 1, scrolling: 12 }
 const ROW_PX = { least: 30, usual: 36 }
 /** Browsers limit the height of an element. */
 const MAX_HEIGHT_PX = 8_000_000
-/** Space above the open chapter's line. */
+/** Space above the open chapter's sticky header. */
 const HEAD_GAP_PX = 3
 
 /** The rows to scroll into view whenever `key` changes. */
@@ -35,7 +35,7 @@ export interface RowWindow {
   readonly below: number
   readonly count: number
   /** Moves the window so that it covers a view that begins with this row. */
-  readonly moveTo: (top: number) => void
+  readonly moveTo: (topRow: number) => void
 }
 
 /** True while the page's diagrams are exported. */
@@ -46,55 +46,56 @@ const rowHeightOf = (count: number): number => Math.min(ROW_PX.usual, MAX_HEIGHT
 export function useRowWindow(count: number, viewHeight: number, target: Target): RowWindow {
   const inView = Math.ceil(viewHeight / ROW_PX.least)
   const isExporting = useExporting()
-  const windowAt = (top: number, spare: number) => {
+  const windowAt = (topRow: number, spare: number) => {
     const onScreen = count <= WHOLE_CHAPTER ? count : inView + 2 * spare
     const size = Math.min(count, isExporting ? WHOLE_EXPORT : onScreen)
-    const first = Math.max(0, Math.min(count - size, top - spare))
+    const first = Math.max(0, Math.min(count - size, topRow - spare))
     return { first, end: first + size }
   }
-  const [stored, setState] = useState({ key: '', top: 0, spare: SPARE_ROWS.following })
+  const [stored, setState] = useState({ key: '', topRow: 0, spare: SPARE_ROWS.following })
   let state = stored
   if (state.key !== target.key) {
     const { key, from, to, align } = target
-    const drawn = windowAt(state.top, state.spare)
-    const top = Math.min(from, align === 'middle' ? Math.floor((from + to - inView) / 2) : to + 2 - inView)
-    state = from >= drawn.first && to < drawn.end ? { ...state, key } : { key, top, spare: SPARE_ROWS.following }
+    const drawn = windowAt(state.topRow, state.spare)
+    const topRow = Math.min(from, align === 'middle' ? Math.floor((from + to - inView) / 2) : to + 2 - inView)
+    state = from >= drawn.first && to < drawn.end ? { ...state, key } : { key, topRow, spare: SPARE_ROWS.following }
     setState(state)
   }
-  const { first, end } = windowAt(state.top, state.spare)
-  const moveTo = (top: number): void => setState({ key: target.key, top, spare: SPARE_ROWS.scrolling })
+  const { first, end } = windowAt(state.topRow, state.spare)
+  const moveTo = (topRow: number): void => setState({ key: target.key, topRow, spare: SPARE_ROWS.scrolling })
   return { first, end, count, moveTo, above: first * rowHeightOf(count), below: (count - end) * rowHeightOf(count) }
 }
 
-/** Position of an element within what the area scrolls. A presentation enlarges the page, so px of the screen differ. */
+/** Position of an element within what the area scrolls. Divides out the zoom of a presentation. */
 function topIn(area: HTMLElement, element: Element): number {
   const view = area.getBoundingClientRect()
   const scale = view.height / area.offsetHeight || 1
   return (element.getBoundingClientRect().top - view.top) / scale - area.clientTop + area.scrollTop
 }
 
-/** Height of the open chapter's line, which stays above its rows. */
+/** Height of the open chapter's sticky header, which stays above its rows. */
 const headHeightOf = (area: HTMLElement): number =>
   (area.querySelector<HTMLElement>('[aria-expanded=true]')?.offsetHeight ?? 0) + HEAD_GAP_PX
 
+/** Any `scrollTop` from `minTop` to `maxTop` shows the target's rows; its alignment chooses one. */
 function scrollToTarget(area: HTMLElement, svg: SVGSVGElement, layout: RowLayout, first: number, target: Target): void {
   const [origin, head, height] = [topIn(area, svg), headHeightOf(area), area.clientHeight]
   const [upper, lower] = [layout.rows[target.from - first], layout.rows[target.to - first]]
   const isLast = !lower || lower === layout.rows.at(-1)
   const maxTop = origin + (upper?.top ?? layout.height) - head
-  const lines = [...area.querySelectorAll('[data-chapter]')].map((line) => topIn(area, line))
-  // Under the last row, the next chapter's line comes into view too.
+  const headerTops = [...area.querySelectorAll('[data-chapter]')].map((header) => topIn(area, header))
+  // Under the last row, the next chapter's header comes into view too.
   const next = isLast ? (svg.parentElement?.nextElementSibling?.clientHeight ?? 0) : 0
   const minTop = origin + next + (isLast ? layout.height : lower.top + lower.height) - height
   if (target.align === 'nearest' && area.scrollTop >= minTop && area.scrollTop <= maxTop) return
   const wanted = { bottom: minTop, middle: (minTop + maxTop) / 2, nearest: Math.max(minTop, area.scrollTop) }
   const top = Math.min(maxTop, wanted[target.align])
-  // The view starts with a whole line or row.
-  const edges = [0, ...lines.filter((y) => y < origin), ...layout.rows.map((row) => origin + row.top - head)]
+  // The view starts with a whole header or row.
+  const edges = [0, ...headerTops.filter((y) => y < origin), ...layout.rows.map((row) => origin + row.top - head)]
   area.scrollTop = Math.min(maxTop, edges.find((edge) => edge >= top - 1) ?? top)
 }
 
-/** Hides the row that the open chapter's line would cut in half. */
+/** Hides the row that the open chapter's sticky header would cut in half. */
 function markCovered(svg: SVGSVGElement, layout: RowLayout, edge: number): void {
   svg.querySelectorAll('.row').forEach((element, k) => {
     const { top = 0, height = 0 } = layout.rows[k] ?? {}

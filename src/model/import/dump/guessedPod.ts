@@ -1,4 +1,4 @@
-/** A minimal document for a pod of which a dump has only the tasks. */
+/** Reconstructs from its tasks the definition of a pod that an imported dump lacks. */
 import { pushTo } from '#base/collections.ts'
 import { parsePodTaskId } from '../../marathon/ids.ts'
 import { DEFAULT_EXECUTOR_RESOURCES } from '../../marathon/podDocument.ts'
@@ -18,7 +18,7 @@ export function amountsOf(resources: Resources) {
 
 const MIN_CONTAINER = { cpus: 0.001, mem: 0.001 }
 
-/** Marathon refuses a pod with less. */
+/** Raises each amount to the minimum that Marathon accepts. */
 function atLeast(amounts: Amounts, minimum: Amounts): Amounts {
   return Object.fromEntries(Object.entries(amounts).map(([name, value]) => [name, Math.max(value, minimum[name] ?? 0)]))
 }

@@ -103,7 +103,7 @@ export function Cluster(): ReactNode {
   )
 }
 
-/** Stands in for the whole column until the first chapter is drawn. */
+/** Shown instead of the page's right column while a link's diagram loads. */
 export function ClusterPicture(): ReactNode {
   return (
     <div className={styles.column}>
