@@ -21,6 +21,7 @@ it.each([
 
 it('failureKind goes by the state where the message says nothing', () => {
   expect(failureKind({ state: 'TASK_GONE' })).toBe('lost')
+  expect(failureKind({ state: 'TASK_GONE_BY_OPERATOR', message: 'Command terminated with signal 15' })).toBe('lost')
   expect(failureKind({ state: 'TASK_KILLED', healthy: false, message: 'Command terminated with signal 15' })).toBe(
     'health',
   )

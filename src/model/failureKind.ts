@@ -31,6 +31,8 @@ const PATTERNS: readonly (readonly [FailureKind, RegExp])[] = [
 export function failureKind({ state, reason, message, healthy }: EndStatus): FailureKind {
   if (state === 'TASK_FINISHED') return 'finished'
   if (state === 'TASK_KILLED' && healthy === false) return 'health'
+  // A drain that marks its agent as gone keeps the message of the kill.
+  if (state === 'TASK_GONE_BY_OPERATOR') return 'lost'
   const text = `${reason ?? ''} ${message ?? ''}`.slice(0, 2000)
   const found = PATTERNS.find(([, pattern]) => pattern.test(text))
   if (found) return found[0]

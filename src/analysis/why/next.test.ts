@@ -166,3 +166,13 @@ describe('a promised launch', () => {
     expect(answer).toMatchObject({ why: 'Unreachable', launchesAnywayAtMs: null, fixes: [] })
   })
 })
+
+it('does not give the end of a later launch delay as that of the present one', () => {
+  const lose = act(4000, 'loseNext', { from: 'master', to: 'node', name: 'ApplyOperationMessage' })
+  const scale = act(50_000, 'scaleApp', { framework: 'marathon', app: '/web', instances: 2, force: true })
+  const document = cluster([{ id: 'node', resources: 'cpus:4;mem:4096;disk:150' }], [lose, web(VOLUME), scale], DATA)
+  const { why, facts, next } = answerAt({ ...document, seed: 3 }, 58.5, '/web', { ...FULL_BUDGET, maxRuns: 0 })
+  expect(why).toBe('Backoff')
+  expect(next?.eventAtMs).toBeGreaterThan(Number(facts.untilMs))
+  expect(next?.event).not.toBe('backoffEnds')
+})

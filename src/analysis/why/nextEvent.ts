@@ -53,7 +53,9 @@ function timerBefore({ trace, ordinal, at }: TraceMoment, afterMs: number): Even
 export function eventOf(moment: TraceMoment, asked: Explanation, { why, facts }: Diagnosis, isBetter: boolean): Event {
   const { at } = moment
   const { untilMs = Infinity, standing, how, check } = facts
-  if (why === 'Backoff' && untilMs > asked.at && untilMs <= at) return { event: 'backoffEnds', eventAtMs: untilMs }
+  // Further failures set further delays, which are not the delay that the explanation names.
+  if (why === 'Backoff' && untilMs === asked.facts.untilMs && untilMs > asked.at && untilMs <= at)
+    return { event: 'backoffEnds', eventAtMs: untilMs }
   if (why === 'Filtered' && untilMs <= at) return { event: 'filterEnds', eventAtMs: untilMs }
   if (standing === 'maintenance' && untilMs <= at) return { event: 'maintenanceEnds', eventAtMs: untilMs }
   // The allocator's own timeout falls in the same millisecond as the master's for the missing agents.

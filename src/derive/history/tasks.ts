@@ -322,7 +322,7 @@ export class TaskWriter {
     const isAway = states.includes('down') || states.includes('cutOff')
     const last = steps.at(-1)
     const isUnheard = this.components.statesOf('master').includes('down') || last?.discrepancy === 'dead'
-    const discrepancy = discrepancyOf(entry, isAway, isUnheard)
+    const discrepancy = discrepancyOf(entry, isAway, isUnheard || entry.diedUnattended)
     const state = stateOf(entry)
     if (state === 'ended') {
       const end =

@@ -86,7 +86,7 @@ it('the timeline does not stretch the wait for offers over the first health chec
   expect(timelineOf(run).workloads[0].waits.at(-1).why).toBe('Unhealthy')
 })
 
-it('a BCS process runs on through a drain', () => {
+function bcsRun(faults, untilMs) {
   const spec = {
     instance: 1,
     procName: 'game',
@@ -96,15 +96,64 @@ it('a BCS process runs on through a drain', () => {
     resources: { limits: { cpu: 0.5, memory: 64 } },
   }
   const process = { kind: 'process', metadata: { name: 'game' }, spec }
-  const actions = [
-    { atMs: 2000, do: 'submitProcess', framework: 'bcs', process },
-    { atMs: 20_000, do: 'drainAgent', agent },
-  ]
-  const { of, body } = read({
-    ...cluster(actions, 30_000),
+  const actions = [{ atMs: 2000, do: 'submitProcess', framework: 'bcs', process }, ...faults]
+  return read({
+    ...cluster(actions, untilMs),
     agents: [{ id: agent }],
     frameworks: [{ id: 'bcs', kind: 'bcs' }],
   })
+}
+
+it('a BCS process runs on through a drain', () => {
+  const { of, body } = bcsRun([{ atMs: 20_000, do: 'drainAgent', agent }], 30_000)
   expect(of('game').map(({ outcome }) => outcome)).toEqual(['running'])
   expect(body(of(agent)[0]).caption.sentences[0]).toContain('ignores a KILL')
+})
+
+it('the periodic updates of a BCS executor are not called retries', () => {
+  const restart = { atMs: 25_000, do: 'restartProcess', framework: 'bcs', process: 'game' }
+  const { overview, end } = bcsRun(
+    [{ atMs: 20_000, do: 'crashDaemon', agent }, restart, { atMs: 60_000, do: 'restartDaemon', agent }],
+    100_000,
+  )
+  expect(summaryLines(overview, end, ' ').join()).not.toContain('repeated a status update')
+})
+
+it('the containers of a pod that fail together are one failure', () => {
+  const containers = ['a', 'b'].map((name) => ({
+    name,
+    resources: { cpus: 0.5, mem: 64 },
+    exec: { command: { shell: 'serve' } },
+  }))
+  const { summary, explainAt } = runOf([
+    { atMs: 1000, do: 'failLaunches', step: 'start' },
+    act(2000, 'request', { method: 'POST', path: '/v2/pods', body: { id: '/web', containers } }),
+  ])
+  expect(summary).toContain(`(${explainAt(40_000).failures.count} failures)`)
+})
+
+it('a task does not run again when its rebooted host registers as a new agent', () => {
+  const { trace, explainAt } = runOf([
+    web(VOLUME),
+    { atMs: 15_000, do: 'crashAgent', agent },
+    { atMs: 20_000, do: 'restartAgent', agent, rebooted: true, newId: true },
+  ])
+  for (const at of new Set(trace.at.slice(trace.ordinalAt(20_000), trace.ordinalAt(22_000))))
+    expect(explainAt(at).instances.running).toBe(0)
+})
+
+it('the end of one job is not told as that of all tasks of its framework', () => {
+  const frameworks = [
+    {
+      id: 'etl',
+      kind: 'batch',
+      failoverTimeoutMs: 5000,
+      tasks: [{ id: 'long' }, { id: 'short', atMs: 10_000, runMs: 2000 }],
+    },
+  ]
+  const { overview, end } = read({
+    ...cluster([{ atMs: 20_000, do: 'crashScheduler', framework: 'etl' }], 30_000),
+    frameworks,
+  })
+  expect(summaryLines(overview, end, ' ').join()).toContain('Job long of etl has no tasks left: killed')
 })

@@ -36,10 +36,15 @@ export function endsText(own: WorkloadContext): string {
 
 /** Events that are worth a sentence even when all went well in the end. */
 export function mishaps({ phrases, events, scan, cursor }: WorkloadContext): readonly string[] {
+  // The executor of BCS reports its state periodically. Those are new updates, not the agent's retries.
+  const isFromExecutor = (at: number): boolean => scan.trace.stepOf(at) === 9
   return MISHAPS.flatMap((name) => {
-    const { task, at, status } = events.find(({ kind }) => kind === name) ?? {}
+    const { task, at, status } =
+      events.find((one) => one.kind === name && !(name === 'resend' && isFromExecutor(one.at))) ?? {}
     if (!task || at === undefined) return []
-    const hops = scan.logOf(task).statuses.find(({ state }) => state === status?.state)?.messages ?? []
+    const same = scan.logOf(task).statuses.filter(({ state }) => state === status?.state)
+    const forwarded = same.findLast(({ messages: [first = at, second = at] }) => second < at && isFromExecutor(first))
+    const hops = (forwarded ?? same[0])?.messages ?? []
     const [sent = at] = hops
     const ms = scan.ms(at) - scan.ms(sent)
     if (name === 'resend' && (ms < NOTABLE_MS || at > cursor)) return []

@@ -165,7 +165,11 @@ export function workloadLine({ scan, phrases, cursor }: Context, chapter: Chapte
   // The title is only the opening sentence (`before`) while there is nothing to add to the request or the loss.
   const isEarly =
     before !== null && (state === 'asked' || ((isUnhealthy || state === 'failing') && chapter.origin === 'loss'))
-  const subject = before === null ? name : number === null ? phrases.t('it') : phrases.t('version', { number })
+  // A loss names the framework, whose other jobs may have ended differently or still run.
+  const isOneJob =
+    topic.kind === 'job' && chapter.origin === 'loss' && state === 'ended' && name !== phrases.name(topic)
+  const subject =
+    before === null || isOneJob ? name : number === null ? phrases.t('it') : phrases.t('version', { number })
   const old = state === 'failing' || state === 'waiting' ? oldServesText(own) : null
   const title = isEarly ? before : phrases.paragraph([before, statement(subject), old].filter((part) => part !== null))
   const caption = () => {

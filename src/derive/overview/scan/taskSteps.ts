@@ -13,7 +13,7 @@ import { faultOf } from './faults.ts'
 import { endOf, type Scan, WAIT_MS } from './scan.ts'
 import { addNews } from './statuses.ts'
 
-import type { ChapterLog } from './types.ts'
+import type { ChapterLog, TaskNews } from './types.ts'
 
 /** What one fault does to the tasks of an agent happens within this time. */
 export const AT_ONCE_MS = 1000
@@ -82,7 +82,10 @@ function scanFailure(scan: Scan, task: Task, i: number): void {
   // While the scheduler is down or cut off, that outage is the app's problem, not the failure.
   if (!current || endOf(current) || schedulerTrouble(momentAt(scan, i), topic.framework)) return
   const chapter = current.wait ? scan.begin(topic, i, 'sequel', newsBegin(scan, current, task, i)) : current
-  chapter.failures.push({ at: i, task })
+  // The containers of a pod that fail together are one failure.
+  const isSibling = ({ task: other }: TaskNews): boolean =>
+    other.instance === task.instance && other.accepted === task.accepted
+  if (task.workload.kind !== 'pod' || !chapter.failures.some(isSibling)) chapter.failures.push({ at: i, task })
   scan.mark(chapter, i)
 }
 
