@@ -61,6 +61,8 @@ for (const lang of ['en', 'zh'] as const) {
   }) => {
     const mesoscope = new Mesoscope(page, lang)
     await mesoscope.open(`${FULL}&lang=${lang}`)
+    // The fix plays every message of the launch, which takes over 15 s at normal speed.
+    await mesoscope.setSpeed('16×')
     await page.evaluate(() => window.mesoscope.lines(0, Number.MAX_SAFE_INTEGER))
     await mesoscope.goto((await mesoscope.state()).records - 1)
     await page.keyboard.press('u')
