@@ -55,7 +55,7 @@ async function overview(browser, url) {
 
 async function detailed(browser, url) {
   const { context, page } = await open(browser, url)
-  await load(page, busyCluster(600_000), 20_000)
+  await load(page, busyCluster(3_600_000), 20_000)
   await page.evaluate(() => window.mesoscope.goto(20_000))
   return frameTime(context, page)
 }
