@@ -102,6 +102,7 @@ test.describe('at 1366×768', () => {
   }) => {
     const [overview, keyboard] = [new Overview(mesoscope), new Keyboard(page)]
     await overview.open()
+    await mesoscope.setSpeed('16×')
     await overview.example('plain')
     await overview.openForm()
     await overview.field('cpus').fill('6')
