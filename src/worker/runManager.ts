@@ -239,7 +239,7 @@ export class RunManager {
       const events = isEdited ? EVENTS_AFTER_EDIT : EVENTS_PER_CLOCK_READ
       const before = run.records
       // End the first chunk before the first action: the page can draw that part before all its code has loaded.
-      const idleMs = before === 0 ? idleUntilMs(run.scenario) - 1 : 0
+      const idleMs = before === 0 && managed.epoch === 1 ? idleUntilMs(run.scenario) - 1 : 0
       const untilMs = Math.max(goal.untilMs, run.now + 1000)
       run.advance({ events, untilMs: idleMs > 0 ? Math.min(idleMs, untilMs) : untilMs })
       if ((isEdited || idleMs > 0) && run.records > before) this.postChunk(managed)

@@ -126,6 +126,8 @@ export function makePage(opener: Opener, playback: Playback): Page {
       const ordinal = ordinalOf(record)
       intents.setPlaying(false)
       await waitForRecord(opener, ordinal)
+      // A link that is still on its way to its moment would move the cursor there afterwards.
+      if (typeof writer.session.replaying === 'number') writer.set({ replaying: null })
       playback.land(ordinal)
     },
     play: () => intents.setPlaying(true),
