@@ -116,6 +116,7 @@ export class RunManager {
    */
   private createRun(request: Open, document: unknown, scenario: Scenario, base: ManagedRun | undefined): ManagedRun {
     const { run: id, epoch } = request
+    // Documents are kept as untyped JSON, but both have passed `parseScenario`.
     const sameUntilMs = base ? samePrefix(base.document as never, document as never) : 0
     // The page's records of another run are valid only if that run is known here.
     const have = request.from === null || sameUntilMs > 0 ? request.have : 0

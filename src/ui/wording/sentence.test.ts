@@ -65,7 +65,7 @@ describe('the sentence of a message', () => {
     const body = { path: '/v2/apps', body: { id: '/web' } }
     const messageType = { figure: 'launchProcess' }
     const said = (['en', 'zh'] as const).map((lang) =>
-      sentenceOf({ words: makeWords(lang, lang === 'en' ? en : zh), record, messageType, body } as never),
+      sentenceOf({ words: makeWords(lang, lang === 'en' ? en : zh), record, messageType, body }),
     )
     for (const sentence of said) expect(sentence).toContain('/web')
   })
