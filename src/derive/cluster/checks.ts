@@ -1,4 +1,7 @@
-/** The time that a running task takes to pass its health and readiness checks for the first time. */
+/**
+ * Measures how long a running task takes to pass its first health and readiness checks, for the phases of a launch. It
+ * reads the snapshots (points) that Marathon records for the app, in which `lacks` names a task's pending check.
+ */
 import { appSeries, type AppTask } from '#model/trace/series.ts'
 import type { Owner } from '../trace/owners.ts'
 import type { TraceMoment } from '../trace/moment.ts'

@@ -1,4 +1,4 @@
-/** Recently declined offers of an agent. */
+/** Finds out whether an agent's resources were declined recently, so that the cluster panel can say so. */
 import { lastAtMost } from '#base/search.ts'
 import type { OfferPoint } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'

@@ -1,4 +1,7 @@
-/** Splits a task's launch into timed phases. `ordinal` and `launched` (its first record) are indexes into the trace. */
+/**
+ * Splits a task's launch into timed phases (waiting for an offer, pulling, starting, …) for the cluster panel and the
+ * Overview. `moment` is the playback position. `ordinal` and `launched` are indexes of trace records.
+ */
 import { isTerminal } from '#model/taskState.ts'
 import { appHead } from '#model/trace/appPoints.ts'
 import type { SeenBy } from '#model/trace/records.ts'

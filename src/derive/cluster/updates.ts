@@ -9,7 +9,10 @@ import { seriesIndex } from '../trace/seriesIndex.ts'
 /** In an ordinary launch, an acknowledgement takes a few milliseconds. */
 const OVERDUE_MS = 1000
 
-/** A stream is a queue: if it held 3 updates a second ago and 1 has left since, 2 are overdue. */
+/**
+ * Counts the overdue updates of one task from the lengths of its queue (`values`) over time (`ats`). If the queue held
+ * 3 updates a second ago and 1 has left since, 2 are overdue.
+ */
 function overdueIn({ values, ats }: Series, last: number, at: number): number {
   let [k, dequeued] = [last, 0]
   for (; k >= 0 && at - (ats[k] as number) <= OVERDUE_MS; k -= 1)

@@ -1,4 +1,4 @@
-/** Instances and tasks that have no place on an agent yet. */
+/** Lists the instances and tasks that wait for an offer at the playback position, for the cluster panel. */
 import type { BatchSpec } from '#model/scenario/types.ts'
 import type { Series } from '#model/trace/store.ts'
 import type { Owner } from '../trace/owners.ts'

@@ -1,4 +1,4 @@
-/** The status of an app at the cursor, as lists and cards show it. */
+/** Computes the status that the app list and the app cards show for an app at the playback position. */
 import { historyOf } from './history.ts'
 import { stepAt } from './steps.ts'
 import type { Counts, LiveStep, Workload } from './types.ts'
@@ -32,7 +32,7 @@ export function schedulerTrouble(moment: TraceMoment, framework: string): Schedu
   return (['down', 'removed', 'cutOff'] as const).find((state) => states.includes(state)) ?? null
 }
 
-/** The scheduler's list names the tasks to look up, because a workload may have thousands that have ended. */
+/** Returns the app's tasks that have not ended. We start from the scheduler's list, which omits the many ended ones. */
 function liveTasks(moment: TraceMoment, workload: Workload, { point }: AppAt): readonly LiveTask[] {
   const history = historyOf(moment)
   const version = stepAt(workload.versions, moment.ordinal)?.number

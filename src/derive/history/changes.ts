@@ -1,4 +1,4 @@
-/** What a version changed, by the names that a user knows. */
+/** Lists the fields that an update of an app changed, under the names that a user knows from the app's JSON. */
 import { isPlainObject } from '#base/json.ts'
 import type { FieldChange } from '#model/trace/causes.ts'
 import type { Version } from './types.ts'

@@ -1,16 +1,20 @@
-/** Writes the outages of the master, the agents and the schedulers: the actual state, and the master's view of it. */
+/**
+ * Records the outages of components (the master, agents and schedulers) while `history.ts` reads a trace. It tracks
+ * both the actual state (down, cut off) and what the master believes (disconnected, unreachable, removed), and appends
+ * a step to the component's history whenever either changes.
+ */
 import { pushTo } from '#base/collections.ts'
 import { baseComponentOf } from '#model/roles.ts'
 import type { Growing, Log } from './log.ts'
 import type { Component, ComponentState, ComponentStep, UserAction } from './types.ts'
 
-type View = Exclude<ComponentState, 'down' | 'cutOff' | 'maintenance'> | null
+type MasterView = Exclude<ComponentState, 'down' | 'cutOff' | 'maintenance'> | null
 
 /**
- * The master's view by the state of its machine of an agent or a framework. A state that is missing here waits for the
- * registry or for the component's return, and leaves the view as it was.
+ * Maps the states of the master's state machines for agents and frameworks to its view; null means healthy. Other
+ * states are transitional, such as a pending registry write, and leave the view unchanged.
  */
-const VIEWS: Readonly<Record<string, View>> = {
+const MASTER_VIEW_BY_STATE: Readonly<Record<string, MasterView>> = {
   'registered.connected.active': null,
   'registered.connected.deactivated': 'deactivated',
   'registered.connected.draining': 'draining',
@@ -32,22 +36,22 @@ interface ComponentEntry {
   down: ComponentStep['down']
   cut: ComponentStep['cut']
   isInMaintenance: boolean
-  /** A component that returns without its id gets another machine in the master, and the newest one counts. */
+  /** The master's keys for the component. It gets a new one if it returns without its id; the last one counts. */
   readonly registrations: string[]
-  view: View
+  view: MasterView
   isMarkedGone: boolean
 }
 
 const NO_STATES: readonly ComponentState[] = []
 
 /** Names by which an action may refer to a component's end of its link to the master. */
-function endsOf({ id, kind }: Component): readonly string[] {
+function linkEndpointsOf({ id, kind }: Component): readonly string[] {
   return kind === 'scheduler' ? [id, `driver:${id}`, `${id}~2`, `driver:${id}~2`] : [id]
 }
 
 export class ComponentWriter {
   private readonly log: Log
-  private readonly data = new Map<string, ComponentEntry>()
+  private readonly entries = new Map<string, ComponentEntry>()
 
   constructor(log: Log) {
     this.log = log
@@ -55,32 +59,32 @@ export class ComponentWriter {
 
   /** Undefined for a component that has had no outage so far. */
   component(id: string): Component | undefined {
-    const component = this.data.get(id)?.component
+    const component = this.entries.get(id)?.component
     return component?.steps.length ? component : undefined
   }
 
   statesOf(id: string): readonly ComponentState[] {
-    return this.data.get(id)?.component.steps.at(-1)?.states ?? NO_STATES
+    return this.entries.get(id)?.component.steps.at(-1)?.states ?? NO_STATES
   }
 
   /** Whether a component is down, or was restarted in this millisecond. */
   wasDownUntilNow(id: string): boolean {
-    const steps = this.data.get(id)?.component.steps ?? []
+    const steps = this.entries.get(id)?.component.steps ?? []
     const before = steps.findLast(({ atMs }) => atMs < this.log.atMs)
     return (steps.at(-1)?.down ?? before?.down) !== undefined
   }
 
   private entryOf(id: string, kind: Component['kind']): ComponentEntry {
-    let entry = this.data.get(id)
+    let entry = this.entries.get(id)
     if (!entry) {
       const component = { id, kind, steps: [] }
       const healthy = { down: undefined, cut: undefined, isInMaintenance: false, view: null, isMarkedGone: false }
-      this.data.set(id, (entry = { component, processes: new Set(), registrations: [], ...healthy }))
+      this.entries.set(id, (entry = { component, processes: new Set(), registrations: [], ...healthy }))
     }
     return entry
   }
 
-  /** `down`: undefined if the process runs. Returns whether the component has a new step, as the methods below do. */
+  /** A process starts (`down` is undefined) or stops. Returns whether that changed the component's state. */
   processChanges(process: string, kind: Component['kind'], down: ComponentStep['down']): boolean {
     const entry = this.entryOf(kind === 'scheduler' ? baseComponentOf(process) : process, kind)
     if (down === undefined) entry.processes.add(process)
@@ -89,10 +93,10 @@ export class ComponentWriter {
     return this.recordStep(entry)
   }
 
-  /** `registration`: the id of the component, for a later registration with `~` and a suffix. */
+  /** The master's view changes. `registration` is `ID`, or `ID~N` for a later one. Returns whether a step was added. */
   masterSees(registration: string, kind: Component['kind'], state: string): boolean {
     const entry = this.entryOf(registration.replace(/~.*/, ''), kind)
-    const view = VIEWS[state]
+    const view = MASTER_VIEW_BY_STATE[state]
     const isConnected = state.includes('connected.')
     if (isConnected || !entry.registrations.includes(registration)) {
       if (entry.registrations.at(-1) !== registration) entry.registrations.push(registration)
@@ -119,7 +123,7 @@ export class ComponentWriter {
     const kind = kindOf(id)
     if (kind === null || kind === 'master') return []
     const entry = this.entryOf(id, kind)
-    entry.cut = this.log.links.directionAt(endsOf(entry.component), step.ordinal)
+    entry.cut = this.log.links.directionAt(linkEndpointsOf(entry.component), step.ordinal)
     return this.recordStep(entry) ? [entry.component] : []
   }
 

@@ -1,4 +1,8 @@
-/** Builds the history (types.ts), which the views share: what happened to each workload, task and component. */
+/**
+ * Builds the history of a run: what happened to each workload, task and component (see types.ts). The input is the
+ * trace, the simulator's log of records; `i` and `ordinal` are indexes into it. All views read this one history.
+ */
+import { grown } from '#base/collections.ts'
 import { fieldOf } from '#base/json.ts'
 import { firstNot } from '#base/search.ts'
 import { TRAITS } from '#model/actions/traits.ts'
@@ -17,7 +21,10 @@ import { Log } from './log.ts'
 import { TaskWriter } from './tasks.ts'
 import type { Component, History, Task, UserAction, Workload } from './types.ts'
 
-/** Kinds of state machines. `unread`: not classified yet. A view is the master's machine for a component. */
+/**
+ * Whose state machine a `state` record is about. The master keeps an `agentView` and a `frameworkView` for each agent
+ * and framework. `unread` marks an empty slot in the cache.
+ */
 const MACHINE_KIND = {
   unread: 0,
   other: 1,
@@ -42,7 +49,7 @@ function launchedUntil(tasks: readonly Task[] = [], ordinal = 0): readonly Task[
   return count === tasks.length ? tasks : tasks.slice(0, count)
 }
 
-/** Reads each record and each point of the series `causes` once, in order, and passes it to the writers. */
+/** Passes each record, and each note that a component wrote to the series `causes`, to the writers once, in order. */
 class HistoryReader extends Log implements History {
   private readonly trace: TraceStore
   private readonly componentWriter: ComponentWriter
@@ -204,11 +211,7 @@ class HistoryReader extends Log implements History {
   }
 
   private machineKindOf(number: number): number {
-    if (number >= this.machineKinds.length) {
-      const longer = new Uint8Array(2 * number)
-      longer.set(this.machineKinds)
-      this.machineKinds = longer
-    }
+    if (number >= this.machineKinds.length) this.machineKinds = grown(this.machineKinds, 2 * number)
     return (this.machineKinds[number] ||= this.classify(this.trace.text(number)))
   }
 
@@ -254,7 +257,8 @@ class HistoryReader extends Log implements History {
   /** A master that does not lead yet counts as recovering only after a crash, not at its first start. */
   private readMaster(state: string): void {
     const wasDown = this.componentWriter.statesOf('master').length > 0
-    const down = state === '' ? 'crash' : wasDown && state !== 'leading' ? 'recovering' : undefined
+    const recovering = wasDown && state !== 'leading' ? 'recovering' : undefined
+    const down = state === '' ? 'crash' : recovering
     if (this.componentWriter.processChanges('master', 'master', down)) this.taskWriter.masterChanges(state === '')
   }
 

@@ -1,4 +1,4 @@
-/** The lists of a history while it is written. */
+/** The mutable storage behind a `History` (types.ts). The writers in this folder append to it as the trace is read. */
 import { Links } from './links.ts'
 import type {
   Component,

@@ -1,4 +1,4 @@
-/** How many instances of a workload served over time. */
+/** Measures how many instances of a workload served over time, for the summary of an upgrade and for sweeps. */
 import type { AppPoint } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { countUntil } from './steps.ts'

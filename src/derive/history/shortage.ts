@@ -1,12 +1,12 @@
 /**
- * Finds the causes of one period in which a workload has too few instances. A cause needs a look at every agent, so it
- * is sampled: soon after anything has happened, and ever more rarely while nothing does. The times of the samples
- * depend only on the run before them, so every cursor sees the same ones.
+ * Splits a shortage (a period in which a workload has too few instances) into waits, one for each cause. Diagnosing a
+ * cause means checking every agent, so we only sample it: soon after any change, and ever more rarely while nothing
+ * changes. Sample times depend only on earlier records, so the result is the same at every playback position.
  *
  *     samples   . A   A       A   B C   C       C
  *     waits     |A----------------|C--------------
  *
- * B did not last, and C counts from the moment at which A ended.
+ * Cause B was too brief to get a wait, so the wait for C starts when A ended.
  */
 import { firstNot } from '#base/search.ts'
 import type { Why } from '#model/questions.ts'
@@ -22,14 +22,14 @@ const BUSY_LAUNCH_MS = 7000
 /** Time between samples while something changes. */
 const SAMPLE_MS = 2000
 /** How long before a sample `hasHeld` checks the cause again. */
-const BETWEEN_MS = [650, 1300]
+const RECHECK_OFFSETS_MS = [650, 1300]
 /** Time after a change by which its messages have arrived and an allocation has run. */
 const SETTLE_MS = 1100
 const MAX_QUIET_MS = 16_000
 /** Precision of the moment at which a cause ends. */
 const PRECISION_MS = 500
 
-/** As for `explain`, an instance on an agent that is cut off is missing, and so is a scheduler that is gone. */
+/** Whether a workload counts as waiting: too few instances run on reachable agents, or its scheduler is gone. */
 export function isShort(counts: Counts | undefined, scheduler: ComponentStep | undefined): boolean {
   if (!counts || counts.wanted === 0) return false
   const isGone = scheduler?.states.some((state) => state === 'down' || state === 'removed') ?? false
@@ -55,7 +55,7 @@ export interface Sample extends Stamp, Diagnosis {}
 export interface Probe {
   /** The cause at the end of a millisecond. */
   readonly sampleAt: (atMs: number) => Sample
-  /** Steps of the workload itself, and of anything in the cluster. */
+  /** The changes that trigger a sample: those of the workload's counts (`own`), and all in the cluster (`events`). */
   readonly own: readonly Stamp[]
   readonly events: readonly { readonly step: Stamp }[]
   /** At least 1: a large cluster is sampled more rarely, unless the workload itself changes. */
@@ -78,8 +78,8 @@ export class Shortage {
   end: Stamp | null = null
   private readonly probe: Probe
   private readonly waits: SampledWait[] = []
-  private tail: readonly SampledWait[] | undefined
-  private newest: Sample | null = null
+  private finalWait: readonly SampledWait[] | undefined
+  private lastSample: Sample | null = null
   /** The moment at which the current cause ended, until it returns or another one has lasted. */
   private changedAt: Stamp | null
   /** First sample of a new cause that has not lasted long enough to begin a wait. */
@@ -94,43 +94,45 @@ export class Shortage {
     this.probe = probe
   }
 
-  /** Waits at a cursor that is not before the start. */
+  /** Returns the waits up to a playback position, which must not be before the start of the shortage. */
   spans({ ordinal, at }: Cursor): readonly Span<Wait>[] {
     const end = this.end && this.end.ordinal <= ordinal ? this.end : null
     const toMs = end?.atMs ?? Math.max(at, this.start.atMs)
     if (toMs - this.start.atMs > (this.probe.scale > 1 ? BUSY_LAUNCH_MS : LASTING_MS)) this.sampleUntil(toMs)
     const known = this.waits.filter(({ knownAtMs }) => knownAtMs < toMs)
     if (known[0]?.from !== this.start) known.unshift({ from: this.start, knownAtMs: 0, why: null, samples: [] })
-    if (end) known.push(...(this.tail ??= this.tailAfter(known.at(-1) as SampledWait, end.atMs)))
+    if (end) known.push(...(this.finalWait ??= this.finalWaitAfter(known.at(-1) as SampledWait, end.atMs)))
     return known.map((wait, k) => {
       const next = known[k + 1]?.from ?? end
-      const seen = next ? this.lastOf(wait, next.atMs) : wait.samples.findLast(({ atMs }) => atMs < toMs)
+      const seen = next ? this.lastSampleOfWait(wait, next.atMs) : wait.samples.findLast(({ atMs }) => atMs < toMs)
       const { from, why } = wait
       const step = { ...stampOf(from), why, facts: seen?.facts ?? {}, seen: stampOf(seen ?? from) }
       return { step, fromMs: from.atMs, toMs: next?.atMs ?? toMs, open: !next }
     })
   }
 
-  /** Ends the last wait, which is open, with the cause at the cursor: that may be too young to have lasted. */
+  /** Updates the open wait `last` with the cause found right now. A different cause splits it in two. */
   untilNow(last: Span<Wait>, now: Sample): readonly Span<Wait>[] {
     const { why, facts } = now
     const seen = stampOf(now)
     if (why === last.step.why) return [{ ...last, step: { ...last.step, facts, seen } }]
-    const from = stampOf(this.changeBefore(now, { ...last.step.seen, why: last.step.why, facts: last.step.facts }))
+    const from = stampOf(this.findEndOfCause(now, { ...last.step.seen, why: last.step.why, facts: last.step.facts }))
     const present = { step: { ...from, why, facts, seen }, fromMs: from.atMs, toMs: last.toMs, open: true }
     return [{ ...last, toMs: from.atMs, open: false }, present]
   }
 
-  /** A further wait, if the last cause was over long before the shortage, but no other one was sampled twice. */
-  private tailAfter(wait: SampledWait, endMs: number): readonly SampledWait[] {
-    const last = this.lastOf(wait, endMs)
+  /**
+   * Returns one more wait if the last cause ended long before the shortage, and its successor was not sampled twice.
+   */
+  private finalWaitAfter(wait: SampledWait, endMs: number): readonly SampledWait[] {
+    const last = this.lastSampleOfWait(wait, endMs)
     if (!last || this.probe.scale > 1 || endMs - last.atMs <= LASTING_MS + PRECISION_MS) return []
     const sample = this.probe.sampleAt(endMs - PRECISION_MS)
     if (sample.why === null || sample.why === wait.why || !this.hasHeld(sample)) return []
-    return [{ from: this.changeBefore(sample, last), knownAtMs: endMs, why: sample.why, samples: [sample] }]
+    return [{ from: this.findEndOfCause(sample, last), knownAtMs: endMs, why: sample.why, samples: [sample] }]
   }
 
-  private lastOf(wait: SampledWait, endMs: number): Sample | undefined {
+  private lastSampleOfWait(wait: SampledWait, endMs: number): Sample | undefined {
     const seen = wait.samples.at(-1)
     if (seen && wait.why !== null) wait.last ??= this.lastWithCause(seen, endMs)
     return wait.last
@@ -148,21 +150,21 @@ export class Shortage {
   }
 
   private sampleUntil(endMs: number): void {
-    for (let atMs = this.nextMs(); atMs < endMs; atMs = this.nextMs()) {
-      const isQuiet = this.newest !== null && atMs - this.newest.atMs >= this.quietMs
+    for (let atMs = this.nextSampleMs(); atMs < endMs; atMs = this.nextSampleMs()) {
+      const isQuiet = this.lastSample !== null && atMs - this.lastSample.atMs >= this.quietMs
       this.addSample(this.probe.sampleAt(atMs))
       this.quietMs = isQuiet ? Math.min(2 * this.quietMs, MAX_QUIET_MS * this.probe.scale) : 2 * SAMPLE_MS
     }
   }
 
   /** Time of the next sample: after the quiet interval, or sooner if the workload or the cluster changes. */
-  private nextMs(): number {
-    if (!this.newest) return this.start.atMs + SAMPLE_MS
+  private nextSampleMs(): number {
+    if (!this.lastSample) return this.start.atMs + SAMPLE_MS
     const { own, scale } = this.probe
-    const { atMs } = this.newest
+    const { atMs } = this.lastSample
     if (this.changedAt) return atMs + SAMPLE_MS
     const ownMs = own[firstNot(0, own.length, (k) => (own[k] as Stamp).atMs <= atMs - SETTLE_MS)]?.atMs ?? Infinity
-    const anyMs = this.stepAfter(atMs - SETTLE_MS)?.atMs ?? Infinity
+    const anyMs = this.firstChangeAfter(atMs - SETTLE_MS)?.atMs ?? Infinity
     return Math.min(
       atMs + this.quietMs,
       Math.max(atMs + SAMPLE_MS, ownMs + SETTLE_MS),
@@ -173,7 +175,7 @@ export class Shortage {
   /** Extends the current wait, or begins one if a new cause is seen twice and the old one ended `LASTING_MS` ago. */
   private addSample(sample: Sample): void {
     const current = this.waits.at(-1)
-    this.newest = sample
+    this.lastSample = sample
     this.reachedMs = Math.max(this.reachedMs, sample.atMs)
     if (current && sample.why === current.why) {
       if (continues(current.samples[0] ?? sample, sample)) current.samples.push(sample)
@@ -181,42 +183,42 @@ export class Shortage {
       return
     }
     const isNew = this.changedAt === null
-    const changedAt = (this.changedAt ??= this.changeBefore(sample, current?.samples.at(-1)))
+    const changedAt = (this.changedAt ??= this.findEndOfCause(sample, current?.samples.at(-1)))
     if (isNew && sample.atMs - changedAt.atMs > LASTING_MS)
       return this.addSample(this.probe.sampleAt(changedAt.atMs + SAMPLE_MS))
     const first = this.candidate?.why === sample.why && this.hasHeld(sample) ? this.candidate : sample
     this.candidate = first
     if (first === sample || sample.atMs - changedAt.atMs < LASTING_MS) {
       // No cause lasts, as in a crash loop.
-      if (sample.atMs - changedAt.atMs >= 2 * LASTING_MS && current?.why) this.begin(changedAt, sample, null)
+      if (sample.atMs - changedAt.atMs >= 2 * LASTING_MS && current?.why) this.beginWait(changedAt, sample, null)
       return
     }
     const isDirect = first.atMs - changedAt.atMs <= LASTING_MS || (current?.why ?? null) !== null
-    this.begin(isDirect ? changedAt : first, sample, sample.why)
+    this.beginWait(isDirect ? changedAt : first, sample, sample.why)
   }
 
   /** Samples fall in step with allocations and with crash loops, so a new cause is also looked for between them. */
   private hasHeld({ atMs, why }: Sample): boolean {
     const { scale, sampleAt } = this.probe
-    return scale > 1 || BETWEEN_MS.every((ms) => sampleAt(atMs - ms).why === why)
+    return scale > 1 || RECHECK_OFFSETS_MS.every((ms) => sampleAt(atMs - ms).why === why)
   }
 
-  private begin(from: Stamp, sample: Sample, why: Why | null): void {
+  private beginWait(from: Stamp, sample: Sample, why: Why | null): void {
     this.waits.push({ from, knownAtMs: this.reachedMs, why, samples: why === sample.why ? [sample] : [] })
     this.changedAt = this.candidate = null
   }
 
   /** The moment at which the cause of `before` ended: the first step of the history near it, if there is one. */
-  private changeBefore(sample: Sample, before: Sample | undefined): Stamp {
+  private findEndOfCause(sample: Sample, before: Sample | undefined): Stamp {
     if (!before || before.why === null) return sample
     const { atMs } = this.lastWithCause(before, sample.atMs)
     const latestMs = Math.min(sample.atMs, atMs + PRECISION_MS * this.probe.scale)
-    const step = this.stepAfter(atMs)
+    const step = this.firstChangeAfter(atMs)
     if (step && step.atMs <= latestMs && step.ordinal <= sample.ordinal) return step
     return latestMs === sample.atMs ? sample : this.probe.sampleAt(latestMs)
   }
 
-  private stepAfter(atMs: number): Stamp | undefined {
+  private firstChangeAfter(atMs: number): Stamp | undefined {
     const { events } = this.probe
     return events[firstNot(0, events.length, (k) => (events[k]?.step.atMs as number) <= atMs)]?.step
   }

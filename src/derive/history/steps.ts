@@ -1,4 +1,7 @@
-/** Reads lists of steps at a cursor. Nothing after the cursor's record is returned. */
+/**
+ * Queries on the history of a run. The history stores everything that changes as a list of steps, each valid from one
+ * trace record (`ordinal`) until the next step. These functions never return anything later than the given ordinal.
+ */
 import { firstNot } from '#base/search.ts'
 import type { Owner } from '../trace/owners.ts'
 import type { Cursor } from '../view.ts'
@@ -36,7 +39,7 @@ export function spansOf<Step extends Stamp>(steps: readonly Step[], { ordinal, a
   })
 }
 
-/** The jobs of a framework belong to the framework as a whole. */
+/** Returns the key by which the UI selects and colours a workload. Jobs have only their framework. */
 export function ownerOf({ framework, id, kind }: Workload): Owner {
   return { framework, app: kind === 'job' || kind === 'tasks' ? null : id }
 }
@@ -85,7 +88,7 @@ export interface Outage extends Span<ComponentStep> {
   readonly state: ComponentState
 }
 
-/** One span for each period of each state of a component, by their begin. They may overlap. */
+/** Returns the periods in which each state held, ordered by start. They may overlap, as `down` and `unreachable` do. */
 export function outagesOf({ steps }: Component, cursor: Cursor): readonly Outage[] {
   const outages: Outage[] = []
   const newest = new Map<ComponentState, number>()

@@ -11,7 +11,7 @@ interface Period {
   toMs: number
 }
 
-/** Reads each point of the app's series once. */
+/** Finds these periods incrementally, from the snapshots (points) that Marathon records for the app. */
 export class StuckStops {
   private readonly workload: Workload
   private readonly periods: Period[] = []

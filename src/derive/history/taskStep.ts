@@ -4,6 +4,7 @@ import { isTerminal } from '#model/taskState.ts'
 import type { CheckResult, EndNote } from '#model/trace/causes.ts'
 import type { ComponentState, EndCause, TaskEnd, Discrepancy, TaskState, WorkloadKind } from './types.ts'
 
+/** Everything that the trace has revealed about a task so far. `tasks.ts` collects it. */
 export interface TaskKnowledge {
   /** The master's last state and reason. */
   status: string
@@ -55,16 +56,16 @@ export function discrepancyOf(
   return isAgentAway && process === 'alive' ? 'cutOff' : null
 }
 
-function causeOf(known: TaskKnowledge, agent: readonly ComponentState[]): EndCause {
-  const { status, reason, kill, isKillReceived, endNote } = known
+function causeOf(task: TaskKnowledge, agent: readonly ComponentState[]): EndCause {
+  const { status, reason, kill, isKillReceived, endNote } = task
   // BCS reports a process that it has stopped as finished or failed.
   const isOwnEnd = status === 'TASK_FINISHED' || (status === 'TASK_FAILED' && !/LIMITATION/.test(reason ?? ''))
-  if (isOwnEnd && known.isKilledAlive) return kill ?? 'killed'
+  if (isOwnEnd && task.isKilledAlive) return kill ?? 'killed'
   if (status === 'TASK_FINISHED') return 'finished'
   if (status === 'TASK_ERROR') return 'invalid'
   if (reason === 'REASON_FRAMEWORK_REMOVED') return 'teardown'
   const kind = failureKind({ ...endNote, state: status, reason: endNote?.reason ?? reason })
-  if (known.diedUnattended && (endNote?.reason ?? reason) === 'REASON_EXECUTOR_TERMINATED') return 'lost'
+  if (task.diedUnattended && (endNote?.reason ?? reason) === 'REASON_EXECUTOR_TERMINATED') return 'lost'
   if (status === 'TASK_FAILED') return kind === 'memory' ? 'memory' : 'failed'
   // An executor stops its checks when a kill arrives, so a kill for health came first.
   if (status === 'TASK_KILLED' && endNote?.healthy === false) return 'health'
@@ -98,9 +99,9 @@ const IS_PLANNED: Readonly<Record<EndCause, boolean>> = {
 }
 
 /** `agent`: the states of its agent. */
-export function endOf(known: TaskKnowledge, kind: WorkloadKind, agent: readonly ComponentState[]): TaskEnd {
-  const { status, reason, endNote } = known
-  const cause = causeOf(known, agent)
+export function endOf(task: TaskKnowledge, kind: WorkloadKind, agent: readonly ComponentState[]): TaskEnd {
+  const { status, reason, endNote } = task
+  const cause = causeOf(task, agent)
   // An app is meant to run for ever.
   const planned = IS_PLANNED[cause] && !(cause === 'finished' && kind === 'app')
   return { cause, planned, status, reason: endNote?.reason ?? reason, message: endNote?.message ?? '' }

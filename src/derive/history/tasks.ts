@@ -1,5 +1,9 @@
-/** Records each state change (step) of a task in the history, and updates the counts of the task's workload. */
-import { pushTo } from '#base/collections.ts'
+/**
+ * Writes the history of tasks while `history.ts` reads a trace. It combines three sources: the states that the master
+ * sees, the real state of the task's process, and notes in which schedulers and agents record their reasons (such as
+ * why a task is killed). Each change appends a step to the task and updates the instance counts of its workload.
+ */
+import { getOrAdd, pushTo } from '#base/collections.ts'
 import type { FrameworkSpec } from '#model/scenario/types.ts'
 import { ownerOfTaskId } from '#model/taskOwner.ts'
 import type { CausePoint, Note } from '#model/trace/causes.ts'
@@ -57,7 +61,7 @@ export interface Status {
   readonly reason: string | null
 }
 
-/** An instance serves if all its tasks do; containers of a pod may have finished. */
+/** Returns what an instance adds to the counts. It serves if all its tasks do, apart from finished pod containers. */
 function tallyOf(tasks: readonly Task[]): Tally {
   let [open, active, serving, unconfirmed, leaving] = [false, true, true, false, false]
   for (const { steps } of tasks) {
@@ -84,8 +88,8 @@ export class TaskWriter {
   /** Tasks by agent that have not ended, or may return. */
   private readonly onAgent = new Map<string, Set<TaskEntry>>()
   /** Processes that started before the master knew their task, as in an imported cluster. */
-  private readonly unclaimed = new Map<string, TaskKnowledge['process']>()
-  private crashes = 0
+  private readonly earlyProcesses = new Map<string, TaskKnowledge['process']>()
+  private masterCrashes = 0
 
   constructor(log: Log, components: ComponentWriter, { kindOf, idOf }: Frameworks) {
     this.log = log
@@ -103,7 +107,7 @@ export class TaskWriter {
     return entry
   }
 
-  /** The first result in one framework, or in any. */
+  /** Returns the first result of `inEntry` in the given framework, or in any framework if none is given. */
   find<T>(framework: string | undefined, inEntry: (entry: FrameworkEntry) => T | undefined): T | undefined {
     for (const entry of framework === undefined ? this.frameworks.values() : [this.frameworks.get(framework)]) {
       const found = entry && inEntry(entry)
@@ -121,9 +125,7 @@ export class TaskWriter {
 
   private writerOf(framework: string, id: string, kind: WorkloadKind): WorkloadWriter {
     const { workloads } = this.entryOf(framework)
-    let writer = workloads.get(id)
-    if (!writer) workloads.set(id, (writer = new WorkloadWriter(this.log, framework, id, kind)))
-    return writer
+    return getOrAdd(workloads, id, () => new WorkloadWriter(this.log, framework, id, kind))
   }
 
   /** The job with a task's id, with or without its index; else the workload of the framework's other tasks. */
@@ -185,7 +187,7 @@ export class TaskWriter {
       task,
       writer,
       launch,
-      crashesBefore: this.crashes,
+      crashesBefore: this.masterCrashes,
       status: '',
       reason: null,
       executor: 'passed',
@@ -196,9 +198,9 @@ export class TaskWriter {
       isKilledAlive: false,
       endNote: null,
       diedUnattended: false,
-      process: this.unclaimed.get(id) ?? 'notStarted',
+      process: this.earlyProcesses.get(id) ?? 'notStarted',
     }
-    this.unclaimed.delete(id)
+    this.earlyProcesses.delete(id)
     for (const note of notes) applyNote(added, note)
     entry.tasks.set(id, added)
     writer.workload.tasks.push(task)
@@ -221,12 +223,9 @@ export class TaskWriter {
     const entry = this.entryOf(status.framework)
     const known = entry.tasks.get(status.task)
     const wasLaunched = status.agent !== '' || status.state === 'TASK_ERROR' || status.state === 'TASK_DROPPED'
-    if (
-      known
-        ? stateOf(known) !== 'ended' && known.status !== 'TASK_UNREACHABLE' && this.predatesMasterCrash(known)
-        : wasLaunched
-    )
-      this.setStatus(known ?? this.add(status), status)
+    const isForgotten = (task: TaskEntry): boolean =>
+      stateOf(task) !== 'ended' && task.status !== 'TASK_UNREACHABLE' && this.predatesMasterCrash(task)
+    if (known ? isForgotten(known) : wasLaunched) this.setStatus(known ?? this.add(status), status)
   }
 
   addRecord({ framework, task }: Status): void {
@@ -234,13 +233,13 @@ export class TaskWriter {
   }
 
   private predatesMasterCrash({ crashesBefore }: TaskEntry): boolean {
-    return crashesBefore < this.crashes
+    return crashesBefore < this.masterCrashes
   }
 
   private setStatus(entry: TaskEntry, { state, reason }: Pick<Status, 'state' | 'reason'>): void {
     entry.status = state
     entry.reason = reason
-    entry.crashesBefore = this.crashes
+    entry.crashesBefore = this.masterCrashes
     if (state === 'TASK_UNREACHABLE') entry.isKillReceived = false
     this.recordStep(entry)
   }
@@ -256,7 +255,7 @@ export class TaskWriter {
       return writer.recordCounts()
     }
     const known = entry.tasks.get(point.task)
-    if (!known) return void entry.early.set(point.task, [...(entry.early.get(point.task) ?? []), point])
+    if (!known) return pushTo(entry.early, point.task, point)
     applyNote(known, point)
     this.recordStep(known)
   }
@@ -275,12 +274,12 @@ export class TaskWriter {
       if (process === 'alive') entry.hasSurvivedDrain = isDraining && entry.task.workload.kind === 'pod'
       entry.diedUnattended = process === 'dead' && this.components.wasDownUntilNow(entry.task.agent)
       this.recordStep(entry)
-    } else if (process === 'alive') this.unclaimed.set(task, process)
-    else this.unclaimed.delete(task)
+    } else if (process === 'alive') this.earlyProcesses.set(task, process)
+    else this.earlyProcesses.delete(task)
   }
 
   masterChanges(hasCrashed: boolean): void {
-    if (hasCrashed) this.crashes += 1
+    if (hasCrashed) this.masterCrashes += 1
     for (const data of this.onAgent.values()) for (const entry of data) this.recordStep(entry)
   }
 
@@ -301,10 +300,9 @@ export class TaskWriter {
     const { task, writer, launch } = entry
     const step = this.stepOf(entry)
     const isOver = step.state === 'ended' && !mayReturn(entry.status)
-    const others = this.onAgent.get(task.agent) ?? new Set()
-    if (others.size === 0) this.onAgent.set(task.agent, others)
-    if (isOver) others.delete(entry)
-    else others.add(entry)
+    const onAgent = getOrAdd(this.onAgent, task.agent, () => new Set())
+    if (isOver) onAgent.delete(entry)
+    else onAgent.add(entry)
     const last = task.steps.at(-1)
     if (last && sameStep(last, step)) return
     task.steps.push(step)

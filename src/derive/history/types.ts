@@ -1,13 +1,14 @@
 /**
- * The vocabulary of a run's history. Everything that changes is a list of steps. Steps are only appended and never
- * changed, and a step depends on no later record: the steps up to a cursor (`steps.ts`) reveal nothing of the future.
+ * The types of a run's history: what happened to each workload, task and component. It is derived from the trace, the
+ * simulator's log of records. Everything that changes is stored as an append-only list of steps, each valid until the
+ * next. No step depends on a later record, so the steps up to the playback position (cursor) never reveal the future.
  */
 import type { Why, WhyFacts } from '#model/questions.ts'
 import type { Action } from '#model/scenario/document.ts'
 import type { FieldChange, KillReason, VersionCause } from '#model/trace/causes.ts'
 import type { Links } from './links.ts'
 
-/** The record from which something holds, and its virtual time. */
+/** The index of the trace record from which something holds, and that record's simulated time. */
 export interface Stamp {
   readonly ordinal: number
   readonly atMs: number

@@ -1,4 +1,8 @@
-/** The waits of a workload with their causes. Computed on demand, because a cause needs a look at the whole cluster. */
+/**
+ * Lists the waits of a workload, for the timeline and the Overview. A wait is a period in which the workload lacks
+ * instances, or its deployment hangs, for one cause. Waits are computed on demand and cached, because diagnosing a
+ * cause means checking every agent. The cursor (`moment`) is the playback position.
+ */
 import { getOrAdd } from '#base/collections.ts'
 import { firstNot } from '#base/search.ts'
 import { type Diagnosis, diagnoseWorkload } from '../why/explain.ts'
@@ -16,7 +20,7 @@ const COARSE_MS = 1000
 
 /** The periods in which one workload has too few instances. Each period is split into waits, one per cause. */
 class Shortages {
-  private readonly all: Shortage[] = []
+  private readonly shortages: Shortage[] = []
   private readonly workload: Workload
   private readonly history: History
   private readonly probe: Probe
@@ -27,7 +31,7 @@ class Shortages {
   /** Cached waits of the shortages that are over; `finishedCounts[k]` is their number up to shortage k. */
   private readonly finished: Span<Wait>[] = []
   private readonly finishedCounts: number[] = []
-  private present: Sample | null = null
+  private cursorSample: Sample | null = null
 
   constructor(run: TraceMoment, workload: Workload, history: History) {
     this.run = run
@@ -44,20 +48,20 @@ class Shortages {
   }
 
   /** Reads the new steps of the workload and of its scheduler, in order. */
-  private grow(): void {
+  private findNewShortages(): void {
     const { counts, framework } = this.workload
-    const trouble = this.history.component(framework)?.steps ?? []
+    const schedulerSteps = this.history.component(framework)?.steps ?? []
     for (;;) {
-      const [own, other] = [counts[this.countsRead], trouble[this.schedulerRead]]
+      const [own, other] = [counts[this.countsRead], schedulerSteps[this.schedulerRead]]
       const step = own && (!other || own.ordinal < other.ordinal) ? own : other
       if (!step) return
       if (step === own) this.countsRead += 1
       else this.schedulerRead += 1
-      const last = this.all.at(-1)
+      const last = this.shortages.at(-1)
       const isOpen = last?.end === null
-      if (isOpen === isShort(counts[this.countsRead - 1], trouble[this.schedulerRead - 1])) continue
+      if (isOpen === isShort(counts[this.countsRead - 1], schedulerSteps[this.schedulerRead - 1])) continue
       if (isOpen) last.end = step
-      else this.all.push(new Shortage(step, this.probe))
+      else this.shortages.push(new Shortage(step, this.probe))
     }
   }
 
@@ -69,9 +73,9 @@ class Shortages {
     const isCoarse =
       this.probe.scale > 1 && (own?.atMs ?? at) < tickMs - COARSE_MS && trace.typeOf(ordinal) !== 'halted'
     const stamp = isCoarse ? { ordinal: trace.ordinalAt(tickMs), atMs: tickMs } : { ordinal, atMs: at }
-    if (this.present?.ordinal === stamp.ordinal && this.present.atMs === stamp.atMs) return this.present
+    if (this.cursorSample?.ordinal === stamp.ordinal && this.cursorSample.atMs === stamp.atMs) return this.cursorSample
     const found = diagnoseWorkload({ ...moment, ordinal: stamp.ordinal, at: stamp.atMs }, this.workload)
-    return (this.present = { ...stamp, ...found })
+    return (this.cursorSample = { ...stamp, ...found })
   }
 
   waits(moment: TraceMoment): readonly Span<Wait>[] {
@@ -79,7 +83,7 @@ class Shortages {
     const last = lasting.at(-1)
     if (!last?.open || last.step.why === null) return lasting
     const now = this.now(moment)
-    const shortage = this.all.findLast(({ start }) => start.ordinal <= moment.ordinal)
+    const shortage = this.shortages.findLast(({ start }) => start.ordinal <= moment.ordinal)
     if (!shortage || last.step.facts.how === 'stuck' || now.atMs <= last.step.seen.atMs) return lasting
     return [...lasting.slice(0, -1), ...shortage.untilNow(last, now)]
   }
@@ -93,27 +97,27 @@ class Shortages {
 
   lasting(moment: TraceMoment): readonly Span<Wait>[] {
     this.run = moment
-    this.grow()
-    const [short, stuck] = [this.ofShortages(moment), this.ofStops(moment)]
+    this.findNewShortages()
+    const [short, stuck] = [this.shortageWaits(moment), this.stuckStopWaits(moment)]
     return stuck.length === 0 ? short : [...short, ...stuck].sort((a, b) => a.fromMs - b.fromMs)
   }
 
   /** Waits for an old instance that does not stop, clipped to the periods in which enough instances run. */
-  private ofStops(moment: TraceMoment): readonly Span<Wait>[] {
+  private stuckStopWaits(moment: TraceMoment): readonly Span<Wait>[] {
     const { trace, at } = moment
     const periods = this.stops.read(trace).filter(({ fromMs, toMs }) => fromMs < Math.min(toMs, at + 1))
     return periods.flatMap((period) =>
-      [0, ...this.all.map(({ end }) => end?.atMs ?? Infinity)].flatMap((enoughMs, k) => {
+      [0, ...this.shortages.map(({ end }) => end?.atMs ?? Infinity)].flatMap((enoughMs, k) => {
         const fromMs = Math.max(period.fromMs, enoughMs)
-        const endMs = Math.min(period.toMs, this.all[k]?.start.atMs ?? Infinity)
+        const endMs = Math.min(period.toMs, this.shortages[k]?.start.atMs ?? Infinity)
         if (fromMs >= Math.min(endMs, at + 1)) return []
-        return this.byOutage(moment, fromMs, endMs)
+        return this.splitAtOutages(moment, fromMs, endMs)
       }),
     )
   }
 
   /** The waits of a stop that hangs. Its cause changes only with an outage of the master or the scheduler. */
-  private byOutage({ trace, at }: TraceMoment, startMs: number, endMs: number): readonly Span<Wait>[] {
+  private splitAtOutages({ trace, at }: TraceMoment, startMs: number, endMs: number): readonly Span<Wait>[] {
     const steps = ['master', this.workload.framework].flatMap((id) => this.history.component(id)?.steps ?? [])
     const changes = steps.map(({ atMs }) => atMs).filter((ms) => ms > startMs && ms < Math.min(endMs, at))
     const spans: Span<Wait>[] = []
@@ -126,13 +130,13 @@ class Shortages {
     return spans
   }
 
-  private ofShortages(moment: TraceMoment): readonly Span<Wait>[] {
-    const { all, finished, finishedCounts } = this
-    const begun = firstNot(0, all.length, (k) => (all[k] as Shortage).start.ordinal <= moment.ordinal)
+  private shortageWaits(moment: TraceMoment): readonly Span<Wait>[] {
+    const { shortages, finished, finishedCounts } = this
+    const begun = firstNot(0, shortages.length, (k) => (shortages[k] as Shortage).start.ordinal <= moment.ordinal)
     if (begun === 0) return []
-    for (const shortage of all.slice(finishedCounts.length, begun - 1))
+    for (const shortage of shortages.slice(finishedCounts.length, begun - 1))
       finishedCounts.push(finished.push(...shortage.spans(moment)))
-    return [...finished.slice(0, finishedCounts[begun - 2] ?? 0), ...(all[begun - 1] as Shortage).spans(moment)]
+    return [...finished.slice(0, finishedCounts[begun - 2] ?? 0), ...(shortages[begun - 1] as Shortage).spans(moment)]
   }
 }
 

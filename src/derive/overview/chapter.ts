@@ -1,4 +1,8 @@
-/** The data of the Overview. All texts are in the user's language; all positions are ordinals of the trace. */
+/**
+ * The types of the Overview, the view that summarizes a run as a list of chapters. A chapter is one cause and its
+ * outcome ("Submit /api: running after 7.1 s"), and opens into a small sequence diagram of rows. Texts are already
+ * translated. Positions, including the playback position (`cursor`), are indexes of trace records.
+ */
 import type { Owner } from '../trace/owners.ts'
 
 export type Outcome = 'running' | 'waiting' | 'failing' | 'finished' | 'stopped' | 'refused'

@@ -1,4 +1,8 @@
-/** What the lines and rows of a chapter are computed from, and look-ups at a record. */
+/**
+ * Helpers for the code that describes the chapters of the Overview. A chapter is one cause and its outcome, and its
+ * topic is the app or job that it is about. An ordinal is the index of a trace record.
+ */
+import { getOrAdd } from '#base/collections.ts'
 import { firstNot, lastAtMost } from '#base/search.ts'
 import type { Explanation, Subject } from '#model/questions.ts'
 import { appSeries } from '#model/trace/series.ts'
@@ -11,8 +15,10 @@ import type { Scan } from './scan/scan.ts'
 import type { ChapterLog, Event, Moment, Topic } from './scan/types.ts'
 
 export interface Context {
+  /** The trace, sorted into chapters. */
   readonly scan: Scan
   readonly phrases: Phrases
+  /** The playback position, as an ordinal. No text may reveal a later record. */
   readonly cursor: number
 }
 
@@ -52,7 +58,7 @@ export function firstAt({ trace }: Scan, ms: number): number {
   return trace.ordinalAt(ms - 1) + 1
 }
 
-/** A record with its own time, or a moment, as `explain` and the history take it. */
+/** Converts an ordinal or a `Moment` to the argument that `explain` and the history take. */
 export function momentAt({ trace, scenario }: Scan, moment: number | Moment): TraceMoment {
   const { ordinal, at } = typeof moment === 'number' ? { ordinal: moment, at: trace.at[moment] as number } : moment
   return { trace, scenario, ordinal, at }
@@ -65,20 +71,19 @@ export function subjectOf({ id, framework }: Topic): Subject {
 const MAX_ANSWERS = 8
 
 /** Caches the newest answers for each workload: on a large cluster, one costs as much as reading 10,000 records. */
-function perWorkload<T>(ask: (moment: TraceMoment, subject: Subject) => T) {
+function cachedPerTopic<T>(ask: (moment: TraceMoment, subject: Subject) => T) {
   const answers = new WeakMap<Topic, Map<string, T>>()
   return (scan: Scan, topic: Topic, when: number | Moment): T => {
-    const known = answers.get(topic) ?? new Map<string, T>()
-    answers.set(topic, known)
+    const cache = getOrAdd(answers, topic, () => new Map<string, T>())
     const moment = momentAt(scan, when)
     const key = `${moment.ordinal} ${moment.at}`
-    const found = known.get(key) ?? ask(moment, subjectOf(topic))
-    known.delete(key)
-    known.set(key, found)
-    if (known.size > MAX_ANSWERS) known.delete(known.keys().next().value as string)
+    const found = cache.get(key) ?? ask(moment, subjectOf(topic))
+    cache.delete(key)
+    cache.set(key, found)
+    if (cache.size > MAX_ANSWERS) cache.delete(cache.keys().next().value as string)
     return found
   }
 }
 
-export const explainAt = perWorkload<Explanation>(explain)
-export const diagnoseAt = perWorkload(diagnose)
+export const explainAt = cachedPerTopic<Explanation>(explain)
+export const diagnoseAt = cachedPerTopic(diagnose)

@@ -1,4 +1,6 @@
-/** The answer of `explain` as sentences. */
+/**
+ * Formats the output of `mesoscope explain`: an app's status, why it waits, what happens next, and what would fix it.
+ */
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { warningSentence } from '#content/locales/warningText.ts'
 import type { Findings, Remedies, Subject } from '#model/questions.ts'
@@ -10,10 +12,10 @@ import { launchBeyondNext, nextText } from '../text/nextText.ts'
 import { type Formats, obstaclesText, whyText, withoutMessage } from '../text/whyText.ts'
 import { Phrases } from './phrases.ts'
 
-function statusText(phrases: Phrases, name: string, found: Findings): string {
-  const { waiting, since, instances, at, why, facts } = found
+function statusText(phrases: Phrases, name: string, findings: Findings): string {
+  const { waiting, since, instances, at, why, facts } = findings
   const { words } = phrases
-  if (hasNoTasksLeft(found)) return words.say(WHY_TEXTS[words.lang].noTasksLeft, { name })
+  if (hasNoTasksLeft(findings)) return words.say(WHY_TEXTS[words.lang].noTasksLeft, { name })
   const params = { name, running: instances.running, wanted: instances.wanted, at: phrases.moment(at) }
   if (!waiting) return phrases.t('explain.running', params)
   if (since === null) return phrases.t('explain.missing', params)
@@ -25,17 +27,12 @@ function statusText(phrases: Phrases, name: string, found: Findings): string {
   return [phrases.t('explain.waiting', { ...params, since: phrases.moment(since) }), ...others].join(words.gap)
 }
 
+/** Lists the fixes that helped in a trial run, and says if the wait ends anyway, without a fix. */
 function remedyLines(phrases: Phrases, remedies: Findings & Remedies): readonly string[] {
   const { fixes, launchesAnywayAtMs, changesTried, changesSkipped, failsAnyway, since, instances } = remedies
   const laterMs = launchBeyondNext(remedies)
-  const anyway =
-    laterMs === null
-      ? []
-      : [
-          phrases.t(instances.running < instances.wanted ? 'explain.anyway' : 'explain.endsAnyway', {
-            at: phrases.moment(laterMs),
-          }),
-        ]
+  const anywayKey = instances.running < instances.wanted ? 'explain.anyway' : 'explain.endsAnyway'
+  const anyway = laterMs === null ? [] : [phrases.t(anywayKey, { at: phrases.moment(laterMs) })]
   const skipped = changesSkipped ? [phrases.t('explain.skipped', { count: changesSkipped })] : []
   if (fixes.length === 0 && (launchesAnywayAtMs !== null || changesTried === 0)) return [...anyway, ...skipped]
   const fails = failsAnyway === undefined ? [] : [phrases.t('explain.failsAnyway', { message: failsAnyway })]
@@ -63,21 +60,21 @@ export function explanationLines(
   words: Formats,
   scenario: Scenario,
   subject: Subject,
-  found: Findings & Remedies,
+  findings: Findings & Remedies,
 ): readonly string[] {
-  const framework = found.scheduler ?? ('framework' in subject ? subject.framework : '')
+  const framework = findings.scheduler ?? ('framework' in subject ? subject.framework : '')
   const phrases = new Phrases(words)
   const name = 'app' in subject ? subject.app : phrases.framework(framework)
-  const cause = found.why === null ? null : whyText(words, found.why, withoutMessage(found), framework)
-  const failures = found.failures && failureSentences(words, found.failures, found.facts).join(words.gap)
+  const cause = findings.why === null ? null : whyText(words, findings.why, withoutMessage(findings), framework)
+  const failures = findings.failures && failureSentences(words, findings.failures, findings.facts).join(words.gap)
   const lines = [
-    statusText(phrases, name, found),
+    statusText(phrases, name, findings),
     cause,
-    obstaclesText(words, found),
+    obstaclesText(words, findings),
     failures,
-    found.since === null || found.next === undefined ? null : nextText(words, found.next),
-    ...remedyLines(phrases, found),
-    ...hostWarningsAt(scenario, name, found.at).map((one) => warningSentence(words.lang, one)),
+    findings.since === null || findings.next === undefined ? null : nextText(words, findings.next),
+    ...remedyLines(phrases, findings),
+    ...hostWarningsAt(scenario, name, findings.at).map((one) => warningSentence(words.lang, one)),
   ]
   return lines.filter((line) => line !== null)
 }

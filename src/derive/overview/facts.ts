@@ -1,4 +1,7 @@
-/** What the history says about the tasks and workloads of chapters, at a record. */
+/**
+ * Looks up the state of tasks and workloads at one trace record (`ordinal`), for the Overview. A step is one state in a
+ * task's history. A topic is the app or job that a chapter of the Overview is about; its `id` is empty for a job.
+ */
 import { stepAt } from '../history/steps.ts'
 import type { Counts, EndCause, Stamp, Task, TaskStep, Version } from '../history/types.ts'
 import { rootOf } from './scan/scan.ts'
@@ -68,7 +71,7 @@ export function versionAt({ id, workload }: Topic, ordinal: number): Version | u
   return id === '' || !workload ? undefined : stepAt(workload.versions, ordinal)
 }
 
-/** The definition that the request of a chapter made, if it replaces an earlier one. */
+/** Returns the app version that the chapter's request created, unless it is the app's first version. */
 export function newVersionOf(chapter: ChapterLog, ordinal: number): Version | undefined {
   const { topic, first, opened, origin, events } = rootOf(chapter)
   if (!topic || origin === 'loss' || opened > ordinal) return undefined

@@ -1,4 +1,9 @@
-/** The Overview of a trace: its chapters, their rows, and the places where stepping stops (docs/overview.md). */
+/**
+ * The entry point of the Overview, which summarizes a run as chapters of one cause and its outcome each
+ * (docs/overview.md). It connects and caches the parts: `scan/` sorts trace records into chapters, `lines/` writes
+ * their summaries, `rows/` builds their diagrams, and `stops.ts` finds where Back and Next stop.
+ */
+import { getOrAdd } from '#base/collections.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { historyOf } from '../history/history.ts'
@@ -68,7 +73,7 @@ function wordingKey({ lang, hidesCauses }: Formats): string {
 }
 
 /** The chapter of the last stop, until it has its outcome; then, or after a newer action, that of the newest action. */
-function openChapter(scan: Scan, stops: Stops, at: number): string | null {
+function defaultOpenChapter(scan: Scan, stops: Stops, at: number): string | null {
   const stop = stops.previous(at + 1)
   const action = scan.chapters.findLast(
     ({ origin, listed }) => listed <= at && (origin === 'action' || origin === 'start'),
@@ -81,35 +86,37 @@ function openChapter(scan: Scan, stops: Stops, at: number): string | null {
 }
 
 function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Overview {
-  const now = () => {
+  const upToDate = () => {
     const { scanner, stops, languages } = indexOf(trace, scenario)
     const { scan } = scanner
-    const phrases = languages.get(wordingKey(words))?.phrases ?? new Phrases(words)
-    const own = languages.get(wordingKey(words)) ?? { phrases, lines: new Lines(scan, phrases) }
-    languages.set(wordingKey(words), own)
-    return { scan, stops, ...own }
+    const wording = getOrAdd(languages, wordingKey(words), () => {
+      const phrases = new Phrases(words)
+      return { phrases, lines: new Lines(scan, phrases) }
+    })
+    return { scan, stops, ...wording }
   }
-  const within = (cursor: number): number => Math.min(cursor, trace.count - 1)
+  const clampToTrace = (cursor: number): number => Math.min(cursor, trace.count - 1)
   const lineAt = (id: string, cursor: number) => {
-    const { scan, lines } = now()
+    const { scan, lines } = upToDate()
     const chapter = scan.byId.get(id)
-    return chapter && chapter.listed <= within(cursor) ? lines.lineAt(chapter, within(cursor)) : null
+    return chapter && chapter.listed <= clampToTrace(cursor) ? lines.lineAt(chapter, clampToTrace(cursor)) : null
   }
-  let shown: readonly Chapter[] = []
+  let lastChapters: readonly Chapter[] = []
   /** The newest body: the diagram and the caption ask for the same one. */
   let known: { readonly key: readonly unknown[]; readonly body: ChapterBody } | null = null
   return {
     chaptersAt: (cursor) => {
-      const { scan, lines } = now()
-      const at = within(cursor)
+      const { scan, lines } = upToDate()
+      const at = clampToTrace(cursor)
       const chapters = scan.chapters.filter(({ listed }) => listed <= at).map((chapter) => lines.chapterAt(chapter, at))
-      if (chapters.length !== shown.length || chapters.some((chapter, k) => chapter !== shown[k])) shown = chapters
-      return shown
+      if (chapters.length !== lastChapters.length || chapters.some((chapter, k) => chapter !== lastChapters[k]))
+        lastChapters = chapters
+      return lastChapters
     },
     bodyAt: (id, cursor) => {
-      const { scan, lines, phrases, stops } = now()
+      const { scan, lines, phrases, stops } = upToDate()
       const chapter = scan.byId.get(id)
-      const at = within(cursor)
+      const at = clampToTrace(cursor)
       if (!chapter || chapter.listed > at) return NO_BODY
       const key = [chapter, at, trace.count]
       if (known?.key.every((part, k) => part === key[k])) return known.body
@@ -124,12 +131,12 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
     },
     factsAt: (id, cursor) => lineAt(id, cursor)?.facts?.() ?? null,
     openAt: (cursor) => {
-      const { scan, stops } = now()
-      return openChapter(scan, stops, within(cursor))
+      const { scan, stops } = upToDate()
+      return defaultOpenChapter(scan, stops, clampToTrace(cursor))
     },
     ...overviewStops(trace, scenario),
     settledAt: (id) => {
-      const { scan, stops } = now()
+      const { scan, stops } = upToDate()
       const chapter = scan.byId.get(id)
       return chapter ? stops.settledAt(chapter) : null
     },

@@ -1,4 +1,6 @@
-/** The words of the Overview: sentences by key, and names, amounts and lists for their placeholders. */
+/**
+ * Translates the Overview's texts by key, and formats the names, amounts, times and lists that fill their placeholders.
+ */
 import { naturalOrder } from '#base/naturalOrder.ts'
 import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
 import { CHAPTER_LINES_TEXTS } from '#content/locales/features/chapterLines.ts'

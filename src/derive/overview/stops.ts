@@ -1,7 +1,12 @@
 /**
- * Finds the trace records at which Back, Next and playback stop in the Overview. Chapter: one cause and its outcome,
- * drawn as rows. Stop: the record that completes a row. Settled: the outcome is known. Marks: records at which a
- * chapter's summary may change. Positions (`at`, `cursor`) are record indexes; records after the cursor are read too.
+ * Finds the trace records at which playback stops in the Overview, which shows a run as chapters (one cause and its
+ * outcome) made of diagram rows. It answers two questions, and looks beyond the playback position to do so:
+ *
+ * - Where do Back and Next stop? At each record that completes a row.
+ * - Where does playing pause after an action? Where its chapter is "settled": the app runs, is stuck or keeps failing,
+ *   or the consequences of a fault are over.
+ *
+ * All positions (`at`, `stop`, `cursor`) are indexes of trace records.
  */
 import { TRAITS } from '#model/actions/traits.ts'
 import { lastAtMost } from '#base/search.ts'
@@ -24,7 +29,7 @@ const RESTART_QUIET_MS = 15_000
 const REPORT_MS = 200
 
 interface ChapterStops {
-  /** These stops were computed for this length of the trace, and this number of the chapter's marks. */
+  /** These stops were computed for this length of the trace, and after this number of changes to the chapter. */
   readonly count: number
   readonly marks: number
   readonly isFinal: boolean
@@ -59,11 +64,13 @@ export class Stops {
     const { next, listed } = chapter
     // Until the next chapter is listed, the rows that it takes over are shown in this one.
     if (next && next.from < next.at) {
-      const kept = new Set(all.map(({ plan }) => plan.id))
-      all.push(...this.rowsOf(chapter, next.at - 1).filter(({ plan, stop }) => stop < next.at && !kept.has(plan.id)))
+      const remainingIds = new Set(all.map(({ plan }) => plan.id))
+      all.push(
+        ...this.rowsOf(chapter, next.at - 1).filter(({ plan, stop }) => stop < next.at && !remainingIds.has(plan.id)),
+      )
     }
     const byRow = new Map(all.map(({ plan, stop }) => [plan.id, stop]))
-    const own = all
+    const stoppingRows = all
       .filter(
         ({ plan, stop }) =>
           stop < Infinity && stop >= listed && plan.events.some(({ isSkippedByNext }) => !isSkippedByNext),
@@ -75,8 +82,8 @@ export class Stops {
       marks,
       isFinal: isOld && all.every(({ stop }) => stop < Infinity),
       byRow,
-      ordinals: own.map(({ stop }) => stop),
-      rows: own.map(({ plan }) => `${chapter.id}/${plan.id}`),
+      ordinals: stoppingRows.map(({ stop }) => stop),
+      rows: stoppingRows.map(({ plan }) => `${chapter.id}/${plan.id}`),
     }
     this.known.set(chapter, chapterStops)
     return chapterStops
@@ -131,13 +138,11 @@ export class Stops {
 
   /** The record at which the chapter's action proves impossible, refused or lost; otherwise null. */
   private refusedAt(chapter: ChapterLog): number | null {
-    const { trace } = this.scan
+    const { scan } = this
     if (chapter.action?.impossible !== undefined) return chapter.first
     const [, request, answer] = chapter.events
-    const fate = (at: number): number | null => ((trace.fate[at] as number) < 0 ? null : (trace.fate[at] as number))
-    if (answer?.kind === 'refusal') return fate(answer.at)
-    const end = request?.kind === 'action' && request.messages.length > 0 ? fate(request.at) : null
-    return end !== null && trace.typeOf(end) === 'lost' ? end : null
+    if (answer?.kind === 'refusal') return scan.deliveryAt(answer.at) === 'sent' ? null : scan.arrivalOrLoss(answer.at)
+    return request?.kind === 'action' && scan.deliveryAt(request.at) === 'lost' ? scan.arrivalOrLoss(request.at) : null
   }
 
   /** The first record at which a workload waits for an obstacle, or has not moved for long. */
@@ -156,7 +161,7 @@ export class Stops {
   }
 
   /** A replacement is over when the old instances have ended too, or when it hangs on one of them. */
-  private overAt(chapter: ChapterLog): number | null {
+  private deploymentOverAt(chapter: ChapterLog): number | null {
     const { topic, ends, next } = chapter
     const known = ends.at(-1)?.at as number
     const { scan } = this
@@ -173,12 +178,12 @@ export class Stops {
     const { next, ends } = chapter
     const end = endOf(chapter)
     // A crash loop is settled at its third failure. The first failure has no `failedAgain` row, hence the 2.
-    const third = [...byRow].filter(([id]) => id.startsWith('failedAgain'))[MAX_ATTEMPTS - 2]?.[1] ?? Infinity
-    const stuck = this.stuckAt(chapter, Math.min(third, end ? (ends.at(-1)?.at as number) : scan.trace.count))
-    if (stuck === null && third < Infinity) return third
+    const thirdFailure = [...byRow].filter(([id]) => id.startsWith('failedAgain'))[MAX_ATTEMPTS - 2]?.[1] ?? Infinity
+    const stuck = this.stuckAt(chapter, Math.min(thirdFailure, end ? (ends.at(-1)?.at as number) : scan.trace.count))
+    if (stuck === null && thirdFailure < Infinity) return thirdFailure
     if (stuck === null && end?.state === 'interrupted' && next)
       return next.chapter.root ? this.settledAt(next.chapter) : next.at - 1
-    const at = stuck ?? (end && this.overAt(chapter))
+    const at = stuck ?? (end && this.deploymentOverAt(chapter))
     if (at === null) return null
     return [...byRow.values()].reduce(
       (newest, stop) => (stop > newest && scan.ms(stop) - scan.ms(at) <= REPORT_MS ? stop : newest),
@@ -187,23 +192,18 @@ export class Stops {
   }
 
   /** How long a chapter may be silent before a further consequence follows. */
-  private maxQuietMs({ action, subject, first }: ChapterLog, seen: ReadonlySet<string>): number {
+  private maxQuietMs({ action, subject, first }: ChapterLog, seenKinds: ReadonlySet<string>): number {
     const { master, frameworks } = this.scan.scenario
     const name = action?.do
     const traits = name && TRAITS[name]
     const isAgent = subject !== null && subject !== 'master' && !this.scan.frameworks.has(subject)
-    if ((name === 'crashAgent' || traits?.fault === 'cut') && isAgent && !seen.has('agentUnreachable'))
+    if ((name === 'crashAgent' || traits?.fault === 'cut') && isAgent && !seenKinds.has('agentUnreachable'))
       return master.agentPingTimeoutMs * (master.maxAgentPingTimeouts + 1) + QUIET_MS
     const spec = frameworks.find(({ id }) => id === subject)
-    if (
-      name === 'crashScheduler' &&
-      spec?.kind === 'batch' &&
-      spec.failoverTimeoutMs <= MAX_IDLE_MS &&
-      !seen.has('frameworkRemoved')
-    )
-      return spec.failoverTimeoutMs + QUIET_MS
+    const failoverMs = name === 'crashScheduler' && spec?.kind === 'batch' ? spec.failoverTimeoutMs : Infinity
+    if (failoverMs <= MAX_IDLE_MS && !seenKinds.has('frameworkRemoved')) return failoverMs + QUIET_MS
     // Marathon exits when the master changes, and returns only after its supervisor's delay.
-    if (name === 'restartMaster' && seen.has('masterLeads') && !seen.has('frameworkBack'))
+    if (name === 'restartMaster' && seenKinds.has('masterLeads') && !seenKinds.has('frameworkBack'))
       return (
         RESTART_QUIET_MS + Math.max(0, ...frameworks.map((one) => (one.kind === 'marathon' ? one.restartDelayMs : 0)))
       )
@@ -211,23 +211,24 @@ export class Stops {
       name === 'healLink' && isAgent
         ? this.scan.chapters.findLast((one) => one.first < first && one.subject === subject)
         : undefined
-    if (before?.events.some(({ kind }) => kind === 'agentUnreachable') && !seen.has('agentBack')) return 2 * MAX_IDLE_MS
+    if (before?.events.some(({ kind }) => kind === 'agentUnreachable') && !seenKinds.has('agentBack'))
+      return 2 * MAX_IDLE_MS
     return traits?.hasLateEffects ? RESTART_QUIET_MS : QUIET_MS
   }
 
   /** An action is settled at its last row before a long silence, once the chapters that it affects are settled. */
   private actionSettled(chapter: ChapterLog): number | null {
     const { scan } = this
-    const seen = new Set<string>()
+    const seenKinds = new Set<string>()
     let last = chapter.listed
     for (const stop of [...this.of(chapter).byRow.values()].sort((a, b) => a - b)) {
       if (stop === Infinity) return null
-      if (scan.ms(stop) - scan.ms(last) > this.maxQuietMs(chapter, seen)) break
+      if (scan.ms(stop) - scan.ms(last) > this.maxQuietMs(chapter, seenKinds)) break
       last = Math.max(last, stop)
-      for (const { kind } of eventsUntil(chapter.events, last)) seen.add(kind)
+      for (const { kind } of eventsUntil(chapter.events, last)) seenKinds.add(kind)
     }
     const end = scan.trace.count - 1
-    if (scan.trace.typeOf(end) !== 'halted' && scan.ms(end) - scan.ms(last) < this.maxQuietMs(chapter, seen))
+    if (scan.trace.typeOf(end) !== 'halted' && scan.ms(end) - scan.ms(last) < this.maxQuietMs(chapter, seenKinds))
       return null
     const others = [...chapter.children, ...this.chaptersUnblockedBy(chapter)].map((child) =>
       this.outcomeAfter(child, chapter.first),

@@ -1,4 +1,4 @@
-/** The chapters of a run for people and for programs (docs/overview.md). */
+/** Exports the chapters of a run (one cause and its outcome each) as the command's text summary and as JSON. */
 import type { Chapter, OrderEntry, Outcome, Overview, Row } from './chapter.ts'
 
 /** A chapter that tells a longer period prints both its times. */

@@ -1,4 +1,7 @@
-/** Which waits of a workload get a chapter, and when a crash loop is over. */
+/**
+ * Classifies the causes for which an app or job (a topic) waits, so that the Overview opens a chapter only for waits
+ * that matter. A cause is a phase of the launch, transient, or an obstacle. Also decides when a crash loop is over.
+ */
 import type { Why } from '#model/questions.ts'
 import { stepAt } from '../history/steps.ts'
 import type { Workload } from '../history/types.ts'
@@ -17,8 +20,8 @@ const LONG_LIFE_MS = 120_000
 /** Lines show tenths of a second. */
 const PRECISION_MS = 100
 
-/** Causes that are steps of a launch. They get no chapter of their own, however long they take. */
-const STEPS: ReadonlySet<Why> = new Set(['Pulling', 'Starting', 'Unhealthy', 'NotReady', 'DeploymentWaits'])
+/** Causes that are phases of a launch. They get no chapter of their own, however long they take. */
+const LAUNCH_PHASES: ReadonlySet<Why> = new Set(['Pulling', 'Starting', 'Unhealthy', 'NotReady', 'DeploymentWaits'])
 /** Causes that a plain launch has for some seconds. */
 const TRANSIENT: ReadonlySet<Why> = new Set([
   'NoOffers',
@@ -30,12 +33,12 @@ const TRANSIENT: ReadonlySet<Why> = new Set([
 ])
 
 export function isStep(why: Why): boolean {
-  return STEPS.has(why)
+  return LAUNCH_PHASES.has(why)
 }
 
 /** Whether a cause does not usually end by itself. */
 export function isObstacle(why: Why): boolean {
-  return !STEPS.has(why) && !TRANSIENT.has(why)
+  return !LAUNCH_PHASES.has(why) && !TRANSIENT.has(why)
 }
 
 export interface ChapterWait {
@@ -99,11 +102,11 @@ export function lastMoment({ trace }: Scan, earlier: Moment, now: Moment, holds:
   return last
 }
 
-/** The first failure of each round: a further round begins when a task fails that was launched after the last one. */
-export function failureRounds({ failures }: ChapterLog, cursor: number, most: number): readonly TaskNews[] {
+/** Returns the first failure of each attempt, up to `limit`. A task launched after that failure is a new attempt. */
+export function failureRounds({ failures }: ChapterLog, cursor: number, limit: number): readonly TaskNews[] {
   const firsts: TaskNews[] = []
   for (const failure of failures) {
-    if (firsts.length === most || failure.at > cursor) break
+    if (firsts.length === limit || failure.at > cursor) break
     if (failure.task.accepted > (firsts.at(-1)?.at ?? -Infinity)) firsts.push(failure)
   }
   return firsts

@@ -1,4 +1,4 @@
-/** Texts as bytes: the interned strings of a trace, each formatted when it is first needed, and fixed phrases. */
+/** Caches strings as UTF-8 bytes, so that printing millions of trace lines does not encode the same names again. */
 import { ByteText } from '#base/byteText.ts'
 import { grown } from '#base/collections.ts'
 

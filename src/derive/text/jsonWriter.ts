@@ -1,4 +1,7 @@
-/** Writes the trace as JSON lines in bytes, directly from a chunk: bodies are stored as JSON and copied. */
+/**
+ * Writes trace records as JSON lines, for the command's output. For speed it assembles the bytes by hand from the
+ * trace's columns, and copies message bodies, which are already stored as JSON. `i` is a record's index.
+ */
 import { ByteText } from '#base/byteText.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
 import { recordAt } from '#model/trace/decode.ts'

@@ -1,4 +1,4 @@
-/** What happens to a wait if nobody acts, in sentences. */
+/** Describes what will happen to a waiting app if nobody acts. `Next` is found by running the simulation further. */
 import { FIXES_TEXTS } from '#content/locales/features/fixes.ts'
 import type { Next } from '#model/next.ts'
 import type { Remedies } from '#model/questions.ts'
@@ -17,7 +17,7 @@ export function nextText(words: Naming, next: Next | null): string {
   if (next === null) return words.say(texts['next.nothing'], {})
   const { why, facts, event, outcome, scheduler, running, wanted } = next
   const framework = scheduler ?? ''
-  const places = {
+  const params = {
     framework: frameworkName(framework),
     at: words.number(next.atMs / 1000, 1),
     eventAt: words.number(next.eventAtMs / 1000, 1),
@@ -26,12 +26,12 @@ export function nextText(words: Naming, next: Next | null): string {
   }
   const sentences =
     event === 'other'
-      ? [words.say(texts[`next.${outcome}.alone`], places)]
+      ? [words.say(texts[`next.${outcome}.alone`], params)]
       : [
-          words.say(texts['next.event'], { ...places, event: words.say(texts[`event.${event}`], places) }),
+          words.say(texts['next.event'], { ...params, event: words.say(texts[`event.${event}`], params) }),
           words.say(
-            texts[places.at === places.eventAt ? (`next.${outcome}.then` as const) : (`next.${outcome}` as const)],
-            places,
+            texts[params.at === params.eventAt ? (`next.${outcome}.then` as const) : (`next.${outcome}` as const)],
+            params,
           ),
         ]
   const cause = why !== null && outcome === 'cause' ? [whyText(words, why, facts, framework)] : []

@@ -25,8 +25,10 @@ const ORDER =
     ' ',
   )
 
+/** Sorts by the position of the kind in `ORDER`, and then by `place` among participants of that kind. */
 const rankOf = (kind: string, place = 0): number => ORDER.indexOf(kind) * 1e6 + place
 
+/** Returns the participant that stands for a component (`part`) at a level of detail (`depth`). */
 export function participantOf(part: Part, { frameworks, agents }: Components, depth: Depth): Participant {
   const { role, program, component } = part
   const id = role === 'registry' && depth === 1 ? 'daemon' : laneOf(part, depth)

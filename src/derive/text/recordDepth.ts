@@ -1,4 +1,4 @@
-/** Minimum depth at which a record is shown: that of the message, or of the component's lane. */
+/** Finds the lowest level of detail (depth, 1 to 3) at which the printed trace includes a record. */
 import { ownerOf, type Role } from '#model/roles.ts'
 import type { Depth } from '#model/trace/records.ts'
 import type { Readable } from '#model/trace/readable.ts'

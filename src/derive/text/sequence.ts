@@ -1,6 +1,6 @@
 /**
- * The messages of a run between the lanes of a depth, for the formats of other tools. Lower depths keep the
- * ordinals.
+ * Exports the messages of a run as a Mermaid or PlantUML sequence diagram. `depth` is the level of detail, from 1 to 3,
+ * and a lane is a participant. Each message shows the index of its trace record (ordinal), whatever the depth.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { messageEntry } from '#model/messages/index.ts'

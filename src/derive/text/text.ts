@@ -5,7 +5,7 @@ import { roleOf, type Role } from '#model/roles.ts'
 import { TracePiece } from '#model/trace/piece.ts'
 import type { Readable } from '#model/trace/readable.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
-import type { Depth } from '#model/trace/records.ts'
+import { type Depth, RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { Components } from '../trace/components.ts'
 import { LineWriter, type LineOptions } from './lineWriter.ts'
@@ -119,7 +119,7 @@ class RecordSelection {
     for (let i = 0; i < count; i += 1) {
       if (!this.has(trace, i, first + i)) continue
       last = first + i
-      if ((trace.type[i] as number) > 2) continue
+      if ((trace.type[i] as number) > RECORD.lost) continue // Only messages have a sender and a receiver.
       from = Math.max(from, trace.fromAt(i).length)
       to = Math.max(to, trace.toAt(i).length)
     }

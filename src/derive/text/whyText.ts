@@ -1,6 +1,6 @@
 /**
  * Turns the cause for which an app waits into translated sentences. `why`: the cause's code, such as `QuotaLimit`.
- * `places`: the values for a sentence's placeholders. `facts`: the cause's details, of which these select sentences:
+ * `params`: the values for a sentence's placeholders. `facts`: the cause's details, of which these select sentences:
  *
  * - `how`: a variant of the cause, such as `taken` for a port that exists but is in use
  * - `together`: needs that no single agent meets at once, such as `cpus:2;mem:2048`
@@ -86,9 +86,9 @@ export function portsText(needed: string): { readonly port: string; readonly cou
 }
 
 /** `part` is a text key. Its `.any` variant is used if no fixed port is needed. */
-function portText(words: Naming, part: string, places: Params): string {
-  const { port, count } = portsText(String(places['needed'] ?? ''))
-  return translator(words)(port === '' ? `${part}.any` : part, { ...places, needed: port, count })
+function portText(words: Naming, part: string, params: Params): string {
+  const { port, count } = portsText(String(params['needed'] ?? ''))
+  return translator(words)(port === '' ? `${part}.any` : part, { ...params, needed: port, count })
 }
 
 /** `cpus:2;mem:2048` becomes `2 CPUs and 2 GB together`. */
@@ -104,11 +104,11 @@ export function togetherText(words: Naming, together: string): string {
 }
 
 /** Describes the agent that comes closest to fitting, if agents lack different things. */
-function nearText(words: Naming, near: string, places: Params): string {
-  if (near === 'InsufficientPorts') return portText(words, 'near.InsufficientPorts', places)
-  if (near === 'InsufficientDisk' && 'disk' in places) return translator(words)('near.InsufficientDisk.typed', places)
+function nearText(words: Naming, near: string, params: Params): string {
+  if (near === 'InsufficientPorts') return portText(words, 'near.InsufficientPorts', params)
+  if (near === 'InsufficientDisk' && 'disk' in params) return translator(words)('near.InsufficientDisk.typed', params)
   const key = shortResource(near) ? 'near.Insufficient' : `near.${near}`
-  return translator(words)(key in WHY_TEXTS.en ? key : `why.${near}`, places)
+  return translator(words)(key in WHY_TEXTS.en ? key : `why.${near}`, params)
 }
 
 /** Facts that add a sentence each. `OCCUPANTS` say who holds the resources; only the first one present is shown. */
@@ -119,20 +119,20 @@ const FURTHER_FACTS = ['unaccepted', 'excluded', 'unreachable', 'outdated', 'fac
 export function whyText(words: Naming, why: Why, facts: WhyFacts, framework: string): string {
   const say = translator(words)
   const resource = shortResource(facts.near ?? why)
-  const places = placesOf(words, { framework, ...(resource && { resource }), ...facts })
+  const params = placesOf(words, { framework, ...(resource && { resource }), ...facts })
   const has = (name: keyof WhyFacts): boolean => facts[name] !== undefined
   const isUnavailable = why === 'AgentsUnavailable'
   const together =
     facts.together &&
     say(`why.together${isUnavailable ? '.others' : ''}${has('constraint') ? '.constraint' : ''}`, {
-      ...places,
+      ...params,
       needs: togetherText(words, facts.together),
     })
   // The `together` sentence replaces the main one, except for unavailable agents, where it follows it.
   const cause =
     together && !isUnavailable
-      ? facts.near && nearText(words, facts.near, places)
-      : causeText(words, why, facts, places)
+      ? facts.near && nearText(words, facts.near, params)
+      : causeText(words, why, facts, params)
   const more = [
     ...(facts.standing === 'maintenance' && has('untilMs') ? ['maintenanceEnds'] : []),
     ...(has('field') ? [facts.values ? 'values' : 'noValues'] : []),
@@ -140,24 +140,24 @@ export function whyText(words: Naming, why: Why, facts: WhyFacts, framework: str
     ...FURTHER_FACTS.filter(has),
   ]
   const first = isUnavailable ? [cause, together] : [together, cause]
-  // The added sentences are about the waiting framework; `places.framework` may name those that hold the offers.
-  const own = { ...places, framework: frameworkName(framework) }
+  // The added sentences are about the waiting framework; `params.framework` may name those that hold the offers.
+  const own = { ...params, framework: frameworkName(framework) }
   return [...first, ...more.map((name) => say(`why.${name}`, own))].filter(Boolean).join(words.gap)
 }
 
 /** The main sentence: the most specific text that exists for this cause and these facts. */
-function causeText(words: Naming, why: Why, facts: WhyFacts, places: Params): string {
+function causeText(words: Naming, why: Why, facts: WhyFacts, params: Params): string {
   const say = translator(words)
   const { how, near, needed = '', offered } = facts
   if (facts.disk !== undefined && near === undefined)
-    return say('why.InsufficientDisk.typed', { ...places, size: capacityText(words, `mem:${needed}`) })
-  if (near !== undefined) return nearText(words, near, places)
-  if (facts.withheld) return say('why.InsufficientWithheld', places)
-  if (shortResource(why)) return say(Number(offered ?? 0) > 0 ? 'why.Insufficient' : 'why.InsufficientNothing', places)
+    return say('why.InsufficientDisk.typed', { ...params, size: capacityText(words, `mem:${needed}`) })
+  if (near !== undefined) return nearText(words, near, params)
+  if (facts.withheld) return say('why.InsufficientWithheld', params)
+  if (shortResource(why)) return say(Number(offered ?? 0) > 0 ? 'why.Insufficient' : 'why.InsufficientNothing', params)
   if (why === 'InsufficientPorts')
-    return portText(words, `why.InsufficientPorts${how === 'taken' ? '.taken' : ''}`, places)
+    return portText(words, `why.InsufficientPorts${how === 'taken' ? '.taken' : ''}`, params)
   // Key suffixes by priority. The first with a text `why.CAUSE.SUFFIX` wins; false and undefined match none.
-  const cases = [
+  const suffixes = [
     facts.message !== undefined && (how === 'over' ? 'overMessage' : 'message'),
     (facts.role === '*' || needed === '*') && 'plain',
     offered === '0' && 'nothing',
@@ -169,10 +169,10 @@ function causeText(words: Naming, why: Why, facts: WhyFacts, places: Params): st
     facts.app && 'app',
     facts.agent && 'agent',
   ]
-  const specificKey = cases.map((one) => `why.${why}.${one}`).find((key) => key in WHY_TEXTS.en)
+  const specificKey = suffixes.map((one) => `why.${why}.${one}`).find((key) => key in WHY_TEXTS.en)
   const instances = say('instances', { count: facts.count ?? 1 })
   const standing = how === 'volume' && facts.standing ? say(`standing.${facts.standing}`) : ''
-  return say(specificKey ?? `why.${why}`, { count: 1, ...places, instances, standing })
+  return say(specificKey ?? `why.${why}`, { count: 1, ...params, instances, standing })
 }
 
 /** Drops `message` from the facts if there are failures, whose text already quotes Mesos' message. */

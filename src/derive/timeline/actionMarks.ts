@@ -1,4 +1,4 @@
-/** The row of the user's actions and markers. */
+/** Builds the marks in the timeline's top row: one for each action, and one for each marker that the user has set. */
 import { TRAITS } from '#model/actions/traits.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { changedFields } from '../history/changes.ts'
@@ -9,14 +9,15 @@ import type { ItemText, Mark, SeenRun } from './types.ts'
 const MAX_CHANGES = 3
 
 /** The text of an update or rollback, with the version which it made; null for other actions. */
-function versionText({ history, words, ordinal }: SeenRun, k: number): ItemText | null {
-  const { action, ordinal: from } = history.actions[k] as UserAction
+function versionText({ history, words, ordinal }: SeenRun, actionIndex: number): ItemText | null {
+  const { action, ordinal: from } = history.actions[actionIndex] as UserAction
   if (action.do !== 'updateApp' && action.do !== 'cancelDeployment') return null
   const name = canonicalPath(String(typeof action.app === 'string' ? action.app : action.app['id']))
   const versions = history.workload(name, action.framework)?.versions ?? []
   const version = versions[countUntil(versions, from - 1)]
   // A version after the next action may be the result of that one.
-  if (!version || version.ordinal > Math.min(ordinal, history.actions[k + 1]?.ordinal ?? Infinity)) return null
+  if (!version || version.ordinal > Math.min(ordinal, history.actions[actionIndex + 1]?.ordinal ?? Infinity))
+    return null
   const { cause, number: n } = version
   if (cause !== 'update' && cause !== 'rollback') return null
   const what = words.t(`mark.${cause}`, { name, n })
@@ -26,21 +27,21 @@ function versionText({ history, words, ordinal }: SeenRun, k: number): ItemText 
   return { labels: [what, words.t(`mark.short.${cause}`)], detail }
 }
 
-function actionText(run: SeenRun, k: number): ItemText {
-  const { action } = run.history.actions[k] as UserAction
+function actionText(run: SeenRun, actionIndex: number): ItemText {
+  const { action } = run.history.actions[actionIndex] as UserAction
   const what = run.names.action(action)
   const short = TRAITS[action.do].kind === 'launch' ? [run.words.t('mark.short.submit')] : []
   const isDone = action.impossible === undefined
   const labels = isDone ? [what, ...short] : [run.words.t('mark.noEffect', { what })]
-  return (isDone && versionText(run, k)) || { labels, detail: labels[0] as string }
+  return (isDone && versionText(run, actionIndex)) || { labels, detail: labels[0] as string }
 }
 
 export function actionMarks(run: SeenRun): readonly Mark[] {
-  const actions = stepsUntil(run.history.actions, run.ordinal).map(({ atMs, ordinal }, k): Mark => ({
+  const actions = stepsUntil(run.history.actions, run.ordinal).map(({ atMs, ordinal }, actionIndex): Mark => ({
     variant: 'action',
     fromMs: atMs,
     ordinal,
-    text: () => actionText(run, k),
+    text: () => actionText(run, actionIndex),
   }))
   const markers = run.markers.map(({ at, ordinal, name }): Mark => ({
     variant: 'marker',

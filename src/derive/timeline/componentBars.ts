@@ -1,4 +1,4 @@
-/** The row of a component with an outage: the actual state, and the master's view of it. */
+/** Builds the timeline's bars for the outages of the master, an agent or a scheduler, noticed by the master or not. */
 import { spansOf } from '../history/steps.ts'
 import type { Component, ComponentState, ComponentStep } from '../history/types.ts'
 import { lengthText } from './times.ts'
@@ -11,7 +11,8 @@ function variantOf({ kind }: Component, { states, down }: ComponentStep): BarVar
   const hasOutage = states.some((state) => ACTUAL_OUTAGES.includes(state))
   if (states.includes('maintenance') || down === 'shutdown' || down === 'restarting') return 'planned'
   if (states.some((state) => NOTICED_BY_MASTER.includes(state))) return 'outage'
-  return !hasOutage ? 'planned' : kind === 'master' ? 'outage' : 'unnoticed'
+  if (!hasOutage) return 'planned'
+  return kind === 'master' ? 'outage' : 'unnoticed'
 }
 
 function textOf({ words }: SeenRun, step: ComponentStep, variant: BarVariant, durationMs: number): ItemText {
@@ -23,12 +24,8 @@ function textOf({ words }: SeenRun, step: ComponentStep, variant: BarVariant, du
   )
   const time = lengthText(words, durationMs)
   const full = variant === 'unnoticed' ? t('trouble.unnoticed', { what: series(texts) }) : series(texts)
-  const short =
-    variant === 'unnoticed'
-      ? t('trouble.short.unnoticed')
-      : isMarked
-        ? t('trouble.short.unreachable')
-        : (texts[0] ?? '')
+  const shortState = isMarked ? t('trouble.short.unreachable') : (texts[0] ?? '')
+  const short = variant === 'unnoticed' ? t('trouble.short.unnoticed') : shortState
   const detail = `${full} · ${time}`
   // Playing pauses where an outage begins, and “down · 0 ms” would read as if it were over.
   return { detail, labels: durationMs < 1000 ? [full, short] : [detail, `${short} · ${time}`, short] }

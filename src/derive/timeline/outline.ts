@@ -1,5 +1,6 @@
 /** Incremental index of the history for the timeline: times of changes, troubled workloads, and each task's row. */
-import { firstNot } from '#base/search.ts'
+import { getOrAdd } from '#base/collections.ts'
+import { firstNot, lastAtMost } from '#base/search.ts'
 import type { History, HistoryEvent, Task, TaskState, Workload } from '../history/types.ts'
 
 /** A row of tasks that follow each other on one agent. */
@@ -41,8 +42,7 @@ class Lanes {
 
   grow(tasks: readonly Task[]): void {
     for (const task of tasks.slice(this.placed)) {
-      const lanes = this.byAgent.get(task.agent) ?? []
-      this.byAgent.set(task.agent, lanes)
+      const lanes = getOrAdd(this.byAgent, task.agent, () => [])
       const free = lanes.find((lane) => isFree(lane, task))
       if (free) free.push(task)
       else this.all.push((lanes[lanes.length] = [task]))
@@ -51,61 +51,53 @@ class Lanes {
   }
 }
 
-class Outline {
+class TimelineIndex {
   private readonly changesMs: number[] = []
-  private readonly troubles = new Map<Workload, number>()
-  private readonly replacements = new Map<Workload, number>()
+  private readonly firstTrouble = new Map<Workload, number>()
+  private readonly firstReplacement = new Map<Workload, number>()
   private readonly lanes = new Map<Workload, Lanes>()
-  private read = 0
+  private eventsRead = 0
 
   grow({ events }: History): void {
-    for (; this.read < events.length; this.read += 1) {
-      const event = events[this.read] as HistoryEvent
+    for (; this.eventsRead < events.length; this.eventsRead += 1) {
+      const event = events[this.eventsRead] as HistoryEvent
       const { atMs, ordinal } = event.step
       if (atMs >= (this.changesMs.at(-1) ?? -Infinity) + CHANGE_GAP_MS) this.changesMs.push(atMs)
       const workload = event.kind === 'task' ? event.task.workload : event.kind === 'version' ? event.workload : null
-      const firsts = isTrouble(event) ? this.troubles : isReplacement(event) ? this.replacements : null
+      const firsts = isTrouble(event) ? this.firstTrouble : isReplacement(event) ? this.firstReplacement : null
       if (workload && firsts && !firsts.has(workload)) firsts.set(workload, ordinal)
     }
   }
 
   /** Times at which something changed, up to a time. */
   changesUntil(atMs: number): readonly number[] {
-    const { changesMs } = this
-    return changesMs.slice(
-      0,
-      firstNot(0, changesMs.length, (k) => (changesMs[k] as number) <= atMs),
-    )
+    return this.changesMs.slice(0, lastAtMost(this.changesMs, atMs) + 1)
   }
 
   /** Whether a task of the workload has failed or was out of reach, up to a record. */
   hadTrouble(workload: Workload, ordinal: number): boolean {
-    return (this.troubles.get(workload) ?? Infinity) <= ordinal
+    return (this.firstTrouble.get(workload) ?? Infinity) <= ordinal
   }
 
   /** Whether the workload had trouble or planned replacements, so that its instance rows are worth unfolding. */
   isEventful(workload: Workload, ordinal: number): boolean {
-    return this.hadTrouble(workload, ordinal) || (this.replacements.get(workload) ?? Infinity) <= ordinal
+    return this.hadTrouble(workload, ordinal) || (this.firstReplacement.get(workload) ?? Infinity) <= ordinal
   }
 
   /** The rows that have begun up to a record. A task's row depends on no later record. */
   lanesUntil(workload: Workload, ordinal: number): readonly Lane[] {
-    const lanes = this.lanes.get(workload) ?? new Lanes()
-    this.lanes.set(workload, lanes)
+    const lanes = getOrAdd(this.lanes, workload, () => new Lanes())
     lanes.grow(workload.tasks)
     const { all } = lanes
-    return all.slice(
-      0,
-      firstNot(0, all.length, (k) => (all[k]?.[0].steps[0]?.ordinal ?? 0) <= ordinal),
-    )
+    const count = firstNot(0, all.length, (k) => (all[k]?.[0].steps[0]?.ordinal ?? 0) <= ordinal)
+    return all.slice(0, count)
   }
 }
 
-const OUTLINES = new WeakMap<History, Outline>()
+const INDEXES = new WeakMap<History, TimelineIndex>()
 
-export function outlineOf(history: History): Outline {
-  const outline = OUTLINES.get(history) ?? new Outline()
-  OUTLINES.set(history, outline)
-  outline.grow(history)
-  return outline
+export function outlineOf(history: History): TimelineIndex {
+  const index = getOrAdd(INDEXES, history, () => new TimelineIndex())
+  index.grow(history)
+  return index
 }

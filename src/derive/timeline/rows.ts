@@ -79,9 +79,9 @@ function isInTrouble(run: SeenRun, workload: Workload): boolean {
 function namedAndRest(run: SeenRun, { isSelected, chosen }: Unfolding): readonly [Workload[], Workload[]] {
   const all = workloadsUntil(run.history, run.ordinal)
   if (all.length <= USUAL_WORKLOAD_ROWS) return [[...all], []]
-  const outline = outlineOf(run.history)
+  const index = outlineOf(run.history)
   const named = new Set(all.filter((workload) => isInTrouble(run, workload)))
-  for (const workload of all) if (outline.isEventful(workload, run.ordinal)) named.add(workload)
+  for (const workload of all) if (index.isEventful(workload, run.ordinal)) named.add(workload)
   for (const workload of all) if (named.size < USUAL_WORKLOAD_ROWS) named.add(workload)
   if (!chosen[REST_KEY]) for (const workload of all) if (isSelected(workload)) named.add(workload)
   if (all.length - named.size === 1) for (const workload of all) named.add(workload)
@@ -98,14 +98,14 @@ function splitComponents({ history, ordinal }: SeenRun, { spareRows }: Unfolding
 
 export function rowsOf(run: SeenRun, unfolding: Unfolding): readonly TrackRow[] {
   const { history, ordinal, words, names } = run
-  const outline = outlineOf(history)
+  const index = outlineOf(history)
   const [named, rest] = namedAndRest(run, unfolding)
   let { spareRows } = unfolding
   const workloadRows = (workload: Workload): readonly TrackRow[] => {
     const key = keyOf(workload)
-    const fits = (): boolean => outline.lanesUntil(workload, ordinal).length <= spareRows
+    const fits = (): boolean => index.lanesUntil(workload, ordinal).length <= spareRows
     const isOpen =
-      unfolding.chosen[key] ?? (unfolding.isSelected(workload) || (outline.isEventful(workload, ordinal) && fits()))
+      unfolding.chosen[key] ?? (unfolding.isSelected(workload) || (index.isEventful(workload, ordinal) && fits()))
     const instances = isOpen ? instanceRows(run, workload) : []
     spareRows -= instances.length
     const row = plainRow('workload', workload.id, nameOf(run, workload), () => workloadContent(run, workload))

@@ -9,16 +9,16 @@ import { lengthText } from './times.ts'
 import type { Bar, BarVariant, ItemText, Mark, RowContent, SeenRun } from './types.ts'
 
 /** Instances. `serving`: of any version; `running`: of the newest; `unconfirmed`: counted, but cut off or dead. */
-type Level = Stamp & Pick<Counts, 'wanted' | 'running' | 'serving' | 'unconfirmed' | 'old'>
+type CountsStep = Stamp & Pick<Counts, 'wanted' | 'running' | 'serving' | 'unconfirmed' | 'old'>
 
 /** A period with the same numbers and the same cause. */
-interface Stretch extends Level {
+interface Segment extends CountsStep {
   readonly toMs: number
   readonly wait: Wait | null
 }
 
 /** Causes of waiting that occur in a normal launch, and do not mark instances as missing. */
-const ORDINARY: ReadonlySet<Why | null> = new Set([
+const NORMAL_LAUNCH_CAUSES: ReadonlySet<Why | null> = new Set([
   null,
   'OffersSuppressed',
   'Starting',
@@ -27,29 +27,33 @@ const ORDINARY: ReadonlySet<Why | null> = new Set([
   'NotReady',
 ] as const)
 
-function isSame(a: Stretch, b: Stretch): boolean {
+function isSame(a: Segment, b: Segment): boolean {
   return (['wanted', 'running', 'serving', 'unconfirmed', 'wait'] as const).every((key) => a[key] === b[key])
 }
 
 /** Splits the counts into periods wherever the cause of a shortage changes, and merges equal neighbours. */
-function stretchesOf(run: SeenRun, levels: readonly Level[], waits: readonly Span<Wait>[]): readonly Stretch[] {
-  const stretches: Stretch[] = []
+function splitIntoSegments(
+  run: SeenRun,
+  countSteps: readonly CountsStep[],
+  waits: readonly Span<Wait>[],
+): readonly Segment[] {
+  const segments: Segment[] = []
   let k = 0
-  for (const { step, fromMs, toMs, open } of spansOf(levels, run)) {
+  for (const { step, fromMs, toMs, open } of spansOf(countSteps, run)) {
     for (let atMs = fromMs, endMs = open ? Infinity : toMs; atMs < endMs;) {
       while (waits[k]?.open === false && (waits[k] as Span<Wait>).toMs <= atMs) k += 1
       const next = step.serving < step.wanted ? waits[k] : undefined
       const isWaiting = next !== undefined && next.fromMs <= atMs
       const changeMs = isWaiting ? (next.open ? Infinity : next.toMs) : (next?.fromMs ?? Infinity)
       const wait = isWaiting && next.step.why !== null ? next.step : null
-      const stretch = { ...step, atMs, toMs: Math.min(endMs, changeMs), wait }
-      const last = stretches.at(-1)
-      if (last && isSame(last, stretch)) stretches[stretches.length - 1] = { ...last, toMs: stretch.toMs }
-      else stretches.push(stretch)
-      atMs = stretch.toMs
+      const segment = { ...step, atMs, toMs: Math.min(endMs, changeMs), wait }
+      const last = segments.at(-1)
+      if (last && isSame(last, segment)) segments[segments.length - 1] = { ...last, toMs: segment.toMs }
+      else segments.push(segment)
+      atMs = segment.toMs
     }
   }
-  return stretches
+  return segments
 }
 
 /** Alternative labels for the cause of a wait, longest first; empty if the cause is unknown or hidden. */
@@ -59,17 +63,17 @@ function causeTexts({ names, words }: SeenRun, wait: Wait | null, workload: Work
   return /^hostname\W+UNIQUE$/.test(String(wait?.facts['needed'])) ? [cause, words.t('count.unique')] : [cause]
 }
 
-function stretchText(
+function segmentText(
   run: SeenRun,
-  stretch: Stretch & Pick<Bar, 'variant'>,
+  segment: Segment & Pick<Bar, 'variant'>,
   workload: Workload | null,
   durationMs: number,
 ): ItemText {
   const { t, colon } = run.words
-  const { serving, running: newest, wanted, unconfirmed: count, variant } = stretch
+  const { serving, running: newest, wanted, unconfirmed: count, variant } = segment
   const short = t('count.short', { serving, wanted })
   const texts = (detail: string, ...shorter: string[]): ItemText => ({ detail, labels: [detail, ...shorter] })
-  const causes = causeTexts(run, stretch.wait, workload)
+  const causes = causeTexts(run, segment.wait, workload)
   if (workload?.kind === 'job' || workload?.kind === 'tasks') {
     const running = t('count.running', { serving })
     const counted = serving < wanted ? t('count.job', { serving, waiting: wanted - serving }) : running
@@ -77,12 +81,12 @@ function stretchText(
     return texts(detail, ...shorter, counted, running, String(serving))
   }
   if (count > 0) {
-    const params = { counted: short, count, who: counterOf(run, stretch.toMs) }
+    const params = { counted: short, count, who: counterOf(run, segment.toMs) }
     return texts(t('count.doubted', params), t('count.doubtedShort', params))
   }
   // The list of apps counts only the newest version.
   const versions = { old: serving - newest, running: newest, wanted }
-  if (serving > newest && stretch.old > 0) return texts(t('count.old', versions), t('count.oldShort', versions))
+  if (serving > newest && segment.old > 0) return texts(t('count.old', versions), t('count.oldShort', versions))
   if (serving > Math.min(newest, wanted)) return texts(t('count.surplus', { serving, wanted }))
   if (serving === wanted) return texts(t('count.serving', { serving, wanted }), short)
   // A past bar labelled “0 of 4” would seem to contradict the list of apps, which says “4 of 4” by now.
@@ -100,22 +104,23 @@ function stretchText(
  */
 function barsOf(
   run: SeenRun,
-  stretches: readonly Stretch[],
+  segments: readonly Segment[],
   workload: Workload | null,
   failures: readonly Mark[],
 ): Bar[] {
   let peak = 0
   let k = 0
-  return stretches.flatMap((stretch): Bar[] => {
-    const { atMs: fromMs, toMs, ordinal, serving, wanted, unconfirmed, wait } = stretch
+  return segments.flatMap((segment): Bar[] => {
+    const { atMs: fromMs, toMs, ordinal, serving, wanted, unconfirmed, wait } = segment
     peak = workload?.kind === 'job' ? 0 : Math.min(wanted, Math.max(peak, serving))
-    // Failures before the last complete stretch do not belong to this shortage.
+    // Failures before the last complete segment do not belong to this shortage.
     if (serving >= wanted) while ((failures[k]?.fromMs ?? Infinity) < toMs) k += 1
     if (wanted === 0 && serving === 0) return []
-    const isMissing = serving < peak || !ORDINARY.has(wait?.why ?? null) || (failures[k]?.fromMs ?? Infinity) < toMs
+    const isMissing =
+      serving < peak || !NORMAL_LAUNCH_CAUSES.has(wait?.why ?? null) || (failures[k]?.fromMs ?? Infinity) < toMs
     const complete: BarVariant = unconfirmed > 0 ? 'unconfirmed' : 'serving'
     const variant = serving >= wanted ? complete : isMissing ? 'missing' : 'starting'
-    const text = (durationMs: number): ItemText => stretchText(run, { ...stretch, variant }, workload, durationMs)
+    const text = (durationMs: number): ItemText => segmentText(run, { ...segment, variant }, workload, durationMs)
     return [{ variant, fromMs, toMs, ordinal, text, level: serving < wanted ? serving / wanted : 0 }]
   })
 }
@@ -133,18 +138,18 @@ function failuresNote({ words: { t }, ordinal }: SeenRun, workload: Workload, fa
 }
 
 export function workloadContent(run: SeenRun, workload: Workload): RowContent {
-  const stretches = stretchesOf(run, workload.counts, waitsOf(run, workload))
+  const segments = splitIntoSegments(run, workload.counts, waitsOf(run, workload))
   const failures = tasksUntil(workload, run.ordinal)
     .flatMap((task) => endMark(run, task))
     .filter(({ variant }) => variant === 'failed')
     .sort((a, b) => a.ordinal - b.ordinal)
   const notes = failuresNote(run, workload, failures)
-  return { bars: barsOf(run, stretches, workload, failures), marks: failures, notes }
+  return { bars: barsOf(run, segments, workload, failures), marks: failures, notes }
 }
 
 export function sumContent(run: SeenRun, workloads: readonly Workload[]): RowContent {
   const newest = new Map<Workload, Counts | null>(workloads.map((workload) => [workload, null]))
-  const levels: Level[] = []
+  const countSteps: CountsStep[] = []
   let [wanted, serving, unconfirmed] = [0, 0, 0]
   for (const event of run.history.events) {
     if (event.step.ordinal > run.ordinal) break
@@ -155,8 +160,8 @@ export function sumContent(run: SeenRun, workloads: readonly Workload[]): RowCon
     serving += Math.min(step.serving, step.wanted) - Math.min(before?.serving ?? 0, before?.wanted ?? 0)
     wanted += step.wanted - (before?.wanted ?? 0)
     unconfirmed += step.unconfirmed - (before?.unconfirmed ?? 0)
-    if (levels.at(-1)?.atMs === step.atMs) levels.pop()
-    levels.push({ ordinal: step.ordinal, atMs: step.atMs, wanted, running: serving, serving, unconfirmed, old: 0 })
+    if (countSteps.at(-1)?.atMs === step.atMs) countSteps.pop()
+    countSteps.push({ ordinal: step.ordinal, atMs: step.atMs, wanted, running: serving, serving, unconfirmed, old: 0 })
   }
-  return { bars: barsOf(run, stretchesOf(run, levels, []), null, []) }
+  return { bars: barsOf(run, splitIntoSegments(run, countSteps, []), null, []) }
 }

@@ -1,4 +1,4 @@
-/** The facts of the timeline as text. */
+/** Lists the timeline's bars, marks and share changes as the rows of a table, the text alternative to the picture. */
 import { allRows } from './rows.ts'
 import { shareText } from './shareLines.ts'
 import { periodText } from './times.ts'

@@ -1,6 +1,7 @@
 /**
- * Words the summary (line) of an Overview chapter about a fault, an operator's action, a refused request or several
- * apps. Opening: what was done. Result: one consequence. `trace.fate`: the record of a message's arrival or loss.
+ * Writes the summary line of an Overview chapter that is not about a single app: a fault, an operator's action, a
+ * refused request or a group of apps. The line names what was done (the opening) and its main consequence, as in "Crash
+ * agent-1: unreachable after 75 s". The long title lists all consequences.
  */
 import { fieldOf } from '#base/json.ts'
 import { translatedRefusal } from '#content/locales/refusalText.ts'
@@ -20,8 +21,8 @@ import type { Line } from './line.ts'
 import { doubledSentences, type Result, strandedResults, taskResults } from './outages.ts'
 import { joinText } from './startLine.ts'
 
-/** Events that sum up a chapter; of each group, the newest is told. */
-const RESULTS: readonly (readonly (ClusterEventKind | 'sigkill')[])[] = [
+/** The events that count as consequences. Of each group, only the newest is reported. */
+const CONSEQUENCE_GROUPS: readonly (readonly (ClusterEventKind | 'sigkill')[])[] = [
   ['masterLeads'],
   ['abdicates'],
   ['agentDisconnected', 'agentUnreachable', 'agentGone', 'agentRemoved'],
@@ -29,8 +30,8 @@ const RESULTS: readonly (readonly (ClusterEventKind | 'sigkill')[])[] = [
   ['frameworkDisconnected', 'frameworkBack', 'frameworkRemoved', 'frameworkError'],
   ['lost', 'late', 'doubled', 'probe', 'readinessProbe', 'inverseDecline', 'sigkill'],
 ]
-/** The line shows one result: the first of these, else the newest. */
-const MOST_TELLING: readonly Result['kind'][] = [
+/** The short line has room for one consequence: the first of these that occurred, or else the newest. */
+const MAIN_CONSEQUENCE_ORDER: readonly Result['kind'][] = [
   'frameworkRemoved',
   'frameworkError',
   'lateKills',
@@ -43,8 +44,8 @@ const MOST_TELLING: readonly Result['kind'][] = [
   'keepRunning',
   'agentBack',
 ]
-/** A result that follows after this time is told with its delay. */
-const LATER_MS = 1000
+/** A consequence that follows its action by at least this time is reported with its delay. */
+const MENTIONED_DELAY_MS = 1000
 const OUTCOMES: Readonly<Record<string, Outcome>> = {
   TASK_KILLED: 'stopped',
   TASK_FINISHED: 'finished',
@@ -57,9 +58,8 @@ export function refusedLine(context: Context, chapter: ChapterLog): Line | null 
   const impossible = chapter.action ? refusalAt(scan.trace, chapter.first) : null
   const events = eventsUntil(chapter.events.slice(0, 3), cursor)
   const answer = events.find(({ kind }) => kind === 'refusal')?.at
-  const end =
-    scan.trace.fate[events.find(({ kind, messages }) => kind === 'action' && messages.length > 0)?.at ?? -1] ?? -1
-  const isLost = end >= 0 && end <= cursor && scan.trace.typeOf(end) === 'lost'
+  const request = events.find(({ kind, messages }) => kind === 'action' && messages.length > 0)?.at
+  const isLost = request !== undefined && scan.deliveryAt(request, cursor) === 'lost'
   if (impossible === null && answer === undefined && !isLost) return null
   const opening = actionText(context, chapter)
   const scheduler = phrases.framework(String(chapter.action?.['framework']))
@@ -77,7 +77,7 @@ export function refusedLine(context: Context, chapter: ChapterLog): Line | null 
     result: phrases.t(answer === undefined ? 'brief.impossible' : 'brief.rejected'),
     isResultTrouble: true,
     title,
-    toMs: scan.ms(answer ?? (isLost ? end : chapter.first)),
+    toMs: scan.ms(answer ?? (isLost ? scan.arrivalOrLoss(request) : chapter.first)),
     outcome: 'refused',
     why,
     isTrouble: true,
@@ -86,11 +86,11 @@ export function refusedLine(context: Context, chapter: ChapterLog): Line | null 
   }
 }
 
-function resultOf(
+function describeConsequence(
   context: Context,
   chapter: ChapterLog,
   events: readonly Event[],
-  kinds: (typeof RESULTS)[number],
+  kinds: (typeof CONSEQUENCE_GROUPS)[number],
 ): Result | null {
   const { phrases, scan } = context
   // A scheduler that has crashed or left does not get the master's error.
@@ -104,10 +104,7 @@ function resultOf(
   const last = same.find(({ subject }) => subject === newest.subject) as Event
   const subjects = unique(same.flatMap(({ subject }) => subject ?? []))
   const sent = last.messages[0] ?? last.at
-  const ms =
-    last.kind === 'late'
-      ? (scan.trace.due[sent] as number) - scan.ms(sent) || 0
-      : scan.ms(last.at) - scan.ms(chapter.first)
+  const ms = last.kind === 'late' ? scan.delayMs(sent) || 0 : scan.ms(last.at) - scan.ms(chapter.first)
   const tasks = same.flatMap(({ task }) => task ?? [])
   const params = {
     who: subjectsOf(context, kind, subjects),
@@ -117,14 +114,14 @@ function resultOf(
     at: phrases.moment(scan.ms(last.at)),
     message: last.kind === 'frameworkError' ? String(fieldOf(scan.trace.body(sent), 'message')) : '',
   }
-  const later = ms >= LATER_MS && phrases.optional(`result.${kind}.later`, params)
+  const later = ms >= MENTIONED_DELAY_MS && phrases.optional(`result.${kind}.later`, params)
   // After a restart of the master, the news is who has not come back.
   const isMissed = kind === 'agentUnreachable' && chapter.action?.do === 'restartMaster'
   return {
     kind,
     text: later || phrases.optional(`result.${kind}`, params) || phrases.say(`row.${kind}`, params),
     brief:
-      (ms >= LATER_MS && phrases.optional(`brief.${kind}.later`, params)) ||
+      (ms >= MENTIONED_DELAY_MS && phrases.optional(`brief.${kind}.later`, params)) ||
       phrases.optional(isMissed ? 'brief.agentMissed' : `brief.${kind}`, params),
     headline: phrases.optional(`head.${kind}`, params),
     explanation: explanationOf(context, last, params),
@@ -134,13 +131,14 @@ function resultOf(
 }
 
 /** The outcome of several apps: the worst one, once all have one. */
-function together(lines: readonly Line[]): Pick<Line, 'outcome' | 'why' | 'isTrouble'> {
+function combinedOutcome(lines: readonly Line[]): Pick<Line, 'outcome' | 'why' | 'isTrouble'> {
   const worst = (['failing', 'waiting'] as const).flatMap(
     (name) => lines.find(({ outcome }) => outcome === name) ?? [],
   )[0]
   if (worst) return { outcome: worst.outcome ?? null, why: () => worst.why?.() ?? null, isTrouble: true }
   const outcomes = unique(lines.map(({ outcome }) => outcome ?? null))
-  return { outcome: outcomes.includes(null) ? null : outcomes.includes('running') ? 'running' : 'stopped' }
+  if (outcomes.includes(null)) return { outcome: null }
+  return { outcome: outcomes.includes('running') ? 'running' : 'stopped' }
 }
 
 /** The line of a request about several apps, each of which has its own chapters. */
@@ -160,14 +158,14 @@ function groupLine({ phrases }: Context, request: string, lines: readonly Line[]
     isResultTrouble: troubles.length > 0,
     title: phrases.paragraph([request, result]),
     toMs: lines.reduce((last, { toMs = 0 }) => Math.max(last, toMs), 0),
-    ...together(lines),
+    ...combinedOutcome(lines),
     isMoving: true,
     caption: () =>
       phrases.caption(phrases.t(`head.group.${progress}`), ...troubles.map((line) => phrases.sentence(line.title))),
   }
 }
 
-/** The chapter in which an app of a group gets its outcome: a sequel or a correction may have taken over. */
+/** Returns the chapter that has the outcome of a group's app: a follow-up or a later request may have taken over. */
 function decidingChapter(chapter: ChapterLog, cursor: number): ChapterLog {
   const { next } = chapter
   const isTakenOver =
@@ -198,45 +196,48 @@ export function actionLine(context: Context, chapter: ChapterLog, lineOf: (child
       opening,
       members.map((member) => lineOf(decidingChapter(member, cursor))),
     )
-  const results = [
+  const consequences = [
     ...strandedResults(context, chapter),
-    ...RESULTS.flatMap((kinds) => resultOf(context, chapter, events, kinds) ?? []),
+    ...CONSEQUENCE_GROUPS.flatMap((kinds) => describeConsequence(context, chapter, events, kinds) ?? []),
     ...taskResults(context, chapter, events),
   ].sort((a, b) => a.at - b.at)
-  const title = phrases.paragraph([opening ?? [], results.map(({ text }) => text)].flat())
+  const title = phrases.paragraph([opening ?? [], consequences.map(({ text }) => text)].flat())
   const state = events[0]?.task ? events.findLast(({ kind }) => kind === 'status')?.status?.state : undefined
   const outcome = events.some(({ kind }) => kind === 'frameworkRemoved') ? 'stopped' : (OUTCOMES[state ?? ''] ?? null)
   const name = action?.do ?? chapter.origin
   const params = action ? paramsOf(context, chapter, action) : {}
   const isBcs = (task: Task): boolean => task.workload.kind === 'process' && isServing(stepOf(task, chapter.first))
-  const isIgnored = name === 'drainAgent' && scan.history.tasksOn(chapter.subject ?? '').some(isBcs)
-  const about = name !== 'teardown' && phrases.optional(isIgnored ? 'tell.drainIgnored' : `about.${name}`, params)
-  const main = MOST_TELLING.flatMap((kind) => results.find((one) => one.kind === kind) ?? [])[0] ?? results.at(-1)
-  const others = results
+  const isDrainIgnored = name === 'drainAgent' && scan.history.tasksOn(chapter.subject ?? '').some(isBcs)
+  const generalNote =
+    name !== 'teardown' && phrases.optional(isDrainIgnored ? 'tell.drainIgnored' : `about.${name}`, params)
+  const main =
+    MAIN_CONSEQUENCE_ORDER.flatMap((kind) => consequences.find((one) => one.kind === kind) ?? [])[0] ??
+    consequences.at(-1)
+  const others = consequences
     .filter((one) => one !== main && (one.kind !== 'agentBack' || main?.kind !== 'lateKills'))
     .map(({ text }) => phrases.sentence(text))
   const doubled = () => doubledSentences(context, events)
   const hasJoined =
     (name === 'addAgent' || name === 'join') && events.some(({ kind }) => isKind(kind, 'register', 'subscribe'))
   // Without an action, the first result is what began the chapter.
-  const label = opening ?? phrases.capital(results[0]?.text ?? phrases.framework(chapter.subject ?? ''))
-  const leads = main?.kind === 'agentBack' ? results.find(({ kind }) => kind === 'masterLeads') : undefined
+  const label = opening ?? phrases.capital(consequences[0]?.text ?? phrases.framework(chapter.subject ?? ''))
+  const leads = main?.kind === 'agentBack' ? consequences.find(({ kind }) => kind === 'masterLeads') : undefined
   const headline = (leads ?? main)?.headline ?? phrases.optional(`after.${name}`, params)
   return {
     label,
     result: main?.brief ?? phrases.optional(hasJoined ? 'brief.joined' : `brief.${name}`, params),
     isResultTrouble: main?.isTrouble ?? false,
     title,
-    toMs: scan.ms(results.at(-1)?.at ?? chapter.first),
+    toMs: scan.ms(consequences.at(-1)?.at ?? chapter.first),
     outcome,
     isTrouble: isFault(chapter),
     caption: () =>
       phrases.caption(
         headline || phrases.t('after.other'),
         ...doubled(),
-        main?.explanation || about,
+        main?.explanation || generalNote,
         ...others.toReversed(),
       ),
-    details: () => [...doubled(), about],
+    details: () => [...doubled(), generalNote],
   }
 }

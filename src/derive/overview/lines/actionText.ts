@@ -1,4 +1,7 @@
-/** What an action does, in words. */
+/**
+ * Describes a scenario's action for the Overview, as in "Scale /web from 2 to 4". Each action begins a chapter, whose
+ * `topic` is the app or job that it acts on. The texts have the keys `do.ACTION` and `row.do.ACTION`.
+ */
 import { fieldOf } from '#base/json.ts'
 import type { Params } from '#content/locales/words.ts'
 import { TRAITS } from '#model/actions/traits.ts'
@@ -15,11 +18,11 @@ import type { ActionBody, ChapterLog } from '../scan/types.ts'
 import { changesText } from './versions.ts'
 
 /** Length of the longest list of changes in a line. */
-const MAX_CHANGES = 46
+const MAX_CHANGES_LENGTH = 46
 /** Marathon's defaults. */
 const DEFAULTS = { instances: 1, cpus: 1, mem: 128 }
 
-function sized({ phrases }: Context, name: string, count: number, cpus: number, mem: number): string {
+function sizeText({ phrases }: Context, name: string, count: number, cpus: number, mem: number): string {
   const amount = phrases.words.series([phrases.amount('cpus', cpus), phrases.amount('mem', mem)])
   return count === 1 ? phrases.t('asked.one', { name, amount }) : phrases.t('asked.many', { name, count, amount })
 }
@@ -28,7 +31,7 @@ function sized({ phrases }: Context, name: string, count: number, cpus: number, 
 export function askedText(context: Context, { action, topic, kind }: ChapterLog): string | null {
   if (topic?.kind === 'job')
     return context.phrases.cut(
-      topic.parts.map(({ spec: { id, count, cpus, mem } }) => sized(context, id, count ?? 1, cpus, mem)),
+      topic.parts.map(({ spec: { id, count, cpus, mem } }) => sizeText(context, id, count ?? 1, cpus, mem)),
     )
   if (!action || !topic || kind !== 'launch') return null
   if (topic.kind === 'process') {
@@ -40,30 +43,31 @@ export function askedText(context: Context, { action, topic, kind }: ChapterLog)
   )
   const isValid =
     typeof count === 'number' && typeof cpus === 'number' && typeof mem === 'number' && Math.min(count, cpus, mem) >= 0
-  return isValid ? sized(context, topic.id, count, cpus, mem) : topic.id
+  return isValid ? sizeText(context, topic.id, count, cpus, mem) : topic.id
 }
 
-function endName({ phrases, scan }: Context, component: string): string {
+function endpointName({ phrases, scan }: Context, component: string): string {
   const role = scan.role(component)
   if (role === 'master') return phrases.t('master')
   return role === 'driver' || role === 'scheduler' ? phrases.framework(baseComponentOf(component)) : component
 }
 
+/** Returns values for every placeholder that the text of any action may use. Each text picks those that it needs. */
 export function paramsOf(context: Context, chapter: ChapterLog, action: ActionBody): Params {
   const { phrases, scan, cursor } = context
-  const plain = Object.entries(action).filter((entry): entry is [string, string | number] =>
+  const scalarFields = Object.entries(action).filter((entry): entry is [string, string | number] =>
     /^(?:string|number)$/.test(typeof entry[1]),
   )
-  const [one = '', other = ''] = endsOf(action).map((end) => endName(context, end))
+  const [one = '', other = ''] = endsOf(action).map((end) => endpointName(context, end))
   const events = eventsUntil(chapter.events, cursor)
   const task = action.impossible === undefined ? events[0]?.task : undefined
-  const added =
+  const addedAgents =
     action.do === 'addAgent'
       ? events
           .filter(({ kind }) => kind === 'action')
           .map(({ at }) => String(fieldOf(fieldOf(scan.trace.body(at), 'agent'), 'id')))
       : []
-  const room = (key: string): string =>
+  const resourcesText = (key: string): string =>
     typeof action[key] === 'string' && action[key] !== ''
       ? phrases.words.series(
           action[key]
@@ -74,11 +78,11 @@ export function paramsOf(context: Context, chapter: ChapterLog, action: ActionBo
   const executorAgent = String(action['executor']).split('@').at(-1)
   const instance = task?.app ? phrases.t('instanceOf', { name: task.app, agent: task.agent }) : null
   return {
-    ...Object.fromEntries(plain),
+    ...Object.fromEntries(scalarFields),
     name: chapter.topic?.id || appOfAction(action) || groupOfAction(action) || phrases.t('anApp'),
     scheduler: phrases.framework(String(action['framework'])),
-    agent: added.length > 0 ? phrases.agents(added) : String(action['agent'] ?? executorAgent),
-    count: added.length > 0 ? added.length : Number(action['instances'] ?? action['count'] ?? 1),
+    agent: addedAgents.length > 0 ? phrases.agents(addedAgents) : String(action['agent'] ?? executorAgent),
+    count: addedAgents.length > 0 ? addedAgents.length : Number(action['instances'] ?? action['count'] ?? 1),
     task:
       instance ?? (task ? phrases.t('task', { id: task.id, count: 1 }) : String(action['task'] ?? action['executor'])),
     step: phrases.optional(`step.${String(action['step'])}`),
@@ -90,12 +94,12 @@ export function paramsOf(context: Context, chapter: ChapterLog, action: ActionBo
     time: phrases.time(Number(action['byMs'] ?? 0)),
     at: phrases.moment(Number(action['deliverMs'] ?? action['startMs'] ?? 0)),
     latency: [action['latencyMs']].flat().join('–'),
-    ...Object.fromEntries(['resources', 'guarantees', 'limits'].map((key) => [key, room(key)])),
+    ...Object.fromEntries(['resources', 'guarantees', 'limits'].map((key) => [key, resourcesText(key)])),
   }
 }
 
 /** The key of an action's text, if that depends on more than its name. */
-function variantOf({ events }: ChapterLog, action: ActionBody) {
+function specialTextKey({ events }: ChapterLog, action: ActionBody) {
   if (action.do === 'setHealth' && action['healthy'] === true) return 'do.setHealth.yes'
   if (action.do === 'restartScheduler' && action['takeover'] === true) return 'do.restartScheduler.yes'
   if (action.do === 'killTask' && action['method'] !== undefined && String(action['task']).startsWith('/'))
@@ -132,8 +136,8 @@ export function actionText(context: Context, chapter: ChapterLog, isBrief = fals
   if (before !== undefined && before !== params['count']) return phrases.say('do.scaleApp.from', { ...params, before })
   const changes = version && action.do === 'updateApp' ? changesText(context, version) : ''
   const [first, ...others] = version ? changedFields(version) : []
-  if (isBrief && first && others.length > 0 && changes.length > MAX_CHANGES)
+  if (isBrief && first && others.length > 0 && changes.length > MAX_CHANGES_LENGTH)
     return phrases.say('do.updateApp.many', { ...params, first: first.name, count: others.length })
   if (changes !== '') return phrases.say('do.updateApp.changes', { ...params, changes })
-  return phrases.say(variantOf(chapter, action) ?? `do.${action.do}`, params)
+  return phrases.say(specialTextKey(chapter, action) ?? `do.${action.do}`, params)
 }

@@ -1,4 +1,8 @@
-/** The line of a chapter whose instances fail by themselves, and of one that begins with a loss. */
+/**
+ * Describes failures and losses for the summary line of an Overview chapter. A failure is an instance that ends by its
+ * own fault, as in a crash loop. A loss is a serving instance that stops serving for any reason, such as a lost agent.
+ * A step is one state in a task's history.
+ */
 import { asList, listOf } from '#base/json.ts'
 import { resourcesOf } from '#model/resources.ts'
 import type { EndCause } from '../../history/types.ts'
@@ -19,13 +23,13 @@ import { oldGoneText } from './versions.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
 /** From this number on, failures that are all on one agent are no coincidence. */
-const MIN_PATTERN = 3
+const MIN_FAILURES_ON_ONE_AGENT = 3
 /** Ends that a task has not brought about itself. */
-const FROM_OUTSIDE: ReadonlySet<EndCause | null> = new Set(['drain', 'maintenance', 'lost', 'teardown', 'sibling'])
+const EXTERNAL_CAUSES: ReadonlySet<EndCause | null> = new Set(['drain', 'maintenance', 'lost', 'teardown', 'sibling'])
 
 /** `exited with code 1` */
-export function failureText(own: WorkloadContext, { task, at }: TaskNews): string {
-  return stepText(own, task, stepOf(task, at))
+export function failureText(context: WorkloadContext, { task, at }: TaskNews): string {
+  return stepText(context, task, stepOf(task, at))
 }
 
 /** The step that explains a loss: an unhealthy or stopping task has usually ended since. */
@@ -44,21 +48,23 @@ interface Loss {
 }
 
 /** Null if the chapter has lost nothing. */
-export function lossOf(own: WorkloadContext): Loss | null {
-  const { phrases, chapter, topic, cursor } = own
+export function lossOf(context: WorkloadContext): Loss | null {
+  const { phrases, chapter, topic, cursor } = context
   // Replacements that are lost in turn are told as failures.
   const losses = eventsUntil(chapter.losses, cursor).filter(({ task }) => task.accepted < chapter.first)
-  const first = losses.find((loss) => causeIn(lossStep(own, loss)) !== 'sibling') ?? losses[0]
+  const first = losses.find((loss) => causeIn(lossStep(context, loss)) !== 'sibling') ?? losses[0]
   if (!first) return null
-  const step = lossStep(own, first)
-  const cause = stepText(own, first.task, step)
-  const tasks = losses.flatMap((loss) => (stepText(own, loss.task, lossStep(own, loss)) === cause ? [loss.task] : []))
+  const step = lossStep(context, first)
+  const cause = stepText(context, first.task, step)
+  const tasks = losses.flatMap((loss) =>
+    stepText(context, loss.task, lossStep(context, loss)) === cause ? [loss.task] : [],
+  )
   const params = { name: phrases.name(topic), agents: phrases.agents(tasks.map(({ agent }) => agent)) }
   const unhealthy = step?.state === 'unhealthy' && step.stopping === null && phrases.t('line.unhealthy', params)
   if (unhealthy) return { label: unhealthy, sentence: '', text: unhealthy }
   const what = phrases.t(topic.id ? 'instances' : 'tasks', { count: instancesOf(unique(tasks)).length })
   const label = phrases.t('line.loss', { ...params, what })
-  const isFromOutside = step?.state === 'unreachable' || FROM_OUTSIDE.has(causeIn(step))
+  const isFromOutside = step?.state === 'unreachable' || EXTERNAL_CAUSES.has(causeIn(step))
   const sentence = isFromOutside
     ? phrases.t('tell.loss', { what, cause, agents: params.agents })
     : phrases.t('tell.failedBefore', { cause })
@@ -66,20 +72,20 @@ export function lossOf(own: WorkloadContext): Loss | null {
 }
 
 /** The one agent on which all launches fail although the app is sound; null if there is no such pattern. */
-function badAgent(own: WorkloadContext, failures: readonly TaskNews[]): string | null {
-  const { scan, topic, moment } = own
+function findFaultyAgent(context: WorkloadContext, failures: readonly TaskNews[]): string | null {
+  const { scan, topic, moment } = context
   const [agent, ...others] = unique(failures.map(({ task }) => task.agent))
-  if (failures.length < MIN_PATTERN || others.length > 0 || scan.scenario.agents.length < 2) return null
-  const known = explainAt(scan, topic, moment).failures
-  return known && !known.broken && /^(?:pull|fetch|start|register)$/.test(known.kind) ? (agent ?? null) : null
+  if (failures.length < MIN_FAILURES_ON_ONE_AGENT || others.length > 0 || scan.scenario.agents.length < 2) return null
+  const summary = explainAt(scan, topic, moment).failures
+  return summary && !summary.broken && /^(?:pull|fetch|start|register)$/.test(summary.kind) ? (agent ?? null) : null
 }
 
 /** Why the launches keep going to one agent: a constraint, the lack of other offers, or the scheduler's choice. */
-function sameAgentText(own: WorkloadContext, { task }: TaskNews): string {
-  const { scan, phrases, topic, events } = own
+function sameAgentText(context: WorkloadContext, { task }: TaskNews): string {
+  const { scan, phrases, topic, events } = context
   const { agent, accepted } = task
   const demand = demandAt(scan, topic, accepted)
-  const constraints = listOf(definitionOf(own, topic, accepted), 'constraints').map((one) => asList(one).join(':'))
+  const constraints = listOf(definitionOf(context, topic, accepted), 'constraints').map((one) => asList(one).join(':'))
   if (constraints.length > 0)
     return phrases.t('tell.oneAgent.constraint', { constraints: phrases.words.list(constraints) })
   const round = events.find(({ kind, at }) => kind === 'accept' && at === accepted)?.round
@@ -91,65 +97,58 @@ function sameAgentText(own: WorkloadContext, { task }: TaskNews): string {
 }
 
 /** What comes next for a failing app, unless it is just the next launch. */
-function outlook(own: WorkloadContext): string | false {
-  const { phrases, scan, topic, moment, isOver } = own
+function outlookText(context: WorkloadContext): string | false {
+  const { phrases, scan, topic, moment, isOver } = context
   const { why, facts } = diagnoseAt(scan, topic, moment)
   if (isOver) return false
   if (why === null) return phrases.t('tell.upForNow')
   if (why === 'Backoff' && facts['how'] !== 'over')
     return phrases.t('tell.nextLaunch', { at: phrases.moment(Number(facts['untilMs'])) })
-  const isTelling = isObstacle(why) || (isStep(why) && why !== 'Starting')
-  return isTelling && whyText(phrases.words, why, facts, topic.framework)
+  const isWorthMentioning = isObstacle(why) || (isStep(why) && why !== 'Starting')
+  return isWorthMentioning && whyText(phrases.words, why, facts, topic.framework)
 }
 
-export function failing(own: WorkloadContext): Parts {
-  const { phrases, chapter, cursor, topic, scan, moment, counts } = own
+export function failing(context: WorkloadContext): Parts {
+  const { phrases, chapter, cursor, topic, scan, moment, counts } = context
   const failures = eventsUntil(chapter.failures, cursor)
   const last = failures.at(-1) as TaskNews
   const step = stepOf(last.task, last.at)
-  const agent = badAgent(own, failures)
+  const agent = findFaultyAgent(context, failures)
   const count = failures.length
-  const cause = failureText(own, last)
+  const cause = failureText(context, last)
   const sentences = () => {
-    const known = explainAt(scan, topic, moment).failures
-    const delays = delaysText(own, chapter)
+    const summary = explainAt(scan, topic, moment).failures
+    const delays = delaysText(context, chapter)
     const where = agent !== null && phrases.t('tell.oneAgent', { count, agent })
     return [
-      where && where + phrases.words.gap + sameAgentText(own, last),
+      where && where + phrases.words.gap + sameAgentText(context, last),
       // The message of a kill tells only the signal.
       step?.state === 'ended' &&
         step.end.status !== 'TASK_KILLED' &&
-        quoted(own, { ...step.end, state: step.end.status, message: step.end.message || known?.message }),
-      known !== null && known.broken && brokenText(phrases.words, known),
-      oldGoneText(own),
-      outlook(own),
+        quoted(context, { ...step.end, state: step.end.status, message: step.end.message || summary?.message }),
+      summary !== null && summary.broken && brokenText(phrases.words, summary),
+      oldGoneText(context),
+      outlookText(context),
       causeIn(step) === 'memory' &&
         last.task.workload.kind === 'app' &&
         last.task.image === null &&
         phrases.t('tell.memoryLimit'),
       delays !== '' && count > 1 && phrases.t('tell.delays', { delays }),
-      delays !== '' && count > 1 && backoffText(own, topic, cursor),
+      delays !== '' && count > 1 && backoffText(context, topic, cursor),
     ]
   }
-  const key =
-    causeIn(step) === 'finished'
-      ? 'line.finishes'
-      : agent !== null
-        ? 'line.failingOn'
-        : count > counts.wanted
-          ? 'line.failing'
-          : 'line.failed'
+  const exitsCleanly = causeIn(step) === 'finished'
+  const frequency = agent !== null || count > counts.wanted ? 'failing' : 'failed'
+  const variant = exitsCleanly ? 'finishes' : frequency
+  const key = agent !== null && !exitsCleanly ? 'line.failingOn' : (`line.${variant}` as const)
   return {
-    result: phrases.t(key === 'line.finishes' ? 'brief.finishes' : 'brief.failures', { count, cause }),
+    result: phrases.t(exitsCleanly ? 'brief.finishes' : 'brief.failures', { count, cause }),
     statement: (name) => phrases.t(key, { name, agent: agent ?? '', cause }),
-    headline: (name) =>
-      phrases.t(key === 'line.finishes' ? 'head.finishes' : key === 'line.failed' ? 'head.failed' : 'head.failing', {
-        name,
-      }),
+    headline: (name) => phrases.t(`head.${variant}`, { name }),
     outcome: 'failing',
     why: () => diagnoseAt(scan, topic, moment).why,
     isTrouble: true,
-    remark: phrases.t(key === 'line.finishes' ? 'remark.times' : 'repeat.failures', { count }),
+    remark: phrases.t(exitsCleanly ? 'remark.times' : 'repeat.failures', { count }),
     sentences,
   }
 }

@@ -1,4 +1,7 @@
-/** Where the time of a chapter's launch went, in words. */
+/**
+ * Describes how long a launch took and which phase took most of that time: "took 7.1 s, mostly pulling nginx". Used for
+ * the summary line of an Overview chapter. If the chapter follows up on a wait, `chapter.root` is where that began.
+ */
 import type { Task } from '../../history/types.ts'
 import { launchOfTask, type Phase } from '../../cluster/launch.ts'
 import { lastingWaitsOf, SMALL_CLUSTER } from '../../history/waits.ts'
@@ -22,7 +25,7 @@ export function launchedTasks({ topic, chapter, cursor }: WorkloadContext): read
     .sort((a, b) => since(a) - since(b))
 }
 
-/** None in a large cluster: hundreds of launches queue there for seconds, and each cause costs a look at every agent. */
+/** Returns the workload's waits with their causes. Empty in a large cluster, where diagnosing them costs too much. */
 function waitsSoFar({ scan, topic: { workload }, moment }: WorkloadContext) {
   return workload && scan.scenario.agents.length <= SMALL_CLUSTER
     ? lastingWaitsOf(momentAt(scan, moment), workload)
@@ -30,18 +33,18 @@ function waitsSoFar({ scan, topic: { workload }, moment }: WorkloadContext) {
 }
 
 /** Names a wait of more than `ms` for a deployment or for the launch to reach its agent; else empty. */
-function delayText(own: WorkloadContext, ms: number): string {
-  const { scan, phrases, chapter } = own
-  const long = waitsSoFar(own).find(({ fromMs, toMs }) => toMs - Math.max(fromMs, scan.ms(chapter.first)) > ms)
+function delayText(context: WorkloadContext, ms: number): string {
+  const { scan, phrases, chapter } = context
+  const long = waitsSoFar(context).find(({ fromMs, toMs }) => toMs - Math.max(fromMs, scan.ms(chapter.first)) > ms)
   if (long?.step.why === 'DeploymentWaits') return phrases.t('phase.deployment')
   return long?.step.why === 'Starting' && long.step.facts.how === 'unheard' ? phrases.t('phase.unheard') : ''
 }
 
-/** What a wait before a launch was for, by the cause that the history has for its middle. */
-function waitText(own: WorkloadContext, { fromMs, toMs }: Phase): string {
-  const { scan, phrases, events } = own
+/** Names what a launch waited for before it got its offer, by the cause in the middle of that phase. */
+function waitText(context: WorkloadContext, { fromMs, toMs }: Phase): string {
+  const { scan, phrases, events } = context
   const middleMs = (fromMs + toMs) / 2
-  const { why = null, facts = {} } = waitsSoFar(own).findLast((wait) => wait.fromMs <= middleMs)?.step ?? {}
+  const { why = null, facts = {} } = waitsSoFar(context).findLast((wait) => wait.fromMs <= middleMs)?.step ?? {}
   if (why === 'DeploymentWaits') return phrases.t('phase.deployment')
   if (why !== null && isShortage(why)) return phrases.t(facts.oldOn === undefined ? 'phase.room' : 'phase.oldInstances')
   if (why !== null && isObstacle(why)) return ''
@@ -50,18 +53,18 @@ function waitText(own: WorkloadContext, { fromMs, toMs }: Phase): string {
 }
 
 /** The phase of a launch that took more than `ms`, as `pulling nginx`; empty if there is none. */
-function longPhase(own: WorkloadContext, task: Task, ms: number): string {
-  const { scan, phrases, topic, chapter, moment } = own
+function longPhase(context: WorkloadContext, task: Task, ms: number): string {
+  const { scan, phrases, topic, chapter, moment } = context
   const launch = launchOfTask(momentAt(scan, moment), topic.framework, task.id)
   const phases = launch?.phases.map((one) => ({ ...one, fromMs: Math.max(one.fromMs, scan.ms(chapter.first)) }))
   const phase = phases?.find(({ fromMs, toMs }) => toMs - fromMs > ms)
-  if (!launch || !phase) return delayText(own, ms)
+  if (!launch || !phase) return delayText(context, ms)
   const { kind } = phase
-  if (kind === 'offer') return waitText(own, phase)
+  if (kind === 'offer') return waitText(context, phase)
   const image = (scan.history.tasksWithId(launch.awaited, moment.ordinal).at(-1) ?? task).image ?? ''
   return (
     phrases.optional(`phase.${kind === 'starting' && topic.kind === 'process' ? 'process' : kind}`, { image }) ||
-    delayText(own, ms)
+    delayText(context, ms)
   )
 }
 
@@ -70,14 +73,10 @@ function launchMs({ scan, topic, chapter, moment }: WorkloadContext, last: Task)
   const ms = moment.at - scan.ms((chapter.root ?? chapter).first)
   if (ms >= NOTABLE_MS || scan.scenario.agents.length > SMALL_CLUSTER) return ms
   // The cluster's panel shows the same launch without the request's way to the scheduler. Both must give one figure.
-  const { phases = [] } =
-    launchOfTask(
-      momentAt(scan, moment),
-      topic.framework,
-      topic.tasks.findLast(({ accepted }) => accepted <= moment.ordinal)?.id ?? last.id,
-    ) ?? {}
-  const own = (phases.at(-1)?.toMs ?? 0) - (phases[0]?.fromMs ?? 0)
-  return Math.abs(own - ms) < SAME_MS ? own : ms
+  const newest = topic.tasks.findLast(({ accepted }) => accepted <= moment.ordinal) ?? last
+  const { phases = [] } = launchOfTask(momentAt(scan, moment), topic.framework, newest.id) ?? {}
+  const panelMs = (phases.at(-1)?.toMs ?? 0) - (phases[0]?.fromMs ?? 0)
+  return Math.abs(panelMs - ms) < SAME_MS ? panelMs : ms
 }
 
 export interface LaunchTime {
@@ -90,15 +89,15 @@ export interface LaunchTime {
 }
 
 /** Null if nothing was launched. */
-export function launchTime(own: WorkloadContext): LaunchTime | null {
-  const { phrases, chapter } = own
-  const last = launchedTasks(own).at(-1)
+export function launchTime(context: WorkloadContext): LaunchTime | null {
+  const { phrases, chapter } = context
+  const last = launchedTasks(context).at(-1)
   if (!last) return null
-  const ms = launchMs(own, last)
+  const ms = launchMs(context, last)
   const time = phrases.time(ms)
   if (chapter.root)
     return { time, remark: phrases.t('remark.waited', { time }), sentence: () => phrases.t('tell.waited', { time }) }
-  const phase = (): string => (chapter.failures.length > 0 ? '' : longPhase(own, last, ms / 2))
+  const phase = (): string => (chapter.failures.length > 0 ? '' : longPhase(context, last, ms / 2))
   const mostly = ms < NOTABLE_MS ? '' : phase()
   const sentence = (): string | false => {
     const text = mostly || phase()

@@ -3,7 +3,7 @@ import type { Caption, Chapter, ChapterFacts } from '../chapter.ts'
 
 type Optional = 'toMs' | 'result' | 'isResultTrouble' | 'remark' | 'outcome' | 'isTrouble' | 'order'
 
-/** The functions are called on demand. */
+/** The expensive parts are functions, so that they are computed only if shown. `false` omits a sentence. */
 export interface Line extends Pick<Chapter, 'label' | 'title'>, Partial<Pick<Chapter, Optional>> {
   /** Its sentences are ordered by importance: the page shows only the first three. */
   readonly caption: () => Caption

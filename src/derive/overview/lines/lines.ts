@@ -1,4 +1,7 @@
-/** The lines of all chapters at a record, memoized: a line is computed again only if something that it shows has changed. */
+/**
+ * Caches the summary line of each Overview chapter. The page asks for all lines at every playback position (`cursor`,
+ * the index of a trace record), so a line is computed again only if something that it shows has changed.
+ */
 import { lastAtMost } from '#base/search.ts'
 import { isNetworkFault } from '#model/actions/traits.ts'
 import type { Chapter } from '../chapter.ts'
@@ -19,8 +22,9 @@ import { workloadLine } from './workloadLine.ts'
 const MAX_EAGER = 400
 
 interface Memo {
-  /** The newest record that changed what the line shows, and the record for which it is computed. */
+  /** The newest record that changed what the line shows. */
   readonly changed: number
+  /** The record for which the line is computed. */
   readonly at: number
   line: Line | null
   chapter: Chapter | null
@@ -32,17 +36,10 @@ export function ownerOfChapter({ topic, kind, subject, origin, action }: Chapter
   return typeof framework === 'string' ? { framework, app: null } : null
 }
 
+const CHANGING_FIELDS = ['label', 'result', 'title', 'toMs', 'remark', 'outcome', 'why', 'isTrouble'] as const
+
 function isSame(a: Chapter, b: Chapter): boolean {
-  return (
-    a.label === b.label &&
-    a.result === b.result &&
-    a.title === b.title &&
-    a.toMs === b.toMs &&
-    a.remark === b.remark &&
-    a.outcome === b.outcome &&
-    a.why === b.why &&
-    a.isTrouble === b.isTrouble
-  )
+  return CHANGING_FIELDS.every((field) => a[field] === b[field])
 }
 
 export class Lines {
@@ -57,7 +54,8 @@ export class Lines {
 
   private isLarge(cursor: number): boolean {
     const { scenario, chapters } = this.scan
-    return (chapters[Math.floor(MAX_EAGER / Math.max(1, scenario.agents.length))]?.listed ?? Infinity) <= cursor
+    const maxChapters = Math.floor(MAX_EAGER / Math.max(1, scenario.agents.length))
+    return (chapters[maxChapters]?.listed ?? Infinity) <= cursor
   }
 
   private compute(chapter: ChapterLog, { at: cursor }: Memo): Line {
@@ -77,12 +75,12 @@ export class Lines {
     const { trace } = this.scan
     const changed = chapter.marks[lastAtMost(chapter.marks, cursor)] ?? chapter.listed
     const last = this.memos.get(chapter)
-    const known = last?.changed === changed ? last : undefined
-    if (known?.line && !known.line.isMoving && known.at <= cursor) return known
+    const cached = last?.changed === changed ? last : undefined
+    if (cached?.line && !cached.line.isMoving && cached.at <= cursor) return cached
     const isCoarse = this.isLarge(cursor) && trace.typeOf(cursor) !== 'halted'
-    const second = (): number => trace.ordinalAt(Math.floor(this.scan.ms(cursor) / 1000) * 1000 - 1)
-    const at = isCoarse ? Math.max(changed, second()) : cursor
-    if (known?.at === at) return known
+    const lastWholeSecond = (): number => trace.ordinalAt(Math.floor(this.scan.ms(cursor) / 1000) * 1000 - 1)
+    const at = isCoarse ? Math.max(changed, lastWholeSecond()) : cursor
+    if (cached?.at === at) return cached
     const memo: Memo = { changed, at, line: null, chapter: null }
     this.memos.set(chapter, memo)
     return memo
@@ -93,15 +91,16 @@ export class Lines {
     return (memo.line ??= this.compute(chapter, memo))
   }
 
+  /** Returns the previous object if nothing has changed, so that React can skip the chapter. */
   chapterAt(log: ChapterLog, cursor: number): Chapter {
     const before = this.memos.get(log)?.chapter
     const memo = this.memoAt(log, cursor)
     if (memo.chapter) return memo.chapter
-    const chapter = this.chapterOf(log, () => (memo.line ??= this.compute(log, memo)))
+    const chapter = this.lazyChapter(log, () => (memo.line ??= this.compute(log, memo)))
     return (memo.chapter = before && !this.isLarge(cursor) && isSame(before, chapter) ? before : chapter)
   }
 
-  private chapterOf(log: ChapterLog, line: () => Line): Chapter {
+  private lazyChapter(log: ChapterLog, line: () => Line): Chapter {
     const { id, kind, first, subject } = log
     const fromMs = this.scan.ms(first)
     let label: string | undefined

@@ -1,4 +1,8 @@
-/** The line of a chapter about offers among competing frameworks. */
+/**
+ * Writes the summary line of an Overview chapter about offers while several frameworks compete. In a "contest" chapter
+ * a framework gets an offer that it can use, and the line says why it came first in DRF order. An "idle" chapter
+ * collects the offers that nobody uses. A round is one offers message and the answers to it.
+ */
 import { shareSeries } from '#model/trace/series.ts'
 import type { Task } from '../../history/types.ts'
 import { firstGrant, type GrantOrder } from '../../drf/order.ts'
@@ -10,7 +14,7 @@ import type { Scan } from '../scan/scan.ts'
 import type { Round, ChapterLog } from '../scan/types.ts'
 import type { Line } from './line.ts'
 
-function openOffers({ declines, accepts, rescinds, size }: Round, cursor: number): number {
+function unansweredOfferCount({ declines, accepts, rescinds, size }: Round, cursor: number): number {
   return size - until(declines, cursor).length - until(accepts, cursor).length - until(rescinds, cursor).length
 }
 
@@ -23,8 +27,8 @@ function shareChange({ scan, phrases, cursor }: Context, { grant, entries, winne
   const { trace } = scan
   const series = trace.series.get(shareSeries(grant.role, grant.framework))
   const answers = [round.accepts, keepsOffers(scan, round) ? [] : round.declines]
-  const arrival = trace.fate[Math.max(...answers.map((sent) => until(sent, cursor).at(-1) ?? -1))] ?? -1
-  const after = arrival < 0 ? Infinity : trace.ordinalAt(scan.ms(arrival))
+  const arrival = scan.arrivalOrLoss(Math.max(...answers.map((sent) => until(sent, cursor).at(-1) ?? -1)))
+  const after = arrival === Infinity ? Infinity : trace.ordinalAt(scan.ms(arrival))
   const share = series?.values[trace.pointAt(series, after)]
   const hasMovedOn = after < cursor && scan.ms(cursor) > scan.ms(arrival)
   if (!hasMovedOn || share === undefined) return null
@@ -36,7 +40,7 @@ function shareChange({ scan, phrases, cursor }: Context, { grant, entries, winne
 }
 
 /** A master offers an agent until it marks it unreachable, although no launch arrives there. */
-function usedKey({ scan }: Context, tasks: readonly Task[]) {
+function launchOutcome({ scan }: Context, tasks: readonly Task[]) {
   const isLost = ({ agent, accepted }: Task): boolean => {
     const { down, cut = 'toMaster' } = stepAt(scan.history.component(agent)?.steps ?? [], accepted) ?? {}
     return down !== undefined || cut !== 'toMaster'
@@ -45,10 +49,9 @@ function usedKey({ scan }: Context, tasks: readonly Task[]) {
 }
 
 /** What became of offers with which nothing has been launched. */
-function unusedKey({ scan: { trace }, cursor }: Context, round: Round) {
-  const end = trace.fate[round.sent] ?? -1
-  if (end >= 0 && end <= cursor && trace.typeOf(end) === 'lost') return 'offerLost'
-  return openOffers(round, cursor) > 0 ? 'gets' : 'declines'
+function unusedOfferOutcome({ scan, cursor }: Context, round: Round) {
+  if (scan.deliveryAt(round.sent, cursor) === 'lost') return 'offerLost'
+  return unansweredOfferCount(round, cursor) > 0 ? 'gets' : 'declines'
 }
 
 /** `first`: the order for the allocation's first grant, which may go to another framework for its quota. */
@@ -66,9 +69,9 @@ function contestLine(
   const order = orderOf(context, round)
   const { clause = '', sentences = [] } = order ? verdictOf(context, order) : {}
   const counts = countBy(tasks, ({ framework }) => framework)
-  const own = tasks.filter(({ framework }) => framework === round.framework)
+  const winnerTasks = tasks.filter(({ framework }) => framework === round.framework)
   const others = [...counts].filter(([framework]) => framework !== round.framework)
-  const also =
+  const othersText =
     others.length > 0 &&
     phrases.t('line.alsoStart', {
       who: phrases.names(
@@ -76,24 +79,32 @@ function contestLine(
         'frameworks',
       ),
       count: others.length,
-      tasks: phrases.t('tasks', { count: tasks.length - own.length }),
+      tasks: phrases.t('tasks', { count: tasks.length - winnerTasks.length }),
     })
-  const fate = own.length > 0 ? usedKey(context, own) : unusedKey(context, round)
+  const outcome = winnerTasks.length > 0 ? launchOutcome(context, winnerTasks) : unusedOfferOutcome(context, round)
   const who = phrases.framework(round.framework)
-  const params = { clause, who, what: phrases.tasks(own), agents: phrases.agents(own.map(({ agent }) => agent)) }
-  const statement = phrases.say(`line.${fate}`, params)
+  const params = {
+    clause,
+    who,
+    what: phrases.tasks(winnerTasks),
+    agents: phrases.agents(winnerTasks.map(({ agent }) => agent)),
+  }
+  const statement = phrases.say(`line.${outcome}`, params)
   const isGuaranteed = first?.grant.stage === 1 && first.entries[first.winner]?.framework !== round.framework
   const guarantee = isGuaranteed && verdictOf(context, first).clause
-  const title = phrases.paragraph([guarantee, statement, also].filter((part) => part !== false))
-  const change = order && own.length > 0 ? shareChange(context, order, round) : null
+  const title = phrases.paragraph([guarantee, statement, othersText].filter((part) => part !== false))
+  const change = order && winnerTasks.length > 0 ? shareChange(context, order, round) : null
   const remark = change ? phrases.t('remark.share', change) : ''
   return {
     label: phrases.t('label.offer', { who }),
-    result: phrases.optional(change && fate === 'starts' ? 'brief.share' : `brief.${fate}`, { ...params, ...change }),
-    isResultTrouble: fate === 'launchLost' || fate === 'offerLost',
+    result: phrases.optional(change && outcome === 'starts' ? 'brief.share' : `brief.${outcome}`, {
+      ...params,
+      ...change,
+    }),
+    isResultTrouble: outcome === 'launchLost' || outcome === 'offerLost',
     title,
     remark,
-    isMoving: own.length > 0 ? remark === '' : openOffers(round, cursor) > 0,
+    isMoving: winnerTasks.length > 0 ? remark === '' : unansweredOfferCount(round, cursor) > 0,
     caption: () => phrases.caption(clause || statement, ...sentences),
   }
 }
@@ -103,7 +114,7 @@ function idleLine({ phrases, cursor, scan }: Context, rounds: readonly Round[]):
     const frameworks = unique(some.map(({ framework }) => framework))
     return { who: phrases.names(frameworks, 'frameworks'), count: frameworks.length }
   }
-  const kept = rounds.filter(
+  const heldRounds = rounds.filter(
     (round) =>
       keepsOffers(scan, round) &&
       until(round.declines, cursor).length === 0 &&
@@ -112,7 +123,7 @@ function idleLine({ phrases, cursor, scan }: Context, rounds: readonly Round[]):
   const declined = rounds.filter(({ declines }) => until(declines, cursor).length > 0)
   const count = declined.reduce((sum, { declines }) => sum + until(declines, cursor).length, 0)
   const parts = [
-    ...(kept.length > 0 ? [phrases.t('line.holds', names(kept))] : []),
+    ...(heldRounds.length > 0 ? [phrases.t('line.holds', names(heldRounds))] : []),
     ...(declined.length > 0
       ? [phrases.t('line.declineAll', { ...names(declined), offers: phrases.t('offers', { count }) })]
       : []),
@@ -120,7 +131,7 @@ function idleLine({ phrases, cursor, scan }: Context, rounds: readonly Round[]):
   const title = parts.length === 0 ? phrases.t('line.offered', names(rounds)) : phrases.paragraph(parts)
   const takenBack = rounds.reduce((sum, { rescinds }) => sum + until(rescinds, cursor).length, 0)
   const remark = takenBack > 0 ? phrases.t('remark.takenBack', { count: takenBack }) : ''
-  const use = kept.length > 0 ? 'held' : 'idle'
+  const use = heldRounds.length > 0 ? 'held' : 'idle'
   return {
     label: phrases.t('label.idle'),
     result: phrases.words.hidesCauses ? phrases.t('fault.open') : (parts[0] ?? title),

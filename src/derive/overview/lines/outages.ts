@@ -1,4 +1,8 @@
-/** What a fault or its repair does to tasks, in words. */
+/**
+ * Describes what a fault or its repair does to tasks, for the summary line of an Overview chapter: tasks that run on or
+ * die unnoticed, the states that the scheduler is sent, and tasks that return after they were replaced. `at` and
+ * `cursor` (the playback position) are indexes of trace records.
+ */
 import { TRAITS } from '#model/actions/traits.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { hasDied, isProcessRunning } from '../../history/steps.ts'
@@ -16,7 +20,7 @@ import { shortWhy } from './why.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
 /** Maximum number of apps for which a caption reports duplicate processes. */
-const MAX_DOUBLED = 2
+const MAX_APPS_WITH_DUPLICATES = 2
 
 /** One consequence of an action. */
 export interface Result {
@@ -42,9 +46,9 @@ export function strandedResults(
   const after = Math.min(cursor, scan.trace.ordinalAt(scan.ms(first) + AT_ONCE_MS - 1))
   // The master reports the tasks that it has given up by then.
   const steps = unique(known.map(({ task }) => task)).flatMap((task) => stepOf(task, after) ?? [])
-  const facts = steps.flatMap(({ state, discrepancy }) => (state === 'ended' ? [] : [discrepancy]))
-  const dead = facts.filter((discrepancy) => discrepancy === 'dead').length
-  const alive = facts.length - dead
+  const discrepancies = steps.flatMap(({ state, discrepancy }) => (state === 'ended' ? [] : [discrepancy]))
+  const dead = discrepancies.filter((discrepancy) => discrepancy === 'dead').length
+  const alive = discrepancies.length - dead
   const result = (kind: 'keepRunning' | 'dead', count: number): readonly Result[] => {
     const [text, brief] = [phrases.t(`result.${kind}`, { count }), phrases.t(`brief.${kind}`, { count })]
     return count > 0 ? [{ kind, text, brief, isTrouble: kind === 'dead', at }] : []
@@ -59,7 +63,7 @@ function lateKills(events: readonly Event[]): readonly Event[] {
   return events.filter(({ kind, task, at }) => kind === 'kill' && task && isKilledOnReturn(task, at))
 }
 
-function killResult({ phrases }: Context, kills: readonly Event[]): Result | null {
+function lateKillConsequence({ phrases }: Context, kills: readonly Event[]): Result | null {
   const last = kills.at(-1)
   if (!last?.task) return null
   const params = {
@@ -72,29 +76,28 @@ function killResult({ phrases }: Context, kills: readonly Event[]): Result | nul
 }
 
 /** Summarizes the latest status of each task: `t-0 is lost; 2 instances of /web are unreachable`. */
-function newsResult(context: Context, chapter: ChapterLog, events: readonly Event[]): Result | null {
+function statusConsequence(context: Context, chapter: ChapterLog, events: readonly Event[]): Result | null {
   const { phrases, scan, cursor } = context
   const killed = new Set(lateKills(events).map(({ task }) => task))
-  const isHeard = ({ messages }: Event): boolean =>
-    messages.some((sent) => sent <= cursor && scan.trace.stepOf(sent) === 11)
+  const wasSentToScheduler = ({ messages }: Event): boolean => scan.isSentToScheduler(messages, cursor)
   // An end that the master only confirms is older than this chapter.
   const isConfirmed = ({ kind, status }: Event): boolean => kind === 'confirm' && !isTerminal(status?.state ?? '')
-  const isNews = (event: Event): boolean =>
-    event.kind === 'removedWith' || ((event.kind === 'status' || isConfirmed(event)) && isHeard(event))
+  const isStatusChange = (event: Event): boolean =>
+    event.kind === 'removedWith' || ((event.kind === 'status' || isConfirmed(event)) && wasSentToScheduler(event))
   // A task that returns may have been waiting for its kill.
   const stateOf = ({ status, task, at }: Event): string =>
     status?.state === 'TASK_RUNNING' && task && endCauseOf(task, at) === 'upgrade'
       ? 'TASK_KILLING'
       : (status?.state ?? 'TASK_KILLED')
   // An agent that is marked unreachable says the same of its tasks.
-  const isTold = (event: Event): boolean =>
+  const isReportedElsewhere = (event: Event): boolean =>
     killed.has(event.task) || (stateOf(event) === 'TASK_UNREACHABLE' && chapter.losses.length > 0)
-  const news = [...new Map(events.filter(isNews).map((event) => [event.task, event])).values()].filter(
-    (event) => !isTold(event),
+  const changes = [...new Map(events.filter(isStatusChange).map((event) => [event.task, event])).values()].filter(
+    (event) => !isReportedElsewhere(event),
   )
-  const at = news.reduce((last, event) => Math.max(last, event.at), 0)
+  const at = changes.reduce((last, event) => Math.max(last, event.at), 0)
   // The master confirms the state that the scheduler has acknowledged last, also of a task that has ended since.
-  const newest = news.filter(
+  const newest = changes.filter(
     (event) => stateOf(event) !== 'TASK_RUNNING' || !event.task || !hasDied(stepOf(event.task, at)),
   )
   const parts = [...countBy(newest, stateOf).keys()].map((state) => {
@@ -129,14 +132,16 @@ function newsResult(context: Context, chapter: ChapterLog, events: readonly Even
 }
 
 export function taskResults(context: Context, chapter: ChapterLog, events: readonly Event[]): readonly Result[] {
-  return [newsResult(context, chapter, events), killResult(context, lateKills(events))].filter((one) => one !== null)
+  return [statusConsequence(context, chapter, events), lateKillConsequence(context, lateKills(events))].filter(
+    (one) => one !== null,
+  )
 }
 
 /**
  * `For 69 s, /cache had 4 processes instead of 2`, if lost tasks ran beside their replacements at the record `back`.
  * The time runs from the start of the last replacement to the first end of a process after `back`, or to the cursor.
  */
-function doubledText({ phrases, scan, cursor }: Context, topic: Topic, back: number): string | null {
+function duplicateProcessText({ phrases, scan, cursor }: Context, topic: Topic, back: number): string | null {
   const running = topic.tasks.filter((task) => isProcessRunning(task, back))
   const counts = countsAt(topic, back)
   const count = instancesOf(running).length
@@ -163,8 +168,8 @@ export function returnedText({ phrases, chapter, topic, cursor }: WorkloadContex
 
 /** The instances that run on because their scheduler cannot deliver their kill, and why; null if there are none. */
 export function undeliveredKills({ phrases, scan, topic, moment, cursor }: WorkloadContext) {
-  const isSpared = (step: TaskStep | undefined): boolean => step?.state === 'running' && step.stopping !== null
-  const count = instancesOf(topic.tasks.filter((task) => isSpared(stepOf(task, cursor)))).length
+  const awaitsKill = (step: TaskStep | undefined): boolean => step?.state === 'running' && step.stopping !== null
+  const count = instancesOf(topic.tasks.filter((task) => awaitsKill(stepOf(task, cursor)))).length
   const cause = count > 0 && schedulerTrouble(momentAt(scan, moment), topic.framework)
   if (!cause) return null
   const sentence = phrases.t('tell.undelivered', { why: shortWhy(phrases, cause, topic) })
@@ -178,7 +183,7 @@ export function doubledSentences(context: Context, events: readonly Event[]): re
   const returns = events.filter(isBack)
   const topics = unique(events.flatMap(({ task }) => (task?.app ? [context.scan.logOf(task).topic] : [])))
   const texts = topics
-    .flatMap((topic) => returns.flatMap(({ at }) => doubledText(context, topic, at) ?? []).slice(0, 1))
-    .slice(0, MAX_DOUBLED)
+    .flatMap((topic) => returns.flatMap(({ at }) => duplicateProcessText(context, topic, at) ?? []).slice(0, 1))
+    .slice(0, MAX_APPS_WITH_DUPLICATES)
   return texts.length === 0 ? [] : [context.phrases.t('tell.neverStopped'), ...texts]
 }

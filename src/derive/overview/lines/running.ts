@@ -1,4 +1,7 @@
-/** Words the summary (line) of an Overview chapter that ends with all instances of its app or job running. */
+/**
+ * Writes the summary line of an Overview chapter that ends with all instances of its app or job (`topic`) running:
+ * where they run, how long that took, and what went wrong on the way. In a list of sentences, `false` omits one.
+ */
 import type { Task } from '../../history/types.ts'
 import { eventsUntil } from '../context.ts'
 import { causeIn } from '../facts.ts'
@@ -14,29 +17,25 @@ import { endsText, mishaps, placedTasks } from './tasks.ts'
 import { replacementSentences } from './versions.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
-/** What became of the instances that a chapter has lost; null if it tells no loss. */
-function replacement(own: WorkloadContext): Pick<Parts, 'statement' | 'result'> | null {
-  const { phrases, chapter, topic, cursor } = own
+/** Says where lost instances were replaced. Returns null if the chapter is not about a loss. */
+function describeReplacement(context: WorkloadContext): Pick<Parts, 'statement' | 'result'> | null {
+  const { phrases, chapter, topic, cursor } = context
   const losses = eventsUntil(chapter.losses, cursor)
-  const launched = launchedTasks(own)
+  const launched = launchedTasks(context)
   const isLossOnly = chapter.origin === 'loss' || chapter.events[0]?.task !== undefined
   if (!topic.id || !isLossOnly || chapter.root || launched.length === 0) return null
-  const isMemory = chapter.action && losses.some((loss) => causeIn(lossStep(own, loss)) === 'memory')
+  const isMemory = chapter.action && losses.some((loss) => causeIn(lossStep(context, loss)) === 'memory')
   const params = { agents: phrases.agents(launched.map(({ agent }) => agent)), count: instancesOf(launched).length }
   const statement = (): string => phrases.t(isMemory ? 'line.killedForMemory' : 'line.replaced', params)
   return { statement, result: phrases.t('brief.replaced', params) }
 }
 
-/** What a workload that runs has been through. */
-function runningKey(own: WorkloadContext) {
-  const { chapter, topic, cursor, events } = own
-  const {
-    action,
-    origin,
-    losses,
-    events: [first],
-  } = rootOf(chapter)
-  const hasLaunched = launchedTasks(own).length > 0
+/** Chooses the wording: the workload runs for the first time, runs again, was restarted, or just keeps running. */
+function runningKey(context: WorkloadContext) {
+  const { chapter, topic, cursor, events } = context
+  const { action, origin, losses } = rootOf(chapter)
+  const [first] = rootOf(chapter).events
+  const hasLaunched = launchedTasks(context).length > 0
   const hasRestarted = events.some(({ kind, at }) => kind === 'daemonStarts' && at <= cursor)
   if (action?.do === 'restartProcess' && !hasLaunched) return hasRestarted ? 'restarted' : 'keepsRunning'
   // An action on a task may have no effect on it, as a kill that cannot be delivered.
@@ -61,30 +60,31 @@ function placesSentence({ phrases, topic }: WorkloadContext, tasks: readonly Tas
   return phrases.t(places.includes(all) ? 'tell.places' : 'tell.placesOfAll', { all, places })
 }
 
-export function running(own: WorkloadContext): Parts {
-  const { phrases, chapter, cursor } = own
+export function running(context: WorkloadContext): Parts {
+  const { phrases, chapter, cursor } = context
   const failure = eventsUntil(chapter.failures, cursor).at(-1)
   const loss = chapter.action ? eventsUntil(chapter.losses, cursor).at(-1) : undefined
-  const step = loss && lossStep(own, loss)
-  const key = runningKey(own)
-  const undelivered = undeliveredKills(own)
-  const shown = placedTasks(own)
+  const step = loss && lossStep(context, loss)
+  const key = runningKey(context)
+  const undelivered = undeliveredKills(context)
+  const shown = placedTasks(context)
   const places = phrases.places(shown)
+  const hasUnplannedEnd = step?.state === 'ended' && !step.end.planned && step.end.status !== 'TASK_KILLED'
   const sentences = () => [
-    reloadText(own),
+    reloadText(context),
     undelivered !== null && undelivered.sentence,
-    returnedText(own),
+    returnedText(context),
     failure && chapter.origin !== 'loss'
-      ? phrases.t('tell.failedBefore', { cause: failureText(own, failure) })
-      : step?.state === 'ended' &&
-        !step.end.planned &&
-        step.end.status !== 'TASK_KILLED' &&
-        quoted(own, { ...step.end, state: step.end.status }),
-    ...mishaps(own),
-    ...replacementSentences(own),
+      ? phrases.t('tell.failedBefore', { cause: failureText(context, failure) })
+      : hasUnplannedEnd && quoted(context, { ...step.end, state: step.end.status }),
+    ...mishaps(context),
+    ...replacementSentences(context),
   ]
-  const took = launchTime(own)
-  const lead = () => [placesSentence(own, shown), sentences().filter(Boolean).length < 2 && (took?.sentence() ?? false)]
+  const timing = launchTime(context)
+  const lead = () => [
+    placesSentence(context, shown),
+    sentences().filter(Boolean).length < 2 && (timing?.sentence() ?? false),
+  ]
   const headline = (name: string): string => phrases.t(`head.now.${key}`, { name })
   const common = { outcome: 'running', headline, lead, sentences } as const
   if (failureRounds(chapter, cursor, 2).length > 1) {
@@ -97,16 +97,17 @@ export function running(own: WorkloadContext): Parts {
       remark: phrases.t('remark.times', { count }),
     }
   }
-  const agents = phrases.agents(launchedTasks(own).map(({ agent }) => agent))
+  const agents = phrases.agents(launchedTasks(context).map(({ agent }) => agent))
   const launched =
-    took && (chapter.root ? phrases.t('brief.runningOn', { agents }) : phrases.t('brief.running', { time: took.time }))
+    timing &&
+    (chapter.root ? phrases.t('brief.runningOn', { agents }) : phrases.t('brief.running', { time: timing.time }))
   const unchanged =
-    key === 'restarted' ? phrases.t('brief.restarted') : phrases.t('brief.count', { count: own.counts.running })
+    key === 'restarted' ? phrases.t('brief.restarted') : phrases.t('brief.count', { count: context.counts.running })
   return {
     ...common,
     statement: (name) => phrases.t(`line.${key}`, { name, places }),
     result: undelivered?.remark ?? launched ?? unchanged,
-    ...replacement(own),
-    remark: undelivered?.remark ?? (endsText(own) || (took?.remark ?? '')),
+    ...describeReplacement(context),
+    remark: undelivered?.remark ?? (endsText(context) || (timing?.remark ?? '')),
   }
 }

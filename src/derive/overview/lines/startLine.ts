@@ -1,4 +1,7 @@
-/** The line of the first chapter: the start of a cluster, or the summary of an imported one. */
+/**
+ * Writes the summary line of the Overview's first chapter: who joins the new cluster and what happens to the first
+ * offers, or what an imported cluster contains. A round is one offers message and the answers to it.
+ */
 import { formatResources, quantities } from '#model/resources.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { type Context, eventsUntil, until } from '../context.ts'
@@ -59,26 +62,27 @@ export function startLine(context: Context, chapter: ChapterLog): Line {
   const { phrases, cursor, scan } = context
   const events = eventsUntil(chapter.events, cursor)
   const label = phrases.t('line.start')
-  const joined = joinText(context, events)
+  const joinedText = joinText(context, events)
   const round = events.find((event) => event.round && until(event.round.declines, cursor).length > 0)?.round
   const declines = round && phrases.t('line.nothingToRun', { scheduler: phrases.framework(round.framework) })
-  const held = events.find((event) => scan.frameworks.get(event.round?.framework ?? '')?.kind === 'hoarder')?.round
-  const holds = held && phrases.t('line.holds', { who: phrases.framework(held.framework), count: 1 })
-  const title = phrases.paragraph([joined ?? label, declines, holds].filter((part) => part !== undefined))
-  const [asker] = subjects(events, 'request')
-  const asked = asker !== undefined && phrases.t('tell.asked', { scheduler: phrases.framework(asker) })
-  const takenBack = held && until(held.rescinds, cursor)[0]
-  const timeout = takenBack !== undefined && phrases.t('tell.takenBack', { at: phrases.moment(scan.ms(takenBack)) })
-  const told = events.findLast(({ kind }) => kind === 'register' || kind === 'subscribe')?.at ?? 0
+  const heldRound = events.find((event) => scan.frameworks.get(event.round?.framework ?? '')?.kind === 'hoarder')?.round
+  const holdsText = heldRound && phrases.t('line.holds', { who: phrases.framework(heldRound.framework), count: 1 })
+  const title = phrases.paragraph([joinedText ?? label, declines, holdsText].filter((part) => part !== undefined))
+  const [requester] = subjects(events, 'request')
+  const requestText = requester !== undefined && phrases.t('tell.asked', { scheduler: phrases.framework(requester) })
+  const firstRescind = heldRound && until(heldRound.rescinds, cursor)[0]
+  const rescindText =
+    firstRescind !== undefined && phrases.t('tell.takenBack', { at: phrases.moment(scan.ms(firstRescind)) })
+  const lastJoin = events.findLast(({ kind }) => kind === 'register' || kind === 'subscribe')?.at ?? 0
   const idle = round && phrases.t('brief.nothingToRun', { scheduler: phrases.framework(round.framework) })
   return {
     label,
-    result: holds ?? idle ?? joined ?? '',
+    result: holdsText ?? idle ?? joinedText ?? '',
     title,
-    toMs: scan.ms(Math.max(told, round?.declines[0] ?? 0, held?.sent ?? 0)),
+    toMs: scan.ms(Math.max(lastJoin, round?.declines[0] ?? 0, heldRound?.sent ?? 0)),
     caption: () =>
       subjects(events, 'register').length > 0
-        ? phrases.caption(phrases.t('head.cluster'), asked, timeout, phrases.t('tell.cluster'))
-        : phrases.caption(phrases.t('head.noAgents'), asked, timeout),
+        ? phrases.caption(phrases.t('head.cluster'), requestText, rescindText, phrases.t('tell.cluster'))
+        : phrases.caption(phrases.t('head.noAgents'), requestText, rescindText),
   }
 }

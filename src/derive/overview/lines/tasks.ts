@@ -1,12 +1,17 @@
-/** What the lines of a workload say about its tasks, whatever its state. */
+/**
+ * Helpers for the summary line of an Overview chapter. They select and count the tasks of the chapter's app or job
+ * (`topic`) at the playback position (`cursor`), and describe incidents such as a lost status update.
+ */
 import type { Task } from '../../history/types.ts'
 import { runningTasks, stepOf } from '../facts.ts'
 import { countBy } from '../phrases.ts'
 import { stateText } from '../rows/endings.ts'
 import { NOTABLE_MS } from './launchTime.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
+import { LAUNCH_STEP } from '../launchStep.ts'
 
-const MISHAPS = ['resend', 'destroyed', 'sigkill', 'orphan'] as const
+/** A status update was resent, an executor destroyed, a process sent SIGKILL, or started after its task had ended. */
+const INCIDENTS = ['resend', 'destroyed', 'sigkill', 'orphan'] as const
 
 export function tasksIn({ topic, cursor }: WorkloadContext, ...states: readonly string[]): readonly Task[] {
   return topic.tasks.filter((task) => states.includes(stepOf(task, cursor)?.state ?? ''))
@@ -19,17 +24,17 @@ export function placedTasks({ topic, cursor }: WorkloadContext): readonly Task[]
   return alive.length > 0 ? alive : all
 }
 
-export function endsOf(own: WorkloadContext) {
-  return own.topic.tasks.flatMap((task) => {
-    const step = stepOf(task, own.cursor)
+export function endsOf(context: WorkloadContext) {
+  return context.topic.tasks.flatMap((task) => {
+    const step = stepOf(task, context.cursor)
     return step?.state === 'ended' ? [step.end] : []
   })
 }
 
 /** `2 finished, 1 killed`, for a job. */
-export function endsText(own: WorkloadContext): string {
-  const { phrases, topic, state } = own
-  const counts = [...countBy(topic.id ? [] : endsOf(own), ({ status }) => stateText(own, status))]
+export function endsText(context: WorkloadContext): string {
+  const { phrases, topic, state } = context
+  const counts = [...countBy(topic.id ? [] : endsOf(context), ({ status }) => stateText(context, status))]
   const key = counts.length === 1 && state === 'ended' ? 'all' : 'counted'
   return phrases.words.series(counts.map(([name, count]) => phrases.t(key, { count, state: name })))
 }
@@ -37,11 +42,12 @@ export function endsText(own: WorkloadContext): string {
 /** Events that are worth a sentence even when all went well in the end. */
 export function mishaps({ phrases, events, scan, cursor }: WorkloadContext): readonly string[] {
   // The executor of BCS reports its state periodically. Those are new updates, not the agent's retries.
-  const isFromExecutor = (at: number): boolean => scan.trace.stepOf(at) === 9
-  return MISHAPS.flatMap((name) => {
+  const isFromExecutor = (at: number): boolean => scan.trace.stepOf(at) === LAUNCH_STEP.updateToAgent
+  return INCIDENTS.flatMap((name) => {
     const { task, at, status } =
       events.find((one) => one.kind === name && !(name === 'resend' && isFromExecutor(one.at))) ?? {}
     if (!task || at === undefined) return []
+    // For a resent update, we look up the original to tell how long it was delayed, and whether it was lost.
     const same = scan.logOf(task).statuses.filter(({ state }) => state === status?.state)
     const forwarded = same.findLast(({ messages: [first = at, second = at] }) => second < at && isFromExecutor(first))
     const hops = (forwarded ?? same[0])?.messages ?? []
@@ -49,7 +55,7 @@ export function mishaps({ phrases, events, scan, cursor }: WorkloadContext): rea
     const ms = scan.ms(at) - scan.ms(sent)
     if (name === 'resend' && (ms < NOTABLE_MS || at > cursor)) return []
     const params = { what: phrases.subject([task]), agents: task.agent, time: phrases.time(ms) }
-    const isLost = hops.some((hop) => scan.trace.typeOf(Math.max(hop, scan.trace.fate[hop] as number)) === 'lost')
+    const isLost = hops.some((hop) => scan.deliveryAt(hop) === 'lost')
     return [phrases.sentence(phrases.t(isLost ? 'mishap.lostUpdate' : `mishap.${name}`, params))]
   })
 }

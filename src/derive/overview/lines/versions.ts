@@ -1,4 +1,7 @@
-/** Old and new versions of an app in words: what changed, how far the replacement is, and what served meanwhile. */
+/**
+ * Describes the rolling replacement of an app's instances for the Overview: what the new version changed, how far the
+ * replacement is, and how many instances served meanwhile. `topic` is the app, and `cursor` the playback position.
+ */
 import { shortResource } from '#model/shortages.ts'
 import { changedFields } from '../../history/changes.ts'
 import { countsDuring, servingOf } from '../../history/service.ts'
@@ -46,8 +49,8 @@ function replacedTasks({ topic, chapter, cursor }: WorkloadContext): readonly Ta
 }
 
 /** The number of the version that a chapter speaks of; null if the app has only one in use. */
-export function versionInFocus(own: WorkloadContext): number | null {
-  const { chapter, topic, cursor, counts } = own
+export function versionInFocus(context: WorkloadContext): number | null {
+  const { chapter, topic, cursor, counts } = context
   const version = newVersionOf(chapter, cursor) ?? (counts.old > 0 ? versionAt(topic, cursor) : undefined)
   return version && version.cause !== 'restart' ? version.number : null
 }
@@ -59,26 +62,27 @@ export function runningCount({ scan, topic, moment, state, counts }: WorkloadCon
 }
 
 /** `2 of 5 replaced`, or else `2 of 5 running`; empty if there is nothing to count. */
-export function progressText(own: WorkloadContext): string {
-  const [running, wanted] = [runningCount(own), own.counts.wanted]
-  if (instancesOf(replacedTasks(own)).length >= wanted) return own.phrases.t('remark.replaced', { running, wanted })
-  return running > 0 ? own.phrases.t('remark.running', { running, wanted }) : ''
+export function progressText(context: WorkloadContext): string {
+  const [running, wanted] = [runningCount(context), context.counts.wanted]
+  if (instancesOf(replacedTasks(context)).length >= wanted)
+    return context.phrases.t('remark.replaced', { running, wanted })
+  return running > 0 ? context.phrases.t('remark.running', { running, wanted }) : ''
 }
 
 /** `Version 1 keeps serving` */
-export function oldServesText(own: WorkloadContext): string | null {
-  const tasks = oldServing(own)
+export function oldServesText(context: WorkloadContext): string | null {
+  const tasks = oldServing(context)
   if (tasks.length === 0) return null
-  if (versionInFocus(own) === null) return own.phrases.t('line.oldServe', { count: instancesOf(tasks).length })
-  return own.phrases.t('line.oldVersionServes', versionsText(own, tasks))
+  if (versionInFocus(context) === null) return context.phrases.t('line.oldServe', { count: instancesOf(tasks).length })
+  return context.phrases.t('line.oldVersionServes', versionsText(context, tasks))
 }
 
-/** Says so if a replacement has lost the old instances that might have kept serving. */
-export function oldGoneText(own: WorkloadContext): string | false {
-  const steps = replacedTasks(own).flatMap((task) => stepOf(task, own.cursor) ?? [])
+/** Says when the last old instance was stopped, if the deployment has stopped all of them. */
+export function oldGoneText(context: WorkloadContext): string | false {
+  const steps = replacedTasks(context).flatMap((task) => stepOf(task, context.cursor) ?? [])
   if (steps.length === 0 || !steps.every((step) => step.state === 'ended' && step.end.planned)) return false
   const lastMs = steps.reduce((latest, { atMs }) => Math.max(latest, atMs), 0)
-  return own.phrases.t('tell.oldGone', { at: own.phrases.moment(lastMs) })
+  return context.phrases.t('tell.oldGone', { at: context.phrases.moment(lastMs) })
 }
 
 /** For a replacement that lacks resources: how many new instances have found room beside the old ones. */
@@ -98,32 +102,32 @@ function countsOfReplacement({ topic, chapter, cursor }: WorkloadContext): reado
   return during[0] && servingOf(during[0]) > 0 ? during : []
 }
 
-export function leastServing(own: WorkloadContext): number | null {
-  const served = countsOfReplacement(own).map(servingOf)
+export function leastServing(context: WorkloadContext): number | null {
+  const served = countsOfReplacement(context).map(servingOf)
   return served.length === 0 ? null : served.reduce((least, one) => Math.min(least, one))
 }
 
 /** How many instances served during a replacement, or for how long none did. */
-function serviceText(own: WorkloadContext): string | false {
-  const { phrases, topic, moment } = own
-  const [name, count] = [phrases.name(topic), leastServing(own)]
+function serviceText(context: WorkloadContext): string | false {
+  const { phrases, topic, moment } = context
+  const [name, count] = [phrases.name(topic), leastServing(context)]
   if (count !== 0) return count !== null && phrases.t('tell.keptServing', { name, count })
-  const during = countsOfReplacement(own)
+  const during = countsOfReplacement(context)
   const served = during.map(servingOf)
   const ms = during.reduce((sum, { atMs }, k) => sum + (served[k] ? 0 : (during[k + 1]?.atMs ?? moment.at) - atMs), 0)
   return phrases.t('tell.outage', { name, time: phrases.time(ms) })
 }
 
 /** What a finished replacement did. */
-export function replacementSentences(own: WorkloadContext): readonly (string | false)[] {
-  const { phrases, chapter, cursor } = own
+export function replacementSentences(context: WorkloadContext): readonly (string | false)[] {
+  const { phrases, chapter, cursor } = context
   const version = newVersionOf(chapter, cursor)
   if (!version) return []
   const { number, restores, cause } = version
-  const replaced = replacedTasks(own)
+  const replaced = replacedTasks(context)
   return [
-    serviceText(own),
+    serviceText(context),
     restores !== undefined && phrases.t('tell.restores', { number, restores }),
-    cause !== 'restart' && replaced.length > 0 && phrases.t('tell.replaces', versionsText(own, replaced)),
+    cause !== 'restart' && replaced.length > 0 && phrases.t('tell.replaces', versionsText(context, replaced)),
   ]
 }

@@ -1,4 +1,7 @@
-/** The line and the caption of a chapter whose workload waits. */
+/**
+ * Writes the summary line and the caption of an Overview chapter whose app or job (`topic`) waits. `why` is the code of
+ * the diagnosed cause, and `facts` are its details. In a list of sentences, `false` omits one.
+ */
 import { quantities, resourcesOf } from '#model/resources.ts'
 import { shortResource } from '#model/shortages.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
@@ -15,7 +18,7 @@ import { shortWhy } from './why.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
 /** The unused amount of a resource on all agents, in its own unit. */
-function freeOf({ scan, cursor }: Context, resource: string): number {
+function totalFree({ scan, cursor }: Context, resource: string): number {
   const amount = (text: string): number => quantities(resourcesOf(text)).get(resource) ?? 0
   const free = agentsAt(scan.trace, cursor, Infinity).map(({ active, point }) =>
     active ? Object.values(point.used).reduce((rest, used) => rest - amount(used), amount(point.total)) : 0,
@@ -24,52 +27,49 @@ function freeOf({ scan, cursor }: Context, resource: string): number {
 }
 
 /** The sentences that explain a wait. */
-function waitSentences(own: WorkloadContext): readonly (string | false)[] {
-  const { phrases, scan, topic, moment, isOver } = own
+function waitSentences(context: WorkloadContext): readonly (string | false)[] {
+  const { phrases, scan, topic, moment, isOver } = context
   const found = explainAt(scan, topic, moment)
   const { why, facts, filters, agents } = found
-  const due = filters.reduce((first, { untilMs }) => Math.min(first, untilMs), Infinity)
+  const filterEndMs = filters.reduce((first, { untilMs }) => Math.min(first, untilMs), Infinity)
   const isDeclined = why === 'ClusterFull' || NO_MATCH_REASONS.some((reason) => reason === why)
-  const isDue = !isOver && isDeclined && due < Infinity
-  const next = isDue && phrases.t('tell.due', { at: phrases.moment(due) })
-  const resource =
-    (facts.near ?? facts.oldOn ?? facts.withheld ?? facts.unaccepted) === undefined
-      ? shortResource(why ?? '')
-      : undefined
-  const [free, needed] = [resource === undefined ? 0 : freeOf(own, resource), Number(facts['needed'])]
+  const isDue = !isOver && isDeclined && filterEndMs < Infinity
+  const next = isDue && phrases.t('tell.due', { at: phrases.moment(filterEndMs) })
+  const isPlainShortage = (facts.near ?? facts.oldOn ?? facts.withheld ?? facts.unaccepted) === undefined
+  const resource = isPlainShortage ? shortResource(why ?? '') : undefined
+  const [free, needed] = [resource === undefined ? 0 : totalFree(context, resource), Number(facts['needed'])]
   const amount = (value: number): string => phrases.amount(resource ?? '', value)
-  const isScattered =
+  // The cluster has enough in total, but no single agent has.
+  const isFragmented =
     resource !== undefined && resource !== 'disk' && free >= needed && agents.every(({ closed }) => closed === '')
   return [
-    blockedByOldText(own),
+    blockedByOldText(context),
     why !== null && whyText(phrases.words, why, facts, topic.framework),
-    isScattered && !phrases.words.hidesCauses && phrases.t('tell.scattered', { free: amount(free) }),
+    isFragmented && !phrases.words.hidesCauses && phrases.t('tell.scattered', { free: amount(free) }),
     next,
   ]
 }
 
-export function waiting(own: WorkloadContext, found: Diagnosis): Parts {
-  const { phrases, chapter, counts, topic } = own
+export function waiting(context: WorkloadContext, found: Diagnosis): Parts {
+  const { phrases, chapter, counts, topic } = context
   const why = shortWhy(phrases, found, topic)
-  const running = runningCount(own)
+  const running = runningCount(context)
   const isUnmanaged = found.why === 'SchedulerGone' && counts.running >= counts.wanted
   // The cause may be the chapter's own launches, and then did not hold at its start.
-  const isPartial = chapter.kind === 'launch' && !chapter.root && running > 0 && launchedTasks(own).length > 0
+  const isPartial = chapter.kind === 'launch' && !chapter.root && running > 0 && launchedTasks(context).length > 0
   const hangs = found.facts.how === 'stuck'
   const partial = topic.id ? 'restWaits' : 'restOfJobWaits'
-  const state = isUnmanaged ? 'unmanaged' : hangs ? 'hangs' : isPartial ? partial : 'waiting'
-  const isUnhealthy = found.why === 'Unhealthy' && tasksIn(own, 'unhealthy').length > 0
+  const state = (isUnmanaged && 'unmanaged') || (hangs && 'hangs') || (isPartial ? partial : 'waiting')
+  const isUnhealthy = found.why === 'Unhealthy' && tasksIn(context, 'unhealthy').length > 0
   const params = { why, count: running, wanted: counts.wanted }
   // A row tells the wait for a check, so the line tells how far it has come.
   const progress = phrases.words.hidesCauses
     ? ''
     : phrases.optional(`brief.${found.why}`, { running, wanted: counts.wanted })
+  const labelSaysWaiting = chapter.origin === 'sequel' || chapter.events[0]?.kind === 'wait'
   return {
     result:
-      progress ||
-      (chapter.origin === 'sequel' || chapter.events[0]?.kind === 'wait'
-        ? why
-        : phrases.t(own.isOver ? 'brief.waited' : 'brief.waiting', { why })),
+      progress || (labelSaysWaiting ? why : phrases.t(context.isOver ? 'brief.waited' : 'brief.waiting', { why })),
     statement: (name) => phrases.t(`line.${state}`, { name, ...params }),
     headline: (name) =>
       (progress && !isUnhealthy && phrases.optional(`head.${found.why}`, { name })) ||
@@ -77,10 +77,10 @@ export function waiting(own: WorkloadContext, found: Diagnosis): Parts {
     outcome: 'waiting',
     why: () => found.why,
     isTrouble: true,
-    remark: isPartial || hangs || counts.wanted === 0 ? '' : progressText(own),
+    remark: isPartial || hangs || counts.wanted === 0 ? '' : progressText(context),
     sentences: () => [
-      ...waitSentences(own),
-      isUnhealthy && !phrases.words.hidesCauses && unhealthyText(own, topic, own.cursor),
+      ...waitSentences(context),
+      isUnhealthy && !phrases.words.hidesCauses && unhealthyText(context, topic, context.cursor),
     ],
   }
 }

@@ -1,4 +1,7 @@
-/** The cause of a wait in a few words. */
+/**
+ * Puts the cause for which a workload waits into a few words, for lines and labels; `whyText.ts` has the full
+ * sentences. `why` is the cause's code, and `facts` (see `WhyFacts`) select the most specific text.
+ */
 import type { Why } from '#model/questions.ts'
 import { type INSUFFICIENT, type ScalarName, shortResource } from '#model/shortages.ts'
 import { portsText, togetherText } from '../../text/whyText.ts'
@@ -9,7 +12,14 @@ export function isShortage(why: Why): why is (typeof INSUFFICIENT)[ScalarName] |
   return why === 'ClusterFull' || shortResource(why) !== undefined
 }
 
-/** `no agent has 3 CPUs free` */
+/** The resources may be held by old instances, be of a role that the app does not accept, or not be offered. */
+function shortageKey({ oldOn, unaccepted, withheld }: Diagnosis['facts']) {
+  if (oldOn) return 'why.short.old'
+  if (unaccepted) return 'why.short.role'
+  return withheld ? 'why.short.offered' : 'why.short'
+}
+
+/** Returns a text such as `no agent has 3 CPUs free`. */
 export function shortWhy(
   phrases: Phrases,
   { why, facts }: Diagnosis,
@@ -31,14 +41,7 @@ export function shortWhy(
   if (disk) return phrases.t('why.short.disk', { disk, needed: phrases.amount('mem', Number(needed)) })
   if (isShortage(cause)) {
     const resource = shortResource(cause) ?? String(facts.resource)
-    const key = facts.oldOn
-      ? 'why.short.old'
-      : facts.unaccepted
-        ? 'why.short.role'
-        : facts.withheld
-          ? 'why.short.offered'
-          : 'why.short'
-    return phrases.t(key, { needed: phrases.amount(resource, Number(needed)) })
+    return phrases.t(shortageKey(facts), { needed: phrases.amount(resource, Number(needed)) })
   }
   const { port } = portsText(needed)
   if (cause === 'InsufficientPorts' && port !== '') return phrases.t('why.port', { port })
@@ -57,7 +60,8 @@ export function shortWhy(
     framework,
     count: cause === 'Unreachable' ? (facts.count ?? 1) : others.length,
   }
-  const isKnown = cause === 'Unreachable' && /^(?:strategy|overdue|expunge|forever|volume)$/.test(facts.how ?? '')
-  const variant = isKnown ? 'known' : (facts.direction ?? facts.check ?? facts.how)
+  const isKnownToScheduler =
+    cause === 'Unreachable' && /^(?:strategy|overdue|expunge|forever|volume)$/.test(facts.how ?? '')
+  const variant = isKnownToScheduler ? 'known' : (facts.direction ?? facts.check ?? facts.how)
   return phrases.optional(`why.${cause}.${variant}`, params) || phrases.say(`why.${cause}`, params)
 }

@@ -1,6 +1,9 @@
 /**
- * Determines the workload state that an Overview chapter's summary (line) reports, and when it holds. A cause of
- * waiting is a step (part of a launch, such as a pull), transient, or an obstacle (it rarely ends by itself).
+ * Decides which state the summary line of an Overview chapter reports for its app or job (`topic`), and at which
+ * moment. A finished chapter reports its last moment; any other reports the playback position (`cursor`).
+ *
+ * Every launch lacks instances for a while, so we report `waiting` only if the cause has lasted, is an obstacle (it
+ * rarely ends by itself, like a lack of CPUs), or is a phase of the launch, such as a pull, that takes unusually long.
  */
 import { continues } from '../../history/shortage.ts'
 import { stepAt } from '../../history/steps.ts'
@@ -14,7 +17,7 @@ import type { ChapterLog, Event, Moment, Round, Topic } from '../scan/types.ts'
 import { isObstacle, isStep, lastingWaits, lastMoment } from '../waits.ts'
 
 /** An instance that is placed but does not serve yet waits after this time. */
-const SLOW_STEP_MS = 20_000
+const SLOW_PHASE_MS = 20_000
 
 /** `asked`: the action has had no effect yet. */
 type State = 'asked' | 'launching' | 'stopping' | 'running' | 'waiting' | 'failing' | 'ended' | 'stopped'
@@ -47,19 +50,18 @@ function lastRound({ events }: ChapterLog, cursor: number): Round | undefined {
 }
 
 /** Whether the newest offers are answered, and some were declined after the last progress. */
-function hasDeclined({ trace }: Scan, chapter: ChapterLog, cursor: number): boolean {
+function hasDeclined(scan: Scan, chapter: ChapterLog, cursor: number): boolean {
   const round = lastRound(chapter, cursor)
   if (!round) return false
   const declines = until(round.declines, cursor)
   if (declines.length === 0 || declines.length + until(round.accepts, cursor).length < round.size) return false
-  const hasArrived = (sent: number): boolean =>
-    (trace.fate[sent] as number) >= 0 && (trace.fate[sent] as number) <= cursor
+  const hasArrived = (sent: number): boolean => scan.arrivalOrLoss(sent) <= cursor
   return declines.every(hasArrived) && round.sent > lastProgress(chapter, cursor)
 }
 
 /**
- * The wait of a chapter with a lasting cause. A final line, or one that the user has acted after, tells the last moment
- * at which that cause held. Any other line tells the present, also in the seconds in which that has another cause.
+ * Returns the status of a chapter with a lasting cause. If that cause is gone, and the chapter is over or the user has
+ * just acted, we report the last moment at which it held. Otherwise we report the current cause.
  */
 function lastingWait(scan: Scan, chapter: ChapterLog, now: Moment, isOver: boolean): WorkloadStatus | null {
   const topic = chapter.topic as Topic
@@ -67,14 +69,14 @@ function lastingWait(scan: Scan, chapter: ChapterLog, now: Moment, isOver: boole
   const holds = (moment: Moment): boolean => continues({ why, facts }, diagnoseAt(scan, topic, moment))
   const waiting = (moment: Moment) => ({ state: 'waiting', moment, found: diagnoseAt(scan, topic, moment) }) as const
   if (holds(now)) return waiting(now)
-  const present = diagnoseAt(scan, topic, now).why
+  const currentCause = diagnoseAt(scan, topic, now).why
   const lastAction = stepAt(scan.history.actions, now.ordinal)?.ordinal ?? -1
-  const isPast =
+  const hasJustActed =
     lastAction > chapter.first &&
     scan.ms(now.ordinal) - scan.ms(lastAction) < WAIT_MS &&
     scan.trace.typeOf(now.ordinal) !== 'halted'
-  if (!isOver && (present === null || isStep(present))) return null
-  if (!isOver && !isPast) return waiting(now)
+  if (!isOver && (currentCause === null || isStep(currentCause))) return null
+  if (!isOver && !hasJustActed) return waiting(now)
   const sampled = lastingWaits(scan, chapter, now).findLast((wait) => wait.why === why)?.seen
   const earlier = [sampled, seen].filter((one): one is Moment => one !== undefined && one.at < now.at && holds(one))
   const [latest] = earlier.sort((a, b) => b.at - a.at)
@@ -85,14 +87,14 @@ function lastingWait(scan: Scan, chapter: ChapterLog, now: Moment, isOver: boole
 function presentWait(scan: Scan, chapter: ChapterLog, moment: Moment, isOver: boolean): WorkloadStatus | null {
   const waits = lastingWaits(scan, chapter, moment)
   const last = waits.at(-1)
-  const slowStep = last?.isOpen && isStep(last.why) && last.toMs - last.fromMs >= SLOW_STEP_MS ? last.why : null
-  const isEnd = scan.trace.typeOf(moment.ordinal) === 'halted'
+  const slowPhase = last?.isOpen && isStep(last.why) && last.toMs - last.fromMs >= SLOW_PHASE_MS ? last.why : null
+  const isEndOfRun = scan.trace.typeOf(moment.ordinal) === 'halted'
   const isUnsampled =
     !isOver && (chapter.diagnoseAfterMs ?? 0) > WAIT_MS && moment.at - scan.ms(chapter.first) >= WAIT_MS
-  if (!isEnd && !isUnsampled && slowStep === null && !hasDeclined(scan, chapter, moment.ordinal)) return null
+  if (!isEndOfRun && !isUnsampled && slowPhase === null && !hasDeclined(scan, chapter, moment.ordinal)) return null
   const found = diagnoseAt(scan, chapter.topic as Topic, moment)
   const { why } = found
-  if (why === null || !(isEnd || why === slowStep || isObstacle(why))) return null
+  if (why === null || !(isEndOfRun || why === slowPhase || isObstacle(why))) return null
   // A final line names a cause only if that has held throughout.
   return isOver && waits.some((wait) => wait.why !== why) ? null : { state: 'waiting', moment, found }
 }

@@ -7,7 +7,7 @@ import { BRIEF_MS, type Plan } from './plan.ts'
 const LATE_MS = 1000
 
 /** The last record that the arrival of a message, an action or a change of state brings about at once. */
-function withEffects({ trace }: Scan, i: number): number {
+function lastImmediateEffect({ trace }: Scan, i: number): number {
   const type = trace.typeOf(i)
   if (type !== 'delivered' && type !== 'action' && type !== 'state') return i
   const root = type === 'state' ? trace.cause[i] : i
@@ -23,27 +23,30 @@ function arrivalOf(scan: Scan, { events }: Plan): number {
   for (const { at, messages } of events) {
     stop = Math.max(stop, at)
     for (const sent of messages) {
-      const fate = trace.fate[sent] as number
-      const isLate = !((trace.due[sent] as number) - (trace.at[sent] as number) <= LATE_MS)
-      if (isLate && (fate < 0 || trace.at[fate] !== trace.at[sent])) stop = Math.max(stop, sent)
-      else stop = Math.max(stop, fate < 0 ? Infinity : fate)
+      const arrival = scan.arrivalOrLoss(sent)
+      const isTimely = scan.delayMs(sent) <= LATE_MS || trace.at[arrival] === trace.at[sent]
+      stop = Math.max(stop, isTimely ? arrival : sent)
     }
   }
-  return stop === Infinity ? stop : withEffects(scan, stop)
+  return stop === Infinity ? stop : lastImmediateEffect(scan, stop)
 }
 
 /**
- * Where Next stops for each row. A scheduler reacts to a status update before its own event reaches the user; the
- * reaction is told after the update nevertheless.
+ * Returns the record at which Next stops for each row, by the row's id. A scheduler reacts to a status update before it
+ * forwards the update to the client; we move such a reaction behind the update, so that the cause comes first.
  */
 export function stopsOf(scan: Scan, plans: readonly Plan[]): ReadonlyMap<string, number> {
   const stops = new Map<string, number>()
-  let update = -1
+  let lastUpdateStop = -1
   for (const plan of plans) {
-    const own = arrivalOf(scan, plan)
-    const isEarly = isKind(plan.kind, 'backoff', 'round') && update >= own && scan.ms(update) - scan.ms(own) < BRIEF_MS
-    stops.set(plan.id, !isEarly ? own : update + 1 < scan.trace.count ? update + 1 : Infinity)
-    if (plan.kind === 'status') update = own
+    const arrival = arrivalOf(scan, plan)
+    const isEarly =
+      isKind(plan.kind, 'backoff', 'round') &&
+      lastUpdateStop >= arrival &&
+      scan.ms(lastUpdateStop) - scan.ms(arrival) < BRIEF_MS
+    const afterUpdate = lastUpdateStop + 1 < scan.trace.count ? lastUpdateStop + 1 : Infinity
+    stops.set(plan.id, isEarly ? afterUpdate : arrival)
+    if (plan.kind === 'status') lastUpdateStop = arrival
   }
   return stops
 }

@@ -1,4 +1,7 @@
-/** Texts of the rows about actions, requests, agents, frameworks and the master. */
+/**
+ * Writes the label and the caption of the rows in the Overview's sequence diagram that are about actions, requests,
+ * agents, frameworks and the master. A lane is a lifeline of the diagram; `first` is the first of a row's events.
+ */
 import { fieldOf } from '#base/json.ts'
 import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
 import { translatedRefusal } from '#content/locales/refusalText.ts'
@@ -36,7 +39,7 @@ function actionLane(context: Context, action: ActionBody): LaneId {
   return end === undefined ? 'master' : laneOf(context, end)
 }
 
-function action(context: RowContext): Draft {
+function actionRow(context: RowContext): Draft {
   const { phrases, chapter, scan } = context
   const body = chapter.action as ActionBody
   const text = actionText(context, chapter)
@@ -47,22 +50,23 @@ function action(context: RowContext): Draft {
     const caption = phrases.caption(phrases.t('head.impossible'), phrases.sentence(reason))
     return { label: phrases.t('row.impossible', { action: text }), caption, lane, isTrouble: true }
   }
-  const asked = askedText(context, chapter)
+  const submission = askedText(context, chapter)
   const scheduler = phrases.framework(String(body['framework']))
   const isFirstRequest = chapter.first === scan.firstSubmit
   const params = paramsOf(context, chapter, body)
   const headline =
-    asked === null
+    submission === null
       ? phrases.optional(`after.${body.do}`, params) ||
         phrases.t(typeof body['framework'] === 'string' ? 'head.request.sent' : 'after.other', { scheduler })
-      : phrases.t('head.submit', { scheduler, what: asked })
+      : phrases.t('head.submit', { scheduler, what: submission })
   const caption = phrases.caption(
     headline,
     phrases.optional(`about.${body.do}`, params),
-    isFirstRequest && asked !== null && phrases.t('tell.scheduler', { scheduler }),
+    isFirstRequest && submission !== null && phrases.t('tell.scheduler', { scheduler }),
   )
   return {
-    label: asked === null ? actionRowText(context, chapter) || text : phrases.t('row.submit', { what: asked }),
+    label:
+      submission === null ? actionRowText(context, chapter) || text : phrases.t('row.submit', { what: submission }),
     caption,
     lane,
     isTrouble: isFault(chapter),
@@ -79,7 +83,7 @@ export function briefRefusal(context: Context, answer: number): string {
   return refusalText(context, answer).split(/\.(?: |$)|\n/)[0] ?? ''
 }
 
-function refusal(context: RowContext): Draft {
+function refusalRow(context: RowContext): Draft {
   const { phrases, scan, first } = context
   const status = scan.name(first.at)
   const headline = phrases.t('head.refusal', {
@@ -90,7 +94,8 @@ function refusal(context: RowContext): Draft {
   return { label, caption: phrases.caption(headline, refusalText(context, first.at)), isTrouble: true }
 }
 
-function wants(context: RowContext): Draft {
+/** A scheduler wants to launch tasks without a request, as for a batch job that is due. */
+function demandRow(context: RowContext): Draft {
   const { phrases, chapter, scan, cursor, first } = context
   const topic = chapter.topic as Topic
   const scheduler = phrases.framework(topic.framework)
@@ -104,7 +109,7 @@ function wants(context: RowContext): Draft {
   }
 }
 
-function runsAgain({ phrases, chapter }: RowContext): Draft {
+function runsAgainRow({ phrases, chapter }: RowContext): Draft {
   const topic = chapter.topic as Topic
   const label = phrases.t('row.runsAgain', { name: phrases.name(topic) })
   return {
@@ -134,21 +139,22 @@ export function clusterRow(context: RowContext<ClusterEventKind>): Draft {
   const params = {
     who: subjectsOf(context, kind, subjects),
     count: kind === 'rescind' ? events.length : subjects.length,
-    time: phrases.time(
-      kind === 'late'
-        ? (scan.trace.due[sent] as number) - scan.ms(sent) || 0
-        : scan.ms(first.at) - scan.ms(chapter.first),
-    ),
+    time: phrases.time(kind === 'late' ? scan.delayMs(sent) || 0 : scan.ms(first.at) - scan.ms(chapter.first)),
     message: kind === 'frameworkError' ? String(fieldOf(scan.trace.body(sent), 'message')) : '',
     scheduler: phrases.framework(chapter.topic?.framework ?? baseComponentOf(scan.from(sent))),
   }
   const isCutOff = kind === 'reregister' && scan.history.links.cutAt([scan.from(sent)], ['master'], sent) !== null
   const key = isCutOff ? 'reregister.lost' : kind
   const label = phrases.t(`row.${key}`, params)
-  const own = kind === 'member' ? chapter.topic?.framework : kind === 'abdicates' ? first.subject : undefined
-  const lane: LaneId = own === undefined ? 'master' : `framework:${own}`
+  const laneFramework = kind === 'member' ? chapter.topic?.framework : kind === 'abdicates' ? first.subject : undefined
+  const lane: LaneId = laneFramework === undefined ? 'master' : `framework:${laneFramework}`
   const caption = phrases.caption(phrases.t(`head.${key}`, params), explanationOf(context, first, params))
   return { label, caption, lane, isTrouble, agents: about === undefined ? subjects : [] }
 }
 
-export const OPENING_ROWS: Drafters<OpeningEventKind> = { action, refusal, wants, runsAgain }
+export const OPENING_ROWS: Drafters<OpeningEventKind> = {
+  action: actionRow,
+  refusal: refusalRow,
+  wants: demandRow,
+  runsAgain: runsAgainRow,
+}

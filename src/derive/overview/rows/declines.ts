@@ -1,4 +1,7 @@
-/** The reasons for a round's declines in words, and when the next offers are due. */
+/**
+ * Explains why a scheduler declined offers, for the Overview's diagram. A round is one offers message and the answers
+ * to it, `topic` is the app or job that needs offers, and a decline is given by the index of its trace record.
+ */
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import { shortResource } from '#model/shortages.ts'
 import { type DeclineReason, declineReasons } from '../../declineReason.ts'
@@ -36,22 +39,25 @@ function declinedOffers(context: Context, round: Round, declines: readonly numbe
   return offers.filter(({ id }) => ids.has(id))
 }
 
-function wordsOf({ phrases }: Context, topic: Topic | null, reasons: readonly (DeclineReason | null)[]) {
+function describeReasons({ phrases }: Context, topic: Topic | null, reasons: readonly (DeclineReason | null)[]) {
   const [first] = reasons
   if (!first) return { brief: phrases.t('lack.other'), text: phrases.t('lack.other') }
   const idle = phrases.t(topic ? 'lack.placed' : 'lack.idle')
   if (first.kind === 'idle') return { brief: idle, text: idle }
   if (phrases.words.hidesCauses) return { brief: phrases.t('why.hidden'), text: phrases.t('why.hidden') }
-  const own = topic ? phrases.name(topic) : first.subject
+  const workloadName = topic ? phrases.name(topic) : first.subject
   if (first.kind === 'backoff')
-    return { brief: phrases.t('lack.backoff'), text: phrases.t('no.backoff', { name: own }) }
-  const name = first.isOldVersion ? phrases.t('no.oldVersion', { name: own }) : own
+    return { brief: phrases.t('lack.backoff'), text: phrases.t('no.backoff', { name: workloadName }) }
+  const name = first.isOldVersion ? phrases.t('no.oldVersion', { name: workloadName }) : workloadName
   const brief = phrases.reason(first.reason)
   const resource = shortResource(first.reason)
   if (resource === undefined) return { brief, text: phrases.optional(`no.${first.reason}`, { name }) || brief }
-  const most = reasons.reduce((best, one) => Math.max(best, Number((one?.kind === 'misfit' && one.offered) || 0)), 0)
-  const [offered, needed] = [phrases.amount(resource, most), phrases.amount(resource, Number(first.needed))]
-  if (most === 0 && resource === 'cpus')
+  const largestOffer = reasons.reduce(
+    (best, one) => Math.max(best, Number((one?.kind === 'misfit' && one.offered) || 0)),
+    0,
+  )
+  const [offered, needed] = [phrases.amount(resource, largestOffer), phrases.amount(resource, Number(first.needed))]
+  if (largestOffer === 0 && resource === 'cpus')
     return { brief, text: phrases.t('no.cpus', { name, count: reasons.length, needed }) }
   return { brief, text: phrases.t('no.short', { name, count: reasons.length, offered, needed }) }
 }
@@ -70,8 +76,8 @@ export function declinedIn(
     const reasonFor = declineReasons(momentAt(scan, at), round.framework, candidate)
     for (const offer of declinedOffers(context, round, declines)) {
       const reason = reasonFor(offer)
-      const isTold = reason?.kind === 'misfit' && !context.phrases.words.hidesCauses
-      const key = isTold ? reason.reason : (reason?.kind ?? '')
+      const isReasonShown = reason?.kind === 'misfit' && !context.phrases.words.hidesCauses
+      const key = isReasonShown ? reason.reason : (reason?.kind ?? '')
       const group = groups.get(key) ?? { agents: [], reasons: [] }
       groups.set(key, group)
       group.agents.push(offer.agent)
@@ -80,5 +86,5 @@ export function declinedIn(
   }
   return [...groups.values()]
     .sort((a, b) => b.agents.length - a.agents.length)
-    .map(({ agents, reasons }) => ({ agents, ...wordsOf(context, topic, reasons) }))
+    .map(({ agents, reasons }) => ({ agents, ...describeReasons(context, topic, reasons) }))
 }

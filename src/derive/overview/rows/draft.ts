@@ -1,4 +1,4 @@
-/** Types for wording a row of the Overview's diagram: `RowContext` has the row's events, `Draft` its texts. */
+/** The input and the output of the functions that write the texts for one row of the Overview's sequence diagram. */
 import type { Task } from '../../history/types.ts'
 import type { Caption, Row } from '../chapter.ts'
 import type { Context } from '../context.ts'
@@ -11,7 +11,7 @@ export interface RowContext<Kind extends EventKind = EventKind> extends Context 
   readonly chapter: ChapterLog
   readonly plan: Plan
   readonly first: Event
-  /** The tasks of the merged events, without the folded ones. */
+  /** The tasks of the row's events, without those of repetitions that are only counted. */
   readonly tasks: readonly Task[]
 }
 

@@ -1,4 +1,7 @@
-/** Why a task ended or is being stopped, in words. */
+/**
+ * Explains why a task ended or is being stopped, for the Overview. There are two sources: the cause that the task's
+ * history has for each of its states (steps), and the report (state, reason, message) in Mesos' status update.
+ */
 import { failureKind, isLaunchFailure } from '#model/failureKind.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
 import { stepsUntil } from '../../history/steps.ts'
@@ -6,6 +9,7 @@ import type { EndCause, Task, TaskStep } from '../../history/types.ts'
 import { type Context, until } from '../context.ts'
 import { causeIn, stepOf } from '../facts.ts'
 import type { Status } from '../scan/types.ts'
+import { LAUNCH_STEP } from '../launchStep.ts'
 
 /** Mesos' words about a task. */
 interface Report {
@@ -19,10 +23,10 @@ interface Body {
   readonly status?: TaskStatus
 }
 
-/** The status in the update's newest message up to the scheduler (before step 12): an agent may add the reason. */
+/** Returns the status from the update's latest hop towards the scheduler, because the agent may add the reason. */
 export function reportOf({ scan: { trace }, cursor }: Context, { messages }: Status): Report {
   const { update, status } = trace.body(
-    messages.findLast((sent) => sent <= cursor && trace.stepOf(sent) < 12) as number,
+    messages.findLast((sent) => sent <= cursor && trace.stepOf(sent) < LAUNCH_STEP.updateToClient) as number,
   ) as Body
   return (update?.status ?? status) as TaskStatus
 }
@@ -37,7 +41,7 @@ export function stateText({ phrases }: Context, state: string): string {
   return phrases.optional(`state.${state}`) || state
 }
 
-/** What has become of a task's agent at a record; empty if it is well. */
+/** Says that the task's agent is in maintenance, shut down or unreachable at a record; otherwise empty. */
 function agentText({ scan, phrases }: Context, { agent }: Task, ordinal: number): string {
   const steps = stepsUntil(scan.history.component(agent)?.steps ?? [], ordinal)
   const step = steps.at(-1)
@@ -62,15 +66,15 @@ function reportText(context: Context, task: Task, report: Report, ordinal: numbe
   const kind = failureKind({ state, reason, message })
   if (isWithheld(phrases, report)) return phrases.t('end.hidden')
   if (isLaunchFailure(kind) || kind === 'memory') return phrases.t(`end.${kind}`, { image: task.image ?? '' })
-  const known =
+  const reasonText =
     (reason === 'REASON_SLAVE_REMOVED' && agentText(context, task, ordinal)) || phrases.optional(`end.${reason}`)
-  if (known !== '') return known
+  if (reasonText !== '') return reasonText
   if (state === 'TASK_FAILED' && task.workload.kind === 'process' && message.includes(task.id))
     return phrases.t('end.processExits')
   const code = /exited with status (\d+)/.exec(message)?.[1]
   if (code !== undefined && state !== 'TASK_KILLED') return phrases.t('end.exit', { code })
-  const isTelling = /^TASK_(?:FAILED|ERROR|LOST|DROPPED)$/.test(state) && !message.includes(task.id)
-  return isTelling ? (message.split('\n')[0] ?? '') : ''
+  const hasUsefulMessage = /^TASK_(?:FAILED|ERROR|LOST|DROPPED)$/.test(state) && !message.includes(task.id)
+  return hasUsefulMessage ? (message.split('\n')[0] ?? '') : ''
 }
 
 /** Whether Mesos' report tells more than the cause. */

@@ -1,6 +1,7 @@
 /**
- * Texts of the Overview's rows about offers. Draft: a row's label and caption. `Round`: one offers message and its
- * answers. Grant: the allocator gives one agent's resources to a framework. Topic: the app or job in question.
+ * Writes the label and the caption of the rows in the Overview's sequence diagram that are about offers, declines and
+ * waiting for an offer. A round is one offers message and the answers to it. A grant is the allocator's decision to
+ * give one agent's resources to a framework. `topic` is the app or job that needs offers.
  */
 
 import { naturalOrder } from '#base/naturalOrder.ts'
@@ -30,7 +31,11 @@ function roundsOf({ plan }: RowContext): readonly Round[] {
 }
 
 /** What keeps free resources out of an offer: earlier declines, or the quota of the framework's role. */
-function withheld({ scan, phrases, first }: RowContext, framework: string, offers: readonly Offered[]): string[] {
+function withheldSentences(
+  { scan, phrases, first }: RowContext,
+  framework: string,
+  offers: readonly Offered[],
+): string[] {
   const moment = momentAt(scan, first.at)
   const offered = new Set(offers.map(({ agent }) => agent))
   const filtered = refusalsOf(moment, scan.history.frameworkName(framework)).flatMap(({ agent, at, reason }) =>
@@ -49,7 +54,12 @@ function withheld({ scan, phrases, first }: RowContext, framework: string, offer
   ]
 }
 
-function offerDraft(context: RowContext, framework: string, offers: readonly Offered[], notes: string[] = []): Draft {
+function describeOffers(
+  context: RowContext,
+  framework: string,
+  offers: readonly Offered[],
+  notes: string[] = [],
+): Draft {
   const { phrases, chapter } = context
   const agents = offers.map(({ agent }) => agent)
   const amount = phrases.totalResources(offers.map(({ resources }) => resources))
@@ -94,17 +104,17 @@ export function offerRows(context: RowContext): readonly Draft[] {
     const { agent, resources, stage } = order.grant
     const isOffered = offers.some((offer) => offer.agent === agent)
     if (isSplit && !isOffered) return []
-    const draft = offerDraft(context, round.framework, isSplit ? [{ id: '', agent, resources }] : offers)
+    const draft = describeOffers(context, round.framework, isSplit ? [{ id: '', agent, resources }] : offers)
     const { clause, sentences } = verdictOf(context, order)
     const caption = { headline: draft.caption.headline, sentences: [phrases.sentence(clause), ...sentences] }
     return [{ ...draft, caption, stage, order: entriesOf(order) }]
   })
   return rows.length > 0
     ? rows
-    : [offerDraft(context, round.framework, offers, withheld(context, round.framework, offers))]
+    : [describeOffers(context, round.framework, offers, withheldSentences(context, round.framework, offers))]
 }
 
-function decline(context: RowContext): Draft {
+function declineRow(context: RowContext): Draft {
   const { phrases, plan, chapter, first } = context
   const round = first.round as Round
   const scheduler = phrases.framework(round.framework)
@@ -135,7 +145,7 @@ function decline(context: RowContext): Draft {
   return { label, shortLabel, caption, agents }
 }
 
-function compared(context: RowContext): Draft {
+function shareComparisonRow(context: RowContext): Draft {
   const { phrases } = context
   const round = context.first.round as Round
   const order = orderFor(context, round.allocation, firstGrant(context.scan.trace, round.allocation))
@@ -145,7 +155,7 @@ function compared(context: RowContext): Draft {
 }
 
 /** A wait of a workload: for the next allocation round, or for the cause that `explain` finds. */
-function wait(context: RowContext): Draft {
+function waitRow(context: RowContext): Draft {
   const { phrases, scan, first, chapter, plan } = context
   const topic = chapter.topic as Topic
   const ms = scan.ms(first.at) - scan.ms(first.since ?? first.at)
@@ -164,12 +174,8 @@ function wait(context: RowContext): Draft {
   const spec = scan.frameworks.get(topic.framework)
   const lane = `framework:${topic.framework}` as const
   const revive = until(scan.revives.get(topic.framework) ?? [], first.at).at(-1)
-  if (
-    plan.kind === 'round' &&
-    spec?.kind === 'marathon' &&
-    revive !== undefined &&
-    scan.ms(first.at) - scan.ms(revive) <= interval * 1.1
-  ) {
+  const followsRevive = revive !== undefined && scan.ms(first.at) - scan.ms(revive) <= interval * 1.1
+  if (plan.kind === 'round' && spec?.kind === 'marathon' && followsRevive) {
     const params = { time: phrases.time(ms), scheduler: phrases.framework(spec.id) }
     const rule = phrases.t('tell.reviveInterval', { time: phrases.time(spec.flags.minReviveOffersIntervalMs) })
     return {
@@ -199,7 +205,7 @@ function wait(context: RowContext): Draft {
 }
 
 /** The note that a launch uses an offer which the scheduler has held since before this chapter. */
-function kept({ phrases, first, scan }: RowContext): Draft {
+function heldOfferRow({ phrases, first, scan }: RowContext): Draft {
   const { framework, sent } = first.round as Round
   const label = phrases.t('row.kept', { scheduler: phrases.framework(framework), at: phrases.moment(scan.ms(sent)) })
   return {
@@ -209,17 +215,17 @@ function kept({ phrases, first, scan }: RowContext): Draft {
   }
 }
 
-function timeout({ phrases, first, plan }: RowContext): Draft {
+function offerTimeoutRow({ phrases, first, plan }: RowContext): Draft {
   const count = plan.events.reduce((sum, { messages }) => sum + messages.length, 0)
   const label = phrases.t('row.rescind', { who: phrases.framework((first.round as Round).framework), count })
   return { label, caption: phrases.caption(phrases.t('head.rescind', { count }), phrases.t('tell.rescind')) }
 }
 
 export const OFFER_ROWS: Drafters<Exclude<OfferEventKind, 'offer'>> = {
-  decline,
-  compare: compared,
-  round: wait,
-  wait,
-  kept,
-  timeout,
+  decline: declineRow,
+  compare: shareComparisonRow,
+  round: waitRow,
+  wait: waitRow,
+  kept: heldOfferRow,
+  timeout: offerTimeoutRow,
 }

@@ -1,7 +1,11 @@
 /**
- * Groups the events of an Overview chapter (one cause and its outcome) into diagram rows. Parallel messages merge into
- * one row; repetitions fold into a count on an earlier row; long waits get a note. Round: one offers message and its
- * answers. Topic: the chapter's app or job. `at` and `cursor` are indexes of trace records.
+ * Groups the events of an Overview chapter (one cause and its outcome) into the rows of its sequence diagram:
+ *
+ * - Parallel messages are merged: three launches at once become one row, "launch /web × 3".
+ * - Repetitions are folded: the same offer declined five times becomes one exchange, marked "5 times".
+ * - A long wait gets a note.
+ *
+ * A round is one offers message and its answers. `at` and `cursor` are indexes of trace records.
  */
 import { isTerminal } from '#model/taskState.ts'
 import type { Task } from '../../history/types.ts'
@@ -18,12 +22,12 @@ const MERGE_MS = 600
 /** A shorter wait for an offer gets no note. */
 export const BRIEF_MS = 50
 /** Further rows of one kind fold into the last of these. */
-const MAX_ALIKE = 4
+const MAX_SIMILAR_ROWS = 4
 /** The failure at which an app counts as failing for good. */
 export const MAX_ATTEMPTS = 3
 
 /** The master's acceptance of a registration is told by the row of that registration. */
-const ANSWERS: Partial<Record<EventKind, EventKind>> = { agentBack: 'reregister', frameworkBack: 'subscribe' }
+const REQUEST_BY_ANSWER: Partial<Record<EventKind, EventKind>> = { agentBack: 'reregister', frameworkBack: 'subscribe' }
 
 /** Why events are folded: declined offers, failed launches, or more of the same. */
 export type Fold = 'declines' | 'retries' | 'more'
@@ -55,11 +59,31 @@ function longWait(scan: Scan, chapter: ChapterLog, last: Event, before: number):
   const at = firstAt(scan, scan.ms(last.at) + WAIT_MS)
   if (!topic || at > before || at < chapter.opened || TRAITS[last.kind].explainsPause) return null
   if (last.kind === 'offer' && until(last.round?.declines ?? [], at).length > 0) return null
-  const isNews = last.status && last.task && !hasEnded(last.task, last.at)
-  // Step 11 of a launch is the status update from the master to the scheduler.
-  const isUnheard = isNews && !until(last.messages, at).some((sent) => scan.trace.stepOf(sent) === 11)
+  const isUpdateOfLiveTask = last.status && last.task && !hasEnded(last.task, last.at)
+  const isUnheard = isUpdateOfLiveTask && !scan.isSentToScheduler(last.messages, at)
   const more = { since: last.at, isSkippedByNext: false, ...(isUnheard && last.task ? { task: last.task } : {}) }
   return isShort(topic, at) ? derivedEvent(isUnheard ? 'unheard' : 'wait', at, last, more) : null
+}
+
+/** Returns a note on the pause between two events: a long wait, or the wait for the next allocation round. */
+function pauseNote(scan: Scan, chapter: ChapterLog, last: Event, event: Event): Event | null {
+  const pauseMs = scan.ms(event.at) - scan.ms(last.at)
+  const wait = pauseMs >= WAIT_MS ? longWait(scan, chapter, last, event.at - 1) : null
+  if (wait) return wait
+  const awaitedOffer = chapter.topic && event.kind === 'offer' && !isKind(last.kind, 'offer', 'backoff', 'wait')
+  return awaitedOffer && pauseMs >= BRIEF_MS ? derivedEvent('round', event.at, event, { since: last.at }) : null
+}
+
+/** Returns one event for the declines of a round, and one for its rescinded offers. */
+function answerEvents(scan: Scan, offer: Event, round: Round, cursor: number): readonly Event[] {
+  return (['decline', 'timeout'] as const).flatMap((kind) => {
+    const messages = until(kind === 'decline' ? round.declines : round.rescinds, cursor)
+    const [first] = messages
+    if (first === undefined) return []
+    // Next stops for a rescind in the chapter of the action that caused it.
+    const isSkippedByNext = offer.isSkippedByNext || scan.rescindedByAction.has(first)
+    return derivedEvent(kind, first, offer, { round, messages, isSkippedByNext })
+  })
 }
 
 /** The events of a chapter, with the answers to its offers and the notes on its waits. */
@@ -72,40 +96,15 @@ function withDerivedEvents(scan: Scan, chapter: ChapterLog, cursor: number): rea
     if (isKind(kind, 'health', 'healthFails')) checkedByMesos.add(event.task)
     // The status update with the result has a row already.
     if (isKind(kind, 'healthy', 'unhealthy') && checkedByMesos.has(event.task)) continue
-    // Added notes: `round`, a wait for an offer; `kept`, a launch on an old offer; `compare`, the allocator's order.
-    const pause = last ? scan.ms(at) - scan.ms(last.at) : 0
-    const wait = last && pause >= WAIT_MS ? longWait(scan, chapter, last, at - 1) : null
-    if (wait) all.push(wait)
-    else if (
-      last &&
-      chapter.topic &&
-      kind === 'offer' &&
-      pause >= BRIEF_MS &&
-      !isKind(last.kind, 'offer', 'backoff', 'wait')
-    )
-      all.push(derivedEvent('round', at, event, { since: last.at }))
+    const pause = last && pauseNote(scan, chapter, last, event)
+    if (pause) all.push(pause)
+    // The note `kept` says that a launch uses an old offer, and `compare` shows the allocator's DRF order.
     if (kind === 'accept' && round && chapter.topic && round.sent < chapter.first)
       all.push(derivedEvent('kept', at, event, { round, ...(event.task ? { task: event.task } : {}) }))
-    if (
-      kind === 'offer' &&
-      round &&
-      !chapter.topic &&
-      round.allocation >= 0 &&
-      last?.round?.allocation !== round.allocation
-    )
-      all.push(derivedEvent('compare', at, event, { round }))
+    const isNewAllocation = round !== undefined && round.allocation >= 0 && last?.round?.allocation !== round.allocation
+    if (kind === 'offer' && !chapter.topic && isNewAllocation) all.push(derivedEvent('compare', at, event, { round }))
     all.push(event)
-    if (kind === 'offer' && round)
-      for (const [name, list] of [
-        ['decline', round.declines],
-        ['timeout', round.rescinds],
-      ] as const) {
-        const messages = until(list, cursor)
-        // Next stops for a rescind in the chapter of the action that caused it.
-        const isSkippedByNext = event.isSkippedByNext || scan.rescindedByAction.has(messages[0] as number)
-        if (messages.length > 0)
-          all.push(derivedEvent(name, messages[0] as number, event, { round, messages, isSkippedByNext }))
-      }
+    if (kind === 'offer' && round) all.push(...answerEvents(scan, event, round, cursor))
     last = event
   }
   const wait = last && longWait(scan, chapter, last, horizonOf(chapter, cursor))
@@ -113,7 +112,7 @@ function withDerivedEvents(scan: Scan, chapter: ChapterLog, cursor: number): rea
 }
 
 /** Events with the same key may share a row. */
-function keyOf({ topic }: ChapterLog, { kind, status, round, task, subject, at }: Event, cursor: number): string {
+function mergeKey({ topic }: ChapterLog, { kind, status, round, task, subject, at }: Event, cursor: number): string {
   const whose = topic ? '' : (task?.framework ?? (kind === 'compare' ? '' : round?.framework) ?? '')
   const message = TRAITS[kind].about === 'message' ? subject : ''
   const isEnd = task && stepOf(task, at) && (kind === 'kill' || /KILL/.test(status?.state ?? ''))
@@ -149,7 +148,7 @@ function failedAgain(scan: Scan, chapter: ChapterLog, cursor: number): readonly 
 
 class Planner {
   readonly plans: Plan[] = []
-  private readonly alike = new Map<string, Plan[]>()
+  private readonly similarRows = new Map<string, Plan[]>()
   private readonly scan: Scan
   private readonly chapter: ChapterLog
   private readonly cursor: number
@@ -158,8 +157,8 @@ class Planner {
   private readonly declined = new Map<string, Round>()
   /** The kinds of events so far, each with its subject. */
   private readonly seenSubjects = new Set<string>()
-  private readonly offered = new Map<Plan, Set<string>>()
-  private readonly ofRound = new Map<Round, Map<EventKind, Plan>>()
+  private readonly offeredAgents = new Map<Plan, Set<string>>()
+  private readonly rowsByRound = new Map<Round, Map<EventKind, Plan>>()
 
   constructor(scan: Scan, chapter: ChapterLog, cursor: number) {
     this.scan = scan
@@ -176,15 +175,15 @@ class Planner {
     const signature = isIdle ? round.framework : signatureOf(this.scan.trace, round)
     const first = this.declined.get(signature) ?? round
     this.declined.set(signature, first)
-    return first === round ? undefined : this.ofRound.get(first)?.get(kind)
+    return first === round ? undefined : this.rowsByRound.get(first)?.get(kind)
   }
 
   /** Whether a row of offers has an agent of this round already: their amounts must not be added up. */
   private isOffered(plan: Plan, round: Round): boolean {
     const { trace } = this.scan
     const agents =
-      this.offered.get(plan) ?? new Set(offersOf(trace, plan.events[0]?.round as Round).map(({ agent }) => agent))
-    this.offered.set(plan, agents)
+      this.offeredAgents.get(plan) ?? new Set(offersOf(trace, plan.events[0]?.round as Round).map(({ agent }) => agent))
+    this.offeredAgents.set(plan, agents)
     const known = agents.size
     for (const { agent } of offersOf(trace, round)) agents.add(agent)
     return agents.size < known + round.size
@@ -206,11 +205,11 @@ class Planner {
     return this.scan.history.links.cutAt([task.framework, task.agent], ['master'], at) !== null
   }
 
-  private merges(plan: Plan, event: Event): boolean {
+  private canMerge(plan: Plan, event: Event): boolean {
     const { kind, round } = event
     if (TRAITS[kind].rows === 'merged') return this.isNewSubject(event) && !this.isLate(plan, event)
     if (isKind(kind, 'round', 'wait', 'compare') || (kind === 'offer' && round && round.allocation >= 0)) return false
-    const offerOf = (one: Round | undefined) => one && this.ofRound.get(one)?.get('offer')
+    const offerOf = (one: Round | undefined) => one && this.rowsByRound.get(one)?.get('offer')
     if (kind === 'decline' && offerOf(round) !== offerOf(plan.events[0]?.round)) return false
     const pause = this.scan.ms(event.at) - this.scan.ms((plan.events.at(-1) as Event).at)
     const isNear = plan.folded.length === 0 && pause <= (this.chapter.origin === 'start' ? 2 * MERGE_MS : MERGE_MS)
@@ -219,40 +218,38 @@ class Planner {
 
   /** Merges the event into the last row with its key, folds it into a row as a repetition, or starts a new row. */
   add(event: Event): void {
-    const request = ANSWERS[event.kind]
+    const request = REQUEST_BY_ANSWER[event.kind]
     const answered =
       request &&
       this.seenSubjects.has(`${request} ${event.subject}`) &&
       this.plans.findLast(({ kind }) => kind === request)
     if (answered) return void answered.events.push(event)
-    const key = keyOf(this.chapter, event, this.cursor) + (this.isCutOffKill(event) ? ' lost' : '')
-    const alike = this.alike.get(key) ?? []
-    const last = alike.at(-1)
+    const key = mergeKey(this.chapter, event, this.cursor) + (this.isCutOffKill(event) ? ' lost' : '')
+    const similarRows = this.similarRows.get(key) ?? []
+    const last = similarRows.at(-1)
     const isRetry = this.isRetry(event)
     const repeated = isRetry ? undefined : this.repeated(event)
-    const isMerged = last !== undefined && !repeated && this.merges(last, event)
+    const isMerged = last !== undefined && !repeated && this.canMerge(last, event)
     const isOnce = TRAITS[event.kind].rows !== undefined && !(last && this.isLate(last, event))
-    const limit = isOnce || (event.kind === 'compare' && this.chapter.origin === 'idle') ? 1 : MAX_ALIKE
-    const isMore = alike.length >= limit && this.chapter.origin !== 'contest'
+    const limit = isOnce || (event.kind === 'compare' && this.chapter.origin === 'idle') ? 1 : MAX_SIMILAR_ROWS
+    const exceedsLimit = similarRows.length >= limit && this.chapter.origin !== 'contest'
     let plan = repeated ?? last
     if (plan && isMerged) plan.events.push(event)
-    else if (plan && (repeated || isRetry || isMore)) {
+    else if (plan && (repeated || isRetry || exceedsLimit)) {
       plan.folded.push(event)
       const isDecline = isOfRound(event.kind) && (repeated !== undefined || this.chapter.origin === 'idle')
-      plan.fold ??=
-        isRetry || (event.kind === 'backoff' && (this.chapter.failures[0]?.at ?? Infinity) < event.at)
-          ? 'retries'
-          : isDecline
-            ? 'declines'
-            : 'more'
+      const isBackoff = event.kind === 'backoff' && (this.chapter.failures[0]?.at ?? Infinity) < event.at
+      if (isRetry || isBackoff) plan.fold ??= 'retries'
+      else plan.fold ??= isDecline ? 'declines' : 'more'
     } else {
       plan = { id: `${event.kind}-${event.at}`, kind: event.kind, events: [event], folded: [], fold: null }
       if (this.plans.at(-1)?.id.startsWith(plan.id)) plan = { ...plan, id: `${plan.id}-${this.plans.length}` }
       this.plans.push(plan)
-      this.alike.set(key, [...alike, plan])
+      this.similarRows.set(key, [...similarRows, plan])
     }
     if (event.subject !== undefined) this.seenSubjects.add(`${event.kind} ${event.subject}`)
-    if (event.round) this.ofRound.set(event.round, (this.ofRound.get(event.round) ?? new Map()).set(event.kind, plan))
+    if (event.round)
+      this.rowsByRound.set(event.round, (this.rowsByRound.get(event.round) ?? new Map()).set(event.kind, plan))
   }
 }
 

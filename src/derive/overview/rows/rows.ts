@@ -1,8 +1,9 @@
 /**
- * Builds the sequence diagram rows of an Overview chapter (one cause and its outcome) up to the cursor. Plan: a row's
- * events. Draft: its texts. Hop: one arrow. Lane: a lifeline. Fold: collapsed repetitions. Stop: the trace record that
- * completes a row. Step: a number among a launch's twelve messages; 5 is the offer, 9 to 12 are status updates.
+ * Builds the sequence diagram of an Overview chapter (one cause and its outcome) up to the playback position, `cursor`.
+ * `plan.ts` has grouped the chapter's events into rows. Here each row gets its texts, its arrows (`hops`) between the
+ * lifelines (lanes), the count of its repetitions, and its `stop`: the trace record at which it is complete.
  */
+import { getOrAdd } from '#base/collections.ts'
 import { lastAtMost } from '#base/search.ts'
 import type { Hop, Row } from '../chapter.ts'
 import type { Owner } from '../../trace/owners.ts'
@@ -16,28 +17,26 @@ import { refuseMs } from './declines.ts'
 import type { Draft, RowContext } from './draft.ts'
 import { OFFER_ROWS, offerRows } from './offerRows.ts'
 import { type Plan, plansAt } from './plan.ts'
-import { delayOf, TASK_ROWS } from './taskRows.ts'
+import { TASK_ROWS } from './taskRows.ts'
+import { LAUNCH_STEP } from '../launchStep.ts'
 
-const DRAFTS = { ...TASK_ROWS, ...OFFER_ROWS, ...OPENING_ROWS }
+const DESCRIBERS = { ...TASK_ROWS, ...OFFER_ROWS, ...OPENING_ROWS }
 /** Delays of a crash loop that are listed. */
 const MAX_DELAYS = 4
 
 /** One arrow for each pair of lanes; it has arrived when all its messages have. */
-function hopsOf(context: Context, chapter: ChapterLog, { kind, events }: Plan): readonly Hop[] {
+function arrowsOf(context: Context, chapter: ChapterLog, { kind, events }: Plan): readonly Hop[] {
   const { scan, cursor } = context
   const { trace } = scan
   const hops = new Map<string, Hop>()
   const lanes = new Map<number, ReturnType<typeof laneOf>>()
-  const lane = (name: number) =>
-    lanes.get(name) ?? (lanes.set(name, laneOf(context, trace.text(name))).get(name) as Hop['from'])
+  const lane = (name: number) => getOrAdd(lanes, name, () => laneOf(context, trace.text(name)))
   for (const sent of kind === 'failedAgain' ? [] : events.flatMap(({ messages }) => until(messages, cursor))) {
     const [from, to] = [lane(trace.from[sent] as number), lane(trace.to[sent] as number)]
-    // The record at which the message arrives or is lost; negative if there is none yet.
-    const end = trace.fate[sent] as number
-    const own = end < 0 || end > cursor ? 'sent' : trace.typeOf(end) === 'lost' ? 'lost' : 'arrived'
+    const delivery = scan.deliveryAt(sent, cursor)
     const before = hops.get(`${from} ${to}`)?.fate
-    const fate = before === undefined || before === 'arrived' || own === 'sent' ? own : before
-    const step = kind === 'offer' && chapter.origin !== 'start' ? 5 : trace.stepOf(sent)
+    const fate = before === undefined || before === 'arrived' || delivery === 'sent' ? delivery : before
+    const step = kind === 'offer' && chapter.origin !== 'start' ? LAUNCH_STEP.offer : trace.stepOf(sent)
     hops.set(`${from} ${to}`, {
       from,
       to,
@@ -56,7 +55,7 @@ export function delaysText(context: Context, chapter: ChapterLog): string {
   const timers = eventsUntil(chapter.events, cursor).filter(({ kind, at }) => kind === 'backoff' && at > first)
   const isLastOfBurst = ({ at }: Event, k: number): boolean =>
     scan.ms(timers[k + 1]?.at ?? at) >= (scan.trace.due[at] as number) || k === timers.length - 1
-  const delays = timers.filter(isLastOfBurst).map(({ at }) => phrases.time(delayOf(context, at)))
+  const delays = timers.filter(isLastOfBurst).map(({ at }) => phrases.time(scan.delayMs(at)))
   const shown = delays.length <= MAX_DELAYS ? delays : [...delays.slice(0, MAX_DELAYS - 1), `… ${delays.at(-1)}`]
   return phrases.words.series(shown)
 }
@@ -100,41 +99,41 @@ function ownerOfRow({ chapter, tasks, first, plan }: RowContext): Owner | null {
 }
 
 function recordsOf({ events, folded }: Plan, cursor: number): readonly number[] {
-  const own = ({ at, messages, kind, round }: Event): readonly number[] => {
+  const recordsOfEvent = ({ at, messages, kind, round }: Event): readonly number[] => {
     if (round && (kind === 'compare' || kind === 'kept')) return [kind === 'kept' ? round.sent : round.allocation]
     return messages.length > 0 ? until(messages, cursor) : [at]
   }
-  return unique([...events, ...folded].flatMap(own)).sort((a, b) => a - b)
+  return unique([...events, ...folded].flatMap(recordsOfEvent)).sort((a, b) => a - b)
 }
 
-function draftsFor(context: RowContext): readonly Draft[] {
+function describeRow(context: RowContext): readonly Draft[] {
   const { kind } = context
   if (kind === 'offer') return offerRows(context)
   if (isClusterKind(kind)) return [clusterRow({ ...context, kind })]
-  return [(DRAFTS[kind] as (context: RowContext) => Draft)(context)]
+  return [(DESCRIBERS[kind] as (context: RowContext) => Draft)(context)]
 }
 
-const KNOWN_DRAFTS = new WeakMap<
+const TEXT_CACHE = new WeakMap<
   Phrases,
-  Map<string, { readonly version: string; readonly drafts: readonly Draft[] }>
+  Map<string, { readonly version: string; readonly rowTexts: readonly Draft[] }>
 >()
 
 /** The texts of a row, which are made again only when it has merged more: an offer may be of a thousand agents. */
-function draftsOf(context: RowContext): readonly Draft[] {
+function cachedRowTexts(context: RowContext): readonly Draft[] {
   const { phrases, chapter, plan, first, cursor } = context
   // These texts also depend on what has happened since.
   if (isKind(plan.kind, 'pull', 'fetch', 'wants', 'action') || first.status?.state === 'TASK_RUNNING')
-    return draftsFor(context)
-  const all = KNOWN_DRAFTS.get(phrases) ?? new Map()
-  KNOWN_DRAFTS.set(phrases, all)
+    return describeRow(context)
+  const all = TEXT_CACHE.get(phrases) ?? new Map()
+  TEXT_CACHE.set(phrases, all)
   const answers = plan.events.flatMap(({ round }) =>
     round && isKind(plan.kind, 'decline', 'timeout') ? [round.declines, round.accepts, round.rescinds] : [],
   )
   const hops = first.status ? plan.events.map(({ messages }) => messages) : []
   const version = [plan.events.length, ...[...answers, ...hops].map((list) => lastAtMost(list, cursor))].join()
   const key = `${chapter.id}/${plan.id}`
-  if (all.get(key)?.version !== version) all.set(key, { version, drafts: draftsFor(context) })
-  return all.get(key).drafts
+  if (all.get(key)?.version !== version) all.set(key, { version, rowTexts: describeRow(context) })
+  return all.get(key).rowTexts
 }
 
 function rowsOfPlan(
@@ -146,20 +145,20 @@ function rowsOfPlan(
 ): readonly Row[] {
   const { phrases, cursor } = context
   const tasks = unique(plan.events.flatMap(({ task }) => task ?? []))
-  const own: RowContext = { ...context, chapter, plan, tasks, kind: plan.kind, first: plan.events[0] as Event }
-  const drafts = draftsOf(own)
-  const hops = hopsOf(context, chapter, plan)
+  const rowContext: RowContext = { ...context, chapter, plan, tasks, kind: plan.kind, first: plan.events[0] as Event }
+  const rowTexts = cachedRowTexts(rowContext)
+  const hops = arrowsOf(context, chapter, plan)
   const isLost = hops.some(({ fate }) => fate === 'lost')
-  const shape =
-    hops.length === 0 ? 'note' : plan.kind === 'decline' ? 'decline' : own.first.status ? 'status' : 'message'
-  const common = { shape, hops, stop, owner: ownerOfRow(own), tasks: tasks.map(({ id }) => id) } as const
+  const arrowShape = plan.kind === 'decline' ? 'decline' : rowContext.first.status && 'status'
+  const shape = hops.length === 0 ? 'note' : (arrowShape ?? 'message')
+  const common = { shape, hops, stop, owner: ownerOfRow(rowContext), tasks: tasks.map(({ id }) => id) } as const
   const more = { records: recordsOf(plan, cursor), repeat: repeatOf(context, chapter, plan, plans) }
-  return drafts.map(({ shortLabel, lane = 'master', isTrouble = false, agents, caption, ...draft }, k) => ({
+  return rowTexts.map(({ shortLabel, lane = 'master', isTrouble = false, agents, caption, ...texts }, k) => ({
     ...common,
     ...more,
-    ...draft,
-    id: `${chapter.id}/${plan.id}${k === drafts.length - 1 ? '' : `/${k}`}`,
-    shortLabel: phrases.short(shortLabel || draft.label),
+    ...texts,
+    id: `${chapter.id}/${plan.id}${k === rowTexts.length - 1 ? '' : `/${k}`}`,
+    shortLabel: phrases.short(shortLabel || texts.label),
     lane: shape === 'note' ? lane : null,
     isTrouble: isTrouble || isLost,
     agents: unique(agents ?? tasks.map(({ agent }) => agent)),
@@ -172,18 +171,18 @@ function rowsOfPlan(
 }
 
 /** Leaves off the numbers of steps before the status updates that would look out of order. */
-function inOrder(rows: readonly Row[], chapter: ChapterLog): readonly Row[] {
+function hideUnorderedStepNumbers(rows: readonly Row[], chapter: ChapterLog): readonly Row[] {
   let highest = 0
   return rows.map((row) => {
     const step = row.hops[0]?.step ?? null
     const isLaunch = chapter.topic !== null || chapter.origin === 'start' || chapter.kind === 'offer'
     if (step === null) return row
-    if (step >= 9 && isLaunch && highest > 0) {
+    if (step >= LAUNCH_STEP.updateToAgent && isLaunch && highest > 0) {
       // After a status update the next launch may begin.
       highest = 1
       return row
     }
-    const isNumbered = isLaunch && step < 9 && step >= highest
+    const isNumbered = isLaunch && step < LAUNCH_STEP.updateToAgent && step >= highest
     if (isNumbered) highest = step
     return isNumbered ? row : { ...row, hops: row.hops.map((hop) => ({ ...hop, step: null })) }
   })
@@ -193,15 +192,15 @@ function inOrder(rows: readonly Row[], chapter: ChapterLog): readonly Row[] {
 export function rowsAt(context: Context, chapter: ChapterLog, stops: ReadonlyMap<string, number>): readonly Row[] {
   const { scan, cursor } = context
   const plans = plansAt(scan, chapter, cursor)
-  const own = stopsOf(scan, plans)
+  const stopsSoFar = stopsOf(scan, plans)
   const stopAt = (plan: Plan): number => {
-    const stop = stops.get(plan.id) ?? own.get(plan.id) ?? Infinity
+    const stop = stops.get(plan.id) ?? stopsSoFar.get(plan.id) ?? Infinity
     return stop <= cursor ? stop : Infinity
   }
   const sorted = plans
     .map((plan) => ({ plan, stop: stopAt(plan) }))
     .sort((a, b) => (a.stop === b.stop ? 0 : a.stop - b.stop))
-  return inOrder(
+  return hideUnorderedStepNumbers(
     sorted.flatMap(({ plan, stop }) => rowsOfPlan(context, chapter, plan, plans, stop)),
     chapter,
   )

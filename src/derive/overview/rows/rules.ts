@@ -1,4 +1,4 @@
-/** Rules that a row or a line explains, as they apply to one app or agent. A rule is told only where it holds. */
+/** Explains rules of Marathon and Mesos in the Overview's captions, with the settings of the app (`topic`) at hand. */
 import { asObjects, fieldOf } from '#base/json.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
 import { stateIndex } from '../../trace/stateIndex.ts'

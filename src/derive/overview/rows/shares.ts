@@ -1,5 +1,10 @@
-/** Why a framework gets an offer before the others, in words. */
+/**
+ * Explains why the allocator made an offer to one framework before the others: by DRF share, quota or a tie-break. A
+ * grant gives one agent's resources to one framework, and the allocator sorts the frameworks anew for each grant. A
+ * round is the offers message that results from the grants to one framework.
+ */
 
+import { getOrAdd } from '#base/collections.ts'
 import { compare, type Contender, type GrantOrder, orderAt, type RankedFramework } from '../../drf/order.ts'
 import { roundAt } from '../../drf/round.ts'
 import type { OrderEntry } from '../chapter.ts'
@@ -18,17 +23,12 @@ const GRANTS = new WeakMap<Round, readonly number[]>()
 
 /** The indexes of an allocation's grants to the framework of a round, in the order in which they were made. */
 export function grantsOf({ scan }: Context, round: Round): readonly number[] {
-  const known = GRANTS.get(round)
-  if (known) return known
-  const run = roundAt(scan.trace, round.allocation)
-  const own = (run?.record.grants ?? []).flatMap(({ framework }, index) =>
-    framework === scan.history.frameworkName(round.framework) ? [index] : [],
-  )
-  GRANTS.set(
-    round,
-    own.sort((a, b) => (run?.sorters.turns[a] ?? 0) - (run?.sorters.turns[b] ?? 0)),
-  )
-  return own
+  return getOrAdd(GRANTS, round, () => {
+    const run = roundAt(scan.trace, round.allocation)
+    const name = scan.history.frameworkName(round.framework)
+    const indexes = (run?.record.grants ?? []).flatMap(({ framework }, index) => (framework === name ? [index] : []))
+    return indexes.sort((a, b) => (run?.sorters.turns[a] ?? 0) - (run?.sorters.turns[b] ?? 0))
+  })
 }
 
 /** The order for one grant, with the scenario's ids of the frameworks. */
@@ -37,7 +37,10 @@ export function orderFor({ scan }: Context, allocation: number, grant: number): 
   if (!order) return order
   return {
     ...order,
-    entries: order.entries.map((place) => ({ ...place, framework: scan.history.frameworkWithName(place.framework) })),
+    entries: order.entries.map((ranked) => ({
+      ...ranked,
+      framework: scan.history.frameworkWithName(ranked.framework),
+    })),
   }
 }
 
@@ -53,15 +56,19 @@ export interface Verdict {
   readonly sentences: readonly string[]
 }
 
-function figure({ phrases }: Context, { share, weight }: Contender, isWeighted: boolean): string {
+function shareText({ phrases }: Context, { share, weight }: Contender, isWeighted: boolean): string {
   return isWeighted ? `${phrases.percent(share)} ÷ ${phrases.words.number(weight)}` : phrases.percent(share)
 }
 
 /** `X holds 33 % of the CPUs and 6 % of the memory: CPUs are its dominant resource.` */
-function holding({ phrases }: Context, { kind, name, dominant, amounts }: Contender, place: RankedFramework): string {
+function holdingsSentence(
+  { phrases }: Context,
+  { kind, name, dominant, amounts }: Contender,
+  ranked: RankedFramework,
+): string {
   const isOwn =
-    kind === 'framework' || place.levels.at(-1)?.share === place.levels.find((level) => level.name === name)?.share
-  const who = isOwn ? phrases.framework(place.framework) : phrases.t('role', { name })
+    kind === 'framework' || ranked.levels.at(-1)?.share === ranked.levels.find((level) => level.name === name)?.share
+  const who = isOwn ? phrases.framework(ranked.framework) : phrases.t('role', { name })
   if (dominant === null) return phrases.t('share.nothing', { who })
   const resourceName = (resource: string): string => phrases.optional(`resource.${resource}`) || resource
   const parts = amounts
@@ -74,10 +81,10 @@ function holding({ phrases }: Context, { kind, name, dominant, amounts }: Conten
 
 export function verdictOf(context: Context, { entries, winner, grant }: GrantOrder): Verdict {
   const { phrases } = context
-  const place = entries[winner] as RankedFramework
-  const who = phrases.framework(place.framework)
+  const ranked = entries[winner] as RankedFramework
+  const who = phrases.framework(ranked.framework)
   const isRival = ({ framework, skipped }: RankedFramework): boolean =>
-    framework !== place.framework && !IDLE.test(skipped ?? '')
+    framework !== ranked.framework && !IDLE.test(skipped ?? '')
   const ahead = entries.slice(0, winner).filter(isRival)
   const rival = entries.slice(winner + 1).find(isRival)
   const skips = ahead.slice(0, 2).map(({ framework, skipped }) =>
@@ -104,18 +111,18 @@ export function verdictOf(context: Context, { entries, winner, grant }: GrantOrd
     return {
       clause,
       figures: phrases.t('share.isNext', { who }),
-      sentences: [...skips, holding(context, place.levels.at(-1) as Contender, place)],
+      sentences: [...skips, holdingsSentence(context, ranked.levels.at(-1) as Contender, ranked)],
     }
   }
-  const { by, first, second } = compare(place, rival)
+  const { by, first, second } = compare(ranked, rival)
   const isWeighted = first.weight !== second.weight
-  const figures = `${figure(context, first, isWeighted)} ${by === 'share' ? '<' : '='} ${figure(context, second, isWeighted)}`
+  const figures = `${shareText(context, first, isWeighted)} ${by === 'share' ? '<' : '='} ${shareText(context, second, isWeighted)}`
   const params = { who, figures, other: phrases.framework(rival.framework), own: first.count, others: second.count }
   const tie = by === 'name' ? (first.kind === 'role' ? 'roleName' : 'frameworkId') : by
   const rule = phrases.t(isWeighted ? 'tell.weighted' : 'tell.drf')
   const sentences = [
-    holding(context, first, place),
-    holding(context, second, rival),
+    holdingsSentence(context, first, ranked),
+    holdingsSentence(context, second, rival),
     tie === 'share' ? rule : phrases.t(`tell.tie.${tie}`, params),
   ]
   return { clause: phrases.say(`share.by.${tie}`, params), figures, sentences }

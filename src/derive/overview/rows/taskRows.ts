@@ -1,7 +1,11 @@
-/** Texts of the rows about tasks: launches, status updates, kills and failures. */
+/**
+ * Writes the label and the caption of the rows in the Overview's sequence diagram that are about tasks: launches,
+ * status updates, kills and failures. A row merges events of one kind (`plan.events`), of which `first` is the
+ * earliest. `TASK_ROWS` maps each kind to its function. An event's `at` is the index of its trace record.
+ */
 import { isTerminal } from '#model/taskState.ts'
 import type { Task } from '../../history/types.ts'
-import { type Context, eventsUntil, until } from '../context.ts'
+import { type Context, eventsUntil } from '../context.ts'
 import { causeIn, countsAt, newVersionOf, stepOf } from '../facts.ts'
 import { instancesOf } from '../phrases.ts'
 import { type TaskEventKind, TRAITS } from '../scan/eventKinds.ts'
@@ -9,6 +13,7 @@ import type { ChapterLog, Event, Status } from '../scan/types.ts'
 import type { Draft, Drafters, RowContext } from './draft.ts'
 import { causeText, quoted, reportOf, stateText, stepText, stepWith } from './endings.ts'
 import { backoffText, unhealthyText } from './rules.ts'
+import { LAUNCH_STEP } from '../launchStep.ts'
 
 /** Kinds whose texts need only the tasks and their agents. */
 type PlainKind = Exclude<
@@ -23,7 +28,7 @@ function ageOf({ chapter, first: { at, task } }: RowContext): 'old' | 'new' | nu
   return stepOf(task, at) && task.version < version.number ? 'old' : 'new'
 }
 
-function placesOf(context: RowContext) {
+function textParams(context: RowContext) {
   const { phrases, tasks, first, scan } = context
   const [task] = tasks
   const isOneOfMany =
@@ -38,23 +43,23 @@ function placesOf(context: RowContext) {
   }
 }
 
-function plain(context: RowContext<PlainKind>, more: Partial<Draft> = {}): Draft {
+function plainRow(context: RowContext<PlainKind>, more: Partial<Draft> = {}): Draft {
   const { phrases, kind } = context
-  const places = placesOf(context)
-  const label = phrases.t(`row.${kind}`, places)
+  const params = textParams(context)
+  const label = phrases.t(`row.${kind}`, params)
   const rule =
     kind === 'unhealthy'
       ? unhealthyText(context, context.scan.logOf(context.tasks[0] as Task).topic, context.first.at)
-      : phrases.optional(`tell.${kind}`, places)
-  const caption = phrases.caption(phrases.t(`head.${kind}`, places), rule)
+      : phrases.optional(`tell.${kind}`, params)
+  const caption = phrases.caption(phrases.t(`head.${kind}`, params), rule)
   const isTrouble = TRAITS[kind].isTrouble ?? false
-  return { label, shortLabel: phrases.optional(`short.${kind}`, places), caption, isTrouble, ...more }
+  return { label, shortLabel: phrases.optional(`short.${kind}`, params), caption, isTrouble, ...more }
 }
 
 /** A kill with its reason; in an upgrade, with the number of new instances that run. */
-function kill(context: RowContext<'kill'>): Draft {
+function killRow(context: RowContext<'kill'>): Draft {
   const { phrases, first, plan } = context
-  const draft = plain(context)
+  const draft = plainRow(context)
   const task = first.task as Task
   const step = stepOf(task, first.at)
   const cause = causeIn(step)
@@ -67,14 +72,14 @@ function kill(context: RowContext<'kill'>): Draft {
   return { ...draft, label: draft.label + phrases.words.colon + brief, caption }
 }
 
-function accept(context: RowContext<'accept'>): Draft {
+function acceptRow(context: RowContext<'accept'>): Draft {
   const { phrases, tasks, scan, first } = context
-  const places = placesOf(context)
+  const params = textParams(context)
   const resources = tasks.map((task) => task.resources)
   const isFirst = first.at === scan.firstAccept
-  return plain(context, {
+  return plainRow(context, {
     caption: phrases.caption(
-      phrases.t('head.accept', places),
+      phrases.t('head.accept', params),
       phrases.t('tell.accept', { amount: phrases.totalResources(resources), places: phrases.places(tasks) }),
       isFirst && phrases.t('tell.instance'),
     ),
@@ -87,19 +92,19 @@ function progressUntil({ events }: ChapterLog, cursor: number): ChapterLog['even
 }
 
 /** An agent pulls an image or fetches files: with the time that it took, once the tasks have moved on. */
-function pull(context: RowContext<'pull' | 'fetch'>): Draft {
+function pullRow(context: RowContext<'pull' | 'fetch'>): Draft {
   const { phrases, scan, chapter, tasks, first, cursor, plan } = context
   const next = progressUntil(chapter, cursor).filter(
     ({ at, task, kind }) => at > first.at && task && kind !== plan.kind && kind !== 'launch' && tasks.includes(task),
   )
-  const places = {
-    ...placesOf(context),
+  const params = {
+    ...textParams(context),
     image: tasks[0]?.image ?? '',
     count: new Set(tasks.map(({ agent }) => agent)).size,
   }
   const isOver = new Set(next.map(({ task }) => task)).size === tasks.length
   const ends = [...new Map(next.toReversed().map(({ task, at }) => [task, scan.ms(at) - scan.ms(first.at)])).values()]
-  const label = phrases.t(`row.${context.kind}`, places)
+  const label = phrases.t(`row.${context.kind}`, params)
   const [least, most] = [phrases.time(Math.min(...ends)), phrases.time(Math.max(...ends))]
   const time = least === most ? most : phrases.t('range', { least, most })
   const caption = phrases.caption(phrases.t(`head.${context.kind}`), phrases.t(`tell.${context.kind}`))
@@ -138,32 +143,32 @@ function isPlanned(context: Context, { task, status: update }: Event): boolean {
   )
 }
 
-function status(context: RowContext): Draft {
+function statusRow(context: RowContext): Draft {
   const { phrases, first, plan } = context
   const update = first.status as Status
   const { state } = update
-  const places = placesOf(context)
-  const headline = phrases.optional(`head.${state}`, places) || phrases.t('head.status', places)
+  const params = textParams(context)
+  const headline = phrases.optional(`head.${state}`, params) || phrases.t('head.status', params)
   if (/^TASK_(?:STAGING|STARTING|RUNNING|KILLING)$/.test(state)) {
-    const isBack = context.scan.trace.stepOf(first.at) === 11
-    const label = phrases.t('row.statusOn', places)
+    const isFromMaster = context.scan.trace.stepOf(first.at) === LAUNCH_STEP.updateToScheduler
+    const label = phrases.t('row.statusOn', params)
     const others = state === 'TASK_RUNNING' && stillPulling(context, context.chapter)
-    const isPassedOn = update.messages.some((sent) => sent <= context.cursor && context.scan.trace.stepOf(sent) === 11)
+    const isPassedOn = context.scan.isSentToScheduler(update.messages, context.cursor)
     const caption = phrases.caption(
-      isPassedOn ? headline : phrases.t('head.reported', places),
+      isPassedOn ? headline : phrases.t('head.reported', params),
       others,
-      phrases.optional(isBack ? 'tell.back' : `tell.${state}`, places),
+      phrases.optional(isFromMaster ? 'tell.back' : `tell.${state}`, params),
     )
-    return { label, shortLabel: phrases.t('row.status', places), caption }
+    return { label, shortLabel: phrases.t('row.status', params), caption }
   }
   const causes = new Set(
     plan.events.slice(0, 20).map((event) => causeText(context, event.task as Task, event.status as Status)),
   )
   const cause = phrases.cut([...causes].filter((one) => one !== ''))
-  const brief = phrases.t('row.status', places)
+  const brief = phrases.t('row.status', params)
   const withCause = (text: string): string => (cause === '' ? text : text + phrases.words.colon + cause)
   const isTrouble = !isPlanned(context, first)
-  const hint = phrases.optional(`tell.${state}`, places) || (isTerminal(state) && phrases.t('tell.ended'))
+  const hint = phrases.optional(`tell.${state}`, params) || (isTerminal(state) && phrases.t('tell.ended'))
   const caption = phrases.caption(headline, quoted(context, reportOf(context, update)), hint)
   // The row of the kill has told the reason of a planned stop.
   const label =
@@ -172,7 +177,7 @@ function status(context: RowContext): Draft {
 }
 
 /** A launch that fails after an earlier one, with the time between them. */
-function failedAgain(context: RowContext): Draft {
+function failedAgainRow(context: RowContext): Draft {
   const { phrases, first, chapter, scan } = context
   const task = first.task as Task
   const step = stepOf(task, first.at)
@@ -181,7 +186,7 @@ function failedAgain(context: RowContext): Draft {
     cause: stepText(context, task, step),
   })
   const timer = eventsUntil(chapter.events, task.accepted).findLast(({ kind }) => kind === 'backoff')?.at
-  const delayMs = timer === undefined ? 0 : delayOf(context, timer)
+  const delayMs = timer === undefined ? 0 : context.scan.delayMs(timer)
   const offerMs = timer === undefined ? 0 : scan.ms(task.accepted) - scan.ms(timer) - delayMs
   const times = { time: phrases.time(delayMs), more: phrases.time(offerMs) }
   const waited = delayMs > 0 && phrases.t(offerMs >= 100 ? 'tell.failedAgain.offer' : 'tell.failedAgain', times)
@@ -190,21 +195,13 @@ function failedAgain(context: RowContext): Draft {
   return { label, caption: phrases.caption(phrases.t('head.failedAgain'), waited, report), lane, isTrouble: true }
 }
 
-/** Length of the delay whose timer is armed at a record. */
-export function delayOf({ scan }: Pick<RowContext, 'scan'>, timer: number): number {
-  return (scan.trace.due[timer] as number) - scan.ms(timer)
-}
-
-function backoff(context: RowContext): Draft {
+function backoffRow(context: RowContext): Draft {
   const { phrases, plan, chapter } = context
-  const [timer = 0] = until(
-    plan.events.map(({ at }) => at),
-    context.cursor,
-  ).slice(-1)
+  const timer = plan.events.findLast(({ at }) => at <= context.cursor)?.at ?? 0
   const framework = chapter.topic?.framework ?? ''
   const label = phrases.t('row.backoff', {
     scheduler: phrases.framework(framework),
-    time: phrases.time(delayOf(context, timer)),
+    time: phrases.time(context.scan.delayMs(timer)),
   })
   const rule = chapter.topic !== null && backoffText(context, chapter.topic, timer)
   const caption = phrases.caption(
@@ -216,30 +213,30 @@ function backoff(context: RowContext): Draft {
 }
 
 const onScheduler = (context: RowContext<PlainKind>): Draft =>
-  plain(context, { lane: `framework:${context.tasks[0]?.framework ?? ''}` })
-const onAgent = (context: RowContext<PlainKind>): Draft => plain(context, { lane: 'agents' })
-const onExecutor = (context: RowContext<PlainKind>): Draft => plain(context, { lane: 'executors' })
+  plainRow(context, { lane: `framework:${context.tasks[0]?.framework ?? ''}` })
+const onAgent = (context: RowContext<PlainKind>): Draft => plainRow(context, { lane: 'agents' })
+const onExecutor = (context: RowContext<PlainKind>): Draft => plainRow(context, { lane: 'executors' })
 
 export const TASK_ROWS: Drafters<TaskEventKind> = {
-  accept,
-  launch: plain,
-  start: plain,
-  kill,
-  killAgain: plain,
-  reloadCommand: plain,
-  restartCommand: plain,
-  pull,
-  fetch: pull,
-  status,
-  resend: plain,
-  confirm: plain,
-  health: (context) => plain({ ...context, kind: 'healthy' }),
-  healthFails: (context) => plain({ ...context, kind: 'unhealthy' }),
-  failedAgain,
-  backoff,
+  accept: acceptRow,
+  launch: plainRow,
+  start: plainRow,
+  kill: killRow,
+  killAgain: plainRow,
+  reloadCommand: plainRow,
+  restartCommand: plainRow,
+  pull: pullRow,
+  fetch: pullRow,
+  status: statusRow,
+  resend: plainRow,
+  confirm: plainRow,
+  health: (context) => plainRow({ ...context, kind: 'healthy' }),
+  healthFails: (context) => plainRow({ ...context, kind: 'unhealthy' }),
+  failedAgain: failedAgainRow,
+  backoff: backoffRow,
   healthy: onScheduler,
   unhealthy: onScheduler,
-  removedWith: plain,
+  removedWith: plainRow,
   unheard: onAgent,
   destroyed: onAgent,
   download: onExecutor,

@@ -1,6 +1,7 @@
 /**
- * Begins an Overview chapter (one cause and its outcome) for each scenario action, and follows requests to their
- * answers. Topic: the app or job acted on. Trap: an action that awaits a message. `i`: index of a trace record.
+ * Handles the scenario's actions while the trace is sorted into the Overview's chapters. Each action opens a chapter,
+ * which then collects its consequences. An action that sends an HTTP request is followed to the scheduler's answer.
+ * `topic` is the app or job that the action is about, and `i` is the index of the trace record being read.
  */
 import { fieldOf, listOf } from '#base/json.ts'
 import { actsOn, TRAITS } from '#model/actions/traits.ts'
@@ -21,7 +22,7 @@ export function isFault({ kind, action }: ChapterLog): boolean {
 }
 
 /** The tasks that an action names: by their id, by their app, or by their executor. */
-function tasksOf(scan: Scan, { task, executor, framework }: ActionBody, i: number): readonly Task[] {
+function targetedTasks(scan: Scan, { task, executor, framework }: ActionBody, i: number): readonly Task[] {
   if (typeof executor === 'string') {
     const at = executor.lastIndexOf('@')
     return tasksOfExecutor(scan, i, executor.slice(0, at), executor.slice(at + 1))
@@ -50,7 +51,7 @@ export function endsOf(action: ActionBody): readonly string[] {
   return [...listOf(action, 'between'), from, to, of, peer, sender].filter((end) => typeof end === 'string')
 }
 
-/** A component's key in `Scan.watchers`, which maps it to the chapter that gets its events. */
+/** Returns a component's key in `Scan.chapterAbout`, which maps it to the chapter that gets its events. */
 export function keyOf(scan: Scan, component: string): string {
   const role = scan.role(component)
   if (role === 'master' || role === 'allocator' || role === 'observer') return 'master'
@@ -65,7 +66,8 @@ export function linkKey(scan: Scan, ends: readonly string[]): string {
     .join(' ')}`
 }
 
-function watchedBy(scan: Scan, action: ActionBody): readonly string[] {
+/** Returns the keys of the components and links whose later events count as consequences of the action. */
+function affectedKeys(scan: Scan, action: ActionBody): readonly string[] {
   const { agent, framework } = action
   switch (TRAITS[action.do].subject) {
     case 'master':
@@ -112,7 +114,7 @@ function sharedChapter(scan: Scan, action: ActionBody, i: number): ChapterLog | 
 }
 
 /** An outside scheduler acknowledges and declines all the time; all calls of one such type share a chapter. */
-function isRoutine(scan: Scan, action: ActionBody, i: number): boolean {
+function addIfRoutineCall(scan: Scan, action: ActionBody, i: number): boolean {
   const type = fieldOf(action['call'], 'type')
   if ((type !== 'ACKNOWLEDGE' && type !== 'DECLINE') || action.impossible !== undefined) return false
   const subject = String(action['framework'])
@@ -125,8 +127,8 @@ function isRoutine(scan: Scan, action: ActionBody, i: number): boolean {
 
 export function scanAction(scan: Scan, i: number): void {
   const action = plainAction(scan.trace.body(i) as ActionBody)
-  if (isRoutine(scan, action, i)) return
-  const tasks = tasksOf(scan, action, i)
+  if (addIfRoutineCall(scan, action, i)) return
+  const tasks = targetedTasks(scan, action, i)
   const topic = topicOf(scan, action, tasks)
   const subject = topic ? topic.id || topic.framework : subjectOf(scan, action, tasks)
   const isNew = action.do === 'updateApp' && !topic?.chapter && topic?.tasks.length === 0
@@ -141,7 +143,7 @@ export function scanAction(scan: Scan, i: number): void {
   // The chapter waits for the end of the targeted tasks, unless the action only makes them healthy.
   if (action['healthy'] !== true) for (const task of tasks) scan.logOf(task).target = chapter
   if (action.do === 'restartProcess') for (const task of topic?.tasks ?? []) scan.logOf(task).target = chapter
-  for (const key of watchedBy(scan, action)) scan.watchers.set(key, chapter)
+  for (const key of affectedKeys(scan, action)) scan.watchers.set(key, chapter)
   if (actsOn(action, 'message')) scan.traps.push({ chapter, left: Number(action['count'] ?? 1) })
   if (!topic || actsOn(action, 'workload') || (action.do === 'killTask' && topic.kind === 'app')) return
   scan.takeOver(chapter, i)
@@ -203,11 +205,11 @@ export function scanTrapped(scan: Scan, i: number): void {
         namesComponent(action?.['to'], scan.to(i)) &&
         (action?.['name'] ?? scan.name(i)) === scan.name(i),
   )
-  const trap = scan.traps[index]
-  if (!trap) return
-  const name = trap.chapter.action?.do
+  const fault = scan.traps[index]
+  if (!fault) return
+  const name = fault.chapter.action?.do
   const kind = name === 'loseNext' ? 'lost' : name === 'duplicateNext' ? 'doubled' : 'late'
-  scan.add(trap.chapter, { at: i, kind, messages: [i], subject: scan.name(i) })
-  trap.left -= 1
-  if (trap.left === 0) scan.traps.splice(index, 1)
+  scan.add(fault.chapter, { at: i, kind, messages: [i], subject: scan.name(i) })
+  fault.left -= 1
+  if (fault.left === 0) scan.traps.splice(index, 1)
 }

@@ -1,4 +1,8 @@
-/** Events of the master, agents and frameworks. Each goes to the chapter of the newest action on its subject. */
+/**
+ * Sorts the trace records about the master, agents and frameworks into the Overview's chapters. An event goes to the
+ * chapter of the newest action on its subject: "agent-1 is unreachable" goes to "Crash agent-1". Without such an action
+ * it goes to the first chapter, or opens its own. `i` is the index of the trace record being read.
+ */
 import { pushTo } from '#base/collections.ts'
 import { fieldOf, listOf } from '#base/json.ts'
 import { stepAt } from '../../history/steps.ts'
@@ -20,7 +24,13 @@ export function isStarting(scan: Scan, i: number): boolean {
   return scan.ms(i) <= START_MS || scan.chapters.every(({ origin }) => origin === 'start' || origin === 'idle')
 }
 
-function note(scan: Scan, chapter: ChapterLog | null, i: number, kind: ClusterEventKind, subject: string): void {
+function addClusterEvent(
+  scan: Scan,
+  chapter: ChapterLog | null,
+  i: number,
+  kind: ClusterEventKind,
+  subject: string,
+): void {
   if (!chapter) return
   const messages = scan.trace.typeOf(i) === 'sent' ? [i] : []
   const isBackground = chapter.origin === 'start' && scan.lastAction !== null && kind === 'suppress'
@@ -29,11 +39,11 @@ function note(scan: Scan, chapter: ChapterLog | null, i: number, kind: ClusterEv
   if (messages.length > 0) scan.noted.set(i, chapter)
 }
 
-function startOf(scan: Scan): ChapterLog {
+function firstChapter(scan: Scan): ChapterLog {
   return scan.chapters[0] as ChapterLog
 }
 
-function ownChapter(scan: Scan, i: number, origin: 'join' | 'leave', key: string): ChapterLog {
+function openJoinOrLeave(scan: Scan, i: number, origin: 'join' | 'leave', key: string): ChapterLog {
   const last = scan.watchers.get(origin)
   const isShared = origin === 'join' && last !== undefined && scan.ms(i) - scan.ms(last.first) <= TOGETHER_MS
   const subject = key.slice(key.indexOf(':') + 1)
@@ -46,14 +56,14 @@ function ownChapter(scan: Scan, i: number, origin: 'join' | 'leave', key: string
 export function joined(scan: Scan, i: number, key: string): ChapterLog {
   const id = key.slice(key.indexOf(':') + 1)
   const spec = key.startsWith('agent:') ? scan.agents.get(id) : scan.frameworks.get(id)
-  const watcher = scan.watcher(key, 'master')
+  const candidate = scan.watcher(key, 'master')
   // An earlier restart of the master is not why a new component registers.
-  if (watcher && scan.ms(watcher.first) >= (spec?.startAtMs ?? 0)) return watcher
-  if (scan.ms(i) <= START_MS) return watcher ?? startOf(scan)
+  if (candidate && scan.ms(candidate.first) >= (spec?.startAtMs ?? 0)) return candidate
+  if (scan.ms(i) <= START_MS) return candidate ?? firstChapter(scan)
   const isEarly = spec !== undefined && spec.startAtMs <= START_MS
-  return isEarly && (isStarting(scan, i) || startOf(scan).kind === 'import')
-    ? startOf(scan)
-    : ownChapter(scan, i, 'join', key)
+  return isEarly && (isStarting(scan, i) || firstChapter(scan).kind === 'import')
+    ? firstChapter(scan)
+    : openJoinOrLeave(scan, i, 'join', key)
 }
 
 /** The chapter that got an event at this very moment. */
@@ -85,31 +95,38 @@ function scanAgentState(scan: Scan, i: number, agent: string, before: string): v
   const key = `agent:${agent}`
   const fault = scan.watcher(key, 'master')
   if (!isKind(kind, 'agentBack', 'agentDeactivated', 'agentDraining', 'agentDrained'))
-    return note(scan, fault ?? ownChapter(scan, i, 'leave', key), i, kind, agent)
+    return addClusterEvent(scan, fault ?? openJoinOrLeave(scan, i, 'leave', key), i, kind, agent)
   // An agent that returns is in the state that its operator had left it in.
   if (!before.startsWith('registered.connected')) {
     if (fault) scan.watchers.set('returned', fault)
-    return note(scan, fault, i, 'agentBack', agent)
+    return addClusterEvent(scan, fault, i, 'agentBack', agent)
   }
-  note(scan, scan.watcher(`operator:${agent}`) ?? fault, i, kind === 'agentBack' ? 'agentActive' : kind, agent)
+  addClusterEvent(
+    scan,
+    scan.watcher(`operator:${agent}`) ?? fault,
+    i,
+    kind === 'agentBack' ? 'agentActive' : kind,
+    agent,
+  )
 }
 
 function scanFrameworkState(scan: Scan, i: number, framework: string, before: string): void {
   const kind = FRAMEWORK_STATES[scan.to(i)]
   const key = `framework:${framework}`
   if (kind === 'frameworkBack')
-    return note(scan, before === 'absent' ? null : scan.watcher(key, 'master'), i, kind, framework)
+    return addClusterEvent(scan, before === 'absent' ? null : scan.watcher(key, 'master'), i, kind, framework)
   if (kind === undefined) return
-  const watcher = scan.watcher(key, 'master')
-  const isCause = watcher !== null && (watcher.kind !== 'other' || watcher.action?.do === 'call')
-  note(scan, isCause ? watcher : ownChapter(scan, i, 'leave', key), i, kind, framework)
+  const candidate = scan.watcher(key, 'master')
+  const isCause = candidate !== null && (candidate.kind !== 'other' || candidate.action?.do === 'call')
+  addClusterEvent(scan, isCause ? candidate : openJoinOrLeave(scan, i, 'leave', key), i, kind, framework)
 }
 
 export function scanClusterState(scan: Scan, i: number): void {
   const machine = scan.from(i)
-  if (scan.to(i) === 'abdicating') return note(scan, scan.watcher('master'), i, 'abdicates', baseComponentOf(machine))
+  if (scan.to(i) === 'abdicating')
+    return addClusterEvent(scan, scan.watcher('master'), i, 'abdicates', baseComponentOf(machine))
   if (!machine.startsWith('master')) return
-  if (machine === 'master') return note(scan, scan.watcher('master'), i, 'masterLeads', 'master')
+  if (machine === 'master') return addClusterEvent(scan, scan.watcher('master'), i, 'masterLeads', 'master')
   const [, kind, name] = /^master\/(agent|framework):([^~]+)/.exec(machine) ?? []
   if (name === undefined) return
   const before = scan.trace.text(scan.trace.link[i] as number)
@@ -120,66 +137,67 @@ export function scanClusterState(scan: Scan, i: number): void {
 type Handler = (scan: Scan, i: number) => void
 
 function fromAgent(kind: ClusterEventKind): Handler {
-  return (scan, i) => note(scan, joined(scan, i, `agent:${scan.from(i)}`), i, kind, scan.from(i))
+  return (scan, i) => addClusterEvent(scan, joined(scan, i, `agent:${scan.from(i)}`), i, kind, scan.from(i))
 }
 
 function toAgent(kind: ClusterEventKind, key: 'agent' | 'operator'): Handler {
-  return (scan, i) => note(scan, scan.watcher(`${key}:${scan.to(i)}`), i, kind, scan.to(i))
+  return (scan, i) => addClusterEvent(scan, scan.watcher(`${key}:${scan.to(i)}`), i, kind, scan.to(i))
 }
 
 /** A message that follows at once from the newest event, such as the news of a lost agent. */
 function immediateFollowUp(kind: ClusterEventKind): Handler {
-  return (scan, i) => note(scan, justNoted(scan, i), i, kind, baseComponentOf(scan.to(i)))
+  return (scan, i) => addClusterEvent(scan, justNoted(scan, i), i, kind, baseComponentOf(scan.to(i)))
 }
 
 /** A call that schedulers also make by themselves; it is shown if an action asked for it, or during the start. */
-function call(kind: ClusterEventKind, isInStart = false): Handler {
+function schedulerCall(kind: ClusterEventKind, isInStart = false): Handler {
   return (scan, i) => {
     const framework = baseComponentOf(scan.from(i))
-    const watcher = scan.causeOf(i)
-    const name = watcher?.action?.do
+    const candidate = scan.causeOf(i)
+    const name = candidate?.action?.do
     const isAfterRepair = kind === 'reconcile' && name !== undefined && TRAITS[name].kind === 'recovery'
-    const chapter = (name === kind && kind !== 'request') || name === 'call' || isAfterRepair ? watcher : null
-    note(scan, chapter ?? (isInStart && isStarting(scan, i) ? startOf(scan) : null), i, kind, framework)
+    const chapter = (name === kind && kind !== 'request') || name === 'call' || isAfterRepair ? candidate : null
+    addClusterEvent(scan, chapter ?? (isInStart && isStarting(scan, i) ? firstChapter(scan) : null), i, kind, framework)
   }
 }
 
 function inverseAnswer(kind: ClusterEventKind): Handler {
-  return (scan, i) => note(scan, scan.causeOf(i), i, kind, baseComponentOf(scan.from(i)))
+  return (scan, i) => addClusterEvent(scan, scan.causeOf(i), i, kind, baseComponentOf(scan.from(i)))
 }
 
 const inverseOffer: Handler = (scan, i) => {
   const chapter = scan.chapters.findLast(({ action }) => action?.do === 'scheduleMaintenance')
-  note(scan, chapter ?? null, i, 'inverseOffer', baseComponentOf(scan.to(i)))
+  addClusterEvent(scan, chapter ?? null, i, 'inverseOffer', baseComponentOf(scan.to(i)))
 }
 
 const subscribe: Handler = (scan, i) => {
   if (scan.to(i) !== 'master') return
   const framework = baseComponentOf(scan.from(i))
 
-  note(scan, joined(scan, i, `framework:${framework}`), i, 'subscribe', framework)
+  addClusterEvent(scan, joined(scan, i, `framework:${framework}`), i, 'subscribe', framework)
 }
 
 const teardown: Handler = (scan, i) => {
   const framework = baseComponentOf(scan.from(i))
   const key = `framework:${framework}`
-  const watcher = scan.causeOf(i)
-  const isCause = watcher?.action?.do === 'teardown' || watcher?.action?.do === 'call'
-  note(scan, isCause ? watcher : ownChapter(scan, i, 'leave', key), i, 'teardown', framework)
+  const candidate = scan.causeOf(i)
+  const isCause = candidate?.action?.do === 'teardown' || candidate?.action?.do === 'call'
+  addClusterEvent(scan, isCause ? candidate : openJoinOrLeave(scan, i, 'leave', key), i, 'teardown', framework)
 }
 
 const frameworkError: Handler = (scan, i) => {
   const framework = baseComponentOf(scan.to(i))
-  if (scan.from(i) === 'master') note(scan, joined(scan, i, `framework:${framework}`), i, 'frameworkError', framework)
+  if (scan.from(i) === 'master')
+    addClusterEvent(scan, joined(scan, i, `framework:${framework}`), i, 'frameworkError', framework)
 }
 
-const revive = call('revive')
-const suppress = call('suppress', true)
+const revive = schedulerCall('revive')
+const suppress = schedulerCall('suppress', true)
 
 /** Handlers of `sent` records by the name of the message. */
 export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
   'GET /v2/info': (scan, i) =>
-    note(scan, isStarting(scan, i) ? startOf(scan) : null, i, 'find', baseComponentOf(scan.to(i))),
+    addClusterEvent(scan, isStarting(scan, i) ? firstChapter(scan) : null, i, 'find', baseComponentOf(scan.to(i))),
   RegisterSlaveMessage: fromAgent('register'),
   ReregisterSlaveMessage: fromAgent('reregister'),
   UnregisterSlaveMessage: (scan, i) => {
@@ -200,12 +218,12 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
   TEARDOWN: teardown,
   FrameworkErrorMessage: frameworkError,
   ERROR: frameworkError,
-  RECONCILE: call('reconcile'),
+  RECONCILE: schedulerCall('reconcile'),
   REVIVE: (scan, i) => {
     pushTo(scan.revives, baseComponentOf(scan.from(i)), i)
     revive(scan, i)
   },
-  REQUEST: call('request', true),
+  REQUEST: schedulerCall('request', true),
   SUPPRESS: suppress,
   UPDATE_FRAMEWORK: (scan, i) => {
     if (listOf(scan.trace.body(i), 'suppressedRoles').length === 0)

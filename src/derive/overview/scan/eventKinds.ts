@@ -1,4 +1,7 @@
-/** The kinds of events in a chapter, and how each becomes a row. A kind without a text does not compile. */
+/**
+ * Lists the kinds of events that a chapter of the Overview collects, and how the events of each kind are grouped into
+ * the rows of the chapter's sequence diagram.
+ */
 
 interface Traits {
   /** `merged`: one row, however far apart the events are. `once`: one row, into which later events fold. */
@@ -20,16 +23,19 @@ const TASK_EVENTS = {
   download: { explainsPause: true },
   status: {},
   resend: { rows: 'once', explainsPause: true },
+  /** The master repeats a known state, as in a reconciliation. */
   confirm: { rows: 'merged' },
   /** Status updates with the result of a check by Mesos; `healthy` and `unhealthy` are Marathon's events. */
   health: { rows: 'once' },
   healthFails: { rows: 'once', explainsPause: true },
   healthy: {},
   unhealthy: { rows: 'once', explainsPause: true, isTrouble: true },
+  /** A status update has not been passed on to the scheduler for long. */
   unheard: { isTrouble: true },
   kill: {},
   killAgain: { rows: 'once', explainsPause: true, isTrouble: true },
   destroyed: { isTrouble: true },
+  /** A task is removed with its framework. */
   removedWith: { isTrouble: true },
   backoff: { rows: 'once', explainsPause: true },
   failedAgain: { isTrouble: true },
@@ -49,6 +55,7 @@ const OFFER_EVENTS = {
   offer: {},
   decline: {},
   timeout: {},
+  /** Notes: the allocator's DRF order, a launch on an offer held from before, a wait for the next allocation. */
   compare: {},
   kept: {},
   round: {},
@@ -66,6 +73,7 @@ const OPENING_EVENTS = {
 
 /** Events of the master, agents and frameworks. Their rows need only the text `row.KIND`. */
 const CLUSTER_EVENTS = {
+  /** An app is changed as a member of a group. */
   member: { about: 'other' },
   reserve: {},
   unreserve: {},

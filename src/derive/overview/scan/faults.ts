@@ -1,15 +1,19 @@
-/** Finds the fault behind what happens to a task, by the cause that the history or the message gives. */
+/**
+ * Finds the Overview chapter of the fault or operator's action that is behind an event of a task: a TASK_UNREACHABLE
+ * update, for example, belongs to the chapter "Crash agent-1". `i` is the index of the event's trace record.
+ */
 import type { Task } from '../../history/types.ts'
 import { stepAt } from '../../history/steps.ts'
 import { causeIn, stepOf } from '../facts.ts'
 import type { Scan } from './scan.ts'
 import type { ChapterLog } from './types.ts'
+import { LAUNCH_STEP } from '../launchStep.ts'
 
 /** Reasons with which an agent that has restarted reports what became of its tasks. */
 const AFTER_RESTART = /^REASON_(?:(?:SLAVE|AGENT)_RESTARTED|EXECUTOR_REREGISTRATION_TIMEOUT)$/
 
 /** The repair or the call after which a scheduler asks for the state of its tasks; null if it asks by routine. */
-function askerOf(scan: Scan, i: number): ChapterLog | null {
+function reconciliationTrigger(scan: Scan, i: number): ChapterLog | null {
   const chapter = scan.causeOf(i)
   const name = chapter?.action?.do
   return chapter?.kind === 'recovery' || name === 'reconcile' || name === 'call' ? chapter : null
@@ -30,12 +34,12 @@ export function faultOf(scan: Scan, task: Task, i: number): ChapterLog | null {
   const { trace } = scan
   const isMessage = trace.typeOf(i) === 'sent'
   const [state = '', reason = ''] = isMessage ? [trace.member(i, 'state'), trace.member(i, 'reason')] : []
-  const isFromMaster = isMessage && trace.stepOf(i) === 11
-  if (isFromMaster && reason === 'REASON_RECONCILIATION') return askerOf(scan, i)
+  const isFromMaster = isMessage && trace.stepOf(i) === LAUNCH_STEP.updateToScheduler
+  if (isFromMaster && reason === 'REASON_RECONCILIATION') return reconciliationTrigger(scan, i)
   if (isFromMaster || cause === 'lost' || cause === 'maintenance' || step?.state === 'unreachable')
     return state === 'TASK_ERROR' || reason === 'REASON_INVALID_OFFERS' ? null : scan.watcher(agent, 'master')
   if (cause !== null || !isMessage) return null
-  const trouble = stepAt(scan.history.component(task.agent)?.steps ?? [], i)?.states ?? []
-  if (trouble.includes('draining') && state.startsWith('TASK_KILL')) return scan.watcher(`operator:${task.agent}`)
-  return trouble.includes('down') || AFTER_RESTART.test(reason) ? scan.watcher(agent) : null
+  const agentStates = stepAt(scan.history.component(task.agent)?.steps ?? [], i)?.states ?? []
+  if (agentStates.includes('draining') && state.startsWith('TASK_KILL')) return scan.watcher(`operator:${task.agent}`)
+  return agentStates.includes('down') || AFTER_RESTART.test(reason) ? scan.watcher(agent) : null
 }

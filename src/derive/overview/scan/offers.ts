@@ -1,6 +1,8 @@
 /**
- * Files offers and their answers under the Overview's chapters. Round: one offers message and its answers. Contest: the
- * chapter of an allocation in which frameworks compete. Topic: an app or job. `i`: index of a trace record.
+ * Sorts offers and their answers into the Overview's chapters. A round (one offers message and its answers) is shown in
+ * the chapter of each app or job (topic) that needs offers. If several frameworks compete in an allocation, the round
+ * also goes to a "contest" chapter if it can be used, or else to a shared "idle" chapter. `i` is the index of the trace
+ * record being read.
  */
 import { pushTo } from '#base/collections.ts'
 import { fieldOf } from '#base/json.ts'
@@ -18,6 +20,8 @@ import { baseComponentOf } from '#model/roles.ts'
 import { scanLaunches, scanOperations } from './tasks.ts'
 import type { Offered, Round, ChapterLog, Topic } from './types.ts'
 
+/** The rounds of one allocation are looked for among this many of each framework's latest. */
+const RECENT_ROUNDS = 20
 /** For this long after an action, Next does not stop for offers that nobody uses. */
 const AFTER_ACTION_MS = 15_000
 
@@ -67,8 +71,8 @@ export class OfferScan {
   private idle: ChapterLog | null = null
   private lastContest = -1
   /** Signatures of rounds declined although a workload seemed to fit, with the ordinal of the last action then. */
-  private readonly useless = new Map<string, number>()
-  private outstanding = 0
+  private readonly declinedSignatures = new Map<string, number>()
+  private unsentOffers = 0
 
   constructor(scan: Scan) {
     this.scan = scan
@@ -86,7 +90,7 @@ export class OfferScan {
 
   /** The master creates an offer; the message with it follows. */
   created(): void {
-    this.outstanding += 1
+    this.unsentOffers += 1
   }
 
   offered(i: number): void {
@@ -94,7 +98,7 @@ export class OfferScan {
     if (scan.from(i) !== 'master') return
     const framework = baseComponentOf(scan.to(i))
     const lists = { declines: [], accepts: [], rescinds: [], chapters: [], declinedIds: [] }
-    const size = this.outstanding
+    const size = this.unsentOffers
     const round: Round = {
       framework,
       sent: i,
@@ -105,48 +109,49 @@ export class OfferScan {
       offers: null,
       signature: null,
     }
-    this.outstanding = 0
+    this.unsentOffers = 0
     this.bySent.set(i, round)
     pushTo(scan.rounds, framework, round)
     const wanting = [...(scan.wanting.get(framework) ?? [])].filter(
       (topic) => topic.kind !== 'process' || unplacedAt(scan, topic, i) > 0,
     )
-    if (allocation >= 0) this.compete(round, wanting)
+    if (allocation >= 0) this.addCompetingRound(round, wanting)
     for (const topic of wanting) {
       const chapter = scan.current(topic, i)
-      if (chapter) scan.add(chapter, { at: i, kind: 'offer', messages: [i], round }, nextSkips(scan, chapter, round))
+      if (chapter)
+        scan.add(chapter, { at: i, kind: 'offer', messages: [i], round }, isSkippedInAppChapter(scan, chapter, round))
     }
-    const chooser = scan.watchers.get(`offer:${framework}`)
-    if (chooser && offersOf(scan.trace, round).some(({ agent }) => agent === chooser.action?.['agent'])) {
+    const manualAnswer = scan.watchers.get(`offer:${framework}`)
+    if (manualAnswer && offersOf(scan.trace, round).some(({ agent }) => agent === manualAnswer.action?.['agent'])) {
       scan.watchers.delete(`offer:${framework}`)
-      this.show(chooser, round, wanting.length > 0)
-    } else if (wanting.length === 0 && allocation < 0) this.showUnwanted(round)
+      this.addRound(manualAnswer, round, wanting.length > 0)
+    } else if (wanting.length === 0 && allocation < 0) this.addUnwantedRound(round)
   }
 
-  private showUnwanted(round: Round): void {
+  private addUnwantedRound(round: Round): void {
     const { scan } = this
     const last = scan.lastAction
     const isAsked = last !== null && isAnswerTo(scan, last, round)
     const isIdle =
       isStarting(scan, round.sent) && !scan.chapters.some(({ topic }) => topic?.framework === round.framework)
     const chapter = isAsked ? last : isIdle ? scan.chapters[0] : null
-    if (chapter) this.show(chapter, round, false)
+    if (chapter) this.addRound(chapter, round, false)
   }
 
-  private show(chapter: ChapterLog, round: Round, isSkippedByNext: boolean): void {
+  private addRound(chapter: ChapterLog, round: Round, isSkippedByNext: boolean): void {
     round.chapters.push(chapter)
     this.scan.add(chapter, { at: round.sent, kind: 'offer', messages: [round.sent], round }, isSkippedByNext)
   }
 
   /** Files a round under its allocation's contest if an offer seems usable, otherwise under the `idle` chapter. */
-  private compete(round: Round, wanting: readonly Topic[]): void {
+  private addCompetingRound(round: Round, wanting: readonly Topic[]): void {
     const { scan } = this
     const isSkippedByNext = wanting.some(({ chapter }) => chapter && rootOf(chapter).origin === 'action')
     if (!this.contest && this.seemsUseful(round, wanting))
       this.contest = this.openContest(round, round.sent, this.siblings)
     this.siblings.push(round)
     round.contest = this.contest
-    if (this.contest) return this.show(this.contest, round, isSkippedByNext)
+    if (this.contest) return this.addRound(this.contest, round, isSkippedByNext)
     const action = scan.lastAction?.first ?? -1
     const joined = scan.watchers.get('join')?.first ?? -1
     if (!this.idle || (this.idle.first < action && this.idle.first < this.lastContest) || this.idle.first < joined)
@@ -156,7 +161,7 @@ export class OfferScan {
         subject: round.framework,
         first: round.allocation,
       })
-    this.show(
+    this.addRound(
       this.idle,
       round,
       isSkippedByNext || (action >= 0 && scan.ms(round.sent) - scan.ms(action) < AFTER_ACTION_MS),
@@ -169,7 +174,7 @@ export class OfferScan {
     this.lastContest = first
     for (const other of earlier) {
       other.contest = chapter
-      this.show(chapter, other, true)
+      this.addRound(chapter, other, true)
     }
     return chapter
   }
@@ -177,7 +182,10 @@ export class OfferScan {
   private seemsUseful(round: Round, wanting: readonly Topic[]): boolean {
     const { scan } = this
     if (wanting.length === 0) return false
-    if (this.useless.size > 0 && this.useless.get(signatureOf(scan.trace, round)) === (scan.lastAction?.first ?? -1))
+    if (
+      this.declinedSignatures.size > 0 &&
+      this.declinedSignatures.get(signatureOf(scan.trace, round)) === (scan.lastAction?.first ?? -1)
+    )
       return false
     const offers = offersOf(scan.trace, round)
     return wanting.some((topic) => {
@@ -198,7 +206,7 @@ export class OfferScan {
     return scan.rounds.get(framework)?.findLast((round) => offersOf(scan.trace, round).some((offer) => offer.id === id))
   }
 
-  private answered(round: Round | undefined, list: 'declines' | 'accepts' | 'rescinds', i: number): void {
+  private recordAnswer(round: Round | undefined, list: 'declines' | 'accepts' | 'rescinds', i: number): void {
     round?.[list].push(i)
     for (const chapter of round?.chapters ?? []) this.scan.mark(chapter, i)
   }
@@ -207,9 +215,9 @@ export class OfferScan {
     const { scan } = this
     const idOf = () => (scan.trace.body(i) as MessageBodies['DECLINE']).offerIds[0]
     const round = this.roundOf(i, baseComponentOf(scan.from(i)), idOf)
-    this.answered(round, 'declines', i)
+    this.recordAnswer(round, 'declines', i)
     if (round?.contest && round.declines.length === round.size)
-      this.useless.set(signatureOf(scan.trace, round), scan.lastAction?.first ?? -1)
+      this.declinedSignatures.set(signatureOf(scan.trace, round), scan.lastAction?.first ?? -1)
   }
 
   accepted(i: number): void {
@@ -218,15 +226,15 @@ export class OfferScan {
     const round = this.roundOf(i, baseComponentOf(scan.from(i)), () => body().offerIds[0])
     if (scan.history.launchedBy(i).length === 0) {
       const { operations, offerIds } = body()
-      this.answered(round, operations.length === 0 ? 'declines' : 'accepts', i)
+      this.recordAnswer(round, operations.length === 0 ? 'declines' : 'accepts', i)
       const offer = round && offersOf(scan.trace, round).find(({ id }) => id === offerIds[0])
       if (operations.length > 0) scanOperations(scan, i, operations, round ?? null, offer?.agent ?? '')
       return
     }
-    this.answered(round, 'accepts', i)
+    this.recordAnswer(round, 'accepts', i)
     if (round && round.allocation >= 0 && !round.contest) {
       const isSibling = (other: Round): boolean => other.allocation === round.allocation
-      const all = [...scan.rounds.values()].flatMap((rounds) => rounds.slice(-20).filter(isSibling))
+      const all = [...scan.rounds.values()].flatMap((rounds) => rounds.slice(-RECENT_ROUNDS).filter(isSibling))
       this.openContest(
         round,
         i,
@@ -247,7 +255,7 @@ export class OfferScan {
     if (chapter) scan.rescindedByAction.add(i)
     if (chapter) scan.add(chapter, { at: i, kind: 'rescind', messages: [i], subject: framework })
     const isOpen = (round: Round): boolean => offersOf(scan.trace, round).some(({ id }) => id === offerId)
-    this.answered(scan.rounds.get(framework)?.findLast(isOpen), 'rescinds', i)
+    this.recordAnswer(scan.rounds.get(framework)?.findLast(isOpen), 'rescinds', i)
   }
 }
 
@@ -265,7 +273,7 @@ function isAnswerTo({ trace, rounds }: Scan, { action, events, first }: ChapterL
  * Whether Next skips an offer in an app's chapter. It does while the user follows another app and this one has had offers
  * before, and when the offer's stop is in the chapter of the competing frameworks.
  */
-function nextSkips(scan: Scan, chapter: ChapterLog, { contest, sent }: Round): boolean {
+function isSkippedInAppChapter(scan: Scan, chapter: ChapterLog, { contest, sent }: Round): boolean {
   const { lastAction: last } = scan
   const isElsewhere =
     last?.topic &&

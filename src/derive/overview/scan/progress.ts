@@ -1,6 +1,6 @@
 /**
- * Decides where a workload's chapters end. Chapter: one cause and its outcome, shown as a line in the Overview.
- * Topic: the app or job that chapters are about. `explain` diagnoses why it waits. `i`: index of a trace record.
+ * Decides where the Overview's chapters about an app or job (a topic) end, and where the next ones begin. A chapter is
+ * one cause and its outcome. The scanner calls this class before and after each trace record, whose index is `i`.
  *
  *     submit        cause lasts     launch      all run            a task is lost
  *       |-------------- waiting ------|-- sequel --| . . . . . . . . |-- loss --…
@@ -37,18 +37,18 @@ function lastLaunchBegin({ events }: ChapterLog, after: number): number | null {
 export class Progress {
   private readonly scan: Scan
   /** Number of the history's events that are read. */
-  private read = 0
+  private eventsRead = 0
   private nextTickMs = 0
   /** Topics whose chapter has not ended. */
   private readonly underWay = new Set<Topic>()
   /** Topics that run, but whose deployment has not ended. */
   private readonly deploying = new Set<Topic>()
   /** Chapters whose apps have failed repeatedly, although all their instances have run since. */
-  private readonly loops = new Set<ChapterLog>()
+  private readonly crashLoops = new Set<ChapterLog>()
   /** Topics to look at again, by the record at which their scheduler next reports on them. */
-  private readonly due = new Map<number, Topic[]>()
+  private readonly checksByOrdinal = new Map<number, Topic[]>()
   /** Topics whose counts changed after their chapter's end, with the record of the change. */
-  private readonly changed = new Map<Topic, number>()
+  private readonly changedAfterEnd = new Map<Topic, number>()
 
   constructor(scan: Scan) {
     this.scan = scan
@@ -56,7 +56,7 @@ export class Progress {
 
   /** Called when the trace has grown: the schedulers may have reported since. */
   resume(i: number): void {
-    for (const topic of this.underWay) this.awaitPoint(topic, i - 1)
+    for (const topic of this.underWay) this.checkAtNextReport(topic, i - 1)
   }
 
   /** Called before a record is filed: the time up to it may have made a wait lasting. */
@@ -69,19 +69,19 @@ export class Progress {
     const moment = { ordinal: i - 1, at: ms - 1 }
     this.beginUnannounced(i)
     this.beginHanging(i, moment)
-    for (const topic of this.underWay) if (!this.finish(topic, i, moment)) this.checkWait(topic, i, moment)
+    for (const topic of this.underWay) if (!this.tryFinish(topic, i, moment)) this.checkWait(topic, i, moment)
   }
 
   /** Called after a record is filed: reads the history's events up to it. */
   after(i: number): void {
-    const { scan, due } = this
+    const { scan, checksByOrdinal } = this
     const { events } = scan.history
     const { touched } = scan
-    for (; (events[this.read]?.step.ordinal ?? Infinity) <= i; this.read += 1)
-      this.follow(events[this.read] as HistoryEvent, i)
-    if (due.size > 0) for (const topic of due.get(i) ?? []) touched.add(topic)
+    for (; (events[this.eventsRead]?.step.ordinal ?? Infinity) <= i; this.eventsRead += 1)
+      this.onHistoryEvent(events[this.eventsRead] as HistoryEvent, i)
+    if (checksByOrdinal.size > 0) for (const topic of checksByOrdinal.get(i) ?? []) touched.add(topic)
     if (touched.size > 0) this.checkTouchedTopics(i)
-    if (scan.trace.type[i] === RECORD.halted) this.conclude(i)
+    if (scan.trace.type[i] === RECORD.halted) this.onEndOfRun(i)
   }
 
   private checkTouchedTopics(i: number): void {
@@ -91,22 +91,23 @@ export class Progress {
       if (!topic.chapter || endOf(topic.chapter)) continue
 
       this.underWay.add(topic)
-      if (!this.finish(topic, i, moment)) this.awaitPoint(topic, i)
+      if (!this.tryFinish(topic, i, moment)) this.checkAtNextReport(topic, i)
     }
     scan.touched.clear()
-    this.due.delete(i)
+    this.checksByOrdinal.delete(i)
   }
 
   /** Schedules a check of the topic for the next record at which its scheduler reports on it. */
-  private awaitPoint(topic: Topic, i: number): void {
+  private checkAtNextReport(topic: Topic, i: number): void {
     const series = seriesOf(this.scan, topic)
     const next = series?.ordinals[this.scan.trace.pointAt(series, i) + 1]
-    if (next !== undefined && !this.due.get(next)?.includes(topic)) pushTo(this.due, next, topic)
+    if (next !== undefined && !this.checksByOrdinal.get(next)?.includes(topic))
+      pushTo(this.checksByOrdinal, next, topic)
   }
 
-  private follow(event: HistoryEvent, i: number): void {
+  private onHistoryEvent(event: HistoryEvent, i: number): void {
     const { scan } = this
-    if (event.kind === 'action') this.keepWaits(i)
+    if (event.kind === 'action') this.saveObstacles(i)
     if (event.kind === 'component') for (const topic of this.underWay) scan.touched.add(topic)
     if (event.kind === 'task') {
       const { task, step } = event
@@ -122,13 +123,13 @@ export class Progress {
     scan.touched.add(topic)
     if (!topic.chapter) return
     scan.mark(topic.chapter, i)
-    if (endOf(topic.chapter) && !this.changed.has(topic)) this.changed.set(topic, i)
+    if (endOf(topic.chapter) && !this.changedAfterEnd.has(topic)) this.changedAfterEnd.set(topic, i)
   }
 
   /** At an action on the cluster, saves the obstacle that each waiting chapter shows, even if it was only brief. */
-  private keepWaits(i: number): void {
+  private saveObstacles(i: number): void {
     const { scan } = this
-    if (scan.lastAction?.first !== i || scan.lastAction.topic || this.load() > 1) return
+    if (scan.lastAction?.first !== i || scan.lastAction.topic || this.diagnosisLoad() > 1) return
     const seen = { ordinal: scan.trace.ordinalAt(scan.ms(i) - 1), at: scan.ms(i) - 1 }
     for (const topic of this.underWay) {
       const chapter = topic.chapter as ChapterLog
@@ -150,7 +151,7 @@ export class Progress {
   }
 
   /** Above 1, there are too many agents and launches to diagnose every short wait. */
-  private load(): number {
+  private diagnosisLoad(): number {
     return (this.scan.scenario.agents.length * this.underWay.size) / MAX_LOAD
   }
 
@@ -167,13 +168,13 @@ export class Progress {
 
   /** Begins a chapter for each app that has changed without a request or a loss of its own, as in a group's rollback. */
   private beginUnannounced(i: number): void {
-    for (const [topic, at] of this.changed) {
+    for (const [topic, at] of this.changedAfterEnd) {
       const end = topic.chapter && endOf(topic.chapter)
       const isOther = end && countsAt(topic, i - 1)?.wanted !== countsAt(topic, end.ordinal)?.wanted
       if (!end || topic.pending || !(isOther || isShort(topic, i - 1))) continue
       this.scan.add(this.scan.begin(topic, i, 'demand', Math.max(at, end.ordinal + 1)), { at: i, kind: 'wants' })
     }
-    this.changed.clear()
+    this.changedAfterEnd.clear()
   }
 
   /** Begins a sequel for each app that runs, but whose deployment hangs. */
@@ -193,10 +194,10 @@ export class Progress {
   }
 
   /** Ends the chapter of a workload that runs or has stopped. Returns whether the chapter is over. */
-  private finish(topic: Topic, i: number, moment: Moment, isLast = false): boolean {
+  private tryFinish(topic: Topic, i: number, moment: Moment, isEndOfRun = false): boolean {
     const chapter = topic.chapter as ChapterLog
     if (!endOf(chapter)) {
-      const state = this.stateOf(chapter, moment, isLast)
+      const state = this.endStateAt(chapter, moment, isEndOfRun)
       if (state === null) return false
       if (state === 'running') this.finishRunning(chapter, i, moment)
       else this.scan.setEnd(chapter, i, { ...moment, state })
@@ -206,37 +207,37 @@ export class Progress {
     return true
   }
 
-  /** The state in which the chapter ends at this moment; null if it goes on. `isLast`: the run ends here. */
-  private stateOf(chapter: ChapterLog, moment: Moment, isLast: boolean): End['state'] | null {
+  /** The state in which the chapter ends at this moment; null if it goes on.  */
+  private endStateAt(chapter: ChapterLog, moment: Moment, isEndOfRun: boolean): End['state'] | null {
     const { scan } = this
     const topic = chapter.topic as Topic
     const { ordinal } = moment
     const counts = countsAt(topic, ordinal)
     if (!counts) return null
     // An instance whose kill cannot be delivered still runs, also for its scheduler.
-    const isEnough = (chapter.wait !== null || isLast) && counts.old === 0 && counts.serving >= counts.wanted
+    const isEnough = (chapter.wait !== null || isEndOfRun) && counts.old === 0 && counts.serving >= counts.wanted
     if (counts.running < counts.wanted && !isEnough) return null
     const stateOf = (task: Task) => stepOf(task, ordinal)?.state ?? 'ended'
     if (counts.wanted === 0) {
       if (topic.id === '') return topic.tasks.some((task) => stepOf(task, ordinal)) ? 'ended' : null
       // The first counts of a submitted app may follow the answer.
       const isStale = (stepAt(topic.workload?.counts ?? [], ordinal)?.ordinal ?? 0) < chapter.opened
-      if (chapter.kind === 'launch' && counts.presence !== 'present' && isStale && !isLast) return null
+      if (chapter.kind === 'launch' && counts.presence !== 'present' && isStale && !isEndOfRun) return null
       const left = topic.tasks.map(stateOf).filter((state) => state !== 'ended')
       const isOver = left.length > 0 ? left.every((state) => state === 'unreachable') : counts.presence !== 'deleted'
-      return isOver || isLast ? 'stopped' : null
+      return isOver || isEndOfRun ? 'stopped' : null
     }
     const awaitsEffect = topic.tasks.some(
       (task) => scan.logOf(task).target === chapter && isServing(stepOf(task, ordinal)),
     )
     const isDestroyed = chapter.action?.do === 'destroyApp' || chapter.action?.do === 'stopProcess'
-    if ((counts.running > counts.wanted || isDestroyed || (awaitsEffect && chapter.losses.length === 0)) && !isLast)
+    if ((counts.running > counts.wanted || isDestroyed || (awaitsEffect && chapter.losses.length === 0)) && !isEndOfRun)
       return null
     if (isExplainedAsWaiting(scan, topic, moment)) return null
     const app =
       failureRounds(chapter, ordinal, 2).length > 1 ? appAt(scan.trace, topic.framework, topic.id, ordinal) : null
     if (!app || !isLooping(momentAt(scan, moment), app)) return 'running'
-    this.loops.add(chapter)
+    this.crashLoops.add(chapter)
     return null
   }
 
@@ -246,12 +247,12 @@ export class Progress {
     const topic = chapter.topic as Topic
     for (const task of topic.tasks)
       if (scan.logOf(task).target === chapter && stepOf(task, i)?.state === 'running') scan.logOf(task).target = null
-    if (!this.loops.delete(chapter) && !chapter.wait) return scan.setEnd(chapter, i, { ...now, state: 'running' })
+    if (!this.crashLoops.delete(chapter) && !chapter.wait) return scan.setEnd(chapter, i, { ...now, state: 'running' })
     // Only time shows that a crash loop is over; the app has run since its last launch.
     const lastFailure = chapter.failures.at(-1)?.at
     const since = lastFailure === undefined ? null : servingSince(scan.trace, seriesOf(scan, topic), now.ordinal, 'all')
-    const isSince = since !== null && since > (lastFailure as number) && !isExplainedAsWaiting(scan, topic, since)
-    const moment = isSince ? { ordinal: since, at: scan.ms(since) } : now
+    const hasRunSince = since !== null && since > (lastFailure as number) && !isExplainedAsWaiting(scan, topic, since)
+    const moment = hasRunSince ? { ordinal: since, at: scan.ms(since) } : now
     const launch = lastFailure === undefined ? null : lastLaunchBegin(chapter, lastFailure)
     const sequel = scan.begin(topic, i, 'sequel', Math.min(launch ?? Infinity, moment.ordinal))
     if (launch === null) scan.add(sequel, { at: i, kind: 'runsAgain' })
@@ -272,7 +273,7 @@ export class Progress {
     const current = topic.chapter as ChapterLog
 
     if (moment.at - scan.ms(current.first) >= WAIT_MS - 2 * TICK_MS)
-      current.diagnoseAfterMs ??= WAIT_MS * Math.max(1, this.load())
+      current.diagnoseAfterMs ??= WAIT_MS * Math.max(1, this.diagnosisLoad())
     const failure = current.failures.at(-1)
     if (failure && moment.at - scan.ms(failure.at) < proofMs(scan, current, i)) return
     const wait = lastingWaits(scan, current, moment).at(-1)
@@ -296,6 +297,7 @@ export class Progress {
     const failure = current.failures.at(-1)
     const last = waits.at(-1)
     const isWanted = Boolean(countsAt(current.topic as Topic, i)?.wanted)
+    // The workload did not wait at first, so the wait must not be dated from the start of the current chapter.
     const isLate =
       !current.wait && (isObstacle(why) || isWanted) && last && this.hadNoWait(current, last.fromMs - WAIT_MS)
     if (!other && !failure && !isLate && (current.wait?.why ?? why) === why) return current
@@ -324,7 +326,7 @@ export class Progress {
   }
 
   /** At the end of the run, the last chapter of each workload must tell the state that it is left in. */
-  private conclude(i: number): void {
+  private onEndOfRun(i: number): void {
     const { scan } = this
     const moment = { ordinal: i, at: scan.ms(i) }
     this.beginUnannounced(i)
@@ -332,7 +334,7 @@ export class Progress {
     for (const topic of [...scan.apps.values(), ...scan.jobs]) {
       if (!topic.chapter) continue
       const wasOver = endOf(topic.chapter) !== null
-      if (!wasOver && this.finish(topic, i, moment, true)) continue
+      if (!wasOver && this.tryFinish(topic, i, moment, true)) continue
       const { chapter } = topic
       const end = endOf(chapter)
       // Instances that are cut off or unmanaged are told by the chapter of the fault, until the run ends that way.

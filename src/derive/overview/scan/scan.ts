@@ -1,6 +1,7 @@
 /**
- * State of the pass that sorts trace records into the Overview's chapters. Chapter: one cause and its outcome. Topic:
- * the app or job that a series of chapters is about. Sequel: a follow-up chapter. `i`, ordinal: a record's index.
+ * The shared state of the scan, the single pass that sorts a trace's records into the Overview's chapters. A chapter is
+ * one cause and its outcome. Each app or job (a topic) has a series of chapters, of which the current one gets its new
+ * events; a sequel is a chapter that continues the previous one. `i` is always the index of a trace record.
  */
 import { getOrAdd } from '#base/collections.ts'
 import { baseComponentOf, type Role, roleOf } from '#model/roles.ts'
@@ -9,6 +10,7 @@ import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { History, Task, Workload } from '../../history/types.ts'
 import type { ChapterLog, End, Event, JobPart, Round, TaskLog, Topic } from './types.ts'
+import { LAUNCH_STEP } from '../launchStep.ts'
 
 /** The longest chain of records that is followed from an effect to its cause. */
 const MAX_CAUSES = 24
@@ -29,7 +31,10 @@ export class Scan {
   /** By `first`. */
   readonly chapters: ChapterLog[] = []
   readonly byId = new Map<string, ChapterLog>()
-  /** The newest chapter about `master`, `framework:ID`, `link:ID`, `agent:ID`, or an operator's order for one: `operator:ID`. */
+  /**
+   * The newest chapter about each subject, which gets that subject's events. Keys are `master`, `framework:ID`,
+   * `link:ENDS`, `agent:ID`, and `operator:ID` for an operator's action on an agent.
+   */
   readonly watchers = new Map<string, ChapterLog>()
   /** Chapters of requests, by the ordinal of the action and of its message. */
   readonly requests = new Map<number, ChapterLog>()
@@ -42,7 +47,7 @@ export class Scan {
   readonly jobs: Topic[] = []
   /** The newest job with a spec, by `FRAMEWORK SPEC`. */
   private readonly jobParts = new Map<string, readonly [Topic, JobPart]>()
-  /** Topics that have changed or got a chapter since `Progress` last looked. */
+  /** Topics that have changed or got a chapter since `ChapterProgress` last looked. */
   readonly touched = new Set<Topic>()
   /** The topics that need offers, by framework. A BCS process stays listed, because it may be rescheduled. */
   readonly wanting = new Map<string, Set<Topic>>()
@@ -93,6 +98,28 @@ export class Scan {
     return this.trace.text(this.trace.name[i] as number)
   }
 
+  /** Returns the delay of the timer that record `i` arms, or of the message that it sends (NaN if that is dropped). */
+  delayMs(i: number): number {
+    return (this.trace.due[i] as number) - this.ms(i)
+  }
+
+  /** Returns the record at which a message arrives or is lost; Infinity if the trace has neither yet. */
+  arrivalOrLoss(sent: number): number {
+    const end = this.trace.fate[sent] ?? -1
+    return end < 0 ? Infinity : end
+  }
+
+  deliveryAt(sent: number, cursor = this.trace.count): 'sent' | 'arrived' | 'lost' {
+    const end = this.arrivalOrLoss(sent)
+    if (end > cursor) return 'sent'
+    return this.trace.typeOf(end) === 'lost' ? 'lost' : 'arrived'
+  }
+
+  /** Whether the master has forwarded the status update with these messages to the scheduler. */
+  isSentToScheduler(messages: readonly number[], cursor: number): boolean {
+    return messages.some((sent) => sent <= cursor && this.trace.stepOf(sent) === LAUNCH_STEP.updateToScheduler)
+  }
+
   role(component: string): Role {
     return roleOf(component, (id) => !this.frameworks.has(baseComponentOf(id)))
   }
@@ -125,7 +152,7 @@ export class Scan {
     return this.ms(i) - this.ms(chapter.events.at(-1)?.at ?? chapter.first)
   }
 
-  /** The newest of the chapters that watch these keys. */
+  /** Returns the newest chapter about any of these keys of `chapterAbout`. */
   watcher(...keys: readonly string[]): ChapterLog | null {
     let newest: ChapterLog | null = null
     for (const key of keys) {
@@ -152,13 +179,8 @@ export class Scan {
 
   /** The app or process with this id; the id is empty for the tasks of any other scheduler. */
   app(framework: string, id: string): Topic {
-    const key = `${framework} ${id}`
-    let topic = this.apps.get(key)
-    if (!topic) {
-      const kind = id === '' ? 'outside' : this.frameworks.get(framework)?.kind === 'bcs' ? 'process' : 'app'
-      this.apps.set(key, (topic = newTopic(kind, framework, id, [])))
-    }
-    return topic
+    const kind = this.frameworks.get(framework)?.kind === 'bcs' ? 'process' : 'app'
+    return getOrAdd(this.apps, `${framework} ${id}`, () => newTopic(id === '' ? 'outside' : kind, framework, id, []))
   }
 
   job(framework: string, specs: readonly TaskSpec[]): Topic {

@@ -1,6 +1,7 @@
 /**
- * Reads each record of a trace once and files it under chapters. What it decides at a record depends on no later
- * one. Most records are skipped by the number of their name, without a look at their body.
+ * Reads each record of a trace once and dispatches it to the handler that sorts it into the Overview's chapters.
+ * Handlers are found by the name of the message, state or timer, so most records are skipped without parsing their
+ * bodies. A handler gets the record's index, `i`, and must not look at later records.
  */
 import type { Scenario } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'
@@ -20,25 +21,25 @@ type Handler = (i: number) => void
 type Rule = readonly [names: readonly string[], handler: Handler]
 
 /** Finds the handler for a name, cached by the name's index in the trace's string table. */
-class Table {
+class HandlerTable {
   private readonly byName: ReadonlyMap<string, Handler>
   private readonly byNumber: (Handler | null)[] = []
-  private readonly other: (name: string) => Handler | null
+  private readonly fallback: (name: string) => Handler | null
 
-  constructor(rules: readonly Rule[], other: (name: string) => Handler | null = () => null) {
+  constructor(rules: readonly Rule[], fallback: (name: string) => Handler | null = () => null) {
     this.byName = new Map(rules.flatMap(([names, handler]) => names.map((name) => [name, handler] as const)))
-    this.other = other
+    this.fallback = fallback
   }
 
   at(trace: TraceStore, number: number): Handler | null {
     const known = this.byNumber[number]
     if (known !== undefined) return known
     const name = trace.text(number)
-    return (this.byNumber[number] = this.byName.get(name) ?? this.other(name))
+    return (this.byNumber[number] = this.byName.get(name) ?? this.fallback(name))
   }
 }
 
-function messageTable(scan: Scan, offers: OfferScan, statuses: StatusScan): Table {
+function messageTable(scan: Scan, offers: OfferScan, statuses: StatusScan): HandlerTable {
   const toProcess = (kind: TaskEventKind) => (i: number) => statuses.note(i, scan.to(i), kind)
   const rules: readonly Rule[] = [
     ...Object.entries(CLUSTER_MESSAGES).map(([name, handler]): Rule => [[name], (i) => handler(scan, i)]),
@@ -66,7 +67,7 @@ function messageTable(scan: Scan, offers: OfferScan, statuses: StatusScan): Tabl
   const request: Handler = (i) => {
     if (scan.from(i) === 'client') scanRequest(scan, i)
   }
-  return new Table(rules, (name) => (/^\d{3}$/.test(name) ? answer : isRequest(name) ? request : null))
+  return new HandlerTable(rules, (name) => (/^\d{3}$/.test(name) ? answer : isRequest(name) ? request : null))
 }
 
 function isRequest(name: string): boolean {
@@ -74,13 +75,13 @@ function isRequest(name: string): boolean {
 }
 
 /** Handlers of `state` records by the new state. */
-function stateTable(scan: Scan, offers: OfferScan, statuses: StatusScan): Table {
+function stateTable(scan: Scan, offers: OfferScan, statuses: StatusScan): HandlerTable {
   const cluster: Handler = (i) => {
     const isExit = scan.name(i) === 'run' && scan.from(i).startsWith('process:')
     if (isExit) statuses.note(i, scan.from(i), 'processExits')
     else scanClusterState(scan, i)
   }
-  return new Table([
+  return new HandlerTable([
     [CLUSTER_STATES, cluster],
     [['outstanding'], () => offers.created()],
     [['matching'], (i) => scanLauncher(scan, i)],
@@ -97,12 +98,12 @@ export class Scanner {
   private readonly statuses: StatusScan
   private readonly jobs: JobQueue
   private readonly progress: Progress
-  private readonly messages: Table
-  private readonly arrivals: Table
-  private readonly entered: Table
-  private readonly left: Table
-  private readonly timers: Table
-  private read = 0
+  private readonly messages: HandlerTable
+  private readonly arrivals: HandlerTable
+  private readonly enteredStates: HandlerTable
+  private readonly exitedStates: HandlerTable
+  private readonly timers: HandlerTable
+  private recordsRead = 0
 
   constructor(trace: TraceStore, scenario: Scenario, history: History) {
     const scan = new Scan(trace, scenario, history)
@@ -112,41 +113,41 @@ export class Scanner {
     this.jobs = new JobQueue(scan)
     this.progress = new Progress(scan)
     this.messages = messageTable(scan, this.offers, this.statuses)
-    this.arrivals = new Table([[['updateWeights', 'updateQuota'], (i) => scanSetting(scan, i)]], (name) =>
+    this.arrivals = new HandlerTable([[['updateWeights', 'updateQuota'], (i) => scanSetting(scan, i)]], (name) =>
       isRequest(name) ? (i) => scanRequestArrival(scan, i) : null,
     )
-    this.entered = stateTable(scan, this.offers, this.statuses)
-    this.left = new Table([[['matching'], (i) => scanLauncher(scan, i)]])
-    this.timers = new Table([[['backoff'], (i) => scanBackoff(scan, i)]])
+    this.enteredStates = stateTable(scan, this.offers, this.statuses)
+    this.exitedStates = new HandlerTable([[['matching'], (i) => scanLauncher(scan, i)]])
+    this.timers = new HandlerTable([[['backoff'], (i) => scanBackoff(scan, i)]])
   }
 
   grow(): void {
     const { scan, jobs, progress } = this
     const { trace, scenario } = scan
-    if (this.read === trace.count) return
-    progress.resume(this.read)
-    if (this.read === 0) {
+    if (this.recordsRead === trace.count) return
+    progress.resume(this.recordsRead)
+    if (this.recordsRead === 0) {
       const isImport = scenario.agents.some(({ agentId, tasks }) => agentId !== null || tasks.length > 0)
       scan.open(0, { kind: isImport ? 'import' : 'start', origin: 'start', subject: null })
     }
-    for (let i = this.read; i < trace.count; i += 1) {
+    for (let i = this.recordsRead; i < trace.count; i += 1) {
       progress.before(i)
       if ((trace.at[i] as number) >= jobs.nextMs) jobs.release(i)
-      this.record(trace, i)
+      this.dispatch(trace, i)
       progress.after(i)
     }
-    this.read = trace.count
+    this.recordsRead = trace.count
   }
 
-  private record(trace: TraceStore, i: number): void {
+  private dispatch(trace: TraceStore, i: number): void {
     const type = trace.type[i]
     if (type === RECORD.sent) {
       this.messages.at(trace, trace.name[i] as number)?.(i)
       if (this.scan.traps.length > 0) scanTrapped(this.scan, i)
     } else if (type === RECORD.delivered) this.arrivals.at(trace, trace.name[i] as number)?.(i)
     else if (type === RECORD.state) {
-      this.left.at(trace, trace.link[i] as number)?.(i)
-      this.entered.at(trace, trace.to[i] as number)?.(i)
+      this.exitedStates.at(trace, trace.link[i] as number)?.(i)
+      this.enteredStates.at(trace, trace.to[i] as number)?.(i)
     } else if (type === RECORD.timer) this.timers.at(trace, trace.name[i] as number)?.(i)
     else if (type === RECORD.allocation) this.offers.allocated(i)
     else if (type === RECORD.action) scanAction(this.scan, i)

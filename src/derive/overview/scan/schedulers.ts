@@ -1,4 +1,7 @@
-/** What the schedulers want: Marathon's launch queue and health checks, and the jobs of batch schedulers. */
+/**
+ * Sorts the schedulers' own activity into the Overview's chapters: Marathon's launch queue, backoff and health checks,
+ * and batch jobs that become due. A topic is the app or job that a chapter is about; `i` is a trace record's index.
+ */
 
 import { pushTo } from '#base/collections.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
@@ -35,8 +38,8 @@ export function scanBackoff(scan: Scan, i: number): void {
   if (!chapter) return
   // Each version has its own delay, and that of a replaced version delays nothing.
   const newest = versionAt(topic, i)?.number
-  const isOwn = topic.tasks.findLast((task) => task.version === newest && hasEnded(task, i)) !== undefined
-  if (isOwn) scan.add(chapter, { at: i, kind: 'backoff' })
+  const isOfNewestVersion = topic.tasks.findLast((task) => task.version === newest && hasEnded(task, i)) !== undefined
+  if (isOfNewestVersion) scan.add(chapter, { at: i, kind: 'backoff' })
 }
 
 /** A result of one of Marathon's health checks. */

@@ -1,6 +1,7 @@
 /**
- * Follows status updates, kills and commands on their way, and files them under their topic and their fault. The hops of
- * one update become one event, whose kind says what is new about it:
+ * Sorts status updates, kills and BCS commands into the Overview's chapters: that of the task's app or job (its topic),
+ * and that of the fault that caused them. `i` is the index of the trace record being read. All hops of one update
+ * become a single event, whose kind says what is new about it:
  *
  *     executor → agent → master → scheduler   TASK_RUNNING                `status`: the first with this state
  *                agent → master → scheduler   TASK_RUNNING                `resend`: no acknowledgement came
@@ -16,8 +17,9 @@ import { endOf, type Scan, type NewEvent } from './scan.ts'
 import { baseComponentOf } from '#model/roles.ts'
 import { addLaunchEvent, addressedTasks, taskIn, taskOf, tasksOfMachine } from './tasks.ts'
 import type { ChapterLog, Status } from './types.ts'
+import { LAUNCH_STEP } from '../launchStep.ts'
 
-const STARTS: ReadonlySet<string> = new Set(['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING'])
+const LAUNCH_STATES: ReadonlySet<string> = new Set(['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING'])
 
 /** Adds news of a task to the chapter of its workload, and to that of the action or fault that caused it. */
 export function addNews(scan: Scan, task: Task, event: NewEvent, fault: ChapterLog | null): ChapterLog[] {
@@ -26,16 +28,16 @@ export function addNews(scan: Scan, task: Task, event: NewEvent, fault: ChapterL
   const current = scan.current(topic, event.at) ?? (cause ? null : scan.begin(topic, event.at, 'loss'))
   // A task that its scheduler has written off belongs in the chapter of the returning agent, not in its app's.
   const isStray = cause && current && endOf(current) && isKilledOnReturn(task, event.at)
-  const own = isStray ? null : current
-  if (own) scan.add(own, event, cause !== null)
+  const workloadChapter = isStray ? null : current
+  if (workloadChapter) scan.add(workloadChapter, event, cause !== null)
   if (cause) scan.add(cause, event)
-  return [own, cause].filter((chapter) => chapter !== null)
+  return [workloadChapter, cause].filter((chapter) => chapter !== null)
 }
 
 export class StatusScan {
   private readonly scan: Scan
   /** By the ordinal of its newest message. */
-  private readonly underWay = new Map<number, readonly [Task, Status]>()
+  private readonly updatesInFlight = new Map<number, { readonly task: Task; readonly status: Status }>()
   /** The messages of each task's newest command. */
   private readonly commands = new Map<Task, number[]>()
 
@@ -43,82 +45,83 @@ export class StatusScan {
     this.scan = scan
   }
 
-  /** One hop of a status update. Step 9 goes to the agent, 10 to the master, 11 the scheduler, 12 the client. */
+  /** Adds one hop of a status update to the update that it forwards, or begins a new update. */
   hop(i: number): void {
     const { scan } = this
     const step = scan.trace.stepOf(i)
-    if (step < 9) return
-    const before = step > 9 ? scan.causeIn(i, this.underWay) : undefined
-    if (before && before[1].step === step - 1) return this.extend(before[0], before[1], i, step)
-    if (step === 12) return
+    if (step < LAUNCH_STEP.updateToAgent) return
+    const before = step > LAUNCH_STEP.updateToAgent ? scan.causeIn(i, this.updatesInFlight) : undefined
+    if (before && before.status.step === step - 1) return this.addHop(before.task, before.status, i, step)
+    if (step === LAUNCH_STEP.updateToClient) return
     const [id = '', state = ''] = [scan.trace.member(i, 'taskId'), scan.trace.member(i, 'state')]
     const task =
-      step === 11
+      step === LAUNCH_STEP.updateToScheduler
         ? taskOf(scan, i, baseComponentOf(scan.to(i)), id)
-        : taskIn(scan, i, step === 9 ? scan.to(i) : scan.from(i), id)
+        : taskIn(scan, i, step === LAUNCH_STEP.updateToAgent ? scan.to(i) : scan.from(i), id)
     if (!task) return
     // An agent holds an update back until the one before is acknowledged, and repeats one that is not.
     const isSame = (status: Status): boolean =>
-      status.state === state && scan.trace.stepOf(status.messages[0] as number) < 11
-    const same = step === 10 ? scan.logOf(task).statuses.filter(isSame) : []
-    const held = same.find((status) => status.step === 9)
-    const isResent = same.at(-1)?.messages.some((sent) => scan.trace.stepOf(sent) === 10) ?? false
-    if (held) this.extend(task, held, i, step)
-    else this.begin(task, state, i, isResent)
+      status.state === state && scan.trace.stepOf(status.messages[0] as number) < LAUNCH_STEP.updateToScheduler
+    const same = step === LAUNCH_STEP.updateToMaster ? scan.logOf(task).statuses.filter(isSame) : []
+    const held = same.find((status) => status.step === LAUNCH_STEP.updateToAgent)
+    const isResent =
+      same.at(-1)?.messages.some((sent) => scan.trace.stepOf(sent) === LAUNCH_STEP.updateToMaster) ?? false
+    if (held) this.addHop(task, held, i, step)
+    else this.beginUpdate(task, state, i, isResent)
   }
 
-  private extend(task: Task, status: Status, i: number, step: number): void {
-    this.underWay.delete(status.messages.at(-1) as number)
-    if (step < 12) this.underWay.set(i, [task, status])
+  private addHop(task: Task, status: Status, i: number, step: number): void {
+    this.updatesInFlight.delete(status.messages.at(-1) as number)
+    if (step < LAUNCH_STEP.updateToClient) this.updatesInFlight.set(i, { task, status })
     status.messages.push(i)
     status.step = step
-    if (step === 11) this.scan.logOf(task).reportedState = status.state
+    if (step === LAUNCH_STEP.updateToScheduler) this.scan.logOf(task).reportedState = status.state
     for (const chapter of status.chapters) this.scan.mark(chapter, i)
   }
 
-  private begin(task: Task, state: string, i: number, isResent: boolean): void {
+  private beginUpdate(task: Task, state: string, i: number, isResent: boolean): void {
     const step = this.scan.trace.stepOf(i)
-    const isFromMaster = step === 11
+    const isFromMaster = step === LAUNCH_STEP.updateToScheduler
     const { statuses, reportedState } = this.scan.logOf(task)
     // BCS reports a process that it restarts as being killed, and then as running.
-    const isRestarted = step === 9 && state === 'TASK_RUNNING' && statuses.at(-1)?.state === 'TASK_KILLING'
-    const isNews = isFromMaster
+    const isRestarted =
+      step === LAUNCH_STEP.updateToAgent && state === 'TASK_RUNNING' && statuses.at(-1)?.state === 'TASK_KILLING'
+    const isNewState = isFromMaster
       ? state !== reportedState && state !== 'TASK_STAGING'
       : isRestarted || !statuses.some((one) => one.state === state)
-    const isHealthy = this.scan.trace.flag(i, 'healthy')
-    // An update that repeats a state is the result of a health check only if it says so.
-    const repeated = isFromMaster
-      ? 'confirm'
-      : isHealthy === undefined
-        ? 'resend'
-        : isHealthy
-          ? 'health'
-          : 'healthFails'
-    const kind = isResent ? 'resend' : isNews ? 'status' : repeated
+    const kind = isNewState ? 'status' : this.repetitionKind(i)
     const status: Status = { state, messages: [], step, chapters: [] }
     statuses.push(status)
-    this.extend(task, status, i, step)
-    const event: NewEvent = { at: i, kind, messages: status.messages, task, status }
+    this.addHop(task, status, i, step)
+    const event: NewEvent = { at: i, kind: isResent ? 'resend' : kind, messages: status.messages, task, status }
 
-    status.chapters.push(...this.file(task, event, status))
+    status.chapters.push(...this.addToChapters(task, event, status))
   }
 
-  private file(task: Task, event: NewEvent, { state, step }: Status): readonly ChapterLog[] {
+  /** An update that repeats a state is the result of a health check only if it says so. */
+  private repetitionKind(i: number): TaskEventKind {
+    if (this.scan.trace.stepOf(i) === LAUNCH_STEP.updateToScheduler) return 'confirm'
+    const isHealthy = this.scan.trace.flag(i, 'healthy')
+    if (isHealthy === undefined) return 'resend'
+    return isHealthy ? 'health' : 'healthFails'
+  }
+
+  private addToChapters(task: Task, event: NewEvent, { state, step }: Status): readonly ChapterLog[] {
     const { scan } = this
     const { kind, at } = event
-    const isLaunch = STARTS.has(state) && step !== 11
+    const isLaunch = LAUNCH_STATES.has(state) && step !== LAUNCH_STEP.updateToScheduler
     if (kind === 'status' && isLaunch) return addLaunchEvent(scan, task, event)
     const fault = isLaunch && endCauseOf(task, at) === null ? null : faultOf(scan, task, at)
-    if (kind === 'status' && !STARTS.has(state)) return addNews(scan, task, event, fault)
+    if (kind === 'status' && !LAUNCH_STATES.has(state)) return addNews(scan, task, event, fault)
     // An agent that returns also lists the tasks that had ended before it left.
     if (kind === 'confirm' && fault && fault.subject === task.agent && isTerminal(state) && hasEnded(task, fault.first))
       return []
     // The rest repeats a state, or tells that a task is back. Neither begins a chapter.
     const current = kind === 'confirm' ? null : scan.current(scan.logOf(task).topic, at)
-    const own = current && fault && endOf(current) ? null : current
-    if (own) scan.add(own, event, fault !== null)
+    const workloadChapter = current && fault && endOf(current) ? null : current
+    if (workloadChapter) scan.add(workloadChapter, event, fault !== null)
     if (fault) scan.add(fault, event)
-    return [own, fault].filter((chapter) => chapter !== null)
+    return [workloadChapter, fault].filter((chapter) => chapter !== null)
   }
 
   /** Adds a message to those that it passes on, if it is their next hop. */

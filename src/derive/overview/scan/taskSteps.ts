@@ -1,6 +1,7 @@
 /**
- * Files state changes (steps) of tasks under the Overview's chapters. Loss: a task stops serving. Failure: it ends by
- * its own fault. `fault`, `target`: chapters of an outage, and of an action on the task. `topic.id` is empty for jobs.
+ * Records losses and failures in the Overview's chapters when a task changes its state (gets a new step). A loss is a
+ * task that stops serving; a failure is one that ends by its own fault. `topic` is the task's app, or its job if
+ * `topic.id` is empty. `fault` is the chapter of an outage, and `target` that of an action aimed at the task.
  */
 import { stepAt } from '../../history/steps.ts'
 import type { EndCause, Task, TaskStep } from '../../history/types.ts'

@@ -1,4 +1,7 @@
-/** Files the messages that launch and kill tasks under the Overview's chapters. `i`: index of a trace record. */
+/**
+ * Sorts the messages that launch tasks into the Overview's chapters, and finds the tasks that a message is about. `i`
+ * is the index of the message's trace record, `topic` a task's app or job, and `round` the offers that it accepts.
+ */
 
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { Operation } from '#model/messages/objects.ts'
@@ -9,6 +12,7 @@ import { unplacedAt } from '../context.ts'
 import { hasEnded } from '../facts.ts'
 import { type Scan, type NewEvent, endOf, rootOf } from './scan.ts'
 import type { ChapterLog, Round } from './types.ts'
+import { LAUNCH_STEP } from '../launchStep.ts'
 
 export function taskOf({ history }: Scan, i: number, framework: string, id: string): Task | undefined {
   return history.tasksWithId(id, i).findLast((task) => task.framework === framework)
@@ -77,16 +81,22 @@ export function scanLaunches(scan: Scan, i: number, round: Round | null): void {
   }
 }
 
-/** Step 7 or 8: the master sends a task to its agent, or the agent to its executor. */
+/** The master sends a task to its agent, or the agent to its executor. */
 export function scanRun(scan: Scan, i: number): void {
   const step = scan.trace.stepOf(i)
-  if (step !== 7 && step !== 8) return
-  const agent = step === 7 ? scan.to(i) : scan.from(i)
+  if (step !== LAUNCH_STEP.taskToAgent && step !== LAUNCH_STEP.taskToExecutor) return
+  const agent = step === LAUNCH_STEP.taskToAgent ? scan.to(i) : scan.from(i)
   const isGroup = /GROUP|Group/.test(scan.name(i))
   const group = isGroup ? (scan.trace.body(i) as MessageBodies['RunTaskGroupMessage']).taskGroup.tasks : null
   for (const id of group?.map(({ taskId }) => taskId) ?? [scan.trace.member(i, 'taskId')]) {
     const task = taskIn(scan, i, agent, id)
-    if (task) addLaunchEvent(scan, task, { at: i, kind: step === 7 ? 'launch' : 'start', messages: [i], task })
+    if (task)
+      addLaunchEvent(scan, task, {
+        at: i,
+        kind: step === LAUNCH_STEP.taskToAgent ? 'launch' : 'start',
+        messages: [i],
+        task,
+      })
   }
 }
 

@@ -64,7 +64,7 @@ export interface TaskLog {
 export interface Status {
   readonly state: string
   readonly messages: number[]
-  /** The step of its newest message. */
+  /** The `LAUNCH_STEP` of its newest message. */
   step: number
   readonly chapters: ChapterLog[]
 }
@@ -112,8 +112,13 @@ export interface Event {
 }
 
 /**
- * What begins a chapter. `demand`: a scheduler wants tasks by itself; `loss`: a workload that ran loses one; `sequel`:
- * a workload's wait or crash loop is over, or has another cause.
+ * What begins a chapter, besides the start of the run and an action:
+ *
+ * - `demand`: a scheduler wants tasks without a request
+ * - `loss`: a running workload loses a task
+ * - `sequel`: a workload's wait or crash loop is over, or has another cause
+ * - `join`, `leave`: an agent or a framework comes or goes
+ * - `contest`, `idle`: frameworks compete for offers, and one of them or none can use them
  */
 export type Origin = 'start' | 'action' | 'demand' | 'loss' | 'sequel' | 'join' | 'leave' | 'contest' | 'idle'
 
