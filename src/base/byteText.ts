@@ -18,7 +18,7 @@ export class ByteText {
     this.bytes = new Uint8Array(capacity)
   }
 
-  /** Ensures capacity for `size` more bytes. Must be called before `piece`, `stretch` and `number`. */
+  /** Ensures capacity for `size` more bytes. Must be called before every method except `text`. */
   reserve(size: number): void {
     const need = this.used + size
     if (need <= this.bytes.length) return

@@ -1,4 +1,7 @@
-/** Benchmarks the history and the chapters of the Overview against the simulation of the same run, in CPU time. */
+/**
+ * Benchmarks the two stages that summarize a run: the history (events read from the trace) and the chapters (those
+ * events grouped and worded for the Overview). Their CPU time is compared with that of the simulation.
+ */
 import { median } from '#base/collections.ts'
 import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
 import { wordsFor } from '#content/locales/words.ts'

@@ -42,7 +42,7 @@ function benchBuiltIn(): BenchRow[] {
   })
 }
 
-const NAME = '10,000 agents × 50 frameworks, 60 s'
+const LARGE_NAME = '10,000 agents × 50 frameworks, 60 s'
 
 /** Appends a row with the time of a fixed loop, as a measure of the machine's current speed. */
 function withCalibration(rows: readonly BenchRow[]): BenchRow[] {
@@ -97,7 +97,7 @@ function benchWithBodies(): BenchRow[] {
   const started = nowMs()
   const run = Run.start(scenario, CLUSTER, { recordsSeries: false })
   while (run.advance({ events: EVENTS_PER_CHUNK })) run.takeChunk()
-  return withCalibration([row(`${NAME}, with bodies: whole run`, 'ms', nowMs() - started)])
+  return withCalibration([row(`${LARGE_NAME}, with bodies: whole run`, 'ms', nowMs() - started)])
 }
 
 /** Measures the large built-in scenario as the page's worker runs it: with series and bodies. */
@@ -119,8 +119,8 @@ export async function benchKernel(): Promise<BenchRow[]> {
   return [
     ...benchBuiltIn(),
     ...benchAsInWorker(),
-    ...(await benchTextOutput(`${NAME}, declined for 120 s`, LARGE)),
-    ...(await benchTextOutput(`${NAME}, declined for 5 s`, LARGE_WITH_SHORT_FILTERS)),
+    ...(await benchTextOutput(`${LARGE_NAME}, declined for 120 s`, LARGE)),
+    ...(await benchTextOutput(`${LARGE_NAME}, declined for 5 s`, LARGE_WITH_SHORT_FILTERS)),
     ...benchWithBodies(),
   ]
 }

@@ -1,4 +1,4 @@
-/** Runs the benchmarks that need a browser as a separate program, whose output lines are rows. */
+/** Runs the benchmarks that need a browser in a child process, which prints one JSON result per line. */
 import { spawnSync } from 'node:child_process'
 import path from 'node:path'
 import { SCENARIOS } from '#content/scenarios/index.ts'

@@ -1,4 +1,4 @@
-/** The Overview of a finished run in the formats of the command. */
+/** Formats a run's Overview for the `run` command. The Overview has one chapter for each cause and its outcome. */
 import { escapeControls } from '#base/controls.ts'
 import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
 import { type Lang, wordsFor } from '#content/locales/words.ts'

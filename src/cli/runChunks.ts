@@ -1,4 +1,4 @@
-/** A run that is computed as its chunks are requested. */
+/** Simulates a scenario lazily, and yields its trace in chunks of records so that it can be printed as a stream. */
 import { DEFAULT_END_MS } from '#model/scenario/edit.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'

@@ -1,6 +1,6 @@
 /**
- * Creates a scenario from any supported files: scenarios unchanged, dumps as their cluster, apps in the DC/OS
- * cluster.
+ * Builds a scenario from files that are not scenarios: dumps of a real cluster's state, and Marathon app definitions.
+ * Apps without a dump are submitted to a default DC/OS cluster.
  */
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { LOGS_TEXTS } from '#content/locales/features/logs.ts'

@@ -1,4 +1,4 @@
-/** `--redact` of the commands that print a scenario, and their warning without it. */
+/** Implements `--redact` for the commands that print a scenario. Without it, they warn about likely secrets. */
 import { likelySecretsIn, redactForSharing } from '#content/scenarios/redaction.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { Replacement } from '#model/secrets/redact.ts'

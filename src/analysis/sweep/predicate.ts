@@ -7,7 +7,7 @@ import { MEASURES, type Measured } from './measures.ts'
 
 export interface Verdict {
   readonly holds: boolean
-  /** Ordinal of the record that satisfies the predicate. */
+  /** Index of the trace record that satisfies the predicate. */
   readonly ordinal: number
 }
 

@@ -1,6 +1,6 @@
 /**
- * Runs a scenario with many seeds and collects the runs that match a predicate. Seeds can be split into shards, and
- * results merged in any order.
+ * A sweep runs one scenario with many seeds. Each run is a trial, and a trial whose trace matches the search predicate
+ * is a hit. The seeds can be split into shards that run on different machines.
  */
 import { positionOf } from '#model/link/moment.ts'
 import type { LinkPosition } from '#model/link/types.ts'
@@ -16,7 +16,7 @@ export interface Hit {
   /** The scenario of the run, with its seed and the values of its parameters. */
   readonly document: ScenarioDocument
   readonly seed: number
-  /** Ordinal of the record that satisfies the predicate. */
+  /** Index of the trace record that satisfies the predicate. */
   readonly ordinal: number
   /** Virtual ms of that record. */
   readonly at: number
@@ -41,10 +41,10 @@ export function shardOf(from: number, to: number, index = 1, count = 1): Shard {
 }
 
 /**
- * Grouping key of a hit: the names of the depth-1 messages up to it, without immediate repetitions. Deeper messages are
- * ignored, because latencies change their order.
+ * Returns the key that groups similar hits: the names of the main messages (depth 1) up to the hit, without immediate
+ * repetitions. Internal messages are ignored, because latencies change their order.
  */
-function likenessOf(trace: TraceStore, ordinal: number): string {
+function groupKeyOf(trace: TraceStore, ordinal: number): string {
   const names: string[] = []
   for (let i = 0; i <= ordinal; i += 1) {
     if (trace.typeOf(i) !== 'sent' || trace.depthOf(i) !== 1) continue
@@ -71,7 +71,7 @@ export function* runTrial(document: ScenarioDocument, predicate: Predicate): Gen
   if (!holds) return 'none'
   const shown = Math.max(0, ordinal)
   const { seed } = parsed.value
-  return { document, seed, ordinal: shown, at: trace.at[shown] as number, trace, likeness: likenessOf(trace, shown) }
+  return { document, seed, ordinal: shown, at: trace.at[shown] as number, trace, likeness: groupKeyOf(trace, shown) }
 }
 
 /** The smallest document that still matches with the same seed, as a new hit. */

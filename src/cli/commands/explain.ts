@@ -30,28 +30,28 @@ function subjectOf(args: Args, document: ScenarioDocument): Subject {
   return appSubject(app, document)
 }
 
-function momentIn(args: Args, end: number): number {
+function requestedTimeMs(args: Args, end: number): number {
   const at = secondsOption(args, 'at') ?? end
   if (at > end) throw new Problem(`--at: the run ends at ${end / 1000} s`)
   return at
 }
 
-async function answerOf(args: Args, document: ScenarioDocument, subject: Subject) {
+async function computeExplanation(args: Args, document: ScenarioDocument, subject: Subject) {
   const scenario = parsedScenario(document)
-  const check = (trace: TraceStore): void => {
+  const warnAndCheckSubject = (trace: TraceStore): void => {
     printWarnings(document, scenario, new RunWarnings(document).add(trace, 0, trace.count).found)
     if (!isKnown(subject, document, trace))
       throw new Problem(`--${'app' in subject ? 'app' : 'framework'}: ${unknownSubject(subject)}`)
   }
   const budget = args.flags.has('thorough') ? FULL_BUDGET : budgetOf(scenario)
   if (budget.fromMoment) {
-    const paused = atOnce(explainLarge(scenario, subject, momentIn(args, scenario.untilMs ?? 0)))
-    check(paused.moment.trace)
+    const paused = atOnce(explainLarge(scenario, subject, requestedTimeMs(args, scenario.untilMs ?? 0)))
+    warnAndCheckSubject(paused.moment.trace)
     return searchWithProgress(document, paused)
   }
   const { trace } = simulate(scenario)
-  const at = momentIn(args, trace.at[trace.count - 1] ?? 0)
-  check(trace)
+  const at = requestedTimeMs(args, trace.at[trace.count - 1] ?? 0)
+  warnAndCheckSubject(trace)
   return explainWithFixes(document, { trace, scenario, ordinal: trace.ordinalAt(at), at }, subject, budget)
 }
 
@@ -60,7 +60,7 @@ async function explain(args: Args, context: CliContext): Promise<number> {
   const format = choiceOption(args, 'format', ['json', 'text'], 'json')
   const words = wordsFor(choiceOption(args, 'lang', LANGS, 'en'), CHAPTERS_TEXTS)
   const subject = subjectOf(args, given.document)
-  const answer = await answerOf(args, withEnd(given.document), subject)
+  const answer = await computeExplanation(args, withEnd(given.document), subject)
   if (format === 'json') await print(`${JSON.stringify(answer, null, 2)}\n`)
   else await print(plainLines(explanationLines(words, parsedScenario(given.document), subject, answer)))
   return 0

@@ -13,7 +13,7 @@ import { printNote, Problem } from '../problem.ts'
 import { Progress } from '../progress.ts'
 import { type CliContext, print } from '../world.ts'
 
-function jsonOf({ files, tasks, cause, evidence, unexplained }: LogReport): unknown {
+function reportJson({ files, tasks, cause, evidence, unexplained }: LogReport): unknown {
   const position = ({ line }: { readonly line: LogLine }) => ({ file: files[line.file]?.name, line: line.line })
   const states = tasks.map(({ id, updates, last, finding }) => [
     id,
@@ -41,7 +41,7 @@ function chapterText(
 }
 
 /** The report as text. The chapter with the main failure and the unexplained errors come first. */
-function textOf(say: SayLogs, read: ReadLogs): string {
+function reportText(say: SayLogs, read: ReadLogs): string {
   const { report } = read
   const chapters = logChapters(say, report)
   const main = report.cause === null ? undefined : mainChapter(chapters)
@@ -59,7 +59,7 @@ function textOf(say: SayLogs, read: ReadLogs): string {
 }
 
 /** Error lines for input that is not a log, with a summary of what it contains instead. */
-function refusalOf(say: SayLogs, read: ReadLogs, name: string): readonly string[] {
+function notALogError(say: SayLogs, read: ReadLogs, name: string): readonly string[] {
   const errors = unexplainedSummary(say, read.report)
   return [say('notLog', { name }), ...(errors ? [errors.headline, ...errors.quotes] : []), ...postedSummary(say, read)]
 }
@@ -74,10 +74,10 @@ async function printLogs(args: Args, context: CliContext): Promise<number> {
   const errors = read.unreadable.map(unreadLine)
   const hasLog = read.report.files.some(({ isLog }) => isLog)
   if (read.unreadable.some(({ isInside }) => !isInside)) throw new Problem(errors)
-  if (!hasLog) throw new Problem([...errors, ...refusalOf(say, read, args.values.join(', '))])
+  if (!hasLog) throw new Problem([...errors, ...notALogError(say, read, args.values.join(', '))])
   for (const line of errors) printNote(line)
   if (format === 'json') for (const line of readingSummary(say, read).slice(1)) printNote(`note: ${line}`)
-  await print(`${format === 'json' ? JSON.stringify(jsonOf(read.report), null, 2) : textOf(say, read)}\n`)
+  await print(`${format === 'json' ? JSON.stringify(reportJson(read.report), null, 2) : reportText(say, read)}\n`)
   return 0
 }
 

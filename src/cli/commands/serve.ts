@@ -31,7 +31,7 @@ interface Options extends ListenOptions {
   readonly state?: string | undefined
   readonly jsonp?: string | null
   /** Whether the page is opened in the user's browser. */
-  readonly isShown: boolean
+  readonly opensBrowser: boolean
 }
 
 /** Folder of the built page. A checkout builds it first. */
@@ -44,10 +44,10 @@ function builtPage(context: CliContext): string {
 
 async function startServer(
   page: string,
-  wanted: Options,
+  settings: Options,
   { cluster, opened, save }: ServedSession,
 ): Promise<Listening> {
-  const { host, jsonp = null } = wanted
+  const { host, jsonp = null } = settings
   const live = new LiveServer(cluster, { names: hostNames(host, hostname()), host, jsonp, save, warn: console.error })
   const files = serveFiles(page, liveMetaTag(opened))
   const listening = await listen((request, response) => {
@@ -56,7 +56,7 @@ async function startServer(
       console.error(error)
       response.destroy()
     })
-  }, wanted).catch((error: unknown) => {
+  }, settings).catch((error: unknown) => {
     live.close()
     throw error
   })
@@ -86,19 +86,19 @@ function resumeCommand({ program = 'npm run mesoscope --' }: CliContext, file: s
   return `${program} serve --state ${word}`
 }
 
-async function serveUntilStopped(names: readonly string[], context: CliContext, wanted: Options): Promise<number> {
-  const { state, speed } = wanted
+async function serveUntilStopped(names: readonly string[], context: CliContext, settings: Options): Promise<number> {
+  const { state, speed } = settings
   const served = await (state === undefined
     ? sessionInMemory(names, context, speed)
     : sessionInFile(state, names, context, speed))
   let file: string | null
   try {
-    const { url, close } = await startServer(builtPage(context), wanted, served)
+    const { url, close } = await startServer(builtPage(context), settings, served)
     const stop = waitForStopSignal()
     const address = `${url}${served.opened.fragment}`
     const resumed = served.isResumed ? `Resumed ${state} at ${(served.cluster.session.now / 1000).toFixed(3)} s.\n` : ''
     await print(`Mesoscope is ready${readyAfter(context)}: ${address}  (Ctrl+C stops)\n${resumed}`)
-    if (wanted.isShown) openBrowser(address)
+    if (settings.isShown) openBrowser(address)
     await stop
     await close()
   } finally {
@@ -118,8 +118,8 @@ function originOf(given: string | undefined): string | null {
 
 /** Serves the page with the named scenario or files; on a terminal it also opens the browser. */
 export async function openPage(names: readonly string[], context: CliContext): Promise<number> {
-  const isShown = Boolean(process.stdout.isTTY) && process.env['CI'] !== 'true'
-  return serveUntilStopped(names, context, { host: 'localhost', port: DEFAULT_PORT, isFixed: false, isShown })
+  const opensBrowser = Boolean(process.stdout.isTTY) && process.env['CI'] !== 'true'
+  return serveUntilStopped(names, context, { host: 'localhost', port: DEFAULT_PORT, isFixed: false, opensBrowser })
 }
 
 async function serve(args: Args, context: CliContext): Promise<number> {
@@ -127,13 +127,13 @@ async function serve(args: Args, context: CliContext): Promise<number> {
   if (values.length > 1 && !isScenario(values, context)) throw new Problem(`${values[1]}: one word too many`)
   const port = wholeOption(args, 'port', 0, null)
   if (port !== null && port > 65_535) throw new Problem(`--port: '${port}' is no port; the last is 65535`)
-  const wanted = { host: options.get('host') ?? 'localhost', port: port ?? DEFAULT_PORT, isFixed: port !== null }
+  const settings = { host: options.get('host') ?? 'localhost', port: port ?? DEFAULT_PORT, isFixed: port !== null }
   const speed = options.has('speed') ? Number(options.get('speed')) : undefined
   if (speed !== undefined && !(speed > 0 && speed <= 1000))
     throw new Problem(`--speed: '${options.get('speed')}' must be above 0 and at most 1000`)
   const [state, jsonp] = [options.get('state'), originOf(options.get('jsonp'))]
   if (state === '' || state === '-') throw new Problem('--state: expected the name of a file')
-  return serveUntilStopped(values, context, { ...wanted, speed, state, jsonp, isShown: false })
+  return serveUntilStopped(values, context, { ...settings, speed, state, jsonp, opensBrowser: false })
 }
 
 export const SERVE: Command = {

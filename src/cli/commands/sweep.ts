@@ -78,9 +78,9 @@ async function sweep(args: Args, context: CliContext): Promise<number> {
     if (hit === 'impossible') impossible += 1
     if (typeof hit !== 'object') continue
     hits += 1
-    const isKnown = hitGroups.has(hit.likeness)
+    const isDuplicate = hitGroups.has(hit.likeness)
     hitGroups.add(hit.likeness)
-    if (isKnown && args.flags.has('distinct')) continue
+    if (isDuplicate && args.flags.has('distinct')) continue
     progress.clear()
     await reportHit(given, args.flags.has('shrink') ? atOnce(shrinkHit(hit, predicate)) : hit)
   }

@@ -1,4 +1,4 @@
-/** Document of the cluster that `serve` and `mesoscope FILE` open, and the fragment that shows it on the page. */
+/** Loads the scenario that the server starts with, and builds the URL fragment that opens it in the page. */
 import { BUILT_IN } from '#content/scenarios/index.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { DCOS_CLUSTER } from '#model/import/dcos.ts'

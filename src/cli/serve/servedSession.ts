@@ -1,4 +1,7 @@
-/** Opens the cluster of `serve`, and keeps its session: in the file of `--state`, or else in a new file at the end. */
+/**
+ * Creates or resumes the live cluster of `serve`. Its session (the scenario plus all later changes) is saved
+ * continuously to the file of `--state`. Without that option it is saved to a new file when the server stops.
+ */
 import { existsSync, mkdirSync, mkdtempSync, realpathSync, statSync } from 'node:fs'
 import { homedir, tmpdir } from 'node:os'
 import path from 'node:path'

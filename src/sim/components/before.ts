@@ -1,5 +1,5 @@
 /** FrameworkInfo of frameworks that were registered before the scenario began, as agents and the master stored it. */
-import { must } from '#base/assert.ts'
+import { assert } from '#base/assert.ts'
 import { getOrAdd } from '#base/collections.ts'
 import type { FrameworkInfo } from '#model/messages/objects.ts'
 import type { Scenario } from '#model/scenario/types.ts'
@@ -19,11 +19,7 @@ export function infoBefore(scenario: Scenario, id: string): FrameworkInfo {
 
 function infoOf({ frameworks }: Scenario, id: string): FrameworkInfo {
   const spec = frameworks.find((framework) => framework.id === id)
-  const info =
-    spec?.kind === 'marathon'
-      ? marathonInfo(spec, spec.frameworkId, spec.roles)
-      : spec?.kind === 'batch'
-        ? frameworkInfo(spec, spec.frameworkId)
-        : null
-  return must(info, `${id} can come back to tasks`)
+  if (spec?.kind === 'marathon') return marathonInfo(spec, spec.frameworkId, spec.roles)
+  assert(spec?.kind === 'batch', `${id} can come back to tasks`)
+  return frameworkInfo(spec, spec.frameworkId)
 }

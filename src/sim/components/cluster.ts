@@ -1,4 +1,7 @@
-/** The core of a cluster: what Marathon's apps need, and the processes that run from the start. The rest is in `parts/`. */
+/**
+ * Lists the components that every simulated cluster needs (`CORE`), and the processes that start with a scenario. Rarer
+ * components and actions are in `parts/`, so that the page can load them on demand.
+ */
 import { messageEntry } from '#model/messages/index.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { ClusterDefinition, Definition, ProcessPlan } from '../kernel/definition.ts'

@@ -1,4 +1,4 @@
-/** Helpers for component definitions. */
+/** Helpers for defining a component: an XState machine plus its effects, the functions behind its action names. */
 import { type EventObject, type MetaObject, setup, type SetupReturn } from 'xstate'
 import type { Api, Definition, SimEvent } from '../kernel/definition.ts'
 
@@ -24,8 +24,8 @@ type Chart<Table, Context extends object, Input> = SetupReturn<
 >
 
 /**
- * XState's `setup` for a machine that names the effects of a table: `chartWith<typeof EFFECTS>().createMachine(…)`.
- * Guards, delays and assignments are added with `extend`.
+ * XState's `setup` for a machine whose action names are the keys of a table of effects: `setupMachine<typeof
+ * EFFECTS>().createMachine(…)`. Guards, delays and assignments are added with `extend`.
  */
 export function chartWith<Table, Context extends object = object, Input = Context>(): Chart<Table, Context, Input> {
   return setup({}) as unknown as Chart<Table, Context, Input> // -- XState looks up no implementation of an effect

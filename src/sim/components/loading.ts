@@ -1,4 +1,4 @@
-/** A cluster that loads each of its parts before the first scenario that needs it. */
+/** Lazily imports the simulator's optional modules (`parts/`), so that the page downloads only what it runs. */
 import type { ActionName, FrameworkSpec, Scenario } from '#model/scenario/types.ts'
 import type { ClusterDefinition } from '../kernel/definition.ts'
 import { CORE, type Part, withParts } from './cluster.ts'

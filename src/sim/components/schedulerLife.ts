@@ -1,4 +1,6 @@
-/** What the schedulers of all kinds do when their process starts and ends. */
+/**
+ * Start-up and shutdown code that the schedulers of all frameworks share. A store is a scheduler's persistent state.
+ */
 import { assert } from '#base/assert.ts'
 import type { SentBy } from '#model/messages/channels.ts'
 import type { FrameworkSpec, Scenario } from '#model/scenario/types.ts'

@@ -1,4 +1,4 @@
-/** Implementation of `Api` (`definition.ts`). */
+/** Implements `Api`, through which a component sends messages and starts timers. `definition.ts` has its docs. */
 import { assert } from '#base/assert.ts'
 import { getOrAdd } from '#base/collections.ts'
 import { nextUuid, type RngState } from '#base/rng.ts'

@@ -40,12 +40,9 @@ function isCut(sim: Sim, from: string, to: string): boolean {
 function latencyOf(sim: Sim, from: string, to: string): Span {
   const { faults } = sim.world
   if (faults.links.length === 0) return faults.latency
-  const ends = [from, hostOf(sim, from), to, hostOf(sim, to)]
-  const rule = faults.links.findLast(
-    ({ between: [x, y] }) =>
-      (ends.slice(0, 2).includes(x) && ends.slice(2).includes(y)) ||
-      (ends.slice(0, 2).includes(y) && ends.slice(2).includes(x)),
-  )
+  const isEnd = (name: string, id: string): boolean => name === id || name === hostOf(sim, id)
+  const connects = (x: string, y: string): boolean => isEnd(x, from) && isEnd(y, to)
+  const rule = faults.links.findLast(({ between: [x, y] }) => connects(x, y) || connects(y, x))
   return rule ? rule.latency : faults.latency
 }
 

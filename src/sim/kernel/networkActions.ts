@@ -1,4 +1,4 @@
-/** Faults of the network: when each is possible, and its effect on later messages. */
+/** Implements the scenario actions that inject network faults: cut links, and lost, late or duplicated messages. */
 import type { NetworkAction } from '#model/actions/descriptions.ts'
 import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import type { ActionOf, Span } from '#model/scenario/types.ts'

@@ -1,4 +1,7 @@
-/** State shared by the functions of a run: the world, the recorder and the definitions. */
+/**
+ * `Sim` is the context that all functions of the discrete-event kernel receive: the mutable world, the trace recorder
+ * and the component definitions. This file also has the helpers that queue events and look up machines.
+ */
 import { assert } from '#base/assert.ts'
 import { getOrAdd } from '#base/collections.ts'
 import type { Scenario } from '#model/scenario/types.ts'

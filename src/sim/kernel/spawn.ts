@@ -26,9 +26,9 @@ export function spawnMachine(sim: Sim, member: MemberPlan, process: string, owne
   const { kind, id, input, serviceMs = 0, state } = member
   if (world.instances.has(id)) assert(false, `${id} is not there twice`)
   const home = owner === id ? null : (world.instances.get(owner) ?? null)
-  const shared = kindNamed(sim, kind)
-  const first = firstStep(shared, input, state)
-  const instance = newInstance(sim, shared, id, process, owner, home, input, first.state)
+  const kindData = kindNamed(sim, kind)
+  const first = firstStep(kindData, input, state)
+  const instance = newInstance(sim, kindData, id, process, owner, home, input, first.state)
   instance.number = sim.recorder.number(id)
   if (owner === id) {
     instance.home = instance
@@ -57,9 +57,9 @@ export function spawnAnonymous(
 ): Instance {
   const { world, recorder } = sim
   const id = `${family}${index}`
-  const shared = kindNamed(sim, kind)
-  const first = shared.stepper.initial(input)
-  const instance = newInstance(sim, shared, id, home.process, home.id, home, input, first.state)
+  const kindData = kindNamed(sim, kind)
+  const first = kindData.stepper.initial(input)
+  const instance = newInstance(sim, kindData, id, home.process, home.id, home, input, first.state)
   instance.unlisted = true
   instance.number = memberNumber(world, family, index)
   if (instance.number < 0) {
@@ -72,7 +72,7 @@ export function spawnAnonymous(
 
 function newInstance(
   sim: Sim,
-  shared: Kind,
+  kindData: Kind,
   id: string,
   process: string,
   owner: string,
@@ -81,14 +81,14 @@ function newInstance(
   state: ChartState,
 ): Instance {
   const { world, scenario } = sim
-  const { definition } = shared
+  const { definition } = kindData
   // Field order matters: the fields of every step come first, because ten thousand machines exceed the CPU cache.
   return {
     state,
     gone: false,
     number: -1,
     home,
-    [KIND]: shared,
+    [KIND]: kindData,
     [API]: null,
     mail: null,
     process,

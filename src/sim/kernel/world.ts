@@ -1,6 +1,7 @@
 /**
- * The whole simulated world as plain data: no closures, no running actors. A checkpoint is a deep copy of it; `run.ts`
- * changes it.
+ * The state of a simulation as plain data, so that a checkpoint is a deep copy of it. A process contains components
+ * (such as the master), which exchange messages. A component is a state machine and may own child machines (such as one
+ * per offer). An `Instance` is one running machine of either sort.
  */
 import { getOrAdd, grown } from '#base/collections.ts'
 import { type Due } from '#base/heap.ts'

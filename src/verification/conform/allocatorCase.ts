@@ -38,12 +38,12 @@ function playSteps(json: Readonly<Record<string, unknown>>, seed: number): CaseR
   const options = { allocationIntervalMs: toMs(allocationInterval), excludedFromFairShare, ...rest }
   if (options.allocationIntervalMs <= 0) return { ok: false, difference: `config 'allocationInterval' is not above 0` }
   if (!Array.isArray(json.steps)) return { ok: false, difference: `'steps' is not a list` }
-  const play = makePlay(options, seed)
+  const harness = makePlay(options, seed)
   for (const [index, step] of json.steps.entries()) {
     if (!isPlainObject(step)) return atStep(index, 'undefined', 'is not an object')
     const name = String(step.do ?? step.expect)
-    if (step.do === undefined) settle(play)
-    const difference = step.do === undefined ? expectation(play, step) : command(play, step)
+    if (step.do === undefined) settle(harness)
+    const difference = step.do === undefined ? expectation(harness, step) : command(harness, step)
     if (difference !== null) return atStep(index, name, difference)
   }
   return { ok: true }

@@ -1,4 +1,4 @@
-/** Checks the `expect` steps of a JSON test script against the allocator (`Play`), once its queued allocations ran. */
+/** Checks the `expect` steps of a JSON test script against the allocator (`Harness`), once its queued allocations ran. */
 import { type Resources, addResources, equalResources, formatResources } from '#model/resources.ts'
 import { optional, required, nullable, object } from '#model/scenario/shape.ts'
 import { filterCount, heldRows, roleShare, totalResources } from '#sim/allocator/views.ts'
@@ -20,19 +20,19 @@ function offerTexts(offers: Iterable<Offer>): readonly string[] {
   return [...sums].map(([key, resources]) => `${key}: ${formatResources(resources)}`)
 }
 
-function takeOffers(play: Play): string {
-  const got = listed(offerTexts(play.offers.values()))
-  play.offers = new Map()
+function takeOffers(harness: Play): string {
+  const got = listed(offerTexts(harness.offers.values()))
+  harness.offers = new Map()
   return got
 }
 
-const expectOffers = step({ offers: required(OFFERS) }, (play: Play, { offers }) => {
-  const [got, wanted] = [takeOffers(play), listed(offerTexts(offers))]
+const expectOffers = step({ offers: required(OFFERS) }, (harness: Play, { offers }) => {
+  const [got, wanted] = [takeOffers(harness), listed(offerTexts(offers))]
   return got === wanted ? null : `offers ${got}; expected ${wanted}`
 })
 
-const expectOneOf = step({ alternatives: required(listOf(OFFERS)) }, (play: Play, { alternatives }) => {
-  const [got, wanted] = [takeOffers(play), alternatives.map((offers) => listed(offerTexts(offers)))]
+const expectOneOf = step({ alternatives: required(listOf(OFFERS)) }, (harness: Play, { alternatives }) => {
+  const [got, wanted] = [takeOffers(harness), alternatives.map((offers) => listed(offerTexts(offers)))]
   return wanted.includes(got) ? null : `offers ${got}; expected one of ${wanted.join(' | ')}`
 })
 
@@ -56,8 +56,8 @@ function compareResources(actual: Resources, wanted: Resources): string | null {
 
 const expectAllocated = step(
   { framework: optional(TEXT), role: optional(TEXT), agent: optional(TEXT), resources: required(RESOURCES) },
-  (play: Play, { resources: wanted, ...only }) => {
-    const rows = heldRows(play.state).filter((row) =>
+  (harness: Play, { resources: wanted, ...only }) => {
+    const rows = heldRows(harness.state).filter((row) =>
       (['framework', 'role', 'agent'] as const).every((key) => row[key] === (only[key] ?? row[key])),
     )
     let sum: Resources = []
@@ -70,9 +70,9 @@ const expectAllocated = step(
 
 const expectShares = step(
   { shares: required(mapOf(nullable(NUMBER))), tolerance: required(NUMBER) },
-  (play: Play, { shares: wanted, tolerance }) => {
+  (harness: Play, { shares: wanted, tolerance }) => {
     for (const [role, share] of Object.entries(wanted)) {
-      const actual = roleShare(play.state, role)?.share ?? null
+      const actual = roleShare(harness.state, role)?.share ?? null
       const isSame = actual === null || share === null ? actual === share : isNear(actual, share, tolerance)
       if (!isSame) return `the share of ${role} is ${actual}; expected ${share}`
     }
@@ -80,17 +80,17 @@ const expectShares = step(
   },
 )
 
-const expectFilters = step({ counts: required(mapOf(NUMBER)) }, (play: Play, { counts: wanted }) => {
-  const wrong = Object.entries(wanted).find(([role, count]) => filterCount(play.state, role) !== count)
-  return wrong ? `${filterCount(play.state, wrong[0])} filters in ${wrong[0]}; expected ${wrong[1]}` : null
+const expectFilters = step({ counts: required(mapOf(NUMBER)) }, (harness: Play, { counts: wanted }) => {
+  const wrong = Object.entries(wanted).find(([role, count]) => filterCount(harness.state, role) !== count)
+  return wrong ? `${filterCount(harness.state, wrong[0])} filters in ${wrong[0]}; expected ${wrong[1]}` : null
 })
 
 const EXPECTATIONS: Readonly<Record<string, Step<Play>>> = {
   offers: expectOffers,
-  oneOf: (play, keys) => alternativesError(keys.alternatives) ?? expectOneOf(play, keys),
+  oneOf: (harness, keys) => alternativesError(keys.alternatives) ?? expectOneOf(harness, keys),
   allocated: expectAllocated,
-  total: step({ resources: required(RESOURCES) }, (play: Play, { resources }) =>
-    compareResources(totalResources(play.state), resources),
+  total: step({ resources: required(RESOURCES) }, (harness: Play, { resources }) =>
+    compareResources(totalResources(harness.state), resources),
   ),
   shares: expectShares,
   filters: expectFilters,
@@ -100,8 +100,8 @@ const EXPECTATIONS: Readonly<Record<string, Step<Play>>> = {
 }
 
 /** Checks an `expect` step. Returns the difference, or the error in the step, or null. */
-export function expectation(play: Play, record: unknown): string | null {
+export function expectation(harness: Play, record: unknown): string | null {
   const { name, keys } = splitStep(record, 'expect')
   const check = Object.hasOwn(EXPECTATIONS, name) ? EXPECTATIONS[name] : undefined
-  return check ? check(play, keys) : `'${name}' is not an expectation`
+  return check ? check(harness, keys) : `'${name}' is not an expectation`
 }

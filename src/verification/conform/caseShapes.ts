@@ -78,15 +78,15 @@ export function parseRecord<K extends Keys>(keys: K, value: unknown): Result<Par
 }
 
 /** Parses the keys of a step and performs it. Returns the difference, or the error in the step, or null. */
-export type Step<Play> = (play: Play, keys: Readonly<Record<string, unknown>>) => string | null
+export type Step<Harness> = (harness: Harness, keys: Readonly<Record<string, unknown>>) => string | null
 
-export function step<Play, K extends Keys>(
+export function step<Harness, K extends Keys>(
   keys: K,
-  act: (play: Play, parsed: Parsed<K>) => string | null | void,
-): Step<Play> {
-  return (play, record) => {
+  act: (harness: Harness, parsed: Parsed<K>) => string | null | void,
+): Step<Harness> {
+  return (harness, record) => {
     const parsed = parseRecord(keys, record)
-    return parsed.ok ? (act(play, parsed.value) ?? null) : parsed.error
+    return parsed.ok ? (act(harness, parsed.value) ?? null) : parsed.error
   }
 }
 

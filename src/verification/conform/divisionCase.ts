@@ -1,4 +1,4 @@
-/** Runs a case of kind `division`: compares policies of fair division. */
+/** Runs a JSON test case that checks how many tasks each user gets under DRF or asset fairness. */
 import { required, object, withDefault } from '#model/scenario/shape.ts'
 import { type DivisionPolicy, divide } from '#sim/allocator/division.ts'
 import { type CaseResult, atStep, isNear } from './caseResult.ts'

@@ -23,9 +23,9 @@ export const EXPECT_FILE = '_expect.json'
  * @param files name → text of the folder's files
  */
 export function runMarathonFolder(files: Readonly<Record<string, string>>): readonly CaseResult[] {
-  const sidecar = parseExpectations(files)
-  if (typeof sidecar === 'string') return [{ name: EXPECT_FILE, difference: sidecar }]
-  return sidecar.cases.map((each, index) => {
+  const expectations = parseExpectations(files)
+  if (typeof expectations === 'string') return [{ name: EXPECT_FILE, difference: expectations }]
+  return expectations.cases.map((each, index) => {
     if (!isPlainObject(each) || typeof each['file'] !== 'string') {
       return { name: `${EXPECT_FILE}(${index})`, difference: 'a case needs a file' }
     }
@@ -33,12 +33,12 @@ export function runMarathonFolder(files: Readonly<Record<string, string>>): read
     const text = Object.hasOwn(files, each['file']) ? files[each['file']] : undefined
     return {
       name,
-      difference: text === undefined ? `there is no ${each['file']}` : runCase(each, text, sidecar.cluster),
+      difference: text === undefined ? `there is no ${each['file']}` : runCase(each, text, expectations.cluster),
     }
   })
 }
 
-interface Sidecar {
+interface Expectations {
   readonly cases: readonly unknown[]
   readonly cluster: ClusterView
 }
@@ -54,7 +54,7 @@ function clusterAssuming(assumes: unknown): ClusterView {
   }
 }
 
-function parseExpectations(files: Readonly<Record<string, string>>): Sidecar | string {
+function parseExpectations(files: Readonly<Record<string, string>>): Expectations | string {
   const text = Object.hasOwn(files, EXPECT_FILE) ? files[EXPECT_FILE] : undefined
   if (text === undefined) return `there is no ${EXPECT_FILE}`
   const parsed = parseOrUndefined(text)

@@ -1,6 +1,6 @@
 /**
- * An allocator with its own clock, as the case format defines it: commands queue runs, `settle` performs them, and
- * only `advance` changes the time. Source: the format's rules 1 to 6.
+ * The test harness that conformance cases (JSON test scripts) drive: an allocator with a manual clock. Commands queue
+ * allocation runs, `settle` performs them, and only `advance` changes the time. Source: the format's rules 1 to 6.
  */
 import { popDue, pushDue } from '#base/heap.ts'
 import { type RngState, makeRng } from '#base/rng.ts'
@@ -39,7 +39,7 @@ export function toMs(seconds: number): number {
 }
 
 export function makePlay(options: Partial<AllocatorOptions>, seed: number): Play {
-  const play: Play = {
+  const harness: Play = {
     state: makeAllocator(options),
     rng: makeRng(seed, 'allocator'),
     nowMs: 0,
@@ -47,46 +47,46 @@ export function makePlay(options: Partial<AllocatorOptions>, seed: number): Play
     armed: 0,
     offers: new Map(),
   }
-  arm(play, play.state.options.allocationIntervalMs, null)
-  return play
+  arm(harness, harness.state.options.allocationIntervalMs, null)
+  return harness
 }
 
-function arm(play: Play, at: number, filter: number | null): void {
-  pushDue(play.timers, { at, seq: play.armed, filter })
-  play.armed += 1
+function arm(harness: Play, at: number, filter: number | null): void {
+  pushDue(harness.timers, { at, seq: harness.armed, filter })
+  harness.armed += 1
 }
 
 /** Performs all queued runs as one run. */
-export function settle(play: Play): void {
-  const plan = runAllocation(play.state, play.rng)
+export function settle(harness: Play): void {
+  const plan = runAllocation(harness.state, harness.rng)
   for (const grant of plan?.grants ?? []) {
     const key = JSON.stringify([grant.framework, grant.role, grant.agent])
-    const before = play.offers.get(key)
-    play.offers.set(key, { ...grant, resources: addResources(before?.resources ?? [], grant.resources) })
+    const before = harness.offers.get(key)
+    harness.offers.set(key, { ...grant, resources: addResources(before?.resources ?? [], grant.resources) })
   }
 }
 
 /** Advances the time. Timers due up to and including the end fire in order of (time, arming). */
-export function advance(play: Play, ms: number): void {
-  settle(play)
-  const end = play.nowMs + ms
-  for (let next = play.timers[0]; next !== undefined && next.at <= end; next = play.timers[0]) {
-    const timer = popDue(play.timers)
-    play.nowMs = next.at
+export function advance(harness: Play, ms: number): void {
+  settle(harness)
+  const end = harness.nowMs + ms
+  for (let next = harness.timers[0]; next !== undefined && next.at <= end; next = harness.timers[0]) {
+    const timer = popDue(harness.timers)
+    harness.nowMs = next.at
     const filter = timer?.filter ?? null
     if (filter !== null) {
-      expireFilter(play.state, filter)
+      expireFilter(harness.state, filter)
       continue
     }
-    queueBatch(play.state)
-    settle(play)
-    arm(play, play.nowMs + play.state.options.allocationIntervalMs, null)
+    queueBatch(harness.state)
+    settle(harness)
+    arm(harness, harness.nowMs + harness.state.options.allocationIntervalMs, null)
   }
-  play.nowMs = end
+  harness.nowMs = end
 }
 
 /** Returns resources to the allocator, and arms the timer of the resulting filter. */
-export function giveBack(play: Play, what: Recovery): void {
-  const { filter } = recoverResources(play.state, play.nowMs, what)
-  if (filter) arm(play, filter.untilMs, filter.id)
+export function giveBack(harness: Play, what: Recovery): void {
+  const { filter } = recoverResources(harness.state, harness.nowMs, what)
+  if (filter) arm(harness, filter.untilMs, filter.id)
 }

@@ -1,6 +1,7 @@
 /**
- * Sequences for the rarest messages, which need one kind of framework and an undisturbed start. Each has a random stream of
- * its own, so that they do not make the other sequences rarer.
+ * Action sequences that make the fuzzer reach the rarest messages. Each needs one kind of framework, and has its own
+ * random stream so that the other sequences stay as frequent. `step(rng, [minMs, maxMs], action, args)` is one action
+ * after a random delay.
  */
 import { makeRng, type RngState } from '#base/rng.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'

@@ -1,6 +1,6 @@
 /**
- * Random clusters with random faults, with invariants checked after every event. A run grows step by step: it
- * advances, an action on existing objects is drawn, and it continues from a checkpoint.
+ * The fuzzer runs random clusters with random faults, and checks the invariants after every event. It pauses the run to
+ * draw each action, so that the action can target tasks and messages that exist at that moment.
  */
 import { makeRng, type RngState } from '#base/rng.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
@@ -65,25 +65,25 @@ export function whatBreaks(document: ScenarioDocument): string | null {
   return scenario && failureOf(new TraceStore(), () => Run.start(scenario, CLUSTER, OPTIONS))
 }
 
-interface Growing {
+interface RunInProgress {
   document: ScenarioDocument
   run: Run
   readonly trace: TraceStore
 }
 
 /** Advances the run to `at` and adds an action there; invalid documents are skipped. */
-function appendRandomAction(growing: Growing, rng: RngState, step: TimedStep, cluster: ClusterDefinition): void {
+function appendRandomAction(current: RunInProgress, rng: RngState, step: TimedStep, cluster: ClusterDefinition): void {
   const { atMs: at, name, keys } = step
-  growing.run.advance({ untilMs: at - 1 })
-  growing.trace.append(growing.run.takeChunk())
-  if (growing.run.halted !== null) return
-  const action = drawAction(name, { rng, document: growing.document, seen: seenIn(growing.trace), at }, keys)
+  current.run.advance({ untilMs: at - 1 })
+  current.trace.append(current.run.takeChunk())
+  if (current.run.halted !== null) return
+  const action = drawAction(name, { rng, document: current.document, seen: seenIn(current.trace), at }, keys)
   if (!action) return
-  const document = { ...growing.document, actions: [...(growing.document.actions ?? []), action as unknown as Action] }
+  const document = { ...current.document, actions: [...(current.document.actions ?? []), action as unknown as Action] }
   const scenario = parseOrNull(document)
   if (!scenario) return
-  growing.document = document
-  growing.run = Run.resume(scenario, cluster, growing.run.checkpoint(), growing.run.strings, OPTIONS)
+  current.document = document
+  current.run = Run.resume(scenario, cluster, current.run.checkpoint(), current.run.strings, OPTIONS)
 }
 
 /** One random run, determined entirely by its seed. */
@@ -93,12 +93,12 @@ export function fuzzRun(seed: number, cluster: ClusterDefinition = CLUSTER): Fuz
   const scenario = parseOrNull(document)
   const trace = new TraceStore()
   if (!scenario) return { document, trace, failure: { document, what: 'the random cluster does not parse' } }
-  const growing: Growing = { document, run: Run.start(scenario, cluster, OPTIONS), trace }
+  const current: RunInProgress = { document, run: Run.start(scenario, cluster, OPTIONS), trace }
   const what = failureOf(trace, () => {
-    for (const step of randomTimeline(rng, document, MAX_SEQUENCES)) appendRandomAction(growing, rng, step, cluster)
-    return growing.run
+    for (const step of randomTimeline(rng, document, MAX_SEQUENCES)) appendRandomAction(current, rng, step, cluster)
+    return current.run
   })
-  return { document: growing.document, trace, failure: what === null ? null : { document: growing.document, what } }
+  return { document: current.document, trace, failure: what === null ? null : { document: current.document, what } }
 }
 
 export interface Coverage {

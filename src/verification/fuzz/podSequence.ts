@@ -1,4 +1,4 @@
-/** A pod is submitted and changed, while the other sequences inject their faults. */
+/** Generates the fuzzer's actions for a Marathon pod: submit it, kill an instance, change it, delete it. */
 import { nextInt, type RngState } from '#base/rng.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { chance, pick } from './cluster.ts'

@@ -1,4 +1,4 @@
-/** Components and ids that a random action can name, read from the trace so far. */
+/** Collects the tasks, components and messages of a run so far, which the fuzzer's next action can target. */
 import type { TaskPoint } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 

@@ -1,6 +1,6 @@
 /**
- * Finds the cause of a simulated message: the previous message in its chain of causes that a recording also
- * contains, and the timers in between. The recording has no causes, but its times must be consistent with ours.
+ * Finds the trigger of a simulated message: the nearest earlier message in its chain of causes that a real cluster's
+ * recording also contains. `times.ts` compares delays from there. An ordinal is the index of a trace record.
  */
 import type { Scenario } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'

@@ -1,6 +1,6 @@
 /**
- * Common form of a recording and a simulated run: the events between the processes of a cluster. Names are those of
- * the source; `names.ts` matches them.
+ * An event log lists the messages and broken links between a cluster's processes. A real cluster's recording and a
+ * simulated run are both converted to one, so that they can be compared. Each keeps its own ids (see `names.ts`).
  */
 import { ACKNOWLEDGEMENTS } from '#model/messages/catalogue.ts'
 

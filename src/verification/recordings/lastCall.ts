@@ -1,7 +1,7 @@
 /**
- * Ignores messages whose delivery is random at the end. A v1 scheduler's last call and the end of its stream use two
- * connections, so it is random whether a last ACKNOWLEDGE is still forwarded to the agent. Source: master/http.cpp,
- * scheduler.
+ * Removes racy messages before a real cluster's recording is compared with a simulated run. A v1 scheduler's last call
+ * and the end of its stream use two connections, so a last ACKNOWLEDGE may or may not reach the agent. Source:
+ * master/http.cpp, scheduler.
  */
 import { isTerminal } from '#model/taskState.ts'
 import { isAcknowledgement, isUpdate, type Item, type EventLog } from './eventLog.ts'

@@ -24,7 +24,7 @@ export interface Components {
   readonly owners: ReadonlyMap<string, string>
 }
 
-class Lists {
+class UniqueLists {
   readonly map = new Map<string, string[]>()
 
   add(key: string, value: string): void {
@@ -68,8 +68,8 @@ export function executorKey(item: Item): string | null {
   return item.executor === null ? null : `${item.executor}@${agent ?? ''}`
 }
 
-function endingsOf(items: readonly Item[], tasks: Lists['map']): ReadonlyMap<string, readonly string[]> {
-  const endings = new Lists()
+function endingsOf(items: readonly Item[], tasks: UniqueLists['map']): ReadonlyMap<string, readonly string[]> {
+  const endings = new UniqueLists()
   for (const item of items)
     if (isUpdate(item) && item.to.role === 'framework' && isTerminal(item.state ?? ''))
       endings.add(item.framework ?? '', item.task ?? '')
@@ -78,7 +78,7 @@ function endingsOf(items: readonly Item[], tasks: Lists['map']): ReadonlyMap<str
 }
 
 /** Sorts executors by the launch of their first task, because it is random which of them starts first. */
-function sortByTask(executors: Lists['map'], tasks: Lists['map'], items: readonly Item[]): void {
+function sortByTask(executors: UniqueLists['map'], tasks: UniqueLists['map'], items: readonly Item[]): void {
   const first = new Map<string, number>()
   for (const item of items) {
     const key = executorKey(item)
@@ -90,7 +90,12 @@ function sortByTask(executors: Lists['map'], tasks: Lists['map'], items: readonl
 }
 
 export function componentsOf({ items }: EventLog): Components {
-  const [instances, agents, tasks, executors] = [new Lists(), new Lists(), new Lists(), new Lists()]
+  const [instances, agents, tasks, executors] = [
+    new UniqueLists(),
+    new UniqueLists(),
+    new UniqueLists(),
+    new UniqueLists(),
+  ]
   const owners = new Map<string, string>()
   for (const item of items) {
     const { framework, from, to, task, name } = item

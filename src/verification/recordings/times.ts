@@ -2,7 +2,7 @@
  * Compares the causal order and the timer-driven times of messages that both logs contain. `theirs` is the recording
  * of a real cluster, and `ours` the simulated run. Times count from a message's cause: a retry that was recorded
  * 10.2 s after the first attempt matches a simulated one after 10 s, whenever the first attempts happened.
- * A batch is the allocator's periodic run. An ordinal is the index of a record in the simulated trace. `words`
+ * A batch is the allocator's periodic run. An ordinal is the index of a record in the simulated trace. A label
  * describes a message as `SENDER → RECEIVER about TOPIC: MESSAGE`.
  */
 import type { Scenario } from '#model/scenario/types.ts'
@@ -31,7 +31,7 @@ const EARLY_MS = 20
 
 interface DescribedItem {
   readonly item: Item
-  readonly words: string
+  readonly label: string
 }
 
 /** The recorded event that matches each simulated record, by the record's ordinal, in ascending order. */
@@ -40,9 +40,9 @@ type Counterparts = ReadonlyMap<number, DescribedItem>
 function counterpartsOf({ pairs, breaks }: Matching): Counterparts {
   const counterparts = new Map<number, DescribedItem>()
   for (const { theirs, ours } of pairs)
-    if (!counterparts.has(ours.item.n)) counterparts.set(ours.item.n, { item: theirs.item, words: words(theirs) })
+    if (!counterparts.has(ours.item.n)) counterparts.set(ours.item.n, { item: theirs.item, label: words(theirs) })
   for (const [item, ours] of breaks)
-    counterparts.set(ours.n, { item, words: `${item.to.role} notices the end of ${item.from.role} ${item.from.id}` })
+    counterparts.set(ours.n, { item, label: `${item.to.role} notices the end of ${item.from.role} ${item.from.id}` })
   return new Map([...counterparts].sort(([a], [b]) => a - b))
 }
 
@@ -59,50 +59,50 @@ interface Wait {
 function waitOf(
   cause: Cause,
   at: number,
-  described: DescribedItem,
+  recorded: DescribedItem,
   counterparts: Counterparts,
   firstByRoot: Map<string, Wait>,
   spreadMs: number,
 ): Wait | null {
-  const own = described.item.at
+  const own = recorded.item.at
   if (cause.trigger !== null) {
     const before = counterparts.get(cause.trigger)
-    return before ? { theirs: own - heardAt(before.item), ours: at - cause.at, what: before.words, spreadMs } : null
+    return before ? { theirs: own - heardAt(before.item), ours: at - cause.at, what: before.label, spreadMs } : null
   }
   const first = firstByRoot.get(cause.root)
   if (first)
     return { theirs: own - first.theirs, ours: at - first.ours, what: first.what, spreadMs: first.spreadMs + spreadMs }
   // The first message of an origin becomes the reference for later ones, so this entry holds absolute times.
-  firstByRoot.set(cause.root, { theirs: own, ours: at, what: described.words, spreadMs })
+  firstByRoot.set(cause.root, { theirs: own, ours: at, what: recorded.label, spreadMs })
   return null
 }
 
-function waitDifference(wait: Wait, cause: Cause, described: DescribedItem): Difference | null {
+function waitDifference(wait: Wait, cause: Cause, recorded: DescribedItem): Difference | null {
   const { theirs, ours, what, spreadMs } = wait
-  const at = described.item.at
+  const at = recorded.item.at
   if (cause.trigger !== null && theirs < 0)
-    return { at, text: `${described.words}: recorded at ${seconds(at)}, before what leads to it (${what})` }
+    return { at, text: `${recorded.label}: recorded at ${seconds(at)}, before what leads to it (${what})` }
   const script = cause.timers.some((timer) => SCRIPT_TIMERS.has(timer)) ? SCRIPT_MS : 0
   if (Math.abs(theirs - ours) <= LATENCY_MS + spreadMs + script) return null
   const by = cause.timers.length > 0 ? `by ${[...new Set(cause.timers)].join(', ')}: ` : ''
-  return { at, text: `${described.words}: ${by}recorded ${seconds(theirs)} after ${what}, ours ${seconds(ours)}` }
+  return { at, text: `${recorded.label}: ${by}recorded ${seconds(theirs)} after ${what}, ours ${seconds(ours)}` }
 }
 
 /** Differences in times that messages and timers determine; offers of batches are compared separately. */
 function waitDifferences(trace: TraceStore, scenario: Scenario, counterparts: Counterparts): readonly Difference[] {
   const firstByRoot = new Map<string, Wait>()
-  return [...counterparts].flatMap(([ordinal, described]) => {
+  return [...counterparts].flatMap(([ordinal, recorded]) => {
     const cause = causeOf(trace, ordinal, (other) => counterparts.has(other))
     if (cause.timers.includes(BATCH_TIMER)) return []
     const spreadMs = cause.timers.reduce((sum, timer) => sum + randomWaitMs(timer, scenario), 0)
-    const wait = waitOf(cause, trace.at[ordinal] as number, described, counterparts, firstByRoot, spreadMs)
-    const difference = wait && waitDifference(wait, cause, described)
+    const wait = waitOf(cause, trace.at[ordinal] as number, recorded, counterparts, firstByRoot, spreadMs)
+    const difference = wait && waitDifference(wait, cause, recorded)
     return difference ? [difference] : []
   })
 }
 
-function topicOf(words: string): string {
-  return words.slice(words.indexOf(' about '), words.indexOf(': '))
+function topicOf(label: string): string {
+  return label.slice(label.indexOf(' about '), label.indexOf(': '))
 }
 
 /**
@@ -112,20 +112,20 @@ function topicOf(words: string): string {
 function orderDifferences(trace: TraceStore, counterparts: Counterparts, theirs: EventLog): readonly Difference[] {
   const last = new Map<string, DescribedItem>()
   const held = heldBack(theirs)
-  return [...counterparts].flatMap(([ordinal, described]): readonly Difference[] => {
-    if (described.item.kind === 'broken' || held.has(described.item.n)) return []
+  return [...counterparts].flatMap(([ordinal, recorded]): readonly Difference[] => {
+    if (recorded.item.kind === 'broken' || held.has(recorded.item.n)) return []
     const { trigger } = causeOf(trace, ordinal, (other) => counterparts.has(other))
     if (trigger === null) return []
-    const { at: sentAt, receivedAt, to } = described.item
+    const { at: sentAt, receivedAt, to } = recorded.item
     // For HTTP events only the reception is recorded, and two connections may swap them.
     const connection = sentAt === receivedAt ? ` ${to.id}` : ''
     const moment = `${trigger} ${trace.from[ordinal] as number} ${trace.at[ordinal] as number}`
-    const key = `${moment}${topicOf(described.words)}${connection}`
+    const key = `${moment}${topicOf(recorded.label)}${connection}`
     const before = last.get(key)
-    last.set(key, described)
-    if (!before || before.item.at <= described.item.at) return []
-    const { at } = described.item
-    return [{ at, text: `${described.words}: recorded at ${seconds(at)}, before ${before.words}` }]
+    last.set(key, recorded)
+    if (!before || before.item.at <= recorded.item.at) return []
+    const { at } = recorded.item
+    return [{ at, text: `${recorded.label}: recorded at ${seconds(at)}, before ${before.label}` }]
   })
 }
 
@@ -163,15 +163,15 @@ function phaseDifferences(batches: readonly Batch[], intervalMs: number): readon
     .filter(({ theirs }) => theirs === null || theirs > PHASE_TOLERANCE_MS)
     .map(({ pair }) => pair.theirs)
     .sort((a, b) => a.item.at - b.item.at)
-  return times.flatMap((described, at): readonly Difference[] => {
+  return times.flatMap((recorded, at): readonly Difference[] => {
     const before = times[at - 1]
     if (!before) return []
-    const gap = described.item.at - before.item.at
+    const gap = recorded.item.at - before.item.at
     const phaseErrorMs = gap - Math.round(gap / intervalMs) * intervalMs
     const drift = (DRIFT_PER_BATCH_MS * gap) / intervalMs
     if (phaseErrorMs >= -PHASE_TOLERANCE_MS - drift && phaseErrorMs <= LATE_BATCH_MS + drift) return []
-    const text = `${words(described)}: recorded at ${seconds(described.item.at)}, ${seconds(gap)} after the batch before: no whole number of intervals`
-    return [{ at: described.item.at, text }]
+    const text = `${words(recorded)}: recorded at ${seconds(recorded.item.at)}, ${seconds(gap)} after the batch before: no whole number of intervals`
+    return [{ at: recorded.item.at, text }]
   })
 }
 
@@ -186,8 +186,7 @@ function offerDifferences(
   const ourOpenings = openingsOf(ours.log, ours.components.homes, intervalMs)
   const batches = pairs
     .filter(
-      ({ ours: described }) =>
-        described.offer !== null && causeOf(trace, described.item.n, () => false).timers.includes(BATCH_TIMER),
+      ({ ours: { offer, item } }) => offer !== null && causeOf(trace, item.n, () => false).timers.includes(BATCH_TIMER),
     )
     .map((pair) => ({ pair, theirs: waitedFor(theirOpenings, pair.theirs), ours: waitedFor(ourOpenings, pair.ours) }))
   const late = batches.flatMap((batch) => batchDifference(batch, intervalMs) ?? [])

@@ -1,4 +1,7 @@
-/** Users' actions on agents, executors and tasks: when each is possible, and its effect. */
+/**
+ * Implements the scenario actions that a user applies to agents, executors and tasks, such as crashing an agent.
+ * `whyNot` returns the reason why an action is impossible right now, or null; `perform` carries it out.
+ */
 import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import { addedAgent } from '#model/scenario/action.ts'
 import type { ActionName, ActionOf, AgentSpec } from '#model/scenario/types.ts'

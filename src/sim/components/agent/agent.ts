@@ -1,4 +1,7 @@
-/** Definition of the agent, and its process. */
+/**
+ * Defines the simulated Mesos agent. Its state machine (`machine.ts`) names the actions to run for each event, and
+ * `AGENT_EFFECTS` maps those names to functions. `on(NAME, fn)` gives `fn` the typed body of the message NAME.
+ */
 import type { AgentSpec } from '#model/scenario/types.ts'
 import type { Definition, Effects, ProcessPlan, Effect } from '../../kernel/definition.ts'
 import { on } from '../../kernel/handlers.ts'

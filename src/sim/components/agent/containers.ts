@@ -1,6 +1,6 @@
 /**
- * Containers: their start-up time, the processes in them, and their end. Source: slave.cpp, launchExecutor,
- * getExecutorInfo.
+ * The agent's containerizer: draws the times for pulling, fetching and launching, and starts and destroys the simulated
+ * process of an executor. Source: slave.cpp, launchExecutor, getExecutorInfo.
  */
 import { nextInt } from '#base/rng.ts'
 import { NANOS_PER_MS } from '#base/units.ts'

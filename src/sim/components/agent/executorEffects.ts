@@ -1,4 +1,8 @@
-/** Effects of an executor's machine on its agent's data. Source: slave.cpp. */
+/**
+ * Implements the actions of `executorMachine.ts`, the state machine with which an agent tracks one executor from the
+ * launch of its container to its removal. `ownExecutor(api)` is the executor of the machine that runs the action.
+ * Source: slave.cpp.
+ */
 import { nextInt } from '#base/rng.ts'
 import { evolve } from '#model/dialects.ts'
 import type { StatusUpdate, TaskInfo } from '#model/messages/objects.ts'

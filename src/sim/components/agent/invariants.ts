@@ -1,21 +1,22 @@
-/** Invariants of the agents' components. */
+/** Consistency checks of the agents' data, which tests and the fuzzer run after every event. */
 import { isTerminal } from '#model/taskState.ts'
 import type { Invariant, WorldView } from '../../kernel/definition.ts'
 import { firstError } from '../define.ts'
 import type { AgentData, ExecutorEntry, FrameworkEntry } from './data.ts'
 import type { UpdatesData } from './updatesData.ts'
 
-const PREFIX = 'updates:'
+const MANAGER_ID_PREFIX = 'updates:'
 
 /** Ids of running agents. */
 function* agentsOf(view: WorldView): Generator<string> {
-  for (const id of view.ids()) if (id.startsWith(PREFIX) && !id.includes('/')) yield id.slice(PREFIX.length)
+  for (const id of view.ids())
+    if (id.startsWith(MANAGER_ID_PREFIX) && !id.includes('/')) yield id.slice(MANAGER_ID_PREFIX.length)
 }
 
 /** At most one update of each task is sent and unacknowledged, and it is the oldest one. */
 function oneInFlight(view: WorldView): string | null {
   for (const agent of agentsOf(view)) {
-    const { streams } = view.dataOf(PREFIX + agent) as UpdatesData
+    const { streams } = view.dataOf(MANAGER_ID_PREFIX + agent) as UpdatesData
     for (const { inFlight, pending, taskId } of streams.values()) {
       if (inFlight.size > 1) return `${inFlight.size} updates of ${taskId} are in flight from ${agent}`
       const [uuid] = inFlight
@@ -25,7 +26,7 @@ function oneInFlight(view: WorldView): string | null {
   return null
 }
 
-function wrongBucket({ queued, queuedGroups, launched, terminated }: ExecutorEntry): string | null {
+function executorError({ queued, queuedGroups, launched, terminated }: ExecutorEntry): string | null {
   for (const task of launched.values()) if (isTerminal(task.state)) return `${task.taskId} has ended and counts as live`
   for (const task of terminated.values()) if (!isTerminal(task.state)) return `${task.taskId} lives and counts as ended`
   for (const { tasks } of queuedGroups)
@@ -33,10 +34,10 @@ function wrongBucket({ queued, queuedGroups, launched, terminated }: ExecutorEnt
   return null
 }
 
-function wrongFramework(framework: FrameworkEntry): string | null {
+function frameworkError(framework: FrameworkEntry): string | null {
   const seen = new Set(framework.pending.keys())
   for (const executor of framework.executors.values()) {
-    const wrong = wrongBucket(executor)
+    const wrong = executorError(executor)
     if (wrong !== null) return wrong
     for (const bucket of [executor.queued, executor.launched, executor.terminated]) {
       for (const taskId of bucket.keys()) {
@@ -48,10 +49,10 @@ function wrongFramework(framework: FrameworkEntry): string | null {
   return null
 }
 
-/** Each task is in exactly one bucket, and in the right one. */
+/** Each task is in exactly one bucket (pending, queued, launched or terminated), which matches its state. */
 function bucketsAgree(view: WorldView): string | null {
   return firstError(agentsOf(view), (agent) => {
-    const wrong = firstError((view.dataOf(agent) as AgentData).frameworks.values(), wrongFramework)
+    const wrong = firstError((view.dataOf(agent) as AgentData).frameworks.values(), frameworkError)
     return wrong && `${agent}: ${wrong}`
   })
 }

@@ -1,6 +1,7 @@
 /**
- * Launches of containers that fail: which step fails, and Mesos' message. Source: slave.cpp, executorLaunched; the
- * messages are those of the fetcher and of both containerizers.
+ * Finds the steps of a container launch (pull, fetch, start, register) that the scenario makes fail, and builds Mesos'
+ * error messages. Source: slave.cpp, executorLaunched; the messages are those of the fetcher and of both
+ * containerizers.
  */
 import type { ContainerStep } from '#model/launchFailures.ts'
 import { failuresOfLaunch, launchFaultsAt } from '#model/launchFaults.ts'

@@ -1,4 +1,4 @@
-/** An agent's effects towards its master: detection, registration, pings, reconciliation. Source: slave.cpp. */
+/** Handles an agent's connection to the master: registration, pings and reconciliation. Source: slave.cpp. */
 import { nextInt } from '#base/rng.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { ExecutorInfo, FrameworkInfo, Task } from '#model/messages/objects.ts'

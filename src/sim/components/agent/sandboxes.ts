@@ -1,6 +1,6 @@
 /**
- * Sandboxes of ended executors are removed after a week, less the share of the disk headroom. Source: slave.cpp,
- * removeExecutor, gc.cpp. Simplified: one sandbox per executor, and the disk counts as empty.
+ * Garbage-collects the sandboxes of ended executors after `--gc_delay`, or earlier by `--gc_disk_headroom`. Source:
+ * slave.cpp, removeExecutor, gc.cpp. Simplified: one sandbox per executor, and the disk counts as empty.
  */
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { AgentApi, ExecutorEntry } from './data.ts'

@@ -1,4 +1,7 @@
-/** Status updates that pass through an agent, and their two acknowledgements. Source: slave.cpp. */
+/**
+ * Routes task status updates through an agent. An update is acknowledged twice: by the agent to the executor once it is
+ * stored, and by the scheduler to the agent. `updates:AGENT` is the status-update manager. Source: slave.cpp.
+ */
 import { EPOCH_MS } from '#base/units.ts'
 import { devolve } from '#model/dialects.ts'
 import type { StatusUpdate, TaskStatus } from '#model/messages/objects.ts'

@@ -1,4 +1,7 @@
-/** Effects of the status-update manager and of its streams. Source: task_status_update_manager.cpp. */
+/**
+ * The agent's status-update manager keeps one stream (a queue of updates) per task, and resends the oldest update until
+ * it is acknowledged. These are the actions of `updatesMachines.ts`. Source: task_status_update_manager.cpp.
+ */
 import { assert, must } from '#base/assert.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { updatesSeries } from '#model/trace/series.ts'

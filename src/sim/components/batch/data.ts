@@ -1,4 +1,4 @@
-/** Data of a batch framework. */
+/** State of the batch framework, a simple scheduler that launches a fixed list of tasks. */
 import type { SentBy } from '#model/messages/channels.ts'
 import type { Filters } from '#model/messages/objects.ts'
 import type { AgentSpec, BatchSpec, TaskSpec } from '#model/scenario/types.ts'

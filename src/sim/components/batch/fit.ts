@@ -1,4 +1,4 @@
-/** First fit of waiting tasks in one offer. */
+/** Chooses which of the batch framework's waiting tasks to launch on one offer, using first fit. */
 import { asOffered, forAnyTask, withoutLabels } from '#model/reservations.ts'
 import {
   type Range,

@@ -1,4 +1,4 @@
-/** Protobufs of a batch framework's launches. */
+/** Builds the FrameworkInfo, ExecutorInfo and TaskInfo messages of the batch framework. */
 import { NANOS_PER_MS } from '#base/units.ts'
 import type { ExecutorInfo, FrameworkInfo, Operation, TaskInfo } from '#model/messages/objects.ts'
 import { commandOf } from '#model/process.ts'

@@ -1,4 +1,4 @@
-/** Definition of the client: its connections, and the requests that actions make it send. */
+/** The simulated user's HTTP client. It subscribes to each Marathon's event stream and sends the user's requests. */
 import type { SentBy } from '#model/messages/channels.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { Api, Definition, Effects, ProcessPlan, SimEvent } from '../../kernel/definition.ts'

@@ -1,4 +1,4 @@
-/** Reports the result of a health check. Source: launcher/executor.cpp, taskHealthUpdated. */
+/** Runs a task's health check and reports its result. Source: launcher/executor.cpp, taskHealthUpdated. */
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { ExecutorApi, SupervisedTask } from './data.ts'
 import { check } from './health.ts'

@@ -1,4 +1,7 @@
-/** Frameworks whose scheduler is an external program: each of its calls is an action. */
+/**
+ * Connects a real scheduler, which talks to the live server over HTTP, to the simulated master. Each of its calls
+ * arrives as the scenario action `call`, and each of its connections is a simulated process.
+ */
 import { type ActionRefusal, refuse, refuseVerbatim } from '#model/errors/refusal.ts'
 import type { SentBy } from '#model/messages/channels.ts'
 import { readCall } from '#model/scheduler/calls.ts'

@@ -1,4 +1,7 @@
-/** Users' actions on the master, also through its operator endpoints: when each is possible, and its effect. */
+/**
+ * Implements the scenario actions on the master: crash, restart and the operator endpoints. `whyNot` returns the reason
+ * why an action is impossible right now, or null; `perform` carries it out.
+ */
 import { errorText } from '#model/errors/text.ts'
 import { type ActionRefusal, refuse, refuseVerbatim } from '#model/errors/refusal.ts'
 import { addResources, containsResources, parseResources, subtractResources, withoutVolumes } from '#model/resources.ts'
@@ -117,11 +120,8 @@ export const MASTER_ACTIONS: ActionTable<keyof typeof OPERATOR_EFFECTS | 'crashM
   }),
   startMaintenance: operatorAction(({ machines }, { agent }) => {
     const mode = machines.get(agent)?.mode
-    return mode === undefined
-      ? refuse('noMaintenance', { agent })
-      : mode === 'DOWN'
-        ? refuse('machineDown', { agent })
-        : null
+    if (mode === undefined) return refuse('noMaintenance', { agent })
+    return mode === 'DOWN' ? refuse('machineDown', { agent }) : null
   }),
   stopMaintenance: operatorAction(({ machines }, { agent }) =>
     machines.get(agent)?.mode === 'DOWN' ? null : refuse('machineNotDown', { agent }),

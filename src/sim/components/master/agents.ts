@@ -1,6 +1,7 @@
 /**
- * Effects of `master/agent` for registration and broken links. Source: master.cpp, registerSlave … __registerSlave,
- * exited. How an agent leaves: `departures.ts`.
+ * Handles the registration and disconnection of agents on the master. The master runs one state machine per agent
+ * (`machines/agent.ts`); the `own…` functions refer to the agent of the running machine. Source: master.cpp,
+ * registerSlave … __registerSlave, exited. How an agent leaves: `departures.ts`.
  */
 import { must } from '#base/assert.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'

@@ -1,6 +1,7 @@
 /**
- * Effects of `master/framework`: registration, loss, failover, removal. Source: master.cpp, addFramework,
- * failoverFramework, _exited, disconnect, deactivate, removeFramework.
+ * Implements the actions of the master's per-framework state machine (`machines/framework.ts`): registration,
+ * disconnection, failover and removal. Source: master.cpp, addFramework, failoverFramework, _exited, disconnect,
+ * deactivate, removeFramework.
  */
 import { must } from '#base/assert.ts'
 import type { SimEvent, Effects } from '../../kernel/definition.ts'

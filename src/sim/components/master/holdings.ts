@@ -1,4 +1,7 @@
-/** Counts the resources in use on each agent, and writes the time series of agents and tasks to the trace. */
+/**
+ * Counts the resources in use on each agent, and records changes of agents and tasks in the trace's time series, from
+ * which the page draws the cluster. A point is one sample of a series.
+ */
 import type { UsedPart } from '#model/messages/allocatorBodies.ts'
 import { addResources, NO_RESOURCES, subtractResources, type Resources } from '#model/resources.ts'
 import { type AgentPoint, agentSeries, type TaskPoint, taskSeries } from '#model/trace/series.ts'

@@ -1,4 +1,4 @@
-/** Invariants of the master and the allocator. */
+/** Consistency checks of the master and the allocator, which tests and the fuzzer run after every event. */
 import { valuesIn } from '#base/window.ts'
 import { addResources, containsResources, equalResources, NO_RESOURCES, subtractResources } from '#model/resources.ts'
 import type { Grant } from '../../allocator/plan.ts'

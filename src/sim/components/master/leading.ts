@@ -1,4 +1,4 @@
-/** The events that a leading master handles, each with its effect. Source: master.cpp. */
+/** Maps each message, timer and operator request that a leading master receives to its handler. Source: master.cpp. */
 import type { Effects } from '../../kernel/definition.ts'
 import { on } from '../../kernel/handlers.ts'
 import * as accept from './accept.ts'

@@ -1,4 +1,7 @@
-/** Ids of the master's child machines, and look-ups of the frameworks, agents and offers behind them. */
+/**
+ * The master runs a child state machine for each framework, agent and task, with an id such as `master/agent:KEY`.
+ * These helpers build those ids, read the machines' states, and find agents and offers.
+ */
 import { valueAt, valuesIn } from '#base/window.ts'
 import type { Resources } from '#model/resources.ts'
 import type { SimEvent } from '../../kernel/definition.ts'

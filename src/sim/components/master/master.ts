@@ -1,4 +1,7 @@
-/** Definitions of all components in the master's process, with their effects by name. Source: master.cpp. */
+/**
+ * Defines the components of the master's process. Each is a state machine (`machines/`) plus a table of effects, which
+ * maps the machine's action names to functions. Source: master.cpp.
+ */
 import type { Scenario } from '#model/scenario/types.ts'
 import type { Effects, Definition, ProcessPlan } from '../../kernel/definition.ts'
 import { on } from '../../kernel/handlers.ts'

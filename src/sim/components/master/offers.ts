@@ -1,5 +1,6 @@
 /**
- * Offers: created by the allocator's callback, ended by exactly one event. Source: master.cpp, offer, decline,
+ * Creates offers from the allocator's grants, and ends them. Each offer has a state machine (`machines/offer.ts`) and a
+ * time series in the trace, which is 1 while the offer is outstanding. Source: master.cpp, offer, decline,
  * rescindOffer, discardOffer, offerTimeout.
  */
 import { addTo, nextNumber, removeFrom } from '#base/window.ts'

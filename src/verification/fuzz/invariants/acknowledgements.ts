@@ -39,13 +39,9 @@ interface Tracking {
 
 /** The status in a callback of either API, or null if it needs no acknowledgement. */
 function statusIn(name: string, body: unknown): { readonly taskId: string; readonly uuid: string } | null {
-  const events = (body as { events?: readonly { type: string; body: { status?: Status } }[] }).events
-  const status =
-    name === 'statusUpdate'
-      ? (body as { status?: Status }).status
-      : name === 'received'
-        ? events?.find(({ type }) => type === 'UPDATE')?.body.status
-        : undefined
+  if (name !== 'statusUpdate' && name !== 'received') return null
+  const callback = body as { status?: Status; events?: readonly { type: string; body: { status?: Status } }[] }
+  const status = callback.status ?? callback.events?.find(({ type }) => type === 'UPDATE')?.body.status
   if (status?.uuid === undefined || (status.slaveId ?? status.agentId) === undefined) return null
   return { taskId: status.taskId, uuid: status.uuid }
 }
@@ -54,7 +50,7 @@ function isConnected(state: string | undefined): boolean {
   return state === 'running.connected' || state === 'started.linked.subscribed'
 }
 
-function trackDelivery(trace: TraceStore, tracking: Tracking, i: number): string | null {
+function trackDelivery(trace: TraceStore, tracking: Tracking, i: number): void {
   const name = trace.nameAt(i)
   const to = trace.toAt(i)
   const from = trace.fromAt(i)
@@ -67,7 +63,6 @@ function trackDelivery(trace: TraceStore, tracking: Tracking, i: number): string
     const at = trace.at[i] as number
     if (status) tracking.owed.push({ framework: to, uuid: status.uuid, taskId: status.taskId, ordinal: i, at })
   }
-  return null
 }
 
 function checkSentMessage(trace: TraceStore, tracking: Tracking, i: number): string | null {
@@ -96,8 +91,8 @@ function trackStateChange(trace: TraceStore, tracking: Tracking, i: number): voi
  * Error text for an overdue acknowledgement, or null. A component whose state has changed since is skipped: it may
  * have ended, failed over, or lost its master.
  */
-function overdue(tracking: Tracking, callbackMs: number, now: number): string | null {
-  const late = tracking.owed.filter(({ at }) => at + callbackMs + TIMEOUT_MS < now)
+function overdue(tracking: Tracking, now: number): string | null {
+  const late = tracking.owed.filter(({ at }) => at + CALLBACK_MS + TIMEOUT_MS < now)
   if (late.length === 0) return null
   const expired = new Set(late)
   tracking.owed = tracking.owed.filter((update) => !expired.has(update))
@@ -121,12 +116,11 @@ export function acknowledgementError(trace: TraceStore): string | null {
   for (let i = 0; i < trace.count; i += 1) {
     const type = trace.typeOf(i)
     if (type === 'state') trackStateChange(trace, tracking, i)
-    const fault =
-      type === 'sent'
-        ? checkSentMessage(trace, tracking, i)
-        : type === 'delivered'
-          ? trackDelivery(trace, tracking, i)
-          : overdue(tracking, CALLBACK_MS, trace.at[i] as number)
+    if (type === 'delivered') {
+      trackDelivery(trace, tracking, i)
+      continue
+    }
+    const fault = type === 'sent' ? checkSentMessage(trace, tracking, i) : overdue(tracking, trace.at[i] as number)
     if (fault !== null) return fault
   }
   const [dropped] = tracking.toManager
