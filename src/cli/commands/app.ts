@@ -80,18 +80,18 @@ function printWarnings(file: ReadFile, apps: readonly JudgedApp[], known: KnownI
   const { name, text, lineAt } = file
   const offsetOf = offsetsIn(text)
   /** `base`: the path of the app to which the warning's path is relative. */
-  const printWarning = (entry: Warning, base = '', id = ''): void => {
+  const printWarning = (one: Warning, base = '', id = ''): void => {
     const portAt =
-      entry.code === 'servicePort' ? text.search(new RegExp(`"ports?"[^"]*?\\b${entry.params['port']}\\b`)) : -1
-    const offset = portAt < 0 ? offsetOf(pointerParts(base + entry.path) ?? []) : portAt
+      one.code === 'servicePort' ? text.search(new RegExp(`"ports?"[^"]*?\\b${one.params['port']}\\b`)) : -1
+    const offset = portAt < 0 ? offsetOf(pointerParts(base + one.path) ?? []) : portAt
     printNote(
-      `${name}:${lineAt?.(offset) ?? lineOf(text, offset)}: warning: ${entry.path || id}: ${warningText('en')(entry)}`,
+      `${name}:${lineAt?.(offset) ?? lineOf(text, offset)}: warning: ${one.path || id}: ${warningText('en')(one)}`,
     )
   }
   for (const { id, app, member } of apps) {
     const { document, kind, path } = member
-    for (const entry of [...keyWarnings(document, kind), ...definitionWarnings(document, app)])
-      printWarning(entry, path, id)
+    for (const one of [...keyWarnings(document, kind), ...definitionWarnings(document, app)])
+      printWarning(one, path, id)
     for (const bug of app ? releaseBugs(app) : []) printNote(`${name}: note: ${id}: ${say(`release.${bug}`)}`)
   }
   const members = membersIn(file)
@@ -99,8 +99,8 @@ function printWarnings(file: ReadFile, apps: readonly JudgedApp[], known: KnownI
   const groupWarnings = members.flatMap(({ kind, path, document: { pods: _pods, ...own } }) =>
     kind === 'group' ? below(path, keyWarnings(own, kind)) : [],
   )
-  for (const entry of [...groupWarnings, ...dependencyWarnings(members, known), ...scenarioAppWarnings(file)])
-    printWarning(entry)
+  for (const one of [...groupWarnings, ...dependencyWarnings(members, known), ...scenarioAppWarnings(file)])
+    printWarning(one)
 }
 
 function scenarioAppWarnings({ found }: ReadFile): Iterable<Warning> {
@@ -122,10 +122,7 @@ async function checkApps(args: Args, cluster: ClusterView, context: CliContext):
     const { name, text, found } = file
     const { apps, problems: own } = found.kind === 'unknown' ? { apps: [], problems: [] } : judgeText(text, cluster)
     const problems = [...own, ...apps.flatMap((app) => app.problems)].sort((a, b) => a.line - b.line)
-    for (const line of new Set([
-      ...unknownDocumentErrors(name, found),
-      ...problems.map((entry) => errorLine(file, entry)),
-    ]))
+    for (const line of new Set([...unknownDocumentErrors(name, found), ...problems.map((one) => errorLine(file, one))]))
       errors.push(line)
     printWarnings(file, apps, known)
     if (['scenario', 'cluster', 'run'].includes(found.kind))

@@ -98,7 +98,7 @@ async function serveUntilStopped(names: readonly string[], context: CliContext, 
     const address = `${url}${served.opened.fragment}`
     const resumed = served.isResumed ? `Resumed ${state} at ${(served.cluster.session.now / 1000).toFixed(3)} s.\n` : ''
     await print(`Mesoscope is ready${readyAfter(context)}: ${address}  (Ctrl+C stops)\n${resumed}`)
-    if (settings.isShown) openBrowser(address)
+    if (settings.opensBrowser) openBrowser(address)
     await stop
     await close()
   } finally {
