@@ -1,4 +1,4 @@
-/** The budget of work of a search for fixes. docs/explain.md states it. */
+/** Limits the test runs that search for fixes of a wait (docs/explain.md). The moment is the time asked about. */
 import type { Scenario } from '#model/scenario/types.ts'
 
 export interface Budget {

@@ -1,4 +1,7 @@
-/** Finds the side effects (`Price`) of a fix: apps and batch frameworks with fewer tasks than in the unchanged run. */
+/**
+ * Finds the side effects of a fix by comparing its test run (trial) with the unchanged run. An app or a batch framework
+ * is displaced if it lastingly has fewer tasks with the fix than without it.
+ */
 import { taskPoint } from '#derive/trace/seriesIndex.ts'
 import type { Fix } from '#model/questions.ts'
 import { ownerOfTaskId } from '#model/taskOwner.ts'
@@ -68,7 +71,7 @@ export interface Price extends Pick<Fix, 'displaces' | 'displacesTasksOf'> {
   readonly isRace: boolean
 }
 
-const FREE: Price = { displaces: [], displacesTasksOf: [], isRace: false }
+const NO_SIDE_EFFECTS: Price = { displaces: [], displacesTasksOf: [], isRace: false }
 
 /** Marathon matches an offer with its waiting apps in random order, so that the winner could as well have lost. */
 function winsRace({ helped, fromMs }: Comparison, after: ReadonlyMap<string, Holding>, loser: Holding): boolean {
@@ -81,14 +84,14 @@ function winsRace({ helped, fromMs }: Comparison, after: ReadonlyMap<string, Hol
 export function* priceOf(comparison: Comparison): Generator<void, Price> {
   const { changed, unchanged, helped, fromMs, atMs, confirmMs } = comparison
   const traces = [changed.replay.trace, unchanged.replay.trace] as const
-  let [suspects, price]: [ReadonlySet<string> | null, Price] = [null, FREE]
+  let [suspects, sideEffects]: [ReadonlySet<string> | null, Price] = [null, NO_SIDE_EFFECTS]
   for (const laterMs of CONFIRM_AFTER_MS.filter((ms) => ms <= confirmMs)) {
     yield* changed.reach(atMs + laterMs)
     yield* unchanged.reach(atMs + laterMs)
     // Most changes touch nobody else, and then nothing needs to be counted.
     suspects ??= new Set(traces.flatMap((trace) => [...taskSeriesOf(trace, fromMs)].map(({ owner }) => owner)))
     const others: readonly string[] = [...suspects].filter((owner) => !helped.includes(owner))
-    if (others.length === 0) return FREE
+    if (others.length === 0) return NO_SIDE_EFFECTS
     const [after, before] = [holdingsAt(traces[0], atMs + laterMs), holdingsAt(traces[1], atMs + laterMs)]
     const losers = others.flatMap((owner) => {
       const holding = before.get(owner)
@@ -98,13 +101,13 @@ export function* priceOf(comparison: Comparison): Generator<void, Price> {
       const due = Math.min(holding.launches.size, wanted ?? Infinity)
       return (after.get(owner)?.launches.size ?? 0) < due ? [holding] : []
     })
-    if (losers.length === 0) return FREE
+    if (losers.length === 0) return NO_SIDE_EFFECTS
     suspects = new Set(losers.map(({ framework, app }) => ownerKey(framework, app)))
-    price = {
+    sideEffects = {
       displaces: losers.flatMap(({ app }) => app ?? []).sort(),
       displacesTasksOf: losers.flatMap(({ framework, app }) => (app === null ? [framework] : [])).sort(),
       isRace: losers.some((loser) => winsRace(comparison, after, loser)),
     }
   }
-  return price
+  return sideEffects
 }

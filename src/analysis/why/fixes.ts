@@ -1,7 +1,9 @@
 /**
- * Finds the smallest changes that help a waiting app or framework. Change: a patch of the scenario. Trial: a test run.
- * Fix: a change that its trial confirms. Case (`of`): the scenario, the waiting workload and its diagnosis at the
- * moment that the user asks about. Work is budgeted in simulated events.
+ * Finds the smallest changes that help a waiting app or framework, for the page and the command `explain`.
+ *
+ * `changes/` proposes changes, which are patches of the scenario. Each is simulated in a trial and compared with the
+ * unchanged run. It is a fix if it launches an instance clearly earlier. The functions are generators, so that the
+ * worker can answer messages between their steps. The budget counts simulated events, not time.
  */
 import { atOnce } from '#base/steps.ts'
 import { explain, pendingWorkloadOf } from '#derive/why/explain.ts'
@@ -77,11 +79,8 @@ function caseOf(document: ScenarioDocument, moment: TraceMoment, explanation: Ex
   const app = 'app' in explanation ? explanation.app : pending.point?.id
   const refused = app ? actionsRefusedByLock(document, moment) : []
   const ofPod = app && (!pending.point || podBehind(pending.point.app)) ? sourceOfPod(document, app, at, refused) : null
-  const source = app
-    ? (ofPod ?? sourceOfApp(document, app, at, refused))
-    : firstTask === null
-      ? null
-      : sourceOfTasks(document, framework, firstTask)
+  const ofTasks = firstTask === null ? null : sourceOfTasks(document, framework, firstTask)
+  const source = app ? (ofPod ?? sourceOfApp(document, app, at, refused)) : ofTasks
   return { document, moment, explanation, pending, source }
 }
 
@@ -96,10 +95,10 @@ function minUnchangedLaunchMs(launchesAtMs: number, { since }: Baseline): number
   return Math.max(launchesAtMs + MIN_GAIN_MS, (launchesAtMs - since * MIN_GAIN_SHARE) / (1 - MIN_GAIN_SHARE))
 }
 
-const NOTHING: Remedies = { fixes: [], launchesAnywayAtMs: null, changesTried: 0 }
+const NO_REMEDIES: Remedies = { fixes: [], launchesAnywayAtMs: null, changesTried: 0 }
 
-function goalOf(of: Case, budget: Budget): Goal {
-  const { explanation, pending } = of
+function goalOf(problem: Case, budget: Budget): Goal {
+  const { explanation, pending } = problem
   const { at, since, failures } = explanation
   const app = 'app' in explanation ? explanation.app : pending.point?.id
   return {
@@ -108,8 +107,8 @@ function goalOf(of: Case, budget: Budget): Goal {
     // An app that does not exist counts as wanted from the start.
     since: since ?? failures?.atMs ?? 0,
     at,
-    lastMs: at + budget.horizonMs + slownessMs(blockingCase(of) ?? of),
-    lastsMs: lastsMs(of),
+    lastMs: at + budget.horizonMs + slownessMs(blockingCase(problem) ?? problem),
+    lastsMs: lastsMs(problem),
     stepMs: budget.stepMs,
   }
 }
@@ -123,7 +122,7 @@ function isRefused({ moment }: Case, { replay }: Trial): boolean {
 }
 
 interface Plan {
-  readonly of: Case
+  readonly problem: Case
   readonly goal: Goal
   readonly budget: Budget
   /** The subject's app or batch framework, and the app that its deployment waits for, by `ownerKey`. */
@@ -134,10 +133,10 @@ interface Plan {
 }
 
 /** Other apps are compared after the launch and the moment, and after the scenario's later actions within the horizon. */
-function comparisonOf({ of, goal, budget, helped }: Plan, document: ScenarioDocument, launchesAtMs: number) {
-  const lastAction = of.moment.scenario.actions.findLast(({ atMs }) => atMs <= goal.at + budget.horizonMs)
+function comparisonOf({ problem, goal, budget, helped }: Plan, document: ScenarioDocument, launchesAtMs: number) {
+  const lastAction = problem.moment.scenario.actions.findLast(({ atMs }) => atMs <= goal.at + budget.horizonMs)
   const atMs = Math.max(goal.at, launchesAtMs, lastAction?.atMs ?? 0) + budget.settleMs
-  const fromMs = samePrefix(of.document, document)
+  const fromMs = samePrefix(problem.document, document)
   return { helped, fromMs, atMs, confirmMs: budget.horizonMs } satisfies Partial<Comparison>
 }
 
@@ -145,16 +144,19 @@ function comparisonOf({ of, goal, budget, helped }: Plan, document: ScenarioDocu
 function* fixOf(plan: Plan, tried: Candidate, changed: Trial, unchanged: Trial): Generator<void, Fix | null> {
   const { operations, does, facts, also, endsFailures } = tried.change
   const { launchesAtMs } = changed
-  if (launchesAtMs === null || isRefused(plan.of, changed)) return null
-  const fromMs = samePrefix(plan.of.document, tried.document)
+  if (launchesAtMs === null || isRefused(plan.problem, changed)) return null
+  const fromMs = samePrefix(plan.problem.document, tried.document)
   // A launch before the change took effect was not caused by the change.
   if (launchesAtMs < fromMs) return null
   // Reject the change if the unchanged run launches before this time anyway.
-  const worth = endsFailures ? 0 : minUnchangedLaunchMs(launchesAtMs, plan.goal)
-  if (((yield* unchanged.lookTo(worth, () => unchanged.replay.events > MAX_EVENTS)) ?? Infinity) < worth) return null
+  const thresholdMs = endsFailures ? 0 : minUnchangedLaunchMs(launchesAtMs, plan.goal)
+  if (((yield* unchanged.lookTo(thresholdMs, () => unchanged.replay.events > MAX_EVENTS)) ?? Infinity) < thresholdMs)
+    return null
   const comparison = comparisonOf(plan, tried.document, launchesAtMs)
-  const { isRace, ...price } = yield* priceOf({ ...comparison, changed, unchanged })
-  return isRace ? null : { change: operations, launchesAtMs, fromMs, ...price, does, facts, ...(also && { also }) }
+  const { isRace, ...sideEffects } = yield* priceOf({ ...comparison, changed, unchanged })
+  return isRace
+    ? null
+    : { change: operations, launchesAtMs, fromMs, ...sideEffects, does, facts, ...(also && { also }) }
 }
 
 /** Whether the fix displaces batch tasks that are still wanted, unlike those of an abandoned framework. */
@@ -163,15 +165,15 @@ const takesWantedTasks = ({ does, displacesTasksOf }: Fix): boolean =>
 
 /** Tries the changes until the budget is spent. Fixes that cost others their tasks are listed last. */
 function* tryAll(plan: Plan, runs: TestRuns): Generator<Remedies | void, Remedies> {
-  const { of, goal, tries, skipped } = plan
+  const { problem, goal, tries, skipped } = plan
   const { meter } = runs
   const last = meter.events + MAX_EVENTS
   const unchangedTrial = new Trial(runs.unchanged(), goal)
   const isSpent = (): boolean => meter.events > last
-  const isOnItsWay = ON_ITS_WAY.has(of.explanation.why) && of.explanation.facts.how !== 'aborts'
+  const isOnItsWay = ON_ITS_WAY.has(problem.explanation.why) && problem.explanation.facts.how !== 'aborts'
   const soon = isOnItsWay ? yield* unchangedTrial.lookTo(goal.at + SOON_MS, isSpent) : null
-  if (soon !== null && (soon - goal.at <= SOON_MS || !of.explanation.waiting))
-    return of.explanation.waiting ? { ...NOTHING, launchesAnywayAtMs: soon } : NOTHING
+  if (soon !== null && (soon - goal.at <= SOON_MS || !problem.explanation.waiting))
+    return problem.explanation.waiting ? { ...NO_REMEDIES, launchesAnywayAtMs: soon } : NO_REMEDIES
   const [harmless, costsTasks, costsApps]: [Fix[], Fix[], Fix[]] = [[], [], []]
   const found = (): readonly Fix[] => [...harmless, ...costsTasks, ...costsApps].slice(0, MAX_FIXES)
   let [changesTried, changesSkipped] = [0, skipped]
@@ -191,13 +193,16 @@ function* tryAll(plan: Plan, runs: TestRuns): Generator<Remedies | void, Remedie
     changesTried += 1
     failsAnyway = trial.relapse?.message ?? failsAnyway
     const fix = yield* fixOf(plan, tried, trial, unchangedTrial)
-    if (fix) (fix.displaces.length > 0 ? costsApps : takesWantedTasks(fix) ? costsTasks : harmless).push(fix)
+    if (!fix) continue
+    if (fix.displaces.length > 0) costsApps.push(fix)
+    else if (takesWantedTasks(fix)) costsTasks.push(fix)
+    else harmless.push(fix)
   }
   const fixes = found()
   yield { fixes, launchesAnywayAtMs: null, changesTried, changesPlanned: changesTried }
   const unchangedMs = yield* unchangedTrial.lookTo(Infinity, isSpent)
   // More tasks of a job may have run before the question, which says nothing about the end of this wait.
-  const launchesAnywayAtMs = of.explanation.waiting && (unchangedMs ?? 0) < goal.at ? null : unchangedMs
+  const launchesAnywayAtMs = problem.explanation.waiting && (unchangedMs ?? 0) < goal.at ? null : unchangedMs
   const isHopeless = fixes.length === 0 && unchangedMs === null
   return {
     fixes,
@@ -208,16 +213,16 @@ function* tryAll(plan: Plan, runs: TestRuns): Generator<Remedies | void, Remedie
   }
 }
 
-function planOf(of: Case, budget: Budget): Plan {
-  const helped = blockingCase(of) ?? of
+function planOf(problem: Case, budget: Budget): Plan {
+  const helped = blockingCase(problem) ?? problem
   const all = inOrder(candidates(helped))
   const possible = budget.fromMoment ? inOrder(all.flatMap((change) => asActions(helped, change) ?? [])) : all
   const chosen = possible.slice(0, budget.maxRuns)
-  const tries = chosen.flatMap((change) => candidate(of.document, change))
-  const goal = goalOf(of, budget)
+  const tries = chosen.flatMap((change) => candidate(problem.document, change))
+  const goal = goalOf(problem, budget)
   const own = 'app' in goal.subject ? goal.subject.app : null
-  const owners = [ownerKey(of.pending.framework, own), helped.pending.point?.id ?? []].flat()
-  return { of, goal, budget, helped: owners, tries, skipped: all.length - chosen.length }
+  const owners = [ownerKey(problem.pending.framework, own), helped.pending.point?.id ?? []].flat()
+  return { problem, goal, budget, helped: owners, tries, skipped: all.length - chosen.length }
 }
 
 export interface SearchOptions {
@@ -238,17 +243,17 @@ function* searchChanges(
   explanation: Explanation,
   { budget = budgetOf(moment.scenario), begun, paused }: SearchOptions,
 ): Generator<Remedies | void, Remedies> {
-  const of = explanation.waiting || explanation.failures ? caseOf(document, moment, explanation) : null
+  const problem = explanation.waiting || explanation.failures ? caseOf(document, moment, explanation) : null
   // A batch framework does not launch a failed task again.
-  if (!of || (!explanation.waiting && !of.pending.point)) return NOTHING
-  const plan = planOf(of, budget)
+  if (!problem || (!explanation.waiting && !problem.pending.point)) return NO_REMEDIES
+  const plan = planOf(problem, budget)
   const { subject, at } = plan.goal
-  const focus = 'app' in subject ? { app: subject.app, serving: of.pending.serving } : null
+  const focus = 'app' in subject ? { app: subject.app, serving: problem.pending.serving } : null
   const changed = plan.tries.map((one) => one.document)
   const runs = paused
     ? forksOf(paused, at + MAX_LOOK_MS, focus)
     : yield* replaysOf(document, changed, at, at + MAX_LOOK_MS, begun, focus)
-  return runs ? yield* tryAll(plan, runs) : NOTHING
+  return runs ? yield* tryAll(plan, runs) : NO_REMEDIES
 }
 
 /** Finds what happens if nobody acts, then the changes that help. Yields what is known so far. */

@@ -1,4 +1,4 @@
-/** How far test runs look ahead, and how long a launch has to last. Both depend on what the scenario says of the app. */
+/** Computes how long the test run of a proposed fix waits for a launch, and how long the launched task must stay up. */
 import { behaviorOf } from '#derive/why/failures.ts'
 import { agentsOf } from '#derive/why/candidates.ts'
 import { MEMORY_GROWTH_MS } from '#model/launchFailures.ts'

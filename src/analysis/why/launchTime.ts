@@ -1,6 +1,7 @@
 /**
- * Finds the time at which a changed run has more running instances than the original run at the moment of the
- * question.
+ * Finds the time from which a proposed fix takes effect in its test run. The baseline is the original run at the moment
+ * that the user asks about (the question). The test run is improved while more instances serve than in the baseline. If
+ * 1 of 3 served at 60 s, and with the fix a second one serves from 12 s until after 60 s, the result is 12 s.
  */
 import { firstNot, lastAtMost } from '#base/search.ts'
 import { historyOf } from '#derive/history/history.ts'
@@ -31,7 +32,7 @@ function endOf({ trace }: Run): number {
   return trace.at[trace.count - 1] as number
 }
 
-function helps({ subject, pending: before }: Baseline, moment: TraceMoment): boolean {
+function isImproved({ subject, pending: before }: Baseline, moment: TraceMoment): boolean {
   const now = pendingWorkloadOf(moment, subject)
   // A repair beside the cause is no fix while the scheduler stays down.
   if (now === null || (now.isDone !== true && isSchedulerGone(moment, now.framework))) return false
@@ -41,7 +42,7 @@ function helps({ subject, pending: before }: Baseline, moment: TraceMoment): boo
 }
 
 /** Whether the scheduler's counts can mean an improvement; only then the details are computed. */
-function mayHelp({ pending }: Baseline, served: Served | null): boolean {
+function mayBeImproved({ pending }: Baseline, served: Served | null): boolean {
   return served !== null && (served.serving > pending.serving || served.serving >= served.wanted)
 }
 
@@ -57,20 +58,20 @@ function improvementStart(run: Run, fromMs: number, helpsMs: number, isImprovedA
 }
 
 export function helpIn(run: Run, baseline: Baseline): (at: number) => boolean {
-  return (at) => helps(baseline, { ...run, ordinal: run.trace.ordinalAt(at), at })
+  return (at) => isImproved(baseline, { ...run, ordinal: run.trace.ordinalAt(at), at })
 }
 
 /** Begin of the first period with more instances that lasts beyond the moment of the question. */
-function appTime(run: Run, baseline: Baseline, app: string): number | null {
-  const { since, at: asked } = baseline
+function appLaunchTime(run: Run, baseline: Baseline, app: string): number | null {
+  const { since, at: questionMs } = baseline
   const { trace } = run
   const end = endOf(run)
   const isImprovedAt = helpIn(run, baseline)
   const series = trace.series.get(appSeries(baseline.pending.framework, app))
   const ats = series?.ats ?? []
-  const mayHelpAt = (k: number): boolean => series !== undefined && mayHelp(baseline, servedAt(trace, series, k))
+  const mayHelpAt = (k: number): boolean => series !== undefined && mayBeImproved(baseline, servedAt(trace, series, k))
   // Earlier points matter only if there is an improvement at the moment itself: they then contain its begin.
-  const now = Math.max(0, lastAtMost(ats, asked))
+  const now = Math.max(0, lastAtMost(ats, questionMs))
   let start: number | null = null
   for (let k = now; k < ats.length; k += 1) {
     if (!mayHelpAt(k)) {
@@ -81,7 +82,7 @@ function appTime(run: Run, baseline: Baseline, app: string): number | null {
     while (start === null && k === now && first > 0 && (ats[first] as number) > since && mayHelpAt(first - 1))
       first -= 1
     start ??= Math.max(ats[first] as number, since)
-    const later = Math.max(asked, start) + LASTS_MS
+    const later = Math.max(questionMs, start) + LASTS_MS
     const lastMs = (ats[k + 1] ?? end) - 1
     // A repaired link or agent helps without a point in the app's own series.
     const helpsAt = lastMs < later ? undefined : [later, lastMs].find(isImprovedAt)
@@ -91,7 +92,7 @@ function appTime(run: Run, baseline: Baseline, app: string): number | null {
 }
 
 /** Changes of the number of a framework's running tasks, from the master's series. */
-function stepsOf({ trace }: Run, framework: string): readonly (readonly [at: number, by: number])[] {
+function runningCountChanges({ trace }: Run, framework: string): readonly (readonly [at: number, by: number])[] {
   const steps: (readonly [at: number, by: number])[] = []
   const key = registrationAt(trace, 'framework', framework, trace.count - 1)?.key ?? framework
   const prefix = taskSeries(key, '')
@@ -107,10 +108,10 @@ function stepsOf({ trace }: Run, framework: string): readonly (readonly [at: num
   return steps.sort((a, b) => a[0] - b[0])
 }
 
-/** Like `appTime` for a batch framework. Tasks that have all ended by then ran earlier. */
-function taskTime(run: Run, baseline: Baseline): number | null {
-  const { pending, since, at: asked } = baseline
-  const steps = stepsOf(run, pending.framework)
+/** Like `appLaunchTime` for a batch framework. Tasks that have all ended by then ran earlier. */
+function batchLaunchTime(run: Run, baseline: Baseline): number | null {
+  const { pending, since, at: questionMs } = baseline
+  const steps = runningCountChanges(run, pending.framework)
   const end = endOf(run)
   const isImprovedAt = helpIn(run, baseline)
   let running = 0
@@ -122,21 +123,23 @@ function taskTime(run: Run, baseline: Baseline): number | null {
     start = running > pending.serving ? (start ?? at) : null
     if (start === null || until < since) continue
     if (first === null && isImprovedAt(Math.max(start, since))) first = Math.max(start, since)
-    const later = Math.max(asked, start) + LASTS_MS
+    const later = Math.max(questionMs, start) + LASTS_MS
     if (until > later && isImprovedAt(later)) return improvementStart(run, Math.max(start, since), later, isImprovedAt)
   }
-  if (end <= asked || !isImprovedAt(end)) return null
+  if (end <= questionMs || !isImprovedAt(end)) return null
   // The number of running tasks does not increase if a scheduler reconnects to its tasks; lost tasks are no longer
   // wanted.
   const now = pendingWorkloadOf({ ...run, ordinal: run.trace.count - 1, at: end }, baseline.subject)
   return (
     first ??
-    ((now?.serving ?? 0) > 0 && now?.wanted === pending.wanted ? improvementStart(run, asked, end, isImprovedAt) : null)
+    ((now?.serving ?? 0) > 0 && now?.wanted === pending.wanted
+      ? improvementStart(run, questionMs, end, isImprovedAt)
+      : null)
   )
 }
 
 /** Launch time, or null if it is not within the run so far. */
 export function launchTime(run: Run, baseline: Baseline): number | null {
   const { subject } = baseline
-  return 'app' in subject ? appTime(run, baseline, subject.app) : taskTime(run, baseline)
+  return 'app' in subject ? appLaunchTime(run, baseline, subject.app) : batchLaunchTime(run, baseline)
 }

@@ -41,7 +41,8 @@ export function leftAlone(scenario: Scenario, atMs: number): Scenario {
   return { ...scenario, actions, untilMs: atMs + NEXT_HORIZON_MS + 2 * LASTING_MS }
 }
 
-class Watch {
+/** Follows a run until more instances serve or the cause changes. `asked` is the explanation that it starts from. */
+class WaitObserver {
   private readonly replay: Replay
   private readonly subject: Subject
   private readonly asked: Explanation
@@ -140,7 +141,8 @@ class Watch {
       wanted = 0,
     } = pendingWorkloadOf(this.momentAt(atMs), this.subject) ?? {}
     const { instances, failures } = this.asked
-    const better = failures?.looping || failures?.broken ? 'retries' : why === null ? 'ends' : 'more'
+    const progress = why === null ? 'ends' : 'more'
+    const better = failures?.looping || failures?.broken ? 'retries' : progress
     const outcome = why === null || running > instances.running ? better : 'cause'
     return { atMs, why, ...event, outcome, scheduler, running, wanted, facts }
   }
@@ -152,7 +154,7 @@ export function* searchNext(
   asked: Explanation,
   budget: Budget,
 ): Generator<void, Pick<Remedies, 'next'>> {
-  const watch = new Watch(replay, asked)
+  const watch = new WaitObserver(replay, asked)
   const fromMs = Math.floor(asked.at)
   if (budget.nextEvents === 0) return {}
   yield* replay.advance(fromMs)

@@ -1,4 +1,4 @@
-/** Detects a wait that is due to the scheduler's launch delay (backoff) after a task has ended. */
+/** Detects a wait for the scheduler's launch delay (backoff), from the app's recorded states (points) in the trace. */
 import { appHead } from '#model/trace/appPoints.ts'
 import { appSeries } from '#model/trace/series.ts'
 import type { TraceMoment } from '../trace/moment.ts'
@@ -6,9 +6,9 @@ import type { Cause } from './moment.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
 
 /** Time from a revive to a launch: an allocation run and the answer to its offer. */
-const ROUND_MS = 2000
+const OFFER_ROUND_MS = 2000
 /** Interval at which BCS looks for an offer to reschedule a taskgroup. */
-const BCS_LOOK_MS = 3000
+const BCS_RETRY_MS = 3000
 
 /** End of the newest delay of instances that wait for an offer. One that ended before `fromMs` may be missed. */
 function delayEnd(
@@ -29,8 +29,8 @@ function delayEnd(
 export function backoff(moment: TraceMoment, pending: PendingWorkload, isOver = false): Cause | null {
   const { at, scenario } = moment
   const spec = scenario.frameworks.find(({ id }) => id === pending.framework)
-  const reviveMs = spec?.kind === 'marathon' ? spec.flags.minReviveOffersIntervalMs : BCS_LOOK_MS
-  const fromMs = isOver ? at - reviveMs - ROUND_MS : Infinity
+  const reviveMs = spec?.kind === 'marathon' ? spec.flags.minReviveOffersIntervalMs : BCS_RETRY_MS
+  const fromMs = isOver ? at - reviveMs - OFFER_ROUND_MS : Infinity
   const untilMs = delayEnd(moment, pending, fromMs)
   if (untilMs === null || untilMs > at === isOver || (isOver && untilMs < fromMs)) return null
   const { failures, app } = pending.point ?? {}

@@ -1,4 +1,7 @@
-/** The agents at a moment: free resources of each, and whether the allocator may offer them. */
+/**
+ * Reads from the trace what each agent has free at a moment, and its standing: whether it is offered, or why not. The
+ * master records a point (a state of the agent) at every change. `search.ts` tests these snapshots for room.
+ */
 import { parseAttribute, type Site } from '#model/marathon/constraints.ts'
 import type { AgentAvailability } from '#model/questions.ts'
 import { addResources, NO_RESOURCES, type Resources, resourcesOf, subtractResources } from '#model/resources.ts'
@@ -50,14 +53,14 @@ export function siteOf({ id, domain, attributes }: AgentSpec): Site {
   }
 }
 
-const LEFT = /^(?:markingGone|gone|removing|removed)/
+const REMOVED_STATES = /^(?:markingGone|gone|removing|removed)/
 
 /**
  * Whether an agent was shut down or removed permanently: the master does not know it any more, and its process has
  * not restarted.
  */
 export function hasLeft(moment: TraceMoment, agent: string): boolean {
-  return stateOf(moment, agent).state === '' && LEFT.test(masterViewOf(moment, 'agent', agent).state ?? '')
+  return stateOf(moment, agent).state === '' && REMOVED_STATES.test(masterViewOf(moment, 'agent', agent).state ?? '')
 }
 
 function activeAvailability(moment: TraceMoment, agent: string, framework: string): AgentAvailability {
@@ -83,7 +86,7 @@ function availabilityOf(
 }
 
 /** The point of each agent that was parsed last: most agents are the same at the next moment. */
-const PARSED = new WeakMap<Series, { readonly point: number | undefined; readonly body: AgentPoint | null }>()
+const lastParsedPoints = new WeakMap<Series, { readonly point: number | undefined; readonly body: AgentPoint | null }>()
 
 function agentPointAt(
   { trace, ordinal }: TraceMoment,
@@ -92,9 +95,12 @@ function agentPointAt(
   const series = trace.series.get(agentSeries(agent))
   const k = series ? trace.pointAt(series, ordinal) : -1
   if (!series || k < 0) return null
-  let parsed = PARSED.get(series)
+  let parsed = lastParsedPoints.get(series)
   if (!parsed || parsed.point !== series.points[k])
-    PARSED.set(series, (parsed = { point: series.points[k], body: trace.pointBody(series, k) as AgentPoint | null }))
+    lastParsedPoints.set(
+      series,
+      (parsed = { point: series.points[k], body: trace.pointBody(series, k) as AgentPoint | null }),
+    )
   return parsed.body && { active: series.values[k] === 1, body: parsed.body }
 }
 
@@ -123,7 +129,7 @@ export function heldOf(
  * Period in which past offers are searched: a scheduler declines an agent for 5 s by default, and allocation runs
  * occur every second.
  */
-const ROUND_MS = 10_000
+const RECENT_OFFERS_MS = 10_000
 
 /**
  * Frameworks to which an agent is offered repeatedly, while the one that could use it gets no or insufficient
@@ -139,7 +145,7 @@ export function passedTo(
   const asked = new Set<string>()
   let offers = 0
   for (let k = series ? trace.pointAt(series, ordinal) : -1; series && k >= 0; k -= 1) {
-    if ((series.ats[k] as number) < at - ROUND_MS) break
+    if ((series.ats[k] as number) < at - RECENT_OFFERS_MS) break
     const { [framework]: own, ...others } = (trace.pointBody(series, k) as AgentPoint | null)?.offered ?? {}
     if (own !== undefined && isEnough(resourcesOf(own))) return []
     const holders = Object.keys(others)
@@ -195,15 +201,15 @@ function amountsOf(spec: AgentSpec, point: AgentPoint | undefined): Amounts {
   return amounts
 }
 
-/** An agent's usage. `isWell`: no outage in the whole trace. `isKnown`: not forgotten by a restarted master. */
-function usageOf(moment: TraceMoment, spec: AgentSpec, isWell: boolean, isKnown: boolean) {
+/** Returns an agent's usage. `isKnown` is false until it has registered with a restarted master. */
+function usageOf(moment: TraceMoment, spec: AgentSpec, hadNoOutage: boolean, isKnown: boolean) {
   const point = agentPointAt(moment, spec.id)
   const offers = heldOffers(moment, spec.id, point?.body.offered ?? {})
   let site = SITES.get(spec)
   if (!site) SITES.set(spec, (site = siteOf(spec)))
   return {
     agent: spec.id,
-    isWell,
+    hadNoOutage,
     isKnown,
     isActive: isKnown && point?.active === true,
     point,
@@ -218,10 +224,10 @@ const usagesAt = perMoment((moment) => {
   // A restarted master offers an agent only after that has registered again.
   const isRestarted = stepAt(history.component('master')?.steps ?? [], moment.ordinal)?.states.length === 0
   return agentsOf(moment).flatMap((spec) => {
-    const isWell = history.component(spec.id) === undefined
+    const hadNoOutage = history.component(spec.id) === undefined
     const isKnown = !isRestarted || masterViewOf(moment, 'agent', spec.id).state?.startsWith('registered') === true
-    const isGone = !isWell && hasLeft(moment, spec.id) && !maintenanceOf(moment, spec.id).isDown
-    return isGone ? [] : [usageOf(moment, spec, isWell, isKnown)]
+    const isGone = !hadNoOutage && hasLeft(moment, spec.id) && !maintenanceOf(moment, spec.id).isDown
+    return isGone ? [] : [usageOf(moment, spec, hadNoOutage, isKnown)]
   })
 })
 
@@ -234,14 +240,14 @@ function candidateOf(
   moment: TraceMoment,
   usage: ReturnType<typeof usageOf>,
   framework: string,
-  whenNew: AgentAvailability | null,
+  unregisteredAs: AgentAvailability | null,
 ): Candidate | null {
-  const { agent, isWell, isActive, point, amounts, offers, site } = usage
+  const { agent, hadNoOutage, isActive, point, amounts, offers, site } = usage
   const { total, free } = amounts
   const standing =
-    isWell && isActive
+    hadNoOutage && isActive
       ? activeAvailability(moment, agent, framework)
-      : (availabilityOf(moment, agent, framework, isActive) ?? whenNew)
+      : (availabilityOf(moment, agent, framework, isActive) ?? unregisteredAs)
   if (standing === null) return null
   const others = offers.filter(([holder]) => holder !== framework)
   const held = sum(others.map(([, text]) => text))
@@ -259,11 +265,11 @@ function candidateOf(
 }
 
 /**
- * Agents as the master counts them, in the scenario's order. `whenNew`: standing of an agent that has not registered
+ * Agents as the master counts them, in the scenario's order. `unregisteredAs`: standing of an agent that has not registered
  * yet.
  */
-export const candidatesOf = perMoment((moment, framework: string, whenNew: AgentAvailability | null) =>
-  usagesAt(moment).flatMap((usage) => candidateOf(moment, usage, framework, whenNew) ?? []),
+export const candidatesOf = perMoment((moment, framework: string, unregisteredAs: AgentAvailability | null) =>
+  usagesAt(moment).flatMap((usage) => candidateOf(moment, usage, framework, unregisteredAs) ?? []),
 )
 
 /**

@@ -1,6 +1,7 @@
 /**
- * The cause of a wait in which no agent fits, in Marathon's terms. Trial: the test of one agent (`candidate`). Misfit:
- * a need that the agent does not meet. `returned`: the result if other frameworks gave back their offers.
+ * Chooses which of Marathon's reasons for declining offers to report if an instance fits on no agent, and collects the
+ * facts (names and amounts) for its sentence. A misfit is one unmet need. If agent A lacks only memory, and agent B
+ * lacks CPUs and ports, the reason is InsufficientMemory, because A is closest to fitting.
  */
 import { hostsAt, valuesOf } from '#model/marathon/hosts.ts'
 import type { Misfit, WhyFacts } from '#model/questions.ts'
@@ -124,11 +125,9 @@ export function missingTogether(trials: readonly Trial[]): WhyFacts {
   }
   const parts = NO_MATCH_REASONS.flatMap((reason) => {
     const resource = shortResource(reason)
-    return named.has(reason)
-      ? resource
-        ? `${named.get(reason)?.disk ?? resource}:${named.get(reason)?.needed}`
-        : 'ports'
-      : []
+    const misfit = named.get(reason)
+    if (!misfit) return []
+    return resource ? `${misfit.disk ?? resource}:${misfit.needed}` : 'ports'
   })
   return {
     ...(parts.length > 0 && { together: parts.join(';') }),

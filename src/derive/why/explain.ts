@@ -209,6 +209,7 @@ function absenceFacts(moment: TraceMoment, id: string): WhyFacts {
   return refusalOf(moment, id, Math.max(0, ...ends)) ?? (ends.length > 0 ? { how: 'deleted' } : {})
 }
 
+/** Returns the explanation for an app or a framework that does not exist at that moment. */
 function missing<S extends Subject>(moment: TraceMoment, subject: S): Explanation<S> {
   const findings: Findings = {
     at: moment.at,

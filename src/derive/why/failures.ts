@@ -1,4 +1,4 @@
-/** The history of an app: how often its current version failed, how, and whether a setting can cure it. */
+/** Describes an app's failures, and reads from the scenario whether its process would fail with any settings. */
 import type { FailureKind } from '#model/failureKind.ts'
 import { type LaunchFailures, MEMORY_GROWTH_MS } from '#model/launchFailures.ts'
 import { failuresOfLaunch, launchFaultsAt } from '#model/launchFaults.ts'

@@ -1,4 +1,8 @@
-/** Instances of an app and tasks of a batch framework that have an agent, and the number that serve. */
+/**
+ * Counts the instances of an app, or the tasks of a batch framework, that really serve (run, healthy and ready). It
+ * starts from what the scheduler recorded (`point`), and subtracts the instances that have died or been cut off
+ * unnoticed.
+ */
 import { submittedTasks } from '#model/scenario/action.ts'
 import type { BatchSpec, TaskSpec } from '#model/scenario/types.ts'
 import { isTerminal } from '#model/taskState.ts'

@@ -1,4 +1,4 @@
-/** The connections between scheduler, master and agents at a moment of a run. */
+/** Tells whether scheduler, master and agents run and reach each other at a moment, from their recorded states. */
 import type { Why, WhyFacts } from '#model/questions.ts'
 import { historyOf } from '../history/history.ts'
 import { stepAt } from '../history/steps.ts'
@@ -125,7 +125,8 @@ export function isSchedulerGone(moment: TraceMoment, framework: string): boolean
   return gone !== null && gone.facts.how !== 'restarting'
 }
 
-const LEFT = /^(?:registered\.disconnected|markingUnreachable|unreachable|markingGone|gone|removing|removed)/
+const OUT_OF_REACH_STATES =
+  /^(?:registered\.disconnected|markingUnreachable|unreachable|markingGone|gone|removing|removed)/
 
 /** Time since which the master cannot reach an agent; null if it can. */
 export function unreachableSince(moment: TraceMoment, agent: string): number | null {
@@ -135,5 +136,5 @@ export function unreachableSince(moment: TraceMoment, agent: string): number | n
   const cut = historyOf(moment).links.cutAt([agent], MASTER, ordinal)
   if (cut !== null) return trace.at[cut] as number
   const seen = masterViewOf(moment, 'agent', agent)
-  return seen.state !== null && LEFT.test(seen.state) ? seen.since : null
+  return seen.state !== null && OUT_OF_REACH_STATES.test(seen.state) ? seen.since : null
 }

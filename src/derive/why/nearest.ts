@@ -19,9 +19,9 @@ export function nearest(search: Search, cause: Cause | null): readonly AgentCapa
   const { trials } = search
   const { agent: first, busy: second } = cause?.facts ?? {}
   const rankOf = ({ candidate: { agent, standing } }: Trial): number =>
-    agent === first ? 3 : agent === second ? 2 : Number(standing === 'active')
+    [agent === first, agent === second, standing === 'active', true].indexOf(true)
   return trials
-    .toSorted((a, b) => rankOf(b) - rankOf(a) || lackOf(a) - lackOf(b))
+    .toSorted((a, b) => rankOf(a) - rankOf(b) || lackOf(a) - lackOf(b))
     .slice(0, MAX_AGENTS)
     .map((trial) => {
       const { candidate, free, returned } = trial

@@ -1,7 +1,8 @@
 /**
- * Finds the reason why a waiting instance gets no suitable offer: the first cause that applies, in the order of
- * `WHYS`. Each function checks one kind of cause. Trial: the test of one agent; it is ready if active with room.
- * Misfit: an unmet need. `returned`: the trial's result if other frameworks gave back their offers.
+ * Finds out why a waiting instance gets no suitable offer. Each function checks one cause and returns it or null, and
+ * the first in `CAUSES` wins. They read the result of testing each agent (`search.ts`), whose misfits are the unmet
+ * needs. In a cause, `why` is its code, `facts` fill in its sentence, and `facts.how` selects a variant of the
+ * sentence.
  */
 import { withoutLabels } from '#model/reservations.ts'
 import { withoutVolumes, addResources, formatMilli, type Resources } from '#model/resources.ts'
@@ -28,13 +29,13 @@ export function ownRules({ moment, pending }: Search): Cause | null {
 }
 
 /** Cause for a restarted master: with a quota, it makes no offers before most agents have re-registered. */
-function paused({ moment }: Search): Cause | null {
+function allocatorPaused({ moment }: Search): Cause | null {
   const { state } = stateOf(moment, 'allocator')
   return state !== null && /[pP]aused/.test(state) ? { why: 'NoOffers', facts: { how: 'recovers' } } : null
 }
 
 /** Cause in the moments after the master's restart in which it knows no agent with room, and not all agents. */
-function returning({ moment, trials }: Search): Cause | null {
+function agentsReregistering({ moment, trials }: Search): Cause | null {
   const agent = trials.some(isReady) ? undefined : returningAgent(moment)
   return agent === undefined ? null : { why: 'NoOffers', facts: { agent, how: 'returning' } }
 }
@@ -53,7 +54,7 @@ function blockingQuota({ quotaStop, pending, demand }: Search, free: Resources):
   return stops.every((stop) => stop !== null) ? (stops[0] ?? null) : null
 }
 
-function filtered(search: Search): Cause | null {
+function hiddenByFilter(search: Search): Cause | null {
   const { moment, pending, trials } = search
   for (const trial of trials) {
     const { agent } = trial.candidate
@@ -74,9 +75,9 @@ const SPREADS = /:(?:UNIQUE|MAX_PER|GROUP_BY)\b/
  * whether it returns; if a constraint that spreads instances excludes an agent with room, that is the cause.
  */
 function agentsUnavailable({ moment, trials, pending }: Search): Cause | null {
-  const able = trials.filter(({ returned }) => returned.misfits.length === 0)
-  if (able.some(isActive)) return null
-  const first = able.find(({ candidate }) => candidate.standing !== 'unreachable') ?? able[0]
+  const withRoom = trials.filter(({ returned }) => returned.misfits.length === 0)
+  if (withRoom.some(isActive)) return null
+  const first = withRoom.find(({ candidate }) => candidate.standing !== 'unreachable') ?? withRoom[0]
   if (!first) return null
   const { agent, standing } = first.candidate
   const active = trials.filter(isActive)
@@ -85,7 +86,7 @@ function agentsUnavailable({ moment, trials, pending }: Search): Cause | null {
   const needed = rest.constraint ?? ''
   if (excluded && standing === 'unreachable' && SPREADS.test(needed))
     return { why: 'UnfulfilledConstraint', facts: { agent: excluded.candidate.agent, needed, unreachable: agent } }
-  const facts = { agent, standing, framework: pending.framework, count: able.length, ...rest }
+  const facts = { agent, standing, framework: pending.framework, count: withRoom.length, ...rest }
   const window = standing === 'maintenance' && windowFacts(moment, agent)
   return {
     why: 'AgentsUnavailable',
@@ -140,7 +141,7 @@ function clusterFull(search: Search): Cause | null {
  * Cause for agents with room that the allocator does not offer to the framework, or offers without the resources
  * that a quota forbids.
  */
-function refused(search: Search): Cause | null {
+function refusedByAllocator(search: Search): Cause | null {
   const { trials, demand, pending } = search
   for (const trial of trials) {
     if (!isActive(trial) || shortScalars(demand, trial.returned.free).length > 0) continue
@@ -158,8 +159,16 @@ function refused(search: Search): Cause | null {
 }
 
 /** Causes that remain when the scheduler requests offers again. */
-const LASTING = [heldByOthers, agentsUnavailable, otherRole, clusterFull, refused, declined]
-const CAUSES = [paused, ownRules, returning, reservationMissing, heldByOthers, filtered, ...LASTING.slice(1)]
+const LASTING = [heldByOthers, agentsUnavailable, otherRole, clusterFull, refusedByAllocator, declined]
+const CAUSES = [
+  allocatorPaused,
+  ownRules,
+  agentsReregistering,
+  reservationMissing,
+  heldByOthers,
+  hiddenByFilter,
+  ...LASTING.slice(1),
+]
 
 /** Causes that end when the scheduler requests offers again. */
 const TRANSIENT: ReadonlySet<string> = new Set(['OffersSuppressed', 'Filtered'])

@@ -1,4 +1,4 @@
-/** Common form of an app and of a batch framework's tasks. */
+/** Describes an app, a BCS process or a batch framework's tasks in one form, for the diagnosis of waits. */
 import type { Site } from '#model/marathon/constraints.ts'
 import type { BatchSpec, FrameworkSpec } from '#model/scenario/types.ts'
 import type { AppPoint, AppTask } from '#model/trace/series.ts'

@@ -1,4 +1,7 @@
-/** Finds why instances that have an agent (`placed`) do not serve. `why` is the cause's code, `how` its variant. */
+/**
+ * Finds out why instances that already have an agent (`placed`) do not serve. In a cause, `why` is its code and
+ * `facts.how` the variant of its sentence. An instance's `hold` is its scheduler's reason for not replacing it.
+ */
 import { parsePodTaskId, podExecutorId } from '#model/marathon/ids.ts'
 import type { WhyFacts } from '#model/questions.ts'
 import { recordAt } from '#model/trace/decode.ts'
@@ -59,7 +62,7 @@ function isPodDownloading(moment: TraceMoment, { agent, task }: Placed): boolean
 const DELIVERY_MS = 1000
 
 /** Whether the agent has not heard of a task that was launched a while ago. */
-function isUnheard(moment: TraceMoment, { framework }: PendingWorkload, { task }: Placed): boolean {
+function isLaunchUndelivered(moment: TraceMoment, { framework }: PendingWorkload, { task }: Placed): boolean {
   const { trace, ordinal, at } = moment
   const own = historyOf(moment)
     .tasksWithId(task, ordinal)
@@ -70,10 +73,10 @@ function isUnheard(moment: TraceMoment, { framework }: PendingWorkload, { task }
 
 function launching(moment: TraceMoment, pending: PendingWorkload): Cause | null {
   const { placed } = pending
-  const coming = placed.filter(({ stage, leaves, agent }) => {
+  const starting = placed.filter(({ stage, leaves, agent }) => {
     return stage === 'launching' && !leaves && unreachableSince(moment, agent) === null
   })
-  const pulling = coming.find((one) => isDownloading(moment, one) || isPodDownloading(moment, one))
+  const pulling = starting.find((one) => isDownloading(moment, one) || isPodDownloading(moment, one))
   if (pulling) {
     const { agent, task } = pulling
     const aborts =
@@ -81,10 +84,10 @@ function launching(moment: TraceMoment, pending: PendingWorkload): Cause | null 
       ({ how: 'aborts', ...registrationTimeoutFacts(moment, agent) } as const)
     return { why: 'Pulling', facts: { agent, task, ...aborts } }
   }
-  const [first] = coming
+  const [first] = starting
   if (!first) return null
   const { agent, task } = first
-  const isLost = isUnheard(moment, pending, first)
+  const isLost = isLaunchUndelivered(moment, pending, first)
   // The offer was rescinded before the scheduler accepted it, or the scheduler has not processed the update that the
   // task runs.
   const slow = slowScheduler(moment, pending.framework)
@@ -128,7 +131,7 @@ export function pendingCheck(moment: TraceMoment, { placed, framework }: Pending
 }
 
 /** Who knows that an instance's agent is away, and why the scheduler does not replace the instance. */
-function knowledgeOf(moment: TraceMoment, { agent, stage, hold, holdUntilMs: untilMs = 0 }: Placed): WhyFacts {
+function unreachableFacts(moment: TraceMoment, { agent, stage, hold, holdUntilMs: untilMs = 0 }: Placed): WhyFacts {
   if (hold === 'strategy' || hold === 'expunge') return { how: untilMs > moment.at ? hold : 'overdue', untilMs }
   if (hold !== undefined && hold !== 'reservation') return { how: hold }
   const { state, since } = masterViewOf(moment, 'agent', agent)
@@ -150,7 +153,7 @@ function unreachable(moment: TraceMoment, { placed, point }: PendingWorkload): C
     agent,
     task,
     count: away.filter((one) => one.agent === agent).length,
-    ...knowledgeOf(moment, found),
+    ...unreachableFacts(moment, found),
     ...(hold === 'strategy' && { ms: (unreachableStrategy?.inactiveAfterSeconds ?? 0) * 1000 }),
   }
   return { why: 'Unreachable', facts, since: unreachableSince(moment, agent) ?? moment.at }

@@ -1,4 +1,4 @@
-/** Tests each agent for whether one more waiting instance would fit. Causes of waits are derived from this. */
+/** Tests on each agent whether one more waiting instance would fit. A misfit is a need that an agent does not meet. */
 import { once } from '#base/once.ts'
 import { hostsAt } from '#model/marathon/hosts.ts'
 import type { Findings, Misfit, Why } from '#model/questions.ts'
@@ -37,7 +37,7 @@ export interface Search {
 /** The allocator's reasons that a user can remove; the others follow from calls of the framework itself. */
 const HARD = ['Gpus', 'Region', 'OfferConstraints', 'MinAllocatable', 'AgentCapability', 'Incapable'] as const
 
-/** What was too little for an offer at the allocator's last run may be enough once a task has ended. */
+/** Ignores a refusal for too few resources if a task on the agent has ended since, which may have freed enough. */
 function hardReason(moment: TraceMoment, refusal: Findings['refusals'][number] | undefined): Why | undefined {
   const why = HARD.find((reason) => reason === refusal?.reason)
   if (!refusal || why !== 'MinAllocatable') return why

@@ -1,9 +1,10 @@
 /**
- * Filters: resources of an agent that a framework refused in a role, with the time at which the filter expires. Source:
- * hierarchical.cpp, recoverResources, expire, _expire, removeFilters.
- * Each filter has a row, which its id names and which is in the list of its client, and an entry in its agent's block.
- * The entries of one agent are adjacent, because a run reads all of them at each visit. The refused resources are a
- * shape, which all filters of equal resources share.
+ * Stores offer filters: resources of an agent that a client (a framework in one role) has declined for a while. There
+ * can be millions, so they live in typed arrays instead of objects. A filter has three parts:
+ * - a row, in a doubly linked list per client, so that a REVIVE finds all filters of the client;
+ * - an entry, in a contiguous block per agent, because an allocation run reads all filters of an agent together;
+ * - a shape, the declined resources, which equal filters share.
+ * Source: hierarchical.cpp, recoverResources, expire, _expire, removeFilters.
  */
 import { assert, must } from '#base/assert.ts'
 import { grown } from '#base/collections.ts'

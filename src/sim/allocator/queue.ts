@@ -1,4 +1,8 @@
-/** Queues runs and pauses them. Source: hierarchical.cpp, generateOffers, pause, resume, recover. */
+/**
+ * Queues and pauses allocation runs. A trigger is the call that asks for a run, and the candidates are the agents (as
+ * row numbers) that it will visit. Triggers that arrive before the run share it. Source: hierarchical.cpp,
+ * generateOffers, pause, resume, recover.
+ */
 import type { AllocatorState, Trigger } from './state.ts'
 
 function queue(state: AllocatorState, trigger: Trigger): boolean {

@@ -1,4 +1,7 @@
-/** Consumed quota and required headroom during one run. Source: hierarchical.cpp, __generateOffers. */
+/**
+ * Tracks consumed quota and headroom during one allocation run. Headroom is what must stay free so that all guarantees
+ * can still be met. A vector has `width` amounts, one per resource name. Source: hierarchical.cpp, __generateOffers.
+ */
 import type { Resources } from '#model/resources.ts'
 import type { AllocatorState } from './state.ts'
 import type { Quota } from './tables.ts'
@@ -7,13 +10,13 @@ import type { Candidate, QuotaEntry, Visit } from './visit.ts'
 /** Difference, at least 0. Source: resource_quantities.cpp. */
 function minus(from: readonly number[], taken: readonly number[], width: number): number[] {
   const rest: number[] = []
-  for (let s = 0; s < width; s += 1) rest.push(Math.max(0, (from[s] ?? 0) - (taken[s] ?? 0)))
+  for (let col = 0; col < width; col += 1) rest.push(Math.max(0, (from[col] ?? 0) - (taken[col] ?? 0)))
   return rest
 }
 
 function plus(a: readonly number[], b: readonly number[], width: number): number[] {
   const sums: number[] = []
-  for (let s = 0; s < width; s += 1) sums.push((a[s] ?? 0) + (b[s] ?? 0))
+  for (let col = 0; col < width; col += 1) sums.push((a[col] ?? 0) + (b[col] ?? 0))
   return sums
 }
 
@@ -58,9 +61,9 @@ export function makeQuotaEntry(state: AllocatorState): QuotaEntry {
 export function unmetGuarantee(visit: Visit, role: number, quota: Quota | null): boolean {
   const consumed = visit.entry.consumed.get(role) ?? []
   let lacks = false
-  for (let s = 0; s < visit.unmet.length; s += 1) {
-    const milli = Math.max(0, (quota?.guarantees[s] ?? 0) - (consumed[s] ?? 0))
-    visit.unmet[s] = milli
+  for (let col = 0; col < visit.unmet.length; col += 1) {
+    const milli = Math.max(0, (quota?.guarantees[col] ?? 0) - (consumed[col] ?? 0))
+    visit.unmet[col] = milli
     if (milli > 0) lacks = true
   }
   return lacks
@@ -73,13 +76,13 @@ export function unmetGuarantee(visit: Visit, role: number, quota: Quota | null):
 export function recordGrant(visit: Visit, candidate: Candidate): void {
   const { entry } = visit
   const consumed = entry.consumed.get(visit.role)
-  for (let s = 0; s < candidate.plain.length; s += 1) {
-    const given = candidate.plain[s] as number
-    if (consumed) consumed[s] = (consumed[s] ?? 0) + given
+  for (let col = 0; col < candidate.plain.length; col += 1) {
+    const given = candidate.plain[col] as number
+    if (consumed) consumed[col] = (consumed[col] ?? 0) + given
     if (!entry.isRequired) continue
-    entry.available[s] = Math.max(0, (entry.available[s] ?? 0) - given)
+    entry.available[col] = Math.max(0, (entry.available[col] ?? 0) - given)
     if (visit.stage === 1)
-      entry.required[s] = Math.max(0, (entry.required[s] ?? 0) - (candidate.guaranteed[s] as number))
+      entry.required[col] = Math.max(0, (entry.required[col] ?? 0) - (candidate.guaranteed[col] as number))
   }
   if (visit.stage === 1) entry.isRequired = entry.required.some((milli) => milli > 0)
 }

@@ -1,4 +1,7 @@
-/** Tables of the allocator's state: agents, frameworks, roles, held resources and filters. */
+/**
+ * The tables of the allocator's state. For speed, most are parallel arrays that a row number indexes. Members named
+ * `…Plain` hold unreserved scalars, one column per resource name; those named `…Rest` hold all other resources.
+ */
 import type { OfferConstraints } from '#model/offerConstraints.ts'
 import type { Resources } from '#model/resources.ts'
 import type { Quantities } from './quantities.ts'

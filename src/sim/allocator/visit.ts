@@ -1,8 +1,11 @@
 /**
- * A visit decides whether a framework in a role gets an offer of an agent, and with which resources. It contains the
- * checks common to both stages and the reductions of each stage. Source: hierarchical.cpp, __generateOffers.
- * For one agent and role the result depends only on the framework's abilities (four bits) and its filters, unless the
- * framework has constraints or minima of its own. So the result is computed once for each set of abilities.
+ * Decides what one agent can offer to the frameworks of one role; an allocation run calls this a visit. Stage 1 serves
+ * quota guarantees, and stage 2 fair shares. Amounts are split into `plain` (unreserved scalars, one column per
+ * resource name) and `rest` (everything else).
+ *
+ * A verdict is 0, or the code of the check that refuses the offer. It depends only on a framework's abilities (four
+ * capabilities, as bits), so it is cached for each of the 16 combinations. `run.ts` checks filters and constraints.
+ * Source: hierarchical.cpp, __generateOffers.
  */
 import type { Resources } from '#model/resources.ts'
 import { allocatableRest, isAllocatable, isEmptyRow, withoutRevocable } from './amounts.ts'
@@ -105,7 +108,7 @@ export function evaluate(
   const candidate = candidateFor(visit, abilities)
   candidate.shape = -1
   candidate.rest = abilities & ABILITY.REVOCABLE_RESOURCES ? visit.rest : withoutRevocable(visit.rest)
-  for (let s = 0; s < width; s += 1) candidate.plain[s] = agents.freePlain[base + s] as number
+  for (let col = 0; col < width; col += 1) candidate.plain[col] = agents.freePlain[base + col] as number
   const refused = applyQuota(state, visit, candidate, minima)
   if (refused !== 0) return refused
   if (abilities & ABILITY.MULTI_ROLE && agents.multiRole[visit.agent] === 0) return CODE.AgentCapability
@@ -121,7 +124,7 @@ function applyQuota(state: AllocatorState, visit: Visit, candidate: Candidate, m
   if (visit.stage === 1 && !computeGuaranteed(visit, candidate)) return CODE.GuaranteeUnserved
   if (quota?.hasLimits) {
     const consumed = entry.consumed.get(visit.role) ?? []
-    applyLimits(visit, candidate, (s) => (quota.limits[s] ?? Infinity) - (consumed[s] ?? 0))
+    applyLimits(visit, candidate, (col) => (quota.limits[col] ?? Infinity) - (consumed[col] ?? 0))
     if (!isEnough()) return CODE.QuotaLimit
   }
   if (entry.isRequired) {
@@ -137,9 +140,9 @@ function applyQuota(state: AllocatorState, visit: Visit, candidate: Candidate, m
  */
 function computeGuaranteed(visit: Visit, candidate: Candidate): boolean {
   let serves = false
-  for (let s = 0; s < candidate.plain.length; s += 1) {
-    const part = Math.min(candidate.plain[s] as number, visit.unmet[s] as number)
-    candidate.guaranteed[s] = part
+  for (let col = 0; col < candidate.plain.length; col += 1) {
+    const part = Math.min(candidate.plain[col] as number, visit.unmet[col] as number)
+    candidate.guaranteed[col] = part
     if (part > 0) serves = true
   }
   return serves
@@ -150,19 +153,19 @@ function computeGuaranteed(visit: Visit, candidate: Candidate): boolean {
  * part included.
  */
 function applyLimits(visit: Visit, candidate: Candidate, allowed: (column: number) => number): void {
-  for (let s = 0; s < candidate.plain.length; s += 1) {
-    const guaranteedPart = visit.stage === 1 ? (candidate.guaranteed[s] as number) : 0
-    const extra = (candidate.plain[s] as number) - guaranteedPart
-    candidate.plain[s] = guaranteedPart + Math.min(extra, Math.max(0, allowed(s) - guaranteedPart))
+  for (let col = 0; col < candidate.plain.length; col += 1) {
+    const guaranteedPart = visit.stage === 1 ? (candidate.guaranteed[col] as number) : 0
+    const extra = (candidate.plain[col] as number) - guaranteedPart
+    candidate.plain[col] = guaranteedPart + Math.min(extra, Math.max(0, allowed(col) - guaranteedPart))
   }
 }
 
 /** Applies the headroom: reduces the part above the guarantee to the surplus, available minus required. */
 function applyHeadroom(visit: Visit, candidate: Candidate): void {
   const { required, available } = visit.entry
-  for (let s = 0; s < candidate.plain.length; s += 1) {
-    const guaranteedPart = visit.stage === 1 ? (candidate.guaranteed[s] as number) : 0
-    const surplus = Math.max(0, (available[s] ?? 0) - (required[s] ?? 0))
-    candidate.plain[s] = guaranteedPart + Math.min((candidate.plain[s] as number) - guaranteedPart, surplus)
+  for (let col = 0; col < candidate.plain.length; col += 1) {
+    const guaranteedPart = visit.stage === 1 ? (candidate.guaranteed[col] as number) : 0
+    const surplus = Math.max(0, (available[col] ?? 0) - (required[col] ?? 0))
+    candidate.plain[col] = guaranteedPart + Math.min((candidate.plain[col] as number) - guaranteedPart, surplus)
   }
 }

@@ -24,7 +24,7 @@ import { fixRefusedApp, restartAsNewFramework, submitAgain } from './refused.ts'
 import { repairs } from './repairs.ts'
 import { cancelUpgrade, otherChecks, SCHEDULER_CHANGES, withoutReadiness } from './scheduler.ts'
 
-const CLUSTER_CHANGES: Readonly<Record<string, readonly ((of: Case) => readonly Change[])[]>> = {
+const CLUSTER_CHANGES: Readonly<Record<string, readonly ((problem: Case) => readonly Change[])[]>> = {
   HeldByOthers: [offerTimeout, longerDeclines, stopHolders],
   QuotaLimit: [raiseLimit],
   Headroom: [lowerGuarantee],
@@ -38,28 +38,31 @@ const CLUSTER_CHANGES: Readonly<Record<string, readonly ((of: Case) => readonly 
 const NOT_ABOUT_CAPACITY: ReadonlySet<string> = new Set(['Backoff', 'LaunchTokens', 'OffersSuppressed', 'QuotaLimit'])
 
 /** Adds an agent and changes the checks, for an app that would not pass them on the new agent either. */
-function capacityWithoutChecks(of: Case): readonly Change[] {
-  const checks = [...otherChecks(of), ...withoutReadiness(of)]
-  return anotherAgent(of).flatMap((agent) => checks.map((check) => withAgent(check, agent)))
+function capacityWithoutChecks(problem: Case): readonly Change[] {
+  const checks = [...otherChecks(problem), ...withoutReadiness(problem)]
+  return anotherAgent(problem).flatMap((agent) => checks.map((check) => withAgent(check, agent)))
 }
 
 /** Changes against failures that have happened, or that the launch in progress is heading for. */
-function failureFixes(of: Case): readonly Change[] {
-  const { failures } = of.explanation
+function failureFixes(problem: Case): readonly Change[] {
+  const { failures } = problem.explanation
   return [
-    ...moreMemory(of),
-    ...longerTimeouts(of),
-    ...repairLaunches(of),
-    ...(failures ? cancelUpgrade(of) : []),
-    ...(failures?.kind === 'health' ? otherChecks(of) : []),
+    ...moreMemory(problem),
+    ...longerTimeouts(problem),
+    ...repairLaunches(problem),
+    ...(failures ? cancelUpgrade(problem) : []),
+    ...(failures?.kind === 'health' ? otherChecks(problem) : []),
   ]
 }
 
-export function candidates(of: Case): readonly Change[] {
-  const why = of.explanation.why ?? ''
-  if (why === 'NotDeployed') return of.explanation.facts['how'] === 'refused' ? fixRefusedApp(of) : submitAgain(of)
-  const special = [...(SCHEDULER_CHANGES[why] ?? []), ...(CLUSTER_CHANGES[why] ?? [])].flatMap((changes) => changes(of))
-  const isWaitingForOffer = of.pending.unmatched > 0
+export function candidates(problem: Case): readonly Change[] {
+  const why = problem.explanation.why ?? ''
+  if (why === 'NotDeployed')
+    return problem.explanation.facts['how'] === 'refused' ? fixRefusedApp(problem) : submitAgain(problem)
+  const special = [...(SCHEDULER_CHANGES[why] ?? []), ...(CLUSTER_CHANGES[why] ?? [])].flatMap((changes) =>
+    changes(problem),
+  )
+  const isWaitingForOffer = problem.pending.unmatched > 0
   const capacityProposers =
     isWaitingForOffer && !NOT_ABOUT_CAPACITY.has(why)
       ? [
@@ -74,11 +77,11 @@ export function candidates(of: Case): readonly Change[] {
         ]
       : []
   return [
-    ...failureFixes(of),
-    ...repairs(of),
-    ...restartAsNewFramework(of),
-    ...forceLockedChange(of),
+    ...failureFixes(problem),
+    ...repairs(problem),
+    ...restartAsNewFramework(problem),
+    ...forceLockedChange(problem),
     ...special,
-    ...capacityProposers.flatMap((changes) => changes(of)),
+    ...capacityProposers.flatMap((changes) => changes(problem)),
   ]
 }

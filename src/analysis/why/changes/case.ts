@@ -25,6 +25,7 @@ export interface Change {
   readonly unless?: Deed
 }
 
+/** The wait to be fixed: the scenario, the moment that the user asks about, the diagnosis, and what waits. */
 export interface Case {
   readonly document: ScenarioDocument
   readonly moment: TraceMoment
@@ -82,9 +83,14 @@ export function change(operations: Change['operations'], does: Deed, facts: FixF
 }
 
 /** A change that adds one action. The action's keys are the facts of its label. */
-export function actionChange(of: Case, does: Deed, action: FixFacts & { readonly do: ActionName }, size = 1): Change {
+export function actionChange(
+  problem: Case,
+  does: Deed,
+  action: FixFacts & { readonly do: ActionName },
+  size = 1,
+): Change {
   const { do: _, ...facts } = action
-  return change([acting(of, action)], does, facts, size)
+  return change([acting(problem, action)], does, facts, size)
 }
 
 /** Makes one change of several. It goes by the first one's kind, and its label names them all. */
@@ -96,9 +102,9 @@ export function together(changes: readonly Change[]): Change {
   return { ...first, operations, size, ...(also.length === 0 ? {} : { also }) }
 }
 
-/** The waiting framework in the document: its index, its entry as written (`said`), and its flags. */
+/** The waiting framework in the document: its index, its entry as written (`entry`), and its flags. */
 export function frameworkIn({ document, pending }: Case) {
   const index = document.frameworks.findIndex(({ id }) => id === pending.framework)
-  const said = (document.frameworks[index] ?? {}) as Readonly<Record<string, unknown>>
-  return { index, said, flags: (said['flags'] ?? {}) as Readonly<Record<string, unknown>> }
+  const entry = (document.frameworks[index] ?? {}) as Readonly<Record<string, unknown>>
+  return { index, entry, flags: (entry['flags'] ?? {}) as Readonly<Record<string, unknown>> }
 }

@@ -1,4 +1,8 @@
-/** Proposes changes of the cluster: an additional agent, quotas, the master's flags. */
+/**
+ * Proposes changes of the cluster that might end a wait: another agent, other quotas, other flags of the master. A
+ * change is a JSON Patch of the scenario with a label (`does`, `facts`) and a size for sorting; `../fixes.ts` simulates
+ * it to see whether it helps.
+ */
 import type { Demand } from '#derive/why/demand.ts'
 import { agentFor } from '#derive/why/newAgent.ts'
 import { quotasAt } from '#derive/why/quota.ts'
@@ -16,8 +20,8 @@ const LONG_RUN = 150_000
  * Adds agents with room for all waiting instances. Tasks that end by themselves get it at the moment of the
  * question, so that they run after it; so do the instances of a long run, which is then continued from that moment.
  */
-export function anotherAgent(of: Case): readonly Change[] {
-  const { document, moment, pending } = of
+export function anotherAgent(problem: Case): readonly Change[] {
+  const { document, moment, pending } = problem
   const { demand, unmatched, kind, wanted, serving } = pending
   if (!demand || unmatched === 0) return []
   // An instance of an older version may wait in addition to the new one.
@@ -30,7 +34,7 @@ export function anotherAgent(of: Case): readonly Change[] {
   )
   const operation =
     kind === 'batch' || moment.trace.count > LONG_RUN
-      ? acting(of, { do: 'addAgent', agent })
+      ? acting(problem, { do: 'addAgent', agent })
       : ({ op: 'add', path: '/agents/-', value: agent } as const)
   return [change([operation], does, facts, 1.5)]
 }
@@ -57,8 +61,8 @@ function quantitiesText(amounts: Amounts): string {
 }
 
 /** Raises the limit to the demand of all waiting instances, also where another cause comes first. */
-export function raiseLimit(of: Case): readonly Change[] {
-  const { moment, pending, document, explanation } = of
+export function raiseLimit(problem: Case): readonly Change[] {
+  const { moment, pending, document, explanation } = problem
   const role = String((explanation.why === 'QuotaLimit' ? explanation.facts['role'] : pending.roles[0]) ?? '')
   const quota = quotasAt(moment).get(role)
   const { demand, unmatched } = pending
@@ -77,15 +81,15 @@ export function raiseLimit(of: Case): readonly Change[] {
     const limit = quota.limits[name] ?? 0
     return sum + ((raised[name] ?? 0) - limit) / Math.max(limit, 1000)
   }, 0)
-  const operations = [setting(document, [...quotaPath(of, role), 'limits'], limits)]
+  const operations = [setting(document, [...quotaPath(problem, role), 'limits'], limits)]
   const raise = change(operations, 'raiseLimit', { role, resources: quantitiesText(raised) }, size)
   // The cluster may be too small for the higher limit.
-  return [raise, ...anotherAgent(of).map((agent) => withAgent(raise, agent))]
+  return [raise, ...anotherAgent(problem).map((agent) => withAgent(raise, agent))]
 }
 
 /** Lowers the guarantee of another role, but not below its use. */
-export function lowerGuarantee(of: Case): readonly Change[] {
-  const { moment, pending, document, explanation } = of
+export function lowerGuarantee(problem: Case): readonly Change[] {
+  const { moment, pending, document, explanation } = problem
   const { demand, unmatched } = pending
   const quotas = quotasAt(moment)
   const others = String(explanation.facts['others'] ?? '').split(', ')
@@ -101,7 +105,7 @@ export function lowerGuarantee(of: Case): readonly Change[] {
     const changed = Object.entries(lowered).filter(([name, milli]) => milli !== quota.guarantees[name])
     if (changed.length === 0) return []
     const size = changed.reduce((sum, [name, milli]) => sum + 1 - milli / (quota.guarantees[name] ?? 1), 0)
-    const operations = [setting(document, [...quotaPath(of, role), 'guarantees'], quantitiesText(lowered))]
+    const operations = [setting(document, [...quotaPath(problem, role), 'guarantees'], quantitiesText(lowered))]
     const facts = { role, resources: quantitiesText(Object.fromEntries(changed)) }
     return [change(operations, 'lowerGuarantee', facts, size)]
   })
@@ -140,20 +144,20 @@ export function longerDeclines({ document, explanation }: Case): readonly Change
 const OFFER_TIMEOUT_MS = 10_000
 
 /** Sets an offer timeout, because a lost offer is made again only after it is rescinded. */
-export function expiringOffers(of: Case): readonly Change[] {
-  return of.explanation.facts['how'] === 'unanswered' ? offerTimeout(of) : []
+export function expiringOffers(problem: Case): readonly Change[] {
+  return problem.explanation.facts['how'] === 'unanswered' ? offerTimeout(problem) : []
 }
 
 /** Tears down the frameworks that hold offers; adds an agent if that is not enough. */
-export function stopHolders(of: Case): readonly Change[] {
-  const { explanation, pending } = of
+export function stopHolders(problem: Case): readonly Change[] {
+  const { explanation, pending } = problem
   const held = explanation.agents.flatMap(({ heldBy = '' }) => heldBy.split(', '))
   const holders = [...new Set(held)].filter((id) => id !== '' && id !== pending.framework)
   if (holders.length === 0) return []
-  const stops = holders.map((framework) => acting(of, { do: 'teardown', framework }))
+  const stops = holders.map((framework) => acting(problem, { do: 'teardown', framework }))
   const stop = change(stops, 'stopHolders', { framework: holders.join(', ') }, 2)
   if (explanation.why === 'HeldByOthers') return [{ ...stop, isLastResort: true }]
-  return anotherAgent(of).map((agent) => withAgent(stop, agent))
+  return anotherAgent(problem).map((agent) => withAgent(stop, agent))
 }
 
 export function offerTimeout({ document }: Case): readonly Change[] {

@@ -1,4 +1,8 @@
-/** Proposes changes of an instance's demand: fewer resources, other ports, other constraints. */
+/**
+ * Proposes to ask for less, so that a waiting instance fits: fewer resources, other ports, other constraints. A misfit
+ * is a need that an agent does not meet, and `source` locates the app in the scenario. A change is a JSON Patch of the
+ * scenario with a label (`does`, `facts`) and a size for sorting; `../fixes.ts` simulates it to see whether it helps.
+ */
 import { agentsOf, siteOf } from '#derive/why/candidates.ts'
 import { hostsAt, valuesOf } from '#model/marathon/hosts.ts'
 import { listAt } from '#model/import/dump/values.ts'
@@ -41,33 +45,33 @@ function smallerVolume({ document }: Case, source: AppSource, missingMb: number)
 }
 
 /** Lowers the demand to the free resources of an agent; null if these are too few for the program. */
-function reduceDemand(of: Case, source: AppSource, resources: string): Change | null {
+function reduceDemand(problem: Case, source: AppSource, resources: string): Change | null {
   const free = quantities(resourcesOf(resources).filter(({ source }) => source === undefined))
-  const { demand } = of.pending
+  const { demand } = problem.pending
   if (!demand || demand.disks.length > 0) return null
   const short = SCALARS.filter((name) => demand.scalars[name] > (free.get(name) ?? 0))
   const freeMilli = (name: ScalarName): number => free.get(name) ?? 0
   if (short.length === 1 && short[0] === 'disk' && volumesOf(source).length > 0)
-    return smallerVolume(of, source, (demand.scalars.disk - freeMilli('disk')) / 1000)
+    return smallerVolume(problem, source, (demand.scalars.disk - freeMilli('disk')) / 1000)
   if (short.length === 0 || short.some((name) => freeMilli(name) < demand.scalars[name] * MIN_SHARES[name])) return null
   const operations = short.flatMap((name) =>
     source.podPath
-      ? shrinkContainers(of.document, source, name, (demand.scalars[name] - freeMilli(name)) / 1000)
-      : [setting(of.document, source.pathOf(name), freeMilli(name) / 1000)],
+      ? shrinkContainers(problem.document, source, name, (demand.scalars[name] - freeMilli(name)) / 1000)
+      : [setting(problem.document, source.pathOf(name), freeMilli(name) / 1000)],
   )
   const size = short.reduce((sum, name) => sum + 1 - freeMilli(name) / demand.scalars[name], 0)
   const asked = short.map((name) => `${name}:${formatMilli(freeMilli(name))}`).join(';')
   return change(operations, 'ask', { resources: asked }, size)
 }
 
-export function lowerDemands(of: Case): readonly Change[] {
-  const { source, explanation } = of
+export function lowerDemands(problem: Case): readonly Change[] {
+  const { source, explanation } = problem
   if (!source) return []
   const near = explanation.agents.filter(
     ({ standing, misfits }) =>
       standing === 'active' && misfits.length > 0 && misfits.every(({ reason }) => shortResource(reason)),
   )
-  return near.flatMap(({ free }) => reduceDemand(of, source, free) ?? [])
+  return near.flatMap(({ free }) => reduceDemand(problem, source, free) ?? [])
 }
 
 /** Moves volumes from path and mount disks to the root disk, without the keys that only those disks have. */
@@ -152,18 +156,22 @@ function correctConstraints({ document, moment, explanation }: Case, source: App
     )
 }
 
-function otherPorts(of: Case, source: AppSource): readonly Change[] {
-  return [...freeHostPorts(of, source), ...drop(source, 'requirePorts', 'anyPort'), ...withoutPorts(of, source)]
+function otherPorts(problem: Case, source: AppSource): readonly Change[] {
+  return [
+    ...freeHostPorts(problem, source),
+    ...drop(source, 'requirePorts', 'anyPort'),
+    ...withoutPorts(problem, source),
+  ]
 }
 
 /** Accepts reservations that were offered but that the app does not accept. */
-function otherRoles(of: Case, source: AppSource): readonly Change[] {
-  const offered = of.explanation.agents
+function otherRoles(problem: Case, source: AppSource): readonly Change[] {
+  const offered = problem.explanation.agents
     .flatMap(({ misfits }) => misfits.filter(({ reason }) => reason === 'UnfulfilledRole'))
     .map((misfit) => misfit.offered ?? '')
     .filter((role) => role !== '' && role !== '*')
   const taken = [...new Set(offered)].map((roles): Change => {
-    const operations = [setting(of.document, source.pathOf('acceptedResourceRoles'), roles.split(', '))]
+    const operations = [setting(problem.document, source.pathOf('acceptedResourceRoles'), roles.split(', '))]
     return change(operations, 'takeRole', { role: roles })
   })
   return [...drop(source, 'acceptedResourceRoles', 'anyRole'), ...taken]
@@ -196,18 +204,20 @@ function oldOnesFirst({ document, pending }: Case, source: AppSource): readonly 
 }
 
 /** Changes of an app that waits for an offer. */
-export function otherDemands(of: Case): readonly Change[] {
-  const { source, pending, explanation } = of
+export function otherDemands(problem: Case): readonly Change[] {
+  const { source, pending, explanation } = problem
   if (!source || pending.kind !== 'marathon') return []
   const reasons = new Set(explanation.agents.flatMap(({ misfits }) => misfits.map(({ reason }) => reason)))
   return [
-    ...(reasons.has('InsufficientDisk') ? onRootDisk(of, source) : []),
-    ...(reasons.has('InsufficientPorts') ? otherPorts(of, source) : []),
-    ...(reasons.has('UnfulfilledConstraint') ? [...correctConstraints(of, source), ...dropConstraints(source)] : []),
-    ...(reasons.has('UnfulfilledRole') || explanation.facts.unaccepted ? otherRoles(of, source) : []),
-    ...(reasons.has('DeclinedScarceResources') ? onGpuAgents(of, source) : []),
-    ...(reasons.has('Region') ? otherRegion(of, source, String(explanation.facts['region'] ?? '')) : []),
-    ...oldOnesFirst(of, source),
+    ...(reasons.has('InsufficientDisk') ? onRootDisk(problem, source) : []),
+    ...(reasons.has('InsufficientPorts') ? otherPorts(problem, source) : []),
+    ...(reasons.has('UnfulfilledConstraint')
+      ? [...correctConstraints(problem, source), ...dropConstraints(source)]
+      : []),
+    ...(reasons.has('UnfulfilledRole') || explanation.facts.unaccepted ? otherRoles(problem, source) : []),
+    ...(reasons.has('DeclinedScarceResources') ? onGpuAgents(problem, source) : []),
+    ...(reasons.has('Region') ? otherRegion(problem, source, String(explanation.facts['region'] ?? '')) : []),
+    ...oldOnesFirst(problem, source),
   ]
 }
 
@@ -222,28 +232,28 @@ function dropUnmet(source: AppSource, unmet: string): readonly Change[] {
 }
 
 /** The changes of the app that remove one obstacle other than a lack of scalars; empty if there is none. */
-function removalOf(of: Case, source: AppSource, { reason, needed = '', offered = '' }: Misfit): readonly Change[] {
+function removalOf(problem: Case, source: AppSource, { reason, needed = '', offered = '' }: Misfit): readonly Change[] {
   if (reason === 'UnfulfilledConstraint') return dropUnmet(source, needed)
-  if (reason === 'UnfulfilledRole') return otherRoles(of, source).slice(0, 1)
-  if (reason === 'InsufficientPorts') return otherPorts(of, source).slice(0, 1)
-  if (reason === 'InsufficientDisk') return onRootDisk(of, source)
-  if (reason === 'DeclinedScarceResources') return onGpuAgents(of, source)
-  return reason === 'Region' ? otherRegion(of, source, offered) : []
+  if (reason === 'UnfulfilledRole') return otherRoles(problem, source).slice(0, 1)
+  if (reason === 'InsufficientPorts') return otherPorts(problem, source).slice(0, 1)
+  if (reason === 'InsufficientDisk') return onRootDisk(problem, source)
+  if (reason === 'DeclinedScarceResources') return onGpuAgents(problem, source)
+  return reason === 'Region' ? otherRegion(problem, source, offered) : []
 }
 
 const isScalar = ({ reason, disk }: Misfit): boolean => shortResource(reason) !== undefined && disk === undefined
 
 /** Removes all obstacles on the agent that fits best, if it has several and the app can avoid each. */
-export function allObstacles(of: Case): readonly Change[] {
-  const { source, pending, explanation } = of
+export function allObstacles(problem: Case): readonly Change[] {
+  const { source, pending, explanation } = problem
   const { closest } = explanation
   if (!source || !closest || pending.kind !== 'marathon') return []
   // A new region rewrites the list of constraints, and so comes before their removal.
   const others = closest.misfits.filter((misfit) => !isScalar(misfit))
   const ordered = others.toSorted((a, b) => Number(b.reason === 'Region') - Number(a.reason === 'Region'))
   const removals = [
-    ...(closest.misfits.some(isScalar) ? [[reduceDemand(of, source, closest.free) ?? []].flat()] : []),
-    ...ordered.map((misfit) => removalOf(of, source, misfit)),
+    ...(closest.misfits.some(isScalar) ? [[reduceDemand(problem, source, closest.free) ?? []].flat()] : []),
+    ...ordered.map((misfit) => removalOf(problem, source, misfit)),
   ]
   const parts = removals.flat()
   return parts.length < 2 || removals.some(({ length }) => length === 0) ? [] : [together(parts)]

@@ -22,65 +22,69 @@ function agentEntries({ document }: Case) {
 }
 
 /** Paths of the registration timeouts that end before the app's container has started on their agent. */
-function shortAgentTimeouts(of: Case, app: AppPoint): readonly Path[] {
+function shortAgentTimeouts(problem: Case, app: AppPoint): readonly Path[] {
   // The executor of a pod registers before its images are pulled.
   if (podBehind(app.app) !== null) return []
-  const agents = agentsOf(of.moment).filter((one) => one.flags.executorRegistrationTimeoutMs <= containerMs(app, one))
+  const agents = agentsOf(problem.moment).filter(
+    (one) => one.flags.executorRegistrationTimeoutMs <= containerMs(app, one),
+  )
   const ids = new Set(agents.map(({ id }) => id))
   // The agents of an entry with a `count` are equal, so the first stands for all.
-  return agentEntries(of)
+  return agentEntries(problem)
     .filter(({ agent: { id, count } }) => ids.has(expandedIds(id, count)[0] ?? id))
     .map(({ path }) => [...path, 'flags', 'executorRegistrationTimeoutMs'])
 }
 
 /** Paths of Marathon's launch timeouts that end within a time. */
-function shortMarathonTimeouts(of: Case, { flags }: MarathonSpec, withinMs: number): readonly Path[] {
+function shortMarathonTimeouts(problem: Case, { flags }: MarathonSpec, withinMs: number): readonly Path[] {
   return (['taskLaunchConfirmTimeoutMs', 'taskLaunchTimeoutMs'] as const)
     .filter((flag) => flags[flag] <= withinMs)
-    .map((flag) => ['frameworks', frameworkIn(of).index, 'flags', flag])
+    .map((flag) => ['frameworks', frameworkIn(problem).index, 'flags', flag])
 }
 
 /**
  * Raises, in one change, every timeout that the slowest launch outlasts: to twice its time in whole minutes, and at
  * least to the usual one. For a pull of 200 s, the agents' 1 minute becomes 7, and Marathon's 5 minutes stay.
  */
-export function longerTimeouts(of: Case): readonly Change[] {
-  const { point: app, framework } = of.pending
-  const marathon = of.moment.scenario.frameworks.find(({ id }) => id === framework)
+export function longerTimeouts(problem: Case): readonly Change[] {
+  const { point: app, framework } = problem.pending
+  const marathon = problem.moment.scenario.frameworks.find(({ id }) => id === framework)
   if (!app || marathon?.kind !== 'marathon') return []
-  const slowestMs = slowestContainerMs(of.moment, app)
+  const slowestMs = slowestContainerMs(problem.moment, app)
   const ms = Math.max(USUAL_TIMEOUT_MS, Math.ceil((2 * slowestMs) / MINUTE_MS) * MINUTE_MS)
   const timeouts = [
-    { does: 'longerRegistration', paths: shortAgentTimeouts(of, app) },
-    { does: 'longerLaunch', paths: shortMarathonTimeouts(of, marathon, slowestMs) },
+    { does: 'longerRegistration', paths: shortAgentTimeouts(problem, app) },
+    { does: 'longerLaunch', paths: shortMarathonTimeouts(problem, marathon, slowestMs) },
   ] as const
   const parts = timeouts
     .filter(({ paths }) => paths.length > 0)
     .map(({ does, paths }) => ({
       does,
       facts: { ms, framework },
-      operations: settings(of.document, paths, ms),
+      operations: settings(problem.document, paths, ms),
       size: 1,
     }))
   const endsFailures =
-    app.failures?.kind === 'register' || app.failures?.kind === 'overdue' || of.explanation.facts.how === 'aborts'
+    app.failures?.kind === 'register' || app.failures?.kind === 'overdue' || problem.explanation.facts.how === 'aborts'
   return parts.length === 0 ? [] : [{ ...together(parts), size: 1, endsFailures }]
 }
 
 /** Ends a `failLaunches` of all agents; repairs or avoids a single faulty agent. A fault of one app is the app's own. */
-export function repairLaunches(of: Case): readonly Change[] {
-  const { framework, point: app, kind } = of.pending
-  const faults = launchFaultsAt(of.moment.scenario.actions, of.moment.at).filter((fault) => fault.app === undefined)
+export function repairLaunches(problem: Case): readonly Change[] {
+  const { framework, point: app, kind } = problem.pending
+  const faults = launchFaultsAt(problem.moment.scenario.actions, problem.moment.at).filter(
+    (fault) => fault.app === undefined,
+  )
   if (!app || faults.length === 0) return []
   // After many failures, Marathon would wait for minutes before it tries the repaired agent.
-  const retry = actionChange(of, 'resetDelay', { do: 'resetDelay', framework, app: app.id }, 0)
+  const retry = actionChange(problem, 'resetDelay', { do: 'resetDelay', framework, app: app.id }, 0)
   const withRetry = (change: Change): Change => (kind === 'marathon' ? together([change, retry]) : change)
   const faulty = faults.map(({ agent }) => agent)
-  if (faulty.includes(undefined)) return [withRetry(actionChange(of, 'repairLaunches', { do: 'repairLaunches' }))]
+  if (faulty.includes(undefined)) return [withRetry(actionChange(problem, 'repairLaunches', { do: 'repairLaunches' }))]
   // Of several faulty agents, the one on which the app failed last.
   const agent = faulty.find((id) => id === app.failures?.agent) ?? faulty[0] ?? ''
   return [
-    actionChange(of, 'repairAgent', { do: 'repairLaunches', agent }),
-    actionChange(of, 'avoidAgent', { do: 'deactivateAgent', agent }, 2),
+    actionChange(problem, 'repairAgent', { do: 'repairLaunches', agent }),
+    actionChange(problem, 'avoidAgent', { do: 'deactivateAgent', agent }, 2),
   ].map(withRetry)
 }

@@ -16,11 +16,11 @@ function lossOf(leftovers: readonly Leftover[]): Change['facts'] {
   return leftovers.some(({ reserved }) => hasVolumes(reserved)) ? { how: 'volumes' } : {}
 }
 
-function unreserving(of: Case, leftovers: readonly Leftover[], afterMs: number): Change['operations'] {
-  const atMs = Math.ceil(of.moment.at) + afterMs
+function unreserving(problem: Case, leftovers: readonly Leftover[], afterMs: number): Change['operations'] {
+  const atMs = Math.ceil(problem.moment.at) + afterMs
   return leftovers.flatMap(({ agent, reserved }) =>
     byReservation(reserved).map(({ role, labels = {}, amounts }) =>
-      acting(of, {
+      acting(problem, {
         do: 'unreserve',
         agent,
         role,
@@ -33,19 +33,19 @@ function unreserving(of: Case, leftovers: readonly Leftover[], afterMs: number):
   )
 }
 
-export function releaseLeftovers(of: Case): readonly Change[] {
-  const { moment, pending, explanation } = of
+export function releaseLeftovers(problem: Case): readonly Change[] {
+  const { moment, pending, explanation } = problem
   if (!pending.demand || explanation.facts['leftOn'] === undefined) return []
   const all = leftoversOf(searchOf(moment, pending, pending.demand))
   const count = Math.min(pending.unmatched, MAX_AGENTS)
   const idle = all.filter(({ frameworks }) => frameworks.length === 0).slice(0, count)
   if (idle.length > 0) {
     const role = [...new Set(idle.flatMap(({ reserved }) => reserved.map((entry) => entry.role)))].join(', ')
-    return [change(unreserving(of, idle, 0), 'unreserve', { role, ...lossOf(idle) })]
+    return [change(unreserving(problem, idle, 0), 'unreserve', { role, ...lossOf(idle) })]
   }
   const used = all.slice(0, count)
   const frameworks = [...new Set(used.flatMap((one) => one.frameworks))]
-  const teardowns = frameworks.map((framework) => acting(of, { do: 'teardown', framework }))
-  const operations = [...teardowns, ...unreserving(of, used, TEARDOWN_MS)]
+  const teardowns = frameworks.map((framework) => acting(problem, { do: 'teardown', framework }))
+  const operations = [...teardowns, ...unreserving(problem, used, TEARDOWN_MS)]
   return [change(operations, 'removeAbandoned', { framework: frameworks.join(', '), ...lossOf(used) }, 2)]
 }

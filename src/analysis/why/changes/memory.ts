@@ -47,9 +47,9 @@ function processesOf({ source, pending: { demand } }: Case): readonly Process[] 
 }
 
 /** A leak is left out, because no amount is enough for it. */
-function overusesOf(of: Case): readonly Overuse[] {
-  const behaviors = of.pending.point ? behaviorsOf(of.moment, of.pending.point) : []
-  return processesOf(of).flatMap((process, k) => {
+function overusesOf(problem: Case): readonly Overuse[] {
+  const behaviors = problem.pending.point ? behaviorsOf(problem.moment, problem.pending.point) : []
+  return processesOf(problem).flatMap((process, k) => {
     const usedMb = behaviors[k]?.memoryMb ?? 0
     const limit = process.limits['mem']
     const hasLimit = typeof limit === 'number'
@@ -74,24 +74,24 @@ function raiseMemory({ document }: Case, overuses: readonly Overuse[], round: (m
 }
 
 /** The case in which all instances wait for an offer with the higher requests. A higher limit needs no larger offer. */
-function needingMore(of: Case, overuses: readonly Overuse[]): Case {
-  const { demand, wanted } = of.pending
+function needingMore(problem: Case, overuses: readonly Overuse[]): Case {
+  const { demand, wanted } = problem.pending
   const requests = overuses.filter(({ hasLimit }) => !hasLimit)
   const addedMb = requests.reduce((sum, { usedMb, requestedMb }) => sum + withMargin(usedMb) - requestedMb, 0)
   const larger = demand && { ...demand, scalars: { ...demand.scalars, mem: demand.scalars.mem + addedMb * 1000 } }
   return {
-    ...of,
-    pending: { ...of.pending, demand: larger, unmatched: wanted, serving: 0, placed: [] },
+    ...problem,
+    pending: { ...problem.pending, demand: larger, unmatched: wanted, serving: 0, placed: [] },
   }
 }
 
 /** Three attempts, of which the first that works counts: with a margin, exactly what is used, with another agent. */
-export function moreMemory(of: Case): readonly Change[] {
-  const overuses = overusesOf(of)
+export function moreMemory(problem: Case): readonly Change[] {
+  const overuses = overusesOf(problem)
   if (overuses.length === 0) return []
-  const generous = raiseMemory(of, overuses, withMargin)
-  const exact = raiseMemory(of, overuses, Math.ceil)
-  const elsewhere = anotherAgent(needingMore(of, overuses)).map((agent) => withAgent(generous, agent))
+  const generous = raiseMemory(problem, overuses, withMargin)
+  const exact = raiseMemory(problem, overuses, Math.ceil)
+  const elsewhere = anotherAgent(needingMore(problem, overuses)).map((agent) => withAgent(generous, agent))
   return [
     generous,
     { ...exact, size: 2, unless: 'moreMemory' },

@@ -1,4 +1,4 @@
-/** The order in which changes are tried and listed. */
+/** Sorts the proposed fixes for a wait, the least invasive first. `does` names the kind of a change. */
 import type { PatchOperation } from '#model/patch.ts'
 import type { Deed } from '#model/questions.ts'
 import type { Change } from './case.ts'

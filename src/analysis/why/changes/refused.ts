@@ -16,48 +16,49 @@ function submissionOf({ document, source }: Case): object | null {
 }
 
 /** Repeats the newest submission to a running scheduler. */
-export function submitAgain(of: Case): readonly Change[] {
-  const { framework } = of.pending
-  const submission = submissionOf(of)
+export function submitAgain(problem: Case): readonly Change[] {
+  const { framework } = problem.pending
+  const submission = submissionOf(problem)
   if (!submission) return []
-  if (runningScheduler(of.moment, framework) !== null)
-    return [change([acting(of, submission)], 'submitAgain', { framework })]
-  const restart = acting(of, { do: 'restartScheduler', framework })
-  return [change([restart, acting(of, submission, 2000)], 'restartAndSubmit', { framework })]
+  if (runningScheduler(problem.moment, framework) !== null)
+    return [change([acting(problem, submission)], 'submitAgain', { framework })]
+  const restart = acting(problem, { do: 'restartScheduler', framework })
+  return [change([restart, acting(problem, submission, 2000)], 'restartAndSubmit', { framework })]
 }
 
 /**
  * Restarts a framework that the master has removed and therefore refuses: it returns with an empty store, and
  * without its apps.
  */
-export function restartAsNewFramework(of: Case): readonly Change[] {
-  const { moment, pending, explanation } = of
+export function restartAsNewFramework(problem: Case): readonly Change[] {
+  const { moment, pending, explanation } = problem
   if (explanation.why !== 'SchedulerGone' || explanation.facts['how'] !== 'removed') return []
   const { framework, point } = pending
-  const crash = runningScheduler(moment, framework) === null ? [] : [acting(of, { do: 'crashScheduler', framework })]
-  const restart = acting(of, { do: 'restartScheduler', framework, forgets: true }, 1000)
+  const crash =
+    runningScheduler(moment, framework) === null ? [] : [acting(problem, { do: 'crashScheduler', framework })]
+  const restart = acting(problem, { do: 'restartScheduler', framework, forgets: true }, 1000)
   const facts = { framework }
   if (!point) return [change([...crash, restart], 'restartAnew', facts)]
-  const submission = submissionOf(of)
+  const submission = submissionOf(problem)
   if (!submission) return []
-  return [change([...crash, restart, acting(of, submission, 3000)], 'restartAnewAndSubmit', facts)]
+  return [change([...crash, restart, acting(problem, submission, 3000)], 'restartAnewAndSubmit', facts)]
 }
 
 /** Sets a role of its own for the framework, because volumes cannot be reserved for the unreserved role. */
-function ownRole(of: Case): readonly Change[] {
-  const { framework } = of.pending
+function ownRole(problem: Case): readonly Change[] {
+  const { framework } = problem.pending
   const role = 'apps'
-  const operations = [setting(of.document, ['frameworks', frameworkIn(of).index, 'role'], role)]
+  const operations = [setting(problem.document, ['frameworks', frameworkIn(problem).index, 'role'], role)]
   return [change(operations, 'joinRole', { framework, role })]
 }
 
 /** Removes the key that the refusal names, or enables the missing feature. */
-export function fixRefusedApp(of: Case): readonly Change[] {
-  const { explanation, source } = of
+export function fixRefusedApp(problem: Case): readonly Change[] {
+  const { explanation, source } = problem
   const { message = '', paths = '' } = explanation.facts
   if (!source) return []
-  if (/gpu_resources/.test(String(message))) return gpuSupport(of)
-  if (/cannot have the role \*/.test(String(message))) return ownRole(of)
+  if (/gpu_resources/.test(String(message))) return gpuSupport(problem)
+  if (/cannot have the role \*/.test(String(message))) return ownRole(problem)
   const keys = String(paths)
     .split(' ')
     .map((path) => path.replace(/^\//, '').replace(/\(\d+\).*|\/.*/, ''))

@@ -1,4 +1,8 @@
-/** Proposes repairs as actions at the moment of the question: restart, reactivate, heal a link. */
+/**
+ * Proposes what an operator could do at the moment that the user asks about: restart, reactivate, heal a link. A change
+ * is a JSON Patch of the scenario with a label (`does`, `facts`) and a size for sorting; `../fixes.ts` simulates it to
+ * see whether it helps.
+ */
 import { historyOf } from '#derive/history/history.ts'
 import { masterViewOf, runningScheduler, stateOf } from '#derive/why/moment.ts'
 import { maintenanceOf } from '#derive/why/maintenance.ts'
@@ -7,14 +11,14 @@ import { podBehind } from '#model/marathon/podDocument.ts'
 import { acting, actionChange, type Case, type Change, change, setting, together } from './case.ts'
 
 /** Heals the cut links, with the names of the action that cut them. */
-function linkRepairs(of: Case): readonly Change[] {
-  const { document, moment } = of
+function linkRepairs(problem: Case): readonly Change[] {
+  const { document, moment } = problem
   const found = new Map<string, Change>()
   for (const action of document.actions ?? []) {
     if (action.atMs > moment.at || (action.do !== 'cutLink' && action.do !== 'cutOneWay')) continue
     const [a, b] = action.do === 'cutLink' ? action.between : [action.from, action.to]
     if (historyOf(moment).links.cutAt([a], [b], moment.ordinal) === null) continue
-    const operations = [acting(of, { do: 'healLink', between: [a, b] })]
+    const operations = [acting(problem, { do: 'healLink', between: [a, b] })]
     found.set([a, b].toSorted().join(' '), change(operations, 'healLink', { one: a, other: b }))
   }
   return [...found.values()]
@@ -24,52 +28,52 @@ function linkRepairs(of: Case): readonly Change[] {
  * Restarts a scheduler that the master has removed, because it does not detect this itself: the new process
  * registers again. Without a failover timeout, the old id ended with the old process.
  */
-function registerAgain(of: Case): readonly Change[] {
-  const { framework } = of.pending
-  const spec = of.moment.scenario.frameworks.find(({ id }) => id === framework)
+function registerAgain(problem: Case): readonly Change[] {
+  const { framework } = problem.pending
+  const spec = problem.moment.scenario.frameworks.find(({ id }) => id === framework)
   const forgets = spec?.kind === 'batch' && spec.failoverTimeoutMs === 0 ? { forgets: true } : {}
-  const cuts = linkRepairs(of).flatMap(({ operations }) => operations)
-  const crash = acting(of, { do: 'crashScheduler', framework })
-  const restart = acting(of, { do: 'restartScheduler', framework, ...forgets }, 1000)
+  const cuts = linkRepairs(problem).flatMap(({ operations }) => operations)
+  const crash = acting(problem, { do: 'crashScheduler', framework })
+  const restart = acting(problem, { do: 'restartScheduler', framework, ...forgets }, 1000)
   const does = cuts.length > 0 ? 'healAndRestart' : 'restartScheduler'
   return [change([...cuts, crash, restart], does, { framework })]
 }
 
-export function restartApp(of: Case): Change {
-  const { framework, point } = of.pending
+export function restartApp(problem: Case): Change {
+  const { framework, point } = problem.pending
   const app = point?.id ?? ''
-  return change([acting(of, { do: 'restartApp', framework, app, force: true })], 'restartApp', { app })
+  return change([acting(problem, { do: 'restartApp', framework, app, force: true })], 'restartApp', { app })
 }
 
 /** Restarts an agent, which then reports its tasks to the master: a launch that never arrived is detected as lost. */
-function relaunches(of: Case): readonly Change[] {
-  const { facts } = of.explanation
+function relaunches(problem: Case): readonly Change[] {
+  const { facts } = problem.explanation
   const { agent, how } = facts
-  const { kind } = of.pending
+  const { kind } = problem.pending
   if (typeof agent !== 'string' || (how !== 'unheard' && how !== 'launching')) return []
-  const cuts = linkRepairs(of).flatMap(({ operations }) => operations)
+  const cuts = linkRepairs(problem).flatMap(({ operations }) => operations)
   // The state is '' while the agent's process is not running.
-  const isUp = stateOf(of.moment, agent).state !== ''
-  const crash = isUp ? [acting(of, { do: 'crashAgent', agent })] : []
-  const restart = acting(of, { do: 'restartAgent', agent }, isUp ? 1000 : 0)
+  const isUp = stateOf(problem.moment, agent).state !== ''
+  const crash = isUp ? [acting(problem, { do: 'crashAgent', agent })] : []
+  const restart = acting(problem, { do: 'restartAgent', agent }, isUp ? 1000 : 0)
   const does = cuts.length > 0 ? 'healAndRestartAgent' : 'restartAgent'
   const relaunch = change([...cuts, ...crash, restart], does, { agent })
   // The master may not know the launch either; it reports this when it is asked to kill the task.
-  return kind === 'marathon' && how === 'unheard' ? [relaunch, restartApp(of)] : [relaunch]
+  return kind === 'marathon' && how === 'unheard' ? [relaunch, restartApp(problem)] : [relaunch]
 }
 
 /**
  * Ends the maintenance. Marathon has declined the agent for minutes, and requests it again only when a new app is
  * submitted.
  */
-function maintenanceEnds(of: Case, agent: string): readonly Change[] {
-  const { framework, point } = of.pending
-  const { window, isDown } = maintenanceOf(of.moment, agent)
-  if (isDown && window === null) return [actionChange(of, 'restartAgent', { do: 'restartAgent', agent })]
-  const ends = acting(of, { do: isDown ? 'stopMaintenance' : 'cancelMaintenance', agent })
+function maintenanceEnds(problem: Case, agent: string): readonly Change[] {
+  const { framework, point } = problem.pending
+  const { window, isDown } = maintenanceOf(problem.moment, agent)
+  if (isDown && window === null) return [actionChange(problem, 'restartAgent', { do: 'restartAgent', agent })]
+  const ends = acting(problem, { do: isDown ? 'stopMaintenance' : 'cancelMaintenance', agent })
   const app = point?.id ?? ''
   const then = isDown ? { do: 'restartAgent', agent } : { do: 'restartApp', framework, app, force: true }
-  const later = acting(of, then, 1000)
+  const later = acting(problem, then, 1000)
   // Marathon cannot restart a pod, which has to wait until the decline filter expires.
   if (!isDown && podBehind(point?.app)) return [change([ends], 'cancelMaintenance', { agent, how: 'only' })]
   const does = isDown ? 'endMaintenance' : 'cancelMaintenance'
@@ -77,16 +81,16 @@ function maintenanceEnds(of: Case, agent: string): readonly Change[] {
 }
 
 /** Repairs agents that are not offered, or that have instances but are unreachable. */
-function agentRepairs(of: Case): readonly Change[] {
-  const { moment, pending, document } = of
+function agentRepairs(problem: Case): readonly Change[] {
+  const { moment, pending, document } = problem
   const used = new Set(pending.placed.map(({ agent }) => agent))
   return candidatesOf(moment, pending.framework, null).flatMap(({ agent, standing }): readonly Change[] => {
     if (pending.unmatched === 0 && !used.has(agent)) return []
     if (standing === 'deactivated' || standing === 'draining')
-      return [actionChange(of, 'reactivateAgent', { do: 'reactivateAgent', agent })]
-    if (standing === 'maintenance' || standing === 'down') return maintenanceEnds(of, agent)
+      return [actionChange(problem, 'reactivateAgent', { do: 'reactivateAgent', agent })]
+    if (standing === 'maintenance' || standing === 'down') return maintenanceEnds(problem, agent)
     if (standing === 'unreachable' && stateOf(moment, agent).state === '')
-      return [actionChange(of, 'restartAgent', { do: 'restartAgent', agent })]
+      return [actionChange(problem, 'restartAgent', { do: 'restartAgent', agent })]
     if (standing !== 'unlisted') return []
     const listed = [...(moment.scenario.master.whitelist ?? []), agent]
     return [change([setting(document, ['master', 'whitelist'], listed)], 'listAgent', { agent })]
@@ -94,27 +98,27 @@ function agentRepairs(of: Case): readonly Change[] {
 }
 
 /** Restarts agents that were shut down; those marked gone cannot return. */
-function agentRestarts(of: Case): readonly Change[] {
-  const { moment, pending } = of
+function agentRestarts(problem: Case): readonly Change[] {
+  const { moment, pending } = problem
   if (pending.unmatched === 0) return []
   return agentsOf(moment).flatMap(({ id }) => {
     const isGone = /[gG]one$/.test(masterViewOf(moment, 'agent', id).state ?? '')
     const comesBack = hasLeft(moment, id) && !isGone
-    return comesBack ? [actionChange(of, 'restartAgent', { do: 'restartAgent', agent: id })] : []
+    return comesBack ? [actionChange(problem, 'restartAgent', { do: 'restartAgent', agent: id })] : []
   })
 }
 
 /** Restarts the crashed daemons of BCS, without which no process starts on their agents. */
-function daemonRestarts(of: Case): readonly Change[] {
-  const down = agentsOf(of.moment).filter(
-    ({ id }) => of.pending.kind === 'bcs' && stateOf(of.moment, `daemon:${id}`).state === '',
+function daemonRestarts(problem: Case): readonly Change[] {
+  const down = agentsOf(problem.moment).filter(
+    ({ id }) => problem.pending.kind === 'bcs' && stateOf(problem.moment, `daemon:${id}`).state === '',
   )
-  return down.map(({ id }) => actionChange(of, 'restartDaemon', { do: 'restartDaemon', agent: id }))
+  return down.map(({ id }) => actionChange(problem, 'restartDaemon', { do: 'restartDaemon', agent: id }))
 }
 
 /** All repairs, which are tried before other changes. */
-export function repairs(of: Case): readonly Change[] {
-  const { moment, pending, explanation } = of
+export function repairs(problem: Case): readonly Change[] {
+  const { moment, pending, explanation } = problem
   const { framework } = pending
   // Marathon refuses to register anew while it has instances in its store. Source: MesosSchedulerDriverFactory.scala.
   const isRefused = pending.kind === 'marathon' && explanation.facts['how'] === 'removed'
@@ -122,17 +126,17 @@ export function repairs(of: Case): readonly Change[] {
   // The lost message may be the answer: the scheduler then considers the task launched.
   const isUnanswered = explanation.facts['how'] === 'unanswered'
   const restarts = [
-    ...(scheduler ? [actionChange(of, 'restartScheduler', { do: 'restartScheduler', framework })] : []),
-    ...(explanation.why === 'MasterGone' ? [actionChange(of, 'restartMaster', { do: 'restartMaster' })] : []),
+    ...(scheduler ? [actionChange(problem, 'restartScheduler', { do: 'restartScheduler', framework })] : []),
+    ...(explanation.why === 'MasterGone' ? [actionChange(problem, 'restartMaster', { do: 'restartMaster' })] : []),
   ]
-  const others = [...linkRepairs(of), ...agentRepairs(of)]
+  const others = [...linkRepairs(problem), ...agentRepairs(problem)]
   return [
     ...restarts,
     // With overlapping faults, the restart only uncovers the next one; without it, no repair removes the cause.
     ...others.map((other) => (restarts[0] ? together([restarts[0], other]) : other)),
-    ...(explanation.why === 'MasterUnreachable' || isUnanswered ? registerAgain(of) : []),
-    ...relaunches(of),
-    ...agentRestarts(of),
-    ...daemonRestarts(of),
+    ...(explanation.why === 'MasterUnreachable' || isUnanswered ? registerAgain(problem) : []),
+    ...relaunches(problem),
+    ...agentRestarts(problem),
+    ...daemonRestarts(problem),
   ]
 }

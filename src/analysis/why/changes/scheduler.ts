@@ -1,4 +1,8 @@
-/** Proposes changes of the waiting framework: its flags, role and capabilities. */
+/**
+ * Proposes changes of a waiting framework (flags, role, capabilities) and of its app's checks, by the cause of the
+ * wait. A change is a JSON Patch of the scenario with a label (`does`, `facts`) and a size for sorting; `../fixes.ts`
+ * simulates it to see whether it helps.
+ */
 import { behaviorOf } from '#derive/why/failures.ts'
 import { acting, actionChange, type Case, type Change, change, frameworkIn, removal, setting } from './case.ts'
 import type { AppSource } from './source.ts'
@@ -7,79 +11,90 @@ import { restartApp } from './repairs.ts'
 
 const SHORT_FILTER_MS = 5000
 
-function flagSetting(of: Case, flag: string, value: unknown) {
-  return setting(of.document, ['frameworks', frameworkIn(of).index, 'flags', flag], value)
+function flagSetting(problem: Case, flag: string, value: unknown) {
+  return setting(problem.document, ['frameworks', frameworkIn(problem).index, 'flags', flag], value)
 }
 
 /** Shortens the declines: a batch framework has a key for this, Marathon a flag. */
-function shorterDecline(of: Case): readonly Change[] {
-  const { pending, moment } = of
+function shorterDecline(problem: Case): readonly Change[] {
+  const { pending, moment } = problem
   const spec = moment.scenario.frameworks.find(({ id }) => id === pending.framework)
-  const now = spec?.kind === 'marathon' ? spec.flags.declineOfferDurationMs : spec?.kind === 'batch' ? spec.refuseMs : 0
+  const current =
+    spec?.kind === 'marathon' ? spec.flags.declineOfferDurationMs : spec?.kind === 'batch' ? spec.refuseMs : 0
   const shorter = spec?.kind === 'batch' ? SHORT_FILTER_MS / 5 : SHORT_FILTER_MS
-  if (now <= shorter) return []
+  if (current <= shorter) return []
   const operation =
     spec?.kind === 'batch'
-      ? setting(of.document, ['frameworks', frameworkIn(of).index, 'refuseMs'], shorter)
-      : flagSetting(of, 'declineOfferDurationMs', shorter)
+      ? setting(problem.document, ['frameworks', frameworkIn(problem).index, 'refuseMs'], shorter)
+      : flagSetting(problem, 'declineOfferDurationMs', shorter)
   const facts = { framework: pending.framework, ms: shorter }
-  return [change([operation], 'shorterDecline', facts, (now - shorter) / now)]
+  return [change([operation], 'shorterDecline', facts, (current - shorter) / current)]
 }
 
 /** Adds a revive. Marathon revives by itself when a new app is submitted. */
-function revive(of: Case): readonly Change[] {
-  const { framework, kind } = of.pending
+function revive(problem: Case): readonly Change[] {
+  const { framework, kind } = problem.pending
   return [
-    kind === 'marathon' ? { ...restartApp(of), size: 2 } : actionChange(of, 'revive', { do: 'revive', framework }),
+    kind === 'marathon'
+      ? { ...restartApp(problem), size: 2 }
+      : actionChange(problem, 'revive', { do: 'revive', framework }),
   ]
 }
 
-function moreTokens(of: Case): readonly Change[] {
-  const { pending, moment } = of
+function moreTokens(problem: Case): readonly Change[] {
+  const { pending, moment } = problem
   const spec = moment.scenario.frameworks.find(({ id }) => id === pending.framework)
   if (spec?.kind !== 'marathon') return []
-  const now = spec.flags.launchTokens
+  const current = spec.flags.launchTokens
   const missing = Math.max(1, pending.wanted - pending.running)
-  const facts = { framework: pending.framework, count: now + missing }
-  return [change([flagSetting(of, 'launchTokens', now + missing)], 'moreTokens', facts, missing / Math.max(1, now))]
+  const facts = { framework: pending.framework, count: current + missing }
+  return [
+    change(
+      [flagSetting(problem, 'launchTokens', current + missing)],
+      'moreTokens',
+      facts,
+      missing / Math.max(1, current),
+    ),
+  ]
 }
 
-function noBackoff(of: Case): readonly Change[] {
-  const { source, pending } = of
+function noBackoff(problem: Case): readonly Change[] {
+  const { source, pending } = problem
   if (!source) return []
   const app = pending.point?.id ?? ''
   return [
-    change([acting(of, { do: 'resetDelay', framework: pending.framework, app })], 'resetDelay', { app }),
-    change([setting(of.document, source.pathOf('backoffSeconds'), 0)], 'noBackoff', { app }),
+    change([acting(problem, { do: 'resetDelay', framework: pending.framework, app })], 'resetDelay', { app }),
+    change([setting(problem.document, source.pathOf('backoffSeconds'), 0)], 'noBackoff', { app }),
   ]
 }
 
 /** Moves the framework to the role for which the agents are reserved. */
-function joinRole(of: Case): readonly Change[] {
-  const { explanation, pending, document } = of
-  const { index, said } = frameworkIn(of)
+function joinRole(problem: Case): readonly Change[] {
+  const { explanation, pending, document } = problem
+  const { index, entry } = frameworkIn(problem)
   const others = String(explanation.facts['others'] ?? '').split(', ')
   return others.map((role) => {
-    const path = ['frameworks', index, ...('roles' in said ? ['roles'] : ['role'])]
-    const value = 'roles' in said ? [role] : role
+    const path = ['frameworks', index, ...('roles' in entry ? ['roles'] : ['role'])]
+    const value = 'roles' in entry ? [role] : role
     return change([setting(document, path, value)], 'joinRole', { framework: pending.framework, role })
   })
 }
 
-function withCapability(of: Case, capability: string, does: Change['does']): readonly Change[] {
-  const { index, said } = frameworkIn(of)
-  const own = (said['capabilities'] ?? []) as readonly string[]
-  const operation = setting(of.document, ['frameworks', index, 'capabilities'], [...own, capability])
-  return [change([operation], does, { framework: of.pending.framework })]
+function withCapability(problem: Case, capability: string, does: Change['does']): readonly Change[] {
+  const { index, entry } = frameworkIn(problem)
+  const own = (entry['capabilities'] ?? []) as readonly string[]
+  const operation = setting(problem.document, ['frameworks', index, 'capabilities'], [...own, capability])
+  return [change([operation], does, { framework: problem.pending.framework })]
 }
 
-export function gpuSupport(of: Case): readonly Change[] {
-  const { framework, kind } = of.pending
-  const { flags } = frameworkIn(of)
-  const said = flags['enableFeatures'] ?? []
-  const own = typeof said === 'string' ? said.split(',').filter((name) => name !== '') : (said as readonly string[])
+export function gpuSupport(problem: Case): readonly Change[] {
+  const { framework, kind } = problem.pending
+  const { flags } = frameworkIn(problem)
+  const features = flags['enableFeatures'] ?? []
+  const own =
+    typeof features === 'string' ? features.split(',').filter((name) => name !== '') : (features as readonly string[])
   const withGpus = { ...flags, enableFeatures: [...own, 'gpu_resources'].join(',') }
-  const set = (value: object) => setting(of.document, ['frameworks', frameworkIn(of).index, 'flags'], value)
+  const set = (value: object) => setting(problem.document, ['frameworks', frameworkIn(problem).index, 'flags'], value)
   // By default Marathon reserves agents with GPUs for apps that need them.
   const shared = { ...withGpus, gpuSchedulingBehavior: 'unrestricted' }
   const support =
@@ -91,51 +106,53 @@ export function gpuSupport(of: Case): readonly Change[] {
             also: [{ does: 'gpuAgents', facts: { framework } } as const],
           },
         ]
-      : withCapability(of, 'GPU_RESOURCES', 'gpuSupport')
-  const offers = setting(of.document, ['master', 'filterGpuResources'], false)
+      : withCapability(problem, 'GPU_RESOURCES', 'gpuSupport')
+  const offers = setting(problem.document, ['master', 'filterGpuResources'], false)
   return [...support, change([offers], 'gpuOffers', {})]
 }
 
-function gpuAgents(of: Case): readonly Change[] {
-  const { framework } = of.pending
-  return [change([flagSetting(of, 'gpuSchedulingBehavior', 'unrestricted')], 'gpuAgents', { framework })]
+function gpuAgents(problem: Case): readonly Change[] {
+  const { framework } = problem.pending
+  return [change([flagSetting(problem, 'gpuSchedulingBehavior', 'unrestricted')], 'gpuAgents', { framework })]
 }
 
-function dropOfferConstraints(of: Case): readonly Change[] {
-  const { index, said } = frameworkIn(of)
-  if (!('offerConstraints' in said)) return []
+function dropOfferConstraints(problem: Case): readonly Change[] {
+  const { index, entry } = frameworkIn(problem)
+  if (!('offerConstraints' in entry)) return []
   const remove = removal(['frameworks', index, 'offerConstraints'])
-  return [change([remove], 'dropOfferConstraints', { framework: of.pending.framework })]
+  return [change([remove], 'dropOfferConstraints', { framework: problem.pending.framework })]
 }
 
-function smallerOffers(of: Case): readonly Change[] {
-  const { index, said } = frameworkIn(of)
+function smallerOffers(problem: Case): readonly Change[] {
+  const { index, entry } = frameworkIn(problem)
   const remove = removal(['frameworks', index, 'offerFilters'])
   const own =
-    'offerFilters' in said ? [change([remove], 'smallerOffers', { framework: of.pending.framework, how: 'own' })] : []
-  const least = setting(of.document, ['master', 'minAllocatableResources'], ['cpus:0.01', 'mem:32'])
+    'offerFilters' in entry
+      ? [change([remove], 'smallerOffers', { framework: problem.pending.framework, how: 'own' })]
+      : []
+  const least = setting(problem.document, ['master', 'minAllocatableResources'], ['cpus:0.01', 'mem:32'])
   return [...own, change([least], 'smallerOffers', {})]
 }
 
-function neverSuppress(of: Case): readonly Change[] {
-  const { framework, kind } = of.pending
+function neverSuppress(problem: Case): readonly Change[] {
+  const { framework, kind } = problem.pending
   if (kind !== 'marathon') return []
-  return [change([flagSetting(of, 'disableSuppressOffers', true)], 'neverSuppress', { framework })]
+  return [change([flagSetting(problem, 'disableSuppressOffers', true)], 'neverSuppress', { framework })]
 }
 
-function ignoreMaintenance(of: Case): readonly Change[] {
-  const { framework } = of.pending
-  if (of.explanation.facts['standing'] !== 'maintenance') return []
+function ignoreMaintenance(problem: Case): readonly Change[] {
+  const { framework } = problem.pending
+  if (problem.explanation.facts['standing'] !== 'maintenance') return []
   // Another agent is preferable, because this one may be shut down at any time.
-  return [change([flagSetting(of, 'maintenanceMode', false)], 'ignoreMaintenance', { framework }, 1.6)]
+  return [change([flagSetting(problem, 'maintenanceMode', false)], 'ignoreMaintenance', { framework }, 1.6)]
 }
 
 /** Cancels an upgrade, so that the old version continues while the new one does not work. */
-export function cancelUpgrade(of: Case): readonly Change[] {
-  const { framework, point, old } = of.pending
+export function cancelUpgrade(problem: Case): readonly Change[] {
+  const { framework, point, old } = problem.pending
   if (!point || old === 0 || point.deployments.length === 0) return []
   return [
-    change([acting(of, { do: 'cancelDeployment', framework, app: point.id })], 'cancelUpgrade', { app: point.id }),
+    change([acting(problem, { do: 'cancelDeployment', framework, app: point.id })], 'cancelUpgrade', { app: point.id }),
   ]
 }
 
@@ -197,7 +214,7 @@ function replaceAtOnce({ document, source, explanation, pending }: Case): readon
 }
 
 /** Changes by cause. */
-export const SCHEDULER_CHANGES: Readonly<Record<string, readonly ((of: Case) => readonly Change[])[]>> = {
+export const SCHEDULER_CHANGES: Readonly<Record<string, readonly ((problem: Case) => readonly Change[])[]>> = {
   Backoff: [noBackoff],
   LaunchTokens: [moreTokens],
   OffersSuppressed: [neverSuppress, revive],
@@ -205,7 +222,9 @@ export const SCHEDULER_CHANGES: Readonly<Record<string, readonly ((of: Case) => 
   AgentsUnavailable: [ignoreMaintenance],
   OtherRole: [joinRole],
   Gpus: [gpuSupport],
-  Region: [(of) => (of.pending.kind === 'batch' ? withCapability(of, 'REGION_AWARE', 'regionSupport') : [])],
+  Region: [
+    (problem) => (problem.pending.kind === 'batch' ? withCapability(problem, 'REGION_AWARE', 'regionSupport') : []),
+  ],
   OfferConstraints: [dropOfferConstraints],
   MinAllocatable: [smallerOffers],
   DeclinedScarceResources: [gpuAgents],

@@ -1,4 +1,7 @@
-/** Rewrites changes of the scenario's past as actions just after the moment of the question, as an operator would make them. */
+/**
+ * Turns a proposed edit of the scenario's past into actions at the moment that the user asks about. An edit of an app's
+ * `cpus`, for example, becomes a forced `updateApp`. A large cluster can then test it without running from the start.
+ */
 import { type Fields, sameJson } from '#base/json.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'
 import { applyPatch, type PatchOperation } from '#model/patch.ts'
@@ -11,9 +14,10 @@ import { sourceOfApp } from './source.ts'
 const REMOVED: Fields = { constraints: [], healthChecks: [], readinessChecks: [], requirePorts: false }
 
 /** The action that an operation adds, or null. */
-function actionOf(of: Case, operation: PatchOperation): Fields | null {
+function actionOf(problem: Case, operation: PatchOperation): Fields | null {
   if (operation.op !== 'add') return null
-  if (operation.path === '/agents/-') return { atMs: Math.ceil(of.moment.at), do: 'addAgent', agent: operation.value }
+  if (operation.path === '/agents/-')
+    return { atMs: Math.ceil(problem.moment.at), do: 'addAgent', agent: operation.value }
   if (operation.path === '/actions') return (operation.value as readonly Fields[])[0] ?? null
   return operation.path === '/actions/-' ? (operation.value as Fields) : null
 }
@@ -33,11 +37,11 @@ function replacementOf({ document, moment, pending }: Case, podPath: Path, opera
 }
 
 /** A forced update with the effect of operations on the app's document; null if they change anything else. */
-function updateOf(of: Case, operations: readonly PatchOperation[]): Fields | null {
-  const { document, moment, pending, source } = of
+function updateOf(problem: Case, operations: readonly PatchOperation[]): Fields | null {
+  const { document, moment, pending, source } = problem
   const id = pending.point?.id
   if (!source || id === undefined || pending.kind !== 'marathon') return null
-  if (source.podPath) return replacementOf(of, source.podPath, operations)
+  if (source.podPath) return replacementOf(problem, source.podPath, operations)
   const patched = applyPatch(document, operations)
   const after = patched.ok ? sourceOfApp(patched.value as ScenarioDocument, id, moment.at)?.values : undefined
   const keys = Object.keys({ ...source.values, ...after }).filter((key) => !sameJson(source.values[key], after?.[key]))
@@ -52,14 +56,14 @@ function updateOf(of: Case, operations: readonly PatchOperation[]): Fields | nul
 }
 
 /** Null if no action has the change's effect, as for a flag. */
-export function asActions(of: Case, change: Change): Change | null {
-  const actions = change.operations.map((operation) => actionOf(of, operation)).filter((action) => action !== null)
-  const others = change.operations.filter((operation) => actionOf(of, operation) === null)
-  const update = others.length === 0 ? null : updateOf(of, others)
+export function asActions(problem: Case, change: Change): Change | null {
+  const actions = change.operations.map((operation) => actionOf(problem, operation)).filter((action) => action !== null)
+  const others = change.operations.filter((operation) => actionOf(problem, operation) === null)
+  const update = others.length === 0 ? null : updateOf(problem, others)
   if (update === null && others.length > 0) return null
   // The run has handled the moment's own millisecond.
   const operations = [...(update ? [update] : []), ...actions].map((action) =>
-    acting(of, { ...action, atMs: Number(action['atMs']) + 1 }),
+    acting(problem, { ...action, atMs: Number(action['atMs']) + 1 }),
   )
   return { ...change, operations }
 }

@@ -1,7 +1,7 @@
 /**
  * Writes the allocator's time series to the trace (shares, quotas, filters, suppressed roles), and runs the timers of
- * offer filters. Each active filter has its own series, whose name is interned as a number; `data.lasting` is 1 for the
- * numbers in use. A family caches what the filters of one framework and role share.
+ * offer filters. Each active filter has its own series. Large runs set millions of filters, so the names of these
+ * series are interned as numbers, and a `FilterFamily` caches what the filters of one framework and role share.
  */
 import { getOrAdd, grown } from '#base/collections.ts'
 import { addTo, makeWindow, removeFrom, valuesIn, type Window } from '#base/window.ts'

@@ -1,5 +1,6 @@
 /**
- * Users' actions on a Marathon, which the client sends as requests, and reconciliation, which Marathon starts itself.
+ * Defines the scenario's actions on a Marathon. `possible` returns the reason why an action cannot be done now, or
+ * null. `perform` does it, mostly by making the simulated client send a request.
  */
 import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import { canonicalPath, isBelow, parsePodTaskId, parseTaskId } from '#model/marathon/ids.ts'

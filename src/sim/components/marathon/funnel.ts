@@ -1,4 +1,8 @@
-/** Statistics of unused offers. Source: OfferMatchStatistics.scala; docs/reference/marathon.md#queue-and-statistics. */
+/**
+ * Counts the offers that an app could not use, as `GET /v2/queue` shows them. The counts form a funnel: of 10 offers, 3
+ * may fail on the role, 5 of the remaining 7 on CPUs, and so on. Source: OfferMatchStatistics.scala;
+ * docs/reference/marathon.md#queue-and-statistics.
+ */
 import { NO_MATCH_REASONS, type FunnelStep, type UnusedOffer } from '#model/trace/series.ts'
 import type { Funnel, LauncherEntry } from './data.ts'
 

@@ -145,7 +145,7 @@ function afterChange(api: MarathonApi, instance: InstanceRecord, before: string,
   requeue(api, instance)
   if (hasNewCondition && ADVANCES.has(condition)) requestOffersAgain(api, instance)
   if (status && !instance.spec.app.pod) publishStatusUpdate(api, instance, status)
-  if (hasNewCondition) tellChanged(api, instance)
+  if (hasNewCondition) publishChangeAndRefundToken(api, instance)
   if (status) noteFailure(api, instance, status)
   const ended = isTerminalCondition(condition)
   const abandoned = condition === 'Scheduled' && status !== undefined
@@ -173,7 +173,7 @@ function forgetTask(api: MarathonApi, { id: task, containers = [] }: TaskRecord)
  * without an upper limit: slow tasks that start after a refresh raise the number above `launch_tokens`. Source:
  * OfferMatcherLaunchTokensActor.scala; docs/reference/marathon.md#launch-tokens.
  */
-function tellChanged(api: MarathonApi, instance: InstanceRecord): void {
+function publishChangeAndRefundToken(api: MarathonApi, instance: InstanceRecord): void {
   if (instance.condition === 'Running' && instance.task?.mesosHealthy !== false) api.data.tokens += 1
   publishInstanceChanged(api, instance)
 }
@@ -250,7 +250,7 @@ export function setGoal(
   if (instance.goal === goal || instance.goal === 'Decommissioned') return
   noteKillReason(api, instance, reason)
   instance.goal = goal
-  tellChanged(api, instance)
+  publishChangeAndRefundToken(api, instance)
   requeue(api, instance)
   touch(api.data, instance.spec.app.id)
   trackReservation(api.data, instance)

@@ -1,4 +1,7 @@
-/** Definition of the Marathon component and of its child machines. */
+/**
+ * Assembles the simulated Marathon from its state machines and their effects, the functions that the machines' actions
+ * name. Each instance, launcher, deployment, kill and check has a child machine, and all share one `MarathonData`.
+ */
 import { must } from '#base/assert.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { Definition, Effect, Effects } from '../../kernel/definition.ts'

@@ -52,7 +52,7 @@ function candidates(data: MarathonData, entry: LauncherEntry, { offer, reserved 
 function askLauncher(api: MarathonApi, round: Round, entry: LauncherEntry): boolean {
   const { offer } = round
   const waiting = candidates(api.data, entry, round)
-  const turn = turnOf(api, round, waiting)
+  const turn = decideOffer(api, round, waiting)
   if (turn === null) return false
   if (turn.kind === 'none') {
     const { reasons } = turn.result
@@ -73,7 +73,7 @@ function askLauncher(api: MarathonApi, round: Round, entry: LauncherEntry): bool
  * Decides the launcher's turn with the first instance that fits. Returns null if no instance waits for an offer of this
  * role.
  */
-function turnOf(api: MarathonApi, round: Round, waiting: readonly InstanceRecord[]): Turn | null {
+function decideOffer(api: MarathonApi, round: Round, waiting: readonly InstanceRecord[]): Turn | null {
   const [first] = waiting
   if (first && isResident(first.spec.app)) return residentTurn(api, round, waiting)
   const usable = forAnyTask(round.rest)

@@ -45,7 +45,11 @@ function updateOfUnknownTask(api: MarathonApi, status: TaskStatus): void {
   })
 }
 
-function isNews({ task, condition }: InstanceRecord, { state, healthy }: TaskStatus, isInactive: boolean): boolean {
+function changesInstance(
+  { task, condition }: InstanceRecord,
+  { state, healthy }: TaskStatus,
+  isInactive: boolean,
+): boolean {
   if (isTerminalCondition(condition)) return false
   if (condition === 'Unreachable' && isInactive) return true
   return task?.state !== state || (healthy !== undefined && healthy !== task.mesosHealthy)
@@ -91,7 +95,7 @@ function updateOfInstance(api: MarathonApi, instance: InstanceRecord, status: Ta
 function applyStatus(api: MarathonApi, instance: InstanceRecord, status: TaskStatus): void {
   const { state, reason } = status
   const isInactive = LOST_STATES.has(state) && shouldBecomeInactive(instance, status, api.now)
-  if (!isNews(instance, status, isInactive)) return
+  if (!changesInstance(instance, status, isInactive)) return
   api.step(instanceMachine(api.data, instance.id), {
     type: state,
     status,

@@ -1,4 +1,7 @@
-/** State machine of a process in its daemon. Source: docs/reference/bcs.md#process-states, #packages. */
+/**
+ * The states of a user's process in BCS' per-host daemon: fetch its package, start it, check it periodically, stop it.
+ * The actions are in `packages.ts` and `running.ts`. Source: docs/reference/bcs.md#process-states, #packages.
+ */
 import { chartWith } from '../../define.ts'
 import type { PROCESS_EFFECTS } from './daemon.ts'
 

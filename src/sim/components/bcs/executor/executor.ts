@@ -1,6 +1,6 @@
 /**
- * Definition of the process-executor and of its tasks' machines. Source: docs/reference/bcs.md#task-states,
- * #executor-states.
+ * Assembles BCS' process-executor from its state machines and their effects. It has the host's daemon run the processes
+ * (`loops.ts`), and reports their states to Mesos. Source: docs/reference/bcs.md#task-states, #executor-states.
  */
 import { EPOCH_MS } from '#base/units.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'

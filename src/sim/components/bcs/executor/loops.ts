@@ -172,21 +172,21 @@ function shutdownStep(api: ExecutorApi, { task: id, name }: Call, { data, result
 export function answered(api: ExecutorApi, { body: answer }: Received<'executor', '200'>): void {
   const loop = LOOPS.find((name) => api.data.loops[name].call?.number === answer.call)
   // The request may have been given up.
-  const of = loop && settle(api, loop)
-  if (!of) return
-  if (of.loop === 'inspect') return onInspectAnswer(api, of, answer)
-  if (of.loop === 'shutdown') return shutdownStep(api, of, answer)
+  const request = loop && settle(api, loop)
+  if (!request) return
+  if (request.loop === 'inspect') return onInspectAnswer(api, request, answer)
+  if (request.loop === 'shutdown') return shutdownStep(api, request, answer)
   if (answer.result) createNext(api)
-  else createFailed(api, of.task, answer.message)
+  else createFailed(api, request.task, answer.message)
 }
 
 /** Continues a loop whose request timed out or whose daemon has ended. */
 function continueAfterFailure(api: ExecutorApi, loop: LoopName, message: string): void {
-  const of = settle(api, loop)
-  if (!of) return
+  const request = settle(api, loop)
+  if (!request) return
   if (loop === 'inspect') inspectNext(api)
-  else if (loop === 'launch') createFailed(api, of.task, message)
-  else if (of.name === 'GET /process/{id}/status') endShutdownRound(api)
+  else if (loop === 'launch') createFailed(api, request.task, message)
+  else if (request.name === 'GET /process/{id}/status') endShutdownRound(api)
   else shutdownNext(api)
 }
 

@@ -1,4 +1,8 @@
-/** Computes the status of an application and writes its timeline. Source: docs/reference/bcs.md#scheduler-states. */
+/**
+ * Updates the status of a BCS application, and writes its state to the trace as a point of its time series. A taskgroup
+ * is one instance, and a transaction is a launch, reschedule or delete that is still being retried. Source:
+ * docs/reference/bcs.md#scheduler-states.
+ */
 import { type AppPoint, type AppTask, appSeries, MAX_TASKS_SHOWN } from '#model/trace/series.ts'
 import { appMachineOf, type BcsApi, groupMachineOf, groupsOf, type Taskgroup } from './data.ts'
 import { needsOf } from './launch.ts'
