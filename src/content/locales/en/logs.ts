@@ -83,8 +83,8 @@ export default {
   'step.status': 'status updates',
   'row.time': '{label} · {time}',
   'row.unseen': '{label} (no line)',
-  'agent-start-failed': 'the agent exited while starting',
-  'why.agent-start-failed': 'An agent that does not start offers nothing and runs no task.',
+  'agent-start-failed': 'the agent exited with an error',
+  'why.agent-start-failed': 'Until the agent runs again, it offers nothing and starts no task.',
   'no-leader': 'ZooKeeper cannot be reached',
   'why.no-leader':
     'Without ZooKeeper no master is elected or found, so nothing registers. Check the zk:// address and that a majority of the servers is up.',
@@ -158,10 +158,10 @@ export default {
   'why.disk-full': 'Mesos cannot write sandboxes or its own state on a full disk.',
   'disk-limit': 'the task exceeded its disk limit',
   'why.disk-limit':
-    'The agent kills a task whose files outgrow its disk. Raise the app’s disk, or write less to the sandbox, logs included.',
+    'The agent kills a task whose sandbox or persistent volume outgrows its size. Write less, logs included. Raising the app’s disk enlarges only the sandbox.',
   'port-limit': 'the task listens on a port that is not its own',
   'why.port-limit':
-    'The agent kills such a task only with --enforce_container_ports, which is off by default. Otherwise it may offer the port to another task. Listen on $PORT0, or request that port.',
+    'Mesos 1.5 and 1.6 kill such a task; later versions do so only with --enforce_container_ports, which is off by default. The port may be offered to another task. Listen on $PORT0, or request that port.',
   'task-lost': 'Mesos lost or dropped the task',
   'why.task-lost':
     'The task did not reach its executor, or Mesos no longer knows it. The scheduler has to launch a new one.',
@@ -175,7 +175,8 @@ export default {
   'app-refused': 'Marathon refused a request',
   'why.app-refused': 'Nothing is deployed for a refused request.',
   'docker-hangs': 'Docker does not answer',
-  'why.docker-hangs': 'Mesos repeats the Docker command, and the task’s state does not change meanwhile.',
+  'why.docker-hangs':
+    'The executor repeats the Docker command, and the task’s state does not change meanwhile. If the agent’s own `docker stop` times out, the agent kills the container’s process directly.',
   'no-quorum': 'the masters have no quorum',
   'why.no-quorum': 'A master reads its registry only if --quorum masters reach each other.',
   'agent-not-registered': 'the agent’s registration gets no answer',
@@ -189,32 +190,32 @@ export default {
   'advice.diskFull':
     'The disk is full. Free space on it first, but keep Mesos’ own state and the persistent volumes: meta, replicated_log and volumes in the --work_dir.',
   'advice.quorum':
-    'The registrar got no quorum: fewer than --quorum masters reach each other. Check that they run, that --quorum is a majority of them, and their --ip.',
+    'The registrar got no quorum: fewer than --quorum masters answered in time. Check that they run, that --quorum is a majority of them, their --ip and the speed of their disks.',
   'advice.leadership':
     'A leader exits on purpose when it loses the leadership, usually because its ZooKeeper session expired. Its supervisor has to start it again.',
   'advice.agentChanged':
-    'The agent’s resources, attributes or host name differ from its last run. Restore them; since Mesos 1.5, --reconfiguration_policy=additive accepts added resources and attributes. Otherwise remove meta/slaves/latest in its --work_dir, which ends its tasks.',
+    'The agent’s resources, attributes, domain, host name or port differ from its last run. Restore them; since Mesos 1.5, --reconfiguration_policy=additive accepts added resources and attributes. Otherwise remove meta/slaves/latest in its --work_dir, which ends its tasks.',
   'advice.dockerDown': 'The Docker daemon does not answer. Check that it runs, and that the agent may use its socket.',
   'advice.noDocker':
     'The agent cannot run the docker program: it is missing, or a library of it is. Install it where the agent runs, or take docker out of --containerizers.',
   'advice.cgroups':
-    'The agent cannot use the cgroups that its Linux launcher needs. Give it root and the host’s /sys/fs/cgroup, or set --launcher=posix, which isolates less.',
+    'The agent cannot use the cgroups that its Linux launcher needs. Give it root and the host’s /sys/fs/cgroup. On a test machine, --launcher=posix (since Mesos 0.25) works too, but not with isolators that need cgroups or namespaces, such as filesystem/linux.',
   'advice.addressInUse': 'Another process listens on that port, perhaps an earlier copy of this program.',
   'advice.hostname':
     'The host’s name and address do not resolve to each other. Add them to DNS or /etc/hosts, or set both explicitly.',
   'advice.libmesos':
-    'The scheduler needs libmesos. Install Mesos on its host, and point MESOS_NATIVE_JAVA_LIBRARY to the library.',
+    'libmesos is missing or too old for the scheduler. Install a version of Mesos that it supports on its host, and point MESOS_NATIVE_JAVA_LIBRARY to the library.',
   'advice.frameworkId':
-    'The master has removed this framework and killed its tasks, and never accepts its stored id again. Stop the scheduler and delete the id; Marathon keeps it in ZooKeeper. From Marathon 1.7.174 on, use the Marathon Storage Tool and purge the instances too, or it refuses to start. The apps stay defined, but do not get their old reservations and persistent volumes back.',
+    'The master has removed this framework and killed its tasks, and refuses its stored id. If a restart does not help, stop the scheduler and delete the id; Marathon keeps it in ZooKeeper. From Marathon 1.5.12, 1.6.564 and 1.7.174 on, use the Marathon Storage Tool and purge the instances too, or it refuses to start. The apps stay defined, but their old reservations and persistent volumes are neither reused nor freed.',
   'advice.failedOver': 'Another scheduler has subscribed with the same framework id and replaced this one.',
   'advice.credentials':
     'Authentication failed or is missing. Compare the principal and the secret with the master’s --credentials.',
   'advice.role': 'Add the role to the master’s --roles, or use one that is listed there.',
-  'advice.acls': 'The --acls do not allow this for the framework’s principal.',
+  'advice.acls': 'The --acls do not allow this for the principal of the framework or agent.',
   'advice.loopback':
     'It announces a loopback address, which a master on another host cannot reach. Set --ip or LIBPROCESS_IP to an address that it can.',
   'advice.wayBack':
-    'It registers again and again, so the master’s answers do not arrive. The master has to reach the address in this line: check firewalls, NAT and LIBPROCESS_IP.',
+    'It registers again and again, so the master’s answers do not arrive. The master has to reach the address in this line: check firewalls, NAT, and --ip or LIBPROCESS_IP.',
   'advice.unreachableHost':
     'The agent did not reach the server. Check its address, and DNS, proxy and firewall on the agent.',
   'advice.certificate':
@@ -269,11 +270,15 @@ export default {
     'Marathon has stored instances, but no framework id. If the master still lists the framework, restore that id with the Marathon Storage Tool: under a new id its tasks would run twice. Purge the instances only if the master has removed the framework.',
   'advice.masterChanged':
     'Marathon exits on purpose when it is disconnected: the leading master changed, or stopped answering. Its supervisor starts it again, and running tasks go on.',
-  'advice.notConfirmed': 'Marathon kills a task for which Mesos sends no status within --task_launch_confirm_timeout.',
+  'advice.notConfirmed': 'Marathon kills a task whose launch is not confirmed within --task_launch_confirm_timeout.',
   'advice.portEnforced':
-    'The agent runs with --enforce_container_ports and killed the task. Listen on $PORT0, or request that port.',
+    'The agent’s network/ports isolator had the task killed. Listen on $PORT0, or request that port.',
   'advice.oldMismatch':
     'Marathon up to 0.9 prints this for any mismatch. Compare what the app needs with the offer in the following lines; only ports and constraints get a warning before it.',
   shortage: 'The quoted offer is short of {resource}: it has {offered}, and the app needs {needed}.',
   'advice.locked': 'Status 409: the id exists already, or a running deployment locks the app.',
+  'advice.linkBroken':
+    'The master’s connection to the scheduler broke, so the scheduler has to restart and subscribe again. Keep its framework id: under a new id its tasks would run twice.',
+  'advice.unreservedNeeded':
+    'Marathon creates persistent volumes only from unreserved resources. Check that an agent has enough of them, and that the app’s acceptedResourceRoles include "*".',
 } as const

@@ -72,8 +72,8 @@ export default {
   'step.status': '状态更新',
   'row.time': '{label} · {time}',
   'row.unseen': '{label}（无日志）',
-  'agent-start-failed': '代理节点在启动时退出',
-  'why.agent-start-failed': '没有启动的代理节点不提供资源，也不运行任务。',
+  'agent-start-failed': '代理节点因错误退出',
+  'why.agent-start-failed': '在重新运行之前，该代理节点不提供资源，也不启动任务。',
   'no-leader': '无法连接 ZooKeeper',
   'why.no-leader':
     '没有 ZooKeeper 就无法选出或找到管理节点，各方都无法注册。请检查 zk:// 地址，并确认多数服务器在运行。',
@@ -138,10 +138,11 @@ export default {
   'disk-full': '磁盘已满',
   'why.disk-full': '磁盘已满时，Mesos 无法写入沙箱和自己的状态。',
   'disk-limit': '任务超出了磁盘限额',
-  'why.disk-limit': '任务的文件超过 disk 时会被代理节点终止。请调高应用的 disk，或减少写入沙箱的内容（包括日志）。',
+  'why.disk-limit':
+    '任务的沙箱或持久卷超过限额时，代理节点会终止该任务。请减少写入的内容（包括日志）。调高应用的 disk 只会扩大沙箱。',
   'port-limit': '任务监听了未分配给它的端口',
   'why.port-limit':
-    '只有设置了 --enforce_container_ports（默认关闭），代理节点才会终止这样的任务；否则该端口可能被分给别的任务。请监听 $PORT0，或申请该端口。',
+    'Mesos 1.5 和 1.6 会终止这样的任务；之后的版本只在设置了 --enforce_container_ports（默认关闭）时才会终止。该端口可能被分给别的任务。请监听 $PORT0，或申请该端口。',
   'task-lost': 'Mesos 丢失或丢弃了任务',
   'why.task-lost': '任务没有到达执行器，或 Mesos 已不再知道它。调度器需要启动新的任务。',
   'master-unreachable': '没有到管理节点的连接',
@@ -153,7 +154,8 @@ export default {
   'app-refused': 'Marathon 拒绝了请求',
   'why.app-refused': '被拒绝的请求不会产生部署。',
   'docker-hangs': 'Docker 没有响应',
-  'why.docker-hangs': 'Mesos 会重试 Docker 命令，其间任务状态不变。',
+  'why.docker-hangs':
+    '执行器会重试 Docker 命令，其间任务状态不变。如果代理节点自己的 `docker stop` 超时，它会直接终止容器的进程。',
   'no-quorum': '管理节点未达到法定数量',
   'why.no-quorum': '只有 --quorum 个管理节点互相连通时，管理节点才能读取注册表。',
   'agent-not-registered': '代理节点的注册请求没有响应',
@@ -165,27 +167,29 @@ export default {
   'advice.diskFull':
     '磁盘已满。请先释放空间，但要保留 Mesos 自己的状态和持久卷：--work_dir 中的 meta、replicated_log 和 volumes。',
   'advice.quorum':
-    '注册表未达到法定数量：互相连通的管理节点少于 --quorum。请确认它们在运行、--quorum 是其中的多数，并检查各自的 --ip。',
-  'advice.leadership': '主管理节点失去领导权时会主动退出，通常是因为 ZooKeeper 会话过期。需要由进程管理器重新启动它。',
+    '注册表未达到法定数量：按时响应的管理节点少于 --quorum。请确认它们在运行、--quorum 是其中的多数，并检查各自的 --ip 和磁盘速度。',
+  'advice.leadership':
+    '管理节点或 Marathon 失去领导权时会主动退出，通常是因为 ZooKeeper 会话过期。需要由进程管理器重新启动它。',
   'advice.agentChanged':
-    '代理节点的资源、属性或主机名与上次运行不同。请恢复原值；从 Mesos 1.5 起，--reconfiguration_policy=additive 允许增加资源和属性。否则请删除 --work_dir 下的 meta/slaves/latest（这会结束它的任务）。',
+    '代理节点的资源、属性、故障域、主机名或端口与上次运行不同。请恢复原值；从 Mesos 1.5 起，--reconfiguration_policy=additive 允许增加资源和属性。否则请删除 --work_dir 下的 meta/slaves/latest（这会结束它的任务）。',
   'advice.dockerDown': 'Docker 守护进程没有响应。请确认它在运行，且代理节点有权使用它的套接字。',
   'advice.noDocker':
     '代理节点无法运行 docker 程序：缺少该程序或它依赖的库。请在代理节点的运行环境中安装它，或从 --containerizers 中去掉 docker。',
   'advice.cgroups':
-    '代理节点无法使用 Linux 启动器所需的 cgroups。请给它 root 权限和主机的 /sys/fs/cgroup，或设置 --launcher=posix（隔离较弱）。',
+    '代理节点无法使用 Linux 启动器所需的 cgroups。请给它 root 权限和主机的 /sys/fs/cgroup。在测试机上也可以用 --launcher=posix（Mesos 0.25 起），但不能同时使用依赖 cgroups 或命名空间的隔离器，如 filesystem/linux。',
   'advice.addressInUse': '另一个进程占用了该端口，可能是这个程序先前的实例。',
   'advice.hostname': '主机名和地址无法互相解析。请把它们加入 DNS 或 /etc/hosts，或显式设置两者。',
-  'advice.libmesos': '调度器需要 libmesos。请在该主机安装 Mesos，并让 MESOS_NATIVE_JAVA_LIBRARY 指向该库。',
+  'advice.libmesos':
+    'libmesos 不存在，或对该调度器来说版本太旧。请在该主机安装它支持的 Mesos 版本，并让 MESOS_NATIVE_JAVA_LIBRARY 指向该库。',
   'advice.frameworkId':
-    '管理节点已移除该框架并终止了它的任务，保存的 ID 不会再被接受。请停止调度器并删除该 ID（Marathon 把它存在 ZooKeeper 中）。从 Marathon 1.7.174 起，请使用 Marathon Storage Tool 并同时清除实例，否则它会拒绝启动。应用定义会保留，但不会再使用原有的预留和持久卷。',
+    '管理节点已移除该框架并终止了它的任务，因此拒绝它保存的 ID。如果重启无效，请停止调度器并删除该 ID（Marathon 把它存在 ZooKeeper 中）。从 Marathon 1.5.12、1.6.564 和 1.7.174 起，请使用 Marathon Storage Tool 并同时清除实例，否则它会拒绝启动。应用定义会保留，但原有的预留和持久卷既不会被重用，也不会被释放。',
   'advice.failedOver': '另一个调度器用相同的框架 ID 订阅，取代了这一个。',
   'advice.credentials': '认证失败或缺少认证。请对照管理节点的 --credentials 检查 principal 和密钥。',
   'advice.role': '请把该角色加入管理节点的 --roles，或使用其中已有的角色。',
-  'advice.acls': '--acls 不允许该框架的 principal 这样做。',
+  'advice.acls': '--acls 不允许该框架或代理节点的 principal 这样做。',
   'advice.loopback': '它通告的是回环地址，其他主机上的管理节点无法访问。请把 --ip 或 LIBPROCESS_IP 设为可访问的地址。',
   'advice.wayBack':
-    '它在反复注册，说明管理节点的响应没有送达。管理节点必须能访问这一行中的地址：请检查防火墙、NAT 和 LIBPROCESS_IP。',
+    '它在反复注册，说明管理节点的响应没有送达。管理节点必须能访问这一行中的地址：请检查防火墙、NAT，以及 --ip 或 LIBPROCESS_IP。',
   'advice.unreachableHost': '代理节点没有连上服务器。请检查地址，以及代理节点的 DNS、代理和防火墙。',
   'advice.certificate': '代理节点无法与服务器建立 TLS 连接。请确认服务器支持 TLS，且代理节点信任它的证书。',
   'advice.denied': '服务器拒绝访问。请检查凭据和名称：镜像不存在时仓库也会这样回答。',
@@ -225,10 +229,14 @@ export default {
     'Marathon 保存着实例，却没有框架 ID。如果管理节点仍列有该框架，请用 Marathon Storage Tool 恢复这个 ID：换用新 ID 会让任务重复运行。只有管理节点已移除该框架时，才应清除实例。',
   'advice.masterChanged':
     'Marathon 在连接断开时会主动退出：主管理节点已变更，或不再响应。监管进程会重新启动它，运行中的任务不受影响。',
-  'advice.notConfirmed': '如果 Mesos 在 --task_launch_confirm_timeout 内没有发来任务的状态，Marathon 就会终止该任务。',
-  'advice.portEnforced': '代理节点设置了 --enforce_container_ports，因此终止了该任务。请监听 $PORT0，或申请该端口。',
+  'advice.notConfirmed': '如果任务的启动在 --task_launch_confirm_timeout 内没有得到确认，Marathon 就会终止该任务。',
+  'advice.portEnforced': '代理节点的 network/ports 隔离器终止了该任务。请监听 $PORT0，或申请该端口。',
   'advice.oldMismatch':
     '任何不匹配，Marathon 0.9 及更早版本都会输出这一行。请把应用的需求与随后几行中的邀约比较；只有端口和约束会在它之前另有警告。',
   shortage: '引用的邀约缺少 {resource}：它有 {offered}，而应用需要 {needed}。',
   'advice.locked': '状态码 409：该 ID 已存在，或应用被进行中的部署锁定。',
+  'advice.linkBroken':
+    '管理节点到调度器的连接已断开，调度器需要重启并重新订阅。请保留它的框架 ID：换用新 ID 会让任务重复运行。',
+  'advice.unreservedNeeded':
+    'Marathon 只用未预留的资源创建持久卷。请确认有代理节点具备足够的未预留资源，且应用的 acceptedResourceRoles 包含 "*"。',
 } as const

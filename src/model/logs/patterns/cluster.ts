@@ -36,7 +36,7 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
     ],
     [
       'Failed to recover the log: ',
-      'log.cpp',
+      'replica.cpp',
       'Failed to recover the log: IO error: lock /m/LOCK: Resource unavailable',
     ],
     [
@@ -97,7 +97,7 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
     ],
     ['Failed to get hostname: ', 'master.cpp', 'Failed to get hostname: Name or service not known'],
     [
-      'LIBPROCESS_(?:IP|PORT)=\\S* (?:was unparseable|is not a valid port)',
+      'LIBPROCESS_(?:IP|PORT)=\\S* (?:was unparseable|failed: |is not a valid port)',
       'process.cpp 0.22',
       'LIBPROCESS_IP=node-1 was unparseable',
     ],
@@ -117,7 +117,7 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
     ],
     ["Got error '", 'sched.cpp', "Got error 'Framework has been removed'"],
     [
-      'Error: Framework (?:has been removed|failed over)',
+      'Error: Framework (?:has been removed|failed over|disconnected)',
       'MarathonScheduler.scala',
       'Error: Framework has been removed',
     ],
@@ -219,7 +219,11 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
       'CuratorElectionService.scala 1.4',
       'ZooKeeper access failed - Committing suicide to avoid invalidating ZooKeeper state',
     ],
-    ['Unable to connect to ZooKeeper', 'MarathonModule.scala 1.4', 'Unable to connect to ZooKeeper, retrying...'],
+    [
+      'Unable to connect to ZooKeeper',
+      'TwitterCommonsElectionService.scala 1.4',
+      'Unable to connect to ZooKeeper, retrying...',
+    ],
     [
       'Connection timed out for connection string',
       'Curator',
@@ -256,7 +260,7 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
     ],
     [
       'Too many subsequent heartbeats missed',
-      'HeartbeatActor.scala',
+      'MesosHeartbeatMonitor.scala',
       'Too many subsequent heartbeats missed; inferring disconnected from mesos master',
     ],
   ]),

@@ -10,7 +10,7 @@ export const ERROR_PATTERNS: readonly LinePattern[] = [
   '(?:Failed to shutdown socket|Shutdown failed on fd)(?<harmless>)',
   // A program was stopped on request. Source: logging.cpp.
   'Received signal SIGTERM(?<harmless>)',
-  // The Docker containerizer removes a container that is gone. Source: docker.cpp.
+  // The agent stops collecting the resource usage of a container that has ended. Source: slave.cpp 0.22.
   'Failed to unmonitor container(?<harmless>)',
   // Marathon up to 0.15 asks for the leader before its own candidacy is stored. Source: CandidateImpl.java.
   'is not a candidate for leader(?<harmless>)',

@@ -36,8 +36,9 @@ export const LAUNCH_TROUBLES: readonly TroublePattern[] = [
       'validation.cpp',
       'Task should have at least one (but not both) of CommandInfo or ExecutorInfo present',
     ],
+    // For a task group, Mesos 1.11 omits the space before "launch".
     [
-      '(?:Not authorized to launch as user|is not authorized to launch)',
+      '(?:Not authorized to launch as user|is not authorized to ?launch)',
       'master.cpp',
       "Not authorized to launch as user 'root'",
     ],
@@ -157,8 +158,9 @@ export const LAUNCH_TROUBLES: readonly TroublePattern[] = [
       'Docker',
       'docker: Error response from daemon: network shop not found.',
     ],
+    // "Failed to chown executor directory" (up to 1.5) is left out: it is only a warning, and the launch goes on.
     [
-      'Failed to (?:get the uid of user|get the gid of user|change user to|chown executor directory)',
+      'Failed to (?:get the uid of user|get the gid of user|change user to|chown directory to)',
       'mesos/launch.cpp',
       "Failed to get the uid of user 'shop': not found",
     ],

@@ -17,7 +17,7 @@ export const OFFER_TROUBLES: readonly TroublePattern[] = [
     ],
     [
       'did not satisfy constraints for app <APP>',
-      'ResourceMatcher.scala 0.8',
+      'TaskBuilder.scala 0.8',
       'Offer did not satisfy constraints for app [/shop].',
     ],
   ]),
@@ -32,11 +32,7 @@ export const OFFER_TROUBLES: readonly TroublePattern[] = [
       'PortsMatcher.scala',
       "Couldn't find 2 ports in offer for run spec [/shop]",
     ],
-    [
-      'App ports are not available in the offer',
-      'ResourceMatcher.scala 0.8',
-      'App ports are not available in the offer.',
-    ],
+    ['App ports are not available in the offer', 'TaskBuilder.scala 0.8', 'App ports are not available in the offer.'],
   ]),
   ...stated('insufficient-resources', 'scheduler', [
     [
@@ -44,7 +40,10 @@ export const OFFER_TROUBLES: readonly TroublePattern[] = [
       'ResourceMatcher.scala',
       'Not all basic resources satisfied: cpus NOT SATISFIED (8.0 > 2.0)',
     ],
-    ['(?:cpus|cpu|mem|disk|gpus) not in offer', 'ScalarMatchResult.scala', 'Offer [O1]. cpu not in offer'],
+    ['(?:cpus|cpu|mem|disk|gpus) not in offer', 'ResourceMatcher.scala 0.15', 'Offer [O1]. cpu not in offer'],
+  ]),
+  // Despite its wording, Marathon goes on to match the offer after this warning.
+  ...guessed('insufficient-resources', 'scheduler', [
     [
       'Will never match for <APP>\\. ',
       'InstanceOpFactoryImpl.scala',

@@ -90,6 +90,28 @@ it.each([
     ['Container c is listening on unallocated port(s): [1-1]', 'Command exited with status 3'],
     'command-failed',
   ],
+  [
+    'a sandbox whose owner could not be changed',
+    ["Failed to chown executor directory '/s'", update('TASK_RUNNING')],
+    null,
+  ],
+  [
+    'an acknowledgement that the agent drops',
+    [
+      'Resending status update TASK_RUNNING for task t of framework F1',
+      'Dropping status update acknowledgement message for F1',
+    ],
+    'update-unacknowledged',
+  ],
+  [
+    'a repeated kill, and the exit of a check’s command',
+    [
+      ...Array(3).fill('Received killTask for task t'),
+      "COMMAND health check for task 't' failed: Command exited with status 1",
+      HEALTHY.taskHealthy[0],
+    ],
+    'kill-unanswered',
+  ],
   ['another agent that registers', ['Agent S1 disconnected', 'Re-registered agent S10 at a@h'], 'agent-lost'],
   [
     'a check that passes after its task was killed for it',

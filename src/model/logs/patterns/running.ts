@@ -92,6 +92,11 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
       'status_utils.hpp',
       'Command terminated with signal Segmentation fault (core dumped) (pid: 88)',
     ],
+    [
+      "Failed to execute '[^']{1,300}': (?:No such file|Permission denied|Exec format)",
+      'mesos/launch.cpp',
+      "Failed to execute '/bin/shop': No such file or directory",
+    ],
     ['Failed to execute command: ', 'mesos/launch.cpp 1.2', 'Failed to execute command: No such file or directory'],
   ]),
   ...final('agent-lost', null, [

@@ -29,7 +29,10 @@ export const STEP_PATTERNS: readonly LinePattern[] = [
   line('executor', 'Starting task <T>\\s*$', { step: 8 }),
   line('executor', '(?:Finished launching|Successfully launched) tasks \\[ (?<tasks>[^\\]]{1,2000}) \\]', { step: 8 }),
   line('executor', 'completed in state TASK_KILLED', { isKill: true, shows: 'taskEnded' }),
-  line(null, '(?:Command|Container) (?:exited with status |terminated with signal)', { shows: 'taskEnded' }),
+  // After "failed: ", the command is that of a health check, and the task still runs.
+  line(null, '(?:Command|Container) (?:exited with status |terminated with signal)(?<!failed: Command .{19,22})', {
+    shows: 'taskEnded',
+  }),
   line('executor', '(?:Received killTask|Received kill for task|Killing docker task)', { isKill: true }),
   line('executor', '(?:Sending SIGTERM to process tree|Executor asked to shutdown)', { isKill: true }),
   line(null, '(?:Asked to kill|to kill|Processing KILL call for|Killing) task <I>', { isKill: true }),
@@ -74,7 +77,11 @@ export const STEP_PATTERNS: readonly LinePattern[] = [
   line('scheduler', 'Processing \\w+(?:\\(.{0,2000}\\))? for instance', { step: 6 }),
   line('master', 'Processing (?:SUPPRESS|REVIVE) call', { shows: 'schedulerCalled' }),
   line('master', 'Processing ACKNOWLEDGE call', { shows: 'acknowledged' }),
-  line('agent', 'status update acknowledgement', { shows: 'acknowledged' }),
+  line(
+    'agent',
+    'status update acknowledgement(?<!(?:Ignoring|Dropping|Failed to handle) status update acknowledgement)',
+    { shows: 'acknowledged' },
+  ),
   line('master', 'Elected as the leading master', { shows: 'masterElected' }),
   line('master', 'Successfully recovered registrar', { shows: 'registryRead' }),
   line('master', 'Successfully joined the Paxos group', { shows: 'quorumReached' }),
