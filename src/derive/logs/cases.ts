@@ -1,7 +1,7 @@
 /**
- * Turns the analysis of real logs (`LogReport`) into chapters of the diagram; a finding is a diagnosed problem. Tasks
- * of one app with the same outcome share a chapter. Steps (docs/reference/launch-steps.md): 1 subscribe, 2 and 5 offer,
- * 3 decline, 4 app submitted, 6 accept, 7 task to agent, 8 task to executor, 9 to 12 status update back to the client.
+ * Turns the analysis of real logs (`LogReport`) into what the page and `mesoscope logs` show. A finding is a diagnosed
+ * problem. A case is one task, or one finding without a task; it gets a sequence diagram and a caption. A chapter is an
+ * entry in the list of results: it groups the cases of one app that have the same outcome.
  */
 import type { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import type { Say } from '#content/locales/words.ts'
@@ -14,6 +14,7 @@ import {
   type LoggedTask,
   type LogLine,
   type LogReport,
+  STEP,
   type StepLines,
 } from '#model/logs/report.ts'
 import type { Caption, Chapter } from '../overview/chapter.ts'
@@ -44,12 +45,16 @@ export function printedTime({ text }: LogLine): string {
 export function brokenStep({ finding, task }: LogCase): number {
   const step = finding ? CAUSES[finding.cause].step : 0
   const hasStarted = task?.updates.some(({ state }) => state === 'TASK_RUNNING' || state === 'TASK_STARTING')
-  return step === 8 && (hasStarted || (finding?.cause === 'executor-exited' && task?.steps[8])) ? 0 : step
+  const exitedAfterGettingTask = finding?.cause === 'executor-exited' && task?.steps[STEP.taskToExecutor]
+  return step === STEP.taskToExecutor && (hasStarted || exitedAfterGettingTask) ? 0 : step
 }
 
 function lastStep({ task, steps }: LogCase): number {
   const update = task?.updates.find(({ state }) => state === task.last)
-  return Math.max(update?.origin ?? (task ? 7 : 1), ...Object.keys(update?.steps ?? steps).map(Number))
+  return Math.max(
+    update?.origin ?? (task ? STEP.taskToAgent : STEP.subscribe),
+    ...Object.keys(update?.steps ?? steps).map(Number),
+  )
 }
 
 export function placeOf(say: SayLogs, report: LogReport, { file, line }: LogLine): string {
@@ -74,7 +79,7 @@ export function captionOf(say: SayLogs, report: LogReport, one: LogCase): Captio
     const step = lastStep(one)
     const state = task?.last
     const headline = state ? say('seen.state', { name, state, step }) : say('seen.step', { name, step })
-    const next = step === 8 ? 'log.sandbox' : step === 7 ? 'log.agent' : 'log.marathon'
+    const next = step === STEP.taskToExecutor ? 'log.sandbox' : step === STEP.taskToAgent ? 'log.agent' : 'log.marathon'
     const verdict = report.unexplained.length > 0 ? 'seen.errors' : task?.isKilled ? 'seen.killed' : 'seen.fine'
     return { headline, sentences: [say(verdict), ...(state ? [] : [say('next', { log: say(next) })])] }
   }
@@ -92,7 +97,7 @@ export function captionOf(say: SayLogs, report: LogReport, one: LogCase): Captio
   }
 }
 
-function chapterOf(say: SayLogs, cases: LogChapter['cases'], index: number): LogChapter {
+function buildChapter(say: SayLogs, cases: LogChapter['cases'], index: number): LogChapter {
   const [one] = cases
   const { name, task, finding } = one
   const app = task?.app ?? finding?.app ?? null
@@ -137,18 +142,26 @@ export function logChapters(say: SayLogs, report: LogReport): readonly LogChapte
     if (!groups.get(key)?.push(one)) groups.set(key, [one])
   }
   const withoutTask = report.findings.map((finding): LogChapter['cases'] => {
-    const { step: upTo, isOfCluster, isDecline } = CAUSES[finding.cause]
-    const steps = Object.fromEntries(Object.entries(report.steps).filter(([step]) => Number(step) < upTo))
-    const unnamed =
-      upTo === 1 || upTo === 2 || isOfCluster ? 'cluster' : isDecline || upTo === 4 ? 'someApp' : 'someTask'
-    return [{ name: finding.app ?? say(unnamed), task: null, finding, steps, first: finding.line }]
+    const { step: failedStep, isOfCluster, isDecline } = CAUSES[finding.cause]
+    const steps = Object.fromEntries(Object.entries(report.steps).filter(([step]) => Number(step) < failedStep))
+    const isAboutCluster = failedStep === STEP.subscribe || failedStep === STEP.firstOffer || isOfCluster
+    const appOrTask = isDecline || failedStep === STEP.submitApp ? 'someApp' : 'someTask'
+    return [
+      {
+        name: finding.app ?? say(isAboutCluster ? 'cluster' : appOrTask),
+        task: null,
+        finding,
+        steps,
+        first: finding.line,
+      },
+    ]
   })
   const [seen] = Object.values(report.steps)
   if (groups.size + withoutTask.length === 0 && seen)
     withoutTask.push([{ name: say('cluster'), task: null, finding: null, steps: report.steps, first: seen }])
   return [...groups.values(), ...withoutTask]
     .sort(([a], [b]) => a.first.file - b.first.file || a.first.line - b.first.line)
-    .map((cases, index) => chapterOf(say, cases, index))
+    .map((cases, index) => buildChapter(say, cases, index))
 }
 
 /** The chapter with the main trouble, else the last one. */

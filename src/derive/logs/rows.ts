@@ -1,5 +1,5 @@
 /** Builds the diagram rows of one logged task, in launch-step order: the printed times come from different clocks. */
-import { CAUSES, FAILED_STATES, type LoggedUpdate, type LogLine, stateRank } from '#model/logs/report.ts'
+import { CAUSES, FAILED_STATES, type LoggedUpdate, type LogLine, stateRank, STEP } from '#model/logs/report.ts'
 import type { Hop, LaneId, Row } from '../overview/chapter.ts'
 import { brokenStep, type LogCase, printedTime, type SayLogs, troubleOf } from './cases.ts'
 
@@ -8,8 +8,9 @@ export interface LogRow extends Row {
 }
 
 const SCHEDULER = 'framework:scheduler'
+const UPDATE_STEPS = [STEP.updateToAgent, STEP.updateToMaster, STEP.updateToScheduler, STEP.updateToClient]
 
-/** Ends of steps 1 to 12: subscribe, offer, decline, submit, offer, accept, launch (7, 8), status update (9 to 12). */
+/** The sender and the receiver of each step, in the order of `STEP`. */
 const STEP_ENDPOINTS: readonly (readonly [LaneId, LaneId])[] = [
   [SCHEDULER, 'master'],
   ['master', SCHEDULER],
@@ -25,12 +26,13 @@ const STEP_ENDPOINTS: readonly (readonly [LaneId, LaneId])[] = [
   [SCHEDULER, 'client'],
 ]
 
-function hopOf(step: number, fate: Hop['fate']): Hop {
+/** Returns the arrow of a step. Its fate is `unseen` if no log line shows the message. */
+function stepArrow(step: number, fate: Hop['fate']): Hop {
   const [from, to] = STEP_ENDPOINTS[step - 1] as (typeof STEP_ENDPOINTS)[number]
   return { from, to, step, fate }
 }
 
-function rowOf(
+function buildRow(
   say: SayLogs,
   text: string,
   parts: Pick<LogRow, 'id' | 'shape' | 'hops' | 'lines'> & Partial<LogRow>,
@@ -44,10 +46,10 @@ function rowOf(
 }
 
 function statusRow(say: SayLogs, { state, steps, origin, first }: LoggedUpdate): LogRow {
-  const numbers = [9, 10, 11, 12].filter((step) => step >= origin)
+  const numbers = UPDATE_STEPS.filter((step) => step >= origin)
   const lines = numbers.flatMap((step) => steps[step] ?? [])
-  const hops = numbers.map((step) => hopOf(step, steps[step] ? 'arrived' : 'unseen'))
-  return rowOf(say, state, {
+  const hops = numbers.map((step) => stepArrow(step, steps[step] ? 'arrived' : 'unseen'))
+  return buildRow(say, state, {
     id: state,
     shape: 'status',
     hops,
@@ -65,25 +67,27 @@ export function logRows(say: SayLogs, one: LogCase): readonly LogRow[] {
     .filter((step) => failedStep === 0 || step <= failedStep)
     .map((step) => {
       const line = step === failedStep ? finding?.line : steps[step]
-      const isDecline = step === 3 || (step === 6 && failedStep === 6 && finding && CAUSES[finding.cause].isDecline)
-      const hops = [hopOf(step, step === failedStep && !isDecline ? 'lost' : line ? 'arrived' : 'unseen')]
+      const isDecline =
+        step === STEP.decline ||
+        (step === STEP.accept && failedStep === STEP.accept && finding && CAUSES[finding.cause].isDecline)
+      const hops = [stepArrow(step, step === failedStep && !isDecline ? 'lost' : line ? 'arrived' : 'unseen')]
       const parts = { id: `step ${step}`, hops, lines: line ? [line] : [], isTrouble: step === failedStep }
       const label = isDecline
         ? say('step.3')
         : step === failedStep && finding?.cause === 'backoff'
           ? say('step.waits')
           : say(`step.${step}`, { name })
-      return rowOf(say, label, { ...parts, shape: isDecline ? 'decline' : 'message' })
+      return buildRow(say, label, { ...parts, shape: isDecline ? 'decline' : 'message' })
     })
   const updates = (task?.updates ?? []).toSorted((a, b) => stateRank(a.state) - stateRank(b.state))
   const statuses = updates.map((update) => statusRow(say, update))
-  if (statuses.length === 0 && (failedStep === 0 || failedStep > 8)) {
-    const hops = [9, 10, 11, 12].map((step) => hopOf(step, 'unseen'))
-    statuses.push(rowOf(say, say('step.status'), { id: 'status', shape: 'status', hops, lines: [] }))
+  if (statuses.length === 0 && (failedStep === 0 || failedStep > STEP.taskToExecutor)) {
+    const hops = UPDATE_STEPS.map((step) => stepArrow(step, 'unseen'))
+    statuses.push(buildRow(say, say('step.status'), { id: 'status', shape: 'status', hops, lines: [] }))
   }
   if (finding) {
     const lane = STEP_ENDPOINTS[failedStep - 1]?.[0] ?? 'agents'
-    const note = rowOf(say, troubleOf(say, finding), {
+    const note = buildRow(say, troubleOf(say, finding), {
       id: 'cause',
       shape: 'note',
       hops: [],
@@ -91,9 +95,13 @@ export function logRows(say: SayLogs, one: LogCase): readonly LogRow[] {
       lines: [finding.line],
       isTrouble: true,
     })
-    // The note goes before TASK_KILLING (rank 3) or a later state; else first if the launch itself broke; else last.
-    const failure = updates.findIndex(({ state }) => stateRank(state) >= 3)
-    statuses.splice(failure >= 0 ? failure : failedStep > 0 && failedStep <= 8 ? 0 : statuses.length, 0, note)
+    // The note goes before TASK_KILLING or a later state; else first if the launch itself broke; else last.
+    const failure = updates.findIndex(({ state }) => stateRank(state) >= stateRank('TASK_KILLING'))
+    statuses.splice(
+      failure >= 0 ? failure : failedStep > 0 && failedStep <= STEP.taskToExecutor ? 0 : statuses.length,
+      0,
+      note,
+    )
   }
   return [...launch, ...statuses].map((row) => ({ ...row, owner: app ? { framework: 'scheduler', app } : null }))
 }

@@ -1,9 +1,12 @@
 /**
- * Builds a `LogReport` (report.ts) from real Mesos and Marathon logs. Memory grows with tasks, not with lines. A line
- * can match a `step` pattern (normal progress), a `cause` pattern (a problem, or "trouble", stored as a finding) and an
- * `error` pattern. A pattern's `shows` names a recovery, which ends earlier troubles. Steps number the messages of a
- * launch (docs/reference/launch-steps.md): 1 subscription, 2 and 5 offers, 3 decline, 4 app request, 6 accept, 7 and 8
- * launch, 9 to 12 a status update on its way to agent, master, scheduler and client.
+ * Builds a `LogReport` from real Mesos and Marathon logs, for `readLogs`. Memory grows with tasks, not with lines.
+ *
+ * Each log entry is matched against three tables of patterns:
+ * - `step`: normal progress, such as "Launching task t". It is stored with the task, and may end earlier troubles.
+ * - `cause`: a known problem (a "trouble"), such as "Memory limit exceeded". It is passed to `Findings`.
+ * - `error`: any error or warning. If no trouble explains it, it is passed to `UnexplainedErrors`.
+ *
+ * A step is one of the twelve messages of a launch; see `STEP` in report.ts.
  */
 import { EntryReader } from './entries.ts'
 import { Findings, isExit } from './findings.ts'
@@ -25,12 +28,13 @@ import {
   MAX_ENTRY,
   MAX_TASKS,
   stateRank,
+  STEP,
   type StepLines,
 } from './report.ts'
 import { UnexplainedErrors } from './unexplained.ts'
 
 /** A stored line is cut to this length, unless it matches a cause or an error pattern. */
-const MAX_KEPT = 1200
+const MAX_STORED_LENGTH = 1200
 /** Lines that the master prints about a subscription and its first offers. */
 const SUBSCRIPTION_LINES = 12
 /** Matches the rest of a status line that has no message. */
@@ -47,13 +51,13 @@ interface Entry {
   readonly line: () => LogLine
 }
 
-function appOf(id: string): string | null {
+function appIdFromTaskId(id: string): string | null {
   const name = MARATHON_ID.exec(id)?.[1]
   return name === undefined ? null : `/${name.replaceAll('_', '/')}`
 }
 
 /** The id of the task, instance or executor that a line names. */
-function idIn(text: string, groups: Groups): string | undefined {
+function findTaskId(text: string, groups: Groups): string | undefined {
   const named = groups['task'] ?? groups['executor']
   return named ?? /(?:for executor '{1,2}|\b[Tt]ask [['"]|(?:for|of) task (?![['"]))([^\s\]'",]+)/.exec(text)?.[1]
 }
@@ -77,13 +81,11 @@ export class LogCollector {
   private hasMoreTasks = false
   /** Acknowledgements are frequent, so their tasks are looked up only after an agent has resent an update. */
   private hasResentUpdate = false
-  /**
-   * State of the current file: the last line of each step that names no task, each task's last state, and the task of
-   * a sandbox's log.
-   */
-  private recent: StepLines = {}
+  /** The last line of each step that names no task. This field and those below describe only the current file. */
+  private recentSteps: StepLines = {}
   private lastStates = new Map<LoggedTask, string>()
-  private started: LoggedTask | null = null
+  /** The task that an executor's log has started. Later lines without an id are about it. */
+  private sandboxTask: LoggedTask | null = null
   /** Whether the executor whose log is being read was asked to kill. */
   private isKilling = false
   /** The last line with `isContext`, until the scheduler subscribes again. */
@@ -97,8 +99,8 @@ export class LogCollector {
   addFile(name: string): (chunk: string, isLast: boolean) => void {
     const file: LogFile = { name, lines: 0, understood: 0, programs: [], isLog: false }
     const index = this.files.push(file) - 1
-    this.recent = {}
-    this.started = null
+    this.recentSteps = {}
+    this.sandboxTask = null
     this.isKilling = false
     this.context = undefined
     this.repeats = new Map()
@@ -137,17 +139,22 @@ export class LogCollector {
     const cause = step && found.cause?.rule.cause === 'task-failed' ? null : found.cause
     let cachedLine: LogLine | null = null
     const line = (): LogLine =>
-      (cachedLine ??= { file, line: number, text: detached(found.cause || error ? text : text.slice(0, MAX_KEPT)) })
+      (cachedLine ??= {
+        file,
+        line: number,
+        text: detached(found.cause || error ? text : text.slice(0, MAX_STORED_LENGTH)),
+      })
     const isHarmless = error?.groups['harmless'] !== undefined
-    if (error && !isHarmless && !cause && !step?.groups['state'] && !step?.rule.confirms && !step?.rule.isContext)
-      this.errors.add(text, error.index, line)
+    const isExplained = Boolean(cause || step?.groups['state'] || step?.rule.confirms || step?.rule.isContext)
+    if (error && !isHarmless && !isExplained) this.errors.add(text, error.index, line)
     if (step?.rule.confirms) this.findings.confirm(step.rule.confirms)
     if (!cause && (!step || step.rule.confirms)) return isHarmless || step !== null
     const { programs } = this.files[file] as LogFile
     const program = step?.rule.program ?? cause?.rule.program
     if (program && !programs.includes(program)) programs.push(program)
     const entry = { file, text, line }
-    const groups = step?.rule.step === 12 ? eventGroups(text, step.groups['state']) : (step?.groups ?? {})
+    const groups =
+      step?.rule.step === STEP.updateToClient ? eventGroups(text, step.groups['state']) : (step?.groups ?? {})
     const tasks = step ? this.readStep(step.rule, groups, entry) : []
     const { state, message = '' } = groups
     if (cause?.rule.cause === 'insufficient-resources' && quotesOffer(text)) this.offer = { match: cause, entry, text }
@@ -189,10 +196,10 @@ export class LogCollector {
     const { rule, groups, index: offset } = match
     const cause = rule.cause as LogCause
     const { text, line } = entry
-    const id = own.length > 0 || rule.cause === 'task-failed' ? undefined : idIn(text, groups)
-    const started = id === undefined && CAUSES[cause].isInSandbox ? this.started : null
+    const id = own.length > 0 || rule.cause === 'task-failed' ? undefined : findTaskId(text, groups)
+    const started = id === undefined && CAUSES[cause].isInSandbox ? this.sandboxTask : null
     const tasks = own.length > 0 ? own : started ? [started] : this.tasksNamed(id)
-    const app = groups['app'] === undefined ? (tasks[0]?.app ?? appOf(id ?? '')) : detached(groups['app'])
+    const app = groups['app'] === undefined ? (tasks[0]?.app ?? appIdFromTaskId(id ?? '')) : detached(groups['app'])
     const finding = {
       cause,
       isGuess: rule.isGuess === true,
@@ -202,16 +209,16 @@ export class LogCollector {
       line: line(),
       ...(context && { context }),
     }
-    const isKilled =
-      (state === undefined ? this.isKilling && !text.includes('TASK_FAILED') : !FAILED_STATES.has(state)) ||
-      tasks.some((task) => task.isKilled) ||
-      text.includes('TASK_KILLED')
+    // A process that ends because someone asked for its kill has not failed.
+    const isExpectedExit =
+      state === undefined ? this.isKilling && !text.includes('TASK_FAILED') : !FAILED_STATES.has(state)
+    const isKilled = isExpectedExit || tasks.some((task) => task.isKilled) || text.includes('TASK_KILLED')
     if (isKilled && isExit(finding)) return
     const subject = groups['subject'] ?? id
     this.hasResentUpdate ||= cause === 'update-unacknowledged'
     if (tasks.length === 0)
       this.findings.addUnattributed(
-        this.withSubscription(finding),
+        this.reclassifyEarlyDisconnect(finding),
         subject === undefined ? null : detached(subject),
         rule.minLines,
       )
@@ -222,8 +229,8 @@ export class LogCollector {
   }
 
   /** A scheduler that is disconnected right after it subscribed, without any call, did not get the master's answer. */
-  private withSubscription(finding: Finding): Finding {
-    const { 1: line, 3: decline, 6: accept } = this.recent
+  private reclassifyEarlyDisconnect(finding: Finding): Finding {
+    const { [STEP.subscribe]: line, [STEP.decline]: decline, [STEP.accept]: accept } = this.recentSteps
     if (finding.cause !== 'scheduler-disconnected' || !line || finding.line.line - line.line > SUBSCRIPTION_LINES)
       return finding
     const hasCalledMaster = [decline, accept].some((call) => call && call.line > line.line)
@@ -239,10 +246,11 @@ export class LogCollector {
     if (rule.isContext) this.context = line().text
     else if (shows === 'schedulerSubscribed') this.context = undefined
     const ids = groups['tasks']?.split(/,\s*/) ?? (groups['task'] === undefined ? [] : [groups['task']])
-    if (ids.length === 0 && step !== undefined && step <= 6) {
+    if (ids.length === 0 && step !== undefined && step <= STEP.accept) {
       // Offers are first stored as step 5. A decline shows that the last one was step 2.
-      if (step === 3 && this.recent[5]) this.steps[2] = this.recent[2] = this.recent[5]
-      this.steps[step] = this.recent[step] = line()
+      if (step === STEP.decline && this.recentSteps[STEP.offer])
+        this.steps[STEP.firstOffer] = this.recentSteps[STEP.firstOffer] = this.recentSteps[STEP.offer]
+      this.steps[step] = this.recentSteps[step] = line()
     }
     const tasks = ids.flatMap((id) => this.findOrAddTask(id, rule, entry) ?? [])
     const { state, executor } = groups
@@ -253,7 +261,7 @@ export class LogCollector {
         this.executors.set(detached(executor), (this.executors.get(executor) ?? new Set()).add(task))
     }
     if (rule.program === 'executor') {
-      this.started = tasks.length === 1 ? (tasks[0] as LoggedTask) : null
+      this.sandboxTask = tasks.length === 1 ? (tasks[0] as LoggedTask) : null
       this.isKilling = false
     }
     return tasks
@@ -261,8 +269,8 @@ export class LogCollector {
 
   /** Reads a kill, an acknowledgement, a passed health check or the end of a process. These lines add no new task. */
   private readAboutTask(rule: LinePattern, groups: Groups, entry: Entry): readonly LoggedTask[] {
-    const id = idIn(entry.text, groups)
-    const tasks = id === undefined && this.started ? [this.started] : this.tasksNamed(id)
+    const id = findTaskId(entry.text, groups)
+    const tasks = id === undefined && this.sandboxTask ? [this.sandboxTask] : this.tasksNamed(id)
     // An executor's line has no id; it is about the task that the same log has started.
     if (rule.shows) this.findings.end(rule.shows, { file: entry.file, text: id ?? null }, tasks)
     if (!rule.isKill) return tasks
@@ -277,7 +285,7 @@ export class LogCollector {
       if (this.tasks.size >= MAX_TASKS) this.hasMoreTasks = true
       if (this.hasMoreTasks) return null
       const own = detached(id)
-      const app = appOf(own)
+      const app = appIdFromTaskId(own)
       task = { id: own, app, first: line(), steps: {}, updates: [], last: null, finding: null, isKilled: false }
       this.tasks.set(own, task)
       this.unindexed.push(task)
@@ -285,22 +293,29 @@ export class LogCollector {
       if (!text.includes('Reconciliation')) this.findings.launched(app)
     }
     // Lines of steps 1 to 6 name no task, so a task gets the last ones before its own first line in the same log.
-    const isLaunch = rule.program === 'master' && rule.step === 7
+    const isLaunch = rule.program === 'master' && rule.step === STEP.taskToAgent
     const isFirstReport = rule.program === 'scheduler' && !this.lastStates.has(task) && !text.includes('Reconciliation')
     if (isLaunch || isFirstReport)
-      for (const [step, recent] of Object.entries(this.recent)) if (recent) task.steps[Number(step)] ??= recent
+      for (const [step, recent] of Object.entries(this.recentSteps)) if (recent) task.steps[Number(step)] ??= recent
     return task
   }
 
   private addUpdate(task: LoggedTask, state: string, step: number | undefined, { file, text, line }: Entry): void {
     let update = task.updates.find((one) => one.state === state)
-    if (!update) task.updates.push((update = { state: detached(state), first: line(), steps: {}, origin: 9 }))
+    if (!update)
+      task.updates.push((update = { state: detached(state), first: line(), steps: {}, origin: STEP.updateToAgent }))
     this.lastStates.set(task, update.state)
-    // `origin` is an update's first step: 10 if the agent created it (no sender address), 11 if the master did.
-    if (step === 9 && text.includes('from @0.0.0.0:0') && !update.steps[9]) update.origin = 10
+    // `origin` is an update's first step: it is later if the agent (no sender address) or the master created it.
+    if (step === STEP.updateToAgent && text.includes('from @0.0.0.0:0') && !update.steps[STEP.updateToAgent])
+      update.origin = STEP.updateToMaster
     else if (step !== undefined) update.steps[step] ??= line()
-    if (step === 11 && text.includes('Sending status update') && !update.steps[10] && !update.steps[9])
-      update.origin = 11
+    if (
+      step === STEP.updateToScheduler &&
+      text.includes('Sending status update') &&
+      !update.steps[STEP.updateToMaster] &&
+      !update.steps[STEP.updateToAgent]
+    )
+      update.origin = STEP.updateToScheduler
     if (state === 'TASK_RUNNING') this.findings.running(task, file)
     const isHealthy =
       state === 'TASK_RUNNING' && (text.includes('health state healthy') || text.includes('healthy: true'))

@@ -1,4 +1,8 @@
-/** Splits a log into its entries as it arrives: removes colour codes, cuts long lines and joins wrapped ones. */
+/**
+ * Splits a log into entries as it arrives, for `LogCollector`. An entry is one message of the program, which a terminal
+ * or a mail program may have wrapped over several lines. We guess the kind of wrapping from the start of the file and
+ * undo it: "Launching ta" and "sk t" become "Launching task t". Colour codes are removed, and long lines are cut.
+ */
 import { isPatternWord, matchLine } from './matchLine.ts'
 import { MAX_ENTRY } from './report.ts'
 
@@ -39,7 +43,7 @@ function beginsEntry(line: string): boolean {
 }
 
 /** A terminal breaks lines at one width, a mail program between words. The prose of a post may be wider. */
-function wrappingOf(sample: string): Wrapping {
+function detectWrapping(sample: string): Wrapping {
   const lines = sample
     .replace(COLOUR, '')
     .split(/\r\n?|\n/)
@@ -75,7 +79,7 @@ function splitsWord(before: string, after: string): boolean {
  * The separator (a space or nothing) with which two joined lines match a pattern that neither matches alone; else
  * null.
  */
-function completingGap(before: string, after: string): string | null {
+function findJoiningSeparator(before: string, after: string): string | null {
   const parts = [before, after].map(matchLine)
   const completes = (gap: string): boolean => {
     const both = matchLine(before + gap + after)
@@ -95,8 +99,8 @@ export class EntryReader {
   /** Number of blank lines so far. */
   blankLines = 0
   private wrapping: Wrapping | undefined
-  private isFromWeb = false
-  private rest = ''
+  private hasWebTypography = false
+  private unprocessed = ''
   /** The entry that the next line may continue. `lastLength` is the length of its last line. */
   private open: { text: string; readonly line: number; count: number; lastLength: number } | null = null
   private readonly onEntry: OnEntry
@@ -106,22 +110,22 @@ export class EntryReader {
   }
 
   write(chunk: string, isLast = false): void {
-    let text = this.rest + chunk
-    this.rest = text
+    let text = this.unprocessed + chunk
+    this.unprocessed = text
     if (this.wrapping === undefined && text.length < SAMPLE_LENGTH && !isLast) return
     if (this.wrapping === undefined) {
       const sample = text.slice(0, SAMPLE_LENGTH)
-      this.isFromWeb = normalizeTypography(sample) !== sample
-      this.wrapping = wrappingOf(normalizeTypography(sample))
+      this.hasWebTypography = normalizeTypography(sample) !== sample
+      this.wrapping = detectWrapping(normalizeTypography(sample))
     }
-    if (this.isFromWeb) text = normalizeTypography(text)
+    if (this.hasWebTypography) text = normalizeTypography(text)
     // A carriage return at the end may be half of a line break.
     const held = !isLast && text.endsWith('\r') ? '\r' : ''
     const whole = held === '' ? text : text.slice(0, -1)
     const hasColours = COLOUR_STARTS.some((start) => whole.includes(start))
     const lines = whole.split(whole.includes('\r') ? /\r\n?|\n/ : '\n')
     const last = lines.pop() as string
-    this.rest = truncateMiddle(last) + held
+    this.unprocessed = truncateMiddle(last) + held
     for (const line of lines) this.add(line, hasColours)
     if (!isLast) return
     if (last !== '') this.add(last, hasColours)
@@ -166,7 +170,7 @@ export class EntryReader {
     const gap =
       /^(?:\t| {2})/.test(line) || this.lines > MAX_PASTED_LINES
         ? null
-        : completingGap(text.slice(-400).trimEnd(), words)
+        : findJoiningSeparator(text.slice(-400).trimEnd(), words)
     if (gap === '') return text.trimEnd() + words
     if (gap === null && (wrapping !== 'words' || !TIME.test(text))) return null
     return /[-\s]$/.test(text) ? text + words : `${text} ${words}`

@@ -1,7 +1,10 @@
 /**
- * Stores the problems ("troubles") that `LogCollector` finds, drops those that recover, and picks the main cause.
- * A finding is a cause with the log line that shows it. A guess is a finding that its line only suggests; some are
- * reported only after `minLines` such lines.
+ * Stores the problems ("troubles") that `LogCollector` finds, drops those that are over, and picks the main cause.
+ *
+ * - A finding is a cause, such as `agent-lost`, with the log line that shows it. Each task keeps its best finding.
+ * - A finding is unattributed if it belongs to no known task. Its subject is the id that its line names.
+ * - A guess is a finding that its line only suggests. Some are reported only after `minLines` such lines.
+ * - A recovery is a later line that ends a trouble: "Re-registered agent S1" ends "Agent S1 disconnected".
  */
 import { causesEndedBy, type Recovery } from './patterns/recoveries.ts'
 import {
@@ -16,6 +19,7 @@ import {
   type LogLine,
   type LogReport,
   MARATHON_ID,
+  STEP,
   type StepLines,
 } from './report.ts'
 
@@ -52,7 +56,7 @@ interface Unattributed {
   /** The task, agent or framework that its line names. */
   readonly subject: string | null
   /** Number of further matching lines after which the guess is reported. */
-  missing: number
+  linesNeeded: number
   /** Whether one of the trouble's lines matched a pattern with `isFinal`, so that no later line ends it. */
   isFinal: boolean
 }
@@ -77,8 +81,8 @@ function mentions(text: string, subject: string): boolean {
   return false
 }
 
-/** Step 8 of a launch: the agent starts the container and the executor. */
-const isStartFailure = ({ cause }: Finding): boolean => CAUSES[cause].step === 8
+/** Whether the agent failed to start the container or the executor. */
+const isStartFailure = ({ cause }: Finding): boolean => CAUSES[cause].step === STEP.taskToExecutor
 
 /** Whether a task's trouble is better explained by a later line than by the known one. */
 function isBetterExplanation(later: Finding, { finding: known, updates }: LoggedTask): boolean {
@@ -107,7 +111,7 @@ export class Findings {
   private readonly latest = new Map<LogCause, Unattributed>()
   private readonly ended = new Map<LogCause, Finding>()
   /** The last reason for declining that named no app. */
-  private unnamed: Finding | null = null
+  private declineWithoutApp: Finding | null = null
 
   addToTask(task: LoggedTask, finding: Finding): void {
     if (isBetterExplanation(finding, task)) task.finding = finding
@@ -120,11 +124,11 @@ export class Findings {
     const all = this.unattributed.get(cause) ?? new Map<string, Unattributed>()
     this.unattributed.set(cause, all)
     const key = `${app} ${isGuess} ${subject}`
-    const unattributed = { finding, subject, missing: minLines - 1, isFinal: finding.isFinal === true }
+    const unattributed = { finding, subject, linesNeeded: minLines - 1, isFinal: finding.isFinal === true }
     const known = all.get(key)
     if (known)
       Object.assign(known, {
-        missing: Math.min(known.missing - 1, unattributed.missing),
+        linesNeeded: Math.min(known.linesNeeded - 1, unattributed.linesNeeded),
         isFinal: known.isFinal || unattributed.isFinal,
       })
     else if (all.size < MAX_UNATTRIBUTED) all.set(key, unattributed)
@@ -133,12 +137,17 @@ export class Findings {
 
   /** Marathon gives its reason for declining an offer in one line, and names the app in the next. */
   private withApp(finding: Finding): Finding {
-    const { unnamed } = this
-    this.unnamed = finding.app === null ? finding : null
+    const { declineWithoutApp } = this
+    this.declineWithoutApp = finding.app === null ? finding : null
     const { file, line } = finding.line
-    if (!finding.isGuess || unnamed?.line.file !== file || line - unnamed.line.line > SAME_OFFER_LINES) return finding
-    this.drop(unnamed.cause, (one) => one.finding === unnamed)
-    return { ...unnamed, app: finding.app }
+    if (
+      !finding.isGuess ||
+      declineWithoutApp?.line.file !== file ||
+      line - declineWithoutApp.line.line > SAME_OFFER_LINES
+    )
+      return finding
+    this.drop(declineWithoutApp.cause, (one) => one.finding === declineWithoutApp)
+    return { ...declineWithoutApp, app: finding.app }
   }
 
   /** Records a failed status with no known cause. `offset`: where its message, or else its state, is in the line. */
@@ -148,8 +157,8 @@ export class Findings {
     const isSuperseded =
       known?.cause === 'reason-not-logged' || (known?.cause === 'health-check-failed' && !task.isKilled)
     if (known && !(hasMessage && isSuperseded)) return
-    const isLost = /LOST|DROPPED|GONE/.test(state)
-    const cause = BY_STATE[state] ?? (hasMessage ? (isLost ? 'task-lost' : 'task-failed') : 'reason-not-logged')
+    const genericCause = /LOST|DROPPED|GONE/.test(state) ? 'task-lost' : 'task-failed'
+    const cause = BY_STATE[state] ?? (hasMessage ? genericCause : 'reason-not-logged')
     // If the status gives no reason, blame the best-ranked trouble shortly before it in the same file.
     const [near] = [...this.latest.values()]
       .filter(({ finding }) => finding.line.file === line.file && line.line - finding.line.line <= NEAR_LINES)
@@ -164,7 +173,7 @@ export class Findings {
   /** Counts one confirming line towards the `minLines` of the pending guesses with these causes. */
   confirm(causes: readonly LogCause[]): void {
     for (const cause of causes)
-      for (const unattributed of this.unattributed.get(cause)?.values() ?? []) unattributed.missing -= 1
+      for (const unattributed of this.unattributed.get(cause)?.values() ?? []) unattributed.linesNeeded -= 1
   }
 
   private drop(cause: LogCause, isOver: (unattributed: Unattributed) => boolean): void {
@@ -217,6 +226,7 @@ export class Findings {
       this.drop(cause, ({ finding }) => app === null || (finding.app ?? app) === app)
   }
 
+  /** Drops the findings that a running task ends, such as its app's backoff or the loss of its agent. */
   running(task: LoggedTask, file: number): void {
     for (const cause of causesEndedBy('taskRunning'))
       this.drop(cause, ({ finding }) => task.app === null || (finding.app ?? task.app) === task.app)
@@ -232,16 +242,16 @@ export class Findings {
     for (const task of tasks)
       if (task.finding && endedWithoutFailure(task) && (isExit(task.finding) || isRepeatedKill(task.finding)))
         task.finding = null
-    const ofTasks = tasks.flatMap(({ finding }) => finding ?? [])
+    const taskFindings = tasks.flatMap(({ finding }) => finding ?? [])
     const confirmed = [...this.unattributed.values()]
       .flatMap((all) => [...all.values()])
-      .filter(({ missing }) => missing <= 0)
+      .filter(({ linesNeeded }) => linesNeeded <= 0)
     const stillApplies = ({ finding: { cause }, subject }: Unattributed): boolean => {
       if (cause.endsWith('-not-registered')) return subject !== null || tasks.length === 0
-      if (cause === 'no-agents') return steps[1] !== undefined && tasks.length === 0
+      if (cause === 'no-agents') return steps[STEP.subscribe] !== undefined && tasks.length === 0
       // A line that has only a failed state adds nothing if another line gives the reason.
       if (cause === 'task-failed')
-        return ofTasks.length === 0 && !confirmed.some(({ finding }) => explainsFailure(finding))
+        return taskFindings.length === 0 && !confirmed.some(({ finding }) => explainsFailure(finding))
       if (cause === 'scheduler-gone' || cause === 'scheduler-disconnected' || cause === 'executor-exited')
         return tasks.length === 0 || !tasks.every(endedWithoutFailure)
       return true
@@ -250,7 +260,7 @@ export class Findings {
     const unattributed = applicable
       .filter((one) => !applicable.some(({ cause }) => CONSEQUENCE_OF[one.cause]?.includes(cause)))
       .sort(byRank)
-    const all = [...ofTasks, ...unattributed].sort(byRank)
+    const all = [...taskFindings, ...unattributed].sort(byRank)
     const cause = all[0]?.cause ?? null
     const lines = new Map(
       all.filter((one) => one.cause === cause).map((one) => [`${one.line.file} ${one.line.line}`, one]),
@@ -258,7 +268,7 @@ export class Findings {
     const causes = new Set(all.map((one) => one.cause))
     const ended = [...this.ended.values()].filter((one) => !causes.has(one.cause))
     return {
-      findings: distinct(unattributed, ofTasks),
+      findings: distinct(unattributed, taskFindings),
       cause,
       evidence: [...lines.values()].slice(0, MAX_EVIDENCE),
       ended,
@@ -268,8 +278,9 @@ export class Findings {
 
 const isRepeatedKill = ({ cause, isGuess }: Finding): boolean => cause === 'kill-unanswered' && isGuess
 
-/** Step 7 of a launch: the master sends the task to its agent. */
-const explainsFailure = ({ cause }: Finding): boolean => CAUSES[cause].failsTask || CAUSES[cause].step === 7
+/** Whether a finding says why a task failed, or why the master rejected it. */
+const explainsFailure = ({ cause }: Finding): boolean =>
+  CAUSES[cause].failsTask || CAUSES[cause].step === STEP.taskToAgent
 
 /** Whether a trouble is only the end of a process or of a launch, which a kill causes too. */
 export function isExit({ cause, isGuess }: Pick<Finding, 'cause' | 'isGuess'>): boolean {
@@ -278,8 +289,8 @@ export function isExit({ cause, isGuess }: Pick<Finding, 'cause' | 'isGuess'>): 
 }
 
 /** Filters the troubles without a task: one that repeats an earlier trouble, or that of a task, is dropped. */
-function distinct(unattributed: readonly Finding[], ofTasks: readonly Finding[]): readonly Finding[] {
-  const shown = [...new Map(ofTasks.map((one) => [`${one.cause} ${one.app}`, one])).values()]
+function distinct(unattributed: readonly Finding[], taskFindings: readonly Finding[]): readonly Finding[] {
+  const shown = [...new Map(taskFindings.map((one) => [`${one.cause} ${one.app}`, one])).values()]
   const start = shown.length
   for (const one of unattributed) {
     const covers = (other: Finding): boolean => {

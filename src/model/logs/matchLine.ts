@@ -1,8 +1,13 @@
 /**
- * Finds the patterns of a line in one pass, in a time that does not depend on their number. At every second position,
- * a hash of four characters tells whether a pattern may begin there or one character earlier; a tree of the patterns'
- * fixed beginnings then tells which.
- * The patterns are regular expressions for log lines: `step` (a launch's progress), `cause` (a known problem), `error`.
+ * Matches a log line against three tables of regular expressions: `step` (a launch's progress), `cause` (a known
+ * problem) and `error` (any error or warning).
+ *
+ * Running hundreds of expressions on each line would be slow. Every pattern begins with literal text, so we filter first.
+ * For example, in "… Memory limit exceeded":
+ * 1. At every second offset, we hash four characters. `START_FLAGS` says that a pattern may begin at "Memo", or one
+ *    character before "emor".
+ * 2. From there we walk a prefix tree of the literal texts, which leads to the pattern "Memory limit exceeded".
+ * 3. Only that expression is run, anchored at that offset.
  */
 import { encodeText } from '#base/platform.ts'
 import { ERROR_PATTERNS } from './patterns/errors.ts'
@@ -24,8 +29,8 @@ export const LINE_BYTES = new Uint8Array(3 * MAX_ENTRY + KEY_LENGTH)
 const LINE_VIEW = new DataView(LINE_BYTES.buffer)
 
 /** `key`: four characters as one number, the first in the highest byte. */
-const slotOf = (key: number): number => Math.imul(key, 0x9e37_79b1) >>> (32 - SLOT_BITS)
-const keyOf = (codes: readonly number[]): number => codes.reduce((key, code) => (key << 8) | code, 0)
+const hashSlot = (key: number): number => Math.imul(key, 0x9e37_79b1) >>> (32 - SLOT_BITS)
+const packKey = (codes: readonly number[]): number => codes.reduce((key, code) => (key << 8) | code, 0)
 
 /** The fixed texts with which a pattern's matches begin: `Got (?:it|one) \d` gives "Got it " and "Got one ". */
 export function beginningsOf(source: string): readonly string[] {
@@ -62,12 +67,12 @@ const START_FLAGS = new Uint8Array(2 ** SLOT_BITS)
 const [HERE, BEFORE] = [1, 2]
 const ANY_CODE = Array.from({ length: 128 }, (_, code) => code)
 
-function mark(codes: readonly number[], where: number): void {
-  const slot = slotOf(keyOf(codes))
+function setStartFlag(codes: readonly number[], where: number): void {
+  const slot = hashSlot(packKey(codes))
   START_FLAGS[slot] = (START_FLAGS[slot] as number) | where
 }
 
-function childOf(parent: TreeNode, code: number): TreeNode | null {
+function findChild(parent: TreeNode, code: number): TreeNode | null {
   let node = parent.child
   while (node && node.code !== code) node = node.sibling
   return node
@@ -76,13 +81,13 @@ function childOf(parent: TreeNode, code: number): TreeNode | null {
 function addBeginning(beginning: string, candidate: Candidate): void {
   const codes = Array.from(beginning.slice(0, MAX_DEPTH), (letter) => letter.charCodeAt(0))
   const first = codes.slice(0, KEY_LENGTH)
-  mark(first, HERE)
+  setStartFlag(first, HERE)
   const fifth = codes[KEY_LENGTH]
-  for (const code of fifth === undefined ? ANY_CODE : [fifth]) mark([...first.slice(1), code], BEFORE)
-  let node: TreeNode = ROOTS.get(keyOf(first)) ?? { code: 0, child: null, sibling: null, candidates: null }
-  ROOTS.set(keyOf(first), node)
+  for (const code of fifth === undefined ? ANY_CODE : [fifth]) setStartFlag([...first.slice(1), code], BEFORE)
+  let node: TreeNode = ROOTS.get(packKey(first)) ?? { code: 0, child: null, sibling: null, candidates: null }
+  ROOTS.set(packKey(first), node)
   for (const code of codes)
-    node = childOf(node, code) ?? (node.child = { code, child: null, sibling: node.child, candidates: null })
+    node = findChild(node, code) ?? (node.child = { code, child: null, sibling: node.child, candidates: null })
   if (!node.candidates?.includes(candidate)) node.candidates = [...(node.candidates ?? []), candidate]
 }
 
@@ -105,7 +110,7 @@ type LineMatches = Record<Kind, LineMatch | null>
 function matchAt(text: string, index: number, before: LineMatches | null): LineMatches | null {
   let matches = before
   const root = ROOTS.get(LINE_VIEW.getInt32(index)) ?? null
-  for (let k = index, node: TreeNode | null = root; node; node = childOf(node, LINE_BYTES[k++] as number)) {
+  for (let k = index, node: TreeNode | null = root; node; node = findChild(node, LINE_BYTES[k++] as number)) {
     if (!node.candidates) continue
     for (const { kind, rank, rule } of node.candidates) {
       if ((matches?.[kind]?.rank ?? Infinity) <= rank) continue
@@ -127,7 +132,7 @@ export function matchLine(text: string): LineMatches | null {
   if (encodeText(LINE_BYTES, 0, line) !== line.length) encodeText(LINE_BYTES, 0, line.replace(/[^ -~]/g, '?'))
   LINE_BYTES[line.length] = 0
   for (let k = 0, last = line.length + 1 - KEY_LENGTH; k <= last; k += 2) {
-    const begins = START_FLAGS[slotOf(LINE_VIEW.getInt32(k))] as number
+    const begins = START_FLAGS[hashSlot(LINE_VIEW.getInt32(k))] as number
     if (begins === 0) continue
     if (begins & BEFORE && k > 0) matches = matchAt(text, k - 1, matches)
     if (begins & HERE) matches = matchAt(text, k, matches)

@@ -22,12 +22,12 @@ const OTHER_NAME = /\.(?:json|ya?ml|html|png|jar|pid|conf|sh)(?:\.gz)?$/i
 
 export const isLogName = (name: string): boolean => LOG_NAME.test(name) && !OTHER_NAME.test(name)
 
-async function* piecesOf({ size, bytes }: Input, piece: number): AsyncGenerator<Uint8Array> {
+async function* readChunks({ size, bytes }: Input, piece: number): AsyncGenerator<Uint8Array> {
   for (let at = 0; at < size; at += piece) yield await bytes(at, Math.min(size, at + piece))
 }
 
 /** Bytes that are no UTF-8 are replaced: the words that matter are ASCII. */
-function encodingOf(head: Uint8Array): string {
+function detectEncoding(head: Uint8Array): string {
   const utf16 = utf16Of(head)
   if (utf16) return utf16
   const text = textOfBytes(head.subarray(0, 16))
@@ -35,17 +35,18 @@ function encodingOf(head: Uint8Array): string {
   return 'utf-8'
 }
 
-async function* textsOf(input: Input, piece: number, onBytes: (count: number) => void): AsyncGenerator<string> {
+async function* readTextChunks(input: Input, piece: number, onBytes: (count: number) => void): AsyncGenerator<string> {
   async function* stored(): AsyncGenerator<Uint8Array> {
-    for await (const bytes of piecesOf(input, piece)) {
+    for await (const bytes of readChunks(input, piece)) {
       yield bytes
       onBytes(bytes.length)
     }
   }
   const [a, b] = await input.bytes(0, Math.min(2, input.size))
+  const isGzip = a === 0x1f && b === 0x8b
   let decoder: Decoder | null = null
-  for await (const bytes of a === 0x1f && b === 0x8b ? gunzipped(stored()) : stored()) {
-    decoder ??= decoderOf(encodingOf(bytes))
+  for await (const bytes of isGzip ? gunzipped(stored()) : stored()) {
+    decoder ??= decoderOf(detectEncoding(bytes))
     yield decoder.decode(bytes, { stream: true })
   }
 }
@@ -54,7 +55,7 @@ async function* textsOf(input: Input, piece: number, onBytes: (count: number) =>
 export async function isLogFile(input: Input): Promise<boolean> {
   let head = ''
   try {
-    for await (const text of textsOf(input, 65_536, () => undefined)) if ((head += text).length >= 32_768) break
+    for await (const text of readTextChunks(input, 65_536, () => undefined)) if ((head += text).length >= 32_768) break
   } catch (error) {
     if (!(error instanceof UnreadableFile)) throw error
   }
@@ -90,7 +91,8 @@ async function logInputs(
   for (const input of inputs)
     await attempt(input, async () => {
       const [a, b, c] = await input.bytes(0, Math.min(4, input.size))
-      if (a !== 0x50 || b !== 0x4b || (c !== 3 && c !== 5)) all.push(input)
+      const isZip = a === 0x50 && b === 0x4b && (c === 3 || c === 5)
+      if (!isZip) all.push(input)
       else all.push(...(await (await import('../import/archives.ts')).filesInZip(input)).map(unzipped))
     })
   const logs = all.filter(({ isInside, name }) => !isInside || isLogName(name))
@@ -121,9 +123,10 @@ export async function readLogs(inputs: readonly Input[], onProgress?: (part: num
       })
       if (input.size > bytesLeft) throw tooLarge
       const write = collector.addFile(input.name)
+      // A small file may be a mail or an issue, so we keep its text to look for app definitions in it.
       let post = input.isInside || input.size > MAX_POST ? null : ''
       try {
-        for await (const text of textsOf(input, MB, (count) => onProgress?.((done += count) / total))) {
+        for await (const text of readTextChunks(input, MB, (count) => onProgress?.((done += count) / total))) {
           if ((bytesLeft -= text.length) < 0) throw tooLarge
           write(text, false)
           if (post !== null && post.length <= MAX_POST) post += text

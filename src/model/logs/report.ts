@@ -3,6 +3,22 @@
  * Step numbers are those of the twelve steps of a launch (docs/reference/launch-steps.md).
  */
 
+/** The twelve messages of a launch. The first offer is declined, because no app is waiting yet. */
+export const STEP = {
+  subscribe: 1,
+  firstOffer: 2,
+  decline: 3,
+  submitApp: 4,
+  offer: 5,
+  accept: 6,
+  taskToAgent: 7,
+  taskToExecutor: 8,
+  updateToAgent: 9,
+  updateToMaster: 10,
+  updateToScheduler: 11,
+  updateToClient: 12,
+} as const
+
 /** All causes in order of priority: of those that logs state, the first one is the main cause. */
 const TABLE = {
   'master-exited': { step: 1, nextLog: 'masters' },
@@ -168,14 +184,17 @@ export const FAILED_STATES: ReadonlySet<string> = new Set(
   ['FAILED', 'LOST', 'ERROR', 'DROPPED', 'GONE', 'GONE_BY_OPERATOR', 'UNREACHABLE'].map((name) => `TASK_${name}`),
 )
 
-/** Position of a state in a task's life. */
+const NON_TERMINAL_STATES = ['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING', 'TASK_KILLING', 'TASK_UNREACHABLE']
+const TERMINAL_RANK = NON_TERMINAL_STATES.length
+
+/** Returns the position of a state in a task's life. All terminal states share the last position. */
 export function stateRank(state: string | null): number {
   if (state === null) return -1
-  const rank = ['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING', 'TASK_KILLING', 'TASK_UNREACHABLE'].indexOf(state)
-  return rank < 0 ? 5 : rank
+  const rank = NON_TERMINAL_STATES.indexOf(state)
+  return rank < 0 ? TERMINAL_RANK : rank
 }
 
-export const isTerminal = (state: string): boolean => stateRank(state) === 5
+export const isTerminal = (state: string): boolean => stateRank(state) === TERMINAL_RANK
 
 const FIRST_UNKNOWN = LOG_CAUSES.indexOf('task-failed')
 
@@ -183,6 +202,7 @@ const FIRST_UNKNOWN = LOG_CAUSES.indexOf('task-failed')
 export function findingRank({ cause, isGuess }: Pick<Finding, 'cause' | 'isGuess'>): number {
   const rank = LOG_CAUSES.indexOf(cause)
   if (!isGuess) return rank
+  // The fraction keeps guesses in the table's order, just before `task-failed`. Later ones follow their own cause.
   return rank < FIRST_UNKNOWN ? FIRST_UNKNOWN - 1 + (rank + 1) / LOG_CAUSES.length : rank + 0.5
 }
 

@@ -6,7 +6,7 @@ const DOWNLOAD = ['image-pull-failed', 'fetch-failed'] as const
 const EXIT = ['command-failed', 'executor-exited'] as const
 const DOCKER = ['agent-start-failed', 'image-pull-failed', 'container-start-failed'] as const
 
-/** Key of the text, causes, evidence in the line or its context. The first row that fits counts. */
+/** A row is [key of the advice’s text, causes it applies to, wording that the line must have]. The first match wins. */
 export const ADVICE = [
   ['diskFull', ['master-exited', 'fetch-failed', ...DOCKER], /no space left on device/i],
   ['quorum', ['master-exited'], /Failed to perform (?:fetch|store) within/],

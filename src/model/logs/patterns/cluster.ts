@@ -20,12 +20,12 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
     ],
     ['Registrar aborting: ', 'registrar.cpp', 'Registrar aborting: Failed to update registry: version mismatch'],
     [
-      'Failed to (?:admit|readmit|remove|mark|update registry for) <A> .{0,300}Failed to update',
+      'Failed to (?:admit|readmit|remove|mark|update registry for) <AGENT_WORD> .{0,300}Failed to update',
       'master.cpp',
       'Failed to admit agent S1 at a@h (h): Failed to update registry',
     ],
     [
-      'Post-recovery <A> removal limit exceeded',
+      'Post-recovery <AGENT_WORD> removal limit exceeded',
       'master.cpp',
       'Post-recovery agent removal limit exceeded! After 10mins',
     ],
@@ -52,14 +52,18 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
   ]),
   ...stated('agent-start-failed', 'agent', [
     ['Failed to perform recovery', 'slave.cpp', 'Failed to perform recovery: Incompatible agent info detected.'],
-    ['Incompatible <A> info detected', 'slave.cpp', 'Incompatible slave info detected.'],
+    ['Incompatible <AGENT_WORD> info detected', 'slave.cpp', 'Incompatible slave info detected.'],
     ['Failed to initialize systemd', 'slave/main.cpp', 'Failed to initialize systemd: no runtime directory'],
     [
       'Failed to create a containerizer',
       'slave/main.cpp',
       'Failed to create a containerizer: Failed to create docker: Timed out',
     ],
-    ['Failed to determine <A> resources', 'slave.cpp', 'Failed to determine agent resources: Bad value for resources'],
+    [
+      'Failed to determine <AGENT_WORD> resources',
+      'slave.cpp',
+      'Failed to determine agent resources: Bad value for resources',
+    ],
     [
       'Failed to create (?:agent work|slave work|DiskInfo path) directory',
       'slave.cpp',
@@ -111,7 +115,7 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
   ]),
   ...stated('scheduler-refused', null, [
     [
-      "Refusing (?:subscription|registration|re-registration)(?: request)? of framework(?: '<S>)?",
+      "Refusing (?:subscription|registration|re-registration)(?: request)? of framework(?: '<SUBJECT>)?",
       'master.cpp',
       "Refusing subscription of framework 'shop': Role 'x' is not present",
     ],
@@ -173,12 +177,16 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
     ['Asked to abort the driver', 'sched.cpp', 'Asked to abort the driver'],
   ]),
   ...stated('scheduler-disconnected', 'master', [
-    ['Framework <S> (?:\\(.{0,300})?disconnected\\s*$', 'master.cpp', 'Framework F1 (shop) at s@h disconnected'],
-    ['Giving framework <S> .{0,300}to failover', 'master.cpp', 'Giving framework F1 (shop) at s@h 0ns to failover'],
+    ['Framework <SUBJECT> (?:\\(.{0,300})?disconnected\\s*$', 'master.cpp', 'Framework F1 (shop) at s@h disconnected'],
+    [
+      'Giving framework <SUBJECT> .{0,300}to failover',
+      'master.cpp',
+      'Giving framework F1 (shop) at s@h 0ns to failover',
+    ],
   ]),
   ...stated('agent-refused', null, [
     [
-      'Refusing (?:registration|re-registration) of <A> (?:(?:\\S+ )?at <PID>)?',
+      'Refusing (?:registration|re-registration) of <AGENT_WORD> (?:(?:\\S+ )?at <SUBJECT_PID>)?',
       'master.cpp',
       'Refusing registration of agent at a@h because it is not authenticated',
     ],
@@ -188,7 +196,7 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
       'Agent attempted to reregister with different IP / hostname',
     ],
     [
-      'Ignoring (?:registration|re-registration) attempt from old agent(?: at <PID>)?',
+      'Ignoring (?:registration|re-registration) attempt from old agent(?: at <SUBJECT_PID>)?',
       'master.cpp',
       'Ignoring registration attempt from old agent at a@h',
     ],
@@ -278,7 +286,7 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
       'sched.cpp:341] No credentials provided. Attempting to register without authentication',
     ],
     [
-      'Framework <S> .{0,300}already (?:subscribed|registered), resending',
+      'Framework <SUBJECT> .{0,300}already (?:subscribed|registered), resending',
       'master.cpp',
       'Framework F1 (shop) at s@h already subscribed, resending acknowledgement',
     ],
@@ -290,7 +298,7 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
       'slave.cpp:1527] No credentials provided. Attempting to register without authentication',
     ],
     [
-      '(?:Agent|Slave) <S> .{0,300}already registered, resending',
+      '(?:Agent|Slave) <SUBJECT> .{0,300}already registered, resending',
       'master.cpp',
       'Agent S1 at a@h (h) already registered, resending acknowledgement',
     ],
@@ -303,6 +311,6 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
     ['(?:Agent|Slave) bound to loopback', 'slave.cpp', 'Agent bound to loopback interface!'],
   ]),
   ...guessed('no-agents', 'master', [
-    ['Recovered 0 <A>s from the [Rr]egistry', 'master.cpp', 'Recovered 0 agents from the registry (135B)'],
+    ['Recovered 0 <AGENT_WORD>s from the [Rr]egistry', 'master.cpp', 'Recovered 0 agents from the registry (135B)'],
   ]),
 ]

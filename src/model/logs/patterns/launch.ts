@@ -46,7 +46,7 @@ export const LAUNCH_TROUBLES: readonly TroublePattern[] = [
   ]),
   ...stated('executor-timeout', null, [
     [
-      'Terminating executor <E>.{0,300} did not register within',
+      'Terminating executor <EXECUTOR>.{0,300} did not register within',
       'slave.cpp',
       "Terminating executor 'e' of framework F1 because it did not register within 1mins",
     ],
@@ -179,7 +179,7 @@ export const LAUNCH_TROUBLES: readonly TroublePattern[] = [
   ]),
   ...stated('staging-timeout', 'scheduler', [
     [
-      'Should kill: <I>.{0,300} was (?:staged|launched)',
+      'Should kill: <TASK_OR_INSTANCE>.{0,300} was (?:staged|launched)',
       'OverdueInstancesActor.scala',
       'Should kill: task [t] was launched 301s ago and was not confirmed yet',
     ],

@@ -82,7 +82,7 @@ export const OFFER_TROUBLES: readonly TroublePattern[] = [
   ]),
   ...stated('backoff', 'scheduler', [
     [
-      'Task launch delay for <APP>.{0,200}(?:is now|is set to| to) \\[?<N>',
+      'Task launch delay for <APP>.{0,200}(?:is now|is set to| to) \\[?<NONZERO>',
       'RateLimiter.scala',
       'Task launch delay for [/shop - v] is set to 4 seconds',
     ],

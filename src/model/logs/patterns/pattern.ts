@@ -1,7 +1,7 @@
 /**
- * The form of a row in the tables of this folder (docs/logs.md). A pattern is searched anywhere in a line, so prefixes do
- * not matter. It begins with at least four fixed characters, or a choice of such.
- * A trouble is a problem that a log line reveals; its `cause` is the diagnosis reported to the user.
+ * Types and constructors for the tables of log patterns in this folder. A pattern is searched anywhere in a line, so
+ * prefixes such as syslog's do not matter. `matchLine` needs it to begin with at least four literal characters, or with
+ * alternatives that each do. A trouble is a problem that a line reveals; its `cause` is the diagnosis shown to the user.
  */
 import type { LogCause, Program } from '../report.ts'
 import type { Recovery } from './recoveries.ts'
@@ -38,38 +38,45 @@ export interface TroublePattern extends LinePattern {
 }
 
 /**
- * Abbreviations in patterns: a task, a task or a task group, a task or an instance, an executor, a status update, an
- * app, a subject, a subject's address, the word for an agent, a number above 0. The subject is an agent or a framework;
- * only a line that names it ends the trouble.
+ * Placeholders that a pattern may contain. The subject is the agent or framework that a trouble is about; only a line
+ * that names it ends the trouble.
  */
 const PLACEHOLDERS: Readonly<Record<string, string>> = {
-  '<T>': `'?(?<task>[^\\s',]+?)'?(?=[\\s,]|$)`,
-  '<TS>': `task(?: group containing tasks \\[ (?<tasks>[^\\]]{1,2000}) \\]| '?(?<task>[^\\s']+)'?)`,
-  '<I>': `(?:[Tt]ask |[Ii]nstance )?[['"]?(?<task>[^\\s\\]'",]+)`,
-  '<E>': `'{0,2}(?<executor>[^\\s']+)'?`,
-  '<U>': `(?<state>TASK_[A-Z_]+) (?:\\([^)]{0,80}\\) )?for task '?(?<task>[^\\s']+)['\\s]`,
+  '<TASK>': `'?(?<task>[^\\s',]+?)'?(?=[\\s,]|$)`,
+  '<TASK_OR_GROUP>': `task(?: group containing tasks \\[ (?<tasks>[^\\]]{1,2000}) \\]| '?(?<task>[^\\s']+)'?)`,
+  '<TASK_OR_INSTANCE>': `(?:[Tt]ask |[Ii]nstance )?[['"]?(?<task>[^\\s\\]'",]+)`,
+  '<EXECUTOR>': `'{0,2}(?<executor>[^\\s']+)'?`,
+  '<UPDATE>': `(?<state>TASK_[A-Z_]+) (?:\\([^)]{0,80}\\) )?for task '?(?<task>[^\\s']+)['\\s]`,
   '<APP>': `\\[?(?<app>/?[^\\s\\]]+)`,
-  '<S>': `(?<subject>[^\\s']+)`,
-  '<PID>': `(?<subject>\\S+@\\S*\\w)`,
-  '<A>': `(?:agent|slave)`,
-  '<N>': `[1-9]\\d*`,
+  '<SUBJECT>': `(?<subject>[^\\s']+)`,
+  '<SUBJECT_PID>': `(?<subject>\\S+@\\S*\\w)`,
+  '<AGENT_WORD>': `(?:agent|slave)`,
+  '<NONZERO>': `[1-9]\\d*`,
 }
 
 type PatternOptions = Omit<LinePattern, 'pattern' | 'hasGroups' | 'program' | 'cause'>
 
 export function line(program: Program | null, source: string, options: PatternOptions = {}): LinePattern {
-  const filled = source.replace(/<[A-Z]+>/g, (name) => PLACEHOLDERS[name] as string)
+  const filled = source.replace(/<[A-Z_]+>/g, (name) => PLACEHOLDERS[name] as string)
   return { pattern: new RegExp(filled, 'y'), hasGroups: /\(\?<\w/.test(filled), program, ...options }
 }
 
-type Row = readonly [pattern: string, source: string, example: string]
+type PatternRow = readonly [pattern: string, source: string, example: string]
 
 /** Patterns whose lines prove their cause. */
-export function stated(cause: LogCause, program: Program | null, rows: readonly Row[]): readonly TroublePattern[] {
+export function stated(
+  cause: LogCause,
+  program: Program | null,
+  rows: readonly PatternRow[],
+): readonly TroublePattern[] {
   return rows.map(([pattern, source, example]) => ({ ...line(program, pattern), cause, source, example }))
 }
 
-export function guessed(cause: LogCause, program: Program | null, rows: readonly Row[]): readonly TroublePattern[] {
+export function guessed(
+  cause: LogCause,
+  program: Program | null,
+  rows: readonly PatternRow[],
+): readonly TroublePattern[] {
   return guessedFrom(1, cause, program, rows)
 }
 

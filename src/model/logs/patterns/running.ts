@@ -40,11 +40,11 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
   ]),
   ...final('health-check-failed', null, [
     [
-      'Detected unhealthy <I>.{0,300}? of app <APP>',
+      'Detected unhealthy <TASK_OR_INSTANCE>.{0,300}? of app <APP>',
       'HealthCheckActor.scala',
       'Detected unhealthy instance [t] of app [/shop] version [v] on host h',
     ],
-    ['Detected unhealthy <I>', 'HealthCheckActor.scala 0.13', 'Detected unhealthy task t on host h'],
+    ['Detected unhealthy <TASK_OR_INSTANCE>', 'HealthCheckActor.scala 0.13', 'Detected unhealthy task t on host h'],
     [
       'was killed for failing too many health checks',
       'MarathonScheduler.scala 0.8',
@@ -59,7 +59,7 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
   ]),
   ...stated('health-check-failed', null, [
     [
-      'Received health result(?: for app <APP>)?.{0,200}?: \\[Unhealthy\\(<I>',
+      'Received health result(?: for app <APP>)?.{0,200}?: \\[Unhealthy\\(<TASK_OR_INSTANCE>',
       'HealthCheckActor.scala',
       'Received health result for app [/shop] version [2020-01-01T10:00:00Z]: [Unhealthy(instance [t],',
     ],
@@ -83,7 +83,7 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
   ]),
   ...stated('command-failed', null, [
     [
-      '(?:Command|Container) exited (?:on error: exited )?with status <N>',
+      '(?:Command|Container) exited (?:on error: exited )?with status <NONZERO>',
       'executor.cpp',
       'Command exited with status 3 (pid: 88)',
     ],
@@ -101,7 +101,7 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
   ]),
   ...final('agent-lost', null, [
     [
-      'Shutting down <A> .{0,300}health check time',
+      'Shutting down <AGENT_WORD> .{0,300}health check time',
       'master.cpp 0.28',
       'Shutting down slave S1 due to health check timeout',
     ],
@@ -124,17 +124,17 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
   ]),
   ...stated('agent-lost', null, [
     [
-      'Marking agent <S> .{0,300}unreachable',
+      'Marking agent <SUBJECT> .{0,300}unreachable',
       'master.cpp',
       'Marking agent S1 (node-1) unreachable: health check timed out',
     ],
     [
-      '(?:Agent|Slave) <S> .{0,300}did not re-?register within',
+      '(?:Agent|Slave) <SUBJECT> .{0,300}did not re-?register within',
       'master.cpp',
       'Agent S1 (node-1) did not re-register within 10mins after master failover',
     ],
     [
-      '(?:Agent|Slave) <S> (?:at \\S+ \\(\\S+\\) )?(?:removed|is unreachable|disconnected)',
+      '(?:Agent|Slave) <SUBJECT> (?:at \\S+ \\(\\S+\\) )?(?:removed|is unreachable|disconnected)',
       'master.cpp',
       'Agent node-1 disconnected',
     ],
@@ -143,7 +143,7 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
   ]),
   ...stated('executor-exited', 'agent', [
     [
-      'Executor <E> of framework \\S+ (?:has )?(?:exited with status <N>|terminated with signal (?!Terminated))',
+      'Executor <EXECUTOR> of framework \\S+ (?:has )?(?:exited with status <NONZERO>|terminated with signal (?!Terminated))',
       'slave.cpp',
       "Executor 'e' of framework F1 exited with status 127",
     ],
@@ -156,7 +156,7 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
       'Abnormal executor termination: unknown container',
     ],
     [
-      'Termination of executor <E> of framework \\S+ failed',
+      'Termination of executor <EXECUTOR> of framework \\S+ failed',
       'slave.cpp',
       "Termination of executor 'e' of framework F1 failed: unknown container",
     ],
@@ -176,7 +176,7 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
       'Reconciliation: Task is unknown to the agent',
     ],
     [
-      'Task (?:launched during <A> restart|was received while agent was already draining)',
+      'Task (?:launched during <AGENT_WORD> restart|was received while agent was already draining)',
       'slave.cpp',
       'Task launched during agent restart',
     ],
@@ -201,7 +201,7 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
   ]),
   ...stated('kill-unanswered', 'scheduler', [
     [
-      'No kill ack received for <I>',
+      'No kill ack received for <TASK_OR_INSTANCE>',
       'KillServiceActor.scala',
       'No kill ack received for instance [t], retrying (3 attempts so far)',
     ],
@@ -210,7 +210,7 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
   ...guessedFrom(3, 'kill-unanswered', null, [
     ['Received (?:killTask|kill for task)', 'docker/executor.cpp', 'Received killTask for task t'],
     [
-      'Asked to kill task <I>(?<=slave\\.cpp:\\d+\\] .{1,300})',
+      'Asked to kill task <TASK_OR_INSTANCE>(?<=slave\\.cpp:\\d+\\] .{1,300})',
       'slave.cpp',
       'slave.cpp:3571] Asked to kill task t of framework F1',
     ],

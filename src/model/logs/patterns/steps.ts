@@ -1,32 +1,36 @@
-/** Messages and states that Mesos 0.20 to 1.11 and Marathon 0.8 to 1.11 print about a launch. */
+/**
+ * Patterns for the normal log lines of Mesos 0.20 to 1.11 and Marathon 0.8 to 1.11. Each row has the program that prints
+ * the line, a regular expression and what the line means: `step` is its place in a launch (`STEP` in ../report.ts), and
+ * `shows` names a recovery, which ends earlier problems. pattern.ts defines the placeholders, such as `<TASK>`.
+ */
 import { line, type LinePattern } from './pattern.ts'
 
 /** The first pattern that matches counts. */
 export const STEP_PATTERNS: readonly LinePattern[] = [
-  line('agent', 'Handling status update <U>', { step: 9 }),
-  line('agent', 'Forwarding the update <U>', { step: 10 }),
-  line('master', 'Status update <U>.{0,200}from <A>', { step: 10 }),
-  line('master', 'Forwarding status update <U>', { step: 11 }),
-  line('master', "Sending status update <U>[^']{0,300}(?:'(?<message>.*))?", { step: 11 }),
+  line('agent', 'Handling status update <UPDATE>', { step: 9 }),
+  line('agent', 'Forwarding the update <UPDATE>', { step: 10 }),
+  line('master', 'Status update <UPDATE>.{0,200}from <AGENT_WORD>', { step: 10 }),
+  line('master', 'Forwarding status update <UPDATE>', { step: 11 }),
+  line('master', "Sending status update <UPDATE>[^']{0,300}(?:'(?<message>.*))?", { step: 11 }),
   line('scheduler', 'status update for task (?<task>\\S+?): (?<state>TASK_[A-Z_]+)(?: \\((?<message>.*))?', {
     step: 11,
   }),
   line('scheduler', "Received status update (?<state>TASK_[A-Z_]+) for task '(?<task>[^']+)'", { step: 11 }),
   line('events', '"taskStatus": ?"(?<state>TASK_[A-Z_]+)"', { step: 12 }),
-  line(null, 'status update <U>'),
+  line(null, 'status update <UPDATE>'),
   line('master', 'Launching task group \\{ (?<tasks>[^}]{1,2000}) \\} of framework', { step: 7 }),
-  line('master', 'Launching task <T> of framework', { step: 7 }),
-  line('agent', 'Got assigned <TS>', { step: 7 }),
-  line('agent', 'Launching <TS> for framework', { step: 7 }),
-  line('agent', 'Queuing <TS> for executor <E>'),
-  line('agent', 'Queued <TS> for executor <E>'),
+  line('master', 'Launching task <TASK> of framework', { step: 7 }),
+  line('agent', 'Got assigned <TASK_OR_GROUP>', { step: 7 }),
+  line('agent', 'Launching <TASK_OR_GROUP> for framework', { step: 7 }),
+  line('agent', 'Queuing <TASK_OR_GROUP> for executor <EXECUTOR>'),
+  line('agent', 'Queued <TASK_OR_GROUP> for executor <EXECUTOR>'),
   line(
     'agent',
-    'Sending (?:queued task|task)(?: group containing tasks \\[ (?<tasks>[^\\]]{1,2000}) \\]| <T>) to executor <E>',
+    'Sending (?:queued task|task)(?: group containing tasks \\[ (?<tasks>[^\\]]{1,2000}) \\]| <TASK>) to executor <EXECUTOR>',
     { step: 8 },
   ),
-  line('agent', 'Flushing queued task <T> for executor <E>', { step: 8 }),
-  line('executor', 'Starting task <T>\\s*$', { step: 8 }),
+  line('agent', 'Flushing queued task <TASK> for executor <EXECUTOR>', { step: 8 }),
+  line('executor', 'Starting task <TASK>\\s*$', { step: 8 }),
   line('executor', '(?:Finished launching|Successfully launched) tasks \\[ (?<tasks>[^\\]]{1,2000}) \\]', { step: 8 }),
   line('executor', 'completed in state TASK_KILLED', { isKill: true, shows: 'taskEnded' }),
   // After "failed: ", the command is that of a health check, and the task still runs.
@@ -35,17 +39,17 @@ export const STEP_PATTERNS: readonly LinePattern[] = [
   }),
   line('executor', '(?:Received killTask|Received kill for task|Killing docker task)', { isKill: true }),
   line('executor', '(?:Sending SIGTERM to process tree|Executor asked to shutdown)', { isKill: true }),
-  line(null, '(?:Asked to kill|to kill|Processing KILL call for|Killing) task <I>', { isKill: true }),
-  line('scheduler', '(?:Send kill request for|Process kill for) <I>', { isKill: true }),
+  line(null, '(?:Asked to kill|to kill|Processing KILL call for|Killing) task <TASK_OR_INSTANCE>', { isKill: true }),
+  line('scheduler', '(?:Send kill request for|Process kill for) <TASK_OR_INSTANCE>', { isKill: true }),
   line('executor', "Received task health update(?:, healthy: true| for task '(?<task>[^']+)', task is healthy)", {
     shows: 'taskHealthy',
   }),
-  line(null, 'health check for task <I>. passed', { shows: 'taskHealthy' }),
-  line('scheduler', 'Received health result.{0,300}?: \\[Healthy\\(<I>', { shows: 'taskHealthy' }),
-  line('agent', 'Launching executor <E>'),
-  line('agent', 'Got registration for executor <E>'),
-  line('agent', 'Received Subscribe request for HTTP executor <E>'),
-  line('executor', 'Executor registered on <A>'),
+  line(null, 'health check for task <TASK_OR_INSTANCE>. passed', { shows: 'taskHealthy' }),
+  line('scheduler', 'Received health result.{0,300}?: \\[Healthy\\(<TASK_OR_INSTANCE>', { shows: 'taskHealthy' }),
+  line('agent', 'Launching executor <EXECUTOR>'),
+  line('agent', 'Got registration for executor <EXECUTOR>'),
+  line('agent', 'Received Subscribe request for HTTP executor <EXECUTOR>'),
+  line('executor', 'Executor registered on <AGENT_WORD>'),
   line(
     'master',
     'Received (?:SUBSCRIBE call|subscription request|registration request|re-registration request) (?:for|from (?:scheduler|framework))',
@@ -88,10 +92,14 @@ export const STEP_PATTERNS: readonly LinePattern[] = [
   line(null, '(?:connected to ZooKeeper|ession establishment complete)', { shows: 'zookeeperConnected' }),
   line('agent', '(?:Registered|Re-registered) with master', { shows: 'agentRegistered' }),
   // An agent that was only disconnected is reactivated; before 1.5 the master logs only that it begins to do so.
-  line('master', '(?:Registered|Re-registered|Reregistered|Reactivating re-registered|Re-registering) <A> \\S', {
-    shows: 'agentAdmitted',
-  }),
-  line('master', 'Received update of <A> \\S', { shows: 'agentCalled' }),
+  line(
+    'master',
+    '(?:Registered|Re-registered|Reregistered|Reactivating re-registered|Re-registering) <AGENT_WORD> \\S',
+    {
+      shows: 'agentAdmitted',
+    },
+  ),
+  line('master', 'Received update of <AGENT_WORD> \\S', { shows: 'agentCalled' }),
   line('agent', 'Finished recovery', { shows: 'agentRecovered' }),
   line('events', '"eventType": ?"'),
   line(null, '(?:Failed to shutdown socket|Shutdown failed on fd)', {
