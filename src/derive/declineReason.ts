@@ -1,4 +1,7 @@
-/** Finds why a scheduler declined an offer. All views use this module, so that they give the same reason. */
+/**
+ * Finds why a scheduler declined an offer. All views use this module, so that they give the same reason. A demand is
+ * what one instance needs; a misfit is a check that an offer fails, such as too few CPUs.
+ */
 import type { Misfit } from '#model/questions.ts'
 import { resourcesOf } from '#model/resources.ts'
 import type { BatchSpec, MarathonSpec } from '#model/scenario/types.ts'
@@ -37,23 +40,27 @@ type Finder = (offer: DeclinedOffer) => DeclineReason | null
 
 const IDLE: Finder = () => ({ kind: 'idle' })
 const UNKNOWN: Finder = () => null
-const NOWHERE = { site: { hostname: '', attributes: {}, region: null, zone: null }, placed: [], mastersRegion: null }
+const NO_PLACEMENT_INFO = {
+  site: { hostname: '', attributes: {}, region: null, zone: null },
+  placed: [],
+  mastersRegion: null,
+}
 /** A larger framework gets no reason, because finding it reads all its tasks. */
 const MAX_TASKS = 2000
 
 /** The first resource that an offer lacks. Most agents of a large cluster offer the same, so answers are cached. */
-function lackOf(demand: Demand): (offer: DeclinedOffer) => NoMatch | undefined {
+function shortageFinder(demand: Demand): (offer: DeclinedOffer) => NoMatch | undefined {
   const known = new Map<string, Misfit | undefined>()
   const anywhere = { ...demand, constraints: [], staysInRegion: false }
   return ({ resources }) => {
-    if (!known.has(resources)) known.set(resources, misfitsOf(anywhere, resourcesOf(resources), NOWHERE)[0])
+    if (!known.has(resources)) known.set(resources, misfitsOf(anywhere, resourcesOf(resources), NO_PLACEMENT_INFO)[0])
     return known.get(resources) as NoMatch | undefined
   }
 }
 
-function byAmounts({ id, demand }: Candidate): Finder {
+function finderByAmounts({ id, demand }: Candidate): Finder {
   if (!demand) return IDLE
-  const lack = lackOf(demand)
+  const lack = shortageFinder(demand)
   return (offer) => {
     const found = lack(offer)
     return found ? { ...found, kind: 'misfit', subject: id } : null
@@ -71,44 +78,44 @@ function isQueued({ queued, unmatched = queued }: AppPoint): boolean {
   return unmatched > 0
 }
 
-/** Marathon's own reason while its queue still has it, else the first that the amounts show. */
-function forApp(point: AppPoint, spec: MarathonSpec, atMs: number): Finder {
+/** Uses the reason that Marathon recorded in its launch queue, or else the first resource that the offer lacks. */
+function finderForApp(point: AppPoint, spec: MarathonSpec, atMs: number): Finder {
   const { id: subject, offers = [], tasks, delayUntilMs } = point
   const recorded = new Map(offers.map(({ offer, reasons }) => [offer, reasons[0]]))
   const demand = demandOfApp(point.app, spec.flags)
-  const lack = lackOf(demand)
-  const hasOld = tasks.some(({ leaves, condition }) => leaves && condition === 'Scheduled')
+  const lack = shortageFinder(demand)
+  const hasQueuedOldInstance = tasks.some(({ leaves, condition }) => leaves && condition === 'Scheduled')
   return (offer) => {
     const own = recorded.get(offer.id)
     if (!own && isQueued(point) && (delayUntilMs ?? 0) > atMs) return { kind: 'backoff', subject }
     const found = own ?? lack(offer)
     if (!found) return isQueued(point) ? null : { kind: 'idle' }
-    const isOldVersion = hasOld && isAboutOlderVersion(found, demand, lack(offer))
+    const isOldVersion = hasQueuedOldInstance && isAboutOlderVersion(found, demand, lack(offer))
     return { ...found, kind: 'misfit', subject, ...(isOldVersion ? { isOldVersion } : {}) }
   }
 }
 
-function forMarathon({ trace, ordinal, at }: TraceMoment, spec: MarathonSpec, candidate?: Candidate): Finder {
+function finderForMarathon({ trace, ordinal, at }: TraceMoment, spec: MarathonSpec, candidate?: Candidate): Finder {
   const own = candidate && appAt(trace, spec.id, candidate.id, ordinal)
   const apps = own ? [own] : appsAt(trace, ordinal).filter((app) => app.framework === spec.id && isQueued(app.point))
   if (apps.length === 0) return IDLE
-  const finders = apps.map(({ point }) => forApp(point, spec, at))
+  const finders = apps.map(({ point }) => finderForApp(point, spec, at))
   return (offer) => {
     const reasons = finders.flatMap((find) => find(offer) ?? [])
     return reasons.find(({ kind }) => kind === 'misfit') ?? reasons[0] ?? null
   }
 }
 
-function forBatch(moment: TraceMoment, spec: BatchSpec): Finder {
+function finderForBatch(moment: TraceMoment, spec: BatchSpec): Finder {
   if (spec.tasks.reduce((sum, { count }) => sum + (count ?? 1), 0) > MAX_TASKS) return UNKNOWN
   const [next] = tasksOf(moment, spec).missing
-  return next ? byAmounts({ id: next.task.id, demand: demandOfTask(next.task, next.count) }) : IDLE
+  return next ? finderByAmounts({ id: next.task.id, demand: demandOfTask(next.task, next.count) }) : IDLE
 }
 
 /** The reasons for the offers that a framework declines at a moment; without `candidate`, for whatever it has waiting. */
 export function declineReasons(moment: TraceMoment, framework: string, candidate?: Candidate): Finder {
   const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
-  if (spec?.kind === 'marathon') return forMarathon(moment, spec, candidate)
-  if (candidate) return byAmounts(candidate)
-  return spec?.kind === 'batch' ? forBatch(moment, spec) : UNKNOWN
+  if (spec?.kind === 'marathon') return finderForMarathon(moment, spec, candidate)
+  if (candidate) return finderByAmounts(candidate)
+  return spec?.kind === 'batch' ? finderForBatch(moment, spec) : UNKNOWN
 }

@@ -1,5 +1,5 @@
 /**
- * What the user could try next. Repairs come first, then changes that the run has not seen yet, in the order of a tour:
+ * Suggests up to three things for the user to try next. Repairs come first, then changes that the run has not had yet:
  *
  *     after a launch         ship a broken version, crash its agent, add a second framework
  *     after the bad version  roll back
@@ -123,7 +123,10 @@ export function experimentsAt(moment: TraceMoment): readonly Experiment[] {
   return [...first, ...others].slice(0, MAX_EXPERIMENTS)
 }
 
-/** The workload that waits or fails in a chapter. During an outage, a chapter without one takes the newest app that waits. */
+/**
+ * Returns the app or framework to search fixes for: the one that waits or fails in a chapter (an episode of the run).
+ * For a chapter about an outage, which has no owner, it is the newest app that waits.
+ */
 export function subjectToFix(moment: TraceMoment, { owner, outcome }: Chapter): Subject | null {
   if (owner ? outcome !== 'waiting' && outcome !== 'failing' : repairsAt(moment).length === 0) return null
   const isWaiting = (one: Workload): boolean => ownerOf(one).app !== null && waitsOf(moment, one).at(-1)?.open === true

@@ -1,4 +1,7 @@
-/** The actions that would end the trouble of a moment: a restart, a reconnection, a rollback. */
+/**
+ * Finds the actions that would undo what is broken at a moment: a restart, a reconnection, a rollback. Menus and
+ * suggestions offer them. `TRAITS` names the repair of each fault.
+ */
 import { type Fields, sameJson } from '#base/json.ts'
 import { actsOn, TRAITS } from '#model/actions/traits.ts'
 import { launchFaultsAt } from '#model/launchFaults.ts'
@@ -13,7 +16,7 @@ import type { TraceMoment } from './trace/moment.ts'
 
 export type Repair = { [A in ActionName]: { readonly do: A } & ActionKeys[A] }[ActionName]
 
-/** The keys that name what an action acts on, as its repair takes them. Null where `repairsAt` does not pair the two. */
+/** Returns the parameters that name an action's target, such as `{ agent }`; null for other kinds of target. */
 function targetOf(action: Action): Fields | null {
   if (actsOn(action, 'master')) return {}
   if (actsOn(action, 'scheduler')) return { framework: action['framework'] }
@@ -26,7 +29,7 @@ function repairKey(repair: ActionName, target: Fields): string {
   return [repair, ...Object.values(target).flat().toSorted()].join(' ')
 }
 
-/** Repairs of the faults that last, the newest first. An action that the cluster refused counts for nothing. */
+/** Returns the repairs of the faults that are still in effect, the newest first. Refused actions are ignored. */
 export function repairsAt(moment: TraceMoment): readonly Repair[] {
   const { scenario, ordinal, at } = moment
   const done = stepsUntil(historyOf(moment).actions, ordinal).map(({ action }) => action)
@@ -62,7 +65,7 @@ export const EMPTY_APP_KEYS: Readonly<Record<string, unknown>> = {
   secrets: {},
 }
 
-function undoes(version: Version, before: Version): boolean {
+function revertsChangesOf(version: Version, before: Version): boolean {
   const inverse = before.changes.map(({ path, from, to }) => [path, to, from])
   return sameJson(
     inverse,
@@ -71,12 +74,16 @@ function undoes(version: Version, before: Version): boolean {
 }
 
 /** An app that keeps failing since a completed update has no deployment to cancel; it gets its former definition. */
-function formerDefinition(moment: TraceMoment, { id, framework, kind, versions, counts }: Workload): Repair | null {
+function restoreFormerDefinition(
+  moment: TraceMoment,
+  { id, framework, kind, versions, counts }: Workload,
+): Repair | null {
   const { trace, ordinal } = moment
   const version = stepAt(versions, ordinal)
   const before = version?.cause === 'update' ? versions[version.number - 2] : undefined
   const now = stepAt(counts, ordinal)
-  if (kind !== 'app' || !version || !before || now?.presence !== 'present' || undoes(version, before)) return null
+  if (kind !== 'app' || !version || !before || now?.presence !== 'present' || revertsChangesOf(version, before))
+    return null
   const current = appAt(trace, framework, id, ordinal)
   if (!current || !isLooping(moment, current)) return null
   const former = appAt(trace, framework, id, version.ordinal - 1)?.point.app
@@ -95,6 +102,6 @@ export function rollbacksAt(moment: TraceMoment): readonly Repair[] {
     .flatMap((workload): Repair | [] =>
       canRollBack(workload, ordinal)
         ? { do: 'cancelDeployment', framework: workload.framework, app: workload.id }
-        : (formerDefinition(moment, workload) ?? []),
+        : (restoreFormerDefinition(moment, workload) ?? []),
     )
 }

@@ -1,4 +1,7 @@
-/** View settings of the user: depth, dialect, lanes, what is followed. They never affect the trace. */
+/**
+ * The user's settings for the diagram. They never affect the simulation. A lane is a column of the diagram; `depth` (1
+ * to 3) is its level of detail; a chapter is an episode of the run, such as a launch.
+ */
 import type { Depth } from '#model/trace/records.ts'
 import type { Owner } from './trace/owners.ts'
 
@@ -6,7 +9,7 @@ import type { Owner } from './trace/owners.ts'
 export const DIALECTS = ['figure', 'driver', 'http'] as const
 export type Dialect = (typeof DIALECTS)[number]
 
-/** Figures of the same moment: a row for each message, messages between the layers, or the Overview. */
+/** The kinds of diagram: a sequence diagram of all messages, an architecture diagram, or a summary. */
 export const FIGURES = ['sequence', 'concept', 'overview'] as const
 export type Figure = (typeof FIGURES)[number]
 

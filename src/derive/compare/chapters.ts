@@ -1,4 +1,7 @@
-/** Pairs the chapters of two runs, so that the same chapter can be open in both. */
+/**
+ * Pairs the chapters of two compared runs, so that the same chapter can be open in both diagrams. A chapter is one
+ * episode of a run, such as the launch of an app or an agent's outage.
+ */
 import { pushTo } from '#base/collections.ts'
 import type { Chapter } from '../overview/chapter.ts'
 

@@ -1,6 +1,6 @@
 /**
- * The rows that differ between two runs, chapter by chapter. Rows are compared as the user sees them, so generated ids
- * and the jitter of the network make no difference:
+ * Diffs the sequence diagrams of two runs, chapter by chapter (a chapter is an episode, such as a launch). Rows are
+ * compared as the user sees them, so generated ids and the jitter of the network make no difference:
  *
  *     A                          B
  *     11.006  ACCEPT             11.006  ACCEPT
@@ -28,7 +28,7 @@ export interface ComparedRow {
   readonly remark: string | undefined
   /** A record by which the diagram finds the row. */
   readonly record: number
-  /** The record at which the row is complete, and its virtual time. */
+  /** The index of the trace record at which the row is complete, and its virtual time. */
   readonly stop: number
   readonly stopMs: number
   /** The virtual time that the diagram shows beside the row. */
@@ -39,7 +39,7 @@ export interface ComparedRow {
 
 /** A side is null if only the other run has the row. */
 export interface Difference extends Both<ComparedRow | null> {
-  /** The rows' chapters. Below the Overview, a chapter that only one run has counts as part of the pair before it. */
+  /** The rows' chapters. In a detailed view, a chapter that only one run has counts as part of the pair before it. */
   readonly pair: ChapterPair
   /** Where each diagram scrolls to: the differing row, or the nearest row if that run lacks it. */
   readonly near: Both<ComparedRow | null>
@@ -90,7 +90,7 @@ function comparedRow({ trace, ordinal }: ComparedRun, chapter: string, row: Diag
 }
 
 /** The fewest rows to skip on each side until the rows are equal again; null if no equal rows are near. */
-function skipsAt(rows: Both<readonly ComparedRow[]>, at: Both<number>): Both<number> | null {
+function rowsToSkipUntilEqual(rows: Both<readonly ComparedRow[]>, at: Both<number>): Both<number> | null {
   for (let total = 0; total <= MAX_SKIPPED; total += 1)
     for (let left = 0; left <= total; left += 1) {
       const row = rows.left[at.left + left]
@@ -99,7 +99,8 @@ function skipsAt(rows: Both<readonly ComparedRow[]>, at: Both<number>): Both<num
   return null
 }
 
-function differencesIn(pair: ChapterPair, rows: Both<readonly ComparedRow[]>): readonly Difference[] {
+/** Walks both lists of rows in step, like a text diff. `at` holds the index of the next row on each side. */
+function diffRows(pair: ChapterPair, rows: Both<readonly ComparedRow[]>): readonly Difference[] {
   const found: Difference[] = []
   let at = { left: 0, right: 0 }
   const add = (left: ComparedRow | null, right: ComparedRow | null, isMoved: boolean): void => {
@@ -108,7 +109,7 @@ function differencesIn(pair: ChapterPair, rows: Both<readonly ComparedRow[]>): r
   }
   let lagMs = 0
   while (at.left < rows.left.length || at.right < rows.right.length) {
-    const skips = skipsAt(rows, at) ?? { left: 1, right: 1 }
+    const skips = rowsToSkipUntilEqual(rows, at) ?? { left: 1, right: 1 }
     const isEqual = skips.left + skips.right === 0
     const taken = both((side) => rows[side].slice(at[side], at[side] + (isEqual ? 1 : skips[side])))
     const [left, right] = [taken.left[0], taken.right[0]]
@@ -125,10 +126,10 @@ function differencesIn(pair: ChapterPair, rows: Both<readonly ComparedRow[]>): r
 }
 
 /**
- * The chapters whose rows are compared together. Below the Overview a chapter ends where the next one begins, so the
- * rows of a chapter that only one run has continue those of the chapter before it.
+ * Groups the chapters whose rows are compared together. In the Overview (the least detailed view) each chapter has its
+ * own rows. In the other views a chapter is a span of time, so one that only one run has joins the group before it.
  */
-function groupsOf(pairs: readonly ChapterPair[], isOverview: boolean): readonly (readonly ChapterPair[])[] {
+function groupChapters(pairs: readonly ChapterPair[], isOverview: boolean): readonly (readonly ChapterPair[])[] {
   const groups: ChapterPair[][] = []
   for (const pair of pairs) {
     const before = isOverview || (pair.left && pair.right) ? undefined : groups.at(-1)
@@ -139,7 +140,7 @@ function groupsOf(pairs: readonly ChapterPair[], isOverview: boolean): readonly 
 }
 
 /** The first rows of some chapters, and whether these are all. */
-function rowsOf(run: ComparedRun, chapters: readonly Chapter[]) {
+function collectRows(run: ComparedRun, chapters: readonly Chapter[]) {
   const rows: ComparedRow[] = []
   for (const { id } of chapters) {
     const body = run.diagram.bodyAt(id, run.ordinal)
@@ -164,20 +165,20 @@ export function differencesOf(runs: Both<ComparedRun>, pairs: readonly ChapterPa
   const list: Difference[] = []
   let budget = MAX_ROWS.run
   let isComplete = true
-  for (const group of groupsOf(pairs, scope.isOverview).toSorted((a, b) => isSame(a) - isSame(b))) {
+  for (const group of groupChapters(pairs, scope.isOverview).toSorted((a, b) => isSame(a) - isSame(b))) {
     if (budget <= 0) {
       isComplete = false
       break
     }
     const { left, right } = both((side) =>
-      rowsOf(
+      collectRows(
         runs[side],
         group.flatMap((pair) => pair[side] ?? []),
       ),
     )
     isComplete &&= left.isAll && right.isAll
     budget -= Math.max(left.rows.length, right.rows.length, 1)
-    const found = differencesIn(group[0] as ChapterPair, { left: left.rows, right: right.rows })
+    const found = diffRows(group[0] as ChapterPair, { left: left.rows, right: right.rows })
     list.push(...found.filter(({ atMs }) => atMs >= scope.sameUntilMs && atMs <= untilMs))
   }
   return { list: list.sort((a, b) => a.atMs - b.atMs), isComplete }

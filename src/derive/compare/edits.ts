@@ -1,4 +1,4 @@
-/** Differences between two documents as edits: actions that only one of them has. */
+/** Finds how the scenario documents of two compared runs differ: in their timed actions, and in other keys. */
 import { sameJson } from '#base/json.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 
@@ -13,11 +13,11 @@ export interface Edits {
 const SKIPPED_KEYS = new Set(['title', 'untilMs', 'actions'])
 
 function without(all: readonly Action[], others: readonly Action[]): readonly Action[] {
-  const left = [...others]
+  const unmatched = [...others]
   return all
     .filter((action) => {
-      const k = left.findIndex((other) => sameJson(other, action))
-      if (k >= 0) left.splice(k, 1)
+      const k = unmatched.findIndex((other) => sameJson(other, action))
+      if (k >= 0) unmatched.splice(k, 1)
       return k < 0
     })
     .toSorted((a, b) => (a.atMs ?? 0) - (b.atMs ?? 0))

@@ -1,4 +1,7 @@
-/** Compares the final state of each workload and component in two runs, for the summary of a comparison. */
+/**
+ * Compares how two runs end, for the summary of a comparison. It covers each workload (an app, pod or job) and each
+ * component. The history stores their states as lists of steps; `stepAt` returns the step in force at a trace record.
+ */
 import { sameJson } from '#base/json.ts'
 import { historyOf } from '../history/history.ts'
 import { componentsUntil, stepAt, stepsUntil, tasksUntil, workloadsUntil } from '../history/steps.ts'
@@ -63,7 +66,7 @@ function outcomeOf({ ordinal }: TraceMoment, workload: Workload): WorkloadOutcom
   }
 }
 
-function aspectOf({ left, right }: Both<WorkloadOutcome | null>): Aspect | null {
+function findMainDifference({ left, right }: Both<WorkloadOutcome | null>): Aspect | null {
   if (!left || !right) return 'presence'
   const differs: Record<Aspect, boolean> = {
     presence: false,
@@ -87,7 +90,7 @@ export function outcomesOf(moments: Both<TraceMoment>): Outcomes {
       const own = histories[side].workload(workload.id, workload.framework)
       return own ? outcomeOf(moments[side], own) : null
     })
-    return sides.left || sides.right ? [{ ...sides, workload, aspect: aspectOf(sides) }] : []
+    return sides.left || sides.right ? [{ ...sides, workload, aspect: findMainDifference(sides) }] : []
   })
   const rank = ({ aspect }: WorkloadComparison): number => (aspect ? ASPECTS.indexOf(aspect) : ASPECTS.length)
   const troubled = SIDES.flatMap((side) => componentsUntil(histories[side], moments[side].ordinal))

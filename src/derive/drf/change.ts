@@ -1,6 +1,6 @@
 /**
- * The order of offers before and after a change of a weight or quota. An open offer counts towards its framework's
- * share and would hide the effect, so both orders are taken at moments without one.
+ * Computes the DRF order before and after the user changes a weight or quota. An open offer counts towards its
+ * framework's share and would hide the effect, so both orders are taken at moments without one.
  */
 import { TRAITS } from '#model/actions/traits.ts'
 import { agentViews, sumUsage } from '../cluster/agents.ts'
@@ -53,8 +53,8 @@ export function orderAroundChange(moment: TraceMoment): { before: NextOffer; aft
   const before = nextOffer(withoutOpenOffers({ ...moment, ordinal: change.ordinal - 1, at: change.atMs }, -1))
   // The allocator has the new setting a moment after the action.
   const at = Math.min(moment.at, change.atMs + STEP_MS)
-  const known = { ...moment, at, ordinal: Math.min(moment.ordinal, moment.trace.ordinalAt(at)) }
-  const quiet = withoutOpenOffers(known, 1)
-  const after = nextOffer(quiet.ordinal <= moment.ordinal ? quiet : moment)
+  const applied = { ...moment, at, ordinal: Math.min(moment.ordinal, moment.trace.ordinalAt(at)) }
+  const offerFree = withoutOpenOffers(applied, 1)
+  const after = nextOffer(offerFree.ordinal <= moment.ordinal ? offerFree : moment)
   return before && after && { before, after }
 }

@@ -1,4 +1,8 @@
-/** The sorters at any moment: their last recorded state, with what frameworks have returned or suppressed since. */
+/**
+ * Reconstructs the state of the allocator's DRF sorters at any trace record (`ordinal` is its index). The trace holds
+ * only occasional snapshots of the sorters, so we update the latest one with each framework's newer allocation and
+ * suppression.
+ */
 import {
   changedSortersSeries,
   type FrameworkSharePoint,
@@ -11,6 +15,7 @@ import {
 import type { TraceStore } from '#model/trace/store.ts'
 import { roleOfPath } from './round.ts'
 
+/** Returns the latest sample of the named time series at or before a record. */
 function lastPoint(trace: TraceStore, name: string, ordinal: number) {
   const series = trace.series.get(name)
   const k = series ? trace.pointAt(series, ordinal) : -1

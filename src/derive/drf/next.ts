@@ -1,4 +1,4 @@
-/** Who gets the next offer: the order at a moment, with the quotas and filters that overrule it. */
+/** Predicts which framework gets the next offer (the `winner`): the DRF order, overruled by quota guarantees. */
 import { type QuotaPoint, quotaSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { agentViews, sumUsage } from '../cluster/agents.ts'

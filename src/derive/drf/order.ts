@@ -1,4 +1,7 @@
-/** The order of frameworks, for one grant or at a moment. Source: hierarchical.cpp, sorter.hpp (compareDRF). */
+/**
+ * Ranks the frameworks as the allocator's DRF sorters do, either at a moment of the run or for one past grant (the
+ * decision to offer an agent's resources to a framework). Source: hierarchical.cpp, sorter.hpp (compareDRF).
+ */
 import type { Grant } from '#model/trace/records.ts'
 import type { SorterEntry, Sorters } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -62,7 +65,7 @@ export interface GrantOrder extends Order {
   readonly grant: Grant
 }
 
-function contenderOf(sorters: Sorters, entry: SorterEntry, { held, granted, count }: Holding): Contender {
+function computeShare(sorters: Sorters, entry: SorterEntry, { held, granted, count }: Holding): Contender {
   const amounts = sorters.resources.map(({ name, total }, column) => ({
     resource: name,
     held: (held[column] ?? 0) / 1000,
@@ -75,7 +78,7 @@ function contenderOf(sorters: Sorters, entry: SorterEntry, { held, granted, coun
   return { kind, name, weight: entry.weight, share, dominant, count, amounts }
 }
 
-function weighted({ share, weight }: Contender): number {
+function weightedShare({ share, weight }: Contender): number {
   return share / weight
 }
 
@@ -87,8 +90,8 @@ function rankFrameworks(
   above: readonly Contender[] = [],
 ): RankedFramework[] {
   return entries
-    .map((entry) => ({ entry, own: contenderOf(sorters, entry, holdingOf(entry)) }))
-    .sort((a, b) => weighted(a.own) - weighted(b.own) || a.own.count - b.own.count)
+    .map((entry) => ({ entry, own: computeShare(sorters, entry, holdingOf(entry)) }))
+    .sort((a, b) => weightedShare(a.own) - weightedShare(b.own) || a.own.count - b.own.count)
     .flatMap(({ entry, own }) => {
       const levels = [...above, own]
       if (entry.children) return rankFrameworks(sorters, holdingOf, entry.children, levels)
@@ -138,5 +141,5 @@ export function compare(first: RankedFramework, second: RankedFramework): Compar
   const level = first.levels.findIndex((contender, depth) => contender !== second.levels[depth])
   const [a, b] = [first.levels[level] as Contender, second.levels[level] as Contender]
   const tie = a.count === b.count ? 'name' : 'count'
-  return { by: weighted(a) === weighted(b) ? tie : 'share', first: a, second: b }
+  return { by: weightedShare(a) === weightedShare(b) ? tie : 'share', first: a, second: b }
 }

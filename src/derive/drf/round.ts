@@ -1,4 +1,10 @@
-/** One allocation run, indexed so that the sorters' state before any of its grants is found by binary search. */
+/**
+ * Recovers what each role and framework held before any grant (one offer decision) of an allocation run. The trace
+ * records the sorters only at the end of the run, so we subtract the later grants. A grant's turn is its position in
+ * the order of granting.
+ *
+ * Example: a framework ends with 7 CPUs, and was granted 2 at turn 0 and 4 at turn 3. Before turn 1 it held 7 - 4 = 3.
+ */
 import { firstNot } from '#base/search.ts'
 import { resourcesOf, scalarMilli } from '#model/resources.ts'
 import type { AllocationRecord, Grant } from '#model/trace/records.ts'
@@ -7,7 +13,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { perTrace } from '../trace/perTrace.ts'
 
 /** Grants to one sorter entry: their turns (positions in the order of granting) and prefix sums of their amounts. */
-interface Granted {
+interface GrantsToEntry {
   readonly turns: number[]
   readonly sums: (readonly number[])[]
 }
@@ -15,7 +21,7 @@ interface Granted {
 export interface Round {
   readonly record: AllocationRecord
   readonly sorters: SortersPoint
-  readonly granted: ReadonlyMap<SorterEntry, Granted>
+  readonly granted: ReadonlyMap<SorterEntry, GrantsToEntry>
   /** By `visitKey`: the turn of the first grant. The roles are sorted once for each agent in each stage. */
   readonly firstTurns: ReadonlyMap<string, number>
   /** By `outcomeKey`: the reason of a refusal, or `Served`. */
@@ -30,13 +36,13 @@ export function outcomeKey(stage: number, visit: Pick<Grant, 'agent' | 'role' | 
   return `${stage} ${visit.agent} ${visit.role} ${visit.framework}`
 }
 
-/** Name of the role of a sorter's path. */
+/** Returns the role of a sorter path. Mesos puts the frameworks of a role that has child roles under `role/.`. */
 export function roleOfPath(path: string): string {
   return path.endsWith('/.') ? path.slice(0, -2) : path
 }
 
 /** For each `ROLE FRAMEWORK`, the entries from the top-level role down to the framework. */
-function chainsOf(roles: readonly SorterEntry[]): Map<string, readonly SorterEntry[]> {
+function sorterPathsByFramework(roles: readonly SorterEntry[]): Map<string, readonly SorterEntry[]> {
   const chains = new Map<string, readonly SorterEntry[]>()
   const visit = (entry: SorterEntry, above: readonly SorterEntry[]): void => {
     const chain = [...above, entry]
@@ -48,8 +54,8 @@ function chainsOf(roles: readonly SorterEntry[]): Map<string, readonly SorterEnt
 }
 
 function indexRound(record: AllocationRecord, sorters: SortersPoint): Round {
-  const chains = chainsOf(sorters.roles)
-  const granted = new Map<SorterEntry, Granted>()
+  const chains = sorterPathsByFramework(sorters.roles)
+  const granted = new Map<SorterEntry, GrantsToEntry>()
   const firstTurns = new Map<string, number>()
   const outcomes = new Map<string, string>()
   const amountsByText = new Map<string, readonly number[]>()

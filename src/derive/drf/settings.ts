@@ -1,4 +1,4 @@
-/** The settings that decide a framework's share, and how each is changed. */
+/** Reads and changes the settings that the DRF panel offers for a framework: weight, quota, and task size. */
 import type { ActionKeys } from '#model/actions/actions.ts'
 import { formatMilli, formatResources, toMilli } from '#model/resources.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -29,7 +29,9 @@ interface RoleState {
   readonly limits: string
 }
 
-/** Includes an action that was just added after the cursor, but none that the master refused. */
+/**
+ * Replays the weight and quota actions up to a moment, except refused ones. A new action lies 1 ms after the moment.
+ */
 function roleAt(moment: TraceMoment, role: string): RoleState {
   const { roles, actions } = moment.scenario
   const { weight = 1, quota = null } = (Object.hasOwn(roles, role) ? roles[role] : undefined) ?? {}
@@ -48,7 +50,7 @@ function roleAt(moment: TraceMoment, role: string): RoleState {
   return state
 }
 
-function cpusIn(quantities: string): number | null {
+function parseCpus(quantities: string): number | null {
   const found = /(?:^|;)\s*cpus\s*:([^;]+)/.exec(quantities)
   return found ? Number(found[1]) : null
 }
@@ -60,7 +62,7 @@ export function settingsOf(moment: TraceMoment, spec: FrameworkSpec): Settings {
   return {
     ...(task ? { cpus: task.cpus, mem: task.mem, count: task.count ?? 1 } : {}),
     weight,
-    ...(takesQuota(role) ? { guarantee: cpusIn(guarantees), limit: cpusIn(limits) } : {}),
+    ...(takesQuota(role) ? { guarantee: parseCpus(guarantees), limit: parseCpus(limits) } : {}),
   }
 }
 
@@ -80,13 +82,13 @@ type RoleAction =
 export function roleAction(moment: TraceMoment, role: string, setting: RoleSetting, value: number | null): RoleAction {
   if (setting === 'weight') return { do: 'setWeight', role, weight: value ?? 1 }
   const { guarantees, limits } = roleAt(moment, role)
-  const wanted = { guarantee: cpusIn(guarantees), limit: cpusIn(limits), [setting]: value }
-  const isCrossed = (wanted.guarantee ?? 0) > (wanted.limit ?? Infinity)
+  const wanted = { guarantee: parseCpus(guarantees), limit: parseCpus(limits), [setting]: value }
+  const exceedsLimit = (wanted.guarantee ?? 0) > (wanted.limit ?? Infinity)
   return {
     do: 'setQuota',
     role,
-    guarantees: withCpus(guarantees, isCrossed ? value : wanted.guarantee),
-    limits: withCpus(limits, isCrossed ? value : wanted.limit),
+    guarantees: withCpus(guarantees, exceedsLimit ? value : wanted.guarantee),
+    limits: withCpus(limits, exceedsLimit ? value : wanted.limit),
     force: true,
   }
 }

@@ -1,4 +1,7 @@
-/** The counts and outages at a record that the diagram shows in the heads of its lanes. */
+/**
+ * Computes the status shown above each lane (column) of the sequence diagram: how many agents and tasks there are, and
+ * what is down. An ordinal is the index of a trace record.
+ */
 import { getOrAdd } from '#base/collections.ts'
 import { lastAtMost } from '#base/search.ts'
 import { componentsOf } from '../trace/components.ts'
@@ -42,7 +45,7 @@ function downAt(run: Run, ordinal: number): Pick<LaneFacts, 'agentsDown' | 'down
   return { agentsDown: agents.length, down }
 }
 
-/** The numbers of running tasks after each step of a task. Counting 50,000 tasks at each move of the cursor is too slow. */
+/** Stores the task counts after every change, because counting 50,000 tasks at each move of the cursor is too slow. */
 class TaskCounts {
   private readonly ordinals = new IntColumn()
   private readonly columns = { running: new IntColumn(), outOfContact: new IntColumn() }
@@ -63,7 +66,7 @@ class TaskCounts {
     return { runningTasks: this.columns.running.at(k), outOfContact: this.columns.outOfContact.at(k) }
   }
 
-  /** A task's steps follow the master, which hears of a start late if a status update is lost. */
+  /** Applies real process starts and exits. A task's steps are the master's view, which lags if an update is lost. */
   private readProcesses({ processChanges }: History, ordinal: number): void {
     for (let change; (change = processChanges[this.changesRead]) && change.ordinal <= ordinal; this.changesRead += 1) {
       this.alive[change.isAlive ? 'add' : 'delete'](change.task)
@@ -91,6 +94,7 @@ const agentChanges = perTrace((trace) => ({
   leaves: [] as number[],
   grow(): void {
     if (this.pointsRead === trace.pointCount) return
+    // An agent's time series has the value 1 while it is active. Only the points since the last call are read.
     for (const { points, ordinals, values } of seriesIndex(trace).of('agent'))
       for (let k = points.length - 1; (points[k] ?? -1) >= this.pointsRead; k -= 1)
         if ((values[k] === 1) !== (values[k - 1] === 1))

@@ -1,4 +1,7 @@
-/** The run as a table with a row for each event at a depth, in order of sending. Extended with the trace. */
+/**
+ * The model of the transcript, a table with a row for each event of the run, and the arithmetic of its virtual
+ * scrolling. The view's `depth` (1 to 3) is its level of detail, and decides which events get a row.
+ */
 import type { Scenario } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -7,7 +10,7 @@ import { type RunIndex, runIndex } from '../diagram/runIndex.ts'
 import { IntColumn } from '../trace/columns.ts'
 import type { ViewOptions } from '../view.ts'
 
-/** Ordinals of the rows of one view, ascending. */
+/** Lists the indexes (ordinals) of the trace records that are rows in one view. */
 export class Transcript {
   readonly ordinals = new IntColumn()
   readonly trace: TraceStore

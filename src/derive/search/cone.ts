@@ -1,4 +1,4 @@
-/** Causes and effects of a record, by the `cause` column. */
+/** Follows causes and effects through the trace. `trace.cause[i]` is the index (ordinal) of record i's cause. */
 import type { TraceStore } from '#model/trace/store.ts'
 
 const MAX_CAUSES = 2000

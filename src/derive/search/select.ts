@@ -1,4 +1,4 @@
-/** Selects records by content: search text, filters, and presets for faults. */
+/** Finds the trace records that match a search. A record is identified by its index, called its ordinal. */
 import { ACKNOWLEDGEMENTS, type MessageKind } from '#model/messages/catalogue.ts'
 import { mentions } from '#model/trace/messageParts.ts'
 import type { RecordType } from '#model/trace/records.ts'
@@ -104,6 +104,7 @@ function hasField(body: unknown, key: string, value: string): boolean {
 
 function textTest(trace: TraceStore, text: string): Matcher {
   const wanted = text.toLowerCase()
+  // The trace interns names as numbers, so each name is tested only once.
   const hits: (boolean | undefined)[] = []
   const isHit = (number: number): boolean => {
     if (number < 0) return false
@@ -121,14 +122,14 @@ export function unansweredOffers(trace: TraceStore, ordinal: number): number[] {
   for (const series of seriesIndex(trace).of('offer')) {
     const k = trace.pointAt(series, ordinal)
     if (k < 0 || (series.values[k] as number) === 0) continue
-    const sent = carrierOf(trace, series.name.slice('offer/'.length), series.ordinals[0] as number)
+    const sent = findOfferMessage(trace, series.name.slice('offer/'.length), series.ordinals[0] as number)
     if (sent !== null && sent <= ordinal) found.add(sent)
   }
   return [...found].sort((a, b) => a - b)
 }
 
 /** The message with an offer, which the master sends in the instant in which it creates the offer. */
-function carrierOf(trace: TraceStore, offer: string, from: number): number | null {
+function findOfferMessage(trace: TraceStore, offer: string, from: number): number | null {
   const at = trace.at[from]
   for (let i = from; i < trace.count && trace.at[i] === at; i += 1) {
     if (trace.typeOf(i) === 'sent' && mentions(trace, i, offer)) return i

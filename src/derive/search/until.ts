@@ -1,4 +1,4 @@
-/** Conditions of "run until", and the first record at which one holds. */
+/** Defines the conditions of the "Run until" dialog, and finds the first trace record at which one holds. */
 import type { MessageKind } from '#model/messages/catalogue.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import { historyOf } from '../history/history.ts'
@@ -13,6 +13,7 @@ export type Condition =
   | { readonly kind: 'declined'; readonly framework: string | null }
   /** A framework's dominant share in one of its roles rises above a value, 0..1. */
   | { readonly kind: 'share'; readonly framework: string; readonly above: number }
+  /** One of the simulation's invariants is violated. */
   | { readonly kind: 'broken' }
   /** A message that contains the text is sent or lost, of one kind or of any. */
   | { readonly kind: 'message'; readonly text: string; readonly of: MessageKind | null }

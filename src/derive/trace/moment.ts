@@ -1,10 +1,11 @@
-/** A moment of a run. */
+/** A point in a simulated run, which most derived data takes as its input. */
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 
 export interface TraceMoment {
   readonly trace: TraceStore
   readonly scenario: Scenario
+  /** Index of the latest trace record that has happened; -1 before the first. */
   readonly ordinal: number
   /** Virtual ms, at or after the record. */
   readonly at: number
@@ -17,6 +18,7 @@ export function perMoment<A extends readonly (string | null)[], T>(
   const newest = new WeakMap<TraceStore, { readonly key: string; readonly scenario: Scenario; readonly result: T }>()
   return (moment, ...args) => {
     const { trace, scenario, ordinal, at } = moment
+    // `trace.cuts` counts how often an edit has truncated the trace.
     const key = JSON.stringify([trace.cuts, Math.min(ordinal, trace.count - 1), at, args])
     const cached = newest.get(trace)
     if (cached?.key === key && cached.scenario === scenario) return cached.result

@@ -1,4 +1,4 @@
-/** The ordinals of the records of one kind, which grow with the trace. */
+/** Collects the indexes (ordinals) of the trace records that match a test. `grow` reads newly arrived records. */
 import type { TraceStore } from '#model/trace/store.ts'
 import { IntColumn } from './columns.ts'
 

@@ -14,7 +14,7 @@ export interface Owner {
   readonly app: string | null
 }
 
-/** Number of the tokens `--owner-N`. */
+/** The number of colours in the palette: the CSS variables `--owner-1` to `--owner-7`. */
 export const OWNER_COLORS = 7
 
 /** Identifies an owner in maps and joins. A scheduler after a failover (`marathon~2`) is the same owner. */
@@ -52,14 +52,14 @@ function appsOf(action: Action): string[] {
   return typeof name === 'string' ? [name] : []
 }
 
-interface Arrival extends Owner {
+interface FirstAppearance extends Owner {
   readonly atMs: number
   /** Marathon and BCS take colours from the end of the palette, which leaves its start to their apps. */
   readonly fromEnd: boolean
 }
 
-function arrivals(scenario: Scenario): Arrival[] {
-  const frameworks = scenario.frameworks.flatMap((spec): Arrival[] => {
+function ownersByAppearance(scenario: Scenario): FirstAppearance[] {
+  const frameworks = scenario.frameworks.flatMap((spec): FirstAppearance[] => {
     const own = { framework: spec.id, atMs: spec.startAtMs }
     const stored = spec.kind === 'marathon' ? [...spec.apps, ...spec.pods].flatMap((app) => pathOf(app, '/')) : []
     const fromEnd = spec.kind === 'marathon' || spec.kind === 'bcs'
@@ -74,7 +74,7 @@ function arrivals(scenario: Scenario): Arrival[] {
 function assignColors(scenario: Scenario): ReadonlyMap<string, number> {
   const colors = new Map<string, number>()
   const uses = Array.from({ length: OWNER_COLORS }, () => 0)
-  for (const arrival of arrivals(scenario)) {
+  for (const arrival of ownersByAppearance(scenario)) {
     const key = ownerKey(arrival)
     if (colors.has(key)) continue
     const fewest = Math.min(...uses)

@@ -1,4 +1,8 @@
-/** Index of a trace's series by topic (`model/trace/series.ts`). Extended with the trace. */
+/**
+ * Looks up apps, tasks and agents at a trace record (`ordinal` is its index). Besides its records, a trace holds time
+ * series with names such as `agent/agent-1`, whose first part is the topic. Each sample (point) of a series has a
+ * numeric value and a JSON body. `trace.cuts` rises when an edit truncates the trace, and invalidates the caches.
+ */
 import { getOrAdd } from '#base/collections.ts'
 import { type AgentPoint, type AppPoint, appSeries, type TaskPoint } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
@@ -46,7 +50,7 @@ export interface AppAt {
   readonly point: AppPoint
 }
 
-/** Caches the position of an app's newest document, at which the next search continues. */
+/** Caches the last definition found for each app, with the range of points for which it is known to hold. */
 const DOCUMENTS = new WeakMap<
   Series,
   { readonly cuts: number; readonly from: number; readonly to: number; readonly app: unknown }
@@ -73,7 +77,7 @@ function documentAt(trace: TraceStore, series: Series, k: number): unknown {
 /** Caches each app at the point that was read last: several panels list all apps at every step. */
 const APPS = new WeakMap<Series, { readonly k: number; readonly cuts: number; readonly app: AppAt | null }>()
 
-function appIn(trace: TraceStore, series: Series, ordinal: number): AppAt | null {
+function cachedApp(trace: TraceStore, series: Series, ordinal: number): AppAt | null {
   const k = trace.pointAt(series, ordinal)
   const known = APPS.get(series)
   if (known?.k === k && known.cuts === trace.cuts) return known.app
@@ -124,13 +128,13 @@ export function servingSince(
 export function appsAt(trace: TraceStore, ordinal: number): readonly AppAt[] {
   return seriesIndex(trace)
     .of('app')
-    .flatMap((series) => appIn(trace, series, ordinal) ?? [])
+    .flatMap((series) => cachedApp(trace, series, ordinal) ?? [])
 }
 
 /** One app of a framework with its document, or null if the framework does not have it. */
 export function appAt(trace: TraceStore, framework: string, id: string, ordinal: number): AppAt | null {
   const series = trace.series.get(appSeries(framework, id))
-  return series ? appIn(trace, series, ordinal) : null
+  return series ? cachedApp(trace, series, ordinal) : null
 }
 
 /** Decoded points of each task by their number in the trace: lists read all tasks several times a second. */

@@ -1,6 +1,6 @@
 /**
- * Index of the `state` records of each component and machine: the state at a record, and when it was entered.
- * Extended with the trace.
+ * Looks up the state of any state machine at a trace record (`ordinal` is its index). A machine is a component, such as
+ * `master`, or an object that a component keeps, such as `master/task:ID`.
  */
 import { lastAtMost } from '#base/search.ts'
 import { ownerOf } from '#model/roles.ts'

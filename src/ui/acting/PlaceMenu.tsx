@@ -1,4 +1,4 @@
-/** Context menu of the faults, a lane or a message, opened at its position by a key or a click. */
+/** The context menu of a lane (a column of the diagram) or a message, and the fault menu that a shortcut opens. */
 import type { Words } from '#content/locales/words.ts'
 import type { App } from '#store/app.ts'
 import { openMachine } from '#store/session/machineChoice.ts'

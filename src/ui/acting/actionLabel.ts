@@ -26,7 +26,7 @@ function subjectOf(words: Words, draft: ActionDraft): string {
   return 'framework' in draft ? frameworkName(draft.framework) : ''
 }
 
-function endsOf(words: Words, draft: ActionDraft): Params {
+function linkEndNames(words: Words, draft: ActionDraft): Params {
   const ends = 'from' in draft ? [draft.from, draft.to] : 'between' in draft ? draft.between : undefined
   const [a, b] = ends ?? []
   return a === undefined || b === undefined ? {} : { a: componentName(words, a), b: componentName(words, b) }
@@ -48,7 +48,7 @@ export function actionLabel(words: Words, draft: ActionDraft): string {
   if (peer) return words.t('act.reconnect', { name: componentName(words, peer) })
   return labelWith(words, draft.do, {
     name,
-    ...endsOf(words, draft),
+    ...linkEndNames(words, draft),
     ...('instances' in draft ? { count: draft.instances } : {}),
     ...('byMs' in draft ? { by: words.duration(draft.byMs) } : {}),
     ...('deliverMs' in draft ? { s: words.seconds(draft.deliverMs) } : {}),

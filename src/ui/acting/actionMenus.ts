@@ -24,10 +24,14 @@ import { subjectsOf } from './subjects.ts'
 /** Upper limit of agents in a menu; the others are reachable through the menus of their lanes. */
 const MAX_AGENTS = 12
 
+/** The menu of lost messages has two entries for each link, so it lists fewer. */
+const MAX_LOSSY_AGENTS = 4
+const MAX_DUPLICATING_DIRECTIONS = 4
+
 type MenuItemFactory = (draft: ActionDraft) => MenuAction
 
 /** The cluster's status at the playback cursor, and `itemFor`, which builds the menu entry of an action. */
-function menuMaker(app: App, words: Words): ClusterStatus & { readonly itemFor: MenuItemFactory } {
+function menuContext(app: App, words: Words): ClusterStatus & { readonly itemFor: MenuItemFactory } {
   const session = app.store.getState()
   const status = clusterStatusAt({ ...currentBranch(session), ...session.cursor })
   const itemFor: MenuItemFactory = (draft) => {
@@ -38,7 +42,7 @@ function menuMaker(app: App, words: Words): ClusterStatus & { readonly itemFor: 
 }
 
 export function crashGroups(app: App, words: Words): readonly MenuGroup[] {
-  const { scenario, agents, itemFor } = menuMaker(app, words)
+  const { scenario, agents, itemFor } = menuContext(app, words)
   const session = app.store.getState()
   const executors = executorsAt(currentBranch(session).trace, session.cursor.ordinal)
   return [
@@ -58,7 +62,7 @@ export function crashGroups(app: App, words: Words): readonly MenuGroup[] {
 }
 
 export function cutGroups(app: App, words: Words): readonly MenuGroup[] {
-  const { scenario, agents, itemFor } = menuMaker(app, words)
+  const { scenario, agents, itemFor } = menuContext(app, words)
   const pairs = [
     ...scenario.frameworks.map(({ id }) => [id, 'master'] as const),
     ...agents.slice(0, MAX_AGENTS).map((agent) => ['master', agent] as const),
@@ -68,31 +72,36 @@ export function cutGroups(app: App, words: Words): readonly MenuGroup[] {
 
 /** One group for each direction of a link that carries messages. */
 export function loseGroups(app: App, words: Words): readonly MenuGroup[] {
-  const { scenario, agents, itemFor } = menuMaker(app, words)
+  const { scenario, agents, itemFor } = menuContext(app, words)
   const ways = [
     ...scenario.frameworks.map(({ id }) => ({ from: `driver:${id}`, to: 'master' })),
-    ...agents.slice(0, 4).map((agent) => ({ from: 'master', to: agent })),
+    ...agents.slice(0, MAX_LOSSY_AGENTS).map((agent) => ({ from: 'master', to: agent })),
   ].flatMap((way) => [way, { from: way.to, to: way.from }])
   return [
     { label: words.t('act.loseHint'), items: ways.map((way) => itemFor({ do: 'loseNext', ...way })) },
     {
       label: words.t('act.duplicateHint'),
-      items: ways.slice(0, 4).map((way) => itemFor({ do: 'duplicateNext', ...way })),
+      items: ways.slice(0, MAX_DUPLICATING_DIRECTIONS).map((way) => itemFor({ do: 'duplicateNext', ...way })),
     },
   ]
 }
 
 function agentGroup(agent: string, itemFor: MenuItemFactory): MenuGroup {
-  return { label: agent, items: sectionOf('agentService', { agent }, itemFor) }
+  return { label: agent, items: sectionEntries('agentService', { agent }, itemFor) }
 }
 
 export function drainGroups(app: App, words: Words): readonly MenuGroup[] {
-  const { agents, itemFor } = menuMaker(app, words)
+  const { agents, itemFor } = menuContext(app, words)
   return agents.slice(0, MAX_AGENTS).map((agent) => agentGroup(agent, itemFor))
 }
 
 /** Menu entries of the actions in a section. Each action gets those of `values` that match its keys. */
-function sectionOf(section: MenuSection, values: object, itemFor: MenuItemFactory, kind?: FrameworkKind): MenuAction[] {
+function sectionEntries(
+  section: MenuSection,
+  values: object,
+  itemFor: MenuItemFactory,
+  kind?: FrameworkKind,
+): MenuAction[] {
   return MENU_SECTIONS[section]
     .filter((name) => fitsKind(name, kind))
     .map((name) => {
@@ -102,9 +111,9 @@ function sectionOf(section: MenuSection, values: object, itemFor: MenuItemFactor
 }
 
 /** Entries of a link. An action that affects a single direction has one entry for each direction. */
-function linkSection(a: string, b: string, itemFor: MenuItemFactory): readonly MenuAction[] {
-  const there = sectionOf('link', { between: [a, b], from: a, to: b }, itemFor)
-  const back = sectionOf('link', { between: [a, b], from: b, to: a }, itemFor)
+function linkEntries(a: string, b: string, itemFor: MenuItemFactory): readonly MenuAction[] {
+  const there = sectionEntries('link', { between: [a, b], from: a, to: b }, itemFor)
+  const back = sectionEntries('link', { between: [a, b], from: b, to: a }, itemFor)
   return there.flatMap((item, i) => {
     const other = back[i]
     return other === undefined || other.label === item.label ? [item] : [item, other]
@@ -112,13 +121,15 @@ function linkSection(a: string, b: string, itemFor: MenuItemFactory): readonly M
 }
 
 function schedulerGroups(framework: string, kind: FrameworkKind, itemFor: MenuItemFactory): readonly MenuGroup[] {
-  const schedulerItems = sectionOf('scheduler', { framework }, itemFor, kind)
+  const schedulerItems = sectionEntries('scheduler', { framework }, itemFor, kind)
   const takeover = fitsKind('restartScheduler', kind)
     ? [itemFor({ do: 'restartScheduler', framework, takeover: true })]
     : []
   return [
     { items: [...schedulerItems.slice(0, 2), ...takeover, ...schedulerItems.slice(2)] },
-    { items: [...sectionOf('offers', { framework }, itemFor, kind), ...linkSection(framework, 'master', itemFor)] },
+    {
+      items: [...sectionEntries('offers', { framework }, itemFor, kind), ...linkEntries(framework, 'master', itemFor)],
+    },
   ]
 }
 
@@ -132,7 +143,7 @@ function daemonActions({ store }: App, itemFor: MenuItemFactory): readonly MenuA
 
 /** Context menu of a lane (a component's column in the diagram). An id such as `marathon~2` is a later registration. */
 export function laneGroups(app: App, words: Words, id: string): readonly MenuGroup[] {
-  const { scenario, agents, itemFor } = menuMaker(app, words)
+  const { scenario, agents, itemFor } = menuContext(app, words)
   const component = id.replace(/^(driver|updates):/, '')
   const role = roleOf(component, (name) => agents.includes(name))
   const kind = role === 'scheduler' ? kindOf(scenario, component) : undefined
@@ -140,14 +151,15 @@ export function laneGroups(app: App, words: Words, id: string): readonly MenuGro
   if (id === 'client' || id === 'registry') return []
   if (id === 'daemon') return [{ items: daemonActions(app, itemFor) }]
   if (role === 'master' || role === 'allocator')
-    return [{ items: sectionOf('master', {}, itemFor) }, ...cutGroups(app, words)]
+    return [{ items: sectionEntries('master', {}, itemFor) }, ...cutGroups(app, words)]
   if (role === 'agent') {
     return [
-      { items: sectionOf('agentProcess', { agent: component }, itemFor) },
-      { items: linkSection('master', component, itemFor) },
+      { items: sectionEntries('agentProcess', { agent: component }, itemFor) },
+      { items: linkEntries('master', component, itemFor) },
       agentGroup(component, itemFor),
     ]
   }
+  // Any other lane gets the last group, which crashes executors.
   return crashGroups(app, words).slice(-1)
 }
 
@@ -158,7 +170,7 @@ export function messageGroups(app: App, words: Words, ordinal: number): readonly
   const [from, to, name] = [trace.from, trace.to, trace.name].map((column) => trace.text(column[sent] as number))
   if (!from || !to || !name) return []
   const next = { from, to, name, byMs: 5000 }
-  const { itemFor } = menuMaker(app, words)
+  const { itemFor } = menuContext(app, words)
   const delivery = deliveryOf(trace, sent)
   const deliveryItem: MenuAction = {
     label: words.t('act.deliver'),
@@ -167,6 +179,6 @@ export function messageGroups(app: App, words: Words, ordinal: number): readonly
   }
   return [
     { label: words.t('act.thisMessage'), items: [deliveryItem] },
-    { label: words.t('act.nextOfKind'), items: sectionOf('nextMessage', next, itemFor) },
+    { label: words.t('act.nextOfKind'), items: sectionEntries('nextMessage', next, itemFor) },
   ]
 }

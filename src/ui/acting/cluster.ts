@@ -1,4 +1,4 @@
-/** The parts of the cluster that actions can refer to at a moment. */
+/** Collects what a user's action can refer to at a moment of the run: apps, tasks, agents and frameworks. */
 import { agentsAt, type AgentAt, type AppAt, tasksAt } from '#derive/trace/seriesIndex.ts'
 import { stateOf } from '#derive/why/moment.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'

@@ -1,4 +1,4 @@
-/** Applies an edit of the DRF controls to the open scenario. */
+/** Applies an edit from the DRF panel to the open scenario. The edited run becomes a branch (a fork of the run). */
 import { DRF_TEXTS } from '#content/locales/features/drf.ts'
 import type { Words } from '#content/locales/words.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -7,8 +7,8 @@ import { isLive } from '#store/live/live.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { partBranch } from './branchName.ts'
 
-/** The document after the last edit: further edits of it stay in its branch, so that each click does not add one. */
-let edited: ScenarioDocument | null = null
+/** The result of the previous edit. Editing it again reuses its branch, so that not every click creates one. */
+let lastEdited: ScenarioDocument | null = null
 
 /** Returns false if the scenario refuses the edit; a notice then shows the reason. */
 export function editScenario({ store, intents }: App, words: Words, document: ScenarioDocument): boolean {
@@ -16,8 +16,8 @@ export function editScenario({ store, intents }: App, words: Words, document: Sc
   // The frameworks of a live cluster are fixed, so the edit continues in a copy.
   if (isLive(store.getState())) intents.branchHere(name)
   const branch = currentBranch(store.getState())
-  const issues = intents.edit(document, name, branch.document === edited ? branch.id : null)
+  const issues = intents.edit(document, name, branch.document === lastEdited ? branch.id : null)
   if (issues.length > 0) intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: issues })
-  else edited = document
+  else lastEdited = document
   return issues.length === 0
 }

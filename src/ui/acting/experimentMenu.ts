@@ -53,6 +53,7 @@ function comparisonEntries(app: App, words: Words, moment: TraceMoment): readonl
   return [{ label: t('compareWithout'), run: () => compareWithout(app, faults, t('withoutFaults')) }]
 }
 
+/** Returns the buttons for the experiments, and one for a comparison if it is allowed and there is room. */
 export function experimentEntries(
   app: App,
   words: Words,
@@ -71,6 +72,6 @@ export function experimentEntries(
     prefersComparison && isFull
       ? experiments.findLastIndex(({ kind }) => kind !== 'addFramework' && kind !== 'repair')
       : -1
-  const kept = entries.filter((_, n) => n !== droppedIndex)
-  return [...kept, ...comparison].slice(0, MAX_EXPERIMENTS)
+  const remaining = entries.filter((_, n) => n !== droppedIndex)
+  return [...remaining, ...comparison].slice(0, MAX_EXPERIMENTS)
 }

@@ -10,23 +10,24 @@ import type { Cluster } from './cluster.ts'
 import { fitsKind, kindOf } from './fitting.ts'
 
 export type Subject = Readonly<Record<string, unknown>>
-type Finder = (cluster: Cluster, name: ActionName) => readonly Subject[]
+type TargetFinder = (cluster: Cluster, name: ActionName) => readonly Subject[]
 
 /** A reservation or quota creates its role, so it is possible in a cluster that has only the default role. */
 const NEW_ROLE = 'new-role'
 
-const frameworks: Finder = ({ scenario, down, at }, name) =>
+const frameworks: TargetFinder = ({ scenario, down, at }, name) =>
   scenario.frameworks
     .filter(({ kind, startAtMs }) => fitsKind(name, kind) && startAtMs <= at)
     .filter(({ id }) => name === 'restartScheduler' || !down.has(id))
     .map(({ id }) => ({ framework: id }))
 
-const connected: Finder = (cluster, name) =>
+const connected: TargetFinder = (cluster, name) =>
   frameworks(cluster, name).filter(({ framework }) => cluster.connected.includes(String(framework)))
 
-const agents: Finder = (cluster) => cluster.agents.map((agent) => ({ agent }))
+const agents: TargetFinder = (cluster) => cluster.agents.map((agent) => ({ agent }))
 
-function apps(keysOf: (app: AppAt['point']) => Subject | null): Finder {
+/** Creates a finder over all apps. `keysOf` returns the action's parameters for an app, or null to skip it. */
+function apps(keysOf: (app: AppAt['point']) => Subject | null): TargetFinder {
   return ({ apps: all, scenario, down }, name) =>
     all.flatMap(({ framework, point }) => {
       const keys = fitsKind(name, kindOf(scenario, framework)) && !down.has(framework) ? keysOf(point) : null
@@ -35,20 +36,20 @@ function apps(keysOf: (app: AppAt['point']) => Subject | null): Finder {
 }
 
 /** Marathon refuses to change an app during its deployment, unless the change is forced. */
-function forced({ deployments }: AppAt['point']): Subject {
+function forceIfDeploying({ deployments }: AppAt['point']): Subject {
   return { force: deployments.length > 0 }
 }
 
 const processes = apps(({ id, wanted }) => (wanted > 0 ? { process: id } : null))
 
-const tasks: Finder = ({ tasks: all, scenario, down }, name) =>
+const tasks: TargetFinder = ({ tasks: all, scenario, down }, name) =>
   all
     .filter(({ framework }) => fitsKind(name, kindOf(scenario, framework)))
     .filter(({ framework, state }) => (name === 'killTask' ? !down.has(framework) : state === 'TASK_RUNNING'))
     .map(({ task, framework }) => ({ framework: framework.split('~')[0], task }))
 
 /** Agents whose latest action among `related` is one of `wanted`; `null` stands for none. */
-function agentsAfter(related: readonly ActionName[], wanted: readonly (ActionName | null)[]): Finder {
+function agentsByLastAction(related: readonly ActionName[], wanted: readonly (ActionName | null)[]): TargetFinder {
   return ({ agents: all, scenario, at }) => {
     const past = scenario.actions.filter((action) => action.atMs <= at && related.includes(action.do))
     const latest = (agent: string) => past.findLast((action) => 'agent' in action && action.agent === agent)?.do ?? null
@@ -59,7 +60,7 @@ function agentsAfter(related: readonly ActionName[], wanted: readonly (ActionNam
 const MAINTENANCE = ['scheduleMaintenance', 'cancelMaintenance', 'startMaintenance', 'stopMaintenance'] as const
 const DAEMON = ['crashDaemon', 'restartDaemon'] as const
 
-const agentsWithUnreservedCpus: Finder = (cluster) =>
+const agentsWithUnreservedCpus: TargetFinder = (cluster) =>
   cluster.registered.flatMap(({ agent, point }) => {
     const role = rolesOf(cluster).find((name) => name !== '*') ?? NEW_ROLE
     const unreserved = (text: string): number =>
@@ -71,7 +72,7 @@ const agentsWithUnreservedCpus: Finder = (cluster) =>
     return free > 0 ? [{ agent, role, resources: `cpus:${Math.min(free, 1000) / 1000}` }] : []
   })
 
-const reservations: Finder = ({ scenario, at }) => {
+const reservations: TargetFinder = ({ scenario, at }) => {
   const held = new Map<string, Subject>()
   for (const action of scenario.actions) {
     if (action.atMs > at || (action.do !== 'reserve' && action.do !== 'unreserve')) continue
@@ -90,12 +91,12 @@ function rolesOf({ scenario }: Cluster): readonly string[] {
 }
 
 /** Actions with their own rule for valid targets. `defaultFinder` covers the others. */
-const FINDERS: Readonly<Partial<Record<ActionName, Finder>>> = {
+const FINDERS: Readonly<Partial<Record<ActionName, TargetFinder>>> = {
   updateApp: apps((app) =>
-    podBehind(app.app) ? null : { app: { id: app.id, instances: app.wanted + 1 }, ...forced(app) },
+    podBehind(app.app) ? null : { app: { id: app.id, instances: app.wanted + 1 }, ...forceIfDeploying(app) },
   ),
-  scaleApp: apps((app) => ({ app: app.id, instances: app.wanted + 1, ...forced(app) })),
-  restartApp: apps((app) => (podBehind(app.app) ? null : { app: app.id, ...forced(app) })),
+  scaleApp: apps((app) => ({ app: app.id, instances: app.wanted + 1, ...forceIfDeploying(app) })),
+  restartApp: apps((app) => (podBehind(app.app) ? null : { app: app.id, ...forceIfDeploying(app) })),
   destroyApp: apps(({ id }) => ({ app: id, force: true })),
   resetDelay: apps(({ id, queued }) => (queued > 0 ? { app: id } : null)),
   cancelDeployment: apps(({ id, deployments }) => (deployments.length > 0 ? { app: id } : null)),
@@ -112,12 +113,12 @@ const FINDERS: Readonly<Partial<Record<ActionName, Finder>>> = {
   reloadProcess: processes,
   restartProcess: processes,
   crashExecutor: ({ executors }) => executors.map((executor) => ({ executor })),
-  crashDaemon: agentsAfter(DAEMON, [null, 'restartDaemon']),
-  restartDaemon: agentsAfter(DAEMON, ['crashDaemon']),
-  scheduleMaintenance: agentsAfter(MAINTENANCE, [null, 'cancelMaintenance', 'stopMaintenance']),
-  cancelMaintenance: agentsAfter(MAINTENANCE, ['scheduleMaintenance']),
-  startMaintenance: agentsAfter(MAINTENANCE, ['scheduleMaintenance']),
-  stopMaintenance: agentsAfter(MAINTENANCE, ['startMaintenance']),
+  crashDaemon: agentsByLastAction(DAEMON, [null, 'restartDaemon']),
+  restartDaemon: agentsByLastAction(DAEMON, ['crashDaemon']),
+  scheduleMaintenance: agentsByLastAction(MAINTENANCE, [null, 'cancelMaintenance', 'stopMaintenance']),
+  cancelMaintenance: agentsByLastAction(MAINTENANCE, ['scheduleMaintenance']),
+  startMaintenance: agentsByLastAction(MAINTENANCE, ['scheduleMaintenance']),
+  stopMaintenance: agentsByLastAction(MAINTENANCE, ['startMaintenance']),
   setWeight: (cluster) => rolesOf(cluster).map((role) => ({ role })),
   setQuota: (cluster) => [...rolesOf(cluster).filter(takesQuota), NEW_ROLE].map((role) => ({ role })),
   reserve: agentsWithUnreservedCpus,
@@ -128,14 +129,14 @@ const FINDERS: Readonly<Partial<Record<ActionName, Finder>>> = {
   healLink: ({ cut }) => [...cut].map((way) => ({ between: way.split('>') })),
 }
 
-function defaultFinder(name: ActionName): Finder {
+function defaultFinder(name: ActionName): TargetFinder {
   const { keys } = ACTIONS[name]
   if ('task' in keys) return tasks
   if ('framework' in keys) return frameworks
   return 'agent' in keys ? agents : () => [{}]
 }
 
-/** Empty if the action is not possible now. An action without a subject has one empty entry. */
+/** Empty if the action is not possible now. An action without a target has one empty entry. */
 export function subjectsOf(name: ActionName, cluster: Cluster): readonly Subject[] {
   const found = (FINDERS[name] ?? defaultFinder(name))(cluster, name)
   return found.filter((keys) => refusalOf({ do: name, ...keys } as ActionDraft, cluster) === null)

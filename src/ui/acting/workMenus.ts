@@ -42,7 +42,7 @@ export function appActions(app: App, words: Words, { framework, point }: AppAt):
   ]
 }
 
-interface Task {
+interface MenuTask {
   readonly id: string
   readonly framework: string
   /** Whether its process has started; only then can it end by itself. */
@@ -56,7 +56,7 @@ function taskLabel(words: Words, draft: ActionDraft, name: string): string {
   return labelWith(words, draft.do, { name })
 }
 
-export function taskActions(app: App, words: Words, task: Task): readonly MenuAction[] {
+export function taskActions(app: App, words: Words, task: MenuTask): readonly MenuAction[] {
   const { id, framework, isRunning, hasVolume } = task
   const kind = kindIn(app, framework)
   const kill = { do: 'killTask', framework, task: id } as const

@@ -1,4 +1,7 @@
-/** Hooks for all components: the app, parts of its state, translations. */
+/**
+ * The hooks that all components use. `App` is the page's context: its stores, and `intents`, which change them. The
+ * session holds the branches (forks of the simulated run) and the playback cursor. `Words` are the translations.
+ */
 import type { FeatureTexts, FeatureWords, Texts, Words } from '#content/locales/words.ts'
 import type { App } from '#store/app.ts'
 import { currentBranch, type Branch, type Session, type SessionStore } from '#store/session/session.ts'

@@ -1,6 +1,6 @@
 /**
- * The cursor for panels: updated at once when it rests, and a few times a second while it moves by playing, dragging or
- * a held key.
+ * Gives panels the playback cursor. They follow a single jump at once, but update only a few times a second while the
+ * cursor moves by playing, dragging or a held key.
  */
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { type Cursor, shownMoment } from '#store/session/session.ts'
@@ -10,7 +10,7 @@ import { useApp, useBranch, useSessionStore } from './context.ts'
 import { Jumps, Pacing } from './pacing.ts'
 
 /** `atOnce`: updates with every seek while dragging, for the slider and for panels that are the focus of attention. */
-export function useMoment(how: 'calmly' | 'atOnce' = 'calmly'): Cursor {
+export function useMoment(how: 'throttled' | 'atOnce' = 'throttled'): Cursor {
   const { panels } = useApp()
   const store = useSessionStore()
   const [moment, setMoment] = useState(() => store.getState().cursor)
@@ -29,7 +29,7 @@ export function useMoment(how: 'calmly' | 'atOnce' = 'calmly'): Cursor {
     const stop = store.subscribe((session, before) => {
       const hasPaused = before.playing && !session.playing
       if (session.cursor === before.cursor && !hasPaused) return
-      const isThrottled = how === 'calmly' && !hasPaused && (jumps.defers() || panels.getState().scrubbing)
+      const isThrottled = how === 'throttled' && !hasPaused && (jumps.defers() || panels.getState().scrubbing)
       if (session.playing || isThrottled) return pacing.moved(session.playing ? 'play' : 'drag')
       pacing.cancel()
       show()
@@ -48,7 +48,7 @@ export function usePast(ordinal: number): void {
   useBranch(({ epoch, trace, revision }) => `${epoch} ${trace.cuts} ${trace.count > ordinal + 1 ? '' : revision}`)
 }
 
-/** The run at the cursor of `useMoment`. */
+/** Returns the run at the throttled cursor, and renders again when either changes. */
 export function useShownMoment(): TraceMoment {
   const cursor = useMoment()
   usePast(cursor.ordinal)

@@ -1,4 +1,4 @@
-/** Throttles the updates of panels while the cursor moves, so that the diagram drops no frames. Used by `useMoment`. */
+/** Throttles the updates of panels while the cursor moves, so that the diagram drops no frames. Used by moment.ts. */
 
 /** `drag`: seeks by the slider or a held key. */
 type Movement = 'play' | 'drag'
@@ -34,7 +34,7 @@ export class Pacing {
     this.render = render
   }
 
-  /** Schedules an update. Even a heavy panel shows a drag that pauses, and each step of a run that plays by rows. */
+  /** Called when the cursor moves. Even a heavy panel updates promptly when a drag pauses or playback steps slowly. */
   moved(movement: Movement): void {
     const now = performance.now()
     const isStep = movement === 'play' && now - this.movedAt > STEP_MS

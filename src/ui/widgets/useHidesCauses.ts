@@ -1,4 +1,4 @@
-/** When the page must not name the cause of a wait, because a lesson asks for it. */
+/** Tells panels to hide why an app waits while a lesson is asking the learner exactly that. */
 import { explainedGoal } from '#store/learning/subjectMessage.ts'
 import { useStore } from 'zustand'
 import { useOpenPanels } from './context.ts'

@@ -8,7 +8,7 @@ import { sequenceDiagram } from '#derive/text/sequence.ts'
 import { componentsOf } from '#derive/trace/components.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 
-/** The messages before the record `to` for Mermaid or PlantUML, with the depth and the names of the view. */
+/** Exports the messages before the trace index `to` as Mermaid or PlantUML, in the view's level of detail. */
 export function sequenceText(format: ExportFormat, session: Session, { t, maybe }: Words, to: number): string {
   const { trace, scenario } = currentBranch(session)
   const { depth, dialect } = session.view

@@ -1,4 +1,4 @@
-/** Dialog for the arrival of a message, entered as a time or as a delay; both fields stay in sync. */
+/** Dialog in which the user changes when a message arrives, as a time or as a delay. Both fields stay in sync. */
 import { DELIVERY_TEXTS } from '#content/locales/features/delivery.ts'
 import { deliveryOf, type Delivery } from '#store/session/delivery.ts'
 import { currentBranch } from '#store/session/session.ts'
@@ -11,7 +11,7 @@ import { useFieldsDraft } from '../../../widgets/useDraft.ts'
 import { deliver, messageNameOf } from './deliver.ts'
 
 /** Converts typed seconds to whole virtual ms; null if the text is not a time. */
-function msOf(text: string): number | null {
+function parseSeconds(text: string): number | null {
   const plain = text.trim().replace(',', '.')
   return /^\d{1,9}(\.\d{1,3})?$/.test(plain) ? Math.round(Number(plain) * 1000) : null
 }
@@ -21,14 +21,14 @@ function useArrivalFields(sent: number, sentAt: number, first: number) {
   const draft = useFieldsDraft(`deliver ${sent}`, () => ({ at: seconds(first), delay: String(first - sentAt) }))
   const { fields: typed, change: setTyped, clear } = draft
   const setAt = (at: string): void => {
-    const ms = msOf(at)
+    const ms = parseSeconds(at)
     setTyped({ at, delay: ms === null || ms < sentAt ? '' : String(ms - sentAt) })
   }
   const setDelay = (delay: string): void => {
     const ms = /^\d{1,9}$/.test(delay.trim()) ? sentAt + Number(delay) : null
     setTyped({ at: ms === null ? '' : seconds(ms), delay })
   }
-  return { typed, setAt, setDelay, clear, deliverMs: msOf(typed.at) }
+  return { typed, setAt, setDelay, clear, deliverMs: parseSeconds(typed.at) }
 }
 
 function ArrivalForm({ delivery, arrivesAt }: { readonly delivery: Delivery; readonly arrivesAt: number }): ReactNode {
@@ -38,14 +38,12 @@ function ArrivalForm({ delivery, arrivesAt }: { readonly delivery: Delivery; rea
   const { sentAt, sent } = delivery
   const { typed, setAt, setDelay, clear, deliverMs } = useArrivalFields(sent, sentAt, arrivesAt)
   const early = deliverMs !== null && deliverMs < sentAt
-  const error =
-    deliverMs === null
-      ? words.t('number', { s: seconds(arrivesAt) })
-      : early
-        ? words.t('early', { s: seconds(sentAt) })
-        : deliverMs === arrivesAt
-          ? words.t('same')
-          : null
+  const validate = (): string | null => {
+    if (deliverMs === null) return words.t('number', { s: seconds(arrivesAt) })
+    if (early) return words.t('early', { s: seconds(sentAt) })
+    return deliverMs === arrivesAt ? words.t('same') : null
+  }
+  const error = validate()
   const send = (): void => {
     if (deliverMs === null || !deliver(app, words, delivery, deliverMs)) return
     clear()

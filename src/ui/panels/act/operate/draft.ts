@@ -1,4 +1,7 @@
-/** Converts any action of the scenario format to a form with its keys and possible values, and back. Pure functions. */
+/**
+ * The model of the dialog that can perform any action. It builds an action's form, with a field for each parameter
+ * (key) and the valid targets as choices, and parses the typed texts back into an action.
+ */
 import { type ActionGroup, ACTION_GROUPS } from '#model/actions/descriptions.ts'
 import { type ActionName, ACTIONS } from '#model/actions/actions.ts'
 import { LAUNCH_STEPS } from '#model/launchFailures.ts'
@@ -28,7 +31,7 @@ function rolesOf({ roles = {}, frameworks }: ScenarioDocument): readonly string[
   return [...new Set([...own, ...Object.keys(roles)])].filter((role) => role !== undefined && role !== '*') as string[]
 }
 
-/** Suggested values for a key whose choices do not come from `subjectsOf`; empty if there are none. */
+/** Suggested values for a key whose choices do not come from the action's targets; empty if there are none. */
 function suggestionsOf(document: ScenarioDocument, key: string, { agents, apps }: Cluster): readonly string[] {
   if (key === 'app') return apps.map(({ point }) => point.id)
   if (key === 'agent') return agents
@@ -57,7 +60,7 @@ export interface ActField extends ActionKey {
   readonly choices: readonly string[]
 }
 
-/** The keys of an action and their texts; null if the action is not possible now. */
+/** The fields of an action's form, and the text in each. */
 export interface Draft {
   readonly fields: readonly ActField[]
   readonly texts: Readonly<Record<string, string>>

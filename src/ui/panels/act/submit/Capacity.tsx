@@ -1,6 +1,6 @@
 /**
- * Checks before an app is submitted whether it would fit on an agent. If not, shows why, with a picture and a suitable
- * new agent.
+ * Forecasts, before an app is submitted, how many of its instances would fit on the agents. If not all do, shows why,
+ * with a picture and a button that adds a suitable agent.
  */
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { type Forecast, forecast, forecastCandidates } from '#derive/why/forecast.ts'
@@ -46,6 +46,7 @@ export function NoCapacity({ found, framework }: CapacityProps): ReactNode {
   const words = useWords(WHY_TEXTS)
   const { fit, fitAtBest: most, wanted, cause, rest, newAgent } = found
   if (fit >= wanted) return null
+  // `cause` is set if no instance fits. `rest` explains the instances that do not fit.
   const why = rest ? whyText(words, rest.why, rest.facts, framework) : ''
   const part = [
     words.t(most > fit ? 'forecast.between' : 'forecast.part', { fit, most, wanted }),

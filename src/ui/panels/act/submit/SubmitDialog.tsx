@@ -1,6 +1,4 @@
-/**
- * Dialog to submit or update an app or pod: a form and JSON for the same text, validated by Marathon's own rules while typing.
- */
+/** Dialog to submit or update an app or pod. A form and a JSON tab edit one text, which is validated as it is typed. */
 import { NEW_APP_TEXTS } from '#content/locales/features/newApp.ts'
 import { SUBMIT_TEXTS } from '#content/locales/features/submit.ts'
 import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
@@ -30,18 +28,16 @@ import { clusterOf, judged, readText, type Judgement } from './judge.ts'
 import { Warnings } from './Warnings.tsx'
 import styles from './submit.module.css'
 
-function Verdict({ judgement }: { readonly judgement: Judgement }): ReactNode {
+function Verdict({ response }: { readonly response: Judgement }): ReactNode {
   const words = useWords(SUBMIT_TEXTS)
   const { t } = words
-  const appErrors = (judgement.errors.get('') ?? []).map((error) => explainErrorKeys(words, error))
-  const good = judgement.status < 300
+  const appErrors = (response.errors.get('') ?? []).map((error) => explainErrorKeys(words, error))
+  const good = response.status < 300
   return (
     <div className={styles.verdict} data-good={good || undefined} aria-live="polite">
       <p>
         <Icon name={good ? 'check' : 'warning'} />
-        {good
-          ? t('submit.ready')
-          : t('submit.answer', { status: String(judgement.status), message: judgement.message })}
+        {good ? t('submit.ready') : t('submit.answer', { status: String(response.status), message: response.message })}
       </p>
       {appErrors.length > 0 ? (
         <ul aria-label={t('submit.atWhole')}>
@@ -60,7 +56,7 @@ function applyEdit(text: string, edit: (doc: Doc) => Doc): string {
   return doc ? printed(edit(doc)) : text
 }
 
-function FormTab({ read, setText, judgement, setTab }: AppDraft): ReactNode {
+function FormTab({ read, setText, response, setTab }: AppDraft): ReactNode {
   const { t, list } = useWords(SUBMIT_TEXTS)
   if (read.doc === null || isPodDocument(read.doc)) {
     return (
@@ -75,7 +71,7 @@ function FormTab({ read, setText, judgement, setTab }: AppDraft): ReactNode {
     <>
       <AppFields
         doc={read.doc}
-        errors={judgement.errors}
+        errors={response.errors}
         onChange={(edit) => setText((newest) => applyEdit(newest, edit))}
       />
       {others.length > 0 ? <p className={styles.others}>{t('submit.unknown', { list: list(others) })}</p> : null}
@@ -128,12 +124,12 @@ function useAppDraft(about: string | null) {
     () => (document ? clusterOf(app.store.getState(), framework) : EMPTY_CLUSTER),
     [app, framework, document],
   )
-  const judgement = useMemo(() => judged(text, cluster, about), [text, cluster, about])
+  const response = useMemo(() => judged(text, cluster, about), [text, cluster, about])
   /** A document that Marathon refuses is only sent if the user wants to see the refusal. */
   const send = (): void => {
     const { doc } = read
     if (!doc) return
-    const { status } = judgement
+    const { status } = response
     const more = force ? { force: true } : {}
     const isPod = about === null ? isPodDocument(doc) : cluster.pods.includes(about)
     const body = about === null || isPod ? doc : withRemovedKeys(app.store.getState(), about, doc)
@@ -148,7 +144,7 @@ function useAppDraft(about: string | null) {
     if (status < 300 && app.panels.getState().lesson !== null) app.intents.setPlaying(true)
   }
   const choices = { framework, setFramework, marathons, force, setForce, tab, setTab }
-  return { ...draft, ...choices, isNew: about === null, read, cluster, judgement, send }
+  return { ...draft, ...choices, isNew: about === null, read, cluster, response, send }
 }
 
 /** Whether the form cannot show a text. */
@@ -158,7 +154,7 @@ function needsJson(text: string): boolean {
 }
 
 function Content(appDraft: AppDraft): ReactNode {
-  const { text, setText, judgement, cluster, framework, isNew, tab, setTab } = appDraft
+  const { text, setText, response, cluster, framework, isNew, tab, setTab } = appDraft
   const words = useWords(SUBMIT_TEXTS)
   const { t } = words
   const lines = tab === 'json' || needsJson(text)
@@ -181,8 +177,8 @@ function Content(appDraft: AppDraft): ReactNode {
           rows={20}
           value={text}
           onChange={setText}
-          isInvalid={judgement.status >= 300}
-          errors={isNew ? [] : judgement.errorTexts.map((error) => explainErrorKeys(words, error))}
+          isInvalid={response.status >= 300}
+          errors={isNew ? [] : response.errorTexts.map((error) => explainErrorKeys(words, error))}
         />
       )}
     </>
@@ -194,10 +190,10 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
   const { panels } = useApp()
   const { t } = useWords(SUBMIT_TEXTS)
   const appDraft = useAppDraft(about)
-  const { text, read, judgement, force, setForce, framework, tab, setTab } = appDraft
-  const isRefused = judgement.status >= 300
+  const { text, read, response, force, setForce, framework, tab, setTab } = appDraft
+  const isRefused = response.status >= 300
   const isImported = planned.getState().refused.some((one) => one.text === text)
-  const forecast = useForecast(about === null ? judgement.app : null, framework)
+  const forecast = useForecast(about === null ? response.app : null, framework)
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()
     if (!isRefused) return appDraft.send()
@@ -208,8 +204,8 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
   }
   const actions = (
     <>
-      <Verdict judgement={judgement} />
-      {judgement.app && read.doc ? <Warnings doc={read.doc} app={judgement.app} cluster={appDraft.cluster} /> : null}
+      <Verdict response={response} />
+      {response.app && read.doc ? <Warnings doc={read.doc} app={response.app} cluster={appDraft.cluster} /> : null}
       {forecast ? <NoCapacity found={forecast} framework={framework} /> : null}
       {isRefused && read.doc !== null ? <Button onClick={appDraft.send}>{t('sendAnyway')}</Button> : null}
       <Button onClick={() => closeDialog(panels)}>{t('dialog.cancel')}</Button>
@@ -235,7 +231,7 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
         >
           <Content {...appDraft} />
         </Tabs>
-        {forecast ? <CapacityPicture found={forecast} framework={framework} name={judgement.app?.id ?? ''} /> : null}
+        {forecast ? <CapacityPicture found={forecast} framework={framework} name={response.app?.id ?? ''} /> : null}
         {about === null ? null : <CheckField label={t('submit.force')} checked={force} onChange={setForce} />}
       </form>
     </DialogFrame>

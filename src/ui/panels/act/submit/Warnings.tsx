@@ -1,4 +1,4 @@
-/** What Marathon accepts although it is probably not meant, and the bugs of its last release that affect the app. */
+/** Warns of settings that Marathon accepts but that are probably mistakes, and of Marathon bugs that affect the app. */
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { warningText } from '#content/locales/warningText.ts'
 import { membersOf } from '#model/import/members.ts'

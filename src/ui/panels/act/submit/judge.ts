@@ -1,4 +1,4 @@
-/** Predicts Marathon's response to the document of an app or pod at the cursor, by its own rules and against the existing apps. */
+/** Predicts Marathon's response to an app or pod definition, using Marathon's validation and the existing apps. */
 import { err, type Result } from '#base/result.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { EMPTY_CLUSTER, mergeAppUpdate, parseApp, type ClusterView } from '#model/marathon/answer.ts'
@@ -59,16 +59,16 @@ export function clusterOf(session: Session, framework: string): Cluster {
   return { ...settings, apps: specs.filter(({ pod }) => !pod), pods: podSpecs.map(({ id }) => id), podSpecs }
 }
 
-function errorsOf(error: MarathonError): ReadonlyMap<string, readonly string[]> {
+function errorsByField(error: MarathonError): ReadonlyMap<string, readonly string[]> {
   const { details } = error.body
   const errors = new Map<string, readonly string[]>()
   if (!Array.isArray(details)) return errors.set('', errorTextsOf(error))
   for (const { path, errors: texts } of details as readonly { path: string; errors: readonly string[] }[]) {
     const field = fieldOfPath(path)
     const key = field?.id ?? ''
-    const errorTexts = texts.map((text) =>
-      field && path.includes('(') ? `${path}: ${text}` : field ? text : `${path} ${text}`,
-    )
+    // A field's error needs its path only if that has an index, as in `/constraints(1)`.
+    const fieldPrefix = path.includes('(') ? `${path}: ` : ''
+    const errorTexts = texts.map((text) => (field ? fieldPrefix : `${path} `) + text)
     errors.set(key, [...(errors.get(key) ?? []), ...errorTexts])
   }
   return errors
@@ -93,17 +93,14 @@ function readPod(text: string, cluster: ClusterView, old: App | null): Result<Ap
 export function judged(text: string, cluster: Cluster, update: string | null): Judgement {
   const old = [...cluster.apps, ...(cluster.podSpecs ?? [])].find(({ id }) => id === update)
   const isPod = old ? old.pod !== undefined : isPodDocument(readText(text).doc)
-  const read = isPod
-    ? readPod(text, cluster, old ?? null)
-    : old
-      ? mergeAppUpdate(old, text, cluster)
-      : parseApp(text, cluster)
+  const readApp = () => (old ? mergeAppUpdate(old, text, cluster) : parseApp(text, cluster))
+  const read = isPod ? readPod(text, cluster, old ?? null) : readApp()
   if (read.ok) return { status: old ? 200 : 201, message: '', errors: new Map(), errorTexts: [], app: read.value }
   return {
     status: read.error.status,
     message: read.error.body.message,
     // The form has no fields for a pod.
-    errors: isPod ? new Map() : errorsOf(read.error),
+    errors: isPod ? new Map() : errorsByField(read.error),
     errorTexts: errorTextsOf(read.error),
     app: null,
   }

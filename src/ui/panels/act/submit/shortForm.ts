@@ -1,4 +1,4 @@
-/** The four fields of the short form, and the app that they describe. */
+/** Parses and steps the fields of the short "New app" form (name, CPUs, memory, instances), and builds its app. */
 
 export const AMOUNTS = ['cpus', 'mem', 'instances'] as const
 export type Amount = (typeof AMOUNTS)[number]
@@ -9,6 +9,7 @@ export type ShortFields = Readonly<Record<Amount | 'name', string>> & { readonly
 export const FIRST_FIELDS: ShortFields = { name: '', isNamed: false, cpus: '1', mem: '512', instances: '3' }
 
 const NAMES = ['/web', '/api', '/db', '/cache', '/worker']
+const CPU_FRACTIONS = [0.1, 0.25, 0.5]
 const MB_PER_UNIT: Readonly<Record<string, number>> = { '': 1, m: 1, g: 1024 }
 
 /** `base`, or `base-2` and so on if it is taken. */
@@ -42,9 +43,9 @@ export function stepped(field: Amount, text: string, by: 1 | -1): string {
   if (value === null) return FIRST_FIELDS[field]
   if (field === 'mem') return String(Math.max(32, Math.round(value * 2 ** by)))
   if (field === 'instances') return String(Math.max(1, value + by))
-  const next = by === 1 ? Math.floor(value) + 1 : Math.ceil(value) - 1
-  const fraction = by === 1 ? [0.1, 0.25, 0.5].find((one) => one > value) : [0.5, 0.25].find((one) => one < value)
-  return String(by === 1 ? (fraction ?? next) : next > 0 ? next : (fraction ?? 0.1))
+  if (by === 1) return String(CPU_FRACTIONS.find((one) => one > value) ?? Math.floor(value) + 1)
+  if (value > 1) return String(Math.ceil(value) - 1)
+  return String(CPU_FRACTIONS.findLast((one) => one < value) ?? CPU_FRACTIONS[0])
 }
 
 /** Marathon's document for the fields. A value that is no number stays text, so that Marathon's rules refuse it. */

@@ -44,19 +44,19 @@ export function useNewApp() {
   const fields = { ...typed, name: typed.isNamed ? typed.name : proposedName(taken) }
   const doc = appOf(fields, fields.name)
   const text = JSON.stringify(doc, null, 2)
-  const judgement = judged(text, emptyClusterOf(app.store.getState(), framework), null)
-  const errorOf = (): FormError | null => {
+  const response = judged(text, emptyClusterOf(app.store.getState(), framework), null)
+  const firstError = (): FormError | null => {
     const wrong = AMOUNTS.find((field) => amountOf(field, fields[field]) === null)
     if (wrong) return { field: wrong, text: words.t(`error.${wrong}`) }
     if (taken.has(String(doc['id'])))
       return { field: 'name', text: words.t('error.taken', { name: String(doc['id']) }) }
-    if (judgement.app) return null
-    const field = AMOUNTS.find((one) => judgement.errors.has(one))
+    if (response.app) return null
+    const field = AMOUNTS.find((one) => response.errors.has(one))
     if (!field) return { field: 'name', text: words.t('error.name') }
-    const refusal = explainErrorKeys(words, judgement.errorTexts.join(words.gap))
+    const refusal = explainErrorKeys(words, response.errorTexts.join(words.gap))
     return { field, text: field === 'cpus' ? words.t('error.noCpus') : words.t('error.refused', { refusal }) }
   }
-  const error = errorOf()
+  const error = firstError()
   const send = (document: Readonly<Record<string, unknown>>): boolean => {
     if (!perform(app, words, { do: 'submitApp', framework, app: document })) return false
     closeDialog(app.panels)
@@ -67,7 +67,7 @@ export function useNewApp() {
     change,
     error,
     framework,
-    forecast: useForecast(error ? null : judgement.app, framework),
+    forecast: useForecast(error ? null : response.app, framework),
     submit: () => (!error && send(doc) ? change({ name: '', isNamed: false }) : undefined),
     submitExample: (example: Example) => {
       const document = exampleOf(example, scenario)

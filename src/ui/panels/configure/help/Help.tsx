@@ -13,7 +13,8 @@ import styles from './help.module.css'
 
 const MODIFIERS = new Set(['Shift', 'Control', 'Alt', 'Meta', 'Tab'])
 
-function KeyOf({ command }: { readonly command: Command }): ReactNode {
+/** Shows a command's keys. After a click, the next key combination (chord) becomes its shortcut. */
+function ShortcutButton({ command }: { readonly command: Command }): ReactNode {
   const { intents, store } = useApp()
   const { t } = useWords(DIALOGS_TEXTS)
   const settings = useSession((session) => session.settings)
@@ -60,7 +61,7 @@ function Keys(): ReactNode {
         {COMMANDS.filter((command) => command.group === group && isListed(command)).map((command) => (
           <li key={command.id}>
             <span>{nameOf(command)}</span>
-            <KeyOf command={command} />
+            <ShortcutButton command={command} />
           </li>
         ))}
       </ul>

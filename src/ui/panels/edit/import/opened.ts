@@ -1,6 +1,6 @@
 /**
- * Opens dropped, pasted or selected files by their type. Notices report unknown files, and refused apps open in a
- * dialog to be corrected.
+ * Opens dropped, pasted or selected files: logs, links, lessons, scenarios, cluster dumps or Marathon apps. A file's
+ * `found.kind` is its recognized type. Notices report unknown files, and refused apps open in a dialog to be corrected.
  */
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
@@ -35,18 +35,19 @@ export interface Arrival {
 const MAX_MB = 64
 /** Limit of the names in one note of a notice. */
 const MAX_NAMES = 20
+const MAX_LINK_LENGTH = 200_000
 
 export async function openSources(app: App, words: Words, sources: readonly Source[], arrival: Arrival): Promise<void> {
   const isLog = await Promise.all(sources.map(async (one) => !one.isInside && (await isLogFile(one))))
   const others = sources.filter((_, k) => !isLog[k])
   const read = await readFiles(others, MAX_MB)
   const files = sources.map(({ name, isInside, blob }) => ({ name, isInside, blob }))
-  const hasLog = isLog.includes(true) || read.unneeded.some(isLogName) || read.files.some(holdsLog)
+  const hasLog = isLog.includes(true) || read.unneeded.some(isLogName) || read.files.some(containsLog)
   openWithLogs(app, words, read, { ...arrival, logs: hasLog ? files : [] })
 }
 
 const isLogOnly = ({ found }: ReadFile): boolean => found.kind === 'foreign' && found.what === 'log'
-const holdsLog = (file: ReadFile): boolean => isLogOnly(file) || Boolean(file.post?.log)
+const containsLog = (file: ReadFile): boolean => isLogOnly(file) || Boolean(file.post?.log)
 
 /** Shows the logs at once or offers them in a notice. A `post` is prose that quotes an app and perhaps a log. */
 function openWithLogs(
@@ -75,7 +76,7 @@ export async function openText(app: App, words: Words, text: string, arrival: Ar
   if (fragment !== null) return void openLink(app.opener, fragment, { restore: false })
   const name = words.t('import.pasted')
   const read = await readPasted(name, text)
-  const logs = read.files.some(holdsLog) ? [{ name, isInside: false, blob: new Blob([text]) }] : []
+  const logs = read.files.some(containsLog) ? [{ name, isInside: false, blob: new Blob([text]) }] : []
   openWithLogs(app, words, read, { ...arrival, logs })
 }
 
@@ -83,7 +84,7 @@ function openFiles(app: App, words: Words, { files, unreadable, unneeded }: Read
   // The notices of the previous import would be taken for those of this one.
   for (const { n, key } of app.store.getState().notices) if (key.startsWith('notice.import.')) app.intents.dismiss(n)
   const notes = new Notes()
-  const link = files.find(({ text }) => text.length < 200_000 && fragmentOf(text) !== null)
+  const link = files.find(({ text }) => text.length < MAX_LINK_LENGTH && fragmentOf(text) !== null)
   const lesson = files.find(({ text }) => isLessonText(text))
   // A link, lesson or scenario is opened by itself; the other files are only listed in a notice.
   const standalone = link ?? lesson ?? files.find(({ found }) => found.kind === 'scenario')
@@ -101,10 +102,10 @@ function openFiles(app: App, words: Words, { files, unreadable, unneeded }: Read
   const remarks = allNotes.map(({ key, params }) => maybe(`note.${key}`, params, key))
   if (remarks.length > 0) showNotice(app, remarks.join(gap), isHarmless ? 'info' : 'warning')
   const errors = unreadable.map(({ name, reason }) => maybe(`unread.${reason.why}`, { name, ...reason }, name))
-  if (errors.length > 0) showNotice(app, firstSentences(errors, gap), 'error')
+  if (errors.length > 0) showNotice(app, joinWithLimit(errors, gap), 'error')
 }
 
-function firstSentences(sentences: readonly string[], gap: string): string {
+function joinWithLimit(sentences: readonly string[], gap: string): string {
   const more = sentences.length > MAX_NAMES ? [`… (+${sentences.length - MAX_NAMES})`] : []
   return [...sentences.slice(0, MAX_NAMES), ...more].join(gap)
 }
@@ -193,15 +194,11 @@ function openApps(
   markImported(app.opener.writer)
   if (!submitAll(app, words, marathon.id, submissions)) return
   notifyOfWarnings(app)
-  showOutcome(app, submissions, { elsewhere: act.run, changedAtMs: at, unknownFiles })
+  showImportResult(app, submissions, { elsewhere: act.run, changedAtMs: at, unknownFiles })
   const [only] = submissions.all
-  // Only a single new app gets a notice. `showOutcome` lists updated or several apps in a dialog (Plan.tsx).
-  if (
-    only &&
-    only.ids.length <= 1 &&
-    !only.isChange &&
-    submissions.all.length + submissions.refused.length + unknownFiles.length === 1
-  )
+  // Only a single new app gets a notice. `showImportResult` lists updated or several apps in a dialog (Plan.tsx).
+  const itemCount = submissions.all.length + submissions.refused.length + unknownFiles.length
+  if (itemCount === 1 && only && only.ids.length <= 1 && !only.isChange)
     app.intents.notify({ key: 'notice.import.submitted', params: { name: only.ids[0] ?? '/' }, tone: 'info', act })
 }
 
@@ -217,14 +214,14 @@ function openInDcos(app: App, files: readonly ReadFile[], unknownFiles: readonly
   app.intents.setPlaying(submits.length > 0)
   for (const { n, key } of app.store.getState().notices) if (NOTICES_WITH_DCOS_BUTTON.has(key)) app.intents.dismiss(n)
   notifyOfWarnings(app)
-  showOutcome(app, submissions, { elsewhere: null, changedAtMs: 0, unknownFiles })
+  showImportResult(app, submissions, { elsewhere: null, changedAtMs: 0, unknownFiles })
 }
 
 /**
  * Shows the outcome of an import: a single refused app opens in a dialog; several apps, and updated ones, are listed in
  * the plan.
  */
-function showOutcome(
+function showImportResult(
   { intents, panels }: App,
   { all, refused }: Submissions,
   rest: Pick<Planned, 'elsewhere' | 'changedAtMs' | 'unknownFiles'>,

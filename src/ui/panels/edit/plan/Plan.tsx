@@ -1,4 +1,4 @@
-/** Outcome of imported apps, one line each: where it runs, why it waits, or why it is refused. */
+/** The dialog shown after an import. It simulates ahead and says for each app where it runs, or why it does not. */
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import { historyOf } from '#derive/history/history.ts'
@@ -26,7 +26,7 @@ const RECORDS_AT_ONCE = 20_000
 const MAX_AGENTS = 4
 
 /** Simulates the run up to the virtual ms `horizon`; returns false until then. */
-function useSettled(horizon: number): boolean {
+function useSimulatedUntil(horizon: number): boolean {
   const { opener, store } = useApp()
   const revision = useBranch((branch) => branch.revision)
   const branch = currentBranch(store.getState())
@@ -47,7 +47,7 @@ interface RowProps {
   readonly settled: boolean
 }
 
-function Row({ id, point, upgrade, settled }: RowProps): ReactNode {
+function ImportedAppRow({ id, point, upgrade, settled }: RowProps): ReactNode {
   const { panels } = useApp()
   const words = useWords(IMPORT_TEXTS)
   const outcome = outcomeOf(point)
@@ -90,7 +90,7 @@ function Row({ id, point, upgrade, settled }: RowProps): ReactNode {
   )
 }
 
-function Refused({ app: { id, text, problems } }: { readonly app: RefusedApp }): ReactNode {
+function RefusedAppRow({ app: { id, text, problems } }: { readonly app: RefusedApp }): ReactNode {
   const { panels, intents } = useApp()
   const say = useWords(IMPORT_TEXTS).t
   const correct = (): void => {
@@ -138,7 +138,7 @@ export function Plan(): ReactNode {
   // The worker may be far beyond the horizon; the outcome must not depend on its speed.
   const points = new Map(appsAt(trace, trace.ordinalAt(horizon)).map(({ point }) => [point.id, point]))
   const rows = apps.map((id) => ({ id, point: points.get(id), upgrade: upgrades.get(id) ?? null }))
-  const settled = useSettled(horizon)
+  const settled = useSimulatedUntil(horizon)
   const running = rows.filter(isRunning).length
   const inOrder = settled ? rows.toSorted((a, b) => Number(isRunning(a)) - Number(isRunning(b))) : rows
   return (
@@ -152,7 +152,7 @@ export function Plan(): ReactNode {
       </p>
       <ul aria-label={t('plan.title')} aria-busy={!settled}>
         {refused.map((app) => (
-          <Refused key={`${app.name} ${app.id}`} app={app} />
+          <RefusedAppRow key={`${app.name} ${app.id}`} app={app} />
         ))}
         {unknownFiles.map(({ name, what }) => (
           <li key={name} className={styles.row} data-state="refused">
@@ -162,7 +162,7 @@ export function Plan(): ReactNode {
           </li>
         ))}
         {inOrder.map((row) => (
-          <Row key={row.id} {...row} settled={settled} />
+          <ImportedAppRow key={row.id} {...row} settled={settled} />
         ))}
       </ul>
     </DialogFrame>

@@ -1,4 +1,7 @@
-/** A comparison of two branches: what differs in the outcomes, and both runs side by side at one cursor. */
+/**
+ * Shows two branches (forks of a run) side by side at the same time, with a summary of how their outcomes differ. `App`
+ * is the page's context. Each side has its own, so that the ordinary panels work on either branch.
+ */
 import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
 import { type Both, type SideName, SIDES } from '#derive/compare/chapters.ts'
 import type { App } from '#store/app.ts'
@@ -29,8 +32,8 @@ interface Props {
   readonly comparison: Comparison
 }
 
-/** The selection of either run, or its cluster, or else the outcomes. */
-function Column({ apps, comparison, navigation }: Props & { readonly navigation: Navigation }): ReactNode {
+/** Shows the summary, unless the user has selected a record or asked for the cluster of one run. */
+function SummaryColumn({ apps, comparison, navigation }: Props & { readonly navigation: Navigation }): ReactNode {
   const { t } = useWords(COMPARE_TEXTS)
   const [cluster, setCluster] = useState<SideName | null>(null)
   const hasLeft = useSession(({ selection }) => selection !== null)
@@ -113,7 +116,7 @@ function Runs(props: Props): ReactNode {
   )
   return (
     <>
-      <Column {...props} navigation={navigation} />
+      <SummaryColumn {...props} navigation={navigation} />
       {(isPhone ? [active] : SIDES).map((side) => {
         const isChart = hasChart && (isPhone || side !== active)
         return (
@@ -128,7 +131,7 @@ function Runs(props: Props): ReactNode {
 }
 
 /** Keeps the other branch simulated, and lets commands for the selection act on the run that has one. */
-function useApps(other: string): Both<App> {
+function useAppOfEachSide(other: string): Both<App> {
   const left = useApp()
   const apps = useMemo(() => ({ left, right: sideApp(left, other) }), [left, other])
   useEffect(() => {
@@ -149,7 +152,7 @@ function useApps(other: string): Both<App> {
 function Compared({ left, right }: Both<string>): ReactNode {
   const { t } = useWords(COMPARE_TEXTS)
   const ids = useMemo(() => ({ left, right }), [left, right])
-  const apps = useApps(right)
+  const apps = useAppOfEachSide(right)
   const comparison = useComparison(ids)
   return (
     <section className={styles.compare} aria-label={t('title')} aria-busy={comparison === null}>

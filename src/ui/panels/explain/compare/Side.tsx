@@ -32,7 +32,7 @@ function BranchPicker({ ids }: Pick<SideProps, 'ids'>): ReactNode {
 }
 
 /** This run's chapter (episode) of a pair. If only the other run has it, a placeholder keeps both diagrams aligned. */
-function lineOf(pair: ChapterPair, side: SideName): Chapter {
+function chapterOrPlaceholder(pair: ChapterPair, side: SideName): Chapter {
   const other = anyChapter(pair)
   return pair[side] ?? { ...other, id: `absent ${other.id}`, owner: null, isTrouble: false, isResultTrouble: false }
 }
@@ -49,9 +49,12 @@ export function Side({ side, ids, comparison, navigation, children }: SideProps)
   const lastBegun = useSession(({ cursor }) => pairs.findLastIndex((pair) => anyChapter(pair).fromMs <= cursor.at))
   const isActive = useStore(comparing, (state) => state.side === side)
   const transition = useStore(machineChoice, (choice) => (isActive ? choice.transition : null))
-  const pairById = useMemo(() => new Map(pairs.map((pair) => [lineOf(pair, side).id, pair])), [pairs, side])
+  const pairById = useMemo(
+    () => new Map(pairs.map((pair) => [chapterOrPlaceholder(pair, side).id, pair])),
+    [pairs, side],
+  )
   const begun = pairs.slice(0, lastBegun + 1)
-  const placeholders = begun.filter((pair) => pair[side] === null).map((pair) => lineOf(pair, side))
+  const placeholders = begun.filter((pair) => pair[side] === null).map((pair) => chapterOrPlaceholder(pair, side))
   const record = navigation.marked?.[side]?.record
   const marked = navigation.marked ? [record ?? []].flat() : undefined
   const remarkOf = (chapter: Chapter): string | undefined => {

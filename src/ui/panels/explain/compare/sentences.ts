@@ -1,6 +1,6 @@
 /**
- * Describes a comparison of two runs: their outcomes, the edit between them, and one differing row. A workload is an
- * app or a job; `aspect` is its main difference. It is "short" while it has fewer instances than it wants.
+ * Describes a comparison of two runs in words: their outcomes, the edit between them, and one differing row. A workload
+ * is an app or a job. Its shortfall is the last period in which it had fewer instances than it wanted.
  */
 import type { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
@@ -51,14 +51,14 @@ function sideSentences(words: CompareWords, moment: TraceMoment, comparison: Wor
   const untilMs = shortUntilMs ?? moment.at
   const wait = { s: number(untilMs / 1000, 1), span: duration(untilMs - shortFromMs) }
   const why = shortUntilMs === null ? causeText(words, moment, workload) : null
-  const state =
-    counts.wanted === 0
-      ? [t('outcome.none', subject)]
-      : shortUntilMs === null
-        ? [t('outcome.short', facts), why === null ? t('outcome.waited', wait) : t('outcome.why', { ...wait, why })]
-        : [t('outcome.running', { ...facts, ...wait }), untilMs - shortFromMs >= 1000 && t('outcome.took', wait)]
+  const describeCount = () => {
+    if (counts.wanted === 0) return [t('outcome.none', subject)]
+    if (shortUntilMs === null)
+      return [t('outcome.short', facts), why === null ? t('outcome.waited', wait) : t('outcome.why', { ...wait, why })]
+    return [t('outcome.running', { ...facts, ...wait }), untilMs - shortFromMs >= 1000 && t('outcome.took', wait)]
+  }
   return [
-    ...state,
+    ...describeCount(),
     counts.unconfirmed > 0 && t('outcome.unconfirmed', { count: counts.unconfirmed }),
     failures > 0 && t('outcome.failures', { count: failures }),
     aspect === 'version' && t('outcome.version', { version }),

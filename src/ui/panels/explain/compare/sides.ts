@@ -1,6 +1,6 @@
 /**
- * Presents the compared branch as the current one, so that the page's panels work on it. An edit first makes that
- * branch the current one.
+ * Panels always show the session's current branch (fork of the run). To show the other branch of a comparison, we give
+ * them a proxy of the page's context in which that branch appears current. An edit first switches to it for real.
  */
 import { samePrefix } from '#model/scenario/edit.ts'
 import type { App } from '#store/app.ts'
@@ -9,7 +9,7 @@ import type { OpenPanels, OpenPanelsStore } from '#store/session/openPanels.ts'
 import type { Branch, Cursor, Session, SessionStore } from '#store/session/session.ts'
 
 /** The same moment in another branch: the same record while the runs are equal, later the last one at that time. */
-function cursorIn({ branches, current, cursor }: Session, other: string): Cursor {
+function equivalentCursor({ branches, current, cursor }: Session, other: string): Cursor {
   const [from, to] = [branches[current], branches[other]] as [Branch, Branch]
   if (cursor.at < samePrefix(from.document, to.document)) return cursor
   return { ordinal: to.trace.ordinalAt(cursor.at), at: cursor.at }
@@ -20,7 +20,7 @@ export function workIn({ store, intents }: App, other: string): void {
   const session = store.getState()
   const { selection } = comparing.getState()
   intents.switchBranch(other)
-  intents.seek(cursorIn(session, other))
+  intents.seek(equivalentCursor(session, other))
   compareWith(session.current)
   intents.select(selection)
 }
@@ -33,7 +33,7 @@ function sideStore({ store }: App, other: string): SessionStore {
     const { selection } = comparing.getState()
     if (cached?.session === session && cached.side.selection === selection) return cached.side
     if (!session.branches[other]) return session
-    const now = cursorIn(session, other)
+    const now = equivalentCursor(session, other)
     const before = cached?.side.cursor
     const cursor = before?.ordinal === now.ordinal && before.at === now.at ? before : now
     cached = { session, side: { ...session, current: other, cursor, selection } }
@@ -83,7 +83,7 @@ export function sideApp(app: App, other: string): App {
         intents.select(null)
         comparing.setState({ selection, side: 'right' })
       },
-      seek: (cursor) => intents.seek(cursorIn({ ...store.getState(), cursor }, app.store.getState().current)),
+      seek: (cursor) => intents.seek(equivalentCursor({ ...store.getState(), cursor }, app.store.getState().current)),
       act: switchThen(intents.act),
       edit: switchThen(intents.edit),
       editFrom: switchThen(intents.editFrom),

@@ -1,4 +1,7 @@
-/** The data of an open comparison: both runs up to a common end, their outcomes, chapters and differing rows. */
+/**
+ * Computes the comparison of two branches (forks of a run). It waits until the worker has simulated both up to a common
+ * end, then compares their outcomes, their chapters (episodes, such as a launch) and the rows of their diagrams.
+ */
 import { anyChapter, type Both, both, type ChapterPair, isSameOutcome, pairChapters } from '#derive/compare/chapters.ts'
 import { type ComparedRun, type Differences, differencesOf } from '#derive/compare/differences.ts'
 import { type Edits, editsBetween } from '#derive/compare/edits.ts'
@@ -34,7 +37,8 @@ const branchesOf = ({ branches }: Session, ids: Both<string>): Both<Branch> =>
   both((side) => branches[ids[side]] as Branch)
 
 /** Virtual ms up to which a branch is simulated. */
-const endOf = ({ halted, trace, aheadMs }: Branch): number => (halted ? (trace.at[trace.count - 1] ?? 0) : aheadMs)
+const simulatedEndMs = ({ halted, trace, aheadMs }: Branch): number =>
+  halted ? (trace.at[trace.count - 1] ?? 0) : aheadMs
 
 /** Time of the last action that only one run has; if they differ from the start, of the last one before the cursor. */
 function lastEditMs({ left, right }: Both<Branch>, cursorMs: number): number {
@@ -44,8 +48,8 @@ function lastEditMs({ left, right }: Both<Branch>, cursorMs: number): number {
 }
 
 /** Moves the cursor forward to a time, or to the end of the current run. */
-function advance({ store, intents }: App, branch: Branch, ms: number): void {
-  const at = Math.min(ms, endOf(branch))
+function seekForward({ store, intents }: App, branch: Branch, ms: number): void {
+  const at = Math.min(ms, simulatedEndMs(branch))
   if (at > store.getState().cursor.at) intents.seek({ ordinal: branch.trace.ordinalAt(at), at })
 }
 
@@ -54,7 +58,7 @@ function advance({ store, intents }: App, branch: Branch, ms: number): void {
  * cursor has rested. It never moves back, so the outcomes stay while the user steps through the differences. Null until
  * both runs are simulated that far.
  */
-function useUntilMs(ids: Both<string>): number | null {
+function useComparisonEndMs(ids: Both<string>): number | null {
   const app = useApp()
   // A branch's `epoch` rises with each edit, so an edit of either run resets the end.
   const epochs = useSession(({ branches }) => `${branches[ids.left]?.epoch} ${branches[ids.right]?.epoch}`)
@@ -70,7 +74,7 @@ function useUntilMs(ids: Both<string>): number | null {
       const { left, right } = branchesOf(session, ids)
       const wantedMs = Math.max(editMs + SETTLE_MS, session.cursor.at)
       const reachedMs = Math.min(wantedMs, ...[left, right].map(({ halted, aheadMs }) => (halted ? Infinity : aheadMs)))
-      const ms = Math.min(reachedMs, Math.max(endOf(left), endOf(right)))
+      const ms = Math.min(reachedMs, Math.max(simulatedEndMs(left), simulatedEndMs(right)))
       clearTimeout(stallTimer)
       if (ms <= untilMs || left.trace.count === 0 || right.trace.count === 0) return
       if (reachedMs < wantedMs && !isStalled) {
@@ -82,7 +86,7 @@ function useUntilMs(ids: Both<string>): number | null {
       // A comparison that the user has just started moves the cursor to its end, once.
       if (!comparing.getState().seeksOutcome) return
       comparing.setState({ seeksOutcome: false })
-      advance(app, left, ms)
+      seekForward(app, left, ms)
     }
     const stop = app.store.subscribe(() => extendEnd())
     extendEnd()
@@ -94,7 +98,7 @@ function useUntilMs(ids: Both<string>): number | null {
   return end?.epochs === epochs ? end.ms : null
 }
 
-function leadOf(pairs: readonly ChapterPair[], { workloads }: Outcomes): ChapterPair | null {
+function findMostDifferentPair(pairs: readonly ChapterPair[], { workloads }: Outcomes): ChapterPair | null {
   const differing = pairs.filter((pair) => !isSameOutcome(pair))
   const workload = workloads.find(({ aspect }) => aspect !== null)?.workload
   const ofWorkload = differing.filter((pair) => anyChapter(pair).subject === (workload?.id || workload?.framework))
@@ -104,7 +108,7 @@ function leadOf(pairs: readonly ChapterPair[], { workloads }: Outcomes): Chapter
 /** Null while the runs are being simulated. */
 export function useComparison(ids: Both<string>): Comparison | null {
   const words = useWords()
-  const untilMs = useUntilMs(ids)
+  const untilMs = useComparisonEndMs(ids)
   const chosenView = useSession((session) => session.view)
   const [left, right] = [useRun(ids.left, untilMs), useRun(ids.right, untilMs)]
   return useMemo(() => {
@@ -123,7 +127,7 @@ export function useComparison(ids: Both<string>): Comparison | null {
       isOverview: view.figure === 'overview',
       sameUntilMs: samePrefix(left.document, right.document),
     })
-    return { runs, untilMs, view, edits, outcomes, pairs, lead: leadOf(pairs, outcomes), differences }
+    return { runs, untilMs, view, edits, outcomes, pairs, lead: findMostDifferentPair(pairs, outcomes), differences }
   }, [left, right, untilMs, chosenView, words])
 }
 
@@ -132,7 +136,7 @@ function useRun(id: string, untilMs: number | null) {
   return useSessionShallow(({ branches }) => {
     const branch = branches[id] as Branch
     const { trace, scenario, document } = branch
-    const at = Math.min(untilMs ?? 0, endOf(branch))
+    const at = Math.min(untilMs ?? 0, simulatedEndMs(branch))
     return { trace, scenario, document, cuts: trace.cuts, ordinal: trace.ordinalAt(at), at }
   })
 }

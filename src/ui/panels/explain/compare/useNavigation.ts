@@ -1,6 +1,7 @@
 /**
  * Navigation in a comparison of two runs. Each diagram has one open chapter (an episode, such as a deployment); a
- * `pair` is the same chapter in both runs, and `lead` the pair that differs most. One differing row is `marked`.
+ * `pair` is the same chapter in both runs. The open pair is the one that the user chose, else the one at the playback
+ * cursor, or at the end of the runs the one that differs most. One differing row is highlighted (`marked`).
  */
 import { type Both, both, type ChapterPair } from '#derive/compare/chapters.ts'
 import { type Difference, isInChapter } from '#derive/compare/differences.ts'
@@ -46,12 +47,12 @@ export function useNavigation(comparison: Comparison): Navigation {
   const isAtEnd = cursor.at >= runs.left.at
   const chapterAtCursor = isAtEnd ? null : runs.left.diagram.openAt(cursor.ordinal)
   const pair = choice?.pair ?? (isAtEnd ? lead : (pairs.find(({ left }) => left?.id === chapterAtCursor) ?? null))
-  const showsLead = isAtEnd && choice === null
+  const showsMostDifferent = isAtEnd && choice === null
   const isPastAndInPair = (one: Difference): boolean =>
-    pair !== null && one.atMs <= cursor.at && (isInChapter(one, pair) || (showsLead && one.pair === pair))
+    pair !== null && one.atMs <= cursor.at && (isInChapter(one, pair) || (showsMostDifferent && one.pair === pair))
   const marked = choice?.difference ?? list.find(isPastAndInPair) ?? null
   // The marked row of each run, or the nearest row if the run lacks it, may override which chapter is open.
-  const near = showsLead || choice?.difference ? marked?.near : undefined
+  const near = showsMostDifferent || choice?.difference ? marked?.near : undefined
   const open = both((side) => near?.[side]?.chapter ?? pair?.[side]?.id ?? null)
   const goTo = (difference: Difference | undefined): void => {
     if (!difference) return

@@ -17,25 +17,25 @@ import { LogLines } from './LogLines.tsx'
 import styles from './logs.module.css'
 
 const ONE_SCHEDULER = [{ id: 'scheduler', kind: 'marathon' }] as const
-const PROGRAMS: Readonly<Record<string, Program>> = {
+const PROGRAM_BY_LANE: Readonly<Record<string, Program>> = {
   client: 'events',
   master: 'master',
   agents: 'agent',
   executors: 'executor',
 }
 
-function Verdict({ report, one }: { readonly report: LogReport; readonly one: LogCase }): ReactNode {
+function Verdict({ report, logCase }: { readonly report: LogReport; readonly logCase: LogCase }): ReactNode {
   const app = useApp()
   const { t } = useWords(LOGS_TEXTS)
-  const { headline, sentences } = captionOf(t, report, one)
-  const failure = one.finding && simulatedFailure(one.finding.cause)
+  const { headline, sentences } = captionOf(t, report, logCase)
+  const failure = logCase.finding && simulatedFailure(logCase.finding.cause)
   const simulate = (): void => {
     closeDialog(app.panels)
     app.intents.setView({ figure: 'overview' })
     void arrive(app, failure ?? {})
   }
   return (
-    <div className={styles.finding} data-trouble={one.finding !== null || undefined}>
+    <div className={styles.finding} data-trouble={logCase.finding !== null || undefined}>
       <div aria-live="polite">
         <h2>{headline}</h2>
         {sentences.map((sentence) => (
@@ -55,13 +55,13 @@ function LaunchDiagram({ report, chapters }: { report: LogReport; chapters: read
   const { t } = useWords(LOGS_TEXTS)
   const [choice, setChoice] = useState({ id: mainChapter(chapters)?.id, task: 0, row: 'cause' })
   const chapter = chapters.find(({ id }) => id === choice.id) as LogChapter
-  const one = chapter.cases[choice.task] ?? chapter.cases[0]
-  const rows = logRows(t, one)
+  const logCase = chapter.cases[choice.task] ?? chapter.cases[0]
+  const rows = logRows(t, logCase)
   const lanes = overviewLanes(useWords(OVERVIEW_TEXTS), ONE_SCHEDULER, rows)
   const last = rows.length - 1
-  const fileOf = (lane: string): string =>
+  const logFileOfLane = (lane: string): string =>
     report.files
-      .find(({ programs }) => programs.includes(PROGRAMS[lane] ?? 'scheduler'))
+      .find(({ programs }) => programs.includes(PROGRAM_BY_LANE[lane] ?? 'scheduler'))
       ?.name.split('/')
       .at(-1) ?? t('noLog')
   return (
@@ -74,7 +74,7 @@ function LaunchDiagram({ report, chapters }: { report: LogReport; chapters: read
           colorOf={(owner) => `var(--owner-${owner ? 7 : 'none'})`}
           timeOf={({ cases }) => printedTime(cases[0].first).slice(0, 8)}
           onOpenChapter={({ id }) => setChoice({ id, task: 0, row: 'cause' })}
-          heads={{ statusOf: ({ id }) => ({ text: fileOf(id) }) }}
+          heads={{ statusOf: ({ id }) => ({ text: logFileOfLane(id) }) }}
           rows={{
             body: { count: rows.length, slice: (from, to) => rows.slice(from, to) },
             times: 'none',
@@ -84,7 +84,7 @@ function LaunchDiagram({ report, chapters }: { report: LogReport; chapters: read
             onSelectRow: ({ id }) => setChoice({ ...choice, row: id }),
           }}
         />
-        <Verdict report={report} one={one} />
+        <Verdict report={report} logCase={logCase} />
       </div>
       <LogLines
         {...{ report, rows, cases: chapter.cases, task: choice.task, selected: choice.row }}

@@ -1,4 +1,4 @@
-/** The lines about one task, as text. Those of the selected row are marked. */
+/** Shows the original log lines about one task, and marks those behind the row selected in the diagram. */
 import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import { type LogCase, placeOf } from '#derive/logs/cases.ts'
 import { maskedText } from '#derive/logs/quotes.ts'

@@ -1,4 +1,7 @@
-/** Results of a search: each kind of run once, with its moment, a thumbnail, and links to open it. */
+/**
+ * Lists the results of a search over many seeds. A hit is a run that meets the condition; similar hits form a group,
+ * which is listed once. Shrinking reduces a hit's scenario to a smaller one that still meets the condition.
+ */
 import { SWEEP_TEXTS } from '#content/locales/features/sweep.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { encodeLink } from '#model/link/encode.ts'
@@ -43,12 +46,13 @@ function CopyLink({ shown, seed }: { readonly shown: ShownRun; readonly seed: nu
   )
 }
 
-function ShrinkStatus({ small }: { readonly small: ShrinkState | undefined }): ReactNode {
+function ShrinkStatus({ shrinkState }: { readonly shrinkState: ShrinkState | undefined }): ReactNode {
   const { t, seconds } = useWords(SWEEP_TEXTS)
-  if (!small) return null
-  if (small.state === 'working') return <output className={styles.note}>{t('shrinking')}</output>
-  if (small.state === 'failed') return <output className={styles.note}>{t('shrinkFailed', { why: small.why })}</output>
-  const { agents, frameworks, actions = [], untilMs } = small.document
+  if (!shrinkState) return null
+  if (shrinkState.state === 'working') return <output className={styles.note}>{t('shrinking')}</output>
+  if (shrinkState.state === 'failed')
+    return <output className={styles.note}>{t('shrinkFailed', { why: shrinkState.why })}</output>
+  const { agents, frameworks, actions = [], untilMs } = shrinkState.document
   const params = { agents: agents.length, frameworks: frameworks.length, actions: actions.length }
   return <output className={styles.note}>{t('shrunk', { ...params, s: seconds(untilMs ?? 0) })}</output>
 }
@@ -56,7 +60,7 @@ function ShrinkStatus({ small }: { readonly small: ShrinkState | undefined }): R
 function Item({ hitGroup, shown }: { readonly hitGroup: HitGroup; readonly shown: ShownRun }): ReactNode {
   const app = useApp()
   const words = useWords(SWEEP_TEXTS)
-  const small = useStore(searchStore, (now) => now.small.get(hitGroup.hit.seed))
+  const shrinkState = useStore(searchStore, (now) => now.small.get(hitGroup.hit.seed))
   const find = useStore(searchStore, (now) => now.sweep?.find ?? '')
   const { seed } = hitGroup.hit
   const { record, body, records, position } = shown.hit
@@ -78,14 +82,14 @@ function Item({ hitGroup, shown }: { readonly hitGroup: HitGroup; readonly shown
         <Button onClick={open} aria-label={words.t('openOf', { seed: String(seed) })}>
           {words.t('open')}
         </Button>
-        {small && small.state !== 'failed' ? null : (
+        {shrinkState && shrinkState.state !== 'failed' ? null : (
           <Button onClick={() => void shrinkHit(app, seed)} aria-label={words.t('shrinkOf', { seed: String(seed) })}>
             {words.t('shrink')}
           </Button>
         )}
-        <CopyLink key={small?.state} shown={shown} seed={seed} />
+        <CopyLink key={shrinkState?.state} shown={shown} seed={seed} />
       </p>
-      <ShrinkStatus small={small} />
+      <ShrinkStatus shrinkState={shrinkState} />
     </div>
   )
 }

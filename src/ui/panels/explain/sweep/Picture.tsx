@@ -1,4 +1,4 @@
-/** The thumbnails of the listed runs: the last rows of the diagram before the moment that was found. */
+/** Thumbnails of the runs that a search over seeds has found (hits): the last diagram rows before the match. */
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { DEFAULT_VIEW, type ViewOptions } from '#derive/view.ts'
 import { readScenario } from '#model/scenario/parse.ts'

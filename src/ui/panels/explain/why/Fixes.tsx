@@ -1,4 +1,7 @@
-/** What happens if nobody acts, and changes that would help, each with a button that opens the changed run as a branch. */
+/**
+ * Lists fixes for a waiting app or framework. A worker finds them by simulating changes to the scenario (`Remedies` is
+ * its result). Each fix has a button that opens the changed run as a new branch.
+ */
 import type { Fix, Remedies, Subject } from '#model/questions.ts'
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import { clauses, displacesText, launchText, timingText } from '#derive/text/fixText.ts'
@@ -19,12 +22,12 @@ import { fixText } from './whyText.ts'
 import styles from './why.module.css'
 
 /** Virtual ms that a new branch continues after the launch. */
-const AFTER_MS = 30_000
+const RUN_PAST_LAUNCH_MS = 30_000
 
 function extendPastLaunch(document: ScenarioDocument, launchesAtMs: number): ScenarioDocument {
   const { untilMs } = document
   if (typeof untilMs !== 'number' || untilMs > launchesAtMs) return document
-  return { ...document, untilMs: launchesAtMs + AFTER_MS }
+  return { ...document, untilMs: launchesAtMs + RUN_PAST_LAUNCH_MS }
 }
 
 /** The scenario and the moment that the changes were tried on. */
@@ -66,7 +69,7 @@ function FixButton({ document, cursor, fix }: Baseline & { readonly fix: Fix }):
   )
 }
 
-function List({ fixes, ...asked }: Baseline & { readonly fixes: readonly Fix[] }): ReactNode {
+function FixList({ fixes, ...asked }: Baseline & { readonly fixes: readonly Fix[] }): ReactNode {
   const { t } = useWords(WHY_TEXTS)
   if (fixes.length === 0) return null
   return (
@@ -83,8 +86,14 @@ function List({ fixes, ...asked }: Baseline & { readonly fixes: readonly Fix[] }
   )
 }
 
-/** `isFailing`: the cause above the note already quotes the failure. */
-function Note({ remedies, isFailing }: { readonly remedies: Remedies; readonly isFailing: boolean }): ReactNode {
+/** Says that the wait ends by itself, or that no change helped. `isFailing`: the failure is already quoted above. */
+function SearchResultNote({
+  remedies,
+  isFailing,
+}: {
+  readonly remedies: Remedies
+  readonly isFailing: boolean
+}): ReactNode {
   const { t, number, gap } = useWords(WHY_TEXTS)
   const { fixes, launchesAnywayAtMs, changesTried, changesSkipped = 0, failsAnyway } = remedies
   const anywayMs = launchBeyondNext(remedies)
@@ -137,7 +146,7 @@ function Search({ subject, cursor, document, isOffered }: FixesProps): ReactNode
   if (isStopped)
     return (
       <>
-        <List fixes={shown(stopped.fixes)} document={document} cursor={cursor} />
+        <FixList fixes={shown(stopped.fixes)} document={document} cursor={cursor} />
         <output className={styles.note}>{t('stopped')}</output>
       </>
     )
@@ -147,9 +156,9 @@ function Search({ subject, cursor, document, isOffered }: FixesProps): ReactNode
   return (
     <>
       {why !== null && remedies?.next !== undefined ? <NextChange next={remedies.next} atMs={cursor.at} /> : null}
-      {remedies ? <List fixes={shown(remedies.fixes)} document={document} cursor={cursor} /> : null}
+      {remedies ? <FixList fixes={shown(remedies.fixes)} document={document} cursor={cursor} /> : null}
       {asked.state === 'answered' ? (
-        <Note remedies={asked.answer} isFailing={why === 'Backoff'} />
+        <SearchResultNote remedies={asked.answer} isFailing={why === 'Backoff'} />
       ) : (
         <Progress part={remedies} onStop={() => setStopped({ key, text, fixes: remedies?.fixes ?? [] })} />
       )}
@@ -159,6 +168,6 @@ function Search({ subject, cursor, document, isOffered }: FixesProps): ReactNode
 
 export function Fixes(props: FixesProps): ReactNode {
   const { t } = useWords(WHY_TEXTS)
-  const hasGoal = useOpenPanels(({ lesson, part }) => lesson?.parts[part]?.goal !== undefined)
-  return hasGoal ? <p className={styles.note}>{t('fixesHidden')}</p> : <Search {...props} />
+  const isLessonChallenge = useOpenPanels(({ lesson, part }) => lesson?.parts[part]?.goal !== undefined)
+  return isLessonChallenge ? <p className={styles.note}>{t('fixesHidden')}</p> : <Search {...props} />
 }

@@ -1,4 +1,4 @@
-/** Texts of causes and changes, with the page's names of components. Agents have their ids, as in the cluster picture. */
+/** Describes why an app waits and what would fix it, using the page's display names for components. */
 import type { Words } from '#content/locales/words.ts'
 import * as fixes from '#derive/text/fixText.ts'
 import * as texts from '#derive/text/whyText.ts'

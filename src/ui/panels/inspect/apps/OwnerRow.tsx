@@ -1,4 +1,4 @@
-/** What the rows of apps and of frameworks share: the symbol of the state, the name that selects them, and “Why?”. */
+/** The row that the app list uses for an owner of tasks (an app or a framework): status icon, name, and “Why?”. */
 import type { Owner } from '#derive/trace/owners.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { openDialog } from '#store/session/openPanels.ts'
@@ -52,7 +52,7 @@ export function WhyButton({ id, name = id }: { readonly id: string; readonly nam
   )
 }
 
-/** Whether a row shows why its owner waits: not if a lesson hides causes, or the open chapter's caption covers it. */
+/** Whether a row says why its owner waits: not if a lesson asks that, or the diagram's caption already says it. */
 export function useShowsCause(owner: Owner): boolean {
   const isInCaption = useStore(useApp().playback.pace, (pace) => isHighlighted(pace.owner, owner))
   const hasCaption = useOpenPanels(({ lesson }) => lesson === null)

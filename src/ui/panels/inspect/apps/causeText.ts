@@ -5,7 +5,7 @@ import { shortWhy } from '#derive/overview/lines/why.ts'
 import { Phrases } from '#derive/overview/phrases.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 
-/** The cause of a workload's present wait, in the words of its chapter. */
+/** Returns a few words on why an app or job is waiting at this moment; null if it is not. */
 export function causeText(words: Words, moment: TraceMoment, workload: Workload | undefined): string | null {
   const cause = workload && causeAt(moment, workload)
   return cause ? shortWhy(new Phrases(words), cause, workload) : null

@@ -1,4 +1,4 @@
-/** The status of an app in one line: “2 of 3 running”, then what is the matter with the others. */
+/** Writes an app's status line for the app list: “2 of 3 running”, followed by what is wrong with the rest. */
 import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import type { Words } from '#content/locales/words.ts'
 import { type AppState, countIn, type LiveTask } from '#derive/history/appState.ts'

@@ -23,7 +23,7 @@ const MAX_LEGEND = 12
 /** Below this part of the largest agent's CPUs, a block may be too narrow for its name. */
 const NARROW = 0.2
 
-/** Owners whose blocks may lack a name, those with the most tasks first. */
+/** Returns the apps and frameworks that need a legend because their blocks may be too small for a label. */
 function unnamedOwners({ moment, agents, tasksOf }: ClusterModel): readonly Owner[] {
   if (agents.length >= GROUPS_FROM) return moment.scenario.frameworks.map(({ id }) => ({ framework: id, app: null }))
   const largest = Math.max(...agents.map(({ total }) => total.cpus))
@@ -62,7 +62,6 @@ function Legend({ model }: { readonly model: ClusterModel }): ReactNode {
 /** Agents whose resources are not available. */
 const ABSENT: readonly AgentStatus[] = ['gone', 'down', 'unreachable', 'maintenance']
 
-/** The cluster panel. An empty state of the master means that the master is down. */
 export function Cluster(): ReactNode {
   const { highlight, playback } = useApp()
   const chapterOwner = useStore(playback.pace, (pace) => pace.owner)
@@ -74,6 +73,7 @@ export function Cluster(): ReactNode {
   const diagnosed = clusterModel(moment, style.highlight.owner ?? chapterOwner)
   const model = useHidesCauses() ? { ...diagnosed, fit: null } : diagnosed
   const { agents } = model
+  const isMasterDown = stateOf(moment, 'master').state === ''
   const present = agents.filter(({ status }) => !ABSENT.includes(status))
   const [used, total] = [sum(present, (agent) => agent.used.cpus), sum(present, (agent) => agent.total.cpus)]
   const onSelect = (target: Target): void => {
@@ -86,7 +86,7 @@ export function Cluster(): ReactNode {
         <h2>{t('title')}</h2>
         <p>{t('inUse', { used: words.number(used, 1), total: amountText(words, 'cpus', total) })}</p>
       </header>
-      {stateOf(moment, 'master').state === '' ? <p data-trouble>{t('masterDown')}</p> : null}
+      {isMasterDown ? <p data-trouble>{t('masterDown')}</p> : null}
       {agents.length === 0 ? <p>{t('noAgents')}</p> : null}
       {agents.length >= TILES_FROM ? <p>{t('tiles.key')}</p> : null}
       <SceneView

@@ -1,4 +1,4 @@
-/** Shows a scene at the width of its container, and reports clicks and keys on its boxes. */
+/** Renders a scene (boxes and labels, see scene.ts) as SVG at its container's width, and handles clicks and keys. */
 import { isOverviewShown } from '#store/session/overviewShown.ts'
 import { select } from 'd3'
 import { type KeyboardEvent, type ReactNode, useId, useLayoutEffect, useRef } from 'react'

@@ -33,20 +33,22 @@ export function barScale(total: number | undefined, [left, right]: readonly [num
 /** Bars thinner than this, in px, have no labels, and their blocks are not buttons. */
 const LABELLED_HEIGHT = 20
 /** Narrower tasks of one owner are drawn as one block. */
-const MIN_BLOCK = 4
+const MIN_BLOCK_PX = 4
 /** Width of a bold text relative to a normal one. */
-const BOLD = 1.1
+const BOLD_WIDTH_FACTOR = 1.1
 const MAX_ABBREVIATION = 16
 const GAP = 1.5
+const ROUNDING_ERROR = 0.0005
 
+/** Returns the rectangle of the part of a bar that starts at the amount `from`. */
 export function span({ scale, y, height }: Bar, from: number, amount: number): Rect {
   const width = scale(from + amount) - scale(from)
-  return { x: scale(from), y, width: Math.max(1, width - (width > MIN_BLOCK ? GAP : 0)), height }
+  return { x: scale(from), y, width: Math.max(1, width - (width > MIN_BLOCK_PX ? GAP : 0)), height }
 }
 
 /** The first of the texts that fits into a block. */
 export function fitting(texts: readonly string[], { width, height }: Rect): string | undefined {
-  return height < LABELLED_HEIGHT ? undefined : texts.find((text) => textWidth(text) * BOLD + 4 <= width)
+  return height < LABELLED_HEIGHT ? undefined : texts.find((text) => textWidth(text) * BOLD_WIDTH_FACTOR + 4 <= width)
 }
 
 /** Ever shorter forms of a name: `/shop/cart`, `cart`, `car…`. */
@@ -60,6 +62,7 @@ export function isDimmed({ highlight }: Style, owner: Owner): boolean {
   return highlight.owner !== null && !isHighlighted(highlight.owner, owner)
 }
 
+/** The key of an owner's waiting instance in the picture. A new task's block is animated from there. */
 export function waitingKey(owner: Owner, measure: Measure): string {
   return `waiting ${ownerKey(owner)} ${measure}`
 }
@@ -124,7 +127,7 @@ function ownerBoxes(model: ClusterModel, style: Style, bar: Bar, tasks: readonly
     label,
     isDimmed: isDimmed(style, owner),
   }
-  if (tasks.length > 1 && whole.width < tasks.length * MIN_BLOCK)
+  if (tasks.length > 1 && whole.width < tasks.length * MIN_BLOCK_PX)
     return [{ ...sharedProps, ...whole, tip: text, target: { kind: 'owner', owner } }]
   let endAmount = from
   const boxes = tasks.map((task) => {
@@ -134,7 +137,7 @@ function ownerBoxes(model: ClusterModel, style: Style, bar: Bar, tasks: readonly
   const versionText = version ? style.words.t(`version.${version}`) : ''
   const isNamed = boxes.some((box) => box.label?.includes(versionText) && !box.label.endsWith('…'))
   if (label === undefined || isNamed) return boxes
-  const width = textWidth(label) * BOLD + 4
+  const width = textWidth(label) * BOLD_WIDTH_FACTOR + 4
   const middle = { x: whole.x + (whole.width - width) / 2, y: bar.y + bar.height / 2 - 8, width, height: 16 }
   return [...boxes.map((box) => ({ ...box, label: undefined })), { ...sharedProps, ...middle, isOverlay: true }]
 }
@@ -188,7 +191,7 @@ export function agentBar(model: ClusterModel, style: Style, bar: Bar, agent: Age
     return boxes
   })
   const executorAmount = agent.used[bar.measure] - from
-  if (executorAmount > 0.0005) {
+  if (executorAmount > ROUNDING_ERROR) {
     const tip = style.words.t('executors', { amount: amountText(style.words, bar.measure, executorAmount) })
     blocks.push({
       key: `${bar.key} executors`,

@@ -15,6 +15,9 @@ import { textWidth, truncate } from '../../../widgets/textWidth.ts'
 
 export const PAD = 10
 const BAR_GAP = 3
+const HEAD_HEIGHT = 28
+const CPU_BAR_HEIGHT = 28
+const BAR_HEIGHT = 14
 /** An instance that is larger than every agent shrinks the scale by at most this factor. */
 const MAX_OVERSIZE = 3
 
@@ -38,12 +41,18 @@ export function scalesOf(model: ClusterModel, { words, width }: Style): Scales {
   return { measures, of }
 }
 
-/** A labelled bar for each resource; the first is tall enough for names. */
+/** Returns a labelled bar for each resource (`measure`). The first, for CPUs, is tall enough for task names. */
 function resourceRows({ words }: Style, scales: Scales, key: string, size: Amounts, draw: (bar: Bar) => Box[]): Part[] {
   return scales.measures
-    .filter((measure, n) => n < 2 || size[measure] > 0)
+    .filter((measure) => measure === 'cpus' || measure === 'mem' || size[measure] > 0)
     .map((measure, n) => (y) => {
-      const bar = { key: `${key} ${measure}`, measure, scale: scales.of(measure), y, height: n === 0 ? 28 : 14 }
+      const bar = {
+        key: `${key} ${measure}`,
+        measure,
+        scale: scales.of(measure),
+        y,
+        height: n === 0 ? CPU_BAR_HEIGHT : BAR_HEIGHT,
+      }
       const label = { key: bar.key, x: PAD, y: y + bar.height / 2, text: amountText(words, measure, size[measure]) }
       return { height: bar.height, boxes: draw(bar), labels: [label] }
     })
@@ -54,7 +63,7 @@ export function agentSummary({ words }: Style, { status, unused }: AgentView): s
   return words.t('free', { amount: amountsText(words, unused, ['cpus', 'mem']) })
 }
 
-/** An agent's card: a 28 px head with its name and free resources, a bar for each resource, then its notes. */
+/** An agent's card: a head with its name and free resources, a bar for each resource, then its notes. */
 export function card(model: ClusterModel, style: Style, scales: Scales, agent: AgentView, top: number): Scene {
   const { words, width } = style
   const key = `agent ${agent.id}`
@@ -64,9 +73,10 @@ export function card(model: ClusterModel, style: Style, scales: Scales, agent: A
     const tone = note.isTrouble ? 'trouble' : undefined
     return paragraph({ key: `${key} note ${n}`, x: PAD, text: note.text, tone }, width - 2 * PAD, y)
   })
-  const body = stack([...bars, (y) => stack(lines, 0, y)], BAR_GAP, top + 28)
+  const body = stack([...bars, (y) => stack(lines, 0, y)], BAR_GAP, top + HEAD_HEIGHT)
   // Room for one note is always kept, so that the cards do not jump with each offer.
-  const rect = { x: 0, y: top, width, height: 28 + body.height + (notes.length === 0 ? LINE + BAR_GAP : 0) + 5 }
+  const emptyNoteHeight = notes.length === 0 ? LINE + BAR_GAP : 0
+  const rect = { x: 0, y: top, width, height: HEAD_HEIGHT + body.height + emptyNoteHeight + 5 }
   const trouble = isTrouble(agent.status)
   const tone = trouble ? 'trouble' : undefined
   const described = [amountsText(words, agent.total, scales.measures), summary, ...notes.map(({ text }) => text)]

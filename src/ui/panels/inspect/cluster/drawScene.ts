@@ -1,6 +1,6 @@
 /**
- * Draws a scene with keyed joins. Content is set at once and only geometry is animated, so that an interrupted
- * transition is always followed by one to the right place.
+ * Draws a scene (boxes and labels, see scene.ts) into an SVG with D3's keyed joins. Only positions and sizes are
+ * animated. Everything else is set at once, so an interrupted animation never leaves stale content.
  */
 import { local, select, type Selection } from 'd3'
 import { moveAttributes } from '../../../widgets/tween.ts'

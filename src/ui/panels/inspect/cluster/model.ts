@@ -17,7 +17,7 @@ export const TILES_FROM = 12
 export const GROUPS_FROM = 200
 const MAX_WAITING = 3
 
-/** How one more instance of an owner would fit on each agent. */
+/** How one more instance of a waiting app or framework (the owner) would fit on each agent. */
 export interface Fit {
   readonly owner: Owner
   readonly candidates: readonly AgentCapacity[]

@@ -1,4 +1,4 @@
-/** Breaks a text of 12 px into the lines of a scene. */
+/** Wraps a text into lines of SVG labels, because SVG does not wrap text by itself. */
 import { textWidth, truncate } from '../../../widgets/textWidth.ts'
 import { type Label, LINE, type Scene } from './scene.ts'
 

@@ -9,17 +9,17 @@ import { isTrouble } from './notes.ts'
 import { type Box, type Label, type Scene, stack } from './scene.ts'
 import { textWidth, truncate } from '../../../widgets/textWidth.ts'
 
-const ROWS = 3
+const MAX_ROWS = 3
 const COLUMN_GAP = 12
 const HEIGHT = 24
-const LEFT = 56
+const NAME_WIDTH = 56
 
 function agentRow(model: ClusterModel, style: Style, agent: AgentView, y: number): Scene {
   const { words, width } = style
   const key = `agent ${agent.id}`
   const scale = barScale(
     max(model.agents, ({ total }) => total.cpus),
-    [LEFT, width],
+    [NAME_WIDTH, width],
   )
   const bar = agentBar(model, style, { key, measure: 'cpus', scale, y, height: HEIGHT }, agent)
   const name = agent.id
@@ -31,7 +31,7 @@ function agentRow(model: ClusterModel, style: Style, agent: AgentView, y: number
   const hasSpace = (text: string): boolean =>
     !bar.some((box) => (box.label !== undefined || box.target) && box.x + box.width > end - textWidth(text) - 6)
   const text = (isActive ? [words.t('strip.free', { amount }), amount] : [agentSummary(style, agent)]).find(hasSpace)
-  const labels: Label[] = [{ key, x: 0, y: y + HEIGHT / 2, text: truncate(name, LEFT - 2), tone }]
+  const labels: Label[] = [{ key, x: 0, y: y + HEIGHT / 2, text: truncate(name, NAME_WIDTH - 2), tone }]
   if (text) labels.push({ key: `${key} free`, x: end, y: y + HEIGHT / 2, text, anchor: 'end', tone: tone ?? 'strong' })
   const frame = { key, x: 0, y, width, height: HEIGHT, name: `${name}${words.colon}${agentSummary(style, agent)}` }
   const area: Box = { ...frame, variant: 'area', target: { kind: 'agent', agent: agent.id } }
@@ -50,11 +50,11 @@ function column(model: ClusterModel, style: Style, agents: readonly AgentView[],
 export function stripScene(model: ClusterModel, style: Style): Scene {
   const { agents } = model
   const { words, width } = style
-  if (agents.length <= ROWS) return column(model, style, agents, 0)
-  if (agents.length <= 2 * ROWS) {
+  if (agents.length <= MAX_ROWS) return column(model, style, agents, 0)
+  if (agents.length <= 2 * MAX_ROWS) {
     const half = { ...style, width: (width - COLUMN_GAP) / 2 }
-    const left = column(model, half, agents.slice(0, ROWS), 0)
-    const right = column(model, half, agents.slice(ROWS), half.width + COLUMN_GAP)
+    const left = column(model, half, agents.slice(0, MAX_ROWS), 0)
+    const right = column(model, half, agents.slice(MAX_ROWS), half.width + COLUMN_GAP)
     return { ...left, boxes: [...left.boxes, ...right.boxes], labels: [...left.labels, ...right.labels] }
   }
   const usage = sumUsage(agents)

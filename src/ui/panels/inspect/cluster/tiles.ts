@@ -1,4 +1,7 @@
-/** Layouts for many agents: small tiles, and for very many, groups that open into tiles. */
+/**
+ * Lays out the picture of a large cluster as SVG boxes and labels. Each agent is a small tile with bars for CPU and
+ * memory. With hundreds of agents, similar ones share a card, which a click opens into tiles. Lengths are in px.
+ */
 import type { AgentView } from '#derive/cluster/agents.ts'
 import { type AgentGroup, groupAgents } from '#derive/cluster/groups.ts'
 import { ownerKey } from '#derive/trace/owners.ts'
@@ -18,6 +21,8 @@ const MEASURES = ['cpus', 'mem'] as const
 const MAX_NAMED = 48
 const MAX_OPENED = 96
 const GAP = 4
+const NAMED_TILE = { width: 66, height: 44 }
+const SMALL_TILE = { width: 34, height: 24 }
 
 /** One block for each owner (app or framework), because a tile has no room for single tasks. */
 function tileBar(model: ClusterModel, style: Style, bar: Bar, agent: AgentView): Box[] {
@@ -39,7 +44,7 @@ function tileBar(model: ClusterModel, style: Style, bar: Bar, agent: AgentView):
 function tile(model: ClusterModel, style: Style, agent: AgentView, rect: Rect): Scene {
   const { words } = style
   const key = `tile ${agent.id}`
-  const isNamed = rect.height > 30
+  const isNamed = rect.height === NAMED_TILE.height
   const inset = isNamed ? 6 : 3
   const bars = MEASURES.flatMap((measure, n) => {
     const scale = barScale(agent.total[measure], [rect.x + inset, rect.x + rect.width - inset + 1])
@@ -67,7 +72,7 @@ function tile(model: ClusterModel, style: Style, agent: AgentView, rect: Rect): 
 }
 
 function tileGrid(model: ClusterModel, style: Style, agents: readonly AgentView[], top: number): Scene {
-  const [width, height] = agents.length <= MAX_NAMED ? [66, 44] : [34, 24]
+  const { width, height } = agents.length <= MAX_NAMED ? NAMED_TILE : SMALL_TILE
   const columns = Math.max(1, Math.floor(style.width / width))
   const step = (style.width + GAP) / columns
   const tiles = agents.map((agent, n) => {

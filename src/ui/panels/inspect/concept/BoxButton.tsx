@@ -1,4 +1,4 @@
-/** A component's box in the concept figure, with its state. A click selects the component or opens a group. */
+/** A component's box in the architecture diagram, with its state. A click selects the component or opens a group. */
 import type { Rect } from '#derive/concept/layout.ts'
 import type { BoxState } from '#derive/concept/moment.ts'
 import type { CSSProperties, ReactNode } from 'react'

@@ -1,4 +1,4 @@
-/** Background of the concept figure: bands with their names, and lines with the names of the interfaces. */
+/** The background of the architecture diagram: a band for each layer, and the labelled lines between components. */
 import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import { wireNamePlace, type ConceptLayout } from '#derive/concept/layout.ts'
 import type { PropsWithChildren, ReactNode } from 'react'

@@ -24,14 +24,15 @@ export interface Picture {
   readonly onSelect: (sent: number) => void
 }
 
-interface Drawn {
+interface PlacedFlight {
   readonly flight: Flight
   readonly way: readonly Point[]
+  /** The message's position on its route (`way`); `at.done` is the part that it has travelled. */
   readonly at: Along
 }
 
 export function drawMessages(group: SVGGElement, chips: HTMLElement, picture: Picture): void {
-  const drawn = picture.flights.map((flight): Drawn => {
+  const drawn = picture.flights.map((flight): PlacedFlight => {
     const way = wayBetween(picture.layout, flight.from, flight.to)
     return { flight, way, at: alongWay(way, flight.part) }
   })
@@ -40,9 +41,9 @@ export function drawMessages(group: SVGGElement, chips: HTMLElement, picture: Pi
 }
 
 /** Places the labels, with the selected and the newest messages first. */
-function drawChips(parent: HTMLElement, drawn: readonly Drawn[], picture: Picture): void {
+function drawChips(parent: HTMLElement, drawn: readonly PlacedFlight[], picture: Picture): void {
   const { layout, selected } = picture
-  const rank = ({ flight }: Drawn): number =>
+  const rank = ({ flight }: PlacedFlight): number =>
     flight.sent === selected ? -1 : flight.phase === 'flying' ? 0 : flight.age + 1
   const byRank = drawn.toSorted((a, b) => rank(a) - rank(b))
   const labelled = layout.narrow ? byRank.filter(({ flight }) => flight.age === 0) : byRank
@@ -71,7 +72,7 @@ function drawChips(parent: HTMLElement, drawn: readonly Drawn[], picture: Pictur
     .text(String)
 }
 
-function chipRequestOf({ flight, way, at }: Drawn, { label }: Picture): ChipRequest {
+function chipRequestOf({ flight, way, at }: PlacedFlight, { label }: Picture): ChipRequest {
   const widthOf = widthsIn('500 12px')
   // Keeps a distance from both ends, so that labels do not cover the boxes.
   const place = at.done.length > 2 ? at : alongWay(way, 0.2 + 0.6 * flight.part)
@@ -83,7 +84,7 @@ function chipRequestOf({ flight, way, at }: Drawn, { label }: Picture): ChipRequ
 type Group = Selection<SVGGElement, unknown, null, undefined>
 
 /** The paths of one message: a band if it is selected, the way ahead, the way so far, and the head. */
-function pathsOf({ flight, way, at }: Drawn, selected: number | null) {
+function pathsOf({ flight, way, at }: PlacedFlight, selected: number | null) {
   const isLost = flight.phase === 'lost'
   const { messageType } = flight
   return [
@@ -98,9 +99,9 @@ function pathsOf({ flight, way, at }: Drawn, selected: number | null) {
   ]
 }
 
-function drawFlights(group: Group, drawn: readonly Drawn[], selected: number | null): void {
+function drawFlights(group: Group, drawn: readonly PlacedFlight[], selected: number | null): void {
   group
-    .selectAll<SVGGElement, Drawn>('g')
+    .selectAll<SVGGElement, PlacedFlight>('g')
     .data(drawn, ({ flight }) => flight.sent)
     .join('g')
     .attr('class', ({ flight }) => `${styles.flight} ${tones[flight.messageType.kind]}`)

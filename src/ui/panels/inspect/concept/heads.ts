@@ -1,4 +1,4 @@
-/** The arrowheads of the concept figure. The shape tells the kind of a message, as does its colour. */
+/** The arrowheads of the architecture diagram. The shape tells the kind of a message, as does its colour. */
 import type { Point } from '#derive/charts/geometry.ts'
 import type { Along } from '#derive/concept/layout.ts'
 import type { MessageType } from '#derive/diagram/runIndex.ts'

@@ -48,7 +48,7 @@ function Cards({ order, verdict: [headline, reason], moment }: CardsProps): Reac
 }
 
 /** The order behind the latest offer up to the record `ordinal`. `turn` indexes the offers of that allocation run. */
-function Latest({ moment, ordinal }: { readonly moment: TraceMoment; readonly ordinal: number }): ReactNode {
+function LatestOfferOrder({ moment, ordinal }: { readonly moment: TraceMoment; readonly ordinal: number }): ReactNode {
   const words = useDrfWords()
   const { trace } = moment
   const [chosen, setChosen] = useState({ ordinal: -1, turn: 0 })
@@ -75,7 +75,7 @@ function Latest({ moment, ordinal }: { readonly moment: TraceMoment; readonly or
   )
 }
 
-function Next({ moment }: { readonly moment: TraceMoment }): ReactNode {
+function NextOfferOrder({ moment }: { readonly moment: TraceMoment }): ReactNode {
   const words = useDrfWords()
   const next = nextOffer(moment)
   if (!next || next.entries.length === 0) return <p>{words.t('next.noFramework')}</p>
@@ -84,19 +84,19 @@ function Next({ moment }: { readonly moment: TraceMoment }): ReactNode {
   return <Cards order={next} verdict={nextText(words, next)} moment={moment} />
 }
 
-const TIMES = ['next', 'latest'] as const
-type Time = (typeof TIMES)[number]
+const TABS = ['next', 'latest'] as const
+type Tab = (typeof TABS)[number]
 
 /** `only`: shows that order without controls, as in a picture. */
-export function Order({ only }: { readonly only?: Time }): ReactNode {
+export function Order({ only }: { readonly only?: Tab }): ReactNode {
   const { t } = useDrfWords()
   const moment = useShownMoment()
   const selected = useSession(({ selection }) => (selection?.kind === 'record' ? selection.ordinal : Infinity))
   const ordinal = Math.min(moment.ordinal, selected)
   // The default tab. Lessons and a selected message are about an offer that was already made.
-  const usual = useOpenPanels(({ lesson }) => lesson !== null) || selected !== Infinity ? 'latest' : 'next'
-  const [chosen, setChosen] = useState<{ readonly usual: Time; readonly time: Time } | null>(null)
-  const time = only ?? (chosen?.usual === usual ? chosen.time : usual)
+  const defaultTab = useOpenPanels(({ lesson }) => lesson !== null) || selected !== Infinity ? 'latest' : 'next'
+  const [chosen, setChosen] = useState<{ readonly defaultTab: Tab; readonly time: Tab } | null>(null)
+  const time = only ?? (chosen?.usual === defaultTab ? chosen.time : defaultTab)
   return (
     <section className={styles.section} aria-label={t('order.title')}>
       <header>
@@ -105,15 +105,15 @@ export function Order({ only }: { readonly only?: Time }): ReactNode {
           <Segmented
             label={t('order.time')}
             value={time}
-            options={TIMES}
+            options={TABS}
             nameOf={(value) => t(`order.${value}`)}
-            onChange={(value) => setChosen({ usual, time: value })}
+            onChange={(value) => setChosen({ defaultTab, time: value })}
           />
         )}
       </header>
       {only ? null : <FrameworkControls />}
       {only ? null : <OrderChange moment={moment} />}
-      {time === 'next' ? <Next moment={moment} /> : <Latest moment={moment} ordinal={ordinal} />}
+      {time === 'next' ? <NextOfferOrder moment={moment} /> : <LatestOfferOrder moment={moment} ordinal={ordinal} />}
       <PaperNote moment={moment} />
       {only ? null : <Decisions trace={moment.trace} ordinal={ordinal} />}
     </section>

@@ -9,7 +9,7 @@ import { decidingShare, type DrfWords, useDrfWords } from './drfText.ts'
 import { MAX_CARDS } from './orderScene.ts'
 
 /** Each framework with the share that decides its place. An unmet guarantee comes before all shares. */
-function placesOf(words: DrfWords, order: NextOffer): readonly string[] {
+function rankingLines(words: DrfWords, order: NextOffer): readonly string[] {
   const { entries, winner, guaranteed, limited } = order
   const first = guaranteed === null ? undefined : entries[winner]
   const sorted = first ? [first, ...entries.filter((place) => place !== first)] : entries
@@ -30,7 +30,7 @@ export function OrderChange({ moment }: { readonly moment: TraceMoment }): React
         <div key={when} data-order={when}>
           <h3>{words.t(`change.${when}`)}</h3>
           <ol>
-            {placesOf(words, orders[when]).map((text) => (
+            {rankingLines(words, orders[when]).map((text) => (
               <li key={text}>{text}</li>
             ))}
           </ol>

@@ -50,9 +50,11 @@ export function SettingStepper({ setting, label, value, onChange }: StepperProps
     setTyped(null)
   }
   // A text that is empty or ends in a separator is still being typed.
-  const settle = useEffectEvent(() => entered !== undefined && /[1-9]$|^[1-9]\d*$/.test(typed ?? '') && commit())
+  const commitIfComplete = useEffectEvent(
+    () => entered !== undefined && /[1-9]$|^[1-9]\d*$/.test(typed ?? '') && commit(),
+  )
   useEffect(() => {
-    const timer = setTimeout(settle, DEBOUNCE_MS)
+    const timer = setTimeout(commitIfComplete, DEBOUNCE_MS)
     return () => clearTimeout(timer)
   }, [typed])
   const onStep = (by: 1 | -1): void => {

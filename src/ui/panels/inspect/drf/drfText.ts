@@ -1,6 +1,6 @@
 /**
  * Sentences that explain the allocator's DRF order. `entries` are the frameworks in sorted order, `winner` is the index
- * of the one that gets the offer, and an entry's `levels` are its path in the sorter: its roles, then itself.
+ * of the one that gets the offer, and an entry's `sorterPath` lists its roles, then itself.
  */
 import { CLUSTER_TEXTS } from '#content/locales/features/cluster.ts'
 import { DRF_TEXTS } from '#content/locales/features/drf.ts'

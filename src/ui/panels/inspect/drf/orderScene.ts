@@ -1,6 +1,6 @@
 /**
  * Lays out the allocator's DRF order as SVG boxes and labels: a card per framework, with a bar for its share of each
- * resource. `winner` indexes the framework that gets the offer; an entry's `levels` are its roles, then itself.
+ * resource. `winner` indexes the framework that gets the offer; an entry's `sorterPath` is its roles, then itself.
  */
 import type { Parts, Usage } from '#derive/cluster/agents.ts'
 import { isMeasure } from '#derive/cluster/amounts.ts'
@@ -35,7 +35,11 @@ const MIN_BAR_WIDTH = 20
 const BAR_HEIGHT = 14
 
 /** The part of a framework's allocation that no task uses: it is on offer, or not yet recovered from an offer. */
-function offeredOf({ usage }: OrderView, { framework }: RankedFramework, { resource, held, granted }: Amount): number {
+function offeredAmount(
+  { usage }: OrderView,
+  { framework }: RankedFramework,
+  { resource, held, granted }: Amount,
+): number {
   if (!isMeasure(resource)) return Math.min(held, granted)
   const of = (parts: Parts): number => parts.find(([name]) => name === framework)?.[1][resource] ?? 0
   const unused = Math.round((held - of(usage.usedBy)) * 1000) / 1000
@@ -77,7 +81,7 @@ function resourceRow(view: OrderView, entry: RankedFramework, amount: Amount, y:
   const x = scaleLinear([0, total], [BAR_LEFT, barEnd(view)]).clamp(true)
   const color = view.color({ framework: entry.framework, app: null })
   const isDominant = resource === entry.dominant
-  const used = held - offeredOf(view, entry, amount)
+  const used = held - offeredAmount(view, entry, amount)
   const box = (name: string, variant: Box['variant'], from: number, to: number): Box => ({
     key: `${key} ${name}`,
     x: x(from),
@@ -124,14 +128,14 @@ function quotaLines({ words, quotaOf }: OrderView, role: string): string[] {
 }
 
 /** A card's text lines: the dominant resource, the roles whose shares affect the framework's rank, and the quota. */
-function linesOf(view: OrderView, entry: RankedFramework): string[] {
+function cardTextLines(view: OrderView, entry: RankedFramework): string[] {
   const { words, order } = view
   const { t } = words
   const roles = entry.levels.filter((level, depth) => {
     const isShared = order.entries.some((other) => other !== entry && other.levels[depth] === level)
     return level.kind === 'role' && (level.weight !== 1 || isShared || entry.levels.length > 2)
   })
-  const hasOffers = entry.amounts.some((amount) => offeredOf(view, entry, amount) > 0)
+  const hasOffers = entry.amounts.some((amount) => offeredAmount(view, entry, amount) > 0)
   const dominant =
     entry.dominant === null ? t('holdsNothing') : t('dominant', { resource: resourceName(words, entry.dominant) })
   return [
@@ -155,7 +159,7 @@ function frameworkCard(view: OrderView, entry: RankedFramework, index: number, t
   const [color, isWinner] = [view.color(owner), index === order.winner]
   const shown = shownAmounts(order, entry)
   const skipped = entry.skipped === null ? [] : [skipText(words, entry.skipped)]
-  const lines = [...linesOf(view, entry), ...skipped]
+  const lines = [...cardTextLines(view, entry), ...skipped]
   const texts = lines.map((text, n) => (y: number) => {
     const tone = skipped.includes(text) ? 'strong' : undefined
     return paragraph({ key: `${key} line ${n}`, x: PAD, text, tone }, width - 2 * PAD, y)

@@ -16,16 +16,16 @@ import { Receipt } from './Receipt.tsx'
 import { sentenceOf, titleOf } from '../../../wording/sentence.ts'
 import { States } from './States.tsx'
 
-function Head({ found, closes }: { readonly found: Inspected } & Closing): ReactNode {
+function Head({ inspected, closes }: { readonly inspected: Inspected } & Closing): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
   const { intents } = useApp()
   const { t } = words
   return (
     <header className={styles.head}>
-      <h2 className={styles.title}>{titleOf({ words, ...found })}</h2>
-      <span className={styles.number}>#{found.record.i + 1}</span>
+      <h2 className={styles.title}>{titleOf({ words, ...inspected })}</h2>
+      <span className={styles.number}>#{inspected.record.i + 1}</span>
       <span className={styles.space} />
-      {found.chosen ? (
+      {inspected.chosen ? (
         <>
           <CommandButton id="cause" icon="left" />
           <CommandButton id="effect" icon="right" />
@@ -38,10 +38,10 @@ function Head({ found, closes }: { readonly found: Inspected } & Closing): React
   )
 }
 
-function Meta({ found }: { readonly found: Inspected }): ReactNode {
+function Meta({ inspected }: { readonly inspected: Inspected }): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
   const { t, seconds, duration } = words
-  const { record, endedAt, lost, droppedByMs, standsFor } = found
+  const { record, endedAt, lost, droppedByMs, standsFor } = inspected
   const nameOf = (id: string): string => componentName(words, standsFor(id))
   if (record.type !== 'sent') return <p className={styles.meta}>{t('inspector.at', { s: seconds(record.at) })}</p>
   return (
@@ -56,7 +56,7 @@ function Meta({ found }: { readonly found: Inspected }): ReactNode {
           {t(droppedByMs === null ? 'inspector.lostAt' : 'inspector.dropped', { s: seconds(droppedByMs ?? endedAt) })}
         </b>
       )}
-      {found.chosen ? (
+      {inspected.chosen ? (
         <CommandButton id="deliver" variant="bare">
           {t('act.deliver')}
         </CommandButton>
@@ -94,25 +94,25 @@ function Related({ title, records, shown }: { title: string; records: readonly N
   )
 }
 
-function RecordDetails({ found, closes }: { readonly found: Inspected } & Closing): ReactNode {
+function RecordDetails({ inspected, closes }: { readonly inspected: Inspected } & Closing): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
-  const shown = found.record.i
+  const shown = inspected.record.i
   return (
     <>
-      <Head found={found} closes={closes} />
+      <Head inspected={inspected} closes={closes} />
       <section className={styles.section}>
-        <Meta found={found} />
-        <p className={styles.sentence}>{sentenceOf({ words, ...found })}</p>
+        <Meta inspected={inspected} />
+        <p className={styles.sentence}>{sentenceOf({ words, ...inspected })}</p>
       </section>
-      <ReasonOf found={found} />
-      <States states={found.states} />
-      <Fields body={found.body ?? bodyOf(found)} />
-      <Related title={words.t('inspector.cause')} records={found.cause ? [found.cause] : []} shown={shown} />
-      <Related title={words.t('inspector.row')} records={found.siblings} shown={shown} />
-      {found.receipts.map((receipt) => (
+      <ReasonOf inspected={inspected} />
+      <States states={inspected.states} />
+      <Fields body={inspected.body ?? bodyOf(inspected)} />
+      <Related title={words.t('inspector.cause')} records={inspected.cause ? [inspected.cause] : []} shown={shown} />
+      <Related title={words.t('inspector.row')} records={inspected.siblings} shown={shown} />
+      {inspected.receipts.map((receipt) => (
         <Receipt key={receipt.source} receipt={receipt} />
       ))}
-      <Json record={found.record} />
+      <Json record={inspected.record} />
     </>
   )
 }
@@ -133,12 +133,12 @@ export function Inspector({ closes = false }: Closing): ReactNode {
   useSession((session) => session.view)
   const session = store.getState()
   const ordinal = Math.min(moment.ordinal, currentBranch(session).trace.count - 1)
-  const found = selection?.kind === 'component' ? null : inspectedAt(session, words, ordinal)
+  const inspected = selection?.kind === 'component' ? null : inspectedAt(session, words, ordinal)
   return (
     <div className={styles.inspector}>
       {selection?.kind === 'component' ? <ComponentDetails id={selection.id} ordinal={ordinal} /> : null}
-      {found ? <RecordDetails found={found} closes={closes} /> : null}
-      {!found && selection?.kind !== 'component' ? (
+      {inspected ? <RecordDetails inspected={inspected} closes={closes} /> : null}
+      {!inspected && selection?.kind !== 'component' ? (
         <section className={styles.section}>
           <div className={styles.sub}>
             <h2 className={styles.title}>{t('inspector.title')}</h2>

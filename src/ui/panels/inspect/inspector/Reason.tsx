@@ -32,9 +32,9 @@ function Funnel({ ordinal, framework }: { readonly ordinal: number; readonly fra
   ))
 }
 
-export function ReasonOf({ found }: { readonly found: Inspected }): ReactNode {
+export function ReasonOf({ inspected }: { readonly inspected: Inspected }): ReactNode {
   const { t } = useWords()
-  const { record, messageType } = found
+  const { record, messageType } = inspected
   if (record.type === 'allocation') {
     return (
       <section className={styles.section}>

@@ -1,4 +1,4 @@
-/** Source of the selected record in Mesos, Marathon or BCS, as a link, and whether the simulation simplifies it. */
+/** Shows a receipt: a link to the real source code behind a simulated event, and whether we simplify it. */
 import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import { SIMPLIFICATIONS_TEXTS } from '#content/locales/features/simplifications.ts'
 import type { Receipt as ReceiptOf } from '#model/messages/catalogue.ts'

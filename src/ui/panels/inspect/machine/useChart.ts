@@ -1,4 +1,4 @@
-/** Loads the state chart of a component from the worker, with a cache. */
+/** Asks the worker for the definition of the state machine with the id `of`, and caches the answer. */
 import { stateIndex } from '#derive/trace/stateIndex.ts'
 import type { Chart, ChartQuestion } from '#model/chart.ts'
 import { ownerOf, roleOf } from '#model/roles.ts'

@@ -17,15 +17,16 @@ import { useHighlight } from '../../../widgets/useHighlight.ts'
 export const FOLLOW = '/follow'
 
 export interface Subject {
+  /** The id of the state machine. */
   readonly of: string
-  /** The record at which the state of the machine with the id `of` is shown. */
+  /** The index of the trace record at which its state is shown. */
   readonly ordinal: number
   /** Whether the chart shows a clicked transition, and the machine is in another state at the cursor. */
   readonly isPast?: boolean
 }
 
 /** The machine that a record changed; for a message without such an effect so far, its receiver. */
-function subjectOfRecord(trace: TraceStore, selected: number, now: number): Subject | null {
+function machineOfRecord(trace: TraceStore, selected: number, now: number): Subject | null {
   const head = headOf(trace, selected)
   const type = trace.typeOf(head)
   if (type === 'state' || type === 'timer') return { of: trace.fromAt(head), ordinal: now }
@@ -67,7 +68,7 @@ function useChoice(): Pick<MachineChoice, 'id' | 'pinned'> {
 }
 
 /** Without a choice or a selection the chart keeps the machine that it opened with, so that stepping moves nothing. */
-function useOpenedWith(trace: TraceStore, ordinal: number): string {
+function useInitialMachine(trace: TraceStore, ordinal: number): string {
   const [opened, setOpened] = useState<string | null>(null)
   const isInRun = opened !== null && stateIndex(trace).at(opened, trace.count) !== null
   const of = isInRun ? opened : newestWork(trace, ordinal)
@@ -85,7 +86,7 @@ export function useSubject(): Subject {
   const { trace, scenario } = currentBranch(store.getState())
   // The cursor stops at the arrival of a message; the chart shows what that arrival does.
   const ordinal = endOfEvent(trace, Math.min(moment.ordinal, trace.count - 1))
-  const openedWith = useOpenedWith(trace, ordinal)
+  const openedWith = useInitialMachine(trace, ordinal)
   // `pinned` is the trace index of a transition that the user clicked; the chart shows that moment, not the cursor's.
   if (choice !== null && pinned !== null && pinned < trace.count) {
     const isPast = pinned !== stateIndex(trace).at(choice, ordinal)?.ordinal
@@ -93,7 +94,7 @@ export function useSubject(): Subject {
   }
   if (choice === FOLLOW) {
     const isRecord = selection?.kind === 'record' && selection.ordinal < trace.count
-    const selected = isRecord ? subjectOfRecord(trace, selection.ordinal, ordinal) : null
+    const selected = isRecord ? machineOfRecord(trace, selection.ordinal, ordinal) : null
     return selected ?? latestChange(trace, ordinal) ?? { of: openedWith, ordinal }
   }
   const id = choice ?? (selection?.kind === 'component' ? selection.id : highlightedId(trace, highlight, ordinal))

@@ -19,6 +19,7 @@ export function cellsOf(words: Words, { trace, run, view, ordinals }: Transcript
   const ends = sent ? [sent.from, sent.to] : record.type === 'exited' ? [record.of, record.peer] : []
   const [from = '', to = ''] = ends.map((id) => componentName(words, standsFor(id)))
   const timeText = (ms: number | null): string => (ms === null ? '' : words.t('time.s', { s: words.seconds(ms) }))
+  // `fate` is the index of the record that delivers or loses the message; negative if there is none yet.
   const fate = trace.fate[record.i] as number
   const isLost = fate >= 0 && trace.typeOf(fate) === 'lost'
   const ended = timeText(trace.at[fate] ?? sent?.arrivesAt ?? null)

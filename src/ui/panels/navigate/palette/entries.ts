@@ -74,29 +74,28 @@ export function menuEntries(app: App, words: Words): readonly Entry[] {
   ]
 }
 
-/** Rank of entries whose label has only the letters of the query, in their order. */
-const LETTERS_ONLY = 1
+/** How well an entry matches. `letters`: its label only contains the query's letters in the right order. */
+const RANK = { none: 0, letters: 1, allWords: 2, substring: 3, wordStart: 4, prefix: 5, exact: 6 }
 
-/** Rank for a query, or 0: the whole label, its start, the start of a word, then all words in the label or its place. */
 function rankOf({ label, place }: Entry, wanted: string): number {
   const text = label.toLowerCase()
   const at = text.indexOf(wanted)
-  if (at === 0) return text === wanted ? 6 : 5
-  if (at > 0) return text[at - 1] === ' ' ? 4 : 3
+  if (at === 0) return text === wanted ? RANK.exact : RANK.prefix
+  if (at > 0) return text[at - 1] === ' ' ? RANK.wordStart : RANK.substring
   const withPlace = `${text} ${place.toLowerCase()}`
-  if (wanted.split(/\s+/).every((word) => withPlace.includes(word))) return 2
+  if (wanted.split(/\s+/).every((word) => withPlace.includes(word))) return RANK.allWords
   let from = 0
   for (const letter of wanted) {
     from = text.indexOf(letter, from) + 1
-    if (from === 0) return 0
+    if (from === 0) return RANK.none
   }
-  return LETTERS_ONLY
+  return RANK.letters
 }
 
 /** The entries that match, the best first. Scattered letters count only if nothing else matches. */
 export function matching(entries: readonly Entry[], query: string): readonly Entry[] {
   const wanted = query.trim().toLowerCase()
   const ranked = entries.map((entry) => ({ entry, rank: rankOf(entry, wanted) })).toSorted((a, b) => b.rank - a.rank)
-  const minRank = (ranked[0]?.rank ?? 0) > LETTERS_ONLY ? LETTERS_ONLY + 1 : LETTERS_ONLY
+  const minRank = (ranked[0]?.rank ?? 0) > RANK.letters ? RANK.allWords : RANK.letters
   return ranked.filter(({ rank }) => rank >= minRank).map(({ entry }) => entry)
 }

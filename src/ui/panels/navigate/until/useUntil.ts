@@ -1,7 +1,4 @@
-/**
- * Runs the dialog's search: reports its progress, moves the cursor to the result, and can continue after the search
- * limit.
- */
+/** Runs the search of the "Run until" dialog, reports its progress, and moves the playback cursor to the result. */
 import { DIALOGS_TEXTS } from '#content/locales/features/dialogs.ts'
 import type { Condition } from '#derive/search/until.ts'
 import { searchAhead, type Ended, type Looked } from '#store/playback/until.ts'

@@ -1,4 +1,4 @@
-/** Questions on paper, and the sheet of answers. */
+/** Prints a lesson's questions on its handout, and the sheet of answers. */
 import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
 import type { Lesson, Question } from '#model/lesson/document.ts'
 import type { LessonText } from '#model/lesson/text.ts'

@@ -1,4 +1,7 @@
-/** Simulates a lesson for its printed handout, and describes the picture (a `Shot`) of each of its parts. */
+/**
+ * Simulates a lesson for its printed handout, and decides what the picture of each part (step) shows. A part's
+ * `subjects` are the things that it points at, such as an app or a state chart. A `Shot` describes a picture to draw.
+ */
 import { lessonPlaces } from '#derive/lessons/lessonProgress.ts'
 import { machineOfSubject, timelineTargets } from '#derive/lessons/lessonSubject.ts'
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
@@ -14,14 +17,15 @@ import { panelSelector, stateSelector } from '../../learn/lessons/selectors.ts'
 
 export type Played = Pick<Branch, 'trace' | 'scenario'>
 
-/** Reuses the page's run if it reaches every part; else simulates the lesson, exercises done. Null on failure. */
+/** Reuses the open run if it reaches every part; else simulates the lesson with its exercises. Null on failure. */
 export async function playedLesson(lesson: Lesson, session: Session, run: RunScenario): Promise<Played | null> {
   const open = currentBranch(session)
   const isOpen = sameDocument(open.document, lesson.scenario)
   if (isOpen && lessonPlaces(lesson, open.trace).every(({ stop }) => stop)) return open
   const played = await lessonRun(lesson, run)
   const parsed = played && parseScenario(played.document)
-  return played && parsed?.ok ? { trace: played.trace, scenario: parsed.value } : isOpen ? open : null
+  if (played && parsed?.ok) return { trace: played.trace, scenario: parsed.value }
+  return isOpen ? open : null
 }
 
 /** The picture of part `n`, with the panels that it highlights; null if there is none. `figure`: the default view. */

@@ -5,7 +5,8 @@
 export function typedLink(link: string): string | null {
   const [, page, query] = /^([^#]*#\/s\/[^?#]+)\?([^#]*)$/.exec(link) ?? []
   const keys = new URLSearchParams(query)
-  if (page === undefined || keys.has('x')) return null
-  const kept = ['v', 'seed', 'at'].flatMap((key) => (keys.has(key) ? [`${key}=${keys.get(key)}`] : []))
-  return `${page}?${kept.join('&')}`
+  const containsScenario = keys.has('x')
+  if (page === undefined || containsScenario) return null
+  const essentials = ['v', 'seed', 'at'].flatMap((key) => (keys.has(key) ? [`${key}=${keys.get(key)}`] : []))
+  return `${page}?${essentials.join('&')}`
 }

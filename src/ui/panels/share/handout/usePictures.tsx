@@ -53,6 +53,7 @@ export interface Pictures {
 export function usePictures(lesson: Lesson): Pictures {
   const prepared = usePrepared(lesson)
   const [drawn, setDrawn] = useState<readonly (Picture | null)[]>([])
+  // Stored and missing pictures need no drawing, so we take them as they are, up to the next `Shot`.
   const rest = prepared?.sources.slice(drawn.length) ?? []
   const next = rest.findIndex((source) => source !== null && 'trace' in source)
   const pictures = [...drawn, ...(rest.slice(0, next < 0 ? undefined : next) as readonly (Picture | null)[])]

@@ -7,7 +7,7 @@ import { useWords } from '../../../widgets/context.ts'
 import styles from './presentation.module.css'
 import { type SlideTexts, useLessonTexts, useStepTexts } from './usePresented.ts'
 
-function two(n: number): string {
+function twoDigits(n: number): string {
   return String(n).padStart(2, '0')
 }
 
@@ -15,7 +15,7 @@ function two(n: number): string {
 export function elapsedText(ms: number): string {
   const s = Math.floor(Math.max(0, ms) / 1000)
   const hours = Math.floor(s / 3600)
-  return `${hours > 0 ? `${hours}:` : ''}${two(Math.floor(s / 60) % 60)}:${two(s % 60)}`
+  return `${hours > 0 ? `${hours}:` : ''}${twoDigits(Math.floor(s / 60) % 60)}:${twoDigits(s % 60)}`
 }
 
 function Clock({ since }: { readonly since: number }): ReactNode {
@@ -32,7 +32,7 @@ function Clock({ since }: { readonly since: number }): ReactNode {
         <b>{elapsedText(now - since)}</b> {t('elapsed')}
       </span>
       <span>
-        <b>{`${two(date.getHours())}:${two(date.getMinutes())}`}</b> {t('clock')}
+        <b>{`${twoDigits(date.getHours())}:${twoDigits(date.getMinutes())}`}</b> {t('clock')}
       </span>
     </p>
   )
@@ -49,8 +49,8 @@ function Texts({ here, note, next, acts }: SlideTexts): ReactNode {
   )
 }
 
-const OfLesson = ({ lesson }: { readonly lesson: Lesson }): ReactNode => <Texts {...useLessonTexts(lesson)} />
-const OfSteps = (): ReactNode => <Texts {...useStepTexts()} />
+const LessonNotes = ({ lesson }: { readonly lesson: Lesson }): ReactNode => <Texts {...useLessonTexts(lesson)} />
+const LaunchStepNotes = (): ReactNode => <Texts {...useStepTexts()} />
 
 interface NotesProps {
   readonly lesson: Lesson | null
@@ -62,7 +62,7 @@ export function Notes({ lesson, since }: NotesProps): ReactNode {
   const { t } = useWords(LESSON_TEXTS)
   return (
     <section className={styles.notes} aria-label={t('lesson.notes')}>
-      {lesson ? <OfLesson lesson={lesson} /> : <OfSteps />}
+      {lesson ? <LessonNotes lesson={lesson} /> : <LaunchStepNotes />}
       <Clock since={since} />
     </section>
   )

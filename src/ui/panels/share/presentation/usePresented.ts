@@ -38,7 +38,7 @@ export function useLessonTexts(lesson: Lesson): SlideTexts {
 
 const STEPS = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const
 
-/** Notes for the twelve steps: only their headlines. */
+/** Without a lesson, the slides are the twelve numbered messages of a task's launch. Step 0 precedes the first. */
 export function useStepTexts(): SlideTexts {
   const { t } = useWords()
   const { playback, store } = useApp()
