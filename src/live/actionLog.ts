@@ -1,6 +1,6 @@
 /**
- * The actions of a live session, compressed. A scheduler call that differs from an earlier one only in time and offer
- * ids is stored in that call's `repeats`, as deltas: `[ms since the last one, ...differences of offer numbers]`.
+ * Stores the actions of a live session. External schedulers send thousands of calls that differ only in time and offer
+ * ids, so we fold these into the first call's `repeats`. `model/scenario/repeats.ts` has an example.
  */
 import { must } from '#base/assert.ts'
 import { isPlainObject } from '#base/json.ts'

@@ -1,7 +1,8 @@
 /**
- * A request of an external program, sent by the simulated client. Its answer is found by following the causes of the
- * records. Example: action (record 40) causes "POST /v2/apps" sent (41), which is delivered (45), which causes "201"
- * sent (47). The delivery of record 47 ends the wait, and so does the loss of 41 or 47.
+ * Sends the HTTP request of a real program into the simulation, and waits for the response. We find the response by
+ * following the `cause` of the trace records; `link` points from a delivery or loss to the record of the sending.
+ * Example: the action (record 40) causes "POST /v2/apps" sent (41), which is delivered (45), which causes "201" sent
+ * (47). The delivery of record 47 ends the wait, and so does the loss of 41 or 47.
  */
 import { ok, type Result } from '#base/result.ts'
 import type { HttpAnswer } from '#model/messages/marathonBodies.ts'

@@ -1,4 +1,7 @@
-/** The live cluster: one session driven by a clock, and the APIs that use it. */
+/**
+ * The simulated cluster that `mesoscope serve` exposes over HTTP. It advances a session (a running simulation) with the
+ * wall clock, and routes each request to the API of Marathon, of the master, or of the simulation itself (`/live`).
+ */
 import { type Result, ok } from '#base/result.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
@@ -17,7 +20,7 @@ import { SchedulerApi } from './scheduler/api.ts'
 import { Session } from './session.ts'
 import { isSettled } from './settled.ts'
 
-/** Maximum virtual time in which a new cluster is advanced until it is settled. */
+/** How long a new cluster may take, in virtual time, to settle: until all agents and schedulers are registered. */
 const SETTLING_MS = 60_000
 const POLL_MS = 250
 /** Time until Marathon has received its first offers and has told Mesos whether it needs more. */

@@ -1,4 +1,4 @@
-/** `/live/…`: controls the session itself, for the page and for tests. */
+/** The routes under `/live`, with which the page and tests inject actions, set the clock and reset the simulation. */
 import { isPlainObject, parseOrUndefined } from '#base/json.ts'
 import type { Cluster } from './cluster.ts'
 import { type HttpRequest, message, type Reply, type Response, success } from './http.ts'

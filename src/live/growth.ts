@@ -1,4 +1,7 @@
-/** The document of a session, which grows by actions and external frameworks up to a limit. */
+/**
+ * The scenario document of a live session. It begins as `start`, and every action and external framework is appended to
+ * it, up to a size limit that keeps it valid and loadable.
+ */
 import type { Action, FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import { MAX_REPEAT_NUMBERS, repeatNumbers } from '#model/scenario/repeats.ts'
 import { MAX_ACTIONS } from '#model/scenario/table.ts'

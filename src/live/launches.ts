@@ -1,6 +1,7 @@
 /**
- * Index of the launched tasks and the external schedulers, built from the session's records. It survives a crash of
- * the master, as the agents' knowledge does in Mesos, and a replay of the session rebuilds it.
+ * Remembers what the HTTP APIs report about a task but the simulated master does not store: labels, container, health
+ * check and IP address. We collect these from the launch messages in the trace, so they survive a crash of the master
+ * and a replay. It also maps framework ids to external schedulers (real programs that are connected over HTTP).
  */
 import { asObject, asObjects, type Fields } from '#base/json.ts'
 import { hashText } from '#base/rng.ts'

@@ -1,6 +1,6 @@
 /**
- * Delivers messages of the simulated cluster to external programs: read from the trace, and passed on when they
- * arrive.
+ * Lets the HTTP layer subscribe to the messages that a simulated component receives, to forward them to a real client.
+ * It reads them from the trace records (`model/trace/chunk.ts` explains the columns).
  */
 import type { SimTime } from '#base/units.ts'
 import { RECORD } from '#model/trace/records.ts'

@@ -1,4 +1,7 @@
-/** A run of the kernel without an end. Its records are shown to watchers and then dropped. */
+/**
+ * A simulation without an end time, for the live cluster. To keep memory bounded, its trace records are passed to
+ * watchers and then dropped.
+ */
 import type { SimTime } from '#base/units.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { TracePiece } from '#model/trace/piece.ts'

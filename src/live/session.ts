@@ -1,6 +1,6 @@
 /**
- * A cluster that keeps running: a run of the kernel whose scenario grows with each action. The document alone
- * reproduces the trace, so that no other state of a session has to be stored or sent.
+ * A running simulation that accepts new actions. Each action is also appended to the session's scenario document. The
+ * simulation is deterministic, so that document is all we need to save the session or to replay it in the page.
  */
 import { must } from '#base/assert.ts'
 import { type Result, err, ok } from '#base/result.ts'

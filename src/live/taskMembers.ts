@@ -1,6 +1,7 @@
 /**
- * Members that Mesos copies from a launch to its task, as protobuf JSON. The simulated messages carry only a part of
- * them. Source: protobuf_utils.cpp, createTask; TaskBuilder.scala; PortDiscovery.scala; HealthCheck.scala, toMesos.
+ * Builds the JSON fields ("members") that Mesos copies from a TaskInfo to its Task: labels, discovery, container,
+ * health check. Simulated messages carry only some of them, so we complete them from the app. Source:
+ * protobuf_utils.cpp, createTask; TaskBuilder.scala; PortDiscovery.scala; HealthCheck.scala, toMesos.
  */
 import { asObject, asObjects, asText, type Fields } from '#base/json.ts'
 import type { App, PortMapping } from '#model/marathon/shape.ts'

@@ -1,4 +1,4 @@
-/** State charts as data: exported by `sim`, drawn by the page. */
+/** The state machines of the simulated components as plain JSON. The worker exports them, and the page draws them. */
 import type { Role } from './roles.ts'
 
 /** Chart of a machine as plain JSON, drawn by the inspector. */

@@ -1,4 +1,7 @@
-/** The source of a disk in Mesos' JSON, and in the form of `Resource.source`. Source: mesos.proto, DiskInfo.Source. */
+/**
+ * Converts a disk's source between Mesos' JSON and our text form, such as `MOUNT:/mnt/a`. Source: mesos.proto,
+ * DiskInfo.Source.
+ */
 import { fieldOf, isPlainObject } from '#base/json.ts'
 
 export function sourceJson(source: string | undefined) {

@@ -1,4 +1,4 @@
-/** The forecast for a workload that waits for instances, if nobody intervenes: the field `next` in docs/explain.md. */
+/** The forecast for an app that waits for instances: what happens next if nobody intervenes (docs/explain.md). */
 import type { Why, WhyFacts } from './questions.ts'
 
 /** What ends a wait or changes its cause, if nobody acts. */

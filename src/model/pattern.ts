@@ -20,6 +20,9 @@ interface LookAround {
   readonly isNegated: boolean
 }
 
+/**
+ * An instruction of the matcher. `a*b` compiles to 0: split to 1 and 3, 1: char a, 2: jump to 0, 3: char b, 4: match.
+ */
 type Step =
   | { readonly op: 'char'; readonly set: CharSet }
   | { readonly op: 'split'; readonly to: readonly [number, number] }

@@ -4,7 +4,7 @@ import { type CharSet, ESCAPED_SETS, inAnyCase, LINE_END, not, propertySet, rang
 /** Marathon uses Java's syntax. Mesos and BCS use RE2, which has neither look-around nor nested classes. */
 export type Syntax = 'java' | 're2'
 
-/** `lastLine`: the end, or before a line break at the end. */
+/** The zero-width assertions `^`, `\z`, `$` (which allows a final line break), `\b` and `\B`. */
 export type Anchor = 'start' | 'end' | 'lastLine' | 'word' | 'inside'
 
 export type Node =

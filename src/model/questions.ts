@@ -1,6 +1,7 @@
 /**
- * Questions of the page that the worker answers by running a scenario (layer `analysis`). `QuestionMap` maps the kind
- * of a question to its keys and its answer. To add one: an entry here, a function in `worker/questions.ts`.
+ * The types of the requests ("questions") that the page sends to the worker, which answers them by simulating. Most
+ * describe why an app waits for instances (`Findings`) and which changes would help (`Fix`). To add a question, add an
+ * entry to `QuestionMap` and a function to `worker/questions.ts`.
  */
 import type { Chart, ChartQuestion } from './chart.ts'
 import type { Goal, Verdict } from './lesson/goal.ts'

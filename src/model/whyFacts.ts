@@ -1,4 +1,7 @@
-/** The names and amounts of a wait's cause, from which its sentence is made. Released as `facts` (docs/explain.md). */
+/**
+ * The details of why an app waits for instances, which are filled into the sentence that explains the wait. Each cause
+ * sets only a few of them. The keys are public: `mesoscope explain` prints them as `facts` (docs/explain.md).
+ */
 
 /**
  * `maintenance`: the maintenance window has begun or is near, and the framework avoids the agent; `down`: the agent

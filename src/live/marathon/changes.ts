@@ -9,6 +9,7 @@ import { type HttpRequest, flag } from '../http.ts'
 import type { ActionRequest } from '../session.ts'
 import { podSpec } from '#sim/components/marathon/store.ts'
 
+/** Converts a request to a named action, or returns null if none fits. `parts` are the path's captured groups. */
 type Change = (http: HttpRequest, parts: readonly string[], body: unknown, view: MarathonView) => ActionRequest | null
 
 function forceKey({ query }: HttpRequest): object {

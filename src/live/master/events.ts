@@ -1,7 +1,8 @@
 /**
- * Events of the operator API. The records of each event of the simulation say which objects it may have changed; the
- * master's data, read before the next event, say how. Source: master.cpp, updateTask, addSlave, removeFramework;
- * framework.cpp, addTask.
+ * Produces the events of the operator API's stream (TASK_ADDED, AGENT_REMOVED, …). The simulated master emits none, so
+ * after each step of the simulation we compare its state with what subscribers were last told. The step's trace records
+ * mark tasks and agents as `touched`, which spares us comparing all of them. Source: master.cpp, updateTask, addSlave,
+ * removeFramework; framework.cpp, addTask.
  */
 import { sameJson } from '#base/json.ts'
 import { RECORD } from '#model/trace/records.ts'

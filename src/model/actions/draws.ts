@@ -1,32 +1,32 @@
-/** Generators of random arguments for each scenario action, used by the fuzzer (`verification/fuzz`). */
+/** Generates random arguments for each kind of scenario action, for the fuzzer (`verification/fuzz`). */
 import { LAUNCH_STEPS } from '../launchFailures.ts'
 import type { ActionName } from './actions.ts'
 import type { Chooser, Keys } from './chooser.ts'
 
-function withFramework(c: Chooser, kind: 'marathon' | 'batch' | 'bcs', keys: () => Keys): Keys | null {
-  const framework = c.framework(kind)
+function withFramework(random: Chooser, kind: 'marathon' | 'batch' | 'bcs', keys: () => Keys): Keys | null {
+  const framework = random.framework(kind)
   return framework && { ...framework, ...keys() }
 }
 
-function drawApp(c: Chooser): Keys | null {
-  return withFramework(c, 'marathon', () => ({ app: c.appId() }))
+function drawApp(random: Chooser): Keys | null {
+  return withFramework(random, 'marathon', () => ({ app: random.appId() }))
 }
 
-function drawProcess(c: Chooser): Keys | null {
-  return withFramework(c, 'bcs', () => ({ process: c.processName() }))
+function drawProcess(random: Chooser): Keys | null {
+  return withFramework(random, 'bcs', () => ({ process: random.processName() }))
 }
 
-function drawTask(c: Chooser, keys: Keys = {}): Keys | null {
-  const found = c.task()
-  return found && { task: found.task, ...keys }
+function drawTask(random: Chooser, keys: Keys = {}): Keys | null {
+  const target = random.task()
+  return target && { task: target.task, ...keys }
 }
 
-function drawMessageRoute(c: Chooser, keys: Keys): Keys | null {
-  const way = c.way()
+function drawMessageRoute(random: Chooser, keys: Keys): Keys | null {
+  const way = random.way()
   return way && { ...way, ...keys }
 }
 
-function found(key: string, value: unknown): Keys | null {
+function keyUnlessNull(key: string, value: unknown): Keys | null {
   return value === null ? null : { [key]: value }
 }
 
@@ -48,103 +48,120 @@ const REQUESTS: readonly ((app: string) => Keys)[] = [
 type Draw = (chooser: Chooser, fixed: Keys) => Keys | null
 
 export const DRAWS: Readonly<Record<ActionName, Draw>> = {
-  submitApp: (c) => withFramework(c, 'marathon', () => ({ app: c.app() })),
-  updateApp: (c) =>
-    withFramework(c, 'marathon', () => ({ app: { id: c.appId(), cpus: c.pick([0.2, 0.4]) }, force: c.chance(60) })),
-  submitGroup: (c) =>
-    withFramework(c, 'marathon', () => {
-      const apps = ['db', 'cart'].map((id, k) => ({ ...c.app(), id, ...(k > 0 ? { dependencies: ['db'] } : {}) }))
-      return { group: { id: '/shop', apps }, force: c.chance(60) }
+  submitApp: (random) => withFramework(random, 'marathon', () => ({ app: random.app() })),
+  updateApp: (random) =>
+    withFramework(random, 'marathon', () => ({
+      app: { id: random.appId(), cpus: random.pick([0.2, 0.4]) },
+      force: random.chance(60),
+    })),
+  submitGroup: (random) =>
+    withFramework(random, 'marathon', () => {
+      const apps = ['db', 'cart'].map((id, k) => ({ ...random.app(), id, ...(k > 0 ? { dependencies: ['db'] } : {}) }))
+      return { group: { id: '/shop', apps }, force: random.chance(60) }
     }),
-  scaleApp: (c) =>
-    withFramework(c, 'marathon', () => ({ app: c.appId(), instances: c.whole(0, 4), force: c.chance(60) })),
-  restartApp: (c) => withFramework(c, 'marathon', () => ({ app: c.appId(), force: c.chance(60) })),
+  scaleApp: (random) =>
+    withFramework(random, 'marathon', () => ({
+      app: random.appId(),
+      instances: random.whole(0, 4),
+      force: random.chance(60),
+    })),
+  restartApp: (random) => withFramework(random, 'marathon', () => ({ app: random.appId(), force: random.chance(60) })),
   destroyApp: drawApp,
   resetDelay: drawApp,
-  request: (c) => withFramework(c, 'marathon', () => c.pick(REQUESTS)(c.appId())),
+  request: (random) => withFramework(random, 'marathon', () => random.pick(REQUESTS)(random.appId())),
   call: () => null,
-  cancelDeployment: (c) => withFramework(c, 'marathon', () => ({ app: c.appId(), force: c.chance(50) })),
-  submitTasks: (c) =>
-    withFramework(c, 'batch', () => ({ tasks: [{ id: `x${c.at}`, cpus: 0.1, mem: 32, runMs: c.pick([null, 1000]) }] })),
-  submitProcess: (c) => withFramework(c, 'bcs', () => ({ process: c.process() })),
+  cancelDeployment: (random) =>
+    withFramework(random, 'marathon', () => ({ app: random.appId(), force: random.chance(50) })),
+  submitTasks: (random) =>
+    withFramework(random, 'batch', () => ({
+      tasks: [{ id: `x${random.at}`, cpus: 0.1, mem: 32, runMs: random.pick([null, 1000]) }],
+    })),
+  submitProcess: (random) => withFramework(random, 'bcs', () => ({ process: random.process() })),
   stopProcess: drawProcess,
   reloadProcess: drawProcess,
   restartProcess: drawProcess,
-  killTask: (c, { framework }) => {
-    const task = c.task(framework)
+  killTask: (random, { framework }) => {
+    const task = random.task(framework)
     return (
       task && {
         framework: task.framework,
         task: task.task,
-        ...(c.chance(20) ? { scale: true } : c.chance(20) ? { wipe: true } : {}),
+        ...(random.chance(20) ? { scale: true } : random.chance(20) ? { wipe: true } : {}),
       }
     )
   },
-  finishTask: (c) => drawTask(c),
-  failTask: (c) => drawTask(c, { exitCode: 1 }),
-  exceedMemory: (c) => drawTask(c),
-  failLaunches: (c) => ({ step: c.pick(LAUNCH_STEPS), ...(c.chance(80) ? c.agent() : { app: c.appId() }) }),
-  repairLaunches: (c) => (c.chance(50) ? c.agent() : {}),
-  setHealth: (c) => drawTask(c, { healthy: c.chance(50) }),
-  answerOffer: (c) => {
-    const launch = c.chance(60) ? [c.appId()] : []
-    return withFramework(c, c.pick(['marathon', 'batch']), () => ({
-      ...c.agent(),
+  finishTask: (random) => drawTask(random),
+  failTask: (random) => drawTask(random, { exitCode: 1 }),
+  exceedMemory: (random) => drawTask(random),
+  failLaunches: (random) => ({
+    step: random.pick(LAUNCH_STEPS),
+    ...(random.chance(80) ? random.agent() : { app: random.appId() }),
+  }),
+  repairLaunches: (random) => (random.chance(50) ? random.agent() : {}),
+  setHealth: (random) => drawTask(random, { healthy: random.chance(50) }),
+  answerOffer: (random) => {
+    const launch = random.chance(60) ? [random.appId()] : []
+    return withFramework(random, random.pick(['marathon', 'batch']), () => ({
+      ...random.agent(),
       launch,
-      refuseMs: c.pick([1000, 60_000]),
+      refuseMs: random.pick([1000, 60_000]),
     }))
   },
-  suppress: (c) => c.framework(),
-  revive: (c) => c.framework(),
-  reconcile: (c) => c.framework(),
-  teardown: (c) => c.framework(),
-  crashScheduler: (c) => c.framework(),
-  restartScheduler: (c) => ({ ...c.framework(), takeover: c.chance(30) }),
-  setWeight: (c) => ({ role: c.pick(['prod', 'dev']), weight: c.pick([0.5, 1, 3]) }),
-  setQuota: (c) => ({
-    role: c.pick(['prod', 'dev']),
-    guarantees: c.pick(['', 'cpus:1']),
-    limits: c.pick(['cpus:1', 'cpus:4']),
+  suppress: (random) => random.framework(),
+  revive: (random) => random.framework(),
+  reconcile: (random) => random.framework(),
+  teardown: (random) => random.framework(),
+  crashScheduler: (random) => random.framework(),
+  restartScheduler: (random) => ({ ...random.framework(), takeover: random.chance(30) }),
+  setWeight: (random) => ({ role: random.pick(['prod', 'dev']), weight: random.pick([0.5, 1, 3]) }),
+  setQuota: (random) => ({
+    role: random.pick(['prod', 'dev']),
+    guarantees: random.pick(['', 'cpus:1']),
+    limits: random.pick(['cpus:1', 'cpus:4']),
   }),
-  reserve: (c) => ({ ...c.agent(), role: 'prod', resources: 'cpus:0.5' }),
-  unreserve: (c) => ({ ...c.agent(), role: 'prod', resources: 'cpus:0.5' }),
+  reserve: (random) => ({ ...random.agent(), role: 'prod', resources: 'cpus:0.5' }),
+  unreserve: (random) => ({ ...random.agent(), role: 'prod', resources: 'cpus:0.5' }),
   crashMaster: () => ({}),
   restartMaster: () => ({}),
-  addAgent: (c) => ({ agent: { id: `late-${c.at}`, resources: 'cpus:2;mem:1024;ports:[31000-31009]' } }),
-  unregisterAgent: (c) => c.agent(),
-  crashAgent: (c) => c.agent(),
-  restartAgent: (c) => c.agent(),
-  markAgentGone: (c) => c.agent(),
-  deactivateAgent: (c) => c.agent(),
-  reactivateAgent: (c) => c.agent(),
-  drainAgent: (c) => ({ ...c.agent(), markGone: c.chance(30), ...(c.chance(50) ? { maxGraceMs: 1000 } : {}) }),
-  scheduleMaintenance: (c) => ({
-    ...c.agent(),
-    startMs: c.whole(0, 60_000),
-    ...(c.chance(50) ? { durationMs: 10_000 } : {}),
+  addAgent: (random) => ({ agent: { id: `late-${random.at}`, resources: 'cpus:2;mem:1024;ports:[31000-31009]' } }),
+  unregisterAgent: (random) => random.agent(),
+  crashAgent: (random) => random.agent(),
+  restartAgent: (random) => random.agent(),
+  markAgentGone: (random) => random.agent(),
+  deactivateAgent: (random) => random.agent(),
+  reactivateAgent: (random) => random.agent(),
+  drainAgent: (random) => ({
+    ...random.agent(),
+    markGone: random.chance(30),
+    ...(random.chance(50) ? { maxGraceMs: 1000 } : {}),
   }),
-  cancelMaintenance: (c) => c.agent(),
-  startMaintenance: (c) => c.agent(),
-  stopMaintenance: (c) => c.agent(),
-  crashExecutor: (c) => found('executor', c.executor()),
-  crashDaemon: (c) => c.agent(),
-  restartDaemon: (c) => c.agent(),
-  cutLink: (c) => ({ between: c.ends() }),
-  cutOneWay: (c) => {
-    const [from, to] = c.ends()
+  scheduleMaintenance: (random) => ({
+    ...random.agent(),
+    startMs: random.whole(0, 60_000),
+    ...(random.chance(50) ? { durationMs: 10_000 } : {}),
+  }),
+  cancelMaintenance: (random) => random.agent(),
+  startMaintenance: (random) => random.agent(),
+  stopMaintenance: (random) => random.agent(),
+  crashExecutor: (random) => keyUnlessNull('executor', random.executor()),
+  crashDaemon: (random) => random.agent(),
+  restartDaemon: (random) => random.agent(),
+  cutLink: (random) => ({ between: random.ends() }),
+  cutOneWay: (random) => {
+    const [from, to] = random.ends()
     return { from, to }
   },
-  healLink: (c) => found('between', c.cutEnds()),
-  closeConnection: (c) => {
-    const [of, peer] = c.ends()
+  healLink: (random) => keyUnlessNull('between', random.cutEnds()),
+  closeConnection: (random) => {
+    const [of, peer] = random.ends()
     return { of, peer }
   },
-  setLatency: (c) => ({ latencyMs: c.chance(50) ? [0, 1] : [1, 50] }),
-  loseNext: (c) => drawMessageRoute(c, { count: c.whole(1, 2) }),
-  duplicateNext: (c) => c.way(),
-  delayNext: (c) => drawMessageRoute(c, { byMs: c.whole(10, 3000) }),
-  deliverAt: (c) => {
-    const message = c.message()
-    return message === null ? null : { message, deliverMs: c.at + c.whole(1, 500) }
+  setLatency: (random) => ({ latencyMs: random.chance(50) ? [0, 1] : [1, 50] }),
+  loseNext: (random) => drawMessageRoute(random, { count: random.whole(1, 2) }),
+  duplicateNext: (random) => random.way(),
+  delayNext: (random) => drawMessageRoute(random, { byMs: random.whole(10, 3000) }),
+  deliverAt: (random) => {
+    const message = random.message()
+    return message === null ? null : { message, deliverMs: random.at + random.whole(1, 500) }
   },
 }

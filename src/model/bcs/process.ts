@@ -1,6 +1,6 @@
 /**
- * Parser for Process documents, from which the BCS scheduler launches processes. Source:
- * docs/reference/bcs.md#process-documents.
+ * Parses the Process documents of BCS (Tencent's bk-bcs, a Mesos framework that runs plain host processes). They are
+ * its counterpart of Marathon's app definitions. Source: docs/reference/bcs.md#process-documents.
  */
 import { asObject, fieldOf } from '#base/json.ts'
 import { type Result, err, ok } from '#base/result.ts'

@@ -1,7 +1,6 @@
 /**
- * Shape of the Process document that users of BCS write: keys, kinds of values, defaults. Source:
- * docs/reference/bcs.md#process-documents. The key `simulate` is our addition: behaviour of the commands, the
- * package and the process in the simulation.
+ * The schema of a Process document of BCS (Tencent's Mesos framework). The key `simulate` is our addition: it sets how
+ * the commands, the package and the process behave in the simulation. Source: docs/reference/bcs.md#process-documents.
  */
 import { type CodedError, coded } from '../errors/coded.ts'
 import {

@@ -1,6 +1,6 @@
 /**
- * Advice for errors of Marathon, whose own texts are written for programs. `AdviceKey` is a key of the texts in
- * `content/locales/en/import.ts`.
+ * Picks a human-readable hint for a validation error of Marathon, such as "remove the quotes" for
+ * `error.expected.jsnumber`. `AdviceKey` is a key of the texts in `content/locales/en/import.ts`.
  */
 import { isPlainObject } from '#base/json.ts'
 import { findJsonDeviations } from './jsonDeviations.ts'

@@ -1,7 +1,4 @@
-/**
- * Converts app documents from Marathon's answers to documents that can be submitted again, and splits groups into
- * apps.
- */
+/** Turns apps from Marathon's API responses into definitions that can be submitted again, and flattens groups. */
 import { asObjects, asTexts, isPlainObject } from '#base/json.ts'
 import { canonicalPath } from '../marathon/ids.ts'
 import { isPodDocument } from '../marathon/podDocument.ts'

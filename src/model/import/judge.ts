@@ -1,7 +1,6 @@
 /**
- * Checks documents by Marathon's rules and reports each error with its line and advice. Used for pull requests and
- * by the page.
- * `found` is the recognised kind of a text; a member is one app or pod in it.
+ * Validates the apps and pods in a JSON text by Marathon's rules, and reports each error with its line and a hint.
+ * `mesoscope app --check` and the page use it. `found` is the kind of document that the text was recognised as.
  */
 import { asList } from '#base/json.ts'
 import { type ClusterView, EMPTY_CLUSTER } from '../marathon/answer.ts'

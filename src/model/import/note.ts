@@ -1,6 +1,6 @@
 /**
- * Notes of an import about its scenario: a key of the texts in `content/locales/en/import.ts`, and the values that
- * are inserted.
+ * Collects the warnings ("notes") that an import shows, such as tasks that it had to leave out. A `NoteKey` is a key of
+ * the texts in `content/locales/en/import.ts`.
  */
 import { pushTo } from '#base/collections.ts'
 import type { ReadFile } from './files.ts'

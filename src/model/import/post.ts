@@ -79,6 +79,7 @@ export function documentsInPost(given: string): readonly PostedDocument[] {
   if (blocks.length === 1 && isYaml(post)) return []
   const documents: PostedDocument[] = []
   let [line, hasProse] = [1, blocks.length > 1]
+  /** Takes the next part of the post, in order, and keeps `line` at the end of that part. */
   const consume = (text: string, kind: 'prose' | 'json' | 'yaml'): void => {
     const id = /(?:"id"\s*|^[ -]*id):\s*["']?([^\s"',]+)/m.exec(text)?.[1] ?? ''
     const trimmed = text.replace(/^\n+/, '')

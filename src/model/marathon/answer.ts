@@ -1,7 +1,7 @@
 /**
- * Marathon's answer to an app document. The stages of validation run in order
- * (docs/reference/marathon.md#stages-of-validation). Only the first stage that fails is reported, with all its
- * errors. Source: AppsResource.scala, AppHelpers.scala, MarathonExceptionMapper.scala.
+ * Validates an app definition as Marathon's REST API does, and returns the app or Marathon's error response. Of the six
+ * stages (docs/reference/marathon.md#stages-of-validation), only the first that fails is reported. Source:
+ * AppsResource.scala, AppHelpers.scala, MarathonExceptionMapper.scala.
  */
 import { type Result, err } from '#base/result.ts'
 import { hashText, makeRng, nextUuid } from '#base/rng.ts'

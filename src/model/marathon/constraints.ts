@@ -51,8 +51,9 @@ function valueError(operator: Operator, value: string | undefined): string | nul
   }
 }
 
+/** Whether Java can parse the text as a 32-bit integer. */
 function isInt(text: string): boolean {
-  return WHOLE.test(text) && Math.abs(Number(text) + 0.5) < 0x80000000
+  return WHOLE.test(text) && Number(text) >= -(2 ** 31) && Number(text) < 2 ** 31
 }
 
 /** An agent attribute as Mesos types it. */

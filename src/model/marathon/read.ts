@@ -1,6 +1,7 @@
 /**
- * The JSON stage: checks types, ranges and patterns of all members at once. Source: app.raml and the files it
- * includes; docs/reference/marathon.md#app-fields, #health.
+ * The schema of Marathon's app and group definitions: the type, range and default of each field. It is written with the
+ * parser combinators of `reader.ts`. Source: app.raml and the files it includes; docs/reference/marathon.md#app-fields,
+ * #health.
  */
 import { type Result, err, ok } from '#base/result.ts'
 import { Findings, type MarathonError, invalidJson } from './errors.ts'

@@ -1,7 +1,8 @@
 /**
- * The canonical rules (stage 4), the rules for the finished definition (stage 5) and for the whole tree of groups
- * (stage 6). Messages and paths are Marathon's. Source: AppValidation.scala, SchedulingValidation.scala,
- * PathId.scala, Group.scala; docs/reference/marathon.md#rules-over-several-fields.
+ * Marathon's validation rules for an app, with its own messages and paths. `answer.ts` runs them in stages: after
+ * deprecated fields are migrated (4), after defaults are set (5), and against the other apps and groups (6). Source:
+ * AppValidation.scala, SchedulingValidation.scala, PathId.scala, Group.scala;
+ * docs/reference/marathon.md#rules-over-several-fields.
  */
 import { constraintError } from './constraints.ts'
 import { type Dependent, dependsOn, hasDependencies, type GroupDependencies } from './dependencies.ts'

@@ -1,6 +1,6 @@
 /**
- * Messages of BCS that do not pass through Mesos: of executor, daemon, registry and process. `simplified` names the
- * differences between BCS' design and its code; the scheduler's flag `asImplemented` selects one of them. Facts:
+ * The messages of BCS (Tencent's Mesos framework) that do not pass through Mesos. Rows: name, kind, diagram depth,
+ * source, options. `simplified` notes where BCS' design, its code and the simulation differ. Facts:
  * docs/reference/bcs.md#daemon, #executor, #design-and-code.
  */
 import { SIMPLIFIED } from '../simplifications.ts'

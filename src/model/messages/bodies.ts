@@ -1,6 +1,4 @@
-/**
- * Bodies of messages. Each name has one entry. Calls have the form of the v0 driver; over HTTP they are `Evolved`.
- */
+/** The payload type of each Mesos message. `Evolved<T>` is T with the v1 API's names (`agentId` for `slaveId`). */
 import type { Evolved } from '../dialects.ts'
 import type { OfferConstraints } from '../offerConstraints.ts'
 import type {

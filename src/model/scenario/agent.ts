@@ -1,4 +1,6 @@
-/** An agent of the document, its flags and their defaults. Source: slave/flags.cpp, slave/constants.hpp. */
+/**
+ * The schema (`shape.ts`) of a scenario's agents, with Mesos' defaults. Source: slave/flags.cpp, slave/constants.hpp.
+ */
 import { coded } from '../errors/coded.ts'
 import { agentResources, attributes, componentId, domain, resources, role, someText, taskId } from './leaves.ts'
 import {

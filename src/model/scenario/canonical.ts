@@ -1,6 +1,6 @@
 /**
- * Canonical form of a document: keys in the order of the table, default values omitted, texts with a grammar in
- * their shortest form. It parses to the same scenario. Invalid parts are copied unchanged.
+ * Rewrites a document in canonical form, so that equal scenarios get equal links: keys in the order of the schema,
+ * defaults omitted, resource strings shortened, -0 as 0 (`+ 0`). Invalid parts are copied unchanged.
  */
 import { isPlainObject, sameJson } from '#base/json.ts'
 import { compareText } from '#base/naturalOrder.ts'

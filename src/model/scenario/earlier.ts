@@ -1,6 +1,6 @@
 /**
- * State from before the scenario: agents with running tasks, and frameworks that resume them. If the document omits
- * the ids that an earlier master assigned, they are generated here.
+ * Handles scenarios that begin with tasks already running, as after a master failover. It generates the agent and
+ * framework ids that the earlier master would have assigned, and checks that the tasks fit on their agents.
  */
 import { type Fields, isPlainObject, listOf } from '#base/json.ts'
 import { coded } from '../errors/coded.ts'

@@ -1,4 +1,4 @@
-/** Edits of a document. Pure: the given document is not changed. */
+/** Edits a scenario document without mutating it, and finds how much of a simulated run stays valid after an edit. */
 import { sameJson } from '#base/json.ts'
 import type { Action, ScenarioDocument } from './document.ts'
 

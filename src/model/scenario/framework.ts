@@ -1,4 +1,4 @@
-/** Frameworks of the document by kind, with defaults. */
+/** The schema (`shape.ts`) of a scenario's frameworks, with defaults. `about.ts` explains each kind and key. */
 import { coded } from '../errors/coded.ts'
 import type { OfferConstraint } from '../offerConstraints.ts'
 import { allocatable, componentId, names, resources, role, someText, taskId } from './leaves.ts'

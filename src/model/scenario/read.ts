@@ -1,4 +1,7 @@
-/** Parses an unknown value by its shape. Every error becomes one issue with its path, and parsing continues. */
+/**
+ * Parses JSON against a schema (`shape.ts`). Each error is added to `issues` with its path, and parsing goes on, so
+ * that the user sees all errors at once. `coded` creates a translatable error. `+ 0` turns -0 into 0.
+ */
 import { assertNever } from '#base/assert.ts'
 import { fieldOf, isPlainObject } from '#base/json.ts'
 import { compareText } from '#base/naturalOrder.ts'

@@ -1,4 +1,4 @@
-/** Shape of the whole scenario document. */
+/** The schema (`shape.ts`) of a scenario: the JSON document that describes a cluster and the timed actions on it. */
 import { ACTION } from './action.ts'
 import { AGENT, MAX_AGENTS } from './agent.ts'
 import { FRAMEWORK } from './framework.ts'

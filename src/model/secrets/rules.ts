@@ -1,6 +1,7 @@
 /**
- * Building blocks of the redaction allowlists in `kept/`. An allowlist mirrors the structure of a document and has a
- * rule for each string that is kept, wholly or in part. Strings without a rule or in unexpected places are replaced.
+ * Rules that remove secrets from a scenario before it is shared. An allowlist (in `kept/`) mirrors the structure of a
+ * document and has a rule for each string that is kept, wholly or in part. All other strings become placeholders.
+ * Example: `{ id: KEEP }` turns `{ id: '/db', user: 'ann' }` into `{ id: '/db', user: 'redacted-1' }`.
  */
 import { type Fields, isPlainObject } from '#base/json.ts'
 import { mesosTaskName, parsePodTaskId, parseTaskId } from '../marathon/ids.ts'

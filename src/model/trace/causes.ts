@@ -1,6 +1,6 @@
 /**
- * Causes and intentions that the simulator knows and no message shows. They are the bodies of the series `causes`
- * (`series.ts`), from which `derive/history` reads them.
+ * Facts that the simulator knows but no message shows, such as why a scheduler kills a task. It records these "notes"
+ * in the time series `causes` (`series.ts`), and `derive/history` reads them to explain the run.
  */
 import type { EndStatus } from '../failureKind.ts'
 

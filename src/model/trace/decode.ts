@@ -80,7 +80,7 @@ export function jsonLine(trace: TraceStore, i: number): string {
   return `{"i":${i},"at":${trace.at[i] as number},"type":"${trace.typeOf(i)}","cause":${cause < 0 ? 'null' : cause},${keys}}`
 }
 
-/** Fast path: JSON of the keys after the common ones, for types whose body is stored as the JSON they need; null for other types. */
+/** Writes the keys of the most frequent record types directly as JSON text. Returns null for the other types. */
 function fastKeysJson(trace: TraceStore, i: number): string | null {
   const text = (number: number): string => JSON.stringify(trace.text(number))
   const from = trace.from[i] as number

@@ -1,4 +1,7 @@
-/** Accessors for records in columns, by index from 0. Implemented by a whole trace (`TraceStore`) and by one chunk (`TracePiece`). */
+/**
+ * Reads the records of a trace (the log of a simulated run), which are stored as one typed array per field. `chunk.ts`
+ * explains these columns. The subclasses are a whole trace (`TraceStore`) and one chunk (`TracePiece`).
+ */
 import { FLAG_DEPTH, FLAG_STEP, FLAG_STEP_SHIFT, FLAG_WHAT, FLAG_WHAT_SHIFT } from './chunk.ts'
 import { RECORD_TYPES, TIMER_WHATS, type Depth, type RecordType, type TimerWhat } from './records.ts'
 

@@ -1,4 +1,4 @@
-/** Records of a trace as objects. The keys have the order of the JSON lines, on which other programs rely. */
+/** The records of a trace, the log of a simulated run. Other programs rely on the order of the keys in JSON lines. */
 
 /** The number that stands for each record type in a trace's `type` column. */
 export const RECORD = {

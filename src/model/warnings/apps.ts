@@ -19,29 +19,27 @@ import { below, definitionWarnings, dependencyWarnings, keyWarnings, knownIds } 
 import { hostWarnings } from './hosts.ts'
 import { meant, warning, type Warning } from './warning.ts'
 
-const NUMBER = /^\s*\d+(?:\.\d+)?\s*$/
+const NUMBER = { pattern: /^\d+(?:\.\d+)?$/, examples: '"1", "30"' }
+const SECONDS_OR_NEVER = { pattern: /^(?:\d+(?:\.\d+)?|never)$/, examples: '"30", "never"' }
 
-/** The valid values of each variable, and examples of them. */
-const VARIABLES = new Map<string, readonly [isValid: (value: string) => boolean, examples: string]>([
-  ...[BEHAVIOUR_VARIABLES.healthyAfter, BEHAVIOUR_VARIABLES.readyAfter].map(
-    (name) => [name, [(value: string) => NUMBER.test(value) || value.trim() === 'never', '"30", "never"']] as const,
-  ),
-  ...[BEHAVIOUR_VARIABLES.shutdown, FAILURE_VARIABLES.exit, FAILURE_VARIABLES.exitAfter].map(
-    (name) => [name, [(value: string) => NUMBER.test(value), '"1", "30"']] as const,
-  ),
-  ...CONTAINER_STEPS.map(
-    (step) => [FAILURE_VARIABLES[step], [(value: string) => /^\s*fail\s*$/i.test(value), '"fail"']] as const,
-  ),
-  [FAILURE_VARIABLES.memory, [(value) => NUMBER.test(value) || /^\s*leak\s*$/i.test(value), '"900", "leak"']],
+/** The valid values of the environment variables with which an app sets how its simulated process behaves. */
+const VARIABLES = new Map<string, { readonly pattern: RegExp; readonly examples: string }>([
+  [BEHAVIOUR_VARIABLES.healthyAfter, SECONDS_OR_NEVER],
+  [BEHAVIOUR_VARIABLES.readyAfter, SECONDS_OR_NEVER],
+  [BEHAVIOUR_VARIABLES.shutdown, NUMBER],
+  [FAILURE_VARIABLES.exit, NUMBER],
+  [FAILURE_VARIABLES.exitAfter, NUMBER],
+  ...CONTAINER_STEPS.map((step) => [FAILURE_VARIABLES[step], { pattern: /^fail$/i, examples: '"fail"' }] as const),
+  [FAILURE_VARIABLES.memory, { pattern: /^(?:\d+(?:\.\d+)?|leak)$/i, examples: '"900", "leak"' }],
 ])
 
 function* variableWarnings(env: unknown, path: string): Generator<Warning> {
   for (const [name, value] of Object.entries(isPlainObject(env) ? env : {})) {
     if (!/^MESOSCOPE_/i.test(name) || typeof value !== 'string') continue
-    const [isValid, examples = ''] = VARIABLES.get(name) ?? []
-    if (!isValid)
+    const { pattern, examples = '' } = VARIABLES.get(name) ?? {}
+    if (!pattern)
       yield warning('unknownVariable', path + pointer(name), { name, ...meant(closest(name, [...VARIABLES.keys()])) })
-    else if (!isValid(value)) yield warning('badVariable', path + pointer(name), { name, examples })
+    else if (!pattern.test(value.trim())) yield warning('badVariable', path + pointer(name), { name, examples })
   }
 }
 

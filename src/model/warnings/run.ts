@@ -1,4 +1,7 @@
-/** Finds the actions of a run that did nothing: they were impossible at their time, or their request was refused. */
+/**
+ * Warns of the actions of a run that did nothing: they were impossible at their time, or got an HTTP error. To find the
+ * response to an action, we follow each trace record's `cause`: action, request sent, delivered, response sent.
+ */
 import { sameJson } from '#base/json.ts'
 import { type ActionRefusal, refusalAt } from '../errors/refusal.ts'
 import type { Action, ScenarioDocument } from '../scenario/document.ts'
@@ -40,14 +43,14 @@ export class RunWarnings {
   add(trace: Readable, first: number, count: number): this {
     for (let i = 0; i < count; i += 1) {
       const type = trace.type[i]
-      if (type === RECORD.action) this.#performed(trace, i, first + i)
+      if (type === RECORD.action) this.#readAction(trace, i, first + i)
       else if (this.#requests.size > 0 && (type === RECORD.sent || type === RECORD.delivered))
-        this.#message(trace, i, first + i)
+        this.#readMessage(trace, i, first + i)
     }
     return this
   }
 
-  #performed(trace: Readable, i: number, ordinal: number): void {
+  #readAction(trace: Readable, i: number, ordinal: number): void {
     const performed = { atMs: trace.at[i] ?? 0, body: trace.bodyText(i) }
     const { framework } = JSON.parse(performed.body) as { framework?: string }
     const refusal = refusalAt(trace, i)
@@ -55,13 +58,13 @@ export class RunWarnings {
     else if (framework !== undefined) this.#requests.set(ordinal, performed)
   }
 
-  #message(trace: Readable, i: number, ordinal: number): void {
+  #readMessage(trace: Readable, i: number, ordinal: number): void {
     const cause = trace.cause[i] ?? -1
     const performed = this.#requests.get(cause)
     if (!performed) return
-    const isRequest = trace.text(trace.from[i] ?? -1) === CLIENT
-    const name = trace.text(trace.name[i] ?? -1)
-    const isAnswer = trace.text(trace.to[i] ?? -1) === CLIENT && /^\d{3}$/.test(name)
+    const isRequest = trace.fromAt(i) === CLIENT
+    const name = trace.nameAt(i)
+    const isAnswer = trace.toAt(i) === CLIENT && /^\d{3}$/.test(name)
     if (isRequest || isAnswer) this.#requests.delete(cause)
     if (isRequest) this.#requests.set(ordinal, performed)
     else if (isAnswer && Number(name) >= 400) this.#report('requestRefused', performed, { status: name })

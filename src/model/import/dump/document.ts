@@ -180,7 +180,7 @@ function addPlaceholderTasks(
   }
   return placeholderId === null
     ? []
-    : [{ id: placeholderId, kind: 'batch', checkpoint: true, failoverTimeoutMs: 604_800_000 }]
+    : [{ id: placeholderId, kind: 'batch', checkpoint: true, failoverTimeoutMs: WEEK_MS }]
 }
 
 function agentDocument({ agent, id, tasks, executors }: AgentSlot): AgentDocument {
@@ -200,6 +200,7 @@ function agentDocument({ agent, id, tasks, executors }: AgentSlot): AgentDocumen
 }
 
 const NEVER_MS = MAX_MS
+const WEEK_MS = 604_800_000
 
 /** `saved`: undefined if the framework is no Marathon. */
 function frameworkDocument(owner: Owner, saved: SavedApps | undefined, notes: Notes): FrameworkDocument {

@@ -1,6 +1,6 @@
 /**
- * Assigns an agent's resources to tasks. A summary has only amounts: resources reserved for the task's role are used
- * first, as a scheduler would, then unreserved ones.
+ * Tracks an agent's free resources while an import assigns tasks to it. `/state` lists a task's amounts without their
+ * roles, so we take resources reserved for the task's role first, as a scheduler would, then unreserved ones.
  */
 import {
   normalise,

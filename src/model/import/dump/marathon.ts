@@ -1,6 +1,6 @@
 /**
- * Documents of apps and pods for the Marathon tasks of a dump: the saved documents if there are any, else minimal ones with the
- * tasks' resources.
+ * Finds the app or pod definition for each Marathon task in a master's saved state. We use the definitions that the
+ * user imported (`saved`), and guess minimal ones from the tasks' resources for the rest.
  */
 import { pushTo } from '#base/collections.ts'
 import { EMPTY_CLUSTER } from '../../marathon/answer.ts'

@@ -1,4 +1,4 @@
-/** Types of a dumped cluster, before it is converted to a scenario. */
+/** A real cluster as read from a dump (a master's saved `/state` or similar), before it becomes a scenario. */
 import type { Fields } from '#base/json.ts'
 import type { Resources } from '../../resources.ts'
 import type { Domain } from '../../scenario/types.ts'
@@ -33,6 +33,7 @@ export interface DumpedTask {
   readonly image: string
 }
 
+/** A running task, with the resources that the import has assigned to it on its agent. */
 export interface HeldTask {
   readonly task: DumpedTask
   /** Resources of the task with the roles of their reservations. */

@@ -1,4 +1,7 @@
-/** Builds redaction rules from an allowlist and the document's schema, which supplies enum values and length limits. */
+/**
+ * Builds the rules that redact a document before it is shared (`../rules.ts`). The allowlist says which strings to
+ * keep. The schema adds enum values, which are always kept, and the validity checks that a placeholder must respect.
+ */
 import { isPlainObject } from '#base/json.ts'
 import type { Spec, SpecOfKind } from '../../scenario/shape.ts'
 import { atMost, NAME, oneOf, OTHER, type Rule, TextRule, validLike } from '../rules.ts'
