@@ -1,6 +1,6 @@
 import { loadLessons } from '#content/lessons/index.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
-import { type Pointing, subjectsOf } from '#model/lesson/document.ts'
+import { type HasSubjects, subjectsOf } from '#model/lesson/document.ts'
 import type { Page } from '@playwright/test'
 import { LessonPage, withAnyValues } from './pages/lesson.ts'
 import { Mesoscope } from './pages/mesoscope.ts'
@@ -12,7 +12,7 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
 const lessons = await loadLessons()
 
-async function expectSubjects(page: Page, pointing: Pointing, message: string): Promise<void> {
+async function expectSubjects(page: Page, pointing: HasSubjects, message: string): Promise<void> {
   await expect.poll(() => page.evaluate(hiddenSubjects, subjectsOf(pointing)), { message, intervals: [50] }).toEqual([])
 }
 

@@ -2,17 +2,17 @@
 import { loadDictionary } from '#content/locales/index.ts'
 import { idleUntilMs } from '#model/scenario/idleStart.ts'
 import { parseFirstRecords } from '#model/trace/firstRecords.ts'
-import type { Page } from '#store/api/pageApi.ts'
-import { type App, makeApp, startApp, type AppWorld } from '#store/app.ts'
-import type { Store } from '#store/persistence/persist.ts'
-import type { Arrival } from '#store/session/arrival.ts'
+import type { PageApi } from '#store/api/pageApi.ts'
+import { type App, makeApp, startApp, type BrowserEnvironment } from '#store/app.ts'
+import type { LocalStorage } from '#store/persistence/persist.ts'
+import type { LabHandover } from '#store/session/handover.ts'
 import { createRoot } from 'react-dom/client'
 import { takeSimulator } from './simulator.ts'
 import './ui/shell/base.css'
 import { Root } from './ui/shell/Root.tsx'
 
 /** Returns the browser's storage. If it is forbidden, writing fails as on a full disk, and the page shows a notice. */
-function storage(): Store {
+function storage(): LocalStorage {
   try {
     return window.localStorage
   } catch {
@@ -34,7 +34,7 @@ async function startSimulator({ client }: App, records: Promise<string | null> |
  * Holds back the records about workloads until the code that tells about them is loaded. If the run opens with an idle
  * cluster, that download waits for the first chapter.
  */
-function loadWorkloadCode({ client, store, drawn }: App): void {
+function loadWorkloadCode({ client, store, firstDiagramDrawn: drawn }: App): void {
   const load = (): void => void import('#derive/overview/workloadCode.ts').then(() => client.releaseRecords())
   const isAtStart = 'atStart' in document.documentElement.dataset
   client.holdRecords((run, { first, at, count }) => {
@@ -59,9 +59,10 @@ async function nextPicture(): Promise<void> {
   })
 }
 
-async function run(app: App, world: AppWorld, arrival: Arrival | null): Promise<void> {
+async function run(app: App, world: BrowserEnvironment, arrival: LabHandover | null): Promise<void> {
   const { lang, embed } = app.store.getState()
-  const arriving = async (from: Arrival): Promise<void> => (await import('#store/session/arrival.ts')).arrive(app, from)
+  const arriving = async (from: LabHandover): Promise<void> =>
+    (await import('#store/session/handover.ts')).applyHandover(app, from)
   const started = startApp(app, world, arrival && (() => arriving(arrival)))
   const dictionary = await loadDictionary(lang)
   const root = document.getElementById('root')
@@ -72,7 +73,7 @@ async function run(app: App, world: AppWorld, arrival: Arrival | null): Promise<
   if (embed) void import('#store/api/embed.ts').then((it) => it.serveParent(window, app.page))
   else if (import.meta.env.PROD)
     void import('#store/persistence/offline.ts').then((it) =>
-      it.keepOffline(window, app.intents, () => {
+      it.enableOfflineUse(window, app.intents, () => {
         const { branches, current, cursor } = app.store.getState()
         return `${branches[current]?.trace.count} ${cursor.at}`
       }),
@@ -83,8 +84,8 @@ async function run(app: App, world: AppWorld, arrival: Arrival | null): Promise<
  * Opens the lab. `arrival` is set if the user comes from the story, `records` if the build has the first records of the
  * link. Loading this file has no effect.
  */
-export function openLab(arrival: Arrival | null, records: Promise<string | null> | null = null): Page {
-  const world: AppWorld = { makeWorker: takeSimulator, storage: storage(), window, nextPicture }
+export function openLab(arrival: LabHandover | null, records: Promise<string | null> | null = null): PageApi {
+  const world: BrowserEnvironment = { makeWorker: takeSimulator, storage: storage(), window, nextPicture }
   const app = makeApp(world)
   // Extends the object of the first script, because programs may already hold a reference to it.
   window.mesoscope = Object.assign(window.mesoscope ?? {}, app.page)

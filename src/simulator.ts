@@ -6,7 +6,7 @@ export function makeSimulator(): Worker {
 let waiting: Worker | null = null
 
 /** Starts the first worker. Called once, by the first script. */
-export function startFirst(): void {
+export function startFirstWorker(): void {
   waiting = makeSimulator()
 }
 

@@ -1,6 +1,6 @@
 /** First script of the page: starts the worker or loads the first records, then loads the story or the lab. */
-import type { Page } from '#store/api/pageApi.ts'
-import { startFirst } from './simulator.ts'
+import type { PageApi } from '#store/api/pageApi.ts'
+import { startFirstWorker } from './simulator.ts'
 
 /** Resolves to null if the file is missing: the worker then computes the same records. */
 async function fetchRecords(url: string): Promise<string | null> {
@@ -12,14 +12,14 @@ async function fetchRecords(url: string): Promise<string | null> {
   }
 }
 
-async function openLab(firstRecords: string | undefined): Promise<Page> {
-  if (firstRecords === undefined) startFirst()
+async function openLab(firstRecords: string | undefined): Promise<PageApi> {
+  if (firstRecords === undefined) startFirstWorker()
   const records = firstRecords === undefined ? null : fetchRecords(firstRecords)
   return (await import('./main.tsx')).openLab(null, records)
 }
 
-async function openStory(): Promise<Page> {
-  startFirst()
+async function openStory(): Promise<PageApi> {
+  startFirstWorker()
   return (await import('./story.ts')).openStory()
 }
 

@@ -1,13 +1,13 @@
 /** Composition root of the story, which opens the lab on request. */
-import type { Page } from '#store/api/pageApi.ts'
-import type { Arrival } from '#store/session/arrival.ts'
+import type { PageApi } from '#store/api/pageApi.ts'
+import type { LabHandover } from '#store/session/handover.ts'
 import { giveSimulator, takeSimulator } from './simulator.ts'
 import { onFirstEdit } from '#store/live/firstEdit.ts'
-import { isStoryAddress, readAddress, writeAddress } from '#store/links/storyAddress.ts'
+import { isStoryAddress, parseStoryAddress, writeStoryAddress } from '#store/links/storyAddress.ts'
 import { currentLang } from './ui/story/settings.ts'
 import { prefetchLab } from './ui/story/prefetch.ts'
 import { startRun } from './ui/story/engine.ts'
-import { follow, listen } from './ui/story/input.ts'
+import { showAddressedPage, addStoryListeners } from './ui/story/input.ts'
 import { storyApi } from './ui/story/storyApi.ts'
 import { StoryPage } from './ui/story/storyPage.ts'
 
@@ -17,18 +17,18 @@ const LAB_AFTER_MS = 4000
 /**
  * A moment of the story opens at Messages, which has the same arrows. A run that the user starts opens in the Overview.
  */
-function labAddress({ isPlayground, record, actionAtMs, lesson }: Arrival): string {
+function labAddress({ isPlayground, record, actionAtMs, lesson }: LabHandover): string {
   if (isPlayground) return '#/s/playground?v=1&view=overview'
   const view = record !== undefined ? '&view=sequence' : actionAtMs !== undefined || lesson ? '&view=overview' : ''
   return `#/s/first-app?v=1${view}`
 }
 
 /** Opens the lab. Its address is a new entry in the browser's history, so that Back returns to the story. */
-async function leave(story: StoryPage, deaf: () => void, arrival: Arrival): Promise<Page> {
-  story.leave()
+async function leave(story: StoryPage, deaf: () => void, arrival: LabHandover): Promise<PageApi> {
+  story.stopTimers()
   const { openLab } = await import('./main.tsx')
   deaf()
-  if (!isStoryAddress(location.hash)) writeAddress('', false)
+  if (!isStoryAddress(location.hash)) writeStoryAddress('', false)
   history.pushState(null, '', labAddress(arrival))
   const worker = story.run.release()
   if (worker) giveSimulator(worker)
@@ -42,27 +42,28 @@ async function leave(story: StoryPage, deaf: () => void, arrival: Arrival): Prom
 
 /** Phase of the story that the address names. It is shown without messages until the run is computed. */
 function askedPhase(): 'opening' | 'told' | 'end' {
-  const { is } = readAddress(location.hash)
+  const { is } = parseStoryAddress(location.hash)
   return is === 'step' ? 'told' : is === 'end' ? 'end' : 'opening'
 }
 
 /** Opens the story. Loading this file has no effect, because the lab imports parts of it. */
-export function openStory(): Page {
+export function openStory(): PageApi {
   const host = document.getElementById('story')
   if (!host) throw new Error('Broken assumption: index.html has the opening')
   const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches || 'still' in document.documentElement.dataset
   const run = startRun(takeSimulator)
   const story = new StoryPage(host, run, currentLang(), isStill)
-  let lab: Promise<Page> | null = null
-  const openLab = (arrival: Arrival): Promise<Page> => (lab ??= leave(story, deaf, arrival))
-  const deaf = listen(story, openLab)
-  const page = storyApi(story, () => openLab(story.place()))
+  let lab: Promise<PageApi> | null = null
+  const openLab = (arrival: LabHandover): Promise<PageApi> => (lab ??= leave(story, deaf, arrival))
+  const deaf = addStoryListeners(story, openLab)
+  const page = storyApi(story, () => openLab(story.handoverHere()))
   window.mesoscope = Object.assign(window.mesoscope ?? {}, page)
   story.start(askedPhase())
   if (askedPhase() === 'opening') onFirstEdit(() => void openLab({}))
-  void run.whole.then(() => {
-    story.know()
-    if (story.state.phase === 'opening' && readAddress(location.hash).is !== 'opening') follow(story, openLab)
+  void run.finished.then(() => {
+    story.onRunFinished()
+    if (story.state.phase === 'opening' && parseStoryAddress(location.hash).is !== 'opening')
+      showAddressedPage(story, openLab)
     setTimeout(prefetchLab, LAB_AFTER_MS)
   })
   return page

@@ -17,7 +17,7 @@ const COLUMN = /\/ClusterColumn\.tsx$/
 const PANELS = /\/src\/ui\/.*\/(Apps|NewApp|BreakMenu|Caption|Definition)\.tsx$/
 const SAVING = /\/src\/store\/.*\/(addressBar|autosave|workspaceStore|indexedDb|offline)\.ts$/
 /** Later parts of the lab that share a module with the story, and must not load the rest of it. */
-const SHARING = /\/DropPlace\.tsx$|\/locales\/\w+\/index\.ts$/
+const SHARING = /\/DropOverlay\.tsx$|\/locales\/\w+\/index\.ts$/
 const SCENARIOS = /\/src\/content\/scenarios\/index\.ts$/
 const PAGE = /\/src\/start\.ts$/
 const SIMULATOR = /\/src\/worker\/host\.ts$/

@@ -2,7 +2,7 @@
 import { BUILT_IN } from '#content/scenarios/index.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { hasDied, stepAt, workloadsUntil } from '#derive/history/steps.ts'
-import type { Counts, History } from '#derive/history/types.ts'
+import type { InstanceCounts, History } from '#derive/history/types.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import type { PageState } from '#store/api/pageApi.ts'
@@ -73,7 +73,7 @@ export class CountCheck {
     const { state, apps, executors, solid, tracks } = await this.mesoscope.page.evaluate(readScreen)
     const history = this.historyAt(state)
     const workloads = workloadsUntil(history, state.record)
-    const countsOf = (id: string | null): readonly Counts[] =>
+    const countsOf = (id: string | null): readonly InstanceCounts[] =>
       workloads.flatMap((workload) => (workload.id === id && stepAt(workload.counts, state.record)) || [])
     const steps = history.tasks.flatMap((task) => stepAt(task.steps, state.record) ?? [])
     const serving = steps.filter((step) => step.state === 'running' && !hasDied(step)).length
@@ -82,7 +82,7 @@ export class CountCheck {
     for (const [place, rows] of Object.entries({ list: apps, timeline: tracks }))
       for (const [id, text] of rows) {
         const [shown, wanted] = ratioIn(text) ?? []
-        const agrees = (counts: Counts): boolean => counts.running === shown && counts.wanted === wanted
+        const agrees = (counts: InstanceCounts): boolean => counts.running === shown && counts.wanted === wanted
         if (wanted !== undefined && !countsOf(id).some(agrees))
           found.push(`${place}: “${text}” for ${id}, but ${JSON.stringify(countsOf(id))}`)
       }

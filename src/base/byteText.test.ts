@@ -31,8 +31,8 @@ describe('ByteText', () => {
     from.text('master>>agent')
     const text = written((out) => {
       out.reserve(64)
-      out.piece(from.bytes, 6, 2)
-      out.stretch(from.bytes, 0, 6)
+      out.shortRange(from.bytes, 6, 2)
+      out.longRange(from.bytes, 0, 6)
     })
     expect(text).toBe('>>master')
   })

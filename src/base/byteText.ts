@@ -1,5 +1,5 @@
 /** Text assembled as UTF-8 bytes. Faster than strings when millions of lines are printed, because most pieces repeat. */
-import { grown } from './collections.ts'
+import { enlargedCopy } from './collections.ts'
 import { encodeText } from './platform.ts'
 import { writeUtf8 } from './utf8.ts'
 
@@ -22,7 +22,7 @@ export class ByteText {
   reserve(size: number): void {
     const need = this.used + size
     if (need <= this.bytes.length) return
-    this.bytes = grown(this.bytes.subarray(0, this.used), Math.max(need, this.bytes.length * 2))
+    this.bytes = enlargedCopy(this.bytes.subarray(0, this.used), Math.max(need, this.bytes.length * 2))
   }
 
   byte(value: number): void {
@@ -37,7 +37,7 @@ export class ByteText {
   }
 
   /** Appends a short byte range in a loop, because one `Uint8Array.set` call costs as much as copying 80 bytes. */
-  piece(from: Uint8Array, start: number, length: number): void {
+  shortRange(from: Uint8Array, start: number, length: number): void {
     const { bytes } = this
     const to = this.used
     for (let k = 0; k < length; k += 1) bytes[to + k] = from[start + k] as number
@@ -45,7 +45,7 @@ export class ByteText {
   }
 
   /** Appends a long range of other bytes. */
-  stretch(from: Uint8Array, start: number, end: number): void {
+  longRange(from: Uint8Array, start: number, end: number): void {
     this.bytes.set(from.subarray(start, end), this.used)
     this.used += end - start
   }

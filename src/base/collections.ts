@@ -20,14 +20,14 @@ export function pushTo<K, V>(lists: Map<K, V[]>, key: K, value: V): void {
 }
 
 /** Combines callbacks, such as unsubscribe functions, into one that calls them in order. */
-export function allOf(...calls: readonly (() => void)[]): () => void {
+export function combineCallbacks(...calls: readonly (() => void)[]): () => void {
   return () => calls.forEach((call) => call())
 }
 
 type Numbers = Uint8Array | Uint16Array | Uint32Array | Int32Array | Float64Array
 
 /** A longer copy of a typed array, filled with zeros. */
-export function grown<T extends Numbers>(old: T, length: number): T {
+export function enlargedCopy<T extends Numbers>(old: T, length: number): T {
   const make = old.constructor as new (length: number) => T // -- the type of `constructor` is only Function
   const larger = new make(length)
   larger.set(old)
@@ -36,7 +36,7 @@ export function grown<T extends Numbers>(old: T, length: number): T {
 
 /** Replaces typed arrays of a table by longer copies. */
 export function growColumns<K extends string>(table: Record<K, Numbers>, keys: readonly K[], length: number): void {
-  for (const key of keys) table[key] = grown(table[key], length)
+  for (const key of keys) table[key] = enlargedCopy(table[key], length)
 }
 
 /** The middle value; of an even number of values, the upper one. */

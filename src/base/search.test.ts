@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { firstNot, lastAtMost } from './search.ts'
+import { partitionPoint, lastAtMost } from './search.ts'
 
 const ascending = fc
   .array(fc.integer({ min: -50, max: 50 }), { maxLength: 40 })
@@ -25,7 +25,7 @@ describe('binary search', () => {
       fc.property(ascending, fc.integer({ min: -60, max: 60 }), fc.nat(40), (list, value, nth) => {
         const low = Math.min(nth, list.length)
         const expected = list.findIndex((entry, i) => i >= low && entry >= value)
-        expect(firstNot(low, list.length, (i) => (list[i] as number) < value)).toBe(
+        expect(partitionPoint(low, list.length, (i) => (list[i] as number) < value)).toBe(
           expected < 0 ? list.length : expected,
         )
       }),

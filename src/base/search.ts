@@ -4,7 +4,7 @@
  * First index in [low, high) for which `holds` is false, or `high`. `holds` must be true up to some index and false
  * after it.
  */
-export function firstNot(low: number, high: number, holds: (index: number) => boolean): number {
+export function partitionPoint(low: number, high: number, holds: (index: number) => boolean): number {
   let [from, to] = [low, high]
   while (from < to) {
     const mid = Math.floor((from + to) / 2)

@@ -1,7 +1,7 @@
 /** Reads a command's arguments: values in order, `--name value` and `--name=value` options, flags, and `--`. */
 import { parseArgs } from 'node:util'
 import type { Command } from './command.ts'
-import { Problem } from './problem.ts'
+import { CliError } from './cliError.ts'
 
 export interface Args {
   readonly values: readonly string[]
@@ -26,22 +26,27 @@ export function readArgs(words: readonly string[], known: Command['options']): A
     const { name } = token
     const value = token.inlineValue === false ? words[token.index + 1] : token.value
     const option = Object.hasOwn(known, name) ? known[name] : undefined
-    if (!option) throw new Problem(`--${name}: there is no such option`)
+    if (!option) throw new CliError(`--${name}: there is no such option`)
     if (option.value === undefined) {
-      if (value !== undefined) throw new Problem(`--${name}: this option takes no value`)
+      if (value !== undefined) throw new CliError(`--${name}: this option takes no value`)
       flags.add(name)
-    } else if (value === undefined) throw new Problem(`--${name}: a value is missing`)
+    } else if (value === undefined) throw new CliError(`--${name}: a value is missing`)
     else options.set(name, value)
   }
   return { values, options, flags }
 }
 
 /** A whole number of at least `low`, or the default. */
-export function wholeOption<T extends number | null>(args: Args, name: string, low: number, otherwise: T): number | T {
+export function integerOption<T extends number | null>(
+  args: Args,
+  name: string,
+  low: number,
+  otherwise: T,
+): number | T {
   const text = args.options.get(name)
   if (text === undefined) return otherwise
   const value = Number(text)
-  if (!/^\d+$/.test(text) || value < low) throw new Problem(`--${name}: '${text}' is not a whole number from ${low}`)
+  if (!/^\d+$/.test(text) || value < low) throw new CliError(`--${name}: '${text}' is not a whole number from ${low}`)
   return value
 }
 
@@ -49,7 +54,7 @@ export function wholeOption<T extends number | null>(args: Args, name: string, l
 export function secondsOption(args: Args, name: string): number | null {
   const text = args.options.get(name)
   if (text === undefined) return null
-  if (!/^\d+(\.\d+)?$/.test(text)) throw new Problem(`--${name}: '${text}' is not a number of seconds`)
+  if (!/^\d+(\.\d+)?$/.test(text)) throw new CliError(`--${name}: '${text}' is not a number of seconds`)
   return Math.round(Number(text) * 1000)
 }
 
@@ -57,18 +62,18 @@ export function choiceOption<T extends string>(args: Args, name: string, choices
   const text = args.options.get(name)
   if (text === undefined) return otherwise
   const found = choices.find((choice) => choice === text)
-  if (found === undefined) throw new Problem(`--${name}: '${text}' is none of ${choices.join(', ')}`)
+  if (found === undefined) throw new CliError(`--${name}: '${text}' is none of ${choices.join(', ')}`)
   return found
 }
 
-export function oneValue(args: Args, what: string): string {
+export function onlyPositional(args: Args, what: string): string {
   const [value, ...rest] = args.values
-  if (value === undefined) throw new Problem(`${what}: it is missing`)
-  if (rest.length > 0) throw new Problem(`${rest[0]}: one word too many`)
+  if (value === undefined) throw new CliError(`${what}: it is missing`)
+  if (rest.length > 0) throw new CliError(`${rest[0]}: one word too many`)
   return value
 }
 
 /** Refuses values, for commands that have only options. */
-export function noValue({ values: [word] }: Args): void {
-  if (word !== undefined) throw new Problem(`${word}: one word too many`)
+export function rejectPositionals({ values: [word] }: Args): void {
+  if (word !== undefined) throw new CliError(`${word}: one word too many`)
 }

@@ -4,7 +4,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync,
 import { tmpdir } from 'node:os'
 import path from 'node:path'
 import { type BenchRow, parseRows } from './bench.ts'
-import { Problem } from './problem.ts'
+import { CliError } from './cliError.ts'
 
 function git(cwd: string, ...args: string[]): string | null {
   const { status, stdout } = spawnSync('git', args, { cwd, encoding: 'utf8' })
@@ -26,12 +26,12 @@ function sharePackages(root: string, checkout: string): void {
 /** Calls `work` with a temporary checkout of a commit, branch or tag. */
 export async function withCheckout(root: string, ref: string, work: (folder: string) => Promise<void>): Promise<void> {
   const commit = git(root, 'rev-parse', '--verify', '--quiet', '--end-of-options', `${ref}^{commit}`)
-  if (commit === null) throw new Problem(`--baseline: '${ref}' is not a commit, branch or tag of this repository`)
+  if (commit === null) throw new CliError(`--baseline: '${ref}' is not a commit, branch or tag of this repository`)
   const folder = mkdtempSync(path.join(tmpdir(), 'mesoscope-baseline-'))
   try {
     const cloned = git(root, 'clone', '--shared', '--no-checkout', '.', folder) !== null
     if (!cloned || git(folder, 'checkout', '--detach', commit) === null)
-      throw new Problem(`--baseline: Git could not check out '${ref}'`)
+      throw new CliError(`--baseline: Git could not check out '${ref}'`)
     sharePackages(root, folder)
     await work(folder)
   } finally {
@@ -48,5 +48,5 @@ export function measureIn(checkout: string, part: string): readonly BenchRow[] {
   })
   if (status === 0) return parseRows(stdout)
   if (stderr.includes('there is no such benchmark')) return []
-  throw new Problem([`${part}: the benchmark failed in ${checkout}`, ...stderr.trim().split('\n').slice(-10)], 1)
+  throw new CliError([`${part}: the benchmark failed in ${checkout}`, ...stderr.trim().split('\n').slice(-10)], 1)
 }

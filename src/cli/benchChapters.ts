@@ -10,7 +10,7 @@ import { overviewOf } from '#derive/overview/overview.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { simulate } from '#sim/simulate.ts'
 import { type BenchRow, rowMaker } from './bench.ts'
-import { parsedScenario } from './scenario.ts'
+import { parseScenarioOrFail } from './scenario.ts'
 import { historyOf } from '#derive/history/history.ts'
 
 const REPETITIONS = 5
@@ -44,7 +44,7 @@ function cpuMs<T>(work: () => T): readonly [ms: number, result: T] {
 }
 
 function measureScenario(document: ScenarioDocument) {
-  const scenario = parsedScenario(document)
+  const scenario = parseScenarioOrFail(document)
   const [simulation, { trace }] = cpuMs(() => simulate(scenario))
   const [history] = cpuMs(() => historyOf({ trace, scenario }))
   const overview = overviewOf(trace, scenario, wordsFor('en', CHAPTERS_TEXTS))

@@ -9,13 +9,13 @@ import path from 'node:path'
 import { FULL_BUDGET } from '#analysis/why/budget.ts'
 import { findFixes } from '#analysis/why/fixes.ts'
 import { explain as explainMoment } from '#derive/why/explain.ts'
-import { gathered } from '#model/import/gather.ts'
+import { scenarioFromFiles } from '#model/import/gather.ts'
 import { recognise } from '#model/import/recognise.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { simulate } from '#sim/simulate.ts'
 import type { BenchRow } from './bench.ts'
-import { Problem } from './problem.ts'
-import { parsedScenario } from './scenario.ts'
+import { CliError } from './cliError.ts'
+import { parseScenarioOrFail } from './scenario.ts'
 
 const TASKS_PER_AGENT = 10
 const INSTANCES_PER_APP = 5
@@ -56,14 +56,14 @@ function measure(...args: readonly string[]): Usage {
     encoding: 'utf8',
     maxBuffer: 2 ** 30,
   })
-  if (status !== 0) throw new Problem(`${args[0]} failed: ${output[2]}`)
+  if (status !== 0) throw new CliError(`${args[0]} failed: ${output[2]}`)
   const { userCPUTime, systemCPUTime, maxRSS } = JSON.parse(output[3] ?? '') as NodeJS.ResourceUsage
   return { seconds: (userCPUTime + systemCPUTime) / 1e6, mib: maxRSS / 1024, output: output[1] ?? '' }
 }
 
 function rowsOf(agents: number, file: string): readonly BenchRow[] {
   const app = { id: '/big', cmd: 'sleep 999', cpus: 4, mem: 1024 }
-  const imported = gathered([{ name: 'state', found: recognise(dumpOf(agents)) }])?.document
+  const imported = scenarioFromFiles([{ name: 'state', found: recognise(dumpOf(agents)) }])?.document
   writeFileSync(
     file,
     JSON.stringify({ ...imported, actions: [{ atMs: 10_000, do: 'submitApp', framework: 'marathon', app }] }),
@@ -103,7 +103,7 @@ function smallRows(file: string): readonly BenchRow[] {
     untilMs: 60_000,
   }
   writeFileSync(file, JSON.stringify(document))
-  const scenario = parsedScenario(document)
+  const scenario = parseScenarioOrFail(document)
   const { trace } = simulate(scenario)
   const moment = { trace, scenario, ordinal: trace.count - 1, at: 60_000 }
   const explanation = explainMoment(moment, { app: app.id })

@@ -8,8 +8,8 @@ import { TraceStore } from '#model/trace/store.ts'
 import { calibration } from '#sim/allocator/bench.ts'
 import { CLUSTER } from '#sim/components/index.ts'
 import { Run } from '#sim/kernel/run.ts'
-import { chunksOf } from './chunks.ts'
-import { parsedScenario } from './scenario.ts'
+import { streamTraceChunks } from './chunks.ts'
+import { parseScenarioOrFail } from './scenario.ts'
 import { type BenchRow, medianMs, nowMs, rowMaker } from './bench.ts'
 
 const row = rowMaker('kernel')
@@ -31,7 +31,7 @@ const LARGE = {
 
 function benchBuiltIn(): BenchRow[] {
   return SCENARIOS.flatMap(({ id, document }) => {
-    const scenario = parsedScenario({ ...document, untilMs: document.untilMs ?? 60_000 })
+    const scenario = parseScenarioOrFail({ ...document, untilMs: document.untilMs ?? 60_000 })
     let records = 0
     const ms = medianMs(() => {
       const run = Run.start(scenario, CLUSTER)
@@ -59,13 +59,13 @@ function memoryMiB(): number {
  * large.
  */
 async function benchTextOutput(name: string, document: ScenarioDocument): Promise<BenchRow[]> {
-  const scenario = parsedScenario(document)
+  const scenario = parseScenarioOrFail(document)
   const started = nowMs()
   const log = new TextLog({ ordinals: true, components: componentsOf(scenario) })
   let records = 0
   let bytes = 0
   let memory = 0
-  for await (const chunk of chunksOf(scenario, { recordsSeries: false, bodies: false, strings: false })) {
+  for await (const chunk of streamTraceChunks(scenario, { recordsSeries: false, bodies: false, strings: false })) {
     records += chunk.count
     memory = Math.max(memory, memoryMiB())
     for (const block of log.add(chunk)) bytes += block.length
@@ -93,7 +93,7 @@ const LARGE_WITH_SHORT_FILTERS = {
 
 /** Measures the large run with all bodies, as JSON lines need them; bodies are released after printing. */
 function benchWithBodies(): BenchRow[] {
-  const scenario = parsedScenario(LARGE)
+  const scenario = parseScenarioOrFail(LARGE)
   const started = nowMs()
   const run = Run.start(scenario, CLUSTER, { recordsSeries: false })
   while (run.advance({ events: EVENTS_PER_CHUNK })) run.takeChunk()
@@ -105,7 +105,7 @@ function benchAsInWorker(): BenchRow[] {
   const document = BUILT_IN.find(({ id }) => id === 'large')?.document
   assert(document, 'the large scenario is built in')
   const started = nowMs()
-  const run = Run.start(parsedScenario(document), CLUSTER)
+  const run = Run.start(parseScenarioOrFail(document), CLUSTER)
   const trace = new TraceStore()
   while (run.advance({ events: EVENTS_PER_CHUNK })) trace.append(run.takeChunk())
   trace.append(run.takeChunk())

@@ -2,13 +2,13 @@
  * Benchmarks the live cluster under load: time to answer a polling client, and time per second of its clock while
  * programs send requests.
  */
-import { atOnce } from '#base/steps.ts'
+import { runToCompletion } from '#base/steps.ts'
 import { Cluster } from '#live/cluster.ts'
 import type { Query } from '#live/http.ts'
 import { DCOS_CLUSTER } from '#model/import/dcos.ts'
 import { calibration } from '#sim/allocator/bench.ts'
 import { type BenchRow, medianMs, nowMs, rowMaker } from './bench.ts'
-import { Problem } from './problem.ts'
+import { CliError } from './cliError.ts'
 
 const APPS = 1000
 const REQUESTS = 500
@@ -24,14 +24,14 @@ class LoadedCluster {
   constructor() {
     const [first] = DCOS_CLUSTER.agents
     const cluster = Cluster.of({ ...DCOS_CLUSTER, agents: [{ ...first, count: 100 }] })
-    if (!cluster.ok) throw new Problem(cluster.error.map(({ path, message }) => `${path}: ${message}`))
+    if (!cluster.ok) throw new CliError(cluster.error.map(({ path, message }) => `${path}: ${message}`))
     this.cluster = cluster.value
     const apps = Array.from({ length: APPS }, (_, k) => ({ id: `/app-${k}`, cmd: 'sleep 100000', cpus: 0.1, mem: 32 }))
     this.ask('PUT', '/v2/apps', JSON.stringify(apps))
     this.speedUp(100)
     this.pass(10_000)
     const running = this.ask('GET', '/v2/tasks').split('TASK_RUNNING').length - 1
-    if (running < APPS) throw new Problem(`${running} of ${APPS} apps run`)
+    if (running < APPS) throw new CliError(`${running} of ${APPS} apps run`)
   }
 
   speedUp(speed: number): void {
@@ -42,7 +42,7 @@ class LoadedCluster {
   ask(method: string, path: string, body = ''): string {
     const response = this.cluster.answer({ method, path, query: NO_QUERY, headers: HEADERS, body }, this.wallMs)
     if ('open' in response) return ''
-    return JSON.stringify('steps' in response ? atOnce(response.steps).json : response.json)
+    return JSON.stringify('steps' in response ? runToCompletion(response.steps).json : response.json)
   }
 
   /** Advances the clock, with requests distributed over the time. */

@@ -6,8 +6,8 @@ import { withEnd } from '#model/scenario/edit.ts'
 import { benchCharts } from '#sim/charts/bench.ts'
 import { replayCases } from '#verification/replay/lives.ts'
 import { type BenchRow, nowMs, parseRows } from './bench.ts'
-import { Problem } from './problem.ts'
-import type { CliContext } from './world.ts'
+import { CliError } from './cliError.ts'
+import type { CliContext } from './io.ts'
 
 /** `input`: standard input of the benchmark. */
 export function benchPage(context: CliContext, name: string, input = ''): BenchRow[] {
@@ -19,7 +19,7 @@ export function benchPage(context: CliContext, name: string, input = ''): BenchR
     stdio: ['pipe', 'pipe', 'inherit'],
     maxBuffer: 1 << 26,
   })
-  if (result.status !== 0) throw new Problem(`${name}: the benchmark did not end well`, 1)
+  if (result.status !== 0) throw new CliError(`${name}: the benchmark did not end well`, 1)
   return parseRows(result.stdout)
 }
 

@@ -7,7 +7,7 @@ import { benchKernel } from './benchKernel.ts'
 import { benchLive } from './benchLive.ts'
 import { benchLogs } from './benchLogs.ts'
 import { benchMachines, benchPage } from './benchPage.ts'
-import type { CliContext } from './world.ts'
+import type { CliContext } from './io.ts'
 
 type Rows = readonly BenchRow[]
 

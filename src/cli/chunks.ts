@@ -16,7 +16,10 @@ export const MANY_AGENTS = 500
  */
 const YOUNG_MB = 256
 
-export async function* chunksOf(scenario: Scenario, options: ThreadInput['options']): AsyncGenerator<TraceChunk> {
+export async function* streamTraceChunks(
+  scenario: Scenario,
+  options: ThreadInput['options'],
+): AsyncGenerator<TraceChunk> {
   if (scenario.agents.length < MANY_AGENTS) yield* runChunks(scenario, options)
   else yield* fromThread(scenario, options)
 }

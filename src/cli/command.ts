@@ -3,7 +3,7 @@
  * texts.
  */
 import type { Args } from './args.ts'
-import type { CliContext } from './world.ts'
+import type { CliContext } from './io.ts'
 
 export interface CommandOption {
   /** Name of the option's value; absent for a flag. */

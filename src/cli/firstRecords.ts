@@ -8,13 +8,13 @@ import { idleUntilMs } from '#model/scenario/idleStart.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import { printFirstRecords } from '#model/trace/firstRecords.ts'
 import { startRun } from '#sim/simulate.ts'
-import { parsedScenario } from './scenario.ts'
+import { parseScenarioOrFail } from './scenario.ts'
 
 /** Covers the first task launch, and the virtual time at which the playground scenario opens. */
 const LIMITS = { records: 250, untilMs: 15_000 }
 
 function firstRecordsOf(document: ScenarioDocument): string {
-  const scenario = parsedScenario(document)
+  const scenario = parseScenarioOrFail(document)
   const [countingRun, run] = [startRun(scenario), startRun(scenario)]
   // End a separate chunk just before the first action, so that the idle start can be shown alone.
   const idleMs = idleUntilMs(scenario) - 1

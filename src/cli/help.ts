@@ -1,12 +1,12 @@
 /** Prints the table of commands for a terminal. */
 import type { Command } from './command.ts'
 import { COMMANDS } from './commands/index.ts'
-import type { CliContext } from './world.ts'
+import type { CliContext } from './io.ts'
 
 /** Command that starts the program in a checkout. */
 export const FROM_CHECKOUT = 'npm run -s mesoscope --'
 
-export const SCENARIO_IS =
+export const SCENARIO_HELP =
   'SCENARIO is a file, the id of a built-in scenario, a link, or - (standard input). Files with apps and answers of a cluster are accepted too.'
 
 /** Commands of this program; an installed one omits those that need the project's sources. */
@@ -27,7 +27,7 @@ export function helpText(context: CliContext): string {
     '',
     ...columns(availableCommands(context).map(([name, { purpose }]) => [name, purpose])),
     '',
-    SCENARIO_IS,
+    SCENARIO_HELP,
     ...columns([
       [`${program} COMMAND --help`, 'options and an example'],
       [`${program} FILE…`, 'opens the page with a scenario, with apps, or with a cluster'],
@@ -37,12 +37,12 @@ export function helpText(context: CliContext): string {
   ].join('\n')
 }
 
-export function optionWords([name, { value }]: readonly [string, { readonly value?: string }]): string {
+export function optionUsage([name, { value }]: readonly [string, { readonly value?: string }]): string {
   return value === undefined ? `--${name}` : `--${name} ${value}`
 }
 
 /** Exit codes with their meanings. */
-export function exitsOf({ fails }: Command): readonly (readonly [code: string, meaning: string])[] {
+export function exitCodeTable({ fails }: Command): readonly (readonly [code: string, meaning: string])[] {
   return [['0', 'success'], ...(fails === undefined ? [] : [['1', fails] as const]), ['2', 'invalid input']]
 }
 
@@ -54,15 +54,15 @@ export function commandHelp(name: string, command: Command, context: CliContext)
     usage.join(' '),
     '',
     `${name} ${command.purpose}.`,
-    ...(command.values.includes('SCENARIO') ? [SCENARIO_IS] : []),
+    ...(command.values.includes('SCENARIO') ? [SCENARIO_HELP] : []),
     ...(options.length > 0 ? ['', 'Options'] : []),
-    ...columns(options.map((option) => [optionWords(option), option[1].about])),
+    ...columns(options.map((option) => [optionUsage(option), option[1].about])),
     '',
     command.examples.length > 1 ? 'Examples' : 'Example',
     ...command.examples.flatMap(([words, about]) => [`  ${program} ${words}`, `      ${about}`]),
     '',
     'Exit codes',
-    ...columns(exitsOf(command)),
+    ...columns(exitCodeTable(command)),
     '',
   ].join('\n')
 }

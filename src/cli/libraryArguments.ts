@@ -1,7 +1,7 @@
 /** Checks of the library's arguments, for callers without types. No error repeats a long input: it may hold secrets. */
 import { escapeControls } from '#base/controls.ts'
 import { isPlainObject } from '#base/json.ts'
-import { closest } from '#model/scenario/closest.ts'
+import { closestName } from '#model/scenario/closest.ts'
 
 /** Describes an argument for an error message: short names and numbers literally, anything else by its type. */
 export function formatArg(value: unknown): string {
@@ -11,7 +11,8 @@ export function formatArg(value: unknown): string {
 }
 
 function hint(name: unknown, known: readonly string[]): string {
-  const meant = typeof name === 'string' ? (closest(name, known) ?? known.find((one) => one.startsWith(name))) : null
+  const meant =
+    typeof name === 'string' ? (closestName(name, known) ?? known.find((one) => one.startsWith(name))) : null
   return meant ? `did you mean ${meant}?` : `expected one of ${known.join(', ')}`
 }
 

@@ -9,9 +9,9 @@ import type { Command } from './command.ts'
 import { COMMANDS } from './commands/index.ts'
 import { openPage } from './commands/serve.ts'
 import { commandHelp, helpText } from './help.ts'
-import { printNote, Problem } from './problem.ts'
+import { printNote, CliError } from './cliError.ts'
 import { isScenario } from './scenario.ts'
-import { print, type CliContext } from './world.ts'
+import { print, type CliContext } from './io.ts'
 
 function versionIn({ root }: CliContext): string {
   return (JSON.parse(readFileSync(path.join(root, 'package.json'), 'utf8')) as { version: string }).version
@@ -34,7 +34,7 @@ async function help([name]: readonly string[], context: CliContext): Promise<num
 
 function commandNamed(name: string): Command {
   const command = COMMANDS.get(name)
-  if (!command) throw new Problem(`${name}: there is no such command; \`help\` lists them`)
+  if (!command) throw new CliError(`${name}: there is no such command; \`help\` lists them`)
   return command
 }
 
@@ -70,7 +70,7 @@ export async function main(words: readonly string[], context: CliContext): Promi
   try {
     return await dispatch(words, context)
   } catch (error) {
-    if (!(error instanceof Problem)) return internalError(error)
+    if (!(error instanceof CliError)) return internalError(error)
     for (const line of error.lines) printNote(line)
     return error.exit
   }

@@ -5,8 +5,8 @@ import { readFiles, type ReadFiles, type UnreadFile } from '#model/import/files.
 import { type Input, isHiddenPath } from '#model/import/input.ts'
 import { closeSync, openSync, readSync, statSync } from 'node:fs'
 import path from 'node:path'
-import { Problem } from './problem.ts'
-import { filesBelow, isFile, isFolder, type CliContext, readBytes, refusedWords } from './world.ts'
+import { CliError } from './cliError.ts'
+import { filesBelow, isFile, isFolder, type CliContext, readBytes, encodingErrorText } from './io.ts'
 
 /** Limit for all files together: a cluster of ten thousand agents with a hundred thousand tasks needs about half. */
 const MAX_MIB = 256
@@ -21,7 +21,7 @@ function readRange(file: string, name: string, from: number, to: number): Uint8A
     return bytes.subarray(0, readSync(handle, bytes, 0, bytes.length, from))
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException
-    throw new Problem(`${name}: ${code === 'EACCES' ? 'it may not be read' : `it cannot be read (${code})`}`)
+    throw new CliError(`${name}: ${code === 'EACCES' ? 'it may not be read' : `it cannot be read (${code})`}`)
   } finally {
     if (handle !== null) closeSync(handle)
   }
@@ -37,7 +37,7 @@ function inputOf(context: CliContext, name: string, isInside: boolean): Input {
   return { name, size: bytes.length, isInside, bytes: async (from, to) => bytes.subarray(from, to) }
 }
 
-export function* inputsOf(words: readonly string[], context: CliContext): Generator<Input> {
+export function* openInputFiles(words: readonly string[], context: CliContext): Generator<Input> {
   for (const word of words) {
     if (word === '-' || !isFolder(context, word)) yield inputOf(context, word, false)
     else
@@ -46,8 +46,8 @@ export function* inputsOf(words: readonly string[], context: CliContext): Genera
   }
 }
 
-export function unreadLine({ name, reason }: UnreadFile): string {
-  if (reason.why === 'binary' || reason.why === 'encoding') return `${name}: ${refusedWords(reason)}`
+export function unreadFileError({ name, reason }: UnreadFile): string {
+  if (reason.why === 'binary' || reason.why === 'encoding') return `${name}: ${encodingErrorText(reason)}`
   if (reason.why === 'tooLarge') return `${name}: this is larger than ${reason.limit} MiB and was not read`
   return maybe(`unread.${reason.why}`, { name, ...reason }, name)
 }
@@ -57,10 +57,10 @@ const FATAL: ReadonlySet<string> = new Set(['damaged', 'tooLarge', 'noRoom'])
 
 /** Throws for a damaged or too large file, and for a named one that is no text. The caller reports the others. */
 export async function readNamedFiles(words: readonly string[], context: CliContext): Promise<ReadFiles> {
-  const read = await readFiles(inputsOf(words, context), MAX_MIB)
+  const read = await readFiles(openInputFiles(words, context), MAX_MIB)
   const fatal = read.unreadable.filter(
     ({ isInside, reason: { why } }) => FATAL.has(why) || (!isInside && why !== 'yaml'),
   )
-  if (fatal.length > 0) throw new Problem(fatal.map(unreadLine))
+  if (fatal.length > 0) throw new CliError(fatal.map(unreadFileError))
   return read
 }

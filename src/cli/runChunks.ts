@@ -36,4 +36,4 @@ export interface ThreadInput {
 }
 
 /** Maximum number of chunks that wait to be taken: a slow reader pauses the run instead of filling the memory. */
-export const AHEAD = 16
+export const MAX_QUEUED_CHUNKS = 16

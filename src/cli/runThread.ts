@@ -2,7 +2,7 @@
 import { parentPort, workerData } from 'node:worker_threads'
 import { assert } from '#base/assert.ts'
 import { transferables } from '#model/trace/chunk.ts'
-import { AHEAD, runChunks, type ThreadInput } from './runChunks.ts'
+import { MAX_QUEUED_CHUNKS, runChunks, type ThreadInput } from './runChunks.ts'
 
 const { scenario, options, taken } = workerData as ThreadInput
 assert(parentPort !== null, 'somebody waits for the chunks')
@@ -14,6 +14,6 @@ let posted = 0
 for (const chunk of runChunks(scenario, options)) {
   parentPort.postMessage(chunk, transferables(chunk))
   posted += 1
-  for (let seen = Atomics.load(taken, 0); posted - seen > AHEAD; seen = Atomics.load(taken, 0))
+  for (let seen = Atomics.load(taken, 0); posted - seen > MAX_QUEUED_CHUNKS; seen = Atomics.load(taken, 0))
     Atomics.wait(taken, 0, seen)
 }

@@ -4,18 +4,18 @@
  */
 import { BUILT_IN } from '#content/scenarios/index.ts'
 import { decodeLink } from '#model/link/decode.ts'
-import { fragmentOf } from '#model/link/linkText.ts'
+import { fragmentOfBareLink } from '#model/link/linkText.ts'
 import type { LinkProblem } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { readNamedFiles } from './namedFiles.ts'
 import { inflate } from './deflate.ts'
-import { documentOf, printOthers } from './scenarioFromFiles.ts'
-import { Problem } from './problem.ts'
-import { isFile, isFolder, type CliContext } from './world.ts'
+import { importDocument, printIgnoredFiles } from './scenarioFromFiles.ts'
+import { CliError } from './cliError.ts'
+import { isFile, isFolder, type CliContext } from './io.ts'
 
-export interface Given {
+export interface LoadedScenario {
   readonly document: ScenarioDocument
   /** Id of the scenario if it is a built-in one, else null. */
   readonly builtIn: string | null
@@ -27,9 +27,9 @@ function builtIn(id: string): ScenarioDocument | undefined {
   return BUILT_IN.find((scenario) => scenario.id === id)?.document
 }
 
-async function fromLink(name: string): Promise<Given> {
+async function fromLink(name: string): Promise<LoadedScenario> {
   const { scenario, problems } = await decodeLink(name, inflate, builtIn)
-  if (!scenario || problems.length > 0) throw new Problem(problems.flatMap(linesOf))
+  if (!scenario || problems.length > 0) throw new CliError(problems.flatMap(linesOf))
   return { document: scenario.document, builtIn: scenario.base }
 }
 
@@ -59,23 +59,23 @@ export function isScenario(names: readonly string[], context: CliContext): boole
 /** Maximum length of a file that may be a saved link, as in the page. */
 const LONGEST_LINK = 200_000
 
-export async function givenFiles(names: readonly string[], context: CliContext): Promise<Given> {
+export async function loadScenarioFiles(names: readonly string[], context: CliContext): Promise<LoadedScenario> {
   const read = await readNamedFiles(names, context)
   for (const file of read.files) {
-    const link = file.text.length < LONGEST_LINK ? fragmentOf(file.text) : null
+    const link = file.text.length < LONGEST_LINK ? fragmentOfBareLink(file.text) : null
     if (link === null) continue
-    printOthers(read, file)
+    printIgnoredFiles(read, file)
     return fromLink(link)
   }
   for (const file of read.files) {
     if (file.found.kind !== 'scenario') continue
-    printOthers(read, file)
+    printIgnoredFiles(read, file)
     return { document: file.found.value as unknown as ScenarioDocument, builtIn: null }
   }
-  return { document: documentOf(read), builtIn: null, isImported: true }
+  return { document: importDocument(read), builtIn: null, isImported: true }
 }
 
-export async function givenScenario(name: string, context: CliContext): Promise<Given> {
+export async function loadScenarioArg(name: string, context: CliContext): Promise<LoadedScenario> {
   if (isLink(name) && !(name.length < 256 && isFile(context, name))) return fromLink(name)
   if (name !== '-' && !isOnDisk(name, context)) {
     const document = builtIn(name)
@@ -85,14 +85,14 @@ export async function givenScenario(name: string, context: CliContext): Promise<
     // A document in place of its file name is not repeated: it may hold passwords.
     const isDocument = /^\s*[{[]|\n/.test(name)
     const shown = isDocument ? 'this text' : name.length > 200 ? `${name.slice(0, 200)}…` : name
-    throw new Problem(`${shown}: neither a file, nor a link, nor a built-in scenario (${known})`)
+    throw new CliError(`${shown}: neither a file, nor a link, nor a built-in scenario (${known})`)
   }
-  return givenFiles([name], context)
+  return loadScenarioFiles([name], context)
 }
 
 /** The scenario in the kernel's form. If it is invalid, throws a problem with one line per issue. */
-export function parsedScenario(document: ScenarioDocument): Scenario {
+export function parseScenarioOrFail(document: ScenarioDocument): Scenario {
   const parsed = parseScenario(document)
-  if (!parsed.ok) throw new Problem(parsed.error.map(({ path, message }) => `${path}: ${message}`))
+  if (!parsed.ok) throw new CliError(parsed.error.map(({ path, message }) => `${path}: ${message}`))
   return parsed.value
 }

@@ -7,17 +7,17 @@ import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import { wordsFor } from '#content/locales/words.ts'
 import { logChapters, mainChapter } from '#derive/logs/cases.ts'
 import type { ReadFile, ReadFiles } from '#model/import/files.ts'
-import { gathered, type Named } from '#model/import/gather.ts'
+import { scenarioFromFiles, type RecognisedFile } from '#model/import/gather.ts'
 import { Notes, notePosts } from '#model/import/note.ts'
 import { LogCollector } from '#model/logs/collector.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { unreadLine } from './namedFiles.ts'
-import { printNote, Problem } from './problem.ts'
+import { unreadFileError } from './namedFiles.ts'
+import { printNote, CliError } from './cliError.ts'
 
 const { t: say, maybe } = wordsFor('en', IMPORT_TEXTS)
 
 /** Error text for a file that contains no scenario, app or cluster. */
-function refusal({ name, found }: Named): string {
+function refusal({ name, found }: RecognisedFile): string {
   switch (found.kind) {
     case 'foreign':
       return `${name}: ${say(`foreign.${found.what}`)}`
@@ -54,25 +54,25 @@ export function printNotes({ files, unneeded }: ReadFiles, notes = new Notes()):
 }
 
 /** A scenario or a link is opened alone; this reports the other given files as ignored. */
-export function printOthers(read: ReadFiles, opened: Named): void {
+export function printIgnoredFiles(read: ReadFiles, opened: RecognisedFile): void {
   const notes = new Notes()
   for (const file of read.files) if (file !== opened) notes.add('besideScenario', file.name)
-  for (const file of read.unreadable) printNote(unreadLine(file))
+  for (const file of read.unreadable) printNote(unreadFileError(file))
   printNotes(read, notes)
 }
 
 /** Creates the document from apps and dumps; notes on omitted parts are printed to standard error. */
-export function documentOf(read: ReadFiles): ScenarioDocument {
+export function importDocument(read: ReadFiles): ScenarioDocument {
   const { files, unreadable } = read
   // A cluster that lacks a part of its archive would give wrong answers.
   const isIncomplete = unreadable.some(({ reason }) => reason.why === 'checksum' || reason.why === 'password')
-  const all = isIncomplete ? null : gathered(files)
+  const all = isIncomplete ? null : scenarioFromFiles(files)
   if (!all) {
     printNotes(read)
-    const lines = [...unreadable.map(unreadLine), ...(isIncomplete ? [] : files.map(refusal))]
-    throw new Problem(lines.length === 0 ? 'no file to read' : lines)
+    const lines = [...unreadable.map(unreadFileError), ...(isIncomplete ? [] : files.map(refusal))]
+    throw new CliError(lines.length === 0 ? 'no file to read' : lines)
   }
-  for (const file of unreadable) printNote(unreadLine(file))
+  for (const file of unreadable) printNote(unreadFileError(file))
   printNotes(read, all.notes)
   return all.document
 }

@@ -2,10 +2,10 @@
 import { likelySecretsIn, redactForSharing } from '#content/scenarios/redaction.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { Replacement } from '#model/secrets/redact.ts'
-import { listed } from '#model/import/note.ts'
+import { abbreviateNames } from '#model/import/note.ts'
 import type { Args } from './args.ts'
 import type { CommandOption } from './command.ts'
-import { printNote } from './problem.ts'
+import { printNote } from './cliError.ts'
 
 export const REDACT: CommandOption = {
   about: 'replace every text that the run does not need, such as variables, credentials and commands',
@@ -39,6 +39,6 @@ export function documentToShare(document: ScenarioDocument, { flags }: Args): Sc
   printPlaces('note: replaced:', replaced)
   const { hosts, apps, images, uris } = remaining
   for (const [what, names] of Object.entries({ 'host names': hosts, 'app ids': apps, images, addresses: uris }))
-    if (names.length > 0) printNote(`note: ${what} remain: ${listed(names, MAX_NAMES)}`)
+    if (names.length > 0) printNote(`note: ${what} remain: ${abbreviateNames(names, MAX_NAMES)}`)
   return redacted
 }

@@ -11,7 +11,7 @@ import { componentsOf } from '#derive/trace/components.ts'
 import { TextLog } from '#derive/text/text.ts'
 import { MANY_AGENTS } from './chunks.ts'
 import { runChunks } from './runChunks.ts'
-import { parsedScenario } from './scenario.ts'
+import { parseScenarioOrFail } from './scenario.ts'
 
 const PROGRAM = path.resolve(import.meta.dirname, '../../tools/mesoscope.mjs')
 const MANY = {
@@ -37,7 +37,7 @@ describe('a run in its own thread', () => {
   afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
   it('prints the same as without a thread', () => {
-    const scenario = parsedScenario(MANY)
+    const scenario = parseScenarioOrFail(MANY)
     const log = new TextLog({ ordinals: true, components: componentsOf(scenario) })
     let expected = ''
     const take = (blocks: Iterable<Uint8Array>) => {

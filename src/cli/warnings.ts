@@ -6,7 +6,7 @@ import type { Scenario } from '#model/scenario/types.ts'
 import { mergeWarnings } from '#model/warnings/run.ts'
 import { scenarioWarnings } from '#model/warnings/scenario.ts'
 import type { Warning } from '#model/warnings/warning.ts'
-import { printNote } from './problem.ts'
+import { printNote } from './cliError.ts'
 
 /** Limit for each kind of warning; further ones are only counted. Refused apps are all named. */
 const MAX_PRINTED = 20

@@ -5,11 +5,11 @@
 import type { Misfit } from '#model/questions.ts'
 import { resourcesOf } from '#model/resources.ts'
 import type { BatchSpec, MarathonSpec } from '#model/scenario/types.ts'
-import { shortResource } from '#model/shortages.ts'
+import { insufficientResource } from '#model/shortages.ts'
 import type { AppPoint, NoMatch } from '#model/trace/series.ts'
 import { appAt, appsAt } from './trace/seriesIndex.ts'
 import { type Demand, demandOfApp, demandOfTask, misfitsOf } from './why/demand.ts'
-import { tasksOf } from './why/instances.ts'
+import { summarizeBatchTasks } from './why/instances.ts'
 import type { TraceMoment } from './trace/moment.ts'
 
 /** `subject`: the app or task that did not fit, or whose launch is delayed. */
@@ -70,7 +70,7 @@ function finderByAmounts({ id, demand }: Candidate): Finder {
 /** Whether Marathon's reason is about another amount or role than the app's newest version asks for. */
 function isAboutOlderVersion({ reason, needed }: NoMatch, demand: Demand, newest: NoMatch | undefined): boolean {
   if (reason === 'UnfulfilledRole') return newest?.reason !== reason
-  const resource = shortResource(reason)
+  const resource = insufficientResource(reason)
   return resource !== undefined && demand.scalars[resource] / 1000 !== Number(needed)
 }
 
@@ -108,12 +108,12 @@ function finderForMarathon({ trace, ordinal, at }: TraceMoment, spec: MarathonSp
 
 function finderForBatch(moment: TraceMoment, spec: BatchSpec): Finder {
   if (spec.tasks.reduce((sum, { count }) => sum + (count ?? 1), 0) > MAX_TASKS) return UNKNOWN
-  const [next] = tasksOf(moment, spec).missing
+  const [next] = summarizeBatchTasks(moment, spec).missing
   return next ? finderByAmounts({ id: next.task.id, demand: demandOfTask(next.task, next.count) }) : IDLE
 }
 
 /** The reasons for the offers that a framework declines at a moment; without `candidate`, for whatever it has waiting. */
-export function declineReasons(moment: TraceMoment, framework: string, candidate?: Candidate): Finder {
+export function declineReasonFinder(moment: TraceMoment, framework: string, candidate?: Candidate): Finder {
   const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
   if (spec?.kind === 'marathon') return finderForMarathon(moment, spec, candidate)
   if (candidate) return finderByAmounts(candidate)

@@ -4,12 +4,12 @@ import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
 import { agentViews, sumUsage } from './cluster/agents.ts'
 import { withFramework } from './cluster/additions.ts'
-import { marksOf, tasksOn } from './cluster/tasks.ts'
+import { taskMarksAt, tasksOn } from './cluster/tasks.ts'
 import { orderAroundChange } from './drf/change.ts'
 import { experimentsAt, subjectToFix } from './experiments.ts'
 import { historyOf } from './history/history.ts'
 import { stepAt } from './history/steps.ts'
-import { outcomeOf } from './outcome.ts'
+import { findOutcomeRecord } from './outcome.ts'
 import { overviewIn, scenarioOf } from './overview/overview.fixture.ts'
 
 const submit = (id, cpus, instances) => ({
@@ -24,7 +24,7 @@ function resultOf(document, change) {
   const at = (change.atMs ?? change.worksAtMs) + 170_000
   const { trace } = simulate(scenario, { untilMs: at })
   const overview = overviewIn('en', trace, scenario)
-  const ordinal = outcomeOf(overview, { trace, scenario, at }, change)
+  const ordinal = findOutcomeRecord(overview, { trace, scenario, at }, change)
   const chapter = overview.chaptersAt(ordinal).find(({ id }) => id === overview.openAt(ordinal))
   return { document, chapter, trace, scenario, ordinal, at: trace.at[ordinal] }
 }
@@ -48,7 +48,7 @@ function choose(moment, name) {
 
 /** The versions of the tasks that the cluster picture draws solid. */
 function servingVersions(moment) {
-  const marks = agentViews(moment).flatMap((agent) => tasksOn(moment, agent).map((task) => marksOf(moment, task)))
+  const marks = agentViews(moment).flatMap((agent) => tasksOn(moment, agent).map((task) => taskMarksAt(moment, task)))
   return marks.filter(({ isServing }) => isServing).map(({ version }) => version)
 }
 

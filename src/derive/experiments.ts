@@ -9,10 +9,10 @@
 import { asList, asObject } from '#base/json.ts'
 import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
 import type { Subject } from '#model/questions.ts'
-import { type Order, orderNow } from './drf/order.ts'
-import { roleAction, takesQuota } from './drf/settings.ts'
+import { type DrfOrder, drfOrderAfter } from './drf/order.ts'
+import { roleSettingAction, canHaveQuota } from './drf/settings.ts'
 import { historyOf } from './history/history.ts'
-import { ownerOf, stepAt, stepsUntil, workloadsUntil } from './history/steps.ts'
+import { workloadOwner, stepAt, stepsUntil, workloadsUntil } from './history/steps.ts'
 import type { Workload } from './history/types.ts'
 import { waitsOf } from './history/waits.ts'
 import type { Chapter } from './overview/chapter.ts'
@@ -52,7 +52,7 @@ function brokenVersion({ trace, ordinal }: TraceMoment, { id, framework }: Workl
 }
 
 /** The smallest whole weight that moves the last framework to the front, or else twice its weight. */
-function higherWeight({ entries }: Order): Experiment[] {
+function higherWeight({ entries }: DrfOrder): Experiment[] {
   const [first, last] = [entries[0], entries.at(-1)]
   if (!first || !last || first.role === last.role || last.share === 0) return []
   const needed = Math.floor(last.share / (first.share / first.weight) + 1e-9) + 1
@@ -62,12 +62,19 @@ function higherWeight({ entries }: Order): Experiment[] {
 }
 
 /** A limit at what the framework with the largest share holds, so that it gets no more CPUs. */
-function cpuLimit(moment: TraceMoment, { entries }: Order): Experiment[] {
-  const largest = entries.filter(({ role }) => takesQuota(role)).sort((a, b) => b.share - a.share)[0]
+function cpuLimit(moment: TraceMoment, { entries }: DrfOrder): Experiment[] {
+  const largest = entries.filter(({ role }) => canHaveQuota(role)).sort((a, b) => b.share - a.share)[0]
   const workloads = workloadsUntil(historyOf(moment), moment.ordinal)
   const amount = Math.floor(largest?.amounts.find(({ resource }) => resource === 'cpus')?.held ?? 0)
   if (!largest || amount < 1 || !workloads.some(({ framework }) => framework === largest.framework)) return []
-  return [{ kind: 'limit', name: largest.framework, amount, action: roleAction(moment, largest.role, 'limit', amount) }]
+  return [
+    {
+      kind: 'limit',
+      name: largest.framework,
+      amount,
+      action: roleSettingAction(moment, largest.role, 'limit', amount),
+    },
+  ]
 }
 
 /** The agent of the newest task that serves and that the master can reach. */
@@ -95,7 +102,7 @@ function newExperiments(moment: TraceMoment, hasFault: boolean): readonly Experi
     return kind === 'app' && now !== undefined && now.wanted > 0 && now.running >= now.wanted && !now.deploying
   })
   const hadNoRollback = stableApp && !stepsUntil(stableApp.versions, ordinal).some(({ cause }) => cause === 'rollback')
-  const order = scenario.frameworks.length > 1 ? orderNow(trace, ordinal) : null
+  const order = scenario.frameworks.length > 1 ? drfOrderAfter(trace, ordinal) : null
   const crashMaster: Experiment = { kind: 'crash', action: { do: 'crashMaster' } }
   const faults: readonly Experiment[] = [
     crashMaster,
@@ -129,7 +136,8 @@ export function experimentsAt(moment: TraceMoment): readonly Experiment[] {
  */
 export function subjectToFix(moment: TraceMoment, { owner, outcome }: Chapter): Subject | null {
   if (owner ? outcome !== 'waiting' && outcome !== 'failing' : repairsAt(moment).length === 0) return null
-  const isWaiting = (one: Workload): boolean => ownerOf(one).app !== null && waitsOf(moment, one).at(-1)?.open === true
+  const isWaiting = (one: Workload): boolean =>
+    workloadOwner(one).app !== null && waitsOf(moment, one).at(-1)?.open === true
   const app = owner ? owner.app : workloadsUntil(historyOf(moment), moment.ordinal).findLast(isWaiting)?.id
   return app ? { app } : owner && { framework: owner.framework }
 }

@@ -2,10 +2,10 @@
  * Finds the index of the trace record that first shows the result of a user's change, where playback then pauses. A fix
  * is a suggested change that gets waiting instances running. A chapter is an episode of the run, such as a launch.
  */
-import { firstNot } from '#base/search.ts'
+import { partitionPoint } from '#base/search.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import { least } from 'd3'
-import { SEARCH_MS, withoutOpenOffers } from './drf/change.ts'
+import { OFFER_FREE_SEARCH_MS, nearestMomentWithoutOffers } from './drf/change.ts'
 import { historyOf } from './history/history.ts'
 import { stepAt } from './history/steps.ts'
 import type { HistoryEvent } from './history/types.ts'
@@ -31,7 +31,7 @@ function fixOutcome(overview: Overview, run: SimulatedSoFar, worksAtMs: number):
   if (run.at <= worksAtMs + WAIT_FOR_INSTANCES_MS) return null
   const { events } = historyOf(run)
   const firstAfter = (ms: number): number =>
-    firstNot(0, events.length, (k) => (events[k] as HistoryEvent).step.atMs < ms)
+    partitionPoint(0, events.length, (k) => (events[k] as HistoryEvent).step.atMs < ms)
   // Find the rise in running instances nearest to `worksAtMs`, then follow that app or job until it is complete.
   const instanceGains = events
     .slice(firstAfter(worksAtMs - LAUNCH_SLACK_MS), firstAfter(worksAtMs + WAIT_FOR_INSTANCES_MS))
@@ -73,10 +73,10 @@ function changesShares({ scenario: { frameworks, actions } }: SimulatedSoFar, at
 }
 
 /** Null if the run is not simulated far enough yet. */
-export function outcomeOf(overview: Overview, run: SimulatedSoFar, change: Change): number | null {
+export function findOutcomeRecord(overview: Overview, run: SimulatedSoFar, change: Change): number | null {
   if ('worksAtMs' in change) return fixOutcome(overview, run, change.worksAtMs)
   const ordinal = actionOutcome(overview, run, change.atMs)
   if (ordinal === null || !changesShares(run, change.atMs)) return ordinal
   const at = run.trace.at[ordinal] as number
-  return run.at <= at + SEARCH_MS ? null : withoutOpenOffers({ ...run, ordinal, at }, 1).ordinal
+  return run.at <= at + OFFER_FREE_SEARCH_MS ? null : nearestMomentWithoutOffers({ ...run, ordinal, at }, 1).ordinal
 }

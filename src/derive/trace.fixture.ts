@@ -59,7 +59,7 @@ export class Story {
   state(of: string, to: string, event = 'start', cause = -1): number {
     const from = this.states.get(of) ?? ''
     this.states.set(of, to)
-    const link = this.recorder.number(from)
+    const link = this.recorder.intern(from)
     return this.recorder.add({ at: this.now, type: 'state', from: of, to, name: event, cause, link })
   }
 
@@ -103,7 +103,7 @@ export class Story {
   }
 
   private point(series: string, value: number, body: unknown): void {
-    this.recorder.point(this.now, this.recorder.number(series), value, body)
+    this.recorder.point(this.now, this.recorder.intern(series), value, body)
   }
 
   private count(key: string): number {

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { makeRng, nextInt } from '#base/rng.ts'
 import { repetitions } from '#model/scenario/repeats.ts'
-import { Growth } from './growth.ts'
+import { SessionDocument } from './sessionDocument.ts'
 
 const START = { version: 1, agents: [], frameworks: [] }
 const framework_id = { value: '0f198548-99ed-4d90-bcac-697641bcbbe8-0001' }
@@ -10,7 +10,7 @@ const offerId = (n: number, master = 'a') => ({ value: `${master}f198548-99ed-4d
 const decline = (...offer_ids: object[]) => ({ type: 'DECLINE', framework_id, decline: { offer_ids } })
 
 /** Adds calls to a session's document. Returns how many fit. */
-function fill(growth: Growth, actions: readonly object[]): number {
+function fill(growth: SessionDocument, actions: readonly object[]): number {
   return actions.filter((action) => {
     const entry = growth.log.entryFor(action)
     if (!growth.fits([entry])) return false
@@ -26,7 +26,7 @@ it('has room for the 68,000 declines of a day', () => {
     framework: 'mine',
     call: decline(offerId(n)),
   }))
-  expect(fill(new Growth(START), day)).toBe(day.length)
+  expect(fill(new SessionDocument(START), day)).toBe(day.length)
 })
 
 it.each([1, 2, 3])('folds random calls so that they unfold to the same ones (seed %i)', (seed) => {
@@ -45,7 +45,7 @@ it.each([1, 2, 3])('folds random calls so that they unfold to the same ones (see
     framework: 'ab'[nextInt(rng, 0, 1)],
     call: calls[nextInt(rng, 0, 3)](),
   }))
-  const growth = new Growth(START)
+  const growth = new SessionDocument(START)
   fill(growth, actions)
   const expanded = growth.log.actions.flatMap(({ repeats = [], ...first }) => repetitions(first, repeats))
   expect(JSON.stringify(expanded.sort((a, b) => a.atMs - b.atMs))).toBe(JSON.stringify(actions))

@@ -5,7 +5,7 @@
 import { must } from '#base/assert.ts'
 import { isPlainObject } from '#base/json.ts'
 import type { Action } from '#model/scenario/document.ts'
-import { patternOf, type Repeat } from '#model/scenario/repeats.ts'
+import { splitCall, type Repeat } from '#model/scenario/repeats.ts'
 
 /** Number of actions from which calls are folded. A short session lists each call, which is easier to read. */
 const FOLD_FROM = 200
@@ -14,7 +14,7 @@ const FOLD_FROM = 200
 export type LogEntry = { readonly action: Action } | { readonly repeat: readonly number[] }
 
 /** A call that later ones may repeat, with the time and the last offer of its newest repetition. */
-interface Series {
+interface RepeatedCall {
   readonly index: number
   readonly repeats: Repeat[]
   atMs: number
@@ -31,15 +31,15 @@ const CALL_KEYS = 'atMs,do,framework,call'
 function seriesKey(action: Action): { readonly key: string; readonly offers: readonly number[] } | null {
   const isCall = action.do === 'call' && Object.keys(action).join() === CALL_KEYS && isPlainObject(action.call)
   if (!isCall || typeof action.framework !== 'string') return null
-  const pattern = patternOf(action.call)
+  const pattern = splitCall(action.call)
   return pattern && { key: `${action.framework} ${pattern.key}`, offers: pattern.offers }
 }
 
 export class ActionLog {
   /** The actions as a document has them. */
   readonly actions: Action[] = []
-  private readonly byKey = new Map<string, Series>()
-  private readonly byIndex = new Map<number, Series>()
+  private readonly byKey = new Map<string, RepeatedCall>()
+  private readonly byIndex = new Map<number, RepeatedCall>()
 
   /** The shortest entry for an action that is later than all before it. Changes nothing. */
   entryFor(action: Action): LogEntry {
@@ -71,6 +71,6 @@ export class ActionLog {
 }
 
 /** Number of characters that an entry adds to the document. */
-export function sizeOf(entry: LogEntry): number {
+export function entryLength(entry: LogEntry): number {
   return JSON.stringify('action' in entry ? entry.action : entry.repeat.slice(1)).length + 1
 }

@@ -7,10 +7,10 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import { Clock } from './clock.ts'
 import { controlApi } from './control.ts'
-import type { Change } from './growth.ts'
-import { type HttpRequest, plainPath, programOf, type Response } from './http.ts'
+import type { DocumentChange } from './sessionDocument.ts'
+import { type HttpRequest, normalizePath, clientName, type Response } from './http.ts'
 import { Journal } from './journal.ts'
-import { asScript, callbackOf } from './jsonp.ts'
+import { asScript, jsonpCallback } from './jsonp.ts'
 import { marathonApi } from './marathon/api.ts'
 import { EventStreams } from './marathon/events.ts'
 import { endpointAt, masterApi } from './master/api.ts'
@@ -35,7 +35,7 @@ const OPERATOR = /^(?:\/mesos)?(?:\/master)?\/api\/v1(?:\/|$)/
 
 /** Whether the cluster answers a path; all other paths belong to the page. */
 export function isClusterPath(path: string): boolean {
-  const plain = plainPath(path)
+  const plain = normalizePath(path)
   return (
     MARATHON.test(plain) ||
     endpointAt(plain) !== null ||
@@ -52,14 +52,14 @@ export interface SavedCluster {
   /** Initial document of the current session. */
   readonly start: ScenarioDocument
   /** The changes of the session's document. The same array is returned each time, and only grows. */
-  readonly changes: readonly Change[]
+  readonly changes: readonly DocumentChange[]
   readonly now: number
   readonly speed: number
   readonly paused: boolean
 }
 
 /** The APIs that keep streams open on a session. */
-function streamsOf(session: Session) {
+function createStreams(session: Session) {
   return {
     events: new EventStreams(session),
     schedulers: new SchedulerApi(session),
@@ -72,15 +72,15 @@ export class Cluster {
   readonly clock: Clock
   readonly journal = new Journal()
   private readonly first: ScenarioDocument
-  private streams: ReturnType<typeof streamsOf>
+  private streams: ReturnType<typeof createStreams>
   private isResumed = false
   /** False until the first request; virtual time is paused until then. */
   isStarted = false
 
   private constructor(session: Session, first: ScenarioDocument, time: { speed: number; paused?: boolean }) {
     this.session = session
-    this.streams = streamsOf(session)
-    session.onAction = (action) => this.journal.edit(action)
+    this.streams = createStreams(session)
+    session.onAction = (action) => this.journal.addAction(action)
     this.first = first
     this.clock = new Clock(0, session.now)
     this.clock.change(0, time)
@@ -117,8 +117,8 @@ export class Cluster {
     if (!this.isStarted) return
     const targetMs = clock.at(wallMs)
     if (targetMs > session.now && !session.advance(targetMs, EVENTS_PER_TICK)) clock.setAt(wallMs, session.now)
-    this.streams.schedulers.sweep()
-    this.streams.events.sweep()
+    this.streams.schedulers.closeStaleStreams()
+    this.streams.events.closeStaleStreams()
     this.journal.tick({ now: session.now, ...clock.state, full: session.isFull })
   }
 
@@ -128,8 +128,8 @@ export class Cluster {
     if (!session.ok) return session
     this.endStreams()
     this.session = session.value
-    this.streams = streamsOf(this.session)
-    this.session.onAction = (action) => this.journal.edit(action)
+    this.streams = createStreams(this.session)
+    this.session.onAction = (action) => this.journal.addAction(action)
     this.clock.setAt(wallMs, this.session.now)
     this.journal.reset(this.session.now)
     return ok(null)
@@ -141,20 +141,20 @@ export class Cluster {
   }
 
   answer(given: HttpRequest, wallMs: number): Response {
-    const request = { ...given, path: plainPath(given.path) }
+    const request = { ...given, path: normalizePath(given.path) }
     const { path } = request
     if (!path.startsWith('/live')) this.start(wallMs)
     this.tick(wallMs)
     if (/^\/live(?:\/|$)/.test(path)) return controlApi(this, request, wallMs)
-    return this.noted(request, this.route(request))
+    return this.logRequest(request, this.route(request))
   }
 
   /** Adds a request and the status of its response to the journal. */
-  noted(request: HttpRequest, response: Response): Response {
+  logRequest(request: HttpRequest, response: Response): Response {
     const status = 'status' in response ? response.status : 200
-    this.journal.talk({
+    this.journal.addRequest({
       atMs: this.session.now,
-      who: programOf(request),
+      who: clientName(request),
       what: `${request.method} ${request.path}`,
       status,
     })
@@ -175,7 +175,7 @@ export class Cluster {
     if (marathon !== undefined) return marathonApi(session, streams.events, { ...request, path: marathon })
     if (SCHEDULER.test(request.path)) return streams.schedulers.answer(request)
     if (OPERATOR.test(request.path)) return operatorApi(session, streams.operators, request)
-    const callback = callbackOf(request)
+    const callback = jsonpCallback(request)
     const reply = masterApi(session, request)
     return callback === undefined ? reply : asScript(reply, callback)
   }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { TestCluster } from './cluster.fixture.ts'
-import { guard, hostNames } from './guard.ts'
+import { refuseForeignRequest, hostNames } from './guard.ts'
 
 describe('/live', () => {
   it('is ready when every component runs', () => {
@@ -114,19 +114,19 @@ describe('the guard', () => {
     [{ host: 'evil.example:4173' }, false],
     [{ host: '10.1.2.3:4173' }, false],
   ])('%j: %j', (headers, isAllowed) => {
-    expect(guard(asked(headers as Readonly<Record<string, string>>), names) === null).toBe(isAllowed)
+    expect(refuseForeignRequest(asked(headers as Readonly<Record<string, string>>), names) === null).toBe(isAllowed)
   })
 
   it('accepts the address to which the server is bound, IPv6 in brackets', () => {
     const bound = hostNames('FE80::1', 'Box')
-    expect(guard(asked({ host: '[fe80::1]:4173' }), bound)).toBe(null)
-    expect(guard(asked({ host: 'box:4173' }), bound)).toBe(null)
-    expect(guard(asked({ host: '[fe80::2]:4173' }), bound)).toMatchObject({ status: 403 })
+    expect(refuseForeignRequest(asked({ host: '[fe80::1]:4173' }), bound)).toBe(null)
+    expect(refuseForeignRequest(asked({ host: 'box:4173' }), bound)).toBe(null)
+    expect(refuseForeignRequest(asked({ host: '[fe80::2]:4173' }), bound)).toMatchObject({ status: 403 })
   })
 
   it('accepts any IP address as host if the server is bound to all addresses', () => {
-    expect(guard(asked({ host: '10.1.2.3:4173' }), new Set(['*']))).toBe(null)
-    expect(guard(asked({ host: 'evil.example' }), new Set(['*']))).toMatchObject({ status: 403 })
+    expect(refuseForeignRequest(asked({ host: '10.1.2.3:4173' }), new Set(['*']))).toBe(null)
+    expect(refuseForeignRequest(asked({ host: 'evil.example' }), new Set(['*']))).toMatchObject({ status: 403 })
   })
 })
 

@@ -1,8 +1,15 @@
 /** The routes under `/live`, with which the page and tests inject actions, set the clock and reset the simulation. */
 import { isPlainObject, parseOrUndefined } from '#base/json.ts'
 import type { Cluster } from './cluster.ts'
-import { type HttpRequest, message, type Reply, type Response, success } from './http.ts'
-import { type ActionRequest, type Done, FULL, issuesText, type Refusal, type Session } from './session.ts'
+import { type HttpRequest, messageReply, type Reply, type Response, jsonReply } from './http.ts'
+import {
+  type ActionRequest,
+  type PerformedAction,
+  SESSION_FULL_MESSAGE,
+  issuesText,
+  type Refusal,
+  type Session,
+} from './session.ts'
 
 /** Maximum speed. The cluster is designed for × 1 to × 100; a thousand is as fast as the machine allows. */
 const MAX_SPEED = 1000
@@ -13,8 +20,8 @@ const EVENTS_PER_STEP = 20_000
 const RESTART_MS = 100
 
 function refusal(error: Refusal, more: object = {}): Reply {
-  if (error.why === 'invalid') return message(422, issuesText(error.issues), { issues: error.issues, ...more })
-  return message(error.why === 'full' ? 507 : 422, error.message, more)
+  if (error.why === 'invalid') return messageReply(422, issuesText(error.issues), { issues: error.issues, ...more })
+  return messageReply(error.why === 'full' ? 507 : 422, error.message, more)
 }
 
 function isActionRequest(value: unknown): value is ActionRequest {
@@ -32,11 +39,11 @@ function perform(cluster: Cluster, value: unknown): Reply {
   const { session } = cluster
   const requests = Array.isArray(value) ? (value as readonly unknown[]) : [value]
   if (requests.length === 0 || !requests.every(isActionRequest))
-    return message(
+    return messageReply(
       422,
       'expected an action of a scenario without atMs, or a list of them: { "do": "crashAgent", "agent": "private-1" }',
     )
-  const done: Done[] = []
+  const done: PerformedAction[] = []
   for (const request of requests) {
     if (request.do === 'restartScheduler') awaitCrash(session, request)
     const result = session.perform(request)
@@ -55,7 +62,7 @@ function* advanceInSteps(cluster: Cluster, session: Session, byMs: number, wallM
   const until = session.now + byMs
   while (!session.isOver && !session.advance(until, EVENTS_PER_STEP)) yield
   cluster.clock.setAt(wallMs, session.now)
-  return success(clockJson(cluster))
+  return jsonReply(clockJson(cluster))
 }
 
 function setClock(cluster: Cluster, value: unknown, wallMs: number): Response {
@@ -67,25 +74,25 @@ function setClock(cluster: Cluster, value: unknown, wallMs: number): Response {
     (Number.isInteger(advanceMs) && Number(advanceMs) >= 0 && Number(advanceMs) <= LONGEST_JUMP_MS)
   const isPaused = paused === undefined || typeof paused === 'boolean'
   if (!isSpeed || !isJump || !isPaused || Object.keys(rest).length > 0 || Object.keys(request).length === 0)
-    return message(
+    return messageReply(
       422,
       `expected { "speed": above 0 to ${MAX_SPEED} }, { "paused": true or false } or { "advanceMs": 0 to ${LONGEST_JUMP_MS} }`,
     )
   const { clock, session } = cluster
   clock.change(wallMs, { speed, paused })
-  if (advanceMs === undefined) return success(clockJson(cluster))
+  if (advanceMs === undefined) return jsonReply(clockJson(cluster))
   return { steps: advanceInSteps(cluster, session, Number(advanceMs), wallMs) }
 }
 
 function ready(cluster: Cluster): Reply {
   const isReady = cluster.isReady
-  const full = cluster.session.isFull ? { full: true, message: FULL } : {}
+  const full = cluster.session.isFull ? { full: true, message: SESSION_FULL_MESSAGE } : {}
   return { status: isReady ? 200 : 503, json: { ready: isReady, ...full, ...clockJson(cluster) } }
 }
 
 function reset(cluster: Cluster, value: unknown, wallMs: number): Reply {
   const done = cluster.reset(value, wallMs)
-  return done.ok ? success(clockJson(cluster)) : refusal({ why: 'invalid', issues: done.error })
+  return done.ok ? jsonReply(clockJson(cluster)) : refusal({ why: 'invalid', issues: done.error })
 }
 
 function sessionState(cluster: Cluster): object {
@@ -100,9 +107,9 @@ function sessionState(cluster: Cluster): object {
 }
 
 const READS = new Map<string, (cluster: Cluster) => Response>([
-  ['/live', ({ session }) => success(session.document())],
+  ['/live', ({ session }) => jsonReply(session.document())],
   ['/live/ready', ready],
-  ['/live/clock', (cluster) => success(clockJson(cluster))],
+  ['/live/clock', (cluster) => jsonReply(clockJson(cluster))],
   ['/live/events', (cluster) => cluster.journal.open(() => sessionState(cluster))],
 ])
 
@@ -112,14 +119,14 @@ const CHANGES = new Map<string, (cluster: Cluster, value: unknown, wallMs: numbe
   ['/live/reset', reset],
 ])
 
-const NO_PATH = message(404, 'There is no such path')
+const NO_PATH = messageReply(404, 'There is no such path')
 
 export function controlApi(cluster: Cluster, request: HttpRequest, wallMs: number): Response {
   const { method, path, body } = request
   if (method === 'GET' || method === 'HEAD') return READS.get(path)?.(cluster) ?? NO_PATH
-  if (method !== 'POST') return message(405, 'Method Not Allowed')
+  if (method !== 'POST') return messageReply(405, 'Method Not Allowed')
   const value = body.trim() === '' ? null : parseOrUndefined(body.replace(/^\uFEFF/, ''))
-  if (value === undefined) return message(400, 'This is not JSON')
+  if (value === undefined) return messageReply(400, 'This is not JSON')
   cluster.start(wallMs)
-  return cluster.noted(request, CHANGES.get(path)?.(cluster, value, wallMs) ?? NO_PATH)
+  return cluster.logRequest(request, CHANGES.get(path)?.(cluster, value, wallMs) ?? NO_PATH)
 }

@@ -1,6 +1,6 @@
 /** Refuses requests from other web pages: only local programs and the page itself may use the cluster. */
-import { type HttpRequest, message, type Reply } from './http.ts'
-import { callbackOf, jsonpRefusal } from './jsonp.ts'
+import { type HttpRequest, messageReply, type Reply } from './http.ts'
+import { jsonpCallback, jsonpRefusal } from './jsonp.ts'
 
 /**
  * Accepted host names of this machine, without port: `localhost`, `127.0.0.1`, its own name, and the address that
@@ -32,14 +32,18 @@ function isOwnHost(host: string, names: HostNames): boolean {
 }
 
 /** Refusal of a request, or null if it is allowed. `jsonpOrigin`: the page that may read the master with JSONP. */
-export function guard(request: HttpRequest, names: HostNames, jsonpOrigin: string | null = null): Reply | null {
+export function refuseForeignRequest(
+  request: HttpRequest,
+  names: HostNames,
+  jsonpOrigin: string | null = null,
+): Reply | null {
   const { headers } = request
   const { host = '', origin } = headers
-  if (!isOwnHost(host, names)) return message(403, `The cluster does not answer to the host '${host}'`)
-  const callback = callbackOf(request)
+  if (!isOwnHost(host, names)) return messageReply(403, `The cluster does not answer to the host '${host}'`)
+  const callback = jsonpCallback(request)
   if (callback !== undefined) return jsonpRefusal(request, callback, jsonpOrigin)
   const isForeign = origin !== undefined && origin.toLowerCase() !== `http://${host.toLowerCase()}`
   if (isForeign || headers['sec-fetch-site'] === 'cross-site')
-    return message(403, 'The cluster does not answer to pages from elsewhere')
+    return messageReply(403, 'The cluster does not answer to pages from elsewhere')
   return null
 }

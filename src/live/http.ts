@@ -38,30 +38,30 @@ export interface Stream {
 }
 
 /** An answer that takes longer. It is computed step by step, so that other requests are answered in between. */
-export interface Steps {
+export interface IncrementalReply {
   readonly steps: Generator<void, Reply>
 }
 
-export type Response = Reply | Stream | Steps
+export type Response = Reply | Stream | IncrementalReply
 
-export function success(json: unknown): Reply {
+export function jsonReply(json: unknown): Reply {
   return { status: 200, json }
 }
 
 /** An answer with a sentence, usually a refusal. */
-export function message(status: number, text: string, more: object = {}): Reply {
+export function messageReply(status: number, text: string, more: object = {}): Reply {
   return { status, json: { message: text, ...more } }
 }
 
 /** Headers of server-sent events. */
 export const EVENT_STREAM = { 'content-type': 'text/event-stream;charset=utf-8', 'cache-control': 'no-cache' }
 
-export function first(query: Query, name: string): string | undefined {
+export function queryValue(query: Query, name: string): string | undefined {
   return query.get(name)?.[0]
 }
 
 /** Parses a body of the type `application/x-www-form-urlencoded`; null if its percent-encoding is invalid. */
-export function formOf({ body }: HttpRequest): ReadonlyMap<string, string> | null {
+export function parseForm({ body }: HttpRequest): ReadonlyMap<string, string> | null {
   const decode = (text = '') => decodeURIComponent(text.replaceAll('+', ' '))
   try {
     const pairs = body.split('&').map((pair) => pair.split(/=(.*)/s))
@@ -72,20 +72,20 @@ export function formOf({ body }: HttpRequest): ReadonlyMap<string, string> | nul
 }
 
 /** Parses a boolean query value in any case; every other word is false, as in Java. */
-export function flag(query: Query, name: string): boolean | undefined {
-  const value = first(query, name)
+export function queryFlag(query: Query, name: string): boolean | undefined {
+  const value = queryValue(query, name)
   return value === undefined ? undefined : value.toLowerCase() === 'true'
 }
 
 /** Name of the program that sent a request: `curl/7.88.1` → `curl`; `browser` for every browser. */
-export function programOf({ headers }: HttpRequest): string {
+export function clientName({ headers }: HttpRequest): string {
   const agent = headers['user-agent'] ?? ''
   if (agent.startsWith('Mozilla/')) return 'browser'
   return /^[\w.-]{1,40}/.exec(agent)?.[0] ?? 'a program'
 }
 
 /** Path without double and trailing slashes: `/v2/apps//web` → `/v2/apps/web`. */
-export function plainPath(path: string): string {
+export function normalizePath(path: string): string {
   const plain = path.replace(/\/{2,}/g, '/')
   return plain.length > 1 ? plain.replace(/\/$/, '') : plain
 }

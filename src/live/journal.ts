@@ -4,7 +4,7 @@ import type { Action } from '#model/scenario/document.ts'
 import { EVENT_STREAM, type Sink, type Stream } from './http.ts'
 
 /** One HTTP request of an external program, as the page lists it. */
-export interface Talk {
+export interface LoggedRequest {
   readonly atMs: SimTime
   /** Program that sent the request, such as `curl`. */
   readonly who: string
@@ -27,7 +27,7 @@ const TICKS_PER_TIME_EVENT = 20
 
 export class Journal {
   private readonly sinks = new Set<Sink>()
-  private readonly talks: Talk[] = []
+  private readonly talks: LoggedRequest[] = []
   private ticks = 0
 
   private broadcast(event: string, data: unknown): void {
@@ -35,16 +35,16 @@ export class Journal {
   }
 
   /** The latest requests, newest last. */
-  get recent(): readonly Talk[] {
+  get recent(): readonly LoggedRequest[] {
     return this.talks
   }
 
-  edit(action: Action): void {
+  addAction(action: Action): void {
     this.broadcast('edit', action)
   }
 
   /** Adds a request. A repeated one (polling) replaces its former entry. */
-  talk(talk: Talk): void {
+  addRequest(talk: LoggedRequest): void {
     const same = this.talks.findIndex(({ who, what }) => who === talk.who && what === talk.what)
     if (same >= 0) this.talks.splice(same, 1)
     this.talks.push(talk)

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { TestCluster } from './cluster.fixture.ts'
-import { guard } from './guard.ts'
+import { refuseForeignRequest } from './guard.ts'
 
 const PAGE = 'http://localhost:8000'
 const FROM_PAGE = { referer: `${PAGE}/index.html`, 'sec-fetch-site': 'cross-site' }
@@ -8,7 +8,7 @@ const FROM_PAGE = { referer: `${PAGE}/index.html`, 'sec-fetch-site': 'cross-site
 function status(headers: object, { path = '/master/state', jsonp = 'a.b._0', method = 'GET', allowed = PAGE } = {}) {
   const query = new Map([['jsonp', [jsonp]]])
   const asked = { method, path, query, headers: { host: '127.0.0.1:4173', ...headers }, body: '' }
-  return guard(asked, new Set(['127.0.0.1']), allowed || null)?.status ?? 200
+  return refuseForeignRequest(asked, new Set(['127.0.0.1']), allowed || null)?.status ?? 200
 }
 
 describe('jsonp', () => {

@@ -7,7 +7,7 @@ import { asObject, asObjects, type Fields } from '#base/json.ts'
 import { hashText } from '#base/rng.ts'
 import { parseTaskId } from '#model/marathon/ids.ts'
 import type { TaskInfo } from '#model/messages/objects.ts'
-import { idOf } from '#model/scheduler/reader.ts'
+import { unwrapId } from '#model/scheduler/reader.ts'
 import { RECORD } from '#model/trace/records.ts'
 import { marathonView } from '#sim/components/marathon/answers/view.ts'
 import type { MarathonStore } from '#sim/components/marathon/store.ts'
@@ -66,7 +66,7 @@ export class Launches {
     for (const { launch, launch_group: group } of asObjects(asObject(call?.['accept'])?.['operations'])) {
       const infos = asObject(launch)?.['task_infos'] ?? asObject(asObject(group)?.['task_group'])?.['tasks']
       for (const info of asObjects(infos))
-        this.submitted.set(taskKey(idOf(call?.['framework_id']) ?? '', idOf(info['task_id']) ?? ''), info)
+        this.submitted.set(taskKey(unwrapId(call?.['framework_id']) ?? '', unwrapId(info['task_id']) ?? ''), info)
     }
   }
 

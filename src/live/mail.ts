@@ -6,14 +6,14 @@ import type { SimTime } from '#base/units.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TracePiece } from '#model/trace/piece.ts'
 
-export interface Mail {
+export interface DeliveredMessage {
   readonly at: SimTime
   readonly from: string
   readonly name: string
   readonly body: unknown
 }
 
-export type MailListener = (mail: Mail) => void
+export type MailListener = (mail: DeliveredMessage) => void
 
 export class Mailbox {
   private readonly listeners = new Map<string, Set<MailListener>>()
@@ -29,7 +29,7 @@ export class Mailbox {
   }
 
   /** Call for each new record: saves a message's body when it is sent, and calls the listeners when it is delivered. */
-  note(piece: TracePiece, i: number): void {
+  onRecord(piece: TracePiece, i: number): void {
     const type = piece.type[i]
     if (type !== RECORD.sent && type !== RECORD.delivered && type !== RECORD.lost) return
     const listeners = this.listeners.get(piece.toAt(i))

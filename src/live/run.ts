@@ -105,7 +105,7 @@ export class LiveRun {
     for (let i = 0; i < piece.count; i += 1) {
       watch?.(piece, i)
       for (const watcher of this.watchers) watcher(piece, i)
-      this.mail.note(piece, i)
+      this.mail.onRecord(piece, i)
     }
   }
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { simulate } from '#sim/simulate.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { jsonLine } from '#model/trace/decode.ts'
-import { ask } from './ask.ts'
+import { sendRequest } from './sendRequest.ts'
 import { Session } from './session.ts'
 
 const CLUSTER = {
@@ -22,12 +22,12 @@ describe('a session', () => {
     const live = session()
     live.advance(5000)
     const app = { id: '/web', cmd: 'sleep 100', cpus: 1, mem: 64 }
-    const first = ask(live, { do: 'submitApp', framework: 'marathon', app })
+    const first = sendRequest(live, { do: 'submitApp', framework: 'marathon', app })
     expect(first).toMatchObject({
       ok: true,
       value: { status: 201, body: { id: '/web' } },
     })
-    const second = ask(live, { do: 'submitApp', framework: 'marathon', app })
+    const second = sendRequest(live, { do: 'submitApp', framework: 'marathon', app })
     expect(second).toMatchObject({ value: { status: 409 } })
     expect(live.now).toBeLessThan(5050)
   })
@@ -71,7 +71,7 @@ describe('a session', () => {
     const live = session()
     live.advance(3000)
     live.perform({ do: 'cutLink', between: ['client', 'marathon'] })
-    const lost = ask(live, { do: 'restartApp', framework: 'marathon', app: '/web' })
+    const lost = sendRequest(live, { do: 'restartApp', framework: 'marathon', app: '/web' })
     expect(lost).toMatchObject({ value: null })
   })
 })

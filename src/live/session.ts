@@ -9,20 +9,20 @@ import type { Action, FrameworkDocument, ScenarioDocument } from '#model/scenari
 import { readScenario } from '#model/scenario/parse.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
 import type { ParseIssue, Scenario } from '#model/scenario/types.ts'
-import { type LogEntry, sizeOf } from './actionLog.ts'
-import { type Change, Growth, MAX_GROWTH } from './growth.ts'
+import { type LogEntry, entryLength } from './actionLog.ts'
+import { type DocumentChange, SessionDocument, MAX_GROWTH } from './sessionDocument.ts'
 import { Launches } from './launches.ts'
 import { LiveRun, type RecordWatcher } from './run.ts'
 
 /** Remaining characters below which a session is full even before it has refused an action. */
 const MIN_CAPACITY = 200
 
-export const FULL = 'this session is as long as it may get; POST /live/reset begins a new one'
+export const SESSION_FULL_MESSAGE = 'this session is as long as it may get; POST /live/reset begins a new one'
 
 /** An action as a program sends it, without a time: it is performed immediately. */
 export type ActionRequest = Readonly<Record<string, unknown>> & { readonly do: string }
 
-export interface Done {
+export interface PerformedAction {
   readonly atMs: SimTime
   /** Ordinal of the action's record. */
   readonly record: number
@@ -47,23 +47,23 @@ export class Session extends LiveRun {
   readonly launches: Launches = new Launches(this)
   /** Called for each performed action. */
   onAction: (action: Action) => void = () => undefined
-  private readonly growth: Growth
+  private readonly sessionDocument: SessionDocument
   /** Times of the initial document's actions. A repetition at such a time would be sorted before them. */
   private readonly plannedAt: ReadonlySet<number>
   private hitSizeLimit = false
 
-  private constructor(growth: Growth, scenario: Scenario) {
+  private constructor(growth: SessionDocument, scenario: Scenario) {
     super(scenario)
-    this.growth = growth
+    this.sessionDocument = growth
     this.start = growth.start
     this.plannedAt = new Set(scenario.actions.map(({ atMs }) => atMs))
   }
 
   /** Creates a session at time 0. `changes`: those of an earlier session, which happen again as time advances. */
-  static of(document: unknown, changes: readonly Change[] = []): Result<Session, readonly ParseIssue[]> {
+  static of(document: unknown, changes: readonly DocumentChange[] = []): Result<Session, readonly ParseIssue[]> {
     const start = readScenario(document)
     if (!start.ok) return start
-    const growth = new Growth(start.value.document)
+    const growth = new SessionDocument(start.value.document)
     for (const change of changes) growth.add(change)
     const read = changes.length === 0 ? start : readScenario(growth.document())
     return read.ok ? ok(new Session(growth, read.value.scenario)) : read
@@ -71,30 +71,30 @@ export class Session extends LiveRun {
 
   /** Actions performed since the start, with repeated calls folded. */
   get actions(): readonly Action[] {
-    return this.growth.log.actions
+    return this.sessionDocument.log.actions
   }
 
-  get changes(): readonly Change[] {
-    return this.growth.changes
+  get changes(): readonly DocumentChange[] {
+    return this.sessionDocument.changes
   }
 
   /** Whether the session refuses changes because of its size. */
   get isFull(): boolean {
-    return this.isOver || this.hitSizeLimit || this.growth.capacity < MIN_CAPACITY
+    return this.isOver || this.hitSizeLimit || this.sessionDocument.capacity < MIN_CAPACITY
   }
 
   /** The session up to now as a scenario. */
   document(): ScenarioDocument {
-    return minimalDocument({ ...this.growth.document(), untilMs: Math.max(1, this.now) })
+    return minimalDocument({ ...this.sessionDocument.document(), untilMs: Math.max(1, this.now) })
   }
 
   /**
    * Performs an action in the next millisecond. `watch` is called for its record and all later ones of that
    * millisecond.
    */
-  perform(request: ActionRequest, watch?: RecordWatcher): Result<Done, Refusal> {
+  perform(request: ActionRequest, watch?: RecordWatcher): Result<PerformedAction, Refusal> {
     const action = this.stampAction(request)
-    const entry = this.plannedAt.has(action.atMs) ? { action } : this.growth.log.entryFor(action)
+    const entry = this.plannedAt.has(action.atMs) ? { action } : this.sessionDocument.log.entryFor(action)
     // A repetition is valid, because the call that it repeats was.
     const read = 'repeat' in entry ? ok([action]) : this.parseAction(action)
     if (!read.ok) return read
@@ -131,11 +131,11 @@ export class Session extends LiveRun {
    * the start.
    */
   addFramework(framework: FrameworkDocument): Result<null, readonly ParseIssue[]> {
-    const { frameworks, addedAgents } = this.growth
+    const { frameworks, addedAgents } = this.sessionDocument
     const read = readScenario({ ...this.start, frameworks: [...frameworks, framework], actions: addedAgents })
     if (!read.ok) return read
     this.run.addFramework(must(read.value.scenario.frameworks.at(-1), 'the framework was read'))
-    this.growth.add({ framework })
+    this.sessionDocument.add({ framework })
     return ok(null)
   }
 
@@ -146,10 +146,10 @@ export class Session extends LiveRun {
   }
 
   private refusalIfFull(entries: readonly LogEntry[]): Refusal | null {
-    if (!this.isOver && this.growth.fits(entries)) return null
+    if (!this.isOver && this.sessionDocument.fits(entries)) return null
     // An action that is too large even for an empty session does not mark this session as full.
-    if (entries.every((entry) => sizeOf(entry) <= MAX_GROWTH)) this.hitSizeLimit = true
-    return { why: 'full', message: FULL }
+    if (entries.every((entry) => entryLength(entry) <= MAX_GROWTH)) this.hitSizeLimit = true
+    return { why: 'full', message: SESSION_FULL_MESSAGE }
   }
 
   private refusalIfImpossible(actions: readonly Action[]): Refusal | null {
@@ -157,8 +157,8 @@ export class Session extends LiveRun {
     return message === undefined ? null : { why: 'impossible', message }
   }
 
-  private commit(entry: LogEntry, action: Action, expanded: readonly Action[], watch?: RecordWatcher): Done {
-    this.growth.add(entry)
+  private commit(entry: LogEntry, action: Action, expanded: readonly Action[], watch?: RecordWatcher): PerformedAction {
+    this.sessionDocument.add(entry)
     for (const one of expanded) this.run.append(one)
     const record = this.records
     this.advance(action.atMs, undefined, watch)
@@ -173,7 +173,7 @@ export class Session extends LiveRun {
         why: 'invalid',
         issues: [{ path: '/repeats', message: 'a live cluster takes one call at a time' }],
       })
-    const { frameworks, addedAgents } = this.growth
+    const { frameworks, addedAgents } = this.sessionDocument
     const earlier = addedAgents.filter(({ atMs }) => atMs !== action.atMs)
     const read = readScenario({ ...this.start, frameworks, actions: [...earlier, action] })
     if (read.ok) return ok(read.value.scenario.actions.filter(({ atMs }) => atMs === action.atMs))

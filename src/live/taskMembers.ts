@@ -6,7 +6,7 @@
 import { asObject, asObjects, asText, type Fields } from '#base/json.ts'
 import type { App, PortMapping } from '#model/marathon/shape.ts'
 import type { ContainerInfo, HealthCheckInfo, TaskInfo } from '#model/messages/objects.ts'
-import { present } from '#model/scheduler/reader.ts'
+import { omitUndefined } from '#model/scheduler/reader.ts'
 import { mesosCheck } from '#sim/components/marathon/taskInfo.ts'
 
 type Pairs = Readonly<Record<string, string>>
@@ -37,7 +37,7 @@ function healthCheckJson(check: HealthCheckInfo): Fields {
 export function launchedMembers(info: TaskInfo): Fields {
   const { labels, discovery, container, healthCheck, killPolicy, command } = info
   const ports = discovery?.ports.map((number) => ({ number, protocol: 'tcp' }))
-  return present({
+  return omitUndefined({
     user: command?.user,
     labels: labelsJson(labels),
     discovery: discovery && { visibility: 'FRAMEWORK', name: discovery.name, ports: { ports } },
@@ -51,14 +51,14 @@ export function launchedMembers(info: TaskInfo): Fields {
 export function submittedMembers(info: Fields): Fields {
   const names = ['labels', 'discovery', 'container', 'health_check', 'kill_policy']
   const members = Object.fromEntries(names.map((name) => [name, asObject(info[name])]))
-  return present({ user: asText(asObject(info['command'])?.['user']), ...members })
+  return omitUndefined({ user: asText(asObject(info['command'])?.['user']), ...members })
 }
 
 /** The network of a container, or null if it uses that of its agent. */
 export function networkOf(members: Fields): { readonly name?: string } | null {
   const container = asObject(members['container'])
   const [info] = asObjects(container?.['network_infos'])
-  if (info) return present({ name: asText(info['name']) })
+  if (info) return omitUndefined({ name: asText(info['name']) })
   const mode = asObject(container?.['docker'])?.['network']
   return mode === 'BRIDGE' || mode === 'USER' ? {} : null
 }
@@ -97,7 +97,7 @@ function discoveryPorts(app: App, ports: readonly Port[]): readonly object[] {
   return ports.flatMap((port) =>
     port.protocol.split(',').flatMap((protocol) =>
       scopesOf(app, port).map((scope) =>
-        present({
+        omitUndefined({
           number: port.hostPort ?? port.containerPort,
           name: port.name ?? undefined,
           protocol,
@@ -118,13 +118,13 @@ function withNetworks(container: Fields, app: App, ports: readonly Port[]): Fiel
   const docker = asObject(container['docker'])
   const isBridge = app.networks.some(({ mode }) => mode === 'container/bridge')
   const infos = app.networks.map(({ name, labels }) =>
-    present({
+    omitUndefined({
       name: name ?? 'mesos-bridge',
       labels: labelsJson(labels),
       port_mappings: docker ? undefined : port_mappings,
     }),
   )
-  return present({
+  return omitUndefined({
     ...container,
     docker: docker && { ...docker, network: isBridge ? 'BRIDGE' : 'USER', port_mappings },
     network_infos: docker && isBridge ? undefined : infos,
@@ -139,7 +139,11 @@ function checkTarget(app: App, ports: readonly Port[]): Fields {
   const port = check.port ?? ports[check.portIndex ?? 0]?.containerPort ?? 0
   if (check.protocol === 'MESOS_TCP') return { tcp: { port } }
   return {
-    http: present({ scheme: check.protocol === 'MESOS_HTTP' ? 'http' : 'https', port, path: check.path ?? undefined }),
+    http: omitUndefined({
+      scheme: check.protocol === 'MESOS_HTTP' ? 'http' : 'https',
+      port,
+      path: check.path ?? undefined,
+    }),
   }
 }
 
@@ -149,7 +153,7 @@ export function appMembers(info: TaskInfo, app: App): Fields {
   const ports = portsOf(app, info.discovery?.ports ?? [])
   const container = asObject(members['container'])
   const healthCheck = asObject(members['health_check'])
-  return present({
+  return omitUndefined({
     ...members,
     discovery: { ...asObject(members['discovery']), ports: { ports: discoveryPorts(app, ports) } },
     container: isHostMode(app) ? container : withNetworks(container ?? { type: 'MESOS' }, app, ports),

@@ -5,20 +5,20 @@
 import { isPlainObject } from '#base/json.ts'
 import type { HttpRequest, Reply } from './http.ts'
 
-export function plain(status: number, text = ''): Reply {
+export function textReply(status: number, text = ''): Reply {
   return { status, headers: { 'content-type': 'text/plain; charset=utf-8' }, text }
 }
 
-export const JSON_ALONE =
+export const JSON_ONLY_MESSAGE =
   'The simulated master speaks JSON: set Content-Type and Accept to application/json. Protobuf is not understood here.'
 
 /** Refusal of a request because of its method or headers, or null. */
-export function refusalOf({ method, headers }: HttpRequest): Reply | null {
+export function methodOrTypeRefusal({ method, headers }: HttpRequest): Reply | null {
   if (method !== 'POST')
-    return { ...plain(405, `Expecting one of { 'POST' }, but received '${method}'`), headers: { allow: 'POST' } }
+    return { ...textReply(405, `Expecting one of { 'POST' }, but received '${method}'`), headers: { allow: 'POST' } }
   const type = headers['content-type']
-  if (type === undefined) return plain(400, "Expecting 'Content-Type' to be present")
-  return /^application\/json\b/i.test(type) ? null : plain(415, JSON_ALONE)
+  if (type === undefined) return textReply(400, "Expecting 'Content-Type' to be present")
+  return /^application\/json\b/i.test(type) ? null : textReply(415, JSON_ONLY_MESSAGE)
 }
 
 export function isObjectList(value: unknown): boolean {
@@ -30,4 +30,4 @@ export function acceptsJson({ headers }: HttpRequest): boolean {
   return accept === undefined || accept === '' || /application\/(?:json|\*)|\*\/\*/i.test(accept)
 }
 
-export const NOT_JSON = plain(400, 'Failed to parse body into JSON: syntax error')
+export const NOT_JSON = textReply(400, 'Failed to parse body into JSON: syntax error')

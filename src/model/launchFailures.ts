@@ -55,7 +55,7 @@ function exitIn(environment: Environment): ProcessExit | null {
   return { afterMs: seconds === null ? DEFAULT_EXIT_AFTER_MS : Math.round(seconds * 1000), exitCode: (code ?? 1) & 255 }
 }
 
-export function failuresIn(environment: Environment = {}): LaunchFailures {
+export function failuresFromEnvironment(environment: Environment = {}): LaunchFailures {
   const leaks = textIn(environment, FAILURE_VARIABLES.memory) === 'leak'
   return {
     steps: CONTAINER_STEPS.filter((step) => textIn(environment, FAILURE_VARIABLES[step]) === 'fail'),

@@ -1,5 +1,10 @@
 /** The `failLaunches` actions that are in force, and their effect on one launch. */
-import { CONTAINER_STEPS, DEFAULT_EXIT_AFTER_MS, failuresIn, type LaunchFailures } from './launchFailures.ts'
+import {
+  CONTAINER_STEPS,
+  DEFAULT_EXIT_AFTER_MS,
+  failuresFromEnvironment,
+  type LaunchFailures,
+} from './launchFailures.ts'
 import { canonicalPath } from './marathon/ids.ts'
 import type { Action, ActionOf } from './scenario/types.ts'
 
@@ -20,7 +25,7 @@ function faultActions(all: readonly Action[]): readonly (LaunchFault | Repair)[]
 }
 
 /** Whether the scope of a fault or repair includes the given agent and app. */
-export function covers(
+export function scopeIncludes(
   scope: Scope,
   { agent, app }: { agent?: string | undefined; app?: string | undefined },
 ): boolean {
@@ -34,7 +39,7 @@ export function launchFaultsAt(actions: readonly Action[], atMs: number, before?
   for (const action of faultActions(actions)) {
     if (action.atMs > atMs || action === before) break
     if (action.do === 'failLaunches') faults.push(action)
-    else faults = faults.filter((fault) => !covers(action, fault))
+    else faults = faults.filter((fault) => !scopeIncludes(action, fault))
   }
   return faults
 }
@@ -50,8 +55,8 @@ export function failuresOfLaunch(
   agent: string,
   environment: Readonly<Record<string, string>> = {},
 ): FailingLaunch {
-  const fromEnvironment = failuresIn(environment)
-  const matching = faults.filter((fault) => covers(fault, { agent, app: environment['MARATHON_APP_ID'] }))
+  const fromEnvironment = failuresFromEnvironment(environment)
+  const matching = faults.filter((fault) => scopeIncludes(fault, { agent, app: environment['MARATHON_APP_ID'] }))
   const steps = new Set([...fromEnvironment.steps, ...matching.map(({ step }) => step)])
   return {
     steps: CONTAINER_STEPS.filter((step) => steps.has(step)),

@@ -1,5 +1,5 @@
 /** Parses a pattern into a tree. Source: java.util.regex.Pattern. */
-import { type CharSet, ESCAPED_SETS, inAnyCase, LINE_END, not, propertySet, range } from './patternSets.ts'
+import { type CharSet, ESCAPED_SETS, caseInsensitive, LINE_END, not, propertySet, range } from './patternSets.ts'
 
 /** Marathon uses Java's syntax. Mesos and BCS use RE2, which has neither look-around nor nested classes. */
 export type Syntax = 'java' | 're2'
@@ -164,7 +164,7 @@ class Parser {
   }
 
   #cased(set: CharSet): CharSet {
-    return this.#flags.includes('i') ? inAnyCase(set) : set
+    return this.#flags.includes('i') ? caseInsensitive(set) : set
   }
 
   /** The code point of a literal or an escape, or the class of an escape. `c` was already read. */

@@ -11,7 +11,7 @@ export function not(set: CharSet): CharSet {
 }
 
 /** The set with both cases of its ASCII letters: Java's `(?i)` does not fold other letters. */
-export function inAnyCase(set: CharSet): CharSet {
+export function caseInsensitive(set: CharSet): CharSet {
   return (code) => set(code) || (ASCII_LETTER(code) && set(code ^ 32))
 }
 

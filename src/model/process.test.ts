@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { processOf } from './process.ts'
+import { parseCommand } from './process.ts'
 
-describe('processOf', () => {
+describe('parseCommand', () => {
   it.each([
     ['false && sleep 3', 0, 1],
     ['false && sleep 3 && exit 0; sleep 1', 1000, 0],
@@ -9,6 +9,6 @@ describe('processOf', () => {
     ['sleep 1 && false;', 1000, 1],
     ["trap '' TERM && sleep 1 && exit 2", 1000, 2],
   ])('returns the run time and exit code of a shell for `%s`', (command, runMs, exitCode) => {
-    expect(processOf(command)).toMatchObject({ runMs, exitCode })
+    expect(parseCommand(command)).toMatchObject({ runMs, exitCode })
   })
 })

@@ -12,7 +12,7 @@ export interface ProcessScript {
 const STEP = /^(?:sleep\s+(\d+(?:\.\d+)?|infinity)|exit\s+(\d{1,3})|true|false)$/
 const TRAP = /^trap\s+(?:''|"")\s+(?:SIG)?TERM$/
 
-export function processOf(command: string): ProcessScript {
+export function parseCommand(command: string): ProcessScript {
   const parts = command.split(/;|&&/).map((part) => part.trim())
   const separators = command.match(/;|&&/g) ?? []
   const ignoresSigterm = TRAP.test(parts[0] ?? '')
@@ -72,8 +72,8 @@ export function behaviourVariablesIn(environment: Environment = {}): Environment
   return present.length === 0 ? undefined : Object.fromEntries(present.map((name) => [name, environment[name] ?? '']))
 }
 
-/** Command for a task of a batch framework. `processOf` parses it back to the same script. */
-export function commandOf(script: ProcessScript): string {
+/** Command for a task of a batch framework. `parseCommand` parses it back to the same script. */
+export function formatCommand(script: ProcessScript): string {
   const trap = script.ignoresSigterm ? "trap '' TERM; " : ''
   const sleep = script.runMs === null ? 'sleep infinity' : `sleep ${script.runMs / 1000}`
   const exit = script.runMs !== null && script.exitCode !== 0 ? `; exit ${script.exitCode}` : ''

@@ -69,7 +69,7 @@ export type Reply<Kind extends QuestionKind = QuestionKind> =
  * Causes of waiting other than Marathon's ten reasons, in the order in which a user would have to remove them
  * (docs/cli.md).
  */
-export const WHYS = [
+export const WAIT_CAUSES = [
   'NotDeployed',
   'SchedulerGone',
   'MasterGone',
@@ -102,7 +102,7 @@ export const WHYS = [
   'NoOffers',
 ] as const
 
-export type Why = (typeof WHYS)[number] | NoMatchReason
+export type Why = (typeof WAIT_CAUSES)[number] | NoMatchReason
 
 /** Subject of a question: an app, or a framework with all its tasks. */
 export type Subject = { readonly app: string } | { readonly framework: string }
@@ -190,7 +190,7 @@ export interface Findings {
 }
 
 /** Kinds of fixes (`Fix.does`); `derive/text/fixText.ts` words their labels. */
-export const DEEDS = [
+export const FIX_KINDS = [
   'ask',
   'smallerVolume',
   'anyPort',
@@ -270,10 +270,10 @@ export const DEEDS = [
   'rootVolume',
   'addAgentWithDisk',
 ] as const
-export type Deed = (typeof DEEDS)[number]
+export type FixKind = (typeof FIX_KINDS)[number]
 
 /** Maps a kind of fix to the combined kind that does the same and also adds an agent. */
-export const WITH_AGENT: Readonly<Partial<Record<Deed, Deed>>> = {
+export const FIX_WITH_ADDED_AGENT: Readonly<Partial<Record<FixKind, FixKind>>> = {
   raiseLimit: 'raiseAndAdd',
   stopHolders: 'stopAndAdd',
   longerGrace: 'longerGraceAndAdd',
@@ -283,7 +283,7 @@ export const WITH_AGENT: Readonly<Partial<Record<Deed, Deed>>> = {
 }
 
 interface FixPart {
-  readonly does: Deed
+  readonly does: FixKind
   readonly facts: FixFacts
 }
 
@@ -324,7 +324,7 @@ export interface Remedies {
   readonly changesPlanned?: number
 }
 
-export interface Standing {
+export interface SorterPosition {
   readonly role: string
   readonly framework: string
   /** Dominant share of the framework within the role, 0..1. */
@@ -343,7 +343,7 @@ export interface WhyOffer extends Grant {
 
 export interface WhyFramework extends WhyOffer {
   /** Order of the sorters before the grant, empty for a single framework: the frameworks before `framework` were considered first. */
-  readonly order: readonly Standing[]
+  readonly order: readonly SorterPosition[]
   /** Frameworks that were skipped on this agent, with the check that refused them. */
   readonly passedOver: readonly { readonly framework: string; readonly role: string; readonly reason: string }[]
 }

@@ -1,5 +1,5 @@
 /** Dynamic reservations, whose labels make otherwise equal resources differ. Source: mesos.proto, ReservationInfo. */
-import { labelIn, labelsOf, normalise, type Resource, type Resources, subtractResources } from './resources.ts'
+import { findLabel, parseLabels, normalise, type Resource, type Resources, subtractResources } from './resources.ts'
 
 /** Labels of Marathon's reservations. The second has an instance's id; its name dates from when tasks had reservations. */
 export const FRAMEWORK_LABEL = 'marathon_framework_id'
@@ -7,14 +7,14 @@ export const INSTANCE_LABEL = 'marathon_task_id'
 
 function isDedicated({ labels, volume }: Resource): boolean {
   if (volume !== undefined) return true
-  return labels !== undefined && (labelIn(labels, FRAMEWORK_LABEL) ?? labelIn(labels, INSTANCE_LABEL)) !== null
+  return labels !== undefined && (findLabel(labels, FRAMEWORK_LABEL) ?? findLabel(labels, INSTANCE_LABEL)) !== null
 }
 
 /**
  * Resources that any task of their role may use: no volumes, and nothing that a Marathon has reserved for an instance.
  * Source: ResourceMatcher.scala, WithoutReservationLabels.
  */
-export function forAnyTask(offered: Resources): Resources {
+export function undedicatedResources(offered: Resources): Resources {
   return offered.some(isDedicated) ? offered.filter((entry) => !isDedicated(entry)) : offered
 }
 
@@ -24,7 +24,7 @@ export function withoutLabels(resources: Resources): Resources {
 }
 
 /** Restores the reservation labels on `taken`, which was matched against `withoutLabels(offered)`. */
-export function asOffered(taken: Resources, offered: Resources): Resources {
+export function restoreLabels(taken: Resources, offered: Resources): Resources {
   if (offered.every(({ labels }) => labels === undefined)) return taken
   let wanted = taken
   return offered.flatMap(({ labels, ...entry }) => {
@@ -44,12 +44,12 @@ export interface ReservedAmounts {
 }
 
 /** Splits resources into one part for each combination of role and labels. */
-export function byReservation(resources: Resources): readonly ReservedAmounts[] {
+export function splitByReservation(resources: Resources): readonly ReservedAmounts[] {
   const parts = new Map<string, ReservedAmounts>()
   for (const { labels, ...entry } of resources) {
     const key = JSON.stringify([entry.role, labels])
     const amounts = [...(parts.get(key)?.amounts ?? []), { ...entry, role: '*' }]
-    parts.set(key, { role: entry.role, ...(labels === undefined ? {} : { labels: labelsOf(labels) }), amounts })
+    parts.set(key, { role: entry.role, ...(labels === undefined ? {} : { labels: parseLabels(labels) }), amounts })
   }
   return [...parts.values()]
 }
@@ -58,7 +58,7 @@ export function byReservation(resources: Resources): readonly ReservedAmounts[] 
 export function reservationJson({ role, labels }: Pick<Resource, 'role' | 'labels'>) {
   if (role === '*') return {}
   if (labels === undefined) return { reservations: [{ role, type: 'STATIC' }] }
-  const list = Object.entries(labelsOf(labels)).map(([key, value]) => ({ key, value }))
+  const list = Object.entries(parseLabels(labels)).map(([key, value]) => ({ key, value }))
   const reservation = list.length === 0 ? {} : { labels: { labels: list } }
   return { reservation, reservations: [{ role, type: 'DYNAMIC', ...reservation }] }
 }

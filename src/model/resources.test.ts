@@ -8,7 +8,7 @@ import {
   mergeRanges,
   type Range,
   formatResources,
-  labelIn,
+  findLabel,
   labelsText,
   parseResources,
   quantities,
@@ -26,7 +26,7 @@ const KEPT = `cpus(prod){${LABELS}}:1;disk(prod){${LABELS}}:5;disk(prod){${LABEL
 describe('labels of a reservation', () => {
   it('are sorted by key, and each is found by its key', () => {
     expect(LABELS).toBe('framework:F-0000,task:db.1')
-    expect([labelIn(LABELS, 'task'), labelIn(LABELS, 'framework'), labelIn(LABELS, 'tas')]).toEqual([
+    expect([findLabel(LABELS, 'task'), findLabel(LABELS, 'framework'), findLabel(LABELS, 'tas')]).toEqual([
       'db.1',
       'F-0000',
       null,

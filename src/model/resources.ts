@@ -218,7 +218,7 @@ export function labelsText(labels: Readonly<Record<string, string>>): string {
 }
 
 /** The inverse of `labelsText`. */
-export function labelsOf(text: string): Readonly<Record<string, string>> {
+export function parseLabels(text: string): Readonly<Record<string, string>> {
   const unescaped = (part: string) =>
     part.replaceAll(/%([\da-f]{2})/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16)))
   const pairs = text === '' ? [] : text.split(',').map((pair) => pair.split(/:(.*)/s))
@@ -226,8 +226,8 @@ export function labelsOf(text: string): Readonly<Record<string, string>> {
 }
 
 /** Value of a label in the output of `labelsText`, or null. */
-export function labelIn(labels: string, key: string): string | null {
-  const all = labelsOf(labels)
+export function findLabel(labels: string, key: string): string | null {
+  const all = parseLabels(labels)
   return Object.hasOwn(all, key) ? (all[key] ?? null) : null
 }
 

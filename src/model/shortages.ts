@@ -12,6 +12,6 @@ export const INSUFFICIENT = {
 } as const satisfies Record<ScalarName, NoMatchReason>
 
 /** The resource that a reason calls too small: `cpus` for `InsufficientCpus`. Undefined for all other reasons. */
-export function shortResource(reason: string): ScalarName | undefined {
+export function insufficientResource(reason: string): ScalarName | undefined {
   return SCALARS.find((name) => INSUFFICIENT[name] === reason)
 }

@@ -3,23 +3,23 @@
  * the introductory page. A "workspace" is a scenario with the user's changes, stored in the browser.
  */
 import { DEFAULT_VIEW } from '#derive/view.ts'
-import { makeHandlers } from './session/answers.ts'
-import { SessionWriter, START } from './session/sessionWriter.ts'
+import { makeWorkerHandlers } from './session/workerHandlers.ts'
+import { SessionWriter, START_CURSOR } from './session/sessionWriter.ts'
 import { makeHighlight, type HighlightStore } from './session/highlight.ts'
 import { makeIntents, type Intents } from './session/intents.ts'
-import { forgetPlace, lastPlace, rememberPlaces } from './links/lastPlace.ts'
+import { clearSavedPosition, readSavedPosition, savePositionOnUnload } from './links/reloadPosition.ts'
 import { openLink, type Opener } from './links/opening.ts'
-import { workspaceIn } from './links/ownAddress.ts'
+import { workspaceIdInHistory } from './links/workspaceAddress.ts'
 import { PLAYGROUND } from './links/builtIn.ts'
 import { preferredFigure, saveLabVisit, savePlaygroundVisit } from './links/preferredView.ts'
 import { isStoryAddress } from './links/storyAddress.ts'
-import { makePage, type Page } from './api/pageApi.ts'
+import { makePageApi, type PageApi } from './api/pageApi.ts'
 import { makePersistence } from './persistence/persistence.ts'
-import { readSettings, writeSettings, type Store } from './persistence/persist.ts'
+import { readSettings, writeSettings, type LocalStorage } from './persistence/persist.ts'
 import type { KeyValueStorage } from './persistence/storage.ts'
 import { makeSession, type Session, type SessionStore } from './session/session.ts'
 import { startLang } from './persistence/settings.ts'
-import { reportRests } from './simulator/rests.ts'
+import { reportCursorStops } from './simulator/cursorStops.ts'
 import { SimClient } from './simulator/simClient.ts'
 import { Playback } from './playback/playback.ts'
 import { makeOpenPanels, type OpenPanelsStore } from './session/openPanels.ts'
@@ -32,9 +32,9 @@ export interface App {
   readonly playback: Playback
   readonly client: SimClient
   readonly opener: Opener
-  readonly page: Page
+  readonly page: PageApi
   /** Resolves when the diagram is first drawn. Downloads that can wait start then. */
-  readonly drawn: Promise<void>
+  readonly firstDiagramDrawn: Promise<void>
   /** Creates another simulation worker, for runs that are not on the screen. */
   readonly makeWorker: () => Worker
   /** Whether animations are off, by the page's setting or the system's. */
@@ -42,9 +42,9 @@ export interface App {
 }
 
 /** Browser interfaces that the page or a test passes in. */
-export interface AppWorld {
+export interface BrowserEnvironment {
   readonly makeWorker: () => Worker
-  readonly storage: Store
+  readonly storage: LocalStorage
   /** Absent: the browser's IndexedDB. */
   readonly entryStorage?: KeyValueStorage
   readonly window: Window
@@ -55,16 +55,16 @@ export interface AppWorld {
 /** Media query for screens, such as an upright tablet, that fit both the diagram and the open bottom sheet. */
 const ROOM_FOR_SHEET = '(min-width: 601px) and (min-height: 1000px)'
 
-function startSession(world: AppWorld): Session {
+function startSession(world: BrowserEnvironment): Session {
   const settings = readSettings(world.storage)
   const lang = startLang(settings.lang, world.window.navigator.languages)
   const embed = new URLSearchParams(world.window.location.search).get('embed') === '1'
   const figure = preferredFigure(world.storage, embed)
   return {
     branches: {},
-    order: [],
+    branchIds: [],
     current: '',
-    cursor: START,
+    cursor: START_CURSOR,
     playing: false,
     playUntil: null,
     speed: 1,
@@ -82,11 +82,11 @@ function startSession(world: AppWorld): Session {
   }
 }
 
-export function makeApp(world: AppWorld): App {
+export function makeApp(world: BrowserEnvironment): App {
   const store = makeSession(startSession(world))
   const panels = makeOpenPanels(world.window.matchMedia(ROOM_FOR_SHEET).matches ? 'low' : 'closed')
   const writer: SessionWriter = new SessionWriter(store, () => client)
-  const client: SimClient = new SimClient(world.makeWorker, makeHandlers(writer))
+  const client: SimClient = new SimClient(world.makeWorker, makeWorkerHandlers(writer))
   const intents = makeIntents(writer)
   const persistence = makePersistence(writer, panels, world)
   const openLesson: Opener['openLesson'] = (link, settled) => {
@@ -97,15 +97,27 @@ export function makeApp(world: AppWorld): App {
   const system = world.window.matchMedia('(prefers-reduced-motion: reduce)')
   const reducedMotion = (): boolean => store.getState().settings.reducedMotion ?? system.matches
   const playback = new Playback({ store, intents, opener, reducedMotion })
-  const page = makePage(opener, playback)
-  const drawn = page.ready.then(world.nextPicture)
+  const page = makePageApi(opener, playback)
+  const firstDiagramDrawn = page.ready.then(world.nextPicture)
   const [highlight, { makeWorker }] = [makeHighlight(store), world]
-  const app = { store, panels, highlight, intents, playback, client, opener, page, drawn, makeWorker, reducedMotion }
+  const app = {
+    store,
+    panels,
+    highlight,
+    intents,
+    playback,
+    client,
+    opener,
+    page,
+    firstDiagramDrawn,
+    makeWorker,
+    reducedMotion,
+  }
   return app
 }
 
 /** Whether a scenario that the user opens may start without a press of Play. */
-export function playsByItself({ store, reducedMotion }: App): boolean {
+export function mayAutoplay({ store, reducedMotion }: App): boolean {
   return !store.getState().embed && !reducedMotion()
 }
 
@@ -113,7 +125,11 @@ export function playsByItself({ store, reducedMotion }: App): boolean {
  * Opens the address bar's link, and from then on updates the address bar and storage. `arrive`
  * changes the opened state before the first update, so that it adds no history entry of its own.
  */
-export async function startApp(app: App, world: AppWorld, arrive: (() => Promise<void>) | null = null): Promise<void> {
+export async function startApp(
+  app: App,
+  world: BrowserEnvironment,
+  arrive: (() => Promise<void>) | null = null,
+): Promise<void> {
   const { store, opener, client } = app
   if (!store.getState().embed) {
     saveLabVisit(world.storage)
@@ -121,23 +137,29 @@ export async function startApp(app: App, world: AppWorld, arrive: (() => Promise
       if (base === PLAYGROUND && before.base !== base) savePlaygroundVisit(world.storage)
     })
   }
-  reportRests(store, client)
+  reportCursorStops(store, client)
   const { hash, search } = world.window.location
-  const workspace = workspaceIn(world.window.history.state)
-  rememberPlaces(world.window, store)
-  void app.page.ready.then(() => forgetPlace(world.window))
+  const workspace = workspaceIdInHistory(world.window.history.state)
+  savePositionOnUnload(world.window, store)
+  void app.page.ready.then(() => clearSavedPosition(world.window))
   // No autoplay for a lesson or on arrival from the story: both position the cursor themselves.
-  const plays = playsByItself(app) && arrive === null && !new URLSearchParams(search).has('lesson')
-  await openLink(opener, hash, { restore: true, workspace, isReload: true, place: lastPlace(world.window), plays })
+  const plays = mayAutoplay(app) && arrive === null && !new URLSearchParams(search).has('lesson')
+  await openLink(opener, hash, {
+    restore: true,
+    workspace,
+    isReload: true,
+    place: readSavedPosition(world.window),
+    plays,
+  })
   const opened = store.getState()
   await arrive?.()
   store.subscribe((session, before) => {
     if (session.settings === before.settings) return
     const trouble = writeSettings(world.storage, session.settings)
-    if (trouble) opener.persistence.tell(trouble)
+    if (trouble) opener.persistence.reportProblem(trouble)
   })
   // Loaded after the diagram is drawn: nothing has to be stored before the user does something.
-  await app.drawn
+  await app.firstDiagramDrawn
   const [{ AddressBar }, { startAutosave }, { keepThroughReload }, workspaceStore] = await Promise.all([
     import('./links/addressBar.ts'),
     import('./persistence/autosave.ts'),
@@ -149,14 +171,14 @@ export async function startApp(app: App, world: AppWorld, arrive: (() => Promise
   const follow = (fragment: string, workspace: string | null): void => {
     // The user went back to the story, which is a separate page.
     if (isStoryAddress(fragment)) return world.window.location.reload()
-    const visit = { restore: true, workspace: workspace && workspaceStore.nowOf(workspace) }
+    const visit = { restore: true, workspace: workspace && workspaceStore.currentIdOf(workspace) }
     // An entry of the history has a workspace, and opens as it was left.
-    void openLink(opener, fragment, { ...visit, plays: workspace === null && playsByItself(app) }).finally(() =>
-      bar.settle(),
+    void openLink(opener, fragment, { ...visit, plays: workspace === null && mayAutoplay(app) }).finally(() =>
+      bar.finishNavigation(),
     )
   }
   const { history, location } = world.window
-  const missed = location.hash === hash ? null : { to: location.hash, workspace: workspaceIn(history.state) }
+  const missed = location.hash === hash ? null : { to: location.hash, workspace: workspaceIdInHistory(history.state) }
   const bar = new AddressBar(app, world.window, follow, opened)
   // The user went back or forward while the page was loading, before anything listened to the address.
   if (missed) follow(missed.to, missed.workspace)

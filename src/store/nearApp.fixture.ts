@@ -3,7 +3,7 @@ import type { FromWorker, ToWorker } from '#model/protocol.ts'
 import { CLUSTER } from '#sim/components/index.ts'
 import { RunManager } from '#worker/runManager.ts'
 import { onTestFinished } from 'vitest'
-import { makeApp, type App, type AppWorld } from './app.ts'
+import { makeApp, type App, type BrowserEnvironment } from './app.ts'
 import { memoryStorage } from './persistence/storage.fixture.ts'
 import { setDiagramCode } from './session/diagramCode.ts'
 import * as shownDiagram from './session/shownDiagram.ts'
@@ -24,7 +24,7 @@ const WINDOW = {
 }
 
 /** Contents of the browser's storage; empty by default. */
-export type Browser = Pick<AppWorld, 'storage' | 'entryStorage'>
+export type Browser = Pick<BrowserEnvironment, 'storage' | 'entryStorage'>
 
 const FORGETFUL: Browser = {
   storage: { getItem: () => null, setItem: () => undefined, removeItem: () => undefined },

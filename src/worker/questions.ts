@@ -139,7 +139,7 @@ function seedsOf(question: RawQuestion): readonly number[] {
 }
 
 function toHitFound(hit: Hit): HitFound {
-  const { seed, likeness, trace, ordinal } = hit
+  const { seed, groupKey: likeness, trace, ordinal } = hit
   const head = messageOf(trace, ordinal)
   return {
     seed,

@@ -8,11 +8,11 @@ import type { ClusterDefinition } from '#sim/kernel/definition.ts'
 import { Run, type Checkpoint } from '#sim/kernel/run.ts'
 import { idleUntilMs } from '#model/scenario/idleStart.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
-import { samePrefix } from '#model/scenario/edit.ts'
+import { identicalUntilMs } from '#model/scenario/edit.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { FromWorker, ToWorker } from '#model/protocol.ts'
 import { transferables } from '#model/trace/chunk.ts'
-import { RestingPoint } from './restingPoint.ts'
+import { CursorCheckpoint } from './cursorCheckpoint.ts'
 
 export type Open = Extract<ToWorker, { type: 'open' }>
 
@@ -80,7 +80,7 @@ export class RunManager {
   private watched: string | null = null
   /** Id of the run that is compared with the watched run. It advances only while the watched run has no work. */
   private beside: string | null = null
-  private resting: RestingPoint | null = null
+  private resting: CursorCheckpoint | null = null
 
   /** The components of the runs that start from now on. */
   cluster: ClusterDefinition
@@ -117,7 +117,7 @@ export class RunManager {
   private createRun(request: Open, document: unknown, scenario: Scenario, base: ManagedRun | undefined): ManagedRun {
     const { run: id, epoch } = request
     // Documents are kept as untyped JSON, but both have passed `parseScenario`.
-    const sameUntilMs = base ? samePrefix(base.document as never, document as never) : 0
+    const sameUntilMs = base ? identicalUntilMs(base.document as never, document as never) : 0
     // The page's records of another run are valid only if that run is known here.
     const have = request.from === null || sameUntilMs > 0 ? request.have : 0
     const isUsable = (checkpoint: Checkpoint): boolean => checkpoint.at < sameUntilMs && checkpoint.records <= have
@@ -146,7 +146,7 @@ export class RunManager {
     const last = this.lastCheckpoint(managed, ({ at }) => at <= atMs)
     if (!last || managed.checkpoints.some(({ weight }) => weight > MAX_RESTING_WEIGHT)) return
     const { run } = managed
-    this.resting = new RestingPoint(run, Run.resume(run.scenario, this.cluster, last, run.strings), atMs)
+    this.resting = new CursorCheckpoint(run, Run.resume(run.scenario, this.cluster, last, run.strings), atMs)
   }
 
   private forgetOldest(): void {

@@ -1,30 +1,34 @@
 /** Numbers of instances and tasks as step functions of time, against which a goal's conditions are judged. */
 import { historyOf } from '#derive/history/history.ts'
 import { isProcessRunning } from '#derive/history/steps.ts'
-import type { Counts, Task } from '#derive/history/types.ts'
+import type { InstanceCounts, Task } from '#derive/history/types.ts'
 import type { JudgedRun } from './judgedRun.ts'
 
 /** `count` holds from `atMs` until the next step; it is null while the app does not exist. */
-export interface Step {
+export interface CountStep {
   readonly atMs: number
   readonly count: number | null
 }
 
 /** Keeps the last step of each millisecond: values in between are never seen. */
-function lastPerMillisecond(steps: readonly Step[]): readonly Step[] {
+function lastPerMillisecond(steps: readonly CountStep[]): readonly CountStep[] {
   return steps.filter((step, i) => steps[i + 1]?.atMs !== step.atMs)
 }
 
-export function appCounts(run: JudgedRun, app: string, count: (counts: Counts) => number): readonly Step[] {
+export function appCounts(
+  run: JudgedRun,
+  app: string,
+  count: (counts: InstanceCounts) => number,
+): readonly CountStep[] {
   const { counts = [] } = historyOf(run).workload(app) ?? {}
   const steps = counts.map((step) => ({ atMs: step.atMs, count: step.presence === 'gone' ? null : count(step) }))
   return lastPerMillisecond([{ atMs: 0, count: null }, ...steps])
 }
 
 /** Number of tasks whose processes run, also behind a partition. */
-export function taskCounts(run: JudgedRun, isCounted: (task: Task) => boolean): readonly Step[] {
+export function taskCounts(run: JudgedRun, isCounted: (task: Task) => boolean): readonly CountStep[] {
   const running = new Set<Task>()
-  const steps: Step[] = [{ atMs: 0, count: 0 }]
+  const steps: CountStep[] = [{ atMs: 0, count: 0 }]
   for (const event of historyOf(run).events) {
     if (event.kind !== 'task' || !isCounted(event.task)) continue
     if (isProcessRunning(event.task, event.step.ordinal)) running.add(event.task)

@@ -11,7 +11,7 @@ function isOutage(crash: Action, scenario: Scenario, original: Scenario): boolea
   return !restart || original.actions.some(({ atMs }) => crash.atMs <= atMs && atMs < restart.atMs)
 }
 
-export function addedFault(scenario: Scenario, original: Scenario): Action | undefined {
+export function findAddedFault(scenario: Scenario, original: Scenario): Action | undefined {
   return addedActions(scenario, original).find((action) => {
     const { fault, repair } = TRAITS[action.do]
     if (fault === undefined) return false

@@ -1,4 +1,4 @@
-import { type Goal, itemsOf } from '#model/lesson/goal.ts'
+import { type Goal, goalItems } from '#model/lesson/goal.ts'
 import { applyPatch, type PatchOperation } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
@@ -30,7 +30,7 @@ export function verdictOf(goal: Goal, document: ScenarioDocument, change: readon
 export function unmet(goal: Goal, document: ScenarioDocument, change: readonly PatchOperation[] = []): string {
   const verdict = verdictOf(goal, document, change)
   if (!verdict) throw new Error('the run is too large')
-  const items = itemsOf(goal)
+  const items = goalItems(goal)
   return verdict.items.flatMap(({ met, finding }, i) => (met ? [] : `${items[i]?.kind}:${finding?.is}`)).join(' ')
 }
 

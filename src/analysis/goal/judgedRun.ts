@@ -18,26 +18,26 @@ const MAX_RECORDS = 1_000_000
 const EVENTS_PER_STEP = 2000
 
 /** Tasks that a batch framework has from the start or is given later. */
-export function tasksOf({ frameworks, actions }: Scenario, id: string): readonly TaskSpec[] {
+export function batchTaskSpecs({ frameworks, actions }: Scenario, id: string): readonly TaskSpec[] {
   return [
     ...frameworks.flatMap((one) => (one.id === id && one.kind === 'batch' ? one.tasks : [])),
     ...actions.flatMap((one) => (one.do === 'submitTasks' && one.framework === id ? submittedTasks(one) : [])),
   ]
 }
 
-export function lastEventOf(scenario: Scenario): number {
+export function lastScheduledMs(scenario: Scenario): number {
   const { actions, agents, frameworks } = scenario
   return [
     ...actions.map((action) => (action.do === 'scheduleMaintenance' ? action.startMs : 0)),
     ...actions.map(({ atMs }) => atMs),
     ...agents.map(({ startAtMs }) => startAtMs),
     ...frameworks.flatMap(({ startAtMs, stopAtMs }) => [startAtMs, stopAtMs ?? 0]),
-    ...frameworks.flatMap(({ id }) => tasksOf(scenario, id).map(({ atMs }) => atMs)),
+    ...frameworks.flatMap(({ id }) => batchTaskSpecs(scenario, id).map(({ atMs }) => atMs)),
   ].reduce((last, atMs) => Math.max(last, atMs), 0)
 }
 
 /** Runs a scenario to `endMs`, whatever its own end, and yields between slices. Null if it has too many records. */
-export function* runTo(scenario: Scenario, endMs: number): Generator<void, JudgedRun | null> {
+export function* simulateForJudging(scenario: Scenario, endMs: number): Generator<void, JudgedRun | null> {
   const run = startRun({ ...scenario, untilMs: endMs }, { bodies: false })
   const trace = new TraceStore()
   for (let hasMore = true; hasMore; yield) {
@@ -46,11 +46,11 @@ export function* runTo(scenario: Scenario, endMs: number): Generator<void, Judge
     trace.append(run.takeChunk())
     if (trace.count > MAX_RECORDS) return null
   }
-  return { scenario, trace, lastEventMs: lastEventOf(scenario), endMs }
+  return { scenario, trace, lastEventMs: lastScheduledMs(scenario), endMs }
 }
 
 /** The scheduler's snapshots of an app, each with its time; empty if the app never exists. */
-export function appPoints(
+export function appSnapshots(
   { trace, scenario }: JudgedRun,
   app: string,
 ): readonly (readonly [atMs: number, point: AppPoint | null])[] {

@@ -12,7 +12,7 @@
 import { historyOf } from '#derive/history/history.ts'
 import type { Task } from '#derive/history/types.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
-import { type JudgedRun, tasksOf } from './judgedRun.ts'
+import { type JudgedRun, batchTaskSpecs } from './judgedRun.ts'
 
 function idsOf({ id, count }: TaskSpec): readonly string[] {
   return count === null ? [id] : Array.from({ length: count }, (_, n) => `${id}-${n}`)
@@ -24,11 +24,11 @@ export interface OwnTasks {
   readonly includes: (task: Task) => boolean
 }
 
-export function ownTasks(framework: string, run: JudgedRun, original: JudgedRun): OwnTasks {
-  const ids = tasksOf(original.scenario, framework).flatMap(idsOf)
+export function lessonOwnTasks(framework: string, run: JudgedRun, original: JudgedRun): OwnTasks {
+  const ids = batchTaskSpecs(original.scenario, framework).flatMap(idsOf)
   const balance = new Map<string, number>()
   for (const id of ids) balance.set(id, (balance.get(id) ?? 0) + 1)
-  for (const id of tasksOf(run.scenario, framework).flatMap(idsOf)) balance.set(id, (balance.get(id) ?? 0) - 1)
+  for (const id of batchTaskSpecs(run.scenario, framework).flatMap(idsOf)) balance.set(id, (balance.get(id) ?? 0) - 1)
   const apps = historyOf(original).workloads.filter(
     (one) => one.framework === framework && one.kind !== 'job' && one.counts.at(-1)?.presence !== 'gone',
   )

@@ -7,7 +7,7 @@ import { addedAgent } from '#model/scenario/action.ts'
 import type { ForeignDocument } from '#model/scenario/document.ts'
 import type { Action, Scenario } from '#model/scenario/types.ts'
 import { SCALARS } from '#model/shortages.ts'
-import { appPoints, type JudgedRun } from './judgedRun.ts'
+import { appSnapshots, type JudgedRun } from './judgedRun.ts'
 
 /** Actions of `scenario` that `original` does not have. */
 export function addedActions(scenario: Scenario, original: Scenario): readonly Action[] {
@@ -37,7 +37,7 @@ function addedOrEnlargedAgent(scenario: Scenario, original: Scenario): Finding |
 
 /** The app's documents in the order in which Marathon stored them. */
 function versionsOf(run: JudgedRun, app: string): readonly ForeignDocument[] {
-  const documents = appPoints(run, app).map(([, point]) => point?.app)
+  const documents = appSnapshots(run, app).map(([, point]) => point?.app)
   return documents.filter((document) => document !== undefined) as ForeignDocument[]
 }
 
@@ -87,7 +87,7 @@ function changedQuota(scenario: Scenario, original: Scenario): Finding | null {
 }
 
 /** How a rule is broken, or null. */
-export function breachOf(rule: GoalRule, run: JudgedRun, original: JudgedRun): Finding | null {
+export function findRuleBreach(rule: GoalRule, run: JudgedRun, original: JudgedRun): Finding | null {
   switch (rule.kind) {
     case 'noNewAgents':
       return addedOrEnlargedAgent(run.scenario, original.scenario)

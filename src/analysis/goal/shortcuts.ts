@@ -6,8 +6,8 @@ import { isPlainObject, sameJson } from '#base/json.ts'
 import type { Finding } from '#model/lesson/goal.ts'
 import type { Action, FrameworkSpec, Scenario, TaskSpec } from '#model/scenario/types.ts'
 import type { AppPoint } from '#model/trace/series.ts'
-import { addedFault } from './faults.ts'
-import { appPoints, finalApps, type JudgedRun, tasksOf } from './judgedRun.ts'
+import { findAddedFault } from './faults.ts'
+import { appSnapshots, finalApps, type JudgedRun, batchTaskSpecs } from './judgedRun.ts'
 import { addedActions } from './rules.ts'
 
 /** Whether `action` is still the lesson's action `own`. Its payload may differ: the goal's rules judge that. */
@@ -44,7 +44,7 @@ function programOf({ app }: AppPoint): unknown {
 /** Each program of an app, as JSON, with the time at which Marathon first stored it. */
 function programTimes(run: JudgedRun, app: string): ReadonlyMap<string, number> {
   const times = new Map<string, number>()
-  for (const [atMs, point] of appPoints(run, app)) {
+  for (const [atMs, point] of appSnapshots(run, app)) {
     const program = point?.app === undefined ? null : JSON.stringify(programOf(point))
     if (program !== null && !times.has(program)) times.set(program, atMs)
   }
@@ -67,7 +67,7 @@ function changedProgram(run: JudgedRun, original: JudgedRun): Finding | null {
   return null
 }
 
-export function editedEvent(run: JudgedRun, original: JudgedRun): Finding | null {
+export function findEditedEvent(run: JudgedRun, original: JudgedRun): Finding | null {
   const event = original.scenario.actions.find((own) => !run.scenario.actions.some((one) => isSameEvent(own, one)))
   if (event) return { is: 'event', atMs: event.atMs }
   const environment = environmentOf(run.scenario)
@@ -80,7 +80,7 @@ export function editedEvent(run: JudgedRun, original: JudgedRun): Finding | null
     original.scenario.frameworks.some((own) => own.id === id && own.callbackMs < callbackMs),
   )
   if (slowed) return { is: 'changed', name: slowed.id }
-  const fault = addedFault(run.scenario, original.scenario)
+  const fault = findAddedFault(run.scenario, original.scenario)
   return fault ? { is: 'used', atMs: fault.atMs } : changedProgram(run, original)
 }
 
@@ -100,11 +100,13 @@ function isStopped({ id, stopAtMs }: FrameworkSpec, scenario: Scenario, original
   return now?.stopAtMs !== stopAtMs || isLeftDown || added.some((action) => action.do === 'teardown')
 }
 
-export function removedWork(run: JudgedRun, original: JudgedRun): Finding | null {
+export function findRemovedWork(run: JudgedRun, original: JudgedRun): Finding | null {
   for (const framework of original.scenario.frameworks) {
     if (isStopped(framework, run.scenario, original.scenario)) return { is: 'removed', name: framework.id }
-    const tasks = tasksOf(run.scenario, framework.id)
-    const lost = tasksOf(original.scenario, framework.id).find((own) => !tasks.some((task) => isAsLarge(task, own)))
+    const tasks = batchTaskSpecs(run.scenario, framework.id)
+    const lost = batchTaskSpecs(original.scenario, framework.id).find(
+      (own) => !tasks.some((task) => isAsLarge(task, own)),
+    )
     if (lost) return { is: 'changed', name: lost.id }
   }
   const apps = finalApps(run)

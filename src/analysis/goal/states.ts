@@ -6,23 +6,23 @@
 import { assertNever } from '#base/assert.ts'
 import { type GoalCondition, HOLD_MS, type ItemVerdict, SETTLE_MS } from '#model/lesson/goal.ts'
 import { agentSeries } from '#model/trace/series.ts'
-import { appCounts, type Step, taskCounts } from './counts.ts'
+import { appCounts, type CountStep, taskCounts } from './counts.ts'
 import type { JudgedRun } from './judgedRun.ts'
-import { ownTasks } from './ownTasks.ts'
+import { lessonOwnTasks } from './ownTasks.ts'
 
 export type StateCondition = Extract<GoalCondition, { kind: 'instances' | 'deployed' | 'tasks' | 'drained' }>
 
 /** A condition that stops holding this soon after the scenario's last event was broken by that event: no relapse. */
 const EFFECT_MS = 5000
 
-export function isState(condition: GoalCondition): condition is StateCondition {
+export function isStateCondition(condition: GoalCondition): condition is StateCondition {
   return ['instances', 'deployed', 'tasks', 'drained'].includes(condition.kind)
 }
 
 interface Measurement {
   readonly name: string
   /** Null if the scenario has nothing of that name. */
-  readonly steps: readonly Step[] | null
+  readonly steps: readonly CountStep[] | null
   readonly holds: (count: number) => boolean
   /** How a miss is reported. `ownCount`: tasks that the learner added were excluded; `newCount`: old versions were. */
   readonly finding?: 'count' | 'ownCount' | 'newCount'
@@ -34,7 +34,7 @@ function measureTasks(condition: StateCondition & { kind: 'tasks' }, run: Judged
   const holds = (count: number): boolean => (exactly ? count === wanted : count >= wanted)
   if (!run.scenario.frameworks.some(({ id }) => id === name)) return { name, steps: null, holds }
   const all = taskCounts(run, ({ framework }) => framework === name)
-  const own = ownTasks(name, run, original)
+  const own = lessonOwnTasks(name, run, original)
   if (own.count < wanted) return { name, steps: all, holds }
   const lessonTaskSteps = taskCounts(run, (task) => task.framework === name && own.includes(task))
   let k = 0
@@ -75,7 +75,7 @@ interface Span {
   untilMs: number
 }
 
-function spansWhereMet(steps: readonly Step[], holds: Measurement['holds']): readonly Span[] {
+function spansWhereMet(steps: readonly CountStep[], holds: Measurement['holds']): readonly Span[] {
   const spans: Span[] = []
   for (const { atMs, count } of steps) {
     const last = spans.at(-1)

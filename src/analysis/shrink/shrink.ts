@@ -2,7 +2,7 @@
  * Reduces a scenario that the fuzzer or a sweep has found to a small one that still matches the same condition. It
  * greedily removes actions, frameworks and agents, and then bisects for the earliest end of the run.
  */
-import { atOnce } from '#base/steps.ts'
+import { runToCompletion } from '#base/steps.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 
 /** Maximum number of trials, each of which is a run. */
@@ -41,7 +41,7 @@ function* bisectEnd(document: ScenarioDocument, stillMatches: Trial): Shrinking 
 }
 
 /** Shrinks in steps. The given document must match, and so does the result. */
-export function* shrinking(document: ScenarioDocument, stillMatches: Trial): Shrinking {
+export function* shrinkInSteps(document: ScenarioDocument, stillMatches: Trial): Shrinking {
   let trials = 0
   const limited: Trial = function* (smaller) {
     return (trials += 1) <= MAX_TRIALS && (yield* stillMatches(smaller))
@@ -61,9 +61,9 @@ export function shrink(
   document: ScenarioDocument,
   stillMatches: (document: ScenarioDocument) => boolean,
 ): ScenarioDocument {
-  const steps = shrinking(document, function* (smaller) {
+  const steps = shrinkInSteps(document, function* (smaller) {
     yield
     return stillMatches(smaller)
   })
-  return atOnce(steps)
+  return runToCompletion(steps)
 }

@@ -5,25 +5,25 @@
 import type { MeasureName } from '#model/sweep/measures.ts'
 import { lastAtMost } from '#base/search.ts'
 import { periodsBelowWanted } from '#derive/history/service.ts'
-import { type Matcher, ofType } from '#derive/search/matchers.ts'
+import { type Matcher, recordTypeMatcher } from '#derive/search/matchers.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 
-export interface Measured {
+export interface Measurement {
   readonly value: number
   /** Ordinal of the record at which the value was reached, or the last one of the run. */
   readonly ordinal: number
   /** Ordinal of the first record at which the value was above a bound; absent if `ordinal` always applies. */
-  readonly above?: (bound: number) => number
+  readonly firstOrdinalAbove?: (bound: number) => number
 }
 
-type Measure = (trace: TraceStore, words: readonly string[]) => Measured
+type Measure = (trace: TraceStore, words: readonly string[]) => Measurement
 
 function lastOrdinal(trace: TraceStore): number {
   return trace.count - 1
 }
 
 /** Number of matching records, with the first of them. */
-function count(trace: TraceStore, matches: Matcher): Measured {
+function count(trace: TraceStore, matches: Matcher): Measurement {
   let value = 0
   let ordinal = -1
   for (let i = 0; i < trace.count; i += 1) {
@@ -40,8 +40,8 @@ interface StatusBody {
 }
 
 /** Number of lost messages with a name, or of lost status updates with a state. */
-function lost(trace: TraceStore, name: string | undefined): Measured {
-  if (!name?.startsWith('TASK_')) return count(trace, ofType(trace, 'lost', name))
+function lost(trace: TraceStore, name: string | undefined): Measurement {
+  if (!name?.startsWith('TASK_')) return count(trace, recordTypeMatcher(trace, 'lost', name))
   return count(trace, (i) => {
     if (trace.typeOf(i) !== 'lost') return false
     const body = trace.body(trace.link[i] as number) as StatusBody | null
@@ -50,7 +50,7 @@ function lost(trace: TraceStore, name: string | undefined): Measured {
 }
 
 /** Longest virtual time in ms during which the app wanted more instances than were running, healthy or not. */
-function waits(trace: TraceStore, app: string): Measured {
+function waits(trace: TraceStore, app: string): Measurement {
   const periods = periodsBelowWanted(trace, app)
   const longest = periods.reduce((best, one) => (one.ms > best.ms ? one : best), { ms: 0, ordinal: lastOrdinal(trace) })
   // The first record after the moment at which any wait exceeded the bound.
@@ -58,13 +58,13 @@ function waits(trace: TraceStore, app: string): Measured {
     const first = periods.find(({ ms }) => ms > bound)
     return first ? Math.min(lastOrdinal(trace), trace.ordinalAt(first.fromMs + bound) + 1) : longest.ordinal
   }
-  return { value: longest.ms, ordinal: longest.ordinal, above }
+  return { value: longest.ms, ordinal: longest.ordinal, firstOrdinalAbove: above }
 }
 
 /** Maximum of a dominant share. */
-function share(trace: TraceStore, words: readonly string[]): Measured {
+function share(trace: TraceStore, words: readonly string[]): Measurement {
   const series = trace.series.get(`share/${words.join('/')}`)
-  let best: Measured = { value: 0, ordinal: lastOrdinal(trace) }
+  let best: Measurement = { value: 0, ordinal: lastOrdinal(trace) }
   series?.values.forEach((value, k) => {
     if (value > best.value) best = { value, ordinal: series.ordinals[k] as number }
   })
@@ -72,12 +72,12 @@ function share(trace: TraceStore, words: readonly string[]): Measured {
     const k = series?.values.findIndex((value) => value > bound) ?? -1
     return k < 0 ? best.ordinal : (series?.ordinals[k] as number)
   }
-  return { ...best, above }
+  return { ...best, firstOrdinalAbove: above }
 }
 
 /** Number of offers that were rescinded while an ACCEPT with them was in flight. */
-function rescindedDuringAccept(trace: TraceStore): Measured {
-  const isAccept = ofType(trace, 'sent', 'ACCEPT')
+function rescindedDuringAccept(trace: TraceStore): Measurement {
+  const isAccept = recordTypeMatcher(trace, 'sent', 'ACCEPT')
   return count(trace, (i) => {
     if (!isAccept(i)) return false
     const { offerIds } = trace.body(i) as { offerIds: readonly string[] }
@@ -97,11 +97,12 @@ function endedBetween(trace: TraceStore, offer: string, sent: number, arrived: n
 export const MEASURES: Readonly<Record<MeasureName, Measure>> = {
   waits: (t, [app]) => waits(t, app as string),
   share,
-  count: (t, [name]) => count(t, ofType(t, 'sent', name)),
+  count: (t, [name]) => count(t, recordTypeMatcher(t, 'sent', name)),
   lost: (t, [name]) => lost(t, name),
-  task: (t, [state]) => count(t, ofType(t, 'task', state)),
-  timer: (t, [name]) => count(t, (i) => t.typeOf(i) === 'timer' && t.whatOf(i) === 'fired' && t.nameAt(i) === name),
+  task: (t, [state]) => count(t, recordTypeMatcher(t, 'task', state)),
+  timer: (t, [name]) =>
+    count(t, (i) => t.typeOf(i) === 'timer' && t.timerEventOf(i) === 'fired' && t.nameAt(i) === name),
   rescindedDuringAccept,
-  broken: (t) => count(t, ofType(t, 'broken')),
+  broken: (t) => count(t, recordTypeMatcher(t, 'broken')),
   records: (t) => ({ value: t.count, ordinal: lastOrdinal(t) }),
 }

@@ -3,7 +3,7 @@ import { ok, type Result } from '#base/result.ts'
 import type { Expression, Operator, SyntaxIssue, Value } from '#model/sweep/grammar.ts'
 import { readPredicate, type MeasureName } from '#model/sweep/measures.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { MEASURES, type Measured } from './measures.ts'
+import { MEASURES, type Measurement } from './measures.ts'
 
 export interface Verdict {
   readonly holds: boolean
@@ -22,7 +22,7 @@ const COMPARE: Readonly<Record<Operator, (a: number, b: number) => boolean>> = {
   '!=': (a, b) => a !== b,
 }
 
-function measure(value: Value, trace: TraceStore): Measured {
+function measure(value: Value, trace: TraceStore): Measurement {
   if (value.kind === 'number') return { value: value.value, ordinal: -1 }
   return MEASURES[value.name as MeasureName](trace, value.words)
 }
@@ -50,7 +50,13 @@ function evaluate(expression: Expression, trace: TraceStore): Verdict {
       const right = measure(expression.right, trace)
       const holds = COMPARE[expression.operator](left.value, right.value)
       const isOver = holds && expression.right.kind === 'number' && isAbove(expression.operator)
-      return { holds, ordinal: isOver && left.above ? left.above(right.value) : Math.max(left.ordinal, right.ordinal) }
+      return {
+        holds,
+        ordinal:
+          isOver && left.firstOrdinalAbove
+            ? left.firstOrdinalAbove(right.value)
+            : Math.max(left.ordinal, right.ordinal),
+      }
     }
   }
 }

@@ -9,7 +9,7 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import { startRun } from '#sim/simulate.ts'
-import { shrinking } from '../shrink/shrink.ts'
+import { shrinkInSteps } from '../shrink/shrink.ts'
 import type { Predicate } from './predicate.ts'
 
 export interface Hit {
@@ -22,7 +22,7 @@ export interface Hit {
   readonly at: number
   readonly trace: TraceStore
   /** Equal for runs with the same sequence of events up to the hit. */
-  readonly likeness: string
+  readonly groupKey: string
 }
 
 export interface Shard {
@@ -57,10 +57,10 @@ function groupKeyOf(trace: TraceStore, ordinal: number): string {
 const EVENTS_PER_STEP = 2000
 
 /** `none`: the predicate does not hold. `impossible`: a varied parameter has made the scenario invalid. */
-export type Tried = Hit | 'none' | 'impossible'
+export type TrialOutcome = Hit | 'none' | 'impossible'
 
 /** Runs a document in steps and evaluates the predicate. */
-export function* runTrial(document: ScenarioDocument, predicate: Predicate): Generator<void, Tried> {
+export function* runTrial(document: ScenarioDocument, predicate: Predicate): Generator<void, TrialOutcome> {
   const parsed = parseScenario(document)
   if (!parsed.ok) return 'impossible'
   const run = startRun({ ...parsed.value, untilMs: parsed.value.untilMs ?? DEFAULT_END_MS })
@@ -71,12 +71,12 @@ export function* runTrial(document: ScenarioDocument, predicate: Predicate): Gen
   if (!holds) return 'none'
   const shown = Math.max(0, ordinal)
   const { seed } = parsed.value
-  return { document, seed, ordinal: shown, at: trace.at[shown] as number, trace, likeness: groupKeyOf(trace, shown) }
+  return { document, seed, ordinal: shown, at: trace.at[shown] as number, trace, groupKey: groupKeyOf(trace, shown) }
 }
 
 /** The smallest document that still matches with the same seed, as a new hit. */
 export function* shrinkHit(hit: Hit, predicate: Predicate): Generator<void, Hit> {
-  const small = yield* shrinking(hit.document, function* (smaller) {
+  const small = yield* shrinkInSteps(hit.document, function* (smaller) {
     return typeof (yield* runTrial(smaller, predicate)) === 'object'
   })
   const rerun = yield* runTrial(small, predicate)

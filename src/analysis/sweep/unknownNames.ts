@@ -3,7 +3,7 @@
  * task states are never reported.
  */
 import { MESSAGE_ENTRIES } from '#model/messages/index.ts'
-import { closest } from '#model/scenario/closest.ts'
+import { closestName } from '#model/scenario/closest.ts'
 import { type Call, callsIn } from '#model/sweep/grammar.ts'
 import { readPredicate } from '#model/sweep/measures.ts'
 import { TASK_STATES } from '#model/taskState.ts'
@@ -28,7 +28,7 @@ function hasApp({ series }: TraceStore, app: string): boolean {
   return [...series.keys()].some((name) => name.startsWith('app/') && name.endsWith(`/${app}`))
 }
 
-export class SoughtWords {
+export class TypoFinder {
   private missing: readonly NameUse[]
 
   constructor(predicate: string) {
@@ -37,14 +37,14 @@ export class SoughtWords {
   }
 
   /** Call with the trace of each run: the names that occur in it are no longer missing. */
-  look(trace: TraceStore): void {
+  addTrace(trace: TraceStore): void {
     if (this.missing.length > 0) this.missing = this.missing.filter(({ isIn }) => !isIn(trace))
   }
 
   /** Descriptions of the names that were in no run, with a similar known one. */
-  unknown(): readonly string[] {
+  unknownNames(): readonly string[] {
     return this.missing.map(({ call, word }) => {
-      const suggestion = word.startsWith('/') ? null : closest(word, NAMES)
+      const suggestion = word.startsWith('/') ? null : closestName(word, NAMES)
       return `${word}, named in ${call}${suggestion === null ? '' : `; did you mean ${suggestion}?`}`
     })
   }

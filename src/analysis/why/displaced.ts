@@ -66,12 +66,12 @@ export interface Comparison {
   readonly confirmMs: number
 }
 
-export interface Price extends Pick<Fix, 'displaces' | 'displacesTasksOf'> {
+export interface SideEffects extends Pick<Fix, 'displaces' | 'displacesTasksOf'> {
   /** Whether the helped app merely wins an offer for which a displaced app of the same scheduler was waiting too. */
   readonly isRace: boolean
 }
 
-const NO_SIDE_EFFECTS: Price = { displaces: [], displacesTasksOf: [], isRace: false }
+const NO_SIDE_EFFECTS: SideEffects = { displaces: [], displacesTasksOf: [], isRace: false }
 
 /** Marathon matches an offer with its waiting apps in random order, so that the winner could as well have lost. */
 function winsRace({ helped, fromMs }: Comparison, after: ReadonlyMap<string, Holding>, loser: Holding): boolean {
@@ -81,10 +81,10 @@ function winsRace({ helped, fromMs }: Comparison, after: ReadonlyMap<string, Hol
   return loser.app !== null && lastMs >= fromMs && wonAt.some((ms) => lastMs <= ms + SAME_ROUND_MS)
 }
 
-export function* priceOf(comparison: Comparison): Generator<void, Price> {
+export function* findSideEffects(comparison: Comparison): Generator<void, SideEffects> {
   const { changed, unchanged, helped, fromMs, atMs, confirmMs } = comparison
   const traces = [changed.replay.trace, unchanged.replay.trace] as const
-  let [suspects, sideEffects]: [ReadonlySet<string> | null, Price] = [null, NO_SIDE_EFFECTS]
+  let [suspects, sideEffects]: [ReadonlySet<string> | null, SideEffects] = [null, NO_SIDE_EFFECTS]
   for (const laterMs of CONFIRM_AFTER_MS.filter((ms) => ms <= confirmMs)) {
     yield* changed.reach(atMs + laterMs)
     yield* unchanged.reach(atMs + laterMs)

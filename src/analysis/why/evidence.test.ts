@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
-import { gathered } from '#model/import/gather.ts'
+import { scenarioFromFiles } from '#model/import/gather.ts'
 import { recognise } from '#model/import/recognise.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { scenarioWarnings } from '#model/warnings/scenario.ts'
 import { explainAt } from './incidents.fixture.ts'
 
 function imported(...documents) {
-  const { document, notes } = gathered(documents.map((one) => ({ name: 'file', found: recognise(one) })))
+  const { document, notes } = scenarioFromFiles(documents.map((one) => ({ name: 'file', found: recognise(one) })))
   const scenario = { ...document, untilMs: 30_000 }
   expect(scenarioWarnings(scenario, parseScenario(scenario).value, 30_000)).toEqual([])
   return { scenario, notes: notes.all().map(({ key }) => key), result: explainAt(scenario, '/web', 30_000) }

@@ -1,7 +1,7 @@
 /** Complete answer of `mesoscope explain` and of the library: an explanation with the changes that help. */
 import { explain } from '#derive/why/explain.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import { docAt, textAt } from '#model/import/dump/values.ts'
+import { objectAt, textAt } from '#model/import/dump/values.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import type { Explanation, Remedies, Subject } from '#model/questions.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -29,7 +29,7 @@ export function explainWithFixes<S extends Subject>(
 /** The subject that a user's id means: a BCS process has a plain name, an app of Marathon a path. */
 export function appSubject(id: string, { actions = [] }: ScenarioDocument): { readonly app: string } {
   const isProcess = actions.some(
-    (action) => action.do === 'submitProcess' && textAt(docAt(action.process, 'metadata'), 'name') === id,
+    (action) => action.do === 'submitProcess' && textAt(objectAt(action.process, 'metadata'), 'name') === id,
   )
   return { app: isProcess ? id : canonicalPath(id) }
 }

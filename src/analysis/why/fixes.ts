@@ -5,30 +5,30 @@
  * unchanged run. It is a fix if it launches an instance clearly earlier. The functions are generators, so that the
  * worker can answer messages between their steps. The budget counts simulated events, not time.
  */
-import { atOnce } from '#base/steps.ts'
+import { runToCompletion } from '#base/steps.ts'
 import { explain, pendingWorkloadOf } from '#derive/why/explain.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { idlePendingWorkload, type PendingWorkload } from '#derive/why/pendingWorkload.ts'
 import type { Explanation, Fix, Remedies, Subject, Why } from '#model/questions.ts'
-import { podBehind } from '#model/marathon/podDocument.ts'
+import { embeddedPod } from '#model/marathon/podDocument.ts'
 import { applyPatch } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { samePrefix } from '#model/scenario/edit.ts'
+import { identicalUntilMs } from '#model/scenario/edit.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { candidates } from './changes/candidates.ts'
-import type { Case, Change } from './changes/case.ts'
+import { proposeChanges } from './changes/candidates.ts'
+import type { WaitProblem, Change } from './changes/case.ts'
 import { ANSWER_MS, answerTimes, actionsRefusedByLock } from './changes/locked.ts'
 import { sourceOfApp, sourceOfTasks } from './changes/source.ts'
 import { sourceOfPod } from './changes/pod.ts'
-import { inOrder } from './changes/order.ts'
+import { sortChanges } from './changes/order.ts'
 import { asActions } from './changes/update.ts'
 import { type Budget, budgetOf, MAX_EVENTS, MAX_EVENTS_OF_ONE } from './budget.ts'
-import { type Comparison, ownerKey, priceOf } from './displaced.ts'
-import { forksOf, runTo } from './forks.ts'
-import { lastsMs, MAX_LOOK_MS, slownessMs } from './goal.ts'
+import { type Comparison, ownerKey, findSideEffects } from './displaced.ts'
+import { forkedTestRuns, runTo } from './forks.ts'
+import { requiredUptimeMs, MAX_LOOK_MS, slowLaunchExtraMs } from './goal.ts'
 import type { Baseline } from './launchTime.ts'
-import { leftAlone, searchNext } from './next.ts'
-import { type Begun, Replay, replaysOf, type TestRuns } from './replay.ts'
+import { withoutLaterActions, searchNext } from './next.ts'
+import { type RunAtQuestion, Replay, prepareTestRuns, type TestRuns } from './replay.ts'
 import { type Goal, Trial } from './trial.ts'
 
 const MAX_FIXES = 5
@@ -69,7 +69,7 @@ function refusedPendingWorkload({ scenario }: TraceMoment, { why, facts }: Expla
 }
 
 /** Test case for a subject; for a framework with apps, that of the first waiting app. */
-function caseOf(document: ScenarioDocument, moment: TraceMoment, explanation: Explanation): Case | null {
+function caseOf(document: ScenarioDocument, moment: TraceMoment, explanation: Explanation): WaitProblem | null {
   const subject: Subject = 'app' in explanation ? { app: explanation.app } : { framework: explanation.framework }
   const asked = pendingWorkloadOf(moment, subject) ?? refusedPendingWorkload(moment, explanation)
   const pending = asked?.point ? pendingWorkloadOf(moment, { app: asked.point.id }) : asked
@@ -78,14 +78,15 @@ function caseOf(document: ScenarioDocument, moment: TraceMoment, explanation: Ex
   const { at } = moment
   const app = 'app' in explanation ? explanation.app : pending.point?.id
   const refused = app ? actionsRefusedByLock(document, moment) : []
-  const ofPod = app && (!pending.point || podBehind(pending.point.app)) ? sourceOfPod(document, app, at, refused) : null
+  const ofPod =
+    app && (!pending.point || embeddedPod(pending.point.app)) ? sourceOfPod(document, app, at, refused) : null
   const ofTasks = firstTask === null ? null : sourceOfTasks(document, framework, firstTask)
   const source = app ? (ofPod ?? sourceOfApp(document, app, at, refused)) : ofTasks
   return { document, moment, explanation, pending, source }
 }
 
 /** Test case of the app for which a deployment waits: the deployment continues once that app is helped. */
-function blockingCase({ document, moment, explanation }: Case): Case | null {
+function blockingCase({ document, moment, explanation }: WaitProblem): WaitProblem | null {
   const app = explanation.why === 'DeploymentWaits' ? explanation.facts['app'] : undefined
   return typeof app === 'string' && app !== '' ? caseOf(document, moment, explain(moment, { app })) : null
 }
@@ -97,7 +98,7 @@ function minUnchangedLaunchMs(launchesAtMs: number, { since }: Baseline): number
 
 const NO_REMEDIES: Remedies = { fixes: [], launchesAnywayAtMs: null, changesTried: 0 }
 
-function goalOf(problem: Case, budget: Budget): Goal {
+function goalOf(problem: WaitProblem, budget: Budget): Goal {
   const { explanation, pending } = problem
   const { at, since, failures } = explanation
   const app = 'app' in explanation ? explanation.app : pending.point?.id
@@ -107,14 +108,14 @@ function goalOf(problem: Case, budget: Budget): Goal {
     // An app that does not exist counts as wanted from the start.
     since: since ?? failures?.atMs ?? 0,
     at,
-    lastMs: at + budget.horizonMs + slownessMs(blockingCase(problem) ?? problem),
-    lastsMs: lastsMs(problem),
+    deadlineMs: at + budget.horizonMs + slowLaunchExtraMs(blockingCase(problem) ?? problem),
+    minUptimeMs: requiredUptimeMs(problem),
     stepMs: budget.stepMs,
   }
 }
 
 /** Whether Marathon refused more requests in a test run than the scenario itself can account for. */
-function isRefused({ moment }: Case, { replay }: Trial): boolean {
+function isRefused({ moment }: WaitProblem, { replay }: Trial): boolean {
   const { trace, scenario, at } = moment
   const open = scenario.actions.filter(({ atMs }) => Math.abs(atMs - at) <= ANSWER_MS).length
   const refusals = (run: TraceStore, untilMs: number): number => answerTimes(run, '422', run.ordinalAt(untilMs)).length
@@ -122,7 +123,7 @@ function isRefused({ moment }: Case, { replay }: Trial): boolean {
 }
 
 interface Plan {
-  readonly problem: Case
+  readonly problem: WaitProblem
   readonly goal: Goal
   readonly budget: Budget
   /** The subject's app or batch framework, and the app that its deployment waits for, by `ownerKey`. */
@@ -136,7 +137,7 @@ interface Plan {
 function comparisonOf({ problem, goal, budget, helped }: Plan, document: ScenarioDocument, launchesAtMs: number) {
   const lastAction = problem.moment.scenario.actions.findLast(({ atMs }) => atMs <= goal.at + budget.horizonMs)
   const atMs = Math.max(goal.at, launchesAtMs, lastAction?.atMs ?? 0) + budget.settleMs
-  const fromMs = samePrefix(problem.document, document)
+  const fromMs = identicalUntilMs(problem.document, document)
   return { helped, fromMs, atMs, confirmMs: budget.horizonMs } satisfies Partial<Comparison>
 }
 
@@ -145,15 +146,18 @@ function* fixOf(plan: Plan, tried: Candidate, changed: Trial, unchanged: Trial):
   const { operations, does, facts, also, endsFailures } = tried.change
   const { launchesAtMs } = changed
   if (launchesAtMs === null || isRefused(plan.problem, changed)) return null
-  const fromMs = samePrefix(plan.problem.document, tried.document)
+  const fromMs = identicalUntilMs(plan.problem.document, tried.document)
   // A launch before the change took effect was not caused by the change.
   if (launchesAtMs < fromMs) return null
   // Reject the change if the unchanged run launches before this time anyway.
   const thresholdMs = endsFailures ? 0 : minUnchangedLaunchMs(launchesAtMs, plan.goal)
-  if (((yield* unchanged.lookTo(thresholdMs, () => unchanged.replay.events > MAX_EVENTS)) ?? Infinity) < thresholdMs)
+  if (
+    ((yield* unchanged.findLaunchUntil(thresholdMs, () => unchanged.replay.events > MAX_EVENTS)) ?? Infinity) <
+    thresholdMs
+  )
     return null
   const comparison = comparisonOf(plan, tried.document, launchesAtMs)
-  const { isRace, ...sideEffects } = yield* priceOf({ ...comparison, changed, unchanged })
+  const { isRace, ...sideEffects } = yield* findSideEffects({ ...comparison, changed, unchanged })
   return isRace
     ? null
     : { change: operations, launchesAtMs, fromMs, ...sideEffects, does, facts, ...(also && { also }) }
@@ -171,7 +175,7 @@ function* tryAll(plan: Plan, runs: TestRuns): Generator<Remedies | void, Remedie
   const unchangedTrial = new Trial(runs.unchanged(), goal)
   const isSpent = (): boolean => meter.events > last
   const isOnItsWay = ON_ITS_WAY.has(problem.explanation.why) && problem.explanation.facts.how !== 'aborts'
-  const soon = isOnItsWay ? yield* unchangedTrial.lookTo(goal.at + SOON_MS, isSpent) : null
+  const soon = isOnItsWay ? yield* unchangedTrial.findLaunchUntil(goal.at + SOON_MS, isSpent) : null
   if (soon !== null && (soon - goal.at <= SOON_MS || !problem.explanation.waiting))
     return problem.explanation.waiting ? { ...NO_REMEDIES, launchesAnywayAtMs: soon } : NO_REMEDIES
   const [harmless, costsTasks, costsApps]: [Fix[], Fix[], Fix[]] = [[], [], []]
@@ -184,12 +188,12 @@ function* tryAll(plan: Plan, runs: TestRuns): Generator<Remedies | void, Remedie
       changesSkipped += tries.length - k
       break
     }
-    if (tried.change.isLastResort && (yield* unchangedTrial.lookTo(Infinity, isSpent)) !== null) continue
+    if (tried.change.isLastResort && (yield* unchangedTrial.findLaunchUntil(Infinity, isSpent)) !== null) continue
     yield { fixes: found(), launchesAnywayAtMs: null, changesTried, changesPlanned: changesTried + tries.length - k }
     const replay = runs.changed(tried.document)
     if (!replay) continue
     const trial = new Trial(replay, goal)
-    yield* trial.lookTo(Infinity, () => replay.events > MAX_EVENTS_OF_ONE)
+    yield* trial.findLaunchUntil(Infinity, () => replay.events > MAX_EVENTS_OF_ONE)
     changesTried += 1
     failsAnyway = trial.relapse?.message ?? failsAnyway
     const fix = yield* fixOf(plan, tried, trial, unchangedTrial)
@@ -200,7 +204,7 @@ function* tryAll(plan: Plan, runs: TestRuns): Generator<Remedies | void, Remedie
   }
   const fixes = found()
   yield { fixes, launchesAnywayAtMs: null, changesTried, changesPlanned: changesTried }
-  const unchangedMs = yield* unchangedTrial.lookTo(Infinity, isSpent)
+  const unchangedMs = yield* unchangedTrial.findLaunchUntil(Infinity, isSpent)
   // More tasks of a job may have run before the question, which says nothing about the end of this wait.
   const launchesAnywayAtMs = problem.explanation.waiting && (unchangedMs ?? 0) < goal.at ? null : unchangedMs
   const isHopeless = fixes.length === 0 && unchangedMs === null
@@ -213,10 +217,10 @@ function* tryAll(plan: Plan, runs: TestRuns): Generator<Remedies | void, Remedie
   }
 }
 
-function planOf(problem: Case, budget: Budget): Plan {
+function planOf(problem: WaitProblem, budget: Budget): Plan {
   const helped = blockingCase(problem) ?? problem
-  const all = inOrder(candidates(helped))
-  const possible = budget.fromMoment ? inOrder(all.flatMap((change) => asActions(helped, change) ?? [])) : all
+  const all = sortChanges(proposeChanges(helped))
+  const possible = budget.fromMoment ? sortChanges(all.flatMap((change) => asActions(helped, change) ?? [])) : all
   const chosen = possible.slice(0, budget.maxRuns)
   const tries = chosen.flatMap((change) => candidate(problem.document, change))
   const goal = goalOf(problem, budget)
@@ -229,7 +233,7 @@ export interface SearchOptions {
   /** Default: by the size of the cluster. */
   readonly budget?: Budget | undefined
   /** A run up to the moment, which saves repeating it: `begun` for the full budget, `paused` for the small one. */
-  readonly begun?: Begun
+  readonly begun?: RunAtQuestion
   readonly paused?: Replay
 }
 
@@ -251,8 +255,8 @@ function* searchChanges(
   const focus = 'app' in subject ? { app: subject.app, serving: problem.pending.serving } : null
   const changed = plan.tries.map((one) => one.document)
   const runs = paused
-    ? forksOf(paused, at + MAX_LOOK_MS, focus)
-    : yield* replaysOf(document, changed, at, at + MAX_LOOK_MS, begun, focus)
+    ? forkedTestRuns(paused, at + MAX_LOOK_MS, focus)
+    : yield* prepareTestRuns(document, changed, at, at + MAX_LOOK_MS, begun, focus)
   return runs ? yield* tryAll(plan, runs) : NO_REMEDIES
 }
 
@@ -266,7 +270,7 @@ export function* searchFixes(
   const { budget = budgetOf(moment.scenario), begun } = options
   const subject: Subject = 'app' in explanation ? { app: explanation.app } : { framework: explanation.framework }
   const paused = options.paused ?? (budget.fromMoment ? yield* runTo(moment.scenario, subject, moment.at) : undefined)
-  const [from, alone] = [paused ?? begun?.replay, leftAlone(moment.scenario, moment.at)]
+  const [from, alone] = [paused ?? begun?.replay, withoutLaterActions(moment.scenario, moment.at)]
   const next = explanation.waiting
     ? yield* searchNext(
         from?.fork(alone, { events: 0, focus: from.meter.focus }) ?? Replay.of(alone),
@@ -288,5 +292,5 @@ export function findFixes(
   explanation: Explanation,
   budget?: Budget,
 ): Remedies {
-  return atOnce(searchFixes(document, moment, explanation, { budget }))
+  return runToCompletion(searchFixes(document, moment, explanation, { budget }))
 }

@@ -8,7 +8,7 @@ import type { Scenario } from '#model/scenario/types.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import type { Focus } from '#sim/kernel/definition.ts'
 import { startRun } from '#sim/simulate.ts'
-import { type Meter, Replay, type TestRuns } from './replay.ts'
+import { type SearchMeter, Replay, type TestRuns } from './replay.ts'
 
 /** Runs a scenario up to a moment. With an app as the subject, other apps have series only during deployments. */
 export function* runTo(scenario: Scenario, subject: Subject, atMs: number, bodies = false): Generator<void, Replay> {
@@ -46,8 +46,8 @@ function actionsOf(document: ScenarioDocument): Scenario['actions'] | null {
 }
 
 /** `paused` must not advance any more. Changed documents may differ only by actions after its moment. */
-export function forksOf(paused: Replay, untilMs: number, focus: Focus | null): TestRuns {
-  const meter: Meter = { events: 0, focus }
+export function forkedTestRuns(paused: Replay, untilMs: number, focus: Focus | null): TestRuns {
+  const meter: SearchMeter = { events: 0, focus }
   const scenario = { ...paused.scenario, untilMs }
   return {
     meter,

@@ -1,6 +1,6 @@
 // @module-tag long
 import { describe, expect, it } from 'vitest'
-import { atOnce } from '#base/steps.ts'
+import { runToCompletion } from '#base/steps.ts'
 import { explain } from '#derive/why/explain.ts'
 import { applyPatch } from '#model/patch.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
@@ -8,7 +8,7 @@ import { jsonLine } from '#model/trace/decode.ts'
 import { fuzzRun } from '#verification/fuzz/fuzz.ts'
 import { budgetOf, FULL_BUDGET } from './budget.ts'
 import { searchFixes } from './fixes.ts'
-import { explainLarge, forksOf, runTo } from './forks.ts'
+import { explainLarge, forkedTestRuns, runTo } from './forks.ts'
 import { cluster, momentOf, submit } from './incidents.fixture.ts'
 
 const SMALL_BUDGET = budgetOf(parseScenario(cluster([{ id: 'n', count: 500 }], [])).value)
@@ -16,7 +16,7 @@ const AGENTS = [{ id: 'n', count: 3, resources: 'cpus:2;mem:2048' }]
 const web = { app: '/web' }
 
 function search(document, at) {
-  const { replay, moment, explanation } = atOnce(explainLarge(parseScenario(document).value, web, at))
+  const { replay, moment, explanation } = runToCompletion(explainLarge(parseScenario(document).value, web, at))
   return { explanation, steps: searchFixes(document, moment, explanation, { budget: SMALL_BUDGET, paused: replay }) }
 }
 
@@ -35,7 +35,7 @@ describe('the search in a large cluster', () => {
     const document = cluster(AGENTS, [submit(2000, { id: '/web', ...app })])
     const { explanation, steps } = search(document, 30_000)
     expect(explanation).toEqual(explain(momentOf(document, 30_000), web))
-    const { fixes } = atOnce(steps)
+    const { fixes } = runToCompletion(steps)
     expect(fixes.map(({ does }) => does)).toEqual(deeds)
     for (const { change, launchesAtMs } of fixes) {
       expect(change.map(({ path }) => path)).toEqual(['/actions/-'])
@@ -47,17 +47,17 @@ describe('the search in a large cluster', () => {
   it('counts the changes that need a run from the start as skipped', () => {
     const container = { type: 'DOCKER', docker: { image: 'web', forcePullImage: true } }
     const document = cluster([{ ...AGENTS[0], imagePullMs: 100_000 }], [submit(2000, { id: '/web', container })])
-    expect(atOnce(search(document, 30_000).steps)).toMatchObject({ fixes: [], changesSkipped: 1 })
+    expect(runToCompletion(search(document, 30_000).steps)).toMatchObject({ fixes: [], changesSkipped: 1 })
   })
 })
 
 it.each([2, 5, 11, 17, 23, 31])('two forks of a random run both continue as the run itself, seed %i', (seed) => {
   const scenario = parseScenario(fuzzRun(seed).document).value
   const linesOf = ({ trace }) => Array.from({ length: trace.count }, (_, i) => jsonLine(trace, i))
-  const whole = linesOf(atOnce(runTo(scenario, web, 14_000)))
-  const forks = forksOf(atOnce(runTo(scenario, web, 7000)), 100_000, null)
+  const whole = linesOf(runToCompletion(runTo(scenario, web, 14_000)))
+  const forks = forkedTestRuns(runToCompletion(runTo(scenario, web, 7000)), 100_000, null)
   for (const fork of [forks.unchanged(), forks.unchanged()]) {
-    atOnce(fork.advance(14_000))
+    runToCompletion(fork.advance(14_000))
     expect(linesOf(fork)).toEqual(whole)
   }
 })

@@ -3,11 +3,11 @@
  * that the user asks about (the question). The test run is improved while more instances serve than in the baseline. If
  * 1 of 3 served at 60 s, and with the fix a second one serves from 12 s until after 60 s, the result is 12 s.
  */
-import { firstNot, lastAtMost } from '#base/search.ts'
+import { partitionPoint, lastAtMost } from '#base/search.ts'
 import { historyOf } from '#derive/history/history.ts'
-import { type Served, servedAt } from '#derive/trace/seriesIndex.ts'
+import { type ServingCounts, servingCountsAt } from '#derive/trace/seriesIndex.ts'
 import { pendingWorkloadOf } from '#derive/why/explain.ts'
-import { isSchedulerGone } from '#derive/why/moment.ts'
+import { isSchedulerGone } from '#derive/why/connections.ts'
 import { isWaiting } from '#derive/why/instances.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { registrationAt } from '#derive/why/registrations.ts'
@@ -42,7 +42,7 @@ function isImproved({ subject, pending: before }: Baseline, moment: TraceMoment)
 }
 
 /** Whether the scheduler's counts can mean an improvement; only then the details are computed. */
-function mayBeImproved({ pending }: Baseline, served: Served | null): boolean {
+function mayBeImproved({ pending }: Baseline, served: ServingCounts | null): boolean {
   return served !== null && (served.serving > pending.serving || served.serving >= served.wanted)
 }
 
@@ -54,10 +54,12 @@ function improvementStart(run: Run, fromMs: number, helpsMs: number, isImprovedA
   const changes = historyOf(run).components.flatMap(({ steps }) => steps.map(({ atMs }) => atMs - 1))
   const before = [fromMs, ...changes.filter((ms) => ms > fromMs && ms < helpsMs).sort((a, b) => a - b)]
   const last = before.findLastIndex((ms) => !isImprovedAt(ms))
-  return last < 0 ? fromMs : firstNot(before[last] as number, before[last + 1] ?? helpsMs, (ms) => !isImprovedAt(ms))
+  return last < 0
+    ? fromMs
+    : partitionPoint(before[last] as number, before[last + 1] ?? helpsMs, (ms) => !isImprovedAt(ms))
 }
 
-export function helpIn(run: Run, baseline: Baseline): (at: number) => boolean {
+export function makeImprovementTest(run: Run, baseline: Baseline): (at: number) => boolean {
   return (at) => isImproved(baseline, { ...run, ordinal: run.trace.ordinalAt(at), at })
 }
 
@@ -66,10 +68,11 @@ function appLaunchTime(run: Run, baseline: Baseline, app: string): number | null
   const { since, at: questionMs } = baseline
   const { trace } = run
   const end = endOf(run)
-  const isImprovedAt = helpIn(run, baseline)
+  const isImprovedAt = makeImprovementTest(run, baseline)
   const series = trace.series.get(appSeries(baseline.pending.framework, app))
   const ats = series?.ats ?? []
-  const mayHelpAt = (k: number): boolean => series !== undefined && mayBeImproved(baseline, servedAt(trace, series, k))
+  const mayHelpAt = (k: number): boolean =>
+    series !== undefined && mayBeImproved(baseline, servingCountsAt(trace, series, k))
   // Earlier points matter only if there is an improvement at the moment itself: they then contain its begin.
   const now = Math.max(0, lastAtMost(ats, questionMs))
   let start: number | null = null
@@ -113,7 +116,7 @@ function batchLaunchTime(run: Run, baseline: Baseline): number | null {
   const { pending, since, at: questionMs } = baseline
   const steps = runningCountChanges(run, pending.framework)
   const end = endOf(run)
-  const isImprovedAt = helpIn(run, baseline)
+  const isImprovedAt = makeImprovementTest(run, baseline)
   let running = 0
   let start: number | null = null
   let first: number | null = null

@@ -10,10 +10,10 @@
  *
  * B did not last. The event is what ended A; its effect, C, may follow a few seconds later.
  */
-import { firstNot } from '#base/search.ts'
+import { partitionPoint } from '#base/search.ts'
 import { historyOf } from '#derive/history/history.ts'
 import type { HistoryEvent } from '#derive/history/types.ts'
-import { servedAt } from '#derive/trace/seriesIndex.ts'
+import { servingCountsAt } from '#derive/trace/seriesIndex.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { type Diagnosis, diagnose, pendingWorkloadOf } from '#derive/why/explain.ts'
 import { isWaiting } from '#derive/why/instances.ts'
@@ -22,7 +22,7 @@ import type { Explanation, Remedies, Subject } from '#model/questions.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { appSeries } from '#model/trace/series.ts'
 import type { Budget } from './budget.ts'
-import { eventOf } from './nextEvent.ts'
+import { eventThatEndedCause } from './nextEvent.ts'
 import type { Replay } from './replay.ts'
 
 export const NEXT_HORIZON_MS = 3_600_000
@@ -36,7 +36,7 @@ const SETTLE_MS = 12_000
 const MAX_SLICE_MS = 256_000
 
 /** The scenario in which nobody acts after a moment, long enough to find `next`. */
-export function leftAlone(scenario: Scenario, atMs: number): Scenario {
+export function withoutLaterActions(scenario: Scenario, atMs: number): Scenario {
   const actions = scenario.actions.filter((action) => action.atMs <= atMs)
   return { ...scenario, actions, untilMs: atMs + NEXT_HORIZON_MS + 2 * LASTING_MS }
 }
@@ -84,7 +84,7 @@ class WaitObserver {
       const isOwn = 'app' in subject ? name === ownSeries : name.startsWith(ownSeries)
       for (let k = series.ats.length - 1; k >= 0 && (series.ats[k] as number) > fromMs; k -= 1) {
         any.push(series.ats[k] as number)
-        const { serving = Infinity, wanted = 0 } = (isOwn && servedAt(trace, series, k)) || {}
+        const { serving = Infinity, wanted = 0 } = (isOwn && servingCountsAt(trace, series, k)) || {}
         const mayBeBetter = !('app' in subject) || serving > asked.instances.running || serving >= wanted
         if (isOwn && mayBeBetter) own.push(series.ats[k] as number)
       }
@@ -109,7 +109,7 @@ class WaitObserver {
     const holds = (ms: number): boolean => this.causeAt(ms).why === why
     let seenMs = sampleMs
     while (seenMs - CONFIRM_MS > beforeMs && holds(seenMs - CONFIRM_MS)) seenMs -= CONFIRM_MS
-    const fromMs = firstNot(Math.max(beforeMs + 1, seenMs - CONFIRM_MS), seenMs, (ms) => !holds(ms))
+    const fromMs = partitionPoint(Math.max(beforeMs + 1, seenMs - CONFIRM_MS), seenMs, (ms) => !holds(ms))
     for (let ms = fromMs + LASTING_MS; ms > fromMs; ms -= CONFIRM_MS)
       if (!holds(ms)) return ms > sampleMs ? null : this.lastingFrom(ms, sampleMs)
     return fromMs
@@ -133,8 +133,8 @@ class WaitObserver {
   nextAt(atMs: number): Next {
     const { why, facts } = this.causeAt(atMs)
     const isUnchanged = (ms: number): boolean => ms < atMs && this.causeAt(ms).why === this.asked.why
-    const endMs = firstNot(Math.min(this.unchangedMs + 1, atMs), atMs, isUnchanged)
-    const event = eventOf(this.momentAt(endMs), this.asked, this.causeAt(endMs - 1), this.isBetter(endMs))
+    const endMs = partitionPoint(Math.min(this.unchangedMs + 1, atMs), atMs, isUnchanged)
+    const event = eventThatEndedCause(this.momentAt(endMs), this.asked, this.causeAt(endMs - 1), this.isBetter(endMs))
     const {
       framework: scheduler = null,
       serving: running = 0,
@@ -148,7 +148,7 @@ class WaitObserver {
   }
 }
 
-/** `replay`: a run of `leftAlone`. The result has no `next` if the budget ends first. */
+/** `replay`: a run of `withoutLaterActions`. The result has no `next` if the budget ends first. */
 export function* searchNext(
   replay: Replay,
   asked: Explanation,

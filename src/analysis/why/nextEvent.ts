@@ -50,7 +50,12 @@ function timerBefore({ trace, ordinal, at }: TraceMoment, afterMs: number): Even
 }
 
 /** `moment`: the first millisecond without the cause; `last`: the cause just before it; `isBetter`: more instances run. */
-export function eventOf(moment: TraceMoment, asked: Explanation, { why, facts }: Diagnosis, isBetter: boolean): Event {
+export function eventThatEndedCause(
+  moment: TraceMoment,
+  asked: Explanation,
+  { why, facts }: Diagnosis,
+  isBetter: boolean,
+): Event {
   const { at } = moment
   const { untilMs = Infinity, standing, how, check } = facts
   // Further failures set further delays, which are not the delay that the explanation names.

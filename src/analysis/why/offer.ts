@@ -3,7 +3,7 @@
  * of the frameworks, and the checks that refused the others. Source: docs/reference/mesos.md#allocation-run,
  * #fair-shares.
  */
-import { orderAt } from '#derive/drf/order.ts'
+import { drfOrderForGrant } from '#derive/drf/order.ts'
 import type { WhyAgent, WhyFramework, WhyOffer } from '#model/questions.ts'
 import type { AllocationRecord, Grant } from '#model/trace/records.ts'
 import { offerSeries, type OfferPoint } from '#model/trace/series.ts'
@@ -39,8 +39,8 @@ export function whyFramework(trace: TraceStore, offer: string): WhyFramework | n
   const passedOver = allocation.refusals
     .filter(({ agent, framework }) => agent === about.agent && framework !== about.framework)
     .map(({ framework, role, reason }) => ({ framework, role, reason }))
-  const entries = orderAt(trace, about.ordinal, allocation.grants.findIndex(isGrantOf(about)))?.entries ?? []
-  const order = entries.map(({ role, framework, share, levels }) => ({
+  const entries = drfOrderForGrant(trace, about.ordinal, allocation.grants.findIndex(isGrantOf(about)))?.entries ?? []
+  const order = entries.map(({ role, framework, share, sorterPath: levels }) => ({
     role,
     framework,
     share,

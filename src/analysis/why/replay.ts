@@ -3,7 +3,7 @@
  * it resumes from a checkpoint taken just before the first difference.
  */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { samePrefix } from '#model/scenario/edit.ts'
+import { identicalUntilMs } from '#model/scenario/edit.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { TraceStore } from '#model/trace/store.ts'
@@ -14,20 +14,20 @@ import { Run, type Checkpoint } from '#sim/kernel/run.ts'
 import { startRun } from '#sim/simulate.ts'
 
 /** Shared by all runs of a search: the count of simulated events, and the app to which series are restricted. */
-export interface Meter {
+export interface SearchMeter {
   events: number
   readonly focus: Focus | null
 }
 
 /** A run that has been looked at up to a moment, with a checkpoint just before it. */
-export interface Begun {
+export interface RunAtQuestion {
   readonly replay: Replay
   readonly before: Checkpoint
 }
 
 /** Source of the runs of a search. */
 export interface TestRuns {
-  readonly meter: Meter
+  readonly meter: SearchMeter
   unchanged(): Replay
   /** Null if the document is invalid. */
   changed(document: ScenarioDocument): Replay | null
@@ -40,9 +40,9 @@ export class Replay {
   private readonly run: Run
   /** Events of this run alone. */
   events = 0
-  readonly meter: Meter
+  readonly meter: SearchMeter
 
-  constructor(run: Run, trace: TraceStore, scenario: Scenario, meter: Meter) {
+  constructor(run: Run, trace: TraceStore, scenario: Scenario, meter: SearchMeter) {
     this.run = run
     this.trace = trace
     this.scenario = scenario
@@ -50,7 +50,7 @@ export class Replay {
   }
 
   /** A run from the start; the search needs no bodies of messages. Null: the document cannot be read. */
-  static from(document: ScenarioDocument, untilMs: number, meter: Meter, bodies = false): Replay | null {
+  static from(document: ScenarioDocument, untilMs: number, meter: SearchMeter, bodies = false): Replay | null {
     const scenario = scenarioOf(document, untilMs)
     return scenario && new Replay(startRun(scenario, { bodies, focus: meter.focus }), new TraceStore(), scenario, meter)
   }
@@ -61,7 +61,7 @@ export class Replay {
   }
 
   /** Runs up to the time of the question, `atMs`, and records all series and message bodies. */
-  static *upTo(document: ScenarioDocument, atMs: number, untilMs: number): Generator<void, Begun | null> {
+  static *upTo(document: ScenarioDocument, atMs: number, untilMs: number): Generator<void, RunAtQuestion | null> {
     const replay = Replay.from(document, untilMs, { events: 0, focus: null }, true)
     if (!replay) return null
     yield* replay.advance(atMs - 1)
@@ -90,7 +90,7 @@ export class Replay {
   }
 
   /** A run that continues from here with other future actions. This one must not advance while it is in use. */
-  fork(scenario: Scenario, meter: Meter): Replay {
+  fork(scenario: Scenario, meter: SearchMeter): Replay {
     const run = this.run.fork(scenario, { bodies: false, focus: meter.focus })
     return new Replay(run, this.trace.fork(this.trace.count), scenario, meter)
   }
@@ -114,16 +114,16 @@ const MAX_CHECKPOINTS = 6
  * before `atMs` if that is earlier. `begun` is a run of the document up to `atMs`, if there is one. Null if the
  * document is invalid.
  */
-export function* replaysOf(
+export function* prepareTestRuns(
   document: ScenarioDocument,
   changed: readonly ScenarioDocument[],
   atMs: number,
   untilMs: number,
-  begun: Begun | null = null,
+  begun: RunAtQuestion | null = null,
   focus: Focus | null = null,
 ): Generator<void, TestRuns | null> {
   const meter = { events: 0, focus }
-  const divergenceTimes = new Set(changed.map((one) => Math.min(samePrefix(document, one), atMs)))
+  const divergenceTimes = new Set(changed.map((one) => Math.min(identicalUntilMs(document, one), atMs)))
   const times = [...divergenceTimes].filter((time) => time > 0).sort((a, b) => a - b)
   const reused = times.every((time) => time === atMs) ? begun : null
   const base = reused?.replay ?? Replay.from(document, untilMs, meter)
@@ -136,7 +136,7 @@ export function* replaysOf(
 
   /** Resumes from the last checkpoint before the first difference, or runs from the start. */
   const resumed = (other: ScenarioDocument): Replay | null => {
-    const same = samePrefix(document, other)
+    const same = identicalUntilMs(document, other)
     const last = checkpoints.findLast(({ at }) => at < same)
     if (!last) return Replay.from(other, untilMs, meter)
     const scenario = scenarioOf(other, untilMs)

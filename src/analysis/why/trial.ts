@@ -3,14 +3,14 @@ import { appAt } from '#derive/trace/seriesIndex.ts'
 import { actsOn, takesDown } from '#model/actions/traits.ts'
 import type { Action } from '#model/scenario/types.ts'
 import type { AppFailures } from '#model/trace/series.ts'
-import { type Baseline, helpIn, launchTime } from './launchTime.ts'
+import { type Baseline, makeImprovementTest, launchTime } from './launchTime.ts'
 import type { Replay } from './replay.ts'
 
 export interface Goal extends Baseline {
   /** Virtual time by which the launch must happen. */
-  readonly lastMs: number
+  readonly deadlineMs: number
   /** Time for which no task may fail after the launch. */
-  readonly lastsMs: number
+  readonly minUptimeMs: number
   /** Virtual ms between two checks. */
   readonly stepMs: number
 }
@@ -34,11 +34,11 @@ export class Trial {
   }
 
   private get isDecided(): boolean {
-    return this.launchesAtMs !== null || this.hasEnded || this.seenMs >= this.goal.lastMs
+    return this.launchesAtMs !== null || this.hasEnded || this.seenMs >= this.goal.deadlineMs
   }
 
   /** Follows the run up to a time, or until `isSpent`. Returns the launch time, or null. */
-  *lookTo(untilMs: number, isSpent: () => boolean): Generator<void, number | null> {
+  *findLaunchUntil(untilMs: number, isSpent: () => boolean): Generator<void, number | null> {
     while (!this.isDecided && this.seenMs < untilMs && (this.seenMs < 0 || !isSpent())) {
       const { at, stepMs } = this.goal
       yield* this.advance(this.seenMs < 0 ? at + 1 : this.seenMs + stepMs)
@@ -50,7 +50,7 @@ export class Trial {
 
   /** Continues the run to a time, also if its launch is known. */
   *reach(untilMs: number): Generator<void, void> {
-    yield* this.lookTo(untilMs, () => false)
+    yield* this.findLaunchUntil(untilMs, () => false)
     yield* this.advance(untilMs)
   }
 
@@ -63,7 +63,7 @@ export class Trial {
   /** Whether no task fails soon after a launch. After a failure, the search continues from it. */
   private *lasts(launchMs: number): Generator<void, boolean> {
     const { goal, replay } = this
-    const { subject, pending, lastsMs } = goal
+    const { subject, pending, minUptimeMs: lastsMs } = goal
     if (lastsMs === 0 || !('app' in subject)) return true
     const from = Math.max(launchMs, goal.at)
     const scripted = replay.scenario.actions.find((action) => action.atMs > from && endsTasks(action))
@@ -75,7 +75,7 @@ export class Trial {
     let last = lastBy(until)
     while (last?.kind === 'lost' && last.atMs > launchMs) last = lastBy(last.atMs - 1)
     // After an earlier failure, also check that instances run: a cut-off agent would report no further failure.
-    if (!last || last.atMs <= launchMs) return this.relapse === null || helpIn(replay, goal)(until)
+    if (!last || last.atMs <= launchMs) return this.relapse === null || makeImprovementTest(replay, goal)(until)
     this.relapse = last
     const serving = Math.min(pending.serving, Math.max(0, pending.wanted - 1))
     this.goal = {

@@ -7,9 +7,9 @@ import { warningText } from '#content/locales/warningText.ts'
 import { textOfBytes } from '#model/import/bytes.ts'
 import { DCOS_FLAGS, DCOS_ROLE } from '#model/import/dcos.ts'
 import { type ReadFile, readPasted } from '#model/import/files.ts'
-import { type Judged, type JudgedApp, judgeText, type AppError } from '#model/import/judge.ts'
-import { type Member, membersOf } from '#model/import/members.ts'
-import { lineOf, offsetsIn } from '#model/import/places.ts'
+import { type ValidatedText, type ValidatedApp, validateAppsText, type AppError } from '#model/import/validateApps.ts'
+import { type LocatedDefinition, listDefinitions } from '#model/import/members.ts'
+import { lineNumberAt, createOffsetFinder } from '#model/import/places.ts'
 import { releaseBugs } from '#model/marathon/releaseBugs.ts'
 import { answerPostApp, type ClusterView, EMPTY_CLUSTER } from '#model/marathon/answer.ts'
 import { pointerParts } from '#model/pointer.ts'
@@ -17,7 +17,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { appWarnings } from '#model/warnings/apps.ts'
 import {
-  below,
+  prefixPaths,
   definitionWarnings,
   dependencyWarnings,
   keyWarnings,
@@ -26,11 +26,11 @@ import {
 } from '#model/warnings/definition.ts'
 import type { Warning } from '#model/warnings/warning.ts'
 import type { Args } from '../args.ts'
-import { readNamedFiles, unreadLine } from '../namedFiles.ts'
+import { readNamedFiles, unreadFileError } from '../namedFiles.ts'
 import type { Command } from '../command.ts'
 import { printNotes } from '../scenarioFromFiles.ts'
-import { printNote, Problem } from '../problem.ts'
-import { print, readBytes, refusedWords, type CliContext } from '../world.ts'
+import { printNote, CliError } from '../cliError.ts'
+import { print, readBytes, encodingErrorText, type CliContext } from '../io.ts'
 
 /** The cluster with the settings that the options choose. */
 function clusterFor({ flags, options }: Args): ClusterView {
@@ -47,12 +47,12 @@ async function asJson(name: string, text: string): Promise<string> {
 }
 
 async function answerApps(args: Args, context: CliContext): Promise<number> {
-  if (args.values.length === 0) throw new Problem('FILE: it is missing')
+  if (args.values.length === 0) throw new CliError('FILE: it is missing')
   const cluster = clusterFor(args)
   if (args.flags.has('check')) return checkApps(args, cluster, context)
   const files = args.values.map((file) => ({ file, text: textOfBytes(readBytes(context, file)) }))
-  const refused = files.flatMap(({ file, text }) => (text.ok ? [] : [`${file}: ${refusedWords(text.error)}`]))
-  if (refused.length > 0) throw new Problem(refused)
+  const refused = files.flatMap(({ file, text }) => (text.ok ? [] : [`${file}: ${encodingErrorText(text.error)}`]))
+  if (refused.length > 0) throw new CliError(refused)
   for (const { file, text } of files) {
     if (!text.ok) continue
     const { status, body } = answerPostApp(await asJson(file, text.value), cluster)
@@ -70,22 +70,22 @@ function errorLine({ name: file, lineAt }: ReadFile, { line: ownLine, offset, pa
 }
 
 /** Description of a document that contains no app. */
-function unknownDocumentErrors(file: string, found: Judged['found']): readonly string[] {
+function unknownDocumentErrors(file: string, found: ValidatedText['found']): readonly string[] {
   if (found.kind === 'foreign' && !found.pods) return [`${file}:1: ${say(`foreign.${found.what}`)}`]
   return found.kind === 'unknown' ? [`${file}:1: this is no app, group or list of apps`] : []
 }
 
 /** Warns of values that Marathon accepts but that are probably mistakes. */
-function printWarnings(file: ReadFile, apps: readonly JudgedApp[], known: KnownIds): void {
+function printWarnings(file: ReadFile, apps: readonly ValidatedApp[], known: KnownIds): void {
   const { name, text, lineAt } = file
-  const offsetOf = offsetsIn(text)
+  const offsetOf = createOffsetFinder(text)
   /** `base`: the path of the app to which the warning's path is relative. */
   const printWarning = (one: Warning, base = '', id = ''): void => {
     const portAt =
       one.code === 'servicePort' ? text.search(new RegExp(`"ports?"[^"]*?\\b${one.params['port']}\\b`)) : -1
     const offset = portAt < 0 ? offsetOf(pointerParts(base + one.path) ?? []) : portAt
     printNote(
-      `${name}:${lineAt?.(offset) ?? lineOf(text, offset)}: warning: ${one.path || id}: ${warningText('en')(one)}`,
+      `${name}:${lineAt?.(offset) ?? lineNumberAt(text, offset)}: warning: ${one.path || id}: ${warningText('en')(one)}`,
     )
   }
   for (const { id, app, member } of apps) {
@@ -97,7 +97,7 @@ function printWarnings(file: ReadFile, apps: readonly JudgedApp[], known: KnownI
   const members = membersIn(file)
   // A group's `pods` causes no warning: saved answers of Marathon have that key, and an import submits those pods.
   const groupWarnings = members.flatMap(({ kind, path, document: { pods: _pods, ...own } }) =>
-    kind === 'group' ? below(path, keyWarnings(own, kind)) : [],
+    kind === 'group' ? prefixPaths(path, keyWarnings(own, kind)) : [],
   )
   for (const one of [...groupWarnings, ...dependencyWarnings(members, known), ...scenarioAppWarnings(file)])
     printWarning(one)
@@ -109,18 +109,21 @@ function scenarioAppWarnings({ found }: ReadFile): Iterable<Warning> {
   return scenario.ok ? appWarnings(found.value as unknown as ScenarioDocument, scenario.value) : []
 }
 
-function membersIn({ text, found }: ReadFile): readonly Member[] {
-  return found.kind === 'apps' || found.kind === 'group' ? membersOf(parseOrUndefined(text.replace(/^\uFEFF/, ''))) : []
+function membersIn({ text, found }: ReadFile): readonly LocatedDefinition[] {
+  return found.kind === 'apps' || found.kind === 'group'
+    ? listDefinitions(parseOrUndefined(text.replace(/^\uFEFF/, '')))
+    : []
 }
 
 async function checkApps(args: Args, cluster: ClusterView, context: CliContext): Promise<number> {
   const read = await readNamedFiles(args.values, context)
-  const errors = read.unreadable.map(unreadLine)
+  const errors = read.unreadable.map(unreadFileError)
   const known = knownIds(read.files.flatMap(membersIn))
   let checked = 0
   for (const file of read.files) {
     const { name, text, found } = file
-    const { apps, problems: own } = found.kind === 'unknown' ? { apps: [], problems: [] } : judgeText(text, cluster)
+    const { apps, problems: own } =
+      found.kind === 'unknown' ? { apps: [], problems: [] } : validateAppsText(text, cluster)
     const problems = [...own, ...apps.flatMap((app) => app.problems)].sort((a, b) => a.line - b.line)
     for (const line of new Set([...unknownDocumentErrors(name, found), ...problems.map((one) => errorLine(file, one))]))
       errors.push(line)

@@ -6,18 +6,18 @@ import { type BenchRow, formatTable, withBaseline } from '../bench.ts'
 import { measureIn, withCheckout } from '../benchBaseline.ts'
 import { BENCH_PARTS, type BenchPart } from '../benchParts.ts'
 import type { Command } from '../command.ts'
-import { Problem } from '../problem.ts'
-import { print, type CliContext } from '../world.ts'
+import { CliError } from '../cliError.ts'
+import { print, type CliContext } from '../io.ts'
 
 function partNamed(name: string): BenchPart {
   const part = Object.hasOwn(BENCH_PARTS, name) ? BENCH_PARTS[name] : undefined
   if (part) return part
-  throw new Problem(`${name}: there is no such benchmark; there are ${Object.keys(BENCH_PARTS).join(', ')}`)
+  throw new CliError(`${name}: there is no such benchmark; there are ${Object.keys(BENCH_PARTS).join(', ')}`)
 }
 
 async function bench(args: Args, context: CliContext): Promise<number> {
   if (!existsSync(path.join(context.root, 'tools', 'bench')))
-    throw new Problem('bench: an installed package has no benchmarks; run it in a checkout')
+    throw new CliError('bench: an installed package has no benchmarks; run it in a checkout')
   const names = args.values.length > 0 ? args.values : Object.keys(BENCH_PARTS)
   const parts = names.map((name) => ({ name, ...partNamed(name) }))
   const asJson = args.flags.has('json')

@@ -5,9 +5,9 @@ import { compareRecording, OTHER_SEEDS, recordingEnd } from '#verification/recor
 import { simulate } from '#sim/simulate.ts'
 import type { Args } from '../args.ts'
 import type { Command } from '../command.ts'
-import { Problem } from '../problem.ts'
-import { givenScenario, parsedScenario } from '../scenario.ts'
-import { print, readText, type CliContext } from '../world.ts'
+import { CliError } from '../cliError.ts'
+import { loadScenarioArg, parseScenarioOrFail } from '../scenario.ts'
+import { print, readText, type CliContext } from '../io.ts'
 
 /** Maximum number of printed differences; later ones mostly follow from the first. */
 const MAX_DIFFERENCES = 10
@@ -24,12 +24,12 @@ function extendPastRecording(document: ScenarioDocument, recording: string): Sce
 async function compare(args: Args, context: CliContext): Promise<number> {
   const [name, recording, ...rest] = args.values
   if (name === undefined || recording === undefined || rest.length > 0)
-    throw new Problem('SCENARIO RECORDING: both are needed, and nothing else')
+    throw new CliError('SCENARIO RECORDING: both are needed, and nothing else')
   const text = readText(context, recording)
-  if (recordingEnd(text) === null) throw new Problem(`${recording}: this is not a recording of a cluster`)
-  const { document } = await givenScenario(name, context)
+  if (recordingEnd(text) === null) throw new CliError(`${recording}: this is not a recording of a cluster`)
+  const { document } = await loadScenarioArg(name, context)
   const extended = withEnd(extendPastRecording(document, text))
-  const { seed } = parsedScenario(extended)
+  const { seed } = parseScenarioOrFail(extended)
   const differences = differencesOf(extended, text)
   if (differences.length === 0) return printMatch()
   for (const other of OTHER_SEEDS)
@@ -40,7 +40,7 @@ async function compare(args: Args, context: CliContext): Promise<number> {
 }
 
 function differencesOf(document: ScenarioDocument, recording: string): readonly string[] {
-  const scenario = parsedScenario(document)
+  const scenario = parseScenarioOrFail(document)
   return compareRecording(simulate(scenario).trace, scenario, recording)
 }
 

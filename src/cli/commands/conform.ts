@@ -8,8 +8,8 @@ import { runAllocatorCase } from '#verification/conform/allocatorCase.ts'
 import { EXPECT_FILE, runMarathonFolder, type CaseResult } from '#verification/conform/marathonCase.ts'
 import type { Args } from '../args.ts'
 import type { Command } from '../command.ts'
-import { Problem } from '../problem.ts'
-import { filesBelow, isFile, isFolder, print, readText, type CliContext } from '../world.ts'
+import { CliError } from '../cliError.ts'
+import { filesBelow, isFile, isFolder, print, readText, type CliContext } from '../io.ts'
 
 function allocatorOutcome(context: CliContext, file: string): CaseResult | null {
   let text = ''
@@ -18,7 +18,7 @@ function allocatorOutcome(context: CliContext, file: string): CaseResult | null 
     text = readText(context, file)
     json = JSON.parse(text)
   } catch (error) {
-    const difference = error instanceof Problem ? error.message : (jsonError(text) ?? 'not JSON')
+    const difference = error instanceof CliError ? error.message : (jsonError(text) ?? 'not JSON')
     return { name: path.basename(file, '.json'), difference }
   }
   const kind = (json as { kind?: unknown } | null)?.kind
@@ -43,10 +43,10 @@ function marathonOutcomes(context: CliContext, folder: string, files: readonly s
 function outcomesOf(context: CliContext, where: string): CaseResult[] {
   if (isFile(context, where)) {
     const outcome = allocatorOutcome(context, where)
-    if (!outcome) throw new Problem(`${where}: not a case that \`conform\` knows`)
+    if (!outcome) throw new CliError(`${where}: not a case that \`conform\` knows`)
     return [outcome]
   }
-  if (!isFolder(context, where)) throw new Problem(`${where}: there is no such file or folder`)
+  if (!isFolder(context, where)) throw new CliError(`${where}: there is no such file or folder`)
   const files = filesBelow(context, where).filter((file) => file.endsWith('.json'))
   const marathon = new Set(
     files.filter((file) => path.basename(file) === EXPECT_FILE).map((file) => path.dirname(file)),
@@ -59,7 +59,7 @@ function outcomesOf(context: CliContext, where: string): CaseResult[] {
 }
 
 async function conform(args: Args, context: CliContext): Promise<number> {
-  if (args.values.length === 0) throw new Problem('PATH: it is missing')
+  if (args.values.length === 0) throw new CliError('PATH: it is missing')
   const list = args.options.get('only')
   const lines = list === undefined ? null : readText(context, list).split('\n')
   const only = lines && new Set(lines.map((line) => line.trim()).filter(Boolean))

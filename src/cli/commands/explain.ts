@@ -1,5 +1,5 @@
 /** `explain`: prints why an app or a framework waits at a moment, and changes that would help. */
-import { atOnce } from '#base/steps.ts'
+import { runToCompletion } from '#base/steps.ts'
 import { CHAPTERS_TEXTS } from '#content/locales/features/chapters.ts'
 import { LANGS, wordsFor } from '#content/locales/words.ts'
 import { explanationLines } from '#derive/overview/explanation.ts'
@@ -12,40 +12,40 @@ import { simulate } from '#sim/simulate.ts'
 import { budgetOf, FULL_BUDGET } from '#analysis/why/budget.ts'
 import { appSubject, explainWithFixes, isKnown, unknownSubject } from '#analysis/why/explainWithFixes.ts'
 import { explainLarge } from '#analysis/why/forks.ts'
-import { choiceOption, oneValue, secondsOption, type Args } from '../args.ts'
+import { choiceOption, onlyPositional, secondsOption, type Args } from '../args.ts'
 import type { Command } from '../command.ts'
 import { searchWithProgress } from '../findFixes.ts'
 import { plainLines } from '../overviewText.ts'
-import { Problem } from '../problem.ts'
-import { givenScenario, parsedScenario } from '../scenario.ts'
+import { CliError } from '../cliError.ts'
+import { loadScenarioArg, parseScenarioOrFail } from '../scenario.ts'
 import { printWarnings } from '../warnings.ts'
-import { print, type CliContext } from '../world.ts'
+import { print, type CliContext } from '../io.ts'
 
 function subjectOf(args: Args, document: ScenarioDocument): Subject {
   const app = args.options.get('app')
   const framework = args.options.get('framework')
-  if (app !== undefined && framework !== undefined) throw new Problem('--app, --framework: one of them, not both')
+  if (app !== undefined && framework !== undefined) throw new CliError('--app, --framework: one of them, not both')
   if (framework !== undefined) return { framework }
-  if (app === undefined) throw new Problem('--app or --framework: the id of an app or of a framework is needed')
+  if (app === undefined) throw new CliError('--app or --framework: the id of an app or of a framework is needed')
   return appSubject(app, document)
 }
 
 function requestedTimeMs(args: Args, end: number): number {
   const at = secondsOption(args, 'at') ?? end
-  if (at > end) throw new Problem(`--at: the run ends at ${end / 1000} s`)
+  if (at > end) throw new CliError(`--at: the run ends at ${end / 1000} s`)
   return at
 }
 
 async function computeExplanation(args: Args, document: ScenarioDocument, subject: Subject) {
-  const scenario = parsedScenario(document)
+  const scenario = parseScenarioOrFail(document)
   const warnAndCheckSubject = (trace: TraceStore): void => {
     printWarnings(document, scenario, new RunWarnings(document).add(trace, 0, trace.count).found)
     if (!isKnown(subject, document, trace))
-      throw new Problem(`--${'app' in subject ? 'app' : 'framework'}: ${unknownSubject(subject)}`)
+      throw new CliError(`--${'app' in subject ? 'app' : 'framework'}: ${unknownSubject(subject)}`)
   }
   const budget = args.flags.has('thorough') ? FULL_BUDGET : budgetOf(scenario)
   if (budget.fromMoment) {
-    const paused = atOnce(explainLarge(scenario, subject, requestedTimeMs(args, scenario.untilMs ?? 0)))
+    const paused = runToCompletion(explainLarge(scenario, subject, requestedTimeMs(args, scenario.untilMs ?? 0)))
     warnAndCheckSubject(paused.moment.trace)
     return searchWithProgress(document, paused)
   }
@@ -56,13 +56,13 @@ async function computeExplanation(args: Args, document: ScenarioDocument, subjec
 }
 
 async function explain(args: Args, context: CliContext): Promise<number> {
-  const given = await givenScenario(oneValue(args, 'SCENARIO'), context)
+  const given = await loadScenarioArg(onlyPositional(args, 'SCENARIO'), context)
   const format = choiceOption(args, 'format', ['json', 'text'], 'json')
   const words = wordsFor(choiceOption(args, 'lang', LANGS, 'en'), CHAPTERS_TEXTS)
   const subject = subjectOf(args, given.document)
   const answer = await computeExplanation(args, withEnd(given.document), subject)
   if (format === 'json') await print(`${JSON.stringify(answer, null, 2)}\n`)
-  else await print(plainLines(explanationLines(words, parsedScenario(given.document), subject, answer)))
+  else await print(plainLines(explanationLines(words, parseScenarioOrFail(given.document), subject, answer)))
   return 0
 }
 

@@ -6,14 +6,14 @@ import { encodeLink } from '#model/link/encode.ts'
 import { MESSAGE_ENTRIES } from '#model/messages/index.ts'
 import { ACTION_NAMES } from '#model/actions/actions.ts'
 import { printScenario } from '#model/scenario/print.ts'
-import { cover, fuzzRun, makeCoverage, whatBreaks, type Failure } from '#verification/fuzz/fuzz.ts'
+import { addToCoverage, fuzzRun, makeCoverage, replayFailure, type Failure } from '#verification/fuzz/fuzz.ts'
 import { isRare, coverageGaps, UNREACHED } from '#verification/fuzz/coverage.ts'
 import { shrink } from '#analysis/shrink/shrink.ts'
-import { noValue, wholeOption, type Args } from '../args.ts'
+import { rejectPositionals, integerOption, type Args } from '../args.ts'
 import { deflate } from '../deflate.ts'
 import type { Command } from '../command.ts'
 import { Progress } from '../progress.ts'
-import { print } from '../world.ts'
+import { print } from '../io.ts'
 
 /** Remark after a name's count. */
 function remark(name: string, count: number, runs: number): string {
@@ -42,7 +42,7 @@ const MESSAGES = MESSAGE_ENTRIES.map(({ name }) => name)
 /** Prints the smallest scenario that still fails in the same way. */
 async function printShrunkFailure(seed: number, { document, what }: Failure): Promise<void> {
   const kind = what.split(':')[0] as string
-  const small = shrink(document, (smaller) => whatBreaks(smaller)?.startsWith(kind) ?? false)
+  const small = shrink(document, (smaller) => replayFailure(smaller)?.startsWith(kind) ?? false)
   const link = await encodeLink({ document: small }, deflate)
   await print(`\nFAIL seed ${seed}: ${what}\n${printScenario(small, 2)}\n${link.ok ? link.value : ''}\n`)
 }
@@ -59,16 +59,16 @@ function watchInterrupts(): { readonly asked: () => boolean; readonly release: (
 }
 
 async function fuzz(args: Args): Promise<number> {
-  noValue(args)
-  const runs = wholeOption(args, 'runs', 1, 100)
-  const first = wholeOption(args, 'seed', 0, 1)
+  rejectPositionals(args)
+  const runs = integerOption(args, 'runs', 1, 100)
+  const first = integerOption(args, 'seed', 0, 1)
   const coverage = makeCoverage()
   const progress = new Progress()
   const interrupt = watchInterrupts()
   let failures = 0
   for (let seed = first; seed < first + runs && failures < 3 && !interrupt.asked(); seed += 1) {
     const { trace, failure } = fuzzRun(seed)
-    cover(coverage, trace)
+    addToCoverage(coverage, trace)
     progress.show(() => `${coverage.runs} of ${runs} runs, ${failures} broke an invariant`)
     await new Promise((resume) => setImmediate(resume))
     if (!failure) continue

@@ -1,18 +1,18 @@
 /** `import`: creates a scenario from answers of a real cluster, and from apps. */
 import type { Args } from '../args.ts'
 import type { Command } from '../command.ts'
-import { Problem } from '../problem.ts'
-import { givenFiles, givenScenario, isLink, parsedScenario } from '../scenario.ts'
+import { CliError } from '../cliError.ts'
+import { loadScenarioFiles, loadScenarioArg, isLink, parseScenarioOrFail } from '../scenario.ts'
 import { documentToShare, REDACT } from '../secrets.ts'
 import { printWarnings } from '../warnings.ts'
-import { print, type CliContext } from '../world.ts'
+import { print, type CliContext } from '../io.ts'
 
 async function importFiles(args: Args, context: CliContext): Promise<number> {
-  if (args.values.length === 0) throw new Problem('FILE: it is missing')
+  if (args.values.length === 0) throw new CliError('FILE: it is missing')
   const [first = '', ...more] = args.values
   const isOneLink = more.length === 0 && isLink(first)
-  const { document } = await (isOneLink ? givenScenario(first, context) : givenFiles(args.values, context))
-  printWarnings(document, parsedScenario(document))
+  const { document } = await (isOneLink ? loadScenarioArg(first, context) : loadScenarioFiles(args.values, context))
+  printWarnings(document, parseScenarioOrFail(document))
   await print(`${JSON.stringify(documentToShare(document, args), null, 1)}\n`)
   return 0
 }

@@ -6,31 +6,31 @@ import type { LinkParts, LinkPosition } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { withEnd } from '#model/scenario/edit.ts'
 import { simulate } from '#sim/simulate.ts'
-import { oneValue, wholeOption, type Args } from '../args.ts'
+import { onlyPositional, integerOption, type Args } from '../args.ts'
 import { deflate } from '../deflate.ts'
 import type { Command } from '../command.ts'
-import { Problem } from '../problem.ts'
-import { givenScenario, parsedScenario } from '../scenario.ts'
+import { CliError } from '../cliError.ts'
+import { loadScenarioArg, parseScenarioOrFail } from '../scenario.ts'
 import { documentToShare, REDACT } from '../secrets.ts'
 import { printWarnings } from '../warnings.ts'
-import { print, type CliContext } from '../world.ts'
+import { print, type CliContext } from '../io.ts'
 
 function position(document: ScenarioDocument, ordinal: number): LinkPosition {
-  const { trace } = simulate(parsedScenario(withEnd(document)))
-  if (ordinal >= trace.count) throw new Problem(`--at: the run has only ${trace.count} records`)
+  const { trace } = simulate(parseScenarioOrFail(withEnd(document)))
+  if (ordinal >= trace.count) throw new CliError(`--at: the run has only ${trace.count} records`)
   return positionOf(trace, ordinal)
 }
 
 async function link(args: Args, context: CliContext): Promise<number> {
-  const given = await givenScenario(oneValue(args, 'SCENARIO'), context)
+  const given = await loadScenarioArg(onlyPositional(args, 'SCENARIO'), context)
   // The page plays on after the command's default end.
-  printWarnings({ ...given.document, untilMs: given.document.untilMs ?? Infinity }, parsedScenario(given.document))
-  const at = wholeOption(args, 'at', 0, null)
+  printWarnings({ ...given.document, untilMs: given.document.untilMs ?? Infinity }, parseScenarioOrFail(given.document))
+  const at = integerOption(args, 'at', 0, null)
   const base = BUILT_IN.find(({ id }) => id === given.builtIn) ?? null
   const document = documentToShare(given.document, args)
   const parts: LinkParts = { document, base, position: at === null ? null : position(document, at) }
   const link = await encodeLink(parts, deflate)
-  if (!link.ok) throw new Problem(`link: ${link.error.message}`)
+  if (!link.ok) throw new CliError(`link: ${link.error.message}`)
   await print(`${link.value}\n`)
   return 0
 }

@@ -2,16 +2,16 @@
 import { escapeControls } from '#base/controls.ts'
 import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import { LANGS, wordsFor } from '#content/locales/words.ts'
-import { captionOf, type LogChapter, logChapters, mainChapter, type SayLogs } from '#derive/logs/cases.ts'
-import { postedSummary, readingSummary, remarksOn, unexplainedSummary } from '#derive/logs/summary.ts'
-import { type ReadLogs, readLogs } from '#model/logs/readLogs.ts'
+import { buildLogCaption, type LogChapter, logChapters, mainChapter, type SayLogs } from '#derive/logs/cases.ts'
+import { describePostedDocuments, readingSummary, logSideNotes, unexplainedSummary } from '#derive/logs/summary.ts'
+import { type ReadLogsResult, readLogs } from '#model/logs/readLogs.ts'
 import type { LogLine, LogReport } from '#model/logs/report.ts'
 import { type Args, choiceOption } from '../args.ts'
-import { inputsOf, unreadLine } from '../namedFiles.ts'
+import { openInputFiles, unreadFileError } from '../namedFiles.ts'
 import type { Command } from '../command.ts'
-import { printNote, Problem } from '../problem.ts'
+import { printNote, CliError } from '../cliError.ts'
 import { Progress } from '../progress.ts'
-import { type CliContext, print } from '../world.ts'
+import { type CliContext, print } from '../io.ts'
 
 function reportJson({ files, tasks, cause, evidence, unexplained }: LogReport): unknown {
   const position = ({ line }: { readonly line: LogLine }) => ({ file: files[line.file]?.name, line: line.line })
@@ -34,14 +34,14 @@ function chapterText(
   report: LogReport,
   { title, remark, isTrouble, cases: [first] }: LogChapter,
 ): string {
-  const { headline, sentences } = captionOf(say, report, first)
+  const { headline, sentences } = buildLogCaption(say, report, first)
   const task = [first.task?.app ? first.task.id : '', remark].filter((part) => part !== '').join(' ')
   const details = [task, headline.startsWith(title) ? '' : headline, ...sentences].filter((line) => line !== '')
   return [isTrouble ? title : headline, ...details.filter((line) => isTrouble || line !== headline)].join('\n  ')
 }
 
 /** The report as text. The chapter with the main failure and the unexplained errors come first. */
-function reportText(say: SayLogs, read: ReadLogs): string {
+function reportText(say: SayLogs, read: ReadLogsResult): string {
   const { report } = read
   const chapters = logChapters(say, report)
   const main = report.cause === null ? undefined : mainChapter(chapters)
@@ -52,29 +52,33 @@ function reportText(say: SayLogs, read: ReadLogs): string {
   if (errors) texts.splice(errors.isFirst ? 0 : 1, 0, [errors.headline, ...errors.quotes].join('\n  '))
   const lines = [
     ...(texts.length > 0 ? texts : [say('nothing')]),
-    ...remarksOn(say, report),
+    ...logSideNotes(say, report),
     ...readingSummary(say, read),
   ]
   return lines.flatMap((text) => text.split('\n').map(escapeControls)).join('\n')
 }
 
 /** Error lines for input that is not a log, with a summary of what it contains instead. */
-function notALogError(say: SayLogs, read: ReadLogs, name: string): readonly string[] {
+function notALogError(say: SayLogs, read: ReadLogsResult, name: string): readonly string[] {
   const errors = unexplainedSummary(say, read.report)
-  return [say('notLog', { name }), ...(errors ? [errors.headline, ...errors.quotes] : []), ...postedSummary(say, read)]
+  return [
+    say('notLog', { name }),
+    ...(errors ? [errors.headline, ...errors.quotes] : []),
+    ...describePostedDocuments(say, read),
+  ]
 }
 
 async function printLogs(args: Args, context: CliContext): Promise<number> {
-  if (args.values.length === 0) throw new Problem('FILE: it is missing')
+  if (args.values.length === 0) throw new CliError('FILE: it is missing')
   const format = choiceOption(args, 'format', ['text', 'json'], 'text')
   const say = wordsFor(choiceOption(args, 'lang', LANGS, 'en'), LOGS_TEXTS).t
   const progress = new Progress()
   const onProgress = (part: number): void => progress.show(() => `reading: ${Math.floor(part * 100)} %`)
-  const read = await readLogs([...inputsOf(args.values, context)], onProgress).finally(() => progress.clear())
-  const errors = read.unreadable.map(unreadLine)
+  const read = await readLogs([...openInputFiles(args.values, context)], onProgress).finally(() => progress.clear())
+  const errors = read.unreadable.map(unreadFileError)
   const hasLog = read.report.files.some(({ isLog }) => isLog)
-  if (read.unreadable.some(({ isInside }) => !isInside)) throw new Problem(errors)
-  if (!hasLog) throw new Problem([...errors, ...notALogError(say, read, args.values.join(', '))])
+  if (read.unreadable.some(({ isInside }) => !isInside)) throw new CliError(errors)
+  if (!hasLog) throw new CliError([...errors, ...notALogError(say, read, args.values.join(', '))])
   for (const line of errors) printNote(line)
   if (format === 'json') for (const line of readingSummary(say, read).slice(1)) printNote(`note: ${line}`)
   await print(`${format === 'json' ? JSON.stringify(reportJson(read.report), null, 2) : reportText(say, read)}\n`)

@@ -7,7 +7,7 @@ import { ruleReceipts, taskReasonReceipt } from '#model/receipts.ts'
 import { sourceOf } from '#model/sources.ts'
 import { TASK_REASONS } from '#model/taskReasons.ts'
 import type { Command } from '../command.ts'
-import { print } from '../world.ts'
+import { print } from '../io.ts'
 
 async function receipts(): Promise<number> {
   const messages = MESSAGE_ENTRIES.map(({ name, from, to, receipt }) => ({

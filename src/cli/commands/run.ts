@@ -1,5 +1,5 @@
 /** `run`: prints the trace of a scenario as text, JSON lines, Mermaid or PlantUML, or its chapters or timeline. */
-import { type ExportFormat, MERMAID_DRAWS } from '#derive/text/dialects.ts'
+import { type ExportFormat, MERMAID_MAX_TEXT_SIZE } from '#derive/text/dialects.ts'
 import { sequenceDiagram } from '#derive/text/sequence.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { roleOf } from '#model/roles.ts'
@@ -11,20 +11,20 @@ import { componentsOf, type Components } from '#derive/trace/components.ts'
 import { JsonWriter } from '#derive/text/jsonWriter.ts'
 import { recordDepth } from '#derive/text/recordDepth.ts'
 import { TextLog } from '#derive/text/text.ts'
-import { choiceOption, oneValue, secondsOption, wholeOption, type Args } from '../args.ts'
-import { chunksOf } from '../chunks.ts'
+import { choiceOption, onlyPositional, secondsOption, integerOption, type Args } from '../args.ts'
+import { streamTraceChunks } from '../chunks.ts'
 import type { Command } from '../command.ts'
-import { givenScenario, parsedScenario } from '../scenario.ts'
+import { loadScenarioArg, parseScenarioOrFail } from '../scenario.ts'
 import { translatedLabels, type TranslatedLabels } from '../translatedLabels.ts'
 import { type OverviewFormat, overviewText } from '../overviewText.ts'
-import { Problem } from '../problem.ts'
+import { CliError } from '../cliError.ts'
 import { Progress } from '../progress.ts'
 import { printWarnings } from '../warnings.ts'
-import { print, type CliContext } from '../world.ts'
+import { print, type CliContext } from '../io.ts'
 
 function withOverrides(document: ScenarioDocument, args: Args): ScenarioDocument {
   const until = secondsOption(args, 'until')
-  const seed = wholeOption(args, 'seed', 0, null)
+  const seed = integerOption(args, 'seed', 0, null)
   return { ...document, ...(until === null ? {} : { untilMs: until }), ...(seed === null ? {} : { seed }) }
 }
 
@@ -34,24 +34,28 @@ const FORMATS = ['text', 'jsonl', 'summary', 'chapters', 'timeline', 'mermaid', 
 function overviewFormat(args: Args, format: (typeof FORMATS)[number]): OverviewFormat | null {
   const isSummary = format === 'summary' || format === 'chapters' || format === 'timeline'
   const view = choiceOption(args, 'view', ['records', 'overview'], isSummary ? 'overview' : 'records')
-  if (view === 'records' && isSummary) throw new Problem(`--view: --format ${format} prints the Overview`)
+  if (view === 'records' && isSummary) throw new CliError(`--view: --format ${format} prints the Overview`)
   if (view === 'records') return null
   if (format === 'text' || format === 'jsonl')
-    throw new Problem('--view: the Overview needs --format summary, chapters, mermaid or plantuml')
-  if (args.options.has('depth')) throw new Problem('--depth: the Overview has no depths')
+    throw new CliError('--view: the Overview needs --format summary, chapters, mermaid or plantuml')
+  if (args.options.has('depth')) throw new CliError('--depth: the Overview has no depths')
   return format
 }
 
 async function printRun(args: Args, context: CliContext): Promise<number> {
-  const given = await givenScenario(oneValue(args, 'SCENARIO'), context)
+  const given = await loadScenarioArg(onlyPositional(args, 'SCENARIO'), context)
   const format = choiceOption(args, 'format', FORMATS, 'text')
   const overviewAs = overviewFormat(args, format)
   const depth = Number(choiceOption(args, 'depth', ['1', '2', '3'], '3')) as Depth
   const lang = choiceOption(args, 'lang', LANGS, 'en')
   const labels = args.options.has('lang') ? await translatedLabels(lang) : null
-  const scenario = parsedScenario(withOverrides(given.document, args))
+  const scenario = parseScenarioOrFail(withOverrides(given.document, args))
   const runWarnings = new RunWarnings(given.document)
-  const run = chunksOf(scenario, { recordsSeries: overviewAs !== null, bodies: format !== 'text', strings: false })
+  const run = streamTraceChunks(scenario, {
+    recordsSeries: overviewAs !== null,
+    bodies: format !== 'text',
+    strings: false,
+  })
   const chunks = withProgress(run, runWarnings)
   const display = { depth, components: componentsOf(scenario) }
   if (overviewAs)
@@ -67,7 +71,7 @@ async function printRun(args: Args, context: CliContext): Promise<number> {
   return 0
 }
 
-type Chunks = ReturnType<typeof chunksOf>
+type Chunks = ReturnType<typeof streamTraceChunks>
 
 /** Passes chunks on and collects their warnings. If output is redirected, the terminal shows the record count. */
 async function* withProgress(chunks: Chunks, runWarnings: RunWarnings): Chunks {
@@ -117,9 +121,9 @@ async function collectTrace(chunks: Chunks): Promise<TraceStore> {
 /** Prints a diagram. If it is too long for Mermaid, also prints the options that shorten it. */
 async function printWithSizeHint(text: string, format: string, shorter: string): Promise<void> {
   await print(text)
-  if (format === 'mermaid' && text.length > MERMAID_DRAWS)
+  if (format === 'mermaid' && text.length > MERMAID_MAX_TEXT_SIZE)
     console.error(
-      `${text.length} characters: Mermaid draws at most ${MERMAID_DRAWS}, unless maxTextSize is raised; ${shorter} is shorter`,
+      `${text.length} characters: Mermaid draws at most ${MERMAID_MAX_TEXT_SIZE}, unless maxTextSize is raised; ${shorter} is shorter`,
     )
 }
 

@@ -4,21 +4,21 @@ import { hostname } from 'node:os'
 import path from 'node:path'
 import { isClusterPath } from '#live/cluster.ts'
 import { hostNames } from '#live/guard.ts'
-import { wholeOption, type Args } from '../args.ts'
+import { integerOption, type Args } from '../args.ts'
 import type { Command } from '../command.ts'
-import { Problem } from '../problem.ts'
+import { CliError } from '../cliError.ts'
 import { isScenario } from '../scenario.ts'
 import { openBrowser } from '../serve/browser.ts'
 import { serveFiles } from '../serve/files.ts'
 import { type ServedSession, sessionInFile, sessionInMemory } from '../serve/servedSession.ts'
 import { listen, type Listening, type ListenOptions } from '../serve/listen.ts'
 import { LiveServer } from '../serve/live.ts'
-import type { Opened } from '../serve/opened.ts'
-import { targetOf } from '../serve/target.ts'
-import { print, type CliContext } from '../world.ts'
+import type { InitialScenario } from '../serve/initialScenario.ts'
+import { requestUrl } from '../serve/target.ts'
+import { print, type CliContext } from '../io.ts'
 
 /** Element that tells the page that the server also has a live cluster, and whether to show it at once. */
-function liveMetaTag({ isLiveShown }: Opened): string {
+function liveMetaTag({ isLiveShown }: InitialScenario): string {
   return `<meta name="mesoscope-live" content="${isLiveShown ? 'shown' : 'live'}" />`
 }
 
@@ -38,7 +38,7 @@ interface Options extends ListenOptions {
 function builtPage(context: CliContext): string {
   const page = context.page ?? path.join(context.root, 'dist')
   context.buildPage?.()
-  if (!existsSync(path.join(page, 'index.html'))) throw new Problem('The page is not built: `npm run build` does it')
+  if (!existsSync(path.join(page, 'index.html'))) throw new CliError('The page is not built: `npm run build` does it')
   return page
 }
 
@@ -51,7 +51,7 @@ async function startServer(
   const live = new LiveServer(cluster, { names: hostNames(host, hostname()), host, jsonp, save, warn: console.error })
   const files = serveFiles(page, liveMetaTag(opened))
   const listening = await listen((request, response) => {
-    const answer = isClusterPath(targetOf(request).pathname) ? live.answer : files
+    const answer = isClusterPath(requestUrl(request).pathname) ? live.answer : files
     answer(request, response).catch((error: unknown) => {
       console.error(error)
       response.destroy()
@@ -112,7 +112,7 @@ async function serveUntilStopped(names: readonly string[], context: CliContext, 
 function originOf(given: string | undefined): string | null {
   if (given === undefined) return null
   const url = /^https?:\/\/[^/*@?#\s]+\/?$/i.test(given) && URL.canParse(given) ? new URL(given) : null
-  if (!url) throw new Problem(`--jsonp: '${given}' is not the origin of a page, such as http://localhost:8000`)
+  if (!url) throw new CliError(`--jsonp: '${given}' is not the origin of a page, such as http://localhost:8000`)
   return url.origin
 }
 
@@ -124,15 +124,15 @@ export async function openPage(names: readonly string[], context: CliContext): P
 
 async function serve(args: Args, context: CliContext): Promise<number> {
   const { values, options } = args
-  if (values.length > 1 && !isScenario(values, context)) throw new Problem(`${values[1]}: one word too many`)
-  const port = wholeOption(args, 'port', 0, null)
-  if (port !== null && port > 65_535) throw new Problem(`--port: '${port}' is no port; the last is 65535`)
+  if (values.length > 1 && !isScenario(values, context)) throw new CliError(`${values[1]}: one word too many`)
+  const port = integerOption(args, 'port', 0, null)
+  if (port !== null && port > 65_535) throw new CliError(`--port: '${port}' is no port; the last is 65535`)
   const settings = { host: options.get('host') ?? 'localhost', port: port ?? DEFAULT_PORT, isFixed: port !== null }
   const speed = options.has('speed') ? Number(options.get('speed')) : undefined
   if (speed !== undefined && !(speed > 0 && speed <= 1000))
-    throw new Problem(`--speed: '${options.get('speed')}' must be above 0 and at most 1000`)
+    throw new CliError(`--speed: '${options.get('speed')}' must be above 0 and at most 1000`)
   const [state, jsonp] = [options.get('state'), originOf(options.get('jsonp'))]
-  if (state === '' || state === '-') throw new Problem('--state: expected the name of a file')
+  if (state === '' || state === '-') throw new CliError('--state: expected the name of a file')
   return serveUntilStopped(values, context, { ...settings, speed, state, jsonp, opensBrowser: false })
 }
 

@@ -3,20 +3,20 @@ import { DEFAULT_END_MS } from '#model/scenario/edit.ts'
 import { RunWarnings } from '#model/warnings/run.ts'
 import { stateAnswer } from '#sim/components/master/answers/state.ts'
 import { startRun } from '#sim/simulate.ts'
-import { oneValue, secondsOption, type Args } from '../args.ts'
+import { onlyPositional, secondsOption, type Args } from '../args.ts'
 import type { Command } from '../command.ts'
-import { Problem } from '../problem.ts'
-import { givenScenario, parsedScenario } from '../scenario.ts'
+import { CliError } from '../cliError.ts'
+import { loadScenarioArg, parseScenarioOrFail } from '../scenario.ts'
 import { printWarnings } from '../warnings.ts'
-import { print, type CliContext } from '../world.ts'
+import { print, type CliContext } from '../io.ts'
 
 /** Number of records after which they are discarded: a large cluster has millions. */
 const RECORDS_PER_CHUNK = 50_000
 
 async function printState(args: Args, context: CliContext): Promise<number> {
-  const { document } = await givenScenario(oneValue(args, 'SCENARIO'), context)
+  const { document } = await loadScenarioArg(onlyPositional(args, 'SCENARIO'), context)
   const at = secondsOption(args, 'at') ?? document.untilMs ?? DEFAULT_END_MS
-  const scenario = parsedScenario({ ...document, untilMs: at })
+  const scenario = parseScenarioOrFail({ ...document, untilMs: at })
   const run = startRun(scenario, {
     recordsSeries: false,
     bodies: false,
@@ -29,7 +29,7 @@ async function printState(args: Args, context: CliContext): Promise<number> {
   }
   printWarnings(document, scenario, warnings.found)
   const answer = stateAnswer(run.view())
-  if (!answer) throw new Problem(`no master leads at ${at / 1000} s: it would not answer`)
+  if (!answer) throw new CliError(`no master leads at ${at / 1000} s: it would not answer`)
   await print(`${JSON.stringify(answer, null, 2)}\n`)
   return 0
 }

@@ -2,51 +2,51 @@
  * `sweep`: searches seeds whose runs match a predicate, and prints one JSON line per hit, then a summary that can be
  * added to those of other shards.
  */
-import { atOnce } from '#base/steps.ts'
+import { runToCompletion } from '#base/steps.ts'
 import { BUILT_IN } from '#content/scenarios/index.ts'
 import { encodeLink } from '#model/link/encode.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { withEnd } from '#model/scenario/edit.ts'
 import { readParameters, variantOf, type Parameter } from '#model/sweep/parameters.ts'
 import { makePredicate, type Predicate } from '#analysis/sweep/predicate.ts'
-import { SoughtWords } from '#analysis/sweep/unknownNames.ts'
+import { TypoFinder } from '#analysis/sweep/unknownNames.ts'
 import { positionOfHit, shardOf, shrinkHit, runTrial, type Hit, type Shard } from '#analysis/sweep/sweep.ts'
-import { oneValue, type Args } from '../args.ts'
+import { onlyPositional, type Args } from '../args.ts'
 import { deflate } from '../deflate.ts'
 import type { Command } from '../command.ts'
-import { printNote, Problem } from '../problem.ts'
-import { givenScenario, parsedScenario, type Given } from '../scenario.ts'
+import { printNote, CliError } from '../cliError.ts'
+import { loadScenarioArg, parseScenarioOrFail, type LoadedScenario } from '../scenario.ts'
 import { Progress } from '../progress.ts'
 import { warnOfSecrets } from '../secrets.ts'
 import { printWarnings } from '../warnings.ts'
-import { print, type CliContext } from '../world.ts'
+import { print, type CliContext } from '../io.ts'
 
 function seedsOf(args: Args): Shard {
   const range = /^(\d{1,10})\.\.(\d{1,10})$/.exec(args.options.get('seeds') ?? '')
-  if (!range) throw new Problem('--seeds: A..B is needed, two whole numbers')
+  if (!range) throw new CliError('--seeds: A..B is needed, two whole numbers')
   const [from, to] = [Number(range[1]), Number(range[2])]
-  if (from > to || to > 0xffffffff) throw new Problem(`--seeds: ${from}..${to} is not a range of uint32 seeds`)
+  if (from > to || to > 0xffffffff) throw new CliError(`--seeds: ${from}..${to} is not a range of uint32 seeds`)
   const shard = /^(\d+)\/(\d+)$/.exec(args.options.get('shard') ?? '1/1')
   const [index, count] = [Number(shard?.[1]), Number(shard?.[2])]
-  if (!shard || index < 1 || index > count) throw new Problem('--shard: I/N is needed, I from 1 to N')
+  if (!shard || index < 1 || index > count) throw new CliError('--shard: I/N is needed, I from 1 to N')
   return shardOf(from, to, index, count)
 }
 
 function predicateOf(args: Args): Predicate {
   const text = args.options.get('find')
-  if (text === undefined) throw new Problem('--find: a predicate is needed')
+  if (text === undefined) throw new CliError('--find: a predicate is needed')
   const parsed = makePredicate(text)
-  if (!parsed.ok) throw new Problem(`--find: at ${parsed.error.at + 1}: ${parsed.error.message}`)
+  if (!parsed.ok) throw new CliError(`--find: at ${parsed.error.at + 1}: ${parsed.error.message}`)
   return parsed.value
 }
 
 function parametersOf(args: Args, document: ScenarioDocument): readonly Parameter[] {
   const read = readParameters(args.options.get('vary') ?? '', document)
-  if (!read.ok) throw new Problem(`--vary: at ${read.error.at + 1}: ${read.error.message}`)
+  if (!read.ok) throw new CliError(`--vary: at ${read.error.at + 1}: ${read.error.message}`)
   return read.value
 }
 
-async function reportHit(given: Given, hit: Hit): Promise<void> {
+async function reportHit(given: LoadedScenario, hit: Hit): Promise<void> {
   const { seed, at, ordinal: record } = hit
   const base = BUILT_IN.find(({ id }) => id === given.builtIn) ?? null
   const link = await encodeLink({ document: hit.document, base, position: positionOfHit(hit) }, deflate)
@@ -54,15 +54,15 @@ async function reportHit(given: Given, hit: Hit): Promise<void> {
 }
 
 async function sweep(args: Args, context: CliContext): Promise<number> {
-  const given = await givenScenario(oneValue(args, 'SCENARIO'), context)
+  const given = await loadScenarioArg(onlyPositional(args, 'SCENARIO'), context)
   const document = withEnd(given.document)
-  printWarnings(document, parsedScenario(document))
+  printWarnings(document, parseScenarioOrFail(document))
   warnOfSecrets(document, 'give it the output of `import --redact` to share the links')
   const { size, seeds } = seedsOf(args)
-  const typoCheck = new SoughtWords(args.options.get('find') ?? '')
+  const typoCheck = new TypoFinder(args.options.get('find') ?? '')
   const evaluate = predicateOf(args)
   const predicate: Predicate = (trace) => {
-    typoCheck.look(trace)
+    typoCheck.addTrace(trace)
     return evaluate(trace)
   }
   const parameters = parametersOf(args, document)
@@ -74,18 +74,18 @@ async function sweep(args: Args, context: CliContext): Promise<number> {
   for (const seed of seeds) {
     progress.show(() => `${tried} of ${size} runs, ${hits} hits`)
     tried += 1
-    const hit = atOnce(runTrial(variantOf(document, seed, parameters), predicate))
+    const hit = runToCompletion(runTrial(variantOf(document, seed, parameters), predicate))
     if (hit === 'impossible') impossible += 1
     if (typeof hit !== 'object') continue
     hits += 1
-    const isDuplicate = hitGroups.has(hit.likeness)
-    hitGroups.add(hit.likeness)
+    const isDuplicate = hitGroups.has(hit.groupKey)
+    hitGroups.add(hit.groupKey)
     if (isDuplicate && args.flags.has('distinct')) continue
     progress.clear()
-    await reportHit(given, args.flags.has('shrink') ? atOnce(shrinkHit(hit, predicate)) : hit)
+    await reportHit(given, args.flags.has('shrink') ? runToCompletion(shrinkHit(hit, predicate)) : hit)
   }
   progress.clear()
-  for (const word of typoCheck.unknown()) printNote(`note: --find: no run has ${word}`)
+  for (const word of typoCheck.unknownNames()) printNote(`note: --find: no run has ${word}`)
   const summary = { runs: tried, hits, distinct: hitGroups.size, ...(impossible > 0 ? { impossible } : {}) }
   await print(`${JSON.stringify(summary)}\n`)
   return 0

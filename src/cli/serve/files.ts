@@ -37,7 +37,7 @@ function fileOf(folder: string, url: string): string | null {
   }
 }
 
-export type Answer = (request: IncomingMessage, response: ServerResponse) => Promise<void>
+export type RequestHandler = (request: IncomingMessage, response: ServerResponse) => Promise<void>
 
 /** Cache header. Names of assets contain a hash of their content, so browsers may cache them permanently. */
 function cacheControlOf(folder: string, file: string): string {
@@ -53,7 +53,7 @@ function withHeadElement(bytes: Buffer, mark: string): Buffer {
  * Answers requests with the files of a folder; `mark` is inserted into the page's head. A file that changes on disk
  * is read again.
  */
-export function serveFiles(folder: string, mark = ''): Answer {
+export function serveFiles(folder: string, mark = ''): RequestHandler {
   const cache = new Map<string, CachedFile>()
 
   async function loadFile(file: string): Promise<CachedFile | null> {

@@ -2,7 +2,7 @@
 import { once } from 'node:events'
 import { createServer, type RequestListener, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
-import { Problem } from '../problem.ts'
+import { CliError } from '../cliError.ts'
 
 export interface Listening {
   /** Address such as `http://localhost:4173/`. */
@@ -86,7 +86,7 @@ export async function listen(answer: RequestListener, { host, port, isFixed }: L
     } catch (error) {
       if (codeOf(error) === 'EADDRINUSE' && !isFixed && next < port + MORE_PORTS) continue
       const reason = REASONS[codeOf(error)] ?? (error instanceof Error ? error.message : String(error))
-      throw new Problem(`The page cannot be served on port ${next} of ${host}: ${reason}`)
+      throw new CliError(`The page cannot be served on port ${next} of ${host}: ${reason}`)
     }
   }
 }

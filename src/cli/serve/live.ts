@@ -1,11 +1,11 @@
 /** Web server of the live cluster: reads bodies, limits the streams and advances the clock. */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { Cluster } from '#live/cluster.ts'
-import { guard, type HostNames } from '#live/guard.ts'
-import type { HttpRequest, Query, Reply, Sink, Steps, Stream } from '#live/http.ts'
+import { refuseForeignRequest, type HostNames } from '#live/guard.ts'
+import type { HttpRequest, Query, Reply, Sink, IncrementalReply, Stream } from '#live/http.ts'
 import { advertisedIp } from './advertised.ts'
-import type { Answer } from './files.ts'
-import { targetOf } from './target.ts'
+import type { RequestHandler } from './files.ts'
+import { requestUrl } from './target.ts'
 
 const TICK_MS = 25
 /**
@@ -121,8 +121,8 @@ export class LiveServer {
     this.cluster.endStreams()
   }
 
-  readonly answer: Answer = async (request, response) => {
-    const { pathname, searchParams } = targetOf(request)
+  readonly answer: RequestHandler = async (request, response) => {
+    const { pathname, searchParams } = requestUrl(request)
     const httpRequest = {
       method: request.method ?? 'GET',
       path: decodePath(pathname),
@@ -131,7 +131,7 @@ export class LiveServer {
       body: '',
       ip: advertisedIp(this.options.host ?? 'localhost', request.headers.host, request.socket.localAddress),
     }
-    const refusal = guard(httpRequest, this.options.names, this.options.jsonp)
+    const refusal = refuseForeignRequest(httpRequest, this.options.names, this.options.jsonp)
     if (refusal) return writeReply(response, refusal)
     if (this.requests >= this.limits.requests) return refuse(response, 503, 'Too many requests at once')
     this.requests += 1
@@ -176,7 +176,7 @@ export class LiveServer {
     return 'open' in answer ? this.stream(response, answer) : writeReply(response, answer)
   }
 
-  private async runSteps({ steps }: Steps): Promise<Reply> {
+  private async runSteps({ steps }: IncrementalReply): Promise<Reply> {
     while (!this.isClosed) {
       const { done, value } = steps.next()
       if (done === true) return value

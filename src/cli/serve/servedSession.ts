@@ -9,16 +9,16 @@ import type { Result } from '#base/result.ts'
 import { Cluster, type SavedCluster } from '#live/cluster.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
-import { Problem } from '../problem.ts'
-import { type CliContext, readBytes } from '../world.ts'
+import { CliError } from '../cliError.ts'
+import { type CliContext, readBytes } from '../io.ts'
 import { takeLock } from './lock.ts'
-import { type Opened, openedWith } from './opened.ts'
+import { type InitialScenario, loadInitialScenario } from './initialScenario.ts'
 import { StateFile } from './stateFile.ts'
 import { parseState } from './stateFormat.ts'
 
 export interface ServedSession {
   readonly cluster: Cluster
-  readonly opened: Opened
+  readonly opened: InitialScenario
   readonly isResumed: boolean
   /** Saves what has changed. Returns the reason if that fails, else null. */
   readonly save: () => string | null
@@ -40,7 +40,7 @@ function cannotWrite(name: string, error: unknown): string {
 
 function clusterOrThrow(result: Result<Cluster, readonly ParseIssue[]>, heading: readonly string[] = []): Cluster {
   if (result.ok) return result.value
-  throw new Problem([...heading, ...result.error.map((issue) => `${issue.path}: ${issue.message}`)])
+  throw new CliError([...heading, ...result.error.map((issue) => `${issue.path}: ${issue.message}`)])
 }
 
 /** Folders for a session without `--state`, best first. The second one lasts only until the machine restarts. */
@@ -66,7 +66,7 @@ function saveToNewFile(saved: SavedCluster): string {
       failure = error
     }
   }
-  throw new Problem(cannotWrite('The session', failure))
+  throw new CliError(cannotWrite('The session', failure))
 }
 
 /** A new cluster that is saved only when it is closed, and only if it was changed. */
@@ -75,7 +75,7 @@ export async function sessionInMemory(
   context: CliContext,
   speed = 1,
 ): Promise<ServedSession> {
-  const opened = await openedWith(names, context)
+  const opened = await loadInitialScenario(names, context)
   const cluster = clusterOrThrow(Cluster.of(opened.document, speed))
   const close = () => {
     const { saved } = cluster
@@ -93,10 +93,10 @@ async function resumeSession(
   speed?: number,
 ): Promise<Found> {
   const saved = parseState(Buffer.from(readBytes(context, name)))
-  if (!saved.ok) throw new Problem(`${name} ${saved.error}. It was left unchanged; name another file to start anew.`)
+  if (!saved.ok) throw new CliError(`${name} ${saved.error}. It was left unchanged; name another file to start anew.`)
   const { first, start } = saved.value
-  if (names.length > 0 && printScenario((await openedWith(names, context)).document) !== printScenario(first))
-    throw new Problem(`${name} holds a session of another scenario: leave out ${names.join(' ')} to resume it`)
+  if (names.length > 0 && printScenario((await loadInitialScenario(names, context)).document) !== printScenario(first))
+    throw new CliError(`${name} holds a session of another scenario: leave out ${names.join(' ')} to resume it`)
   const hours = saved.value.now / 3_600_000
   if (hours >= 1) console.error(`Replaying ${hours.toFixed(1)} hours of ${name}…`)
   const result = Cluster.resume({ ...saved.value, speed: speed ?? saved.value.speed })
@@ -113,14 +113,14 @@ export async function sessionInFile(
 ): Promise<ServedSession> {
   const given = path.resolve(context.cwd, name)
   const found = existsSync(given) ? statSync(given) : null
-  if (found && !found.isFile()) throw new Problem(`--state: ${name} is not a regular file`)
+  if (found && !found.isFile()) throw new CliError(`--state: ${name} is not a regular file`)
   const file = new StateFile(found ? realpathSync(given) : given)
   const lock = `${file.path}.lock`
   const unlock = await takeLock(lock).catch((error: unknown) => {
-    throw new Problem(cannotWrite(name, error))
+    throw new CliError(cannotWrite(name, error))
   })
   if (typeof unlock === 'number')
-    throw new Problem(`${name} is in use by process ${unlock}. If that is no Mesoscope server, delete ${lock}`)
+    throw new CliError(`${name} is in use by process ${unlock}. If that is no Mesoscope server, delete ${lock}`)
   try {
     const opening =
       found && found.size > 0 ? resumeSession(name, names, context, speed) : sessionInMemory(names, context, speed)
@@ -140,7 +140,7 @@ export async function sessionInFile(
       return failure === null ? name : saveToNewFile(cluster.saved)
     }
     const failure = save()
-    if (failure !== null) throw new Problem(failure)
+    if (failure !== null) throw new CliError(failure)
     return { cluster, opened, isResumed, save, close }
   } catch (error) {
     unlock()

@@ -1,7 +1,15 @@
 /** Keeps a live cluster in a file, so that a kill at any moment loses nothing that was answered. */
 import { closeSync, fdatasyncSync, openSync, renameSync, rmSync, writeSync } from 'node:fs'
 import type { SavedCluster } from '#live/cluster.ts'
-import { type Body, bodyLines, bodyWith, EMPTY_BODY, HEADER_BYTES, headerOf, linesOf } from './stateFormat.ts'
+import {
+  type BodyDigest,
+  bodyLines,
+  extendDigest,
+  EMPTY_DIGEST,
+  HEADER_BYTES,
+  formatStateHeader,
+  encodeJsonLines,
+} from './stateFormat.ts'
 
 /** Apps may contain secrets, so only the user can read the file. */
 const PRIVATE = 0o600
@@ -15,7 +23,7 @@ interface Written {
   readonly handle: number
   readonly changes: SavedCluster['changes']
   count: number
-  body: Body
+  body: BodyDigest
   header: string
 }
 
@@ -34,14 +42,14 @@ export class StateFile {
     const { handle } = written
     const hasChanges = written.count < saved.changes.length
     if (hasChanges) {
-      const lines = linesOf(saved.changes.slice(written.count))
+      const lines = encodeJsonLines(saved.changes.slice(written.count))
       writeAt(handle, lines, HEADER_BYTES + written.body.bytes)
       // The header must not reach the disk before the lines that it counts.
       fdatasyncSync(handle)
-      written.body = bodyWith(written.body, lines)
+      written.body = extendDigest(written.body, lines)
       written.count = saved.changes.length
     }
-    const header = headerOf(saved, written.body)
+    const header = formatStateHeader(saved, written.body)
     if (header === written.header) return
     writeAt(handle, Buffer.from(header), 0)
     if (hasChanges) fdatasyncSync(handle)
@@ -56,8 +64,8 @@ export class StateFile {
   /** Writes a whole session beside the file, and then puts it in the file's place. */
   private replace(saved: SavedCluster): void {
     const lines = bodyLines(saved)
-    const body = bodyWith(EMPTY_BODY, lines)
-    const header = headerOf(saved, body)
+    const body = extendDigest(EMPTY_DIGEST, lines)
+    const header = formatStateHeader(saved, body)
     const draft = `${this.path}.new`
     rmSync(draft, { force: true })
     const handle = openSync(draft, 'wx', PRIVATE)

@@ -6,7 +6,7 @@ import { crc32 } from 'node:zlib'
 import { asObject, parseOrUndefined } from '#base/json.ts'
 import { err, ok, type Result } from '#base/result.ts'
 import type { SavedCluster } from '#live/cluster.ts'
-import type { Change } from '#live/growth.ts'
+import type { DocumentChange } from '#live/sessionDocument.ts'
 
 const FORMAT = 'mesoscope-session'
 const VERSION = 1
@@ -14,32 +14,32 @@ export const HEADER_BYTES = 256
 const CHANGE_STARTS = ['{"action":', '{"repeat":', '{"framework":']
 
 /** The lines after the header that are known to be complete: their length, and their CRC-32. */
-export interface Body {
+export interface BodyDigest {
   readonly bytes: number
   readonly crc: number
 }
 
-export const EMPTY_BODY: Body = { bytes: 0, crc: 0 }
+export const EMPTY_DIGEST: BodyDigest = { bytes: 0, crc: 0 }
 
-export function bodyWith({ bytes, crc }: Body, lines: Uint8Array): Body {
+export function extendDigest({ bytes, crc }: BodyDigest, lines: Uint8Array): BodyDigest {
   return { bytes: bytes + lines.length, crc: lines.length === 0 ? crc : crc32(lines, crc) }
 }
 
 type Time = Pick<SavedCluster, 'now' | 'speed' | 'paused'>
 
 /** The header. Its checksum covers the body and the header's own values. */
-export function headerOf({ now, speed, paused }: Time, { bytes, crc }: Body): string {
+export function formatStateHeader({ now, speed, paused }: Time, { bytes, crc }: BodyDigest): string {
   const values = { format: FORMAT, version: VERSION, now, speed, paused, bytes }
   return `${JSON.stringify({ ...values, crc: crc32(JSON.stringify(values), crc) }).padEnd(HEADER_BYTES - 1)}\n`
 }
 
-export function linesOf(values: readonly object[]): Buffer {
+export function encodeJsonLines(values: readonly object[]): Buffer {
   return Buffer.from(values.map((value) => `${JSON.stringify(value)}\n`).join(''))
 }
 
 /** All lines after the header. `first` is omitted unless a reset has replaced it. */
 export function bodyLines({ first, start, changes }: SavedCluster): Buffer {
-  return linesOf([first === start ? { start } : { start, first }, ...changes])
+  return encodeJsonLines([first === start ? { start } : { start, first }, ...changes])
 }
 
 const parsed = (line: string) => asObject(parseOrUndefined(line)) ?? null
@@ -64,15 +64,15 @@ export function parseState(file: Buffer): Result<SavedCluster, string> {
   if (!header) return err('is damaged: its first line cannot be read')
   if (Number(header['version']) > VERSION)
     return err(`has version ${String(header['version'])} of the format; this program reads version ${VERSION}`)
-  const { now, speed, paused, bytes } = header as unknown as Time & Body
+  const { now, speed, paused, bytes } = header as unknown as Time & BodyDigest
   const end = HEADER_BYTES + bytes
   if (file.length < end) return err(`is damaged: it ends after ${file.length} of ${end} bytes`)
   const body = file.subarray(HEADER_BYTES, end)
-  if (headerOf({ now, speed, paused }, bodyWith(EMPTY_BODY, body)) !== text)
+  if (formatStateHeader({ now, speed, paused }, extendDigest(EMPTY_DIGEST, body)) !== text)
     return err('is damaged: its checksum does not match')
   if (!isInterruptedWrite(file.toString('utf8', end))) return err(`is damaged: it has other data after byte ${end}`)
   const [scenarios, ...changes] = body.toString('utf8').trimEnd().split('\n').map(parsed)
   if (!scenarios || changes.includes(null)) return err('is damaged: a line is not JSON')
   const { start, first = start } = scenarios as Pick<SavedCluster, 'start'> & Partial<SavedCluster>
-  return ok({ first, start, changes: changes as unknown as readonly Change[], now, speed, paused })
+  return ok({ first, start, changes: changes as unknown as readonly DocumentChange[], now, speed, paused })
 }

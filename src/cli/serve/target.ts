@@ -10,7 +10,7 @@ const ADMIN_ROUTER_PREFIX = /^\/+(?:service\/+marathon|mesos)(?=\/)/
  * Address of a request. Clients that join a base address with a trailing slash and a path request `//v2/apps`;
  * clients behind a proxy send the whole address.
  */
-export function targetOf(request: IncomingMessage): URL {
+export function requestUrl(request: IncomingMessage): URL {
   const target = absoluteUrl(request)
   target.pathname = target.pathname.replace(ADMIN_ROUTER_PREFIX, '')
   return target

@@ -4,7 +4,7 @@ import { sameJson } from '#base/json.ts'
 import { findRecord } from '#derive/search/findRecord.fixture.ts'
 import { explain } from '#derive/why/explain.ts'
 import { decodeLink } from '#model/link/decode.ts'
-import { foundMoment, recordName } from '#model/link/moment.ts'
+import { locatePosition, recordName } from '#model/link/moment.ts'
 import { inflate } from '#model/link/platform.fixture.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
@@ -100,7 +100,7 @@ describe('the gallery', () => {
       const { trace } = run === 'shows' ? shown(one) : curedRun(one)
       if (!opened.position) throw new Error('the link has no position')
       // If the run has changed, the link still opens the same record, by name and time.
-      const { ordinal, how } = foundMoment(trace, opened.position)
+      const { ordinal, how } = locatePosition(trace, opened.position)
       expect(how).not.toBe('lost')
       expect(recordName(trace, ordinal)).toBe(opened.position.name)
       const moved = Math.abs((trace.at[ordinal] as number) - opened.position.at)

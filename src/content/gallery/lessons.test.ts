@@ -3,7 +3,7 @@ import { parseLesson } from '#model/lesson/parse.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
-import { lessonRun } from '#store/learning/lessonRun.ts'
+import { simulateLesson } from '#store/learning/lessonRun.ts'
 import { LESSONS } from '../lessons/index.ts'
 import { LOST_REPORT } from '../lessons/lost-report.ts'
 import { redactForSharing } from '../scenarios/redaction.ts'
@@ -28,7 +28,7 @@ it.each([...INCIDENT_LESSONS, LOST_REPORT])('$title.en is a valid lesson documen
 it.each([...INCIDENT_LESSONS.filter((lesson) => !CHALLENGES.includes(lesson)), LOST_REPORT])(
   '$title.en reaches each of its parts',
   async (lesson) => {
-    const played = await lessonRun(lesson, run)
+    const played = await simulateLesson(lesson, run)
     expect(played?.places.filter(({ stop }) => stop !== null)).toHaveLength(lesson.parts.length)
   },
 )

@@ -1,13 +1,13 @@
 import { beforeAll, describe, expect, it } from 'vitest'
-import { diagramOf } from '#derive/diagram/diagram.ts'
+import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { componentsUntil, workloadsUntil } from '#derive/history/steps.ts'
-import { lessonPlaces } from '#derive/lessons/lessonProgress.ts'
-import { diagramSubjects, machineOfSubject, type Shown, timelineTargets } from '#derive/lessons/lessonSubject.ts'
+import { findPartPositions } from '#derive/lessons/lessonProgress.ts'
+import { diagramSubjects, machineOfSubject, type DisplayedRun, timelineTargets } from '#derive/lessons/lessonSubject.ts'
 import { termsOfParts } from '#derive/lessons/lessonTerms.ts'
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import { searchMoment } from '#derive/lessons/momentSearch.ts'
-import { partTexts } from '#derive/lessons/placeholders.ts'
+import { partTextFormatter } from '#derive/lessons/placeholders.ts'
 import { tasksAt } from '#derive/trace/seriesIndex.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { type Lesson, subjectsOf } from '#model/lesson/document.ts'
@@ -17,7 +17,7 @@ import { withAction } from '#model/scenario/edit.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { simulate } from '#sim/simulate.ts'
-import { lessonRun, type LessonRun } from '#store/learning/lessonRun.ts'
+import { simulateLesson, type LessonRun } from '#store/learning/lessonRun.ts'
 import { TERMS } from '../glossary/terms.ts'
 import { loadDictionary } from '../locales/index.ts'
 import { makeWords } from '../locales/words.ts'
@@ -37,16 +37,16 @@ function scenarioOf(document: ScenarioDocument) {
 const traceOf = (document: ScenarioDocument): TraceStore => simulate(scenarioOf(document), {}).trace
 
 async function played(lesson: Lesson): Promise<LessonRun> {
-  const run = await lessonRun(lesson, (document) => Promise.resolve(traceOf(document)))
+  const run = await simulateLesson(lesson, (document) => Promise.resolve(traceOf(document)))
   if (!run) throw new Error(`a part of ${lesson.id} is never reached`)
   return run
 }
 
 const ENGLISH = makeWords('en', await loadDictionary('en'))
 
-function shownAt(lesson: Lesson, { trace, places, document }: LessonRun, part: number): Shown {
+function shownAt(lesson: Lesson, { trace, places, document }: LessonRun, part: number): DisplayedRun {
   const [scenario, view] = [scenarioOf(document), { ...DEFAULT_VIEW, ...viewOfPart(lesson, part) }]
-  const model = diagramOf(trace, scenario, view, ENGLISH)
+  const model = diagramModelOf(trace, scenario, view, ENGLISH)
   return { trace, scenario, model, cursor: places[part].stop.ordinal, isOverview: view.figure === 'overview' }
 }
 
@@ -100,7 +100,7 @@ describe.each(lessons)('lesson $id', (lesson) => {
     for (const lang of ['en', 'zh'] as const) {
       const words = makeWords(lang, await loadDictionary(lang))
       for (const [n, { title, text }] of lesson.parts.entries()) {
-        const say = partTexts(words, lesson, run.trace, n)
+        const say = partTextFormatter(words, lesson, run.trace, n)
         expect(`${say(title)} ${say(text)}`).not.toMatch(/…|\{\w/)
       }
     }
@@ -217,10 +217,10 @@ it.each([
 ])('the first task of %s stays open after %j, which would make later texts false', async (id, change) => {
   const lesson = lessons.find((one) => one.id === id)
   const part = lesson.parts.findIndex(({ task }) => task)
-  const { document, places } = await lessonRun(lesson, (one) => Promise.resolve(traceOf(one)), part)
+  const { document, places } = await simulateLesson(lesson, (one) => Promise.resolve(traceOf(one)), part)
   const atMs = places[part].stop.at + 1
   const acted = withAction(document, { ...lesson.parts[part].task.solution, ...change, atMs } as Action)
-  expect(lessonPlaces(lesson, traceOf({ ...acted, untilMs: atMs + 1000 }))[part].done).toBeNull()
+  expect(findPartPositions(lesson, traceOf({ ...acted, untilMs: atMs + 1000 }))[part].done).toBeNull()
 })
 
 describe('lesson bcs-process', () => {
@@ -231,7 +231,7 @@ describe('lesson bcs-process', () => {
       const shown = shownAt(lesson, run, n)
       const labels = diagramSubjects(shown, subjectsOf(part)).records.map((record) => {
         const view = { ...DEFAULT_VIEW, ...viewOfPart(lesson, n), revealed: [record] }
-        const model = diagramOf(run.trace, shown.scenario, view, ENGLISH)
+        const model = diagramModelOf(run.trace, shown.scenario, view, ENGLISH)
         const body = model.bodyAt(model.chapterOf(record, shown.cursor), shown.cursor)
         return body.slice(body.indexOf(record), body.indexOf(record) + 1)[0].label
       })

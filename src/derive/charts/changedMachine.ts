@@ -1,7 +1,7 @@
 /** Finds the state machine to show: the one that an event changed, or the one behind a lane or a task. */
 import { type Role, roleOf } from '#model/roles.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { type StateAt, stateIndex, stateOf } from '../trace/stateIndex.ts'
+import { type StateAt, stateIndex, readStateRecord } from '../trace/stateIndex.ts'
 
 /** Number of records that are searched back for a change of state. */
 const MAX_LOOKBACK = 20_000
@@ -28,10 +28,10 @@ function rankOf({ of, before }: StateAt): number {
 }
 
 /** The best-ranked state change in a record's event, or null. Ignores machines that ended (`state` is ''). */
-export function changeIn(trace: TraceStore, ordinal: number): StateAt | null {
+export function mainStateChange(trace: TraceStore, ordinal: number): StateAt | null {
   const changes: StateAt[] = []
   for (let i = endOfEvent(trace, ordinal); i >= 0; i -= 1) {
-    if (trace.typeOf(i) === 'state') changes.push(stateOf(trace, i))
+    if (trace.typeOf(i) === 'state') changes.push(readStateRecord(trace, i))
     if (beginsEvent(trace, i)) break
   }
   return changes.filter(({ state }) => state !== '').toSorted((a, b) => rankOf(a) - rankOf(b))[0] ?? null
@@ -40,7 +40,7 @@ export function changeIn(trace: TraceStore, ordinal: number): StateAt | null {
 /** The change of the event at a record, or else of the latest event before it that changed a state. */
 export function latestChange(trace: TraceStore, ordinal: number): StateAt | null {
   for (let i = endOfEvent(trace, ordinal); i >= Math.max(0, ordinal - MAX_LOOKBACK); i -= 1) {
-    if (trace.typeOf(i) === 'state' && trace.toAt(i) !== '') return changeIn(trace, i)
+    if (trace.typeOf(i) === 'state' && trace.toAt(i) !== '') return mainStateChange(trace, i)
   }
   return null
 }
@@ -70,7 +70,7 @@ export function machineFor(trace: TraceStore, id: string, ordinal: number, agent
 }
 
 /** Id of the newest instance machine (without any, the master's task machine) at a record; else of the first one. */
-export function newestWork(trace: TraceStore, ordinal: number): string | null {
+export function newestTaskMachine(trace: TraceStore, ordinal: number): string | null {
   const index = stateIndex(trace)
   const instances = index.ids.filter((id) => /\/(?:instance|taskgroup):/.test(id))
   const ids = instances.length > 0 ? instances : index.ids.filter((id) => id.startsWith('master/task:'))

@@ -8,7 +8,7 @@
  */
 import type { Chart } from '#model/chart.ts'
 import { type Grid, type Plan, PLANS } from './plans.ts'
-import { isWithin, leafOf, type Move, movesFrom, type Step } from './transitions.ts'
+import { isWithin, initialLeafState, type Move, movesFrom, type MachineStep } from './transitions.ts'
 
 /** First and last of the rows or columns that a box takes. */
 export type Span = readonly [first: number, last: number]
@@ -112,7 +112,7 @@ function planOf(chart: Chart): Plan {
   return { ...plan, grid: [...plan.grid, ...rows] }
 }
 
-export function boxOf({ boxes }: Pick<Drawing, 'boxes'>, state: string): Box | undefined {
+export function boxWithState({ boxes }: Pick<Drawing, 'boxes'>, state: string): Box | undefined {
   return boxes.find(({ states }) => states.includes(state))
 }
 
@@ -158,7 +158,7 @@ function framesOf(plan: Plan, boxes: readonly Box[]): readonly Frame[] {
 }
 
 /** The drawing of the whole chart or, given `fold`, of that fold expanded among its neighbours. */
-export function drawingOf(chart: Chart, fold: string | null = null): Drawing {
+export function buildDrawing(chart: Chart, fold: string | null = null): Drawing {
   const plan = planOf(chart)
   const open = fold === null ? [] : foldStates(chart, plan, fold)
   const boxes = boxesOf(chart, plan, plan.folds?.[fold ?? '']?.grid ?? plan.grid, open)
@@ -169,7 +169,7 @@ export function drawingOf(chart: Chart, fold: string | null = null): Drawing {
     .flatMap((state) => movesFrom(chart, state))
     .filter((move) => fold === null || open.includes(move.from) || open.includes(move.to))
     .flatMap((move): Link[] => {
-      const [from, to] = [boxOf({ boxes }, move.from), boxOf({ boxes }, move.to)]
+      const [from, to] = [boxWithState({ boxes }, move.from), boxWithState({ boxes }, move.to)]
       return from && to && from !== to ? [{ from, to, move }] : []
     })
     .filter((link) => fold !== null || isOnUsualPath(plan, link) || !isCoveredByNote(frames, link))
@@ -188,10 +188,10 @@ export function drawingOf(chart: Chart, fold: string | null = null): Drawing {
  * The arrow for a state change of the run. If only a note, a title or a frame's arrow covers the change, returns a new
  * box-to-box arrow without moves. Null if the change stays within one box, or one of its states is not drawn.
  */
-export function arrowOf(chart: Chart, drawing: Drawing, step: Step): Arrow | null {
+export function arrowForStep(chart: Chart, drawing: Drawing, step: MachineStep): Arrow | null {
   // `before` is '' in a machine's first record, by which time the machine may have left its initial state.
-  const before = step.before === '' ? leafOf(chart, '') : step.before
-  const [from, to] = [boxOf(drawing, before), boxOf(drawing, step.state)]
+  const before = step.before === '' ? initialLeafState(chart, '') : step.before
+  const [from, to] = [boxWithState(drawing, before), boxWithState(drawing, step.state)]
   if (!from || !to || from === to) return null
   const drawn = drawing.arrows.find((arrow) => arrow.from === from.id && arrow.to === to.id)
   return drawn ?? { from: from.id, to: to.id, moves: [], name: null }

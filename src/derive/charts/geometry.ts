@@ -12,7 +12,7 @@ export interface Rect {
   readonly bottom: number
 }
 
-export function grown({ left, top, right, bottom }: Rect, by: number): Rect {
+export function inflateRect({ left, top, right, bottom }: Rect, by: number): Rect {
   return { left: left - by, top: top - by, right: right + by, bottom: bottom + by }
 }
 
@@ -60,16 +60,16 @@ function emOf(letter: string): number {
   return /[A-Z]/.test(letter) ? 0.69 : 0.58
 }
 
-export function widthOf(text: string, size: number): number {
+export function estimateTextWidth(text: string, size: number): number {
   return Math.ceil([...text].reduce((sum, letter) => sum + emOf(letter), 0) * size)
 }
 
 /** Breaks a text after spaces and underscores, and between Chinese characters. A longer word stays whole. */
-export function wrapped(text: string, size: number, width: number): readonly string[] {
+export function wrapChartText(text: string, size: number, width: number): readonly string[] {
   const lines = ['']
   for (const word of text.match(/[\u2e80-\uffff][，、：）]? *|[^ _\u2e80-\uffff]+[ _]*/g) ?? []) {
     const last = lines.at(-1) as string
-    if (last !== '' && widthOf(last + word.trimEnd(), size) > width) lines.push(word)
+    if (last !== '' && estimateTextWidth(last + word.trimEnd(), size) > width) lines.push(word)
     else lines[lines.length - 1] = last + word
   }
   return lines.map((line) => line.trimEnd())

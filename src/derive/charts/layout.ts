@@ -4,7 +4,7 @@
  */
 import type { Arrow, Box, Drawing, Frame, Span } from './drawing.ts'
 import {
-  grown,
+  inflateRect,
   NAME_TEXT,
   outlineOf,
   overlaps,
@@ -12,10 +12,10 @@ import {
   type Rect,
   segmentsOf,
   SMALL_TEXT,
-  widthOf,
-  wrapped,
+  estimateTextWidth,
+  wrapChartText,
 } from './geometry.ts'
-import { type Ground, type Label, labelBeside, routesBetween } from './routes.ts'
+import { type RoutingSpace, type Label, labelBeside, routesBetween } from './routes.ts'
 
 export interface Size {
   readonly width: number
@@ -47,9 +47,9 @@ export interface Layout {
   readonly titles: ReadonlyMap<string, Label>
   readonly lines: readonly Line[]
   /** Ids of the groups (boxes of several states) that are large enough to list their states. */
-  readonly listing: ReadonlySet<string>
+  readonly groupsListingStates: ReadonlySet<string>
   /** Obstacles for routing: boxes, titles and frames, without the arrows. */
-  readonly ground: Ground
+  readonly ground: RoutingSpace
 }
 
 const MARGIN = 12
@@ -79,17 +79,17 @@ function heightOf(
   listLines: number,
 ): { height: number; isListing: boolean } {
   const inner = width - 2 * BOX_PADDING - 2
-  const list = box.kind === 'state' ? 0 : wrapped(texts.members(box), SMALL_TEXT.size, inner).length
+  const list = box.kind === 'state' ? 0 : wrapChartText(texts.members(box), SMALL_TEXT.size, inner).length
   const isListing = list > 0 && list <= listLines
   const small = 1 + (isListing ? list : Math.min(list, 1))
-  const names = wrapped(texts.name(box), NAME_TEXT.size * BOLD, inner).length
+  const names = wrapChartText(texts.name(box), NAME_TEXT.size * BOLD, inner).length
   return { height: names * NAME_TEXT.line + small * SMALL_TEXT.line + 2 * BOX_PADDING + 2, isListing }
 }
 
 interface Placement {
   readonly size: Size
   readonly rects: Map<string, Rect>
-  readonly channels: Ground['channels']
+  readonly channels: RoutingSpace['channels']
   readonly rowGap: number
   readonly listing: ReadonlySet<string>
 }
@@ -169,10 +169,10 @@ function placeBoxes({ boxes, frames }: Drawing, area: Size, texts: ChartTexts, l
 function frameAround(rects: readonly Rect[]): Rect {
   const all = (side: keyof Rect): readonly number[] => rects.map((rect) => rect[side])
   const [left, top] = [Math.min(...all('left')), Math.min(...all('top'))]
-  return grown({ left, top, right: Math.max(...all('right')), bottom: Math.max(...all('bottom')) }, FRAME_PADDING)
+  return inflateRect({ left, top, right: Math.max(...all('right')), bottom: Math.max(...all('bottom')) }, FRAME_PADDING)
 }
 
-function withLines(ground: Ground, lines: readonly Line[]): Ground {
+function withLines(ground: RoutingSpace, lines: readonly Line[]): RoutingSpace {
   return {
     ...ground,
     solids: [...ground.solids, ...lines.flatMap(({ label }) => label ?? [])],
@@ -192,15 +192,15 @@ function routesOf({ rects, ground }: Base, arrow: Arrow, others: readonly Line[]
 }
 
 /** The same line with a text beside it, if there is room among the other lines. */
-export function labelled({ ground }: Base, line: Line, text: string, others: readonly Line[]): Line {
+export function withPlacedLabel({ ground }: Base, line: Line, text: string, others: readonly Line[]): Line {
   return { ...line, label: labelBeside(line.points, text, withLines(ground, [...others, { ...line, label: null }])) }
 }
 
 /** Routes one more arrow without moving the others, along the best route that has space for its label. */
-export function addedLine(base: Base, arrow: Arrow, text: string, others: readonly Line[]): Line {
+export function routeExtraArrow(base: Base, arrow: Arrow, text: string, others: readonly Line[]): Line {
   let best: Line | undefined
   for (const points of routesOf(base, arrow, others, false)) {
-    const line = labelled(base, { arrow, points, label: null }, text, others)
+    const line = withPlacedLabel(base, { arrow, points, label: null }, text, others)
     if (line.label) return line
     best ??= line
   }
@@ -224,15 +224,15 @@ function linesOf(base: Base, arrows: readonly Arrow[], texts: ChartTexts): reado
   }
   const without = (k: number): readonly Line[] => lines.toSpliced(k, 1)
   // Label every line; then reroute those whose label found no space.
-  lines.forEach((line, k) => (lines[k] = labelled(base, line, texts.label(line.arrow), without(k))))
+  lines.forEach((line, k) => (lines[k] = withPlacedLabel(base, line, texts.label(line.arrow), without(k))))
   lines.forEach(({ arrow, label }, k) => {
-    const moved = label ? null : addedLine(base, arrow, texts.label(arrow), without(k))
+    const moved = label ? null : routeExtraArrow(base, arrow, texts.label(arrow), without(k))
     if (moved?.label) lines[k] = moved
   })
   return lines
 }
 
-export function layoutOf(drawing: Drawing, area: Size, texts: ChartTexts): Layout {
+export function layOutChart(drawing: Drawing, area: Size, texts: ChartTexts): Layout {
   const placements = LIST_LINES.map((lines) => placeBoxes(drawing, area, texts, lines))
   const { size, rects, channels, listing } =
     placements.find(({ rowGap }) => rowGap >= ROW_GAP.wanted) ?? (placements.at(-1) as Placement)
@@ -241,12 +241,12 @@ export function layoutOf(drawing: Drawing, area: Size, texts: ChartTexts): Layou
   const outlines: Rect[] = []
   for (const frame of drawing.frames) {
     const rect = frameAround(frame.boxes.map(({ id }) => rects.get(id) as Rect))
-    const lines = wrapped(texts.title(frame), SMALL_TEXT.size, size.width - rect.left - MARGIN).slice(0, 1)
+    const lines = wrapChartText(texts.title(frame), SMALL_TEXT.size, size.width - rect.left - MARGIN).slice(0, 1)
     const [left, top] = [rect.left + 4, rect.top - SMALL_TEXT.line - 1]
     titles.set(frame.id, {
       left,
       top,
-      right: left + widthOf(lines[0] as string, SMALL_TEXT.size),
+      right: left + estimateTextWidth(lines[0] as string, SMALL_TEXT.size),
       bottom: rect.top - 1,
       lines,
     })
@@ -255,5 +255,12 @@ export function layoutOf(drawing: Drawing, area: Size, texts: ChartTexts): Layou
   }
   const whole = { left: 0, top: 0, right: size.width, bottom: size.height }
   const ground = { area: whole, solids: [...solids, ...titles.values()], lines: outlines, channels }
-  return { size, rects, titles, ground, listing, lines: linesOf({ rects, ground }, drawing.arrows, texts) }
+  return {
+    size,
+    rects,
+    titles,
+    ground,
+    groupsListingStates: listing,
+    lines: linesOf({ rects, ground }, drawing.arrows, texts),
+  }
 }

@@ -1,10 +1,10 @@
 import type { Chart, PictureState, PictureTransition } from '#model/chart.ts'
 import { describe, expect, it } from 'vitest'
 import { Story } from '../trace.fixture.ts'
-import { drawingOf } from './drawing.ts'
-import { layoutOf } from './layout.ts'
+import { buildDrawing } from './drawing.ts'
+import { layOutChart } from './layout.ts'
 import { markedLines } from './path.ts'
-import { stepsOf } from './transitions.ts'
+import { machineSteps } from './transitions.ts'
 
 function goes(from: string, to: string | null, event: string): PictureTransition {
   return { from, to, kind: 'event', event, guard: null, actions: [], delay: null, reenter: false }
@@ -47,8 +47,8 @@ const CHART: Chart = {
     left: [],
   },
 }
-const drawing = drawingOf(CHART)
-const layout = layoutOf(
+const drawing = buildDrawing(CHART)
+const layout = layOutChart(
   drawing,
   { width: 700, height: 300 },
   { name: ({ id }) => id, members: () => '', title: () => '', label: () => 'any' },
@@ -72,7 +72,7 @@ describe('the path on a chart', () => {
   const restarted = story.state('agent-1', 'out')
   const trace = story.into()
   const linesAt = (ordinal: number) =>
-    markedLines(CHART, drawing, layout, stepsOf(trace, CHART, 'agent-1', ordinal), ({ event }) => event)
+    markedLines(CHART, drawing, layout, machineSteps(trace, CHART, 'agent-1', ordinal), ({ event }) => event)
   const marksAt = (ordinal: number) =>
     linesAt(ordinal).map(({ arrow, role, label }) => `${arrow.from}>${arrow.to} ${role} ${label?.lines}`)
 

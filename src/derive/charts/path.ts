@@ -1,8 +1,8 @@
 /** Classifies the arrows of a state chart by a machine's steps (its state changes so far), for highlighting. */
 import type { Chart } from '#model/chart.ts'
-import { type Arrow, arrowOf, type Drawing } from './drawing.ts'
-import { addedLine, labelled, type Layout, type Line } from './layout.ts'
-import type { Step } from './transitions.ts'
+import { type Arrow, arrowForStep, type Drawing } from './drawing.ts'
+import { routeExtraArrow, withPlacedLabel, type Layout, type Line } from './layout.ts'
+import type { MachineStep } from './transitions.ts'
 
 export interface MarkedLine extends Line {
   readonly role: 'last' | 'taken' | 'next' | 'other'
@@ -18,10 +18,10 @@ export function markedLines(
   chart: Chart,
   drawing: Drawing,
   layout: Layout,
-  steps: readonly Step[],
-  nameOf: (step: Step) => string,
+  steps: readonly MachineStep[],
+  nameOf: (step: MachineStep) => string,
 ): readonly MarkedLine[] {
-  const taken = steps.map((step) => arrowOf(chart, drawing, step))
+  const taken = steps.map((step) => arrowForStep(chart, drawing, step))
   const last = steps.at(-1)
   // Hide a frame's arrow if it covers the last step, which gets a box-to-box arrow of its own.
   const isReplaced = ({ arrow }: Line): boolean =>
@@ -29,12 +29,12 @@ export function markedLines(
   const lines = layout.lines.filter((line) => !isReplaced(line))
   taken.forEach((arrow, k) => {
     if (arrow && !lines.some((line) => isSame(line.arrow, arrow)))
-      lines.push(addedLine(layout, arrow, nameOf(steps[k] as Step), lines))
+      lines.push(routeExtraArrow(layout, arrow, nameOf(steps[k] as MachineStep), lines))
   })
   return lines.map((line, k): MarkedLine => {
     const { arrow } = line
     if (last && isSame(arrow, taken.at(-1))) {
-      const relabelled = last.before === '' ? line : labelled(layout, line, nameOf(last), lines.toSpliced(k, 1))
+      const relabelled = last.before === '' ? line : withPlacedLabel(layout, line, nameOf(last), lines.toSpliced(k, 1))
       return { ...(relabelled.label ? relabelled : line), role: 'last' }
     }
     if (taken.some((one) => isSame(arrow, one))) return { ...line, role: 'taken' }

@@ -1,7 +1,7 @@
 /** Finds the line of an arrow, with right angles and at most two bends, and a free place for its label. */
 import {
   contains,
-  grown,
+  inflateRect,
   isHorizontal,
   lengthOf,
   overlaps,
@@ -9,12 +9,12 @@ import {
   type Rect,
   segmentsOf,
   SMALL_TEXT,
-  widthOf,
-  wrapped,
+  estimateTextWidth,
+  wrapChartText,
 } from './geometry.ts'
 
 /** The obstacles and the free space that a new arrow or label must respect. */
-export interface Ground {
+export interface RoutingSpace {
   readonly area: Rect
   /** Boxes, titles and labels: nothing may cross them. */
   readonly solids: readonly Rect[]
@@ -123,7 +123,7 @@ function bentRoutes(a: Rect, b: Rect, channels: readonly number[]): readonly Rou
   return routes
 }
 
-function collisionCost(points: readonly Point[], { solids, lines }: Ground): number {
+function collisionCost(points: readonly Point[], { solids, lines }: RoutingSpace): number {
   let cost = 0
   for (const piece of segmentsOf(points)) {
     // Widened across its direction only, so that it may touch the boxes at its ends.
@@ -134,7 +134,7 @@ function collisionCost(points: readonly Point[], { solids, lines }: Ground): num
     const [narrow, wide] = [widened(3), widened(LINE_SPACING - 1)]
     if (solids.some((solid) => overlaps(narrow, solid))) return 10 * COST.blocked
     for (const line of lines) {
-      if (isHorizontal(line) === isHorizontal(piece)) cost += overlaps(wide, grown(line, 1)) ? COST.blocked : 0
+      if (isHorizontal(line) === isHorizontal(piece)) cost += overlaps(wide, inflateRect(line, 1)) ? COST.blocked : 0
       else cost += overlaps(narrow, line) ? COST.crossing : 0
     }
   }
@@ -142,7 +142,12 @@ function collisionCost(points: readonly Point[], { solids, lines }: Ground): num
 }
 
 /** Yields routes from `a` to `b`, best first. If all run along a line or through a box, yields only the least bad. */
-export function* routesBetween(a: Rect, b: Rect, ground: Ground, hasReverse: boolean): Generator<readonly Point[]> {
+export function* routesBetween(
+  a: Rect,
+  b: Rect,
+  ground: RoutingSpace,
+  hasReverse: boolean,
+): Generator<readonly Point[]> {
   const shift = (isForward: boolean): number => (hasReverse ? (isForward ? -PORT_STEP : PORT_STEP) : 0)
   const [upA, upB] = [flippedRect(a), flippedRect(b)]
   const upright = (routes: readonly Route[]): readonly Route[] =>
@@ -184,23 +189,23 @@ function placesAlong(piece: Rect, width: number, height: number): readonly (read
 const grownSideways = (rect: Rect, by: number): Rect => ({ ...rect, left: rect.left - by, right: rect.right + by })
 
 /** The best free place for a text beside an arrow, or null. `ground` includes the arrow itself. */
-export function labelBeside(points: readonly Point[], text: string, ground: Ground): Label | null {
+export function labelBeside(points: readonly Point[], text: string, ground: RoutingSpace): Label | null {
   const own = segmentsOf(points)
   const others = ground.lines.filter((line) => !own.some((piece) => contains(piece, line)))
   const taken = [...ground.solids, ...ground.lines]
   let best: { readonly label: Label; readonly cost: number } | null = null
   for (const maxWidth of LABEL_WIDTHS) {
-    const lines = wrapped(text, SMALL_TEXT.size, maxWidth)
+    const lines = wrapChartText(text, SMALL_TEXT.size, maxWidth)
     if (lines.length > MAX_LABEL_LINES) break
-    const width = Math.max(...lines.map((line) => widthOf(line, SMALL_TEXT.size)))
+    const width = Math.max(...lines.map((line) => estimateTextWidth(line, SMALL_TEXT.size)))
     for (const piece of own)
       for (const [place, distance] of placesAlong(piece, width, lines.length * SMALL_TEXT.line)) {
         let cost = lines.length * 15 + distance * 0.3 - Math.min(lengthOf(piece), 100) * 0.2
         if ((best && cost >= best.cost) || !contains(ground.area, place)) continue
-        const padded = grown(place, 2)
+        const padded = inflateRect(place, 2)
         if (taken.some((rect) => overlaps(padded, rect))) continue
         // Close to another line, it could be taken for that line's label.
-        if (others.some((line) => overlaps(grown(place, LINE_SPACING), line))) cost += 25
+        if (others.some((line) => overlaps(inflateRect(place, LINE_SPACING), line))) cost += 25
         if (!best || cost < best.cost) best = { label: { ...place, lines }, cost }
       }
   }

@@ -16,15 +16,19 @@ export function isWithin(state: string, outer: string): boolean {
 }
 
 /** The innermost state that is entered together with a state; for `''` the one in which the machine starts. */
-export function leafOf(chart: Chart, path: string): string {
+export function initialLeafState(chart: Chart, path: string): string {
   const initial = chart.picture.states.find((state) => state.path === path)?.initial
-  return initial ? leafOf(chart, initial) : path
+  return initial ? initialLeafState(chart, initial) : path
 }
 
 /** The transitions that leave a state, in the order in which the machine tries them. */
 export function movesFrom(chart: Chart, from: string): readonly Move[] {
   return (chart.next[from] ?? [])
-    .map((transition) => ({ from, to: transition.to === null ? from : leafOf(chart, transition.to), transition }))
+    .map((transition) => ({
+      from,
+      to: transition.to === null ? from : initialLeafState(chart, transition.to),
+      transition,
+    }))
     .filter(({ to }) => to !== from)
 }
 
@@ -34,7 +38,7 @@ export function eventOf({ kind, event, delay }: PictureTransition): string {
 }
 
 /** A change of state, with its time. */
-export interface Step extends StateAt {
+export interface MachineStep extends StateAt {
   readonly atMs: number
 }
 
@@ -45,7 +49,7 @@ const MAX_STEPS = 200
  * The changes of a machine up to a record, oldest first. After a restart only the new life counts. The last has the
  * state `''` if the machine has ended outside a final state.
  */
-export function stepsOf(trace: TraceStore, chart: Chart, of: string, ordinal: number): readonly Step[] {
+export function machineSteps(trace: TraceStore, chart: Chart, of: string, ordinal: number): readonly MachineStep[] {
   const newestFirst = stateIndex(trace).history(of, ordinal, MAX_STEPS)
   const birth = newestFirst.findIndex(({ before }) => before === '')
   const [last] = newestFirst

@@ -6,10 +6,10 @@ import type { Series } from '#model/trace/store.ts'
 import { historyOf } from '../history/history.ts'
 import { stepAt } from '../history/steps.ts'
 import type { Component, ComponentState } from '../history/types.ts'
-import { perTrace } from '../trace/perTrace.ts'
-import { masterViewOf } from '../why/moment.ts'
-import { perMoment, type TraceMoment } from '../trace/moment.ts'
-import { agentsOf } from '../why/candidates.ts'
+import { memoizePerTrace } from '../trace/perTrace.ts'
+import { stateInMaster } from '../why/connections.ts'
+import { memoizePerMoment, type TraceMoment } from '../trace/moment.ts'
+import { agentsStartedBy } from '../why/agentSnapshots.ts'
 import { type Amounts, amountsOf, NO_AMOUNTS, parseAmounts, subtractAmounts, sumAmounts } from './amounts.ts'
 
 export type AgentStatus =
@@ -25,17 +25,17 @@ export type AgentStatus =
   | 'gone'
 
 /** Resources by framework or by role. */
-export type Parts = readonly (readonly [name: string, amounts: Amounts])[]
+export type NamedAmounts = readonly (readonly [name: string, amounts: Amounts])[]
 
 export interface Usage {
   readonly total: Amounts
   readonly used: Amounts
   /** Includes what is on offer. */
   readonly unused: Amounts
-  readonly usedBy: Parts
-  readonly offeredTo: Parts
+  readonly usedBy: NamedAmounts
+  readonly offeredTo: NamedAmounts
   /** Unused resources that are reserved. */
-  readonly reservedFor: Parts
+  readonly reservedFor: NamedAmounts
 }
 
 export interface AgentView extends Usage {
@@ -43,11 +43,11 @@ export interface AgentView extends Usage {
   readonly status: AgentStatus
 }
 
-function partsOf(texts: Readonly<Record<string, string>>): Parts {
+function partsOf(texts: Readonly<Record<string, string>>): NamedAmounts {
   return Object.entries(texts).map(([name, text]) => [name, parseAmounts(text)])
 }
 
-function unusedReservations({ total, used }: AgentPoint): Parts {
+function unusedReservations({ total, used }: AgentPoint): NamedAmounts {
   if (!total.includes('(')) return []
   const unused = Object.values(used).reduce(
     (rest, text) => subtractResources(rest, resourcesOf(text)),
@@ -80,7 +80,7 @@ const STATUS_BY_STATE: readonly (readonly [ComponentState, AgentStatus])[] = [
 function troubleOf(moment: TraceMoment, { id, steps }: Component): AgentStatus | undefined {
   const states = stepAt(steps, moment.ordinal)?.states
   const status = STATUS_BY_STATE.find(([state]) => states?.includes(state))?.[1]
-  return status === 'draining' && masterViewOf(moment, 'agent', id).state?.endsWith('drained') ? 'drained' : status
+  return status === 'draining' && stateInMaster(moment, 'agent', id).state?.endsWith('drained') ? 'drained' : status
 }
 
 interface CachedAgent {
@@ -91,7 +91,7 @@ interface CachedAgent {
 }
 
 /** The last view of each agent: most agents do not change between two frames. */
-const agentCache = perTrace(() => ({ byId: new Map<string, CachedAgent>(), grow: () => undefined }))
+const agentCache = memoizePerTrace(() => ({ byId: new Map<string, CachedAgent>(), grow: () => undefined }))
 
 function unregistered({ id, resources }: AgentSpec): AgentView {
   const total = amountsOf(resources)
@@ -99,11 +99,11 @@ function unregistered({ id, resources }: AgentSpec): AgentView {
 }
 
 /** In the scenario's order. An unchanged agent is the same object as in the last call. */
-export const agentViews = perMoment((moment): readonly AgentView[] => {
+export const agentViews = memoizePerMoment((moment): readonly AgentView[] => {
   const { trace, ordinal } = moment
   const { byId } = agentCache(trace)
   const history = historyOf(moment)
-  return agentsOf(moment).map((spec) => {
+  return agentsStartedBy(moment).map((spec) => {
     const { id } = spec
     let cached = byId.get(id)
     if (!cached) byId.set(id, (cached = { series: undefined, point: -1, view: unregistered(spec) }))
@@ -120,7 +120,7 @@ export const agentViews = perMoment((moment): readonly AgentView[] => {
   })
 })
 
-function sumParts(all: readonly Parts[]): Parts {
+function sumParts(all: readonly NamedAmounts[]): NamedAmounts {
   const byName = new Map<string, Amounts[]>()
   for (const parts of all) {
     for (const [name, amounts] of parts) {

@@ -2,11 +2,11 @@
 import type { AppPoint } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { Owner } from '../trace/owners.ts'
-import { appAt, type AppAt, appsAt } from '../trace/seriesIndex.ts'
+import { appAt, type AppSnapshot, appsAt } from '../trace/seriesIndex.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 
 /** Apps, pods and processes at a record, without those that were destroyed. */
-export function existingApps(trace: TraceStore, ordinal: number): readonly AppAt[] {
+export function existingApps(trace: TraceStore, ordinal: number): readonly AppSnapshot[] {
   return appsAt(trace, ordinal).filter(({ point }) => point.gone !== true)
 }
 

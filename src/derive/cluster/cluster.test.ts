@@ -10,7 +10,7 @@ import { sumAmounts } from './amounts.ts'
 import { declinedBy } from './declines.ts'
 import { groupAgents } from './groups.ts'
 import { launchOfTask, newestLaunch } from './launch.ts'
-import { downloadOn, marksOf, tasksOn } from './tasks.ts'
+import { downloadOn, taskMarksAt, tasksOn } from './tasks.ts'
 import { waitingAt } from './waiting.ts'
 
 const submit = (atMs, app) => ({ atMs, do: 'submitApp', framework: 'marathon', app })
@@ -128,7 +128,7 @@ describe('the cluster', () => {
   it('marks old and new instances during an upgrade only', () => {
     const update = { atMs: 20_000, do: 'updateApp', framework: 'marathon', app: { ...web, container: docker } }
     const at = run({ ...CLUSTER, actions: [submit(3000, web), update] })
-    const versions = (moment) => new Set(allTasks(moment).map((task) => marksOf(moment, task).version))
+    const versions = (moment) => new Set(allTasks(moment).map((task) => taskMarksAt(moment, task).version))
     expect([19_000, 21_500, 69_000].map((ms) => versions(at(ms)))).toEqual([
       new Set([null]),
       new Set(['old', 'new']),

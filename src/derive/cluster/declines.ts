@@ -3,7 +3,7 @@ import { lastAtMost } from '#base/search.ts'
 import type { OfferPoint } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
 import { seriesIndex } from '../trace/seriesIndex.ts'
-import { perTrace } from '../trace/perTrace.ts'
+import { memoizePerTrace } from '../trace/perTrace.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 
 const RECENT_MS = 10_000
@@ -13,11 +13,11 @@ interface Offers {
   readonly series: Series[]
 }
 
-const offerIndex = perTrace((trace: TraceStore) => {
+const offerIndex = memoizePerTrace((trace: TraceStore) => {
   const byAgent = new Map<string, Offers>()
   let read = 0
   const grow = (): void => {
-    for (const all = seriesIndex(trace).of('offer'); read < all.length; read += 1) {
+    for (const all = seriesIndex(trace).withTopic('offer'); read < all.length; read += 1) {
       const series = all[read] as Series
       const agent = trace.pointMember(series, 0, 'agent') ?? ''
       const offers = byAgent.get(agent) ?? { starts: [], series: [] }

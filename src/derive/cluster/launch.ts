@@ -7,13 +7,13 @@ import { appHead } from '#model/trace/appPoints.ts'
 import type { SeenBy } from '#model/trace/records.ts'
 import { appSeries } from '#model/trace/series.ts'
 import { historyOf } from '../history/history.ts'
-import { ownerOf, stepAt, stepsUntil, taskAt, tasksUntil } from '../history/steps.ts'
-import type { Counts, Task } from '../history/types.ts'
+import { workloadOwner, stepAt, stepsUntil, taskAt, tasksUntil } from '../history/steps.ts'
+import type { InstanceCounts, Task } from '../history/types.ts'
 import type { Owner } from '../trace/owners.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { checkWait } from './checks.ts'
-import { awaitedTask, launchMachines, masterView } from './tasks.ts'
+import { awaitedTask, launchMachines, masterViewOfTask } from './tasks.ts'
 
 export type PhaseKind =
   | 'backoff'
@@ -80,7 +80,7 @@ function previousEnd(task: Task, launched: number): number {
 
 /** Virtual ms at which a batch job's desired task count last rose before the launch. */
 function dueSince({ workload }: Task, launched: number): number | null {
-  const isRise = ({ wanted }: Counts, k: number): boolean => wanted > (workload.counts[k - 1]?.wanted ?? 0)
+  const isRise = ({ wanted }: InstanceCounts, k: number): boolean => wanted > (workload.counts[k - 1]?.wanted ?? 0)
   return stepsUntil(workload.counts, launched).findLast(isRise)?.atMs ?? null
 }
 
@@ -145,12 +145,12 @@ function startsOnAgent(moment: TraceMoment, machine: string, launched: number): 
 }
 
 function launchOf(moment: TraceMoment, entry: Task): Launch | null {
-  const seen = masterView(moment, entry)
+  const seen = masterViewOfTask(moment, entry)
   const stateRecords = stateRecordsOf(moment, entry)
   const [first] = stateRecords
   if (!seen || !first) return null
   const { agent, reason } = seen
-  const own = { id: entry.id, owner: ownerOf(entry.workload) }
+  const own = { id: entry.id, owner: workloadOwner(entry.workload) }
   const task = { ...own, awaited: awaitedTask(moment, agent, own) }
   const byMaster = stateRecords.filter(({ seenBy }) => seenBy === 'master').map(({ state }) => state)
   const states = byMaster.filter((state, k) => state !== byMaster[k - 1])
@@ -191,7 +191,7 @@ export function launchOfTask(moment: TraceMoment, framework: string, id: string)
 /** The newest launch of an owner that satisfies `matches`; of a pod, that of its slowest container. */
 export function newestLaunch(moment: TraceMoment, matches: (owner: Owner) => boolean): Launch | null {
   const task = tasksUntil(historyOf(moment), moment.ordinal).findLast(
-    (one) => matches(ownerOf(one.workload)) && masterView(moment, one),
+    (one) => matches(workloadOwner(one.workload)) && masterViewOfTask(moment, one),
   )
   const launch = task ? launchOf(moment, task) : null
   return launch && launch.awaited !== launch.id ? launchOfTask(moment, launch.owner.framework, launch.awaited) : launch

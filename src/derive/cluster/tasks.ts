@@ -2,13 +2,13 @@
 import { parsePodTaskId, podExecutorId } from '#model/marathon/ids.ts'
 import { type TaskPoint, taskSeries } from '#model/trace/series.ts'
 import { historyOf } from '../history/history.ts'
-import { ownerOf, stepAt, taskAt } from '../history/steps.ts'
+import { workloadOwner, stepAt, taskAt } from '../history/steps.ts'
 import type { Task, Discrepancy } from '../history/types.ts'
 import type { Owner } from '../trace/owners.ts'
 import { registrationAt } from '../why/registrations.ts'
 import { taskPoint } from '../trace/seriesIndex.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
-import { stateOf } from '../why/moment.ts'
+import { machineStateAt } from '../why/connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import type { AgentView } from './agents.ts'
 import { type Amounts, parseAmounts } from './amounts.ts'
@@ -24,7 +24,10 @@ export interface TaskView {
 }
 
 /** The master's view of a task at a moment; undefined if the master has not seen the task yet. */
-export function masterView({ trace, ordinal }: TraceMoment, { id, workload, records }: Task): TaskPoint | undefined {
+export function masterViewOfTask(
+  { trace, ordinal }: TraceMoment,
+  { id, workload, records }: Task,
+): TaskPoint | undefined {
   const last = records.findLast((i) => i <= ordinal && trace.seenBy(i) === 'master')
   if (last === undefined) return undefined
   const key = registrationAt(trace, 'framework', workload.framework, last)?.key ?? workload.framework
@@ -40,9 +43,9 @@ export function tasksOn(moment: TraceMoment, { id: agent, status }: AgentView): 
       const { state = 'ended', discrepancy } = stepAt(task.steps, moment.ordinal) ?? {}
       const isThere =
         (state !== 'ended' && state !== 'unreachable') || (status !== 'active' && discrepancy === 'stillRunning')
-      const seen = isThere && masterView(moment, task)
+      const seen = isThere && masterViewOfTask(moment, task)
       return seen
-        ? { id: task.id, owner: ownerOf(task.workload), state: seen.state, amounts: parseAmounts(seen.resources) }
+        ? { id: task.id, owner: workloadOwner(task.workload), state: seen.state, amounts: parseAmounts(seen.resources) }
         : []
     })
 }
@@ -67,7 +70,7 @@ function versionOf({ workload, version }: Task, ordinal: number): TaskMarks['ver
 }
 
 /** What is known about a task beyond the master's state. */
-export function marksOf(moment: TraceMoment, { id, owner }: Pick<TaskView, 'id' | 'owner'>): TaskMarks {
+export function taskMarksAt(moment: TraceMoment, { id, owner }: Pick<TaskView, 'id' | 'owner'>): TaskMarks {
   const task = taskAt(historyOf(moment), owner.framework, id, moment.ordinal)
   const step = task && stepAt(task.steps, moment.ordinal)
   // Only the scheduler knows which check is open, and whether there is one.
@@ -125,7 +128,7 @@ export function downloadOn(moment: TraceMoment, agent: string, tasks: readonly T
   for (const task of tasks) {
     if (task.state !== 'TASK_STAGING' && task.state !== 'TASK_STARTING') continue
     for (const machine of launchMachines(moment, agent, task)) {
-      const { state, since } = stateOf(moment, machine)
+      const { state, since } = machineStateAt(moment, machine)
       const kind = (['pulling', 'fetching'] as const).find((one) => state?.endsWith(one))
       if (kind) return { kind, owner: task.owner, sinceMs: since }
     }

@@ -27,7 +27,7 @@ export function overdueUpdates(moment: TraceMoment, agent: string): number {
   const steps = stepsUntil(historyOf(moment).component(agent)?.steps ?? [], ordinal)
   const endedAt = steps.findLast(({ down }) => down !== undefined)?.ordinal ?? -1
   let count = 0
-  for (const series of seriesIndex(trace).of('updates')) {
+  for (const series of seriesIndex(trace).withTopic('updates')) {
     const last = series.name.startsWith(prefix) ? trace.pointAt(series, ordinal) : -1
     if (last >= 0 && (series.ordinals[last] as number) > endedAt) count += overdueIn(series, last, at)
   }

@@ -4,8 +4,8 @@ import type { Series } from '#model/trace/store.ts'
 import type { Owner } from '../trace/owners.ts'
 import { seriesIndex } from '../trace/seriesIndex.ts'
 import { type Demand, demandOfApp, demandOfTask } from '../why/demand.ts'
-import { stepOfTask, tasksOf } from '../why/instances.ts'
-import { hasStarted } from '../why/moment.ts'
+import { stepOfTask, summarizeBatchTasks } from '../why/instances.ts'
+import { hasStarted } from '../why/connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { demandOfProcess } from '../why/processDemand.ts'
 import { type Amounts, mapAmounts } from './amounts.ts'
@@ -54,7 +54,7 @@ function waitingOfApp(moment: TraceMoment, owner: Owner): Waiting[] {
 function waitingOfBatch(moment: TraceMoment, spec: BatchSpec): Waiting[] {
   const size = spec.tasks.reduce((sum, { count }) => sum + (count ?? 1), 0)
   if (size > MAX_BATCH_TASKS || !hasStarted(moment, spec.id)) return []
-  const { missing } = tasksOf(moment, spec)
+  const { missing } = summarizeBatchTasks(moment, spec)
   const [next] = missing
   if (!next) return []
   const count = missing.reduce((sum, kind) => sum + kind.count, 0)
@@ -64,7 +64,7 @@ function waitingOfBatch(moment: TraceMoment, spec: BatchSpec): Waiting[] {
 /** At most `limit` owners, the newest app first, and the number of the others with queued instances. */
 export function waitingAt(moment: TraceMoment, limit: number): { readonly shown: Waiting[]; readonly more: number } {
   const queued = seriesIndex(moment.trace)
-    .of('app')
+    .withTopic('app')
     .filter((series) => queuedAt(moment, series) > 0)
   const batches = moment.scenario.frameworks.filter((spec) => spec.kind === 'batch')
   const shown: Waiting[] = []

@@ -11,14 +11,14 @@ export type Both<T> = Readonly<Record<SideName, T>>
 
 export const SIDES: readonly SideName[] = ['left', 'right']
 
-export function both<T>(make: (side: SideName) => T): Both<T> {
+export function forBothSides<T>(make: (side: SideName) => T): Both<T> {
   return { left: make('left'), right: make('right') }
 }
 
 /** A side is null if its run has no such chapter. */
 export type ChapterPair = Both<Chapter | null>
 
-export function anyChapter({ left, right }: ChapterPair): Chapter {
+export function eitherChapter({ left, right }: ChapterPair): Chapter {
   return (left ?? right) as Chapter
 }
 
@@ -48,5 +48,5 @@ export function pairChapters({ left, right }: Both<readonly Chapter[]>): readonl
     ...left.map((chapter) => ({ left: chapter, right: partners.get(chapter) ?? null })),
     ...[...unpaired].map((chapter) => ({ left: null, right: chapter })),
   ]
-  return pairs.sort((a, b) => anyChapter(a).fromMs - anyChapter(b).fromMs)
+  return pairs.sort((a, b) => eitherChapter(a).fromMs - eitherChapter(b).fromMs)
 }

@@ -1,29 +1,29 @@
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
-import { samePrefix } from '#model/scenario/edit.ts'
+import { identicalUntilMs } from '#model/scenario/edit.ts'
 import { describe, expect, it } from 'vitest'
-import { diagramOf } from '../diagram/diagram.ts'
+import { diagramModelOf } from '../diagram/diagram.ts'
 import { DEFAULT_VIEW, type ViewOptions } from '../view.ts'
-import { type Both, both, isSameOutcome, pairChapters } from './chapters.ts'
+import { type Both, forBothSides, isSameOutcome, pairChapters } from './chapters.ts'
 import { LOSE_UPDATE, marathonRun, submit } from './compare.fixture.ts'
-import { differencesOf, isInChapter } from './differences.ts'
+import { findRowDifferences, isInChapter } from './differences.ts'
 import { editsBetween } from './edits.ts'
 
 const words = makeWords('en', en)
 const plain = marathonRun()
 
 function compared(moments: Both<typeof plain>, view: Partial<ViewOptions>) {
-  const runs = both((side) => {
+  const runs = forBothSides((side) => {
     const { trace, scenario } = moments[side]
-    const diagram = diagramOf(trace, scenario, { ...DEFAULT_VIEW, follow: { kind: 'all' }, ...view }, words)
+    const diagram = diagramModelOf(trace, scenario, { ...DEFAULT_VIEW, follow: { kind: 'all' }, ...view }, words)
     return { ...moments[side], diagram }
   })
-  const pairs = pairChapters(both((side) => runs[side].diagram.chaptersAt(runs[side].ordinal)))
+  const pairs = pairChapters(forBothSides((side) => runs[side].diagram.chaptersAt(runs[side].ordinal)))
   return {
     pairs,
-    ...differencesOf(runs, pairs, {
+    ...findRowDifferences(runs, pairs, {
       isOverview: view.figure === 'overview',
-      sameUntilMs: samePrefix(runs.left.document, runs.right.document),
+      sameUntilMs: identicalUntilMs(runs.left.document, runs.right.document),
     }),
   }
 }

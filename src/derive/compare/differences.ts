@@ -12,7 +12,7 @@
 import type { DiagramModel, DiagramRow } from '../diagram/types.ts'
 import type { Chapter } from '../overview/chapter.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { type Both, both, type ChapterPair, isSameOutcome, SIDES } from './chapters.ts'
+import { type Both, forBothSides, type ChapterPair, isSameOutcome, SIDES } from './chapters.ts'
 
 /** A run up to the end of the comparison, in the user's view. */
 export interface ComparedRun extends TraceMoment {
@@ -42,7 +42,7 @@ export interface Difference extends Both<ComparedRow | null> {
   /** The rows' chapters. In a detailed view, a chapter that only one run has counts as part of the pair before it. */
   readonly pair: ChapterPair
   /** Where each diagram scrolls to: the differing row, or the nearest row if that run lacks it. */
-  readonly near: Both<ComparedRow | null>
+  readonly scrollTargets: Both<ComparedRow | null>
   /** Whether the rows differ in their time alone. */
   readonly isMoved: boolean
   /** The earlier of the rows' times. */
@@ -104,14 +104,21 @@ function diffRows(pair: ChapterPair, rows: Both<readonly ComparedRow[]>): readon
   const found: Difference[] = []
   let at = { left: 0, right: 0 }
   const add = (left: ComparedRow | null, right: ComparedRow | null, isMoved: boolean): void => {
-    const near = both((side) => ({ left, right })[side] ?? rows[side][at[side]] ?? rows[side].at(-1) ?? null)
-    found.push({ near, left, right, pair, isMoved, atMs: Math.min(left?.atMs ?? Infinity, right?.atMs ?? Infinity) })
+    const near = forBothSides((side) => ({ left, right })[side] ?? rows[side][at[side]] ?? rows[side].at(-1) ?? null)
+    found.push({
+      scrollTargets: near,
+      left,
+      right,
+      pair,
+      isMoved,
+      atMs: Math.min(left?.atMs ?? Infinity, right?.atMs ?? Infinity),
+    })
   }
   let lagMs = 0
   while (at.left < rows.left.length || at.right < rows.right.length) {
     const skips = rowsToSkipUntilEqual(rows, at) ?? { left: 1, right: 1 }
     const isEqual = skips.left + skips.right === 0
-    const taken = both((side) => rows[side].slice(at[side], at[side] + (isEqual ? 1 : skips[side])))
+    const taken = forBothSides((side) => rows[side].slice(at[side], at[side] + (isEqual ? 1 : skips[side])))
     const [left, right] = [taken.left[0], taken.right[0]]
     if (isEqual && left && right) {
       if (left.isLost !== right.isLost || left.remark !== right.remark) add(left, right, false)
@@ -158,7 +165,7 @@ interface Scope {
 }
 
 /** Chapters whose outcomes differ are compared first, so that they are within the limit. */
-export function differencesOf(runs: Both<ComparedRun>, pairs: readonly ChapterPair[], scope: Scope): Differences {
+export function findRowDifferences(runs: Both<ComparedRun>, pairs: readonly ChapterPair[], scope: Scope): Differences {
   // One run may end earlier, which makes no difference.
   const untilMs = Math.min(runs.left.at, runs.right.at)
   const isSame = (group: readonly ChapterPair[]): number => Number(group.every(isSameOutcome))
@@ -170,7 +177,7 @@ export function differencesOf(runs: Both<ComparedRun>, pairs: readonly ChapterPa
       isComplete = false
       break
     }
-    const { left, right } = both((side) =>
+    const { left, right } = forBothSides((side) =>
       collectRows(
         runs[side],
         group.flatMap((pair) => pair[side] ?? []),

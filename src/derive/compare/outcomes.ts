@@ -5,16 +5,16 @@
 import { sameJson } from '#base/json.ts'
 import { historyOf } from '../history/history.ts'
 import { componentsUntil, stepAt, stepsUntil, tasksUntil, workloadsUntil } from '../history/steps.ts'
-import type { ComponentState, Counts, Workload } from '../history/types.ts'
+import type { ComponentState, InstanceCounts, Workload } from '../history/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { type Both, both, SIDES } from './chapters.ts'
+import { type Both, forBothSides, SIDES } from './chapters.ts'
 
 export interface WorkloadOutcome {
   readonly workload: Workload
-  readonly counts: Counts
+  readonly counts: InstanceCounts
   /** Start and end of the last period in which fewer instances ran than were wanted; the end is null if it lasts. */
-  readonly shortFromMs: number
-  readonly shortUntilMs: number | null
+  readonly shortfallFromMs: number
+  readonly shortfallUntilMs: number | null
   /** Number of tasks with an unplanned end. */
   readonly failures: number
   readonly version: number
@@ -24,13 +24,13 @@ export interface WorkloadOutcome {
 
 /** The ways in which a workload can differ, the most important first. */
 const ASPECTS = ['presence', 'running', 'wanted', 'unconfirmed', 'version', 'failures', 'time', 'agents'] as const
-export type Aspect = (typeof ASPECTS)[number]
+export type DifferenceKind = (typeof ASPECTS)[number]
 
 /** A side is null if the workload does not exist in that run. */
 export interface WorkloadComparison extends Both<WorkloadOutcome | null> {
   readonly workload: Workload
   /** The most important difference; null if there is none. */
-  readonly aspect: Aspect | null
+  readonly mainDifference: DifferenceKind | null
 }
 
 export interface ComponentComparison extends Both<readonly ComponentState[]> {
@@ -51,52 +51,53 @@ function outcomeOf({ ordinal }: TraceMoment, workload: Workload): WorkloadOutcom
   const steps = stepsUntil(workload.counts, ordinal)
   const counts = steps.at(-1)
   if (!counts || (counts.presence === 'gone' && workload.kind !== 'job')) return null
-  const isShort = ({ running, wanted }: Counts): boolean => running < wanted
+  const isShort = ({ running, wanted }: InstanceCounts): boolean => running < wanted
   const lastShort = steps.findLastIndex(isShort)
   const firstShort = steps.findLastIndex((step, k) => k < lastShort && !isShort(step)) + 1
   const tasks = tasksUntil(workload, ordinal).map(({ agent, steps: own }) => ({ agent, step: stepAt(own, ordinal) }))
   return {
     workload,
     counts,
-    shortFromMs: (steps[firstShort] as Counts).atMs,
-    shortUntilMs: steps[lastShort + 1]?.atMs ?? null,
+    shortfallFromMs: (steps[firstShort] as InstanceCounts).atMs,
+    shortfallUntilMs: steps[lastShort + 1]?.atMs ?? null,
     failures: tasks.filter(({ step }) => step?.state === 'ended' && !step.end.planned).length,
     version: stepAt(workload.versions, ordinal)?.number ?? 1,
     agents: [...new Set(tasks.flatMap(({ agent, step }) => (step?.state === 'ended' ? [] : agent)))].sort(),
   }
 }
 
-function findMainDifference({ left, right }: Both<WorkloadOutcome | null>): Aspect | null {
+function findMainDifference({ left, right }: Both<WorkloadOutcome | null>): DifferenceKind | null {
   if (!left || !right) return 'presence'
-  const differs: Record<Aspect, boolean> = {
+  const differs: Record<DifferenceKind, boolean> = {
     presence: false,
     running: left.counts.running !== right.counts.running,
     wanted: left.counts.wanted !== right.counts.wanted,
     unconfirmed: left.counts.unconfirmed !== right.counts.unconfirmed,
     version: left.version !== right.version,
     failures: left.failures !== right.failures,
-    time: Math.abs((left.shortUntilMs ?? 0) - (right.shortUntilMs ?? 0)) >= SAME_TIME_MS,
+    time: Math.abs((left.shortfallUntilMs ?? 0) - (right.shortfallUntilMs ?? 0)) >= SAME_TIME_MS,
     agents: !sameJson(left.agents, right.agents),
   }
   return ASPECTS.find((aspect) => differs[aspect]) ?? null
 }
 
-export function outcomesOf(moments: Both<TraceMoment>): Outcomes {
-  const histories = both((side) => historyOf(moments[side]))
+export function compareOutcomes(moments: Both<TraceMoment>): Outcomes {
+  const histories = forBothSides((side) => historyOf(moments[side]))
   const all = SIDES.flatMap((side) => workloadsUntil(histories[side], moments[side].ordinal))
   const distinct = new Map(all.map((workload) => [`${workload.framework} ${workload.id}`, workload]))
   const workloads = [...distinct.values()].flatMap((workload): WorkloadComparison[] => {
-    const sides = both((side) => {
+    const sides = forBothSides((side) => {
       const own = histories[side].workload(workload.id, workload.framework)
       return own ? outcomeOf(moments[side], own) : null
     })
-    return sides.left || sides.right ? [{ ...sides, workload, aspect: findMainDifference(sides) }] : []
+    return sides.left || sides.right ? [{ ...sides, workload, mainDifference: findMainDifference(sides) }] : []
   })
-  const rank = ({ aspect }: WorkloadComparison): number => (aspect ? ASPECTS.indexOf(aspect) : ASPECTS.length)
+  const rank = ({ mainDifference: aspect }: WorkloadComparison): number =>
+    aspect ? ASPECTS.indexOf(aspect) : ASPECTS.length
   const troubled = SIDES.flatMap((side) => componentsUntil(histories[side], moments[side].ordinal))
   const components = [...new Set(troubled.map(({ id }) => id))].map((id) => ({
     id,
-    ...both((side) => stepAt(histories[side].component(id)?.steps ?? [], moments[side].ordinal)?.states ?? []),
+    ...forBothSides((side) => stepAt(histories[side].component(id)?.steps ?? [], moments[side].ordinal)?.states ?? []),
   }))
   return {
     workloads: workloads.sort((a, b) => rank(a) - rank(b)),

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { CHIP_PX, meets, placedChips, type ChipRequest } from './chips.ts'
+import { LABEL_HEIGHT_PX, rectsOverlap, placeMessageLabels, type LabelRequest } from './messageLabels.ts'
 import { ConceptComponents, type Box } from './components.ts'
-import { alongWay, beside, columnsThatFit, conceptLayout, wayBetween, type ConceptLayout } from './layout.ts'
-import { flightsOf, momentDuring } from './moment.ts'
+import { pointAlongPath, offsetPath, columnsThatFit, conceptLayout, messagePath, type ConceptLayout } from './layout.ts'
+import { flightsAtCursor, cursorDuringStep } from './moment.ts'
 import { Transcript } from '../panels/transcript.ts'
 import type { Components } from '../trace/components.ts'
 import { CAST, firstApp, SCENARIO, Story } from '../trace.fixture.ts'
@@ -102,7 +102,7 @@ describe.each(SIZES)('the figure in %i × %i px', (width, height) => {
         expect(rect.y + rect.height).toBeLessThanOrEqual(band.y + band.height)
         expect(rect.x).toBeGreaterThanOrEqual(layout.nameWidth)
         expect(rect.x + rect.width).toBeLessThanOrEqual(layout.width)
-        for (const other of rects.slice(i + 1)) expect(other.rect && meets(rect, other.rect), box.id).toBe(false)
+        for (const other of rects.slice(i + 1)) expect(other.rect && rectsOverlap(rect, other.rect), box.id).toBe(false)
       }
     }
   })
@@ -117,8 +117,8 @@ describe.each(SIZES)('the figure in %i × %i px', (width, height) => {
       for (const { a, b, points, logical } of layout.wires) {
         for (const [id, rect] of layout.rects) {
           const inner = { x: rect.x + 2, y: rect.y + 2, width: rect.width - 4, height: rect.height - 4 }
-          const steps = Array.from({ length: 41 }, (_, n) => alongWay(points, n / 40))
-          const inside = steps.filter(({ x, y }) => meets({ x, y, width: 0.1, height: 0.1 }, inner))
+          const steps = Array.from({ length: 41 }, (_, n) => pointAlongPath(points, n / 40))
+          const inside = steps.filter(({ x, y }) => rectsOverlap({ x, y, width: 0.1, height: 0.1 }, inner))
           if (!logical) expect(inside, `${a} to ${b} through ${id}`).toEqual([])
         }
       }
@@ -134,31 +134,31 @@ describe('the path of a message', () => {
   ]
 
   it('is travelled at constant speed, also round corners', () => {
-    expect(alongWay(corner, 0.5)).toMatchObject({ x: 75, y: 0, ux: 1, uy: 0 })
-    expect(alongWay(corner, 1)).toMatchObject({ x: 100, y: 50, ux: 0, uy: 1 })
+    expect(pointAlongPath(corner, 0.5)).toMatchObject({ x: 75, y: 0, ux: 1, uy: 0 })
+    expect(pointAlongPath(corner, 1)).toMatchObject({ x: 100, y: 50, ux: 0, uy: 1 })
   })
 
   it('is offset to the right, so that the way back is separate', () => {
-    expect(beside(corner, 8)).toEqual([
+    expect(offsetPath(corner, 8)).toEqual([
       { x: 0, y: 8 },
       { x: 92, y: 8 },
       { x: 92, y: 50 },
     ])
     const { components, layout } = laidOut(someComponents(1, 1), [868, 585])
     const [f, master] = [components.box('f1') as Box, components.box('master') as Box]
-    const [there, back] = [wayBetween(layout, f, master), wayBetween(layout, master, f)]
+    const [there, back] = [messagePath(layout, f, master), messagePath(layout, master, f)]
     expect(Math.abs((there[0]?.x as number) - (back[0]?.x as number))).toBe(16)
   })
 
   it('is straight if the figure has no line between the boxes', () => {
     const { components, layout } = laidOut(someComponents(1, 1), [868, 585])
-    expect(wayBetween(layout, components.box('f1') as Box, components.box('agent-1') as Box)).toHaveLength(2)
+    expect(messagePath(layout, components.box('f1') as Box, components.box('agent-1') as Box)).toHaveLength(2)
   })
 })
 
 describe('labels of messages', () => {
   const room = { width: 600, height: 400, boxes: [{ x: 200, y: 100, width: 200, height: 80 }] }
-  const request = (key: number, x: number, y: number, isOptional = false): ChipRequest => ({
+  const request = (key: number, x: number, y: number, isOptional = false): LabelRequest => ({
     key,
     x,
     y,
@@ -170,17 +170,22 @@ describe('labels of messages', () => {
 
   it('do not overlap and stay inside the figure', () => {
     const requests = Array.from({ length: 9 }, (_, n) => request(n, 590 - n, 220 + n))
-    const rects = placedChips(requests, room).map(({ left, top }) => ({ x: left, y: top, width: 110, height: CHIP_PX }))
+    const rects = placeMessageLabels(requests, room).map(({ left, top }) => ({
+      x: left,
+      y: top,
+      width: 110,
+      height: LABEL_HEIGHT_PX,
+    }))
     expect(rects.length).toBeGreaterThan(3)
     for (const [i, rect] of rects.entries()) {
       expect(rect.x + rect.width).toBeLessThanOrEqual(600)
-      for (const other of rects.slice(i + 1)) expect(meets(rect, other)).toBe(false)
+      for (const other of rects.slice(i + 1)) expect(rectsOverlap(rect, other)).toBe(false)
     }
   })
 
   it('avoid boxes only if the message is older', () => {
-    expect(placedChips([request(1, 300, 140, true)], room)).toEqual([])
-    expect(placedChips([request(1, 300, 140)], room)).toHaveLength(1)
+    expect(placeMessageLabels([request(1, 300, 140, true)], room)).toEqual([])
+    expect(placeMessageLabels([request(1, 300, 140)], room)).toHaveLength(1)
   })
 })
 
@@ -196,20 +201,23 @@ describe('the figure at a moment', () => {
   const at = (ordinal: number) => ({ ordinal, at: trace.at[ordinal] as number })
 
   it('has a message at the start of its path when it is sent, and at the end when it arrives', () => {
-    const sent = flightsOf(model, components, at(step(7, 'sent'))).flights.at(-1)
+    const sent = flightsAtCursor(model, components, at(step(7, 'sent'))).flights.at(-1)
     expect(sent).toMatchObject({ step: 7, part: 0, phase: 'flying', from: { id: 'master' }, to: { id: 'agent-1' } })
-    const arrived = flightsOf(model, components, at(step(7, 'delivered'))).flights.at(-1)
+    const arrived = flightsAtCursor(model, components, at(step(7, 'delivered'))).flights.at(-1)
     expect(arrived).toMatchObject({ step: 7, part: 1, phase: 'delivered', age: 0 })
   })
 
   it('has the message halfway at half of the step that delivers it', () => {
-    const halfway = momentDuring(model, at(step(7, 'sent')), step(7, 'delivered'), 0.5)
-    const { flights } = flightsOf(model, components, halfway)
+    const halfway = cursorDuringStep(model, at(step(7, 'sent')), step(7, 'delivered'), 0.5)
+    const { flights } = flightsAtCursor(model, components, halfway)
     expect(flights.find((flight) => flight.step === 7)).toMatchObject({ phase: 'flying', part: 0.5 })
   })
 
   it('shows the messages that have just arrived in paler colours', () => {
-    const ages = flightsOf(model, components, at(step(6, 'delivered'))).flights.map(({ step: n, age }) => [n, age])
+    const ages = flightsAtCursor(model, components, at(step(6, 'delivered'))).flights.map(({ step: n, age }) => [
+      n,
+      age,
+    ])
     expect(ages).toContainEqual([6, 0])
     expect(ages).toContainEqual([5, 1])
   })
@@ -220,7 +228,7 @@ describe('the figure at a moment', () => {
     lost.wait(2)
     const ordinal = lost.lose('driver:marathon', 'master', 'ACCEPT')
     const broken = new Transcript(lost.into(), SCENARIO, DEFAULT_VIEW)
-    const { flights } = flightsOf(broken, components, { ordinal, at: 2 })
+    const { flights } = flightsAtCursor(broken, components, { ordinal, at: 2 })
     expect(flights).toMatchObject([{ phase: 'lost', part: 0.6, from: { id: 'marathon' } }])
   })
 })

@@ -37,7 +37,7 @@ export interface ConceptLayout {
 
 const NARROW_BELOW = 560
 /** Offset in px of a message to the right of its path, so that opposite messages do not overlap. */
-export const TRACK = 8
+export const MESSAGE_OFFSET_PX = 8
 
 /** In px. `least`, `most`: limits of a column's width. `leastGap`, `mostGap`: of the gap between the two sides. */
 const WIDE = {
@@ -181,7 +181,10 @@ function centreOf(points: readonly Point[]): Point {
 }
 
 /** Position of an interface's name: above a horizontal line, or beside a vertical one and above the border of the bands. */
-export function wireNamePlace({ points, labelAt: { x, y } }: Wire): Point & { readonly anchor: 'start' | 'middle' } {
+export function wireLabelPosition({
+  points,
+  labelAt: { x, y },
+}: Wire): Point & { readonly anchor: 'start' | 'middle' } {
   const [p, q] = points
   const isLevel = points.length === 2 && p?.y === q?.y
   return isLevel ? { x, y: y - 26, anchor: 'middle' } : { x: x + 15, y: y - 6, anchor: 'start' }
@@ -191,7 +194,7 @@ const NAME_PX = 104
 
 /** Areas that labels of messages avoid: boxes, and the names of the interfaces. */
 export function obstacles({ rects, wires, bands, narrow }: ConceptLayout): readonly Rect[] {
-  const names = narrow ? [] : wires.filter(({ label }) => label !== null).map(wireNamePlace)
+  const names = narrow ? [] : wires.filter(({ label }) => label !== null).map(wireLabelPosition)
   const nameRects = names.map(({ x, y, anchor }) => ({
     x: anchor === 'start' ? x : x - NAME_PX / 2,
     y: y - 13,
@@ -204,17 +207,17 @@ export function obstacles({ rects, wires, bands, narrow }: ConceptLayout): reado
 }
 
 /** Path of a message between boxes, on the right-hand side of a line; straight if the figure has no line. */
-export function wayBetween(layout: ConceptLayout, from: Box, to: Box): readonly Point[] {
+export function messagePath(layout: ConceptLayout, from: Box, to: Box): readonly Point[] {
   const a = layout.rects.get(from.id) as Rect
   if (from.id === to.id) return loop(a)
   const wire = layout.wires.find(
     (other) =>
       !other.logical && ((other.a === from.id && other.b === to.id) || (other.a === to.id && other.b === from.id)),
   )
-  if (wire) return beside(wire.a === from.id ? wire.points : wire.points.toReversed(), TRACK)
+  if (wire) return offsetPath(wire.a === from.id ? wire.points : wire.points.toReversed(), MESSAGE_OFFSET_PX)
   const b = layout.rects.get(to.id) as Rect
   const ends = [centre(a), centre(b)] as const
-  return beside([edgeTowards(a, ends[1]), edgeTowards(b, ends[0])], TRACK)
+  return offsetPath([edgeTowards(a, ends[1]), edgeTowards(b, ends[0])], MESSAGE_OFFSET_PX)
 }
 
 /** Path within one box: out at its upper edge and in again. */
@@ -246,7 +249,7 @@ function edgeTowards(rect: Rect, to: Point): Point {
 }
 
 /** A path shifted to the right of its direction; corners stay right angles. */
-export function beside(points: readonly Point[], by: number): readonly Point[] {
+export function offsetPath(points: readonly Point[], by: number): readonly Point[] {
   const normals = points.slice(1).map((q, i) => normalOf(points[i] as Point, q))
   return points.map(({ x, y }, i) => {
     const before = normals[i - 1]
@@ -264,7 +267,7 @@ function normalOf(p: Point, q: Point): Point {
   return { x: (p.y - q.y) / length, y: (q.x - p.x) / length }
 }
 
-export interface Along extends Point {
+export interface PathPoint extends Point {
   /** Direction as a unit vector. */
   readonly ux: number
   readonly uy: number
@@ -273,7 +276,7 @@ export interface Along extends Point {
 }
 
 /** Position at a fraction, 0..1, of a path's length. */
-export function alongWay(points: readonly Point[], part: number): Along {
+export function pointAlongPath(points: readonly Point[], part: number): PathPoint {
   const lengths = points.slice(1).map((q, i) => Math.hypot(q.x - (points[i] as Point).x, q.y - (points[i] as Point).y))
   let left = Math.min(1, Math.max(0, part)) * lengths.reduce((sum, length) => sum + length, 0)
   let i = 0

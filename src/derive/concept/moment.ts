@@ -6,7 +6,7 @@ import { historyOf } from '../history/history.ts'
 import { tasksUntil } from '../history/steps.ts'
 import type { Task } from '../history/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { pointOf, seriesIndex, taskPoint } from '../trace/seriesIndex.ts'
+import { readSeriesAt, seriesIndex, taskPoint } from '../trace/seriesIndex.ts'
 import type { Box, ConceptComponents } from './components.ts'
 import type { MessageType } from '../diagram/runIndex.ts'
 import type { Transcript } from '../panels/transcript.ts'
@@ -53,7 +53,7 @@ function sentUntil(transcript: Transcript, ordinal: number): readonly number[] {
   return rows.filter((row) => transcript.trace.typeOf(row) === 'sent')
 }
 
-export function flightsOf(transcript: Transcript, components: ConceptComponents, cursor: Cursor): Flights {
+export function flightsAtCursor(transcript: Transcript, components: ConceptComponents, cursor: Cursor): Flights {
   const { trace } = transcript
   // `trace.fate` holds the index of the record at which a message arrives or is lost; negative if there is none yet.
   const endOf = (sent: number): number => ((trace.fate[sent] as number) < 0 ? Infinity : (trace.fate[sent] as number))
@@ -79,7 +79,7 @@ export function flightsOf(transcript: Transcript, components: ConceptComponents,
  * The moment at a fraction of a step from the cursor to the record `stop`. The pause before the step's first message
  * is skipped, so that the whole step shows motion.
  */
-export function momentDuring(transcript: Transcript, cursor: Cursor, stop: number, part: number): Cursor {
+export function cursorDuringStep(transcript: Transcript, cursor: Cursor, stop: number, part: number): Cursor {
   const { trace } = transcript
   const arrives = (sent: number): boolean =>
     (trace.fate[sent] as number) > cursor.ordinal && (trace.fate[sent] as number) <= stop
@@ -98,7 +98,7 @@ function flightOf(
   const [from, to] = [trace.fromAt(sent), trace.toAt(sent)]
   const agentOfTask = (task: string): string | null => historyOf({ trace, scenario }).task(task)?.agent ?? null
   const [a, b] = [components.boxOf(from, to, agentOfTask), components.boxOf(to, from, agentOfTask)]
-  return a && b ? [{ messageType: run.typeOf(sent), step: trace.stepOf(sent), from: a, to: b, ...progress }] : []
+  return a && b ? [{ messageType: run.messageTypeOf(sent), step: trace.stepOf(sent), from: a, to: b, ...progress }] : []
 }
 
 export interface BoxState {
@@ -131,7 +131,7 @@ function boxState(moment: TraceMoment, { role, agent, component }: Box): Partial
   const found = component !== null && stateIndex(trace).at(component, ordinal)
   if (!found) return {}
   const shared = { state: found.state, alive: found.state === '' ? 0 : 1 }
-  if (role === 'master') return { ...shared, offers: sumAt(moment, seriesIndex(trace).of('offer')) }
+  if (role === 'master') return { ...shared, offers: sumAt(moment, seriesIndex(trace).withTopic('offer')) }
   if (agent === null) return shared
   const streams = new Set(tasksOn(moment, agent).flatMap(({ id }) => trace.series.get(updatesSeries(agent, id)) ?? []))
   return { ...shared, cpus: cpusOf(moment, agent), waiting: sumAt(moment, [...streams]) }
@@ -144,7 +144,7 @@ function sumAt({ trace, ordinal }: Pick<TraceMoment, 'trace' | 'ordinal'>, all: 
 /** The CPUs of an agent as the master counts them; null unless the agent is registered and active. */
 function cpusOf({ trace, ordinal }: TraceMoment, agent: string): BoxState['cpus'] {
   const series = trace.series.get(agentSeries(agent))
-  const point = series && pointOf<AgentPoint>(trace, series, ordinal)
+  const point = series && readSeriesAt<AgentPoint>(trace, series, ordinal)
   if (!point?.value) return null
   const cpusIn = (...texts: string[]): number =>
     scalarMilli(
@@ -161,7 +161,7 @@ function tasksOn(moment: TraceMoment, agent: string): readonly Task[] {
 /** The tasks of an agent as the master sees them. */
 function taskState({ trace, ordinal }: TraceMoment, agent: string): Partial<BoxState> {
   const isOwn = (series: Series) => trace.pointAt(series, ordinal) >= 0 && taskPoint(trace, series, 0).agent === agent
-  const tasks = seriesIndex(trace).of('task').filter(isOwn)
+  const tasks = seriesIndex(trace).withTopic('task').filter(isOwn)
   const newest = tasks.at(-1)
   if (!newest) return {}
   const { task, state } = taskPoint(trace, newest, trace.pointAt(newest, ordinal))

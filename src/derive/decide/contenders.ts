@@ -2,33 +2,33 @@
 import type { Scenario } from '#model/scenario/types.ts'
 import type { Grant } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { firstGrant, orderAt, type RankedFramework } from '../drf/order.ts'
-import type { Amount } from '../story/amount.ts'
+import { firstGrant, drfOrderForGrant, type RankedFramework } from '../drf/order.ts'
+import type { CpusAndMemory } from '../story/amount.ts'
 
 export interface Contender {
   readonly framework: string
   readonly role: string
   /** Resources of the framework's tasks and open offers. */
-  readonly used: Amount
+  readonly used: CpusAndMemory
   /** Dominant share, 0..1. */
   readonly share: number
-  readonly resource: keyof Amount
+  readonly resource: keyof CpusAndMemory
 }
 
 export interface Contenders {
-  readonly total: Amount
+  readonly total: CpusAndMemory
   /** In the order in which they are served. */
   readonly frameworks: readonly Contender[]
 }
 
-function amountOf(entry: RankedFramework | undefined, part: 'held' | 'total'): Amount {
+function amountOf(entry: RankedFramework | undefined, part: 'held' | 'total'): CpusAndMemory {
   const of = (name: string): number => entry?.amounts.find(({ resource }) => resource === name)?.[part] ?? 0
   return { cpus: of('cpus'), memMb: of('mem') }
 }
 
 /** The order before the first grant of an allocation run, for a cluster of CPUs and memory with roles of weight 1. */
 export function contendersAt(trace: TraceStore, allocation: number): Contenders {
-  const entries = orderAt(trace, allocation, firstGrant(trace, allocation))?.entries ?? []
+  const entries = drfOrderForGrant(trace, allocation, firstGrant(trace, allocation))?.entries ?? []
   const frameworks = entries.map((entry): Contender => {
     const { framework, role, share, dominant } = entry
     return { framework, role, used: amountOf(entry, 'held'), share, resource: dominant === 'mem' ? 'memMb' : 'cpus' }
@@ -43,7 +43,7 @@ export const WEIGHT_AHEAD_MS = 5
  * Weight with which a framework's role is served first; null if none exists, because both frameworks have the same
  * role, or one of them uses nothing. Source: docs/reference/mesos.md#fair-shares.
  */
-export function weightFor({ frameworks }: Contenders, wanted: string, { roles }: Scenario): number | null {
+export function weightToBeFirst({ frameworks }: Contenders, wanted: string, { roles }: Scenario): number | null {
   const own = frameworks.find(({ framework }) => framework === wanted)
   const others = frameworks.filter(({ framework }) => framework !== wanted)
   if (!own || others.length === 0 || others.some(({ role }) => role === own.role)) return null
@@ -54,7 +54,7 @@ export function weightFor({ frameworks }: Contenders, wanted: string, { roles }:
 }
 
 /** Framework that is offered the agent next after a record; null if the run is not computed that far. */
-export function grantedTo(trace: TraceStore, ordinal: number, agent: string): string | null {
+export function nextOfferedFramework(trace: TraceStore, ordinal: number, agent: string): string | null {
   for (let i = Math.max(0, ordinal); i < trace.count; i += 1) {
     if (trace.typeOf(i) !== 'allocation') continue
     const { grants } = trace.body(i) as { readonly grants: readonly Grant[] }

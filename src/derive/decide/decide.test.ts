@@ -3,9 +3,9 @@ import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
-import { contendersAt, grantedTo, WEIGHT_AHEAD_MS, weightFor } from './contenders.ts'
+import { contendersAt, nextOfferedFramework, WEIGHT_AHEAD_MS, weightToBeFirst } from './contenders.ts'
 import { decisions } from './decisions.ts'
-import { answerIn, appsRunning, lackOf, offerChoice, restOf } from './offerChoice.ts'
+import { findSchedulerAnswer, appStatesAt, lackingResource, offerChoice, leftoverResources } from './offerChoice.ts'
 
 function ran(...more: readonly Action[]) {
   const document: ScenarioDocument = { ...YOU_DECIDE, actions: [...(YOU_DECIDE.actions ?? []), ...more] }
@@ -32,9 +32,9 @@ describe('the choice at an offer', () => {
   })
 
   it('leaves less room with each selected app', () => {
-    const rest = restOf(choice, ['/search'])
+    const rest = leftoverResources(choice, ['/search'])
     expect(rest).toEqual({ cpus: 2, memMb: 5120 })
-    expect(choice.waiting.map((one) => [one.id, lackOf(one, rest)]).sort()).toEqual([
+    expect(choice.waiting.map((one) => [one.id, lackingResource(one, rest)]).sort()).toEqual([
       ['/report', 'cpus'],
       ['/search', null],
       ['/train', 'cpus'],
@@ -43,7 +43,7 @@ describe('the choice at an offer', () => {
   })
 
   it("returns Marathon's own answer", () => {
-    expect(answerIn(own.trace, first.ordinal - 1, choice)).toEqual(['/report', '/web'])
+    expect(findSchedulerAnswer(own.trace, first.ordinal - 1, choice)).toEqual(['/report', '/web'])
   })
 
   it('is applied in the continued run', () => {
@@ -54,7 +54,7 @@ describe('the choice at an offer', () => {
       agent: 'agent-1',
       launch: ['/search'],
     })
-    const { running, waiting } = appsRunning(trace, trace.ordinalAt(first.at + 10_000), 'marathon')
+    const { running, waiting } = appStatesAt(trace, trace.ordinalAt(first.at + 10_000), 'marathon')
     // Marathon receives the remaining resources in another offer and launches /web there.
     expect([[...running].sort(), [...waiting].sort()]).toEqual([
       ['/search', '/web'],
@@ -78,10 +78,10 @@ describe('the choice of the allocator', () => {
   })
 
   it('is changed by a weight if possible', () => {
-    expect(weightFor(contenders, 'analytics', own.scenario)).toBeNull()
-    const weight = weightFor(contenders, 'marathon', own.scenario) as number
+    expect(weightToBeFirst(contenders, 'analytics', own.scenario)).toBeNull()
+    const weight = weightToBeFirst(contenders, 'marathon', own.scenario) as number
     const { trace } = ran({ atMs: question.at - WEIGHT_AHEAD_MS, do: 'setWeight', role: '*', weight })
     const from = trace.ordinalAt(question.at - 1) + 1
-    expect([weight, grantedTo(trace, from, 'agent-3')]).toEqual([2, 'marathon'])
+    expect([weight, nextOfferedFramework(trace, from, 'agent-3')]).toEqual([2, 'marathon'])
   })
 })

@@ -3,10 +3,10 @@ import type { Decision } from '#model/questions.ts'
 import { parseTaskId } from '#model/marathon/ids.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { appsAt } from '../trace/seriesIndex.ts'
-import { type Amount, amountOf } from '../story/amount.ts'
+import { type CpusAndMemory, parseCpusAndMemory } from '../story/amount.ts'
 
 /** A waiting app, with the resources of one instance. */
-export interface Waiting extends Amount {
+export interface WaitingApp extends CpusAndMemory {
   readonly id: string
 }
 
@@ -16,17 +16,17 @@ export interface OfferChoice {
   /** Last part of the offer's id, such as `O13`. */
   readonly offer: string
   /** The offered resources. */
-  readonly room: Amount
-  readonly waiting: readonly Waiting[]
+  readonly offered: CpusAndMemory
+  readonly waiting: readonly WaitingApp[]
 }
 
 /** The apps that an answer launches, one id per instance; empty if the offer is declined. */
-export type Launch = readonly string[]
+export type LaunchedApps = readonly string[]
 
 /** Maximum number of waiting apps that can be distinguished in the figure. */
 const MAX_WAITING = 12
 
-function waitingApps(trace: TraceStore, ordinal: number, framework: string): readonly Waiting[] {
+function waitingApps(trace: TraceStore, ordinal: number, framework: string): readonly WaitingApp[] {
   return appsAt(trace, ordinal).flatMap(({ framework: owner, point }) => {
     const { cpus, mem } = (point.app ?? {}) as { readonly cpus?: number; readonly mem?: number }
     const isWaiting = owner === framework && point.queued > 0 && cpus !== undefined && mem !== undefined
@@ -38,11 +38,11 @@ function waitingApps(trace: TraceStore, ordinal: number, framework: string): rea
 export function offerChoice(trace: TraceStore, ordinal: number, decision: Decision): OfferChoice {
   const { framework, agent, offer = '', resources = '' } = decision
   const waiting = waitingApps(trace, ordinal, framework).slice(0, MAX_WAITING)
-  return { framework, agent, offer, room: amountOf(resources), waiting }
+  return { framework, agent, offer, offered: parseCpusAndMemory(resources), waiting }
 }
 
 /** Resources of an offer that remain after these launches. */
-export function restOf({ room, waiting }: OfferChoice, launch: Launch): Amount {
+export function leftoverResources({ offered: room, waiting }: OfferChoice, launch: LaunchedApps): CpusAndMemory {
   return launch.reduce((rest, id) => {
     const { cpus = 0, memMb = 0 } = waiting.find((one) => one.id === id) ?? {}
     // Mesos counts in thousandths.
@@ -51,7 +51,7 @@ export function restOf({ room, waiting }: OfferChoice, launch: Launch): Amount {
 }
 
 /** The resource that is missing for an app, or null if it fits. */
-export function lackOf({ cpus, memMb }: Waiting, rest: Amount): 'cpus' | 'memory' | null {
+export function lackingResource({ cpus, memMb }: WaitingApp, rest: CpusAndMemory): 'cpus' | 'memory' | null {
   if (cpus > rest.cpus) return 'cpus'
   return memMb > rest.memMb ? 'memory' : null
 }
@@ -65,7 +65,7 @@ interface AnswerBody {
 }
 
 /** Actual answer of the scheduler; null if the run is not computed that far. */
-export function answerIn(trace: TraceStore, ordinal: number, choice: OfferChoice): Launch | null {
+export function findSchedulerAnswer(trace: TraceStore, ordinal: number, choice: OfferChoice): LaunchedApps | null {
   for (let i = ordinal; i < Math.min(trace.count, ordinal + MAX_SEARCHED_RECORDS); i += 1) {
     if (trace.typeOf(i) !== 'sent' || !/^(ACCEPT|DECLINE)$/.test(trace.nameAt(i))) continue
     const { offerIds, operations } = trace.body(i) as AnswerBody
@@ -79,7 +79,7 @@ export function answerIn(trace: TraceStore, ordinal: number, choice: OfferChoice
 /** Ids of the apps with a task on an agent, and of those with a waiting instance. */
 export type AppStates = Readonly<Record<'running' | 'waiting', readonly string[]>>
 
-export function appsRunning(trace: TraceStore, ordinal: number, framework: string): AppStates {
+export function appStatesAt(trace: TraceStore, ordinal: number, framework: string): AppStates {
   const points = appsAt(trace, ordinal).flatMap((app) => (app.framework === framework ? [app.point] : []))
   const idsOf = (test: (point: (typeof points)[number]) => boolean) => points.filter(test).map(({ id }) => id)
   return { running: idsOf(({ running }) => running > 0), waiting: idsOf(({ queued }) => queued > 0) }

@@ -5,21 +5,21 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import { sameJson } from '#base/json.ts'
-import type { Stop } from '../overview/chapter.ts'
+import type { PlaybackStop } from '../overview/chapter.ts'
 import { frameworkName, shortTask } from '../text/names.ts'
 import { ownerKey } from '../trace/owners.ts'
 import type { Follow, ViewOptions } from '../view.ts'
-import { effectsOf, eventOf } from './effects.ts'
+import { effectsOf, rowEventOf } from './effects.ts'
 import type { LabelContext } from './labels.ts'
-import { lanesOf } from './laneHeads.ts'
-import { instanceOfId } from './parts.ts'
+import { buildLanes } from './laneHeads.ts'
+import { instanceOfId } from './participants.ts'
 import { isClientEvent } from './repetitions.ts'
-import { ROW, type RowList } from './rowList.ts'
-import { messageRow, rowAt, type RowContext, rowId } from './rows.ts'
+import { ROW_KIND, type RowList } from './rowList.ts'
+import { messageRow, buildRow, type RowContext, rowId } from './rows.ts'
 import type { RunIndex } from './runIndex.ts'
 import type { Section, Sections } from './sections.ts'
-import { markOf } from './stateMarks.ts'
-import { followedOwner } from './subjects.ts'
+import { buildStateMark } from './stateMarks.ts'
+import { followedOwner } from './followFilter.ts'
 import type { DiagramBody, FollowChoice, Lane, LaunchStop } from './types.ts'
 
 type Context = Pick<LabelContext, 'run' | 'words' | 'cursor'>
@@ -30,7 +30,7 @@ const MAX_CHOICES = 20
 function followMenuOf({ run, words }: Context, sections: Sections, section: Section): DiagramBody['follow'] {
   const { chapter, end, follow } = section
   const launched = (owner = followedOwner(run.trace, follow) ?? chapter.owner) =>
-    sections.launched(chapter.first, end, owner, Infinity)
+    sections.launchedInstances(chapter.first, end, owner, Infinity)
   const choiceOf = (value: Follow, instances = launched()): FollowChoice => {
     if (value.kind === 'all') return { value, label: words.t('follow.all') }
     if (value.kind === 'app') return { value, label: value.owner.app ?? frameworkName(value.owner.framework) }
@@ -57,12 +57,13 @@ function flightsOf({ run, list, cursor, end, revealed }: RowContext, newest: num
   if (cursor >= end) return []
   // A shared URL may put the cursor on a `sent` record. Show that message leaving, unless the cursor is at a stop.
   const isAtStop = newest >= 0 && list.stopOf(newest, end) === cursor
-  const leaving = !isAtStop && run.sentOf(cursor) === cursor && list.shows(cursor) ? [cursor] : []
+  const leaving = !isAtStop && run.sentRecordOf(cursor) === cursor && list.showsMessage(cursor) ? [cursor] : []
   const isFlying = (i: number): boolean =>
-    run.sentOf(i) === i && i <= cursor && !(run.endOf(i) >= 0 && run.endOf(i) <= cursor)
+    run.sentRecordOf(i) === i && i <= cursor && !(run.arrivalOrLossOf(i) >= 0 && run.arrivalOrLossOf(i) <= cursor)
   const hasEnded = run.trace.typeOf(cursor) === 'halted'
-  const willFold = (i: number): boolean => (run.typeOf(i).isPeriodic || isClientEvent(run, i)) && run.delayOf(i) === 0
-  const isShown = (i: number): boolean => (hasEnded || !willFold(i)) && list.shows(i)
+  const willFold = (i: number): boolean =>
+    (run.messageTypeOf(i).isPeriodic || isClientEvent(run, i)) && run.delayMsOf(i) === 0
+  const isShown = (i: number): boolean => (hasEnded || !willFold(i)) && list.showsMessage(i)
   const flights = new Set([...run.inFlight(cursor).filter(isShown), ...leaving, ...revealed.filter(isFlying)])
   const { due } = run.trace
   return [...flights].sort((a, b) => (due[a] as number) - (due[b] as number) || a - b)
@@ -88,11 +89,12 @@ function flightsAndLanesOf(context: RowContext, newest: number): FlightsAndLanes
   const flights = flightsOf(context, newest)
   const uses = new Map(list.lanes)
   // A message that arrives within the chapter has its lanes already.
-  const lacksOwnRow = (sent: number): boolean => list.kinds.at(list.rowOf(run.endOf(sent))) !== ROW.events
+  const lacksOwnRow = (sent: number): boolean =>
+    list.kinds.at(list.rowOf(run.arrivalOrLossOf(sent))) !== ROW_KIND.events
   const states = revealed.filter((record) => run.trace.typeOf(record) === 'state')
   for (const record of [...flights.filter(lacksOwnRow), ...states])
-    for (const part of list.partsOf(record)) getOrAdd(uses, list.laneOf(part), () => ({ part, rows: 0 }))
-  const lanes = lanesOf(context, run.scenario, uses)
+    for (const part of list.participantsOf(record)) getOrAdd(uses, list.laneOf(part), () => ({ part, rows: 0 }))
+  const lanes = buildLanes(context, run.scenario, uses)
   const computed = { key, flights, lanes: cached && sameJson(cached.lanes, lanes) ? cached.lanes : lanes }
   FLIGHTS_AND_LANES.set(list, computed)
   return computed
@@ -101,14 +103,14 @@ function flightsAndLanesOf(context: RowContext, newest: number): FlightsAndLanes
 export function detailBody(base: Context, view: ViewOptions, sections: Sections, section: Section): DiagramBody {
   const { run, cursor } = base
   const { end, follow } = section
-  const list = sections.listOf(section)
+  const list = sections.rowListOf(section)
   const revealed = (view.revealed ?? []).filter((record) => record < run.trace.count)
   const context = { ...base, dialect: view.dialect, isOneInstance: follow.kind === 'instance', list, end, revealed }
   const newest = list.rowAt(Math.min(cursor, end - 1))
   const { flights, lanes } = flightsAndLanesOf(context, newest)
   const count = newest + 1 + flights.length
   const rowOf = (k: number) =>
-    k <= newest ? rowAt(context, k) : messageRow(context, flights[k - newest - 1] as number, [], Infinity)
+    k <= newest ? buildRow(context, k) : messageRow(context, flights[k - newest - 1] as number, [], Infinity)
   return {
     count,
     newest,
@@ -118,12 +120,12 @@ export function detailBody(base: Context, view: ViewOptions, sections: Sections,
     },
     indexOf: (record) => {
       if (record < 0 || record >= run.trace.count) return -1
-      const flight = flights.indexOf(run.sentOf(record))
+      const flight = flights.indexOf(run.sentRecordOf(record))
       if (flight >= 0) return newest + 1 + flight
-      const event = list.rowOf(record) >= 0 ? record : eventOf(run, record, view.depth)
+      const event = list.rowOf(record) >= 0 ? record : rowEventOf(run, record, view.depth)
       return event <= cursor ? list.rowOf(event) : -1
     },
-    markOf: (state) => markOf(run, base.words, state, list.laneOf(run.from(state))),
+    markOf: (state) => buildStateMark(run, base.words, state, list.laneOf(run.from(state))),
     hidden: list.hidden.lastAtMost(cursor) + 1,
     lanes,
     follow: followMenuOf(base, sections, section),
@@ -131,20 +133,20 @@ export function detailBody(base: Context, view: ViewOptions, sections: Sections,
 }
 
 /** Null for a pause, a heading, and a fold that may still grow, so that an idle cluster has no further stops. */
-function stopAt(list: RowList, row: number, { chapter }: Section, end: number): Stop | null {
+function stopAt(list: RowList, row: number, { chapter }: Section, end: number): PlaybackStop | null {
   const kind = list.kinds.at(row)
   const first = list.events.at(list.starts.at(row))
-  if (first >= end || kind === ROW.pause || kind === ROW.heading) return null
-  if (kind === ROW.fold && row === list.starts.length - 1 && end === Infinity) return null
+  if (first >= end || kind === ROW_KIND.pause || kind === ROW_KIND.heading) return null
+  if (kind === ROW_KIND.fold && row === list.starts.length - 1 && end === Infinity) return null
   return { ordinal: list.stopOf(row, end), chapter: chapter.id, row: rowId(first) }
 }
 
-export function nextDetailStop(sections: Sections, cursor: number): Stop | null {
+export function nextDetailStop(sections: Sections, cursor: number): PlaybackStop | null {
   for (let start = Math.max(0, cursor); start < Infinity;) {
     const section = sections.at(start)
     if (!section) return null
     const end = Math.min(section.end, sections.nextStart(start))
-    const list = sections.listOf(section)
+    const list = sections.rowListOf(section)
     // A row that is drawn whole at the cursor is passed, even if its stop lies a few records later.
     const drawn = list.rowAt(cursor)
     const isWhole = drawn >= 0 && (list.eventsOf(drawn, end - 1).at(-1) as number) <= cursor
@@ -158,12 +160,12 @@ export function nextDetailStop(sections: Sections, cursor: number): Stop | null 
   return null
 }
 
-export function previousDetailStop(sections: Sections, cursor: number): Stop | null {
+export function previousDetailStop(sections: Sections, cursor: number): PlaybackStop | null {
   for (let start = cursor - 1; start >= 0;) {
     const section = sections.at(start)
     if (!section) return null
     const end = Math.min(section.end, sections.nextStart(start))
-    const list = sections.listOf(section)
+    const list = sections.rowListOf(section)
     for (let row = list.rowAt(start); row >= 0; row -= 1) {
       const stop = stopAt(list, row, section, end)
       if (stop && stop.ordinal < cursor) return stop
@@ -185,8 +187,8 @@ export function launchStop(run: RunIndex, sections: Sections, cursor: number, by
     i += by, n += 1
   ) {
     const section = trace.typeOf(i) === 'delivered' && trace.stepOf(i) > 0 ? sections.at(i) : null
-    const list = section && sections.listOf(section)
-    if (!list || list.kinds.at(list.rowOf(i)) !== ROW.events) continue
+    const list = section && sections.rowListOf(section)
+    if (!list || list.kinds.at(list.rowOf(i)) !== ROW_KIND.events) continue
     const { last, sent } = effectsOf(run, i, list.options.depth)
     const nextStepSent = sent.find((record) => trace.stepOf(record) > 0) ?? Infinity
     const k = list.events.lastAtMost(i) + 1

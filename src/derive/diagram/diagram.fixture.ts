@@ -4,7 +4,7 @@ import { makeWords } from '#content/locales/words.ts'
 import { simulate } from '#sim/simulate.ts'
 import { scenarioOf } from '../overview/overview.fixture.ts'
 import { DEFAULT_VIEW, type ViewOptions } from '../view.ts'
-import { diagramOf } from './diagram.ts'
+import { diagramModelOf } from './diagram.ts'
 import type { DiagramRow } from './types.ts'
 
 export const WORDS = makeWords('en', en)
@@ -14,7 +14,7 @@ export function runOf(document: unknown) {
   const scenario = scenarioOf(document)
   const { trace } = simulate(scenario)
   const end = trace.count - 1
-  const diagram = (view: Partial<ViewOptions>) => diagramOf(trace, scenario, { ...DEFAULT_VIEW, ...view }, WORDS)
+  const diagram = (view: Partial<ViewOptions>) => diagramModelOf(trace, scenario, { ...DEFAULT_VIEW, ...view }, WORDS)
   /** The rows of all chapters, or of one. */
   const rows = (view: Partial<ViewOptions>, cursor = end, chapter?: string): readonly DiagramRow[] => {
     const model = diagram(view)

@@ -12,12 +12,12 @@ import { chapterStarts, overviewOf, overviewStops } from '../overview/overview.t
 import type { Formats } from '../text/whyText.ts'
 import type { Follow, ViewOptions } from '../view.ts'
 import { detailBody, launchStop, nextDetailStop, previousDetailStop } from './detail.ts'
-import { eventOf } from './effects.ts'
+import { rowEventOf } from './effects.ts'
 import { overviewBody } from './overviewBody.ts'
 import type { RowList } from './rowList.ts'
 import { runIndex } from './runIndex.ts'
 import { Sections } from './sections.ts'
-import { instancesAt } from './subjects.ts'
+import { instancesOfRecord } from './followFilter.ts'
 import type { DiagramBody, DiagramModel, DiagramStops, LaunchStop } from './types.ts'
 
 /** Number of the newest chapters in which the Overview's row of a record is searched. */
@@ -27,8 +27,8 @@ function sectionsOf(trace: TraceStore, scenario: Scenario, view: ViewOptions): S
   return new Sections(runIndex(trace, scenario), view, chapterStarts(trace, scenario))
 }
 
-/** The records at which the Next and Back buttons stop. Unlike `diagramOf`, this needs no translations. */
-export function stopsOf(trace: TraceStore, scenario: Scenario, view: ViewOptions): DiagramStops {
+/** The records at which the Next and Back buttons stop. Unlike `diagramModelOf`, this needs no translations. */
+export function diagramStopsOf(trace: TraceStore, scenario: Scenario, view: ViewOptions): DiagramStops {
   if (view.figure === 'overview') return overviewStops(trace, scenario)
   return {
     nextStop: (cursor) => nextDetailStop(sectionsOf(trace, scenario, view), Math.min(cursor, trace.count - 1)),
@@ -48,9 +48,14 @@ export function launchStopAt(
 }
 
 /** The instance to follow at a cursor, if it is not the one that Inside and Wire follow there by default; else null. */
-export function followAt(trace: TraceStore, scenario: Scenario, view: ViewOptions, cursor: number): Follow | null {
+export function instanceToFollowAt(
+  trace: TraceStore,
+  scenario: Scenario,
+  view: ViewOptions,
+  cursor: number,
+): Follow | null {
   if (view.figure !== 'sequence' || view.depth === 1 || cursor < 0 || cursor >= trace.count) return null
-  const ids = instancesAt(runIndex(trace, scenario), cursor)
+  const ids = instancesOfRecord(runIndex(trace, scenario), cursor)
   const sectionFor = (follow: Follow | null) => sectionsOf(trace, scenario, { ...view, follow }).at(cursor)
   const isAtCursor = (follow?: Follow): boolean => follow?.kind !== 'instance' || ids.includes(follow.id)
   const [id] = ids
@@ -63,7 +68,7 @@ export function followAt(trace: TraceStore, scenario: Scenario, view: ViewOption
 export function rowListAt(trace: TraceStore, scenario: Scenario, view: ViewOptions, record: number): RowList | null {
   const sections = sectionsOf(trace, scenario, view)
   const section = sections.at(record)
-  return section && sections.listOf(section)
+  return section && sections.rowListOf(section)
 }
 
 function overviewChapterOf(overview: Overview, record: number, cursor: number): string | null {
@@ -82,7 +87,7 @@ function overviewChapterOf(overview: Overview, record: number, cursor: number): 
 }
 
 /** Cheap to call: what it reads from the trace is memoized for each trace and chapter. */
-export function diagramOf(
+export function diagramModelOf(
   trace: TraceStore,
   scenario: Scenario,
   view: ViewOptions,
@@ -94,7 +99,7 @@ export function diagramOf(
     words: { ...words.with(ARROW_TEXTS), hidesCauses: words.hidesCauses ?? false },
     cursor: Math.min(cursor, trace.count - 1),
   })
-  const shared = { chaptersAt: overview.chaptersAt, ...stopsOf(trace, scenario, view) }
+  const shared = { chaptersAt: overview.chaptersAt, ...diagramStopsOf(trace, scenario, view) }
   if (view.figure === 'overview') {
     const chapterOf = (record: number, cursor: number) => overviewChapterOf(overview, record, cursor)
     const bodyAt = (chapter: string, cursor: number): DiagramBody => {
@@ -116,12 +121,12 @@ export function diagramOf(
     ...shared,
     openAt: (cursor) => sectionAt(cursor)?.chapter.id ?? null,
     chapterOf: (record, cursor) => {
-      const event = record < trace.count ? eventOf(runIndex(trace, scenario), record, view.depth) : record
+      const event = record < trace.count ? rowEventOf(runIndex(trace, scenario), record, view.depth) : record
       return sectionAt(Math.min(event, cursor))?.chapter.id ?? null
     },
     bodyAt: (chapter, cursor) => {
       const sections = sectionsOf(trace, scenario, view)
-      const section = cursor < 0 ? null : sections.of(chapter)
+      const section = cursor < 0 ? null : sections.forChapter(chapter)
       return section
         ? detailBody(contextAt(cursor), view, sections, section)
         : overviewBody(contextAt(cursor), view, [], [])

@@ -23,7 +23,7 @@ export interface Effects {
 
 /** Whether a message is a call within a program that has no row at a depth. */
 function isFoldedCall(run: RunIndex, sent: number, depth: Depth): boolean {
-  return run.isInner(sent) && run.typeOf(sent).depth > depth && run.trace.due[sent] === run.trace.at[sent]
+  return run.isInternalCall(sent) && run.messageTypeOf(sent).depth > depth && run.trace.due[sent] === run.trace.at[sent]
 }
 
 /** Whether a fired timer counts as part of the step that armed it. Wire leaves out only those of 0 ms. */
@@ -51,7 +51,7 @@ export function effectsOf(run: RunIndex, event: number, depth: Depth): Effects {
       if (type[i] === RECORD.state) states.push(i)
       else if (type[i] === RECORD.sent) {
         if (!isFoldedCall(run, i, depth)) sent.push(i)
-        else if (run.endOf(i) >= 0) events.push(run.endOf(i))
+        else if (run.arrivalOrLossOf(i) >= 0) events.push(run.arrivalOrLossOf(i))
       } else if (type[i] === RECORD.timer) {
         const fired = run.shortTimers.get(i)
         if (fired !== undefined && isFoldedTimer(run, fired, depth)) events.push(fired)
@@ -66,7 +66,7 @@ function isLostAtOnce({ trace }: RunIndex, i: number): boolean {
 }
 
 /** The event in whose effects `effectsOf` lists a record; -1 if the record has no cause. */
-export function eventBefore(run: RunIndex, record: number, depth: Depth): number {
+export function causingEventOf(run: RunIndex, record: number, depth: Depth): number {
   const { type, cause, link } = run.trace
   let event = cause[record] as number
   if (event >= 0 && run.trace.at[event] !== run.trace.at[record])
@@ -81,23 +81,23 @@ export function eventBefore(run: RunIndex, record: number, depth: Depth): number
 }
 
 /** The event whose row shows a record. For a message that is still in flight, its `sent` record. */
-export function eventOf(run: RunIndex, record: number, depth: Depth): number {
+export function rowEventOf(run: RunIndex, record: number, depth: Depth): number {
   const { trace } = run
   const type = trace.typeOf(record)
-  if (type === 'sent') return run.endOf(record) < 0 ? record : run.endOf(record)
+  if (type === 'sent') return run.arrivalOrLossOf(record) < 0 ? record : run.arrivalOrLossOf(record)
   const isEffect =
-    ['state', 'task', 'allocation'].includes(type) || (type === 'timer' && trace.whatOf(record) !== 'fired')
-  const event = isEffect ? eventBefore(run, record, depth) : record
+    ['state', 'task', 'allocation'].includes(type) || (type === 'timer' && trace.timerEventOf(record) !== 'fired')
+  const event = isEffect ? causingEventOf(run, record, depth) : record
   return event < 0 ? record : event
 }
 
 /** The event that needs a row so that a record is visible. A timer record gets its own, even if it did not fire. */
-export function revealedEvent(run: RunIndex, record: number, depth: Depth): number {
-  return run.trace.type[record] === RECORD.timer ? record : eventOf(run, record, depth)
+export function eventToReveal(run: RunIndex, record: number, depth: Depth): number {
+  return run.trace.type[record] === RECORD.timer ? record : rowEventOf(run, record, depth)
 }
 
 /** The `state` records that the row of a record caused in its receiver, inner calls included. */
 export function statesCausedBy(trace: TraceStore, scenario: Scenario, record: number): readonly number[] {
   const run = runIndex(trace, scenario)
-  return effectsOf(run, eventOf(run, record, 3), 1).states
+  return effectsOf(run, rowEventOf(run, record, 3), 1).states
 }

@@ -2,20 +2,20 @@
 import { RECORD } from '#model/trace/records.ts'
 import { componentName, timerName } from '../text/names.ts'
 import { effectsOf } from './effects.ts'
-import { type LabelContext, nameOf } from './labels.ts'
+import { type LabelContext, messageNameInDialect } from './labels.ts'
 
 function timerLabel({ run, words }: LabelContext, event: number): string {
   const { trace } = run
   const { at, due, cause } = trace
   // The name of a timer may end in the id of its task, or of its filter.
   const [name = ''] = trace.nameAt(event).split(/[ /]/, 1)
-  const [timer, what] = [timerName(words, name), trace.whatOf(event)]
+  const [timer, what] = [timerName(words, name), trace.timerEventOf(event)]
   if (what !== 'fired') {
     const params = { timer, span: words.duration((due[event] as number) - (at[event] as number)) }
     return words.maybe(what === 'armed' ? `armed.${name}` : what, params, words.t(what, params))
   }
   const span = words.duration((at[event] as number) - (at[cause[event] as number] ?? 0))
-  const isLastPing = effectsOf(run, event, 3).sent.some((sent) => run.typeOf(sent).name === 'markUnreachable')
+  const isLastPing = effectsOf(run, event, 3).sent.some((sent) => run.messageTypeOf(sent).name === 'markUnreachable')
   return isLastPing ? words.t('lastPing') : words.maybe(`fired.${name}`, { span }, words.t('fired', { timer, span }))
 }
 
@@ -42,7 +42,7 @@ export function eventLabel(context: LabelContext, event: number): string {
 /** `next`: the event that ends the pause, and so tells what was waited for. */
 export function pauseLabel({ run, words }: LabelContext, next: number, span: string): string {
   const { trace } = run
-  if (run.sentOf(next) >= 0 && run.delayOf(run.sentOf(next)) > 0) return words.t('pause.late', { span })
+  if (run.sentRecordOf(next) >= 0 && run.delayMsOf(run.sentRecordOf(next)) > 0) return words.t('pause.late', { span })
   const timer = trace.type[next] === RECORD.timer ? trace.nameAt(next) : ''
   return words.maybe(`pause.${timer}`, { span }, span)
 }
@@ -53,11 +53,11 @@ const MAX_NAMES = 3
 /** `sample`: the first events of a fold of `count` messages, which lasts `ms`. */
 export function foldLabel(context: LabelContext, sample: readonly number[], count: number, ms: number): string {
   const { run, words } = context
-  const messages = sample.filter((event) => run.sentOf(event) >= 0)
+  const messages = sample.filter((event) => run.sentRecordOf(event) >= 0)
   if (messages.length === 0) return words.t('foldTimers', { what: eventLabel(context, sample[0] as number), count })
-  const betweenPrograms = messages.filter((event) => !run.isInner(event))
+  const betweenPrograms = messages.filter((event) => !run.isInternalCall(event))
   const messageName = (event: number): string => {
-    const name = nameOf(context, run.sentOf(event))
+    const name = messageNameInDialect(context, run.sentRecordOf(event))
     return run.trace.type[event] === RECORD.lost ? words.t('lostName', { name }) : name
   }
   const names = [...new Set((betweenPrograms.length > 0 ? betweenPrograms : messages).map(messageName))]

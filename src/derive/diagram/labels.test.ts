@@ -6,7 +6,7 @@ import { act, cluster, submit } from '../overview/chapters.fixture.ts'
 import { overviewOf } from '../overview/overview.ts'
 import { DEFAULT_VIEW } from '../view.ts'
 import { runOf, WORDS } from './diagram.fixture.ts'
-import { diagramOf } from './diagram.ts'
+import { diagramModelOf } from './diagram.ts'
 
 /** The routes of BCS' daemon are known by their templates. */
 const DAEMON_ROUTE = /\/process\/\{id\}\S*/g
@@ -47,7 +47,7 @@ it('withholds the reason of a failed launch while causes are hidden', () => {
   const shown = (hidesCauses: boolean, cursor: number): string => {
     const words = { ...WORDS, hidesCauses }
     const overview = overviewOf(trace, scenario, words)
-    const diagram = diagramOf(trace, scenario, { ...DEFAULT_VIEW, figure: 'overview' }, words)
+    const diagram = diagramModelOf(trace, scenario, { ...DEFAULT_VIEW, figure: 'overview' }, words)
     const texts = overview.chaptersAt(cursor).map((chapter) => {
       const rows = diagram.bodyAt(chapter.id, cursor).slice(0, Infinity)
       return [chapter, overview.detailsAt(chapter.id, cursor), overview.bodyAt(chapter.id, cursor), rows]

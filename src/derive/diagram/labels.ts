@@ -3,20 +3,20 @@ import { fieldOf } from '#base/json.ts'
 import type { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
-import { shortResource } from '#model/shortages.ts'
+import { insufficientResource } from '#model/shortages.ts'
 import { answeredOffer, appNamesIn, refuseSecondsIn, reportedState, textsIn } from '#model/trace/messageParts.ts'
 import { appOfId } from '#model/taskOwner.ts'
 import { type OfferPoint, offerSeries } from '#model/trace/series.ts'
 import type { Series } from '#model/trace/store.ts'
-import { type DeclineReason, declineReasons } from '../declineReason.ts'
-import { amountOf } from '../story/amount.ts'
+import { type DeclineReason, declineReasonFinder } from '../declineReason.ts'
+import { parseCpusAndMemory } from '../story/amount.ts'
 import { amountText } from '../text/amounts.ts'
 import { frameworkName, shortTask } from '../text/names.ts'
 import type { Dialect } from '../view.ts'
 import type { RunIndex } from './runIndex.ts'
 import { bcsCallOf } from './sourceNames.ts'
 import { acknowledgedState, forwardedState, isQueued, isRetried } from './statusUpdates.ts'
-import { instancesIn, instancesOf } from './subjects.ts'
+import { instancesInMessage, instanceIndexOf } from './followFilter.ts'
 
 export type RowWords = FeatureWords<typeof ARROW_TEXTS.en> & { readonly hidesCauses: boolean }
 
@@ -43,11 +43,12 @@ function withPath({ trace }: RunIndex, sent: number, name: string): string {
 }
 
 /** A message's name in the user's naming scheme (`dialect`): the driver's, the HTTP API's or the trace's (`figure`). */
-export function nameOf({ run, dialect }: Pick<LabelContext, 'run' | 'dialect'>, sent: number): string {
-  const { name, entry } = run.typeOf(sent)
+export function messageNameInDialect({ run, dialect }: Pick<LabelContext, 'run' | 'dialect'>, sent: number): string {
+  const { name, entry } = run.messageTypeOf(sent)
   const call = dialect === 'http' ? undefined : bcsCallOf(run.trace, sent)
   const shown = call ?? withPath(run, sent, dialect === 'figure' ? name : (entry?.[dialect] ?? name))
-  const isCall = run.isInner(sent) && (DRIVER_ROLES.has(run.from(sent).role) || DRIVER_ROLES.has(run.to(sent).role))
+  const isCall =
+    run.isInternalCall(sent) && (DRIVER_ROLES.has(run.from(sent).role) || DRIVER_ROLES.has(run.to(sent).role))
   // The library of the HTTP API has two functions for all calls and events.
   const [type = ''] = name === 'send' || name === 'received' ? textsIn(run.trace, sent, 'type') : []
   return isCall || call !== undefined ? `${shown}(${type})` : shown
@@ -57,7 +58,7 @@ function reasonText(words: RowWords, decline: DeclineReason): string {
   if (decline.kind === 'idle') return words.t('idle')
   const { subject } = decline
   if (decline.kind === 'backoff') return words.t('backoff', { subject })
-  const resource = shortResource(decline.reason)
+  const resource = insufficientResource(decline.reason)
   if (!resource || !Number.isFinite(Number(decline.needed)))
     return words.t('misfit', { subject, reason: words.t(decline.reason) })
   return words.t('needs', { subject, needed: amountText(words, resource, Number(decline.needed)) })
@@ -96,9 +97,9 @@ function answerDetails(context: LabelContext, sent: number, id: string): string[
   const series = seriesOfOffer(run, id)
   if (!series) return []
   const { agent, framework, resources } = trace.pointBody(series, 0) as OfferPoint
-  if (run.typeOf(sent).kind !== 'decline' || run.isInner(sent)) return [agent]
+  if (run.messageTypeOf(sent).kind !== 'decline' || run.isInternalCall(sent)) return [agent]
   const moment = { trace, scenario, ordinal: sent, at: trace.at[sent] as number }
-  const reason = words.hidesCauses ? null : declineReasons(moment, framework)({ id, resources })
+  const reason = words.hidesCauses ? null : declineReasonFinder(moment, framework)({ id, resources })
   return [agent, ...(reason ? [reasonText(words, reason)] : []), ...filterText(context, sent)]
 }
 
@@ -106,7 +107,9 @@ function allocatorDetails(context: LabelContext, sent: number): string[] {
   const { run, words } = context
   const [agent] = textsIn(run.trace, sent, 'agent')
   if (agent === undefined) return textsIn(run.trace, sent, 'framework').slice(0, 1).map(frameworkName)
-  const cpus = textsIn(run.trace, sent, 'resources').map((text) => amountText(words, 'cpus', amountOf(text).cpus))
+  const cpus = textsIn(run.trace, sent, 'resources').map((text) =>
+    amountText(words, 'cpus', parseCpusAndMemory(text).cpus),
+  )
   return [agent, ...cpus.slice(0, 1), ...filterText(context, sent)]
 }
 
@@ -117,29 +120,30 @@ function suppressionText({ run, words }: LabelContext, sent: number): string {
 }
 
 function launchedApps(run: RunIndex, sent: number): string[] {
-  return [...new Set(instancesIn(run, sent).flatMap((id) => appOfId(id) ?? []))].slice(0, MAX_NAMES)
+  return [...new Set(instancesInMessage(run, sent).flatMap((id) => appOfId(id) ?? []))].slice(0, MAX_NAMES)
 }
 
 function instanceDetails({ run, words, isOneInstance }: LabelContext, sent: number): string[] {
-  const ids = instancesIn(run, sent)
+  const ids = instancesInMessage(run, sent)
   if (ids.length > 1)
     return [words.t(appOfId(ids[0] as string) === null ? 'tasks' : 'instances', { count: ids.length })]
-  return isOneInstance || instancesOf(run.trace).byId.size === 1 ? [] : ids.map(shortTask)
+  return isOneInstance || instanceIndexOf(run.trace).byId.size === 1 ? [] : ids.map(shortTask)
 }
 
 /** `event`: the message's `delivered` or `lost` record, or -1 while it is in flight. */
 function statusDetails({ run, words, cursor }: LabelContext, sent: number, event: number): string[] {
   const { trace } = run
   const hasArrived = event >= 0 && event <= cursor && trace.typeOf(event) === 'delivered'
-  if (run.typeOf(sent).isAcknowledgement) {
+  if (run.messageTypeOf(sent).isAcknowledgement) {
     const released = hasArrived && run.to(sent).role === 'agent' ? forwardedState(run, event) : undefined
     if (released !== undefined) return [words.t('releases', { state: released })]
     return [acknowledgedState(run, sent) ?? []].flat()
   }
   // The agent acknowledges to the executor the update that its stream has just stored.
-  const stored = run.to(sent).role === 'execdriver' && !run.isInner(sent) ? run.sentOf(trace.cause[sent] as number) : -1
+  const stored =
+    run.to(sent).role === 'execdriver' && !run.isInternalCall(sent) ? run.sentRecordOf(trace.cause[sent] as number) : -1
   if (stored >= 0) return [reportedState(trace, stored) ?? []].flat()
-  if (!run.typeOf(sent).isStatusUpdate) return []
+  if (!run.messageTypeOf(sent).isStatusUpdate) return []
   const { role } = run.from(sent)
   const [latest] = role === 'agent' ? textsIn(trace, sent, 'latestState') : []
   const reason = words.hidesCauses ? undefined : trace.member(sent, 'reason')
@@ -159,7 +163,7 @@ function statusDetails({ run, words, cursor }: LabelContext, sent: number, event
 
 function detailsOf(context: LabelContext, sent: number, event: number): string[] {
   const { run } = context
-  const { kind, name } = run.typeOf(sent)
+  const { kind, name } = run.messageTypeOf(sent)
   if (run.to(sent).role === 'allocator') return allocatorDetails(context, sent)
   if (name === 'UPDATE_FRAMEWORK') return [suppressionText(context, sent)]
   // The path of such a request names its subject already.
@@ -175,9 +179,9 @@ function detailsOf(context: LabelContext, sent: number, event: number): string[]
 /** Returns "name (gloss): details", where the gloss explains the name in plain words. `shortLabel` omits the gloss. */
 export function messageLabel(context: LabelContext, sent: number, event: number) {
   const { run, words, dialect } = context
-  const { entry, kind, isStatusUpdate } = run.typeOf(sent)
-  const name = nameOf(context, sent)
-  const state = kind === 'status' || run.isInner(sent) ? reportedState(run.trace, sent) : undefined
+  const { entry, kind, isStatusUpdate } = run.messageTypeOf(sent)
+  const name = messageNameInDialect(context, sent)
+  const state = kind === 'status' || run.isInternalCall(sent) ? reportedState(run.trace, sent) : undefined
   const states = state?.startsWith('TASK_') ? [state] : []
   const isNamedByState = isStatusUpdate && dialect === 'figure' && states.length > 0
   const gloss =

@@ -4,7 +4,7 @@ import type { Scenario } from '#model/scenario/types.ts'
 import type { Role } from '#model/roles.ts'
 import { frameworkName } from '../text/names.ts'
 import type { LabelContext } from './labels.ts'
-import { type Part, TONES } from './parts.ts'
+import { type Part, GROUP_BY_ROLE } from './participants.ts'
 import type { LaneUse } from './rowList.ts'
 import { DRIVER_CLASSES, isBcsExecutor, PROCESS_DAEMON, PROCESS_EXECUTOR } from './sourceNames.ts'
 import type { Lane } from './types.ts'
@@ -25,15 +25,15 @@ const PROGRAM_ORDER: readonly string[] = [
 ]
 
 function programName({ words }: Naming, { role, program, component }: Part): string {
-  if (TONES[role] === 'scheduler') return frameworkName(program)
-  if (TONES[role] === 'agent') return program
+  if (GROUP_BY_ROLE[role] === 'scheduler') return frameworkName(program)
+  if (GROUP_BY_ROLE[role] === 'agent') return program
   if (program === 'daemon') return PROCESS_DAEMON
   return isBcsExecutor(component) ? PROCESS_EXECUTOR : words.maybe(`lane.${program}`, {}, program)
 }
 
 function laneOf(naming: Naming, id: string, { part, rows }: LaneUse): Lane {
   const { words, dialect } = naming
-  const tone = TONES[part.role]
+  const tone = GROUP_BY_ROLE[part.role]
   if (id === 'agents') {
     const name = words.t('otherAgents')
     return { id, name: '', program: id, programName: name, role: tone, framework: null, component: null, rows }
@@ -56,14 +56,14 @@ function laneOf(naming: Naming, id: string, { part, rows }: LaneUse): Lane {
 }
 
 /** The lanes from left to right: programs as a launch passes them, and within a program its parts likewise. */
-export function lanesOf(naming: Naming, scenario: Scenario, uses: ReadonlyMap<string, LaneUse>): readonly Lane[] {
+export function buildLanes(naming: Naming, scenario: Scenario, uses: ReadonlyMap<string, LaneUse>): readonly Lane[] {
   const programRank = ({ role, program, framework }: Lane): number => {
     const kind = program === 'agents' || role === 'executor' ? program : role
     return PROGRAM_ORDER.indexOf(kind) * 1e4 + scenario.frameworks.findIndex(({ id }) => id === framework)
   }
   const partRank = ({ id, program, role }: Lane): number => {
     if (role === 'executor') return ['execdriver', 'executor', 'task', 'daemon', 'process'].indexOf(id)
-    return id === program ? 0 : (uses.get(id) as LaneUse).part.order
+    return id === program ? 0 : (uses.get(id) as LaneUse).part.roleIndex
   }
   return [...uses]
     .map(([id, use]) => laneOf(naming, id, use))

@@ -4,7 +4,7 @@ import { appNamesIn, workIdsIn } from '#model/trace/messageParts.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { Owner } from '../trace/owners.ts'
 import { seriesIndex } from '../trace/seriesIndex.ts'
-import { perTrace } from '../trace/perTrace.ts'
+import { memoizePerTrace } from '../trace/perTrace.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { appOfId } from '#model/taskOwner.ts'
 
@@ -26,7 +26,7 @@ export class MessageOwners {
 
   grow(): void {
     const index = seriesIndex(this.trace)
-    for (const { name } of index.of('app').slice(this.appsRead)) {
+    for (const { name } of index.withTopic('app').slice(this.appsRead)) {
       const [, framework = '', ...id] = name.split('/')
       const app = id.join('/')
       this.apps.set(canonicalPath(app), [...(this.apps.get(canonicalPath(app)) ?? []), { framework, app }])
@@ -34,7 +34,7 @@ export class MessageOwners {
       // The request that submits an app precedes the app's series, so it may have been cached without an owner.
       this.ownersByMessage.clear()
     }
-    const tasks = index.of('task')
+    const tasks = index.withTopic('task')
     for (; this.tasksRead < tasks.length; this.tasksRead += 1) {
       const [, registration = '', task = ''] = tasks[this.tasksRead]?.name.split('/') ?? []
       this.frameworkOfTask.set(task, this.wholeFramework(baseComponentOf(registration)))
@@ -79,4 +79,4 @@ export class MessageOwners {
 }
 
 /** Memoized for each trace. */
-export const messageOwners = perTrace((trace) => new MessageOwners(trace))
+export const messageOwners = memoizePerTrace((trace) => new MessageOwners(trace))

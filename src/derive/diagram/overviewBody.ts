@@ -8,15 +8,15 @@ import type { Role } from '#model/roles.ts'
 import { appOfId } from '#model/taskOwner.ts'
 import { reportedState, textsIn } from '#model/trace/messageParts.ts'
 import { RECORD } from '#model/trace/records.ts'
-import type { LaneId, Row } from '../overview/chapter.ts'
+import type { LaneId, OverviewRow } from '../overview/chapter.ts'
 import type { ViewOptions } from '../view.ts'
-import { effectsOf, eventBefore, eventOf } from './effects.ts'
+import { effectsOf, causingEventOf, rowEventOf } from './effects.ts'
 import type { LabelContext } from './labels.ts'
-import { type Part, TONES } from './parts.ts'
+import { type Part, GROUP_BY_ROLE } from './participants.ts'
 import { RowList } from './rowList.ts'
 import { eventRow, messageRow } from './rows.ts'
 import { SHORT_TIMER_MS } from './runIndex.ts'
-import { markOf, marksOf, MAJOR_RANK } from './stateMarks.ts'
+import { buildStateMark, chooseStateMarks, MAJOR_RANK } from './stateMarks.ts'
 import { isQueued, isRetried } from './statusUpdates.ts'
 import type { DiagramBody, DiagramRow, Lane } from './types.ts'
 
@@ -32,13 +32,13 @@ const NO_LANES: readonly Lane[] = []
 const PAUSE_MS = 500
 
 function overviewLane({ role, framework }: Part): LaneId {
-  const tone = TONES[role]
+  const tone = GROUP_BY_ROLE[role]
   if (tone === 'scheduler') return `framework:${framework}`
   return tone === 'agent' || tone === 'executor' ? `${tone}s` : tone
 }
 
 /** The first and the last records of a row, since a status lists its later hops after all its first ones. */
-function sampleOf({ records }: Row): readonly number[] {
+function sampleOf({ records }: OverviewRow): readonly number[] {
   return records.length <= 2 * SAMPLE ? records : [...records.slice(0, SAMPLE), ...records.slice(-SAMPLE)]
 }
 
@@ -46,26 +46,26 @@ function sampleOf({ records }: Row): readonly number[] {
  * The master gives a task the update's `latestState`, which may be ahead of the row's status. If only some of the row's
  * tasks are ahead, their states are not marked; if all are, the label names the latest state.
  */
-function withStatus({ run, words }: Context, row: Row, states: readonly number[]) {
+function withStatus({ run, words }: Context, row: OverviewRow, states: readonly number[]) {
   const { trace } = run
   const status = row.shape === 'status' ? reportedState(trace, row.records[0] as number) : undefined
-  const forwarded = sampleOf(row).filter((i) => run.sentOf(i) === i && run.from(i).role === 'agent')
+  const forwarded = sampleOf(row).filter((i) => run.sentRecordOf(i) === i && run.from(i).role === 'agent')
   const latestOf = (sent: number) => textsIn(trace, sent, 'latestState')[0] ?? status
   const ahead = status === undefined ? [] : forwarded.filter((sent) => latestOf(sent) !== status)
   if (ahead[0] === undefined) return { row, states }
   if (ahead.length < forwarded.length)
-    return { row, states: states.filter((state) => !ahead.includes(run.sentOf(trace.cause[state] as number))) }
+    return { row, states: states.filter((state) => !ahead.includes(run.sentRecordOf(trace.cause[state] as number))) }
   const gloss = words.t('latestState', { state: words.maybe(`task.${latestOf(ahead[0])}`, {}, '') })
   const glossed = (name: string): string => words.t('glossed', { name, gloss })
   return { row: { ...row, label: glossed(row.label), shortLabel: glossed(row.shortLabel) }, states }
 }
 
 /** Adds to a row its marks, its arrival time and, for a lost, delayed or queued message, a remark. */
-function withMarks(context: Context, source: Row, revealed: readonly number[]): DiagramRow {
+function withMarks(context: Context, source: OverviewRow, revealed: readonly number[]): DiagramRow {
   const { run, words, cursor } = context
   const { trace } = run
   const events = sampleOf(source)
-    .map((record) => eventOf(run, record, 1))
+    .map((record) => rowEventOf(run, record, 1))
     .filter((event) => event <= cursor && trace.type[event] !== RECORD.sent)
   // A note that cites `state` records marks only those, not every state that the same event changed.
   const cited = sampleOf(source).filter((record) => trace.type[record] === RECORD.state)
@@ -78,15 +78,18 @@ function withMarks(context: Context, source: Row, revealed: readonly number[]): 
     !own || canonicalPath(appOfId(instance ?? '') ?? own) === canonicalPath(own)
   const laneOf = (part: Part) => (lanes.includes(overviewLane(part)) && isOwn(part) ? overviewLane(part) : null)
   const { row, states } = withStatus(context, source, isAboutState ? caused.filter((state) => state <= cursor) : [])
-  const marks = marksOf(run, words, states, { laneOf, minRank: MAJOR_RANK, preferred: revealed })
-  const sent = sampleOf(row).filter((record) => run.sentOf(record) === record)
-  const late = sent.findLast((i) => run.delayOf(i) > 0)
+  const marks = chooseStateMarks(run, words, states, { laneOf, minRank: MAJOR_RANK, preferred: revealed })
+  const sent = sampleOf(row).filter((record) => run.sentRecordOf(record) === record)
+  const late = sent.findLast((i) => run.delayMsOf(i) > 0)
   if (row.shape === 'status' && row.hops.some(({ fate }) => fate === 'lost'))
     return { ...row, marks, ...arrival(context, row.stop), remark: words.t('lost') }
   if (late === undefined) return { ...row, marks, ...arrival(context, row.stop), ...queueRemark(context, row, sent) }
   // Next does not wait for a late message, but its row stands where it arrives.
-  const stop = run.endOf(late) >= 0 && run.endOf(late) <= cursor ? Math.max(row.stop, run.endOf(late)) : Infinity
-  const remark = words.t('delayed', { span: words.duration(run.delayOf(late)) })
+  const stop =
+    run.arrivalOrLossOf(late) >= 0 && run.arrivalOrLossOf(late) <= cursor
+      ? Math.max(row.stop, run.arrivalOrLossOf(late))
+      : Infinity
+  const remark = words.t('delayed', { span: words.duration(run.delayMsOf(late)) })
   return { ...row, marks, stop, remark, ...arrival(context, stop) }
 }
 
@@ -95,11 +98,11 @@ function arrival({ run, cursor }: Context, stop: number) {
 }
 
 /** The remark for a status update that waited in the agent's update stream; empty for other rows. */
-function queueRemark({ run, words }: Context, row: Row, sent: readonly number[]) {
+function queueRemark({ run, words }: Context, row: OverviewRow, sent: readonly number[]) {
   const hopFrom = (role: Role) => sent.find((i) => run.from(i).role === role)
   const [entered, left] = row.shape === 'status' ? [hopFrom('execdriver'), hopFrom('agent')] : []
-  if (entered === undefined || left === undefined || !isQueued(run, run.endOf(entered))) return {}
-  const ms = (run.trace.at[left] as number) - (run.trace.at[run.endOf(entered)] as number)
+  if (entered === undefined || left === undefined || !isQueued(run, run.arrivalOrLossOf(entered))) return {}
+  const ms = (run.trace.at[left] as number) - (run.trace.at[run.arrivalOrLossOf(entered)] as number)
   return ms >= PAUSE_MS ? { remark: words.t('queuedFor', { span: words.duration(ms) }) } : {}
 }
 
@@ -116,32 +119,32 @@ function addedRow(context: Context, view: ViewOptions, record: number): DiagramR
   const rowContext = { ...context, dialect: view.dialect, isOneInstance: false, list, end: Infinity, revealed: [] }
   const from = overviewLane(run.from(record))
   const onLane = ({ marks = [] }: DiagramRow, lane: string) => marks.map((mark) => ({ ...mark, lane }))
-  if (run.sentOf(record) < 0) {
+  if (run.sentRecordOf(record) < 0) {
     const row = eventRow(rowContext, record, record)
     return { ...row, lane: from, marks: onLane(row, from) }
   }
-  const end = run.endOf(record) <= cursor ? run.endOf(record) : -1
+  const end = run.arrivalOrLossOf(record) <= cursor ? run.arrivalOrLossOf(record) : -1
   const row = messageRow(rowContext, record, end < 0 ? [] : [end], end < 0 ? Infinity : end)
   const to = overviewLane(run.to(record))
   return { ...row, hops: row.hops.map(({ step, fate }) => ({ from, to, step, fate })), marks: onLane(row, to) }
 }
 
 /** The acknowledgements that ended the retries of an update, and so released one that was queued behind it. */
-function releasingAcknowledgements({ run }: Context, rows: readonly Row[]): readonly number[] {
+function releasingAcknowledgements({ run }: Context, rows: readonly OverviewRow[]): readonly number[] {
   return rows.flatMap((row) => {
-    const updates = row.shape === 'status' ? sampleOf(row).filter((i) => run.sentOf(i) === i) : []
-    const causes = updates.map((sent) => run.sentOf(eventBefore(run, sent, 1)))
-    return causes.filter((i) => i >= 0 && run.typeOf(i).isAcknowledgement && isRetried(run, i)).slice(0, 1)
+    const updates = row.shape === 'status' ? sampleOf(row).filter((i) => run.sentRecordOf(i) === i) : []
+    const causes = updates.map((sent) => run.sentRecordOf(causingEventOf(run, sent, 1)))
+    return causes.filter((i) => i >= 0 && run.messageTypeOf(i).isAcknowledgement && isRetried(run, i)).slice(0, 1)
   })
 }
 
 /** The restarts of those schedulers whose exit, or whose SUBSCRIBE after the restart, is among the rows. */
-function restartsAfter({ run }: Context, rows: readonly Row[]): readonly number[] {
+function restartsAfter({ run }: Context, rows: readonly OverviewRow[]): readonly number[] {
   const { at, cause } = run.trace
-  const isExit = ({ lane, stop }: Row, restart: number): boolean =>
+  const isExit = ({ lane, stop }: OverviewRow, restart: number): boolean =>
     lane === overviewLane(run.from(restart)) &&
     Math.abs((at[stop] as number) - (at[cause[restart] as number] as number)) <= SHORT_TIMER_MS
-  const isResubscribe = ({ hops: [hop], records: [sent = -1] }: Row, restart: number): boolean =>
+  const isResubscribe = ({ hops: [hop], records: [sent = -1] }: OverviewRow, restart: number): boolean =>
     hop?.from === overviewLane(run.from(restart)) &&
     sent > restart &&
     run.trace.text(run.trace.name[sent] as number) === 'SUBSCRIBE' &&
@@ -163,9 +166,10 @@ function withUniqueMarks(rows: readonly DiagramRow[]): readonly DiagramRow[] {
 function withSlopes({ run }: Context, rows: readonly DiagramRow[]): readonly DiagramRow[] {
   return rows.map((row, k) => {
     const [[hop, second], [sent = -1]] = [row.hops, row.records]
-    if (!hop || second || hop.fate === 'sent' || run.sentOf(sent) !== sent || run.delayOf(sent) === 0) return row
+    if (!hop || second || hop.fate === 'sent' || run.sentRecordOf(sent) !== sent || run.delayMsOf(sent) === 0)
+      return row
     const leftMs = run.trace.at[sent] as number
-    const cause = run.sentOf(eventBefore(run, sent, 1))
+    const cause = run.sentRecordOf(causingEventOf(run, sent, 1))
     const above = rows.slice(0, k)
     const after = above.findLastIndex(({ records }) => records.includes(cause))
     const sentAfter = after >= 0 ? after : above.findLastIndex(({ atMs = Infinity }) => atMs <= leftMs)
@@ -206,20 +210,22 @@ function withPauses({ run, words }: Context, rows: readonly DiagramRow[]): reado
 export function overviewBody(
   context: Context,
   view: ViewOptions,
-  source: readonly Row[],
+  source: readonly OverviewRow[],
   revealed: readonly number[],
 ): DiagramBody {
   const { run, cursor } = context
   const shows = (row: DiagramRow, record: number): boolean =>
     row.records.includes(record) ||
-    (!isTimer(record) && !run.restarts.has(record) && row.records.includes(run.sentOf(eventOf(run, record, 1)))) ||
+    (!isTimer(record) &&
+      !run.restarts.has(record) &&
+      row.records.includes(run.sentRecordOf(rowEventOf(run, record, 1)))) ||
     (row.marks ?? []).some(({ ordinal }) => ordinal === record)
   const isTimer = (record: number): boolean => run.trace.type[record] === RECORD.timer
   const own = source.map((row) => withMarks(context, row, revealed))
   const wanted = [
     ...restartsAfter(context, source),
     ...releasingAcknowledgements(context, source),
-    ...revealed.map((i) => (isTimer(i) ? i : run.sentOf(i))),
+    ...revealed.map((i) => (isTimer(i) ? i : run.sentRecordOf(i))),
   ]
   const added = [...new Set(wanted)]
     .filter((sent) => sent >= 0 && sent <= cursor && !own.some((row) => shows(row, sent)))
@@ -235,7 +241,7 @@ export function overviewBody(
       return message >= 0 || !isKnown ? message : rows.findIndex((row) => shows(row, record))
     },
     newest: rows.findLastIndex(({ stop }) => stop <= cursor),
-    markOf: (state) => markOf(run, context.words, state, overviewLane(run.from(state))),
+    markOf: (state) => buildStateMark(run, context.words, state, overviewLane(run.from(state))),
     hidden: 0,
     lanes: NO_LANES,
     follow: null,

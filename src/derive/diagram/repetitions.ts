@@ -8,7 +8,7 @@
  */
 import { RECORD } from '#model/trace/records.ts'
 import type { MessageType, RunIndex } from './runIndex.ts'
-import { rankOf, MAJOR_RANK } from './stateMarks.ts'
+import { stateChangeRank, MAJOR_RANK } from './stateMarks.ts'
 
 /** Virtual ms after which the same message begins a new round. */
 const ROUND_MS = 200
@@ -22,8 +22,9 @@ interface Count {
 
 /** Whether a record is of one of the many events that Marathon sends its client besides status updates. */
 export function isClientEvent(run: RunIndex, event: number): boolean {
-  if (run.sentOf(event) < 0 || run.trace.type[event] === RECORD.lost || run.to(event).role !== 'client') return false
-  const { name, kind, isStatusUpdate } = run.typeOf(event)
+  if (run.sentRecordOf(event) < 0 || run.trace.type[event] === RECORD.lost || run.to(event).role !== 'client')
+    return false
+  const { name, kind, isStatusUpdate } = run.messageTypeOf(event)
   return name.includes('_') && kind !== 'fault' && !isStatusUpdate
 }
 
@@ -37,9 +38,11 @@ export class Repetitions {
   }
 
   /** Whether a `state` record restarts the counting of rounds. Offers do not: they come and go in every round. */
-  isNews(state: number): boolean {
+  isSignificantChange(state: number): boolean {
     const { kind } = this.run.from(state)
-    return kind === 'health' || (kind !== 'offer' && kind !== 'allocator' && rankOf(this.run, state) >= MAJOR_RANK)
+    return (
+      kind === 'health' || (kind !== 'offer' && kind !== 'allocator' && stateChangeRank(this.run, state) >= MAJOR_RANK)
+    )
   }
 
   reset(): void {
@@ -65,17 +68,18 @@ export class Repetitions {
   /** The library of the HTTP API passes each heartbeat on to its scheduler. */
   private isPeriodic(event: number): boolean {
     const { run } = this
-    if (run.typeOf(event).isPeriodic) return true
-    const cause = run.from(event).role === 'driver' ? run.sentOf(run.trace.cause[run.sentOf(event)] as number) : -1
-    return cause >= 0 && run.typeOf(cause).isPeriodic
+    if (run.messageTypeOf(event).isPeriodic) return true
+    const cause =
+      run.from(event).role === 'driver' ? run.sentRecordOf(run.trace.cause[run.sentRecordOf(event)] as number) : -1
+    return cause >= 0 && run.messageTypeOf(cause).isPeriodic
   }
 
   /** The key under which a `delivered` or `timer` record is counted in its round; null if it is not counted. */
   private burstOf(event: number): MessageType | number | null {
     const { run } = this
-    if (run.sentOf(event) < 0)
+    if (run.sentRecordOf(event) < 0)
       return run.trace.nameAt(event) === 'registrationBackoff' ? (run.trace.name[event] as number) : null
-    const type = run.typeOf(event)
+    const type = run.messageTypeOf(event)
     return type.kind === 'decline' || run.to(event).role === 'allocator' || type.name.includes('Slave') ? type : null
   }
 

@@ -10,27 +10,27 @@
 import { getOrAdd } from '#base/collections.ts'
 import { type Depth, RECORD } from '#model/trace/records.ts'
 import { ByteColumn, IntColumn } from '../trace/columns.ts'
-import { effectsOf, eventBefore, isFoldedTimer } from './effects.ts'
-import { laneOf, type Part, partOf } from './parts.ts'
+import { effectsOf, causingEventOf, isFoldedTimer } from './effects.ts'
+import { laneIdAtDepth, type Part, parseParticipant } from './participants.ts'
 import { isClientEvent, Repetitions } from './repetitions.ts'
 import type { RunIndex } from './runIndex.ts'
-import { rankOf, MAJOR_RANK } from './stateMarks.ts'
+import { stateChangeRank, MAJOR_RANK } from './stateMarks.ts'
 import { isRetried } from './statusUpdates.ts'
-import type { Subject } from './subjects.ts'
+import type { FollowFilter } from './followFilter.ts'
 
 /** `pause` and `heading`, the first row of an open fold, have no events of their own. */
-export const ROW = { events: 0, pause: 1, fold: 2, heading: 3 } as const
+export const ROW_KIND = { events: 0, pause: 1, fold: 2, heading: 3 } as const
 
 /** Minimum virtual ms between two rows for a pause to be drawn between them. */
 export const PAUSE_MS = 200
 /** Further agents share the lane `agents`. */
 const MAX_AGENTS = 12
-const CLIENT = partOf('client', new Set())
+const CLIENT = parseParticipant('client', new Set())
 
 export interface ListOptions {
   readonly depth: Depth
   /** The instance or app that the user follows; null if all are shown. */
-  readonly subject: Subject | null
+  readonly subject: FollowFilter | null
   readonly hiddenLanes: readonly string[]
   readonly openFolds: readonly number[]
   /** Events that get a row of their own in any case. */
@@ -56,10 +56,10 @@ export class RowList {
   readonly options: ListOptions
   readonly first: number
   /** The record after the last one that was read. */
-  read: number
+  nextRecord: number
   private readonly repetitions: Repetitions
   private readonly agents = new Set<string>()
-  /** Answers of `shows`, which is asked about the same messages in flight at each step. */
+  /** Answers of `showsMessage`, which is asked about the same messages in flight at each step. */
   private readonly followed = new Map<number, boolean>()
   /** The first event of the fold that the last row belongs to, or -1. */
   private fold = -1
@@ -68,7 +68,7 @@ export class RowList {
     this.run = run
     this.options = options
     this.first = first
-    this.read = first
+    this.nextRecord = first
     this.repetitions = new Repetitions(run)
   }
 
@@ -76,38 +76,38 @@ export class RowList {
   grow(end: number): this {
     const { type } = this.run.trace
     const { revealed } = this.options
-    for (; this.read < end; this.read += 1) {
-      const i = this.read
-      if (type[i] === RECORD.action || (type[i] === RECORD.state && this.repetitions.isNews(i)))
+    for (; this.nextRecord < end; this.nextRecord += 1) {
+      const i = this.nextRecord
+      if (type[i] === RECORD.action || (type[i] === RECORD.state && this.repetitions.isSignificantChange(i)))
         this.repetitions.reset()
       if (revealed.size > 0 && revealed.has(i) && type[i] !== RECORD.sent) this.add(i, false)
       else if (type[i] === RECORD.delivered || type[i] === RECORD.lost) this.readMessage(i)
       else if (type[i] === RECORD.action) this.readAction(i)
       else if (type[i] === RECORD.exited || (type[i] === RECORD.state && this.run.restarts.has(i))) this.readEvent(i)
-      else if (type[i] === RECORD.timer && this.run.trace.whatOf(i) === 'fired') this.readEvent(i)
+      else if (type[i] === RECORD.timer && this.run.trace.timerEventOf(i) === 'fired') this.readEvent(i)
     }
     return this
   }
 
   laneOf(part: Part): string {
-    if (part.role !== 'agent' && part.role !== 'updates') return laneOf(part, this.options.depth)
+    if (part.role !== 'agent' && part.role !== 'updates') return laneIdAtDepth(part, this.options.depth)
     if (this.agents.size < MAX_AGENTS) this.agents.add(part.program)
-    return this.agents.has(part.program) ? laneOf(part, this.options.depth) : 'agents'
+    return this.agents.has(part.program) ? laneIdAtDepth(part, this.options.depth) : 'agents'
   }
 
   /** Lost and late messages have a row at every depth, as has the acknowledgement that ends an update's retries. */
   private isAtDepth(sent: number): boolean {
     const { run } = this
-    const type = run.typeOf(sent)
+    const type = run.messageTypeOf(sent)
     if (type.depth <= this.options.depth) return true
-    if (run.isInner(sent)) return false
-    const isLostOrLate = run.trace.type[run.endOf(sent)] === RECORD.lost || run.delayOf(sent) > 0
+    if (run.isInternalCall(sent)) return false
+    const isLostOrLate = run.trace.type[run.arrivalOrLossOf(sent)] === RECORD.lost || run.delayMsOf(sent) > 0
     return isLostOrLate || (type.isAcknowledgement && isRetried(run, sent))
   }
 
   private isLaneHidden(part: Part): boolean {
     const { hiddenLanes, depth } = this.options
-    return hiddenLanes.length > 0 && (hiddenLanes.includes(laneOf(part, depth)) || this.isInHiddenGroup(part))
+    return hiddenLanes.length > 0 && (hiddenLanes.includes(laneIdAtDepth(part, depth)) || this.isInHiddenGroup(part))
   }
 
   private isInHiddenGroup(part: Part): boolean {
@@ -122,21 +122,21 @@ export class RowList {
     if (!subject) return true
     // Avoids decoding most bodies: a relayed status or a call to the allocator is hidden if its cause was hidden.
     const isRelay =
-      run.to(sent).role === 'allocator' || (run.typeOf(sent).kind === 'status' && !run.from(sent).framework)
-    const cause = isRelay && hiddenLanes.length === 0 ? eventBefore(run, sent, depth) : -1
+      run.to(sent).role === 'allocator' || (run.messageTypeOf(sent).kind === 'status' && !run.from(sent).framework)
+    const cause = isRelay && hiddenLanes.length === 0 ? causingEventOf(run, sent, depth) : -1
     if (cause >= 0 && hidden.at(hidden.lastAtMost(cause)) === cause) return false
-    return subject.hasMessage(sent)
+    return subject.acceptsMessage(sent)
   }
 
   /** Whether a message has a row once it has arrived. */
-  shows(sent: number): boolean {
+  showsMessage(sent: number): boolean {
     if (!this.isAtDepth(sent)) return false
     return this.options.subject ? getOrAdd(this.followed, sent, () => this.isFollowed(sent)) : this.isFollowed(sent)
   }
 
   /** Whether the states of a machine are marked. */
-  marks(part: Part): boolean {
-    return !this.isLaneHidden(part) && (this.options.subject?.hasPart(part) ?? true)
+  showsStatesOf(part: Part): boolean {
+    return !this.isLaneHidden(part) && (this.options.subject?.acceptsParticipant(part) ?? true)
   }
 
   private readMessage(event: number): void {
@@ -145,7 +145,7 @@ export class RowList {
     if (!this.isAtDepth(sent)) return
     if (!this.isFollowed(sent)) return this.hidden.push(event)
     const isRepeated = repetitions.isRepeated(event) && !this.causesNewState(event)
-    const isOnTime = run.delayOf(sent) === 0 && run.endOf(sent) === event
+    const isOnTime = run.delayMsOf(sent) === 0 && run.arrivalOrLossOf(sent) === event
     const isDelivered = run.trace.type[event] === RECORD.delivered
     if (isOnTime && (isRepeated || (isDelivered && repetitions.isOneOfMany(event)))) return this.add(event, true)
     if (!isOnTime || !isDelivered || !this.continuesLastRow(sent)) return this.add(event, false)
@@ -154,17 +154,21 @@ export class RowList {
   }
 
   private causesNewState(event: number): boolean {
-    return effectsOf(this.run, event, this.options.depth).states.some((state) => this.repetitions.isNews(state))
+    return effectsOf(this.run, event, this.options.depth).states.some((state) =>
+      this.repetitions.isSignificantChange(state),
+    )
   }
 
   /** Whether a status update continues the last row at Messages. */
   private continuesLastRow(sent: number): boolean {
     const { run, events } = this
-    if (this.options.depth !== 1 || this.fold >= 0 || !run.typeOf(sent).isStatusUpdate) return false
+    if (this.options.depth !== 1 || this.fold >= 0 || !run.messageTypeOf(sent).isStatusUpdate) return false
     const last = events.at(events.length - 1)
-    if (run.trace.type[last] !== RECORD.delivered || eventBefore(run, sent, 1) !== last) return false
-    const before = run.sentOf(last)
-    return run.typeOf(before).isStatusUpdate && run.delayOf(before) === 0 && run.endOf(before) === last
+    if (run.trace.type[last] !== RECORD.delivered || causingEventOf(run, sent, 1) !== last) return false
+    const before = run.sentRecordOf(last)
+    return (
+      run.messageTypeOf(before).isStatusUpdate && run.delayMsOf(before) === 0 && run.arrivalOrLossOf(before) === last
+    )
   }
 
   /** An action gets a row unless it sends a request from the client, which has a row as a message. */
@@ -182,14 +186,17 @@ export class RowList {
     const effects = effectsOf(run, event, depth)
     const part = run.from(event)
     const minRank = depth === 3 || !isTimer ? 1 : MAJOR_RANK
-    const states = effects.states.filter((i) => run.from(i).program === part.program && rankOf(run, i) >= minRank)
+    const states = effects.states.filter(
+      (i) => run.from(i).program === part.program && stateChangeRank(run, i) >= minRank,
+    )
     const sent = effects.sent.filter((i) => this.isAtDepth(i))
     if (states.length === 0 && sent.length === 0) return
     const shown = sent.filter((i) => this.isFollowed(i))
-    const marked = states.filter((state) => this.marks(run.from(state)))
+    const marked = states.filter((state) => this.showsStatesOf(run.from(state)))
     if (this.isLaneHidden(part) || shown.length + marked.length === 0) return this.hidden.push(event)
-    const isRepeated = (i: number): boolean => run.endOf(i) >= 0 && repetitions.isRepeated(run.endOf(i))
-    const isNews = marked.some((state) => repetitions.isNews(state))
+    const isRepeated = (i: number): boolean =>
+      run.arrivalOrLossOf(i) >= 0 && repetitions.isRepeated(run.arrivalOrLossOf(i))
+    const isNews = marked.some((state) => repetitions.isSignificantChange(state))
     const isRoutine = !isNews && shown.length > 0 && shown.every(isRepeated)
     this.add(event, isTimer && (isRoutine || repetitions.isOneOfMany(event)))
   }
@@ -202,12 +209,13 @@ export class RowList {
     const isOpen = isRepetition && this.options.openFolds.includes(this.fold)
     if (continues && !isOpen) return events.push(event)
     const before = events.length > 0 ? events.at(events.length - 1) : this.first
-    if ((run.trace.at[event] as number) - (run.trace.at[before] as number) >= PAUSE_MS) this.startRow(ROW.pause)
+    if ((run.trace.at[event] as number) - (run.trace.at[before] as number) >= PAUSE_MS) this.startRow(ROW_KIND.pause)
     if (isOpen) this.foldEnds.set(this.fold, event)
-    if (isOpen && !continues) this.startRow(ROW.heading)
-    this.startRow(isRepetition && !isOpen ? ROW.fold : ROW.events)
+    if (isOpen && !continues) this.startRow(ROW_KIND.heading)
+    this.startRow(isRepetition && !isOpen ? ROW_KIND.fold : ROW_KIND.events)
     events.push(event)
-    if (!isRepetition || isOpen || isClientEvent(run, event)) for (const part of this.partsOf(event)) this.useLane(part)
+    if (!isRepetition || isOpen || isClientEvent(run, event))
+      for (const part of this.participantsOf(event)) this.useLane(part)
   }
 
   private startRow(kind: number): void {
@@ -216,12 +224,12 @@ export class RowList {
   }
 
   /** The parts on whose lanes the row of an event stands. An action stands on the first program that it changes. */
-  partsOf(event: number): readonly Part[] {
+  participantsOf(event: number): readonly Part[] {
     const { run } = this
-    if (run.sentOf(event) >= 0) return [run.from(event), run.to(event)]
+    if (run.sentRecordOf(event) >= 0) return [run.from(event), run.to(event)]
     if ((run.trace.from[event] as number) >= 0) return [run.from(event)]
     const { states, sent } = effectsOf(run, event, this.options.depth)
-    const [first] = [...states.toSorted((a, b) => rankOf(run, b) - rankOf(run, a)), ...sent]
+    const [first] = [...states.toSorted((a, b) => stateChangeRank(run, b) - stateChangeRank(run, a)), ...sent]
     return [first === undefined || this.isLaneHidden(run.from(first)) ? CLIENT : run.from(first)]
   }
 

@@ -12,9 +12,9 @@ import { eventLabel, foldLabel, pauseLabel } from './eventLabels.ts'
 import { type LabelContext, messageLabel } from './labels.ts'
 import { messageOwners } from './messageOwners.ts'
 import { isClientEvent } from './repetitions.ts'
-import { ROW, type RowList } from './rowList.ts'
-import { marksOf } from './stateMarks.ts'
-import { instancesOf } from './subjects.ts'
+import { ROW_KIND, type RowList } from './rowList.ts'
+import { chooseStateMarks } from './stateMarks.ts'
+import { instanceIndexOf } from './followFilter.ts'
 import type { DiagramHop, DiagramRow, StateMark } from './types.ts'
 
 export interface RowContext extends LabelContext {
@@ -43,7 +43,7 @@ function texts(label: string): Texts {
 
 /** Adds the agent's name to the labels if the row is on the lane `agents`, which many agents share. */
 function withAgent({ list, words }: RowContext, event: number, { label, shortLabel }: Texts): Texts {
-  const gloss = list.partsOf(event).find((part) => list.laneOf(part) === 'agents')?.program
+  const gloss = list.participantsOf(event).find((part) => list.laneOf(part) === 'agents')?.program
   const withAgentName = (name: string): string => (gloss === undefined ? name : words.t('glossed', { name, gloss }))
   return { label: withAgentName(label), shortLabel: withAgentName(shortLabel) }
 }
@@ -56,8 +56,16 @@ function labelOf(context: RowContext, sent: number, event: number): Texts {
   const { run, list, words, dialect, cursor } = context
   const labels = getOrAdd(LABEL_CACHE, list, () => new Map<string, Texts>())
   if (labels.size > MAX_LABELS) labels.clear()
-  const moment = run.typeOf(sent).kind === 'offer' ? run.trace.at[cursor] : ''
-  const key = [sent, event, moment, words.lang, words.hidesCauses, dialect, instancesOf(run.trace).byId.size > 1].join()
+  const moment = run.messageTypeOf(sent).kind === 'offer' ? run.trace.at[cursor] : ''
+  const key = [
+    sent,
+    event,
+    moment,
+    words.lang,
+    words.hidesCauses,
+    dialect,
+    instanceIndexOf(run.trace).byId.size > 1,
+  ].join()
   return getOrAdd(labels, key, () => withAgent(context, sent, messageLabel(context, sent, event)))
 }
 
@@ -65,12 +73,12 @@ function labelOf(context: RowContext, sent: number, event: number): Texts {
 function marksAt(context: RowContext, event: number, lane: string | null): readonly StateMark[] {
   const { run, words, list, cursor, revealed } = context
   const states = effectsOf(run, event, list.options.depth).states
-  return marksOf(
+  return chooseStateMarks(
     run,
     words,
     states.filter((state) => state <= cursor),
     {
-      laneOf: (part) => (list.laneOf(part) === lane && list.marks(part) ? lane : null),
+      laneOf: (part) => (list.laneOf(part) === lane && list.showsStatesOf(part) ? lane : null),
       minRank: 1,
       preferred: revealed,
     },
@@ -83,15 +91,16 @@ function marksAt(context: RowContext, event: number, lane: string | null): reado
  */
 function isCrossed({ run, list, cursor }: RowContext, event: number): boolean {
   const { at, from, to } = run.trace
-  const sent = run.sentOf(event)
+  const sent = run.sentRecordOf(event)
   const k = list.events.lastAtMost(event)
   const near = list.events.data.subarray(
     Math.max(0, k - CROSSING_ROWS),
     Math.min(list.events.length, k + CROSSING_ROWS),
   )
-  const isAckToExecutor = (i: number): boolean => run.typeOf(i).kind === 'status' && run.to(i).role === 'execdriver'
+  const isAckToExecutor = (i: number): boolean =>
+    run.messageTypeOf(i).kind === 'status' && run.to(i).role === 'execdriver'
   return near.some((end) => {
-    const other = run.sentOf(end)
+    const other = run.sentRecordOf(end)
     if (other < 0 || end > cursor || from[other] !== to[sent] || to[other] !== from[sent]) return false
     if (isAckToExecutor(sent) || isAckToExecutor(other)) return false
     return (at[other] as number) < (at[event] as number) && (at[sent] as number) < (at[end] as number)
@@ -103,7 +112,7 @@ function hopOf(context: RowContext, sent: number, event: number, canSlope: boole
   const { run, list } = context
   const fate = event < 0 ? 'sent' : run.trace.type[event] === RECORD.lost ? 'lost' : 'arrived'
   const isSloped =
-    canSlope && fate !== 'sent' && (run.delayOf(sent) > 0 || (!run.isInner(sent) && isCrossed(context, event)))
+    canSlope && fate !== 'sent' && (run.delayMsOf(sent) > 0 || (!run.isInternalCall(sent) && isCrossed(context, event)))
   const step = run.trace.stepOf(sent)
   return {
     from: list.laneOf(run.from(sent)),
@@ -118,7 +127,7 @@ function hopOf(context: RowContext, sent: number, event: number, canSlope: boole
 /** The record that caused a message, skipping calls within one program. For a DECLINE: the arrival of the offers. */
 function outerCauseOf({ run }: RowContext, sent: number): number {
   let i = run.trace.cause[sent] as number
-  while (run.sentOf(i) >= 0 && run.isInner(i)) i = run.trace.cause[i] as number
+  while (run.sentRecordOf(i) >= 0 && run.isInternalCall(i)) i = run.trace.cause[i] as number
   return i
 }
 
@@ -130,12 +139,12 @@ function remarkOf({ run, words }: RowContext, sent: number, event: number): stri
       ? words.t('lost')
       : words.t('lostWhy', { why: words.maybe(`lost.${why}`, {}, why) })
   }
-  if (event >= 0 && run.endOf(sent) !== event) return words.t('duplicate')
-  return run.delayOf(sent) > 0 ? words.t('delayed', { span: words.duration(run.delayOf(sent)) }) : ''
+  if (event >= 0 && run.arrivalOrLossOf(sent) !== event) return words.t('duplicate')
+  return run.delayMsOf(sent) > 0 ? words.t('delayed', { span: words.duration(run.delayMsOf(sent)) }) : ''
 }
 
 function ownerOfMessage({ run }: RowContext, sent: number): Owner | null {
-  const { kind } = run.typeOf(sent)
+  const { kind } = run.messageTypeOf(sent)
   const [first, second] = kind === 'offer' || kind === 'decline' ? [] : messageOwners(run.trace).of(sent)
   return second && first ? { framework: first.framework, app: null } : (first ?? null)
 }
@@ -144,22 +153,25 @@ function ownerOfMessage({ run }: RowContext, sent: number): Owner | null {
 export function messageRow(context: RowContext, sent: number, events: readonly number[], stop: number): DiagramRow {
   const { run } = context
   const [event = -1] = events
-  const { kind } = run.typeOf(sent)
+  const { kind } = run.messageTypeOf(sent)
   const hops =
     event < 0
       ? [hopOf(context, sent, -1, false)]
-      : events.map((i) => hopOf(context, run.sentOf(i), i, events.length === 1))
+      : events.map((i) => hopOf(context, run.sentRecordOf(i), i, events.length === 1))
   const remark = remarkOf(context, sent, event)
   return {
     ...ROW_DEFAULTS,
     ...labelOf(context, sent, event),
-    id: rowId(event < 0 ? Math.max(sent, run.endOf(sent)) : event),
+    id: rowId(event < 0 ? Math.max(sent, run.arrivalOrLossOf(sent)) : event),
     shape: kind === 'decline' || kind === 'status' ? kind : 'message',
     hops,
     owner: ownerOfMessage(context, sent),
     isTrouble: kind === 'fault' || hops[0]?.fate === 'lost',
     // The second copy of a duplicated message has no `sent` record of its own.
-    records: event < 0 ? [sent] : events.map((i) => (run.endOf(run.sentOf(i)) === i ? run.sentOf(i) : i)),
+    records:
+      event < 0
+        ? [sent]
+        : events.map((i) => (run.arrivalOrLossOf(run.sentRecordOf(i)) === i ? run.sentRecordOf(i) : i)),
     stop,
     marks: events.flatMap((i, k) => (hops[k]?.fate === 'arrived' ? marksAt(context, i, hops[k].to) : [])),
     ...(event < 0 ? {} : { atMs: run.trace.at[event] as number }),
@@ -170,7 +182,7 @@ export function messageRow(context: RowContext, sent: number, events: readonly n
 /** The row of a timer, an action or a broken connection. */
 export function eventRow(context: RowContext, event: number, stop: number): DiagramRow {
   const { run, list } = context
-  const [part] = list.partsOf(event)
+  const [part] = list.participantsOf(event)
   const lane = part ? list.laneOf(part) : null
   return {
     ...ROW_DEFAULTS,
@@ -178,7 +190,7 @@ export function eventRow(context: RowContext, event: number, stop: number): Diag
     id: rowId(event),
     shape: run.trace.type[event] === RECORD.timer ? 'timer' : 'note',
     lane,
-    owner: instancesOf(run.trace).byId.get(part?.instance ?? '')?.owner ?? null,
+    owner: instanceIndexOf(run.trace).byId.get(part?.instance ?? '')?.owner ?? null,
     isTrouble: run.trace.type[event] === RECORD.exited,
     records: [event],
     stop,
@@ -216,7 +228,7 @@ function foldRow(context: RowContext, events: Int32Array, isOpen: boolean, stop:
     id: isOpen ? `fold-${first}` : rowId(first),
     shape: 'fold',
     isTrouble: sample.some((event) => type[event] === RECORD.lost),
-    records: isOpen ? [] : sample.map((event) => (run.sentOf(event) < 0 ? event : run.sentOf(event))),
+    records: isOpen ? [] : sample.map((event) => (run.sentRecordOf(event) < 0 ? event : run.sentRecordOf(event))),
     stop,
     atMs: at[first] as number,
     fold: { ordinal: first, count, isOpen },
@@ -224,12 +236,12 @@ function foldRow(context: RowContext, events: Int32Array, isOpen: boolean, stop:
 }
 
 /** Builds the row with this index as it looks at the cursor. Its first event must not be after the cursor. */
-export function rowAt(context: RowContext, row: number): DiagramRow {
+export function buildRow(context: RowContext, row: number): DiagramRow {
   const { run, list, cursor, end } = context
   const kind = list.kinds.at(row)
-  if (kind === ROW.pause) return pauseRow(context, row)
+  if (kind === ROW_KIND.pause) return pauseRow(context, row)
   const last = Math.min(cursor, end - 1)
-  if (kind === ROW.heading) {
+  if (kind === ROW_KIND.heading) {
     const start = list.starts.at(row)
     const first = list.events.at(start)
     const after = list.events.lastAtMost(Math.min(last, list.foldEnds.get(first) as number)) + 1
@@ -238,7 +250,7 @@ export function rowAt(context: RowContext, row: number): DiagramRow {
   const events = list.eventsOf(row, last)
   const stop = list.stopOf(row, end)
   const isSingleClientEvent = events.length === 1 && isClientEvent(run, events[0] as number)
-  if (kind === ROW.fold && !isSingleClientEvent) return foldRow(context, events, false, stop)
-  const sent = run.sentOf(events[0] as number)
+  if (kind === ROW_KIND.fold && !isSingleClientEvent) return foldRow(context, events, false, stop)
+  const sent = run.sentRecordOf(events[0] as number)
   return sent < 0 ? eventRow(context, events[0] as number, stop) : messageRow(context, sent, [...events], stop)
 }

@@ -7,9 +7,9 @@ import type { Scenario } from '#model/scenario/types.ts'
 import { type Depth, RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { ByteColumn } from '../trace/columns.ts'
-import { perTrace } from '../trace/perTrace.ts'
+import { memoizePerTrace } from '../trace/perTrace.ts'
 import { componentsOf } from '../trace/components.ts'
-import { laneOf, type Part, partOf, ROLES, TONES } from './parts.ts'
+import { laneIdAtDepth, type Part, parseParticipant, ROLES, GROUP_BY_ROLE } from './participants.ts'
 
 /** What all messages with the same name, sender's role and receiver's role have in common. */
 export interface MessageType {
@@ -68,7 +68,7 @@ export class RunIndex {
     this.trace = trace
   }
 
-  adopt(scenario: Scenario): this {
+  setScenario(scenario: Scenario): this {
     if (scenario !== this.scenario) this.agents = new Set(componentsOf(scenario).agents)
     this.scenario = scenario
     return this
@@ -86,7 +86,7 @@ export class RunIndex {
       else if (type[i] === RECORD.state) {
         const exit = cause[i] as number
         if (exit >= 0 && at[exit] !== at[i] && cause[i - 1] !== exit) this.restarts.add(i)
-      } else if (type[i] === RECORD.timer && this.trace.whatOf(i) === 'fired') {
+      } else if (type[i] === RECORD.timer && this.trace.timerEventOf(i) === 'fired') {
         const armed = cause[i] as number
         if ((at[i] as number) - (at[armed] as number) <= SHORT_TIMER_MS) this.shortTimers.set(armed, i)
       }
@@ -96,21 +96,21 @@ export class RunIndex {
   private noteEnd(sent: number): void {
     if (this.hasEnded.at(sent) === 1 && !this.firstEnds.has(sent)) {
       let first = sent + 1
-      while (this.sentOf(first) !== sent) first += 1
+      while (this.sentRecordOf(first) !== sent) first += 1
       this.firstEnds.set(sent, first)
     }
     this.hasEnded.data[sent] = 1
   }
 
   /** The `sent` record of a `sent`, `delivered` or `lost` record; -1 for any other. */
-  sentOf(i: number): number {
+  sentRecordOf(i: number): number {
     const type = this.trace.type[i]
     if (type === RECORD.delivered || type === RECORD.lost) return this.trace.link[i] as number
     return type === RECORD.sent ? i : -1
   }
 
   /** The record at which a message arrives or is lost; -1 if the trace does not reach so far. */
-  endOf(sent: number): number {
+  arrivalOrLossOf(sent: number): number {
     return this.firstEnds.get(sent) ?? (this.trace.fate[sent] as number)
   }
 
@@ -125,26 +125,26 @@ export class RunIndex {
 
   /** The component whose lane shows another at a depth: at Messages, a scheduler stands for its driver. */
   shownAs(id: string, depth: Depth): string {
-    const part = partOf(id, this.agents)
-    return TONES[part.role] !== 'executor' && laneOf(part, depth) === part.program ? part.program : id
+    const part = parseParticipant(id, this.agents)
+    return GROUP_BY_ROLE[part.role] !== 'executor' && laneIdAtDepth(part, depth) === part.program ? part.program : id
   }
 
   private part(stringId: number): Part {
     // A write far beyond its end would turn the array into a slow dictionary.
     while (this.parts.length <= stringId) this.parts.push(undefined)
-    return (this.parts[stringId] ??= partOf(this.trace.text(stringId), this.agents))
+    return (this.parts[stringId] ??= parseParticipant(this.trace.text(stringId), this.agents))
   }
 
   /** Whether a message stays within one program. */
-  isInner(sent: number): boolean {
+  isInternalCall(sent: number): boolean {
     return this.from(sent).program === this.to(sent).program
   }
 
-  typeOf(sent: number): MessageType {
+  messageTypeOf(sent: number): MessageType {
     const { trace } = this
     const from = this.from(sent)
     const to = this.to(sent)
-    const key = ((trace.name[sent] as number) * ROLES.length + from.order) * ROLES.length + to.order
+    const key = ((trace.name[sent] as number) * ROLES.length + from.roleIndex) * ROLES.length + to.roleIndex
     return this.types.get(key) ?? getOrAdd(this.types, key, () => this.newType(sent, from, to))
   }
 
@@ -165,7 +165,7 @@ export class RunIndex {
   }
 
   /** A message's time in transit, virtual ms, if that exceeds the latency that the scenario gives its link; else 0. */
-  delayOf(sent: number): number {
+  delayMsOf(sent: number): number {
     const { trace, scenario } = this
     const transitMs = (trace.due[sent] as number) - (trace.at[sent] as number)
     if (!(transitMs > scenario.network.latencyMs[1])) return 0
@@ -188,16 +188,16 @@ export class RunIndex {
       if ((this.latestDue[block] as number) < now) continue
       for (let i = block * BLOCK; i <= Math.min(cursor, (block + 1) * BLOCK - 1); i += 1) {
         if (type[i] !== RECORD.sent || !((due[i] as number) >= now) || due[i] === at[i]) continue
-        if (this.endOf(i) < 0 || this.endOf(i) > cursor) found.push(i)
+        if (this.arrivalOrLossOf(i) < 0 || this.arrivalOrLossOf(i) > cursor) found.push(i)
       }
     }
     return found
   }
 }
 
-const indexOf = perTrace((trace) => new RunIndex(trace))
+const indexOf = memoizePerTrace((trace) => new RunIndex(trace))
 
 /** Memoized, and up to date with the trace. */
 export function runIndex(trace: TraceStore, scenario: Scenario): RunIndex {
-  return indexOf(trace).adopt(scenario)
+  return indexOf(trace).setScenario(scenario)
 }

@@ -3,14 +3,14 @@
  * detailed sequence diagram shows for it. A section ends where the next chapter begins. While the user follows (filters
  * by) an app, the chapters of other apps do not end it.
  */
-import { firstNot } from '#base/search.ts'
+import { partitionPoint } from '#base/search.ts'
 import type { ChapterStart } from '../overview/chapter.ts'
 import type { Owner } from '../trace/owners.ts'
 import type { Follow, ViewOptions } from '../view.ts'
-import { revealedEvent } from './effects.ts'
-import { type ListOptions, ROW, RowList } from './rowList.ts'
+import { eventToReveal } from './effects.ts'
+import { type ListOptions, ROW_KIND, RowList } from './rowList.ts'
 import type { RunIndex } from './runIndex.ts'
-import { followedOwner, includes, type Instance, instancesOf, Subject } from './subjects.ts'
+import { followedOwner, ownerIncludes, type Instance, instanceIndexOf, FollowFilter } from './followFilter.ts'
 
 export interface Section {
   readonly chapter: ChapterStart
@@ -25,7 +25,7 @@ const MAX_LISTS = 16
 const LISTS = new WeakMap<RunIndex, Map<string, RowList>>()
 
 function concerns(followed: Owner | null, { owner }: ChapterStart): boolean {
-  return !followed || !owner || includes(followed, owner) || includes(owner, followed)
+  return !followed || !owner || ownerIncludes(followed, owner) || ownerIncludes(owner, followed)
 }
 
 export class Sections {
@@ -57,12 +57,12 @@ export class Sections {
   }
 
   /** The instances that are launched in a range of records, at most `limit`. */
-  launched(first: number, end: number, owner: Owner | null, limit: number): readonly Instance[] {
-    const { launches } = instancesOf(this.run.trace)
+  launchedInstances(first: number, end: number, owner: Owner | null, limit: number): readonly Instance[] {
+    const { launches } = instanceIndexOf(this.run.trace)
     const found = new Set<Instance>()
-    let k = firstNot(0, launches.length, (n) => (launches[n]?.ordinal as number) < first)
+    let k = partitionPoint(0, launches.length, (n) => (launches[n]?.ordinal as number) < first)
     for (let launch = launches[k]; launch && launch.ordinal < end && found.size < limit; launch = launches[(k += 1)])
-      if (!owner || includes(owner, launch.instance.owner)) found.add(launch.instance)
+      if (!owner || ownerIncludes(owner, launch.instance.owner)) found.add(launch.instance)
     return [...found]
   }
 
@@ -73,11 +73,11 @@ export class Sections {
     if (view.follow?.kind === 'all') return EVERYTHING
     if (view.follow && followed && concerns(followed, chapter)) return view.follow
     const { owner, first } = chapter
-    const [instance] = owner ? this.launched(first, this.endAfter(k, owner), owner, 1) : []
+    const [instance] = owner ? this.launchedInstances(first, this.endAfter(k, owner), owner, 1) : []
     if (!owner || !instance) return EVERYTHING
-    if (view.depth > 1 && instancesOf(run.trace).byId.size > 1) return { kind: 'instance', id: instance.id }
+    if (view.depth > 1 && instanceIndexOf(run.trace).byId.size > 1) return { kind: 'instance', id: instance.id }
     // Of two apps that are submitted together, the first would have no rows of its launch.
-    const isCutOff = this.launched(first, this.endAfter(k, null), owner, 1).length === 0
+    const isCutOff = this.launchedInstances(first, this.endAfter(k, null), owner, 1).length === 0
     return isCutOff ? { kind: 'app', owner } : EVERYTHING
   }
 
@@ -89,7 +89,7 @@ export class Sections {
     return { chapter, follow, end: this.endAfter(k, followedOwner(this.run.trace, follow)) }
   }
 
-  of(id: string): Section | null {
+  forChapter(id: string): Section | null {
     return this.section(this.chapters.findIndex((chapter) => chapter.id === id))
   }
 
@@ -97,7 +97,7 @@ export class Sections {
   at(record: number): Section | null {
     const { chapters, pinned } = this
     if (pinned && record >= pinned.chapter.listed && record < pinned.end) return pinned
-    let k = Math.max(0, firstNot(0, chapters.length, (n) => (chapters[n] as ChapterStart).listed <= record) - 1)
+    let k = Math.max(0, partitionPoint(0, chapters.length, (n) => (chapters[n] as ChapterStart).listed <= record) - 1)
     while (k > 0 && !concerns(this.followed, chapters[k] as ChapterStart)) k -= 1
     return this.section(k)
   }
@@ -111,13 +111,13 @@ export class Sections {
   }
 
   /** The rows of a section, up to date with the trace. */
-  listOf(section: Section): RowList {
+  rowListOf(section: Section): RowList {
     const plain = this.cachedList(section, [])
     const isMissing = (event: number): boolean =>
-      event >= plain.first && event < section.end && plain.kinds.at(plain.rowOf(event)) !== ROW.events
+      event >= plain.first && event < section.end && plain.kinds.at(plain.rowOf(event)) !== ROW_KIND.events
     const known = (this.view.revealed ?? []).filter((record) => record >= 0 && record < this.run.trace.count)
     // Selecting a row reveals its record; the list is rebuilt only for records that have no row yet.
-    const missing = known.map((record) => revealedEvent(this.run, record, this.view.depth)).filter(isMissing)
+    const missing = known.map((record) => eventToReveal(this.run, record, this.view.depth)).filter(isMissing)
     return missing.length === 0 ? plain : this.cachedList(section, missing)
   }
 
@@ -130,12 +130,12 @@ export class Sections {
     LISTS.set(run, lists)
     const options = (): ListOptions => {
       const owner = followedOwner(run.trace, follow)
-      const subject = owner && new Subject(run, follow, owner)
+      const subject = owner && new FollowFilter(run, follow, owner)
       return { depth: view.depth, subject, hiddenLanes: view.hidden, openFolds, revealed: new Set(revealed) }
     }
     const known = lists.get(key)
     // A chapter may be recognised after its first record was read as part of the section before it.
-    const list = known && known.read <= end ? known : new RowList(run, first, options())
+    const list = known && known.nextRecord <= end ? known : new RowList(run, first, options())
     lists.delete(key)
     lists.set(key, list)
     if (lists.size > MAX_LISTS) lists.delete(lists.keys().next().value as string)

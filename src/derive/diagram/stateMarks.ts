@@ -2,7 +2,7 @@
 import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
 import type { Words } from '#content/locales/words.ts'
 import { stateText } from '../text/names.ts'
-import type { Part } from './parts.ts'
+import type { Part } from './participants.ts'
 import type { RunIndex } from './runIndex.ts'
 import type { StateMark } from './types.ts'
 
@@ -39,7 +39,7 @@ function shownPath(run: RunIndex, stringId: number): string {
 }
 
 /** Importance of a `state` record; 0 if the change is not marked. */
-export function rankOf(run: RunIndex, state: number): number {
+export function stateChangeRank(run: RunIndex, state: number): number {
   const { kind, key, role } = run.from(state)
   const { trace } = run
   // The allocator passes through `queued` in every round.
@@ -55,7 +55,13 @@ export function rankOf(run: RunIndex, state: number): number {
 }
 
 /** `isOneOfMany`: whether the row changes several such machines, so that the mark names none of them. */
-export function markOf(run: RunIndex, words: Words, ordinal: number, lane: string, isOneOfMany = false): StateMark {
+export function buildStateMark(
+  run: RunIndex,
+  words: Words,
+  ordinal: number,
+  lane: string,
+  isOneOfMany = false,
+): StateMark {
   const { trace } = run
   const { kind, key } = run.from(ordinal)
   const { maybe, t } = words.with(ARROW_TEXTS)
@@ -80,10 +86,15 @@ export interface MarkOptions {
 }
 
 /** Marks the highest-ranking `state` record of each lane. In a tie the first machine wins, with its last state. */
-export function marksOf(run: RunIndex, words: Words, states: readonly number[], options: MarkOptions): StateMark[] {
+export function chooseStateMarks(
+  run: RunIndex,
+  words: Words,
+  states: readonly number[],
+  options: MarkOptions,
+): StateMark[] {
   const best = new Map<string, { readonly state: number; readonly rank: number }>()
   for (const state of states) {
-    const rank = options.preferred.includes(state) ? Infinity : rankOf(run, state)
+    const rank = options.preferred.includes(state) ? Infinity : stateChangeRank(run, state)
     const lane = rank < options.minRank ? null : options.laneOf(run.from(state))
     if (lane === null) continue
     const rival = best.get(lane)
@@ -93,5 +104,5 @@ export function marksOf(run: RunIndex, words: Words, states: readonly number[], 
   }
   const hasPeers = (state: number): boolean =>
     states.some((other) => run.from(other) !== run.from(state) && run.from(other).kind === run.from(state).kind)
-  return [...best].map(([lane, { state }]) => markOf(run, words, state, lane, hasPeers(state)))
+  return [...best].map(([lane, { state }]) => buildStateMark(run, words, state, lane, hasPeers(state)))
 }

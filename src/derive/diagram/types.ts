@@ -2,11 +2,11 @@
  * The data of the sequence diagram at every depth (docs/diagram.md). Texts are in the user's language and dialect;
  * positions are ordinals of the trace. A row of the Overview is a `DiagramRow` without the optional members.
  */
-import type { Chapter, Hop, Row, Stop } from '../overview/chapter.ts'
+import type { Chapter, OverviewArrow, OverviewRow, PlaybackStop } from '../overview/chapter.ts'
 import type { Follow } from '../view.ts'
 
 /** The five colours of the DC/OS figure. Source: docs/reference/launch-steps.md#colours. */
-export type Tone = 'client' | 'scheduler' | 'master' | 'agent' | 'executor'
+export type LaneGroup = 'client' | 'scheduler' | 'master' | 'agent' | 'executor'
 
 /** One lifeline: a program, or a part of one. */
 export interface Lane {
@@ -17,7 +17,7 @@ export interface Lane {
   /** As in `view.folded`. The lanes of one program are neighbours. */
   readonly program: string
   readonly programName: string
-  readonly role: Tone
+  readonly role: LaneGroup
   /** The scheduler's framework, which gives the lane its colour; null for other lanes. */
   readonly framework: string | null
   /** The component whose chart the lane's head opens; of several, the first that takes part. Null if it has none. */
@@ -26,7 +26,7 @@ export interface Lane {
   readonly rows: number
 }
 
-export interface DiagramHop extends Omit<Hop, 'from' | 'to'> {
+export interface DiagramHop extends Omit<OverviewArrow, 'from' | 'to'> {
   /** Ids of lanes; equal for a call within one lane. */
   readonly from: string
   readonly to: string
@@ -55,9 +55,12 @@ export interface Fold {
   readonly isOpen: boolean
 }
 
-export interface DiagramRow extends Pick<Row, 'id' | 'label' | 'owner' | 'isTrouble' | 'records' | 'stop' | 'repeat'> {
+export interface DiagramRow extends Pick<
+  OverviewRow,
+  'id' | 'label' | 'owner' | 'isTrouble' | 'records' | 'stop' | 'repeat'
+> {
   /** `timer` and `note` stand on `lane`; `pause` and `fold` are lines across all lanes. */
-  readonly shape: Row['shape'] | 'timer' | 'pause' | 'fold'
+  readonly shape: OverviewRow['shape'] | 'timer' | 'pause' | 'fold'
   readonly shortLabel: string
   readonly hops: readonly DiagramHop[]
   readonly lane: string | null
@@ -97,8 +100,8 @@ export interface DiagramBody {
 
 /** Where Next and Back go: one row of what is followed. Null if the trace has no such row so far. */
 export interface DiagramStops {
-  readonly nextStop: (cursor: number) => Stop | null
-  readonly previousStop: (cursor: number) => Stop | null
+  readonly nextStop: (cursor: number) => PlaybackStop | null
+  readonly previousStop: (cursor: number) => PlaybackStop | null
 }
 
 /** The record at which one of the twelve steps has arrived. */

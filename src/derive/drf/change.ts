@@ -6,13 +6,13 @@ import { TRAITS } from '#model/actions/traits.ts'
 import { agentViews, sumUsage } from '../cluster/agents.ts'
 import { historyOf } from '../history/history.ts'
 import { stepAt } from '../history/steps.ts'
-import type { Stamp } from '../history/types.ts'
+import type { RecordStamp } from '../history/types.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { type NextOffer, nextOffer } from './next.ts'
-import { orderNow } from './order.ts'
+import { drfOrderAfter } from './order.ts'
 
 /** How far from the change to search for a moment without open offers, and the step size, in virtual ms. */
-export const SEARCH_MS = 2000
+export const OFFER_FREE_SEARCH_MS = 2000
 const STEP_MS = 100
 
 /** Whether the allocator counts more CPUs or memory for any framework than its tasks use. */
@@ -21,7 +21,7 @@ function hasOpenOffers(moment: TraceMoment): boolean {
   const used = new Map(usedBy)
   const isUnused = (framework: string, resource: string, held: number): boolean =>
     (resource === 'cpus' || resource === 'mem') && held > (used.get(framework)?.[resource] ?? 0) + 0.001
-  const { entries = [] } = orderNow(moment.trace, moment.ordinal) ?? {}
+  const { entries = [] } = drfOrderAfter(moment.trace, moment.ordinal) ?? {}
   return (
     offeredTo.length > 0 ||
     entries.some(({ framework, amounts }) => amounts.some(({ resource, held }) => isUnused(framework, resource, held)))
@@ -32,8 +32,8 @@ function hasOpenOffers(moment: TraceMoment): boolean {
  * The nearest moment without open offers, later (1) or earlier (-1). Returns `start` if there is none: BCS, for
  * example, holds on to its offers.
  */
-export function withoutOpenOffers(start: TraceMoment, direction: 1 | -1): TraceMoment {
-  for (let ms = 0; ms <= SEARCH_MS; ms += STEP_MS) {
+export function nearestMomentWithoutOffers(start: TraceMoment, direction: 1 | -1): TraceMoment {
+  for (let ms = 0; ms <= OFFER_FREE_SEARCH_MS; ms += STEP_MS) {
     const at = start.at + direction * ms
     const moment = ms === 0 ? start : { ...start, at, ordinal: start.trace.ordinalAt(at) }
     if (moment.ordinal >= 0 && !hasOpenOffers(moment)) return moment
@@ -42,7 +42,7 @@ export function withoutOpenOffers(start: TraceMoment, direction: 1 | -1): TraceM
 }
 
 /** The user's latest action, if it changed a weight or quota. */
-export function latestRoleChange(moment: TraceMoment): Stamp | null {
+export function latestRoleChange(moment: TraceMoment): RecordStamp | null {
   const change = stepAt(historyOf(moment).actions, moment.ordinal)
   return change && TRAITS[change.action.do].subject === 'role' && change.action.impossible === undefined ? change : null
 }
@@ -50,11 +50,11 @@ export function latestRoleChange(moment: TraceMoment): Stamp | null {
 export function orderAroundChange(moment: TraceMoment): { before: NextOffer; after: NextOffer } | null {
   const change = latestRoleChange(moment)
   if (!change) return null
-  const before = nextOffer(withoutOpenOffers({ ...moment, ordinal: change.ordinal - 1, at: change.atMs }, -1))
+  const before = nextOffer(nearestMomentWithoutOffers({ ...moment, ordinal: change.ordinal - 1, at: change.atMs }, -1))
   // The allocator has the new setting a moment after the action.
   const at = Math.min(moment.at, change.atMs + STEP_MS)
   const applied = { ...moment, at, ordinal: Math.min(moment.ordinal, moment.trace.ordinalAt(at)) }
-  const offerFree = withoutOpenOffers(applied, 1)
+  const offerFree = nearestMomentWithoutOffers(applied, 1)
   const after = nextOffer(offerFree.ordinal <= moment.ordinal ? offerFree : moment)
   return before && after && { before, after }
 }

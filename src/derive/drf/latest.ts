@@ -5,7 +5,7 @@
 import { RECORD } from '#model/trace/records.ts'
 import { sortersSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { roundAt } from './round.ts'
+import { indexedAllocationAt } from './round.ts'
 
 export interface LatestOffer {
   /** Ordinal of the `allocation` record. */
@@ -37,7 +37,7 @@ function lastOfferOrAnswer(trace: TraceStore, from: number, to: number): { frame
 
 /** Null if the run granted nothing to the framework. */
 function findGrantTo(trace: TraceStore, allocation: number, framework: string | null): LatestOffer | null {
-  const round = roundAt(trace, allocation)
+  const round = indexedAllocationAt(trace, allocation)
   if (!round) return null
   const { turns } = round.sorters
   const grants = [...turns.keys()].sort((a, b) => (turns[a] as number) - (turns[b] as number))

@@ -3,36 +3,36 @@ import { type QuotaPoint, quotaSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { agentViews, sumUsage } from '../cluster/agents.ts'
 import { isMeasure } from '../cluster/amounts.ts'
-import { pointOf, seriesIndex } from '../trace/seriesIndex.ts'
+import { readSeriesAt, seriesIndex } from '../trace/seriesIndex.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { type Order, orderNow, type RankedFramework } from './order.ts'
+import { type DrfOrder, drfOrderAfter, type RankedFramework } from './order.ts'
 
-export interface NextOffer extends Order {
+export interface NextOffer extends DrfOrder {
   /** The role whose unmet guarantee puts the winner before all fair shares. */
-  readonly guaranteed: string | null
+  readonly guaranteedRole: string | null
   /** Limits of the winner's role that are used up. */
-  readonly reached: readonly { readonly role: string; readonly resource: string; readonly limit: number }[]
+  readonly reachedLimits: readonly { readonly role: string; readonly resource: string; readonly limit: number }[]
   /** Ids of the frameworks whose role has used up a limit. */
-  readonly limited: readonly string[]
+  readonly frameworksAtLimit: readonly string[]
   /** Number of agents whose resources the winner has declined, with a filter that still holds. */
-  readonly filtered: number
+  readonly filteredAgentCount: number
 }
 
 export function quotaAt(trace: TraceStore, ordinal: number, role: string): QuotaPoint | null {
   const series = trace.series.get(quotaSeries(role))
-  return (series && pointOf<QuotaPoint>(trace, series, ordinal)?.body) ?? null
+  return (series && readSeriesAt<QuotaPoint>(trace, series, ordinal)?.body) ?? null
 }
 
 function filteredAgents({ trace, ordinal }: TraceMoment, { framework, role }: RankedFramework): number {
   const prefix = `filter/${framework}/${role}/`
   const active = seriesIndex(trace)
-    .of('filter')
+    .withTopic('filter')
     .filter((series) => series.name.startsWith(prefix) && (series.values[trace.pointAt(series, ordinal)] ?? 0) > 0)
   return new Set(active.map(({ name }) => name.slice(0, name.lastIndexOf('/')))).size
 }
 
 /** The guarantees or limits of a framework's top-level role, each with what counts against it. */
-function quotaUse(moment: TraceMoment, { levels: [top] }: RankedFramework, part: 'guarantees' | 'limits') {
+function quotaUse(moment: TraceMoment, { sorterPath: [top] }: RankedFramework, part: 'guarantees' | 'limits') {
   const quota = top && quotaAt(moment.trace, moment.ordinal, top.name)
   if (!top || !quota) return []
   // Reservations count even while they are unused.
@@ -45,7 +45,7 @@ function quotaUse(moment: TraceMoment, { levels: [top] }: RankedFramework, part:
 }
 
 export function nextOffer(moment: TraceMoment): NextOffer | null {
-  const order = orderNow(moment.trace, moment.ordinal)
+  const order = drfOrderAfter(moment.trace, moment.ordinal)
   if (!order) return null
   const guaranteed = order.entries.findIndex(
     (entry) => entry.skipped === null && quotaUse(moment, entry, 'guarantees').some(({ isReached }) => !isReached),
@@ -55,11 +55,11 @@ export function nextOffer(moment: TraceMoment): NextOffer | null {
   return {
     entries: order.entries,
     winner,
-    guaranteed: order.entries[guaranteed]?.levels[0]?.name ?? null,
-    reached: next ? quotaUse(moment, next, 'limits').filter(({ isReached }) => isReached) : [],
-    limited: order.entries
+    guaranteedRole: order.entries[guaranteed]?.sorterPath[0]?.name ?? null,
+    reachedLimits: next ? quotaUse(moment, next, 'limits').filter(({ isReached }) => isReached) : [],
+    frameworksAtLimit: order.entries
       .filter((entry) => quotaUse(moment, entry, 'limits').some(({ isReached }) => isReached))
       .map(({ framework }) => framework),
-    filtered: next ? filteredAgents(moment, next) : 0,
+    filteredAgentCount: next ? filteredAgents(moment, next) : 0,
   }
 }

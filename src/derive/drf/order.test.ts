@@ -6,8 +6,8 @@ import { simulate } from '#sim/simulate.ts'
 import { fuzzRun } from '#verification/fuzz/fuzz.ts'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { compare, firstGrant, orderAt, orderNow } from './order.ts'
-import { roundAt } from './round.ts'
+import { explainPrecedence, firstGrant, drfOrderForGrant, drfOrderAfter } from './order.ts'
+import { indexedAllocationAt } from './round.ts'
 
 function run(document) {
   const parsed = parseScenario({ version: 1, untilMs: 6000, ...document })
@@ -20,7 +20,7 @@ function ordersOf(trace) {
     .filter((i) => trace.typeOf(i) === 'allocation')
     .flatMap((allocation) =>
       trace.body(allocation).grants.flatMap((_, index) => {
-        const order = orderAt(trace, allocation, index)
+        const order = drfOrderForGrant(trace, allocation, index)
         return order ? [{ ...order, allocation, isFirst: index === firstGrant(trace, allocation) }] : []
       }),
     )
@@ -30,7 +30,7 @@ function ordersOf(trace) {
 function expectExplained(trace, { grant, entries, winner, allocation, isFirst }) {
   expect(entries[winner]).toMatchObject({ framework: grant.framework, role: grant.role, skipped: null })
   for (const { skipped } of entries.slice(0, winner)) expect([null, 'Unrecorded']).not.toContain(skipped)
-  const { record, sorters } = roundAt(trace, allocation)
+  const { record, sorters } = indexedAllocationAt(trace, allocation)
   const visited = record.refusals
     .filter((_, index) => index < sorters.firstStageRefusals === (grant.stage === 1))
     .filter(({ agent, reason }) => agent === grant.agent && !['Suppressed', 'Inactive'].includes(reason))
@@ -80,7 +80,7 @@ const cluster = fc.record({
     .map((all) => all.map((f, k) => ({ ...f, id: `f${k}` }))),
 })
 
-describe('orderAt', () => {
+describe('drfOrderForGrant', () => {
   it('gives the shares before the grant in the example of the DRF paper', () => {
     const orders = ordersOf(run(TWO_FRAMEWORKS))
     const result = orders
@@ -93,7 +93,7 @@ describe('orderAt', () => {
       ['cpu-hungry 33', 'memory-hungry 44'],
     ])
     expect(orders[3].entries.map(({ dominant }) => dominant)).toEqual(['cpus', 'mem'])
-    expect([0, 3].map((k) => compare(...orders[k].entries).by)).toEqual(['name', 'share'])
+    expect([0, 3].map((k) => explainPrecedence(...orders[k].entries).by)).toEqual(['name', 'share'])
   })
 
   it('is null for a single framework', () => {
@@ -126,7 +126,7 @@ describe('orderAt', () => {
   })
 })
 
-describe('orderNow', () => {
+describe('drfOrderAfter', () => {
   const shown = ({ entries }) =>
     entries.map(({ framework: id, role, share, amounts }) => [id, role, share, amounts.map(({ held }) => held)])
 
@@ -136,7 +136,7 @@ describe('orderNow', () => {
       const trace = run(document)
       for (const order of ordersOf(trace)) {
         if (!order.isFirst || trace.body(order.allocation).trigger !== 'batch') continue
-        const now = orderNow(trace, order.allocation - 1)
+        const now = drfOrderAfter(trace, order.allocation - 1)
         expect(shown(now)).toEqual(shown(order))
         expect(now.winner).toBeLessThanOrEqual(order.winner)
         count += 1
@@ -155,7 +155,7 @@ describe('orderNow', () => {
       tasks: [{ id: 't', cpus, mem: 32, runMs: null }],
     }))
     const trace = run({ agents: [{ id: 'n', resources: 'cpus:3;mem:64' }], frameworks, actions })
-    const first = (atMs) => orderNow(trace, trace.ordinalAt(atMs)).entries[0].framework
+    const first = (atMs) => drfOrderAfter(trace, trace.ordinalAt(atMs)).entries[0].framework
     expect([first(5100), first(5300)]).toEqual(['a', 'b'])
   })
 })

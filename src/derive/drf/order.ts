@@ -7,10 +7,10 @@ import type { SorterEntry, Sorters } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { OrderEntry } from '../overview/chapter.ts'
 import { sortersAt } from './current.ts'
-import { type Holding, holdingBefore, outcomeKey, roleOfPath, roundAt, visitKey } from './round.ts'
+import { type Holding, holdingBefore, outcomeKey, roleOfPath, indexedAllocationAt, visitKey } from './round.ts'
 
 /** A resource in CPUs, MB or its own unit. */
-export interface Amount {
+export interface HeldResource {
   readonly resource: string
   /** Used and offered. */
   readonly held: number
@@ -20,7 +20,7 @@ export interface Amount {
 }
 
 /** A role with everything below it, or a framework in a role, as its sorter sees it. */
-export interface Contender {
+export interface SorterNodeShare {
   readonly kind: 'role' | 'framework'
   readonly name: string
   readonly weight: number
@@ -30,21 +30,21 @@ export interface Contender {
   readonly dominant: string | null
   /** Number of earlier allocations. */
   readonly count: number
-  readonly amounts: readonly Amount[]
+  readonly amounts: readonly HeldResource[]
 }
 
 /** Why one contender precedes another: share ÷ weight, then fewer allocations, then role name or framework id. */
-export interface Comparison {
+export interface DrfPrecedence {
   readonly by: 'share' | 'count' | 'name'
-  readonly first: Contender
-  readonly second: Contender
+  readonly first: SorterNodeShare
+  readonly second: SorterNodeShare
 }
 
 export interface RankedFramework extends OrderEntry {
   /** From the top-level role down to the framework itself, which is last. */
-  readonly levels: readonly Contender[]
+  readonly sorterPath: readonly SorterNodeShare[]
   readonly dominant: string | null
-  readonly amounts: readonly Amount[]
+  readonly amounts: readonly HeldResource[]
   /**
    * Why it did not get this grant although it is ahead of the winner: a reason of the allocator (`Filtered`,
    * `Suppressed`, `QuotaLimit`, …), `Served` (it got another part of the agent), `NoGuarantee` (stage 1 is only for
@@ -54,18 +54,18 @@ export interface RankedFramework extends OrderEntry {
   readonly skipped: string | null
 }
 
-export interface Order {
+export interface DrfOrder {
   /** First to last. Suppressed and inactive frameworks stand where their share would put them. */
   readonly entries: readonly RankedFramework[]
   /** Index of the entry that got the grant, or that is asked next; -1 if no framework wants offers. */
   readonly winner: number
 }
 
-export interface GrantOrder extends Order {
+export interface GrantOrder extends DrfOrder {
   readonly grant: Grant
 }
 
-function computeShare(sorters: Sorters, entry: SorterEntry, { held, granted, count }: Holding): Contender {
+function computeShare(sorters: Sorters, entry: SorterEntry, { held, granted, count }: Holding): SorterNodeShare {
   const amounts = sorters.resources.map(({ name, total }, column) => ({
     resource: name,
     held: (held[column] ?? 0) / 1000,
@@ -78,7 +78,7 @@ function computeShare(sorters: Sorters, entry: SorterEntry, { held, granted, cou
   return { kind, name, weight: entry.weight, share, dominant, count, amounts }
 }
 
-function weightedShare({ share, weight }: Contender): number {
+function weightedShare({ share, weight }: SorterNodeShare): number {
   return share / weight
 }
 
@@ -87,7 +87,7 @@ function rankFrameworks(
   sorters: Sorters,
   holdingOf: (entry: SorterEntry) => Holding,
   entries: readonly SorterEntry[] = sorters.roles,
-  above: readonly Contender[] = [],
+  above: readonly SorterNodeShare[] = [],
 ): RankedFramework[] {
   return entries
     .map((entry) => ({ entry, own: computeShare(sorters, entry, holdingOf(entry)) }))
@@ -98,13 +98,13 @@ function rankFrameworks(
       const role = above.at(-1)?.name ?? ''
       const weight = above.find(({ name }) => name === role)?.weight ?? 1
       const { name: framework, share, dominant, amounts } = own
-      return [{ framework, role, weight, share, dominant, amounts, levels, skipped: entry.idle ?? null }]
+      return [{ framework, role, weight, share, dominant, amounts, sorterPath: levels, skipped: entry.idle ?? null }]
     })
 }
 
 /** The order for the grant with this index in an `allocation` record; null if no frameworks competed. */
-export function orderAt(trace: TraceStore, allocation: number, grantIndex: number): GrantOrder | null {
-  const round = roundAt(trace, allocation)
+export function drfOrderForGrant(trace: TraceStore, allocation: number, grantIndex: number): GrantOrder | null {
+  const round = indexedAllocationAt(trace, allocation)
   const grant = round?.record.grants[grantIndex]
   if (!round || !grant) return null
   const { stage, agent } = grant
@@ -124,7 +124,7 @@ export function orderAt(trace: TraceStore, allocation: number, grantIndex: numbe
 }
 
 /** The order in which the frameworks would be asked right after a record; null before the first has subscribed. */
-export function orderNow(trace: TraceStore, ordinal: number): Order | null {
+export function drfOrderAfter(trace: TraceStore, ordinal: number): DrfOrder | null {
   const sorters = sortersAt(trace, ordinal)
   if (!sorters) return null
   const entries = rankFrameworks(sorters, ({ count, held }) => ({ count, held, granted: [] }))
@@ -133,13 +133,13 @@ export function orderNow(trace: TraceStore, ordinal: number): Order | null {
 
 /** Index of the grant that an allocation run made first; -1 if no frameworks competed. */
 export function firstGrant(trace: TraceStore, allocation: number): number {
-  return roundAt(trace, allocation)?.sorters.turns.indexOf(0) ?? -1
+  return indexedAllocationAt(trace, allocation)?.sorters.turns.indexOf(0) ?? -1
 }
 
 /** Why `first` precedes `second` in one order: the comparison at the level where their paths part. */
-export function compare(first: RankedFramework, second: RankedFramework): Comparison {
-  const level = first.levels.findIndex((contender, depth) => contender !== second.levels[depth])
-  const [a, b] = [first.levels[level] as Contender, second.levels[level] as Contender]
+export function explainPrecedence(first: RankedFramework, second: RankedFramework): DrfPrecedence {
+  const level = first.sorterPath.findIndex((contender, depth) => contender !== second.sorterPath[depth])
+  const [a, b] = [first.sorterPath[level] as SorterNodeShare, second.sorterPath[level] as SorterNodeShare]
   const tie = a.count === b.count ? 'name' : 'count'
   return { by: weightedShare(a) === weightedShare(b) ? tie : 'share', first: a, second: b }
 }

@@ -5,8 +5,8 @@ import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
 import { historyOf } from '../history/history.ts'
 import { latestOffer } from './latest.ts'
-import { orderAt } from './order.ts'
-import { roleAction, settingsOf, TASK_SETTINGS, withTaskSetting } from './settings.ts'
+import { drfOrderForGrant } from './order.ts'
+import { roleSettingAction, frameworkSettingsAt, TASK_SETTINGS, withTaskSetting } from './settings.ts'
 
 function scenarioOf(document) {
   const parsed = parseScenario(document)
@@ -25,7 +25,7 @@ describe('the latest offer', () => {
       expect(offers.length).toBeGreaterThan(8)
       for (const ordinal of offers) {
         const { allocation, grants, turn } = latestOffer(trace, ordinal)
-        expect(`driver:${orderAt(trace, allocation, grants[turn]).grant.framework}`, `${ordinal}`).toBe(
+        expect(`driver:${drfOrderForGrant(trace, allocation, grants[turn]).grant.framework}`, `${ordinal}`).toBe(
           trace.text(trace.to[ordinal]),
         )
       }
@@ -44,20 +44,23 @@ describe('the settings of a framework', () => {
     return changes.reduce((before, [setting, value], k) => {
       const [{ id, role }] = before.frameworks
       if (TASK_SETTINGS.includes(setting)) return withTaskSetting(before, id, setting, value)
-      const action = roleAction(momentOf(before, 6000 + 100 * k), role, setting, value)
+      const action = roleSettingAction(momentOf(before, 6000 + 100 * k), role, setting, value)
       return { ...before, actions: [...(before.actions ?? []), { atMs: 6001 + 100 * k, ...action }] }
     }, TWO_FRAMEWORKS)
   }
 
   function changed(...changes) {
     const moment = momentOf(withChanges(changes), 6900)
-    return settingsOf(moment, moment.scenario.frameworks[0])
+    return frameworkSettingsAt(moment, moment.scenario.frameworks[0])
   }
 
   it('of a role act from their moment on, also a limit below what runs, and kill nothing', () => {
     const document = withChanges([['limit', 1]])
     const [before, after] = [momentOf(document, 5900), momentOf(document, 6900)]
-    expect([before, after].map((moment) => settingsOf(moment, moment.scenario.frameworks[0]).limit)).toEqual([null, 1])
+    expect([before, after].map((moment) => frameworkSettingsAt(moment, moment.scenario.frameworks[0]).limit)).toEqual([
+      null,
+      1,
+    ])
     const [job] = historyOf(after).workloads.filter(({ framework }) => framework === 'memory-hungry')
     expect(job.counts.at(-1).running).toBe(3)
   })

@@ -5,12 +5,12 @@
  *
  * Example: a framework ends with 7 CPUs, and was granted 2 at turn 0 and 4 at turn 3. Before turn 1 it held 7 - 4 = 3.
  */
-import { firstNot } from '#base/search.ts'
+import { partitionPoint } from '#base/search.ts'
 import { resourcesOf, scalarMilli } from '#model/resources.ts'
 import type { AllocationRecord, Grant } from '#model/trace/records.ts'
 import { type SorterEntry, type SortersPoint, sortersSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { perTrace } from '../trace/perTrace.ts'
+import { memoizePerTrace } from '../trace/perTrace.ts'
 
 /** Grants to one sorter entry: their turns (positions in the order of granting) and prefix sums of their amounts. */
 interface GrantsToEntry {
@@ -18,7 +18,7 @@ interface GrantsToEntry {
   readonly sums: (readonly number[])[]
 }
 
-export interface Round {
+export interface IndexedAllocation {
   readonly record: AllocationRecord
   readonly sorters: SortersPoint
   readonly granted: ReadonlyMap<SorterEntry, GrantsToEntry>
@@ -53,7 +53,7 @@ function sorterPathsByFramework(roles: readonly SorterEntry[]): Map<string, read
   return chains
 }
 
-function indexRound(record: AllocationRecord, sorters: SortersPoint): Round {
+function indexRound(record: AllocationRecord, sorters: SortersPoint): IndexedAllocation {
   const chains = sorterPathsByFramework(sorters.roles)
   const granted = new Map<SorterEntry, GrantsToEntry>()
   const firstTurns = new Map<string, number>()
@@ -81,10 +81,10 @@ function indexRound(record: AllocationRecord, sorters: SortersPoint): Round {
 }
 
 const MAX_CACHED_ROUNDS = 8
-const cacheOf = perTrace(() => ({ rounds: new Map<number, Round>(), grow: () => undefined }))
+const cacheOf = memoizePerTrace(() => ({ rounds: new Map<number, IndexedAllocation>(), grow: () => undefined }))
 
 /** Null unless the record is an allocation with grants among competing frameworks, in a trace with series. */
-export function roundAt(trace: TraceStore, allocation: number): Round | null {
+export function indexedAllocationAt(trace: TraceStore, allocation: number): IndexedAllocation | null {
   const { rounds } = cacheOf(trace)
   const known = rounds.get(allocation)
   if (known) return known
@@ -105,10 +105,10 @@ export interface Holding {
 }
 
 /** What an entry held before the grant with this turn. Entries record the run's end, so later grants are subtracted. */
-export function holdingBefore(round: Round, entry: SorterEntry, turn: number): Holding {
+export function holdingBefore(round: IndexedAllocation, entry: SorterEntry, turn: number): Holding {
   const own = round.granted.get(entry)
   if (!own) return { count: entry.count, held: entry.held, granted: [] }
-  const k = firstNot(0, own.turns.length, (i) => (own.turns[i] as number) < turn)
+  const k = partitionPoint(0, own.turns.length, (i) => (own.turns[i] as number) < turn)
   const [before = [], all = []] = [own.sums[k], own.sums.at(-1)]
   return {
     count: entry.count - (own.turns.length - k),

@@ -19,7 +19,7 @@ export type Setting = RoleSetting | TaskSetting
 export type Settings = Readonly<Partial<Record<Setting, number | null>>>
 
 /** Mesos has no quota for the default role and for nested roles. */
-export function takesQuota(role: string): boolean {
+export function canHaveQuota(role: string): boolean {
   return role !== '*' && !role.includes('/')
 }
 
@@ -55,14 +55,14 @@ function parseCpus(quantities: string): number | null {
   return found ? Number(found[1]) : null
 }
 
-export function settingsOf(moment: TraceMoment, spec: FrameworkSpec): Settings {
+export function frameworkSettingsAt(moment: TraceMoment, spec: FrameworkSpec): Settings {
   const task = spec.kind === 'batch' ? spec.tasks[0] : undefined
   const [role = '*'] = spec.roles
   const { weight, guarantees, limits } = roleAt(moment, role)
   return {
     ...(task ? { cpus: task.cpus, mem: task.mem, count: task.count ?? 1 } : {}),
     weight,
-    ...(takesQuota(role) ? { guarantee: parseCpus(guarantees), limit: parseCpus(limits) } : {}),
+    ...(canHaveQuota(role) ? { guarantee: parseCpus(guarantees), limit: parseCpus(limits) } : {}),
   }
 }
 
@@ -79,7 +79,12 @@ type RoleAction =
  * The action that changes a role's setting. If the guarantee would exceed the limit, both get the new value. `force` is
  * needed for a limit below current usage.
  */
-export function roleAction(moment: TraceMoment, role: string, setting: RoleSetting, value: number | null): RoleAction {
+export function roleSettingAction(
+  moment: TraceMoment,
+  role: string,
+  setting: RoleSetting,
+  value: number | null,
+): RoleAction {
   if (setting === 'weight') return { do: 'setWeight', role, weight: value ?? 1 }
   const { guarantees, limits } = roleAt(moment, role)
   const wanted = { guarantee: parseCpus(guarantees), limit: parseCpus(limits), [setting]: value }

@@ -1,14 +1,14 @@
 /** Computes the status that the app list and the app cards show for an app at the playback position. */
 import { historyOf } from './history.ts'
 import { stepAt } from './steps.ts'
-import type { Counts, LiveStep, Workload } from './types.ts'
-import type { AppAt } from '../trace/seriesIndex.ts'
+import type { InstanceCounts, LiveStep, Workload } from './types.ts'
+import type { AppSnapshot } from '../trace/seriesIndex.ts'
 import { isLooping } from '../why/failures.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 
 /** Order of the list: waiting apps, apps in trouble, all others. */
-export const STATUSES = ['waits', 'unhealthy', 'starts', 'runs', 'stopped'] as const
-export type AppStatus = (typeof STATUSES)[number]
+export const APP_STATUSES = ['waits', 'unhealthy', 'starts', 'runs', 'stopped'] as const
+export type AppStatus = (typeof APP_STATUSES)[number]
 
 export interface LiveTask extends Pick<LiveStep, 'state' | 'discrepancy'> {
   readonly agent: string
@@ -18,22 +18,22 @@ export interface LiveTask extends Pick<LiveStep, 'state' | 'discrepancy'> {
 }
 
 export interface AppState {
-  readonly counts: Counts
+  readonly counts: InstanceCounts
   readonly tasks: readonly LiveTask[]
-  readonly scheduler: SchedulerTrouble | null
+  readonly scheduler: SchedulerOutage | null
   /** Whether it is in a crash loop, also in the seconds in which an instance runs. */
   readonly isLooping: boolean
 }
 
-export type SchedulerTrouble = 'down' | 'removed' | 'cutOff'
+export type SchedulerOutage = 'down' | 'removed' | 'cutOff'
 
-export function schedulerTrouble(moment: TraceMoment, framework: string): SchedulerTrouble | null {
+export function schedulerOutageAt(moment: TraceMoment, framework: string): SchedulerOutage | null {
   const { states = [] } = stepAt(historyOf(moment).component(framework)?.steps ?? [], moment.ordinal) ?? {}
   return (['down', 'removed', 'cutOff'] as const).find((state) => states.includes(state)) ?? null
 }
 
 /** Returns the app's tasks that have not ended. We start from the scheduler's list, which omits the many ended ones. */
-function liveTasks(moment: TraceMoment, workload: Workload, { point }: AppAt): readonly LiveTask[] {
+function liveTasks(moment: TraceMoment, workload: Workload, { point }: AppSnapshot): readonly LiveTask[] {
   const history = historyOf(moment)
   const version = stepAt(workload.versions, moment.ordinal)?.number
   return point.tasks.flatMap(({ id }) => {
@@ -46,7 +46,7 @@ function liveTasks(moment: TraceMoment, workload: Workload, { point }: AppAt): r
 }
 
 /** Null if the app does not exist, or was deleted and has no task left. */
-export function appStateAt(moment: TraceMoment, app: AppAt): AppState | null {
+export function appStateAt(moment: TraceMoment, app: AppSnapshot): AppState | null {
   const workload = historyOf(moment).workload(app.point.id, app.framework)
   const counts = workload && stepAt(workload.counts, moment.ordinal)
   if (!workload || !counts || counts.presence === 'gone') return null
@@ -55,22 +55,22 @@ export function appStateAt(moment: TraceMoment, app: AppAt): AppState | null {
   return {
     counts,
     tasks,
-    scheduler: schedulerTrouble(moment, app.framework),
+    scheduler: schedulerOutageAt(moment, app.framework),
     isLooping: counts.wanted > 0 && isLooping(moment, app),
   }
 }
 
 /** Number of instances of the newest version with a task in this state. */
-export function countIn({ tasks }: AppState, state: LiveTask['state']): number {
+export function countInstancesInState({ tasks }: AppState, state: LiveTask['state']): number {
   return new Set(tasks.filter((task) => task.isCurrent && task.state === state).map(({ instance }) => instance)).size
 }
 
-export function statusOf(state: AppState): AppStatus {
+export function classifyAppStatus(state: AppState): AppStatus {
   const { wanted, running, unconfirmed } = state.counts
   if (wanted === 0) return 'stopped'
-  if (state.scheduler !== null || state.isLooping || unconfirmed > 0 || countIn(state, 'unhealthy') > 0)
+  if (state.scheduler !== null || state.isLooping || unconfirmed > 0 || countInstancesInState(state, 'unhealthy') > 0)
     return 'unhealthy'
   if (running >= wanted) return 'runs'
-  if (countIn(state, 'launching') + countIn(state, 'checking') > 0) return 'starts'
-  return countIn(state, 'unreachable') > 0 ? 'unhealthy' : 'waits'
+  if (countInstancesInState(state, 'launching') + countInstancesInState(state, 'checking') > 0) return 'starts'
+  return countInstancesInState(state, 'unreachable') > 0 ? 'unhealthy' : 'waits'
 }

@@ -5,7 +5,7 @@
  */
 import { pushTo } from '#base/collections.ts'
 import { baseComponentOf } from '#model/roles.ts'
-import type { Growing, Log } from './log.ts'
+import type { Appendable, HistoryLog } from './log.ts'
 import type { Component, ComponentState, ComponentStep, UserAction } from './types.ts'
 
 type MasterView = Exclude<ComponentState, 'down' | 'cutOff' | 'maintenance'> | null
@@ -30,7 +30,7 @@ const MASTER_VIEW_BY_STATE: Readonly<Record<string, MasterView>> = {
 }
 
 interface ComponentEntry {
-  readonly component: Growing<Component>
+  readonly component: Appendable<Component>
   /** Ids of its running processes; a scheduler may have two. */
   readonly processes: Set<string>
   down: ComponentStep['down']
@@ -50,10 +50,10 @@ function linkEndpointsOf({ id, kind }: Component): readonly string[] {
 }
 
 export class ComponentWriter {
-  private readonly log: Log
+  private readonly log: HistoryLog
   private readonly entries = new Map<string, ComponentEntry>()
 
-  constructor(log: Log) {
+  constructor(log: HistoryLog) {
     this.log = log
   }
 
@@ -85,7 +85,7 @@ export class ComponentWriter {
   }
 
   /** A process starts (`down` is undefined) or stops. Returns whether that changed the component's state. */
-  processChanges(process: string, kind: Component['kind'], down: ComponentStep['down']): boolean {
+  onProcessChange(process: string, kind: Component['kind'], down: ComponentStep['down']): boolean {
     const entry = this.entryOf(kind === 'scheduler' ? baseComponentOf(process) : process, kind)
     if (down === undefined) entry.processes.add(process)
     else entry.processes.delete(process)
@@ -94,7 +94,7 @@ export class ComponentWriter {
   }
 
   /** The master's view changes. `registration` is `ID`, or `ID~N` for a later one. Returns whether a step was added. */
-  masterSees(registration: string, kind: Component['kind'], state: string): boolean {
+  onMasterViewChange(registration: string, kind: Component['kind'], state: string): boolean {
     const entry = this.entryOf(registration.replace(/~.*/, ''), kind)
     const view = MASTER_VIEW_BY_STATE[state]
     const isConnected = state.includes('connected.')
@@ -108,7 +108,7 @@ export class ComponentWriter {
   }
 
   /** Returns the components that the action has changed. `kindOf` gives null for other ids, such as the client. */
-  act(step: UserAction, kindOf: (id: string) => Component['kind'] | null): readonly Component[] {
+  applyAction(step: UserAction, kindOf: (id: string) => Component['kind'] | null): readonly Component[] {
     const { action } = step
     this.addMaintenance(step)
     if (action.do === 'startMaintenance' || action.do === 'stopMaintenance') {

@@ -2,9 +2,9 @@
  * Builds the history of a run: what happened to each workload, task and component (see types.ts). The input is the
  * trace, the simulator's log of records; `i` and `ordinal` are indexes into it. All views read this one history.
  */
-import { grown } from '#base/collections.ts'
+import { enlargedCopy } from '#base/collections.ts'
 import { fieldOf } from '#base/json.ts'
-import { firstNot } from '#base/search.ts'
+import { partitionPoint } from '#base/search.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import { addedAgent } from '#model/scenario/action.ts'
 import type { FrameworkSpec, Scenario } from '#model/scenario/types.ts'
@@ -13,11 +13,11 @@ import type { CausePoint } from '#model/trace/causes.ts'
 import { RECORD } from '#model/trace/records.ts'
 import { causesSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { perTrace } from '../trace/perTrace.ts'
+import { memoizePerTrace } from '../trace/perTrace.ts'
 import { ComponentWriter } from './components.ts'
 import { baseComponentOf } from '#model/roles.ts'
 import { launchRequests } from './launches.ts'
-import { Log } from './log.ts'
+import { HistoryLog } from './log.ts'
 import { TaskWriter } from './tasks.ts'
 import type { Component, History, Task, UserAction, Workload } from './types.ts'
 
@@ -45,12 +45,12 @@ const FRAMEWORK_VIEW = 'master/framework:'
 /** The tasks of a list that were launched up to a record. Lists are in order of launch. */
 function launchedUntil(tasks: readonly Task[] = [], ordinal = 0): readonly Task[] {
   const firstOf = ({ accepted, steps }: Task): number => (accepted < 0 ? (steps[0]?.ordinal ?? 0) : accepted)
-  const count = firstNot(0, tasks.length, (k) => firstOf(tasks[k] as Task) <= ordinal)
+  const count = partitionPoint(0, tasks.length, (k) => firstOf(tasks[k] as Task) <= ordinal)
   return count === tasks.length ? tasks : tasks.slice(0, count)
 }
 
 /** Passes each record, and each note that a component wrote to the series `causes`, to the writers once, in order. */
-class HistoryReader extends Log implements History {
+class HistoryReader extends HistoryLog implements History {
   private readonly trace: TraceStore
   private readonly componentWriter: ComponentWriter
   private readonly taskWriter: TaskWriter
@@ -118,7 +118,7 @@ class HistoryReader extends Log implements History {
     for (; causes && this.causesRead < causes.ordinals.length; this.causesRead += 1) {
       this.readRecords((causes.ordinals[this.causesRead] as number) + 1)
       this.moveTo(this.recordsRead - 1)
-      this.taskWriter.note(trace.pointBody(causes, this.causesRead) as CausePoint)
+      this.taskWriter.onNote(trace.pointBody(causes, this.causesRead) as CausePoint)
     }
     this.readRecords(trace.count)
   }
@@ -149,7 +149,7 @@ class HistoryReader extends Log implements History {
 
   private readAccept(i: number): void {
     this.moveTo(i)
-    for (const request of launchRequests(this.trace, i)) this.taskWriter.accepted(this.senderOf(i), request)
+    for (const request of launchRequests(this.trace, i)) this.taskWriter.onAccept(this.senderOf(i), request)
   }
 
   private readSubscribe(i: number): void {
@@ -169,9 +169,9 @@ class HistoryReader extends Log implements History {
     if (action.do === 'addAgent') this.agents.add(addedAgent(action).id)
     // A crash cancels the restart that the scheduler waits for.
     if (action.do === 'crashScheduler' && this.component(action.framework)?.steps.at(-1)?.down === 'restarting')
-      this.componentWriter.processChanges(action.framework, 'scheduler', 'crash')
-    for (const { id, kind } of this.componentWriter.act(step, (end) => this.kindOf(end)))
-      if (kind === 'agent') this.taskWriter.agentChanges(id)
+      this.componentWriter.onProcessChange(action.framework, 'scheduler', 'crash')
+    for (const { id, kind } of this.componentWriter.applyAction(step, (end) => this.kindOf(end)))
+      if (kind === 'agent') this.taskWriter.onAgentChange(id)
   }
 
   private kindOf(id: string): Component['kind'] | null {
@@ -193,8 +193,8 @@ class HistoryReader extends Log implements History {
       state,
       reason: isEnd ? (trace.member(i, 'reason') ?? null) : null,
     }
-    if (seenBy === 'master') this.taskWriter.masterSees(status)
-    else if (seenBy === 'scheduler' && isEnd) this.taskWriter.schedulerSeesEnd(status)
+    if (seenBy === 'master') this.taskWriter.onMasterStatus(status)
+    else if (seenBy === 'scheduler' && isEnd) this.taskWriter.onSchedulerSeesEnd(status)
     this.taskWriter.addRecord(status)
   }
 
@@ -211,7 +211,7 @@ class HistoryReader extends Log implements History {
   }
 
   private machineKindOf(number: number): number {
-    if (number >= this.machineKinds.length) this.machineKinds = grown(this.machineKinds, 2 * number)
+    if (number >= this.machineKinds.length) this.machineKinds = enlargedCopy(this.machineKinds, 2 * number)
     return (this.machineKinds[number] ||= this.classify(this.trace.text(number)))
   }
 
@@ -228,10 +228,10 @@ class HistoryReader extends Log implements History {
     else if (machineKind === MACHINE_KIND.frameworkView) this.readFrameworkView(id.slice(FRAMEWORK_VIEW.length), state)
     else if (machineKind === MACHINE_KIND.agentView) {
       const registration = id.slice(AGENT_VIEW.length)
-      if (componentWriter.masterSees(registration, 'agent', state))
-        taskWriter.agentChanges(registration.replace(/~.*/, ''))
-    } else if (componentWriter.processChanges(id, 'agent', state === '' ? this.exitCause() : undefined))
-      taskWriter.agentChanges(id)
+      if (componentWriter.onMasterViewChange(registration, 'agent', state))
+        taskWriter.onAgentChange(registration.replace(/~.*/, ''))
+    } else if (componentWriter.onProcessChange(id, 'agent', state === '' ? this.exitCause() : undefined))
+      taskWriter.onAgentChange(id)
   }
 
   /** Only an action crashes an agent or a scheduler; otherwise it exits by itself. */
@@ -250,8 +250,8 @@ class HistoryReader extends Log implements History {
     const mark = name.lastIndexOf('~')
     const framework = mark < 0 ? undefined : name.slice(mark + 1)
     if (framework !== undefined && this.frameworks.has(framework))
-      this.taskWriter.processChanges(name.slice(0, mark), framework, process)
-    else this.taskWriter.processChanges(name, undefined, process)
+      this.taskWriter.onProcessChange(name.slice(0, mark), framework, process)
+    else this.taskWriter.onProcessChange(name, undefined, process)
   }
 
   /** A master that does not lead yet counts as recovering only after a crash, not at its first start. */
@@ -259,7 +259,7 @@ class HistoryReader extends Log implements History {
     const wasDown = this.componentWriter.statesOf('master').length > 0
     const recovering = wasDown && state !== 'leading' ? 'recovering' : undefined
     const down = state === '' ? 'crash' : recovering
-    if (this.componentWriter.processChanges('master', 'master', down)) this.taskWriter.masterChanges(state === '')
+    if (this.componentWriter.onProcessChange('master', 'master', down)) this.taskWriter.onMasterChange(state === '')
   }
 
   private hasLeftWhenDone(framework: string): boolean {
@@ -275,17 +275,17 @@ class HistoryReader extends Log implements History {
     const down = ended === 'shutdown' && before === 'abdicating' ? 'restarting' : ended
     if (before === '') this.done.delete(framework)
     if (down === 'shutdown' && this.hasLeftWhenDone(framework)) return
-    this.componentWriter.processChanges(process, 'scheduler', down)
+    this.componentWriter.onProcessChange(process, 'scheduler', down)
   }
 
   private readFrameworkView(registration: string, state: string): void {
     const isAway = state === 'completed' || state === 'disconnected' || state === 'connected.inactive'
     if (isAway && this.hasLeftWhenDone(registration.replace(/~.*/, ''))) return
-    this.componentWriter.masterSees(registration, 'scheduler', state)
+    this.componentWriter.onMasterViewChange(registration, 'scheduler', state)
   }
 }
 
-const readerOf = perTrace((trace) => ({ reader: new HistoryReader(trace), grow: () => undefined }))
+const readerOf = memoizePerTrace((trace) => ({ reader: new HistoryReader(trace), grow: () => undefined }))
 
 /** Returns the same object, extended by any new records; it is rebuilt when an edit truncates the trace. */
 export function historyOf({ trace, scenario }: { readonly trace: TraceStore; readonly scenario: Scenario }): History {

@@ -2,19 +2,19 @@
  * Tracks which network links the scenario's actions have cut. Each direction of a link (a "way") is tracked by itself,
  * because a cut may be one-way. An `ordinal` is the index of a trace record.
  */
-import { cutWaysOf } from '#model/actions/cutWays.ts'
+import { blockedDirections } from '#model/actions/cutWays.ts'
 import { pushTo } from '#base/collections.ts'
 import type { ComponentStep, UserAction } from './types.ts'
 
 const wayKey = (from: string, to: string): string => `${from}\n${to}`
 
-export class Links {
+export class CutLinks {
   /** For each direction, the records at which it was cut and repaired, in turn. */
   private readonly changes = new Map<string, number[]>()
 
   add({ action, ordinal }: UserAction): void {
     const isRepair = action.do === 'healLink'
-    const ways = cutWaysOf(isRepair ? { ...action, do: 'cutLink' } : action)
+    const ways = blockedDirections(isRepair ? { ...action, do: 'cutLink' } : action)
     for (const [from, to] of ways)
       if (isRepair === this.activeCuts([from], [to], ordinal).length > 0)
         pushTo(this.changes, wayKey(from, to), ordinal)

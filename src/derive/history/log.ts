@@ -1,20 +1,20 @@
 /** The mutable storage behind a `History` (types.ts). The writers in this folder append to it as the trace is read. */
-import { Links } from './links.ts'
+import { CutLinks } from './links.ts'
 import type {
   Component,
   HistoryEvent,
   MaintenanceStep,
   ProcessChange,
-  Stamp,
+  RecordStamp,
   Task,
   UserAction,
   Workload,
 } from './types.ts'
 
 /** The writer's view of a type whose lists grow. */
-export type Growing<T> = { readonly [K in keyof T]: T[K] extends readonly (infer Item)[] ? Item[] : T[K] }
+export type Appendable<T> = { readonly [K in keyof T]: T[K] extends readonly (infer Item)[] ? Item[] : T[K] }
 
-export class Log {
+export class HistoryLog {
   readonly workloads: Workload[] = []
   readonly tasks: Task[] = []
   readonly byAgent = new Map<string, Task[]>()
@@ -26,8 +26,8 @@ export class Log {
   readonly names = new Map<string, string>()
   readonly components: Component[] = []
   readonly actions: UserAction[] = []
-  readonly allocations: Stamp[] = []
-  readonly links = new Links()
+  readonly allocations: RecordStamp[] = []
+  readonly links = new CutLinks()
   readonly maintenance = new Map<string, MaintenanceStep[]>()
   readonly events: HistoryEvent[] = []
   readonly processChanges: ProcessChange[] = []

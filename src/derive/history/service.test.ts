@@ -2,7 +2,7 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
 import { historyOf } from './history.ts'
-import { upgradeOf } from './service.ts'
+import { measureUpgrade } from './service.ts'
 
 const WEB = { id: '/web', cmd: 'sleep 9999', cpus: 1, mem: 64, instances: 3, portDefinitions: [] }
 
@@ -19,7 +19,10 @@ function runWith(change: object, upgradeStrategy: object, cpus = 4, atMs = 20_00
     untilMs: 120_000,
   })
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.error))
-  return upgradeOf(historyOf({ trace: simulate(parsed.value).trace, scenario: parsed.value }).workload('/web'), atMs)
+  return measureUpgrade(
+    historyOf({ trace: simulate(parsed.value).trace, scenario: parsed.value }).workload('/web'),
+    atMs,
+  )
 }
 
 describe('a rolling upgrade', () => {

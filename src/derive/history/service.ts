@@ -1,17 +1,17 @@
 /** Measures how many instances of a workload served over time, for the summary of an upgrade and for sweeps. */
 import type { AppPoint } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { countUntil } from './steps.ts'
-import type { Counts, Workload } from './types.ts'
+import { countStepsUntil } from './steps.ts'
+import type { InstanceCounts, Workload } from './types.ts'
 
 /** Instances of any version that serve, without those that the master is wrong about. */
-export function servingOf({ serving, unconfirmed }: Counts): number {
+export function confirmedServingCount({ serving, unconfirmed }: InstanceCounts): number {
   return serving - unconfirmed
 }
 
 /** The counts that held just before the record `from`, and their changes up to the record `to`. */
-export function countsDuring({ counts }: Workload, from: number, to: number): readonly Counts[] {
-  return counts.slice(Math.max(0, countUntil(counts, from - 1) - 1), countUntil(counts, to))
+export function countsDuring({ counts }: Workload, from: number, to: number): readonly InstanceCounts[] {
+  return counts.slice(Math.max(0, countStepsUntil(counts, from - 1) - 1), countStepsUntil(counts, to))
 }
 
 export interface Upgrade {
@@ -23,18 +23,18 @@ export interface Upgrade {
 }
 
 /** Null if no deployment of the workload started since that time. */
-export function upgradeOf(workload: Workload, sinceMs: number): Upgrade | null {
+export function measureUpgrade(workload: Workload, sinceMs: number): Upgrade | null {
   const { counts, versions } = workload
   const version = versions.find(({ atMs }) => atMs >= sinceMs)
   // A forced change replaces a deployment without a pause.
-  const isStart = ({ atMs, ordinal, deploying, wanted }: Counts, k: number): boolean =>
+  const isStart = ({ atMs, ordinal, deploying, wanted }: InstanceCounts, k: number): boolean =>
     atMs >= sinceMs &&
     deploying &&
     (!counts[k - 1]?.deploying || counts[k - 1]?.wanted !== wanted || ordinal >= (version?.ordinal ?? Infinity))
   const start = counts.find(isStart)
   if (!start) return null
   const end = counts.find(({ ordinal, deploying }) => ordinal > start.ordinal && !deploying)
-  const served = countsDuring(workload, start.ordinal, end?.ordinal ?? Infinity).map(servingOf)
+  const served = countsDuring(workload, start.ordinal, end?.ordinal ?? Infinity).map(confirmedServingCount)
   return {
     tookMs: end ? end.atMs - sinceMs : null,
     least: served.reduce((least, one) => Math.min(least, one)),

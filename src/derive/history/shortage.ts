@@ -8,12 +8,12 @@
  *
  * Cause B was too brief to get a wait, so the wait for C starts when A ended.
  */
-import { firstNot } from '#base/search.ts'
+import { partitionPoint } from '#base/search.ts'
 import type { Why } from '#model/questions.ts'
 import type { Diagnosis } from '../why/explain.ts'
 import type { Cursor } from '../view.ts'
 import { stepAt, stepsUntil } from './steps.ts'
-import type { ComponentStep, Counts, History, Span, Stamp, Wait, Workload } from './types.ts'
+import type { ComponentStep, InstanceCounts, History, Span, RecordStamp, Wait, Workload } from './types.ts'
 
 /** Time for which a cause must hold to get a wait of its own. */
 const LASTING_MS = 4000
@@ -30,65 +30,67 @@ const MAX_QUIET_MS = 16_000
 const PRECISION_MS = 500
 
 /** Whether a workload counts as waiting: too few instances run on reachable agents, or its scheduler is gone. */
-export function isShort(counts: Counts | undefined, scheduler: ComponentStep | undefined): boolean {
+export function lacksInstances(counts: InstanceCounts | undefined, scheduler: ComponentStep | undefined): boolean {
   if (!counts || counts.wanted === 0) return false
   const isGone = scheduler?.states.some((state) => state === 'down' || state === 'removed') ?? false
   return isGone || counts.confirmed < counts.wanted
 }
 
 /** Start of the period without a break in which a workload has too few instances; null if it has enough. */
-export function shortSince(history: History, { counts, framework }: Workload, ordinal: number): Stamp | null {
+export function shortageStart(history: History, { counts, framework }: Workload, ordinal: number): RecordStamp | null {
   const trouble = history.component(framework)?.steps ?? []
   const steps = [...stepsUntil(counts, ordinal), ...stepsUntil(trouble, ordinal)].sort((a, b) => a.ordinal - b.ordinal)
-  const enough = steps.findLastIndex((step) => !isShort(stepAt(counts, step.ordinal), stepAt(trouble, step.ordinal)))
+  const enough = steps.findLastIndex(
+    (step) => !lacksInstances(stepAt(counts, step.ordinal), stepAt(trouble, step.ordinal)),
+  )
   return steps[enough + 1] ?? null
 }
 
 /** Whether a later diagnosis has the same cause. An offer that is about to come ends any other lack of offers. */
-export function continues(before: Diagnosis, after: Diagnosis): boolean {
+export function hasSameCause(before: Diagnosis, after: Diagnosis): boolean {
   const isOfferDue = ({ why, facts }: Diagnosis): boolean => why === 'NoOffers' && !facts.how && Boolean(facts.agent)
   return before.why === after.why && (isOfferDue(before) || !isOfferDue(after))
 }
 
-export interface Sample extends Stamp, Diagnosis {}
+export interface CauseSample extends RecordStamp, Diagnosis {}
 
-export interface Probe {
+export interface CauseSampler {
   /** The cause at the end of a millisecond. */
-  readonly sampleAt: (atMs: number) => Sample
+  readonly sampleAt: (atMs: number) => CauseSample
   /** The changes that trigger a sample: those of the workload's counts (`own`), and all in the cluster (`events`). */
-  readonly own: readonly Stamp[]
-  readonly events: readonly { readonly step: Stamp }[]
+  readonly own: readonly RecordStamp[]
+  readonly events: readonly { readonly step: RecordStamp }[]
   /** At least 1: a large cluster is sampled more rarely, unless the workload itself changes. */
   readonly scale: number
 }
 
 /** A wait, and the samples that found its cause. */
 interface SampledWait {
-  readonly from: Stamp
+  readonly from: RecordStamp
   /** Time of the sample from which on the wait is known. */
   readonly knownAtMs: number
   readonly why: Why | null
-  readonly samples: Sample[]
+  readonly samples: CauseSample[]
   /** The last moment with its cause, known once the wait is over. */
-  last?: Sample
+  last?: CauseSample
 }
 
 export class Shortage {
-  readonly start: Stamp
-  end: Stamp | null = null
-  private readonly probe: Probe
+  readonly start: RecordStamp
+  end: RecordStamp | null = null
+  private readonly probe: CauseSampler
   private readonly waits: SampledWait[] = []
   private finalWait: readonly SampledWait[] | undefined
-  private lastSample: Sample | null = null
+  private lastSample: CauseSample | null = null
   /** The moment at which the current cause ended, until it returns or another one has lasted. */
-  private changedAt: Stamp | null
+  private changedAt: RecordStamp | null
   /** First sample of a new cause that has not lasted long enough to begin a wait. */
-  private candidate: Sample | null = null
+  private candidate: CauseSample | null = null
   private quietMs = SAMPLE_MS
   /** Time of the latest sample. Sampling goes back to a change that it has noticed late. */
   private reachedMs = 0
 
-  constructor(start: Stamp, probe: Probe) {
+  constructor(start: RecordStamp, probe: CauseSampler) {
     this.start = start
     this.changedAt = start
     this.probe = probe
@@ -112,7 +114,7 @@ export class Shortage {
   }
 
   /** Updates the open wait `last` with the cause found right now. A different cause splits it in two. */
-  untilNow(last: Span<Wait>, now: Sample): readonly Span<Wait>[] {
+  untilNow(last: Span<Wait>, now: CauseSample): readonly Span<Wait>[] {
     const { why, facts } = now
     const seen = stampOf(now)
     if (why === last.step.why) return [{ ...last, step: { ...last.step, facts, seen } }]
@@ -132,18 +134,18 @@ export class Shortage {
     return [{ from: this.findEndOfCause(sample, last), knownAtMs: endMs, why: sample.why, samples: [sample] }]
   }
 
-  private lastSampleOfWait(wait: SampledWait, endMs: number): Sample | undefined {
+  private lastSampleOfWait(wait: SampledWait, endMs: number): CauseSample | undefined {
     const seen = wait.samples.at(-1)
     if (seen && wait.why !== null) wait.last ??= this.lastWithCause(seen, endMs)
     return wait.last
   }
 
   /** Bisects between a sample and a later moment at which its cause does not hold. */
-  private lastWithCause(seen: Sample, endMs: number): Sample {
+  private lastWithCause(seen: CauseSample, endMs: number): CauseSample {
     let [last, afterMs] = [seen, endMs]
     while (afterMs - last.atMs > PRECISION_MS * this.probe.scale) {
       const sample = this.probe.sampleAt(Math.floor((last.atMs + afterMs) / 2))
-      if (continues(seen, sample)) last = sample
+      if (hasSameCause(seen, sample)) last = sample
       else afterMs = sample.atMs
     }
     return last
@@ -163,7 +165,8 @@ export class Shortage {
     const { own, scale } = this.probe
     const { atMs } = this.lastSample
     if (this.changedAt) return atMs + SAMPLE_MS
-    const ownMs = own[firstNot(0, own.length, (k) => (own[k] as Stamp).atMs <= atMs - SETTLE_MS)]?.atMs ?? Infinity
+    const ownMs =
+      own[partitionPoint(0, own.length, (k) => (own[k] as RecordStamp).atMs <= atMs - SETTLE_MS)]?.atMs ?? Infinity
     const anyMs = this.firstChangeAfter(atMs - SETTLE_MS)?.atMs ?? Infinity
     return Math.min(
       atMs + this.quietMs,
@@ -173,12 +176,12 @@ export class Shortage {
   }
 
   /** Extends the current wait, or begins one if a new cause is seen twice and the old one ended `LASTING_MS` ago. */
-  private addSample(sample: Sample): void {
+  private addSample(sample: CauseSample): void {
     const current = this.waits.at(-1)
     this.lastSample = sample
     this.reachedMs = Math.max(this.reachedMs, sample.atMs)
     if (current && sample.why === current.why) {
-      if (continues(current.samples[0] ?? sample, sample)) current.samples.push(sample)
+      if (hasSameCause(current.samples[0] ?? sample, sample)) current.samples.push(sample)
       this.changedAt = this.candidate = null
       return
     }
@@ -198,18 +201,18 @@ export class Shortage {
   }
 
   /** Samples fall in step with allocations and with crash loops, so a new cause is also looked for between them. */
-  private hasHeld({ atMs, why }: Sample): boolean {
+  private hasHeld({ atMs, why }: CauseSample): boolean {
     const { scale, sampleAt } = this.probe
     return scale > 1 || RECHECK_OFFSETS_MS.every((ms) => sampleAt(atMs - ms).why === why)
   }
 
-  private beginWait(from: Stamp, sample: Sample, why: Why | null): void {
+  private beginWait(from: RecordStamp, sample: CauseSample, why: Why | null): void {
     this.waits.push({ from, knownAtMs: this.reachedMs, why, samples: why === sample.why ? [sample] : [] })
     this.changedAt = this.candidate = null
   }
 
   /** The moment at which the cause of `before` ended: the first step of the history near it, if there is one. */
-  private findEndOfCause(sample: Sample, before: Sample | undefined): Stamp {
+  private findEndOfCause(sample: CauseSample, before: CauseSample | undefined): RecordStamp {
     if (!before || before.why === null) return sample
     const { atMs } = this.lastWithCause(before, sample.atMs)
     const latestMs = Math.min(sample.atMs, atMs + PRECISION_MS * this.probe.scale)
@@ -218,12 +221,12 @@ export class Shortage {
     return latestMs === sample.atMs ? sample : this.probe.sampleAt(latestMs)
   }
 
-  private firstChangeAfter(atMs: number): Stamp | undefined {
+  private firstChangeAfter(atMs: number): RecordStamp | undefined {
     const { events } = this.probe
-    return events[firstNot(0, events.length, (k) => (events[k]?.step.atMs as number) <= atMs)]?.step
+    return events[partitionPoint(0, events.length, (k) => (events[k]?.step.atMs as number) <= atMs)]?.step
   }
 }
 
-function stampOf({ ordinal, atMs }: Stamp): Stamp {
+function stampOf({ ordinal, atMs }: RecordStamp): RecordStamp {
   return { ordinal, atMs }
 }

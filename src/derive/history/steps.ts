@@ -2,7 +2,7 @@
  * Queries on the history of a run. The history stores everything that changes as a list of steps, each valid from one
  * trace record (`ordinal`) until the next step. These functions never return anything later than the given ordinal.
  */
-import { firstNot } from '#base/search.ts'
+import { partitionPoint } from '#base/search.ts'
 import type { Owner } from '../trace/owners.ts'
 import type { Cursor } from '../view.ts'
 import type {
@@ -11,28 +11,31 @@ import type {
   ComponentStep,
   History,
   Span,
-  Stamp,
+  RecordStamp,
   Task,
   TaskStep,
   Workload,
 } from './types.ts'
 
 /** Number of steps up to a record. */
-export function countUntil(steps: readonly Stamp[], ordinal: number): number {
-  return firstNot(0, steps.length, (k) => (steps[k] as Stamp).ordinal <= ordinal)
+export function countStepsUntil(steps: readonly RecordStamp[], ordinal: number): number {
+  return partitionPoint(0, steps.length, (k) => (steps[k] as RecordStamp).ordinal <= ordinal)
 }
 
 /** The step that holds at a record; undefined before the first. */
-export function stepAt<Step extends Stamp>(steps: readonly Step[], ordinal: number): Step | undefined {
-  return steps[countUntil(steps, ordinal) - 1]
+export function stepAt<Step extends RecordStamp>(steps: readonly Step[], ordinal: number): Step | undefined {
+  return steps[countStepsUntil(steps, ordinal) - 1]
 }
 
-export function stepsUntil<Step extends Stamp>(steps: readonly Step[], ordinal: number): readonly Step[] {
-  return steps.slice(0, countUntil(steps, ordinal))
+export function stepsUntil<Step extends RecordStamp>(steps: readonly Step[], ordinal: number): readonly Step[] {
+  return steps.slice(0, countStepsUntil(steps, ordinal))
 }
 
 /** One span for each step up to the cursor. Steps within one millisecond give spans without length. */
-export function spansOf<Step extends Stamp>(steps: readonly Step[], { ordinal, at }: Cursor): readonly Span<Step>[] {
+export function stepsToSpans<Step extends RecordStamp>(
+  steps: readonly Step[],
+  { ordinal, at }: Cursor,
+): readonly Span<Step>[] {
   return stepsUntil(steps, ordinal).map((step, k, seen) => {
     const next = seen[k + 1]
     return { step, fromMs: step.atMs, toMs: next?.atMs ?? Math.max(at, step.atMs), open: next === undefined }
@@ -40,7 +43,7 @@ export function spansOf<Step extends Stamp>(steps: readonly Step[], { ordinal, a
 }
 
 /** Returns the key by which the UI selects and colours a workload. Jobs have only their framework. */
-export function ownerOf({ framework, id, kind }: Workload): Owner {
+export function workloadOwner({ framework, id, kind }: Workload): Owner {
   return { framework, app: kind === 'job' || kind === 'tasks' ? null : id }
 }
 
@@ -57,9 +60,9 @@ export function isProcessRunning({ steps }: Task, ordinal: number): boolean {
   return step?.state === 'checking' || step?.state === 'running' || step?.state === 'unhealthy'
 }
 
-function begunUntil<T>(list: readonly T[], first: (item: T) => Stamp | undefined, ordinal: number): readonly T[] {
-  const hasBegun = (k: number): boolean => (first(list[k] as T) as Stamp).ordinal <= ordinal
-  return list.slice(0, firstNot(0, list.length, hasBegun))
+function begunUntil<T>(list: readonly T[], first: (item: T) => RecordStamp | undefined, ordinal: number): readonly T[] {
+  const hasBegun = (k: number): boolean => (first(list[k] as T) as RecordStamp).ordinal <= ordinal
+  return list.slice(0, partitionPoint(0, list.length, hasBegun))
 }
 
 /** Workloads that have existed up to a record, also those that are gone. */
@@ -93,7 +96,7 @@ export function outagesOf({ steps }: Component, cursor: Cursor): readonly Outage
   const outages: Outage[] = []
   const newest = new Map<ComponentState, number>()
   let before: readonly ComponentState[] = []
-  for (const span of spansOf(steps, cursor)) {
+  for (const span of stepsToSpans(steps, cursor)) {
     for (const state of span.step.states) {
       const k = before.includes(state) ? (newest.get(state) as number) : outages.length
       outages[k] = { ...(outages[k] ?? span), state, toMs: span.toMs, open: span.open }

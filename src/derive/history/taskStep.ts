@@ -27,7 +27,7 @@ export interface TaskKnowledge {
   diedUnattended: boolean
 }
 
-export function stateOf({ status, executor, scheduler, isKillReceived }: TaskKnowledge): TaskState | 'ended' {
+export function deriveTaskState({ status, executor, scheduler, isKillReceived }: TaskKnowledge): TaskState | 'ended' {
   if (isTerminal(status) || status === 'TASK_UNKNOWN') return 'ended'
   if (status === 'TASK_UNREACHABLE') return 'unreachable'
   if (status === 'TASK_KILLING' || isKillReceived) return 'stopping'
@@ -42,7 +42,7 @@ export function mayReturn(status: string): boolean {
 }
 
 /** `isAgentAway`: the agent is down or cut off. `isUnheard`: the master is down, or has missed the end of the process. */
-export function discrepancyOf(
+export function findDiscrepancy(
   { status, process }: TaskKnowledge,
   isAgentAway: boolean,
   isUnheard: boolean,
@@ -99,7 +99,7 @@ const IS_PLANNED: Readonly<Record<EndCause, boolean>> = {
 }
 
 /** `agent`: the states of its agent. */
-export function endOf(task: TaskKnowledge, kind: WorkloadKind, agent: readonly ComponentState[]): TaskEnd {
+export function deriveTaskEnd(task: TaskKnowledge, kind: WorkloadKind, agent: readonly ComponentState[]): TaskEnd {
   const { status, reason, endNote } = task
   const cause = causeOf(task, agent)
   // An app is meant to run for ever.

@@ -9,8 +9,8 @@ import { ownerOfTaskId } from '#model/taskOwner.ts'
 import type { CausePoint, Note } from '#model/trace/causes.ts'
 import type { ComponentWriter } from './components.ts'
 import type { LaunchRequest } from './launches.ts'
-import type { Growing, Log } from './log.ts'
-import { endOf, discrepancyOf, mayReturn, stateOf, type TaskKnowledge } from './taskStep.ts'
+import type { Appendable, HistoryLog } from './log.ts'
+import { deriveTaskEnd, findDiscrepancy, mayReturn, deriveTaskState, type TaskKnowledge } from './taskStep.ts'
 import type { Task, TaskStep, WorkloadKind } from './types.ts'
 import { NO_TALLY, type Tally, WorkloadWriter } from './workloads.ts'
 
@@ -21,7 +21,7 @@ interface Launch {
 }
 
 interface TaskEntry extends TaskKnowledge {
-  readonly task: Growing<Task>
+  readonly task: Appendable<Task>
   readonly writer: WorkloadWriter
   readonly launch: Launch
   /** Number of master crashes before the master last reported the task. */
@@ -53,7 +53,7 @@ interface Frameworks {
 const NOT_ACCEPTED = { accepted: -1, frameworkId: '', resources: '', image: null }
 
 /** A `task` record. */
-export interface Status {
+export interface TaskStatusRecord {
   readonly framework: string
   readonly task: string
   readonly agent: string
@@ -80,7 +80,7 @@ function tallyOf(tasks: readonly Task[]): Tally {
 }
 
 export class TaskWriter {
-  private readonly log: Log
+  private readonly log: HistoryLog
   private readonly components: ComponentWriter
   private readonly kindOf: Frameworks['kindOf']
   private readonly idOf: Frameworks['idOf']
@@ -91,7 +91,7 @@ export class TaskWriter {
   private readonly earlyProcesses = new Map<string, TaskKnowledge['process']>()
   private masterCrashes = 0
 
-  constructor(log: Log, components: ComponentWriter, { kindOf, idOf }: Frameworks) {
+  constructor(log: HistoryLog, components: ComponentWriter, { kindOf, idOf }: Frameworks) {
     this.log = log
     this.components = components
     this.kindOf = kindOf
@@ -141,7 +141,7 @@ export class TaskWriter {
     const kind = this.kindOf(framework) === 'bcs' ? 'process' : owner && 'container' in owner ? 'pod' : 'app'
     const writer = owner ? this.writerOf(framework, owner.app, kind) : this.jobOf(framework, id)
     const notes = this.entryOf(framework).early.get(id)
-    const task: Growing<Task> = {
+    const task: Appendable<Task> = {
       id,
       agent,
       accepted,
@@ -163,7 +163,7 @@ export class TaskWriter {
   }
 
   /** A scheduler sends the ACCEPT for a task. */
-  accepted(scheduler: string, request: LaunchRequest): void {
+  onAccept(scheduler: string, request: LaunchRequest): void {
     const framework = this.log.frameworkName(scheduler)
     const created = this.create(framework, request)
     this.entryOf(framework).accepted.set(request.id, created)
@@ -171,7 +171,7 @@ export class TaskWriter {
   }
 
   /** The master hears of a task. */
-  private add({ framework, task: id, agent }: Status): TaskEntry {
+  private add({ framework, task: id, agent }: TaskStatusRecord): TaskEntry {
     const entry = this.entryOf(framework)
     const { task, writer, launchKey } =
       entry.accepted.get(id) ?? this.create(framework, { ...NOT_ACCEPTED, id, agent, executor: id })
@@ -210,7 +210,7 @@ export class TaskWriter {
     return added
   }
 
-  masterSees(status: Status): void {
+  onMasterStatus(status: TaskStatusRecord): void {
     const known = this.entryOf(status.framework).tasks.get(status.task)
     this.setStatus(known && !isAnotherTask(known, status) ? known : this.add(status), status)
   }
@@ -219,16 +219,16 @@ export class TaskWriter {
    * A scheduler learns of an end that the master has no record for: a launch that it refused, or a task that it does not
    * know after a failover.
    */
-  schedulerSeesEnd(status: Status): void {
+  onSchedulerSeesEnd(status: TaskStatusRecord): void {
     const entry = this.entryOf(status.framework)
     const known = entry.tasks.get(status.task)
     const wasLaunched = status.agent !== '' || status.state === 'TASK_ERROR' || status.state === 'TASK_DROPPED'
     const isForgotten = (task: TaskEntry): boolean =>
-      stateOf(task) !== 'ended' && task.status !== 'TASK_UNREACHABLE' && this.predatesMasterCrash(task)
+      deriveTaskState(task) !== 'ended' && task.status !== 'TASK_UNREACHABLE' && this.predatesMasterCrash(task)
     if (known ? isForgotten(known) : wasLaunched) this.setStatus(known ?? this.add(status), status)
   }
 
-  addRecord({ framework, task }: Status): void {
+  addRecord({ framework, task }: TaskStatusRecord): void {
     this.frameworks.get(framework)?.tasks.get(task)?.task.records.push(this.log.ordinal)
   }
 
@@ -236,7 +236,7 @@ export class TaskWriter {
     return crashesBefore < this.masterCrashes
   }
 
-  private setStatus(entry: TaskEntry, { state, reason }: Pick<Status, 'state' | 'reason'>): void {
+  private setStatus(entry: TaskEntry, { state, reason }: Pick<TaskStatusRecord, 'state' | 'reason'>): void {
     entry.status = state
     entry.reason = reason
     entry.crashesBefore = this.masterCrashes
@@ -244,7 +244,7 @@ export class TaskWriter {
     this.recordStep(entry)
   }
 
-  note(point: CausePoint): void {
+  onNote(point: CausePoint): void {
     const entry = this.entryOf(point.framework)
     if (point.note === 'workload')
       return this.writerOf(point.framework, point.id, point.kind).addToHistory().setDesiredState(point)
@@ -261,7 +261,7 @@ export class TaskWriter {
   }
 
   /** `framework` is given if two frameworks use the task's id. */
-  processChanges(task: string, framework: string | undefined, process: TaskKnowledge['process']): void {
+  onProcessChange(task: string, framework: string | undefined, process: TaskKnowledge['process']): void {
     const entry = this.find(framework, ({ tasks }) => {
       const found = tasks.get(task)
       const isChange = (found?.process === 'alive') !== (process === 'alive')
@@ -278,18 +278,18 @@ export class TaskWriter {
     else this.earlyProcesses.delete(task)
   }
 
-  masterChanges(hasCrashed: boolean): void {
+  onMasterChange(hasCrashed: boolean): void {
     if (hasCrashed) this.masterCrashes += 1
     for (const data of this.onAgent.values()) for (const entry of data) this.recordStep(entry)
   }
 
   /** A new master knows no tasks of an agent that has not returned, and so has no records of their fate. */
-  agentChanges(agent: string): void {
+  onAgentChange(agent: string): void {
     const states = this.components.statesOf(agent)
     const state = states.includes('removed') ? 'TASK_GONE_BY_OPERATOR' : 'TASK_UNREACHABLE'
     const isLost = states.includes('removed') || states.includes('unreachable')
     for (const entry of this.onAgent.get(agent) ?? []) {
-      const isOpen = stateOf(entry) !== 'ended'
+      const isOpen = deriveTaskState(entry) !== 'ended'
       if (isLost && isOpen && this.predatesMasterCrash(entry)) entry.status = state
       this.recordStep(entry)
     }
@@ -320,11 +320,13 @@ export class TaskWriter {
     const isAway = states.includes('down') || states.includes('cutOff')
     const last = steps.at(-1)
     const isUnheard = this.components.statesOf('master').includes('down') || last?.discrepancy === 'dead'
-    const discrepancy = discrepancyOf(entry, isAway, isUnheard || entry.diedUnattended)
-    const state = stateOf(entry)
+    const discrepancy = findDiscrepancy(entry, isAway, isUnheard || entry.diedUnattended)
+    const state = deriveTaskState(entry)
     if (state === 'ended') {
       const end =
-        last?.state === 'ended' && last.end.status === entry.status ? last.end : endOf(entry, workload.kind, states)
+        last?.state === 'ended' && last.end.status === entry.status
+          ? last.end
+          : deriveTaskEnd(entry, workload.kind, states)
       return { ordinal, atMs, state, discrepancy, end }
     }
     // The order to drain does not reach an agent that is away.
@@ -343,9 +345,9 @@ function sameStep(a: TaskStep, b: TaskStep): boolean {
 }
 
 /** Whether a framework has used the id of a task again. */
-function isAnotherTask(known: TaskEntry, { state, agent }: Status): boolean {
+function isAnotherTask(known: TaskEntry, { state, agent }: TaskStatusRecord): boolean {
   if (agent !== known.task.agent && agent !== '' && known.task.agent !== '') return true
-  if (stateOf(known) !== 'ended' || state !== 'TASK_STAGING') return false
+  if (deriveTaskState(known) !== 'ended' || state !== 'TASK_STAGING') return false
   // A task that was lost in its launch returns as staging.
   return !mayReturn(known.status) || known.process !== 'notStarted' || known.endNote !== null
 }

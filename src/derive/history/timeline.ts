@@ -3,12 +3,12 @@ import type { Why } from '#model/questions.ts'
 import type { VersionCause } from '#model/trace/causes.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { historyOf } from './history.ts'
-import { outagesOf, spansOf } from './steps.ts'
+import { outagesOf, stepsToSpans } from './steps.ts'
 import type {
   Component,
   ComponentState,
   EndCause,
-  Stamp,
+  RecordStamp,
   Task,
   Discrepancy,
   TaskState,
@@ -63,13 +63,13 @@ export interface Timeline {
 }
 
 /** Spans of one property of steps. Those without a value or a length are left out, and equal neighbours are joined. */
-function spansBy<Step extends Stamp, State>(
+function spansBy<Step extends RecordStamp, State>(
   steps: readonly Step[],
   end: TraceMoment,
   stateOf: (step: Step) => State | null,
 ): readonly TimelineSpan<State>[] {
   const spans: TimelineSpan<State>[] = []
-  for (const { step, fromMs, toMs } of spansOf(steps, end)) {
+  for (const { step, fromMs, toMs } of stepsToSpans(steps, end)) {
     const state = stateOf(step)
     if (state === null || fromMs === toMs) continue
     const last = spans.at(-1)

@@ -6,10 +6,10 @@
 import type { Why, WhyFacts } from '#model/questions.ts'
 import type { Action } from '#model/scenario/document.ts'
 import type { FieldChange, KillReason, VersionCause } from '#model/trace/causes.ts'
-import type { Links } from './links.ts'
+import type { CutLinks } from './links.ts'
 
 /** The index of the trace record from which something holds, and that record's simulated time. */
-export interface Stamp {
+export interface RecordStamp {
   readonly ordinal: number
   readonly atMs: number
 }
@@ -23,16 +23,16 @@ export interface Workload {
   readonly framework: string
   readonly kind: WorkloadKind
   /** Its first record. */
-  readonly since: Stamp
+  readonly since: RecordStamp
   readonly versions: readonly Version[]
   /** Never empty. */
-  readonly counts: readonly Counts[]
+  readonly counts: readonly InstanceCounts[]
   /** In order of launch. */
   readonly tasks: readonly Task[]
 }
 
 /** A definition of a workload. Scaling makes none; a rollback and a restart do. */
-export interface Version extends Stamp {
+export interface Version extends RecordStamp {
   /** From 1. */
   readonly number: number
   readonly cause: VersionCause
@@ -43,7 +43,7 @@ export interface Version extends Stamp {
 }
 
 /** Instances of a workload by the states of their tasks. A pod's instance counts once, when all its containers do. */
-export interface Counts extends Stamp {
+export interface InstanceCounts extends RecordStamp {
   /** For a job: its tasks that are due and have not ended. */
   readonly wanted: number
   /** `running` and of the newest version: the first number of "3 of 3 running". */
@@ -118,7 +118,7 @@ export interface ProcessChange {
   readonly isAlive: boolean
 }
 
-interface StepOfTask extends Stamp {
+interface StepOfTask extends RecordStamp {
   readonly discrepancy: Discrepancy | null
 }
 
@@ -178,7 +178,7 @@ export type ComponentState =
   | 'maintenance'
   | 'removed'
 
-export interface ComponentStep extends Stamp {
+export interface ComponentStep extends RecordStamp {
   /** All states that hold, in the order of `ComponentState`; empty once the outage is over. */
   readonly states: readonly ComponentState[]
   /** With `cutOff`: the direction in which messages are lost. */
@@ -200,13 +200,13 @@ export interface Component {
   readonly steps: readonly ComponentStep[]
 }
 
-export interface UserAction extends Stamp {
+export interface UserAction extends RecordStamp {
   /** With `impossible` if it had no effect. */
   readonly action: Action & { readonly impossible?: string }
 }
 
 /** What an operator has announced for an agent's machine. */
-export interface MaintenanceStep extends Stamp {
+export interface MaintenanceStep extends RecordStamp {
   /** In virtual ms; null if it was cancelled or is over. */
   readonly window: readonly [startMs: number, endMs: number] | null
   /** Whether the agent was shut down for maintenance and not restarted. */
@@ -217,7 +217,7 @@ export interface MaintenanceStep extends Stamp {
 export type HistoryEvent =
   | { readonly kind: 'action'; readonly step: UserAction }
   | { readonly kind: 'version'; readonly step: Version; readonly workload: Workload }
-  | { readonly kind: 'counts'; readonly step: Counts; readonly workload: Workload }
+  | { readonly kind: 'counts'; readonly step: InstanceCounts; readonly workload: Workload }
   | { readonly kind: 'task'; readonly step: TaskStep; readonly task: Task }
   | { readonly kind: 'component'; readonly step: ComponentStep; readonly component: Component }
 
@@ -227,9 +227,9 @@ export interface History {
   readonly tasks: readonly Task[]
   readonly components: readonly Component[]
   readonly actions: readonly UserAction[]
-  /** The allocator's runs. `orderAt` of `derive/drf` gives the order for each of their grants. */
-  readonly allocations: readonly Stamp[]
-  readonly links: Pick<Links, 'cutAt' | 'directionAt' | 'waysCutAt'>
+  /** The allocator's runs. `drfOrderForGrant` of `derive/drf` gives the order for each of their grants. */
+  readonly allocations: readonly RecordStamp[]
+  readonly links: Pick<CutLinks, 'cutAt' | 'directionAt' | 'waysCutAt'>
   /** By agent. */
   readonly maintenance: ReadonlyMap<string, readonly MaintenanceStep[]>
   /** All steps, ascending by ordinal. */
@@ -263,10 +263,10 @@ export interface Span<Step> {
 }
 
 /** A period in which fewer instances run than are wanted, for one cause. Another lasting cause begins another wait. */
-export interface Wait extends Stamp {
+export interface Wait extends RecordStamp {
   /** Null for a wait that was too short to have a cause of its own, as in a plain launch. */
   readonly why: Why | null
   readonly facts: WhyFacts
   /** The last moment at which the cause was found: `explain` at this record and time gives `why` and `facts`. */
-  readonly seen: Stamp
+  readonly seen: RecordStamp
 }

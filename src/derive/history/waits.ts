@@ -4,17 +4,17 @@
  * cause means checking every agent. The cursor (`moment`) is the playback position.
  */
 import { getOrAdd } from '#base/collections.ts'
-import { firstNot } from '#base/search.ts'
+import { partitionPoint } from '#base/search.ts'
 import { type Diagnosis, diagnoseWorkload } from '../why/explain.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { historyOf } from './history.ts'
-import { isShort, type Probe, type Sample, Shortage } from './shortage.ts'
+import { lacksInstances, type CauseSampler, type CauseSample, Shortage } from './shortage.ts'
 import { stepAt } from './steps.ts'
 import { StuckStops } from './stuckStops.ts'
 import type { History, Span, Wait, Workload } from './types.ts'
 
 /** Number of agents up to which a cause is sampled after every change in the cluster. */
-export const SMALL_CLUSTER = 100
+export const SMALL_CLUSTER_AGENTS = 100
 /** In a larger cluster, time alone changes the cause at the cursor only this often, not at every frame. */
 const COARSE_MS = 1000
 
@@ -23,7 +23,7 @@ class Shortages {
   private readonly shortages: Shortage[] = []
   private readonly workload: Workload
   private readonly history: History
-  private readonly probe: Probe
+  private readonly probe: CauseSampler
   private readonly stops: StuckStops
   private run: TraceMoment
   private countsRead = 0
@@ -31,19 +31,19 @@ class Shortages {
   /** Cached waits of the shortages that are over; `finishedCounts[k]` is their number up to shortage k. */
   private readonly finished: Span<Wait>[] = []
   private readonly finishedCounts: number[] = []
-  private cursorSample: Sample | null = null
+  private cursorSample: CauseSample | null = null
 
   constructor(run: TraceMoment, workload: Workload, history: History) {
     this.run = run
     this.workload = workload
     this.history = history
     this.stops = new StuckStops(workload)
-    const sampleAt: Probe['sampleAt'] = (atMs) => {
+    const sampleAt: CauseSampler['sampleAt'] = (atMs) => {
       const { trace, scenario } = this.run
       const ordinal = trace.ordinalAt(atMs)
       return { ordinal, atMs, ...diagnoseWorkload({ trace, scenario, ordinal, at: atMs }, workload) }
     }
-    const scale = Math.max(1, Math.ceil(run.scenario.agents.length / SMALL_CLUSTER))
+    const scale = Math.max(1, Math.ceil(run.scenario.agents.length / SMALL_CLUSTER_AGENTS))
     this.probe = { sampleAt, own: workload.counts, events: history.events, scale }
   }
 
@@ -59,14 +59,14 @@ class Shortages {
       else this.schedulerRead += 1
       const last = this.shortages.at(-1)
       const isOpen = last?.end === null
-      if (isOpen === isShort(counts[this.countsRead - 1], schedulerSteps[this.schedulerRead - 1])) continue
+      if (isOpen === lacksInstances(counts[this.countsRead - 1], schedulerSteps[this.schedulerRead - 1])) continue
       if (isOpen) last.end = step
       else this.shortages.push(new Shortage(step, this.probe))
     }
   }
 
   /** The cause at the cursor. */
-  now(moment: TraceMoment): Sample {
+  now(moment: TraceMoment): CauseSample {
     const { trace, ordinal, at } = moment
     const own = stepAt(this.workload.counts, ordinal)
     const tickMs = at - (at % COARSE_MS) - 1
@@ -132,7 +132,7 @@ class Shortages {
 
   private shortageWaits(moment: TraceMoment): readonly Span<Wait>[] {
     const { shortages, finished, finishedCounts } = this
-    const begun = firstNot(0, shortages.length, (k) => (shortages[k] as Shortage).start.ordinal <= moment.ordinal)
+    const begun = partitionPoint(0, shortages.length, (k) => (shortages[k] as Shortage).start.ordinal <= moment.ordinal)
     if (begun === 0) return []
     for (const shortage of shortages.slice(finishedCounts.length, begun - 1))
       finishedCounts.push(finished.push(...shortage.spans(moment)))
@@ -158,7 +158,7 @@ export function waitsOf(moment: TraceMoment, workload: Workload): readonly Span<
 }
 
 /** The cause for which a workload waits at the cursor, as `explain` gives it; null if it has none. */
-export function causeAt(moment: TraceMoment, workload: Workload): Diagnosis | null {
+export function waitCauseAt(moment: TraceMoment, workload: Workload): Diagnosis | null {
   const found = shortagesOf(moment, workload).cause(moment)
   return found?.why ? found : null
 }

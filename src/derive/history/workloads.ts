@@ -1,7 +1,7 @@
 /** Records the versions and instance counts of a workload in the history. `TaskWriter` (tasks.ts) calls it. */
 import type { DefinitionNote, WorkloadNote } from '#model/trace/causes.ts'
-import type { Growing, Log } from './log.ts'
-import type { Counts, Workload, WorkloadKind } from './types.ts'
+import type { Appendable, HistoryLog } from './log.ts'
+import type { InstanceCounts, Workload, WorkloadKind } from './types.ts'
 
 /** What one instance adds to the counts of its workload. */
 export interface Tally {
@@ -19,7 +19,7 @@ export interface Tally {
 
 export const NO_TALLY: Tally = { open: false, active: false, serving: false, unconfirmed: false, leaving: false }
 
-function sameCounts(a: Counts, b: Counts): boolean {
+function sameCounts(a: InstanceCounts, b: InstanceCounts): boolean {
   const sameInstances = a.wanted === b.wanted && a.running === b.running && a.serving === b.serving && a.old === b.old
   return (
     sameInstances &&
@@ -31,12 +31,12 @@ function sameCounts(a: Counts, b: Counts): boolean {
 }
 
 export class WorkloadWriter {
-  readonly workload: Growing<Workload>
+  readonly workload: Appendable<Workload>
   /** Undefined until `addToHistory` is called, then the same object as `workload`. */
   listed: Workload | undefined
   /** Tasks of a job that are due and not launched. */
   unlaunched = 0
-  private readonly log: Log
+  private readonly log: HistoryLog
   private desiredState: Pick<WorkloadNote, 'wanted' | 'deploying' | 'presence'> = {
     wanted: 0,
     deploying: false,
@@ -48,7 +48,7 @@ export class WorkloadWriter {
   /** Sums over the instances of the newest version. */
   private newest = { active: 0, running: 0, confirmed: 0 }
 
-  constructor(log: Log, framework: string, id: string, kind: WorkloadKind) {
+  constructor(log: HistoryLog, framework: string, id: string, kind: WorkloadKind) {
     this.log = log
     this.workload = { id, framework, kind, since: { ordinal: 0, atMs: 0 }, versions: [], counts: [], tasks: [] }
   }
@@ -106,7 +106,7 @@ export class WorkloadWriter {
   /** Appends a step if a count has changed. */
   recordCounts(): void {
     const { workload, log, sums, newest, desiredState } = this
-    const step: Counts = {
+    const step: InstanceCounts = {
       ordinal: log.ordinal,
       atMs: log.atMs,
       wanted: this.isCountedByTasks ? this.unlaunched + sums.open : desiredState.wanted,

@@ -7,9 +7,9 @@ import { recordAt } from '#model/trace/decode.ts'
 import type { ActionRecord } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { Cursor } from '../view.ts'
-import { type MomentSearch, searchMoment, searchPattern, START } from './momentSearch.ts'
+import { type MomentSearch, searchMoment, searchPattern, RUN_START } from './momentSearch.ts'
 
-export interface PartPlace {
+export interface PartPosition {
   /** Null if the simulated run does not contain the part's moment. */
   readonly stop: Cursor | null
   /** Ordinal of the record that completes the part's task; null without a task, or while it is open. */
@@ -19,7 +19,7 @@ export interface PartPlace {
 export interface LessonProgress {
   /** Index of the part to show. */
   readonly part: number
-  readonly places: readonly PartPlace[]
+  readonly places: readonly PartPosition[]
   /** `none`: the part has no task; `ahead`: a record after the cursor completes it. */
   readonly task: 'none' | 'open' | 'ahead' | 'done'
   /** Where the next part stops; null if that is not simulated yet, or the task is open. */
@@ -55,7 +55,7 @@ class PartPositions {
     this.trace = trace
     this.cuts = trace.cuts
     this.places = lesson.parts.map(() => ({ stop: null, done: null }))
-    this.search = searchMoment(trace, lesson.parts[0]?.moment, START)
+    this.search = searchMoment(trace, lesson.parts[0]?.moment, RUN_START)
   }
 
   get strayActions(): readonly number[] {
@@ -113,21 +113,21 @@ function placesIn(lesson: Lesson, trace: TraceStore): PartPositions {
   return places
 }
 
-export function lessonPlaces(lesson: Lesson, trace: TraceStore): readonly PartPlace[] {
+export function findPartPositions(lesson: Lesson, trace: TraceStore): readonly PartPosition[] {
   return placesIn(lesson, trace).places
 }
 
 /** Maximum time between an action and the record that completes its task, virtual ms. */
-export const EFFECT_MS = 1000
+export const TASK_EFFECT_MS = 1000
 
-/** Whether an action is before the cursor, or is the next record and has completed no task within `EFFECT_MS`. */
+/** Whether an action is before the cursor, or is the next record and has completed no task within `TASK_EFFECT_MS`. */
 function hasHappened(trace: TraceStore, action: number, ordinal: number): boolean {
   const knownMs = trace.at[trace.count - 1] as number
-  return action <= ordinal || (action === ordinal + 1 && knownMs - (trace.at[action] as number) > EFFECT_MS)
+  return action <= ordinal || (action === ordinal + 1 && knownMs - (trace.at[action] as number) > TASK_EFFECT_MS)
 }
 
 /** The last part that stops at or before a record. Of several at the same record: the shown one, else the first. */
-function partAt(places: readonly PartPlace[], ordinal: number, shown: number): number {
+function partAt(places: readonly PartPosition[], ordinal: number, shown: number): number {
   const last = places.findLast(({ stop }) => stop !== null && stop.ordinal <= ordinal)?.stop?.ordinal
   if (last === undefined) return 0
   return places[shown]?.stop?.ordinal === last ? shown : places.findIndex(({ stop }) => stop?.ordinal === last)

@@ -24,7 +24,7 @@ function newestMatch(trace: TraceStore, cursor: number, pattern: RecordPattern):
 }
 
 /** A run at a cursor, as the diagram shows it. */
-export interface Shown {
+export interface DisplayedRun {
   readonly trace: TraceStore
   readonly scenario: Scenario
   readonly model: DiagramModel
@@ -39,7 +39,7 @@ export function recordOfRow(body: DiagramBody, index: number): number | undefine
 }
 
 /** The row that ends at a record, shows it, or shows a message that has just caused it; else the newest row. */
-function nearestRow({ trace, model, cursor }: Shown, record: number): number | undefined {
+function nearestRow({ trace, model, cursor }: DisplayedRun, record: number): number | undefined {
   const chapters = new Set([model.openAt(record), model.chapterOf(record, cursor)])
   const bodies = [...chapters].flatMap((id) => (id === null ? [] : model.bodyAt(id, cursor)))
   const [open] = bodies
@@ -55,7 +55,10 @@ function nearestRow({ trace, model, cursor }: Shown, record: number): number | u
 }
 
 /** The record that a `row` subject stands for; undefined if the run lacks it. */
-function recordOfSubject(shown: Shown, { match, ordinal }: Subject & { readonly kind: 'row' }): number | undefined {
+function recordOfSubject(
+  shown: DisplayedRun,
+  { match, ordinal }: Subject & { readonly kind: 'row' },
+): number | undefined {
   const { trace, cursor, isOverview } = shown
   const record = match ? newestMatch(trace, cursor, match) : Math.min(cursor, ordinal ?? cursor)
   if (record < 0) return undefined
@@ -68,7 +71,7 @@ function recordOfSubject(shown: Shown, { match, ordinal }: Subject & { readonly 
 }
 
 /** The lanes of the open chapter that an id names: `updates` names `updates:agent-1`. The Overview has one for each role. */
-function lanesOfSubject({ model, cursor, scenario, isOverview }: Shown, wanted: string): readonly string[] {
+function lanesOfSubject({ model, cursor, scenario, isOverview }: DisplayedRun, wanted: string): readonly string[] {
   const [role = '', of = role] = wanted.split(':')
   if (isOverview) {
     if (scenario.frameworks.some(({ id }) => id === of)) return [`framework:${of}`]
@@ -88,7 +91,7 @@ export interface DiagramSubjects {
   readonly states: readonly number[]
 }
 
-export function diagramSubjects(shown: Shown, subjects: readonly Subject[]): DiagramSubjects {
+export function diagramSubjects(shown: DisplayedRun, subjects: readonly Subject[]): DiagramSubjects {
   const { trace, cursor } = shown
   const found = { records: [] as number[], lanes: [] as string[], states: [] as number[] }
   const chart = subjects.find(({ kind }) => kind === 'chart')

@@ -1,18 +1,18 @@
 /** Finds where a lesson pauses in a growing trace: at a record pattern, a record index (ordinal) or a time. */
 import type { Moment, OrdinalMoment, RecordPattern } from '#model/lesson/document.ts'
-import { foundMoment } from '#model/link/moment.ts'
+import { locatePosition } from '#model/link/moment.ts'
 import { UNTIMED } from '#model/link/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { Cursor } from '../view.ts'
 import { matchesRecord } from './recordPattern.ts'
 
-export const START: Cursor = { ordinal: -1, at: 0 }
+export const RUN_START: Cursor = { ordinal: -1, at: 0 }
 
 /** Returns the moment, or null while the trace does not contain it. Each call continues the previous one. */
 export type MomentSearch = () => Cursor | null
 
 function cursorAt(trace: TraceStore, ordinal: number): Cursor {
-  return ordinal < 0 ? START : { ordinal, at: trace.at[ordinal] as number }
+  return ordinal < 0 ? RUN_START : { ordinal, at: trace.at[ordinal] as number }
 }
 
 function hasEnded(trace: TraceStore): boolean {
@@ -30,11 +30,11 @@ function byTime(trace: TraceStore, at: number): Cursor | null {
   return ordinal === trace.count - 1 ? cursorAt(trace, ordinal) : { ordinal, at }
 }
 
-/** Waits until the trace reaches the saved record; `foundMoment` then locates it by index, time and name. */
+/** Waits until the trace reaches the saved record; `locatePosition` then locates it by index, time and name. */
 function byOrdinal(trace: TraceStore, { ordinal, atMs, name = '' }: OrdinalMoment): Cursor | null {
-  if (ordinal < 0) return START
+  if (ordinal < 0) return RUN_START
   if (atMs === undefined ? trace.count <= ordinal && !hasEnded(trace) : !isPast(trace, atMs)) return null
-  const found = foundMoment(trace, { ordinal, at: atMs ?? UNTIMED, name, checksum: null })
+  const found = locatePosition(trace, { ordinal, at: atMs ?? UNTIMED, name, checksum: null })
   // A cursor between two records has the ordinal of the first and a later time.
   if (atMs !== undefined && trace.ordinalAt(atMs) === ordinal && name === '') return { ordinal, at: atMs }
   return cursorAt(trace, found.ordinal)

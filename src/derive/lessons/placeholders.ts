@@ -7,10 +7,10 @@ import { recordAt } from '#model/trace/decode.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { parseAmounts, sumAmounts } from '../cluster/amounts.ts'
 import { latestOffer } from '../drf/latest.ts'
-import { orderAt } from '../drf/order.ts'
+import { drfOrderForGrant } from '../drf/order.ts'
 import { agentsAt, appsAt, tasksAt } from '../trace/seriesIndex.ts'
 import type { Cursor } from '../view.ts'
-import { lessonPlaces, type PartPlace } from './lessonProgress.ts'
+import { findPartPositions, type PartPosition } from './lessonProgress.ts'
 
 /** Keeps a number and its unit on one line. */
 const NO_BREAK = '\u00a0'
@@ -18,7 +18,7 @@ const NO_BREAK = '\u00a0'
 interface Context {
   readonly words: Words
   readonly trace: TraceStore
-  readonly places: readonly PartPlace[]
+  readonly places: readonly PartPosition[]
   readonly part: number
   readonly stop: Cursor
 }
@@ -40,7 +40,7 @@ function used({ trace, stop }: Context, framework: string) {
 /** The share as the DRF picture shows it: before the latest offer. */
 function share({ words, trace, stop }: Context, framework: string, isWeighted: boolean): string | undefined {
   const latest = latestOffer(trace, stop.ordinal)
-  const order = latest && orderAt(trace, latest.allocation, latest.grants[latest.turn] ?? 0)
+  const order = latest && drfOrderForGrant(trace, latest.allocation, latest.grants[latest.turn] ?? 0)
   const entry = order?.entries.find((one) => one.framework === framework)
   if (!entry) return undefined
   const percent = words.number((entry.share * 100) / (isWeighted ? entry.weight : 1), 0)
@@ -70,8 +70,8 @@ const VALUES = new Map<string, (context: Context, of: string) => string | number
 ])
 
 /** Returns a function that gives a text of a part in the user's language. A value that the run lacks reads `…`. */
-export function partTexts(words: Words, lesson: Lesson, trace: TraceStore, part: number) {
-  const places = lessonPlaces(lesson, trace)
+export function partTextFormatter(words: Words, lesson: Lesson, trace: TraceStore, part: number) {
+  const places = findPartPositions(lesson, trace)
   const stop = places[part]?.stop
   return (text: LessonText | undefined): string =>
     documentText(text, words.lang).replace(/\{(\w+)(?::([^{}\s]+))?\}/g, (whole, name: string, of?: string) => {

@@ -6,7 +6,7 @@
 import type { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import type { Say } from '#content/locales/words.ts'
 import { adviceFor, nextLogFor } from '#model/logs/patterns/advice.ts'
-import { shortageIn } from '#model/logs/quotedOffer.ts'
+import { findOfferShortage } from '#model/logs/quotedOffer.ts'
 import {
   CAUSES,
   type Finding,
@@ -18,7 +18,7 @@ import {
   type StepLines,
 } from '#model/logs/report.ts'
 import type { Caption, Chapter } from '../overview/chapter.ts'
-import { quoteOf } from './quotes.ts'
+import { quoteLogLine } from './quotes.ts'
 
 export type SayLogs = Say<typeof LOGS_TEXTS.en>
 
@@ -42,7 +42,7 @@ export function printedTime({ text }: LogLine): string {
 }
 
 /** The step at which the case's finding stopped the launch; 0 if there is no finding or it did not stop the launch. */
-export function brokenStep({ finding, task }: LogCase): number {
+export function failedLaunchStep({ finding, task }: LogCase): number {
   const step = finding ? CAUSES[finding.cause].step : 0
   const hasStarted = task?.updates.some(({ state }) => state === 'TASK_RUNNING' || state === 'TASK_STARTING')
   const exitedAfterGettingTask = finding?.cause === 'executor-exited' && task?.steps[STEP.taskToExecutor]
@@ -57,23 +57,23 @@ function lastStep({ task, steps }: LogCase): number {
   )
 }
 
-export function placeOf(say: SayLogs, report: LogReport, { file, line }: LogLine): string {
+export function formatLogLocation(say: SayLogs, report: LogReport, { file, line }: LogLine): string {
   return say('place', { file: report.files[file]?.name ?? '', line: String(line) })
 }
 
-export function troubleOf(say: SayLogs, { cause, isGuess }: Finding): string {
+export function describeLogFinding(say: SayLogs, { cause, isGuess }: Finding): string {
   // This guess comes from a line that Marathon prints for any declined offer, so no specific cause is named.
   if (isGuess && cause === 'insufficient-resources') return say('noMatch')
   return isGuess ? say('unproven', { trouble: say(cause) }) : say(cause)
 }
 
 function adviceText(say: SayLogs, finding: Finding): string {
-  const [shortage, advice] = [shortageIn(finding.context ?? ''), adviceFor(finding)]
+  const [shortage, advice] = [findOfferShortage(finding.context ?? ''), adviceFor(finding)]
   if (shortage) return `${say('shortage', { ...shortage })} ${say('advice.tooSmall')}`
   return advice ? say(`advice.${advice}`) : say(`why.${finding.cause}`)
 }
 
-export function captionOf(say: SayLogs, report: LogReport, one: LogCase): Caption {
+export function buildLogCaption(say: SayLogs, report: LogReport, one: LogCase): Caption {
   const { name, finding, task } = one
   if (!finding) {
     const step = lastStep(one)
@@ -84,12 +84,12 @@ export function captionOf(say: SayLogs, report: LogReport, one: LogCase): Captio
     return { headline, sentences: [say(verdict), ...(state ? [] : [say('next', { log: say(next) })])] }
   }
   const { cause, line, isGuess } = finding
-  const [step, trouble] = [brokenStep(one), troubleOf(say, finding)]
+  const [step, trouble] = [failedLaunchStep(one), describeLogFinding(say, finding)]
   const isInMarathon = cause === 'reason-not-logged' && report.files[line.file]?.programs.includes('scheduler')
   return {
     headline: step > 0 ? say('stopped.at', { step, trouble }) : say('stopped.later', { name, trouble }),
     sentences: [
-      say('quote', { place: placeOf(say, report, line), quote: quoteOf(finding) }),
+      say('quote', { place: formatLogLocation(say, report, line), quote: quoteLogLine(finding) }),
       ...(isGuess ? [say('guess')] : []),
       ...(isInMarathon ? [] : [adviceText(say, finding)]),
       say('next', { log: say(`log.${isInMarathon ? 'sandbox' : nextLogFor(finding)}`) }),
@@ -104,7 +104,7 @@ function buildChapter(say: SayLogs, cases: LogChapter['cases'], index: number): 
   const seen = task?.last
     ? say('title.state', { name, state: task.last })
     : say('title.step', { name, step: lastStep(one) })
-  const title = finding ? say('title.trouble', { name, trouble: troubleOf(say, finding) }) : seen
+  const title = finding ? say('title.trouble', { name, trouble: describeLogFinding(say, finding) }) : seen
   const remark = cases.length > 1 ? say('alike', { count: cases.length - 1 }) : ''
   return {
     id: `log-${index}`,

@@ -10,15 +10,15 @@ const QUOTE_HEAD = 100
 const VARIABLE = /( (?:-e|--env) "?[\w.-]+=).*?(?= --?[a-z]|$|': )/g
 const SECRET = /((?:password|passwd|secret|token|api[_-]?key)\w{0,20}\\?"?(?:=|": ?\\?"|\\": ?\\"))[^\s"'&,;\\]+/gi
 
-export function maskedText(text: string): string {
+export function maskLogSecrets(text: string): string {
   return maskCredentials(text).replace(VARIABLE, '$1…').replace(SECRET, '$1…')
 }
 
 /** The words of a line from an offset on, without the logger's name and what else follows the message. */
-export function quoteOf({ line: { text }, offset }: { readonly line: LogLine; readonly offset: number }): string {
+export function quoteLogLine({ line: { text }, offset }: { readonly line: LogLine; readonly offset: number }): string {
   const start = text.slice(0, offset).search(/\w{0,20}$/)
   // Strip in turn: a logger name or trailing JSON fields, a protobuf dump, the health flag, `docker run` arguments.
-  const words = maskedText(text.slice(start))
+  const words = maskLogSecrets(text.slice(start))
     .replace(/\s*\((?:mesosphere|akka|org|com)\.[^)]*\)?\s*$|(?:\\n)?","\w+":.*$/, '')
     .replace(/(?<=\)) : id \{.*/, '')
     .replace(/,? healthy: \w*\)$/, '')

@@ -1,9 +1,9 @@
 /** Builds the diagram rows of one logged task, in launch-step order: the printed times come from different clocks. */
 import { CAUSES, FAILED_STATES, type LoggedUpdate, type LogLine, stateRank, STEP } from '#model/logs/report.ts'
-import type { Hop, LaneId, Row } from '../overview/chapter.ts'
-import { brokenStep, type LogCase, printedTime, type SayLogs, troubleOf } from './cases.ts'
+import type { OverviewArrow, LaneId, OverviewRow } from '../overview/chapter.ts'
+import { failedLaunchStep, type LogCase, printedTime, type SayLogs, describeLogFinding } from './cases.ts'
 
-export interface LogRow extends Row {
+export interface LogRow extends OverviewRow {
   readonly lines: readonly LogLine[]
 }
 
@@ -27,7 +27,7 @@ const STEP_ENDPOINTS: readonly (readonly [LaneId, LaneId])[] = [
 ]
 
 /** Returns the arrow of a step. Its fate is `unseen` if no log line shows the message. */
-function stepArrow(step: number, fate: Hop['fate']): Hop {
+function stepArrow(step: number, fate: OverviewArrow['fate']): OverviewArrow {
   const [from, to] = STEP_ENDPOINTS[step - 1] as (typeof STEP_ENDPOINTS)[number]
   return { from, to, step, fate }
 }
@@ -62,7 +62,7 @@ export function logRows(say: SayLogs, one: LogCase): readonly LogRow[] {
   const { task, finding, steps } = one
   const app = task?.app ?? finding?.app
   const name = app ?? task?.id ?? say('theApp')
-  const failedStep = brokenStep(one)
+  const failedStep = failedLaunchStep(one)
   const launch = ([1, 2, 3, 4, 5, 6, 7, 8] as const)
     .filter((step) => failedStep === 0 || step <= failedStep)
     .map((step) => {
@@ -87,7 +87,7 @@ export function logRows(say: SayLogs, one: LogCase): readonly LogRow[] {
   }
   if (finding) {
     const lane = STEP_ENDPOINTS[failedStep - 1]?.[0] ?? 'agents'
-    const note = buildRow(say, troubleOf(say, finding), {
+    const note = buildRow(say, describeLogFinding(say, finding), {
       id: 'cause',
       shape: 'note',
       hops: [],

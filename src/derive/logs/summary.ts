@@ -1,8 +1,8 @@
 /** Sentences that summarize a log report: how much was read, and which errors no pattern explains. */
-import type { ReadLogs } from '#model/logs/readLogs.ts'
+import type { ReadLogsResult } from '#model/logs/readLogs.ts'
 import { isProven, type LogReport, MAX_TASKS, type UnexplainedError } from '#model/logs/report.ts'
-import { placeOf, type SayLogs } from './cases.ts'
-import { quoteOf } from './quotes.ts'
+import { formatLogLocation, type SayLogs } from './cases.ts'
+import { quoteLogLine } from './quotes.ts'
 
 /** Up to this number, files without a log line are named. */
 const MAX_NAMED = 5
@@ -10,24 +10,26 @@ const MAX_NAMED = 5
 const MAX_QUOTED = 10
 
 function quoted(say: SayLogs, report: LogReport, error: UnexplainedError): string {
-  return say('quote', { place: placeOf(say, report, error.line), quote: quoteOf(error) })
+  return say('quote', { place: formatLogLocation(say, report, error.line), quote: quoteLogLine(error) })
 }
 
 /** Side notes: problems from which the cluster recovered and, if no cause is proven, the last unexplained warning. */
-export function remarksOn(say: SayLogs, report: LogReport): readonly string[] {
+export function logSideNotes(say: SayLogs, report: LogReport): readonly string[] {
   const { ended, warning, evidence } = report
-  const over = ended.map(({ cause, line }) => say('ended', { trouble: say(cause), place: placeOf(say, report, line) }))
+  const over = ended.map(({ cause, line }) =>
+    say('ended', { trouble: say(cause), place: formatLogLocation(say, report, line) }),
+  )
   if (!warning || evidence.some(isProven)) return over
   return [...over, say('warnings', { count: warning.count, quote: quoted(say, report, warning) })]
 }
 
-export function postedSummary(say: SayLogs, { posted }: ReadLogs): readonly string[] {
+export function describePostedDocuments(say: SayLogs, { posted }: ReadLogsResult): readonly string[] {
   return posted
     .slice(0, MAX_NAMED)
     .map(({ file, id, line }) => say('posted', { place: say('place', { file, line: String(line) }), id }))
 }
 
-export function readingSummary(say: SayLogs, read: ReadLogs): readonly string[] {
+export function readingSummary(say: SayLogs, read: ReadLogsResult): readonly string[] {
   const { report, skipped } = read
   const { files, hasMoreTasks } = report
   const sum = (key: 'lines' | 'understood'): number => files.reduce((all, file) => all + file[key], 0)
@@ -36,7 +38,7 @@ export function readingSummary(say: SayLogs, read: ReadLogs): readonly string[] 
     others.slice(0, MAX_NAMED).join(', ') + (others.length > MAX_NAMED ? ` (+${others.length - MAX_NAMED})` : '')
   return [
     say('understood', { understood: sum('understood'), lines: sum('lines') }),
-    ...postedSummary(say, read),
+    ...describePostedDocuments(say, read),
     ...(others.length > 0 ? [say('notLog', { name })] : []),
     ...(skipped > 0 ? [say('skipped', { count: skipped })] : []),
     ...(hasMoreTasks ? [say('moreTasks', { count: MAX_TASKS })] : []),

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { gameProcess } from '#content/scenarios/bcs.ts'
 import { historyOf } from '../history/history.ts'
-import { causeAt, waitsOf } from '../history/waits.ts'
+import { waitCauseAt, waitsOf } from '../history/waits.ts'
 import { explain } from '../why/explain.ts'
 import { act, cluster, read, submit } from './chapters.fixture.ts'
-import { headingOf } from './summary.ts'
+import { chapterHeading } from './summary.ts'
 
 const CHECKED = {
   portDefinitions: [{ port: 0 }],
@@ -19,7 +19,7 @@ function told(actions, untilMs) {
   return {
     ...run,
     chapters,
-    lines: chapters.map((chapter) => text(headingOf(chapter))),
+    lines: chapters.map((chapter) => text(chapterHeading(chapter))),
     details: (chapter) => run.overview.detailsAt(chapter.id, run.end).map(text),
   }
 }
@@ -116,7 +116,7 @@ it('the timeline, the list of apps and the open chapter name the cause that expl
     const { why } = explain(moment, { app: '/db' })
     const wait = waitsOf(moment, workload).find(({ open }) => open)
     const chapter = overview.chaptersAt(ordinal).findLast(({ subject }) => subject === '/db')
-    expect([causeAt(moment, workload)?.why ?? null, wait?.step.why ?? why]).toEqual([why, why])
+    expect([waitCauseAt(moment, workload)?.why ?? null, wait?.step.why ?? why]).toEqual([why, why])
     // A line stays as it was when the user acted.
     const isPast = chapter.toMs < moment.at
     const told = isPast

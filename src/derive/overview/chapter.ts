@@ -27,7 +27,7 @@ export interface OrderEntry {
 }
 
 /** One arrow of a row. A status update has four, any other message one. */
-export interface Hop {
+export interface OverviewArrow {
   readonly from: LaneId
   readonly to: LaneId
   /** Number among the twelve steps; null if it has none, or if it would look out of order. */
@@ -37,7 +37,7 @@ export interface Hop {
 }
 
 /** Messages with the same meaning, or a note on a wait or an event. */
-export interface Row {
+export interface OverviewRow {
   /** Unique in the run, and the same at every cursor. */
   readonly id: string
   /** Drawn as a solid, a dashed or a dotted arrow, or as a note without one. */
@@ -46,7 +46,7 @@ export interface Row {
   /** The label for a phone: at most about 36 characters. */
   readonly shortLabel: string
   /** Empty for a note. */
-  readonly hops: readonly Hop[]
+  readonly hops: readonly OverviewArrow[]
   /** The lane that a note stands on; null for other rows. */
   readonly lane: LaneId | null
   readonly owner: Owner | null
@@ -110,7 +110,7 @@ export interface ChapterFacts {
 /** The content of an open chapter, as at the cursor. */
 export interface ChapterBody {
   /** Ascending by `stop`. */
-  readonly rows: readonly Row[]
+  readonly rows: readonly OverviewRow[]
   /** Where the chapter stands at the cursor; once it has an outcome, that outcome and its cause. */
   readonly caption: Caption
 }
@@ -121,7 +121,7 @@ export interface ChapterStart extends Pick<Chapter, 'id' | 'first' | 'owner'> {
 }
 
 /** A place where Back, Next and playing stop. */
-export interface Stop {
+export interface PlaybackStop {
   readonly ordinal: number
   readonly chapter: string
   readonly row: string
@@ -141,8 +141,8 @@ export interface Overview {
   /** Id of the chapter that is open unless the user selects another; at a stop, the chapter of that stop. */
   readonly openAt: (cursor: number) => string | null
   /** The nearest stop after or before the cursor; null if the trace has none so far. Repetitions have no stops. */
-  readonly nextStop: (cursor: number) => Stop | null
-  readonly previousStop: (cursor: number) => Stop | null
+  readonly nextStop: (cursor: number) => PlaybackStop | null
+  readonly previousStop: (cursor: number) => PlaybackStop | null
   /**
    * The first record at which a chapter has its outcome: all instances run, it waits for a named reason that lasts, it
    * has failed three times, or the consequences of a fault are over. Null if the trace does not reach so far.

@@ -1,24 +1,28 @@
 /** The Overview as a Mermaid or PlantUML sequence diagram, for documents and tickets. */
-import { diagramOf, EXPORT_DIALECTS, type ExportDialect, type ExportFormat } from '../text/dialects.ts'
+import { assembleDiagram, EXPORT_DIALECTS, type ExportDialect, type ExportFormat } from '../text/dialects.ts'
 import type { Formats } from '../text/whyText.ts'
-import type { Hop, LaneId, Overview, Row } from './chapter.ts'
+import type { OverviewArrow, LaneId, Overview, OverviewRow } from './chapter.ts'
 import { Phrases } from './phrases.ts'
-import { headingOf, startOf } from './summary.ts'
+import { chapterHeading, startTimeText } from './summary.ts'
 
 const FIXED_LANES: readonly LaneId[] = ['master', 'agents', 'executors']
 
-function lanesOf(rows: readonly Row[]): readonly LaneId[] {
+function lanesOf(rows: readonly OverviewRow[]): readonly LaneId[] {
   const used = new Set(rows.flatMap(({ hops, lane }) => (lane ? [lane] : hops.flatMap(({ from, to }) => [from, to]))))
   const schedulers = [...used].filter((lane) => lane.startsWith('framework:'))
   return [...(used.has('client') ? (['client'] as const) : []), ...schedulers, ...FIXED_LANES]
 }
 
 /** The label stands on the first arrow of a row; the others have their step number only. */
-function hopText({ label }: Row, { step }: Hop, index: number): string {
+function hopText({ label }: OverviewRow, { step }: OverviewArrow, index: number): string {
   return [step === null ? '' : `(${step})`, index === 0 ? label : ''].join(' ').trim() || '…'
 }
 
-function rowLines(dialect: ExportDialect, rows: readonly Row[], idOf: (lane: LaneId) => string): readonly string[] {
+function rowLines(
+  dialect: ExportDialect,
+  rows: readonly OverviewRow[],
+  idOf: (lane: LaneId) => string,
+): readonly string[] {
   const { escaped } = dialect
   return rows.flatMap((row, k) => {
     const { repeat, lane, hops, shape } = row
@@ -43,10 +47,10 @@ export function overviewDiagram(format: ExportFormat, overview: Overview, cursor
   const idOf = (lane: LaneId): string => `p${lanes.indexOf(lane)}`
   const nameOf = (lane: LaneId): string =>
     phrases.optional(`lane.${lane}`) || phrases.framework(lane.slice('framework:'.length))
-  return diagramOf(dialect, [
+  return assembleDiagram(dialect, [
     ...lanes.map((lane) => dialect.lane(idOf(lane), dialect.escaped(nameOf(lane)))),
     ...chapters.flatMap(({ chapter, rows }) => [
-      dialect.chapter(dialect.escaped(`${startOf(chapter)}: ${headingOf(chapter)}`), lanes.map(idOf)),
+      dialect.chapter(dialect.escaped(`${startTimeText(chapter)}: ${chapterHeading(chapter)}`), lanes.map(idOf)),
       ...rowLines(dialect, rows, idOf),
     ]),
   ])

@@ -7,7 +7,7 @@ import type { Findings, Remedies, Subject } from '#model/questions.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { hostWarningsAt } from '#model/warnings/hosts.ts'
 import { failureSentences, hasNoTasksLeft } from '../text/failureText.ts'
-import { clauses, displacesText, fixText, timingText } from '../text/fixText.ts'
+import { joinClauses, displacesText, fixText, timingText } from '../text/fixText.ts'
 import { launchBeyondNext, nextText } from '../text/nextText.ts'
 import { type Formats, obstaclesText, whyText, withoutMessage } from '../text/whyText.ts'
 import { Phrases } from './phrases.ts'
@@ -16,7 +16,7 @@ function statusText(phrases: Phrases, name: string, findings: Findings): string 
   const { waiting, since, instances, at, why, facts } = findings
   const { words } = phrases
   if (hasNoTasksLeft(findings)) return words.say(WHY_TEXTS[words.lang].noTasksLeft, { name })
-  const params = { name, running: instances.running, wanted: instances.wanted, at: phrases.moment(at) }
+  const params = { name, running: instances.running, wanted: instances.wanted, at: phrases.timestamp(at) }
   if (!waiting) return phrases.t('explain.running', params)
   if (since === null) return phrases.t('explain.missing', params)
   // These two causes count the instances that have not passed their checks themselves.
@@ -24,7 +24,7 @@ function statusText(phrases: Phrases, name: string, findings: Findings): string 
   const others = (isCounted ? (['old'] as const) : (['unready', 'old'] as const)).flatMap((key) =>
     instances[key] ? phrases.t(`explain.${key}`, { count: instances[key] }) : [],
   )
-  return [phrases.t('explain.waiting', { ...params, since: phrases.moment(since) }), ...others].join(words.gap)
+  return [phrases.t('explain.waiting', { ...params, since: phrases.timestamp(since) }), ...others].join(words.gap)
 }
 
 /** Lists the fixes that helped in a trial run, and says if the wait ends anyway, without a fix. */
@@ -32,17 +32,21 @@ function remedyLines(phrases: Phrases, remedies: Findings & Remedies): readonly 
   const { fixes, launchesAnywayAtMs, changesTried, changesSkipped, failsAnyway, since, instances } = remedies
   const laterMs = launchBeyondNext(remedies)
   const anywayKey = instances.running < instances.wanted ? 'explain.anyway' : 'explain.endsAnyway'
-  const anyway = laterMs === null ? [] : [phrases.t(anywayKey, { at: phrases.moment(laterMs) })]
+  const anyway = laterMs === null ? [] : [phrases.t(anywayKey, { at: phrases.timestamp(laterMs) })]
   const skipped = changesSkipped ? [phrases.t('explain.skipped', { count: changesSkipped })] : []
   if (fixes.length === 0 && (launchesAnywayAtMs !== null || changesTried === 0)) return [...anyway, ...skipped]
   const fails = failsAnyway === undefined ? [] : [phrases.t('explain.failsAnyway', { message: failsAnyway })]
   if (fixes.length === 0) return [phrases.t('explain.noFix', { count: changesTried }), ...fails, ...skipped]
   const { words } = phrases
   const items = fixes.map((fix) => {
-    const all = clauses(words, [fixText(words, fix), timingText(words, fix, remedies.at), displacesText(words, fix)])
+    const all = joinClauses(words, [
+      fixText(words, fix),
+      timingText(words, fix, remedies.at),
+      displacesText(words, fix),
+    ])
     return phrases.t(fix.launchesAtMs === since ? 'explain.fix.avoids' : 'explain.fix', {
       fix: all,
-      at: phrases.moment(fix.launchesAtMs),
+      at: phrases.timestamp(fix.launchesAtMs),
     })
   })
   return [

@@ -3,7 +3,7 @@ import { INCIDENTS } from '#content/gallery/index.ts'
 import { ACTION_NAMES } from '#model/actions/actions.ts'
 import en from '#content/locales/en/chapters.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
-import { WHYS } from '#model/questions.ts'
+import { WAIT_CAUSES } from '#model/questions.ts'
 import { simulate } from '#sim/simulate.ts'
 import { act, cluster, read, submit } from './chapters.fixture.ts'
 import { overviewIn, overviewOfRun } from './overview.fixture.ts'
@@ -265,6 +265,6 @@ it.each([
 
 it('has words for every action and every cause of waiting', () => {
   expect(ACTION_NAMES.filter((name) => !(`do.${name}` in en))).toEqual([])
-  const causes = [...WHYS, ...NO_MATCH_REASONS].filter((why) => !/^(Insufficient|ClusterFull)/.test(why))
+  const causes = [...WAIT_CAUSES, ...NO_MATCH_REASONS].filter((why) => !/^(Insufficient|ClusterFull)/.test(why))
   expect(causes.filter((why) => !(`why.${why}` in en))).toEqual([])
 })

@@ -9,12 +9,12 @@ import type { TraceStore } from '#model/trace/store.ts'
 import { historyOf } from '../history/history.ts'
 import type { Formats } from '../text/whyText.ts'
 import type { Chapter, ChapterBody, ChapterStart, Overview } from './chapter.ts'
-import { Lines, ownerOfChapter } from './lines/lines.ts'
-import { Phrases, shortened } from './phrases.ts'
-import { rowsAt } from './rows/rows.ts'
+import { ChapterLineCache, ownerOfChapter } from './lines/lines.ts'
+import { Phrases, truncateCaption } from './phrases.ts'
+import { buildChapterRows } from './rows/rows.ts'
 import type { Scan } from './scan/scan.ts'
 import { Scanner } from './scan/scanner.ts'
-import { Stops } from './stops.ts'
+import { PlaybackStops } from './stops.ts'
 
 const NO_BODY: ChapterBody = { rows: [], caption: { headline: '', sentences: [] } }
 
@@ -24,9 +24,9 @@ const LINGER_MS = 1000
 /** What is known of a trace in any language. */
 interface Index {
   readonly scanner: Scanner
-  readonly stops: Stops
+  readonly stops: PlaybackStops
   starts: readonly ChapterStart[]
-  readonly languages: Map<string, { readonly phrases: Phrases; readonly lines: Lines }>
+  readonly languages: Map<string, { readonly phrases: Phrases; readonly lines: ChapterLineCache }>
 }
 
 const INDEXES = new WeakMap<TraceStore, Index>()
@@ -35,9 +35,9 @@ const OVERVIEWS = new WeakMap<TraceStore, Map<string, { readonly scenario: Scena
 function indexOf(trace: TraceStore, scenario: Scenario): Index {
   const history = historyOf({ trace, scenario })
   let index = INDEXES.get(trace)
-  if (index?.scanner.scan.history !== history || !index.scanner.scan.adopt(scenario)) {
+  if (index?.scanner.scan.history !== history || !index.scanner.scan.adoptScenario(scenario)) {
     const scanner = new Scanner(trace, scenario, history)
-    index = { scanner, stops: new Stops(scanner.scan), starts: [], languages: new Map() }
+    index = { scanner, stops: new PlaybackStops(scanner.scan), starts: [], languages: new Map() }
     INDEXES.set(trace, index)
   }
   index.scanner.grow()
@@ -73,14 +73,14 @@ function wordingKey({ lang, hidesCauses }: Formats): string {
 }
 
 /** The chapter of the last stop, until it has its outcome; then, or after a newer action, that of the newest action. */
-function defaultOpenChapter(scan: Scan, stops: Stops, at: number): string | null {
+function defaultOpenChapter(scan: Scan, stops: PlaybackStops, at: number): string | null {
   const stop = stops.previous(at + 1)
   const action = scan.chapters.findLast(
     ({ origin, listed }) => listed <= at && (origin === 'action' || origin === 'start'),
   )
   const stopped = stop && scan.byId.get(stop.chapter)
   if (!action || !stop || !stopped) return action?.id ?? stop?.chapter ?? null
-  const isPast = action.first > stopped.first && scan.ms(at) - scan.ms(stop.ordinal) >= LINGER_MS
+  const isPast = action.first > stopped.first && scan.timeOf(at) - scan.timeOf(stop.ordinal) >= LINGER_MS
   const isOver = isPast && (stops.settledAt(stopped) ?? Infinity) <= at
   return isOver || action.first > stop.ordinal ? action.id : stopped.id
 }
@@ -91,7 +91,7 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
     const { scan } = scanner
     const wording = getOrAdd(languages, wordingKey(words), () => {
       const phrases = new Phrases(words)
-      return { phrases, lines: new Lines(scan, phrases) }
+      return { phrases, lines: new ChapterLineCache(scan, phrases) }
     })
     return { scan, stops, ...wording }
   }
@@ -120,11 +120,11 @@ function makeOverview(trace: TraceStore, scenario: Scenario, words: Formats): Ov
       if (!chapter || chapter.listed > at) return NO_BODY
       const key = [chapter, at, trace.count]
       if (known?.key.every((part, k) => part === key[k])) return known.body
-      const rows = rowsAt({ scan, phrases, cursor: at }, chapter, stops.of(chapter).byRow)
-      known = { key, body: { rows, caption: shortened(lines.lineAt(chapter, at).caption()) } }
+      const rows = buildChapterRows({ scan, phrases, cursor: at }, chapter, stops.ofChapter(chapter).byRow)
+      known = { key, body: { rows, caption: truncateCaption(lines.lineAt(chapter, at).caption()) } }
       return known.body
     },
-    captionAt: (id, cursor) => shortened(lineAt(id, cursor)?.caption() ?? NO_BODY.caption),
+    captionAt: (id, cursor) => truncateCaption(lineAt(id, cursor)?.caption() ?? NO_BODY.caption),
     detailsAt: (id, cursor) => {
       const line = lineAt(id, cursor)
       return (line?.details?.() ?? line?.caption().sentences ?? []).filter((one): one is string => Boolean(one))

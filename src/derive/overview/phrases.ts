@@ -46,17 +46,17 @@ export function unique<T>(items: Iterable<T>): T[] {
   return [...new Set(items)]
 }
 
-export function ownerOf({ framework, id }: Topic): Owner {
+export function topicOwner({ framework, id }: Topic): Owner {
   return { framework, app: id === '' ? null : id }
 }
 
 /** One task for each instance. */
-export function instancesOf(tasks: readonly Task[]): readonly Task[] {
+export function oneTaskPerInstance(tasks: readonly Task[]): readonly Task[] {
   return [...new Map(tasks.map((task) => [`${task.framework} ${task.instance} ${task.accepted}`, task])).values()]
 }
 
 /** Cuts a caption to what the page shows. One text may hold several sentences; a quotation counts as none. */
-export function shortened({ headline, sentences }: Caption): Caption {
+export function truncateCaption({ headline, sentences }: Caption): Caption {
   let count = 0
   const fits = (text: string, k: number): boolean => {
     count += text.replace(/“[^”]*”/g, '').match(/[.?!](?: |$)|[。？！]/g)?.length ?? 1
@@ -93,13 +93,13 @@ export class Phrases {
   }
 
   /** Begins a label with a capital. Names keep their case. */
-  capital(label: string): string {
+  capitalize(label: string): string {
     const isOwn = SMALL_WORD.test(label) && LOWERCASE_PREFIXES.some((beginning) => label.startsWith(beginning))
     return isOwn ? label.charAt(0).toUpperCase() + label.slice(1) : label
   }
 
   sentence(label: string): string {
-    const text = this.capital(label)
+    const text = this.capitalize(label)
     return /[.?!。？！]”?$/.test(text) ? text : this.t('sentence', { text })
   }
 
@@ -109,10 +109,10 @@ export class Phrases {
   }
 
   caption(headline: string, ...sentences: readonly (string | false)[]): Caption {
-    return { headline: this.capital(headline), sentences: sentences.filter((one): one is string => Boolean(one)) }
+    return { headline: this.capitalize(headline), sentences: sentences.filter((one): one is string => Boolean(one)) }
   }
 
-  short(label: string): string {
+  truncateLabel(label: string): string {
     return label.length <= MAX_SHORT_LABEL ? label : `${label.slice(0, MAX_SHORT_LABEL - 1).trimEnd()}…`
   }
 
@@ -128,7 +128,7 @@ export class Phrases {
   /** `/web × 3`, or the ids of a batch scheduler's tasks. `age` tells the old instances of an update from the new. */
   tasks(tasks: readonly Task[], age: 'old' | 'new' | null = null): string {
     const counts = countBy(
-      instancesOf(tasks),
+      oneTaskPerInstance(tasks),
       ({ id, app }) =>
         (age ? this.t(`age.${age}`, { name: app }) : app) || (tasks.length > 1 ? id.replace(/-\d+$/, '') : id),
     )
@@ -137,12 +137,12 @@ export class Phrases {
         ? `${name} × ${this.words.number(count)}`
         : (tasks.find(({ id, app }) => !app && id.startsWith(`${name}-`))?.id ?? name),
     )
-    return this.cut(names)
+    return this.truncatedList(names)
   }
 
   /** `3 instances of /web`, for a sentence. */
-  subject(tasks: readonly Task[]): string {
-    const all = instancesOf(tasks)
+  tasksAsSubject(tasks: readonly Task[]): string {
+    const all = oneTaskPerInstance(tasks)
     const [name, ...others] = unique(all.map(({ app }) => app))
     if (others.length > 0) return this.t('tasks', { count: unique(tasks).length })
     if (name) return all.length > 1 ? this.t('instancesOf', { count: all.length, name }) : name
@@ -152,7 +152,7 @@ export class Phrases {
   }
 
   /** `a, b, c and 4 more` */
-  cut(items: readonly string[]): string {
+  truncatedList(items: readonly string[]): string {
     if (items.length <= MAX_NAMES + 1) return this.words.series(items)
     return this.t('more', { some: this.words.series(items.slice(0, MAX_NAMES)), count: items.length - MAX_NAMES })
   }
@@ -169,8 +169,8 @@ export class Phrases {
   }
 
   /** `2 on agent-2, 1 on agent-3` */
-  places(all: readonly Task[]): string {
-    const tasks = instancesOf(all)
+  placement(all: readonly Task[]): string {
+    const tasks = oneTaskPerInstance(all)
     const counts = [...countBy(tasks, ({ agent }) => agent)].sort(([a], [b]) => naturalOrder(a, b))
     const unit = tasks[0]?.app ? 'instances' : 'tasks'
     if (counts.length > 1 && counts.length <= MAX_NAMES)
@@ -196,13 +196,13 @@ export class Phrases {
   }
 
   /** A duration or a moment, rounded as people say it. */
-  time(ms: number): string {
+  duration(ms: number): string {
     if (ms < 100) return this.words.duration(ms)
-    return ms < 1000 ? this.moment(ms) : this.words.duration(Math.round(ms / 100) * 100)
+    return ms < 1000 ? this.timestamp(ms) : this.words.duration(Math.round(ms / 100) * 100)
   }
 
   /** A moment of the run, always in seconds. */
-  moment(ms: number): string {
+  timestamp(ms: number): string {
     return this.t('seconds', { n: this.words.number(ms / 1000, 1) })
   }
 

@@ -10,14 +10,14 @@
  */
 import { TRAITS } from '#model/actions/traits.ts'
 import { lastAtMost } from '#base/search.ts'
-import type { Stop } from './chapter.ts'
-import { eventsUntil, firstAt } from './context.ts'
-import { countsAt } from './facts.ts'
-import { lastProgress, statusAt } from './lines/workloadStatus.ts'
-import { stopsOf } from './rows/arrivals.ts'
-import { MAX_ATTEMPTS, plansAt } from './rows/plan.ts'
-import { isStep } from './waits.ts'
-import { endOf, type Scan, WAIT_MS } from './scan/scan.ts'
+import type { PlaybackStop } from './chapter.ts'
+import { eventsUntil, firstOrdinalAtTime } from './context.ts'
+import { instanceCountsAt } from './facts.ts'
+import { lastProgressOrdinal, workloadStatusAt } from './lines/workloadStatus.ts'
+import { findRowStops } from './rows/arrivals.ts'
+import { CRASH_LOOP_FAILURES, planRows } from './rows/plan.ts'
+import { isLaunchPhase } from './waits.ts'
+import { chapterEndAt, type Scan, NORMAL_WAIT_MS } from './scan/scan.ts'
 import type { ChapterLog } from './scan/types.ts'
 
 /** An instance that is placed but does not serve is followed for this long: past an executor's registration timeout. */
@@ -39,7 +39,7 @@ interface ChapterStops {
   readonly rows: readonly string[]
 }
 
-export class Stops {
+export class PlaybackStops {
   private readonly scan: Scan
   private readonly known = new Map<ChapterLog, ChapterStops>()
   private readonly settled = new Map<ChapterLog, { readonly count: number; readonly at: number | null }>()
@@ -49,12 +49,12 @@ export class Stops {
   }
 
   private rowsOf(chapter: ChapterLog, cursor: number) {
-    const plans = plansAt(this.scan, chapter, cursor)
-    const stops = stopsOf(this.scan, plans)
+    const plans = planRows(this.scan, chapter, cursor)
+    const stops = findRowStops(this.scan, plans)
     return plans.map((plan) => ({ plan, stop: stops.get(plan.id) as number }))
   }
 
-  of(chapter: ChapterLog): ChapterStops {
+  ofChapter(chapter: ChapterLog): ChapterStops {
     const { scan } = this
     const { count } = scan.trace
     const marks = chapter.marks.length
@@ -76,7 +76,7 @@ export class Stops {
           stop < Infinity && stop >= listed && plan.events.some(({ isSkippedByNext }) => !isSkippedByNext),
       )
       .sort((a, b) => a.stop - b.stop)
-    const isOld = scan.ms(count - 1) - scan.ms(chapter.marks.at(-1) as number) > MAX_IDLE_MS
+    const isOld = scan.timeOf(count - 1) - scan.timeOf(chapter.marks.at(-1) as number) > MAX_IDLE_MS
     const chapterStops: ChapterStops = {
       count,
       marks,
@@ -89,37 +89,38 @@ export class Stops {
     return chapterStops
   }
 
-  private stopIn(chapter: ChapterLog, ordinal: number | undefined): Stop | null {
+  private stopIn(chapter: ChapterLog, ordinal: number | undefined): PlaybackStop | null {
     if (ordinal === undefined) return null
-    const { ordinals, rows } = this.of(chapter)
+    const { ordinals, rows } = this.ofChapter(chapter)
     return { ordinal, chapter: chapter.id, row: rows[lastAtMost(ordinals, ordinal)] as string }
   }
 
   /** Whether a chapter has long been silent at a record, so that it has no stop after it. */
   private isOver(chapter: ChapterLog, cursor: number): boolean {
     return (
-      this.scan.ms(cursor) - this.scan.ms(chapter.marks.at(-1) as number) > MAX_IDLE_MS && !chapter.events.at(-1)?.round
+      this.scan.timeOf(cursor) - this.scan.timeOf(chapter.marks.at(-1) as number) > MAX_IDLE_MS &&
+      !chapter.events.at(-1)?.round
     )
   }
 
   /** If several chapters have a stop at the same record, the latest chapter wins. */
-  next(cursor: number): Stop | null {
-    let best: Stop | null = null
+  next(cursor: number): PlaybackStop | null {
+    let best: PlaybackStop | null = null
     for (const chapter of this.scan.chapters) {
       if (best && chapter.first > best.ordinal) break
       if (cursor >= 0 && this.isOver(chapter, cursor)) continue
-      const { ordinals } = this.of(chapter)
+      const { ordinals } = this.ofChapter(chapter)
       const ordinal = ordinals[lastAtMost(ordinals, cursor) + 1]
       if (ordinal !== undefined && ordinal <= (best?.ordinal ?? Infinity)) best = this.stopIn(chapter, ordinal)
     }
     return best
   }
 
-  previous(cursor: number): Stop | null {
-    let best: Stop | null = null
+  previous(cursor: number): PlaybackStop | null {
+    let best: PlaybackStop | null = null
     for (const chapter of this.scan.chapters.toReversed()) {
       if (chapter.first >= cursor || (best && this.isOver(chapter, best.ordinal))) continue
-      const { ordinals } = this.of(chapter)
+      const { ordinals } = this.ofChapter(chapter)
       const ordinal = ordinals[lastAtMost(ordinals, cursor - 1)]
       if (ordinal !== undefined && ordinal > (best?.ordinal ?? -1)) best = this.stopIn(chapter, ordinal)
     }
@@ -149,13 +150,15 @@ export class Stops {
   private stuckAt(chapter: ChapterLog, before: number): number | null {
     const { scan } = this
     const { events, wait, listed } = chapter
-    const idle = events.flatMap(({ at, kind }) => (kind === 'offer' ? [] : firstAt(scan, scan.ms(at) + MAX_IDLE_MS)))
-    const candidates = [...this.of(chapter).byRow.values(), ...idle, wait?.at ?? Infinity]
+    const idle = events.flatMap(({ at, kind }) =>
+      kind === 'offer' ? [] : firstOrdinalAtTime(scan, scan.timeOf(at) + MAX_IDLE_MS),
+    )
+    const candidates = [...this.ofChapter(chapter).byRow.values(), ...idle, wait?.at ?? Infinity]
     for (const at of new Set(candidates.filter((one) => one >= listed && one < before).sort((a, b) => a - b))) {
-      if (scan.ms(at) - scan.ms(lastProgress(chapter, at)) >= MAX_IDLE_MS) return at
-      const why = statusAt(scan, chapter, at).found?.why
+      if (scan.timeOf(at) - scan.timeOf(lastProgressOrdinal(chapter, at)) >= MAX_IDLE_MS) return at
+      const why = workloadStatusAt(scan, chapter, at).found?.why
       // An obstacle that does not last, as in a rolling upgrade, is no outcome.
-      if (why && !isStep(why) && (wait !== null || before >= scan.trace.count)) return at
+      if (why && !isLaunchPhase(why) && (wait !== null || before >= scan.trace.count)) return at
     }
     return null
   }
@@ -165,20 +168,25 @@ export class Stops {
     const { topic, ends, next } = chapter
     const known = ends.at(-1)?.at as number
     const { scan } = this
-    if (!topic || endOf(chapter)?.state !== 'running' || !countsAt(topic, known)?.deploying) return known
+    if (!topic || chapterEndAt(chapter)?.state !== 'running' || !instanceCountsAt(topic, known)?.deploying) return known
     if (next?.chapter.root && next.chapter.wait) return this.settledAt(next.chapter)
     const done = topic.workload?.counts.find(({ ordinal, deploying }) => ordinal > known && !deploying)?.ordinal
-    const at = Math.min(done ?? Infinity, (next?.at ?? Infinity) - 1, firstAt(scan, scan.ms(known) + MAX_IDLE_MS))
+    const at = Math.min(
+      done ?? Infinity,
+      (next?.at ?? Infinity) - 1,
+      firstOrdinalAtTime(scan, scan.timeOf(known) + MAX_IDLE_MS),
+    )
     return at < scan.trace.count ? Math.max(at, known) : null
   }
 
   private workloadSettled(chapter: ChapterLog): number | null {
     const { scan } = this
-    const { byRow } = this.of(chapter)
+    const { byRow } = this.ofChapter(chapter)
     const { next, ends } = chapter
-    const end = endOf(chapter)
+    const end = chapterEndAt(chapter)
     // A crash loop is settled at its third failure. The first failure has no `failedAgain` row, hence the 2.
-    const thirdFailure = [...byRow].filter(([id]) => id.startsWith('failedAgain'))[MAX_ATTEMPTS - 2]?.[1] ?? Infinity
+    const thirdFailure =
+      [...byRow].filter(([id]) => id.startsWith('failedAgain'))[CRASH_LOOP_FAILURES - 2]?.[1] ?? Infinity
     const stuck = this.stuckAt(chapter, Math.min(thirdFailure, end ? (ends.at(-1)?.at as number) : scan.trace.count))
     if (stuck === null && thirdFailure < Infinity) return thirdFailure
     if (stuck === null && end?.state === 'interrupted' && next)
@@ -186,7 +194,7 @@ export class Stops {
     const at = stuck ?? (end && this.deploymentOverAt(chapter))
     if (at === null) return null
     return [...byRow.values()].reduce(
-      (newest, stop) => (stop > newest && scan.ms(stop) - scan.ms(at) <= REPORT_MS ? stop : newest),
+      (newest, stop) => (stop > newest && scan.timeOf(stop) - scan.timeOf(at) <= REPORT_MS ? stop : newest),
       at,
     )
   }
@@ -221,14 +229,17 @@ export class Stops {
     const { scan } = this
     const seenKinds = new Set<string>()
     let last = chapter.listed
-    for (const stop of [...this.of(chapter).byRow.values()].sort((a, b) => a - b)) {
+    for (const stop of [...this.ofChapter(chapter).byRow.values()].sort((a, b) => a - b)) {
       if (stop === Infinity) return null
-      if (scan.ms(stop) - scan.ms(last) > this.maxQuietMs(chapter, seenKinds)) break
+      if (scan.timeOf(stop) - scan.timeOf(last) > this.maxQuietMs(chapter, seenKinds)) break
       last = Math.max(last, stop)
       for (const { kind } of eventsUntil(chapter.events, last)) seenKinds.add(kind)
     }
     const end = scan.trace.count - 1
-    if (scan.trace.typeOf(end) !== 'halted' && scan.ms(end) - scan.ms(last) < this.maxQuietMs(chapter, seenKinds))
+    if (
+      scan.trace.typeOf(end) !== 'halted' &&
+      scan.timeOf(end) - scan.timeOf(last) < this.maxQuietMs(chapter, seenKinds)
+    )
       return null
     const others = [...chapter.children, ...this.chaptersUnblockedBy(chapter)].map((child) =>
       this.outcomeAfter(child, chapter.first),
@@ -240,7 +251,8 @@ export class Stops {
   private chaptersUnblockedBy(action: ChapterLog): readonly ChapterLog[] {
     const { scan } = this
     if (action.origin !== 'action' || action.kind === 'fault') return []
-    const isSoon = (at: number): boolean => at > action.first && scan.ms(at) - scan.ms(action.first) < WAIT_MS
+    const isSoon = (at: number): boolean =>
+      at > action.first && scan.timeOf(at) - scan.timeOf(action.first) < NORMAL_WAIT_MS
     return scan.chapters.filter(
       ({ topic, first, root, events }) =>
         topic &&
@@ -255,7 +267,7 @@ export class Stops {
     if (at === null || at > after) return at
     const sequel = chapter.next?.chapter
     if (sequel?.root && sequel.first > after) return this.outcomeAfter(sequel, after)
-    const isNear = (stop: number): boolean => this.scan.ms(stop) - this.scan.ms(after) < MAX_IDLE_MS
-    return this.of(chapter).ordinals.findLast(isNear) ?? at
+    const isNear = (stop: number): boolean => this.scan.timeOf(stop) - this.scan.timeOf(after) < MAX_IDLE_MS
+    return this.ofChapter(chapter).ordinals.findLast(isNear) ?? at
   }
 }

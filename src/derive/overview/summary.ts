@@ -1,5 +1,5 @@
 /** Exports the chapters of a run (one cause and its outcome each) as the command's text summary and as JSON. */
-import type { Chapter, OrderEntry, Outcome, Overview, Row } from './chapter.ts'
+import type { Chapter, OrderEntry, Outcome, Overview, OverviewRow } from './chapter.ts'
 
 /** A chapter that tells a longer period prints both its times. */
 const PERIOD_MS = 2500
@@ -8,7 +8,7 @@ export interface RowRecord {
   readonly label: string
   /** Ordinals of the trace, with the `sent` record of each merged or repeated message. */
   readonly records: readonly number[]
-  readonly shape: Row['shape']
+  readonly shape: OverviewRow['shape']
   readonly agents: readonly string[]
   readonly tasks: readonly string[]
   /** Only for a repeated exchange. */
@@ -36,7 +36,7 @@ export interface ChapterRecord {
   readonly order?: readonly OrderEntry[]
 }
 
-function rowRecord({ label, records, shape, agents, tasks, repeat, order, stage }: Row): RowRecord {
+function rowRecord({ label, records, shape, agents, tasks, repeat, order, stage }: OverviewRow): RowRecord {
   const offer = order && stage ? { order, stage } : {}
   return { label, records, shape, agents, tasks, ...(repeat ? { repeats: repeat.count } : {}), ...offer }
 }
@@ -52,7 +52,7 @@ export function chapterRecords(overview: Overview, cursor: number): readonly Cha
 }
 
 /** A chapter's title with its remark. */
-export function headingOf({ title, remark }: Chapter): string {
+export function chapterHeading({ title, remark }: Chapter): string {
   if (remark === '') return title
   return /[\u3400-\u9fff]/.test(remark)
     ? `${title.replace(/。$/, '')}（${remark}）`
@@ -64,7 +64,7 @@ function seconds(ms: number): string {
 }
 
 /** Virtual time in seconds with one decimal. */
-export function startOf({ fromMs }: Chapter): string {
+export function startTimeText({ fromMs }: Chapter): string {
   return `${seconds(fromMs)} s`
 }
 
@@ -78,7 +78,7 @@ function periodOf({ fromMs, toMs, outcome }: Chapter): string {
 /** One line for each chapter, and a second one with its cause or explanation; `gap` separates sentences. */
 export function summaryLines(overview: Overview, cursor: number, gap: string): readonly string[] {
   const chapters = overview.chaptersAt(cursor)
-  const width = chapters.reduce((widest, chapter) => Math.max(widest, startOf(chapter).length), 0)
+  const width = chapters.reduce((widest, chapter) => Math.max(widest, startTimeText(chapter).length), 0)
   const explained = new Set<string>()
   return chapters.flatMap((chapter) => {
     const details = overview.detailsAt(chapter.id, cursor).filter((sentence) => {
@@ -88,7 +88,7 @@ export function summaryLines(overview: Overview, cursor: number, gap: string): r
       explained.add(sentence)
       return !isKnown
     })
-    const heading = `${startOf(chapter).padStart(width)}  ${headingOf(chapter)}${periodOf(chapter)}`
+    const heading = `${startTimeText(chapter).padStart(width)}  ${chapterHeading(chapter)}${periodOf(chapter)}`
     return details.length === 0 ? [heading] : [heading, ' '.repeat(width + 4) + details.join(gap)]
   })
 }

@@ -5,11 +5,11 @@
 import type { Why } from '#model/questions.ts'
 import { stepAt } from '../history/steps.ts'
 import type { Workload } from '../history/types.ts'
-import { causeAt, lastingWaitsOf } from '../history/waits.ts'
+import { waitCauseAt, lastingWaitsOf } from '../history/waits.ts'
 import type { Diagnosis } from '../why/explain.ts'
-import { eventsUntil, momentAt } from './context.ts'
-import { type Scan, WAIT_MS } from './scan/scan.ts'
-import type { ChapterLog, Moment, TaskNews, Topic } from './scan/types.ts'
+import { eventsUntil, toTraceMoment } from './context.ts'
+import { type Scan, NORMAL_WAIT_MS } from './scan/scan.ts'
+import type { ChapterLog, Moment, TaskIncident, Topic } from './scan/types.ts'
 
 /** A cause that holds for a shorter time gets no chapter. */
 const LASTING_MS = 3000
@@ -32,7 +32,7 @@ const TRANSIENT: ReadonlySet<Why> = new Set([
   'KillUnanswered',
 ])
 
-export function isStep(why: Why): boolean {
+export function isLaunchPhase(why: Why): boolean {
   return LAUNCH_PHASES.has(why)
 }
 
@@ -63,35 +63,41 @@ function workloadOf({ workload, parts }: Topic, { ordinal }: Moment): Workload |
 }
 
 /** The obstacle that the list of apps names at a moment, however new it is. */
-export function presentObstacle(scan: Scan, topic: Topic, moment: Moment): Diagnosis | null {
+export function currentObstacle(scan: Scan, topic: Topic, moment: Moment): Diagnosis | null {
   const workload = workloadOf(topic, moment)
-  const found = workload && causeAt(momentAt(scan, moment), workload)
+  const found = workload && waitCauseAt(toTraceMoment(scan, moment), workload)
   return found?.why && isObstacle(found.why) ? found : null
 }
 
 /** The waits within a chapter that have lasted, up to a moment. */
-export function lastingWaits(scan: Scan, chapter: ChapterLog, moment: Moment): readonly ChapterWait[] {
+export function lastingWaitsInChapter(scan: Scan, chapter: ChapterLog, moment: Moment): readonly ChapterWait[] {
   const { topic, first, diagnoseAfterMs } = chapter
-  const startMs = scan.ms(first)
-  const workload = topic && moment.at - startMs >= (diagnoseAfterMs ?? WAIT_MS) ? workloadOf(topic, moment) : undefined
+  const startMs = scan.timeOf(first)
+  const workload =
+    topic && moment.at - startMs >= (diagnoseAfterMs ?? NORMAL_WAIT_MS) ? workloadOf(topic, moment) : undefined
   if (!workload) return []
-  return lastingWaitsOf(momentAt(scan, moment), workload).flatMap(({ step, toMs, open, ...span }) => {
+  return lastingWaitsOf(toTraceMoment(scan, moment), workload).flatMap(({ step, toMs, open, ...span }) => {
     const { why, seen } = step
     const fromMs = Math.max(span.fromMs, startMs)
-    if (why === null || toMs - fromMs < (TRANSIENT.has(why) ? WAIT_MS : LASTING_MS)) return []
+    if (why === null || toMs - fromMs < (TRANSIENT.has(why) ? NORMAL_WAIT_MS : LASTING_MS)) return []
     return [{ why, fromMs, toMs, isOpen: open, seen: { ordinal: seen.ordinal, at: seen.atMs } }]
   })
 }
 
 /** How long the instances of a chapter must run before a failure begins a new chapter. */
-export function proofMs(scan: Scan, { failures }: ChapterLog, cursor: number): number {
+export function stableAfterMs(scan: Scan, { failures }: ChapterLog, cursor: number): number {
   const last = eventsUntil(failures, cursor).at(-1)
-  const lifeMs = last && last.task.accepted >= 0 ? scan.ms(last.at) - scan.ms(last.task.accepted) : 0
+  const lifeMs = last && last.task.accepted >= 0 ? scan.timeOf(last.at) - scan.timeOf(last.task.accepted) : 0
   return BRIEF_RUN_MS + (lifeMs > LONG_LIFE_MS ? 0 : 2 * lifeMs)
 }
 
 /** The last moment before `now` at which a condition holds, given an earlier one. */
-export function lastMoment({ trace }: Scan, earlier: Moment, now: Moment, holds: (moment: Moment) => boolean): Moment {
+export function findLastMomentWhere(
+  { trace }: Scan,
+  earlier: Moment,
+  now: Moment,
+  holds: (moment: Moment) => boolean,
+): Moment {
   let [last, after] = [earlier, now.at]
   while (after - last.at > PRECISION_MS) {
     const at = Math.floor((last.at + after) / 2)
@@ -103,8 +109,12 @@ export function lastMoment({ trace }: Scan, earlier: Moment, now: Moment, holds:
 }
 
 /** Returns the first failure of each attempt, up to `limit`. A task launched after that failure is a new attempt. */
-export function failureRounds({ failures }: ChapterLog, cursor: number, limit: number): readonly TaskNews[] {
-  const firsts: TaskNews[] = []
+export function firstFailurePerAttempt(
+  { failures }: ChapterLog,
+  cursor: number,
+  limit: number,
+): readonly TaskIncident[] {
+  const firsts: TaskIncident[] = []
   for (const failure of failures) {
     if (firsts.length === limit || failure.at > cursor) break
     if (failure.task.accepted > (firsts.at(-1)?.at ?? -Infinity)) firsts.push(failure)

@@ -11,7 +11,7 @@ import type { History, Task } from '../history/types.ts'
 import type { LaneId } from '../overview/chapter.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { IntColumn } from '../trace/columns.ts'
-import { perTrace } from '../trace/perTrace.ts'
+import { memoizePerTrace } from '../trace/perTrace.ts'
 import { seriesIndex } from '../trace/seriesIndex.ts'
 
 export interface LaneFacts {
@@ -88,14 +88,14 @@ class TaskCounts {
 const COUNTS = new WeakMap<History, TaskCounts>()
 
 /** The ordinals at which an agent becomes active, and those at which one stops being so; both ascending. */
-const agentChanges = perTrace((trace) => ({
+const agentChanges = memoizePerTrace((trace) => ({
   pointsRead: 0,
   joins: [] as number[],
   leaves: [] as number[],
   grow(): void {
     if (this.pointsRead === trace.pointCount) return
     // An agent's time series has the value 1 while it is active. Only the points since the last call are read.
-    for (const { points, ordinals, values } of seriesIndex(trace).of('agent'))
+    for (const { points, ordinals, values } of seriesIndex(trace).withTopic('agent'))
       for (let k = points.length - 1; (points[k] ?? -1) >= this.pointsRead; k -= 1)
         if ((values[k] === 1) !== (values[k - 1] === 1))
           this[values[k] === 1 ? 'joins' : 'leaves'].push(ordinals[k] as number)

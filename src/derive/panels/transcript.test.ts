@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest'
-import { markdownTable, rowWindow, scrollTo } from './transcript.ts'
+import { markdownTable, visibleRowWindow, scrollOffsetForRow } from './transcript.ts'
 
 describe('the visible rows', () => {
   it('are exact to the pixel while the table is short', () => {
-    expect(rowWindow(100, 28, 280, 42)).toEqual({ height: 2800, first: 1, end: 12, top: 28 })
+    expect(visibleRowWindow(100, 28, 280, 42)).toEqual({ height: 2800, first: 1, end: 12, top: 28 })
   })
 
   it('include the last of a million at the end of the scroll bar', () => {
-    const { height } = rowWindow(1_000_000, 28, 280, 0)
-    const last = rowWindow(1_000_000, 28, 280, height - 280)
+    const { height } = visibleRowWindow(1_000_000, 28, 280, 0)
+    const last = visibleRowWindow(1_000_000, 28, 280, height - 280)
     expect(last.end).toBe(1_000_000)
     expect(last.top + (last.end - last.first) * 28).toBeCloseTo(height, 3)
   })
@@ -16,7 +16,7 @@ describe('the visible rows', () => {
   it('include the row that was scrolled to, wherever it is', () => {
     for (const count of [3, 100, 1_000_000]) {
       for (const row of [0, Math.floor(count / 3), count - 1]) {
-        const { first, end } = rowWindow(count, 28, 280, scrollTo(row, count, 28, 280, 0))
+        const { first, end } = visibleRowWindow(count, 28, 280, scrollOffsetForRow(row, count, 28, 280, 0))
         expect(first <= row && row < end, `${row} of ${count}`).toBe(true)
       }
     }

@@ -5,7 +5,7 @@
 import type { Scenario } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { laneOf } from '../diagram/parts.ts'
+import { laneIdAtDepth } from '../diagram/participants.ts'
 import { type RunIndex, runIndex } from '../diagram/runIndex.ts'
 import { IntColumn } from '../trace/columns.ts'
 import type { ViewOptions } from '../view.ts'
@@ -42,8 +42,12 @@ export class Transcript {
     if (type === RECORD.allocation) return view.depth > 1
     if (type !== RECORD.sent && type !== RECORD.exited)
       return type === RECORD.action || type === RECORD.broken || type === RECORD.halted
-    const [from, to] = [laneOf(run.from(i), view.depth), laneOf(run.to(i), view.depth)]
-    return from !== to && !view.hidden.includes(from) && (type === RECORD.sent ? run.typeOf(i).depth : 2) <= view.depth
+    const [from, to] = [laneIdAtDepth(run.from(i), view.depth), laneIdAtDepth(run.to(i), view.depth)]
+    return (
+      from !== to &&
+      !view.hidden.includes(from) &&
+      (type === RECORD.sent ? run.messageTypeOf(i).depth : 2) <= view.depth
+    )
   }
 
   /** Index of the last row at or before a record, or -1. */
@@ -83,7 +87,7 @@ export interface RowWindow {
 }
 
 /** Rows that are visible in a view of `viewPx` scrolled by `scrollPx`. Every row can be reached. */
-export function rowWindow(count: number, rowPx: number, viewPx: number, scrollPx: number): RowWindow {
+export function visibleRowWindow(count: number, rowPx: number, viewPx: number, scrollPx: number): RowWindow {
   const height = Math.min(count * rowPx, MAX_PX)
   const fullHeight = count * rowPx
   const maxScroll = Math.max(1, height - viewPx)
@@ -95,7 +99,13 @@ export function rowWindow(count: number, rowPx: number, viewPx: number, scrollPx
 }
 
 /** Scroll position nearest to the current one at which a row is completely visible. */
-export function scrollTo(row: number, count: number, rowPx: number, viewPx: number, scrollPx: number): number {
+export function scrollOffsetForRow(
+  row: number,
+  count: number,
+  rowPx: number,
+  viewPx: number,
+  scrollPx: number,
+): number {
   const fullHeight = count * rowPx
   const height = Math.min(fullHeight, MAX_PX)
   const factor = fullHeight <= height ? 1 : (fullHeight - viewPx) / Math.max(1, height - viewPx)

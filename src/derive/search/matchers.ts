@@ -5,7 +5,7 @@ import { appOfId } from '#model/taskOwner.ts'
 import type { History } from '../history/types.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 
-export interface Searched {
+export interface SearchedRun {
   readonly trace: TraceStore
   readonly scenario: Scenario
 }
@@ -14,7 +14,7 @@ export interface Searched {
 export type Matcher = (ordinal: number) => boolean
 
 /** Matches the records of a type; with `name`, only those of that message, timer or task state. */
-export function ofType(trace: TraceStore, type: RecordType, name?: string): Matcher {
+export function recordTypeMatcher(trace: TraceStore, type: RecordType, name?: string): Matcher {
   const code = RECORD[type]
   if (name === undefined) return (i) => trace.type[i] === code
   const number = trace.numberOf(name)

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { presetRecords, toggledFilter, typedQuery } from './query.ts'
+import { presetRecords, toggleSearchFilter, parseSearchText } from './query.ts'
 import { declinedOffers, firstApp, Story } from '../trace.fixture.ts'
 
 describe('the text of the search field', () => {
   it('consists of words and named filters', () => {
-    expect(typedQuery('Offer kind:decline lane:master app:/web refuseSeconds=5 is:lostAck')).toEqual({
+    expect(parseSearchText('Offer kind:decline lane:master app:/web refuseSeconds=5 is:lostAck')).toEqual({
       words: ['offer'],
       query: { kinds: ['decline'], lanes: ['master'], app: '/web', field: 'refuseSeconds=5' },
       presets: ['lostAck'],
@@ -12,7 +12,7 @@ describe('the text of the search field', () => {
   })
 
   it('is treated as a word if it is not a filter', () => {
-    expect(typedQuery('kind:nothing is:maybe POST /v2/apps a:b ==')).toEqual({
+    expect(parseSearchText('kind:nothing is:maybe POST /v2/apps a:b ==')).toEqual({
       words: ['kind:nothing', 'is:maybe', 'post', '/v2/apps', 'a:b', '=='],
       query: {},
       presets: [],
@@ -20,8 +20,8 @@ describe('the text of the search field', () => {
   })
 
   it('gets or loses a filter when it is toggled', () => {
-    expect(toggledFilter('offer', 'kind:offer')).toBe('offer kind:offer')
-    expect(toggledFilter('offer kind:offer', 'kind:offer')).toBe('offer')
+    expect(toggleSearchFilter('offer', 'kind:offer')).toBe('offer kind:offer')
+    expect(toggleSearchFilter('offer kind:offer', 'kind:offer')).toBe('offer')
   })
 })
 

@@ -10,7 +10,7 @@ import { lostAcknowledgements, unansweredOffers, type Query } from './select.ts'
 export const PRESETS = ['unanswered', 'lostAck'] as const
 export type Preset = (typeof PRESETS)[number]
 
-export interface Typed {
+export interface ParsedSearch {
   /** All search words, in lower case. */
   readonly words: readonly string[]
   readonly query: Query
@@ -18,7 +18,7 @@ export interface Typed {
 }
 
 /** Parses the text. A term that is not a filter counts as a word, so that no text is an error. */
-export function typedQuery(text: string): Typed {
+export function parseSearchText(text: string): ParsedSearch {
   const words: string[] = []
   const kinds: MessageKind[] = []
   const lanes: string[] = []
@@ -50,7 +50,7 @@ export function presetRecords(trace: TraceStore, preset: Preset, ordinal: number
 }
 
 /** Text with the filter added, or removed if it was present. */
-export function toggledFilter(text: string, filter: string): string {
+export function toggleSearchFilter(text: string, filter: string): string {
   const parts = text.split(/\s+/).filter(Boolean)
   const otherParts = parts.filter((part) => part !== filter)
   return (otherParts.length < parts.length ? otherParts : [...otherParts, filter]).join(' ')

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { futureOf, pastOf } from './cone.ts'
+import { allEffectsOf, causeChainOf } from './causality.ts'
 import { lostAcknowledgements, selectRecords, unansweredOffers } from './select.ts'
 import { firstApp, SCENARIO, Story } from '../trace.fixture.ts'
 
@@ -63,10 +63,10 @@ describe('causes', () => {
     ) ?? -1
 
   it('are found from a message back to its origin', () => {
-    expect(pastOf(trace, sentOf('RunTaskMessage'))).toEqual(expect.arrayContaining([sentOf('ACCEPT')]))
+    expect(causeChainOf(trace, sentOf('RunTaskMessage'))).toEqual(expect.arrayContaining([sentOf('ACCEPT')]))
   })
 
   it('are found from a message to its effects', () => {
-    expect(futureOf(trace, sentOf('ACCEPT'), trace.count)).toContain(sentOf('RunTaskMessage'))
+    expect(allEffectsOf(trace, sentOf('ACCEPT'), trace.count)).toContain(sentOf('RunTaskMessage'))
   })
 })

@@ -3,10 +3,10 @@ import { ACKNOWLEDGEMENTS, type MessageKind } from '#model/messages/catalogue.ts
 import { mentions } from '#model/trace/messageParts.ts'
 import type { RecordType } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { laneOf, type Part } from '../diagram/parts.ts'
+import { laneIdAtDepth, type Part } from '../diagram/participants.ts'
 import { runIndex } from '../diagram/runIndex.ts'
 import { seriesIndex } from '../trace/seriesIndex.ts'
-import { type Matcher, type Searched, workloadOfId } from './matchers.ts'
+import { type Matcher, type SearchedRun, workloadOfId } from './matchers.ts'
 import { historyOf } from '../history/history.ts'
 import { safePath } from '#model/marathon/ids.ts'
 
@@ -24,15 +24,15 @@ export interface Query {
 }
 
 /** Ordinals in [from, to) that match the query, ascending. Call it in slices for long runs. */
-export function selectRecords(run: Searched, query: Query, from = 0, to = Infinity): number[] {
-  const passes = recordTest(run, query)
+export function selectRecords(run: SearchedRun, query: Query, from = 0, to = Infinity): number[] {
+  const passes = queryMatcher(run, query)
   const found: number[] = []
   for (let i = from; i < Math.min(to, run.trace.count); i += 1) if (passes(i)) found.push(i)
   return found
 }
 
 /** Returns the test of a query. Cheap conditions are checked first: a body is decoded only if all others hold. */
-export function recordTest(run: Searched, query: Query): Matcher {
+export function queryMatcher(run: SearchedRun, query: Query): Matcher {
   const { trace } = run
   const tests: Matcher[] = []
   const { types, kinds, text, app, field } = query
@@ -45,9 +45,9 @@ export function recordTest(run: Searched, query: Query): Matcher {
   return (i) => tests.every((test) => test(i))
 }
 
-function laneTest({ trace, scenario }: Searched, ids: ReadonlySet<string>): Matcher {
+function laneTest({ trace, scenario }: SearchedRun, ids: ReadonlySet<string>): Matcher {
   const run = runIndex(trace, scenario)
-  const isOn = (part: Part): boolean => ids.has(part.program) || ids.has(part.role) || ids.has(laneOf(part, 3))
+  const isOn = (part: Part): boolean => ids.has(part.program) || ids.has(part.role) || ids.has(laneIdAtDepth(part, 3))
   return (i) => {
     const type = trace.typeOf(i)
     if (type === 'sent' || type === 'delivered' || type === 'lost' || type === 'exited') {
@@ -57,18 +57,18 @@ function laneTest({ trace, scenario }: Searched, ids: ReadonlySet<string>): Matc
   }
 }
 
-function kindTest({ trace, scenario }: Searched, kinds: readonly MessageKind[]): Matcher {
+function kindTest({ trace, scenario }: SearchedRun, kinds: readonly MessageKind[]): Matcher {
   const run = runIndex(trace, scenario)
   return (i) =>
     (trace.typeOf(i) === 'lost' && kinds.includes('fault')) ||
-    (run.sentOf(i) >= 0 && kinds.includes(run.typeOf(run.sentOf(i)).kind))
+    (run.sentRecordOf(i) >= 0 && kinds.includes(run.messageTypeOf(run.sentRecordOf(i)).kind))
 }
 
 /** The id within the name of a component or a machine, such as `executor:ID@AGENT` or `master/task:ID`. */
 const NAMED_ID = /:([^@~]+)/
 const JSON_STRING = /"((?:[^"\\]|\\.)*)"/g
 
-function appTest(run: Searched, app: string): Matcher {
+function appTest(run: SearchedRun, app: string): Matcher {
   const { trace } = run
   // Every id that belongs to the app contains one of these.
   const parts = [app, safePath(app)]
@@ -119,7 +119,7 @@ function textTest(trace: TraceStore, text: string): Matcher {
 /** Unanswered offers at a moment: ordinals of the `sent` records that carry them. */
 export function unansweredOffers(trace: TraceStore, ordinal: number): number[] {
   const found = new Set<number>()
-  for (const series of seriesIndex(trace).of('offer')) {
+  for (const series of seriesIndex(trace).withTopic('offer')) {
     const k = trace.pointAt(series, ordinal)
     if (k < 0 || (series.values[k] as number) === 0) continue
     const sent = findOfferMessage(trace, series.name.slice('offer/'.length), series.ordinals[0] as number)

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { firstApp, SCENARIO, Story } from '../trace.fixture.ts'
-import { firstHolding, type Condition } from './until.ts'
+import { findFirstRecordWhere, type Condition } from './until.ts'
 
 function found(story: Story, condition: Condition, from = 0, to = Infinity): number {
   const trace = story.into()
-  return firstHolding({ trace, scenario: SCENARIO }, condition, [from, to])
+  return findFirstRecordWhere({ trace, scenario: SCENARIO }, condition, [from, to])
 }
 
 describe('run until', () => {

@@ -4,7 +4,7 @@ import type { Series, TraceStore } from '#model/trace/store.ts'
 import { historyOf } from '../history/history.ts'
 import { seriesIndex } from '../trace/seriesIndex.ts'
 import { shareOwner } from '../trace/shareOwner.ts'
-import { type Matcher, ofType, type Searched, workloadOfId } from './matchers.ts'
+import { type Matcher, recordTypeMatcher, type SearchedRun, workloadOfId } from './matchers.ts'
 import { selectRecords } from './select.ts'
 
 export type Condition =
@@ -30,7 +30,11 @@ export const CONDITIONS = [
  * Ordinal of the first record in [from, to) at which the condition holds, or -1. Call it in slices for long runs;
  * the condition on a share always searches the whole computed run.
  */
-export function firstHolding(run: Searched, condition: Condition, [from, to]: readonly [number, number]): number {
+export function findFirstRecordWhere(
+  run: SearchedRun,
+  condition: Condition,
+  [from, to]: readonly [number, number],
+): number {
   const { trace } = run
   const end = Math.min(to, trace.count)
   switch (condition.kind) {
@@ -39,7 +43,7 @@ export function firstHolding(run: Searched, condition: Condition, [from, to]: re
     case 'declined':
       return firstMatch(from, end, declineMatcher(trace, condition.framework))
     case 'broken':
-      return firstMatch(from, end, ofType(trace, 'broken'))
+      return firstMatch(from, end, recordTypeMatcher(trace, 'broken'))
     case 'share':
       return risesAbove(trace, condition, from, end)
     case 'message': {
@@ -56,16 +60,16 @@ function firstMatch(from: number, end: number, holds: Matcher): number {
 }
 
 /** `what`: the id of a workload or of a task. */
-function runningMatcher(run: Searched, what: string | null): Matcher {
+function runningMatcher(run: SearchedRun, what: string | null): Matcher {
   const { trace } = run
   const history = historyOf(run)
-  const isRunning = ofType(trace, 'task', 'TASK_RUNNING')
+  const isRunning = recordTypeMatcher(trace, 'task', 'TASK_RUNNING')
   const isWantedTask = (task: string): boolean => what === null || task === what || workloadOfId(history, task) === what
   return (i) => isRunning(i) && isWantedTask(trace.toAt(i))
 }
 
 function declineMatcher(trace: TraceStore, framework: string | null): Matcher {
-  const isDecline = ofType(trace, 'sent', 'DECLINE')
+  const isDecline = recordTypeMatcher(trace, 'sent', 'DECLINE')
   const senderOf = (i: number): string => trace.fromAt(i).replace(/~\d+$/, '')
   return (i) => isDecline(i) && (framework === null || senderOf(i) === `driver:${framework}`)
 }
@@ -77,7 +81,7 @@ function risesAbove(
   end: number,
 ): number {
   let found = Infinity
-  for (const series of seriesIndex(trace).of('share')) {
+  for (const series of seriesIndex(trace).withTopic('share')) {
     if (shareOwner(trace, series).framework === framework) {
       found = Math.min(found, firstRise(series, above, from))
     }

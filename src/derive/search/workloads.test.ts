@@ -2,7 +2,7 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
 import { selectRecords } from './select.ts'
-import { firstHolding } from './until.ts'
+import { findFirstRecordWhere } from './until.ts'
 
 const submit = (id: string, atMs: number) => ({
   atMs,
@@ -36,7 +36,7 @@ describe('workloads with similar ids', () => {
     ['/we', []],
   ])('are told apart by the search and by "Run until": %s', (app, tasks) => {
     expect(tasksOf(selectRecords(run, { app, types: ['task'] }))).toEqual(tasks)
-    const first = firstHolding(run, { kind: 'running', what: app }, [0, Infinity])
+    const first = findFirstRecordWhere(run, { kind: 'running', what: app }, [0, Infinity])
     expect(tasksOf(first < 0 ? [] : [first])).toEqual(tasks.slice(0, 1).map(() => expect.toBeOneOf(tasks)))
   })
 
@@ -46,7 +46,7 @@ describe('workloads with similar ids', () => {
   })
 
   it('all count if "Run until" names none, and a task can be named', () => {
-    const until = (what: string | null) => firstHolding(run, { kind: 'running', what }, [0, Infinity])
+    const until = (what: string | null) => findFirstRecordWhere(run, { kind: 'running', what }, [0, Infinity])
     expect(until(null)).toBe(Math.min(until('/shop/web'), until('/web.v2')))
     expect(tasksOf([until('job-1')])).toEqual(['job-1'])
   })

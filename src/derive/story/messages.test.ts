@@ -5,7 +5,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { messageEntry } from '#model/messages/index.ts'
 import { roleOf } from '#model/roles.ts'
-import { KIND_OF, storyOf, type StoryMessage } from './messages.ts'
+import { KIND_BY_MEANING, storyOf, type StoryMessage } from './messages.ts'
 
 function narrated(document: ScenarioDocument): ReturnType<typeof storyOf> {
   const parsed = parseScenario(document)
@@ -60,6 +60,6 @@ it('draws each message as the lab does', () => {
   for (const { sent, meaning } of storyOf(trace).narrated) {
     const name = trace.nameAt(sent)
     const entry = messageEntry(name, role(trace.from[sent] as number), role(trace.to[sent] as number))
-    expect([name, entry?.kind]).toEqual([name, KIND_OF[meaning.is]])
+    expect([name, entry?.kind]).toEqual([name, KIND_BY_MEANING[meaning.is]])
   }
 })

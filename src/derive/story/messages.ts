@@ -5,13 +5,13 @@
 import type { MessageKind } from '#model/messages/catalogue.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { type Amount, amountOf } from './amount.ts'
+import { type CpusAndMemory, parseCpusAndMemory } from './amount.ts'
 
 export type StoryRole = 'client' | 'scheduler' | 'master' | 'agent' | 'executor'
 
 export type Meaning =
   | { readonly is: 'finds' }
-  | { readonly is: 'offers'; readonly amount: Amount; readonly isFirst: boolean }
+  | { readonly is: 'offers'; readonly amount: CpusAndMemory; readonly isFirst: boolean }
   | { readonly is: 'declines' }
   | { readonly is: 'asks'; readonly app: string }
   | { readonly is: 'accepts'; readonly app: string }
@@ -46,7 +46,7 @@ const ENDS: readonly (readonly [StoryRole, StoryRole])[] = [
 ]
 
 /** Kind of each message, which determines colour, dash pattern and arrowhead as in the lab. */
-export const KIND_OF: Readonly<Record<Meaning['is'], MessageKind>> = {
+export const KIND_BY_MEANING: Readonly<Record<Meaning['is'], MessageKind>> = {
   finds: 'control',
   offers: 'offer',
   declines: 'decline',
@@ -77,7 +77,7 @@ function meaningOf(step: number, body: Bodies, app: string, earlier: readonly St
   if (step === 1) return { is: 'finds' }
   if (step === 2 || step === 5) {
     const isFirst = !earlier.some(({ meaning }) => meaning.is === 'offers')
-    return { is: 'offers', amount: amountOf(body.offers?.[0]?.resources ?? ''), isFirst }
+    return { is: 'offers', amount: parseCpusAndMemory(body.offers?.[0]?.resources ?? ''), isFirst }
   }
   if (step === 3) return { is: 'declines' }
   if (step === 4) return { is: 'asks', app }

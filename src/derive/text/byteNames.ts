@@ -1,6 +1,6 @@
 /** Caches strings as UTF-8 bytes, so that printing millions of trace lines does not encode the same names again. */
 import { ByteText } from '#base/byteText.ts'
-import { grown } from '#base/collections.ts'
+import { enlargedCopy } from '#base/collections.ts'
 
 const FIRST_CAPACITY = 1 << 12
 
@@ -25,7 +25,7 @@ export class ByteNames {
     const start = (this.starts[number] ?? 0) || this.formatAndStore(number)
     const length = this.lengths[number] as number
     to.reserve(length)
-    to.piece(this.out.bytes, start - 1, length)
+    to.shortRange(this.out.bytes, start - 1, length)
   }
 
   private formatAndStore(number: number): number {
@@ -39,13 +39,13 @@ export class ByteNames {
 
   private grow(): void {
     const capacity = Math.max(FIRST_CAPACITY, this.strings.length + (this.strings.length >> 1))
-    this.starts = grown(this.starts, capacity)
-    this.lengths = grown(this.lengths, capacity)
+    this.starts = enlargedCopy(this.starts, capacity)
+    this.lengths = enlargedCopy(this.lengths, capacity)
   }
 }
 
 /** A fixed text that occurs in very many lines. */
-export class Phrase {
+export class ByteLiteral {
   private readonly bytes: Uint8Array
 
   constructor(text: string) {
@@ -57,6 +57,6 @@ export class Phrase {
   /** Appends the text; reserves the room itself. */
   put(to: ByteText): void {
     to.reserve(this.bytes.length)
-    to.piece(this.bytes, 0, this.bytes.length)
+    to.shortRange(this.bytes, 0, this.bytes.length)
   }
 }

@@ -13,7 +13,7 @@ export interface ExportDialect {
 }
 
 /** Maximum length of a text that Mermaid draws, unless the page sets a higher `maxTextSize`. */
-export const MERMAID_DRAWS = 50_000
+export const MERMAID_MAX_TEXT_SIZE = 50_000
 
 /** Escapes `;`, `#`, control characters, `<br>` and `$$`, which have a meaning in Mermaid. */
 function mermaidEscaped(text: string): string {
@@ -62,6 +62,6 @@ export const EXPORT_DIALECTS = { mermaid: MERMAID, plantuml: PLANTUML } as const
 export type ExportFormat = keyof typeof EXPORT_DIALECTS
 
 /** A whole diagram with these lines. Ends with a line end. */
-export function diagramOf({ head, indent, foot }: ExportDialect, lines: readonly string[]): string {
+export function assembleDiagram({ head, indent, foot }: ExportDialect, lines: readonly string[]): string {
   return `${[...head, ...lines.map((line) => indent + line), ...foot].join('\n')}\n`
 }

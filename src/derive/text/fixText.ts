@@ -1,17 +1,17 @@
 /** Words a fix that `analysis/why` found for a waiting app: what it changes, when it acts, and who loses tasks. */
 import { FIXES_TEXTS } from '#content/locales/features/fixes.ts'
 import type { Params, Sentence } from '#content/locales/words.ts'
-import { DEEDS, type Fix, type FixFacts, type FixLabel, WITH_AGENT } from '#model/questions.ts'
-import { type Naming, placesOf, capacityText } from './whyText.ts'
+import { FIX_KINDS, type Fix, type FixFacts, type FixLabel, FIX_WITH_ADDED_AGENT } from '#model/questions.ts'
+import { type NamingFormats, factsToParams, capacityText } from './whyText.ts'
 
 type Key = keyof (typeof FIXES_TEXTS)['en']
 
-function say(words: Naming, key: Key, params: Params = {}): string {
+function say(words: NamingFormats, key: Key, params: Params = {}): string {
   return words.say(FIXES_TEXTS[words.lang][key], params)
 }
 
 /** Label of a fix that adds agents: their number, name, role and resources. */
-function agentText(words: Naming, { count = 1, name, role, what, disk, mb, port, resources }: FixFacts): string {
+function agentText(words: NamingFormats, { count = 1, name, role, what, disk, mb, port, resources }: FixFacts): string {
   const features = [
     what,
     disk && say(words, 'agent.disk', { disk, amount: capacityText(words, `mem:${mb}`) }),
@@ -26,15 +26,15 @@ function agentText(words: Naming, { count = 1, name, role, what, disk, mb, port,
   })
 }
 
-function partText(words: Naming, { does, facts }: FixLabel): string {
+function partText(words: NamingFormats, { does, facts }: FixLabel): string {
   if (does.startsWith('addAgent') && does !== 'addAgentLike') return agentText(words, facts)
   const texts: Readonly<Record<string, Sentence>> = FIXES_TEXTS[words.lang]
-  return words.say(texts[`fix.${does}.${facts['how']}`] ?? texts[`fix.${does}`] ?? does, placesOf(words, facts))
+  return words.say(texts[`fix.${does}.${facts['how']}`] ?? texts[`fix.${does}`] ?? does, factsToParams(words, facts))
 }
 
 /** The whole label of a fix. A combined kind such as `raiseAndAdd` is worded as its parts, joined by “and”. */
-export function fixText(words: Naming, { does, facts, also }: FixLabel): string {
-  const firstKind = DEEDS.find((kind) => WITH_AGENT[kind] === does)
+export function fixText(words: NamingFormats, { does, facts, also }: FixLabel): string {
+  const firstKind = FIX_KINDS.find((kind) => FIX_WITH_ADDED_AGENT[kind] === does)
   // A label restored from a saved branch may lack `also`; the added agent then gets a generic text.
   const furtherParts = also?.map((part) => partText(words, part)) ?? (firstKind ? [say(words, 'anotherAgent')] : [])
   return furtherParts.reduce(
@@ -44,24 +44,24 @@ export function fixText(words: Naming, { does, facts, also }: FixLabel): string 
 }
 
 /** Says whether the fix applies at `atMs`, the time that the user asked about, or reruns from an earlier time. */
-export function timingText(words: Naming, { fromMs }: Fix, atMs: number): string {
+export function timingText(words: NamingFormats, { fromMs }: Fix, atMs: number): string {
   if (fromMs >= Math.floor(atMs)) return say(words, 'now')
   return fromMs === 0 ? say(words, 'fromStart') : say(words, 'replays', { from: words.number(fromMs / 1000, 1) })
 }
 
-export function launchText(words: Naming, { launchesAtMs }: Fix, atMs: number): string {
+export function launchText(words: NamingFormats, { launchesAtMs }: Fix, atMs: number): string {
   return say(words, launchesAtMs < atMs ? 'wouldHaveRun' : 'runs', { at: words.number(launchesAtMs / 1000, 1) })
 }
 
 /** Names the apps and frameworks that lose tasks because of the fix; null if there are none. */
-export function displacesText(words: Naming, fix: Fix): string | null {
+export function displacesText(words: NamingFormats, fix: Fix): string | null {
   const texts = (['displaces', 'displacesTasksOf'] as const)
     .filter((key) => fix[key].length > 0)
     .map((key) => say(words, key, { count: fix[key].length, names: words.series(fix[key]) }))
-  return texts.length === 0 ? null : clauses(words, texts)
+  return texts.length === 0 ? null : joinClauses(words, texts)
 }
 
 /** Joins the non-null texts about one fix into a sentence. At least one text must be non-null. */
-export function clauses(words: Naming, texts: readonly (string | null)[]): string {
+export function joinClauses(words: NamingFormats, texts: readonly (string | null)[]): string {
   return texts.filter((text) => text !== null).reduce((one, other) => say(words, 'clauses', { one, other }))
 }

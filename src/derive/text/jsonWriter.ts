@@ -5,26 +5,26 @@
 import { ByteText } from '#base/byteText.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
 import { recordAt } from '#model/trace/decode.ts'
-import { RECORD, RECORD_TYPES, TIMER_WHATS } from '#model/trace/records.ts'
+import { RECORD, RECORD_TYPES, TIMER_EVENTS } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { ByteNames, Phrase } from './byteNames.ts'
+import { ByteNames, ByteLiteral } from './byteNames.ts'
 
-const I = new Phrase('{"i":')
-const AT = new Phrase(',"at":')
-const TYPES = RECORD_TYPES.map((type) => new Phrase(`,"type":"${type}","cause":`))
-const NULL = new Phrase('null')
-const ID = new Phrase(',"id":"')
-const FROM = new Phrase(',"from":')
-const TO = new Phrase(',"to":')
-const NAME = new Phrase(',"name":')
-const ARRIVES = new Phrase(',"arrivesAt":')
-const DEPTH = new Phrase(',"depth":')
-const STEP = new Phrase(',"step":')
-const BODY = new Phrase(',"body":')
-const OF = new Phrase(',"of":')
-const EVENT = new Phrase(',"event":')
-const WHATS = TIMER_WHATS.map((what) => new Phrase(`,"what":"${what}","dueAt":`))
-const EMPTY = new Phrase('""')
+const I = new ByteLiteral('{"i":')
+const AT = new ByteLiteral(',"at":')
+const TYPES = RECORD_TYPES.map((type) => new ByteLiteral(`,"type":"${type}","cause":`))
+const NULL = new ByteLiteral('null')
+const ID = new ByteLiteral(',"id":"')
+const FROM = new ByteLiteral(',"from":')
+const TO = new ByteLiteral(',"to":')
+const NAME = new ByteLiteral(',"name":')
+const ARRIVES = new ByteLiteral(',"arrivesAt":')
+const DEPTH = new ByteLiteral(',"depth":')
+const STEP = new ByteLiteral(',"step":')
+const BODY = new ByteLiteral(',"body":')
+const OF = new ByteLiteral(',"of":')
+const EVENT = new ByteLiteral(',"event":')
+const WHATS = TIMER_EVENTS.map((what) => new ByteLiteral(`,"what":"${what}","dueAt":`))
+const EMPTY = new ByteLiteral('""')
 const HASH = 35
 const QUOTE = 34
 const COMMA = 44
@@ -67,7 +67,7 @@ export class JsonWriter {
       out.number(i)
       AT.put(out)
       out.number(trace.at[i] as number)
-      ;(TYPES[type] as Phrase).put(out)
+      ;(TYPES[type] as ByteLiteral).put(out)
       this.orNull(trace.cause[i] as number)
       this.keys(chunk, type, i)
       out.reserve(2)
@@ -104,7 +104,7 @@ export class JsonWriter {
 
   private copy({ arena }: TraceChunk, start: number, end: number): void {
     this.out.reserve(end - start + RESERVED_BYTES)
-    this.out.stretch(arena, start, end)
+    this.out.longRange(arena, start, end)
   }
 
   /** Appends the members of the body to those of the record. */
@@ -143,12 +143,12 @@ export class JsonWriter {
     const { out, trace } = this
     this.text(OF, trace.from[i] as number)
     this.text(NAME, trace.name[i] as number)
-    ;(WHATS[TIMER_WHATS.indexOf(trace.whatOf(i))] as Phrase).put(out)
+    ;(WHATS[TIMER_EVENTS.indexOf(trace.timerEventOf(i))] as ByteLiteral).put(out)
     out.reserve(RESERVED_BYTES)
     this.orNull(trace.due[i] as number)
   }
 
-  private text(key: Phrase, number: number): void {
+  private text(key: ByteLiteral, number: number): void {
     key.put(this.out)
     if (number < 0) EMPTY.put(this.out)
     else this.names.put(this.out, number)

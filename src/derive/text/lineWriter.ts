@@ -1,9 +1,9 @@
 /** Writes the text lines of a trace as bytes, directly from the columns, because millions of them are printed. */
 import { ByteText } from '#base/byteText.ts'
 import { escapeControls } from '#base/controls.ts'
-import type { Readable } from '#model/trace/readable.ts'
-import { RECORD, TIMER_WHATS } from '#model/trace/records.ts'
-import { ByteNames, Phrase } from './byteNames.ts'
+import type { RecordColumns } from '#model/trace/readable.ts'
+import { RECORD, TIMER_EVENTS } from '#model/trace/records.ts'
+import { ByteNames, ByteLiteral } from './byteNames.ts'
 import { NONE, recordLine, type Widths } from './recordText.ts'
 
 export interface LineOptions {
@@ -13,16 +13,16 @@ export interface LineOptions {
   readonly ordinals?: boolean
 }
 
-const BLANKS = new Phrase('  ')
-const TIME = new Phrase(' ms  ')
-const ARROW = new Phrase(' -> ')
-const DELIVERED_ARROW = new Phrase(' >> ')
-const OF = new Phrase(': ')
-const NO_STATE = new Phrase(NONE)
-const ON = new Phrase('  on ')
-const HAS_TIMER = new Phrase(': timer ')
-const WHATS = TIMER_WHATS.map((what) => new Phrase(` ${what}, due `))
-const MS = new Phrase(' ms')
+const BLANKS = new ByteLiteral('  ')
+const TIME = new ByteLiteral(' ms  ')
+const ARROW = new ByteLiteral(' -> ')
+const DELIVERED_ARROW = new ByteLiteral(' >> ')
+const OF = new ByteLiteral(': ')
+const NO_STATE = new ByteLiteral(NONE)
+const ON = new ByteLiteral('  on ')
+const HAS_TIMER = new ByteLiteral(': timer ')
+const WHATS = TIMER_EVENTS.map((what) => new ByteLiteral(` ${what}, due `))
+const MS = new ByteLiteral(' ms')
 const LINE_END = 10
 
 export class LineWriter {
@@ -31,7 +31,7 @@ export class LineWriter {
   private readonly widths: Widths
   private readonly ordinals: boolean
   private readonly stepText: (step: number) => string
-  private readonly steps: Phrase[] = []
+  private readonly steps: ByteLiteral[] = []
   private readonly senders: ByteNames
   private readonly receivers: ByteNames
   private readonly names: ByteNames
@@ -49,7 +49,7 @@ export class LineWriter {
   }
 
   /** Writes the line of a record; `ordinal` is its ordinal in the whole trace. */
-  line(trace: Readable, i: number, ordinal: number): void {
+  line(trace: RecordColumns, i: number, ordinal: number): void {
     const { out, widths } = this
     out.reserve(64)
     if (this.ordinals) {
@@ -64,7 +64,7 @@ export class LineWriter {
   }
 
   /** Fast path for most records whose line does not end in a space. Returns false if nothing was written. */
-  private writeFast(trace: Readable, i: number): boolean {
+  private writeFast(trace: RecordColumns, i: number): boolean {
     const name = trace.name[i] as number
     if (name < 0 || !needsNoTrim(this.strings[name] as string)) return false
     switch (trace.type[i]) {
@@ -88,7 +88,7 @@ export class LineWriter {
     }
   }
 
-  private message(trace: Readable, i: number, arrow: Phrase, name: number): void {
+  private message(trace: RecordColumns, i: number, arrow: ByteLiteral, name: number): void {
     const { out } = this
     this.senders.put(out, trace.from[i] as number)
     arrow.put(out)
@@ -98,10 +98,10 @@ export class LineWriter {
   }
 
   private step(step: number): void {
-    ;(this.steps[step] ??= new Phrase(`  ${this.stepText(step).trimEnd()}`)).put(this.out)
+    ;(this.steps[step] ??= new ByteLiteral(`  ${this.stepText(step).trimEnd()}`)).put(this.out)
   }
 
-  private change(trace: Readable, i: number, name: number): void {
+  private change(trace: RecordColumns, i: number, name: number): void {
     const { out, names } = this
     names.put(out, trace.from[i] as number)
     OF.put(out)
@@ -117,12 +117,12 @@ export class LineWriter {
     else this.names.put(this.out, number)
   }
 
-  private timer(trace: Readable, i: number, name: number): void {
+  private timer(trace: RecordColumns, i: number, name: number): void {
     const { out, names } = this
     names.put(out, trace.from[i] as number)
     HAS_TIMER.put(out)
     names.put(out, name)
-    ;(WHATS[TIMER_WHATS.indexOf(trace.whatOf(i))] as Phrase).put(out)
+    ;(WHATS[TIMER_EVENTS.indexOf(trace.timerEventOf(i))] as ByteLiteral).put(out)
     out.reserve(32)
     out.number(trace.due[i] as number)
     MS.put(out)

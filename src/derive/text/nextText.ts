@@ -2,7 +2,7 @@
 import { FIXES_TEXTS } from '#content/locales/features/fixes.ts'
 import type { Next } from '#model/next.ts'
 import type { Remedies } from '#model/questions.ts'
-import { frameworkName, type Naming, whyText } from './whyText.ts'
+import { frameworkName, type NamingFormats, whyText } from './whyText.ts'
 
 /** Two times this close together are reported as the same launch. */
 const SAME_MS = 100
@@ -12,7 +12,7 @@ export function launchBeyondNext({ launchesAnywayAtMs: atMs, next }: Remedies): 
   return atMs !== null && next && Math.abs(atMs - next.atMs) < SAME_MS ? null : atMs
 }
 
-export function nextText(words: Naming, next: Next | null): string {
+export function nextText(words: NamingFormats, next: Next | null): string {
   const texts = FIXES_TEXTS[words.lang]
   if (next === null) return words.say(texts['next.nothing'], {})
   const { why, facts, event, outcome, scheduler, running, wanted } = next

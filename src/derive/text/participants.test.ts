@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { partOf } from '../diagram/parts.ts'
+import { parseParticipant } from '../diagram/participants.ts'
 import { participantOf } from './participants.ts'
 
 const AGENTS = [1, 2, 3, 4, 5, 6].map((n) => `a${n}`)
@@ -18,6 +18,6 @@ it.each([
   [1, 'marathon bcs', `${BCS} task:t`, 'executor process-executor daemon'],
 ])('at depth %i with %s, the components %s are the participants %s', (depth, kinds, ids, wanted) => {
   const components = { agents: AGENTS, frameworks: kinds.split(' ').map((kind) => ({ id: kind, kind })) }
-  const all = ids.split(' ').map((id) => participantOf(partOf(id, new Set(AGENTS)), components, depth))
+  const all = ids.split(' ').map((id) => participantOf(parseParticipant(id, new Set(AGENTS)), components, depth))
   expect([...new Set(all.sort((a, b) => a.rank - b.rank).map(({ id }) => id))].join(' ')).toBe(wanted)
 })

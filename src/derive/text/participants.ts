@@ -4,7 +4,7 @@
  */
 import type { Role } from '#model/roles.ts'
 import type { Depth } from '#model/trace/records.ts'
-import { laneOf, type Part, TONES } from '../diagram/parts.ts'
+import { laneIdAtDepth, type Part, GROUP_BY_ROLE } from '../diagram/participants.ts'
 import { isBcsExecutor, PROCESS_DAEMON, PROCESS_EXECUTOR } from '../diagram/sourceNames.ts'
 import type { Components } from '../trace/components.ts'
 
@@ -31,9 +31,9 @@ const rankOf = (kind: string, place = 0): number => ORDER.indexOf(kind) * 1e6 + 
 /** Returns the participant that stands for a component (`part`) at a level of detail (`depth`). */
 export function participantOf(part: Part, { frameworks, agents }: Components, depth: Depth): Participant {
   const { role, program, component } = part
-  const id = role === 'registry' && depth === 1 ? 'daemon' : laneOf(part, depth)
+  const id = role === 'registry' && depth === 1 ? 'daemon' : laneIdAtDepth(part, depth)
   const shared = (kind: Participant['role']): Participant => ({ id: kind, role: kind, rank: rankOf(kind) })
-  if (TONES[role] === 'scheduler') {
+  if (GROUP_BY_ROLE[role] === 'scheduler') {
     const framework = frameworks.findIndex((one) => one.id === part.framework)
     const [instance, isDriver] = [Number(program.split('~')[1] ?? 1), id !== program]
     const rank = rankOf(
@@ -42,7 +42,7 @@ export function participantOf(part: Part, { frameworks, agents }: Components, de
     )
     return { id, role: isDriver ? 'driver' : 'scheduler', rank }
   }
-  if (TONES[role] === 'agent') {
+  if (GROUP_BY_ROLE[role] === 'agent') {
     if (id !== program) return shared('updates')
     const place = agents.slice(0, SHOWN_AGENTS).indexOf(id)
     return place < 0 ? shared('agents') : { id, role: 'agent', rank: rankOf('agent', place) }

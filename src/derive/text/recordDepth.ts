@@ -1,7 +1,7 @@
 /** Finds the lowest level of detail (depth, 1 to 3) at which the printed trace includes a record. */
 import { ownerOf, type Role } from '#model/roles.ts'
 import type { Depth } from '#model/trace/records.ts'
-import type { Readable } from '#model/trace/readable.ts'
+import type { RecordColumns } from '#model/trace/readable.ts'
 
 const ROLE_DEPTH: Readonly<Record<Role, Depth>> = {
   client: 1,
@@ -21,7 +21,7 @@ const ROLE_DEPTH: Readonly<Record<Role, Depth>> = {
 }
 
 /** `roleOf` returns the role of a component. Machines within the state of masters and agents are shown at depth 3. */
-export function recordDepth(trace: Readable, i: number, roleOf: (component: string) => Role): Depth {
+export function recordDepth(trace: RecordColumns, i: number, roleOf: (component: string) => Role): Depth {
   switch (trace.typeOf(i)) {
     case 'sent':
     case 'delivered':

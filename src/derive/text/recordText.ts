@@ -1,7 +1,7 @@
 /** Text of a record after its time, as in the printed trace. */
 import type { AllocationRecord } from '#model/trace/records.ts'
-import type { Readable } from '#model/trace/readable.ts'
-import { shortResources } from './shortResources.ts'
+import type { RecordColumns } from '#model/trace/readable.ts'
+import { abbreviateResourceIds } from './shortResources.ts'
 
 /** Column widths for the selected records. */
 export interface Widths {
@@ -14,7 +14,12 @@ export interface Widths {
 /** Printed in place of a missing state. */
 export const NONE = '·'
 
-export function recordLine(trace: Readable, i: number, widths: Widths, stepText: (step: number) => string): string {
+export function recordLine(
+  trace: RecordColumns,
+  i: number,
+  widths: Widths,
+  stepText: (step: number) => string,
+): string {
   const from = trace.fromAt(i)
   const to = trace.toAt(i)
   const name = trace.nameAt(i)
@@ -35,7 +40,7 @@ export function recordLine(trace: Readable, i: number, widths: Widths, stepText:
     case 'exited':
       return `${from}: ${to} exited`
     case 'timer':
-      return `${from}: timer ${name} ${trace.whatOf(i)}${Number.isNaN(due) ? '' : `, due ${due} ms`}`
+      return `${from}: timer ${name} ${trace.timerEventOf(i)}${Number.isNaN(due) ? '' : `, due ${due} ms`}`
     case 'task': {
       const { seenBy, reason } = bodyOf<{ seenBy: string; reason: string | null }>(trace, i)
       const agent = trace.text(trace.link[i] as number)
@@ -50,7 +55,7 @@ export function recordLine(trace: Readable, i: number, widths: Widths, stepText:
   }
 }
 
-function bodyOf<T>(trace: Readable, i: number): T {
+function bodyOf<T>(trace: RecordColumns, i: number): T {
   return JSON.parse(trace.bodyText(i)) as T
 }
 
@@ -93,7 +98,7 @@ function grantWriter(
   return (framework, role, agent, resources) => {
     if (resources !== newest) {
       newest = resources
-      short = shortResources(resources)
+      short = abbreviateResourceIds(resources)
     }
     grantTexts.push(`${framework}[${role}] ${agent} ${short}`)
   }

@@ -7,10 +7,10 @@ import { messageEntry } from '#model/messages/index.ts'
 import type { Role } from '#model/roles.ts'
 import { RECORD, type Depth } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { partOf } from '../diagram/parts.ts'
+import { parseParticipant } from '../diagram/participants.ts'
 import type { Components } from '../trace/components.ts'
 import type { Dialect } from '../view.ts'
-import { diagramOf, EXPORT_DIALECTS, type ExportFormat } from './dialects.ts'
+import { assembleDiagram, EXPORT_DIALECTS, type ExportFormat } from './dialects.ts'
 import { type Participant, participantOf } from './participants.ts'
 
 export interface SequenceOptions {
@@ -40,7 +40,7 @@ export function sequenceDiagram(format: ExportFormat, trace: TraceStore, options
   const ends = new Map<number, { readonly role: Role; readonly lane: Participant }>()
   const endAt = (column: ArrayLike<number>) => (i: number) =>
     getOrAdd(ends, column[i] as number, () => {
-      const part = partOf(trace.text(column[i] as number), agents)
+      const part = parseParticipant(trace.text(column[i] as number), agents)
       return { role: part.role, lane: participantOf(part, components, depth) }
     })
   const [sender, receiver] = [endAt(trace.from), endAt(trace.to)]
@@ -61,5 +61,5 @@ export function sequenceDiagram(format: ExportFormat, trace: TraceStore, options
     const line = { isDashed: false, isLost: trace.type[trace.fate[i] as number] === RECORD.lost }
     return syntax.arrow(idOf(sender(i).lane), idOf(receiver(i).lane), line, `[${i}] ${trace.at[i]} ms ${label}`)
   })
-  return diagramOf(syntax, [...heads, ...arrows])
+  return assembleDiagram(syntax, [...heads, ...arrows])
 }

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { decodeText } from '#base/platform.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import { sequenceDiagram } from './sequence.ts'
-import { FITTED, TextLog, traceText } from './text.ts'
+import { WIDTH_SAMPLE_RECORDS, TextLog, traceText } from './text.ts'
 import { CAST, declinedOffers, Story } from '../trace.fixture.ts'
 
 function described(): Story {
@@ -58,13 +58,13 @@ describe('a trace as text', () => {
     const log = new TextLog({ ordinals: true })
     const trace = new TraceStore()
     let text = ''
-    for (let early = true; early || trace.count < 3 * FITTED; early = false) {
+    for (let early = true; early || trace.count < 3 * WIDTH_SAMPLE_RECORDS; early = false) {
       const chunk = story.recorder.take()
       trace.append(chunk)
       const more = lines(log.add(chunk))
-      expect(more === '').toBe(trace.count <= FITTED)
+      expect(more === '').toBe(trace.count <= WIDTH_SAMPLE_RECORDS)
       text += more
-      while (story.recorder.next < trace.count + FITTED - 1) declinedOffers(story, 0, 5000)
+      while (story.recorder.next < trace.count + WIDTH_SAMPLE_RECORDS - 1) declinedOffers(story, 0, 5000)
       story.state('a-name-that-comes-late', 'there')
     }
     expect(lines(log.end())).toBe('')

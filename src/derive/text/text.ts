@@ -3,7 +3,7 @@ import { getOrAdd } from '#base/collections.ts'
 import { decodeText } from '#base/platform.ts'
 import { roleOf, type Role } from '#model/roles.ts'
 import { TracePiece } from '#model/trace/piece.ts'
-import type { Readable } from '#model/trace/readable.ts'
+import type { RecordColumns } from '#model/trace/readable.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
 import { type Depth, RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -37,7 +37,7 @@ const BLOCK = 4096
  * Number of records that determine the column widths of a run that is printed while it is computed. A shorter run is
  * printed at its end, like `traceText`.
  */
-export const FITTED = 20_000
+export const WIDTH_SAMPLE_RECORDS = 20_000
 /** Minimum widths of numbers for a longer run: for the longest possible run, and for 16 virtual minutes. */
 const LONG_RUN_WIDTHS = { ordinal: 7, at: 6 } as const
 
@@ -63,10 +63,10 @@ export class TextLog {
     const piece = new TracePiece(chunk, this.strings)
     const { writer } = this
     if (writer) return yield* this.lines(piece, writer)
-    this.text.measure(piece, piece.first, Math.min(piece.count, FITTED - this.count))
+    this.text.measure(piece, piece.first, Math.min(piece.count, WIDTH_SAMPLE_RECORDS - this.count))
     this.pending.push(piece)
     this.count += piece.count
-    if (this.count > FITTED) yield* this.flushPending(LONG_RUN_WIDTHS)
+    if (this.count > WIDTH_SAMPLE_RECORDS) yield* this.flushPending(LONG_RUN_WIDTHS)
   }
 
   /** Yields the remaining lines at the end of the run. */
@@ -108,13 +108,13 @@ class RecordSelection {
     this.roles = rolesOf(options.components)
   }
 
-  private has(trace: Readable, i: number, ordinal: number): boolean {
+  private has(trace: RecordColumns, i: number, ordinal: number): boolean {
     const { depth = 3, to = Infinity } = this.options
     return ordinal < to && (depth === 3 || recordDepth(trace, i, this.roles) <= depth)
   }
 
   /** Updates the widths for the first `count` records. `first`: ordinal of the first one. */
-  measure(trace: Readable, first: number, count: number): void {
+  measure(trace: RecordColumns, first: number, count: number): void {
     let { from, to, last } = this
     for (let i = 0; i < count; i += 1) {
       if (!this.has(trace, i, first + i)) continue
@@ -140,7 +140,7 @@ class RecordSelection {
     return new LineWriter(strings, widths, this.options)
   }
 
-  write(trace: Readable, first: number, from: number, to: number, writer: LineWriter): void {
+  write(trace: RecordColumns, first: number, from: number, to: number, writer: LineWriter): void {
     for (let i = from; i < to; i += 1) if (this.has(trace, i, first + i)) writer.line(trace, i, first + i)
   }
 }

@@ -10,7 +10,7 @@
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
 import type { Params, Sentence, Words } from '#content/locales/words.ts'
 import type { Findings, FixFacts, Misfit, Why, WhyFacts } from '#model/questions.ts'
-import { SCALARS, shortResource } from '#model/shortages.ts'
+import { SCALARS, insufficientResource } from '#model/shortages.ts'
 import { amountText, MB_PER_GB } from './amounts.ts'
 
 /** The formatting functions of a language, without its shared texts. */
@@ -20,7 +20,7 @@ export type Formats = Omit<Words, 't' | 'with'> & {
 }
 
 /** `names` replaces the ids of agents and other components in a sentence. */
-export interface Naming extends Formats {
+export interface NamingFormats extends Formats {
   readonly names?: { readonly agent: (id: string) => string; readonly component: (id: string) => string }
 }
 
@@ -35,7 +35,7 @@ function translator({ lang, say }: Formats): (key: string, params?: Params) => s
 }
 
 /** `cpus:2;mem:2048;ports:[…]` becomes `2 CPUs, 2 GB`. */
-export function capacityText(words: Naming, resources: string): string {
+export function capacityText(words: NamingFormats, resources: string): string {
   const say = translator(words)
   const parts = resources.split(';').flatMap((part) => {
     const [, name, value] = /^(\w+)[^:]*:([\d.]+)$/.exec(part) ?? []
@@ -47,7 +47,7 @@ export function capacityText(words: Naming, resources: string): string {
 const AMOUNTS: ReadonlySet<string> = new Set(['needed', 'offered', 'limit', 'used', 'kept'])
 
 /** In English, the second number of CPUs in a sentence has no unit: “may use 2 CPUs, and 2 are in use”. */
-function factAmount(words: Naming, name: string, resource: string, value: number): string {
+function factAmount(words: NamingFormats, name: string, resource: string, value: number): string {
   const isSecond = words.lang === 'en' && (name === 'used' || name === 'offered')
   return isSecond && (resource === 'cpus' || resource === 'gpus')
     ? words.number(value)
@@ -55,7 +55,7 @@ function factAmount(words: Naming, name: string, resource: string, value: number
 }
 
 /** Converts facts to the placeholder values of a sentence. */
-export function placesOf(words: Naming, facts: FixFacts | WhyFacts): Params {
+export function factsToParams(words: NamingFormats, facts: FixFacts | WhyFacts): Params {
   const { resource, used } = facts
   const shown = Object.entries(facts).map(([name, value]): readonly [string, string | number] => {
     if (name === 'agent' || name === 'busy' || name === 'leftOn')
@@ -79,20 +79,20 @@ export function placesOf(words: Naming, facts: FixFacts | WhyFacts): Params {
 }
 
 /** Fixed ports of a demand such as `8080, 2 × any`, and the number of arbitrary ports. */
-export function portsText(needed: string): { readonly port: string; readonly count: number } {
+export function parsePortDemand(needed: string): { readonly port: string; readonly count: number } {
   const parts = needed.split(', ')
   const isAny = (part: string): boolean => part.endsWith(' × any')
   return { port: parts.filter((part) => !isAny(part)).join(', '), count: Number.parseInt(parts.find(isAny) ?? '0', 10) }
 }
 
 /** `part` is a text key. Its `.any` variant is used if no fixed port is needed. */
-function portText(words: Naming, part: string, params: Params): string {
-  const { port, count } = portsText(String(params['needed'] ?? ''))
+function portText(words: NamingFormats, part: string, params: Params): string {
+  const { port, count } = parsePortDemand(String(params['needed'] ?? ''))
   return translator(words)(port === '' ? `${part}.any` : part, { ...params, needed: port, count })
 }
 
 /** `cpus:2;mem:2048` becomes `2 CPUs and 2 GB together`. */
-export function togetherText(words: Naming, together: string): string {
+export function togetherText(words: NamingFormats, together: string): string {
   const say = translator(words)
   const needs = together.split(';').map((part) => {
     const [name = '', mb] = part.split(':')
@@ -104,10 +104,10 @@ export function togetherText(words: Naming, together: string): string {
 }
 
 /** Describes the agent that comes closest to fitting, if agents lack different things. */
-function nearText(words: Naming, near: string, params: Params): string {
+function nearText(words: NamingFormats, near: string, params: Params): string {
   if (near === 'InsufficientPorts') return portText(words, 'near.InsufficientPorts', params)
   if (near === 'InsufficientDisk' && 'disk' in params) return translator(words)('near.InsufficientDisk.typed', params)
-  const key = shortResource(near) ? 'near.Insufficient' : `near.${near}`
+  const key = insufficientResource(near) ? 'near.Insufficient' : `near.${near}`
   return translator(words)(key in WHY_TEXTS.en ? key : `why.${near}`, params)
 }
 
@@ -116,10 +116,10 @@ const OCCUPANTS = ['oldOn', 'orphaned', 'abandoned', 'reservedOn', 'busy'] as co
 const FURTHER_FACTS = ['unaccepted', 'excluded', 'unreachable', 'outdated', 'factor', 'gaveUp', 'reported'] as const
 
 /** A cause in sentences. `framework`: the waiting framework, used if the cause does not name another one. */
-export function whyText(words: Naming, why: Why, facts: WhyFacts, framework: string): string {
+export function whyText(words: NamingFormats, why: Why, facts: WhyFacts, framework: string): string {
   const say = translator(words)
-  const resource = shortResource(facts.near ?? why)
-  const params = placesOf(words, { framework, ...(resource && { resource }), ...facts })
+  const resource = insufficientResource(facts.near ?? why)
+  const params = factsToParams(words, { framework, ...(resource && { resource }), ...facts })
   const has = (name: keyof WhyFacts): boolean => facts[name] !== undefined
   const isUnavailable = why === 'AgentsUnavailable'
   const together =
@@ -146,14 +146,15 @@ export function whyText(words: Naming, why: Why, facts: WhyFacts, framework: str
 }
 
 /** The main sentence: the most specific text that exists for this cause and these facts. */
-function causeText(words: Naming, why: Why, facts: WhyFacts, params: Params): string {
+function causeText(words: NamingFormats, why: Why, facts: WhyFacts, params: Params): string {
   const say = translator(words)
   const { how, near, needed = '', offered } = facts
   if (facts.disk !== undefined && near === undefined)
     return say('why.InsufficientDisk.typed', { ...params, size: capacityText(words, `mem:${needed}`) })
   if (near !== undefined) return nearText(words, near, params)
   if (facts.withheld) return say('why.InsufficientWithheld', params)
-  if (shortResource(why)) return say(Number(offered ?? 0) > 0 ? 'why.Insufficient' : 'why.InsufficientNothing', params)
+  if (insufficientResource(why))
+    return say(Number(offered ?? 0) > 0 ? 'why.Insufficient' : 'why.InsufficientNothing', params)
   if (why === 'InsufficientPorts')
     return portText(words, `why.InsufficientPorts${how === 'taken' ? '.taken' : ''}`, params)
   // Key suffixes by priority. The first with a text `why.CAUSE.SUFFIX` wins; false and undefined match none.
@@ -181,17 +182,17 @@ export function withoutMessage({ facts, failures }: Pick<Findings, 'facts' | 'fa
   return failures ? others : facts
 }
 
-function obstacleText(words: Naming, { reason, needed = '', offered = '', disk }: Misfit): string {
+function obstacleText(words: NamingFormats, { reason, needed = '', offered = '', disk }: Misfit): string {
   const say = translator(words)
-  const resource = shortResource(reason)
+  const resource = insufficientResource(reason)
   if (disk !== undefined) return say('obstacle.InsufficientDisk.typed', { disk })
-  if (resource !== undefined) return say('obstacle.Insufficient', placesOf(words, { resource, needed, offered }))
+  if (resource !== undefined) return say('obstacle.Insufficient', factsToParams(words, { resource, needed, offered }))
   if (reason === 'InsufficientPorts') return portText(words, 'obstacle.InsufficientPorts', { needed })
   return say(`obstacle.${reason}`, { needed, offered })
 }
 
 /** Names all obstacles on the agent that fits best; null if there is at most one, which the cause tells. */
-export function obstaclesText(words: Naming, { closest }: Pick<Findings, 'closest'>): string | null {
+export function obstaclesText(words: NamingFormats, { closest }: Pick<Findings, 'closest'>): string | null {
   if (!closest || closest.misfits.length < 2) return null
   const { agent, misfits } = closest
   const all = misfits.map((misfit) => obstacleText(words, misfit)).join(translator(words)('obstacles.and'))

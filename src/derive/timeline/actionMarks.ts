@@ -2,7 +2,7 @@
 import { TRAITS } from '#model/actions/traits.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { changedFields } from '../history/changes.ts'
-import { countUntil, stepsUntil } from '../history/steps.ts'
+import { countStepsUntil, stepsUntil } from '../history/steps.ts'
 import type { UserAction } from '../history/types.ts'
 import type { ItemText, Mark, SeenRun } from './types.ts'
 
@@ -14,7 +14,7 @@ function versionText({ history, words, ordinal }: SeenRun, actionIndex: number):
   if (action.do !== 'updateApp' && action.do !== 'cancelDeployment') return null
   const name = canonicalPath(String(typeof action.app === 'string' ? action.app : action.app['id']))
   const versions = history.workload(name, action.framework)?.versions ?? []
-  const version = versions[countUntil(versions, from - 1)]
+  const version = versions[countStepsUntil(versions, from - 1)]
   // A version after the next action may be the result of that one.
   if (!version || version.ordinal > Math.min(ordinal, history.actions[actionIndex + 1]?.ordinal ?? Infinity))
     return null

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest'
-import { foldsOf, ticksOf, timeAxis, windowBetween } from './axis.ts'
+import { findFoldedPeriods, ticksOf, timeAxis, windowBetween } from './axis.ts'
 
 const HOUR_MS = 3_600_000
 
 describe('the time axis', () => {
   it('is linear, with round ticks, if no quiet period is long', () => {
-    const axis = timeAxis(240_000, foldsOf([5000, 30_000, 170_000], 240_000), 960, null)
+    const axis = timeAxis(240_000, findFoldedPeriods([5000, 30_000, 170_000], 240_000), 960, null)
     expect([0, 60_000, 240_000].map(axis.x)).toEqual([0, 240, 960])
     expect(ticksOf(axis).map(([ms]) => ms / 1000)).toEqual([0, 30, 60, 90, 120, 150, 180, 210, 240])
   })
 
   it('folds a quiet hour, and keeps one scale on both sides of it', () => {
-    const folds = foldsOf([5000, HOUR_MS], HOUR_MS + 60_000)
+    const folds = findFoldedPeriods([5000, HOUR_MS], HOUR_MS + 60_000)
     expect(folds).toEqual([[20_000, HOUR_MS - 15_000]])
     const axis = timeAxis(HOUR_MS + 60_000, folds, 1000, null)
     expect(axis.x(HOUR_MS - 15_000) - axis.x(20_000)).toBeCloseTo(90)
@@ -22,7 +22,7 @@ describe('the time axis', () => {
 
   it('does not fold long pauses that are the rhythm of the run', () => {
     const changes = Array.from({ length: 12 }, (_, k) => k * 300_000)
-    expect(foldsOf(changes, HOUR_MS)).toEqual([])
+    expect(findFoldedPeriods(changes, HOUR_MS)).toEqual([])
   })
 
   it('zooms to a period, stays within the run, and zooms out to all of it', () => {

@@ -21,7 +21,7 @@ const TICK_STEPS_MS = [1, 2, 5, 10, 20, 50, 100, 200, 500].concat(
 )
 
 /** The quiet periods to fold: at least `MIN_QUIET_MS`, and at least half as long as the unfolded time. */
-export function foldsOf(changesMs: readonly number[], endMs: number): readonly Period[] {
+export function findFoldedPeriods(changesMs: readonly number[], endMs: number): readonly Period[] {
   const quiet = pairs([0, ...changesMs, endMs])
     .filter(([from, to]) => to - from >= MIN_QUIET_MS)
     .sort((a, b) => b[1] - b[0] - (a[1] - a[0]))

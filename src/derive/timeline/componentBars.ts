@@ -1,5 +1,5 @@
 /** Builds the timeline's bars for the outages of the master, an agent or a scheduler, noticed by the master or not. */
-import { spansOf } from '../history/steps.ts'
+import { stepsToSpans } from '../history/steps.ts'
 import type { Component, ComponentState, ComponentStep } from '../history/types.ts'
 import { lengthText } from './times.ts'
 import type { Bar, BarVariant, ItemText, SeenRun } from './types.ts'
@@ -32,7 +32,7 @@ function textOf({ words }: SeenRun, step: ComponentStep, variant: BarVariant, du
 }
 
 export function componentBars(run: SeenRun, component: Component): readonly Bar[] {
-  return spansOf(component.steps, run).flatMap(({ step, fromMs, toMs, open }): Bar[] => {
+  return stepsToSpans(component.steps, run).flatMap(({ step, fromMs, toMs, open }): Bar[] => {
     if (step.states.length === 0 || (toMs === fromMs && !open)) return []
     const variant = variantOf(component, step)
     const text = (durationMs: number): ItemText => textOf(run, step, variant, durationMs)

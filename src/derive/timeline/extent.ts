@@ -1,7 +1,7 @@
 /** Where the timeline's axis starts and ends, and which long quiet periods it collapses (`folds`). */
 import { max, min, sort } from 'd3'
-import { foldsOf, type Period } from './axis.ts'
-import { outlineOf } from './outline.ts'
+import { findFoldedPeriods, type Period } from './axis.ts'
+import { timelineIndexOf } from './timelineIndex.ts'
 import type { SeenRun } from './types.ts'
 
 /** Minimum length of the axis: `IDLE_MS` before the first action or workload, `MIN_MS` counted from it. */
@@ -43,6 +43,6 @@ export function extentOf(runs: readonly SeenRun[], isLiveRun: boolean): Extent {
   const firstMs = min(runs, firstActivityMs) ?? 0
   const isIdleLong = firstMs > MAX_IDLE_SHARE * endMs && firstMs < endMs
   const startMs = isIdleLong ? Math.floor(Math.max(0, firstMs - MARGIN * (endMs - firstMs))) : 0
-  const changesMs = sort(runs.flatMap(({ history, at }) => outlineOf(history).changesUntil(at)))
-  return { startMs, endMs, folds: foldsOf(changesMs, endMs) }
+  const changesMs = sort(runs.flatMap(({ history, at }) => timelineIndexOf(history).changesUntil(at)))
+  return { startMs, endMs, folds: findFoldedPeriods(changesMs, endMs) }
 }

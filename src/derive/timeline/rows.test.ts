@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { userRun } from '../history/userRuns.fixture.ts'
 import { timeAxis } from './axis.ts'
-import { FOLDED, rowsOf } from './rows.ts'
-import { heightOf, placeRows, rowScene, rowsBetween, type RowScene } from './scene.ts'
+import { FOLDED, buildTimelineRows } from './rows.ts'
+import { totalRowsHeight, placeRows, rowScene, rowsBetween, type RowScene } from './scene.ts'
 import { CUT_OFF, FAILED_UPGRADE, submit, threeAgents } from './stories.fixture.ts'
-import { factsOf } from './table.ts'
+import { timelineTableRows } from './table.ts'
 import { seenRun, seenUntil } from './timeline.fixture.ts'
 import type { SeenRun } from './types.ts'
 
@@ -18,7 +18,7 @@ function scenesOf(run: SeenRun, unfolding = ROOMY, width = 1034): readonly RowSc
     words: run.words,
     measure: (text: string) => 5.5 * text.length,
   }
-  return placeRows(rowsOf(run, unfolding)).map((row) => rowScene(row, context))
+  return placeRows(buildTimelineRows(run, unfolding)).map((row) => rowScene(row, context))
 }
 
 /** What a screenshot says: each row's name and its labels from left to right. */
@@ -44,7 +44,7 @@ describe('the rows of the timeline', () => {
         agent-2: v2 · not healthy yet | v2 · not healthy yet | v2 · not healthy yet | v3 | v3
         agent-2: v2 · not healthy yet | v2 · not healthy yet | v2 · not healthy yet | v3 | v3"
     `)
-    expect(rowsOf(upgrade, ROOMY)[1]?.content().notes?.[0]).toBe('6 killed: health check (v2)')
+    expect(buildTimelineRows(upgrade, ROOMY)[1]?.content().notes?.[0]).toBe('6 killed: health check (v2)')
   })
 
   it('tell an outage as it was, and as the master saw it', () => {
@@ -75,21 +75,22 @@ describe('the rows of the timeline', () => {
   })
 
   it('are folded to 42 px while one app is launched', () => {
-    expect(heightOf(scenesOf(seenUntil(upgrade, 25_000)))).toBe(42)
+    expect(totalRowsHeight(scenesOf(seenUntil(upgrade, 25_000)))).toBe(42)
   })
 
   it('unfold for a selection, and stay folded if the user says so', () => {
-    const kinds = (...given: Parameters<typeof rowsOf>) => rowsOf(...given).map(({ kind }) => kind)
+    const kinds = (...given: Parameters<typeof buildTimelineRows>) =>
+      buildTimelineRows(...given).map(({ kind }) => kind)
     expect(kinds(seenUntil(upgrade, 25_000), { ...FOLDED, isSelected: () => true })).toContain('instance')
     expect(kinds(upgrade, { ...ROOMY, chosen: { 'workload marathon /shop': false } })).not.toContain('instance')
   })
 
   it('unfold by themselves only if all instances fit', () => {
-    expect([5, 6].map((spareRows) => rowsOf(upgrade, { ...FOLDED, spareRows }).length)).toEqual([2, 8])
+    expect([5, 6].map((spareRows) => buildTimelineRows(upgrade, { ...FOLDED, spareRows }).length)).toEqual([2, 8])
   })
 
   it('put an outage that is over below the apps when they overflow', () => {
-    const tracks = (run: SeenRun) => rowsOf(run, { ...FOLDED, spareRows: -1 }).map(({ track }) => track)
+    const tracks = (run: SeenRun) => buildTimelineRows(run, { ...FOLDED, spareRows: -1 }).map(({ track }) => track)
     expect(tracks(seenUntil(cutOff, 100_000))).toEqual(['actions', 'agent-1', '/shop', '/cache'])
     expect(tracks(cutOff)).toEqual(['actions', '/shop', '/cache', 'agent-1'])
   })
@@ -107,7 +108,7 @@ describe('the rows of the timeline', () => {
       submit(1000, { id: `/app-${k}`, cpus: k === 20 ? 9 : 0.1, mem: 32 }),
     )
     const run = seenRun(threeAgents(40_000, apps))
-    expect(rowsOf(run, ROOMY).map(({ name }) => name)).toEqual([
+    expect(buildTimelineRows(run, ROOMY).map(({ name }) => name)).toEqual([
       'Your actions',
       '/app-20',
       '/app-0',
@@ -115,7 +116,7 @@ describe('the rows of the timeline', () => {
       '27 more workloads',
     ])
     expect(read(run)).toContain('27 of 27 serving')
-    const unfolded = placeRows(rowsOf(run, { ...ROOMY, chosen: { 'rest rest': true } }))
+    const unfolded = placeRows(buildTimelineRows(run, { ...ROOMY, chosen: { 'rest rest': true } }))
     expect([unfolded.length, rowsBetween(unfolded, 300, 400).length]).toEqual([32, 5])
   })
 
@@ -142,8 +143,8 @@ describe('the rows of the timeline', () => {
     const whole = seenRun(document)
     const at = Math.round(whole.at * 0.45) + 1
     const [part, stopped] = [seenUntil(whole, at), seenRun({ ...document, untilMs: at })]
-    const names = (run: SeenRun) => rowsOf(run, ROOMY).map(({ name }) => name)
+    const names = (run: SeenRun) => buildTimelineRows(run, ROOMY).map(({ name }) => name)
     expect(names(part)).toEqual(names(stopped))
-    expect(factsOf(part, 2000)).toEqual(factsOf(stopped, 2000))
+    expect(timelineTableRows(part, 2000)).toEqual(timelineTableRows(stopped, 2000))
   })
 })

@@ -3,11 +3,11 @@
  * workloads (apps or jobs, which unfold into instance rows), one `rest` row that sums further workloads, and shares.
  */
 import { once } from '#base/once.ts'
-import { componentsUntil, ownerOf, stepAt, tasksUntil, workloadsUntil } from '../history/steps.ts'
+import { componentsUntil, workloadOwner, stepAt, tasksUntil, workloadsUntil } from '../history/steps.ts'
 import type { Component, Workload } from '../history/types.ts'
 import { actionMarks } from './actionMarks.ts'
 import { componentBars } from './componentBars.ts'
-import { outlineOf } from './outline.ts'
+import { timelineIndexOf } from './timelineIndex.ts'
 import { sumContent, workloadContent } from './servingBars.ts'
 import { shareLines } from './shareLines.ts'
 import { endMark, taskBars } from './taskBars.ts'
@@ -30,7 +30,10 @@ export interface Unfolding {
 export const FOLDED: Unfolding = { chosen: {}, isSelected: () => false, spareRows: 0 }
 
 /** Returns whether a workload is one of the targets, or has its task. */
-export function isTarget(targets: readonly TimelineTarget[], { history }: SeenRun): (workload: Workload) => boolean {
+export function matchesTargets(
+  targets: readonly TimelineTarget[],
+  { history }: SeenRun,
+): (workload: Workload) => boolean {
   return (workload) =>
     targets.some((target) =>
       'track' in target ? target.track === workload.id : history.task(target.task)?.workload === workload,
@@ -43,7 +46,7 @@ function plainRow(kind: TrackRow['kind'], track: string, name: string, content: 
 
 /** A framework's only job has the framework's name, as in the diagram and the cluster. */
 function nameOf({ history, ordinal, names, words }: SeenRun, workload: Workload): string {
-  if (ownerOf(workload).app !== null) return workload.id
+  if (workloadOwner(workload).app !== null) return workload.id
   const framework = names.component(workload.framework)
   const isAlone = workloadsUntil(history, ordinal).every(
     (one) => one === workload || one.framework !== workload.framework,
@@ -56,8 +59,8 @@ function keyOf({ framework, id }: Workload): string {
 }
 
 function instanceRows(run: SeenRun, workload: Workload): readonly TrackRow[] {
-  const [key, owner] = [keyOf(workload), ownerOf(workload)]
-  return outlineOf(run.history)
+  const [key, owner] = [keyOf(workload), workloadOwner(workload)]
+  return timelineIndexOf(run.history)
     .lanesUntil(workload, run.ordinal)
     .map((tasks, k) => {
       const content = once(() => {
@@ -72,14 +75,14 @@ function instanceRows(run: SeenRun, workload: Workload): readonly TrackRow[] {
 function isInTrouble(run: SeenRun, workload: Workload): boolean {
   const counts = stepAt(workload.counts, run.ordinal)
   const isShort = counts !== undefined && counts.serving < counts.wanted && run.at - counts.atMs >= LASTING_MS
-  return isShort || outlineOf(run.history).hadTrouble(workload, run.ordinal)
+  return isShort || timelineIndexOf(run.history).hadTrouble(workload, run.ordinal)
 }
 
 /** Splits workloads into those with their own row (troubled, updated, selected or among the first) and the rest. */
 function namedAndRest(run: SeenRun, { isSelected, chosen }: Unfolding): readonly [Workload[], Workload[]] {
   const all = workloadsUntil(run.history, run.ordinal)
   if (all.length <= USUAL_WORKLOAD_ROWS) return [[...all], []]
-  const index = outlineOf(run.history)
+  const index = timelineIndexOf(run.history)
   const named = new Set(all.filter((workload) => isInTrouble(run, workload)))
   for (const workload of all) if (index.isEventful(workload, run.ordinal)) named.add(workload)
   for (const workload of all) if (named.size < USUAL_WORKLOAD_ROWS) named.add(workload)
@@ -96,9 +99,9 @@ function splitComponents({ history, ordinal }: SeenRun, { spareRows }: Unfolding
   return [above, all.filter((component) => !above.includes(component))]
 }
 
-export function rowsOf(run: SeenRun, unfolding: Unfolding): readonly TrackRow[] {
+export function buildTimelineRows(run: SeenRun, unfolding: Unfolding): readonly TrackRow[] {
   const { history, ordinal, words, names } = run
-  const index = outlineOf(history)
+  const index = timelineIndexOf(history)
   const [named, rest] = namedAndRest(run, unfolding)
   let { spareRows } = unfolding
   const workloadRows = (workload: Workload): readonly TrackRow[] => {
@@ -109,7 +112,7 @@ export function rowsOf(run: SeenRun, unfolding: Unfolding): readonly TrackRow[] 
     const instances = isOpen ? instanceRows(run, workload) : []
     spareRows -= instances.length
     const row = plainRow('workload', workload.id, nameOf(run, workload), () => workloadContent(run, workload))
-    return [{ ...row, key, owner: ownerOf(workload), isOpen }, ...instances]
+    return [{ ...row, key, owner: workloadOwner(workload), isOpen }, ...instances]
   }
   const sum = plainRow('rest', 'rest', words.t('track.rest', { count: rest.length }), () => sumContent(run, rest))
   const isRestOpen = unfolding.chosen[REST_KEY] ?? false
@@ -132,13 +135,13 @@ export function rowsOf(run: SeenRun, unfolding: Unfolding): readonly TrackRow[] 
 
 /** The rows of one side of a comparison, under its name. Both sides unfold together: they have the same choices. */
 export function sideRows(run: SeenRun, unfolding: Unfolding, side: string, name: string): readonly TrackRow[] {
-  const [actions, ...others] = rowsOf(run, unfolding) as readonly [TrackRow, ...TrackRow[]]
+  const [actions, ...others] = buildTimelineRows(run, unfolding) as readonly [TrackRow, ...TrackRow[]]
   return [{ ...actions, kind: 'side' as const, name }, ...others].map((row) => ({ ...row, side }))
 }
 
 /** Every row, unfolded, for the table. */
 export function* allRows(run: SeenRun): Generator<TrackRow> {
-  yield* rowsOf(run, FOLDED).filter(({ kind }) => kind !== 'workload' && kind !== 'rest')
+  yield* buildTimelineRows(run, FOLDED).filter(({ kind }) => kind !== 'workload' && kind !== 'rest')
   for (const workload of namedAndRest(run, FOLDED).flat()) {
     yield plainRow('workload', workload.id, nameOf(run, workload), () => ({
       bars: workloadContent(run, workload).bars ?? [],

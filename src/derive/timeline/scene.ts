@@ -2,7 +2,7 @@
  * Lays out the timeline's visible rows: a bar (a period) becomes a `Box`, marks (instants) a `Glyph`. Positions are px
  * from the plot's left edge and the first row's top. Bars end at `seenMs`, the furthest time that the user has seen.
  */
-import { firstNot } from '#base/search.ts'
+import { partitionPoint } from '#base/search.ts'
 import { curveStepAfter, greatest, line, max, pairs, scaleLinear } from 'd3'
 import type { Owner } from '../trace/owners.ts'
 import type { TimeAxis } from './axis.ts'
@@ -99,13 +99,13 @@ export function placeRows(rows: readonly TrackRow[]): readonly PlacedRow[] {
   })
 }
 
-export function heightOf(placed: readonly PlacedRow[]): number {
+export function totalRowsHeight(placed: readonly PlacedRow[]): number {
   const last = placed.at(-1)
   return last ? last.top + last.height : 0
 }
 
 export function rowsBetween(placed: readonly PlacedRow[], top: number, bottom: number): readonly PlacedRow[] {
-  const after = (y: number): number => firstNot(0, placed.length, (k) => (placed[k] as PlacedRow).top <= y)
+  const after = (y: number): number => partitionPoint(0, placed.length, (k) => (placed[k] as PlacedRow).top <= y)
   return placed.slice(Math.max(0, after(top) - 1), after(bottom - 1))
 }
 
@@ -313,7 +313,7 @@ export function itemAt({ glyphs, boxes }: RowScene, x: number): Glyph | Box | un
 }
 
 /** The patterns and symbols that are drawn, for the key. */
-export function variantsOf(scenes: readonly RowScene[]): readonly string[] {
+export function legendVariants(scenes: readonly RowScene[]): readonly string[] {
   const items = scenes.flatMap(({ boxes, glyphs }) => [
     ...boxes.map(({ bar }) => bar),
     ...glyphs.map(({ mark }) => mark),

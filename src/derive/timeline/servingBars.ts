@@ -1,15 +1,15 @@
 /** Timeline bars for one workload, or the sum of several: serving instances out of the desired number. */
 import type { Why } from '#model/questions.ts'
-import { countUntil, spansOf, tasksUntil } from '../history/steps.ts'
-import type { Counts, Span, Stamp, Wait, Workload } from '../history/types.ts'
+import { countStepsUntil, stepsToSpans, tasksUntil } from '../history/steps.ts'
+import type { InstanceCounts, Span, RecordStamp, Wait, Workload } from '../history/types.ts'
 import { waitsOf } from '../history/waits.ts'
-import { counterOf } from './counter.ts'
-import { endMark, endOf } from './taskBars.ts'
+import { whoCountsAsRunning } from './whoCounts.ts'
+import { endMark, endStepAt } from './taskBars.ts'
 import { lengthText } from './times.ts'
 import type { Bar, BarVariant, ItemText, Mark, RowContent, SeenRun } from './types.ts'
 
 /** Instances. `serving`: of any version; `running`: of the newest; `unconfirmed`: counted, but cut off or dead. */
-type CountsStep = Stamp & Pick<Counts, 'wanted' | 'running' | 'serving' | 'unconfirmed' | 'old'>
+type CountsStep = RecordStamp & Pick<InstanceCounts, 'wanted' | 'running' | 'serving' | 'unconfirmed' | 'old'>
 
 /** A period with the same numbers and the same cause. */
 interface Segment extends CountsStep {
@@ -39,7 +39,7 @@ function splitIntoSegments(
 ): readonly Segment[] {
   const segments: Segment[] = []
   let k = 0
-  for (const { step, fromMs, toMs, open } of spansOf(countSteps, run)) {
+  for (const { step, fromMs, toMs, open } of stepsToSpans(countSteps, run)) {
     for (let atMs = fromMs, endMs = open ? Infinity : toMs; atMs < endMs;) {
       while (waits[k]?.open === false && (waits[k] as Span<Wait>).toMs <= atMs) k += 1
       const next = step.serving < step.wanted ? waits[k] : undefined
@@ -81,7 +81,7 @@ function segmentText(
     return texts(detail, ...shorter, counted, running, String(serving))
   }
   if (count > 0) {
-    const params = { counted: short, count, who: counterOf(run, segment.toMs) }
+    const params = { counted: short, count, who: whoCountsAsRunning(run, segment.toMs) }
     return texts(t('count.doubted', params), t('count.doubtedShort', params))
   }
   // The list of apps counts only the newest version.
@@ -130,10 +130,10 @@ function failuresNote({ words: { t }, ordinal }: SeenRun, workload: Workload, fa
   const tasks = failures.flatMap(({ task }) => task ?? [])
   const [first] = tasks
   if (!first) return []
-  const isHealth = tasks.every((task) => endOf(task, ordinal)?.end.cause === 'health')
+  const isHealth = tasks.every((task) => endStepAt(task, ordinal)?.end.cause === 'health')
   const note = t(isHealth ? 'failures.health' : 'failures.other', { count: tasks.length })
   const hasVersion =
-    countUntil(workload.versions, ordinal) > 1 && tasks.every(({ version }) => version === first.version)
+    countStepsUntil(workload.versions, ordinal) > 1 && tasks.every(({ version }) => version === first.version)
   return hasVersion ? [t('failures.version', { failures: note, n: first.version }), note] : [note]
 }
 
@@ -148,7 +148,7 @@ export function workloadContent(run: SeenRun, workload: Workload): RowContent {
 }
 
 export function sumContent(run: SeenRun, workloads: readonly Workload[]): RowContent {
-  const newest = new Map<Workload, Counts | null>(workloads.map((workload) => [workload, null]))
+  const newest = new Map<Workload, InstanceCounts | null>(workloads.map((workload) => [workload, null]))
   const countSteps: CountsStep[] = []
   let [wanted, serving, unconfirmed] = [0, 0, 0]
   for (const event of run.history.events) {

@@ -27,7 +27,7 @@ function stepsOf(trace: TraceStore, series: Series, last: number, now: number): 
 /** The first frameworks that have had a share. */
 export function shareLines({ trace, ordinal, at, names }: SeenRun): readonly ShareLine[] {
   const lines: ShareLine[] = []
-  for (const series of seriesIndex(trace).of('share')) {
+  for (const series of seriesIndex(trace).withTopic('share')) {
     if (lines.length >= MAX_LINES) break
     const last = trace.pointAt(series, ordinal)
     const { framework } = shareOwner(trace, series)

@@ -4,14 +4,14 @@ import { shareText } from './shareLines.ts'
 import { periodText } from './times.ts'
 import type { Bar, Mark, TrackRow, SeenRun } from './types.ts'
 
-export interface Fact {
+export interface TimelineTableRow {
   readonly track: string
   readonly time: string
   readonly what: string
   readonly fromMs: number
 }
 
-function factsOfRow({ words, at }: SeenRun, row: TrackRow): readonly Fact[] {
+function factsOfRow({ words, at }: SeenRun, row: TrackRow): readonly TimelineTableRow[] {
   const { bars = [], marks = [], lines = [] } = row.content()
   const track = row.kind === 'instance' ? `${row.track} · ${row.name}` : row.name
   const items: readonly (Bar | Mark)[] = [...bars, ...marks]
@@ -30,8 +30,8 @@ function factsOfRow({ words, at }: SeenRun, row: TrackRow): readonly Fact[] {
 }
 
 /** The first `limit` facts, track by track. */
-export function factsOf(run: SeenRun, limit: number): readonly Fact[] {
-  let facts: readonly Fact[] = []
+export function timelineTableRows(run: SeenRun, limit: number): readonly TimelineTableRow[] {
+  let facts: readonly TimelineTableRow[] = []
   for (const row of allRows(run)) {
     if (facts.length >= limit) break
     facts = facts.concat(factsOfRow(run, row))

@@ -1,8 +1,8 @@
 /** Timeline bars of a task: one for each state in the master's view, marked where the actual state differs. */
 import { maskCredentials } from '#model/secrets/mask.ts'
-import { spansOf } from '../history/steps.ts'
+import { stepsToSpans } from '../history/steps.ts'
 import type { EndStep, Task, TaskState, TaskStep } from '../history/types.ts'
-import { counterOf } from './counter.ts'
+import { whoCountsAsRunning } from './whoCounts.ts'
 import type { Bar, BarVariant, ItemText, Mark, SeenRun } from './types.ts'
 
 const VARIANTS: Readonly<Record<TaskState, BarVariant>> = {
@@ -25,7 +25,7 @@ function stateTexts(run: SeenRun, { state, discrepancy }: TaskStep, toMs: number
   if (state === 'ended') return [t('fact.lost'), t('fact.short.stillRunning')]
   return discrepancy === null
     ? [t(`task.${state}`)]
-    : [t(`fact.${discrepancy}`, { who: counterOf(run, toMs) }), t(`fact.short.${discrepancy}`)]
+    : [t(`fact.${discrepancy}`, { who: whoCountsAsRunning(run, toMs) }), t(`fact.short.${discrepancy}`)]
 }
 
 function detailOf({ words, names }: SeenRun, { id, version, agent }: Task, state: string): string {
@@ -51,7 +51,7 @@ function barText(run: SeenRun, task: Task, step: TaskStep, durationMs: number): 
 
 export function taskBars(run: SeenRun, task: Task): readonly Bar[] {
   const bars: Bar[] = []
-  for (const [k, { step, fromMs, toMs: untilMs, open }] of spansOf(task.steps, run).entries()) {
+  for (const [k, { step, fromMs, toMs: untilMs, open }] of stepsToSpans(task.steps, run).entries()) {
     const before = task.steps[k - 1]
     const variant = variantOf(step)
     const toMs = open ? Infinity : untilMs
@@ -64,7 +64,7 @@ export function taskBars(run: SeenRun, task: Task): readonly Bar[] {
 }
 
 /** The step at which the task last changed to `ended`; undefined if the master considers it alive at `ordinal`. */
-export function endOf({ steps }: Task, ordinal: number): EndStep | undefined {
+export function endStepAt({ steps }: Task, ordinal: number): EndStep | undefined {
   const alive = steps.findLastIndex((step) => step.ordinal <= ordinal && step.state !== 'ended')
   const next = steps[alive + 1]
   return next?.state === 'ended' && next.ordinal <= ordinal ? next : undefined
@@ -78,7 +78,7 @@ export function endText({ words, names }: Pick<SeenRun, 'words' | 'names'>, { en
 }
 
 export function endMark(run: SeenRun, task: Task): readonly Mark[] {
-  const step = endOf(task, run.ordinal)
+  const step = endStepAt(task, run.ordinal)
   if (!step) return []
   const { cause, planned } = step.end
   const text = (): ItemText => {

@@ -2,7 +2,7 @@
  * Typed arrays that grow by doubling. Derived data is stored in columns, as the trace is. Each type of array has its own
  * class, because the engine optimises a method best if it sees only one.
  */
-import { grown } from '#base/collections.ts'
+import { enlargedCopy } from '#base/collections.ts'
 
 export class IntColumn {
   data: Int32Array
@@ -13,7 +13,7 @@ export class IntColumn {
   }
 
   push(value: number): void {
-    if (this.length === this.data.length) this.data = grown(this.data, this.data.length * 2)
+    if (this.length === this.data.length) this.data = enlargedCopy(this.data, this.data.length * 2)
     this.data[this.length] = value
     this.length += 1
   }
@@ -47,7 +47,7 @@ export class ByteColumn {
   }
 
   push(value: number): void {
-    if (this.length === this.data.length) this.data = grown(this.data, this.data.length * 2)
+    if (this.length === this.data.length) this.data = enlargedCopy(this.data, this.data.length * 2)
     this.data[this.length] = value
     this.length += 1
   }

@@ -12,7 +12,7 @@ export interface TraceMoment {
 }
 
 /** Memoizes the last result of `compute` for each trace: the Overview asks for many apps at the same moment. */
-export function perMoment<A extends readonly (string | null)[], T>(
+export function memoizePerMoment<A extends readonly (string | null)[], T>(
   compute: (moment: TraceMoment, ...args: A) => T,
 ): (moment: TraceMoment, ...args: A) => T {
   const newest = new WeakMap<TraceStore, { readonly key: string; readonly scenario: Scenario; readonly result: T }>()

@@ -23,14 +23,14 @@ export function ownerKey({ framework, app }: Owner): string {
 }
 
 /** The id of an app, a pod or a group as a path; empty if it has none. */
-export function pathOf(document: unknown, base: string): string[] {
+export function canonicalIdOf(document: unknown, base: string): string[] {
   const id = fieldOf(document, 'id')
   return typeof id === 'string' ? [canonicalPath(id, base)] : []
 }
 
 export function appsOfGroup(group: unknown, parent: string): string[] {
-  const base = pathOf(group, parent)[0] ?? parent
-  const members = [...listOf(group, 'apps'), ...listOf(group, 'pods')].flatMap((app) => pathOf(app, base))
+  const base = canonicalIdOf(group, parent)[0] ?? parent
+  const members = [...listOf(group, 'apps'), ...listOf(group, 'pods')].flatMap((app) => canonicalIdOf(app, base))
   return [...members, ...listOf(group, 'groups').flatMap((child) => appsOfGroup(child, base))]
 }
 
@@ -39,12 +39,12 @@ function appsOfRequest({ method, path, body, list }: Extract<Action, { do: 'requ
   if (!route || method === 'DELETE') return []
   if (route === 'groups') return appsOfGroup(body, canonicalPath(rest))
   if (canonicalPath(rest) !== '/') return method === 'PUT' ? [canonicalPath(rest)] : []
-  return (list ?? [body]).flatMap((app) => pathOf(app, '/'))
+  return (list ?? [body]).flatMap((app) => canonicalIdOf(app, '/'))
 }
 
 /** Ids of the apps, pods or processes that an action may create. */
 function appsOf(action: Action): string[] {
-  if (action.do === 'submitApp' || action.do === 'updateApp') return pathOf(action.app, '/')
+  if (action.do === 'submitApp' || action.do === 'updateApp') return canonicalIdOf(action.app, '/')
   if (action.do === 'submitGroup') return appsOfGroup(action.group, '/')
   if (action.do === 'request') return appsOfRequest(action)
   if (action.do !== 'submitProcess') return []
@@ -61,7 +61,8 @@ interface FirstAppearance extends Owner {
 function ownersByAppearance(scenario: Scenario): FirstAppearance[] {
   const frameworks = scenario.frameworks.flatMap((spec): FirstAppearance[] => {
     const own = { framework: spec.id, atMs: spec.startAtMs }
-    const stored = spec.kind === 'marathon' ? [...spec.apps, ...spec.pods].flatMap((app) => pathOf(app, '/')) : []
+    const stored =
+      spec.kind === 'marathon' ? [...spec.apps, ...spec.pods].flatMap((app) => canonicalIdOf(app, '/')) : []
     const fromEnd = spec.kind === 'marathon' || spec.kind === 'bcs'
     return [{ ...own, app: null, fromEnd }, ...stored.map((app) => ({ ...own, app, fromEnd: false }))]
   })

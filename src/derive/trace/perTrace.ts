@@ -10,7 +10,7 @@ interface Growing {
  * Returns a function that memoizes an index per trace and extends it at each call. The index is rebuilt when an edit
  * truncates the trace, which changes `trace.cuts`.
  */
-export function perTrace<T extends Growing>(createIndex: (trace: TraceStore) => T): (trace: TraceStore) => T {
+export function memoizePerTrace<T extends Growing>(createIndex: (trace: TraceStore) => T): (trace: TraceStore) => T {
   const cache = new WeakMap<TraceStore, { readonly index: T; readonly cuts: number }>()
   return (trace) => {
     let cached = cache.get(trace)

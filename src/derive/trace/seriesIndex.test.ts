@@ -4,7 +4,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { appSeries, type AppPoint } from '#model/trace/series.ts'
 import { expect, it } from 'vitest'
-import { servedAt } from './seriesIndex.ts'
+import { servingCountsAt } from './seriesIndex.ts'
 
 it('reads wanted and serving instances as in the parsed point, until the app is gone', () => {
   const app = { id: '/web', cmd: 'sleep 60', cpus: 0.1, mem: 32, instances: 1, labels: { note: '"wanted":9,' } }
@@ -26,5 +26,5 @@ it('reads wanted and serving instances as in the parsed point, until the app is 
     return gone === true ? null : { wanted, serving }
   })
   expect(whole).toContainEqual({ wanted: 1, serving: 1 })
-  expect(series.ats.map((_, k) => servedAt(trace, series, k))).toEqual(whole)
+  expect(series.ats.map((_, k) => servingCountsAt(trace, series, k))).toEqual(whole)
 })

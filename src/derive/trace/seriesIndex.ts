@@ -6,7 +6,7 @@
 import { getOrAdd } from '#base/collections.ts'
 import { type AgentPoint, type AppPoint, appSeries, type TaskPoint } from '#model/trace/series.ts'
 import type { Series, TraceStore } from '#model/trace/store.ts'
-import { perTrace } from './perTrace.ts'
+import { memoizePerTrace } from './perTrace.ts'
 import { appDocument, appHead } from '#model/trace/appPoints.ts'
 
 const TOPICS = ['app', 'offer', 'agent', 'task', 'share', 'filter', 'suppressed', 'updates'] as const
@@ -31,21 +31,21 @@ export class SeriesIndex {
     }
   }
 
-  of(topic: Topic): readonly Series[] {
+  withTopic(topic: Topic): readonly Series[] {
     return this.byTopic.get(topic) ?? []
   }
 }
 
 /** Memoized index of a trace; rebuilt when an edit truncates the trace. */
-export const seriesIndex = perTrace((trace) => new SeriesIndex(trace))
+export const seriesIndex = memoizePerTrace((trace) => new SeriesIndex(trace))
 
 /** Value and body of a series at a record, or null before its first point. */
-export function pointOf<T>(trace: TraceStore, series: Series, ordinal: number): { value: number; body: T } | null {
+export function readSeriesAt<T>(trace: TraceStore, series: Series, ordinal: number): { value: number; body: T } | null {
   const k = trace.pointAt(series, ordinal)
   return k < 0 ? null : { value: series.values[k] as number, body: trace.pointBody(series, k) as T }
 }
 
-export interface AppAt {
+export interface AppSnapshot {
   readonly framework: string
   readonly point: AppPoint
 }
@@ -75,9 +75,9 @@ function documentAt(trace: TraceStore, series: Series, k: number): unknown {
 }
 
 /** Caches each app at the point that was read last: several panels list all apps at every step. */
-const APPS = new WeakMap<Series, { readonly k: number; readonly cuts: number; readonly app: AppAt | null }>()
+const APPS = new WeakMap<Series, { readonly k: number; readonly cuts: number; readonly app: AppSnapshot | null }>()
 
-function cachedApp(trace: TraceStore, series: Series, ordinal: number): AppAt | null {
+function cachedApp(trace: TraceStore, series: Series, ordinal: number): AppSnapshot | null {
   const k = trace.pointAt(series, ordinal)
   const known = APPS.get(series)
   if (known?.k === k && known.cuts === trace.cuts) return known.app
@@ -86,7 +86,7 @@ function cachedApp(trace: TraceStore, series: Series, ordinal: number): AppAt | 
   return app
 }
 
-function decodeApp(trace: TraceStore, series: Series, k: number): AppAt | null {
+function decodeApp(trace: TraceStore, series: Series, k: number): AppSnapshot | null {
   const body = k < 0 ? null : (trace.pointBody(series, k) as AppPoint | null)
   if (!body) return null
   const app = documentAt(trace, series, k)
@@ -94,7 +94,7 @@ function decodeApp(trace: TraceStore, series: Series, k: number): AppAt | null {
   return { framework, point: app === undefined ? body : { ...body, app } }
 }
 
-export interface Served {
+export interface ServingCounts {
   readonly wanted: number
   /**
    * Number of serving instances of the newest configuration; if the scheduler does not count them, all running ones.
@@ -103,7 +103,7 @@ export interface Served {
 }
 
 /** Wanted and serving instances at a point of an app; null if the app does not exist. */
-export function servedAt(trace: TraceStore, series: Series, k: number): Served | null {
+export function servingCountsAt(trace: TraceStore, series: Series, k: number): ServingCounts | null {
   const head = appHead(trace, series, k)
   return head && head.gone !== true ? { wanted: head.wanted, serving: head.serving ?? head.running } : null
 }
@@ -117,7 +117,7 @@ export function servingSince(
 ): number | null {
   let since: number | null = null
   for (let k = series ? trace.pointAt(series, ordinal) : -1; series && k >= 0; k -= 1) {
-    const served = servedAt(trace, series, k)
+    const served = servingCountsAt(trace, series, k)
     if (!served || served.serving < served.wanted !== (how === 'tooFew')) break
     since = series.ordinals[k] as number
   }
@@ -125,14 +125,14 @@ export function servingSince(
 }
 
 /** Apps that exist at a record, with their documents. The point of a destroyed app has no body. */
-export function appsAt(trace: TraceStore, ordinal: number): readonly AppAt[] {
+export function appsAt(trace: TraceStore, ordinal: number): readonly AppSnapshot[] {
   return seriesIndex(trace)
-    .of('app')
+    .withTopic('app')
     .flatMap((series) => cachedApp(trace, series, ordinal) ?? [])
 }
 
 /** One app of a framework with its document, or null if the framework does not have it. */
-export function appAt(trace: TraceStore, framework: string, id: string, ordinal: number): AppAt | null {
+export function appAt(trace: TraceStore, framework: string, id: string, ordinal: number): AppSnapshot | null {
   const series = trace.series.get(appSeries(framework, id))
   return series ? cachedApp(trace, series, ordinal) : null
 }
@@ -149,7 +149,7 @@ export function taskPoint(trace: TraceStore, series: Series, k: number): TaskPoi
 
 /** Tasks of all frameworks as the master sees them, newest first; at most `limit`. */
 export function tasksAt(trace: TraceStore, ordinal: number, limit: number): readonly TaskPoint[] {
-  const all = seriesIndex(trace).of('task')
+  const all = seriesIndex(trace).withTopic('task')
   const tasks: TaskPoint[] = []
   for (let k = all.length - 1; k >= 0 && tasks.length < limit; k -= 1) {
     const series = all[k] as Series
@@ -159,18 +159,18 @@ export function tasksAt(trace: TraceStore, ordinal: number, limit: number): read
   return tasks
 }
 
-export interface AgentAt {
+export interface RegisteredAgentSnapshot {
   readonly agent: string
   readonly active: boolean
   readonly point: AgentPoint
 }
 
 /** Agents that the master knows at a record; at most `limit`. */
-export function agentsAt(trace: TraceStore, ordinal: number, limit: number): readonly AgentAt[] {
-  const agents: AgentAt[] = []
-  for (const series of seriesIndex(trace).of('agent')) {
+export function agentsAt(trace: TraceStore, ordinal: number, limit: number): readonly RegisteredAgentSnapshot[] {
+  const agents: RegisteredAgentSnapshot[] = []
+  for (const series of seriesIndex(trace).withTopic('agent')) {
     if (agents.length >= limit) break
-    const found = pointOf<AgentPoint | null>(trace, series, ordinal)
+    const found = readSeriesAt<AgentPoint | null>(trace, series, ordinal)
     if (found?.body)
       agents.push({ agent: series.name.slice('agent/'.length), active: found.value > 0, point: found.body })
   }

@@ -6,7 +6,7 @@ import { lastAtMost } from '#base/search.ts'
 import { ownerOf } from '#model/roles.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { perTrace } from './perTrace.ts'
+import { memoizePerTrace } from './perTrace.ts'
 
 export interface StateAt {
   /** Id of the component or machine. */
@@ -20,7 +20,7 @@ export interface StateAt {
 }
 
 /** Content of a `state` record. */
-export function stateOf(trace: TraceStore, i: number): StateAt {
+export function readStateRecord(trace: TraceStore, i: number): StateAt {
   return {
     of: trace.fromAt(i),
     state: trace.toAt(i),
@@ -67,7 +67,7 @@ export class StateIndex {
   at(of: string, ordinal: number): StateAt | null {
     const ordinals = this.byComponent.get(of)
     const k = ordinals ? lastAtMost(ordinals, ordinal) : -1
-    return ordinals && k >= 0 ? stateOf(this.trace, ordinals[k] as number) : null
+    return ordinals && k >= 0 ? readStateRecord(this.trace, ordinals[k] as number) : null
   }
 
   /** The last transitions up to a record, newest first. */
@@ -76,7 +76,7 @@ export class StateIndex {
     if (!ordinals) return []
     const found: StateAt[] = []
     for (let k = lastAtMost(ordinals, ordinal); k >= 0 && found.length < limit; k -= 1)
-      found.push(stateOf(this.trace, ordinals[k] as number))
+      found.push(readStateRecord(this.trace, ordinals[k] as number))
     return found
   }
 
@@ -85,14 +85,14 @@ export class StateIndex {
     const found: string[] = []
     for (const [id, ordinals] of this.byComponent) {
       const k = id.includes('/') ? -1 : lastAtMost(ordinals, ordinal)
-      if (k >= 0 && stateOf(this.trace, ordinals[k] as number).state !== '') found.push(id)
+      if (k >= 0 && readStateRecord(this.trace, ordinals[k] as number).state !== '') found.push(id)
       if (found.length >= limit) break
     }
     return found
   }
 
   /** Ids of the live machines within some components at a record: of each component the `limit` that changed last. */
-  within(owners: ReadonlySet<string>, ordinal: number, limit: number): readonly string[] {
+  childMachineIds(owners: ReadonlySet<string>, ordinal: number, limit: number): readonly string[] {
     const found = new Map<string, StateAt[]>([...owners].map((owner) => [owner, []]))
     for (const id of this.ids) {
       const list = found.get(ownerOf(id) ?? '')
@@ -108,10 +108,10 @@ export class StateIndex {
   }
 
   /** Live machines within a component's state (`OWNER/…`: offers, tasks and so on) at a record. */
-  dataOf(owner: string, ordinal: number, limit: number): readonly StateAt[] {
-    return this.within(new Set([owner]), ordinal, limit).flatMap((id) => this.at(id, ordinal) ?? [])
+  childMachineStates(owner: string, ordinal: number, limit: number): readonly StateAt[] {
+    return this.childMachineIds(new Set([owner]), ordinal, limit).flatMap((id) => this.at(id, ordinal) ?? [])
   }
 }
 
 /** Memoized index of a trace; rebuilt when an edit truncates the trace. */
-export const stateIndex = perTrace((trace) => new StateIndex(trace))
+export const stateIndex = memoizePerTrace((trace) => new StateIndex(trace))

@@ -2,7 +2,7 @@
 import { appHead } from '#model/trace/appPoints.ts'
 import { appSeries } from '#model/trace/series.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import type { Cause } from './moment.ts'
+import type { Cause } from './connections.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
 
 /** Time from a revive to a launch: an allocation run and the answer to its offer. */
@@ -26,7 +26,7 @@ function delayEnd(
 }
 
 /** Cause for a delay that continues. `isOver`: for one that ended so recently that no offer could arrive yet. */
-export function backoff(moment: TraceMoment, pending: PendingWorkload, isOver = false): Cause | null {
+export function backoffCause(moment: TraceMoment, pending: PendingWorkload, isOver = false): Cause | null {
   const { at, scenario } = moment
   const spec = scenario.frameworks.find(({ id }) => id === pending.framework)
   const reviveMs = spec?.kind === 'marathon' ? spec.flags.minReviveOffersIntervalMs : BCS_RETRY_MS

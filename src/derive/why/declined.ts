@@ -3,39 +3,46 @@
  * facts (names and amounts) for its sentence. A misfit is one unmet need. If agent A lacks only memory, and agent B
  * lacks CPUs and ports, the reason is InsufficientMemory, because A is closest to fitting.
  */
-import { hostsAt, valuesOf } from '#model/marathon/hosts.ts'
+import { hostnamesAt, distinctFieldValues } from '#model/marathon/hosts.ts'
 import type { Misfit, WhyFacts } from '#model/questions.ts'
 import { portRanges, toMilli } from '#model/resources.ts'
-import { type ScalarName, shortResource } from '#model/shortages.ts'
+import { type ScalarName, insufficientResource } from '#model/shortages.ts'
 import { NO_MATCH_REASONS, type NoMatchReason } from '#model/trace/series.ts'
-import { openTo } from './candidates.ts'
-import { constraintText, countsInstances, plainAmount, shortScalars } from './demand.ts'
-import type { Cause } from './moment.ts'
-import { isActive, lackOf, type Search, type Trial } from './search.ts'
+import { allocatableToRoles } from './agentSnapshots.ts'
+import { constraintText, countsInstances, ordinaryMilli, insufficientScalars } from './demand.ts'
+import type { Cause } from './connections.ts'
+import { isAgentOffered, shortfallScore, type FitSearch, type AgentFit } from './search.ts'
 
 const MAX_VALUES = 5
 
-const misfitOf = ({ returned }: Trial, reason: string): Misfit | undefined =>
+const misfitOf = ({ withHeldOffers: returned }: AgentFit, reason: string): Misfit | undefined =>
   returned.misfits.find((misfit) => misfit.reason === reason)
 
 /** An agent's misfits. Where the app refuses its role, the others are those that would remain if it accepted the role. */
-export function obstaclesOf({ fit, demand }: Search, { candidate, returned }: Trial): readonly Misfit[] {
+export function misfitsOfAgent(
+  { misfitsOn: fit, demand }: FitSearch,
+  { candidate, withHeldOffers: returned }: AgentFit,
+): readonly Misfit[] {
   const role = returned.misfits.find(({ reason }) => reason === 'UnfulfilledRole')
   return role ? [role, ...fit(candidate, returned.free, { ...demand, accepted: null })] : returned.misfits
 }
 
 /** Whether an agent would take an instance if no task ran on it; `isSpread`: the app's instances still count. */
-function fitsWhenEmpty({ fit, demand, pending }: Search, { candidate }: Trial, isSpread = false): boolean {
+function fitsWhenEmpty(
+  { misfitsOn: fit, demand, pending }: FitSearch,
+  { candidate }: AgentFit,
+  isSpread = false,
+): boolean {
   const constraints = demand.constraints.filter((one) => isSpread || !countsInstances(one))
-  return fit(candidate, openTo(pending.roles, candidate.total), { ...demand, constraints }).length === 0
+  return fit(candidate, allocatableToRoles(pending.roles, candidate.total), { ...demand, constraints }).length === 0
 }
 
 /**
  * The reason whose removal helps: one of an agent with the fewest obstacles. The role of an agent is blamed only if
  * every agent of an accepted role is ruled out by more than its size and its running tasks.
  */
-function decisiveReason(search: Search, trials: readonly Trial[]): NoMatchReason | undefined {
-  const all = trials.map((trial) => ({ trial, obstacles: obstaclesOf(search, trial) }))
+function decisiveReason(search: FitSearch, trials: readonly AgentFit[]): NoMatchReason | undefined {
+  const all = trials.map((trial) => ({ trial, obstacles: misfitsOfAgent(search, trial) }))
   const accepted = all.filter(({ obstacles }) => obstacles[0]?.reason !== 'UnfulfilledRole')
   const fewest = (some: typeof all): number =>
     some.reduce((min, { obstacles }) => Math.min(min, obstacles.length), Infinity)
@@ -43,7 +50,7 @@ function decisiveReason(search: Search, trials: readonly Trial[]): NoMatchReason
   const blamesRole = isRoleEnough
     ? !accepted.some(
         ({ trial, obstacles }) =>
-          obstacles.every(({ reason }) => shortResource(reason)) || fitsWhenEmpty(search, trial),
+          obstacles.every(({ reason }) => insufficientResource(reason)) || fitsWhenEmpty(search, trial),
       )
     : accepted.length === 0
   const considered = blamesRole ? all : accepted
@@ -53,30 +60,32 @@ function decisiveReason(search: Search, trials: readonly Trial[]): NoMatchReason
 }
 
 /** Facts of the agent that has the most of what is missing or, for a constraint or a role, lacks the least else. */
-function factsFor(reason: NoMatchReason, trials: readonly Trial[]): WhyFacts {
-  const size = (trial: Trial): number => Number(misfitOf(trial, reason)?.offered) || 0
+function factsFor(reason: NoMatchReason, trials: readonly AgentFit[]): WhyFacts {
+  const size = (trial: AgentFit): number => Number(misfitOf(trial, reason)?.offered) || 0
   const same = trials.filter((trial) => misfitOf(trial, reason))
-  const best = same.toSorted((a, b) => size(b) - size(a) || (shortResource(reason) ? 0 : lackOf(a) - lackOf(b)))[0]
+  const best = same.toSorted(
+    (a, b) => size(b) - size(a) || (insufficientResource(reason) ? 0 : shortfallScore(a) - shortfallScore(b)),
+  )[0]
   const { needed = '', offered = '', disk } = (best && misfitOf(best, reason)) ?? {}
   return best ? { agent: best.candidate.agent, needed, offered, ...(disk === undefined ? {} : { disk }) } : {}
 }
 
 /** Facts of the agent that comes closest among those that have enough of what the cause names. */
-function nearFacts(reason: NoMatchReason, trials: readonly Trial[]): WhyFacts {
+function nearFacts(reason: NoMatchReason, trials: readonly AgentFit[]): WhyFacts {
   const others = trials.filter(
-    ({ returned: { misfits } }) =>
+    ({ withHeldOffers: { misfits } }) =>
       misfits.length > 0 && misfits.every((misfit) => misfit.reason !== reason && misfit.reason !== 'UnfulfilledRole'),
   )
-  const near = others.toSorted((a, b) => lackOf(a) - lackOf(b))[0]
-  const [first] = near?.returned.misfits ?? []
+  const near = others.toSorted((a, b) => shortfallScore(a) - shortfallScore(b))[0]
+  const [first] = near?.withHeldOffers.misfits ?? []
   if (!near || !first) return {}
   const { reason: other, ...amounts } = first
   return { agent: near.candidate.agent, near: other, needed: '', offered: '', ...amounts }
 }
 
 /** Facts of an agent on which only a port in use is missing. */
-function takenPort(trials: readonly Trial[]): WhyFacts | null {
-  for (const { candidate, returned } of trials) {
+function takenPort(trials: readonly AgentFit[]): WhyFacts | null {
+  for (const { candidate, withHeldOffers: returned } of trials) {
     const [only, ...more] = returned.misfits
     if (only?.reason !== 'InsufficientPorts' || more.length > 0) continue
     const needed = (only.needed ?? '').split(', ').filter((port) => /^\d+$/.test(port))
@@ -91,18 +100,18 @@ function takenPort(trials: readonly Trial[]): WhyFacts | null {
  * An agent that has room without its running tasks. Marathon gives an offer to the waiting apps in random order, so
  * that small instances can take an agent that was added for a large one. Source: docs/reference/marathon.md#matching-offers.
  */
-function busyAgent(search: Search, trials: readonly Trial[]): WhyFacts {
-  const isLarge = ({ candidate }: Trial): boolean => shortScalars(search.demand, candidate.total).length === 0
-  const found = trials.find((trial) => isActive(trial) && isLarge(trial) && fitsWhenEmpty(search, trial, true))
+function busyAgent(search: FitSearch, trials: readonly AgentFit[]): WhyFacts {
+  const isLarge = ({ candidate }: AgentFit): boolean => insufficientScalars(search.demand, candidate.total).length === 0
+  const found = trials.find((trial) => isAgentOffered(trial) && isLarge(trial) && fitsWhenEmpty(search, trial, true))
   return found ? { busy: found.candidate.agent } : {}
 }
 
 /** An agent on which the instance would fit if the app accepted the role of its resources. */
-function unacceptedAgent({ fit, demand }: Search, trials: readonly Trial[]): WhyFacts {
+function unacceptedAgent({ misfitsOn: fit, demand }: FitSearch, trials: readonly AgentFit[]): WhyFacts {
   const anyRole = { ...demand, accepted: null }
   const isRefused = ({ role }: { readonly role: string }): boolean => demand.accepted?.includes(role) === false
   const found = trials.find(
-    ({ candidate, returned: { free } }) => free.some(isRefused) && fit(candidate, free, anyRole).length === 0,
+    ({ candidate, withHeldOffers: { free } }) => free.some(isRefused) && fit(candidate, free, anyRole).length === 0,
   )
   return found ? { unaccepted: found.candidate.agent } : {}
 }
@@ -111,12 +120,14 @@ function unacceptedAgent({ fit, demand }: Search, trials: readonly Trial[]): Why
  * The fewest needs that rule out all of these agents. If A lacks CPUs, B lacks memory and ports, and C only fails the
  * constraint, they are `together: 'cpus:2;mem:2048'` and `constraint`.
  */
-export function missingTogether(trials: readonly Trial[]): WhyFacts {
+export function jointShortageFacts(trials: readonly AgentFit[]): WhyFacts {
   const named = new Map<string, Misfit>()
   const isResource = ({ reason }: Misfit): boolean =>
-    shortResource(reason) !== undefined || reason === 'InsufficientPorts'
+    insufficientResource(reason) !== undefined || reason === 'InsufficientPorts'
   const constraints = new Set<string>()
-  for (const { returned } of trials.toSorted((a, b) => a.returned.misfits.length - b.returned.misfits.length)) {
+  for (const { withHeldOffers: returned } of trials.toSorted(
+    (a, b) => a.withHeldOffers.misfits.length - b.withHeldOffers.misfits.length,
+  )) {
     if (returned.misfits.some(({ reason }) => named.has(reason))) continue
     const resource = returned.misfits.find(isResource)
     const unmet = returned.misfits.find(({ reason }) => reason === 'UnfulfilledConstraint')?.needed
@@ -124,7 +135,7 @@ export function missingTogether(trials: readonly Trial[]): WhyFacts {
     else if (unmet !== undefined) for (const one of unmet.split(', ')) constraints.add(one)
   }
   const parts = NO_MATCH_REASONS.flatMap((reason) => {
-    const resource = shortResource(reason)
+    const resource = insufficientResource(reason)
     const misfit = named.get(reason)
     if (!misfit) return []
     return resource ? `${misfit.disk ?? resource}:${misfit.needed}` : 'ports'
@@ -136,20 +147,22 @@ export function missingTogether(trials: readonly Trial[]): WhyFacts {
 }
 
 /** An agent with more unused of a resource than is on offer: the agent is not offered, or the resource is reserved. */
-export function withheldFacts({ trials }: Search, resource: ScalarName, offered: string): WhyFacts {
+export function withheldFacts({ agentFits: trials }: FitSearch, resource: ScalarName, offered: string): WhyFacts {
   const most = toMilli(Number(offered))
   const found = trials.find(
-    ({ candidate: { unused, held } }) => plainAmount(unused, resource) + plainAmount(held, resource) > most,
+    ({ candidate: { unused, held } }) => ordinaryMilli(unused, resource) + ordinaryMilli(held, resource) > most,
   )
   if (!found) return {}
   const { agent, unused } = found.candidate
-  const isReserved = isActive(found) && plainAmount(unused, resource) > plainAmount(found.free, resource)
+  const isReserved = isAgentOffered(found) && ordinaryMilli(unused, resource) > ordinaryMilli(found.free, resource)
   return { withheld: agent, ...(isReserved && { reservedOn: agent }) }
 }
 
 /** All constraints that exclude an agent with room, and the values of the agents if none has the wanted one. */
-function constraintFacts({ demand, moment, trials: all }: Search, trials: readonly Trial[]): WhyFacts {
-  const { constraint: needed } = missingTogether(trials.filter(({ returned }) => returned.misfits.length === 1))
+function constraintFacts({ demand, moment, agentFits: all }: FitSearch, trials: readonly AgentFit[]): WhyFacts {
+  const { constraint: needed } = jointShortageFacts(
+    trials.filter(({ withHeldOffers: returned }) => returned.misfits.length === 1),
+  )
   const unmetByAll = demand.constraints.find(
     (one) =>
       one.value &&
@@ -158,32 +171,34 @@ function constraintFacts({ demand, moment, trials: all }: Search, trials: readon
   )
   const { field } = unmetByAll ?? {}
   const distinct = field
-    ? valuesOf(
+    ? distinctFieldValues(
         field,
         all.map(({ candidate }) => candidate.site),
-        hostsAt(moment.scenario, moment.at),
+        hostnamesAt(moment.scenario, moment.at),
       )
     : []
   const shown = [...distinct.slice(0, MAX_VALUES), ...(distinct.length > MAX_VALUES ? ['…'] : [])].join(', ')
   return { ...(needed && { needed }), ...(field && { field, values: shown }) }
 }
 
-function shortageFacts(search: Search, why: NoMatchReason, trials: readonly Trial[], best: WhyFacts): WhyFacts {
-  const resource = shortResource(why)
+function shortageFacts(search: FitSearch, why: NoMatchReason, trials: readonly AgentFit[], best: WhyFacts): WhyFacts {
+  const resource = insufficientResource(why)
   const isEverywhere = trials.every((trial) => misfitOf(trial, why))
   return {
     ...((why === 'InsufficientPorts' ? takenPort(trials) : null) ?? nearFacts(why, trials)),
-    ...(!isEverywhere && missingTogether(trials)),
+    ...(!isEverywhere && jointShortageFacts(trials)),
     ...(isEverywhere && resource && !best.disk && withheldFacts(search, resource, best.offered ?? '0')),
     ...(resource && busyAgent(search, trials)),
     ...unacceptedAgent(search, trials),
   }
 }
 
-export function declined(search: Search): Cause | null {
-  const offered = search.trials.filter(isActive)
-  const trials = offered.length > 0 ? offered : search.trials
-  const why = trials.some(({ returned }) => returned.misfits.length === 0) ? undefined : decisiveReason(search, trials)
+export function declinedOffersCause(search: FitSearch): Cause | null {
+  const offered = search.agentFits.filter(isAgentOffered)
+  const trials = offered.length > 0 ? offered : search.agentFits
+  const why = trials.some(({ withHeldOffers: returned }) => returned.misfits.length === 0)
+    ? undefined
+    : decisiveReason(search, trials)
   if (why === undefined) return null
   const facts = factsFor(why, trials)
   if (why === 'UnfulfilledConstraint') return { why, facts: { ...facts, ...constraintFacts(search, trials) } }

@@ -124,17 +124,17 @@ export function demandOfTask({ cpus, mem, disk, gpus, ports, group }: TaskSpec, 
 }
 
 /** Scalars of the demand, as Mesos prints them. */
-export function asksOf({ scalars: own, disks }: Demand): string {
+export function formatDemand({ scalars: own, disks }: Demand): string {
   const scalars = { ...own, disk: disks.reduce((sum, { size }) => sum + toMilli(size), own.disk) }
   return SCALARS.flatMap((name) => (scalars[name] > 0 ? [`${name}:${formatMilli(scalars[name])}`] : [])).join(';')
 }
 
 /** Insufficient scalars, as Marathon's reasons. */
-export function shortScalars({ scalars, disks }: Demand, offered: Resources): readonly Misfit[] {
+export function insufficientScalars({ scalars, disks }: Demand, offered: Resources): readonly Misfit[] {
   const match = disks.length === 0 ? null : matchDisks(disks, offered)
   const found: Misfit[] = []
   for (const name of SCALARS) {
-    const there = plainAmount(offered, name)
+    const there = ordinaryMilli(offered, name)
     if (name === 'disk' && match?.fits === false)
       found.push({
         reason: 'InsufficientDisk',
@@ -149,7 +149,7 @@ export function shortScalars({ scalars, disks }: Demand, offered: Resources): re
 }
 
 /** The amount of a scalar without revocable resources and special disks, in thousandths. */
-export function plainAmount(resources: Resources, name: string): number {
+export function ordinaryMilli(resources: Resources, name: string): number {
   let milli = 0
   for (const one of resources) if (one.name === name && !one.revocable && one.source === undefined) milli += one.milli
   return milli
@@ -196,7 +196,7 @@ export interface PlacementSite {
 }
 
 /** Resources of the roles that the app accepts. */
-export function usableOf({ accepted }: Demand, free: Resources): Resources {
+export function acceptedResources({ accepted }: Demand, free: Resources): Resources {
   return accepted === null ? free : free.filter(({ role }) => accepted.includes(role))
 }
 
@@ -204,7 +204,7 @@ export function usableOf({ accepted }: Demand, free: Resources): Resources {
 export function misfitsOf(demand: Demand, free: Resources, place: PlacementSite): readonly Misfit[] {
   const { site, mastersRegion } = place
   const { accepted, sparesGpus, constraints, staysInRegion } = demand
-  const usable = usableOf(demand, free)
+  const usable = acceptedResources(demand, free)
   const isRefused = accepted !== null && free.length > 0 && usable.length === 0
   const roles = isRefused ? [...new Set(free.map(({ role }) => role))].join(', ') : ''
   const gpus = sparesGpus ? (quantities(free).get('gpus') ?? 0) : 0
@@ -212,7 +212,7 @@ export function misfitsOf(demand: Demand, free: Resources, place: PlacementSite)
   const found: readonly Misfit[] = [
     ...(isRefused ? [{ reason: 'UnfulfilledRole', needed: accepted.join(', '), offered: roles } as const] : []),
     ...misplaced(demand, place),
-    ...shortScalars(demand, usable),
+    ...insufficientScalars(demand, usable),
     ...shortPorts(demand, usable),
     ...(gpus > 0 ? [{ reason: 'DeclinedScarceResources', needed: '0', offered: formatMilli(gpus) } as const] : []),
     ...(isAbroad ? [{ reason: 'Region', needed: mastersRegion ?? '', offered: site.region ?? '' } as const] : []),

@@ -5,21 +5,21 @@
 import type { Explanation, Findings, Subject, WhyFacts } from '#model/questions.ts'
 import type { FrameworkSpec } from '#model/scenario/types.ts'
 import { appSeries, type FunnelStep, NO_MATCH_REASONS } from '#model/trace/series.ts'
-import { appAt, type AppAt, appsAt, servingSince } from '../trace/seriesIndex.ts'
+import { appAt, type AppSnapshot, appsAt, servingSince } from '../trace/seriesIndex.ts'
 import { stateIndex } from '../trace/stateIndex.ts'
-import { asksOf } from './demand.ts'
+import { formatDemand } from './demand.ts'
 import { failureFacts, failuresAt } from './failures.ts'
 import { isWaiting, STUCK_MS } from './instances.ts'
 import { leftoverFacts, oldInstanceFacts } from './leftovers.ts'
-import { type Cause, hasStarted, runningScheduler, schedulerTrouble } from './moment.ts'
+import { type Cause, hasStarted, runningScheduler, schedulerConnectionCause } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { nearest, obstaclesAt } from './nearest.ts'
+import { bestFittingAgents, obstaclesAt } from './nearest.ts'
 import { lastingCause, offerCause } from './offerCauses.ts'
 import { notRescheduled, pendingCheck, placedCause, stuckStop } from './placedCauses.ts'
-import { filtersOn, refusalsOf } from './refusals.ts'
-import { refusalOf } from './refused.ts'
-import { agentsOf, heldOf, passedTo } from './candidates.ts'
-import { isReady, type Search, searchOf } from './search.ts'
+import { filtersOn, allocatorRefusals } from './refusals.ts'
+import { rejectedSubmissionFacts } from './rejectedSubmission.ts'
+import { agentsStartedBy, offersAwaitingAnswer, frameworksServedFirst } from './agentSnapshots.ts'
+import { canTakeInstance, type FitSearch, makeFitSearch } from './search.ts'
 import { slowScheduler } from './slow.ts'
 import { taskFailuresAt } from './taskFailures.ts'
 import {
@@ -29,13 +29,13 @@ import {
   type PendingWorkload,
 } from './pendingWorkload.ts'
 import { historyOf } from '../history/history.ts'
-import { shortSince } from '../history/shortage.ts'
+import { shortageStart } from '../history/shortage.ts'
 import type { Workload } from '../history/types.ts'
 
 const EMPTY_FUNNEL: readonly FunnelStep[] = NO_MATCH_REASONS.map((reason) => ({ reason, processed: 0, declined: 0 }))
 
 /** The app in its scheduler's timeline; null if no scheduler has it. */
-function appOf({ trace, scenario, ordinal }: TraceMoment, id: string): AppAt | null {
+function appOf({ trace, scenario, ordinal }: TraceMoment, id: string): AppSnapshot | null {
   for (const { id: framework } of scenario.frameworks) {
     const found = appAt(trace, framework, id, ordinal)
     if (found && found.point.gone !== true) return found
@@ -65,7 +65,7 @@ function deploymentWaits(
 
 interface Assessment {
   readonly cause: Cause
-  readonly search: Search | null
+  readonly search: FitSearch | null
 }
 
 /**
@@ -82,9 +82,9 @@ function ownCheck(moment: TraceMoment, pending: PendingWorkload): Cause | null {
   return (isOwn || cause?.why === 'NotReady') && check !== 'cutOff' && check !== 'ended' ? cause : null
 }
 
-function causeOf(moment: TraceMoment, pending: PendingWorkload, search: Search | null): Cause {
+function causeOf(moment: TraceMoment, pending: PendingWorkload, search: FitSearch | null): Cause {
   const { framework, point } = pending
-  const trouble = schedulerTrouble(moment, framework)
+  const trouble = schedulerConnectionCause(moment, framework)
   if (trouble) return (trouble.why !== 'SchedulerGone' && ownCheck(moment, pending)) || trouble
   if (search && point?.gaveUp && point.queued === 0) {
     const cause = lastingCause(search) ?? { why: 'NotRescheduled', facts: { how: 'gaveUp' } }
@@ -102,7 +102,7 @@ function causeOf(moment: TraceMoment, pending: PendingWorkload, search: Search |
 /** Null if the workload does not wait. */
 function assess(moment: TraceMoment, pending: PendingWorkload): Assessment | null {
   if (!isWaiting(moment, pending.framework, pending)) return null
-  const search = pending.unmatched > 0 && pending.demand ? searchOf(moment, pending, pending.demand) : null
+  const search = pending.unmatched > 0 && pending.demand ? makeFitSearch(moment, pending, pending.demand) : null
   return { cause: causeOf(moment, pending, search), search }
 }
 
@@ -113,20 +113,31 @@ const SILENCE_MS = 5000
  * Cause if nothing prevents the next offer from being used, unless the scheduler is so slow that the offer is
  * rescinded first.
  */
-function noOffers(moment: TraceMoment, { framework, unmatched, point }: PendingWorkload, search: Search | null): Cause {
+function noOffers(
+  moment: TraceMoment,
+  { framework, unmatched, point }: PendingWorkload,
+  search: FitSearch | null,
+): Cause {
   if (unmatched === 0) return { why: 'NoOffers', facts: { framework, how: 'unscheduled' } }
-  const ready = search?.trials.filter(isReady).map((trial) => trial.candidate) ?? []
+  const ready = search?.agentFits.filter(canTakeInstance).map((trial) => trial.candidate) ?? []
   const [candidate] = ready
   if (!candidate || !search) return { why: 'NoOffers', facts: {} }
   const { agent } = candidate
   const slow = slowScheduler(moment, framework)
   if (slow) return { ...slow, facts: { ...slow.facts, agent } }
-  const others = passedTo(moment, agent, framework, (offered) => search.fit(candidate, offered).length === 0)
+  const others = frameworksServedFirst(
+    moment,
+    agent,
+    framework,
+    (offered) => search.misfitsOn(candidate, offered).length === 0,
+  )
   if (others.length > 0)
     return { why: 'HeldByOthers', facts: { agent, framework: others.join(', '), how: 'passed', count: others.length } }
   // BCS keeps its offers, and looks at them only every few seconds.
   const isEarly = point?.restartPolicy && moment.at - (point.delayUntilMs ?? point.since ?? 0) < SILENCE_MS
-  const silent = ready.find((one) => heldOf(moment, one.agent, SILENCE_MS).some(([holder]) => holder === framework))
+  const silent = ready.find((one) =>
+    offersAwaitingAnswer(moment, one.agent, SILENCE_MS).some(([holder]) => holder === framework),
+  )
   return {
     why: 'NoOffers',
     facts: silent && !isEarly ? { agent: silent.agent, framework, how: 'unanswered' } : { agent },
@@ -138,7 +149,7 @@ function sinceOf(moment: TraceMoment, { framework, point, isStuck }: PendingWork
   const { trace, ordinal, at } = moment
   const history = historyOf(moment)
   const own = history.workloads.filter((one) => one.framework === framework && one.id === (point?.id ?? one.id))
-  const starts = own.flatMap((workload) => shortSince(history, workload, ordinal)?.atMs ?? [])
+  const starts = own.flatMap((workload) => shortageStart(history, workload, ordinal)?.atMs ?? [])
   if (starts.length > 0) return Math.min(...starts)
   if (isStuck && point?.stopSinceMs !== undefined) return point.stopSinceMs + STUCK_MS
   const series = point ? trace.series.get(appSeries(framework, point.id)) : undefined
@@ -164,7 +175,7 @@ function explainPending<S extends Subject>(moment: TraceMoment, subject: S, pend
   const { wanted, serving, current, old, framework, roles, point, kind, demand } = pending
   const assessment = assess(moment, pending)
   const { cause = null, search = null } = assessment ?? {}
-  const agents = agentsOf(moment).map(({ id }) => id)
+  const agents = agentsStartedBy(moment).map(({ id }) => id)
   const { why, facts } = diagnosisOf(moment, pending, assessment)
   // Only Marathon counts failures itself.
   const ofTasks = kind === 'marathon' ? null : taskFailuresAt(moment, framework, point?.id)
@@ -190,12 +201,12 @@ function explainPending<S extends Subject>(moment: TraceMoment, subject: S, pend
       at,
       reasons: reasons.map(({ reason }) => reason),
     })),
-    refusals: refusalsOf(moment, framework),
+    refusals: allocatorRefusals(moment, framework),
     filters: agents
       .flatMap((agent) => roles.flatMap((role) => filtersOn(moment, framework, role, agent)))
       .map(({ agent, role, untilMs }) => ({ agent, role, untilMs })),
-    asks: search && demand ? asksOf(demand) : '',
-    agents: search ? nearest(search, cause) : [],
+    asks: search && demand ? formatDemand(demand) : '',
+    agents: search ? bestFittingAgents(search, cause) : [],
   }
   return { ...subject, ...findings }
 }
@@ -206,7 +217,7 @@ function absenceFacts(moment: TraceMoment, id: string): WhyFacts {
     const series = trace.series.get(appSeries(framework, id))
     return series?.ordinals[trace.pointAt(series, ordinal)] ?? []
   })
-  return refusalOf(moment, id, Math.max(0, ...ends)) ?? (ends.length > 0 ? { how: 'deleted' } : {})
+  return rejectedSubmissionFacts(moment, id, Math.max(0, ...ends)) ?? (ends.length > 0 ? { how: 'deleted' } : {})
 }
 
 /** Returns the explanation for an app or a framework that does not exist at that moment. */

@@ -2,14 +2,14 @@
 import type { FailureKind } from '#model/failureKind.ts'
 import { type LaunchFailures, MEMORY_GROWTH_MS } from '#model/launchFailures.ts'
 import { failuresOfLaunch, launchFaultsAt } from '#model/launchFaults.ts'
-import { podBehind } from '#model/marathon/podDocument.ts'
-import { behaviourInEnvironment, processOf } from '#model/process.ts'
+import { embeddedPod } from '#model/marathon/podDocument.ts'
+import { behaviourInEnvironment, parseCommand } from '#model/process.ts'
 import type { Failures, WhyFacts } from '#model/questions.ts'
 import { type AppFailures, type AppPoint, appSeries } from '#model/trace/series.ts'
-import { type AppAt, servingSince } from '../trace/seriesIndex.ts'
+import { type AppSnapshot, servingSince } from '../trace/seriesIndex.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { reportedFacts, reportedFailure } from './reported.ts'
-import { agentsOf } from './candidates.ts'
+import { agentsStartedBy } from './agentSnapshots.ts'
 
 interface AppDocument {
   readonly cmd?: string | null
@@ -42,7 +42,7 @@ interface PodDocument {
 
 /** One for each process: that of an app, or those of a pod's containers. */
 export function behaviorsOf(moment: ScenarioTime, { id, app }: AppPoint): readonly Behavior[] {
-  const pod = podBehind(app) as PodDocument | null
+  const pod = embeddedPod(app) as PodDocument | null
   if (!pod) return [processBehavior(moment, id, app ?? {})]
   return pod.containers.map(({ environment, exec, image }) => {
     const { shell = null, argv = [] } = exec?.command ?? {}
@@ -76,7 +76,7 @@ function processBehavior(
   const environment = { MARATHON_APP_ID: id, ...Object.fromEntries(texts) }
   const faults = launchFaultsAt(scenario.actions, at).filter((fault) => fault.app !== undefined)
   const own = failuresOfLaunch(faults, '', environment)
-  const { runMs, exitCode } = processOf((cmd ?? args.join(' ')) || 'sleep infinity')
+  const { runMs, exitCode } = parseCommand((cmd ?? args.join(' ')) || 'sleep infinity')
   const scripted = runMs !== null && runMs <= (own.exit?.afterMs ?? Infinity) ? { afterMs: runMs, exitCode } : null
   const exit = scripted ?? own.exit
   const { healthyAfterMs, readyAfterMs } = behaviourInEnvironment(environment)
@@ -103,7 +103,7 @@ function isBroken(kind: FailureKind, { steps, exit, memoryMb, startupMs }: Behav
 export const RECOVERY_MS = 10_000
 
 /** Whether an app failed repeatedly and has not stayed up since, also if an instance runs at the moment. */
-export function isLooping(moment: TraceMoment, app: AppAt): boolean {
+export function isLooping(moment: TraceMoment, app: AppSnapshot): boolean {
   const { failures, wanted } = app.point
   if (!failures || failures.count < 2 || failures.kind === 'lost' || wanted === 0) return false
   const { trace, ordinal, at } = moment
@@ -111,7 +111,7 @@ export function isLooping(moment: TraceMoment, app: AppAt): boolean {
   return at - (trace.at[since ?? -1] ?? at) < 2 * failures.ranMs + RECOVERY_MS
 }
 
-export function failuresAt(moment: TraceMoment, app: AppAt): Failures | null {
+export function failuresAt(moment: TraceMoment, app: AppSnapshot): Failures | null {
   const failures = app.point.failures ?? reportedFailure(moment, app.point.id)
   if (!failures) return null
   const broken = !failures.reported && !failures.wasHealthy && isBroken(failures.kind, behaviorOf(moment, app.point))
@@ -119,14 +119,14 @@ export function failuresAt(moment: TraceMoment, app: AppAt): Failures | null {
 }
 
 export function registrationTimeoutFacts(moment: TraceMoment, agent: string): WhyFacts {
-  const flags = agentsOf(moment).find(({ id, hostname }) => id === agent || hostname === agent)?.flags
+  const flags = agentsStartedBy(moment).find(({ id, hostname }) => id === agent || hostname === agent)?.flags
   return flags ? { timeout: 'executorRegistrationTimeoutMs', timeoutMs: flags.executorRegistrationTimeoutMs } : {}
 }
 
 /** The timeout that ended the last attempt, by the name of its setting. */
 function timeoutFacts(
   moment: TraceMoment,
-  { framework, point }: AppAt,
+  { framework, point }: AppSnapshot,
   { kind, agent, wasHealthy }: AppFailures,
 ): WhyFacts {
   if (kind === 'register') return registrationTimeoutFacts(moment, agent)
@@ -141,7 +141,7 @@ function timeoutFacts(
   return { timeout, timeoutMs: spec.flags[timeout] }
 }
 
-export function failureFacts(moment: TraceMoment, app: AppAt): WhyFacts {
+export function failureFacts(moment: TraceMoment, app: AppSnapshot): WhyFacts {
   const { failures } = app.point
   const reported = reportedFacts(moment, app.point.id)
   if (!failures) return reported

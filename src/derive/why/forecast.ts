@@ -3,15 +3,15 @@ import type { AgentCapacity } from '#model/questions.ts'
 import { normalise, ports, portRanges, type Resources, subtractResources } from '#model/resources.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { SCALARS } from '#model/shortages.ts'
-import { asksOf, type Demand, demandOfApp, usableOf } from './demand.ts'
-import type { Cause } from './moment.ts'
+import { formatDemand, type Demand, demandOfApp, acceptedResources } from './demand.ts'
+import type { Cause } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { agentFor, type NewAgent } from './newAgent.ts'
-import { nearest } from './nearest.ts'
+import { designAgent, type NewAgent } from './newAgent.ts'
+import { bestFittingAgents } from './nearest.ts'
 import { lastingCause } from './offerCauses.ts'
-import { disksTaken, type Packing, packings, sizeOf } from './packing.ts'
-import { type Search, searchOf } from './search.ts'
-import { keepersOf, type Candidate, candidatesOf } from './candidates.ts'
+import { disksTaken, type Packing, packings, packedInstanceCount } from './packing.ts'
+import { type FitSearch, makeFitSearch } from './search.ts'
+import { offerHoardingFrameworks, type AgentSnapshot, agentSnapshots } from './agentSnapshots.ts'
 import { idlePendingWorkload, type PendingWorkload } from './pendingWorkload.ts'
 
 export interface Forecast {
@@ -32,10 +32,10 @@ export interface Forecast {
 }
 
 /** Unused resources of an agent after `count` instances have taken theirs. */
-function afterLaunches(demand: Demand, free: Resources, candidate: Candidate, count: number): Resources {
+function afterLaunches(demand: Demand, free: Resources, candidate: AgentSnapshot, count: number): Resources {
   const needed = new Map<string, number>(SCALARS.map((name) => [name, demand.scalars[name] * count]))
   let anyPorts = demand.anyPorts * count
-  const taken = usableOf(demand, free)
+  const taken = acceptedResources(demand, free)
     .filter(({ source }) => source === undefined)
     .map((entry) => {
       if (entry.ranges === null) {
@@ -58,12 +58,12 @@ function afterLaunches(demand: Demand, free: Resources, candidate: Candidate, co
 }
 
 /** Reason why one more instance does not fit after a packing. */
-function causeAfter({ moment, pending, demand, trials }: Search, packing: Packing): Cause | null {
+function causeAfter({ moment, pending, demand, agentFits: trials }: FitSearch, packing: Packing): Cause | null {
   const candidates = trials.map(({ candidate, free }) => {
     const count = packing.get(candidate) ?? 0
     return count === 0 ? candidate : { ...candidate, unused: afterLaunches(demand, free, candidate, count) }
   })
-  const cause = lastingCause(searchOf(moment, { ...pending, placed: placedBy(packing) }, demand, candidates))
+  const cause = lastingCause(makeFitSearch(moment, { ...pending, placed: placedBy(packing) }, demand, candidates))
   // The agent is busy with the app's own instances, which is not worth a sentence.
   const { busy: _busy, ...facts } = cause?.facts ?? {}
   return cause && { ...cause, facts }
@@ -77,10 +77,10 @@ function placedBy(packing: Packing): PendingWorkload['placed'] {
 
 /** Number of instances, up to `most`, that the quotas allow, and the quota that stops the next one. */
 function withinQuota(
-  { quotaStop, pending, demand, trials }: Search,
+  { checkQuota: quotaStop, pending, demand, agentFits: trials }: FitSearch,
   most: number,
 ): { count: number; stop: Cause | null } {
-  const reserved = trials.flatMap(({ free }) => usableOf(demand, free).filter(({ role }) => role !== '*'))
+  const reserved = trials.flatMap(({ free }) => acceptedResources(demand, free).filter(({ role }) => role !== '*'))
   const stopOf = (count: number): Cause | null => {
     const scalars = Object.fromEntries(SCALARS.map((name) => [name, demand.scalars[name] * count]))
     return quotaStop(pending.roles[0] ?? '*', { ...demand, scalars: scalars as Demand['scalars'] }, reserved)
@@ -95,18 +95,19 @@ function withinQuota(
 }
 
 /** Agents at a moment, including those that are registering. Can be reused for several forecasts. */
-export const forecastCandidates = (moment: TraceMoment, framework: string) => candidatesOf(moment, framework, 'active')
+export const forecastCandidates = (moment: TraceMoment, framework: string) =>
+  agentSnapshots(moment, framework, 'active')
 
-export interface Asked {
+export interface ForecastRequest {
   readonly framework: string
   /** Normalised document of the app. */
   readonly app: unknown
-  readonly candidates: readonly Candidate[]
+  readonly candidates: readonly AgentSnapshot[]
 }
 
 export function forecast(
   moment: TraceMoment,
-  { framework, app, candidates }: Asked,
+  { framework, app, candidates }: ForecastRequest,
   document: ScenarioDocument,
 ): Forecast | null {
   const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
@@ -121,16 +122,17 @@ export function forecast(
     unmatched: wanted,
     demand,
   }
-  const search = searchOf(moment, pending, demand, candidates)
+  const search = makeFitSearch(moment, pending, demand, candidates)
   const { worst, best } = packings(search)
-  const { count: fitAtBest, stop } = withinQuota(search, sizeOf(best))
-  const fit = Math.min(fitAtBest, sizeOf(worst))
-  const rest = fit >= wanted ? null : fit < sizeOf(worst) ? stop : causeAfter(search, worst)
+  const { count: fitAtBest, stop } = withinQuota(search, packedInstanceCount(best))
+  const fit = Math.min(fitAtBest, packedInstanceCount(worst))
+  const rest = fit >= wanted ? null : fit < packedInstanceCount(worst) ? stop : causeAfter(search, worst)
   const cause = fit === 0 && wanted > 0 ? (lastingCause(search) ?? rest) : null
   const placed = [...worst].flatMap(([{ site }, count]) => Array.from({ length: count }, () => site))
   const shortage = { demand, missing: wanted - fit, placed, roles: pending.roles }
   // A framework that holds all offers would hold those of a new agent too.
-  const newAgent = fit >= wanted || rest?.why === 'HeldByOthers' ? null : agentFor(shortage, moment.scenario, document)
-  const [agents, keepers] = [nearest(search, cause), keepersOf(moment)]
-  return { wanted, fit, fitAtBest, cause, rest, asks: asksOf(demand), agents, newAgent, keepers }
+  const newAgent =
+    fit >= wanted || rest?.why === 'HeldByOthers' ? null : designAgent(shortage, moment.scenario, document)
+  const [agents, keepers] = [bestFittingAgents(search, cause), offerHoardingFrameworks(moment)]
+  return { wanted, fit, fitAtBest, cause, rest, asks: formatDemand(demand), agents, newAgent, keepers }
 }

@@ -10,13 +10,13 @@ import { type AppPoint, type AppTask, taskSeries, type TaskPoint } from '#model/
 import { historyOf } from '../history/history.ts'
 import { stepAt, stepsUntil, taskAt } from '../history/steps.ts'
 import type { TaskStep } from '../history/types.ts'
-import { type AppAt, taskPoint } from '../trace/seriesIndex.ts'
-import { beginOf, registrationAt } from './registrations.ts'
-import { isSchedulerGone, schedulerTrouble, unreachableSince } from './moment.ts'
+import { type AppSnapshot, taskPoint } from '../trace/seriesIndex.ts'
+import { registrationStartOrdinal, registrationAt } from './registrations.ts'
+import { isSchedulerGone, schedulerConnectionCause, unreachableSince } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 
 /** An instance that has an agent. */
-export interface Placed extends Pick<AppTask, 'hold' | 'holdUntilMs' | 'keepsPlace'> {
+export interface PlacedInstance extends Pick<AppTask, 'hold' | 'holdUntilMs' | 'keepsPlace'> {
   readonly task: string
   /** Id of the instance that the task belongs to; the executor of a task group has the same id. */
   readonly instance?: string
@@ -32,7 +32,7 @@ export interface Placed extends Pick<AppTask, 'hold' | 'holdUntilMs' | 'keepsPla
   readonly leaves: boolean
 }
 
-export interface Instances {
+export interface InstanceSummary {
   readonly wanted: number
   /** Number of instances that are running, healthy and ready on reachable agents. */
   readonly serving: number
@@ -45,15 +45,15 @@ export interface Instances {
   readonly current: number
   /** Number of running instances that have an older version or are no longer wanted. */
   readonly old: number
-  readonly placed: readonly Placed[]
+  readonly placed: readonly PlacedInstance[]
   /** Whether all wanted instances serve, but the deployment hangs because another one does not stop. */
   readonly isStuck?: boolean
   /** Whether all tasks of a batch framework have finished successfully. */
   readonly isDone?: boolean
   /** An instance that the scheduler counts as serving, because the news of its end did not reach the scheduler. */
-  readonly missedEnd?: Placed
+  readonly missedEnd?: PlacedInstance
   /** The same, where the master has missed the news too. */
-  readonly unnoticedEnd?: Placed
+  readonly unnoticedEnd?: PlacedInstance
 }
 
 /** A deployment that has waited this long for nothing but a stop counts as a wait. */
@@ -63,7 +63,7 @@ const LAUNCHING: ReadonlySet<string> = new Set(['Provisioned', 'Staging', 'Start
 const LOST: ReadonlySet<string> = new Set(['Unreachable', 'UnreachableInactive', 'lost'])
 const RUNNING: ReadonlySet<string> = new Set(['Running', 'running'])
 
-function stageOf({ condition }: AppTask): Placed['stage'] | null {
+function stageOf({ condition }: AppTask): PlacedInstance['stage'] | null {
   if (LAUNCHING.has(condition)) return 'launching'
   if (condition === 'killing') return 'stopping'
   if (LOST.has(condition)) return 'lost'
@@ -71,8 +71,8 @@ function stageOf({ condition }: AppTask): Placed['stage'] | null {
 }
 
 /** A BCS taskgroup is listed with each of its tasks; one that does not run stands for the group. */
-function placedOf({ tasks }: AppPoint): readonly Placed[] {
-  const placed = new Map<string, Placed>()
+function placedOf({ tasks }: AppPoint): readonly PlacedInstance[] {
+  const placed = new Map<string, PlacedInstance>()
   for (const task of tasks) {
     const { id, instance, agent, condition, healthy, ...rest } = task
     const stage = stageOf(task)
@@ -98,7 +98,7 @@ type TaskLookup = (task: string) => TaskPoint | null
 export function masterTaskLookup({ trace, ordinal }: TraceMoment, framework: string): TaskLookup {
   const registration = registrationAt(trace, 'framework', framework, ordinal)
   if (!registration) return () => null
-  const begin = beginOf(trace, registration)
+  const begin = registrationStartOrdinal(trace, registration)
   return (task) => {
     const series = trace.series.get(taskSeries(registration.key, task))
     const k = series ? trace.pointAt(series, ordinal) : -1
@@ -111,7 +111,7 @@ export function stepOfTask(moment: TraceMoment, framework: string, task: string)
 }
 
 /** Whether the processes of an instance have ended, and the master does not know. One container of a pod may finish. */
-function isDeadUnnoticed(moment: TraceMoment, framework: string, { task }: Placed): boolean {
+function isDeadUnnoticed(moment: TraceMoment, framework: string, { task }: PlacedInstance): boolean {
   const own = historyOf(moment).task(task, framework)
   // The master has just heard of the end, and its update is on the way to the scheduler.
   const [before, last] = stepsUntil(own?.steps ?? [], moment.ordinal).slice(-2)
@@ -124,12 +124,12 @@ function isDeadUnnoticed(moment: TraceMoment, framework: string, { task }: Place
 }
 
 /** A teardown sends no updates, and a restarted master accepts the removed framework again, without its tasks. */
-function isTornDown(moment: TraceMoment, framework: string, placed: Placed): boolean {
+function isTornDown(moment: TraceMoment, framework: string, placed: PlacedInstance): boolean {
   const step = isServing(placed) ? stepOfTask(moment, framework, placed.task) : undefined
   return step?.state === 'ended' && step.end.cause === 'teardown'
 }
 
-function isServing({ stage, leaves, lacks }: Placed): boolean {
+function isServing({ stage, leaves, lacks }: PlacedInstance): boolean {
   return stage === 'running' && !leaves && lacks === undefined
 }
 
@@ -140,7 +140,7 @@ function wasCutOff(moment: TraceMoment, framework: string, task: string): boolea
   const series = trace.series.get(taskSeries(key, task))
   const ordinal = series?.ordinals[trace.pointAt(series, moment.ordinal)]
   if (ordinal === undefined) return false
-  return schedulerTrouble({ ...moment, ordinal, at: trace.at[ordinal] as number }, framework) !== null
+  return schedulerConnectionCause({ ...moment, ordinal, at: trace.at[ordinal] as number }, framework) !== null
 }
 
 /**
@@ -148,12 +148,13 @@ function wasCutOff(moment: TraceMoment, framework: string, task: string): boolea
  * scheduler that is connected to its master learns about ended tasks by itself; after a repair of its link, only
  * when the agent repeats the update, which can take minutes.
  */
-export function instancesOf(moment: TraceMoment, { framework, point }: AppAt): Instances {
+export function summarizeInstances(moment: TraceMoment, { framework, point }: AppSnapshot): InstanceSummary {
   const all = placedOf(point)
   // Tasks that ended while their scheduler was disconnected count as ended.
-  const isCutOff = schedulerTrouble(moment, framework) !== null
+  const isCutOff = schedulerConnectionCause(moment, framework) !== null
   const seen = masterTaskLookup(moment, framework)
-  const isUnheard = (one: Placed): boolean => isCutOff || (isServing(one) && wasCutOff(moment, framework, one.task))
+  const isUnheard = (one: PlacedInstance): boolean =>
+    isCutOff || (isServing(one) && wasCutOff(moment, framework, one.task))
   const unheard = all.filter((one) => {
     const known = seen(one.task)
     return known ? isTerminal(known.state) && isUnheard(one) : isTornDown(moment, framework, one)
@@ -162,7 +163,7 @@ export function instancesOf(moment: TraceMoment, { framework, point }: AppAt): I
   const agents = [...new Set(all.map(({ agent }) => agent))]
   const cutOff = new Set(agents.filter((agent) => unreachableSince(moment, agent) !== null))
   const dead = all.filter((one) => isServing(one) && !cutOff.has(one.agent) && isDeadUnnoticed(moment, framework, one))
-  const isMissed = (one: Placed): boolean => ended.has(one.task) || cutOff.has(one.agent) || dead.includes(one)
+  const isMissed = (one: PlacedInstance): boolean => ended.has(one.task) || cutOff.has(one.agent) || dead.includes(one)
   const missed = all.filter((one) => isServing(one) && isMissed(one)).length
   const runs = all.filter(({ stage, isKilled }) => stage === 'running' && !isKilled)
   const running = Math.max(0, point.running - runs.filter(({ task }) => ended.has(task)).length)
@@ -184,7 +185,7 @@ export function instancesOf(moment: TraceMoment, { framework, point }: AppAt): I
 }
 
 /** Whether too few instances serve, a deployment hangs, or the scheduler is gone. A framework that is done may leave. */
-export function isWaiting(moment: TraceMoment, framework: string, instances: Instances): boolean {
+export function isWaiting(moment: TraceMoment, framework: string, instances: InstanceSummary): boolean {
   const { serving, wanted, isDone = false, isStuck = false } = instances
   return serving < wanted || isStuck || (!isDone && isSchedulerGone(moment, framework))
 }
@@ -200,19 +201,19 @@ function idsOf({ id, count }: TaskSpec): readonly string[] {
   return count === null ? [id] : Array.from({ length: count }, (_, n) => `${id}-${n}`)
 }
 
-function placedTask({ task, agent, state }: TaskPoint): Placed {
+function placedTask({ task, agent, state }: TaskPoint): PlacedInstance {
   const isLost = state === 'TASK_UNREACHABLE' || state === 'TASK_UNKNOWN'
   const isRunning = state === 'TASK_RUNNING' || state === 'TASK_KILLING'
   return { task, agent, leaves: false, stage: isLost ? 'lost' : isRunning ? 'running' : 'launching' }
 }
 
-export interface Tasks extends Instances {
+export interface BatchTaskSummary extends InstanceSummary {
   /** Tasks that are not launched, by kind. */
   readonly missing: readonly { readonly task: TaskSpec; readonly count: number }[]
 }
 
 /** Tasks of a batch framework that are due and have not ended; with `job`, only those with this id. */
-export function tasksOf(moment: TraceMoment, spec: BatchSpec, job?: string): Tasks {
+export function summarizeBatchTasks(moment: TraceMoment, spec: BatchSpec, job?: string): BatchTaskSummary {
   const seen = masterTaskLookup(moment, spec.id)
   const due = dueTasks(moment, spec)
     .filter(({ id }) => id === (job ?? id))

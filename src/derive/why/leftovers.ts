@@ -11,11 +11,11 @@ import {
   subtractResources,
   withRole,
 } from '#model/resources.ts'
-import { hasStarted, isSchedulerGone } from './moment.ts'
-import { agentsOf, type Candidate } from './candidates.ts'
-import { isActive, isReady, type Search } from './search.ts'
+import { hasStarted, isSchedulerGone } from './connections.ts'
+import { agentsStartedBy, type AgentSnapshot } from './agentSnapshots.ts'
+import { isAgentOffered, canTakeInstance, type FitSearch } from './search.ts'
 import { masterTaskLookup } from './instances.ts'
-import { ownRules } from './offerCauses.ts'
+import { schedulerThrottleCause } from './offerCauses.ts'
 
 /** An agent on which the waiting instance would fit without its leftovers. */
 export interface Leftover {
@@ -26,9 +26,9 @@ export interface Leftover {
   readonly reserved: Resources
 }
 
-export function leftoversOf(search: Search): readonly Leftover[] {
-  const { moment, trials, pending, fit } = search
-  if (trials.some(isReady)) return []
+export function leftoversOf(search: FitSearch): readonly Leftover[] {
+  const { moment, agentFits: trials, pending, misfitsOn: fit } = search
+  if (trials.some(canTakeInstance)) return []
   const { frameworks } = moment.scenario
   const down = frameworks.filter(
     ({ id }) => id !== pending.framework && hasStarted(moment, id) && isSchedulerGone(moment, id),
@@ -36,10 +36,10 @@ export function leftoversOf(search: Search): readonly Leftover[] {
   const roles = frameworks.flatMap((spec) => (down.includes(spec) ? [] : spec.roles))
   const isOrphaned = (role: string): boolean => !roles.some((own) => own === role || own.startsWith(`${role}/`))
   const isLeft = ({ role }: Resource): boolean => role !== '*' && isOrphaned(role)
-  const configured = new Map(agentsOf(moment).map(({ id, resources }) => [id, resources]))
-  const orphaned = (candidate: Candidate, unused: Resources): Resources =>
+  const configured = new Map(agentsStartedBy(moment).map(({ id, resources }) => [id, resources]))
+  const orphaned = (candidate: AgentSnapshot, unused: Resources): Resources =>
     unused.some(isLeft) ? subtractResources(unused, configured.get(candidate.agent) ?? []).filter(isLeft) : []
-  return trials.filter(isActive).flatMap(({ candidate, returned: { free } }): readonly Leftover[] => {
+  return trials.filter(isAgentOffered).flatMap(({ candidate, withHeldOffers: { free } }): readonly Leftover[] => {
     const { agent } = candidate
     const reserved = orphaned(candidate, candidate.unused)
     if (reserved.length > 0 && fit(candidate, addResources(free, withRole(reserved, '*'))).length === 0)
@@ -57,8 +57,8 @@ export function leftoversOf(search: Search): readonly Leftover[] {
 }
 
 /** Names the leftovers of the agent that is easiest to free. */
-export function leftoverFacts(search: Search): WhyFacts {
-  const all = ownRules(search) ? [] : leftoversOf(search)
+export function leftoverFacts(search: FitSearch): WhyFacts {
+  const all = schedulerThrottleCause(search) ? [] : leftoversOf(search)
   const first = all.find(({ frameworks }) => frameworks.length === 0) ?? all[0]
   if (!first) return {}
   const { agent, frameworks, reserved } = first
@@ -67,14 +67,14 @@ export function leftoverFacts(search: Search): WhyFacts {
 }
 
 /** Names an agent on which the waiting instance fits once the app's own old instances there have ended. */
-export function oldInstanceFacts(search: Search): WhyFacts {
-  const { moment, pending, fit } = search
+export function oldInstanceFacts(search: FitSearch): WhyFacts {
+  const { moment, pending, misfitsOn: fit } = search
   const old = pending.placed.filter(({ leaves, stage }) => leaves && stage !== 'lost')
-  if (old.length === 0 || ownRules(search)) return {}
-  const { trials } = search
-  if (trials.some((trial) => isActive(trial) && trial.returned.misfits.length === 0)) return {}
+  if (old.length === 0 || schedulerThrottleCause(search)) return {}
+  const { agentFits: trials } = search
+  if (trials.some((trial) => isAgentOffered(trial) && trial.withHeldOffers.misfits.length === 0)) return {}
   const seen = masterTaskLookup(moment, pending.framework)
-  const found = trials.filter(isActive).find(({ candidate, returned }) => {
+  const found = trials.filter(isAgentOffered).find(({ candidate, withHeldOffers: returned }) => {
     const held = old.flatMap(({ agent, task }) => (agent === candidate.agent ? (seen(task)?.resources ?? []) : []))
     return held.length > 0 && fit(candidate, held.map(resourcesOf).reduce(addResources, returned.free)).length === 0
   })

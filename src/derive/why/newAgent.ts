@@ -1,14 +1,14 @@
 /** Designs an additional agent with room for all waiting instances, as a scenario defines it. */
 import { type PreparedConstraint, fieldAttribute, attributeText, type Site } from '#model/marathon/constraints.ts'
-import { hostsAt } from '#model/marathon/hosts.ts'
-import type { Deed, FixFacts } from '#model/questions.ts'
+import { hostnamesAt } from '#model/marathon/hosts.ts'
+import type { FixKind, FixFacts } from '#model/questions.ts'
 import { formatMilli, quantities } from '#model/resources.ts'
 import type { AgentDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import type { AgentSpec, Scenario } from '#model/scenario/types.ts'
 import { SCALARS } from '#model/shortages.ts'
 import { nextAgentId } from '../cluster/additions.ts'
 import { type Demand, misfitsOf } from './demand.ts'
-import { openTo, siteOf } from './candidates.ts'
+import { allocatableToRoles, siteOf } from './agentSnapshots.ts'
 
 /** A value of an attribute that no other agent has. */
 const NEW_VALUE = 'new'
@@ -16,7 +16,7 @@ const PORTS = [31_000, 32_000] as const
 
 export interface NewAgent {
   readonly agent: AgentDocument
-  readonly does: Deed
+  readonly does: FixKind
   readonly facts: FixFacts
 }
 
@@ -119,9 +119,11 @@ function copyFits({ demand, placed, roles }: Shortage, each: number, agent: Agen
     staysInRegion: true,
   }
   const mastersRegion = scenario.master.domain?.region ?? null
-  const hosts = hostsAt(scenario, Infinity)
+  const hosts = hostnamesAt(scenario, Infinity)
   const site = { ...siteOf(agent), hostname: NEW_VALUE }
-  return misfitsOf(asked, openTo(roles, agent.resources), { site, placed, hosts, mastersRegion }).length === 0
+  return (
+    misfitsOf(asked, allocatableToRoles(roles, agent.resources), { site, placed, hosts, mastersRegion }).length === 0
+  )
 }
 
 /** Keys of an agent's document that a copy of it has too. */
@@ -138,7 +140,7 @@ function identityOf(scenario: Scenario, count: number, name: string | null): Pic
 }
 
 /** Returns a copy of an existing agent if it is sufficient for all waiting instances, else a custom one. */
-export function agentFor(shortage: Shortage, scenario: Scenario, document: ScenarioDocument): NewAgent {
+export function designAgent(shortage: Shortage, scenario: Scenario, document: ScenarioDocument): NewAgent {
   const { demand } = shortage
   const { count, each } = spreadOf(shortage)
   const many = count === 1 ? {} : { count }
@@ -187,7 +189,7 @@ function describeAgent(
   const what = [...Object.entries(attributes).map(([key, value]) => `${key} ${value}`), ...places].join(', ')
   const [disk] = demand.disks
   const port = [...new Set(demand.fixedPorts)].join(', ')
-  const kinds: readonly (readonly [Deed, FixFacts | null])[] = [
+  const kinds: readonly (readonly [FixKind, FixFacts | null])[] = [
     ['addAgentNamed', name === null ? null : { name }],
     ['addAgentWith', what === '' ? null : { what }],
     ['addAgentWithDisk', disk ? { disk: disk.type, mb: disk.size } : null],

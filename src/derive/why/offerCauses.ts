@@ -7,19 +7,19 @@
 import { withoutLabels } from '#model/reservations.ts'
 import { withoutVolumes, addResources, formatMilli, type Resources } from '#model/resources.ts'
 import { SCALARS } from '#model/shortages.ts'
-import { backoff } from './backoff.ts'
-import { plainAmount, shortScalars } from './demand.ts'
-import { declined, missingTogether, withheldFacts } from './declined.ts'
-import { type Cause, firstCause, stateOf } from './moment.ts'
+import { backoffCause } from './backoff.ts'
+import { ordinaryMilli, insufficientScalars } from './demand.ts'
+import { declinedOffersCause, jointShortageFacts, withheldFacts } from './declined.ts'
+import { type Cause, firstCause, machineStateAt } from './connections.ts'
 import { windowFacts } from './maintenance.ts'
 import { filtersOn, isReviveLost, isSuppressed, reviveFacts } from './refusals.ts'
-import { openTo, returningAgent } from './candidates.ts'
-import { isActive, isReady, type Search } from './search.ts'
+import { allocatableToRoles, returningAgent } from './agentSnapshots.ts'
+import { isAgentOffered, canTakeInstance, type FitSearch } from './search.ts'
 
 /** Cause if the scheduler itself holds the launch back. */
-export function ownRules({ moment, pending }: Search): Cause | null {
+export function schedulerThrottleCause({ moment, pending }: FitSearch): Cause | null {
   const { point, kind, framework, roles } = pending
-  const delay = backoff(moment, pending)
+  const delay = backoffCause(moment, pending)
   if (delay) return delay
   if (kind === 'marathon' && point && point.tokens <= 0) return { why: 'LaunchTokens', facts: { framework } }
   if (!isSuppressed(moment, framework, roles)) return null
@@ -29,36 +29,37 @@ export function ownRules({ moment, pending }: Search): Cause | null {
 }
 
 /** Cause for a restarted master: with a quota, it makes no offers before most agents have re-registered. */
-function allocatorPaused({ moment }: Search): Cause | null {
-  const { state } = stateOf(moment, 'allocator')
+function allocatorPaused({ moment }: FitSearch): Cause | null {
+  const { state } = machineStateAt(moment, 'allocator')
   return state !== null && /[pP]aused/.test(state) ? { why: 'NoOffers', facts: { how: 'recovers' } } : null
 }
 
 /** Cause in the moments after the master's restart in which it knows no agent with room, and not all agents. */
-function agentsReregistering({ moment, trials }: Search): Cause | null {
-  const agent = trials.some(isReady) ? undefined : returningAgent(moment)
+function agentsReregistering({ moment, agentFits: trials }: FitSearch): Cause | null {
+  const agent = trials.some(canTakeInstance) ? undefined : returningAgent(moment)
   return agent === undefined ? null : { why: 'NoOffers', facts: { agent, how: 'returning' } }
 }
 
 /** Cause if no agent has room, but one would if other frameworks returned their offers. */
-function heldByOthers(search: Search): Cause | null {
-  if (search.trials.some(isReady)) return null
-  const held = search.trials.filter((trial) => isActive(trial) && trial.returned.misfits.length === 0)
-  const { agent, holders = [] } = held.find(({ returned }) => !blockingQuota(search, returned.free))?.candidate ?? {}
+function heldByOthers(search: FitSearch): Cause | null {
+  if (search.agentFits.some(canTakeInstance)) return null
+  const held = search.agentFits.filter((trial) => isAgentOffered(trial) && trial.withHeldOffers.misfits.length === 0)
+  const { agent, holders = [] } =
+    held.find(({ withHeldOffers: returned }) => !blockingQuota(search, returned.free))?.candidate ?? {}
   return agent ? { why: 'HeldByOthers', facts: { agent, framework: holders.join(', ') } } : null
 }
 
 /** The quota that keeps free resources from the framework in each of its roles. */
-function blockingQuota({ quotaStop, pending, demand }: Search, free: Resources): Cause | null {
+function blockingQuota({ checkQuota: quotaStop, pending, demand }: FitSearch, free: Resources): Cause | null {
   const stops = pending.roles.map((role) => quotaStop(role, demand, free))
   return stops.every((stop) => stop !== null) ? (stops[0] ?? null) : null
 }
 
-function hiddenByFilter(search: Search): Cause | null {
-  const { moment, pending, trials } = search
+function hiddenByFilter(search: FitSearch): Cause | null {
+  const { moment, pending, agentFits: trials } = search
   for (const trial of trials) {
     const { agent } = trial.candidate
-    if (!isReady(trial) || blockingQuota(search, trial.free) || search.hardRefusal(agent)) continue
+    if (!canTakeInstance(trial) || blockingQuota(search, trial.free) || search.hardRefusal(agent)) continue
     const [filter] = pending.roles.flatMap((role) => filtersOn(moment, pending.framework, role, agent))
     if (!filter) continue
     const { framework, role, untilMs } = filter
@@ -74,14 +75,14 @@ const SPREADS = /:(?:UNIQUE|MAX_PER|GROUP_BY)\b/
  * Cause if the instance fits only on agents that are not offered. Of an unreachable agent the master does not know
  * whether it returns; if a constraint that spreads instances excludes an agent with room, that is the cause.
  */
-function agentsUnavailable({ moment, trials, pending }: Search): Cause | null {
-  const withRoom = trials.filter(({ returned }) => returned.misfits.length === 0)
-  if (withRoom.some(isActive)) return null
+function agentsUnavailable({ moment, agentFits: trials, pending }: FitSearch): Cause | null {
+  const withRoom = trials.filter(({ withHeldOffers: returned }) => returned.misfits.length === 0)
+  if (withRoom.some(isAgentOffered)) return null
   const first = withRoom.find(({ candidate }) => candidate.standing !== 'unreachable') ?? withRoom[0]
   if (!first) return null
   const { agent, standing } = first.candidate
-  const active = trials.filter(isActive)
-  const rest = missingTogether(active)
+  const active = trials.filter(isAgentOffered)
+  const rest = jointShortageFacts(active)
   const excluded = active.find(({ misfits }) => misfits.length === 1 && misfits[0]?.reason === 'UnfulfilledConstraint')
   const needed = rest.constraint ?? ''
   if (excluded && standing === 'unreachable' && SPREADS.test(needed))
@@ -95,44 +96,49 @@ function agentsUnavailable({ moment, trials, pending }: Search): Cause | null {
 }
 
 /** Cause if the agent that had an instance's reservation is gone, or was offered to Marathon without it. */
-function reservationMissing({ pending: { bound, point }, trials: [trial] }: Search): Cause | null {
+function reservationMissing({ pending: { bound, point }, agentFits: [trial] }: FitSearch): Cause | null {
   if (!bound?.agent || trial?.candidate.total.some(({ labels }) => labels?.includes(bound.instance))) return null
   const isSeen = !trial || point?.offers?.some(({ agent }) => agent === bound.agent)
   return isSeen ? { why: 'NoCorrespondingReservationFound', facts: { agent: bound.agent } } : null
 }
 
-function otherRole({ trials, demand, pending, fit }: Search): Cause | null {
-  if (trials.some(isReady)) return null
+function otherRole({ agentFits: trials, demand, pending, misfitsOn: fit }: FitSearch): Cause | null {
+  if (trials.some(canTakeInstance)) return null
   const anyRole = { ...demand, accepted: null, sparesGpus: false, staysInRegion: false }
-  const found = trials.find(({ candidate, free, returned }) => {
+  const found = trials.find(({ candidate, free, withHeldOffers: returned }) => {
     if (candidate.held.length === 0 && free.length === candidate.unused.length) return false
     // Offered resources are included, because their owners may return them.
     const unused = addResources(candidate.unused, candidate.held).filter(({ revocable }) => !revocable)
     // Labelled reservations of the pending workload's own roles are held for its other instances.
-    const own = openTo(pending.roles, unused, true)
+    const own = allocatableToRoles(pending.roles, unused, true)
     const all = withoutVolumes(withoutLabels(unused.filter((entry) => !entry.labels || !own.includes(entry))))
-    const hasEnoughScalars = shortScalars(demand, returned.free).length === 0
+    const hasEnoughScalars = insufficientScalars(demand, returned.free).length === 0
     return candidate.standing === 'active' && !hasEnoughScalars && fit(candidate, all, anyRole).length === 0
   })
   if (!found) return null
   const closed = addResources(found.candidate.unused, found.candidate.held)
-  const open = openTo(pending.roles, closed)
+  const open = allocatableToRoles(pending.roles, closed)
   const owners = [...new Set(closed.flatMap((entry) => (open.includes(entry) ? [] : [entry.role])))]
   const facts = { agent: found.candidate.agent, role: pending.roles.join(', '), others: owners.join(', ') }
   return { why: 'OtherRole', facts }
 }
 
 /** Cause if one resource is short on every agent, and some agent would have enough of it without its tasks. */
-function clusterFull(search: Search): Cause | null {
-  const { trials, demand, pending } = search
-  const active = pending.kind === 'batch' ? trials.filter(isActive) : []
+function clusterFull(search: FitSearch): Cause | null {
+  const { agentFits: trials, demand, pending } = search
+  const active = pending.kind === 'batch' ? trials.filter(isAgentOffered) : []
   const resource = SCALARS.find(
     (name) =>
-      active.every(({ returned }) => plainAmount(returned.free, name) < demand.scalars[name]) &&
-      active.some(({ candidate }) => plainAmount(openTo(pending.roles, candidate.total), name) >= demand.scalars[name]),
+      active.every(({ withHeldOffers: returned }) => ordinaryMilli(returned.free, name) < demand.scalars[name]) &&
+      active.some(
+        ({ candidate }) =>
+          ordinaryMilli(allocatableToRoles(pending.roles, candidate.total), name) >= demand.scalars[name],
+      ),
   )
   if (resource === undefined) return null
-  const offered = formatMilli(Math.max(...active.map(({ returned }) => plainAmount(returned.free, resource))))
+  const offered = formatMilli(
+    Math.max(...active.map(({ withHeldOffers: returned }) => ordinaryMilli(returned.free, resource))),
+  )
   const facts = { resource, needed: formatMilli(demand.scalars[resource]), offered }
   return { why: 'ClusterFull', facts: { ...facts, ...withheldFacts(search, resource, offered) } }
 }
@@ -141,15 +147,15 @@ function clusterFull(search: Search): Cause | null {
  * Cause for agents with room that the allocator does not offer to the framework, or offers without the resources
  * that a quota forbids.
  */
-function refusedByAllocator(search: Search): Cause | null {
-  const { trials, demand, pending } = search
+function refusedByAllocator(search: FitSearch): Cause | null {
+  const { agentFits: trials, demand, pending } = search
   for (const trial of trials) {
-    if (!isActive(trial) || shortScalars(demand, trial.returned.free).length > 0) continue
+    if (!isAgentOffered(trial) || insufficientScalars(demand, trial.withHeldOffers.free).length > 0) continue
     const { agent, site } = trial.candidate
     const facts = { agent, framework: pending.framework, ...(site.region !== null && { region: site.region }) }
     const hard = search.hardRefusal(agent)
     if (hard) return { why: hard, facts }
-    const stop = blockingQuota(search, trial.returned.free)
+    const stop = blockingQuota(search, trial.withHeldOffers.free)
     if (stop) return { ...stop, facts: { ...stop.facts, agent } }
     if (trial.misfits.length === 1 && trial.misfits[0]?.reason === 'Region') return { why: 'Region', facts }
   }
@@ -159,10 +165,10 @@ function refusedByAllocator(search: Search): Cause | null {
 }
 
 /** Causes that remain when the scheduler requests offers again. */
-const LASTING = [heldByOthers, agentsUnavailable, otherRole, clusterFull, refusedByAllocator, declined]
+const LASTING = [heldByOthers, agentsUnavailable, otherRole, clusterFull, refusedByAllocator, declinedOffersCause]
 const CAUSES = [
   allocatorPaused,
-  ownRules,
+  schedulerThrottleCause,
   agentsReregistering,
   reservationMissing,
   heldByOthers,
@@ -174,17 +180,17 @@ const CAUSES = [
 const TRANSIENT: ReadonlySet<string> = new Set(['OffersSuppressed', 'Filtered'])
 
 /** Cause for missing offers, or null if nothing prevents the next one from being used. */
-export function offerCause(search: Search): Cause | null {
+export function offerCause(search: FitSearch): Cause | null {
   const cause = firstCause(CAUSES, search)
   const isAboutVolume = cause?.why === 'AgentsUnavailable' || cause?.why === 'UnfulfilledConstraint'
   if (isAboutVolume && search.pending.bound) return { ...cause, facts: { ...cause.facts, how: 'volume' } }
   if (cause && !TRANSIENT.has(cause.why)) return cause
   // If a program fails repeatedly, the failure is the cause, also in the seconds between delay and launch.
-  const failed = backoff(search.moment, search.pending, true)
-  return failed && search.trials.length > 0 && !lastingCause(search) ? failed : cause
+  const failed = backoffCause(search.moment, search.pending, true)
+  return failed && search.agentFits.length > 0 && !lastingCause(search) ? failed : cause
 }
 
 /** Cause that no request for offers would end, as for an app that is not submitted yet. */
-export function lastingCause(search: Search): Cause | null {
+export function lastingCause(search: FitSearch): Cause | null {
   return firstCause(LASTING, search)
 }

@@ -1,20 +1,20 @@
 /** Places the instances of an app on the agents as Marathon would, to find out how many fit. */
 import type { Site } from '#model/marathon/constraints.ts'
 import { matchDisks } from '#model/marathon/disks.ts'
-import { hostsAt, unmetConstraints } from '#model/marathon/hosts.ts'
+import { hostnamesAt, unmetConstraints } from '#model/marathon/hosts.ts'
 import { countRanges, normalise, portRanges, type Resources, scalarMilli, subtractResources } from '#model/resources.ts'
 import { SCALARS } from '#model/shortages.ts'
-import { countsInstances, type Demand, usableOf } from './demand.ts'
-import type { Candidate } from './candidates.ts'
-import { isReady, type Search, type Trial } from './search.ts'
+import { countsInstances, type Demand, acceptedResources } from './demand.ts'
+import type { AgentSnapshot } from './agentSnapshots.ts'
+import { canTakeInstance, type FitSearch, type AgentFit } from './search.ts'
 
 /** Number of instances on each agent. */
-export type Packing = ReadonlyMap<Candidate, number>
+export type Packing = ReadonlyMap<AgentSnapshot, number>
 
 /** The path and mount disks of each instance that finds some, up to `most` instances. */
 export function disksTaken(demand: Demand, free: Resources, most: number): readonly Resources[] {
   const all: Resources[] = []
-  for (let rest = usableOf(demand, free); demand.disks.length > 0 && all.length < most;) {
+  for (let rest = acceptedResources(demand, free); demand.disks.length > 0 && all.length < most;) {
     const match = matchDisks(demand.disks, rest)
     if (!match.fits) break
     all.push(match.taken)
@@ -25,7 +25,7 @@ export function disksTaken(demand: Demand, free: Resources, most: number): reado
 
 /** Number of instances that fit into the free resources of one agent, without regard to constraints. */
 function capacityOf(demand: Demand, free: Resources): number {
-  const usable = usableOf(demand, free).filter(({ source }) => source === undefined)
+  const usable = acceptedResources(demand, free).filter(({ source }) => source === undefined)
   const ports = demand.anyPorts + demand.fixedPorts.length
   return Math.min(
     demand.instances,
@@ -39,7 +39,7 @@ function capacityOf(demand: Demand, free: Resources): number {
 }
 
 /** Whether the allocator offers the agent to the framework. Source: hierarchical.cpp, isCapableOfReceivingAgent. */
-function isOffered(search: Search, { candidate }: Trial): boolean {
+function isOffered(search: FitSearch, { candidate }: AgentFit): boolean {
   const { master, frameworks } = search.moment.scenario
   const spec = frameworks.find(({ id }) => id === search.pending.framework)
   const takesGpus =
@@ -50,17 +50,17 @@ function isOffered(search: Search, { candidate }: Trial): boolean {
 }
 
 interface Slot {
-  readonly candidate: Candidate
+  readonly candidate: AgentSnapshot
   readonly capacity: number
 }
 
 /** Instances up to which constraints are checked; each check compares with all instances before it. */
 const MAX_CHECKED = 1000
 
-function packInOrder({ demand, moment }: Search, slots: readonly Slot[]): Packing {
+function packInOrder({ demand, moment }: FitSearch, slots: readonly Slot[]): Packing {
   const constraints = demand.constraints.filter(countsInstances)
-  const hosts = hostsAt(moment.scenario, moment.at)
-  const packing = new Map<Candidate, number>()
+  const hosts = hostnamesAt(moment.scenario, moment.at)
+  const packing = new Map<AgentSnapshot, number>()
   const placed: Site[] = []
   const allows = (site: Site): boolean =>
     placed.length >= MAX_CHECKED ||
@@ -92,7 +92,7 @@ function ordersOf(slots: readonly Slot[]): readonly (readonly Slot[])[] {
   ])
 }
 
-export function sizeOf(packing: Packing): number {
+export function packedInstanceCount(packing: Packing): number {
   return [...packing.values()].reduce((sum, count) => sum + count, 0)
 }
 
@@ -100,12 +100,14 @@ export function sizeOf(packing: Packing): number {
  * The smallest and the largest packing. They differ if constraints make the result depend on the order of offers.
  * Offers that other frameworks hold are not available.
  */
-export function packings(search: Search): { readonly worst: Packing; readonly best: Packing } {
-  const { trials, demand } = search
+export function packings(search: FitSearch): { readonly worst: Packing; readonly best: Packing } {
+  const { agentFits: trials, demand } = search
   const slots = trials
-    .filter((trial) => isReady(trial) && isOffered(search, trial))
+    .filter((trial) => canTakeInstance(trial) && isOffered(search, trial))
     .map(({ candidate, free }) => ({ candidate, capacity: capacityOf(demand, free) }))
   const orders = demand.constraints.some(countsInstances) ? ordersOf(slots) : [slots]
-  const all = orders.map((order) => packInOrder(search, order)).toSorted((a, b) => sizeOf(a) - sizeOf(b))
+  const all = orders
+    .map((order) => packInOrder(search, order))
+    .toSorted((a, b) => packedInstanceCount(a) - packedInstanceCount(b))
   return { worst: all[0] ?? new Map(), best: all.at(-1) ?? new Map() }
 }

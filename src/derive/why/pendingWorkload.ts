@@ -2,13 +2,13 @@
 import type { Site } from '#model/marathon/constraints.ts'
 import type { BatchSpec, FrameworkSpec } from '#model/scenario/types.ts'
 import type { AppPoint, AppTask } from '#model/trace/series.ts'
-import type { AppAt } from '../trace/seriesIndex.ts'
+import type { AppSnapshot } from '../trace/seriesIndex.ts'
 import { type Demand, demandOfApp, demandOfTask } from './demand.ts'
-import { type Instances, instancesOf, tasksOf } from './instances.ts'
+import { type InstanceSummary, summarizeInstances, summarizeBatchTasks } from './instances.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { demandOfProcess } from './processDemand.ts'
 
-export interface PendingWorkload extends Instances {
+export interface PendingWorkload extends InstanceSummary {
   readonly framework: string
   readonly kind: FrameworkSpec['kind']
   readonly roles: readonly string[]
@@ -29,11 +29,11 @@ export function idlePendingWorkload({ id, kind, roles }: FrameworkSpec): Pending
   return { ...instances, framework: id, kind, roles, unmatched: 0, demand: null, firstTask: null, point: null }
 }
 
-export function appPendingWorkload(moment: TraceMoment, app: AppAt): PendingWorkload {
+export function appPendingWorkload(moment: TraceMoment, app: AppSnapshot): PendingWorkload {
   const { framework, point } = app
   const spec = moment.scenario.frameworks.find(({ id }) => id === framework)
   const document = (point.outdated?.document ?? point.app) as { readonly role?: string } | undefined
-  const instances = instancesOf(moment, app)
+  const instances = summarizeInstances(moment, app)
   // BCS gives up a launch after a while; what was missing then may still be the cause.
   const givenUp = point.gaveUp ? point.wanted - new Set(point.tasks.map(({ instance }) => instance)).size : 0
   const unmatched = point.unmatched ?? point.queued + givenUp
@@ -56,7 +56,7 @@ export function appPendingWorkload(moment: TraceMoment, app: AppAt): PendingWork
 
 /** A batch framework. Ended tasks are not wanted any more; those that the master does not know wait for an offer. */
 export function batchPendingWorkload(moment: TraceMoment, spec: BatchSpec, job?: string): PendingWorkload {
-  const { missing, ...instances } = tasksOf(moment, spec, job)
+  const { missing, ...instances } = summarizeBatchTasks(moment, spec, job)
   const [first] = missing
   return {
     ...instances,
@@ -71,7 +71,7 @@ export function batchPendingWorkload(moment: TraceMoment, spec: BatchSpec, job?:
 }
 
 /** Sites of the instances that count for the constraints of the next one; an UnreachableInactive one still does. */
-export function sitesOf({ placed, point }: PendingWorkload, sites: ReadonlyMap<string, Site>): readonly Site[] {
+export function occupiedSites({ placed, point }: PendingWorkload, sites: ReadonlyMap<string, Site>): readonly Site[] {
   if (point?.outdated) return point.outdated.placedOn.flatMap((agent) => sites.get(agent) ?? [])
   const active = placed.filter(
     ({ stage, leaves, hold, keepsPlace }) => (!leaves || keepsPlace) && (stage !== 'lost' || hold === 'expunge'),

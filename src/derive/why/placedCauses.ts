@@ -10,26 +10,29 @@ import { historyOf } from '../history/history.ts'
 import { hasDied } from '../history/steps.ts'
 import { type StateAt, stateIndex } from '../trace/stateIndex.ts'
 import { registrationTimeoutFacts } from './failures.ts'
-import { type Cause, firstCause, masterViewOf, stateOf, unreachableSince } from './moment.ts'
+import { type Cause, firstCause, stateInMaster, machineStateAt, unreachableSince } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { type Placed, stepOfTask } from './instances.ts'
+import { type PlacedInstance, stepOfTask } from './instances.ts'
 import { slowestContainer } from './nested.ts'
 import { slowScheduler } from './slow.ts'
 import type { PendingWorkload } from './pendingWorkload.ts'
 
 /** State of a task's executor in its agent. An executor runs one task, a task group, or all tasks of a framework. */
-function executorOf({ trace, ordinal }: TraceMoment, { agent, task, instance = task }: Placed): StateAt | undefined {
+function executorOf(
+  { trace, ordinal }: TraceMoment,
+  { agent, task, instance = task }: PlacedInstance,
+): StateAt | undefined {
   const ids = [task, instance, podExecutorId(instance), 'custom']
   return ids.flatMap((id) => stateIndex(trace).at(`${agent}/executor:${id}`, ordinal) ?? [])[0]
 }
 
-const executorState = (moment: TraceMoment, placed: Placed): string => executorOf(moment, placed)?.state ?? ''
+const executorState = (moment: TraceMoment, placed: PlacedInstance): string => executorOf(moment, placed)?.state ?? ''
 
 /** A state machine arms the timers of a state within this many trace records of entering it. */
 const NEAR_RECORDS = 12
 
 /** Whether the agent's timer for the executor's registration is due before that of the download. */
-function timesOutDuringDownload(moment: TraceMoment, placed: Placed): boolean {
+function timesOutDuringDownload(moment: TraceMoment, placed: PlacedInstance): boolean {
   const { trace } = moment
   const executor = executorOf(moment, placed)
   if (!executor || !/pulling|fetching/.test(executor.state)) return false
@@ -45,24 +48,24 @@ function timesOutDuringDownload(moment: TraceMoment, placed: Placed): boolean {
 }
 
 /** Whether the agent's process daemon is unpacking a package before the process starts. */
-function isDownloading(moment: TraceMoment, placed: Placed): boolean {
+function isDownloading(moment: TraceMoment, placed: PlacedInstance): boolean {
   const { agent, task } = placed
-  const daemon = stateOf(moment, `daemon:${agent}/process:${task}`).state ?? ''
+  const daemon = machineStateAt(moment, `daemon:${agent}/process:${task}`).state ?? ''
   return /pulling|fetching/.test(executorState(moment, placed)) || /download|unpack/.test(daemon)
 }
 
 /** Whether the agent pulls an image or fetches a file for one of a pod's containers. */
-function isPodDownloading(moment: TraceMoment, { agent, task }: Placed): boolean {
+function isPodDownloading(moment: TraceMoment, { agent, task }: PlacedInstance): boolean {
   const pod = parsePodTaskId(task)
   const slowest = pod && slowestContainer(moment, agent, podExecutorId(pod.instance), task)
-  return slowest !== null && /pulling|fetching/.test(stateOf(moment, slowest.machine).state ?? '')
+  return slowest !== null && /pulling|fetching/.test(machineStateAt(moment, slowest.machine).state ?? '')
 }
 
 /** A launch that takes longer than this to reach its agent is worth telling. */
 const DELIVERY_MS = 1000
 
 /** Whether the agent has not heard of a task that was launched a while ago. */
-function isLaunchUndelivered(moment: TraceMoment, { framework }: PendingWorkload, { task }: Placed): boolean {
+function isLaunchUndelivered(moment: TraceMoment, { framework }: PendingWorkload, { task }: PlacedInstance): boolean {
   const { trace, ordinal, at } = moment
   const own = historyOf(moment)
     .tasksWithId(task, ordinal)
@@ -107,10 +110,10 @@ function stopsProcess(moment: TraceMoment, { placed, framework }: PendingWorkloa
 }
 
 /** What is known of an instance that has not passed a check; it may not even run, although its scheduler believes so. */
-function checkOf(moment: TraceMoment, framework: string, placed: Placed): WhyFacts['check'] {
+function checkOf(moment: TraceMoment, framework: string, placed: PlacedInstance): WhyFacts['check'] {
   const { agent, task, lacks, failedHealthCheck } = placed
   if (unreachableSince(moment, agent) !== null) return 'cutOff'
-  const process = stateOf(moment, `task:${task}`).state ?? 'running'
+  const process = machineStateAt(moment, `task:${task}`).state ?? 'running'
   if (process !== 'running' || hasDied(stepOfTask(moment, framework, task))) return 'ended'
   if (historyOf(moment).links.cutAt([framework], [agent], moment.ordinal) !== null) return 'unseen'
   return lacks === 'readiness' ? undefined : failedHealthCheck ? 'fails' : 'silent'
@@ -131,10 +134,13 @@ export function pendingCheck(moment: TraceMoment, { placed, framework }: Pending
 }
 
 /** Who knows that an instance's agent is away, and why the scheduler does not replace the instance. */
-function unreachableFacts(moment: TraceMoment, { agent, stage, hold, holdUntilMs: untilMs = 0 }: Placed): WhyFacts {
+function unreachableFacts(
+  moment: TraceMoment,
+  { agent, stage, hold, holdUntilMs: untilMs = 0 }: PlacedInstance,
+): WhyFacts {
   if (hold === 'strategy' || hold === 'expunge') return { how: untilMs > moment.at ? hold : 'overdue', untilMs }
   if (hold !== undefined && hold !== 'reservation') return { how: hold }
-  const { state, since } = masterViewOf(moment, 'agent', agent)
+  const { state, since } = stateInMaster(moment, 'agent', agent)
   if (stage === 'lost') return { how: 'lost' }
   if (/^(?:unreachable|gone|removed)$/.test(state ?? '')) return { how: 'unreported', fromMs: since }
   return stage === 'launching' ? { how: 'launching' } : {}
@@ -181,7 +187,7 @@ function killUnanswered(moment: TraceMoment, pending: PendingWorkload): Cause | 
   for (const { agent, task, stage } of placed) {
     // A queued instance does not wait for the kill of an unreachable one.
     if (stage === 'lost' && unmatched > 0) continue
-    const kill = stateOf(moment, `${framework}/kill:${task}`)
+    const kill = machineStateAt(moment, `${framework}/kill:${task}`)
     if (kill.state !== 'issued' || (missedEnd && hasDied(stepOfTask(moment, framework, task)))) continue
     const isReached = unreachableSince(moment, agent) === null
     const facts: WhyFacts = { agent, task, ...(isReached ? { how: 'slow' } : {}) }

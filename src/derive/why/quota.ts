@@ -3,14 +3,14 @@ import { formatMilli, quantities, type Resources, resourcesOf } from '#model/res
 import { type QuotaPoint, quotaSeries } from '#model/trace/series.ts'
 import { SCALARS } from '#model/shortages.ts'
 import type { Demand } from './demand.ts'
-import type { Cause } from './moment.ts'
-import { perMoment, type TraceMoment } from '../trace/moment.ts'
-import type { Candidate } from './candidates.ts'
+import type { Cause } from './connections.ts'
+import { memoizePerMoment, type TraceMoment } from '../trace/moment.ts'
+import type { AgentSnapshot } from './agentSnapshots.ts'
 
 const PREFIX = quotaSeries('')
 
 /** Quotas of all roles that have one. */
-export const quotasAt = perMoment(({ trace, ordinal }): ReadonlyMap<string, QuotaPoint> => {
+export const quotasAt = memoizePerMoment(({ trace, ordinal }): ReadonlyMap<string, QuotaPoint> => {
   const found = new Map<string, QuotaPoint>()
   for (const [name, series] of trace.series) {
     if (!name.startsWith(PREFIX)) continue
@@ -21,14 +21,14 @@ export const quotasAt = perMoment(({ trace, ordinal }): ReadonlyMap<string, Quot
 })
 
 /** The quota that prevents a framework from being offered suitable resources in a role, or null. */
-export type QuotaStop = (role: string, demand: Demand, free: Resources) => Cause | null
+export type QuotaCheck = (role: string, demand: Demand, free: Resources) => Cause | null
 
 function unreserved(resources: Resources): ReadonlyMap<string, number> {
   return quantities(resources.filter(({ role }) => role === '*'))
 }
 
 /** `candidates`: all agents. Offers to the framework itself do not count as used. */
-export function quotaStops(moment: TraceMoment, candidates: readonly Candidate[]): QuotaStop {
+export function makeQuotaCheck(moment: TraceMoment, candidates: readonly AgentSnapshot[]): QuotaCheck {
   const quotas = quotasAt(moment)
   const own = unreserved(quotas.size === 0 ? [] : candidates.flatMap(({ offered }) => resourcesOf(offered)))
   const spare = (name: string): number =>

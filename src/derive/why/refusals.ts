@@ -3,8 +3,8 @@ import { lastAtMost } from '#base/search.ts'
 import { RECORD, type AllocationRecord } from '#model/trace/records.ts'
 import { type FilterPoint, filterSeries, reviveSeries, suppressedSeries } from '#model/trace/series.ts'
 import { baseComponentOf } from '#model/roles.ts'
-import { stateOf } from './moment.ts'
-import { perMoment, type TraceMoment } from '../trace/moment.ts'
+import { machineStateAt } from './connections.ts'
+import { memoizePerMoment, type TraceMoment } from '../trace/moment.ts'
 import type { Findings, WhyFacts } from '#model/questions.ts'
 
 /**
@@ -16,7 +16,7 @@ const MAX_RUNS = 30
 type Refused = Findings['refusals'][number]
 
 /** The newest runs, back to the last batch. Their bodies may be megabytes long, and all frameworks read the same ones. */
-const newestRuns = perMoment(({ trace, ordinal }) => {
+const newestRuns = memoizePerMoment(({ trace, ordinal }) => {
   const runs: { readonly at: number; readonly refusals: AllocationRecord['refusals'] }[] = []
   for (let i = ordinal; i >= 0 && runs.length < MAX_RUNS; i -= 1) {
     if (trace.type[i] !== RECORD.allocation) continue
@@ -28,7 +28,7 @@ const newestRuns = perMoment(({ trace, ordinal }) => {
 })
 
 /** One refusal for each agent, as of the last batch. */
-export function refusalsOf(moment: TraceMoment, framework: string): readonly Refused[] {
+export function allocatorRefusals(moment: TraceMoment, framework: string): readonly Refused[] {
   const newest = new Map<string, Refused>()
   for (const { at, refusals } of newestRuns(moment)) {
     for (const { framework: to, agent, reason } of refusals)
@@ -41,7 +41,7 @@ export function refusalsOf(moment: TraceMoment, framework: string): readonly Ref
 export function filtersOn(moment: TraceMoment, framework: string, role: string, agent: string) {
   const { trace, ordinal, at } = moment
   const found: FilterPoint[] = []
-  const leadsSince = stateOf(moment, 'master').since
+  const leadsSince = machineStateAt(moment, 'master').since
   for (let n = 0; ; n += 1) {
     const series = trace.series.get(filterSeries(framework, role, agent, n))
     if (!series) return found

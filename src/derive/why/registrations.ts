@@ -5,14 +5,14 @@
 import { pushTo } from '#base/collections.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { type StateAt, stateIndex } from '../trace/stateIndex.ts'
-import { perTrace } from '../trace/perTrace.ts'
+import { memoizePerTrace } from '../trace/perTrace.ts'
 
 type Kind = 'framework' | 'agent'
 
 const MACHINE = /^master\/(?:framework|agent):[^~]+/
 
 /** The master's machines of each component, by the id of the first. */
-const registrationIndex = perTrace((trace) => {
+const registrationIndex = memoizePerTrace((trace) => {
   const machines = new Map<string, string[]>()
   let read = 0
   const grow = (): void => {
@@ -51,7 +51,7 @@ const MAX_STATES_SEARCHED = 10_000
  * Ordinal at which the registration began if an earlier one with the same name was completed; the master's older
  * records are then about the earlier one's tasks.
  */
-export function beginOf(trace: TraceStore, { now }: Registration): number {
+export function registrationStartOrdinal(trace: TraceStore, { now }: Registration): number {
   const newestFirst = stateIndex(trace).history(now.of, now.ordinal, MAX_STATES_SEARCHED)
   return newestFirst.find((_, k) => newestFirst[k + 1]?.state === 'completed')?.ordinal ?? 0
 }

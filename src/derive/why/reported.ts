@@ -1,7 +1,7 @@
 /** Evidence that a real Marathon reported, which an import keeps in the app's document (`model/import/evidence.ts`). */
 import type { Fields } from '#base/json.ts'
 import { appsInGroup } from '#model/import/apps.ts'
-import { docAt, listAt, textAt, textsAt } from '#model/import/dump/values.ts'
+import { objectAt, objectsAt, textAt, textsAt } from '#model/import/dump/values.ts'
 import { failureKind } from '#model/failureKind.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { podOfAction } from '#model/marathon/podDocument.ts'
@@ -50,7 +50,7 @@ function documentAt({ scenario, at }: TraceMoment, app: string): Fields {
 }
 
 export function reportedFailure(moment: TraceMoment, app: string): AppFailures | null {
-  const failure = docAt(documentAt(moment, app), 'lastTaskFailure')
+  const failure = objectAt(documentAt(moment, app), 'lastTaskFailure')
   const [state, message, agent] = [textAt(failure, 'state'), textAt(failure, 'message'), textAt(failure, 'host')]
   if (state === '') return null
   const kind = failureKind({ state, message })
@@ -59,6 +59,6 @@ export function reportedFailure(moment: TraceMoment, app: string): AppFailures |
 
 /** `reported`: the reasons for which the real Marathon declined its last offers. */
 export function reportedFacts(moment: TraceMoment, app: string): WhyFacts {
-  const reasons = listAt(documentAt(moment, app), 'lastUnusedOffers').flatMap((offer) => textsAt(offer, 'reason'))
+  const reasons = objectsAt(documentAt(moment, app), 'lastUnusedOffers').flatMap((offer) => textsAt(offer, 'reason'))
   return reasons.length === 0 ? {} : { reported: [...new Set(reasons)].join(', ') }
 }

@@ -1,37 +1,37 @@
 /** Tests on each agent whether one more waiting instance would fit. A misfit is a need that an agent does not meet. */
 import { once } from '#base/once.ts'
-import { hostsAt } from '#model/marathon/hosts.ts'
+import { hostnamesAt } from '#model/marathon/hosts.ts'
 import type { Findings, Misfit, Why } from '#model/questions.ts'
 import { addResources, type Resources } from '#model/resources.ts'
 import { type Demand, misfitsOf } from './demand.ts'
 import { historyOf } from '../history/history.ts'
 import { stepAt } from '../history/steps.ts'
 import type { TraceMoment } from '../trace/moment.ts'
-import { type QuotaStop, quotaStops } from './quota.ts'
-import { refusalsOf } from './refusals.ts'
-import { openTo, type Candidate, candidatesOf } from './candidates.ts'
-import { sitesOf, type PendingWorkload } from './pendingWorkload.ts'
+import { type QuotaCheck, makeQuotaCheck } from './quota.ts'
+import { allocatorRefusals } from './refusals.ts'
+import { allocatableToRoles, type AgentSnapshot, agentSnapshots } from './agentSnapshots.ts'
+import { occupiedSites, type PendingWorkload } from './pendingWorkload.ts'
 
 /** An agent, and whether one more instance would fit into its free resources. */
-export interface Trial {
-  readonly candidate: Candidate
+export interface AgentFit {
+  readonly candidate: AgentSnapshot
   /** Unused resources that the framework's roles may use. */
   readonly free: Resources
   readonly misfits: readonly Misfit[]
   /** Free resources and misfits once other frameworks have answered their offers. */
-  readonly returned: { readonly free: Resources; readonly misfits: readonly Misfit[] }
+  readonly withHeldOffers: { readonly free: Resources; readonly misfits: readonly Misfit[] }
 }
 
-export interface Search {
+export interface FitSearch {
   readonly moment: TraceMoment
   readonly pending: PendingWorkload
   readonly demand: Demand
-  readonly trials: readonly Trial[]
+  readonly agentFits: readonly AgentFit[]
   /** The allocator's newest refusal of an agent, if a user can remove its reason. */
   readonly hardRefusal: (agent: string) => Why | undefined
-  readonly quotaStop: QuotaStop
+  readonly checkQuota: QuotaCheck
   /** Reasons why an instance does not fit into resources of an agent. */
-  readonly fit: (candidate: Candidate, free: Resources, demand?: Demand) => readonly Misfit[]
+  readonly misfitsOn: (candidate: AgentSnapshot, free: Resources, demand?: Demand) => readonly Misfit[]
 }
 
 /** The allocator's reasons that a user can remove; the others follow from calls of the framework itself. */
@@ -53,69 +53,72 @@ function onReservation(demand: Demand): Demand {
   return { ...demand, scalars, disks: [], fixedPorts: [], anyPorts: 0, accepted: null, sparesGpus: false }
 }
 
-function trialsOf(candidates: readonly Candidate[], { demand, fit, pending }: Search): readonly Trial[] {
+function trialsOf(
+  candidates: readonly AgentSnapshot[],
+  { demand, misfitsOn: fit, pending }: FitSearch,
+): readonly AgentFit[] {
   const { bound, point, roles } = pending
   // Most agents of a large cluster are alike, and share the object of their unused resources.
-  const alike = new Map<Resources, Trial>()
+  const alike = new Map<Resources, AgentFit>()
   const isUnconstrained = demand.constraints.length === 0 && point?.excluded === undefined
   return (bound ? candidates.filter(({ agent }) => agent === bound.agent) : candidates).map((one) => {
     const isAvoided = one.standing === 'active' && point?.avoided?.includes(one.agent)
-    const candidate: Candidate = isAvoided ? { ...one, standing: 'avoided' } : one
+    const candidate: AgentSnapshot = isAvoided ? { ...one, standing: 'avoided' } : one
     const isPlain = isUnconstrained && candidate.held.length === 0 && candidate.site.region === null
     const known = isPlain ? alike.get(candidate.unused) : undefined
-    if (known) return { candidate, free: known.free, misfits: known.misfits, returned: known.returned }
-    const [free, held] = [openTo(roles, candidate.unused), openTo(roles, candidate.held)]
+    if (known) return { candidate, free: known.free, misfits: known.misfits, withHeldOffers: known.withHeldOffers }
+    const [free, held] = [allocatableToRoles(roles, candidate.unused), allocatableToRoles(roles, candidate.held)]
     const [misfits, both] = [fit(candidate, free), addResources(free, held)]
-    const returned = { free: both, misfits: held.length === 0 ? misfits : fit(candidate, both) }
-    const trial = { candidate, free, misfits, returned }
+    const withHeldOffers = { free: both, misfits: held.length === 0 ? misfits : fit(candidate, both) }
+    const trial = { candidate, free, misfits, withHeldOffers }
     if (isPlain) alike.set(candidate.unused, trial)
     return trial
   })
 }
 
 /** The agents are looked at only when a cause needs them: a suppressed role or a backoff does not. */
-export function searchOf(
+export function makeFitSearch(
   moment: TraceMoment,
   pending: PendingWorkload,
   asks: Demand,
-  given?: readonly Candidate[],
-): Search {
+  given?: readonly AgentSnapshot[],
+): FitSearch {
   const demand = pending.bound ? onReservation(asks) : asks
-  const candidates = once(() => given ?? candidatesOf(moment, pending.framework, null))
-  const placed = once(() => sitesOf(pending, new Map(candidates().map(({ agent, site }) => [agent, site]))))
+  const candidates = once(() => given ?? agentSnapshots(moment, pending.framework, null))
+  const placed = once(() => occupiedSites(pending, new Map(candidates().map(({ agent, site }) => [agent, site]))))
   const mastersRegion = moment.scenario.master.domain?.region ?? null
-  const hosts = once(() => hostsAt(moment.scenario, moment.at))
+  const hosts = once(() => hostnamesAt(moment.scenario, moment.at))
   const excluded = new Map(Object.entries(pending.point?.excluded ?? {}))
   const trials = once(() => trialsOf(candidates(), search))
-  const refusals = once(() => new Map(refusalsOf(moment, pending.framework).map((one) => [one.agent, one])))
-  const quotaStop = once(() => quotaStops(moment, candidates()))
-  const search: Search = {
+  const refusals = once(() => new Map(allocatorRefusals(moment, pending.framework).map((one) => [one.agent, one])))
+  const quotaStop = once(() => makeQuotaCheck(moment, candidates()))
+  const search: FitSearch = {
     moment,
     pending,
     demand,
-    fit: ({ agent, site }, free, asked = demand) => {
+    misfitsOn: ({ agent, site }, free, asked = demand) => {
       const misfits = misfitsOf(asked, free, { site, placed: placed(), hosts: hosts(), mastersRegion })
       const needed = excluded.get(agent)
       const isNew = needed !== undefined && misfits.every(({ reason }) => reason !== 'UnfulfilledConstraint')
       return isNew ? [{ reason: 'UnfulfilledConstraint', needed }, ...misfits] : misfits
     },
     hardRefusal: (agent) => hardReason(moment, refusals().get(agent)),
-    quotaStop: (...args) => quotaStop()(...args),
-    get trials() {
+    checkQuota: (...args) => quotaStop()(...args),
+    get agentFits() {
       return trials()
     },
   }
   return search
 }
 
-export const isActive = ({ candidate }: Trial): boolean => candidate.standing === 'active'
-export const fits = ({ misfits }: Trial): boolean => misfits.length === 0
+export const isAgentOffered = ({ candidate }: AgentFit): boolean => candidate.standing === 'active'
+export const fits = ({ misfits }: AgentFit): boolean => misfits.length === 0
 
 /** Whether the next offer of an agent can be used. */
-export const isReady = (trial: Trial): boolean => isActive(trial) && fits(trial)
+export const canTakeInstance = (trial: AgentFit): boolean => isAgentOffered(trial) && fits(trial)
 
 /** Total lack of an agent: 0 if the instance fits, and up to 1 for each misfit. */
-export function lackOf({ returned }: Trial): number {
+export function shortfallScore({ withHeldOffers: returned }: AgentFit): number {
   return returned.misfits.reduce((sum, { needed = '', offered = '' }) => {
     const share = Number(offered) / Number(needed)
     return sum + (Number.isFinite(share) ? 1 - share : 1)

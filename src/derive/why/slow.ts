@@ -1,5 +1,5 @@
 /** Detects schedulers whose code takes too long for each message. */
-import type { Cause } from './moment.ts'
+import type { Cause } from './connections.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 
 /**

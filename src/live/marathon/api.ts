@@ -5,11 +5,11 @@ import { type MarathonError } from '#model/marathon/errors.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { dryRun, groupAnswer } from '#sim/components/marathon/answers/groups.ts'
 import { type MarathonView, marathonView } from '#sim/components/marathon/answers/view.ts'
-import { ask } from '../ask.ts'
-import { type HttpRequest, flag, message, type Reply, type Response, success } from '../http.ts'
-import { servedTo } from '../served.ts'
+import { sendRequest } from '../sendRequest.ts'
+import { type HttpRequest, queryFlag, messageReply, type Reply, type Response, jsonReply } from '../http.ts'
+import { serverInfoFor } from '../served.ts'
 import { issuesText, type Session } from '../session.ts'
-import { changeOf, hasRoute } from './changes.ts'
+import { actionForRequest, hasRoute } from './changes.ts'
 import type { EventStreams } from './events.ts'
 import { mediaRefusal } from './media.ts'
 import { READS } from './reads.ts'
@@ -29,13 +29,13 @@ function isDown(session: Session, framework: string): boolean {
 function ping({ headers }: HttpRequest): Reply {
   const accept = headers['accept'] ?? '*/*'
   if (/text\/|\*\/\*/.test(accept)) return { status: 200, headers: { 'content-type': 'text/plain' }, text: 'pong' }
-  return accept.includes('application/json') ? success('pong') : { status: 204 }
+  return accept.includes('application/json') ? jsonReply('pong') : { status: 204 }
 }
 
 /** Metrics: counts of the cluster in place of Marathon's JVM metrics. */
 function metrics(session: Session): Reply {
   const gauges = { 'marathon.records.gauge': { value: session.records } }
-  return success({ version: '4.0.0', gauges, counters: {}, histograms: {}, meters: {}, timers: {} })
+  return jsonReply({ version: '4.0.0', gauges, counters: {}, histograms: {}, meters: {}, timers: {} })
 }
 
 const errorReply = ({ status, body }: MarathonError): Reply => ({ status, json: body })
@@ -43,13 +43,13 @@ const errorReply = ({ status, body }: MarathonError): Reply => ({ status, json: 
 /** The parser's error for a body that is no JSON. It is answered immediately and never becomes an action. */
 function syntaxError(body: string): Reply {
   const answer = parseApp(body)
-  return answer.ok ? message(400, 'Invalid JSON') : errorReply(answer.error)
+  return answer.ok ? messageReply(400, 'Invalid JSON') : errorReply(answer.error)
 }
 
 /** Answer for a method or path without a route, as Jersey's exception gives it. Source: MarathonExceptionMapper.scala. */
 function noRoute({ path }: HttpRequest): Reply {
   const isKnown = hasRoute(path) || READS.some(([pattern]) => pattern.test(path))
-  return isKnown ? message(405, 'Method Not Allowed') : message(500, 'URI not found')
+  return isKnown ? messageReply(405, 'Method Not Allowed') : messageReply(500, 'URI not found')
 }
 
 function takesBody({ method, path }: HttpRequest): boolean {
@@ -64,10 +64,10 @@ function answerGroupNoOp(view: MarathonView, { method, path, query }: HttpReques
   if (isGroup === undefined) return null
   const id = canonicalPath(name)
   if (method === 'PATCH')
-    return groupAnswer(view, id, []) ? { status: 200, text: '' } : message(404, `Group '${id}' does not exist`)
-  if (method !== 'PUT' || flag(query, 'dryRun') !== true) return null
+    return groupAnswer(view, id, []) ? { status: 200, text: '' } : messageReply(404, `Group '${id}' does not exist`)
+  if (method !== 'PUT' || queryFlag(query, 'dryRun') !== true) return null
   const steps = dryRun(view, id, body)
-  return steps.ok ? success(steps.value) : errorReply(steps.error)
+  return steps.ok ? jsonReply(steps.value) : errorReply(steps.error)
 }
 
 function change(session: Session, framework: string, view: MarathonView, httpRequest: HttpRequest): Reply {
@@ -76,17 +76,17 @@ function change(session: Session, framework: string, view: MarathonView, httpReq
   if (hasBody && json === undefined) return syntaxError(httpRequest.body)
   const groupReply = answerGroupNoOp(view, httpRequest, json)
   if (groupReply) return groupReply
-  const request = changeOf(httpRequest, json, view)
+  const request = actionForRequest(httpRequest, json, view)
   if (!request) return noRoute(httpRequest)
   if (!hasBody && takesBody(httpRequest) && !httpRequest.path.endsWith('/restart')) return syntaxError('')
-  const outcome = ask(session, { ...request, framework })
+  const outcome = sendRequest(session, { ...request, framework })
   if (!outcome.ok) {
     const { error } = outcome
-    if (error.why === 'invalid') return message(422, issuesText(error.issues))
-    return message(error.why === 'full' ? 507 : 503, error.message)
+    if (error.why === 'invalid') return messageReply(422, issuesText(error.issues))
+    return messageReply(error.why === 'full' ? 507 : 503, error.message)
   }
   if (outcome.value === null)
-    return message(504, 'The simulated Marathon did not answer: the request or its answer was lost')
+    return messageReply(504, 'The simulated Marathon did not answer: the request or its answer was lost')
   const { status, headers, body } = outcome.value
   return { status, headers, ...(body === undefined ? { text: '' } : { json: body }) }
 }
@@ -97,12 +97,12 @@ const NO_LEADER = 'Could not determine the current leader'
 export function marathonApi(session: Session, streams: EventStreams, httpRequest: HttpRequest): Response {
   const { method, path } = httpRequest
   const framework = marathonOf(session)
-  if (framework !== null && isDown(session, framework)) return message(503, NO_LEADER)
+  if (framework !== null && isDown(session, framework)) return messageReply(503, NO_LEADER)
   if (path === '/ping') return ping(httpRequest)
   if (path === '/metrics') return metrics(session)
-  if (framework === null) return message(503, 'This cluster has no Marathon')
-  const view = marathonView(session.view(), framework, servedTo(httpRequest, session))
-  if (!view) return message(503, NO_LEADER)
+  if (framework === null) return messageReply(503, 'This cluster has no Marathon')
+  const view = marathonView(session.view(), framework, serverInfoFor(httpRequest, session))
+  if (!view) return messageReply(503, NO_LEADER)
   const isRead = method === 'GET' || method === 'HEAD'
   if (isRead && path === '/v2/events') return streams.open(view, httpRequest)
   const refusal = mediaRefusal(httpRequest)

@@ -5,7 +5,7 @@
 import { isPlainObject } from '#base/json.ts'
 import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
 import type { MarathonView } from '#sim/components/marathon/answers/view.ts'
-import { type HttpRequest, flag } from '../http.ts'
+import { type HttpRequest, queryFlag } from '../http.ts'
 import type { ActionRequest } from '../session.ts'
 import { podSpec } from '#sim/components/marathon/store.ts'
 
@@ -13,7 +13,7 @@ import { podSpec } from '#sim/components/marathon/store.ts'
 type Change = (http: HttpRequest, parts: readonly string[], body: unknown, view: MarathonView) => ActionRequest | null
 
 function forceKey({ query }: HttpRequest): object {
-  const force = flag(query, 'force')
+  const force = queryFlag(query, 'force')
   return force === undefined ? {} : { force }
 }
 
@@ -50,7 +50,7 @@ function killOne(
   const name = parseTaskId(task)
   const isCurrent = name !== null && data.store.instances.get(name.instance)?.task?.id === task
   if (!isCurrent || name.app !== canonicalPath(path) || !hasOnly(http, 'scale', 'wipe')) return null
-  const setFlags = ['scale', 'wipe'].filter((name) => flag(http.query, name) === true)
+  const setFlags = ['scale', 'wipe'].filter((name) => queryFlag(http.query, name) === true)
   return { do: 'killTask', task, ...Object.fromEntries(setFlags.map((name) => [name, true])) }
 }
 
@@ -99,7 +99,7 @@ function rawRequestAction({ method, path, query }: HttpRequest, body: unknown): 
 }
 
 /** Action for a request, or null if Marathon has no such route. */
-export function changeOf(http: HttpRequest, body: unknown, view: MarathonView): ActionRequest | null {
+export function actionForRequest(http: HttpRequest, body: unknown, view: MarathonView): ActionRequest | null {
   for (const [method, path, change] of CHANGES) {
     const [match, ...parts] = (method === http.method && path.exec(http.path)) || []
     if (match === undefined) continue

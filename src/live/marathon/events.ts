@@ -6,7 +6,7 @@ import { formatIso } from '#base/units.ts'
 import { RECORD } from '#model/trace/records.ts'
 import { marathonView, type MarathonView } from '#sim/components/marathon/answers/view.ts'
 import { taskAddress } from '#sim/components/served.ts'
-import { type HttpRequest, EVENT_STREAM, message, type Response, type Sink } from '../http.ts'
+import { type HttpRequest, EVENT_STREAM, messageReply, type Response, type Sink } from '../http.ts'
 import { LOOPBACK } from '../served.ts'
 import type { Session } from '../session.ts'
 
@@ -37,7 +37,7 @@ const connectionOf = ({ data }: MarathonView): string => `client/connection:${da
 interface Listener {
   readonly view: MarathonView
   /** Writes an event to the stream, unless the client's `event_type` filter excludes it. */
-  readonly tell: (type: string, event: object) => void
+  readonly writeEvent: (type: string, event: object) => void
   /** Stops listening to the session. */
   readonly stop: () => void
   readonly sink: Sink
@@ -55,12 +55,12 @@ export class EventStreams {
   open(view: MarathonView, request: HttpRequest): Response {
     const { session } = this
     if (!session.advanceUntil(() => session.view().stateOf(connectionOf(view)) === 'listening', RECONNECT_MS))
-      return message(503, 'The simulated client cannot reach Marathon')
+      return messageReply(503, 'The simulated client cannot reach Marathon')
     return { status: 200, headers: EVENT_STREAM, open: (sink) => this.attach(view, request, sink) }
   }
 
   /** Closes the streams of a Marathon that no longer leads. */
-  sweep(): void {
+  closeStaleStreams(): void {
     for (const listener of this.listeners) {
       const { id, framework } = listener.view.data
       if (marathonView(this.session.view(), framework)?.data.id !== id) this.close(listener)
@@ -94,7 +94,7 @@ export class EventStreams {
       stopMail()
       stopRecords()
     }
-    const listener = { view, tell, sink, stop }
+    const listener = { view, writeEvent: tell, sink, stop }
     this.listeners.add(listener)
     this.broadcast('event_stream_attached')
     return () => {
@@ -111,6 +111,6 @@ export class EventStreams {
 
   private broadcast(type: string): void {
     const event = { remoteAddress: LOOPBACK, eventType: type, timestamp: formatIso(this.session.now) }
-    for (const { tell } of this.listeners) tell(type, event)
+    for (const { writeEvent: tell } of this.listeners) tell(type, event)
   }
 }

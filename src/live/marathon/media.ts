@@ -1,5 +1,5 @@
 /** Media types that Marathon accepts and returns, selected as Jersey does by the annotations of its resources. */
-import { type HttpRequest, message, type Reply } from '../http.ts'
+import { type HttpRequest, messageReply, type Reply } from '../http.ts'
 
 /** Whether an `Accept` header such as `application/json;q=0.9, text/*` includes JSON. */
 function takesJson(accept: string): boolean {
@@ -13,6 +13,6 @@ const ANY_BODY = /^\/v2\/groups(?:\/|$)/
 export function mediaRefusal({ path, headers }: HttpRequest): Reply | null {
   const { 'content-type': type, accept } = headers
   if (type !== undefined && !ANY_BODY.test(path) && !/^application\/json\s*(?:;|$)/i.test(type))
-    return message(415, 'Unsupported Media Type')
-  return accept === undefined || accept.trim() === '' || takesJson(accept) ? null : message(406, 'Not Acceptable')
+    return messageReply(415, 'Unsupported Media Type')
+  return accept === undefined || accept.trim() === '' || takesJson(accept) ? null : messageReply(406, 'Not Acceptable')
 }

@@ -9,10 +9,10 @@ import { rolesAnswer, tasksAnswer } from '#sim/components/master/answers/roles.t
 import { stateAnswer } from '#sim/components/master/answers/state.ts'
 import { summaryAnswer } from '#sim/components/master/answers/summary.ts'
 import { masterView } from '#sim/components/master/answers/view.ts'
-import { type HttpRequest, first, formOf, type Query, type Reply, success } from '../http.ts'
-import { servedTo } from '../served.ts'
+import { type HttpRequest, queryValue, parseForm, type Query, type Reply, jsonReply } from '../http.ts'
+import { serverInfoFor } from '../served.ts'
 import type { Session } from '../session.ts'
-import { isObjectList, NOT_JSON, plain } from '../v1.ts'
+import { isObjectList, NOT_JSON, textReply } from '../v1.ts'
 import { teardown, updateWeights, weightInfos } from './changes.ts'
 import { changeMachines, maintenanceSchedule, maintenanceStatus, updateSchedule } from './maintenance.ts'
 import type { Master } from './perform.ts'
@@ -26,7 +26,7 @@ type Endpoint = Readonly<Record<string, Handler>>
 
 /** Number from a query parameter. An invalid one counts as absent; Mesos casts a negative one to a huge size. */
 function sizeIn(query: Query, name: string, otherwise: number): number {
-  const text = first(query, name) ?? ''
+  const text = queryValue(query, name) ?? ''
   if (!/^[+-]?\d+$/.test(text)) return otherwise
   return Number(text) < 0 ? Number.POSITIVE_INFINITY : Number(text)
 }
@@ -34,7 +34,7 @@ function sizeIn(query: Query, name: string, otherwise: number): number {
 const read =
   (answer: (master: Master, query: Query) => unknown): Handler =>
   (master, { query }) =>
-    success(answer(master, query))
+    jsonReply(answer(master, query))
 
 const withJson =
   (change: (master: Master, body: unknown) => Reply): Handler =>
@@ -47,17 +47,17 @@ const withJson =
 const withForm =
   (names: readonly string[], change: (master: Master, form: ReadonlyMap<string, string>) => Reply): Handler =>
   (master, request) => {
-    const form = formOf(request)
-    if (!form) return plain(400, 'Unable to decode query string: invalid percent-encoding')
+    const form = parseForm(request)
+    if (!form) return textReply(400, 'Unable to decode query string: invalid percent-encoding')
     const missing = names.find((name) => !form.has(name))
-    if (missing !== undefined) return plain(400, `Missing '${missing}' query parameter in the request body`)
+    if (missing !== undefined) return textReply(400, `Missing '${missing}' query parameter in the request body`)
     return change(master, form)
   }
 
 const reservation = (action: 'reserve' | 'unreserve'): Handler =>
   withForm(['slaveId', 'resources'], (master, form) => {
     const [id = '', json] = [form.get('slaveId'), parseOrUndefined(form.get('resources') ?? '')]
-    if (json === undefined) return plain(400, "Error in parsing 'resources' query parameter in the request body")
+    if (json === undefined) return textReply(400, "Error in parsing 'resources' query parameter in the request body")
     return changeReservation(master, action, id, { resources: withoutNulls(json), source: form.get('source') })
   })
 
@@ -65,22 +65,22 @@ const tasks = read(({ view }, query) =>
   tasksAnswer(view, {
     limit: sizeIn(query, 'limit', 100),
     offset: sizeIn(query, 'offset', 0),
-    isAscending: first(query, 'order') === 'asc',
-    frameworkId: first(query, 'framework_id'),
-    taskId: first(query, 'task_id'),
+    isAscending: queryValue(query, 'order') === 'asc',
+    frameworkId: queryValue(query, 'framework_id'),
+    taskId: queryValue(query, 'task_id'),
   }),
 )
 
 const putWeights = withJson((master, infos) =>
-  isObjectList(infos) ? updateWeights(master, infos) : plain(400, 'Expecting a JSON array of weights'),
+  isObjectList(infos) ? updateWeights(master, infos) : textReply(400, 'Expecting a JSON array of weights'),
 )
-const noVolumes: Handler = () => plain(501, "The simulated master does not create or destroy an operator's volumes")
+const noVolumes: Handler = () => textReply(501, "The simulated master does not create or destroy an operator's volumes")
 
 const ENDPOINTS = new Map<string, Endpoint>([
   ['state', { '*': read(({ session, view }) => stateAnswer(session.view(), view.served)) }],
   ['state-summary', { '*': read(({ session, view }) => summaryAnswer(session.view(), view.served)) }],
-  ['slaves', { '*': read(({ view }, query) => slavesAnswer(view, first(query, 'slave_id'))) }],
-  ['frameworks', { '*': read(({ view }, query) => frameworksAnswer(view, first(query, 'framework_id'))) }],
+  ['slaves', { '*': read(({ view }, query) => slavesAnswer(view, queryValue(query, 'slave_id'))) }],
+  ['frameworks', { '*': read(({ view }, query) => frameworksAnswer(view, queryValue(query, 'framework_id'))) }],
   ['tasks', { '*': tasks }],
   ['roles', { '*': read(({ view }) => rolesAnswer(view)) }],
   ['flags', { '*': read(({ view }) => flagsAnswer(view.scenario.master)) }],
@@ -117,13 +117,13 @@ export function endpointAt(path: string): string | null {
 
 function notAllowed(endpoint: Endpoint, method: string): Reply {
   const methods = Object.keys(endpoint)
-  const reply = plain(405, `Expecting one of { '${methods.join("', '")}' }, but received '${method}'`)
+  const reply = textReply(405, `Expecting one of { '${methods.join("', '")}' }, but received '${method}'`)
   return { ...reply, headers: { ...reply.headers, allow: methods.join(', ') } }
 }
 
 export function masterApi(session: Session, request: HttpRequest): Reply {
   const name = endpointAt(request.path)
-  if (name === 'version') return success(VERSION)
+  if (name === 'version') return jsonReply(VERSION)
   // The leading master is always this one. Source: master/http.cpp, redirect.
   if (name === 'redirect')
     return { status: 307, headers: { location: `//${request.headers['host'] ?? 'localhost'}` }, text: '' }
@@ -131,6 +131,6 @@ export function masterApi(session: Session, request: HttpRequest): Reply {
   if (!endpoint) return { status: 404, text: '' }
   const handler = endpoint[request.method === 'HEAD' ? 'GET' : request.method] ?? endpoint['*']
   if (!handler) return notAllowed(endpoint, request.method)
-  const view = masterView(session.view(), servedTo(request, session))
+  const view = masterView(session.view(), serverInfoFor(request, session))
   return view ? handler({ session, view }, request) : { status: 503, text: '' }
 }

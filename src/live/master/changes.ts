@@ -3,11 +3,11 @@
  * _reactivateAgent, _markAgentGone, _teardown; master/weights_handler.cpp, _updateWeights.
  */
 import { asObjects, type Fields, isPlainObject } from '#base/json.ts'
-import { idOf, present } from '#model/scheduler/reader.ts'
+import { unwrapId, omitUndefined } from '#model/scheduler/reader.ts'
 import type { MasterView } from '#sim/components/master/answers/view.ts'
-import { slaveIdBy } from '#sim/components/master/operator.ts'
+import { slaveIdByName } from '#sim/components/master/operator.ts'
 import type { Reply } from '../http.ts'
-import { plain } from '../v1.ts'
+import { textReply } from '../v1.ts'
 import { type Master, performAll } from './perform.ts'
 
 /** Parses a protobuf Duration to ms: `"90s"`, or its seconds and nanoseconds. */
@@ -19,37 +19,37 @@ function msOf(given: unknown): number | undefined {
 
 /** The scenario's name for an agent id. Undefined for an unknown id, or if the agent has a newer id by now. */
 function agentNamed({ data }: MasterView, id = ''): string | undefined {
-  const name = data.names.get(id)
-  return name !== undefined && slaveIdBy(data, name) === id ? name : undefined
+  const name = data.agentNames.get(id)
+  return name !== undefined && slaveIdByName(data, name) === id ? name : undefined
 }
 
-export function onAgent(master: Master, action: string, fields: Fields, more: Fields = {}): Reply {
-  const agent = agentNamed(master.view, idOf(fields['agent_id']))
-  return agent === undefined ? plain(400, 'Unknown agent') : performAll(master, [{ do: action, agent, ...more }])
+export function performOnAgent(master: Master, action: string, fields: Fields, more: Fields = {}): Reply {
+  const agent = agentNamed(master.view, unwrapId(fields['agent_id']))
+  return agent === undefined ? textReply(400, 'Unknown agent') : performAll(master, [{ do: action, agent, ...more }])
 }
 
 export function drainAgent(master: Master, fields: Fields): Reply {
   const more = { maxGraceMs: msOf(fields['max_grace_period']), markGone: fields['mark_gone'] === true || undefined }
-  return onAgent(master, 'drainAgent', fields, present(more))
+  return performOnAgent(master, 'drainAgent', fields, omitUndefined(more))
 }
 
 export function deactivateAgent(master: Master, fields: Fields): Reply {
-  const id = idOf(fields['agent_id']) ?? ''
+  const id = unwrapId(fields['agent_id']) ?? ''
   const isDone = master.view.data.deactivated.has(id) && agentNamed(master.view, id) !== undefined
-  return isDone ? plain(200) : onAgent(master, 'deactivateAgent', fields)
+  return isDone ? textReply(200) : performOnAgent(master, 'deactivateAgent', fields)
 }
 
 export function markAgentGone(master: Master, fields: Fields): Reply {
-  const id = idOf(fields['agent_id']) ?? ''
-  if (master.view.data.gone.has(id)) return plain(200)
-  if (agentNamed(master.view, id) === undefined) return plain(404, `Agent '${id}' not found`)
-  return onAgent(master, 'markAgentGone', fields)
+  const id = unwrapId(fields['agent_id']) ?? ''
+  if (master.view.data.gone.has(id)) return textReply(200)
+  if (agentNamed(master.view, id) === undefined) return textReply(404, `Agent '${id}' not found`)
+  return performOnAgent(master, 'markAgentGone', fields)
 }
 
 export function teardown(master: Master, frameworkId: string): Reply {
   const { session, view } = master
   const record = view.data.frameworks.get(frameworkId)
-  if (!record) return plain(400, 'No framework found with specified ID')
+  if (!record) return textReply(400, 'No framework found with specified ID')
   const framework = session.launches.schedulers.get(frameworkId) ?? record.name
   return performAll(master, [{ do: 'teardown', framework, frameworkId }])
 }

@@ -46,7 +46,7 @@ export class MasterEvents {
     }
   }
 
-  readonly note: RecordWatcher = (piece, i) => {
+  readonly onRecord: RecordWatcher = (piece, i) => {
     const type = piece.type[i]
     if (type === RECORD.task) this.touched.add(piece.toAt(i))
     else if (type === RECORD.state) this.isAgentTouched ||= piece.fromAt(i).startsWith('master/agent:')

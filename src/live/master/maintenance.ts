@@ -7,16 +7,16 @@ import { asObject, asObjects, asText, type Fields } from '#base/json.ts'
 import { err, ok, type Result } from '#base/result.ts'
 import { EPOCH_MS } from '#base/units.ts'
 import { unavailabilityJson } from '#model/scheduler/events.ts'
-import { present } from '#model/scheduler/reader.ts'
+import { omitUndefined } from '#model/scheduler/reader.ts'
 import type { MasterView } from '#sim/components/master/answers/view.ts'
 import { unavailability } from '#sim/components/master/schedule.ts'
 import type { Reply } from '../http.ts'
 import type { ActionRequest } from '../session.ts'
-import { plain } from '../v1.ts'
+import { textReply } from '../v1.ts'
 import { type Master, performAll } from './perform.ts'
 
 function machineId({ hostname, served }: MasterView, agent: string): object {
-  return present({ hostname: hostname(agent), ip: served?.ip })
+  return omitUndefined({ hostname: hostname(agent), ip: served?.ip })
 }
 
 /** The message `Schedule`. Machines with the same unavailability share a window. */
@@ -47,7 +47,9 @@ export function maintenanceStatus(view: MasterView): object {
 /** Names of the agents on a list of machines. `seen`: agents of the same request, which must not come again. */
 function agentsOn(view: MasterView, ids: unknown, seen: Set<string>): Result<readonly string[], string> {
   const { data, scenario } = view
-  const names = [...new Set([...scenario.agents.map(({ id }) => id), ...data.names.values(), ...data.machines.keys()])]
+  const names = [
+    ...new Set([...scenario.agents.map(({ id }) => id), ...data.agentNames.values(), ...data.machines.keys()]),
+  ]
   const agents: string[] = []
   if (asObjects(ids).length === 0) return err('List of machines is empty')
   for (const id of asObjects(ids)) {
@@ -79,14 +81,14 @@ function windowTimes({ start, duration }: Fields): Result<{ startMs: number; dur
 export function updateSchedule(master: Master, schedule: unknown): Reply {
   const { machines } = master.view.data
   const { windows = [] } = asObject(schedule) ?? { windows: null }
-  if (!Array.isArray(windows)) return plain(400, "Expecting a schedule with a list of 'windows'")
+  if (!Array.isArray(windows)) return textReply(400, "Expecting a schedule with a list of 'windows'")
   const seen = new Set<string>()
   const requests: ActionRequest[] = []
   for (const window of asObjects(windows)) {
     const agents = agentsOn(master.view, window['machine_ids'], seen)
-    if (!agents.ok) return plain(400, agents.error)
+    if (!agents.ok) return textReply(400, agents.error)
     const times = windowTimes(asObject(window['unavailability']) ?? {})
-    if (!times.ok) return plain(400, times.error)
+    if (!times.ok) return textReply(400, times.error)
     const { startMs, durationMs } = times.value
     for (const agent of agents.value) {
       if (machines.get(agent)?.startMs === startMs && machines.get(agent)?.durationMs === durationMs) continue
@@ -99,7 +101,7 @@ export function updateSchedule(master: Master, schedule: unknown): Reply {
 
 export function changeMachines(master: Master, action: 'startMaintenance' | 'stopMaintenance', ids: unknown): Reply {
   const agents = agentsOn(master.view, ids, new Set())
-  if (!agents.ok) return plain(400, agents.error)
+  if (!agents.ok) return textReply(400, agents.error)
   return performAll(
     master,
     agents.value.map((agent) => ({ do: action, agent })),

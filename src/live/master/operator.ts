@@ -1,6 +1,6 @@
 /** The master's operator API, version 1, in JSON. Source: master/http.cpp, api; master/validation.cpp, validate. */
 import { asObject, asObjects, asText, type Fields, parseOrUndefined } from '#base/json.ts'
-import { idOf, withoutNulls } from '#model/scheduler/reader.ts'
+import { unwrapId, withoutNulls } from '#model/scheduler/reader.ts'
 import { VERSION } from '#sim/components/master/answers/agents.ts'
 import { flagsAnswer } from '#sim/components/master/answers/flags.ts'
 import { metricsAnswer } from '#sim/components/master/answers/metrics.ts'
@@ -13,10 +13,18 @@ import {
 import { executorsResponse, tasksResponse } from '#sim/components/master/answers/operatorTasks.ts'
 import { masterView, type MasterView } from '#sim/components/master/answers/view.ts'
 import type { HttpRequest, Reply, Response } from '../http.ts'
-import { servedTo } from '../served.ts'
+import { serverInfoFor } from '../served.ts'
 import type { Session } from '../session.ts'
-import { acceptsJson, isObjectList, JSON_ALONE, NOT_JSON, plain, refusalOf } from '../v1.ts'
-import { deactivateAgent, drainAgent, markAgentGone, onAgent, teardown, updateWeights, weightInfos } from './changes.ts'
+import { acceptsJson, isObjectList, JSON_ONLY_MESSAGE, NOT_JSON, textReply, methodOrTypeRefusal } from '../v1.ts'
+import {
+  deactivateAgent,
+  drainAgent,
+  markAgentGone,
+  performOnAgent,
+  teardown,
+  updateWeights,
+  weightInfos,
+} from './changes.ts'
 import { changeMachines, maintenanceSchedule, maintenanceStatus, updateSchedule } from './maintenance.ts'
 import type { Master } from './perform.ts'
 import { quotaStatus, removeQuota, requestQuota, updateQuota } from './quota.ts'
@@ -50,7 +58,7 @@ type Change = (master: Master, payload: Fields) => Reply
 const reservation =
   (action: 'reserve' | 'unreserve'): Change =>
   (master, payload) =>
-    changeReservation(master, action, idOf(payload['agent_id']) ?? '', {
+    changeReservation(master, action, unwrapId(payload['agent_id']) ?? '', {
       resources: payload['resources'],
       source: asObjects(payload['source'])[0],
     })
@@ -59,9 +67,9 @@ const reservation =
 const CHANGES = new Map<string, Change>([
   ['DRAIN_AGENT', drainAgent],
   ['DEACTIVATE_AGENT', deactivateAgent],
-  ['REACTIVATE_AGENT', (master, payload) => onAgent(master, 'reactivateAgent', payload)],
+  ['REACTIVATE_AGENT', (master, payload) => performOnAgent(master, 'reactivateAgent', payload)],
   ['MARK_AGENT_GONE', markAgentGone],
-  ['TEARDOWN', (master, payload) => teardown(master, idOf(payload['framework_id']) ?? '')],
+  ['TEARDOWN', (master, payload) => teardown(master, unwrapId(payload['framework_id']) ?? '')],
   ['UPDATE_WEIGHTS', (master, payload) => updateWeights(master, payload['weight_infos'])],
   ['UPDATE_QUOTA', updateQuota],
   ['SET_QUOTA', (master, payload) => requestQuota(master, payload['quota_request'])],
@@ -86,16 +94,16 @@ const NOT_SIMULATED: ReadonlySet<string> = new Set([
   'SHRINK_VOLUME',
 ])
 
-const invalid = (why: string): Reply => plain(400, `Failed to validate master::Call: ${why}`)
+const invalid = (why: string): Reply => textReply(400, `Failed to validate master::Call: ${why}`)
 
 /** Refusal of a call that Mesos cannot parse or finds incomplete, or null. */
 function validate(type: string, payload: Fields | undefined): Reply | null {
-  if (NOT_SIMULATED.has(type)) return plain(501, `The simulated master does not answer ${type}`)
+  if (NOT_SIMULATED.has(type)) return textReply(501, `The simulated master does not answer ${type}`)
   // Protobuf drops an unknown value of an enum.
   if (type !== 'SUBSCRIBE' && !READS.has(type) && !CHANGES.has(type)) return invalid("Expecting 'type' to be present")
   const member = type.toLowerCase()
   if (!payload && (CHANGES.has(type) || type === 'GET_METRICS')) return invalid(`Expecting '${member}' to be present`)
-  if (/_(?:AGENT|AGENT_GONE|RESOURCES)$/.test(type) && idOf(payload?.['agent_id']) === undefined)
+  if (/_(?:AGENT|AGENT_GONE|RESOURCES)$/.test(type) && unwrapId(payload?.['agent_id']) === undefined)
     return invalid(`Not initialized: ${member}.agent_id`)
   const lists = ['weight_infos', 'quota_configs'].filter((name) => payload?.[name] !== undefined)
   const wrong = lists.find((name) => !isObjectList(payload?.[name]))
@@ -103,10 +111,10 @@ function validate(type: string, payload: Fields | undefined): Reply | null {
 }
 
 export function operatorApi(session: Session, streams: OperatorStreams, request: HttpRequest): Response {
-  const served = servedTo(request, session)
+  const served = serverInfoFor(request, session)
   const view = masterView(session.view(), served)
-  if (!view) return plain(503, 'Master has not finished recovery')
-  const refusal = refusalOf(request)
+  if (!view) return textReply(503, 'Master has not finished recovery')
+  const refusal = methodOrTypeRefusal(request)
   if (refusal) return refusal
   const json = parseOrUndefined(request.body)
   if (json === undefined) return NOT_JSON
@@ -115,7 +123,7 @@ export function operatorApi(session: Session, streams: OperatorStreams, request:
   const payload = asObject(call[type.toLowerCase()])
   const error = validate(type, payload)
   if (error) return error
-  if (!acceptsJson(request)) return plain(406, JSON_ALONE)
+  if (!acceptsJson(request)) return textReply(406, JSON_ONLY_MESSAGE)
   const read = READS.get(type)
   if (read) return { status: 200, json: { type, [type.toLowerCase()]: read(view, session) } }
   return CHANGES.get(type)?.({ session, view }, payload ?? {}) ?? streams.stream(served)

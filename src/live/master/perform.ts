@@ -2,7 +2,7 @@
 import type { MasterView } from '#sim/components/master/answers/view.ts'
 import type { Reply } from '../http.ts'
 import { refusalText, type Refusal, type Session, type ActionRequest } from '../session.ts'
-import { plain } from '../v1.ts'
+import { textReply } from '../v1.ts'
 
 /** Maximum virtual time that an answer waits for the registry. */
 const MAX_WAIT_MS = 10_000
@@ -16,7 +16,7 @@ export interface Master {
 /** `impossible`: the HTTP status for a valid action that the cluster's current state does not allow. */
 export function refusalReply(refusal: Refusal, impossible = 400): Reply {
   const status = { full: 507, invalid: 400, impossible }[refusal.why]
-  return plain(status, refusalText(refusal))
+  return textReply(status, refusalText(refusal))
 }
 
 /** Performs actions whose order and preconditions the caller has checked. */
@@ -29,10 +29,11 @@ export function performChecked({ session, view }: Master, requests: readonly Act
     if (!done.ok) return refusalReply(done.error)
     // A later action may depend on this one, as a quota does on the others.
     if (request.do === 'setQuota' || request === requests.at(-1)) {
-      if (!session.advanceUntil(isWritten, MAX_WAIT_MS)) return plain(503, 'The master could not write its registry')
+      if (!session.advanceUntil(isWritten, MAX_WAIT_MS))
+        return textReply(503, 'The master could not write its registry')
     }
   }
-  return plain(status)
+  return textReply(status)
 }
 
 /** Performs actions that do not depend on each other, unless one of them is refused. */

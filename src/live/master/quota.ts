@@ -1,13 +1,13 @@
 /** Quota over HTTP. Source: master/quota_handler.cpp, _status, update, _set, remove. */
 import { asObject, asObjects, asText, type Fields } from '#base/json.ts'
 import { formatMilli, quantities, resourcesOf } from '#model/resources.ts'
-import { type Faults } from '#model/scheduler/reader.ts'
+import { type ParseErrors } from '#model/scheduler/reader.ts'
 import { readResources } from '#model/scheduler/resources.ts'
 import { amountsJson, quotasOf } from '#sim/components/master/answers/roles.ts'
 import type { MasterView } from '#sim/components/master/answers/view.ts'
 import { quotaError } from '#sim/components/master/quota.ts'
 import type { Reply } from '../http.ts'
-import { plain } from '../v1.ts'
+import { textReply } from '../v1.ts'
 import { type Master, performChecked, refusalReply } from './perform.ts'
 
 interface Config {
@@ -34,7 +34,7 @@ export function quotaStatus(view: MasterView): object {
   }
 }
 
-const invalidConfig = (error: string) => plain(400, `Invalid QuotaConfig: ${error}`)
+const invalidConfig = (error: string) => textReply(400, `Invalid QuotaConfig: ${error}`)
 const USE_FORCE = "(use 'force' flag to bypass this check)"
 
 /** Why the guarantees of all roles, with these configs, exceed the cluster; or null. */
@@ -88,9 +88,9 @@ export function updateQuota(master: Master, { force, quota_configs }: Fields): R
 export function requestQuota(master: Master, request: unknown): Reply {
   const { role: given, guarantee, force } = asObject(request) ?? {}
   const role = asText(given) ?? ''
-  const faults: Faults = []
+  const faults: ParseErrors = []
   const resources = resourcesOf(readResources(faults, guarantee))
-  const invalid = (why: string) => plain(400, `Failed to validate set quota request: ${why}`)
+  const invalid = (why: string) => textReply(400, `Failed to validate set quota request: ${why}`)
   if (faults[0] !== undefined) return invalid(faults[0])
   if (resources.length === 0 || resources.some((one) => one.ranges !== null || one.role !== '*' || one.revocable))
     return invalid("'guarantee' must be a list of unreserved, non-revocable scalar resources")
@@ -99,11 +99,11 @@ export function requestQuota(master: Master, request: unknown): Reply {
   const configs = [{ role, guarantees: amounts, limits: amounts }]
   return applyConfigs(master, configs, () => {
     const error = force === true ? null : overcommitment(master.view, configs)
-    return error === null ? null : plain(409, `Quota guarantees overcommit the cluster ${USE_FORCE}: ${error}`)
+    return error === null ? null : textReply(409, `Quota guarantees overcommit the cluster ${USE_FORCE}: ${error}`)
   })
 }
 
 export function removeQuota(master: Master, role: string): Reply {
-  if (!quotasOf(master.view).has(role)) return plain(400, `Failed to remove quota: Role '${role}' has no quota set`)
+  if (!quotasOf(master.view).has(role)) return textReply(400, `Failed to remove quota: Role '${role}' has no quota set`)
   return applyConfigs(master, [{ role, guarantees: '', limits: '' }], () => null)
 }

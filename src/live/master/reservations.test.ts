@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { formatResources, labelsOf, labelsText, resourcesOf, scalar } from '#model/resources.ts'
+import { formatResources, parseLabels, labelsText, resourcesOf, scalar } from '#model/resources.ts'
 import { Cluster } from '../cluster.ts'
 import { type Loose, TestCluster } from '../cluster.fixture.ts'
 import { Scheduler } from '../scheduler/scheduler.fixture.ts'
@@ -34,7 +34,7 @@ it('any labels survive the text of resources', () => {
   const word = fc.string({ unit: fc.constantFrom(...'a2c%,;:(){}[] \n界') })
   const survives = fc.property(fc.dictionary(word, word), (labels) => {
     const [read] = resourcesOf(formatResources([{ ...scalar('cpus', 1, 'a'), labels: labelsText(labels) }]))
-    expect(labelsOf(read?.labels ?? '')).toEqual(labels)
+    expect(parseLabels(read?.labels ?? '')).toEqual(labels)
   })
   fc.assert(survives, { seed: 1 })
 })

@@ -1,12 +1,12 @@
 /** An operator's dynamic reservations. Source: master/http.cpp, _reserve, _unreserve, _operation; validation.cpp. */
 import { asObjects } from '#base/json.ts'
-import { byReservation } from '#model/reservations.ts'
+import { splitByReservation } from '#model/reservations.ts'
 import { containsResources, formatResources, resourcesOf, subtractResources } from '#model/resources.ts'
-import { type Faults } from '#model/scheduler/reader.ts'
+import { type ParseErrors } from '#model/scheduler/reader.ts'
 import { readResources } from '#model/scheduler/resources.ts'
-import { unusedOf } from '#sim/components/master/operator.ts'
+import { unusedResources } from '#sim/components/master/operator.ts'
 import type { Reply } from '../http.ts'
-import { plain } from '../v1.ts'
+import { textReply } from '../v1.ts'
 import { type Master, performChecked, refusalReply } from './perform.ts'
 
 export interface ReservationRequest {
@@ -22,11 +22,11 @@ export function changeReservation(
   request: ReservationRequest,
 ): Reply {
   const agent = master.view.data.agents.get(id)
-  if (!agent) return plain(400, 'No agent found with specified ID')
-  const faults: Faults = []
+  if (!agent) return textReply(400, 'No agent found with specified ID')
+  const faults: ParseErrors = []
   const entries = asObjects(request.resources)
   const resources = resourcesOf(readResources(faults, entries))
-  const invalid = (why: string) => plain(400, `Invalid ${action.toUpperCase()} operation: ${why}`)
+  const invalid = (why: string) => textReply(400, `Invalid ${action.toUpperCase()} operation: ${why}`)
   if (faults[0] !== undefined) return invalid(faults[0])
   if (resources.length === 0 || resources.some(({ role, labels }) => role === '*' || labels === undefined))
     return invalid('Expecting a list of dynamically reserved resources')
@@ -35,9 +35,9 @@ export function changeReservation(
   if (action === 'reserve' && entries.some((entry) => entry['allocation_info'] !== undefined))
     return invalid('the operator API only allows reservations to be made to unallocated resources')
   if (request.source !== undefined || entries.some((entry) => asObjects(entry['reservations']).length > 1))
-    return plain(501, "The simulated master supports neither refined reservations nor 'source'")
+    return textReply(501, "The simulated master supports neither refined reservations nor 'source'")
 
-  const parts = byReservation(resources)
+  const parts = splitByReservation(resources)
   const requests = parts.map(({ role, labels, amounts }) => ({
     do: action,
     agent: agent.name,
@@ -49,9 +49,9 @@ export function changeReservation(
     const refusal = master.session.whyRefused(actionRequest)
     if (refusal) return refusalReply(refusal, 409)
   }
-  let free = unusedOf(agent)
+  let free = unusedResources(agent)
   for (const { amounts } of action === 'reserve' ? parts : []) {
-    if (!containsResources(free, amounts)) return plain(409, `The agent ${agent.name} has too few unused resources`)
+    if (!containsResources(free, amounts)) return textReply(409, `The agent ${agent.name} has too few unused resources`)
     free = subtractResources(free, amounts)
   }
   return performChecked(master, requests, 202)

@@ -5,15 +5,15 @@
 import { agentsResponse, frameworksResponse } from '#sim/components/master/answers/operator.ts'
 import { executorsResponse, tasksResponse } from '#sim/components/master/answers/operatorTasks.ts'
 import { masterView, type MasterView } from '#sim/components/master/answers/view.ts'
-import type { Served } from '#sim/components/served.ts'
+import type { LiveServerInfo } from '#sim/components/served.ts'
 import type { Sink, Stream } from '../http.ts'
-import { recordOf } from '../scheduler/connection.ts'
+import { encodeRecordIo } from '../scheduler/connection.ts'
 import type { Session } from '../session.ts'
 import { MasterEvents } from './events.ts'
 
 /** DEFAULT_HEARTBEAT_INTERVAL. Source: master/constants.hpp. */
 const HEARTBEAT_MS = 15_000
-const HEARTBEAT = recordOf({ type: 'HEARTBEAT' })
+const HEARTBEAT = encodeRecordIo({ type: 'HEARTBEAT' })
 
 export function stateResponse(view: MasterView): object {
   return {
@@ -40,7 +40,7 @@ export class OperatorStreams {
     this.session = session
   }
 
-  stream(served: Served): Stream {
+  stream(served: LiveServerInfo): Stream {
     return { status: 200, headers: { 'content-type': 'application/json' }, open: (sink) => this.open(sink, served) }
   }
 
@@ -52,7 +52,7 @@ export class OperatorStreams {
     }
   }
 
-  private open(sink: Sink, served: Served): () => void {
+  private open(sink: Sink, served: LiveServerInfo): () => void {
     const { session } = this
     const view = masterView(session.view(), served)
     if (!view) {
@@ -60,11 +60,11 @@ export class OperatorStreams {
       return () => undefined
     }
     const subscribed = { get_state: stateResponse(view), heartbeat_interval_seconds: HEARTBEAT_MS / 1000 }
-    sink.write(recordOf({ type: 'SUBSCRIBED', subscribed }))
+    sink.write(encodeRecordIo({ type: 'SUBSCRIBED', subscribed }))
     sink.write(HEARTBEAT)
     if (this.subscribers.size === 0) {
       const events = new MasterEvents(view.data)
-      this.stopWatching = session.watch(events.note, () => this.send(events))
+      this.stopWatching = session.watch(events.onRecord, () => this.send(events))
     }
     const subscriber = { sink, view, nextHeartbeatAt: session.now + HEARTBEAT_MS }
     this.subscribers.add(subscriber)
@@ -83,7 +83,7 @@ export class OperatorStreams {
     for (const subscriber of this.subscribers) {
       const { sink, view } = subscriber
       for (; subscriber.nextHeartbeatAt <= world.now; subscriber.nextHeartbeatAt += HEARTBEAT_MS) sink.write(HEARTBEAT)
-      for (const event of events) sink.write(recordOf(event(view)))
+      for (const event of events) sink.write(encodeRecordIo(event(view)))
     }
   }
 }

@@ -7,12 +7,12 @@ import { withoutNulls } from '#model/scheduler/reader.ts'
 import { connectionOf, nextInstance } from '#sim/components/external/external.ts'
 import { masterView } from '#sim/components/master/answers/view.ts'
 import type { MasterData } from '#sim/components/master/data.ts'
-import { type Answered, ask } from '../ask.ts'
+import { type SimulatedResponse, sendRequest } from '../sendRequest.ts'
 import type { HttpRequest, Reply, Response, Sink } from '../http.ts'
 import { refusalReply } from '../master/perform.ts'
-import { servedTo } from '../served.ts'
-import { FULL, type Refusal, type Session } from '../session.ts'
-import { acceptsJson, JSON_ALONE, NOT_JSON, plain, refusalOf } from '../v1.ts'
+import { serverInfoFor } from '../served.ts'
+import { SESSION_FULL_MESSAGE, type Refusal, type Session } from '../session.ts'
+import { acceptsJson, JSON_ONLY_MESSAGE, NOT_JSON, textReply, methodOrTypeRefusal } from '../v1.ts'
 import { Connection } from './connection.ts'
 import { frameworkIdFor } from './names.ts'
 
@@ -36,21 +36,21 @@ export class SchedulerApi {
   }
 
   answer(request: HttpRequest): Response {
-    const refusal = refusalOf(request)
+    const refusal = methodOrTypeRefusal(request)
     if (refusal) return refusal
     const data = this.masterData()
-    if (!data) return plain(503, 'Master has not finished recovery')
+    if (!data) return textReply(503, 'Master has not finished recovery')
     const json = parseOrUndefined(request.body)
     if (json === undefined) return NOT_JSON
     const call = readCall(json)
-    if (!call.ok) return plain(400, call.error)
+    if (!call.ok) return textReply(400, call.error)
     const given = withoutNulls(json)
     if (call.value?.type === 'SUBSCRIBE') return this.subscribe(request, this.frameworkFor(call.value, data), given)
     return this.call(request, given, data)
   }
 
   /** Closes the streams of connections that ended in the simulated cluster. */
-  sweep(): void {
+  closeStaleStreams(): void {
     this.noticeCrash()
     const view = this.session.view()
     for (const connection of this.connections) {
@@ -90,7 +90,7 @@ export class SchedulerApi {
     const state = this.session.view().stateOf(component)
     if (state === null || state === 'closed') return
     this.session.disconnect(framework)
-    this.session.advanceUntil(() => !(this.masterData()?.frameworkAt.has(component) ?? false), DETECT_CLOSE_MS)
+    this.session.advanceUntil(() => !(this.masterData()?.frameworkIdsByPid.has(component) ?? false), DETECT_CLOSE_MS)
   }
 
   private masterData(): MasterData | undefined {
@@ -125,19 +125,19 @@ export class SchedulerApi {
 
   private subscribe(request: HttpRequest, framework: string, json: unknown): Response {
     if (request.headers['mesos-stream-id'] !== undefined)
-      return plain(400, "Subscribe calls should not include the 'Mesos-Stream-Id' header")
-    if (!acceptsJson(request)) return plain(406, JSON_ALONE)
+      return textReply(400, "Subscribe calls should not include the 'Mesos-Stream-Id' header")
+    if (!acceptsJson(request)) return textReply(406, JSON_ONLY_MESSAGE)
     const instance = nextInstance((one) => this.stateOf(one) !== null, framework)
-    if (instance === null) return plain(503, 'This framework is being failed over already')
+    if (instance === null) return textReply(503, 'This framework is being failed over already')
     if (!this.session.view().scenario.frameworks.some(({ id }) => id === framework)) {
-      if (this.session.isFull) return plain(507, FULL)
+      if (this.session.isFull) return textReply(507, SESSION_FULL_MESSAGE)
       const added = this.session.addFramework({ id: framework, kind: 'external' })
-      if (!added.ok) return plain(400, added.error.map(({ message }) => message).join('; '))
+      if (!added.ok) return textReply(400, added.error.map(({ message }) => message).join('; '))
     }
-    const served = servedTo(request, this.session)
+    const served = serverInfoFor(request, this.session)
     const connection = new Connection(framework, connectionOf(instance), nextUuid(this.streamIdRng), served)
     const stop = this.session.listen(connection.component, connection.onEvent)
-    const reply = replyTo(ask(this.session, { do: 'call', framework, call: json }, connection.component))
+    const reply = replyTo(sendRequest(this.session, { do: 'call', framework, call: json }, connection.component))
     if (reply.status !== 200) {
       stop()
       return reply
@@ -146,7 +146,7 @@ export class SchedulerApi {
     this.session.advanceUntil(() => connection.hasReceivedEvent, MAX_WAIT_MS)
     // A connection that was taken over ends before the new one sends its calls.
     this.session.advanceUntil(() => !this.hasTwoConnections(framework), DETECT_CLOSE_MS)
-    this.sweep()
+    this.closeStaleStreams()
     return {
       status: 200,
       headers: { 'content-type': 'application/json', 'mesos-stream-id': connection.streamId },
@@ -165,28 +165,32 @@ export class SchedulerApi {
 
   private call(request: HttpRequest, json: unknown, data: MasterData): Reply {
     const id = (json as { readonly framework_id: { readonly value: string } }).framework_id.value
-    if (!data.frameworks.has(id)) return plain(400, 'Framework cannot be found')
+    if (!data.frameworks.has(id)) return textReply(400, 'Framework cannot be found')
     const connection = [...this.connections].find(
       (one) => one.frameworkId === id && this.session.view().stateOf(one.component) === 'subscribed',
     )
-    if (!connection) return plain(403, 'Framework is not subscribed')
+    if (!connection) return textReply(403, 'Framework is not subscribed')
     const stream = request.headers['mesos-stream-id']
-    if (stream === undefined) return plain(400, "All non-subscribe calls should include the 'Mesos-Stream-Id' header")
+    if (stream === undefined)
+      return textReply(400, "All non-subscribe calls should include the 'Mesos-Stream-Id' header")
     if (stream !== connection.streamId)
-      return plain(
+      return textReply(
         400,
         `The stream ID '${stream}' included in this request didn't match the stream ID currently associated with framework ID ${id}`,
       )
     const read = readCall(json)
-    if (read.ok && read.value === null) return plain(202)
-    return replyTo(ask(this.session, { do: 'call', framework: connection.framework, call: json }, connection.component))
+    if (read.ok && read.value === null) return textReply(202)
+    return replyTo(
+      sendRequest(this.session, { do: 'call', framework: connection.framework, call: json }, connection.component),
+    )
   }
 }
 
 /** Converts the simulated master's answer to text. */
-function replyTo(outcome: Result<Answered | null, Refusal>): Reply {
+function replyTo(outcome: Result<SimulatedResponse | null, Refusal>): Reply {
   if (!outcome.ok) return refusalReply(outcome.error, 503)
-  if (outcome.value === null) return plain(504, 'The simulated master did not answer: the call or its answer was lost')
+  if (outcome.value === null)
+    return textReply(504, 'The simulated master did not answer: the call or its answer was lost')
   const { status, body } = outcome.value
-  return plain(status, (body as { readonly message?: string } | undefined)?.message ?? '')
+  return textReply(status, (body as { readonly message?: string } | undefined)?.message ?? '')
 }

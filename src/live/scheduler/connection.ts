@@ -5,11 +5,11 @@
 import { bytesOfText } from '#base/platform.ts'
 import type { MasterInfo } from '#model/messages/objects.ts'
 import { eventJson, masterInfoJson } from '#model/scheduler/events.ts'
-import { containerStatus, type Served } from '#sim/components/served.ts'
-import type { Mail } from '../mail.ts'
+import { containerStatus, type LiveServerInfo } from '#sim/components/served.ts'
+import type { DeliveredMessage } from '../mail.ts'
 import type { Sink } from '../http.ts'
 
-export function recordOf(event: object): string {
+export function encodeRecordIo(event: object): string {
   const text = JSON.stringify(event)
   return `${bytesOfText(text).length}\n${text}`
 }
@@ -30,11 +30,11 @@ export class Connection {
   frameworkId = ''
   /** Whether an event was received. */
   hasReceivedEvent = false
-  private readonly served: Served
+  private readonly served: LiveServerInfo
   private sink: Sink | null = null
   private waiting: string[] = []
 
-  constructor(framework: string, component: string, streamId: string, served: Served) {
+  constructor(framework: string, component: string, streamId: string, served: LiveServerInfo) {
     this.served = served
     this.framework = framework
     this.component = component
@@ -42,12 +42,12 @@ export class Connection {
   }
 
   /** Handles an event; those that arrive before the stream is open are queued. */
-  readonly onEvent = ({ name, body }: Mail): void => {
+  readonly onEvent = ({ name, body }: DeliveredMessage): void => {
     const event = eventJson(name, body)
     if (!event) return
     this.hasReceivedEvent = true
     if (name === 'SUBSCRIBED') this.frameworkId = (body as { readonly frameworkId: string }).frameworkId
-    const record = recordOf(this.withAddresses(event, body))
+    const record = encodeRecordIo(this.withAddresses(event, body))
     if (this.sink) this.sink.write(record)
     else this.waiting.push(record)
   }

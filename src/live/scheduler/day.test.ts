@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { DCOS_CLUSTER } from '#model/import/dcos.ts'
 import { type Loose, TestCluster } from '../cluster.fixture.ts'
-import { MAX_GROWTH } from '../growth.ts'
+import { MAX_GROWTH } from '../sessionDocument.ts'
 import { Session } from '../session.ts'
 import { Scheduler } from './scheduler.fixture.ts'
 

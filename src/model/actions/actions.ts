@@ -8,7 +8,7 @@ import { coded } from '../errors/coded.ts'
 import type { FrameworkDocument } from '../scenario/document.ts'
 import { AGENT } from '../scenario/agent.ts'
 import { TASKS } from '../scenario/framework.ts'
-import { between, ownRole, quantities, role, someText, unreserved, weight } from '../scenario/leaves.ts'
+import { linkEnds, reservableRole, quantities, role, nonEmptyText, unreserved, weight } from '../scenario/leaves.ts'
 import { MAX_REPEAT_NUMBERS } from '../scenario/repeats.ts'
 import {
   boolean,
@@ -26,7 +26,7 @@ import {
   withDefault,
   span,
   text,
-  whole,
+  integer,
 } from '../scenario/shape.ts'
 
 /** Keys of each action besides `atMs` and `do`, in the document's form: keys with a default may be absent. */
@@ -41,23 +41,23 @@ interface ActionEntry<K = Readonly<Record<string, Key<unknown>>>> {
   readonly frameworks?: readonly FrameworkDocument['kind'][]
 }
 
-const framework = required(someText('frameworkId'))
-const agent = required(someText('agentId'))
-const app = required(someText('appId'))
+const framework = required(nonEmptyText('frameworkId'))
+const agent = required(nonEmptyText('agentId'))
+const app = required(nonEmptyText('appId'))
 /** The id of a task, or of an app that has exactly one task. */
-const task = required(someText('taskId'))
-const component = required(someText('componentId'))
+const task = required(nonEmptyText('taskId'))
+const component = required(nonEmptyText('componentId'))
 const force = withDefault(boolean(), false)
 /** Roles of the framework; absent for all its roles. */
 const someRoles = optional(list(role(), 100))
 /** Name of a message; absent for the next message of any name. */
-const name = optional(someText('messageName'))
-const exitCode = optional(whole(0, 255))
-const repeats = list(list(whole(-MAX_MS, MAX_MS), MAX_REPEAT_NUMBERS, 1), MAX_REPEAT_NUMBERS)
+const name = optional(nonEmptyText('messageName'))
+const exitCode = optional(integer(0, 255))
+const repeats = list(list(integer(-MAX_MS, MAX_MS), MAX_REPEAT_NUMBERS, 1), MAX_REPEAT_NUMBERS)
 /** Launches on an agent, of an app, or both; without either key, all launches. */
-const launchScope = { agent: optional(someText('agentId')), app: optional(someText('appId')) }
-const labels = optional(map(someText('name'), text('value', 1000), 100))
-const reservation = { agent, role: required(ownRole()), resources: required(unreserved()), labels }
+const launchScope = { agent: optional(nonEmptyText('agentId')), app: optional(nonEmptyText('appId')) }
+const labels = optional(map(nonEmptyText('name'), text('value', 1000), 100))
+const reservation = { agent, role: required(reservableRole()), resources: required(unreserved()), labels }
 
 /** An executor as `ID@AGENT`. */
 const executor = required(text('executor', 400, (id) => (/^.+@[^@]+$/.test(id) ? null : coded('badExecutor'))))
@@ -76,7 +76,7 @@ const TABLE = {
   submitApp: frameworkAction(['marathon'], { app: required(document()), force }),
   updateApp: frameworkAction(['marathon'], { app: required(document('id')), force }),
   submitGroup: frameworkAction(['marathon'], { group: required(document()), force }),
-  scaleApp: frameworkAction(['marathon'], { app, instances: required(whole(0, 1_000_000)), force }),
+  scaleApp: frameworkAction(['marathon'], { app, instances: required(integer(0, 1_000_000)), force }),
   restartApp: frameworkAction(['marathon'], { app, force }),
   /** The only route on which `force` is true by default (docs/reference/marathon.md#rest-interface). */
   destroyApp: frameworkAction(['marathon'], { app, force: withDefault(boolean(), true) }),
@@ -85,7 +85,7 @@ const TABLE = {
   request: frameworkAction(['marathon'], {
     method: required(choice('POST', 'PUT', 'PATCH', 'DELETE')),
     path: required(text('path', 1000, (path) => (path.startsWith('/v2/') ? null : coded('badPath')))),
-    query: optional(map(someText('name'), text('value', 1000), 100)),
+    query: optional(map(nonEmptyText('name'), text('value', 1000), 100)),
     body: optional(document()),
     list: optional(list(either(text(), document()), 10_000)),
   }),
@@ -95,9 +95,9 @@ const TABLE = {
   cancelDeployment: frameworkAction(['marathon'], { app, force }),
   submitTasks: frameworkAction(['batch'], { tasks: required(TASKS) }),
   submitProcess: frameworkAction(['bcs'], { process: required(document()) }),
-  stopProcess: frameworkAction(['bcs'], { process: required(someText('processName')) }),
-  reloadProcess: frameworkAction(['bcs'], { process: required(someText('processName')) }),
-  restartProcess: frameworkAction(['bcs'], { process: required(someText('processName')) }),
+  stopProcess: frameworkAction(['bcs'], { process: required(nonEmptyText('processName')) }),
+  reloadProcess: frameworkAction(['bcs'], { process: required(nonEmptyText('processName')) }),
+  restartProcess: frameworkAction(['bcs'], { process: required(nonEmptyText('processName')) }),
   killTask: frameworkAction(['marathon', 'batch', 'bcs'], {
     task,
     scale: withDefault(boolean(), false),
@@ -112,7 +112,7 @@ const TABLE = {
   /** `launch`: ids of apps or tasks, one launch each, or none to decline. `refuseMs`: absent for the framework's own. */
   answerOffer: frameworkAction(['marathon', 'batch'], {
     agent,
-    launch: withDefault(list(someText('appOrTaskId'), 100), []),
+    launch: withDefault(list(nonEmptyText('appOrTaskId'), 100), []),
     refuseMs: optional(ms()),
   }),
   suppress: { keys: { framework, roles: someRoles } },
@@ -155,16 +155,16 @@ const TABLE = {
       force: optional(boolean()),
     },
   },
-  cutLink: { keys: { between: required(between()) } },
+  cutLink: { keys: { between: required(linkEnds()) } },
   /** Cuts messages from one component, or from all components of its host, to another. */
   cutOneWay: { keys: { from: component, to: component } },
-  healLink: { keys: { between: required(between()) } },
+  healLink: { keys: { between: required(linkEnds()) } },
   /** Reports the closed connection to `of`; the `peer` still considers it open. */
   closeConnection: { keys: { of: component, peer: component } },
   /** Sets the latency of the link `between`, or of all links without it. */
-  setLatency: { keys: { between: optional(between()), latencyMs: required(span()) } },
-  loseNext: { keys: { from: component, to: component, name, count: withDefault(whole(1, 1_000_000), 1) } },
-  duplicateNext: { keys: { from: component, to: component, name, count: withDefault(whole(1, 1_000_000), 1) } },
+  setLatency: { keys: { between: optional(linkEnds()), latencyMs: required(span()) } },
+  loseNext: { keys: { from: component, to: component, name, count: withDefault(integer(1, 1_000_000), 1) } },
+  duplicateNext: { keys: { from: component, to: component, name, count: withDefault(integer(1, 1_000_000), 1) } },
   delayNext: { keys: { from: component, to: component, name, byMs: required(ms()) } },
   deliverAt: { keys: { message, deliverMs: required(ms()) } },
 }

@@ -22,11 +22,11 @@ export interface Chooser {
   process(): Keys
   processName(): string
   /** Two components or hosts. */
-  ends(): readonly [string, string]
+  linkEnds(): readonly [string, string]
   /** Ends of a link that an action of the scenario has cut. */
   cutEnds(): readonly [string, string] | null
   /** Keys `from` and `to`, and sometimes the `name` of a recently sent message. */
-  way(): Keys | null
+  messageRoute(): Keys | null
   /** Id of a message that is in flight or will be sent soon. */
   message(): string | null
 }

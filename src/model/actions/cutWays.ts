@@ -2,7 +2,7 @@
 import type { ActionName } from './actions.ts'
 
 /** The blocked `[from, to]` pairs: two for `cutLink`, one for `cutOneWay`, none for other actions. */
-export function cutWaysOf(action: {
+export function blockedDirections(action: {
   readonly do: ActionName
   readonly between?: unknown
   readonly from?: unknown

@@ -22,7 +22,7 @@ function drawTask(random: Chooser, keys: Keys = {}): Keys | null {
 }
 
 function drawMessageRoute(random: Chooser, keys: Keys): Keys | null {
-  const way = random.way()
+  const way = random.messageRoute()
   return way && { ...way, ...keys }
 }
 
@@ -45,9 +45,9 @@ const REQUESTS: readonly ((app: string) => Keys)[] = [
 ]
 
 /** Generates the keys of an action, or null if it has no possible target. `fixed`: keys that the caller has chosen. */
-type Draw = (chooser: Chooser, fixed: Keys) => Keys | null
+type ActionGenerator = (chooser: Chooser, fixed: Keys) => Keys | null
 
-export const DRAWS: Readonly<Record<ActionName, Draw>> = {
+export const ACTION_GENERATORS: Readonly<Record<ActionName, ActionGenerator>> = {
   submitApp: (random) => withFramework(random, 'marathon', () => ({ app: random.app() })),
   updateApp: (random) =>
     withFramework(random, 'marathon', () => ({
@@ -146,19 +146,19 @@ export const DRAWS: Readonly<Record<ActionName, Draw>> = {
   crashExecutor: (random) => keyUnlessNull('executor', random.executor()),
   crashDaemon: (random) => random.agent(),
   restartDaemon: (random) => random.agent(),
-  cutLink: (random) => ({ between: random.ends() }),
+  cutLink: (random) => ({ between: random.linkEnds() }),
   cutOneWay: (random) => {
-    const [from, to] = random.ends()
+    const [from, to] = random.linkEnds()
     return { from, to }
   },
   healLink: (random) => keyUnlessNull('between', random.cutEnds()),
   closeConnection: (random) => {
-    const [of, peer] = random.ends()
+    const [of, peer] = random.linkEnds()
     return { of, peer }
   },
   setLatency: (random) => ({ latencyMs: random.chance(50) ? [0, 1] : [1, 50] }),
   loseNext: (random) => drawMessageRoute(random, { count: random.whole(1, 2) }),
-  duplicateNext: (random) => random.way(),
+  duplicateNext: (random) => random.messageRoute(),
   delayNext: (random) => drawMessageRoute(random, { byMs: random.whole(10, 3000) }),
   deliverAt: (random) => {
     const message = random.message()

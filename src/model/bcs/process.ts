@@ -5,7 +5,7 @@
 import { asObject, fieldOf } from '#base/json.ts'
 import { type Result, err, ok } from '#base/result.ts'
 import { coded } from '../errors/coded.ts'
-import { processOf } from '../process.ts'
+import { parseCommand } from '../process.ts'
 import { type Issues, issueAt, read } from '../scenario/read.ts'
 import type { ParseIssue } from '../scenario/types.ts'
 import {
@@ -15,10 +15,10 @@ import {
   type RestartPolicy,
   SHORT_DOCUMENT,
   type ShortRead,
-  type Union,
+  type ConstraintEntry,
 } from './shape.ts'
 
-export type { RestartPolicy, Union } from './shape.ts'
+export type { RestartPolicy, ConstraintEntry } from './shape.ts'
 
 /** Simulated behaviour of a process. Durations in ms. */
 export type Behaviour = ProcessRead['simulate'] & Readonly<Record<'startMs' | 'startExitCode' | 'stopMs', number>>
@@ -40,7 +40,7 @@ export interface ProcessSpec {
   readonly instance: number
   readonly restartPolicy: RestartPolicy
   /** Constraints: every group must hold, and a group holds if one of its entries does. */
-  readonly constraint: readonly (readonly Union[])[]
+  readonly constraint: readonly (readonly ConstraintEntry[])[]
   readonly processes: readonly ProcessTemplate[]
 }
 
@@ -49,7 +49,7 @@ const STOP_MS = 200
 
 /** Behaviour of a command made of `sleep N` and `exit N`, or null for other commands. */
 function simulateCommand(command: string): { readonly runMs: number; readonly exitCode: number } | null {
-  const { runMs, exitCode } = processOf(command)
+  const { runMs, exitCode } = parseCommand(command)
   return runMs === null || command.trim() === '' ? null : { runMs, exitCode }
 }
 

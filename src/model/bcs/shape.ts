@@ -19,7 +19,7 @@ import {
   object,
   withDefault,
   text,
-  whole,
+  integer,
 } from '../scenario/shape.ts'
 
 const shortText = () => text('text', 500)
@@ -37,7 +37,7 @@ const amount = () => either(text('amount', 20, badAmount), number(0, 1e6))
 
 const PORT = object({
   name: required(nameText()),
-  hostPort: withDefault(whole(0, 65_535), 0),
+  hostPort: withDefault(integer(0, 65_535), 0),
   protocol: withDefault(shortText(), 'TCP'),
 })
 
@@ -51,22 +51,22 @@ const URI = object({
 
 const CHECK = object({
   type: required(choice('HTTP', 'TCP', 'COMMAND', 'REMOTE_HTTP', 'REMOTE_TCP')),
-  delaySeconds: withDefault(whole(), 0),
-  intervalSeconds: withDefault(whole(1), 60),
-  timeoutSeconds: withDefault(whole(1), 20),
-  consecutiveFailures: withDefault(whole(), 3),
-  gracePeriodSeconds: withDefault(whole(), 300),
+  delaySeconds: withDefault(integer(), 0),
+  intervalSeconds: withDefault(integer(1), 60),
+  timeoutSeconds: withDefault(integer(1), 20),
+  consecutiveFailures: withDefault(integer(), 3),
+  gracePeriodSeconds: withDefault(integer(), 300),
   command: optional(object({ value: required(shortText()) })),
   http: optional(
     object({
-      port: withDefault(whole(0, 65_535), 0),
+      port: withDefault(integer(0, 65_535), 0),
       portName: withDefault(shortText(), ''),
       scheme: withDefault(choice('http', 'https'), 'http'),
       path: withDefault(shortText(), '/'),
       headers: withDefault(map(shortText(), shortText()), {}),
     }),
   ),
-  tcp: optional(object({ port: withDefault(whole(0, 65_535), 0), portName: withDefault(shortText(), '') })),
+  tcp: optional(object({ port: withDefault(integer(0, 65_535), 0), portName: withDefault(shortText(), '') })),
 })
 
 const DATA_ITEM_KEYS = {
@@ -83,7 +83,7 @@ const DATA_ITEM_KEYS = {
 const SIMULATE = object({
   /** Time that StartCmd needs to put the process into the background. */
   startMs: optional(ms()),
-  startExitCode: optional(whole(0, 255)),
+  startExitCode: optional(integer(0, 255)),
   /** Whether StartCmd is the process itself and returns only at its end. */
   foreground: withDefault(boolean(), false),
   stopMs: optional(ms()),
@@ -93,7 +93,7 @@ const SIMULATE = object({
   unkillable: withDefault(boolean(), false),
   /** Run time, or null if the process runs until it is stopped. */
   runMs: withDefault(nullable(ms()), null),
-  exitCode: withDefault(whole(0, 255), 0),
+  exitCode: withDefault(integer(0, 255), 0),
   /** Whether every host already has the package. */
   cached: withDefault(boolean(), false),
   downloadMs: withDefault(ms(), 3000),
@@ -104,12 +104,12 @@ const SIMULATE = object({
 
 const RESTART_POLICY = object({
   policy: withDefault(choice('Never', 'Always', 'OnFailure'), 'OnFailure'),
-  interval: withDefault(whole(0, 1_000_000), 0),
-  backoff: withDefault(whole(0, 1_000_000), 0),
-  maxtimes: withDefault(whole(0, 1_000_000), 0),
+  interval: withDefault(integer(0, 1_000_000), 0),
+  backoff: withDefault(integer(0, 1_000_000), 0),
+  maxtimes: withDefault(integer(0, 1_000_000), 0),
 })
 
-const KILL_POLICY = object({ gracePeriod: optional(whole(0, 1_000_000)) })
+const KILL_POLICY = object({ gracePeriod: optional(integer(0, 1_000_000)) })
 
 const PROCESS_KEYS = {
   procName: required(text('executableName', 200)),
@@ -119,7 +119,7 @@ const PROCESS_KEYS = {
   ports: withDefault(list(PORT, 100), []),
   uris: withDefault(list(URI, 20), []),
   startCmd: required(text('command', 1000)),
-  startGracePeriod: withDefault(whole(0, 1_000_000), 1),
+  startGracePeriod: withDefault(integer(0, 1_000_000), 1),
   /** Overrides the kill policy of the document. */
   killPolicy: optional(KILL_POLICY),
   stopCmd: withDefault(shortText(), ''),
@@ -142,17 +142,17 @@ const PROCESS_KEYS = {
   simulate: withDefault(SIMULATE, {}),
 }
 
-const UNION = object({
+const CONSTRAINT_ENTRY = object({
   name: required(shortText()),
   operate: required(choice('UNIQUE', 'MAXPER', 'CLUSTER', 'LIKE', 'UNLIKE', 'GROUPBY', 'EXCLUDE', 'GREATER')),
-  type: optional(whole(1, 4)),
+  type: optional(integer(1, 4)),
   scalar: optional(object({ value: required(number(-1e9, 1e9)) })),
   text: optional(object({ value: required(shortText()) })),
   set: optional(object({ item: required(list(shortText(), 1000, 1)) })),
 })
 
 const CONSTRAINT = object({
-  intersectionItem: withDefault(list(object({ unionData: required(list(UNION, 100, 1)) }), 100), []),
+  intersectionItem: withDefault(list(object({ unionData: required(list(CONSTRAINT_ENTRY, 100, 1)) }), 100), []),
 })
 
 const LABELS = withDefault(map(shortText(), shortText()), {})
@@ -168,7 +168,7 @@ const COMMON_KEYS = {
   ),
 }
 
-const INSTANCE = withDefault(whole(0, 1000), 1)
+const INSTANCE = withDefault(integer(0, 1000), 1)
 
 /** Standard form: the processes of a task group are a list in the template. */
 export const DOCUMENT = object({
@@ -203,4 +203,4 @@ export type DocumentRead = KeysOut<typeof DOCUMENT.keys>
 export type ShortRead = KeysOut<typeof SHORT_DOCUMENT.keys>
 export type ProcessRead = KeysOut<typeof PROCESS_KEYS>
 export type RestartPolicy = KeysOut<typeof RESTART_POLICY.keys>
-export type Union = KeysOut<typeof UNION.keys>
+export type ConstraintEntry = KeysOut<typeof CONSTRAINT_ENTRY.keys>

@@ -2,12 +2,12 @@
 import type { ENGLISH_ERRORS } from './english.ts'
 
 type English = typeof ENGLISH_ERRORS
-export type After<Prefix extends string, K> = K extends `${Prefix}${infer Rest}` ? Rest : never
+export type WithoutPrefix<Prefix extends string, K> = K extends `${Prefix}${infer Rest}` ? Rest : never
 type Placeholders<S> = S extends `${string}{${infer Name}}${infer Rest}` ? Name | Placeholders<Rest> : never
 
-export type ErrorCode = After<'error.', keyof English>
+export type ErrorCode = WithoutPrefix<'error.', keyof English>
 /** The name of a kind of value in an error, such as `agentId` for "the id of an agent". */
-export type Noun = After<'noun.', ErrorCode>
+export type Noun = WithoutPrefix<'noun.', ErrorCode>
 /** Strings and numbers are inserted into the message as they are; a nested error is translated first. */
 export type ErrorParam = string | number | CodedError
 

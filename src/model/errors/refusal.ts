@@ -1,10 +1,10 @@
 /** Why an action is not possible, as a code and parameters, from which its text is made in any language. */
-import type { Readable } from '../trace/readable.ts'
-import { type After, fillIn, type ParamsOf } from './coded.ts'
+import type { RecordColumns } from '../trace/readable.ts'
+import { type WithoutPrefix, fillIn, type ParamsOf } from './coded.ts'
 import { ENGLISH_REFUSALS } from './englishRefusals.ts'
 
 type English = typeof ENGLISH_REFUSALS
-type RefusalCode = After<'refusal.', keyof English>
+type RefusalCode = WithoutPrefix<'refusal.', keyof English>
 
 export interface ActionRefusal {
   readonly code: RefusalCode
@@ -28,7 +28,7 @@ export function englishRefusal({ code, params }: ActionRefusal): string {
 }
 
 /** The refusal of the `action` record `i`; null if the action was performed. */
-export function refusalAt(trace: Readable, i: number): ActionRefusal | null {
+export function refusalAt(trace: RecordColumns, i: number): ActionRefusal | null {
   const json = trace.text(trace.link[i] ?? -1)
   return json === '' ? null : (JSON.parse(json) as ActionRefusal)
 }

@@ -21,7 +21,7 @@ const STATUS_KEYS = new Set([
 ])
 
 /** App without its state and without the `ports` that older answers repeat in addition to `portDefinitions`. */
-export function asWritten(app: ForeignDocument): ForeignDocument {
+export function withoutStatusFields(app: ForeignDocument): ForeignDocument {
   const hasOtherPorts = 'portDefinitions' in app || isPlainObject(app['container'])
   const isAnswer = 'versionInfo' in app || 'tasksStaged' in app
   return Object.fromEntries(
@@ -52,7 +52,7 @@ export function appsInGroup(
 }
 
 /** The pod of a pod's document or status, if it has containers. */
-export function podIn(value: ForeignDocument): readonly ForeignDocument[] {
+export function extractPod(value: ForeignDocument): readonly ForeignDocument[] {
   const pod = isPlainObject(value['spec']) && !('apiVersion' in value) ? value['spec'] : value
   return isPodDocument(pod) && asObjects(pod['containers']).length > 0 ? [pod] : []
 }
@@ -61,7 +61,7 @@ export function podIn(value: ForeignDocument): readonly ForeignDocument[] {
 export function podsInGroup(group: ForeignDocument, base = '/'): readonly ForeignDocument[] {
   const id = canonicalPath(typeof group['id'] === 'string' ? group['id'] : '', base)
   const own = asObjects(group['pods'])
-    .map((entry) => podIn(entry)[0] ?? { containers: [], ...entry })
+    .map((entry) => extractPod(entry)[0] ?? { containers: [], ...entry })
     .map((pod) => (typeof pod['id'] === 'string' ? { ...pod, id: canonicalPath(pod['id'], id) } : pod))
   return [...own, ...asObjects(group['groups']).flatMap((inner) => podsInGroup(inner, id))]
 }

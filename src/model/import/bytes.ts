@@ -5,16 +5,16 @@
 import { decoderOf, decodeStrictly } from '#base/platform.ts'
 import { type Result, err, ok } from '#base/result.ts'
 
-export type Refused =
+export type DecodeError =
   /** A legacy code page, in which letters beyond ASCII would be decoded wrongly. */
   | { readonly why: 'encoding'; readonly encoding: string; readonly line: number }
   | { readonly why: 'binary'; readonly what: string }
 
-export function textOfBytes(bytes: Uint8Array): Result<string, Refused> {
+export function textOfBytes(bytes: Uint8Array): Result<string, DecodeError> {
   const [a, b, c, d] = bytes
   if (a === 0xef && b === 0xbb && c === 0xbf) return utf8(bytes.subarray(3))
   if (a === 0xff && b === 0xfe && c === 0 && d === 0) return err({ why: 'encoding', encoding: 'UTF-32', line: 1 })
-  const utf16 = utf16Of(bytes)
+  const utf16 = detectUtf16(bytes)
   if (utf16) return ok(decoderOf(utf16).decode(bytes.subarray(0, bytes.length & ~1)))
   const known = SIGNATURES.find(({ first }) => first.every((byte, i) => bytes[i] === byte))
   if (known) return err({ why: 'binary', what: known.what })
@@ -33,14 +33,14 @@ const SIGNATURES = [
 const SNIFF_BYTES = 4096
 
 /** Detects UTF-16, also without a byte order mark: JSON begins with two ASCII characters. Source: RFC 4627, section 3. */
-export function utf16Of([a, b, c, d]: Uint8Array): string | null {
+export function detectUtf16([a, b, c, d]: Uint8Array): string | null {
   if ((a === 0xff && b === 0xfe) || (a !== 0 && b === 0 && c !== 0 && d === 0)) return 'utf-16le'
   return (a === 0xfe && b === 0xff) || (a === 0 && b !== 0 && c === 0 && d !== 0) ? 'utf-16be' : null
 }
 
 const LINE_END = 10
 
-function utf8(bytes: Uint8Array): Result<string, Refused> {
+function utf8(bytes: Uint8Array): Result<string, DecodeError> {
   const text = decodeStrictly(bytes)
   if (text !== null) return ok(text)
   for (let line = 1, start = 0; ; line += 1) {

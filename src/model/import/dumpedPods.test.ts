@@ -3,7 +3,7 @@ import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { MarathonRun } from '#sim/components/marathon/marathon.fixture.ts'
 import { simulate } from '#sim/simulate.ts'
 import { parseScenario } from '../scenario/parse.ts'
-import { gathered } from './gather.ts'
+import { scenarioFromFiles } from './gather.ts'
 import { recognise } from './recognise.ts'
 
 const UUID = '5c1e7f3a-90ab-4c2d-8e1f-01234567899'
@@ -39,7 +39,7 @@ const POD = {
 }
 const ON_POD = { framework: 'marathon', app: POD.id }
 const importDocuments = (...values) =>
-  gathered(values.map((value, k) => ({ name: `${k}.json`, found: recognise(value) })))
+  scenarioFromFiles(values.map((value, k) => ({ name: `${k}.json`, found: recognise(value) })))
 
 function run(document, ...actions) {
   const own = actions.map((action) => ({ atMs: 20_000, ...action }))

@@ -9,25 +9,25 @@ import { formatResources, mergeRanges, normalise, type Range, type Resource, toM
 import type { AgentDocument, ForeignDocument, ScenarioDocument } from '../scenario/document.ts'
 import { withoutDefaultPorts } from '../scenario/leaves.ts'
 import { appsInGroup } from './apps.ts'
-import { Names } from './dump/names.ts'
-import { docAt, listAt, numberOf, textAt, textsAt } from './dump/values.ts'
+import { UniqueIds } from './dump/names.ts'
+import { objectAt, objectsAt, numberOf, textAt, textsAt } from './dump/values.ts'
 import type { Notes } from './note.ts'
 import type { Recognised } from './recognise.ts'
 
 function queueOf(found: readonly Recognised[]): readonly Fields[] {
-  return found.flatMap((one) => (one.kind === 'cluster' && one.part === 'queue' ? listAt(one.value, 'queue') : []))
+  return found.flatMap((one) => (one.kind === 'cluster' && one.part === 'queue' ? objectsAt(one.value, 'queue') : []))
 }
 
 /** The app or pod of an entry of the queue. */
-export function queuedIn(entry: Fields): Fields {
-  return docAt(entry, 'pod' in entry ? 'pod' : 'app')
+export function queuedRunSpec(entry: Fields): Fields {
+  return objectAt(entry, 'pod' in entry ? 'pod' : 'app')
 }
 
 /** Source: offer.raml, OfferResource. */
 function resourceOf(entry: Fields): Resource | [] {
   const [name, role] = [textAt(entry, 'name'), textAt(entry, 'role') || '*']
   if (!/^[A-Za-z][\w.-]*$/.test(name) || !/^[^\s(){}[\];:]+$/.test(role)) return []
-  const ranges = listAt(entry, 'ranges').flatMap(({ begin, end }): readonly Range[] => {
+  const ranges = objectsAt(entry, 'ranges').flatMap(({ begin, end }): readonly Range[] => {
     const [low, high] = [numberOf(begin), numberOf(end)]
     return low !== null && high !== null && low <= high ? [[low, high]] : []
   })
@@ -39,19 +39,19 @@ function resourceOf(entry: Fields): Resource | [] {
 
 /** The agents that made unused offers, each with the resources of its newest offer. */
 export function offeredAgents(found: readonly Recognised[]): readonly AgentDocument[] {
-  const unused = queueOf(found).flatMap((entry) => listAt(entry, 'lastUnusedOffers'))
+  const unused = queueOf(found).flatMap((entry) => objectsAt(entry, 'lastUnusedOffers'))
   const offers = unused
     .toSorted((a, b) => Date.parse(textAt(a, 'timestamp')) - Date.parse(textAt(b, 'timestamp')) || 0)
-    .map((one) => docAt(one, 'offer'))
+    .map((one) => objectAt(one, 'offer'))
     .filter((offer) => Array.isArray(offer['resources']))
   const newest = new Map(offers.map((offer) => [textAt(offer, 'agentId', 'hostname'), offer]))
-  const names = new Names()
+  const names = new UniqueIds()
   names.idFor('marathon')
   return [...newest].map(([agentId, offer]) => {
     const hostname = textAt(offer, 'hostname') || agentId
     const id = names.idFor(hostname)
-    const text = formatResources(normalise(listAt(offer, 'resources').flatMap(resourceOf)))
-    const attributes = listAt(offer, 'attributes').flatMap((one) => {
+    const text = formatResources(normalise(objectsAt(offer, 'resources').flatMap(resourceOf)))
+    const attributes = objectsAt(offer, 'attributes').flatMap((one) => {
       const value = one['text'] ?? one['scalar']
       return typeof value === 'string' || typeof value === 'number' ? [[textAt(one, 'name'), String(value)]] : []
     })
@@ -66,8 +66,8 @@ export function offeredAgents(found: readonly Recognised[]): readonly AgentDocum
 
 /** The last failure, unless the app's configuration has changed since. */
 function failureOf(app: Fields): Fields {
-  const failure = docAt(app, 'lastTaskFailure')
-  const changedAt = textAt(docAt(app, 'versionInfo'), 'lastConfigChangeAt')
+  const failure = objectAt(app, 'lastTaskFailure')
+  const changedAt = textAt(objectAt(app, 'versionInfo'), 'lastConfigChangeAt')
   if (textAt(failure, 'state') === '' || Date.parse(textAt(failure, 'version')) < Date.parse(changedAt)) return {}
   const keys = ['state', 'message', 'host'].map((key) => [key, textAt(failure, key)])
   return { lastTaskFailure: Object.fromEntries(keys) }
@@ -75,10 +75,10 @@ function failureOf(app: Fields): Fields {
 
 /** The reasons for which the newest offers were declined. */
 function reasonsOf(entry: Fields): Fields {
-  const summary = listAt(docAt(entry, 'processedOffersSummary'), 'rejectSummaryLastOffers')
+  const summary = objectsAt(objectAt(entry, 'processedOffersSummary'), 'rejectSummaryLastOffers')
   const reason = new Set([
     ...summary.flatMap((step) => (Number(step['declined']) > 0 ? [textAt(step, 'reason')] : [])),
-    ...listAt(entry, 'lastUnusedOffers').flatMap((offer) => textsAt(offer, 'reason')),
+    ...objectsAt(entry, 'lastUnusedOffers').flatMap((offer) => textsAt(offer, 'reason')),
   ])
   return reason.size === 0 ? {} : { lastUnusedOffers: [{ reason: [...reason] }] }
 }
@@ -93,9 +93,10 @@ function evidenceIn(found: readonly Recognised[], notes: Notes): ReadonlyMap<str
     if (Object.keys(keys).length > 0) evidence.set(id, { ...evidence.get(id), ...keys })
   }
   for (const app of apps) add(app, failureOf(app))
-  for (const entry of queueOf(found)) add(queuedIn(entry), { ...failureOf(queuedIn(entry)), ...reasonsOf(entry) })
+  for (const entry of queueOf(found))
+    add(queuedRunSpec(entry), { ...failureOf(queuedRunSpec(entry)), ...reasonsOf(entry) })
   for (const [id, keys] of evidence)
-    if ('lastTaskFailure' in keys) notes.add('failed', `${id} (${textAt(docAt(keys, 'lastTaskFailure'), 'state')})`)
+    if ('lastTaskFailure' in keys) notes.add('failed', `${id} (${textAt(objectAt(keys, 'lastTaskFailure'), 'state')})`)
   return evidence
 }
 

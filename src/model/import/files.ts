@@ -7,7 +7,7 @@ import { looksLikeLog } from '../logs/matchLine.ts'
 import { textOfBytes } from './bytes.ts'
 import { gunzip } from './gzip.ts'
 import { type Input, type Unreadable, UnreadableFile } from './input.ts'
-import { lineOf } from './places.ts'
+import { lineNumberAt } from './places.ts'
 import { documentsInPost, isOversizedPost, MAX_POST, type PostedDocument } from './post.ts'
 import { type Recognised, recogniseText } from './recognise.ts'
 
@@ -85,7 +85,7 @@ async function readPosted(name: string, { text, line, isYaml }: PostedDocument, 
   const post = { line, log }
   // Empty lines before the YAML give its errors the post's line numbers.
   if (isYaml) return { ...(await readYaml(name, '\n'.repeat(line - 1) + text)), post }
-  return { name, text, found: recogniseText(text), lineAt: (offset) => line - 1 + lineOf(text, offset), post }
+  return { name, text, found: recogniseText(text), lineAt: (offset) => line - 1 + lineNumberAt(text, offset), post }
 }
 
 async function readYaml(name: string, text: string): Promise<ReadFile> {

@@ -1,17 +1,17 @@
 import { expect, it } from 'vitest'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import { simulate } from '#sim/simulate.ts'
-import { outcomeOf } from '#ui/panels/edit/plan/outcome.ts'
+import { importedAppOutcome } from '#ui/panels/edit/plan/outcome.ts'
 import { EMPTY_CLUSTER } from '../marathon/answer.ts'
 import { parseScenario } from '../scenario/parse.ts'
 import { DCOS_CLUSTER, DCOS_FLAGS, DCOS_ROLE } from './dcos.ts'
 import { FORTY } from './fortyApps.fixture.ts'
-import { type Named, submitsOf, withSubmits } from './gather.ts'
-import { judgeText } from './judge.ts'
+import { type RecognisedFile, submitsOf, withSubmits } from './gather.ts'
+import { validateAppsText } from './validateApps.ts'
 import { Notes } from './note.ts'
 import { recogniseText } from './recognise.ts'
 
-function filesOf(texts: Readonly<Record<string, string>>): readonly Named[] {
+function filesOf(texts: Readonly<Record<string, string>>): readonly RecognisedFile[] {
   return Object.entries(texts).map(([name, text]) => ({ name, found: recogniseText(text) }))
 }
 
@@ -22,7 +22,7 @@ it('forty files of apps run in the DC/OS cluster, wait for a reason, or are refu
   const scenario = parseScenario({ ...withSubmits(DCOS_CLUSTER, submits), untilMs: 90_000 })
   if (!scenario.ok) throw new Error(JSON.stringify(scenario.error))
   const { trace } = simulate(scenario.value)
-  const outcomes = appsAt(trace, trace.count - 1).map(({ point }) => [point.id, outcomeOf(point)] as const)
+  const outcomes = appsAt(trace, trace.count - 1).map(({ point }) => [point.id, importedAppOutcome(point)] as const)
   const waiting = outcomes.filter(([, { kind }]) => kind !== 'runs')
   const reasons = waiting.map(([id, outcome]) => [id, outcome.kind === 'waits' ? outcome.reasons[0] : outcome.kind])
   expect(Object.fromEntries(reasons)).toEqual({
@@ -34,7 +34,7 @@ it('forty files of apps run in the DC/OS cluster, wait for a reason, or are refu
 
   const cluster = { ...EMPTY_CLUSTER, defaultRole: DCOS_ROLE, features: new Set(DCOS_FLAGS.enableFeatures as string[]) }
   for (const text of Object.values(refused)) {
-    const { problems, apps } = judgeText(text, cluster)
+    const { problems, apps } = validateAppsText(text, cluster)
     expect([...problems, ...apps.flatMap((app) => app.problems)][0]?.advice).toBeTruthy()
   }
 }, 20_000)

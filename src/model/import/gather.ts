@@ -7,23 +7,23 @@ import { isPlainObject, sameJson } from '#base/json.ts'
 import { canonicalPath } from '../marathon/ids.ts'
 import { isPodDocument, podRequest } from '../marathon/podDocument.ts'
 import type { Action, ForeignDocument, RoleDocument, ScenarioDocument } from '../scenario/document.ts'
-import { appsInGroup, asWritten, podsInGroup } from './apps.ts'
+import { appsInGroup, withoutStatusFields, podsInGroup } from './apps.ts'
 import { DCOS_CLUSTER } from './dcos.ts'
-import { scenarioOf } from './dump/document.ts'
-import { readAnswer } from './dump/read.ts'
+import { scenarioFromDump } from './dump/document.ts'
+import { parseMasterResponse } from './dump/read.ts'
 import type { SavedApps } from './dump/savedApps.ts'
 import type { DumpedAgent, DumpedCluster } from './dump/types.ts'
-import { docAt, listAt, numberOf, textAt } from './dump/values.ts'
-import { offeredAgents, queuedIn, withEvidence } from './evidence.ts'
+import { objectAt, objectsAt, numberOf, textAt } from './dump/values.ts'
+import { offeredAgents, queuedRunSpec, withEvidence } from './evidence.ts'
 import { Notes } from './note.ts'
 import type { ClusterPart, Recognised } from './recognise.ts'
 
-export interface Named {
+export interface RecognisedFile {
   readonly name: string
   readonly found: Recognised
 }
 
-export interface Gathered {
+export interface ImportedScenario {
   readonly document: ScenarioDocument
   readonly notes: Notes
 }
@@ -38,26 +38,29 @@ const DEFAULT_MAX_DEPLOYMENTS = 100
 /** Marathon's 100 launch tokens would not launch many more apps within a run's default minute. */
 const MAX_WITH_DEFAULT_TOKENS = 1000
 
-function responsesOfKind(files: readonly Named[], ...parts: readonly ClusterPart[]): readonly ForeignDocument[] {
+function responsesOfKind(
+  files: readonly RecognisedFile[],
+  ...parts: readonly ClusterPart[]
+): readonly ForeignDocument[] {
   const found = files.flatMap(({ found: one }) => (one.kind === 'cluster' ? [one] : []))
   return parts.flatMap((part) => found.filter((one) => one.part === part).map(({ value }) => value))
 }
 
 /** Notes why a file is of no use in any import. */
-function noteUnused({ name, found }: Named, notes: Notes): void {
+function noteUnused({ name, found }: RecognisedFile, notes: Notes): void {
   if (found.kind === 'foreign' || found.kind === 'unknown') notes.add('foreign', name)
   else if (found.kind === 'run') notes.add('run', name)
   else if (found.kind === 'notJson') notes.add('notJson', `${name} (${found.fault})`)
 }
 
 /** Combined scenario, or null if no document is a cluster, an app, a pod or a group. */
-export function gathered(files: readonly Named[], notes = new Notes()): Gathered | null {
+export function scenarioFromFiles(files: readonly RecognisedFile[], notes = new Notes()): ImportedScenario | null {
   const document = buildScenario(files, notes)
   const found = files.map((file) => file.found)
   return document && { document: withEvidence(document, found, notes), notes }
 }
 
-function buildScenario(files: readonly Named[], notes: Notes): ScenarioDocument | null {
+function buildScenario(files: readonly RecognisedFile[], notes: Notes): ScenarioDocument | null {
   const cluster = clusterIn(files, notes)
   for (const file of files) if (podsOf(file.found).length === 0) noteUnused(file, notes)
   const waiting = waitingApps(responsesOfKind(files, 'queue'), notes)
@@ -67,7 +70,7 @@ function buildScenario(files: readonly Named[], notes: Notes): ScenarioDocument 
     const saved = files.map((file) => savedApps(file, notes)).filter(({ size }) => size > 0)
     const apps = [new Map([...waiting].filter(([id]) => !saved.some((one) => one.has(id)))), ...saved]
     const frameworkIds = responsesOfKind(files, 'info').map((info) => textAt(info, 'frameworkId'))
-    return scenarioOf(cluster, { apps, frameworkIds, roles: rolesIn(responsesOfKind(files, 'roles')) }, notes)
+    return scenarioFromDump(cluster, { apps, frameworkIds, roles: rolesIn(responsesOfKind(files, 'roles')) }, notes)
   }
   for (const { name, found } of files)
     if (found.kind === 'cluster' && found.part !== 'queue') notes.add('noState', name)
@@ -92,7 +95,7 @@ function buildScenario(files: readonly Named[], notes: Notes): ScenarioDocument 
  * Merges the answers. The one with the most agents takes precedence, because masters that are not leading know none;
  * others fill in missing data.
  */
-function clusterIn(files: readonly Named[], notes: Notes): DumpedCluster | null {
+function clusterIn(files: readonly RecognisedFile[], notes: Notes): DumpedCluster | null {
   const operator = responsesOfKind(files, 'getState')
   const pieces = operator.filter((answer) => !('get_state' in answer))
   const answers = [
@@ -102,7 +105,7 @@ function clusterIn(files: readonly Named[], notes: Notes): DumpedCluster | null 
     ...(pieces.length > 0 ? [Object.assign({}, ...pieces) as ForeignDocument] : []),
     ...responsesOfKind(files, 'summary', 'slaves', 'frameworks'),
   ]
-  const dumps = answers.map(readAnswer)
+  const dumps = answers.map(parseMasterResponse)
   const [first, ...rest] = [...dumps].sort((a, b) => b.agents.length - a.agents.length || countTasks(b) - countTasks(a))
   if (!first) return null
   const known = new Set(first.agents.map(({ id }) => id))
@@ -141,7 +144,7 @@ export function appsOfSubmit(submit: Submit): readonly ForeignDocument[] {
 }
 
 /** The apps and pods of one file, which run or wait in the cluster. */
-function savedApps(file: Named, notes: Notes): SavedApps {
+function savedApps(file: RecognisedFile, notes: Notes): SavedApps {
   const apps = new Map<string, ForeignDocument>()
   for (const app of submitsOf([file], notes).flatMap(appsOfSubmit)) {
     const id = canonicalPath(textAt(app, 'id'))
@@ -155,13 +158,13 @@ function savedApps(file: Named, notes: Notes): SavedApps {
 /** Apps with waiting instances from `GET /v2/queue`; adds the newest reason for declined offers to the notes. */
 function waitingApps(answers: readonly ForeignDocument[], notes: Notes): ReadonlyMap<string, ForeignDocument> {
   const apps = new Map<string, ForeignDocument>()
-  for (const entry of answers.flatMap((answer) => listAt(answer, 'queue'))) {
-    const app = queuedIn(entry)
+  for (const entry of answers.flatMap((answer) => objectsAt(answer, 'queue'))) {
+    const app = queuedRunSpec(entry)
     const id = textAt(app, 'id')
     if (id === '') continue
-    apps.set(canonicalPath(id), asWritten(app))
-    const summary = docAt(entry, 'processedOffersSummary')
-    const reasons = listAt(summary, 'rejectSummaryLastOffers').filter(({ declined }) => Number(declined) > 0)
+    apps.set(canonicalPath(id), withoutStatusFields(app))
+    const summary = objectAt(entry, 'processedOffersSummary')
+    const reasons = objectsAt(summary, 'rejectSummaryLastOffers').filter(({ declined }) => Number(declined) > 0)
     const why = reasons.map((reason) => textAt(reason, 'reason')).join(', ')
     notes.add('waits', why === '' ? id : `${id} (${why})`)
   }
@@ -171,9 +174,9 @@ function waitingApps(answers: readonly ForeignDocument[], notes: Notes): Readonl
 /** Weights and quotas from `GET /roles`. */
 function rolesIn(answers: readonly ForeignDocument[]): Readonly<Record<string, RoleDocument>> {
   const roles: Record<string, RoleDocument> = {}
-  for (const role of answers.flatMap((answer) => listAt(answer, 'roles'))) {
+  for (const role of answers.flatMap((answer) => objectsAt(answer, 'roles'))) {
     const weight = Number(role['weight'] ?? 1)
-    const [guarantees, limits] = ['guarantee', 'limit'].map((key) => quantities(docAt(role['quota'], key)))
+    const [guarantees, limits] = ['guarantee', 'limit'].map((key) => quantities(objectAt(role['quota'], key)))
     const quota = guarantees || limits ? { quota: { guarantees: guarantees ?? '', limits: limits ?? '' } } : {}
     if (weight !== 1 || 'quota' in quota)
       roles[textAt(role, 'name')] = { ...(weight === 1 ? {} : { weight }), ...quota }
@@ -189,7 +192,7 @@ function quantities(amounts: Readonly<Record<string, unknown>>): string {
 /** The pods of a file of pods, or of a group. */
 export function podsOf(found: Recognised): readonly ForeignDocument[] {
   const pods = found.kind === 'group' ? podsInGroup(found.group) : found.kind === 'foreign' ? found.pods : []
-  return pods?.map(asWritten) ?? []
+  return pods?.map(withoutStatusFields) ?? []
 }
 
 export function submitOf(document: ForeignDocument): Submit {
@@ -202,13 +205,13 @@ export type Submit =
   | { readonly do: 'submitGroup'; readonly group: ForeignDocument }
 
 /** Requests to Marathon that submit the imported apps, groups and pods, in the order of the documents. */
-export function submitsOf(files: readonly Named[], notes: Notes): readonly Submit[] {
+export function submitsOf(files: readonly RecognisedFile[], notes: Notes): readonly Submit[] {
   return files.flatMap(({ name, found }): readonly Submit[] => {
     if (found.kind === 'apps' && found.apps.length === 0) notes.add('noApps', name)
-    if (found.kind === 'apps') return found.apps.map((app) => ({ do: 'submitApp', app: asWritten(app) }))
+    if (found.kind === 'apps') return found.apps.map((app) => ({ do: 'submitApp', app: withoutStatusFields(app) }))
     // Marathon ignores the pods in a group's document, so each gets a request of its own.
     const pods = podsOf(found).map(submitOf)
-    return found.kind === 'group' ? [...groupSubmits(withWrittenApps(found.group)), ...pods] : pods
+    return found.kind === 'group' ? [...groupSubmits(groupWithoutStatusFields(found.group)), ...pods] : pods
   })
 }
 
@@ -219,15 +222,17 @@ export function submitsOf(files: readonly Named[], notes: Notes): readonly Submi
 export function groupSubmits(group: ForeignDocument): readonly Submit[] {
   const id = canonicalPath(textAt(group, 'id') || '/')
   if (id !== '/') return [{ do: 'submitGroup', group }]
-  const groups = listAt(group, 'groups').map((inner): Submit => ({ do: 'submitGroup', group: inner }))
-  return [...groups, ...listAt(group, 'apps').map((app): Submit => ({ do: 'submitApp', app }))]
+  const groups = objectsAt(group, 'groups').map((inner): Submit => ({ do: 'submitGroup', group: inner }))
+  return [...groups, ...objectsAt(group, 'apps').map((app): Submit => ({ do: 'submitApp', app }))]
 }
 
-export function withWrittenApps(group: ForeignDocument): ForeignDocument {
+export function groupWithoutStatusFields(group: ForeignDocument): ForeignDocument {
   const { version: _version, pods: _pods, ...rest } = group
-  const apps = Array.isArray(group['apps']) ? { apps: group['apps'].filter(isPlainObject).map(asWritten) } : {}
+  const apps = Array.isArray(group['apps'])
+    ? { apps: group['apps'].filter(isPlainObject).map(withoutStatusFields) }
+    : {}
   const groups = Array.isArray(group['groups'])
-    ? { groups: group['groups'].filter(isPlainObject).map(withWrittenApps) }
+    ? { groups: group['groups'].filter(isPlainObject).map(groupWithoutStatusFields) }
     : {}
   return { ...rest, ...apps, ...groups }
 }

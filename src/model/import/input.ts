@@ -1,5 +1,5 @@
 /** A file that the user gives to the page or the command, and the reasons for which one is not read. */
-import type { Refused } from './bytes.ts'
+import type { DecodeError } from './bytes.ts'
 
 export interface Input {
   readonly name: string
@@ -11,7 +11,7 @@ export interface Input {
 }
 
 export type Unreadable =
-  | Refused
+  | DecodeError
   | { readonly why: 'damaged' | 'checksum' | 'password' }
   | { readonly why: 'method'; readonly method: string }
   /** `limit`: MB. `noRoom`: too large together with the files before it. */

@@ -15,7 +15,7 @@ export interface Placeholder {
 }
 
 /** The places at which a text that is nearly JSON deviates from it. */
-export interface Near {
+export interface JsonDeviations {
   /** Offsets of commas before a closing brace or bracket. */
   readonly commas: readonly number[]
   readonly comments: readonly { readonly from: number; readonly to: number }[]
@@ -31,7 +31,7 @@ function parse({ 0: text, 1: a, 2: b, 3: c }: RegExpMatchArray): { readonly text
   return { text, name: (a ?? b ?? c ?? '').trim() }
 }
 
-export function findJsonDeviations(text: string): Near {
+export function findJsonDeviations(text: string): JsonDeviations {
   const commas: number[] = []
   const comments: { from: number; to: number }[] = []
   const placeholders: Placeholder[] = []
@@ -73,7 +73,7 @@ export function repairJson(text: string): string {
 }
 
 /** Unique names of the placeholders, in the order of the text. */
-export function placeholderNames({ placeholders }: Near): readonly string[] {
+export function placeholderNames({ placeholders }: JsonDeviations): readonly string[] {
   return [...new Set(placeholders.map(({ name }) => name))]
 }
 

@@ -4,7 +4,7 @@ import { canonicalPath } from '../marathon/ids.ts'
 import { isPodDocument } from '../marathon/podDocument.ts'
 import type { ForeignDocument } from '../scenario/document.ts'
 
-export interface Member {
+export interface LocatedDefinition {
   readonly kind: 'app' | 'pod' | 'group'
   /** Absolute and canonical. */
   readonly id: string
@@ -24,7 +24,7 @@ function absoluteId({ id }: ForeignDocument, parent: string): string {
 }
 
 /** `group`: the id of the group that lists the value, if one does. */
-function appOrPod(value: unknown, path: string, group?: string): readonly Member[] {
+function appOrPod(value: unknown, path: string, group?: string): readonly LocatedDefinition[] {
   if (!isPlainObject(value)) return []
   // The status of a pod has its document in `spec`.
   if (isPodDocument(value['spec'])) return appOrPod(value['spec'], `${path}/spec`, group)
@@ -36,24 +36,24 @@ function appOrPod(value: unknown, path: string, group?: string): readonly Member
 }
 
 /** A group, followed by everything in it. */
-export function groupMembers(group: unknown, path: string, parent = '/'): readonly Member[] {
+export function listGroupDefinitions(group: unknown, path: string, parent = '/'): readonly LocatedDefinition[] {
   if (!isPlainObject(group)) return []
   const id = absoluteId(group, parent)
-  const list = (key: string, read: typeof appOrPod): readonly Member[] =>
+  const list = (key: string, read: typeof appOrPod): readonly LocatedDefinition[] =>
     asList(group[key]).flatMap((item, k) => read(item, `${path}/${key}/${k}`, id))
   return [
     { kind: 'group', id: canonicalPath(id), document: group, path, base: id },
     ...list('apps', appOrPod),
     ...list('pods', appOrPod),
-    ...list('groups', groupMembers),
+    ...list('groups', listGroupDefinitions),
   ]
 }
 
 /** `value`: an app, a pod, a group, a list or a saved answer of Marathon. */
-export function membersOf(value: unknown, path = ''): readonly Member[] {
+export function listDefinitions(value: unknown, path = ''): readonly LocatedDefinition[] {
   if (Array.isArray(value)) return value.flatMap((item, k) => appOrPod(item, `${path}/${k}`))
   if (!isPlainObject(value)) return []
   if (isPlainObject(value['app']) && !('id' in value)) return appOrPod(value['app'], `${path}/app`)
   const isGroup = ['apps', 'pods', 'groups'].some((key) => Array.isArray(value[key]))
-  return isGroup ? groupMembers(value, path) : appOrPod(value, path)
+  return isGroup ? listGroupDefinitions(value, path) : appOrPod(value, path)
 }

@@ -53,7 +53,7 @@ const FIRST_FEW = 3
 const MAX_UNNEEDED = 50
 
 /** The first names, followed by the number of the others. */
-export function listed(names: readonly string[], max: number): string {
+export function abbreviateNames(names: readonly string[], max: number): string {
   return [...names.slice(0, max), ...(names.length > max ? [`… (+${names.length - max})`] : [])].join(', ')
 }
 
@@ -68,7 +68,7 @@ export class Notes {
   all(maxNames = Infinity): readonly Note[] {
     return [...this.#names].map(([key, names]) => {
       const max = COUNTED.has(key) ? FIRST_FEW : key === 'unneeded' ? MAX_UNNEEDED : Infinity
-      return { key, params: { count: names.length, names: listed(names, Math.min(max, maxNames)) } }
+      return { key, params: { count: names.length, names: abbreviateNames(names, Math.min(max, maxNames)) } }
     })
   }
 }

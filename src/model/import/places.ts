@@ -17,7 +17,7 @@ export function pathParts(path: string): readonly string[] {
 }
 
 /** Returns a function that finds the offset of the value at a path, or of its deepest existing ancestor. */
-export function offsetsIn(text: string): (parts: readonly string[]) => number {
+export function createOffsetFinder(text: string): (parts: readonly string[]) => number {
   let root: Node | undefined
   return (parts) => {
     let node = (root ??= parseTree(text))
@@ -36,7 +36,7 @@ export function pathAt(text: string, offset: number): readonly (string | number)
 }
 
 /** Line number of an offset, from 1. */
-export function lineOf(text: string, offset: number): number {
+export function lineNumberAt(text: string, offset: number): number {
   let line = 1
   for (let at = text.indexOf('\n'); at >= 0 && at < offset; at = text.indexOf('\n', at + 1)) line += 1
   return line

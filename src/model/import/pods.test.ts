@@ -3,8 +3,8 @@ import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { parsePod } from '../marathon/pod.ts'
 import { parseScenario } from '../scenario/parse.ts'
 import { appWarnings } from '../warnings/apps.ts'
-import { gathered } from './gather.ts'
-import { judgeText } from './judge.ts'
+import { scenarioFromFiles } from './gather.ts'
+import { validateAppsText } from './validateApps.ts'
 import { recognise } from './recognise.ts'
 
 const MAIN = {
@@ -15,7 +15,7 @@ const MAIN = {
   environment: { DB_PASSWORD: 'hunter2' },
 }
 const POD = { id: '/pod', containers: [MAIN] }
-const importDocuments = (value) => gathered([{ name: 'pod.json', found: recognise(value) }])
+const importDocuments = (value) => scenarioFromFiles([{ name: 'pod.json', found: recognise(value) }])
 
 describe('an imported pod', () => {
   it.each([
@@ -51,7 +51,7 @@ describe('an imported pod', () => {
 
   it('is checked with the line of each error', () => {
     const text = JSON.stringify([{ spec: { ...POD, containers: [{ ...MAIN, name: 'Main' }] } }], null, 2)
-    const [{ line, path }] = judgeText(text).apps[0].problems
+    const [{ line, path }] = validateAppsText(text).apps[0].problems
     expect([path, text.split('\n')[line - 1].trim()]).toEqual(['/containers(0)/name', '"name": "Main",'])
   })
 

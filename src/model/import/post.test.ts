@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { readPasted } from './files.ts'
-import { judgeText } from './judge.ts'
+import { validateAppsText } from './validateApps.ts'
 import { documentsInPost } from './post.ts'
 
 const APP = { id: '/shop', cmd: 'echo {', cpus: 0.5 }
@@ -34,7 +34,9 @@ it('keeps the log of a post, before or after its app, and takes no app from it',
 
 it('gives the errors of a posted app the lines of the post', async () => {
   const [{ text, lineAt }] = await read('Hello,\n```\n{\n  "id": "/a",\n  "cmd": "x",\n}\n```')
-  expect(judgeText(text).problems.map(({ offset, advice }) => [lineAt(offset), advice.key])).toEqual([[5, 'comma']])
+  expect(validateAppsText(text).problems.map(({ offset, advice }) => [lineAt(offset), advice.key])).toEqual([
+    [5, 'comma'],
+  ])
 })
 
 it.each([
@@ -46,7 +48,7 @@ it.each([
 
 it('reads YAML with no-break spaces, and names one in JSON', async () => {
   expect(await read(YAML.replaceAll(': ', ':\u00A0'))).toMatchObject([{ found: { apps: [APP] } }])
-  const { found, problems } = judgeText('{\u00A0"id": "/a"}')
+  const { found, problems } = validateAppsText('{\u00A0"id": "/a"}')
   expect([found.fault.endsWith('found U+00A0'), problems[0].advice.key]).toEqual([true, 'noBreakSpace'])
 })
 

@@ -4,14 +4,14 @@
  */
 import { isPlainObject, jsonError, parseOrUndefined } from '#base/json.ts'
 import type { ForeignDocument } from '../scenario/document.ts'
-import { podIn } from './apps.ts'
-import { findJsonDeviations, type Near } from './jsonDeviations.ts'
+import { extractPod } from './apps.ts'
+import { findJsonDeviations, type JsonDeviations } from './jsonDeviations.ts'
 
 /** Answers of a Mesos master, and of Marathon's queue and info endpoints. */
 export type ClusterPart = 'state' | 'summary' | 'slaves' | 'frameworks' | 'roles' | 'getState' | 'queue' | 'info'
 
 /** Formats that are recognised, but are neither apps, groups, cluster dumps nor scenarios. */
-export type Foreign = 'pod' | 'job' | 'chronos' | 'compose' | 'kubernetes' | 'tasks' | 'bcs' | 'log'
+export type OtherFormat = 'pod' | 'job' | 'chronos' | 'compose' | 'kubernetes' | 'tasks' | 'bcs' | 'log'
 
 export type Recognised =
   | { readonly kind: 'scenario'; readonly value: ForeignDocument }
@@ -20,10 +20,10 @@ export type Recognised =
   | { readonly kind: 'group'; readonly group: ForeignDocument }
   | { readonly kind: 'cluster'; readonly part: ClusterPart; readonly value: ForeignDocument }
   /** `pods`: the documents of a file of pods, which can be run although they are no apps. */
-  | { readonly kind: 'foreign'; readonly what: Foreign; readonly pods?: readonly ForeignDocument[] }
+  | { readonly kind: 'foreign'; readonly what: OtherFormat; readonly pods?: readonly ForeignDocument[] }
   /** JSON lines of a recorded run. */
   | { readonly kind: 'run' }
-  | { readonly kind: 'notJson'; readonly fault: string; readonly near: Near }
+  | { readonly kind: 'notJson'; readonly fault: string; readonly near: JsonDeviations }
   | { readonly kind: 'unknown' }
 
 export function recogniseText(given: string): Recognised {
@@ -48,7 +48,7 @@ function isRun(text: string): boolean {
 }
 
 /** Recognises YAML of programs whose files people keep together with app documents. */
-function yamlOf(text: string): Foreign | null {
+function yamlOf(text: string): OtherFormat | null {
   const top = text.slice(0, 20_000)
   if (/^\s*[{[]/.test(top)) return null
   if (/^apiVersion:/m.test(top) && /^kind:/m.test(top)) return 'kubernetes'
@@ -64,16 +64,18 @@ function objectsIn(value: unknown): readonly ForeignDocument[] | null {
 export function recognise(value: unknown): Recognised {
   if (isList(value)) return recogniseList(value)
   if (!isPlainObject(value)) return { kind: 'unknown' }
-  return scenarioIn(value) ?? clusterIn(value) ?? foreignIn(value) ?? marathonIn(value)
+  return (
+    recogniseScenario(value) ?? recogniseCluster(value) ?? recogniseOtherFormat(value) ?? recogniseAppsOrGroup(value)
+  )
 }
 
 function recogniseList(value: readonly unknown[]): Recognised {
   const items = objectsIn(value)
   const [first] = items ?? []
   if (!items || !first) return { kind: 'unknown' }
-  const pods = items.flatMap(podIn)
+  const pods = items.flatMap(extractPod)
   if (pods.length === items.length) return { kind: 'foreign', what: 'pod', pods }
-  const kind = foreignIn(first) ?? marathonIn(first)
+  const kind = recogniseOtherFormat(first) ?? recogniseAppsOrGroup(first)
   return kind.kind === 'apps' ? { kind: 'apps', apps: items, single: false } : kind
 }
 
@@ -81,7 +83,7 @@ function recogniseList(value: readonly unknown[]): Recognised {
  * Recognises a scenario. A saved app can have a `version` too, but only a scenario has the number 1, agents and
  * frameworks.
  */
-function scenarioIn(value: ForeignDocument): Recognised | null {
+function recogniseScenario(value: ForeignDocument): Recognised | null {
   const hasScenarioKeys = 'agents' in value || 'frameworks' in value
   const isScenario =
     (hasScenarioKeys && !('slaves' in value) && !isMasterResponse(value)) ||
@@ -95,9 +97,9 @@ function isMasterResponse(value: ForeignDocument): boolean {
 }
 
 /** Recognises a cluster. The first event of the operator's stream contains the whole state. */
-function clusterIn(value: ForeignDocument): Recognised | null {
+function recogniseCluster(value: ForeignDocument): Recognised | null {
   const { subscribed } = value
-  if (isPlainObject(subscribed) && isPlainObject(subscribed['get_state'])) return clusterIn(subscribed)
+  if (isPlainObject(subscribed) && isPlainObject(subscribed['get_state'])) return recogniseCluster(subscribed)
   const part = partOf(value)
   return part && { kind: 'cluster', part, value }
 }
@@ -122,14 +124,14 @@ function partOf(value: ForeignDocument): ClusterPart | null {
   return roles && roles.every((role) => 'weight' in role) ? 'roles' : null
 }
 
-function foreignIn(value: ForeignDocument): Recognised | null {
+function recogniseOtherFormat(value: ForeignDocument): Recognised | null {
   const what = foreignOf(value)
-  const pods = what === 'pod' ? podIn(value) : []
+  const pods = what === 'pod' ? extractPod(value) : []
   if (pods.length > 0) return { kind: 'foreign', what: 'pod', pods }
   return what && { kind: 'foreign', what }
 }
 
-function foreignOf(value: ForeignDocument): Foreign | null {
+function foreignOf(value: ForeignDocument): OtherFormat | null {
   if (typeof value['apiVersion'] === 'string' && typeof value['kind'] === 'string')
     return isPlainObject(value['metadata']) && value['kind'] === 'process' ? 'bcs' : 'kubernetes'
   if (value['kind'] === 'process' && isPlainObject(value['metadata'])) return 'bcs'
@@ -142,7 +144,7 @@ function foreignOf(value: ForeignDocument): Foreign | null {
 
 const APP_KEYS = ['id', 'cmd', 'args', 'container', 'cpus', 'mem', 'instances', 'portDefinitions'] as const
 
-function marathonIn(value: ForeignDocument): Recognised {
+function recogniseAppsOrGroup(value: ForeignDocument): Recognised {
   if (isPlainObject(value['app']) && !('id' in value)) return { kind: 'apps', apps: [value['app']], single: false }
   const apps = objectsIn(value['apps'])
   if (apps && !('id' in value) && !('groups' in value) && !('pods' in value))

@@ -5,12 +5,12 @@ import { parseScenario } from '../scenario/parse.ts'
 import { stateAnswer } from '#sim/components/master/answers/state.ts'
 import { startRun } from '#sim/simulate.ts'
 import { GET_STATE, STATE_0_22, STATE_1_11 } from './dumps.fixture.ts'
-import { amounts, listAt, textAt, textsAt } from './dump/values.ts'
-import { gathered } from './gather.ts'
+import { parseSummaryResources, objectsAt, textAt, textsAt } from './dump/values.ts'
+import { scenarioFromFiles } from './gather.ts'
 import { recognise } from './recognise.ts'
 
 function importOf(...answers: readonly Fields[]) {
-  const all = gathered(answers.map((answer, n) => ({ name: `${n}.json`, found: recognise(answer) })))
+  const all = scenarioFromFiles(answers.map((answer, n) => ({ name: `${n}.json`, found: recognise(answer) })))
   if (!all) throw new Error('nothing was recognised')
   return { ...all, notes: all.notes.all() }
 }
@@ -26,9 +26,9 @@ function stateOf(document: object): Fields {
 
 /** Facts that an import must preserve, without order and rounding errors. */
 function facts(state: Fields) {
-  const hosts = new Map(listAt(state, 'slaves').map((agent) => [textAt(agent, 'id'), textAt(agent, 'hostname')]))
-  const sums = (value: unknown) => amounts(value).map(({ name, milli, ranges }) => [name, milli, ranges])
-  const agents = listAt(state, 'slaves').map((agent) => ({
+  const hosts = new Map(objectsAt(state, 'slaves').map((agent) => [textAt(agent, 'id'), textAt(agent, 'hostname')]))
+  const sums = (value: unknown) => parseSummaryResources(value).map(({ name, milli, ranges }) => [name, milli, ranges])
+  const agents = objectsAt(state, 'slaves').map((agent) => ({
     host: agent['hostname'],
     attributes: agent['attributes'],
     domain: agent['domain'],
@@ -37,11 +37,11 @@ function facts(state: Fields) {
     used: 'used_resources' in agent ? sums(agent['used_resources']) : null,
     active: agent['active'],
   }))
-  const frameworks = listAt(state, 'frameworks').map((framework) => ({
+  const frameworks = objectsAt(state, 'frameworks').map((framework) => ({
     name: framework['name'],
     roles: 'roles' in framework ? textsAt(framework, 'roles') : [framework['role']],
     active: framework['active'],
-    tasks: listAt(framework, 'tasks')
+    tasks: objectsAt(framework, 'tasks')
       .map((task) => [task['id'], task['state'], hosts.get(textAt(task, 'slave_id')), sums(task['resources'])])
       .sort(),
   }))
@@ -65,13 +65,14 @@ describe('a cluster from its dump', () => {
     const ids = ['nightly@2026-12-20#3', 'ct:1:0:report #1@eu:']
     const rename = ([first, second, ...rest]: readonly Fields[]): readonly Fields[] =>
       [{ ...first, id: ids[0] }, ...(second ? [{ ...second, id: ids[1] }] : []), ...rest] as readonly Fields[]
-    const [db] = listAt(STATE_1_11, 'frameworks').filter((framework) => listAt(framework, 'tasks').length > 1)
-    const frameworks = listAt(STATE_1_11, 'frameworks').map((framework) =>
-      framework === db ? { ...framework, tasks: rename(listAt(framework, 'tasks')) } : framework,
+    const [db] = objectsAt(STATE_1_11, 'frameworks').filter((framework) => objectsAt(framework, 'tasks').length > 1)
+    const frameworks = objectsAt(STATE_1_11, 'frameworks').map((framework) =>
+      framework === db ? { ...framework, tasks: rename(objectsAt(framework, 'tasks')) } : framework,
     )
     const { document, notes } = importOf({ ...STATE_1_11, frameworks })
     expect(notes.filter(({ key }) => key === 'taskUnreadable')).toEqual([])
-    const tasks = (state: Fields) => listAt(state, 'frameworks').flatMap((framework) => listAt(framework, 'tasks'))
+    const tasks = (state: Fields) =>
+      objectsAt(state, 'frameworks').flatMap((framework) => objectsAt(framework, 'tasks'))
     const running = tasks(stateOf(document)).map((task) => textAt(task, 'id'))
     expect(running).toEqual(expect.arrayContaining(ids))
     const exits = ids.map((task) => ({ atMs: 4500, do: 'finishTask', task }))
@@ -83,7 +84,7 @@ describe('a cluster from its dump', () => {
     const { document } = importOf(STATE_0_22)
     const state = stateOf(document)
     expect(facts(state).frameworks).toEqual(facts(STATE_0_22).frameworks)
-    const [agent] = listAt(state, 'slaves')
+    const [agent] = objectsAt(state, 'slaves')
     expect(agent?.['used_resources']).toMatchObject({ cpus: 2, ports: '[31001-31001, 31007-31007]' })
   })
 
@@ -91,12 +92,15 @@ describe('a cluster from its dump', () => {
     const { document } = importOf(GET_STATE)
     expect(document.agents[0]).toMatchObject({ resources: 'cpus:4;mem:1024;ports:[]', reserved: 'cpus(db):1' })
     const state = stateOf(document)
-    expect(listAt(state, 'slaves')[0]).toMatchObject({
+    expect(objectsAt(state, 'slaves')[0]).toMatchObject({
       attributes: { rack: 4 },
       used_resources: { cpus: 1, mem: 64 },
       reserved_resources: { db: { cpus: 1 } },
     })
-    expect(listAt(state, 'frameworks')[0]).toMatchObject({ name: 'db', tasks: [{ id: 'db-0', state: 'TASK_RUNNING' }] })
+    expect(objectsAt(state, 'frameworks')[0]).toMatchObject({
+      name: 'db',
+      tasks: [{ id: 'db-0', state: 'TASK_RUNNING' }],
+    })
   })
 
   it('is the same from the operator’s stream and from separately saved answers', () => {
@@ -111,16 +115,16 @@ describe('a cluster from its dump', () => {
   })
 
   it('names the apps that are left out because the dump has no Marathon', () => {
-    const { notes } = importOf({ slaves: listAt(STATE_1_11, 'slaves') }, { id: '/new', cmd: 'sleep 9' })
+    const { notes } = importOf({ slaves: objectsAt(STATE_1_11, 'slaves') }, { id: '/new', cmd: 'sleep 9' })
     expect(notes).toContainEqual({ key: 'noMarathon', params: { count: 1, names: '/new' } })
   })
 
   it('keeps the used resources if a summary lists no tasks', () => {
-    const slaves = listAt(STATE_1_11, 'slaves')
+    const slaves = objectsAt(STATE_1_11, 'slaves')
     const { document, notes } = importOf({ slaves })
     expect(notes.map(({ key }) => key)).toEqual(['usedWithoutTasks'])
-    const used = listAt(stateOf(document), 'slaves').map((agent) => amounts(agent['used_resources']))
-    expect(used).toEqual(expect.arrayContaining(slaves.map((agent) => amounts(agent['used_resources']))))
+    const used = objectsAt(stateOf(document), 'slaves').map((agent) => parseSummaryResources(agent['used_resources']))
+    expect(used).toEqual(expect.arrayContaining(slaves.map((agent) => parseSummaryResources(agent['used_resources']))))
   })
 
   it('uses the saved Marathon apps, including those that wait', () => {
@@ -134,17 +138,17 @@ describe('a cluster from its dump', () => {
     expect(apps.map(({ id }) => id).sort()).toEqual(['/edge', '/shop/big', '/shop/slow', '/shop/web'])
     expect(apps.find(({ id }) => id === '/shop/web')?.['cmd']).toBe('./web')
     expect(notes.find(({ key }) => key === 'waits')?.params['names']).toBe('/shop/big (InsufficientCpus)')
-    const tasks = listAt(stateOf(document), 'frameworks').flatMap((framework) => listAt(framework, 'tasks'))
+    const tasks = objectsAt(stateOf(document), 'frameworks').flatMap((framework) => objectsAt(framework, 'tasks'))
     expect(tasks).toHaveLength(4)
   })
 
   it('names the unreachable tasks, wherever the master lists them', () => {
-    const [marathon, ...others] = listAt(STATE_1_11, 'frameworks')
+    const [marathon, ...others] = objectsAt(STATE_1_11, 'frameworks')
     const lost = (id: string) => ({ id, name: id, slave_id: 'gone', state: 'TASK_UNREACHABLE', resources: {} })
     const dump = {
       ...STATE_1_11,
       frameworks: [
-        { ...marathon, tasks: [...listAt(marathon, 'tasks'), lost('a')], unreachable_tasks: [lost('b')] },
+        { ...marathon, tasks: [...objectsAt(marathon, 'tasks'), lost('a')], unreachable_tasks: [lost('b')] },
         ...others,
       ],
     }
@@ -154,7 +158,7 @@ describe('a cluster from its dump', () => {
   })
 
   it('keeps executors of task groups, and the pods of a framework recognised as Marathon', () => {
-    const [marathon, ...others] = listAt(STATE_1_11, 'frameworks')
+    const [marathon, ...others] = objectsAt(STATE_1_11, 'frameworks')
     const pod = 'shop_pod.instance-5c1e7f3a-90ab-4c2d-8e1f-012345678999'
     const part = (name: string) => ({
       id: `${pod}.${name}.1`,
@@ -172,15 +176,15 @@ describe('a cluster from its dump', () => {
       resources: { cpus: 0.1, mem: 32 },
       role: 'slave_public',
     }
-    const tasks = [...listAt(marathon, 'tasks'), part('web'), part('log')]
+    const tasks = [...objectsAt(marathon, 'tasks'), part('web'), part('log')]
     const dump = { ...STATE_1_11, frameworks: [{ ...marathon, tasks, executors: [executor] }, ...others] }
     const { document } = importOf(dump)
     expect(document.frameworks.find(({ id }) => id === 'marathon')?.kind).toBe('marathon')
     expect(document.frameworks.find(({ id }) => id === 'marathon').pods).toMatchObject([{ id: '/shop/pod' }])
     const state = stateOf(document)
     expect(facts(state).frameworks).toEqual(facts(dump).frameworks)
-    const again = listAt(state, 'frameworks').find(({ name }) => name === 'marathon')
-    expect(listAt(again, 'executors')).toMatchObject([{ type: 'DEFAULT' }])
+    const again = objectsAt(state, 'frameworks').find(({ name }) => name === 'marathon')
+    expect(objectsAt(again, 'executors')).toMatchObject([{ type: 'DEFAULT' }])
   })
 
   it("keeps the tasks' ports within those of their agents", () => {

@@ -1,7 +1,7 @@
 /** Converts YAML to JSON text, so that everything else reads one format. Loaded with the first YAML file. */
 import { isNode, parseAllDocuments } from 'yaml'
 import { UnreadableFile } from './input.ts'
-import { lineOf, pathAt } from './places.ts'
+import { lineNumberAt, pathAt } from './places.ts'
 
 /** Allows every app of a large file to use shared defaults, but no aliases of aliases that fill the memory. */
 const MAX_ALIASES = 20_000
@@ -23,7 +23,7 @@ export function yamlAsJson(given: string): Converted {
   // Without `prettyErrors` a message does not quote the file.
   const all = parseAllDocuments(yaml, { merge: true, prettyErrors: false, logLevel: 'silent' })
   const [error] = all.flatMap(({ errors }) => errors)
-  if (error) throw new UnreadableFile({ why: 'yaml', line: lineOf(yaml, error.pos[0]), error: error.message })
+  if (error) throw new UnreadableFile({ why: 'yaml', line: lineNumberAt(yaml, error.pos[0]), error: error.message })
   const documents = all.filter(({ contents }) => contents && contents.range[1] > contents.range[0])
   const isList = documents.length !== 1
   let text: string
@@ -38,7 +38,7 @@ export function yamlAsJson(given: string): Converted {
     const own = documents[isList ? Number(path.shift()) : 0]
     for (let length = path.length; own && length >= 0; length -= 1) {
       const node = own.getIn(path.slice(0, length), true)
-      if (isNode(node) && node.range) return lineOf(yaml, node.range[0])
+      if (isNode(node) && node.range) return lineNumberAt(yaml, node.range[0])
     }
     return 1
   }

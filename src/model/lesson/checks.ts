@@ -5,8 +5,8 @@
 import { coded } from '../errors/coded.ts'
 import { ACTION } from '../scenario/action.ts'
 import { readScenario } from '../scenario/parse.ts'
-import { below, type Issues, issueAt, read } from '../scenario/read.ts'
-import type { LessonAction, LessonDocument, Moment, Part, Pointing, Question } from './document.ts'
+import { childPath, type Issues, issueAt, read } from '../scenario/read.ts'
+import type { LessonAction, LessonDocument, Moment, Part, HasSubjects, Question } from './document.ts'
 import { LESSON_LIMITS } from './limits.ts'
 
 /** The forms of a moment: the key that marks each, then the others that it may have. */
@@ -23,7 +23,7 @@ function checkMoment(moment: Moment, path: string, issues: Issues): void {
   }
   for (const [key, value] of where)
     if (typeof value === 'object' && value !== null)
-      issues.push(issueAt(below(`${path}/where`, key), coded('notScalar')))
+      issues.push(issueAt(childPath(`${path}/where`, key), coded('notScalar')))
 }
 
 function checkAction(action: LessonAction, path: string, issues: Issues): void {
@@ -31,7 +31,7 @@ function checkAction(action: LessonAction, path: string, issues: Issues): void {
   read(ACTION, { ...action, atMs: 0 }, path, issues)
 }
 
-function checkSubjects({ subject, subjects = [] }: Pointing, path: string, issues: Issues): void {
+function checkSubjects({ subject, subjects = [] }: HasSubjects, path: string, issues: Issues): void {
   const byPath = [['subject', subject] as const, ...subjects.map((one, n) => [`subjects/${n}`, one] as const)]
   for (const [key, one] of byPath) {
     if (one?.kind !== 'row' || !one.match) continue

@@ -50,12 +50,12 @@ export type Subject =
   | { readonly kind: 'chart'; readonly id: string; readonly state?: string }
 
 /** What a part or an answer points at: `subject`, then all of `subjects`. Default: the row of the moment. */
-export interface Pointing {
+export interface HasSubjects {
   readonly subject?: Subject | undefined
   readonly subjects?: readonly Subject[] | undefined
 }
 
-export function subjectsOf({ subject, subjects = [] }: Pointing = {}): readonly Subject[] {
+export function subjectsOf({ subject, subjects = [] }: HasSubjects = {}): readonly Subject[] {
   if (subject) return [subject, ...subjects]
   return subjects.length > 0 ? subjects : [{ kind: 'row' }]
 }
@@ -83,7 +83,7 @@ export interface LessonView {
 /** A scenario's action without its time: it is added at the cursor. */
 export type LessonAction = { [A in ActionName]: { readonly do: A } & ActionKeys[A] }[ActionName]
 
-export interface Answer extends Pointing {
+export interface Answer extends HasSubjects {
   readonly text: LessonText
   /** If no answer of a question has this key, the answers are options, none right or wrong. */
   readonly correct?: boolean
@@ -121,7 +121,7 @@ export interface StoredPicture {
   readonly height: number
 }
 
-export interface Part extends Pointing {
+export interface Part extends HasSubjects {
   /** Default: the moment of the previous part, or the start of the run. */
   readonly moment?: Moment
   readonly view?: LessonView
@@ -165,6 +165,6 @@ export interface Lesson extends LessonDocument {
 }
 
 /** Whether a part or an answer has a subject of one of these kinds. */
-export function pointsAt(pointing: Pointing | undefined, ...kinds: Subject['kind'][]): boolean {
+export function hasSubjectKind(pointing: HasSubjects | undefined, ...kinds: Subject['kind'][]): boolean {
   return subjectsOf(pointing).some(({ kind }) => kinds.includes(kind))
 }

@@ -100,7 +100,7 @@ export interface Goal {
 export type GoalItem = GoalCondition | GoalRule | { readonly kind: Shortcut }
 
 /** Everything that is judged: the conditions, then the rules, then the shortcuts that are not allowed. */
-export function itemsOf({ conditions, rules = [], allow = [] }: Goal): readonly GoalItem[] {
+export function goalItems({ conditions, rules = [], allow = [] }: Goal): readonly GoalItem[] {
   return [...conditions, ...rules, ...SHORTCUTS.filter((kind) => !allow.includes(kind)).map((kind) => ({ kind }))]
 }
 
@@ -124,6 +124,6 @@ export interface ItemVerdict {
 
 export interface Verdict {
   readonly solved: boolean
-  /** In the order of `itemsOf`. */
+  /** In the order of `goalItems`. */
   readonly items: readonly ItemVerdict[]
 }

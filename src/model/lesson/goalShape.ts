@@ -1,7 +1,7 @@
 /** Shape of a goal, for the lesson's parser and its JSON Schema. */
 import { ACTION_NAMES } from '../actions/actions.ts'
 import type { PatchOperation } from '../patch.ts'
-import { someText } from '../scenario/leaves.ts'
+import { nonEmptyText } from '../scenario/leaves.ts'
 import {
   boolean,
   choice,
@@ -18,7 +18,7 @@ import {
   type Shape,
   text,
   variants,
-  whole,
+  integer,
 } from '../scenario/shape.ts'
 import { APP_SETTINGS, type Goal, type GoalCondition, type GoalRule, SHORTCUTS } from './goal.ts'
 
@@ -39,16 +39,16 @@ function byKind<T extends { readonly kind: string }>(table: KeysByKind<T>): Shap
   return variants<T>('kind', Object.fromEntries(specs))
 }
 
-const app = someText('appId')
-const count = required(whole(0, 1_000_000))
+const app = nonEmptyText('appId')
+const count = required(integer(0, 1_000_000))
 const byMs = optional(ms())
 const fromMs = optional(ms())
 
 const CONDITION = byKind<GoalCondition>({
   instances: { app: required(app), count, byMs },
   deployed: { app: required(app), byMs },
-  tasks: { framework: required(someText('frameworkId')), count, exactly: optional(boolean()), byMs },
-  drained: { agent: required(someText('agentId')), byMs },
+  tasks: { framework: required(nonEmptyText('frameworkId')), count, exactly: optional(boolean()), byMs },
+  drained: { agent: required(nonEmptyText('agentId')), byMs },
   available: { app: required(app), count, fromMs },
   noFailures: { app: optional(app), fromMs },
   noKills: { app: optional(app), fromMs },

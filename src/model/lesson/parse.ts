@@ -2,7 +2,7 @@
 import { isPlainObject } from '#base/json.ts'
 import { err, ok, type Result } from '#base/result.ts'
 import { coded } from '../errors/coded.ts'
-import { bounded, newerVersion, parseJson } from '../scenario/parse.ts'
+import { truncateIssues, newerVersion, parseJson } from '../scenario/parse.ts'
 import { type Issues, issueAt, read } from '../scenario/read.ts'
 import type { ParseIssue } from '../scenario/types.ts'
 import { checkLesson } from './checks.ts'
@@ -28,5 +28,5 @@ export function parseLesson(input: unknown): Result<LessonDocument, readonly Par
   read(LESSON, value, '', issues)
   const lesson = value as unknown as LessonDocument
   if (issues.length === 0) checkLesson(lesson, issues)
-  return issues.length === 0 ? ok(lesson) : err(bounded(issues))
+  return issues.length === 0 ? ok(lesson) : err(truncateIssues(issues))
 }

@@ -15,7 +15,7 @@ import {
   object,
   text,
   variants,
-  whole,
+  integer,
 } from '../scenario/shape.ts'
 import { RECORD_TYPES } from '../trace/records.ts'
 import { GOAL } from './goalShape.ts'
@@ -30,14 +30,14 @@ const TITLE = localized('title')
 const TEXT = localized('text')
 const NAME = text('name', 300)
 
-const PATTERN_KEYS = { where: optional(document()), fromMs: optional(ms()), nth: optional(whole(1, 10_000)) }
+const PATTERN_KEYS = { where: optional(document()), fromMs: optional(ms()), nth: optional(integer(1, 10_000)) }
 const PATTERN = object({ type: required(choice(...RECORD_TYPES)), ...PATTERN_KEYS })
 const RELATIVE_KEYS = { type: optional(choice(...RECORD_TYPES)), ...PATTERN_KEYS, afterMs: optional(ms()) }
-const MOMENT = object({ ...RELATIVE_KEYS, atMs: optional(ms()), ordinal: optional(whole(-1)), name: optional(NAME) })
+const MOMENT = object({ ...RELATIVE_KEYS, atMs: optional(ms()), ordinal: optional(integer(-1)), name: optional(NAME) })
 
 const NAMED_SUBJECTS = ['task', 'agent', 'app', 'share', 'lane', 'state', 'track', 'bar'] as const
 const SUBJECT = variants('kind', {
-  row: object({ kind: required(constant('row')), ordinal: optional(whole()), match: optional(PATTERN) }),
+  row: object({ kind: required(constant('row')), ordinal: optional(integer()), match: optional(PATTERN) }),
   chart: object({ kind: required(constant('chart')), id: required(NAME), state: optional(NAME) }),
   ...Object.fromEntries(
     NAMED_SUBJECTS.map((kind) => [kind, object({ kind: required(constant(kind)), id: required(NAME) })]),
@@ -57,7 +57,7 @@ const FOLLOW = variants('kind', {
 
 const VIEW = object({
   figure: optional(choice('overview', 'sequence', 'concept')),
-  depth: optional(whole(1, 3)),
+  depth: optional(integer(1, 3)),
   dialect: optional(choice('figure', 'driver', 'http')),
   scale: optional(choice('gaps', 'true', 'order')),
   follow: optional(nullable(FOLLOW)),

@@ -1,12 +1,12 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { parseLesson } from '../lesson/parse.ts'
-import { LONGEST_WORDS, readBriefing, readWords } from './briefing.ts'
+import { MAX_BRIEFING_LENGTHS, readBriefing, sanitizeLinkText } from './briefing.ts'
 import { briefingLesson } from './briefingLesson.ts'
 import { decodeLink } from './decode.ts'
 import { FIRST_APP_THEN } from './links.fixture.ts'
 import { inflate } from './platform.fixture.ts'
-import type { LinkBriefing, OpenedLink } from './types.ts'
+import type { LinkBriefing, DecodedLink } from './types.ts'
 
 const BRIEFING: LinkBriefing = {
   title: 'Who decides?',
@@ -15,7 +15,7 @@ const BRIEFING: LinkBriefing = {
   until: { ordinal: 240, at: 9004, name: 'OFFERS', checksum: null },
 }
 
-function open(link: string): Promise<OpenedLink> {
+function open(link: string): Promise<DecodedLink> {
   return decodeLink(link, inflate, () => FIRST_APP_THEN)
 }
 
@@ -39,12 +39,12 @@ describe('the briefing in a link', () => {
   })
 
   it('loses invisible characters and excess length, and keeps markup as text', () => {
-    expect(readWords('a\u202Eb\u0000c', 9)).toBe('a b c')
-    expect(readWords('one\r\ntwo', 9)).toBe('one two')
-    expect(readWords('one\r\ntwo', 9, true)).toBe('one\ntwo')
-    expect(readWords('😀'.repeat(9), 3)).toBe('😀😀😀')
+    expect(sanitizeLinkText('a\u202Eb\u0000c', 9)).toBe('a b c')
+    expect(sanitizeLinkText('one\r\ntwo', 9)).toBe('one two')
+    expect(sanitizeLinkText('one\r\ntwo', 9, true)).toBe('one\ntwo')
+    expect(sanitizeLinkText('😀'.repeat(9), 3)).toBe('😀😀😀')
     expect(readBriefing({ title: '<img src=x onerror=alert(1)>' })?.title).toBe('<img src=x onerror=alert(1)>')
-    expect(readBriefing({ note: 'x'.repeat(9999) })?.note).toHaveLength(LONGEST_WORDS.note)
+    expect(readBriefing({ note: 'x'.repeat(9999) })?.note).toHaveLength(MAX_BRIEFING_LENGTHS.note)
   })
 
   it('is a valid lesson, whatever its texts', () => {

@@ -3,13 +3,13 @@ import type { Params } from './fragment.ts'
 import { type LinkBriefing, type LinkPosition, UNTIMED } from './types.ts'
 
 /** Maximum length of each text in characters; the rest is cut off. */
-export const LONGEST_WORDS = { title: 120, note: 600, question: 300 } as const
+export const MAX_BRIEFING_LENGTHS = { title: 120, note: 600, question: 300 } as const
 
 /** Characters that could mislead a user: control characters, and marks that change the direction of text. */
 const INVISIBLE_CHARACTERS = /[\p{Cc}\u202A-\u202E\u2066-\u2069]/gu
 
 /** Sanitises a text from a link for display: removes invisible characters, and line breaks unless `hasLines` is set. */
-export function readWords(text: string, maxLength: number, hasLines = false): string {
+export function sanitizeLinkText(text: string, maxLength: number, hasLines = false): string {
   const lines = text.split(/\r\n|[\n\r\u2028\u2029]/).map((line) => line.replace(INVISIBLE_CHARACTERS, ' '))
   const cleaned = lines.join(hasLines ? '\n' : ' ').trim()
   return cleaned.length <= maxLength ? cleaned : [...cleaned].slice(0, maxLength).join('').trimEnd()
@@ -26,9 +26,9 @@ function readUntil(text: string | undefined): LinkPosition | null {
 /** Briefing of a link, or null if it has none of these keys. */
 export function readBriefing({ title = '', note = '', ask = '', to }: Params): LinkBriefing | null {
   const briefing = {
-    title: readWords(title, LONGEST_WORDS.title),
-    note: readWords(note, LONGEST_WORDS.note, true),
-    question: readWords(ask, LONGEST_WORDS.question),
+    title: sanitizeLinkText(title, MAX_BRIEFING_LENGTHS.title),
+    note: sanitizeLinkText(note, MAX_BRIEFING_LENGTHS.note, true),
+    question: sanitizeLinkText(ask, MAX_BRIEFING_LENGTHS.question),
     until: readUntil(to),
   }
   return Object.values(briefing).some(Boolean) ? briefing : null

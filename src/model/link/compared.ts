@@ -3,7 +3,7 @@ import { type Result, err, ok } from '#base/result.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import { readScenario } from '../scenario/parse.ts'
 import { minimalDocument } from '../scenario/print.ts'
-import { pack, problem, unpack } from './pack.ts'
+import { pack, linkProblem, unpack } from './pack.ts'
 import { packedChanges, withPackedChanges } from './operations.ts'
 import type { Deflate, Inflate, LinkCompared, LinkProblem } from './types.ts'
 
@@ -33,7 +33,10 @@ export async function readCompared(
   inflate: Inflate,
 ): Promise<Result<LinkCompared, LinkProblem>> {
   const fail = (about: string, more: Pick<LinkProblem, 'cause'> = {}): Result<LinkCompared, LinkProblem> =>
-    err({ ...problem('compared', about, `the branch that this link compares with cannot be read: ${about}`), ...more })
+    err({
+      ...linkProblem('compared', about, `the branch that this link compares with cannot be read: ${about}`),
+      ...more,
+    })
   const unpacked = packed.length > MAX_PACKED_LENGTH ? null : await unpack(packed, 'changes', inflate)
   if (!unpacked?.ok) return fail(unpacked?.error.message ?? 'it is too long')
   if (!Array.isArray(unpacked.value)) return fail('it is no list')

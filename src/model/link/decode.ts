@@ -8,18 +8,18 @@ import { type RawLink, parseFragment } from './fragment.ts'
 import { readPosition, readView } from './keys.ts'
 import { readLesson } from './lesson.ts'
 import { withPackedChanges } from './operations.ts'
-import { problem, unpack } from './pack.ts'
-import { type Inflate, LINK_VERSION, type LinkProblem, type OpenedLink } from './types.ts'
+import { linkProblem, unpack } from './pack.ts'
+import { type Inflate, LINK_VERSION, type LinkProblem, type DecodedLink } from './types.ts'
 
 /** Returns the document of the built-in scenario with this id, if there is one. */
 export type BuiltIn = (id: string) => ScenarioDocument | null | undefined
 
-function failed(code: LinkProblem['code'], about: string, message: string): OpenedLink {
-  return { view: {}, problems: [problem(code, about, message)] }
+function failed(code: LinkProblem['code'], about: string, message: string): DecodedLink {
+  return { view: {}, problems: [linkProblem(code, about, message)] }
 }
 
 /** Decodes a fragment, with or without its `#`, or a whole address. */
-export async function decodeLink(link: string, inflate: Inflate, builtIn: BuiltIn): Promise<OpenedLink> {
+export async function decodeLink(link: string, inflate: Inflate, builtIn: BuiltIn): Promise<DecodedLink> {
   if (/^\s*#?\s*$/.test(link)) return failed('empty', '', 'this link names no scenario')
   const found = parseFragment(link)
   if (!found) return failed('shape', '', 'this is not a link of ours: expected #/s/NAME or #/d/DATA')
@@ -32,7 +32,7 @@ export async function decodeLink(link: string, inflate: Inflate, builtIn: BuiltI
   return decodeParts(found, inflate, builtIn)
 }
 
-async function decodeParts(link: RawLink, inflate: Inflate, builtIn: BuiltIn): Promise<OpenedLink> {
+async function decodeParts(link: RawLink, inflate: Inflate, builtIn: BuiltIn): Promise<DecodedLink> {
   const problems: LinkProblem[] = []
   const view = readView(link.params, problems)
   const position = readPosition(link.params)
@@ -60,7 +60,7 @@ async function scenarioOf(
   inflate: Inflate,
   builtIn: BuiltIn,
   problems: LinkProblem[],
-): Promise<Pick<OpenedLink, 'scenario'>> {
+): Promise<Pick<DecodedLink, 'scenario'>> {
   const { source } = link
   const base = source.kind === 'builtIn' ? source.id : null
   const document =
@@ -75,7 +75,7 @@ async function scenarioOf(
   const read = readScenario(given)
   if (read.ok) return { scenario: { ...read.value, base } }
   const message = `the scenario in this link has ${read.error.length === 1 ? 'a mistake' : `${read.error.length} mistakes`}`
-  problems.push({ ...problem('scenario', String(read.error.length), message), issues: read.error })
+  problems.push({ ...linkProblem('scenario', String(read.error.length), message), issues: read.error })
   const unchanged = base === null ? null : readScenario(document.value)
   return unchanged?.ok ? { scenario: { ...unchanged.value, base } } : {}
 }
@@ -84,7 +84,7 @@ function ofBuiltIn(id: string, builtIn: BuiltIn): Result<unknown, LinkProblem> {
   const document = builtIn(id)
   if (document) return ok(document)
   const about = id.slice(0, 60)
-  return err(problem('unknownScenario', about, `there is no built-in scenario "${about}"`))
+  return err(linkProblem('unknownScenario', about, `there is no built-in scenario "${about}"`))
 }
 
 /** Applies the parameters `seed` and `x` (a compressed JSON Patch) to the built-in scenario. */
@@ -103,5 +103,5 @@ async function withChanges(
   if (patched.ok) return patched
   const { message: about, cause } = patched.error
   const message = `the changes in this link do not fit the scenario any more: ${about}`
-  return err({ ...problem('operations', about, message), cause })
+  return err({ ...linkProblem('operations', about, message), cause })
 }

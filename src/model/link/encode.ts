@@ -4,8 +4,8 @@ import type { ScenarioDocument } from '../scenario/document.ts'
 import { minimalDocument } from '../scenario/print.ts'
 import { packedCompared } from './compared.ts'
 import { type RawLink, formatFragment } from './fragment.ts'
-import { paramsOf, positionKeys, viewKeys } from './keys.ts'
-import { lessonKeys } from './lesson.ts'
+import { paramsOf, positionParams, viewParams } from './keys.ts'
+import { lessonParams } from './lesson.ts'
 import { packedChanges } from './operations.ts'
 import { pack } from './pack.ts'
 import { type Deflate, LINK_VERSION, type LinkParts, type LinkProblem } from './types.ts'
@@ -78,12 +78,12 @@ export async function encodeLink(parts: LinkParts, deflate: Deflate): Promise<Re
   const { source, params } = found.value
   const { seed, x } = params
   const c = parts.compared ? await packedCompared(parts.document, parts.compared, deflate) : ''
-  const lesson = parts.lesson ? await lessonKeys(parts.document, parts.lesson, deflate) : ok({})
+  const lesson = parts.lesson ? await lessonParams(parts.document, parts.lesson, deflate) : ok({})
   if (!lesson.ok) return lesson
   const all = {
     ...paramsOf({ v: LINK_VERSION, seed }),
-    ...(parts.position ? positionKeys(parts.position) : {}),
-    ...viewKeys(parts.view ?? {}),
+    ...(parts.position ? positionParams(parts.position) : {}),
+    ...viewParams(parts.view ?? {}),
     ...paramsOf({ x, c: c || undefined }),
     ...lesson.value,
   }

@@ -1,7 +1,7 @@
 /** Converts the cursor position and the view settings to the query parameters of a link, and back. */
 import type { Params } from './fragment.ts'
 import { type LinkPosition, type LinkProblem, type LinkView, UNTIMED } from './types.ts'
-import { problem } from './pack.ts'
+import { linkProblem } from './pack.ts'
 
 /** Maximum length of a key's value. */
 const MAX_VALUE = 2000
@@ -14,7 +14,7 @@ export function paramsOf(values: Readonly<Record<string, string | number | undef
 }
 
 /** Parameters: `at` is the trace record's index, `t` its time in ms, `n` its name, `r` its type, `k` a checksum. */
-export function positionKeys({ ordinal, at, name, type, checksum }: LinkPosition): Params {
+export function positionParams({ ordinal, at, name, type, checksum }: LinkPosition): Params {
   const t = at === UNTIMED ? undefined : at
   return paramsOf({ at: ordinal, t, n: name || undefined, r: type, k: checksum ?? undefined })
 }
@@ -29,7 +29,11 @@ export function readPosition(params: Params): LinkPosition | LinkProblem | null 
   if (at === undefined && t === undefined) return null
   const [ordinal, time] = [parseWholeNumber(at), t === undefined ? UNTIMED : parseWholeNumber(t)]
   if (ordinal === null || time === null || (n ?? '').length > MAX_VALUE)
-    return problem('position', at ?? '', 'the moment that this link names cannot be read; the run opens at its start')
+    return linkProblem(
+      'position',
+      at ?? '',
+      'the moment that this link names cannot be read; the run opens at its start',
+    )
   return {
     ordinal,
     at: time,
@@ -39,7 +43,16 @@ export function readPosition(params: Params): LinkPosition | LinkProblem | null 
   }
 }
 
-export function viewKeys({ depth, lang, view, timeScale, selection, hidden = [], follow, markers }: LinkView): Params {
+export function viewParams({
+  depth,
+  lang,
+  view,
+  timeScale,
+  selection,
+  hidden = [],
+  follow,
+  markers,
+}: LinkView): Params {
   const hide = hidden.length === 0 ? undefined : hidden.join(',')
   return paramsOf({ depth, lang, view, ts: timeScale, sel: selection, hide, follow, m: markers || undefined })
 }
@@ -48,7 +61,7 @@ export function readView(params: Params, problems: LinkProblem[]): LinkView {
   const { depth, lang, view, ts, sel, hide, follow, m } = params
   const isValidDepth = depth === '1' || depth === '2' || depth === '3'
   if (depth !== undefined && !isValidDepth)
-    problems.push(problem('view', 'depth', `there is no depth "${depth.slice(0, 20)}"`))
+    problems.push(linkProblem('view', 'depth', `there is no depth "${depth.slice(0, 20)}"`))
   return {
     ...(isValidDepth ? { depth: Number(depth) as 1 | 2 | 3 } : {}),
     ...textKey('lang', lang, problems),
@@ -64,6 +77,6 @@ export function readView(params: Params, problems: LinkProblem[]): LinkView {
 function textKey(name: string, value: string | undefined, problems: LinkProblem[]): Readonly<Record<string, string>> {
   if (value === undefined || value === '') return {}
   if (value.length <= MAX_VALUE) return { [name]: value }
-  problems.push(problem('view', name, `the ${name} in this link is too long`))
+  problems.push(linkProblem('view', name, `the ${name} in this link is too long`))
   return {}
 }

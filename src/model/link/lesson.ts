@@ -5,7 +5,7 @@ import type { Lesson } from '../lesson/document.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
 import type { Params } from './fragment.ts'
 import { packedChanges, withPackedChanges } from './operations.ts'
-import { pack, problem, unpack } from './pack.ts'
+import { pack, linkProblem, unpack } from './pack.ts'
 import type { Deflate, Inflate, LinkLesson, LinkProblem } from './types.ts'
 
 /** Stores the lesson's scenario as a patch against `run`, the link's own scenario. The patch is usually empty. */
@@ -15,7 +15,7 @@ function packedLesson(run: ScenarioDocument, { id: _id, kind: _kind, scenario, p
   return { ...rest, parts: withoutPictures, ...(changes.length > 0 ? { scenario: changes } : {}) }
 }
 
-export async function lessonKeys(
+export async function lessonParams(
   run: ScenarioDocument,
   { source, part }: LinkLesson<Lesson>,
   deflate: Deflate,
@@ -23,7 +23,8 @@ export async function lessonKeys(
   const partParam = part > 0 ? { p: String(part + 1) } : {}
   if (typeof source === 'string') return ok({ lesson: source, ...partParam })
   const packed = await pack(packedLesson(run, source), deflate)
-  if (!packed.ok) return err(problem('lessonTooLarge', '', 'this lesson is too large for a link; save it as a file'))
+  if (!packed.ok)
+    return err(linkProblem('lessonTooLarge', '', 'this lesson is too large for a link; save it as a file'))
   return ok({ ...partParam, l: packed.value })
 }
 
@@ -35,10 +36,10 @@ export async function readLesson(
 ): Promise<Result<LinkLesson<object>, LinkProblem> | null> {
   const part = /^[1-9]\d{0,2}$/.test(p) ? Number(p) - 1 : 0
   if (l === undefined) return lesson ? ok({ source: lesson.slice(0, 100), part }) : null
-  const damaged = err(problem('lessonDamaged', '', 'the lesson in this link is damaged or cut off'))
+  const damaged = err(linkProblem('lessonDamaged', '', 'the lesson in this link is damaged or cut off'))
   const unpacked = await unpack(l, 'changes', inflate)
   if (!unpacked.ok && unpacked.error.code === 'tooLarge')
-    return err(problem('lessonTooLarge', '', 'the lesson in this link exceeds 64 KiB packed or 2 MiB unpacked'))
+    return err(linkProblem('lessonTooLarge', '', 'the lesson in this link exceeds 64 KiB packed or 2 MiB unpacked'))
   if (!unpacked.ok || !isPlainObject(unpacked.value)) return damaged
   // Without its id, a changed copy cannot pass for a built-in lesson.
   const { id: _id, scenario = [], ...rest } = unpacked.value

@@ -10,7 +10,7 @@ import { decodeLink } from './decode.ts'
 import { encodeLink } from './encode.ts'
 import { FIRST_APP_THEN, OLD_LINKS } from './links.fixture.ts'
 import { deflate, inflate } from './platform.fixture.ts'
-import { type LinkParts, type LinkPosition, type LinkView, MAX_UNPACKED, type OpenedLink } from './types.ts'
+import { type LinkParts, type LinkPosition, type LinkView, MAX_UNPACKED, type DecodedLink } from './types.ts'
 
 const FIRST_APP: ScenarioDocument = {
   version: 1,
@@ -31,7 +31,7 @@ async function linkOf(parts: LinkParts): Promise<string> {
   return link.value
 }
 
-function open(link: string): Promise<OpenedLink> {
+function open(link: string): Promise<DecodedLink> {
   return decodeLink(link, inflate, (id) => (id === 'first-app' ? FIRST_APP : null))
 }
 

@@ -3,14 +3,14 @@
 const JSON_BEGINS = /^\s*[[{"]/
 
 /** The URL fragment from `#` on, whatever the host and path; null if the text has none. Runs in linear time. */
-export function fragmentIn(text: string): string | null {
+export function findLinkFragment(text: string): string | null {
   if (JSON_BEGINS.test(text)) return null
   const start = text.search(/#\/?[sd]\//)
   return start < 0 ? null : text.slice(start).trim()
 }
 
 /** The fragment if the whole text is a single link without blanks, else null. */
-export function fragmentOf(text: string): string | null {
+export function fragmentOfBareLink(text: string): string | null {
   const plain = text.trim()
-  return /\s/.test(plain) ? null : fragmentIn(plain)
+  return /\s/.test(plain) ? null : findLinkFragment(plain)
 }

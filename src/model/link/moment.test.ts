@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { Recorder, type Row } from '#sim/kernel/recorder.ts'
 import { TraceStore } from '../trace/store.ts'
 import { TraceChecksums } from './checksum.ts'
-import { foundMoment, positionOf, reaches } from './moment.ts'
+import { locatePosition, positionOf, traceReaches } from './moment.ts'
 import { UNTIMED } from './types.ts'
 
 /** A trace of pings: record i is sent at i × 10 ms. */
@@ -82,10 +82,10 @@ describe('the checksum of the records up to a given one', () => {
     trace.append(before.take())
     trace.truncate(0)
     const renumbered = Recorder.resumed(0, [...trace.strings])
-    renumbered.add({ ...row, link: renumbered.number('DOWN') })
+    renumbered.add({ ...row, link: renumbered.intern('DOWN') })
     trace.append(renumbered.take())
     const plain = new Recorder()
-    plain.add({ ...row, link: plain.number('DOWN') })
+    plain.add({ ...row, link: plain.intern('DOWN') })
     const other = new TraceStore()
     other.append(plain.take())
     expect(trace.to[0]).not.toBe(other.to[0])
@@ -102,15 +102,15 @@ describe('the moment of a link', () => {
   })
 
   it('is the same record if the run replays identically', () => {
-    expect(foundMoment(trace, position)).toEqual({ ordinal: 42, how: 'same' })
-    expect(foundMoment(trace, { ...position, checksum: null })).toEqual({ ordinal: 42, how: 'same' })
+    expect(locatePosition(trace, position)).toEqual({ ordinal: 42, how: 'same' })
+    expect(locatePosition(trace, { ...position, checksum: null })).toEqual({ ordinal: 42, how: 'same' })
   })
 
   it('is the nearest record of that name if an earlier record differs', () => {
     const changed = traceOf(100, (row, i) => (i === 7 ? { ...row, to: 'zz' } : row))
-    expect(foundMoment(changed, position)).toEqual({ ordinal: 42, how: 'moved' })
+    expect(locatePosition(changed, position)).toEqual({ ordinal: 42, how: 'moved' })
     const later = traceOf(100, (row) => ({ ...row, at: row.at + 30 }))
-    expect(foundMoment(later, position)).toEqual({ ordinal: 37, how: 'moved' })
+    expect(locatePosition(later, position)).toEqual({ ordinal: 37, how: 'moved' })
   })
 
   it('prefers a message to a state of the same name and time, unless the link names the type', () => {
@@ -124,27 +124,27 @@ describe('the moment of a link', () => {
     const [before, today] = [mixed('aa'), mixed('zz')]
     const [state, message] = [positionOf(before, 40), positionOf(before, 41)]
     expect([state.type, message.type, positionOf(before, 42).type]).toEqual(['exited', undefined, undefined])
-    expect(foundMoment(today, state)).toEqual({ ordinal: 40, how: 'moved' })
-    expect(foundMoment(today, message)).toEqual({ ordinal: 41, how: 'moved' })
+    expect(locatePosition(today, state)).toEqual({ ordinal: 40, how: 'moved' })
+    expect(locatePosition(today, message)).toEqual({ ordinal: 41, how: 'moved' })
     // The message had another ordinal when the link was made.
-    expect(foundMoment(today, { ...message, ordinal: 40 })).toEqual({ ordinal: 41, how: 'moved' })
+    expect(locatePosition(today, { ...message, ordinal: 40 })).toEqual({ ordinal: 41, how: 'moved' })
   })
 
   it('is the last record at its time if the name no longer occurs', () => {
-    expect(foundMoment(trace, { ...position, name: 'Gone' })).toEqual({ ordinal: 42, how: 'lost' })
-    expect(foundMoment(new TraceStore(), position)).toEqual({ ordinal: -1, how: 'lost' })
+    expect(locatePosition(trace, { ...position, name: 'Gone' })).toEqual({ ordinal: 42, how: 'lost' })
+    expect(locatePosition(new TraceStore(), position)).toEqual({ ordinal: -1, how: 'lost' })
   })
 
   it('is the record with that ordinal if the link contains nothing else', () => {
     const bare = { ordinal: 42, at: UNTIMED, name: '', checksum: null }
-    expect(foundMoment(trace, bare)).toEqual({ ordinal: 42, how: 'same' })
-    expect(foundMoment(trace, { ...bare, checksum: '00000000' })).toEqual({ ordinal: 42, how: 'lost' })
-    expect(foundMoment(trace, { ...bare, ordinal: 400 })).toEqual({ ordinal: 99, how: 'lost' })
-    expect(reaches(traceOf(43), bare)).toBe(true)
+    expect(locatePosition(trace, bare)).toEqual({ ordinal: 42, how: 'same' })
+    expect(locatePosition(trace, { ...bare, checksum: '00000000' })).toEqual({ ordinal: 42, how: 'lost' })
+    expect(locatePosition(trace, { ...bare, ordinal: 400 })).toEqual({ ordinal: 99, how: 'lost' })
+    expect(traceReaches(traceOf(43), bare)).toBe(true)
   })
 
   it('can be resolved once the trace is longer than the moment', () => {
-    expect(reaches(traceOf(43), position)).toBe(false)
-    expect(reaches(traceOf(44), position)).toBe(true)
+    expect(traceReaches(traceOf(43), position)).toBe(false)
+    expect(traceReaches(traceOf(44), position)).toBe(true)
   })
 })

@@ -41,10 +41,10 @@ function hasNamesake(trace: TraceStore, ordinal: number): boolean {
 }
 
 /**
- * Whether the trace is long enough for a final result of `foundMoment`, that is whether its last record is later
+ * Whether the trace is long enough for a final result of `locatePosition`, that is whether its last record is later
  * than the link's moment.
  */
-export function reaches(trace: TraceStore, position: LinkPosition): boolean {
+export function traceReaches(trace: TraceStore, position: LinkPosition): boolean {
   return trace.count > position.ordinal && (trace.at[trace.count - 1] ?? -1) > position.at
 }
 
@@ -62,7 +62,7 @@ export interface FoundMoment {
  * Record of a position: the same one, or the nearest by time and then by ordinal. O(records) only if the run replays
  * differently.
  */
-export function foundMoment(trace: TraceStore, position: LinkPosition): FoundMoment {
+export function locatePosition(trace: TraceStore, position: LinkPosition): FoundMoment {
   const { ordinal, at, name, checksum } = position
   const isAtSameOrdinal =
     ordinal < trace.count &&

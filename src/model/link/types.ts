@@ -97,7 +97,7 @@ export interface LinkProblem {
 }
 
 /** Decoded parts of a link, and the errors in the rest. */
-export interface OpenedLink {
+export interface DecodedLink {
   readonly scenario?: {
     readonly document: ScenarioDocument
     readonly scenario: Scenario

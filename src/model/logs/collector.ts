@@ -9,13 +9,13 @@
  * A step is one of the twelve messages of a launch; see `STEP` in report.ts.
  */
 import { EntryReader } from './entries.ts'
-import { Findings, isExit } from './findings.ts'
+import { Findings, canResultFromKill } from './findings.ts'
 import { type LineMatch, looksLikeLog, matchLine } from './matchLine.ts'
 import type { LinePattern } from './patterns/pattern.ts'
-import { quotesOffer, shortageIn } from './quotedOffer.ts'
+import { quotesOffer, findOfferShortage } from './quotedOffer.ts'
 import {
   CAUSES,
-  detached,
+  copyOutOfChunk,
   FAILED_STATES,
   type Finding,
   isTerminal,
@@ -25,7 +25,7 @@ import {
   type LogLine,
   type LogReport,
   MARATHON_ID,
-  MAX_ENTRY,
+  MAX_ENTRY_LENGTH,
   MAX_TASKS,
   stateRank,
   STEP,
@@ -128,7 +128,7 @@ export class LogCollector {
   /** Returns whether the entry was understood. */
   private read(text: string, file: number, number: number): boolean {
     const found = matchLine(text)
-    if (this.offer && !found && this.offer.text.length < MAX_ENTRY && OFFER_LINE.test(text)) {
+    if (this.offer && !found && this.offer.text.length < MAX_ENTRY_LENGTH && OFFER_LINE.test(text)) {
       this.offer.text += `\n${text}`
       return true
     }
@@ -142,7 +142,7 @@ export class LogCollector {
       (cachedLine ??= {
         file,
         line: number,
-        text: detached(found.cause || error ? text : text.slice(0, MAX_STORED_LENGTH)),
+        text: copyOutOfChunk(found.cause || error ? text : text.slice(0, MAX_STORED_LENGTH)),
       })
     const isHarmless = error?.groups['harmless'] !== undefined
     const isExplained = Boolean(cause || step?.groups['state'] || step?.rule.confirms || step?.rule.isContext)
@@ -173,7 +173,8 @@ export class LogCollector {
     const { match, entry, text } = this.offer
     const { isGuess: _isGuess, ...stated } = match.rule
     this.offer = null
-    if (shortageIn(text)) this.readTrouble({ ...match, rule: stated }, [], undefined, entry, detached(text))
+    if (findOfferShortage(text))
+      this.readTrouble({ ...match, rule: stated }, [], undefined, entry, copyOutOfChunk(text))
     else this.readTrouble(match, [], undefined, entry)
   }
 
@@ -199,7 +200,8 @@ export class LogCollector {
     const id = own.length > 0 || rule.cause === 'task-failed' ? undefined : findTaskId(text, groups)
     const started = id === undefined && CAUSES[cause].isInSandbox ? this.sandboxTask : null
     const tasks = own.length > 0 ? own : started ? [started] : this.tasksNamed(id)
-    const app = groups['app'] === undefined ? (tasks[0]?.app ?? appIdFromTaskId(id ?? '')) : detached(groups['app'])
+    const app =
+      groups['app'] === undefined ? (tasks[0]?.app ?? appIdFromTaskId(id ?? '')) : copyOutOfChunk(groups['app'])
     const finding = {
       cause,
       isGuess: rule.isGuess === true,
@@ -213,13 +215,13 @@ export class LogCollector {
     const isExpectedExit =
       state === undefined ? this.isKilling && !text.includes('TASK_FAILED') : !FAILED_STATES.has(state)
     const isKilled = isExpectedExit || tasks.some((task) => task.isKilled) || text.includes('TASK_KILLED')
-    if (isKilled && isExit(finding)) return
+    if (isKilled && canResultFromKill(finding)) return
     const subject = groups['subject'] ?? id
     this.hasResentUpdate ||= cause === 'update-unacknowledged'
     if (tasks.length === 0)
       this.findings.addUnattributed(
         this.reclassifyEarlyDisconnect(finding),
-        subject === undefined ? null : detached(subject),
+        subject === undefined ? null : copyOutOfChunk(subject),
         rule.minLines,
       )
     for (const task of tasks) {
@@ -242,7 +244,7 @@ export class LogCollector {
     const { line } = entry
     if (rule.isKill || shows === 'taskHealthy' || shows === 'taskEnded') return this.readAboutTask(rule, groups, entry)
     if (shows === 'acknowledged') return this.hasResentUpdate ? this.readAboutTask(rule, groups, entry) : []
-    if (shows) this.findings.end(shows, entry, [])
+    if (shows) this.findings.applyRecovery(shows, entry, [])
     if (rule.isContext) this.context = line().text
     else if (shows === 'schedulerSubscribed') this.context = undefined
     const ids = groups['tasks']?.split(/,\s*/) ?? (groups['task'] === undefined ? [] : [groups['task']])
@@ -258,7 +260,7 @@ export class LogCollector {
       if (state !== undefined) this.addUpdate(task, state, step, entry)
       else if (step !== undefined) task.steps[step] ??= line()
       if (executor !== undefined && executor !== task.id)
-        this.executors.set(detached(executor), (this.executors.get(executor) ?? new Set()).add(task))
+        this.executors.set(copyOutOfChunk(executor), (this.executors.get(executor) ?? new Set()).add(task))
     }
     if (rule.program === 'executor') {
       this.sandboxTask = tasks.length === 1 ? (tasks[0] as LoggedTask) : null
@@ -272,7 +274,7 @@ export class LogCollector {
     const id = findTaskId(entry.text, groups)
     const tasks = id === undefined && this.sandboxTask ? [this.sandboxTask] : this.tasksNamed(id)
     // An executor's line has no id; it is about the task that the same log has started.
-    if (rule.shows) this.findings.end(rule.shows, { file: entry.file, text: id ?? null }, tasks)
+    if (rule.shows) this.findings.applyRecovery(rule.shows, { file: entry.file, text: id ?? null }, tasks)
     if (!rule.isKill) return tasks
     for (const task of tasks) task.isKilled ||= !task.updates.some(({ state }) => FAILED_STATES.has(state))
     this.isKilling ||= rule.program === 'executor'
@@ -284,13 +286,13 @@ export class LogCollector {
     if (!task) {
       if (this.tasks.size >= MAX_TASKS) this.hasMoreTasks = true
       if (this.hasMoreTasks) return null
-      const own = detached(id)
+      const own = copyOutOfChunk(id)
       const app = appIdFromTaskId(own)
       task = { id: own, app, first: line(), steps: {}, updates: [], last: null, finding: null, isKilled: false }
       this.tasks.set(own, task)
       this.unindexed.push(task)
-      this.findings.adopt(task)
-      if (!text.includes('Reconciliation')) this.findings.launched(app)
+      this.findings.attachEarlierFindings(task)
+      if (!text.includes('Reconciliation')) this.findings.noteAppLaunched(app)
     }
     // Lines of steps 1 to 6 name no task, so a task gets the last ones before its own first line in the same log.
     const isLaunch = rule.program === 'master' && rule.step === STEP.taskToAgent
@@ -303,7 +305,9 @@ export class LogCollector {
   private addUpdate(task: LoggedTask, state: string, step: number | undefined, { file, text, line }: Entry): void {
     let update = task.updates.find((one) => one.state === state)
     if (!update)
-      task.updates.push((update = { state: detached(state), first: line(), steps: {}, origin: STEP.updateToAgent }))
+      task.updates.push(
+        (update = { state: copyOutOfChunk(state), first: line(), steps: {}, origin: STEP.updateToAgent }),
+      )
     this.lastStates.set(task, update.state)
     // `origin` is an update's first step: it is later if the agent (no sender address) or the master created it.
     if (step === STEP.updateToAgent && text.includes('from @0.0.0.0:0') && !update.steps[STEP.updateToAgent])
@@ -316,11 +320,11 @@ export class LogCollector {
       !update.steps[STEP.updateToAgent]
     )
       update.origin = STEP.updateToScheduler
-    if (state === 'TASK_RUNNING') this.findings.running(task, file)
+    if (state === 'TASK_RUNNING') this.findings.noteTaskRunning(task, file)
     const isHealthy =
       state === 'TASK_RUNNING' && (text.includes('health state healthy') || text.includes('healthy: true'))
     if (isHealthy || isTerminal(state))
-      this.findings.end(isHealthy ? 'taskHealthy' : 'taskEnded', { file, text: task.id }, [task])
+      this.findings.applyRecovery(isHealthy ? 'taskHealthy' : 'taskEnded', { file, text: task.id }, [task])
   }
 
   /** Resolves the id of a task, an executor or a Marathon instance to known tasks. */

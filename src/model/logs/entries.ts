@@ -4,7 +4,7 @@
  * undo it: "Launching ta" and "sk t" become "Launching task t". Colour codes are removed, and long lines are cut.
  */
 import { isPatternWord, matchLine } from './matchLine.ts'
-import { MAX_ENTRY } from './report.ts'
+import { MAX_ENTRY_LENGTH } from './report.ts'
 
 /** Characters that are kept of the end of a long line, where the cause of a failed command is. */
 const TAIL_LENGTH = 1000
@@ -27,7 +27,9 @@ const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/
 type Wrapping = { readonly width: number; readonly indent: number } | 'words' | 'stray' | null
 
 function truncateMiddle(line: string): string {
-  return line.length > MAX_ENTRY ? `${line.slice(0, MAX_ENTRY - TAIL_LENGTH - 3)} … ${line.slice(-TAIL_LENGTH)}` : line
+  return line.length > MAX_ENTRY_LENGTH
+    ? `${line.slice(0, MAX_ENTRY_LENGTH - TAIL_LENGTH - 3)} … ${line.slice(-TAIL_LENGTH)}`
+    : line
 }
 
 /** Undoes what web pages and mail programs do to spaces and quotes. */
@@ -144,7 +146,7 @@ export class EntryReader {
     this.blankLines += 1 - count
     if (!this.wrapping) return this.onEntry(line, this.lines, count)
     const { open } = this
-    const joined = open && open.text.length < MAX_ENTRY ? this.continuation(open, line) : null
+    const joined = open && open.text.length < MAX_ENTRY_LENGTH ? this.continuation(open, line) : null
     if (open && joined !== null) {
       open.text = joined
       open.count += count

@@ -187,7 +187,7 @@ export class Findings {
    * Removes the troubles that a recovery resolves. The line must be in the same log: another may be older, or of
    * another host. The exception is the end of a task, which comes after all of its troubles.
    */
-  end(recovery: Recovery, { file, text }: RecoveryLine, tasks: readonly LoggedTask[]): void {
+  applyRecovery(recovery: Recovery, { file, text }: RecoveryLine, tasks: readonly LoggedTask[]): void {
     for (const cause of causesEndedBy(recovery)) {
       for (const task of tasks) {
         if (task.finding?.cause !== cause || task.finding.isFinal) continue
@@ -212,7 +212,7 @@ export class Findings {
   }
 
   /** A new task takes over the troubles of earlier lines that named only its executor. */
-  adopt(task: LoggedTask): void {
+  attachEarlierFindings(task: LoggedTask): void {
     for (const cause of TASK_FAILURES)
       this.drop(cause, ({ finding, subject }) => {
         if (subject === task.id) this.addToTask(task, finding)
@@ -221,17 +221,17 @@ export class Findings {
   }
 
   /** Drops the findings about declined or stale offers once the app has a new task. */
-  launched(app: string | null): void {
+  noteAppLaunched(app: string | null): void {
     for (const cause of causesEndedBy('taskLaunched'))
       this.drop(cause, ({ finding }) => app === null || (finding.app ?? app) === app)
   }
 
   /** Drops the findings that a running task ends, such as its app's backoff or the loss of its agent. */
-  running(task: LoggedTask, file: number): void {
+  noteTaskRunning(task: LoggedTask, file: number): void {
     for (const cause of causesEndedBy('taskRunning'))
       this.drop(cause, ({ finding }) => task.app === null || (finding.app ?? task.app) === task.app)
     if (task.finding && !task.updates.some(({ state }) => isTerminal(state)))
-      this.end('taskBack', { file, text: task.id }, [task])
+      this.applyRecovery('taskBack', { file, text: task.id }, [task])
   }
 
   /** Drops unconfirmed, outdated and secondary findings, and reports the best-ranked cause with its log lines. */
@@ -240,7 +240,11 @@ export class Findings {
     steps: StepLines,
   ): Pick<LogReport, 'findings' | 'cause' | 'evidence' | 'ended'> {
     for (const task of tasks)
-      if (task.finding && endedWithoutFailure(task) && (isExit(task.finding) || isRepeatedKill(task.finding)))
+      if (
+        task.finding &&
+        endedWithoutFailure(task) &&
+        (canResultFromKill(task.finding) || isRepeatedKill(task.finding))
+      )
         task.finding = null
     const taskFindings = tasks.flatMap(({ finding }) => finding ?? [])
     const confirmed = [...this.unattributed.values()]
@@ -283,7 +287,7 @@ const explainsFailure = ({ cause }: Finding): boolean =>
   CAUSES[cause].failsTask || CAUSES[cause].step === STEP.taskToAgent
 
 /** Whether a trouble is only the end of a process or of a launch, which a kill causes too. */
-export function isExit({ cause, isGuess }: Pick<Finding, 'cause' | 'isGuess'>): boolean {
+export function canResultFromKill({ cause, isGuess }: Pick<Finding, 'cause' | 'isGuess'>): boolean {
   if (cause === 'out-of-memory' || cause === 'executor-timeout') return isGuess
   return cause === 'command-failed' || cause === 'executor-exited'
 }

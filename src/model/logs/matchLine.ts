@@ -14,7 +14,7 @@ import { ERROR_PATTERNS } from './patterns/errors.ts'
 import type { LinePattern } from './patterns/pattern.ts'
 import { STEP_PATTERNS } from './patterns/steps.ts'
 import { TROUBLE_PATTERNS } from './patterns/troubles.ts'
-import { MAX_ENTRY } from './report.ts'
+import { MAX_ENTRY_LENGTH } from './report.ts'
 
 const TABLES = { step: STEP_PATTERNS, cause: TROUBLE_PATTERNS, error: ERROR_PATTERNS }
 type Kind = keyof typeof TABLES
@@ -25,7 +25,7 @@ const SLOT_BITS = 16
 const MAX_DEPTH = 20
 const NO_GROUPS = {}
 /** The line that was matched last, one byte for each character: these are read several times faster than a text. */
-export const LINE_BYTES = new Uint8Array(3 * MAX_ENTRY + KEY_LENGTH)
+export const LINE_BYTES = new Uint8Array(3 * MAX_ENTRY_LENGTH + KEY_LENGTH)
 const LINE_VIEW = new DataView(LINE_BYTES.buffer)
 
 /** `key`: four characters as one number, the first in the highest byte. */
@@ -33,7 +33,7 @@ const hashSlot = (key: number): number => Math.imul(key, 0x9e37_79b1) >>> (32 - 
 const packKey = (codes: readonly number[]): number => codes.reduce((key, code) => (key << 8) | code, 0)
 
 /** The fixed texts with which a pattern's matches begin: `Got (?:it|one) \d` gives "Got it " and "Got one ". */
-export function beginningsOf(source: string): readonly string[] {
+export function literalPrefixes(source: string): readonly string[] {
   // Take the literal prefix, less its last character if a quantifier follows; then expand a required `(?:a|b)`.
   const [, escaped = '', rest = ''] = /^((?:[^\\()[\]{}.*+?|^$]|\\\W)*)(.*)$/.exec(source) ?? []
   const fixed = escaped.replace(/\\(.)/g, '$1')
@@ -41,7 +41,7 @@ export function beginningsOf(source: string): readonly string[] {
   const [, choices, after] = /^\(\?:((?:[^()\\]|\\.|\(\?:[^()]*\))*)\)(?![?*{])(.*)$/.exec(rest) ?? []
   if (choices === undefined) return [fixed]
   const parts = choices.match(/(?:\(\?:[^()]*\)|\\.|[^|])+/g) ?? []
-  return parts.flatMap((choice) => beginningsOf(choice + after).map((more) => fixed + more))
+  return parts.flatMap((choice) => literalPrefixes(choice + after).map((more) => fixed + more))
 }
 
 interface Candidate {
@@ -94,7 +94,7 @@ function addBeginning(beginning: string, candidate: Candidate): void {
 for (const kind of ['step', 'cause', 'error'] as const)
   for (const [rank, rule] of TABLES[kind].entries()) {
     const candidate = { kind, rank, rule }
-    for (const beginning of beginningsOf(rule.pattern.source)) addBeginning(beginning, candidate)
+    for (const beginning of literalPrefixes(rule.pattern.source)) addBeginning(beginning, candidate)
   }
 
 export interface LineMatch {
@@ -127,7 +127,7 @@ function matchAt(text: string, index: number, before: LineMatches | null): LineM
 /** The first pattern of each table that matches anywhere; null if none does. */
 export function matchLine(text: string): LineMatches | null {
   let matches: LineMatches | null = null
-  const line = text.slice(0, MAX_ENTRY)
+  const line = text.slice(0, MAX_ENTRY_LENGTH)
   // Replace non-ASCII characters if there are any, so that byte offsets equal string offsets.
   if (encodeText(LINE_BYTES, 0, line) !== line.length) encodeText(LINE_BYTES, 0, line.replace(/[^ -~]/g, '?'))
   LINE_BYTES[line.length] = 0
@@ -144,7 +144,8 @@ const STATES = 'STAGING STARTING RUNNING KILLING KILLED FINISHED FAILED LOST ERR
 const WORDS: ReadonlySet<string> = new Set([
   ...STATES.split(' ').map((state) => `TASK_${state}`),
   ...[...STEP_PATTERNS, ...TROUBLE_PATTERNS].flatMap(
-    ({ pattern: { source } }) => `${beginningsOf(source).join(' ')} ${source}`.match(/(?<![\\\w])[A-Za-z_]{2,}/g) ?? [],
+    ({ pattern: { source } }) =>
+      `${literalPrefixes(source).join(' ')} ${source}`.match(/(?<![\\\w])[A-Za-z_]{2,}/g) ?? [],
   ),
 ])
 

@@ -13,7 +13,7 @@ export const quotesOffer = (text: string): boolean => text.includes(') : id {')
  * The first resource of which the offer has too little. `(need cpus=1.0, mem=6144.0 …) : id { … name: "mem" … value:
  * 2900.0` gives mem. The amounts of different roles do not add up in that version.
  */
-export function shortageIn(text: string): Shortage | null {
+export function findOfferShortage(text: string): Shortage | null {
   for (const [, resource = '', needed = ''] of text.matchAll(/\b(cpus|mem|disk)=([\d.]+)/g)) {
     const entries = text.matchAll(new RegExp(`name: "${resource}"[^"]{0,600}?value: ([\\d.]+)`, 'g'))
     const amounts = Array.from(entries, ([, amount]) => Number(amount))

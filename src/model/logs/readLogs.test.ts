@@ -1,6 +1,6 @@
 import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import { wordsFor } from '#content/locales/words.ts'
-import { captionOf, logChapters } from '#derive/logs/cases.ts'
+import { buildLogCaption, logChapters } from '#derive/logs/cases.ts'
 import { logRows } from '#derive/logs/rows.ts'
 import fc from 'fast-check'
 import { gzipSync } from 'node:zlib'
@@ -82,14 +82,14 @@ it('orders the steps of two logs by cause, and leaves those without a line pale'
     '|the executor did not register in time · 10:01:00.000',
     '10 arrived,11 arrived,12 unseen|TASK_FAILED · 12:01:00.000',
   ])
-  expect(captionOf(say, found, one).headline).toBe(
+  expect(buildLogCaption(say, found, one).headline).toBe(
     'The launch stopped at step 8: the executor did not register in time.',
   )
 })
 
 it('says "last seen" where no line states a failure', () => {
   const found = report(AGENT_LOG.slice(0, 1))
-  expect(captionOf(say, found, logChapters(say, found)[0].cases[0]).headline).toBe(
+  expect(buildLogCaption(say, found, logChapters(say, found)[0].cases[0]).headline).toBe(
     '/shop was last seen at step 7 of 12.',
   )
 })

@@ -1,6 +1,6 @@
 /** Reads log files piece by piece: plain, gzipped or in a zip archive, in UTF-8 or UTF-16. */
 import { type Decoder, decoderOf } from '#base/platform.ts'
-import { textOfBytes, utf16Of } from '../import/bytes.ts'
+import { textOfBytes, detectUtf16 } from '../import/bytes.ts'
 import type { UnreadFile } from '../import/files.ts'
 import { gunzipped } from '../import/gzip.ts'
 import { type Input, UnreadableFile } from '../import/input.ts'
@@ -28,7 +28,7 @@ async function* readChunks({ size, bytes }: Input, piece: number): AsyncGenerato
 
 /** Bytes that are no UTF-8 are replaced: the words that matter are ASCII. */
 function detectEncoding(head: Uint8Array): string {
-  const utf16 = utf16Of(head)
+  const utf16 = detectUtf16(head)
   if (utf16) return utf16
   const text = textOfBytes(head.subarray(0, 16))
   if (!text.ok && text.error.why === 'binary') throw new UnreadableFile(text.error)
@@ -62,7 +62,7 @@ export async function isLogFile(input: Input): Promise<boolean> {
   return looksLikeLog(head) && (input.size > MAX_POST || documentsInPost(head).length === 0)
 }
 
-export interface ReadLogs {
+export interface ReadLogsResult {
   readonly report: LogReport
   readonly unreadable: readonly UnreadFile[]
   /** Number of files in folders and archives whose names are not those of logs. */
@@ -100,10 +100,10 @@ async function logInputs(
 }
 
 /** `onProgress`: the part of the files that was read, 0 to 1. Files past the limit are listed as unreadable. */
-export async function readLogs(inputs: readonly Input[], onProgress?: (part: number) => void): Promise<ReadLogs> {
+export async function readLogs(inputs: readonly Input[], onProgress?: (part: number) => void): Promise<ReadLogsResult> {
   const collector = new LogCollector()
   const unreadable: UnreadFile[] = []
-  const posted: ReadLogs['posted'][number][] = []
+  const posted: ReadLogsResult['posted'][number][] = []
   const attempt = async ({ name, isInside }: Input, read: () => Promise<void>): Promise<void> => {
     try {
       await read()

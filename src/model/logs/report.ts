@@ -178,7 +178,7 @@ export interface LogReport {
 
 export const MAX_TASKS = 50_000
 /** Characters of an entry that are read; the middle of a longer one is skipped. */
-export const MAX_ENTRY = 4000
+export const MAX_ENTRY_LENGTH = 4000
 
 export const FAILED_STATES: ReadonlySet<string> = new Set(
   ['FAILED', 'LOST', 'ERROR', 'DROPPED', 'GONE', 'GONE_BY_OPERATOR', 'UNREACHABLE'].map((name) => `TASK_${name}`),
@@ -212,7 +212,7 @@ export function isProven({ cause, isGuess }: Finding): boolean {
 }
 
 /** Copies a substring. V8 keeps the whole chunk of a file in memory for as long as a slice of it is referenced. */
-export const detached = (text: string): string => ` ${text}`.slice(1)
+export const copyOutOfChunk = (text: string): string => ` ${text}`.slice(1)
 
 /** The id of a task or an instance of Marathon: the app with `_` for `/`, then a UUID. */
 export const MARATHON_ID = /^(.+?)\.(?:instance-|marathon-)?([\da-f]{8}-[\da-f]{4}-[\da-f-]{0,22})/

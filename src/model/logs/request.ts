@@ -1,5 +1,5 @@
 /** Messages between the page and the worker that reads logs. */
-import type { ReadLogs } from './readLogs.ts'
+import type { ReadLogsResult } from './readLogs.ts'
 
 export interface LogFileRef {
   readonly name: string
@@ -10,5 +10,5 @@ export interface LogFileRef {
 
 export type LogAnswer =
   | { readonly state: 'reading'; readonly part: number }
-  | { readonly state: 'read'; readonly read: ReadLogs }
+  | { readonly state: 'read'; readonly read: ReadLogsResult }
   | { readonly state: 'failed'; readonly why: string }

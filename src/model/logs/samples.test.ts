@@ -1,14 +1,14 @@
 /** Logs in `samples/`, written from the programs' log statements, that were once read wrongly. */
 import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import { wordsFor } from '#content/locales/words.ts'
-import { captionOf, logChapters, mainChapter } from '#derive/logs/cases.ts'
+import { buildLogCaption, logChapters, mainChapter } from '#derive/logs/cases.ts'
 import { logRows } from '#derive/logs/rows.ts'
 import { readdirSync, readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { F, glog, marathon, report, T } from './logs.fixture.ts'
 import { looksLikeLog } from './matchLine.ts'
 import { adviceFor } from './patterns/advice.ts'
-import { shortageIn } from './quotedOffer.ts'
+import { findOfferShortage } from './quotedOffer.ts'
 
 const say = wordsFor('en', LOGS_TEXTS).t
 const FOLDER = new URL('samples/', import.meta.url)
@@ -57,7 +57,7 @@ it.each(readdirSync(FOLDER))('reads %s', (name) => {
   const found = report(sample(name))
   const [one] = mainChapter(logChapters(say, found))?.cases ?? []
   const answer = one
-    ? Object.values(captionOf(say, found, one))
+    ? Object.values(buildLogCaption(say, found, one))
         .flat()
         .join(' ')
     : ''
@@ -158,7 +158,7 @@ describe.each([
 
   it('tells what an offer is short of', () => {
     const [finding] = report(placed(sample('old-marathon.txt'))).evidence
-    expect(shortageIn(finding.context)).toEqual({ resource: 'mem', needed: '6144', offered: '2900' })
+    expect(findOfferShortage(finding.context)).toEqual({ resource: 'mem', needed: '6144', offered: '2900' })
   })
 })
 

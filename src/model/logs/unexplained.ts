@@ -1,6 +1,6 @@
 /** Collects the error lines of a log that match no known cause, and groups those with the same wording (a "kind"). */
 import { LINE_BYTES } from './matchLine.ts'
-import { type LogLine, type LogReport, MAX_ENTRY, type UnexplainedError } from './report.ts'
+import { type LogLine, type LogReport, MAX_ENTRY_LENGTH, type UnexplainedError } from './report.ts'
 
 const MAX_KINDS = 200
 /** Characters of a message that tell its kind. */
@@ -60,7 +60,7 @@ export class UnexplainedErrors {
       this.warning = { line, offset, count: (this.warning?.count ?? 0) + 1 }
       return
     }
-    const kind = hashOfWording(offset, Math.min(text.length, MAX_ENTRY))
+    const kind = hashOfWording(offset, Math.min(text.length, MAX_ENTRY_LENGTH))
     const known = this.kinds.get(kind)
     this.lines += 1
     if (known) return void (known.count += 1)

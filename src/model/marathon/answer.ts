@@ -5,7 +5,7 @@
  */
 import { type Result, err } from '#base/result.ts'
 import { hashText, makeRng, nextUuid } from '#base/rng.ts'
-import { Findings, type MarathonError, notValid, refusal } from './errors.ts'
+import { ValidationErrors, type MarathonError, notValid, refusal } from './errors.ts'
 import type { GroupDependencies } from './dependencies.ts'
 import { canonicalPath, segments } from './ids.ts'
 import { describeJsonError, type Json, parseJson } from './jsonText.ts'
@@ -17,7 +17,7 @@ import { checkDeprecated } from './rulesDeprecated.ts'
 import { checkSharing } from './rulesExternal.ts'
 import type { Settings } from './rulesFeatures.ts'
 import type { App, RawApp } from './shape.ts'
-import { canMerge, checkResidentUpdate, merged } from './update.ts'
+import { canMerge, checkResidentUpdate, applyUpdate } from './update.ts'
 import { createdApp } from './write.ts'
 
 /** Context of a validation. */
@@ -47,7 +47,7 @@ export const EMPTY_CLUSTER: ClusterView = {
 export function parseApp(document: unknown, cluster: ClusterView = EMPTY_CLUSTER): Result<App, MarathonError> {
   const raw = readBody(document, readApp)
   if (!raw.ok) return raw
-  const app = finish(raw.value, null, cluster)
+  const app = validateAndNormalise(raw.value, null, cluster)
   if (!app.ok) return app
   const { id } = app.value
   return cluster.apps.some((other) => other.id === id)
@@ -64,7 +64,11 @@ export function replaceApp(
   const update = readBody(document, readUpdate)
   if (!update.ok) return update
   const path = canonicalPath(id)
-  return finish(withDefaults(update.value, path), cluster.apps.find((app) => app.id === path) ?? null, cluster)
+  return validateAndNormalise(
+    withDefaults(update.value, path),
+    cluster.apps.find((app) => app.id === path) ?? null,
+    cluster,
+  )
 }
 
 /**
@@ -80,8 +84,8 @@ export function mergeAppUpdate(
   if (!update.ok) return update
   const allowed = canMerge(app.id, update.value)
   if (!allowed.ok) return allowed
-  const raw = merged(app, update.value, cluster.mesosBridgeName)
-  return raw.ok ? finish(raw.value, app, cluster) : raw
+  const raw = applyUpdate(app, update.value, cluster.mesosBridgeName)
+  return raw.ok ? validateAndNormalise(raw.value, app, cluster) : raw
 }
 
 export interface Answer {
@@ -119,8 +123,8 @@ export function readBody<T>(
 }
 
 /** Stages 3 to 6: migrates deprecated members, validates and normalises the app. `old`: the app that is replaced. */
-export function finish(raw: RawApp, old: App | null, cluster: ClusterView): Result<App, MarathonError> {
-  const findings = new Findings()
+export function validateAndNormalise(raw: RawApp, old: App | null, cluster: ClusterView): Result<App, MarathonError> {
+  const findings = new ValidationErrors()
   checkDeprecated(raw, findings)
   if (findings.any) return err(notValid(findings))
   const canonical = migrate(raw, cluster.defaultRole, cluster.mesosBridgeName)
@@ -133,7 +137,7 @@ export function finish(raw: RawApp, old: App | null, cluster: ClusterView): Resu
 
 /** Stages 5 and 6: validates the normalised app and its place in the group tree, then assigns service ports. */
 function admit(app: App, old: App | null, cluster: ClusterView): Result<App, MarathonError> {
-  const findings = new Findings()
+  const findings = new ValidationErrors()
   checkDefinition(app, findings)
   if (findings.any) return err(notValid(findings))
   checkTree(app, cluster, findings)

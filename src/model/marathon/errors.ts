@@ -17,7 +17,7 @@ export interface MarathonError {
 }
 
 /** Collects errors by path; equal errors at the same path are stored once. */
-export class Findings {
+export class ValidationErrors {
   readonly #byPath = new Map<string, string[]>()
 
   add(path: string, error: string): void {
@@ -40,11 +40,11 @@ export class Findings {
   }
 }
 
-export function invalidJson(findings: Findings): MarathonError {
+export function invalidJson(findings: ValidationErrors): MarathonError {
   return { status: 422, body: { message: 'Invalid JSON', details: findings.details() } }
 }
 
-export function notValid(findings: Findings): MarathonError {
+export function notValid(findings: ValidationErrors): MarathonError {
   return { status: 422, body: { message: 'Object is not valid', details: findings.details() } }
 }
 

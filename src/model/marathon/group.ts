@@ -3,7 +3,7 @@
  * within the changed tree. Source: GroupsResource.scala, GroupConversion.scala, GroupNormalization.scala.
  */
 import { type Result, err, ok } from '#base/result.ts'
-import { type ClusterView, finish, readBody } from './answer.ts'
+import { type ClusterView, validateAndNormalise, readBody } from './answer.ts'
 import type { GroupDependencies } from './dependencies.ts'
 import { type MarathonError, notValidAt, refusal } from './errors.ts'
 import { canonicalPath, isBelow, parentGroup } from './ids.ts'
@@ -75,7 +75,7 @@ export function changeGroup(document: unknown, cluster: ClusterView, path = '/')
     const raw = inGroup(placed)
     if (parentGroup(raw.id) !== placed.group)
       return err(notValidAt('/id', `Identifier is not child of '${placed.group}'`))
-    const app = finish(raw, cluster.apps.find((old) => old.id === raw.id) ?? null, view)
+    const app = validateAndNormalise(raw, cluster.apps.find((old) => old.id === raw.id) ?? null, view)
     if (!app.ok) return app
     view = { ...view, apps: [...view.apps.filter((other) => other.id !== raw.id), app.value] }
   }

@@ -24,7 +24,7 @@ function additionTimes(scenario: Scenario): readonly number[] {
 }
 
 /** The host names at a virtual time. Called for every offer, so cached by the number of agents added until then. */
-export function hostsAt(scenario: Scenario, atMs: number): Hosts {
+export function hostnamesAt(scenario: Scenario, atMs: number): Hosts {
   const count = additionTimes(scenario).filter((time) => time <= atMs).length
   const cache = getOrAdd(HOSTS_CACHE, scenario, () => new Map<number, Hosts>())
   const cached = cache.get(count)
@@ -49,7 +49,7 @@ function namesHosts({ field, operator, value }: PreparedConstraint): boolean {
 const NAMED_ID_CACHE = new WeakMap<Hosts, Map<string, string | null>>()
 
 /** The id of an agent that the constraint names instead of a host name, or null. */
-export function namedId(constraint: PreparedConstraint, hosts: Hosts): string | null {
+export function agentIdUsedAsHostname(constraint: PreparedConstraint, hosts: Hosts): string | null {
   if (hosts.size === 0 || !namesHosts(constraint)) return null
   const cache = getOrAdd(NAMED_ID_CACHE, hosts, () => new Map<string, string | null>())
   const key = `${constraint.operator} ${constraint.value}`
@@ -63,7 +63,7 @@ export function namedId(constraint: PreparedConstraint, hosts: Hosts): string | 
 }
 
 /** The distinct values that agents have for the field of a constraint. The `hostname` of the sites is the agent's id. */
-export function valuesOf(field: string, sites: readonly Site[], hosts: Hosts): readonly string[] {
+export function distinctFieldValues(field: string, sites: readonly Site[], hosts: Hosts): readonly string[] {
   const values = sites.map((site) =>
     fieldAttribute(field, { ...site, hostname: hosts.get(site.hostname) ?? site.hostname }),
   )
@@ -78,7 +78,8 @@ export function unmetConstraints(
 ): readonly PreparedConstraint[] {
   const withHost = (one: Site): Site => ({ ...one, hostname: hosts.get(one.hostname) ?? one.hostname })
   return constraints.filter((constraint) => {
-    const usesHostnames = hosts.size > 0 && constraint.field.endsWith('hostname') && namedId(constraint, hosts) === null
+    const usesHostnames =
+      hosts.size > 0 && constraint.field.endsWith('hostname') && agentIdUsedAsHostname(constraint, hosts) === null
     return usesHostnames
       ? !meetsConstraint(constraint, withHost(site), namesHosts(constraint) ? [] : placed.map(withHost), instances)
       : !meetsConstraint(constraint, site, placed, instances)

@@ -5,8 +5,8 @@
  */
 import { err, ok, type Result } from '#base/result.ts'
 import { withoutNulls } from '../scheduler/reader.ts'
-import { type ClusterView, EMPTY_CLUSTER, finish, parseApp, readBody } from './answer.ts'
-import { Findings, type MarathonError, notValid } from './errors.ts'
+import { type ClusterView, EMPTY_CLUSTER, validateAndNormalise, parseApp, readBody } from './answer.ts'
+import { ValidationErrors, type MarathonError, notValid } from './errors.ts'
 import type { Json } from './jsonText.ts'
 import { isPodDocument } from './podDocument.ts'
 import { readApp } from './read.ts'
@@ -141,14 +141,14 @@ export function parsePod(
 ): Result<App, MarathonError> {
   const read = readBody(document, readPod)
   if (!read.ok) return read
-  const findings = new Findings()
+  const findings = new ValidationErrors()
   checkPod(read.value.pod, cluster, findings)
   if (findings.any) return err(notValid(findings))
   const pod = normalised(read.value.pod, cluster)
   const raw = readApp(sharedMembers(pod))
   // Only the old role counts here: the rules for updates of a resident pod are not those of an app.
   const before = old && { ...old, container: null }
-  const shared = raw.ok ? finish(raw.value, before, { ...cluster, apps: [], groups: [], pods: [] }) : raw
+  const shared = raw.ok ? validateAndNormalise(raw.value, before, { ...cluster, apps: [], groups: [], pods: [] }) : raw
   if (!shared.ok) return shared
   const spec = runSpecOf(shared.value, pod, read.value.instances)
   if (isResidentPod(pod)) checkResidentRole(spec.role, isForced ? null : (old?.role ?? null), findings)

@@ -6,7 +6,7 @@ export function isPodDocument(document: unknown): document is Fields {
 }
 
 /** The trace stores a pod as an equivalent app with the pod document under `pod`. Returns that; null for an app. */
-export function podBehind(app: unknown): Fields | null {
+export function embeddedPod(app: unknown): Fields | null {
   return isPlainObject(app) && isPodDocument(app['pod']) ? app['pod'] : null
 }
 

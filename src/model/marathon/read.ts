@@ -4,15 +4,28 @@
  * #health.
  */
 import { type Result, err, ok } from '#base/result.ts'
-import { Findings, type MarathonError, invalidJson } from './errors.ts'
+import { ValidationErrors, type MarathonError, invalidJson } from './errors.ts'
 import { isExecutorText, isPathText } from './ids.ts'
 import type { Json } from './jsonText.ts'
 import { container, ipAddress, labels, legacyName, network, port, portDefinition } from './readContainer.ts'
-import { amount, anyText, bool, count, double, fraction, int, long, path, some, text, word } from './readScalar.ts'
+import {
+  amount,
+  anyText,
+  bool,
+  count,
+  double,
+  fraction,
+  int,
+  long,
+  path,
+  nonEmptyText,
+  text,
+  enumValue,
+} from './readScalar.ts'
 import {
   converted,
   either,
-  failed,
+  reportError,
   list,
   notEmpty,
   object,
@@ -22,32 +35,32 @@ import {
   type Reader,
   record,
   set,
-  small,
+  strictObject,
 } from './reader.ts'
 import type { AppUpdate, RawApp } from './shape.ts'
 
-const scheme = word('HTTP', 'HTTPS')
+const scheme = enumValue('HTTP', 'HTTPS')
 
 /** Default delay before the first health check by Mesos. */
 export const DEFAULT_DELAY_SECONDS = 15
 
 export const healthCheck = object({
-  protocol: withDefault(word('HTTP', 'HTTPS', 'TCP', 'COMMAND', 'MESOS_TCP', 'MESOS_HTTP', 'MESOS_HTTPS'), 'HTTP'),
+  protocol: withDefault(enumValue('HTTP', 'HTTPS', 'TCP', 'COMMAND', 'MESOS_TCP', 'MESOS_HTTP', 'MESOS_HTTPS'), 'HTTP'),
   path: optional(anyText),
   port: optional(port),
   portIndex: optional(port),
-  command: optional(small({ value: anyText })),
+  command: optional(strictObject({ value: anyText })),
   gracePeriodSeconds: withDefault(count, 300),
   intervalSeconds: withDefault(count, 60),
   timeoutSeconds: withDefault(int({}), 20),
   maxConsecutiveFailures: withDefault(count, 3),
   ignoreHttp1xx: withDefault(bool, false),
   delaySeconds: withDefault(count, DEFAULT_DELAY_SECONDS),
-  ipProtocol: withDefault(word('IPv4', 'IPv6'), 'IPv4'),
+  ipProtocol: withDefault(enumValue('IPv4', 'IPv6'), 'IPv4'),
 })
 
 export const readinessCheck = object({
-  name: withDefault(some, 'readinessCheck'),
+  name: withDefault(nonEmptyText, 'readinessCheck'),
   protocol: withDefault(scheme, 'HTTP'),
   path: withDefault(path, '/'),
   portName: withDefault(legacyName, 'http-api'),
@@ -57,7 +70,7 @@ export const readinessCheck = object({
   preserveLastResponse: withDefault(bool, false),
 })
 
-export const command = either(object({ shell: some }), object({ argv: notEmpty(list(anyText)) }))
+export const command = either(object({ shell: nonEmptyText }), object({ argv: notEmpty(list(anyText)) }))
 
 const check = object({
   http: optional(
@@ -68,7 +81,7 @@ const check = object({
     }),
   ),
   tcp: optional(object({ portIndex: optional(port) })),
-  exec: optional(small({ command })),
+  exec: optional(strictObject({ command })),
   intervalSeconds: withDefault(count, 60),
   timeoutSeconds: withDefault(count, 20),
   delaySeconds: withDefault(count, 15),
@@ -111,9 +124,9 @@ export const executorResources = object({
   disk: withDefault(double({ min: 10 }), 10),
 })
 
-export const envValue = either(anyText, small({ secret: anyText }))
+export const envValue = either(anyText, strictObject({ secret: anyText }))
 
-export const secret = object({ source: some })
+export const secret = object({ source: nonEmptyText })
 
 const ISO_TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d{1,9})?)?(Z|[+-]\d\d:?\d\d)$/
 
@@ -122,19 +135,19 @@ export function isTimeText(value: string): boolean {
 }
 
 export const time: Reader<string> = (value, at, findings) =>
-  typeof value === 'string' && isTimeText(value) ? value : failed(findings, at, 'error.expected.date.isoformat')
+  typeof value === 'string' && isTimeText(value) ? value : reportError(findings, at, 'error.expected.date.isoformat')
 
 const pathId = text({ min: 1, pattern: isPathText })
 
 /** The member `residency` has no effect any more; only its type is checked. */
 const residency = object({
   relaunchEscalationTimeoutSeconds: optional(seconds),
-  taskLostBehavior: optional(word('WAIT_FOREVER', 'RELAUNCH_AFTER_TIMEOUT')),
+  taskLostBehavior: optional(enumValue('WAIT_FOREVER', 'RELAUNCH_AFTER_TIMEOUT')),
 })
 
 const MEMBERS = {
   residency: optional(residency),
-  cmd: optional(some),
+  cmd: optional(nonEmptyText),
   args: optional(list(anyText)),
   cpus: optional(double({ min: 0.001 })),
   /** In MiB, like `disk`. */
@@ -161,7 +174,7 @@ const MEMBERS = {
   taskKillGracePeriodSeconds: optional(count),
   upgradeStrategy: optional(upgradeStrategy),
   unreachableStrategy: optional(unreachableStrategy),
-  killSelection: optional(word('YOUNGEST_FIRST', 'OLDEST_FIRST')),
+  killSelection: optional(enumValue('YOUNGEST_FIRST', 'OLDEST_FIRST')),
   role: optional(anyText),
   acceptedResourceRoles: optional(set(anyText)),
   labels: optional(labels),
@@ -183,7 +196,7 @@ export const updateDocument = converted(
 )
 
 export function readWith<T>(reader: Reader<T>, json: Json): Result<T, MarathonError> {
-  const findings = new Findings()
+  const findings = new ValidationErrors()
   const found = reader(json, '', findings)
   return found === undefined ? err(invalidJson(findings)) : ok(found)
 }

@@ -1,17 +1,28 @@
 /** Readers of containers, networks, ports and volumes. Source: appContainer.raml, network.raml, volumes.raml. */
 import { isName } from './ids.ts'
-import { anyText, bool, int, long, some, text, word } from './readScalar.ts'
-import { converted, either, list, type Members, object, optional, withDefault, record, set, small } from './reader.ts'
+import { anyText, bool, int, long, nonEmptyText, text, enumValue } from './readScalar.ts'
+import {
+  converted,
+  either,
+  list,
+  type Members,
+  object,
+  optional,
+  withDefault,
+  record,
+  set,
+  strictObject,
+} from './reader.ts'
 
 export const port = int({ min: 0, max: 65535 })
 export const labels = record(anyText)
 export const legacyName = text({ min: 1, pattern: isName })
-const protocol = word('tcp', 'udp', 'udp,tcp')
+const protocol = enumValue('tcp', 'udp', 'udp,tcp')
 
 export const network = object({
   // Names of CNI networks have no pattern, because they may contain underscores.
   name: optional(text({ min: 1, max: 63 })),
-  mode: withDefault(word('container', 'container/bridge', 'host'), 'container'),
+  mode: withDefault(enumValue('container', 'container/bridge', 'host'), 'container'),
   labels: withDefault(labels, {}),
 })
 
@@ -43,27 +54,27 @@ const discoveryPort = object({
 export const ipAddress = object({
   /** Has no effect. */
   groups: optional(list(anyText)),
-  networkName: optional(some),
+  networkName: optional(nonEmptyText),
   labels: withDefault(labels, {}),
   discovery: optional(object({ ports: withDefault(list(discoveryPort), []) })),
 })
 
 const docker = object({
-  image: some,
+  image: nonEmptyText,
   forcePullImage: withDefault(bool, false),
   privileged: withDefault(bool, false),
-  parameters: withDefault(list(object({ key: some, value: anyText })), []),
-  pullConfig: optional(small({ secret: anyText })),
-  credential: optional(small({ principal: anyText, secret: optional(anyText) })),
-  network: optional(word('BRIDGE', 'HOST', 'NONE', 'USER')),
+  parameters: withDefault(list(object({ key: nonEmptyText, value: anyText })), []),
+  pullConfig: optional(strictObject({ secret: anyText })),
+  credential: optional(strictObject({ principal: anyText, secret: optional(anyText) })),
+  network: optional(enumValue('BRIDGE', 'HOST', 'NONE', 'USER')),
   portMappings: optional(list(portMapping)),
 })
 
 const size = long({ min: 0 })
-const mode = word('RO', 'RW')
+const mode = enumValue('RO', 'RW')
 
 export const persistent = object({
-  type: withDefault(word('root', 'path', 'mount'), 'root'),
+  type: withDefault(enumValue('root', 'path', 'mount'), 'root'),
   /** MiB */
   size,
   maxSize: optional(size),
@@ -99,7 +110,7 @@ const csiOptions = object({
 
 /** An existing volume of a plugin for the Container Storage Interface. */
 export const csi = object({
-  provider: word('csi'),
+  provider: enumValue('csi'),
   name: anyText,
   options: csiOptions,
 })
@@ -110,11 +121,11 @@ function ofKind<Kind extends string, M extends Members>(kind: Kind, members: M) 
 
 /** A volume of one of several kinds, which are distinguished by their required members. */
 export const volume = either(
-  ofKind('csi', { containerPath: some, external: csi, mode }),
-  ofKind('external', { containerPath: some, external: dvdi, mode }),
-  ofKind('persistent', { containerPath: some, persistent, mode }),
-  ofKind('secret', { containerPath: some, secret: some }),
-  ofKind('host', { containerPath: some, hostPath: some, mode }),
+  ofKind('csi', { containerPath: nonEmptyText, external: csi, mode }),
+  ofKind('external', { containerPath: nonEmptyText, external: dvdi, mode }),
+  ofKind('persistent', { containerPath: nonEmptyText, persistent, mode }),
+  ofKind('secret', { containerPath: nonEmptyText, secret: nonEmptyText }),
+  ofKind('host', { containerPath: nonEmptyText, hostPath: nonEmptyText, mode }),
 )
 
 export const linuxInfo = object({
@@ -126,7 +137,7 @@ export const linuxInfo = object({
   ),
   ipcInfo: optional(
     object({
-      mode: word('PRIVATE', 'SHARE_PARENT'),
+      mode: enumValue('PRIVATE', 'SHARE_PARENT'),
       /** MiB */
       shmSize: optional(int({})),
     }),
@@ -134,7 +145,7 @@ export const linuxInfo = object({
 })
 
 export const container = object({
-  type: withDefault(word('MESOS', 'DOCKER'), 'DOCKER'),
+  type: withDefault(enumValue('MESOS', 'DOCKER'), 'DOCKER'),
   docker: optional(docker),
   portMappings: optional(list(portMapping)),
   volumes: withDefault(list(volume), []),

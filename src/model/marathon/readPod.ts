@@ -4,11 +4,23 @@ import { isName, isPathText } from './ids.ts'
 import { DEFAULT_EXECUTOR_RESOURCES } from './podDocument.ts'
 import * as app from './read.ts'
 import { labels, linuxInfo, network, persistent } from './readContainer.ts'
-import { amount, anyText, bool, count, double, fraction, int, path, some, text, word } from './readScalar.ts'
+import {
+  amount,
+  anyText,
+  bool,
+  count,
+  double,
+  fraction,
+  int,
+  path,
+  nonEmptyText,
+  text,
+  enumValue,
+} from './readScalar.ts'
 import {
   converted,
   either,
-  failed,
+  reportError,
   list,
   notEmpty,
   object,
@@ -42,7 +54,7 @@ const endpoint = object({
 const httpCheck = object({
   endpoint: name,
   path: optional(path),
-  scheme: withDefault(word('HTTP', 'HTTPS'), 'HTTP'),
+  scheme: withDefault(enumValue('HTTP', 'HTTPS'), 'HTTP'),
 })
 const tcpCheck = object({ endpoint: name })
 const commandCheck = object({ command: app.command })
@@ -76,7 +88,7 @@ const exec = object({
 const pullConfig = object({ secret: anyText })
 
 const image = object({
-  kind: word('DOCKER'),
+  kind: enumValue('DOCKER'),
   id: path,
   forcePull: optional(bool),
   pullConfig: optional(pullConfig),
@@ -112,8 +124,8 @@ const container = object({
 
 /** The first kind that fits counts, so that a volume with an invalid `persistent` is an ephemeral one. */
 const anyVolume = either(
-  object({ name: some, persistent }),
-  object({ name: some, secret: some }),
+  object({ name: nonEmptyText, persistent }),
+  object({ name: nonEmptyText, secret: nonEmptyText }),
   object({ name, host: anyText }),
   object({ name }),
 )
@@ -141,7 +153,7 @@ const upgrade = object({
 
 const constraint = object({
   fieldName: anyText,
-  operator: word('UNIQUE', 'CLUSTER', 'GROUP_BY', 'LIKE', 'UNLIKE', 'MAX_PER', 'IS'),
+  operator: enumValue('UNIQUE', 'CLUSTER', 'GROUP_BY', 'LIKE', 'UNLIKE', 'MAX_PER', 'IS'),
   value: optional(anyText),
 })
 
@@ -155,7 +167,7 @@ const scheduling = object({
   /** Null, like `unreachableStrategy`, until the default is set, which depends on the volumes. */
   upgrade: optional(upgrade),
   placement: withDefault(placement, DEFAULT_SCHEDULING.placement),
-  killSelection: withDefault(word('YOUNGEST_FIRST', 'OLDEST_FIRST'), DEFAULT_SCHEDULING.killSelection),
+  killSelection: withDefault(enumValue('YOUNGEST_FIRST', 'OLDEST_FIRST'), DEFAULT_SCHEDULING.killSelection),
   unreachableStrategy: optional(app.unreachableStrategy),
 })
 
@@ -164,7 +176,7 @@ const fixedScaling = object({ instances: withDefault(count, 1) })
 /** `kind` tells the kinds of scaling apart, although there is only one. Source: ObjectVisitor.scala. */
 const scaling: Reader<number> = (value, at, findings) => {
   const instances = fixedScaling(value, at, findings)?.instances
-  return isObject(value) && value['kind'] === 'fixed' ? instances : failed(findings, at, 'expected one of (fixed)')
+  return isObject(value) && value['kind'] === 'fixed' ? instances : reportError(findings, at, 'expected one of (fixed)')
 }
 
 const members = object({
@@ -179,7 +191,7 @@ const members = object({
   networks: withDefault(list(network), []),
   scheduling: withDefault(scheduling, DEFAULT_SCHEDULING),
   executorResources: withDefault(app.executorResources, DEFAULT_EXECUTOR_RESOURCES),
-  role: optional(some),
+  role: optional(nonEmptyText),
   linuxInfo: optional(linuxInfo),
   legacySharedCgroups: optional(bool),
   version: optional(app.time),

@@ -1,6 +1,6 @@
 /** Readers of texts, numbers and words, with the error keys of play-json. */
-import type { Findings } from './errors.ts'
-import { failed, type Reader } from './reader.ts'
+import type { ValidationErrors } from './errors.ts'
+import { reportError, type Reader } from './reader.ts'
 
 export interface TextLimits {
   readonly min?: number
@@ -17,7 +17,7 @@ export const anyText: Reader<string> = text({})
 
 export function text(limits: TextLimits): Reader<string> {
   return (value, path, findings) => {
-    if (typeof value !== 'string') return failed(findings, path, 'error.expected.jsstring')
+    if (typeof value !== 'string') return reportError(findings, path, 'error.expected.jsstring')
     const errors = [
       limits.min !== undefined && value.length < limits.min ? 'error.minLength' : null,
       limits.max !== undefined && value.length > limits.max ? 'error.maxLength' : null,
@@ -29,12 +29,13 @@ export function text(limits: TextLimits): Reader<string> {
 }
 
 export const bool: Reader<boolean> = (value, path, findings) =>
-  typeof value === 'boolean' ? value : failed(findings, path, 'error.expected.jsboolean')
+  typeof value === 'boolean' ? value : reportError(findings, path, 'error.expected.jsboolean')
 
 /** Reader for a finite double; infinite values could not be printed again. */
 export function double(limits: NumberLimits): Reader<number> {
   return (value, path, findings) => {
-    if (typeof value !== 'number' || !Number.isFinite(value)) return failed(findings, path, 'error.expected.jsnumber')
+    if (typeof value !== 'number' || !Number.isFinite(value))
+      return reportError(findings, path, 'error.expected.jsnumber')
     return limited(value, limits, path, findings)
   }
 }
@@ -51,29 +52,29 @@ export function long(limits: NumberLimits): Reader<number> {
 
 function whole(limits: NumberLimits, largest: number, error: string): Reader<number> {
   return (value, path, findings) => {
-    if (typeof value !== 'number') return failed(findings, path, 'error.expected.jsnumber')
-    if (!Number.isInteger(value) || value > largest || value < -largest - 1) return failed(findings, path, error)
+    if (typeof value !== 'number') return reportError(findings, path, 'error.expected.jsnumber')
+    if (!Number.isInteger(value) || value > largest || value < -largest - 1) return reportError(findings, path, error)
     return limited(value, limits, path, findings)
   }
 }
 
-function limited(value: number, limits: NumberLimits, path: string, findings: Findings): number | undefined {
-  if (limits.min !== undefined && value < limits.min) return failed(findings, path, 'error.min')
-  if (limits.max !== undefined && value > limits.max) return failed(findings, path, 'error.max')
+function limited(value: number, limits: NumberLimits, path: string, findings: ValidationErrors): number | undefined {
+  if (limits.min !== undefined && value < limits.min) return reportError(findings, path, 'error.min')
+  if (limits.max !== undefined && value > limits.max) return reportError(findings, path, 'error.max')
   return value
 }
 
 /** Reader for one of these words in any case. Source: EnumVisitor.scala. */
-export function word<T extends string>(...words: readonly T[]): Reader<T> {
+export function enumValue<T extends string>(...words: readonly T[]): Reader<T> {
   return (value, path, findings) => {
     const found =
       typeof value === 'string' ? words.find((each) => each.toLowerCase() === value.toLowerCase()) : undefined
-    return found ?? failed(findings, path, 'error.unknown.enum.literal')
+    return found ?? reportError(findings, path, 'error.unknown.enum.literal')
   }
 }
 
 // Types that apps and pods share.
-export const some = text({ min: 1 })
+export const nonEmptyText = text({ min: 1 })
 export const path = text({ min: 1, max: 1024 })
 export const count = int({ min: 0 })
 export const amount = double({ min: 0 })

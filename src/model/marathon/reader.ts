@@ -3,17 +3,17 @@
  * reader returns undefined exactly if it has reported an error. Source: docs/reference/marathon.md#error-bodies;
  * FieldVisitor.scala, ObjectVisitor.scala; play-json 2.8.
  */
-import { Findings } from './errors.ts'
+import { ValidationErrors } from './errors.ts'
 import { type Json, isObject } from './jsonText.ts'
 
-export type Reader<T> = (value: Json, path: string, findings: Findings) => T | undefined
+export type Reader<T> = (value: Json, path: string, findings: ValidationErrors) => T | undefined
 
 /** Type of the values that a reader returns. */
 export type Read<R> = R extends Reader<infer T> ? T : never
 
 export function list<T>(item: Reader<T>): Reader<readonly T[]> {
   return (value, path, findings) => {
-    if (!Array.isArray(value)) return failed(findings, path, 'error.expected.jsarray')
+    if (!Array.isArray(value)) return reportError(findings, path, 'error.expected.jsarray')
     const items = value.map((each: Json, index) => item(each, `${path}(${index})`, findings))
     const good = items.filter((each) => each !== undefined)
     return good.length === items.length ? good : undefined
@@ -32,13 +32,13 @@ export function set<T>(item: Reader<T>): Reader<readonly T[]> {
 export function notEmpty<T>(reader: Reader<readonly T[]>): Reader<readonly T[]> {
   return (value, path, findings) => {
     const items = reader(value, path, findings)
-    return items?.length === 0 ? failed(findings, path, 'error.minLength') : items
+    return items?.length === 0 ? reportError(findings, path, 'error.minLength') : items
   }
 }
 
 export function record<T>(item: Reader<T>): Reader<Readonly<Record<string, T>>> {
   return (value, path, findings) => {
-    if (!isObject(value)) return failed(findings, path, 'error.expected.jsobject')
+    if (!isObject(value)) return reportError(findings, path, 'error.expected.jsobject')
     const entries = Object.entries(value).map(([key, each]) => [key, item(each, `${path}/${key}`, findings)] as const)
     const good = entries.filter((entry): entry is readonly [string, T] => entry[1] !== undefined)
     return good.length === entries.length ? Object.fromEntries(good) : undefined
@@ -49,7 +49,7 @@ export function record<T>(item: Reader<T>): Reader<Readonly<Record<string, T>>> 
 export function either<T extends readonly unknown[]>(...readers: { [K in keyof T]: Reader<T[K]> }): Reader<T[number]> {
   return (value, path, findings) => {
     for (const reader of readers.slice(0, -1)) {
-      const found = reader(value, path, new Findings())
+      const found = reader(value, path, new ValidationErrors())
       if (found !== undefined) return found
     }
     return readers.at(-1)?.(value, path, findings)
@@ -57,7 +57,7 @@ export function either<T extends readonly unknown[]>(...readers: { [K in keyof T
 }
 
 /** Reports an error. */
-export function failed(findings: Findings, path: string, error: string): undefined {
+export function reportError(findings: ValidationErrors, path: string, error: string): undefined {
   findings.add(path, error)
   return undefined
 }
@@ -101,7 +101,10 @@ export function object<M extends Members>(members: M, missing = undefinedOn): Re
       const given = isObject(value) && Object.hasOwn(value, name) ? value[name] : undefined
       const at = `${path}/${name}`
       if (typeof member === 'function')
-        return [name, given === undefined ? failed(findings, at, missing(name, value)) : member(given, at, findings)]
+        return [
+          name,
+          given === undefined ? reportError(findings, at, missing(name, value)) : member(given, at, findings),
+        ]
       return [name, given === undefined || given === null ? member.otherwise : member.reader(given, at, findings)]
     })
     return read.every(([, each]) => each !== undefined) ? Object.fromEntries(read) : undefined
@@ -112,8 +115,8 @@ export function object<M extends Members>(members: M, missing = undefinedOn): Re
  * Reader for a small type, parsed by play-json's macro: the value must be an object, and a missing member is
  * `error.path.missing`.
  */
-export function small<M extends Members>(members: M): Reader<Values<M>> {
+export function strictObject<M extends Members>(members: M): Reader<Values<M>> {
   const reader = object(members, () => 'error.path.missing')
   return (value, path, findings) =>
-    isObject(value) ? reader(value, path, findings) : failed(findings, path, 'error.expected.jsobject')
+    isObject(value) ? reader(value, path, findings) : reportError(findings, path, 'error.expected.jsobject')
 }

@@ -6,7 +6,7 @@
  */
 import { constraintError } from './constraints.ts'
 import { type Dependent, dependsOn, hasDependencies, type GroupDependencies } from './dependencies.ts'
-import { type Findings, javaDouble } from './errors.ts'
+import { type ValidationErrors, javaDouble } from './errors.ts'
 import { groupsAbove, isSegment, RESERVED_SEGMENTS, SEGMENT_PATTERN, segments } from './ids.ts'
 import { type CanonicalApp, hasVolumes, isMesosLevel } from './migrate.ts'
 import { checkContainer, checkDefinitions, checkNetworks } from './rulesContainer.ts'
@@ -19,7 +19,7 @@ export function checkCanonical(
   app: CanonicalApp,
   settings: Settings,
   validRoles: readonly string[],
-  findings: Findings,
+  findings: ValidationErrors,
 ): void {
   checkContainer(app, settings, findings)
   checkDefinitions(app.portDefinitions, findings)
@@ -47,7 +47,7 @@ export function checkCanonical(
   findings.demand(app.id !== '/', '/', 'must not be root')
 }
 
-function checkCommand(app: CanonicalApp, findings: Findings): void {
+function checkCommand(app: CanonicalApp, findings: ValidationErrors): void {
   const cmd = app.cmd !== null
   const args = app.args.length > 0
   const image = app.container?.docker !== undefined && app.container.docker !== null
@@ -69,7 +69,7 @@ function checkCommand(app: CanonicalApp, findings: Findings): void {
 
 const NO_SUCH_PORT = 'Health check port indices must address an element of the ports array or container port mappings.'
 
-function checkHealth(app: CanonicalApp, findings: Findings): void {
+function checkHealth(app: CanonicalApp, findings: ValidationErrors): void {
   const ports = (app.container?.portMappings ?? app.portDefinitions ?? []).length
   app.healthChecks.forEach((check, index) => {
     findings.demand(isMesosLevel(check) || hasPort(check, ports), `/healthChecks(${index})`, NO_SUCH_PORT)
@@ -90,13 +90,13 @@ function hasPort(check: HealthCheck, ports: number): boolean {
   return check.portIndex === null ? check.port !== null || ports === 1 : check.portIndex < ports
 }
 
-function demandNames(members: object, path: string, findings: Findings): void {
+function demandNames(members: object, path: string, findings: ValidationErrors): void {
   Object.keys(members).forEach((name, index) =>
     findings.demand(name !== '', `${path}/keys(${index})`, 'must not be empty'),
   )
 }
 
-export function checkSecrets(secrets: App['secrets'], settings: Settings, findings: Findings): void {
+export function checkSecrets(secrets: App['secrets'], settings: Settings, findings: ValidationErrors): void {
   if (settings.features.has('secrets')) return demandNames(secrets, '/secrets', findings)
   if (Object.keys(secrets).length > 0) demandSecrets(settings, '/secrets', findings)
 }
@@ -106,7 +106,7 @@ export function checkEnvironment(
   secrets: App['secrets'],
   path: string,
   settings: Settings,
-  findings: Findings,
+  findings: ValidationErrors,
 ): void {
   demandNames(env, path, findings)
   const references = Object.entries(env).filter(([, value]) => typeof value !== 'string')
@@ -121,7 +121,7 @@ export function checkEnvironment(
   }
 }
 
-function checkRoles(app: CanonicalApp, validRoles: readonly string[], findings: Findings): void {
+function checkRoles(app: CanonicalApp, validRoles: readonly string[], findings: ValidationErrors): void {
   findings.demand(
     validRoles.includes(app.role),
     '/role',
@@ -143,13 +143,13 @@ function checkRoles(app: CanonicalApp, validRoles: readonly string[], findings: 
   )
 }
 
-function checkGpus(app: CanonicalApp, settings: Settings, findings: Findings): void {
+function checkGpus(app: CanonicalApp, settings: Settings, findings: ValidationErrors): void {
   if (app.gpus === 0) return
   findings.demand(app.container?.type !== 'DOCKER', '/', 'GPU resources only work with the Mesos containerizer')
   demandFeature('gpu_resources', settings, '/', findings)
 }
 
-function checkMigration(app: CanonicalApp, findings: Findings): void {
+function checkMigration(app: CanonicalApp, findings: ValidationErrors): void {
   const label = (name: string) => (Object.hasOwn(app.labels, name) ? (app.labels[name] ?? '') : '')
   const version = label('DCOS_MIGRATION_API_VERSION')
   const complete =
@@ -161,7 +161,7 @@ function checkMigration(app: CanonicalApp, findings: Findings): void {
   )
 }
 
-function checkReadiness(app: CanonicalApp, findings: Findings): void {
+function checkReadiness(app: CanonicalApp, findings: ValidationErrors): void {
   const count = app.readinessChecks.length
   findings.demand(count <= 1, '/readinessChecks/size', `got ${count}, expected 1 or less`)
   const ports = app.container?.portMappings ?? app.portDefinitions ?? []
@@ -181,7 +181,7 @@ export function isSingleInstance(labels: Readonly<Record<string, string>>): bool
   return Object.hasOwn(labels, 'MARATHON_SINGLE_INSTANCE_APP') && labels['MARATHON_SINGLE_INSTANCE_APP'] === 'true'
 }
 
-function checkUpgrade(app: CanonicalApp, findings: Findings): void {
+function checkUpgrade(app: CanonicalApp, findings: ValidationErrors): void {
   const single = isSingleInstance(app.labels)
   findings.demand(!single || app.instances <= 1, '/', 'Single instance app may only have one instance')
   if (app.upgradeStrategy === null) return
@@ -192,14 +192,18 @@ function checkUpgrade(app: CanonicalApp, findings: Findings): void {
   if (single || hasVolumes(app, 'persistent')) zero(maximumOverCapacity, 'maximumOverCapacity')
 }
 
-function checkResident(app: CanonicalApp, findings: Findings): void {
+function checkResident(app: CanonicalApp, findings: ValidationErrors): void {
   const enabled = app.unreachableStrategy !== null && app.unreachableStrategy !== 'disabled'
   const bad = hasVolumes(app, 'persistent') && enabled
   findings.demand(!bad, '/', 'unreachableStrategy must be disabled for resident tasks')
 }
 
 /** `at`: path of the app, or of a pod's container. */
-export function checkLimits(app: Pick<App, 'cpus' | 'mem' | 'resourceLimits'>, at: string, findings: Findings): void {
+export function checkLimits(
+  app: Pick<App, 'cpus' | 'mem' | 'resourceLimits'>,
+  at: string,
+  findings: ValidationErrors,
+): void {
   for (const name of ['cpus', 'mem'] as const) {
     const limit = app.resourceLimits?.[name] ?? null
     const path = `${at}/resourceLimits/${name}`
@@ -213,7 +217,7 @@ export function checkLimits(app: Pick<App, 'cpus' | 'mem' | 'resourceLimits'>, a
   }
 }
 
-function checkPath(path: string, at: string, findings: Findings): void {
+function checkPath(path: string, at: string, findings: ValidationErrors): void {
   const parts = segments(path)
   findings.demand(parts.every(isSegment), at, `must fully match regular expression '${SEGMENT_PATTERN}'`)
   const last = parts.at(-1) ?? ''
@@ -225,7 +229,7 @@ function checkPath(path: string, at: string, findings: Findings): void {
 }
 
 /** Stage 5: rules for the finished app. Source: AppDefinition.scala, UnreachableStrategy.scala. */
-export function checkDefinition(app: App, findings: Findings): void {
+export function checkDefinition(app: App, findings: ValidationErrors): void {
   // Stage 4 tests only the ports of Marathon's own checks; this stage also tests those of Mesos (portIndexIsValid).
   const ports = (app.container?.portMappings ?? app.portDefinitions ?? []).length
   app.healthChecks.forEach((check, index) =>
@@ -254,7 +258,7 @@ export interface Neighbours {
 }
 
 /** Stage 6: rules for the root group. Source: Group.scala, RootGroup.scala. */
-export function checkTree(app: App, around: Neighbours, findings: Findings): void {
+export function checkTree(app: App, around: Neighbours, findings: ValidationErrors): void {
   const prefix = `${app.id}/`
   const isBelow = (id: string): boolean => id.startsWith(prefix)
   const isGroup = around.groups.includes(app.id) || around.pods.some(isBelow)

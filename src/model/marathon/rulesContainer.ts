@@ -1,11 +1,11 @@
 /** Rules for container, ports and networks. Source: AppValidation.scala, NetworkValidation.scala, LinuxInfo.scala. */
-import { type Findings } from './errors.ts'
+import { type ValidationErrors } from './errors.ts'
 import type { CanonicalApp } from './migrate.ts'
 import { areUnique, demandSecrets, type Settings } from './rulesFeatures.ts'
 import { checkVolumes } from './rulesVolumes.ts'
 import type { LinuxInfo, Network, PortDefinition, PortMapping } from './shape.ts'
 
-export function checkContainer(app: CanonicalApp, settings: Settings, findings: Findings): void {
+export function checkContainer(app: CanonicalApp, settings: Settings, findings: ValidationErrors): void {
   const { container } = app
   if (container === null) return
   if (container.portMappings !== null) checkMappings(container.portMappings, app.networks, findings)
@@ -23,7 +23,7 @@ export function checkContainer(app: CanonicalApp, settings: Settings, findings: 
  * Checks that exactly one of seccomp profile and `unconfined` is set, and that shared memory has no size of its own
  * if it is the parent's.
  */
-export function checkLinux({ seccomp, ipcInfo }: LinuxInfo, path: string, findings: Findings): void {
+export function checkLinux({ seccomp, ipcInfo }: LinuxInfo, path: string, findings: ValidationErrors): void {
   if (seccomp !== null) {
     const { profileName, unconfined } = seccomp
     const error =
@@ -36,7 +36,7 @@ export function checkLinux({ seccomp, ipcInfo }: LinuxInfo, path: string, findin
   findings.demand(!sized, `${path}/ipcInfo`, 'ipcInfo shmSize can NOT be set when mode is SHARE_PARENT')
 }
 
-export function checkPullSecret(isKnown: boolean, path: string, settings: Settings, findings: Findings): void {
+export function checkPullSecret(isKnown: boolean, path: string, settings: Settings, findings: ValidationErrors): void {
   demandSecrets(settings, path, findings)
   findings.demand(isKnown, path, 'pullConfig.secret must refer to an existing secret')
 }
@@ -44,7 +44,11 @@ export function checkPullSecret(isKnown: boolean, path: string, settings: Settin
 export const ONE_NETWORK_NAME =
   'networkNames must be a single item list when hostPort is specified and more than 1 container network is defined'
 
-function checkMappings(mappings: readonly PortMapping[], networks: readonly Network[], findings: Findings): void {
+function checkMappings(
+  mappings: readonly PortMapping[],
+  networks: readonly Network[],
+  findings: ValidationErrors,
+): void {
   const path = '/container/portMappings'
   findings.demand(areUnique(names(mappings)), path, 'Port names must be unique.')
   const known = names(networks)
@@ -62,7 +66,7 @@ function checkMappings(mappings: readonly PortMapping[], networks: readonly Netw
   })
 }
 
-export function checkDefinitions(definitions: readonly PortDefinition[] | null, findings: Findings): void {
+export function checkDefinitions(definitions: readonly PortDefinition[] | null, findings: ValidationErrors): void {
   if (definitions === null) return
   findings.demand(areUnique(names(definitions)), '/portDefinitions', 'Port names must be unique.')
   const fixed = definitions.map(({ port }) => port).filter((port) => port !== 0)
@@ -73,7 +77,7 @@ function names(ports: readonly { readonly name: string | null }[]): readonly str
   return ports.flatMap(({ name }) => (name === null ? [] : [name]))
 }
 
-export function checkNetworks(networks: readonly Network[], settings: Settings, findings: Findings): void {
+export function checkNetworks(networks: readonly Network[], settings: Settings, findings: ValidationErrors): void {
   const path = '/networks'
   const of = (mode: Network['mode']) => networks.filter((network) => network.mode === mode)
   const [hosts, bridges, containers] = [of('host'), of('container/bridge'), of('container')]

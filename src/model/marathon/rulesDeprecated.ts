@@ -1,8 +1,8 @@
 /** Rules for deprecated members (stage 3). Source: AppValidation.scala, validateOldAppAPI. */
-import { type Findings } from './errors.ts'
+import { type ValidationErrors } from './errors.ts'
 import type { RawApp, RawContainer } from './shape.ts'
 
-export function checkDeprecated(app: RawApp, findings: Findings): void {
+export function checkDeprecated(app: RawApp, findings: ValidationErrors): void {
   checkContainer(app.container, findings)
   const discovers = app.container?.type === 'DOCKER' && (app.ipAddress?.discovery ?? null) !== null
   findings.demand(!discovers, '/ipAddress', 'ipAddress/discovery is not allowed for Docker containers')
@@ -14,7 +14,7 @@ export function checkDeprecated(app: RawApp, findings: Findings): void {
   checkPorts(app, findings)
 }
 
-function checkContainer(container: RawContainer | null, findings: Findings): void {
+function checkContainer(container: RawContainer | null, findings: ValidationErrors): void {
   if (container?.docker === undefined || container.docker === null) return
   const { credential, network, parameters, portMappings } = container.docker
   findings.demand(credential === null, '/container/docker/credential', 'must be empty')
@@ -24,13 +24,13 @@ function checkContainer(container: RawContainer | null, findings: Findings): voi
   findings.demand(portMappings === null, '/container/docker/portMappings', 'must be empty')
 }
 
-function checkUris(app: RawApp, findings: Findings): void {
+function checkUris(app: RawApp, findings: ValidationErrors): void {
   if (app.uris === null) return
   app.uris.forEach((uri, index) => findings.demand(isUri(uri), `/uris(${index})`, 'URI has invalid syntax.'))
   findings.demand(app.uris.length === 0 || app.fetch.length === 0, '/uris', 'may not be set in conjunction with fetch')
 }
 
-function checkPorts(app: RawApp, findings: Findings): void {
+function checkPorts(app: RawApp, findings: ValidationErrors): void {
   const fixed = (app.ports ?? []).filter((port) => port !== 0)
   findings.demand(new Set(fixed).size === fixed.length, '/', 'ports must be unique')
   const any = (app.ports?.length ?? 0) > 0 || (app.portDefinitions?.length ?? 0) > 0

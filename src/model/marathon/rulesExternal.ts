@@ -3,7 +3,7 @@
  * Source: AppValidation.scala, validExternalVolume; ExternalVolumes.scala, DVDIProvider.scala, CSIProvider.scala,
  * ProviderValidationHelpers.scala.
  */
-import { type Findings, javaDouble } from './errors.ts'
+import { type ValidationErrors, javaDouble } from './errors.ts'
 import type { CanonicalApp } from './migrate.ts'
 import { type Settings, demandFeature } from './rulesFeatures.ts'
 import type { App, CsiVolume, EngineType, Labels, Volume } from './shape.ts'
@@ -16,7 +16,7 @@ const LABEL = /^[a-z0-9](?:[-a-z0-9]*[a-z0-9])?$/
 const OPTION = /^[a-z0-9](?:[-a-z0-9]*[a-z0-9])?\/[A-Za-z0-9](?:[-A-Za-z0-9._:]*[A-Za-z0-9])?$/
 const DRIVER = 'dvdi/driver'
 
-function demandMatch(value: string, pattern: RegExp, path: string, findings: Findings): void {
+function demandMatch(value: string, pattern: RegExp, path: string, findings: ValidationErrors): void {
   findings.demand(pattern.test(value), path, `must match regular expression '${pattern.source.replaceAll('\\/', '/')}'`)
 }
 
@@ -25,7 +25,7 @@ export function checkExternal(
   engine: EngineType,
   path: string,
   settings: Settings,
-  findings: Findings,
+  findings: ValidationErrors,
 ): void {
   demandFeature('external_volumes', settings, path, findings)
   if (volume.kind === 'csi') return
@@ -45,7 +45,7 @@ function option(options: Labels, key: string): string | null {
   return Object.hasOwn(options, key) ? (options[key] ?? null) : null
 }
 
-function checkDvdi(volume: Dvdi, engine: EngineType, path: string, findings: Findings): void {
+function checkDvdi(volume: Dvdi, engine: EngineType, path: string, findings: ValidationErrors): void {
   const { options } = volume.external
   const driver = option(options, DRIVER)
   if (driver === null) findings.add(`${path}/external/options("${DRIVER}")`, 'not defined')
@@ -59,7 +59,7 @@ function checkMount(
   { containerPath, external, mode }: Dvdi,
   engine: EngineType,
   path: string,
-  findings: Findings,
+  findings: ValidationErrors,
 ): void {
   findings.demand(!['.', '..'].includes(containerPath), `${path}/containerPath`, 'can not be one of (.,..)')
   if (engine === 'MESOS') {
@@ -75,7 +75,7 @@ function checkMount(
  * Checks the options of the RexRay driver. `overwritefs` accepts only `true`: Marathon uses the parsed value as the
  * result of its check.
  */
-function checkRexRay(options: Labels, path: string, findings: Findings): void {
+function checkRexRay(options: Labels, path: string, findings: ValidationErrors): void {
   for (const key of ['dvdi/volumetype', 'dvdi/newfstype']) {
     const value = option(options, key)
     if (value !== null) demandMatch(value, LABEL, `${path}/"${key}"`, findings)
@@ -110,7 +110,7 @@ function isExclusive({ kind, external, mode }: External): boolean {
  * An app with a dvdi volume has one instance, and no second one during an upgrade. Indexes count external volumes
  * only.
  */
-export function checkDvdiApp(app: CanonicalApp, findings: Findings): void {
+export function checkDvdiApp(app: CanonicalApp, findings: ValidationErrors): void {
   const volumes = volumesOf(app)
   if (!volumes.some(isDvdi)) return
   const names = volumes.flatMap((volume) => (isDvdi(volume) && isExclusive(volume) ? [volume.external.name ?? ''] : []))
@@ -138,7 +138,7 @@ function isShareable(volume: CsiVolume): boolean {
 }
 
 /** Stage 5: checks access modes against the number of instances and mounts. */
-export function checkCsiApp(app: App, findings: Findings): void {
+export function checkCsiApp(app: App, findings: ValidationErrors): void {
   const volumes = app.container?.volumes ?? []
   const csi = volumes.flatMap((volume) => (volume.kind === 'csi' ? [volume] : []))
   const limit = (reason: string) =>
@@ -156,7 +156,7 @@ export function checkCsiApp(app: App, findings: Findings): void {
 }
 
 /** Names of the volumes that only one app may use, with their providers. */
-function singlesOf(app: WithContainer): ReadonlyMap<string, string> {
+function exclusiveVolumes(app: WithContainer): ReadonlyMap<string, string> {
   const singles = volumesOf(app).filter(isExclusive)
   return new Map(singles.map(({ external }) => [`${external.provider} ${external.name}`, external.name ?? '']))
 }
@@ -165,8 +165,10 @@ function singlesOf(app: WithContainer): ReadonlyMap<string, string> {
  * Stage 6: checks that an exclusive volume belongs to only one app in the whole tree. The error is reported for each of
  * the apps, with its path in the tree.
  */
-export function checkSharing(apps: readonly App[], findings: Findings): void {
-  const owned = apps.map((app) => ({ id: app.id, singles: singlesOf(app) })).filter(({ singles }) => singles.size > 0)
+export function checkSharing(apps: readonly App[], findings: ValidationErrors): void {
+  const owned = apps
+    .map((app) => ({ id: app.id, singles: exclusiveVolumes(app) }))
+    .filter(({ singles }) => singles.size > 0)
   for (const { id, singles } of owned) {
     for (const [key, name] of singles) {
       const others = owned.filter((other) => other.id !== id && other.singles.has(key)).map((other) => other.id)

@@ -2,7 +2,7 @@
  * Start flags of a Marathon, and the rules that depend on them. Source: MarathonConf.scala, Features.scala,
  * Validation.scala.
  */
-import { type Findings } from './errors.ts'
+import { type ValidationErrors } from './errors.ts'
 
 /** Start flags of a Marathon that affect which documents it accepts. */
 export interface Settings {
@@ -18,13 +18,13 @@ export interface Settings {
   readonly servicePorts?: { readonly low: number; readonly high: number }
 }
 
-export function demandFeature(feature: string, settings: Settings, path: string, findings: Findings): void {
+export function demandFeature(feature: string, settings: Settings, path: string, findings: ValidationErrors): void {
   const message = `Feature ${feature} is not enabled. Enable with --enable_features ${feature})` // the stray bracket is Marathon's
   findings.demand(settings.features.has(feature), path, message)
 }
 
 /** Reports a use of secrets, unless the feature is enabled. */
-export function demandSecrets(settings: Settings, path: string, findings: Findings): void {
+export function demandSecrets(settings: Settings, path: string, findings: ValidationErrors): void {
   findings.demand(settings.features.has('secrets'), path, 'must be empty')
   demandFeature('secrets', settings, path, findings)
 }

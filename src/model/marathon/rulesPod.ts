@@ -1,7 +1,7 @@
 /** Rules of pods. Messages are Marathon's. Source: PodsValidation.scala, Group.scala. */
 import { sameJson } from '#base/json.ts'
 import { constraintError } from './constraints.ts'
-import { type Findings, javaDouble } from './errors.ts'
+import { type ValidationErrors, javaDouble } from './errors.ts'
 import { groupsAbove } from './ids.ts'
 import type { Pod, PodConstraint, PodContainer } from './readPod.ts'
 import { checkEnvironment, checkLimits, checkSecrets, type Neighbours } from './rules.ts'
@@ -10,7 +10,12 @@ import { areUnique, demandSecrets, type Settings } from './rulesFeatures.ts'
 import { checkDiskConstraints } from './rulesVolumes.ts'
 import type { App } from './shape.ts'
 
-function checkEndpoints({ networks }: Pod, { endpoints }: PodContainer, path: string, findings: Findings): void {
+function checkEndpoints(
+  { networks }: Pod,
+  { endpoints }: PodContainer,
+  path: string,
+  findings: ValidationErrors,
+): void {
   const has = (mode: string) => networks.some((network) => network.mode === mode)
   const known = networks.flatMap(({ name }) => name ?? [])
   const hasSeveral = networks.filter(({ mode }) => mode === 'container').length > 1
@@ -32,7 +37,7 @@ function checkEndpoints({ networks }: Pod, { endpoints }: PodContainer, path: st
   })
 }
 
-function checkHealth({ healthCheck: check, endpoints }: PodContainer, path: string, findings: Findings): void {
+function checkHealth({ healthCheck: check, endpoints }: PodContainer, path: string, findings: ValidationErrors): void {
   if (check === null) return
   const { http, tcp, exec, timeoutSeconds, intervalSeconds } = check
   const tooLong = `got ${timeoutSeconds}, expected less than ${intervalSeconds}`
@@ -45,7 +50,7 @@ function checkHealth({ healthCheck: check, endpoints }: PodContainer, path: stri
   findings.demand(kinds.length === 1, path, 'Only one of http, tcp, or command may be specified')
 }
 
-function checkContainer(pod: Pod, container: PodContainer, path: string, findings: Findings): void {
+function checkContainer(pod: Pod, container: PodContainer, path: string, findings: ValidationErrors): void {
   const { resources, resourceLimits, linuxInfo } = container
   checkLimits({ ...resources, resourceLimits }, path, findings)
   findings.demand(
@@ -62,7 +67,7 @@ function checkContainer(pod: Pod, container: PodContainer, path: string, finding
   })
 }
 
-function checkVolumes({ volumes, containers, secrets }: Pod, settings: Settings, findings: Findings): void {
+function checkVolumes({ volumes, containers, secrets }: Pod, settings: Settings, findings: ValidationErrors): void {
   // The path is the text of Marathon's own expression.
   const secretsPath = '/podSecretVolumes(pod)'
   const references = volumes.flatMap(({ secret }) => secret ?? [])
@@ -86,7 +91,7 @@ export function constraintList({ fieldName, operator, value }: PodConstraint): r
   return value === null ? [fieldName, operator] : [fieldName, operator, value]
 }
 
-function checkConstraints({ scheduling }: Pod, findings: Findings): void {
+function checkConstraints({ scheduling }: Pod, findings: ValidationErrors): void {
   scheduling.placement.constraints.forEach((constraint, index) => {
     const hasField = constraint.fieldName !== ''
     const error = hasField ? constraintError(constraintList(constraint)) : 'missing field for constraint declaration'
@@ -98,7 +103,7 @@ export function isResidentPod({ volumes }: Pod): boolean {
   return volumes.some(({ persistent }) => persistent !== null)
 }
 
-function checkResident({ scheduling }: Pod, findings: Findings): void {
+function checkResident({ scheduling }: Pod, findings: ValidationErrors): void {
   const { upgrade, unreachableStrategy, placement } = scheduling
   const over = upgrade?.maximumOverCapacity ?? 0
   findings.demand(over === 0, '/upgrade/maximumOverCapacity', `got ${javaDouble(over)}, expected 0.0`)
@@ -114,7 +119,7 @@ function checkResident({ scheduling }: Pod, findings: Findings): void {
   )
 }
 
-export function checkPod(pod: Pod, settings: Settings, findings: Findings): void {
+export function checkPod(pod: Pod, settings: Settings, findings: ValidationErrors): void {
   const { containers, linuxInfo } = pod
   findings.demand(pod.id.startsWith('/'), '/id', 'Path needs to be absolute')
   findings.demand(pod.user !== '', '/user', 'must not be empty')
@@ -151,7 +156,7 @@ export function checkPod(pod: Pod, settings: Settings, findings: Findings): void
 }
 
 /** `before`: the role that the pod must keep, or null. Source: RoleSettings.scala. */
-export function checkResidentRole(role: string, before: string | null, findings: Findings): void {
+export function checkResidentRole(role: string, before: string | null, findings: ValidationErrors): void {
   findings.demand(role !== '*', '/role', 'Resident pods cannot have the role *')
   findings.demand(
     before === null || before === role,
@@ -172,7 +177,7 @@ function persistentVolumesOf({ volumes }: Pod): object {
 }
 
 /** Checks that what a resident pod has reserved does not change. The path is that of a plan's first pod. */
-export function checkPodUpdate(from: App, to: App, findings: Findings): void {
+export function checkPodUpdate(from: App, to: App, findings: ValidationErrors): void {
   if (!from.pod || !to.pod || (!isResidentPod(from.pod) && !isResidentPod(to.pod))) return
   const path = '/pod(0)'
   const hasSameVolumes = sameJson(persistentVolumesOf(from.pod), persistentVolumesOf(to.pod))
@@ -184,7 +189,7 @@ export function checkPodUpdate(from: App, to: App, findings: Findings): void {
 }
 
 /** Checks that no app or group has the pod's id, and that the pod is not inside an app or another pod. */
-export function checkPodInTree(id: string, { apps, groups, pods }: Neighbours, findings: Findings): void {
+export function checkPodInTree(id: string, { apps, groups, pods }: Neighbours, findings: ValidationErrors): void {
   const appIds = apps.map((app) => app.id)
   const above = groupsAbove(id)
   const isGroup = groups.includes(id) || [...appIds, ...pods].some((other) => groupsAbove(other).includes(id))

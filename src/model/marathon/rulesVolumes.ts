@@ -1,6 +1,6 @@
 /** Rules for volumes. Source: AppValidation.scala, validVolume. */
 import { javaPatternError } from '../pattern.ts'
-import { type Findings } from './errors.ts'
+import { type ValidationErrors } from './errors.ts'
 import { checkExternal } from './rulesExternal.ts'
 import { areUnique, demandSecrets, type Settings } from './rulesFeatures.ts'
 import type { CanonicalApp } from './migrate.ts'
@@ -10,7 +10,7 @@ export function checkVolumes(
   container: Container,
   secrets: CanonicalApp['secrets'],
   settings: Settings,
-  findings: Findings,
+  findings: ValidationErrors,
 ): void {
   const path = '/container/volumes'
   const names = container.volumes.flatMap((volume) =>
@@ -32,7 +32,12 @@ export function checkVolumes(
 
 type LocalVolume = Exclude<Volume, { readonly kind: 'external' | 'csi' }>
 
-function checkVolume(volume: LocalVolume, secrets: CanonicalApp['secrets'], path: string, findings: Findings): void {
+function checkVolume(
+  volume: LocalVolume,
+  secrets: CanonicalApp['secrets'],
+  path: string,
+  findings: ValidationErrors,
+): void {
   switch (volume.kind) {
     case 'host':
       return
@@ -49,7 +54,7 @@ function checkVolume(volume: LocalVolume, secrets: CanonicalApp['secrets'], path
   }
 }
 
-function checkPersistent(info: PersistentVolume, path: string, findings: Findings): void {
+function checkPersistent(info: PersistentVolume, path: string, findings: ValidationErrors): void {
   findings.demand(info.size > 0, `${path}/size`, `got ${info.size}, expected more than 0`)
   findings.demand(info.type === 'mount' || info.maxSize === null, path, 'Only mount volumes can have maxSize')
   findings.demand(
@@ -61,14 +66,18 @@ function checkPersistent(info: PersistentVolume, path: string, findings: Finding
   checkDiskConstraints(info, path, findings)
 }
 
-export function checkDiskConstraints({ constraints }: PersistentVolume, path: string, findings: Findings): void {
+export function checkDiskConstraints(
+  { constraints }: PersistentVolume,
+  path: string,
+  findings: ValidationErrors,
+): void {
   constraints.forEach((constraint, index) => checkDiskConstraint(constraint, `${path}/constraints(${index})`, findings))
 }
 
 const OTHER_OPERATORS = ['UNIQUE', 'CLUSTER', 'GROUP_BY', 'MAX_PER', 'IS', 'IN']
 
 /** Checks a constraint on the disk. The error path of an invalid pattern ends with the pattern. */
-function checkDiskConstraint(constraint: readonly string[], path: string, findings: Findings): void {
+function checkDiskConstraint(constraint: readonly string[], path: string, findings: ValidationErrors): void {
   const [field, operator, value] = constraint
   if (field === undefined) findings.add(path, 'Missing field and operator')
   else if (field !== 'path' || operator === undefined || value === undefined)

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { judgeText } from '../import/judge.ts'
+import { validateAppsText } from '../import/validateApps.ts'
 import { servicePortOnly } from './servicePorts.ts'
 
 const SITE = {
@@ -17,5 +17,5 @@ it.each([
   [{ cmd: 'serve $PORT0' }, null],
   [{ healthChecks: [{ protocol: 'HTTP', port: 80 }] }, null],
 ])('with %j, the port that checks miss is %s', (change, port) => {
-  expect(servicePortOnly(judgeText(JSON.stringify({ ...SITE, ...change })).apps[0].app)).toBe(port)
+  expect(servicePortOnly(validateAppsText(JSON.stringify({ ...SITE, ...change })).apps[0].app)).toBe(port)
 })

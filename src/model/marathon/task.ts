@@ -26,7 +26,7 @@ export interface Needs {
   readonly ports: readonly PortNeed[]
 }
 
-export function needs(app: App): Needs {
+export function instanceNeeds(app: App): Needs {
   return {
     cpusMilli: Math.round(app.cpus * 1000),
     memMilli: Math.round(app.mem * 1000),

@@ -4,7 +4,7 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import { valueAt } from '../pointer.ts'
-import { closest } from '../scenario/closest.ts'
+import { closestName } from '../scenario/closest.ts'
 import type { Json } from './jsonText.ts'
 import { readGroup, readUpdate } from './read.ts'
 import { readPod } from './readPod.ts'
@@ -96,6 +96,6 @@ export function unknownKeysOf(document: unknown, kind: Kind): readonly UnknownKe
     const belongs = (key: string): string | null =>
       kind === 'group' ? null : findParent(document, [...path, key], kind)
     const unknown = Object.keys(value).filter((key) => !asked.has(key))
-    return unknown.map((key) => ({ path: [...path, key], meant: closest(key, [...asked]), belongs: belongs(key) }))
+    return unknown.map((key) => ({ path: [...path, key], meant: closestName(key, [...asked]), belongs: belongs(key) }))
   })
 }

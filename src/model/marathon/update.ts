@@ -5,7 +5,7 @@
 import { isPlainObject } from '#base/json.ts'
 import { compareText } from '#base/naturalOrder.ts'
 import { type Result, err, ok } from '#base/result.ts'
-import { Findings, type MarathonError, notValid, notValidAt, refusal } from './errors.ts'
+import { ValidationErrors, type MarathonError, notValid, notValidAt, refusal } from './errors.ts'
 import { hasVolumes, isHostMode, migrate, updatedContainer } from './migrate.ts'
 import { withDefaults } from './read.ts'
 import { checkDeprecated } from './rulesDeprecated.ts'
@@ -21,10 +21,10 @@ export function canMerge(id: string, update: AppUpdate): Result<null, MarathonEr
 }
 
 /** The app with the members of the update, before the rules are applied. */
-export function merged(app: App, update: AppUpdate, bridgeName?: string): Result<RawApp, MarathonError> {
+export function applyUpdate(app: App, update: AppUpdate, bridgeName?: string): Result<RawApp, MarathonError> {
   // `portDefinitions` take precedence over `ports`. Source: AppNormalization.scala, forDeprecatedUpdates.
   const updateAsApp = withDefaults(update.portDefinitions === null ? update : { ...update, ports: null }, app.id)
-  const findings = new Findings()
+  const findings = new ValidationErrors()
   checkDeprecated(updateAsApp, findings)
   if (findings.any) return err(notValid(findings))
   const canonical = migrate({ ...updateAsApp, role: null }, '*', bridgeName)
@@ -75,7 +75,7 @@ function asRawContainer(container: Container | null): RawContainer | null {
  * backoff and a rolling upgrade.
  */
 export function isConfigChange(from: App, to: App): boolean {
-  return stable(configOf(from)) !== stable(configOf(to))
+  return sortedJson(configOf(from)) !== sortedJson(configOf(to))
 }
 
 /**
@@ -86,7 +86,10 @@ function configOf(app: App): object {
   if (!app.pod) return { ...app, instances: 0 }
   const { executorResources: _resources, legacySharedCgroups: _cgroups, scheduling, ...rest } = app.pod
   const { backoff, upgrade, placement } = scheduling
-  const [constraints, roles] = [placement.constraints.map(stable).sort(), placement.acceptedResourceRoles.toSorted()]
+  const [constraints, roles] = [
+    placement.constraints.map(sortedJson).sort(),
+    placement.acceptedResourceRoles.toSorted(),
+  ]
   return { ...rest, backoff, upgrade, constraints, roles }
 }
 
@@ -95,12 +98,16 @@ function configOf(app: App): object {
  * a plan's first app. Source: AppDefinition.scala, updateIsValid, residentUpdateIsValid; DeploymentPlan.scala,
  * deploymentPlanValidator.
  */
-export function checkResidentUpdate(from: App, to: App, findings: Findings): void {
+export function checkResidentUpdate(from: App, to: App, findings: ValidationErrors): void {
   if (!hasVolumes(from, 'persistent') && !hasVolumes(to, 'persistent')) return
   const path = '/app(0)'
-  findings.demand(stable(volumesOf(from)) === stable(volumesOf(to)), path, 'Persistent volumes can not be changed!')
   findings.demand(
-    stable(amountsOf(from)) === stable(amountsOf(to)),
+    sortedJson(volumesOf(from)) === sortedJson(volumesOf(to)),
+    path,
+    'Persistent volumes can not be changed!',
+  )
+  findings.demand(
+    sortedJson(amountsOf(from)) === sortedJson(amountsOf(to)),
     path,
     'Resident Tasks may not change resource requirements!',
   )
@@ -119,7 +126,7 @@ function amountsOf(app: App): unknown {
 }
 
 /** JSON with the members of every object sorted by name. */
-function stable(value: unknown): string {
+function sortedJson(value: unknown): string {
   return JSON.stringify(value, (_key, each: unknown) =>
     isPlainObject(each) ? Object.fromEntries(Object.entries(each).sort(([a], [b]) => compareText(a, b))) : each,
   )

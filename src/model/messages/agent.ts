@@ -1,8 +1,8 @@
 /** Messages from agents and their status update managers. Rows: name, kind, diagram depth, source, options. */
 import { SIMPLIFIED } from '../simplifications.ts'
-import { lines } from './lines.ts'
+import { defineMessages } from './defineMessages.ts'
 
-const TO_MASTER = lines('agent', 'master', [
+const TO_MASTER = defineMessages('agent', 'master', [
   [
     'RegisterSlaveMessage',
     'control',
@@ -29,7 +29,7 @@ const TO_MASTER = lines('agent', 'master', [
  * Messages to executors. v0 uses the names of the protobufs, v1 the types of the events; a refused call is answered
  * by its HTTP status.
  */
-const TO_EXECUTOR = lines('agent', 'execdriver', [
+const TO_EXECUTOR = defineMessages('agent', 'execdriver', [
   ['ExecutorRegisteredMessage', 'control', 2, 'slave.cpp: registerExecutor', { http: 'SUBSCRIBED' }],
   [
     'ExecutorReregisteredMessage',
@@ -71,7 +71,7 @@ const TO_EXECUTOR = lines('agent', 'execdriver', [
   ['503', 'fault', 2, 'slave/http.cpp: executor'],
 ])
 
-const TO_UPDATES = lines('agent', 'updates', [
+const TO_UPDATES = defineMessages('agent', 'updates', [
   ['update', 'status', 3, 'task_status_update_manager.cpp: _update'],
   ['acknowledgement', 'status', 3, 'task_status_update_manager.cpp: acknowledgement'],
   ['pause', 'control', 3, 'slave.cpp: detected'],
@@ -79,7 +79,7 @@ const TO_UPDATES = lines('agent', 'updates', [
   ['cleanup', 'control', 3, 'slave.cpp: removeFramework'],
 ])
 
-const FROM_UPDATES = lines('updates', 'agent', [
+const FROM_UPDATES = defineMessages('updates', 'agent', [
   ['forward', 'status', 3, 'task_status_update_manager.cpp: _update'],
   ['updated', 'status', 3, 'slave.cpp: ___statusUpdate'],
   ['acknowledged', 'status', 3, 'slave.cpp: _statusUpdateAcknowledgement'],
@@ -87,8 +87,8 @@ const FROM_UPDATES = lines('updates', 'agent', [
 
 export const AGENT_ENTRIES = [
   ...TO_MASTER,
-  ...lines('agent', 'observer', [['PongSlaveMessage', 'control', 3, 'master.cpp: SlaveObserver']]),
-  ...lines('agent', 'driver', [
+  ...defineMessages('agent', 'observer', [['PongSlaveMessage', 'control', 3, 'master.cpp: SlaveObserver']]),
+  ...defineMessages('agent', 'driver', [
     ['ExecutorToFrameworkMessage', 'control', 3, 'slave.cpp: executorMessage', { http: 'MESSAGE' }],
   ]),
   ...TO_EXECUTOR,

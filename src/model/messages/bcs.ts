@@ -4,9 +4,9 @@
  * docs/reference/bcs.md#daemon, #executor, #design-and-code.
  */
 import { SIMPLIFIED } from '../simplifications.ts'
-import { lines } from './lines.ts'
+import { defineMessages } from './defineMessages.ts'
 
-const TO_SCHEDULER = lines('client', 'scheduler', [
+const TO_SCHEDULER = defineMessages('client', 'scheduler', [
   ['POST /processes', 'launch', 1, 'api/api.go: buildApplication', { step: 4, simplified: SIMPLIFIED.bcsApi }],
   ['DELETE /processes/{name}', 'control', 2, 'api/api.go: deleteApplication', { simplified: SIMPLIFIED.bcsApi }],
   [
@@ -25,7 +25,7 @@ const TO_SCHEDULER = lines('client', 'scheduler', [
   ],
 ])
 
-const TO_DAEMON = lines('executor', 'daemon', [
+const TO_DAEMON = defineMessages('executor', 'daemon', [
   [
     'POST /process',
     'launch',
@@ -95,7 +95,7 @@ const TO_DAEMON = lines('executor', 'daemon', [
   ],
 ])
 
-const TO_REGISTRY = lines('daemon', 'registry', [
+const TO_REGISTRY = defineMessages('daemon', 'registry', [
   [
     'GET /api/storage{path}',
     'control',
@@ -106,7 +106,7 @@ const TO_REGISTRY = lines('daemon', 'registry', [
   ['GET {path}', 'launch', 2, 'download.go: downloadProcessPackages', { simplified: SIMPLIFIED.transferTime }],
 ])
 
-const TO_PROCESS = lines('daemon', 'process', [
+const TO_PROCESS = defineMessages('daemon', 'process', [
   ['StartCmd', 'launch', 2, 'manager/manager.go: startProcess', { simplified: SIMPLIFIED.bcsCommand }],
   ['StopCmd', 'control', 2, 'manager/manager.go: StopProcess'],
   ['ReloadCmd', 'control', 2, 'executor/executor.go: ReloadTasks', { simplified: SIMPLIFIED.bcsNeverRuns }],
@@ -116,19 +116,19 @@ const TO_PROCESS = lines('daemon', 'process', [
 export const BCS_ENTRIES = [
   ...TO_SCHEDULER,
   ...TO_DAEMON,
-  ...lines('daemon', 'executor', [['200', 'status', 3, 'manager/manager.go: InspectProcessStatus']]),
+  ...defineMessages('daemon', 'executor', [['200', 'status', 3, 'manager/manager.go: InspectProcessStatus']]),
   ...TO_REGISTRY,
-  ...lines('registry', 'daemon', [
+  ...defineMessages('registry', 'daemon', [
     ['200', 'status', 2, 'download.go: requestManager', { simplified: SIMPLIFIED.packageChecksum }],
   ]),
   ...TO_PROCESS,
-  ...lines('executor', 'process', [
+  ...defineMessages('executor', 'process', [
     ['healthCheck', 'status', 3, 'healthcheck/healthcheck.go: Checker', { simplified: SIMPLIFIED.bcsHealthCheck }],
   ]),
-  ...lines('process', 'executor', [
+  ...defineMessages('process', 'executor', [
     ['checked', 'status', 3, 'healthcheck/healthcheck.go: Checker', { simplified: SIMPLIFIED.bcsHealthCheck }],
   ]),
-  ...lines('process', 'daemon', [
+  ...defineMessages('process', 'daemon', [
     ['exit', 'status', 2, 'manager/manager.go: processIsOk', { simplified: SIMPLIFIED.commandEnd }],
   ]),
 ]

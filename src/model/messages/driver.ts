@@ -1,9 +1,9 @@
 /** Messages from schedulers, v0 drivers and v1 libraries. Rows: name, kind, diagram depth, source, options. */
 import { SIMPLIFIED } from '../simplifications.ts'
-import { lines } from './lines.ts'
+import { defineMessages } from './defineMessages.ts'
 
 /** Calls to the master. Both API generations share one protobuf, so only the labels differ. */
-export const CALLS = lines('driver', 'master', [
+export const CALLS = defineMessages('driver', 'master', [
   ['SUBSCRIBE', 'control', 2, 'sched.cpp: start, doReliableRegistration', { driver: 'RegisterFrameworkMessage' }],
   ['TEARDOWN', 'control', 2, 'sched.cpp: stop', { driver: 'UnregisterFrameworkMessage' }],
   ['DeactivateFrameworkMessage', 'control', 2, 'sched.cpp: abort'],
@@ -23,7 +23,7 @@ export const CALLS = lines('driver', 'master', [
 ])
 
 /** Methods of the driver: scheduler code calls them in the driver's own process. */
-const METHODS = lines('scheduler', 'driver', [
+const METHODS = defineMessages('scheduler', 'driver', [
   ['start', 'control', 2, 'sched.cpp: start'],
   ['stop', 'control', 2, 'sched.cpp: stop'],
   ['abort', 'control', 2, 'sched.cpp: abort'],
@@ -42,7 +42,7 @@ const METHODS = lines('scheduler', 'driver', [
 ])
 
 /** Callbacks run one at a time inside the SchedulerProcess. */
-const CALLBACKS = lines('driver', 'scheduler', [
+const CALLBACKS = defineMessages('driver', 'scheduler', [
   ['registered', 'control', 2, 'sched.cpp: registered'],
   ['reregistered', 'control', 2, 'sched.cpp: reregistered'],
   ['disconnected', 'fault', 2, 'sched.cpp: detected'],
@@ -59,7 +59,7 @@ const CALLBACKS = lines('driver', 'scheduler', [
 
 export const DRIVER_ENTRIES = [
   ...CALLS,
-  ...lines('driver', 'agent', [
+  ...defineMessages('driver', 'agent', [
     ['FrameworkToExecutorMessage', 'control', 3, 'sched.cpp: sendFrameworkMessage', { http: 'MESSAGE' }],
   ]),
   ...METHODS,

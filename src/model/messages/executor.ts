@@ -1,8 +1,8 @@
 /** Messages from executors (v0 and v1) and their tasks. Rows: name, kind, diagram depth, source, options. */
 import { SIMPLIFIED } from '../simplifications.ts'
-import { lines } from './lines.ts'
+import { defineMessages } from './defineMessages.ts'
 
-const TO_AGENT = lines('execdriver', 'agent', [
+const TO_AGENT = defineMessages('execdriver', 'agent', [
   ['RegisterExecutorMessage', 'control', 2, 'exec.cpp: initialize', { http: 'SUBSCRIBE' }],
   ['ReregisterExecutorMessage', 'control', 2, 'exec.cpp: reconnect', { http: 'SUBSCRIBE' }],
   ['StatusUpdateMessage', 'status', 1, 'exec.cpp: sendStatusUpdate', { http: 'UPDATE', step: 9 }],
@@ -23,7 +23,7 @@ const TO_AGENT = lines('execdriver', 'agent', [
  * Callbacks of the driver. A v1 library passes events instead; they are listed under the name of the matching
  * callback.
  */
-const CALLBACKS = lines('execdriver', 'executor', [
+const CALLBACKS = defineMessages('execdriver', 'executor', [
   ['registered', 'control', 2, 'exec.cpp: registered'],
   ['reregistered', 'control', 2, 'exec.cpp: reregistered'],
   ['launchTask', 'launch', 2, 'exec.cpp: runTask'],
@@ -34,13 +34,13 @@ const CALLBACKS = lines('execdriver', 'executor', [
   ['acknowledged', 'status', 3, 'v1/executor.proto: Acknowledged'],
 ])
 
-const METHODS = lines('executor', 'execdriver', [
+const METHODS = defineMessages('executor', 'execdriver', [
   ['sendStatusUpdate', 'status', 2, 'exec.cpp: sendStatusUpdate'],
   ['sendFrameworkMessage', 'control', 2, 'exec.cpp: sendFrameworkMessage'],
   ['stop', 'control', 2, 'exec.cpp: stop'],
 ])
 
-const TO_TASK = lines('executor', 'task', [
+const TO_TASK = defineMessages('executor', 'task', [
   ['fork', 'launch', 2, 'launcher/executor.cpp: launch', { simplified: SIMPLIFIED.nestedContainer }],
   ['SIGTERM', 'control', 2, 'launcher/executor.cpp: kill'],
   ['SIGKILL', 'control', 2, 'launcher/executor.cpp: kill'],
@@ -51,7 +51,7 @@ export const EXECUTOR_ENTRIES = [
   ...CALLBACKS,
   ...METHODS,
   ...TO_TASK,
-  ...lines('task', 'executor', [
+  ...defineMessages('task', 'executor', [
     ['exit', 'status', 2, 'launcher/executor.cpp: reaped', { simplified: SIMPLIFIED.reapDelay }],
   ]),
 ]

@@ -5,9 +5,9 @@
 import { SIMPLIFIED } from '../simplifications.ts'
 import type { MessageKind } from './catalogue.ts'
 import type { Source } from '../sources.ts'
-import { lines } from './lines.ts'
+import { defineMessages } from './defineMessages.ts'
 
-const REQUESTS = lines('client', 'scheduler', [
+const REQUESTS = defineMessages('client', 'scheduler', [
   ['GET /v2/events', 'control', 2, 'HttpEventStreamServlet.scala: newEventSource'],
   ['PUT /v2/apps/{id}', 'control', 2, 'AppsResource.scala: replace'],
   ['DELETE /v2/apps/{id}', 'control', 2, 'AppsResource.scala: delete'],
@@ -90,24 +90,24 @@ const PROBE = { simplified: SIMPLIFIED.healthAnswer }
 
 export const MARATHON_ENTRIES = [
   // Arrows of the DC/OS figure.
-  ...lines('client', 'scheduler', [
+  ...defineMessages('client', 'scheduler', [
     ['GET /v2/info', 'control', 1, 'InfoResource.scala: index', { step: 1, simplified: SIMPLIFIED.nameLookup }],
     ['POST /v2/apps', 'launch', 1, 'AppsResource.scala: create', { step: 4 }],
   ]),
-  ...lines('scheduler', 'client', [
+  ...defineMessages('scheduler', 'client', [
     ['status_update_event', 'status', 1, 'Events.scala: MesosStatusUpdateEvent', { step: 12 }],
   ]),
   ...REQUESTS,
-  ...lines('scheduler', 'client', [
+  ...defineMessages('scheduler', 'client', [
     ...ANSWERS.map(([name, kind]) => [name, kind, 2, ANSWER_SOURCES[kind]] as const),
     ...EVENTS.map(([name, kind, source]) => [name, kind, 2, source, UNBUFFERED] as const),
   ]),
   // Health and readiness checks over the network.
-  ...lines('scheduler', 'task', [
+  ...defineMessages('scheduler', 'task', [
     ['GET {path}', 'status', 3, 'HealthCheckWorker.scala: http', PROBE],
     ['connect', 'status', 3, 'HealthCheckWorker.scala: tcp', PROBE],
   ]),
-  ...lines('task', 'scheduler', [
+  ...defineMessages('task', 'scheduler', [
     ['200', 'status', 3, 'HealthCheckWorker.scala: http', PROBE],
     ['503', 'fault', 3, 'HealthCheckWorker.scala: http', PROBE],
     ['connected', 'status', 3, 'HealthCheckWorker.scala: tcp', PROBE],

@@ -1,8 +1,8 @@
 /** Messages from the master, its observers and its allocator. Rows: name, kind, diagram depth, source, options. */
 import { SIMPLIFIED } from '../simplifications.ts'
-import { lines } from './lines.ts'
+import { defineMessages } from './defineMessages.ts'
 
-const TO_DRIVER = lines('master', 'driver', [
+const TO_DRIVER = defineMessages('master', 'driver', [
   ['FrameworkRegisteredMessage', 'control', 2, 'master.cpp: _subscribe', { http: 'SUBSCRIBED' }],
   ['FrameworkReregisteredMessage', 'control', 2, 'master.cpp: _subscribe', { http: 'SUBSCRIBED' }],
   ['SUBSCRIBED', 'control', 2, 'master.cpp: _subscribe', { driver: 'FrameworkRegisteredMessage' }],
@@ -32,7 +32,7 @@ const TO_DRIVER = lines('master', 'driver', [
   ['503', 'fault', 2, 'master/http.cpp: scheduler'],
 ])
 
-const TO_AGENT = lines('master', 'agent', [
+const TO_AGENT = defineMessages('master', 'agent', [
   ['SlaveRegisteredMessage', 'control', 3, 'master.cpp: registerSlave'],
   ['SlaveReregisteredMessage', 'control', 3, 'master.cpp: ___reregisterSlave'],
   ['UpdateFrameworkMessage', 'control', 3, 'master.cpp: _subscribe'],
@@ -58,7 +58,7 @@ const TO_AGENT = lines('master', 'agent', [
   ['FrameworkToExecutorMessage', 'control', 3, 'master.cpp: message'],
 ])
 
-const TO_ALLOCATOR = lines('master', 'allocator', [
+const TO_ALLOCATOR = defineMessages('master', 'allocator', [
   ['addFramework', 'control', 2, 'hierarchical.cpp: addFramework'],
   ['removeFramework', 'control', 2, 'master.cpp: removeFramework'],
   ['activateFramework', 'control', 2, 'hierarchical.cpp: activateFramework'],
@@ -87,19 +87,19 @@ const TO_ALLOCATOR = lines('master', 'allocator', [
 ])
 
 const ALLOCATOR_AND_OBSERVER = [
-  ...lines('allocator', 'master', [
+  ...defineMessages('allocator', 'master', [
     ['offerCallback', 'offer', 2, 'master.cpp: offer'],
     ['inverseOfferCallback', 'offer', 2, 'master.cpp: inverseOffer'],
   ]),
-  ...lines('observer', 'master', [
+  ...defineMessages('observer', 'master', [
     ['markUnreachable', 'fault', 3, 'master.cpp: SlaveObserver'],
     ['ponged', 'control', 3, 'master.cpp: SlaveObserver'],
   ]),
-  ...lines('master', 'observer', [
+  ...defineMessages('master', 'observer', [
     ['disconnect', 'control', 3, 'master.cpp: SlaveObserver'],
     ['reconnect', 'control', 3, 'master.cpp: SlaveObserver'],
   ]),
-  ...lines('observer', 'agent', [['PingSlaveMessage', 'control', 3, 'master.cpp: SlaveObserver']]),
+  ...defineMessages('observer', 'agent', [['PingSlaveMessage', 'control', 3, 'master.cpp: SlaveObserver']]),
 ]
 
 export const MASTER_ENTRIES = [...TO_DRIVER, ...TO_AGENT, ...TO_ALLOCATOR, ...ALLOCATOR_AND_OBSERVER]

@@ -20,7 +20,7 @@ export const ACTION = variants<Action>('do', Object.fromEntries(ACTION_NAMES.map
  * Splits an `addAgent` with a `count` into one action per agent, all in the same millisecond and in the order of
  * their ids, and a `call` with `repeats` into one action per call. Other actions are returned unchanged.
  */
-export function expandAddAgent(action: Action): readonly Action[] {
+export function expandAction(action: Action): readonly Action[] {
   if (action.do === 'call' && action.repeats !== undefined) {
     const { repeats, ...first } = action
     return repetitions(first, repeats)

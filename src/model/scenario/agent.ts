@@ -2,7 +2,7 @@
  * The schema (`shape.ts`) of a scenario's agents, with Mesos' defaults. Source: slave/flags.cpp, slave/constants.hpp.
  */
 import { coded } from '../errors/coded.ts'
-import { agentResources, attributes, componentId, domain, resources, role, someText, taskId } from './leaves.ts'
+import { agentResources, attributes, componentId, domain, resources, role, nonEmptyText, taskId } from './leaves.ts'
 import {
   type Parsed,
   boolean,
@@ -17,7 +17,7 @@ import {
   withDefault,
   span,
   text,
-  whole,
+  integer,
 } from './shape.ts'
 
 /** Default resources of an agent. Source: containerizer.cpp, resources (its fall-backs). */
@@ -26,7 +26,7 @@ export const DEFAULT_AGENT_RESOURCES = 'cpus:1;mem:1024;disk:10240;ports:[31000-
 export const AGENT_FLAGS = object({
   registrationBackoffFactorMs: withDefault(ms(), 1000),
   executorRegistrationTimeoutMs: withDefault(ms(1), 60_000),
-  executorReregistrationTimeoutMs: withDefault(whole(1, 15_000), 2000),
+  executorReregistrationTimeoutMs: withDefault(integer(1, 15_000), 2000),
   executorReregistrationRetryIntervalMs: withDefault(nullable(ms(1)), null),
   executorShutdownGracePeriodMs: withDefault(ms(), 5000),
   recoveryTimeoutMs: withDefault(ms(1), 900_000),
@@ -34,7 +34,7 @@ export const AGENT_FLAGS = object({
   gcDelayMs: withDefault(ms(), 604_800_000),
   diskWatchIntervalMs: withDefault(ms(1), 60_000),
   gcDiskHeadroom: withDefault(number(0, 1), 0.1),
-  maxCompletedExecutorsPerFramework: withDefault(whole(), 150),
+  maxCompletedExecutorsPerFramework: withDefault(integer(), 150),
   authenticationTimeoutMinMs: withDefault(ms(1), 5000),
   authenticationTimeoutMaxMs: withDefault(ms(1), 60_000),
   authenticationBackoffFactorMs: withDefault(ms(), 1000),
@@ -52,8 +52,8 @@ const earlierId = () =>
 
 /** An executor that runs on an agent when the scenario begins. Source of `type`: mesos.proto, ExecutorInfo.Type. */
 export const EXECUTOR = object({
-  id: required(someText('executorId')),
-  framework: required(someText('frameworkId')),
+  id: required(nonEmptyText('executorId')),
+  framework: required(nonEmptyText('frameworkId')),
   resources: withDefault(resources(), ''),
   role: withDefault(nullable(role()), null),
   type: withDefault(choice('CUSTOM', 'DEFAULT'), 'CUSTOM'),
@@ -74,18 +74,18 @@ export const RUNNING_STATES = [
 /** A task that runs on an agent when the scenario begins. */
 export const RUNNING = object({
   id: required(taskId()),
-  framework: required(someText('frameworkId')),
+  framework: required(nonEmptyText('frameworkId')),
   name: withDefault(nullable(text('name', 1000)), null),
   resources: withDefault(resources(), ''),
   role: withDefault(nullable(role()), null),
-  executor: withDefault(nullable(someText('executorId')), null),
+  executor: withDefault(nullable(nonEmptyText('executorId')), null),
   state: withDefault(choice(...RUNNING_STATES), 'TASK_RUNNING'),
   image: withDefault(nullable(text('imageName', 500)), null),
 })
 
 export const AGENT = object({
   id: required(componentId()),
-  count: optional(whole(1, MAX_AGENTS)),
+  count: optional(integer(1, MAX_AGENTS)),
   resources: withDefault(agentResources(), DEFAULT_AGENT_RESOURCES),
   attributes: withDefault(attributes(), {}),
   domain: withDefault(nullable(domain()), null),
@@ -95,7 +95,7 @@ export const AGENT = object({
   fetchMs: withDefault(span(), [100, 500]),
   flags: withDefault(AGENT_FLAGS, {}),
   agentId: withDefault(earlierId(), null),
-  hostname: withDefault(nullable(someText('hostname')), null),
+  hostname: withDefault(nullable(nonEmptyText('hostname')), null),
   /** Dynamic reservations, written like `resources` and taken from their unreserved part. */
   reserved: withDefault(resources(), ''),
   executors: withDefault(list(EXECUTOR, MAX_RUNNING), []),

@@ -7,8 +7,8 @@ import { type CodedError, coded } from '../errors/coded.ts'
 import { ACTIONS, type ActionName } from '../actions/actions.ts'
 import { MAX_AGENTS, expandedIds } from './agent.ts'
 import { FRAMEWORK } from './framework.ts'
-import { OWN_IDS } from './leaves.ts'
-import { below, type Issues, report } from './read.ts'
+import { RESERVED_IDS } from './leaves.ts'
+import { childPath, type Issues, report } from './read.ts'
 
 interface KnownIds {
   /** Virtual ms from which each agent exists, by id. */
@@ -109,7 +109,7 @@ function frameworkIssue(id: string, known: KnownIds): CodedError | null {
  */
 function componentIssue(id: string, known: KnownIds): CodedError | null {
   const plain = id.replace(/~\d+$/, '')
-  if (OWN_IDS.includes(plain)) return null
+  if (RESERVED_IDS.includes(plain)) return null
   const colon = plain.indexOf(':')
   const prefix = plain.slice(0, Math.max(0, colon))
   const rest = plain.slice(colon + 1)
@@ -142,7 +142,7 @@ function checkBetween(value: unknown, path: string, known: KnownIds, issues: Iss
   const ends = asList(value)
   if (ends.length !== 2) return
   ends.forEach((end, i) => {
-    report(issues, below(path, i), typeof end === 'string' && end !== '' ? componentIssue(end, known) : null)
+    report(issues, childPath(path, i), typeof end === 'string' && end !== '' ? componentIssue(end, known) : null)
   })
   if (typeof ends[0] === 'string' && ends[0] !== '' && ends[0] === ends[1]) report(issues, path, coded('sameEnds'))
 }
@@ -175,7 +175,7 @@ function checkAction(action: unknown, path: string, known: KnownIds, issues: Iss
   }
   for (const key of ['from', 'to']) {
     const id = textOf(action, key)
-    report(issues, below(path, key), id ? componentIssue(id, known) : null)
+    report(issues, childPath(path, key), id ? componentIssue(id, known) : null)
   }
 }
 
@@ -203,7 +203,7 @@ function checkRunning({ entry, path }: AgentEntry, known: KnownIds, seen: Set<st
 }
 
 /** Adds all issues that involve several entries. The single entries have been checked before. */
-export function crossChecks(document: Fields, issues: Issues): void {
+export function checkAcrossEntries(document: Fields, issues: Issues): void {
   const known = knownIds(document, issues)
   const seen = new Set<string>()
   for (const agent of agentEntries(document)) checkRunning(agent, known, seen, issues)

@@ -1,5 +1,5 @@
 /** Known name that was probably meant, or null: at most a third of its letters differ. */
-export function closest(name: string, known: readonly string[]): string | null {
+export function closestName(name: string, known: readonly string[]): string | null {
   if (name.length > 60) return null
   let best: string | null = null
   let fewestEdits = Infinity

@@ -14,7 +14,7 @@ import {
 } from '../resources.ts'
 import { isTerminal } from '../taskState.ts'
 import { DEFAULT_AGENT_RESOURCES, RUNNING_STATES } from './agent.ts'
-import { boundedResources, filledResources } from './leaves.ts'
+import { parseBoundedResources, parseAgentResources } from './leaves.ts'
 import { type Issues, report } from './read.ts'
 import type { AgentSpec, FrameworkSpec, Scenario } from './types.ts'
 
@@ -41,7 +41,7 @@ export function withEarlierIds<S extends Pick<Scenario, 'agents' | 'frameworks'>
   return { ...scenario, agents, frameworks }
 }
 
-function resourcesAt(entry: unknown, key: string, otherwise: string, parse = boundedResources): Resources | null {
+function resourcesAt(entry: unknown, key: string, otherwise: string, parse = parseBoundedResources): Resources | null {
   const text = isPlainObject(entry) ? (entry[key] ?? otherwise) : null
   const read = typeof text === 'string' ? parse(text) : null
   return read?.ok === true ? read.value : null
@@ -60,7 +60,7 @@ export function checkRunning(entry: Fields, path: string, issues: Issues): void 
   if (running.length === 0 && entry['reserved'] === undefined) return
   if (entry['count'] !== undefined && running.length > 0)
     return report(issues, `${path}/count`, coded('countWithTasks'))
-  const total = resourcesAt(entry, 'resources', DEFAULT_AGENT_RESOURCES, filledResources)
+  const total = resourcesAt(entry, 'resources', DEFAULT_AGENT_RESOURCES, parseAgentResources)
   const reserved = resourcesAt(entry, 'reserved', '')
   if (!total || !reserved) return
   const plain = withRole(reserved, '*')

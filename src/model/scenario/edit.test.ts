@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import type { Action, ScenarioDocument } from './document.ts'
-import { samePrefix, withAction } from './edit.ts'
+import { identicalUntilMs, withAction } from './edit.ts'
 import { parseScenario } from './parse.ts'
 import { aScenarioDocument, anAction } from './scenario.fixture.ts'
 
@@ -26,31 +26,31 @@ describe('edits of a document', () => {
   })
 })
 
-describe('samePrefix', () => {
+describe('identicalUntilMs', () => {
   it('is the time of the first different action', () => {
-    expect(samePrefix(DOCUMENT, withAction(DOCUMENT, crash(20)))).toBe(20)
-    expect(samePrefix(DOCUMENT, { ...DOCUMENT, actions: DOCUMENT.actions?.slice(0, 1) })).toBe(30)
-    expect(samePrefix(DOCUMENT, { ...DOCUMENT, actions: [crash(10), crash(25)] })).toBe(25)
+    expect(identicalUntilMs(DOCUMENT, withAction(DOCUMENT, crash(20)))).toBe(20)
+    expect(identicalUntilMs(DOCUMENT, { ...DOCUMENT, actions: DOCUMENT.actions?.slice(0, 1) })).toBe(30)
+    expect(identicalUntilMs(DOCUMENT, { ...DOCUMENT, actions: [crash(10), crash(25)] })).toBe(25)
   })
 
   it('compares actions in the order of their times, not of the document', () => {
-    expect(samePrefix(DOCUMENT, { ...DOCUMENT, actions: [crash(30), crash(10)] })).toBe(Infinity)
+    expect(identicalUntilMs(DOCUMENT, { ...DOCUMENT, actions: [crash(30), crash(10)] })).toBe(Infinity)
   })
 
   it('is 0 if the clusters differ, and the earlier end if only the ends differ', () => {
-    expect(samePrefix(DOCUMENT, { ...DOCUMENT, seed: 5 })).toBe(0)
-    expect(samePrefix(DOCUMENT, { ...DOCUMENT, agents: [{ id: 'a1' }] })).toBe(0)
-    expect(samePrefix({ ...DOCUMENT, untilMs: 90 }, DOCUMENT)).toBe(90)
-    expect(samePrefix({ ...DOCUMENT, title: 'x' }, DOCUMENT)).toBe(Infinity)
+    expect(identicalUntilMs(DOCUMENT, { ...DOCUMENT, seed: 5 })).toBe(0)
+    expect(identicalUntilMs(DOCUMENT, { ...DOCUMENT, agents: [{ id: 'a1' }] })).toBe(0)
+    expect(identicalUntilMs({ ...DOCUMENT, untilMs: 90 }, DOCUMENT)).toBe(90)
+    expect(identicalUntilMs({ ...DOCUMENT, title: 'x' }, DOCUMENT)).toBe(Infinity)
   })
 
   it('is symmetric, and never later than the time of an added action', () => {
     fc.assert(
       fc.property(aScenarioDocument, anAction, (document, action) => {
         const edited = withAction(document, action)
-        expect(samePrefix(document, document)).toBe(Infinity)
-        expect(samePrefix(document, edited)).toBe(action.atMs)
-        expect(samePrefix(edited, document)).toBe(action.atMs)
+        expect(identicalUntilMs(document, document)).toBe(Infinity)
+        expect(identicalUntilMs(document, edited)).toBe(action.atMs)
+        expect(identicalUntilMs(edited, document)).toBe(action.atMs)
       }),
       { numRuns: 50 },
     )

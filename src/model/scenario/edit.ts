@@ -53,7 +53,7 @@ function timeOf(action: Action): number {
  * Virtual time before which two documents have identical records. Infinity if only their titles differ, the earlier
  * end if the ends differ, 0 if anything besides ends and actions differs.
  */
-export function samePrefix(a: ScenarioDocument, b: ScenarioDocument): number {
+export function identicalUntilMs(a: ScenarioDocument, b: ScenarioDocument): number {
   const keys = new Set([...Object.keys(a), ...Object.keys(b)])
   for (const key of keys) {
     if (SKIPPED_KEYS.has(key)) continue

@@ -1,7 +1,7 @@
 /** The schema (`shape.ts`) of a scenario's frameworks, with defaults. `about.ts` explains each kind and key. */
 import { coded } from '../errors/coded.ts'
 import type { OfferConstraint } from '../offerConstraints.ts'
-import { allocatable, componentId, names, resources, role, someText, taskId } from './leaves.ts'
+import { allocatable, componentId, names, resources, role, nonEmptyText, taskId } from './leaves.ts'
 import {
   type Parsed,
   type Written,
@@ -18,7 +18,7 @@ import {
   withDefault,
   text,
   variants,
-  whole,
+  integer,
   constant,
   document,
 } from './shape.ts'
@@ -43,14 +43,14 @@ export const MARATHON_FLAGS = object({
   minReviveOffersIntervalMs: withDefault(ms(), 5000),
   suppressOffers: optional(boolean()),
   disableSuppressOffers: optional(boolean()),
-  launchTokens: withDefault(whole(), 100),
+  launchTokens: withDefault(integer(), 100),
   launchTokenRefreshIntervalMs: withDefault(ms(1), 30_000),
-  maxParallelOffers: withDefault(whole(1), 8),
-  maxQueuedOffers: withDefault(whole(), 1024),
-  maxInstancesPerOffer: withDefault(whole(1), 5),
+  maxParallelOffers: withDefault(integer(1), 8),
+  maxQueuedOffers: withDefault(integer(), 1024),
+  maxInstancesPerOffer: withDefault(integer(1), 5),
   offerMatchingTimeoutMs: withDefault(ms(1), 3000),
   taskOperationNotificationTimeoutMs: withDefault(ms(1), 30_000),
-  killChunkSize: withDefault(whole(1), 100),
+  killChunkSize: withDefault(integer(1), 100),
   killRetryTimeoutMs: withDefault(ms(1), 30_000),
   taskLaunchConfirmTimeoutMs: withDefault(ms(1), 300_000),
   taskLaunchTimeoutMs: withDefault(ms(1), 300_000),
@@ -62,21 +62,21 @@ export const MARATHON_FLAGS = object({
   taskLostExpungeInitialDelayMs: withDefault(ms(), 300_000),
   taskLostExpungeIntervalMs: withDefault(ms(1), 30_000),
   mesosHeartbeatIntervalMs: withDefault(ms(1), 15_000),
-  mesosHeartbeatFailureThreshold: withDefault(whole(1), 5),
+  mesosHeartbeatFailureThreshold: withDefault(integer(1), 5),
   storageCompactionIntervalMs: withDefault(ms(1), 30_000),
   failoverTimeoutMs: withDefault(ms(), 604_800_000),
-  localPortMin: withDefault(whole(0, 65_535), 10_000),
-  localPortMax: withDefault(whole(0, 65_535), 20_000),
-  maxRunningDeployments: withDefault(whole(1), 100),
-  maxParallelStatusUpdates: withDefault(whole(1), 20),
-  maxQueuedStatusUpdates: withDefault(whole(), 10_000),
-  eventStreamMaxOutstandingMessages: withDefault(whole(1), 1024),
+  localPortMin: withDefault(integer(0, 65_535), 10_000),
+  localPortMax: withDefault(integer(0, 65_535), 20_000),
+  maxRunningDeployments: withDefault(integer(1), 100),
+  maxParallelStatusUpdates: withDefault(integer(1), 20),
+  maxQueuedStatusUpdates: withDefault(integer(), 10_000),
+  eventStreamMaxOutstandingMessages: withDefault(integer(1), 1024),
   gpuSchedulingBehavior: withDefault(choice('restricted', 'unrestricted'), 'restricted'),
   acceptedResourceRolesDefaultBehavior: withDefault(choice('any', 'unreserved', 'reserved'), 'any'),
   mesosRole: optional(role()),
   mesosUser: withDefault(nullable(text('user', 100)), null),
   maintenanceMode: withDefault(boolean(), true),
-  drainingSeconds: withDefault(whole(), 0),
+  drainingSeconds: withDefault(integer(), 0),
   enableFeatures: withDefault(names('featureNames'), []),
 })
 
@@ -89,24 +89,24 @@ const COMMON = {
   startAtMs: withDefault(ms(), 0),
   stopAtMs: withDefault(nullable(ms()), null),
   callbackMs: withDefault(ms(), 0),
-  name: withDefault(nullable(someText('name')), null),
+  name: withDefault(nullable(nonEmptyText('name')), null),
 }
 
 /** Default size of a task: 1 cpu and 128 MB, as in Mesos' example frameworks. */
 export const TASK = object({
   id: required(taskId()),
-  count: withDefault(nullable(whole(1, 100_000)), null),
+  count: withDefault(nullable(integer(1, 100_000)), null),
   cpus: withDefault(number(0, 1e6), 1),
   mem: withDefault(number(0), 128),
   disk: withDefault(number(0), 0),
-  gpus: withDefault(whole(0, 1e6), 0),
-  ports: withDefault(whole(0, 10_000), 0),
+  gpus: withDefault(integer(0, 1e6), 0),
+  ports: withDefault(integer(0, 10_000), 0),
   atMs: withDefault(ms(), 0),
   runMs: withDefault(nullable(ms()), null),
-  exitCode: withDefault(whole(0, 255), 0),
+  exitCode: withDefault(integer(0, 255), 0),
   ignoreSigterm: withDefault(boolean(), false),
   killGraceMs: withDefault(nullable(ms()), null),
-  perOffer: withDefault(nullable(whole(1)), null),
+  perOffer: withDefault(nullable(integer(1)), null),
   image: withDefault(nullable(text('imageName', 500)), null),
   group: withDefault(boolean(), false),
   reserve: withDefault(boolean(), false),
@@ -115,7 +115,7 @@ export const TASK = object({
 export const TASKS = list(TASK, 1000)
 
 /** Keys of frameworks that can resume tasks from before the scenario. */
-const FAILOVER_KEYS = { frameworkId: withDefault(nullable(someText('assignedId')), null) }
+const FAILOVER_KEYS = { frameworkId: withDefault(nullable(nonEmptyText('assignedId')), null) }
 
 const MARATHON = object({
   kind: required(constant('marathon')),
@@ -141,7 +141,7 @@ function isValidRegex(source: string): boolean {
   }
 }
 
-const attribute = required(someText('attributeName'))
+const attribute = required(nonEmptyText('attributeName'))
 const value = required(text('text', 1000))
 const regex = required(text('regex', 1000, (source) => (isValidRegex(source) ? null : coded('badRegex'))))
 /** Source: scheduler.proto, AttributeConstraint; `@hostname`, `@region` and `@zone` are written as in Marathon's constraints. */
@@ -165,7 +165,7 @@ const BATCH = object({
   onDone: withDefault(nullable(choice('teardown', 'disconnect')), null),
   executor: withDefault(choice('command', 'custom'), 'command'),
   requestResources: withDefault(nullable(resources()), null),
-  messageToExecutor: withDefault(nullable(someText('message')), null),
+  messageToExecutor: withDefault(nullable(nonEmptyText('message')), null),
   offerFilters: withDefault(map(role(), allocatable(), 100), {}),
   offerConstraints: withDefault(map(role(), list(list(CONSTRAINT, 100), 100), 100), {}),
   tasks: withDefault(TASKS, []),
@@ -179,7 +179,7 @@ const EXTERNAL = object({ kind: required(constant('external')), ...COMMON })
  * Time of the daemons' first check of their processes; null if each daemon draws its own. Source:
  * docs/reference/bcs.md#checking-a-process.
  */
-export const BCS_FLAGS = object({ daemonCheckPhaseMs: withDefault(nullable(whole(1, 5000)), null) })
+export const BCS_FLAGS = object({ daemonCheckPhaseMs: withDefault(nullable(integer(1, 5000)), null) })
 
 const BCS = object({
   kind: required(constant('bcs')),

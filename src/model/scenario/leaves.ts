@@ -12,8 +12,8 @@ import {
   toMilli,
 } from '../resources.ts'
 import {
-  above,
-  type BadText,
+  numberAbove,
+  type TextValidator,
   either,
   list,
   map,
@@ -22,16 +22,16 @@ import {
   type Plain,
   type Shape,
   text,
-  whole,
-  written,
+  integer,
+  parsedText,
 } from './shape.ts'
 
 /** Ids reserved for components that exist in every scenario. */
-export const OWN_IDS: readonly string[] = ['client', 'master', 'allocator', 'registry']
+export const RESERVED_IDS: readonly string[] = ['client', 'master', 'allocator', 'registry']
 
-const badId: BadText = (id) => {
+const badId: TextValidator = (id) => {
   if (id === '') return coded('empty', { what: noun('id') })
-  if (OWN_IDS.includes(id)) return coded('reservedId', { id })
+  if (RESERVED_IDS.includes(id)) return coded('reservedId', { id })
   const taken = /[:@/#~]/.exec(id)
   if (taken) return coded('idCharacter', { character: taken[0] })
   if (/[\s\p{Cc}]/u.test(id)) return coded('idWhitespace')
@@ -42,7 +42,7 @@ const badId: BadText = (id) => {
 export const componentId = (): Plain<string> => text('id', 100, badId)
 
 /** Source: validation.cpp, validateID. */
-export const badTaskId: BadText = (id) => {
+export const badTaskId: TextValidator = (id) => {
   if (id === '') return coded('empty', { what: noun('taskId') })
   if (id === '.' || id === '..') return coded('badTaskId', { id })
   if (/[/\\\p{Cc}]/u.test(id)) return coded('taskIdCharacter')
@@ -52,7 +52,7 @@ export const LONGEST_TASK_ID = 240
 export const taskId = (): Plain<string> => text('taskId', LONGEST_TASK_ID, badTaskId)
 
 /** Source: roles.cpp. */
-const badRole: BadText = (role) => {
+const badRole: TextValidator = (role) => {
   if (role === '*') return null
   if (role === '') return coded('empty', { what: noun('role') })
   if (/[\s\u007f]/.test(role)) return coded('roleWhitespace')
@@ -65,10 +65,10 @@ const badRole: BadText = (role) => {
 }
 export const role = (): Plain<string> => text('role', 200, badRole)
 /** Any role except `*`, because only these can have reservations. */
-export const ownRole = (): Plain<string> =>
+export const reservableRole = (): Plain<string> =>
   text('role', 200, (name) => (name === '*' ? coded('reserveForStar') : badRole(name)))
 
-export const someText = (what: Noun): Plain<string> =>
+export const nonEmptyText = (what: Noun): Plain<string> =>
   text(what, 1000, (name) => (name === '' ? coded('empty', { what: noun(what) }) : null))
 
 /** Maximum amount of one resource, in its unit. Source: quota.cpp, validation. */
@@ -85,7 +85,7 @@ function amountIssue(resources: Resources): CodedError | null {
   return null
 }
 
-export function boundedResources(input: string): Result<Resources, CodedError> {
+export function parseBoundedResources(input: string): Result<Resources, CodedError> {
   const parsed = parseResources(input.replace(/\s+/g, ' '))
   if (!parsed.ok) return parsed
   const issue = amountIssue(parsed.value)
@@ -94,14 +94,14 @@ export function boundedResources(input: string): Result<Resources, CodedError> {
 
 /** Shape of a string that is made canonical by parsing it and printing the result. */
 function canonicalTextShape<T>(what: Noun, read: (text: string) => Result<T, CodedError>, print: (value: T) => string) {
-  return written(what, read, (original) => {
+  return parsedText(what, read, (original) => {
     const parsed = read(original)
     return parsed.ok ? print(parsed.value) : original
   })
 }
 
 /** Resources as text: `cpus:4;mem(prod):1024;ports:[31000-32000]`. */
-export const resources = () => canonicalTextShape('resources', boundedResources, formatResources)
+export const resources = () => canonicalTextShape('resources', parseBoundedResources, formatResources)
 
 /** DEFAULT_PORTS. Source: src/slave/constants.hpp; containerizer.cpp, resources. */
 const DEFAULT_PORTS = 'ports:[31000-32000]'
@@ -109,14 +109,14 @@ const NO_PORTS = 'ports:[]'
 
 /** Parses resources after removing an empty `ports:[]`, which Mesos' grammar refuses. */
 function parseResourceText(input: string): Result<Resources, CodedError> {
-  return boundedResources(input.replace(/(?:^|;)\s*ports\s*:\s*\[\s*\]\s*(?=;|$)/, ''))
+  return parseBoundedResources(input.replace(/(?:^|;)\s*ports\s*:\s*\[\s*\]\s*(?=;|$)/, ''))
 }
 
 /** Parses an agent's resources, and adds the default port range if they do not mention ports. */
-export function filledResources(input: string): Result<Resources, CodedError> {
+export function parseAgentResources(input: string): Result<Resources, CodedError> {
   const result = parseResourceText(input)
   if (!result.ok || input.includes('ports')) return result
-  return boundedResources(`${formatResources(result.value)};${DEFAULT_PORTS}`)
+  return parseBoundedResources(`${formatResources(result.value)};${DEFAULT_PORTS}`)
 }
 
 /** Adds `ports:[]` to the resources of an agent that has no ports, so that it does not get the default range. */
@@ -136,10 +136,11 @@ function canonicalOfAgent(input: string): string {
  * Resources of an agent. Without `ports` it has Mesos' default range; `ports:[]` means none. Mesos would also detect
  * the disk; here an agent has disk only if it is named, so that offers can match the DC/OS figure.
  */
-export const agentResources = (): Shape<Resources, string> => written('resources', filledResources, canonicalOfAgent)
+export const agentResources = (): Shape<Resources, string> =>
+  parsedText('resources', parseAgentResources, canonicalOfAgent)
 
 function unreservedResources(input: string): Result<Resources, CodedError> {
-  const parsed = boundedResources(input)
+  const parsed = parseBoundedResources(input)
   if (!parsed.ok) return parsed
   if (parsed.value.length === 0) return err(coded('noResource'))
   const reserved = parsed.value.find((entry) => entry.role !== '*')
@@ -203,13 +204,14 @@ function readAllocatable(input: string): Result<readonly string[], CodedError> {
 type TextOrList = Shape<readonly string[], string | readonly string[]>
 
 /** `cpus:0.01|mem:32`, or the equivalent list. */
-export const allocatable = (): TextOrList => either(written('allocatable', readAllocatable), list(oneQuantity(), 100))
+export const allocatable = (): TextOrList =>
+  either(parsedText('allocatable', readAllocatable), list(oneQuantity(), 100))
 
 /** A flag with a list of names: `gpus,disk`, or the equivalent list. */
 export const names = (what: 'resourceNames' | 'featureNames'): TextOrList =>
   either(
-    written<readonly string[]>(`${what}Joined`, (original) => ok(parts(original, ','))),
-    list(someText(what)),
+    parsedText<readonly string[]>(`${what}Joined`, (original) => ok(parts(original, ','))),
+    list(nonEmptyText(what)),
   )
 
 export interface Rate {
@@ -227,7 +229,7 @@ function readRate(input: string): Result<Rate, CodedError> {
 
 /** `1/10mins`, or `{ "count": 1, "perMs": 600000 }`. */
 export const rate = (): Shape<Rate, Rate | string> =>
-  either(written('rate', readRate), object({ count: required(whole(1)), perMs: required(whole(1)) }))
+  either(parsedText('rate', readRate), object({ count: required(integer(1)), perMs: required(integer(1)) }))
 
 function readPercent(input: string): Result<number, CodedError> {
   const match = /^\s*(\d+(?:\.\d+)?)%\s*$/.exec(input)
@@ -236,18 +238,18 @@ function readPercent(input: string): Result<number, CodedError> {
 }
 
 /** Percentage such as `100%`, parsed to a share 0..1. */
-export const percent = (): Shape<number, string> => written('percentage', readPercent)
+export const percent = (): Shape<number, string> => parsedText('percentage', readPercent)
 
-export const domain = () => object({ region: required(someText('region')), zone: required(someText('zone')) })
+export const domain = () => object({ region: required(nonEmptyText('region')), zone: required(nonEmptyText('zone')) })
 
 /** A title in one language or in both. */
 export const localText = () =>
   either(text('title', 500), object({ en: required(text('title', 500)), zh: required(text('title', 500)) }))
 
 export const attributes = (): Plain<Readonly<Record<string, string>>> =>
-  map(someText('attributeName'), text('attributeValue'), 100)
+  map(nonEmptyText('attributeName'), text('attributeValue'), 100)
 
 /** The two ends of a link. */
-export const between = () => list(someText('componentId'), 2, 2) as Plain<readonly [string, string]> // -- it has two entries
+export const linkEnds = () => list(nonEmptyText('componentId'), 2, 2) as Plain<readonly [string, string]> // -- it has two entries
 
-export const weight = (): Plain<number> => above(0)
+export const weight = (): Plain<number> => numberAbove(0)

@@ -1,12 +1,12 @@
 /** Keys of `master`: flags of the Mesos master with their defaults. `about.ts` explains them. Source: master/flags.cpp. */
-import { allocatable, domain, names, percent, rate, someText } from './leaves.ts'
-import { boolean, choice, list, ms, nullable, number, object, withDefault, whole } from './shape.ts'
+import { allocatable, domain, names, percent, rate, nonEmptyText } from './leaves.ts'
+import { boolean, choice, list, ms, nullable, number, object, withDefault, integer } from './shape.ts'
 
 export const MASTER = object({
   allocationIntervalMs: withDefault(ms(1), 1000),
   offerTimeoutMs: withDefault(nullable(ms(1)), null),
   agentPingTimeoutMs: withDefault(ms(1), 15_000),
-  maxAgentPingTimeouts: withDefault(whole(1, 1_000_000), 5),
+  maxAgentPingTimeouts: withDefault(integer(1, 1_000_000), 5),
   agentReregisterTimeoutMs: withDefault(ms(1), 600_000),
   agentRemovalRateLimit: withDefault(nullable(rate()), null),
   /** Parsed to a share 0..1. */
@@ -19,19 +19,19 @@ export const MASTER = object({
   allocator: withDefault(choice('hierarchical'), 'hierarchical'),
   roleSorter: withDefault(choice('drf'), 'drf'),
   frameworkSorter: withDefault(choice('drf'), 'drf'),
-  whitelist: withDefault(nullable(list(someText('agentId'), 20_000)), null),
+  whitelist: withDefault(nullable(list(nonEmptyText('agentId'), 20_000)), null),
   domain: withDefault(nullable(domain()), null),
-  maxCompletedFrameworks: withDefault(whole(), 50),
-  maxCompletedTasksPerFramework: withDefault(whole(), 1000),
-  maxUnreachableTasksPerFramework: withDefault(whole(), 1000),
+  maxCompletedFrameworks: withDefault(integer(), 50),
+  maxCompletedTasksPerFramework: withDefault(integer(), 1000),
+  maxUnreachableTasksPerFramework: withDefault(integer(), 1000),
   registry: withDefault(choice('replicated_log', 'in_memory'), 'replicated_log'),
   registryGcIntervalMs: withDefault(ms(1), 900_000),
   registryMaxAgentAgeMs: withDefault(ms(1), 1_209_600_000),
-  registryMaxAgentCount: withDefault(whole(1), 102_400),
+  registryMaxAgentCount: withDefault(integer(1), 102_400),
   registryFetchTimeoutMs: withDefault(ms(1), 60_000),
   registryStoreTimeoutMs: withDefault(ms(1), 20_000),
   zkSessionTimeoutMs: withDefault(ms(1), 10_000),
   authenticationV0TimeoutMs: withDefault(ms(1), 15_000),
-  maxOperatorEventStreamSubscribers: withDefault(whole(1), 1000),
+  maxOperatorEventStreamSubscribers: withDefault(integer(1), 1000),
   detector: withDefault(choice('leader', 'standalone'), 'leader'),
 })

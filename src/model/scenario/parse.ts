@@ -2,10 +2,10 @@
 import { type Result, err, ok } from '#base/result.ts'
 import { isPlainObject, jsonSyntaxError } from '#base/json.ts'
 import { type CodedError, coded } from '../errors/coded.ts'
-import { ACTION, expandAddAgent } from './action.ts'
+import { ACTION, expandAction } from './action.ts'
 import { agentSpecs } from './agent.ts'
 import { canonical } from './canonical.ts'
-import { crossChecks } from './checks.ts'
+import { checkAcrossEntries } from './checks.ts'
 import type { Action, ScenarioDocument } from './document.ts'
 import { withEarlierIds } from './earlier.ts'
 import { frameworkSpec } from './framework.ts'
@@ -13,7 +13,7 @@ import { type Issues, issueAt, read } from './read.ts'
 import { MAX_TEXT, MAX_TEXT_MB, plainDataError } from './plain.ts'
 import { SCENARIO, type ScenarioRead } from './table.ts'
 import type { ParseIssue, RoleRules, Scenario } from './types.ts'
-import { innerChecks } from './within.ts'
+import { checkWithinEntries } from './within.ts'
 
 /** Maximum number of reported issues; the last one then gives the number of the omitted ones. */
 export const MAX_ISSUES = 1000
@@ -43,14 +43,14 @@ export function readScenario(input: unknown): Result<ReadScenario, readonly Pars
   if (newer !== null) return err([issueAt('/version', newer)])
   const issues: Issues = []
   const raw = read<ScenarioRead>(SCENARIO, given, '', issues)
-  innerChecks(given, issues)
-  crossChecks(given, issues)
-  if (issues.length > 0) return err(bounded(issues))
+  checkWithinEntries(given, issues)
+  checkAcrossEntries(given, issues)
+  if (issues.length > 0) return err(truncateIssues(issues))
   const document = given as unknown as ScenarioDocument
   return ok({ document, scenario: scenarioOf(raw, document.actions ?? []) })
 }
 
-export function bounded(issues: Issues): Issues {
+export function truncateIssues(issues: Issues): Issues {
   if (issues.length <= MAX_ISSUES) return issues
   return [...issues.slice(0, MAX_ISSUES), issueAt('/', coded('moreErrors', { n: issues.length - MAX_ISSUES }))]
 }
@@ -95,7 +95,7 @@ function scenarioOf(raw: ScenarioRead, written: readonly Action[]): Scenario {
     role,
     { weight, quota: quota && quota.guarantees.length + quota.limits.length > 0 ? quota : null },
   ])
-  const actions = written.flatMap((action) => expandAddAgent(actionOf(action)))
+  const actions = written.flatMap((action) => expandAction(actionOf(action)))
   return withEarlierIds({
     ...raw,
     roles: Object.fromEntries(roles),

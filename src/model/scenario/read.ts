@@ -9,7 +9,7 @@ import { err } from '#base/result.ts'
 import { type CodedError, type ErrorParam, coded, noun } from '../errors/coded.ts'
 import { errorText, withError } from '../errors/text.ts'
 import { pointerStep } from '../pointer.ts'
-import { closest } from './closest.ts'
+import { closestName } from './closest.ts'
 import { type Key, type ObjectSpec, type Shape, type Spec, type SpecOfKind, variantOf } from './shape.ts'
 import type { ParseIssue } from './types.ts'
 
@@ -27,7 +27,7 @@ const MAX_ISSUES_WITH_HINTS = 100
 const MAX_WRITTEN = 4000
 
 /** JSON pointer of a key or index below `path`; the document itself is the empty path. */
-export function below(path: string, key: string | number): string {
+export function childPath(path: string, key: string | number): string {
   return path + pointerStep(key)
 }
 
@@ -128,7 +128,7 @@ function readText(spec: SpecOfKind<'text'>, value: unknown, path: string, issues
 function readChoice(of: readonly string[], value: unknown, path: string, issues: Issues): unknown {
   if (typeof value === 'string' && of.includes(value)) return value
   const names = of.map((name) => `"${name}"`).join(', ')
-  const near = typeof value === 'string' && issues.length < MAX_ISSUES_WITH_HINTS ? closest(value, of) : null
+  const near = typeof value === 'string' && issues.length < MAX_ISSUES_WITH_HINTS ? closestName(value, of) : null
   const found = describeValue(value)
   const error =
     of.length > 8 && near !== null ? coded('unknownValue', { found }) : coded('expectedOneOf', { names, found })
@@ -145,7 +145,7 @@ function readList(spec: SpecOfKind<'list'>, value: unknown, path: string, issues
   const found = value.length
   if (found > max) return report(issues, path, coded('tooManyEntries', { max, found }))
   if (found < min) return report(issues, path, coded('tooFewEntries', { min, found }))
-  return Array.from(value, (item: unknown, i) => readSpec(spec.of, item, below(path, i), issues))
+  return Array.from(value, (item: unknown, i) => readSpec(spec.of, item, childPath(path, i), issues))
 }
 
 function describeValueInEnglish(value: unknown): string {
@@ -174,7 +174,7 @@ function readMap(spec: SpecOfKind<'map'>, value: unknown, path: string, issues: 
   if (names.length > spec.max)
     return report(issues, path, coded('tooManyEntries', { max: spec.max, found: names.length }))
   const entries = names.map((name) => {
-    const at = below(path, name)
+    const at = childPath(path, name)
     readSpec(spec.key, name, at, issues)
     return [name, readSpec(spec.of, value[name], at, issues)] as const
   })
@@ -189,7 +189,7 @@ function readObject(spec: ObjectSpec, value: unknown, path: string, issues: Issu
     const key = spec.keys[name] as Key<unknown>
     const given = Object.hasOwn(value, name) ? value[name] : undefined
     if (given === undefined && key.need === 'optional' && key.default === undefined) continue
-    const part = readKey(key, given, below(path, name), issues)
+    const part = readKey(key, given, childPath(path, name), issues)
     if (part !== undefined) result[name] = part
   }
   return result
@@ -198,8 +198,8 @@ function readObject(spec: ObjectSpec, value: unknown, path: string, issues: Issu
 function refuseUnknown(spec: ObjectSpec, value: object, path: string, issues: Issues): void {
   for (const name of Object.keys(value)) {
     if (Object.hasOwn(spec.keys, name)) continue
-    const near = issues.length < MAX_ISSUES_WITH_HINTS ? closest(name, Object.keys(spec.keys)) : null
-    report(issues, below(path, name), withHint(coded('unknownKey'), near))
+    const near = issues.length < MAX_ISSUES_WITH_HINTS ? closestName(name, Object.keys(spec.keys)) : null
+    report(issues, childPath(path, name), withHint(coded('unknownKey'), near))
   }
 }
 
@@ -214,7 +214,7 @@ function readVariants(spec: SpecOfKind<'variants'>, value: unknown, path: string
   const one = variantOf(spec, value)
   if (one) return readObject(one, value, path, issues)
   const which = fieldOf(value, spec.by)
-  const at = below(path, spec.by)
+  const at = childPath(path, spec.by)
   return which === undefined
     ? report(issues, at, coded('missingKey'))
     : readChoice(Object.keys(spec.of), which, at, issues)
@@ -230,8 +230,8 @@ function readDocument(keys: readonly string[], value: unknown, path: string, iss
   if (!isPlainObject(value)) return reportWrongType(noun('object'), value, path, issues)
   for (const key of keys) {
     const part = fieldOf(value, key)
-    if (part === undefined) report(issues, below(path, key), coded('missingKey'))
-    else if (typeof part !== 'string' || part === '') reportWrongType(noun('text'), part, below(path, key), issues)
+    if (part === undefined) report(issues, childPath(path, key), coded('missingKey'))
+    else if (typeof part !== 'string' || part === '') reportWrongType(noun('text'), part, childPath(path, key), issues)
   }
   return value
 }

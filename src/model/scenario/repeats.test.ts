@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { samePrefix } from './edit.ts'
+import { identicalUntilMs } from './edit.ts'
 import { parseScenario } from './parse.ts'
 
 const decline = (...ids: string[]) => ({ type: 'DECLINE', decline: { offer_ids: ids.map((value) => ({ value })) } })
@@ -40,6 +40,6 @@ describe('the repeats of a call', () => {
 
   it('leave the run unchanged up to the first one that differs', () => {
     const [short, long, other] = [[[10]], [[10], [20]], [[10], [5]]].map((one) => documentWith({ type: 'REVIVE' }, one))
-    expect([samePrefix(short, long), samePrefix(long, other)]).toEqual([130, 115])
+    expect([identicalUntilMs(short, long), identicalUntilMs(long, other)]).toEqual([130, 115])
   })
 })

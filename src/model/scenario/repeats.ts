@@ -42,7 +42,7 @@ function splitOfferId(id: unknown): RegExpExecArray | null {
 }
 
 /** Splits a call into its constant part and the numbers of its offers. Null if it cannot be repeated. */
-export function patternOf(call: Fields): CallPattern | null {
+export function splitCall(call: Fields): CallPattern | null {
   if (typeof call['type'] !== 'string' || plainDataError(call) !== null) return null
   const own = call[memberOf(call)]
   const ids = isPlainObject(own) ? own['offer_ids'] : undefined
@@ -60,7 +60,7 @@ interface Repeated {
 
 /** The action itself and each repetition, as separate actions. */
 export function repetitions<A extends Repeated>(first: A, repeats: readonly Repeat[]): readonly A[] {
-  const { prefix = '', offers = [] } = patternOf(first.call) ?? {}
+  const { prefix = '', offers = [] } = splitCall(first.call) ?? {}
   let { atMs } = first
   let offer = offers.at(-1) ?? 0
   const later = repeats.map(([afterMs = 0, ...steps]) => {
@@ -73,7 +73,7 @@ export function repetitions<A extends Repeated>(first: A, repeats: readonly Repe
 
 /** Error in the `repeats` of a call, or null. Wrong types are reported by the shape of the action. */
 export function repeatsError(call: Fields, repeats: readonly unknown[]): CodedError | null {
-  const pattern = patternOf(call)
+  const pattern = splitCall(call)
   if (!pattern) return coded('notRepeatable', { max: MAX_REPEATED_CALL })
   for (const [i, repeat] of repeats.entries()) {
     if (!Array.isArray(repeat)) continue
@@ -84,7 +84,7 @@ export function repeatsError(call: Fields, repeats: readonly unknown[]): CodedEr
 }
 
 /** Count of the numbers in the `repeats` of some actions. */
-export function repeatNumbers(actions: readonly unknown[]): number {
+export function countRepeatNumbers(actions: readonly unknown[]): number {
   const repeats = actions.flatMap((action) => listOf(action, 'repeats'))
   return repeats.reduce((count: number, repeat) => count + asList(repeat).length, 0)
 }

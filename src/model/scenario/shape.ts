@@ -12,7 +12,7 @@ export type Spec =
   | { readonly kind: 'number'; readonly min: number; readonly max: number; readonly aboveMin: boolean }
   | { readonly kind: 'boolean' }
   | { readonly kind: 'constant'; readonly value: number | string }
-  | { readonly kind: 'text'; readonly what: Noun; readonly max: number; readonly bad: BadText }
+  | { readonly kind: 'text'; readonly what: Noun; readonly max: number; readonly bad: TextValidator }
   | { readonly kind: 'choice'; readonly of: readonly string[] }
   | { readonly kind: 'nullable'; readonly of: Spec }
   | { readonly kind: 'list'; readonly of: Spec; readonly min: number; readonly max: number }
@@ -47,7 +47,7 @@ export interface WrittenSpec {
 }
 
 /** Returns the error in a text, or null. */
-export type BadText = (text: string) => CodedError | null
+export type TextValidator = (text: string) => CodedError | null
 
 /** A shape that parses an `In` of the document to a `T`. `in` and `out` exist only for the type checker. */
 export type Shape<T, In = unknown> = Spec & { readonly out?: T; readonly in?: In }
@@ -91,19 +91,24 @@ export function withDefault<T, In>(shape: Shape<T, In>, value: unknown): Key<T, 
   return { shape, need: 'optional', default: value }
 }
 
-export const whole = (min = 0, max = 1_000_000_000): Plain<number> => ({ kind: 'whole', min, max })
+export const integer = (min = 0, max = 1_000_000_000): Plain<number> => ({ kind: 'whole', min, max })
 /** Maximum time in a scenario: about 31 years, far above the 365 days to which Mesos limits a filter. */
 export const MAX_MS = 1_000_000_000_000
 
-export const ms = (min = 0): Plain<number> => whole(min, MAX_MS)
+export const ms = (min = 0): Plain<number> => integer(min, MAX_MS)
 export const number = (min = 0, max = 1_000_000_000): Plain<number> => ({ kind: 'number', min, max, aboveMin: false })
-export const above = (min: number, max = 1_000_000_000): Plain<number> => ({ kind: 'number', min, max, aboveMin: true })
+export const numberAbove = (min: number, max = 1_000_000_000): Plain<number> => ({
+  kind: 'number',
+  min,
+  max,
+  aboveMin: true,
+})
 export const boolean = (): Plain<boolean> => ({ kind: 'boolean' })
 export const constant = <T extends number | string>(value: T): Plain<T> => ({ kind: 'constant', value })
 export const choice = <T extends string>(...of: readonly T[]): Plain<T> => ({ kind: 'choice', of })
 export const nullable = <T, In>(of: Shape<T, In>): Shape<T | null, In | null> => ({ kind: 'nullable', of })
 
-export function text(what: Noun = 'text', max = 1000, bad: BadText = () => null): Plain<string> {
+export function text(what: Noun = 'text', max = 1000, bad: TextValidator = () => null): Plain<string> {
   return { kind: 'text', what, max, bad }
 }
 
@@ -132,7 +137,7 @@ export interface ObjectShape<K extends Keys> extends ObjectSpec {
 
 export const object = <K extends Keys>(keys: K): ObjectShape<K> => ({ kind: 'object', keys })
 
-export function written<T>(
+export function parsedText<T>(
   what: Noun,
   read: (text: string) => Result<T, CodedError>,
   write: (text: string) => string = (same) => same,

@@ -4,8 +4,8 @@ import { coded } from '../errors/coded.ts'
 import { scalarMilli } from '../resources.ts'
 import { checkRunning } from './earlier.ts'
 import { parseQuantities } from './leaves.ts'
-import { below, type Issues, report } from './read.ts'
-import { MAX_REPEAT_NUMBERS, repeatNumbers, repeatsError } from './repeats.ts'
+import { childPath, type Issues, report } from './read.ts'
+import { MAX_REPEAT_NUMBERS, countRepeatNumbers, repeatsError } from './repeats.ts'
 
 /** Maximum length of the compared lists of roles; longer ones were refused before. */
 const MAX_ROLES = 100
@@ -100,16 +100,16 @@ function checkAction(action: unknown, path: string, issues: Issues): void {
   if (action['do'] === 'setQuota' && typeof role === 'string') checkQuota(role, guarantees, limits, path, issues)
 }
 
-export function innerChecks(document: Fields, issues: Issues): void {
+export function checkWithinEntries(document: Fields, issues: Issues): void {
   asList(document['agents']).forEach((entry, i) => checkAgent(entry, `/agents/${i}`, issues))
   asList(document['frameworks']).forEach((entry, i) => checkFramework(entry, `/frameworks/${i}`, issues))
   asList(document['actions']).forEach((entry, i) => checkAction(entry, `/actions/${i}`, issues))
-  if (repeatNumbers(asList(document['actions'])) > MAX_REPEAT_NUMBERS)
+  if (countRepeatNumbers(asList(document['actions'])) > MAX_REPEAT_NUMBERS)
     report(issues, '/actions', coded('tooManyRepeats', { max: MAX_REPEAT_NUMBERS }))
   for (const [role, rules] of Object.entries(objectAt(document, 'roles'))) {
     const quota = isPlainObject(rules) ? rules['quota'] : undefined
     if (!isPlainObject(quota)) continue
     const { guarantees = '', limits = '' } = quota
-    checkQuota(role, guarantees, limits, `${below('/roles', role)}/quota`, issues)
+    checkQuota(role, guarantees, limits, `${childPath('/roles', role)}/quota`, issues)
   }
 }

@@ -9,7 +9,7 @@ import type { MessageBodies } from '../messages/bodies.ts'
 import type { SchedulerCallType } from '../messages/driverBodies.ts'
 import type { FrameworkInfo } from '../messages/objects.ts'
 import { uuidFromBytes } from './bytes.ts'
-import { type Faults, idOf, numberOf, present, withoutNulls } from './reader.ts'
+import { type ParseErrors, unwrapId, numberOf, omitUndefined, withoutNulls } from './reader.ts'
 import { readResources } from './resources.ts'
 import { killPolicyOf, readOperations } from './tasks.ts'
 
@@ -24,7 +24,7 @@ const WITHOUT_EFFECT: ReadonlySet<string> = new Set(['ACKNOWLEDGE_OPERATION_STAT
 
 const INVALID = 'Failed to validate scheduler::Call: '
 
-function frameworkInfo(errors: Faults, given: unknown): FrameworkInfo {
+function frameworkInfo(errors: ParseErrors, given: unknown): FrameworkInfo {
   const fields = asObject(given) ?? {}
   const [user, name] = [asText(fields['user']), asText(fields['name'])]
   if (user === undefined || name === undefined)
@@ -32,12 +32,12 @@ function frameworkInfo(errors: Faults, given: unknown): FrameworkInfo {
   const capabilities = asObjects(fields['capabilities']).map(({ type }) => String(type))
   const isMulti = capabilities.includes('MULTI_ROLE')
   const labels = asObjects(asObject(fields['labels'])?.['labels']).map(({ key, value }) =>
-    present({ key: String(key), value: asText(value) }),
+    omitUndefined({ key: String(key), value: asText(value) }),
   )
-  return present({
+  return omitUndefined({
     user: user ?? '',
     name: name ?? '',
-    id: idOf(fields['id']),
+    id: unwrapId(fields['id']),
     failoverTimeout: numberOf(fields['failover_timeout']) ?? 0,
     checkpoint: fields['checkpoint'] === true,
     roles: isMulti ? asTexts(fields['roles']) : [asText(fields['role']) ?? '*'],
@@ -49,31 +49,35 @@ function frameworkInfo(errors: Faults, given: unknown): FrameworkInfo {
   })
 }
 
-const ids = (list: unknown) => asObjects(list).flatMap((one) => idOf(one) ?? [])
+const ids = (list: unknown) => asObjects(list).flatMap((one) => unwrapId(one) ?? [])
 
-function uuidIn(errors: Faults, fields: Fields): string {
+function uuidIn(errors: ParseErrors, fields: Fields): string {
   const uuid = uuidFromBytes(asText(fields['uuid']) ?? '')
   if (uuid === null) errors.push(`${INVALID}Not a valid UUID`)
   return uuid ?? ''
 }
 
 const filters = (payload: Fields) =>
-  present({ refuseSeconds: numberOf(asObject(payload['filters'])?.['refuse_seconds']) })
+  omitUndefined({ refuseSeconds: numberOf(asObject(payload['filters'])?.['refuse_seconds']) })
 
 const inverseAnswer = (payload: Fields) => ({
   inverseOfferIds: ids(payload['inverse_offer_ids']),
   filters: filters(payload),
 })
 
-const taskOn = (fields: Fields) => present({ taskId: idOf(fields['task_id']) ?? '', agentId: idOf(fields['agent_id']) })
+const taskOn = (fields: Fields) =>
+  omitUndefined({ taskId: unwrapId(fields['task_id']) ?? '', agentId: unwrapId(fields['agent_id']) })
 
-const subscription = (payload: Fields, errors: Faults) => ({
+const subscription = (payload: Fields, errors: ParseErrors) => ({
   frameworkInfo: frameworkInfo(errors, payload['framework_info']),
   suppressedRoles: asTexts(payload['suppressed_roles']),
 })
 
 /** Reads the payload of a call, such as `accept` of an ACCEPT. */
-type ReadBody<K extends CallName> = (payload: Fields, errors: Faults) => Omit<Evolved<MessageBodies[K]>, 'frameworkId'>
+type ReadBody<K extends CallName> = (
+  payload: Fields,
+  errors: ParseErrors,
+) => Omit<Evolved<MessageBodies[K]>, 'frameworkId'>
 
 const BODIES: { readonly [K in CallName]: ReadBody<K> } = {
   SUBSCRIBE: subscription,
@@ -89,17 +93,20 @@ const BODIES: { readonly [K in CallName]: ReadBody<K> } = {
   DECLINE_INVERSE_OFFERS: inverseAnswer,
   REVIVE: (payload) => ({ roles: asTexts(payload['roles']) }),
   SUPPRESS: (payload) => ({ roles: asTexts(payload['roles']) }),
-  KILL: (payload) => present({ ...taskOn(payload), killPolicy: killPolicyOf(payload) }),
-  SHUTDOWN: (payload) => ({ executorId: idOf(payload['executor_id']) ?? '', agentId: idOf(payload['agent_id']) ?? '' }),
+  KILL: (payload) => omitUndefined({ ...taskOn(payload), killPolicy: killPolicyOf(payload) }),
+  SHUTDOWN: (payload) => ({
+    executorId: unwrapId(payload['executor_id']) ?? '',
+    agentId: unwrapId(payload['agent_id']) ?? '',
+  }),
   ACKNOWLEDGE: (payload, errors) => ({
-    agentId: idOf(payload['agent_id']) ?? '',
-    taskId: idOf(payload['task_id']) ?? '',
+    agentId: unwrapId(payload['agent_id']) ?? '',
+    taskId: unwrapId(payload['task_id']) ?? '',
     uuid: uuidIn(errors, payload),
   }),
   RECONCILE: (payload) => ({ tasks: asObjects(payload['tasks']).map(taskOn) }),
   MESSAGE: (payload) => ({
-    agentId: idOf(payload['agent_id']) ?? '',
-    executorId: idOf(payload['executor_id']) ?? '',
+    agentId: unwrapId(payload['agent_id']) ?? '',
+    executorId: unwrapId(payload['executor_id']) ?? '',
     data: asText(payload['data']) ?? '',
   }),
   REQUEST: (payload, errors) => ({
@@ -121,7 +128,7 @@ export function readCall(json: unknown): Result<SchedulerCall | null, string> {
   if (!call) return err('Failed to convert JSON into Call protobuf: Expecting a JSON object')
   const type = asText(call['type'])
   if (type === undefined) return err(`${INVALID}Expecting 'type' to be present`)
-  const frameworkId = idOf(call['framework_id'])
+  const frameworkId = unwrapId(call['framework_id'])
   if (type !== 'SUBSCRIBE' && frameworkId === undefined) return err(`${INVALID}Expecting 'framework_id' to be present`)
   const member = type.toLowerCase()
   const payload = asObject(call[member])
@@ -129,7 +136,7 @@ export function readCall(json: unknown): Result<SchedulerCall | null, string> {
   if (WITHOUT_EFFECT.has(type)) return ok(null)
   if (!Object.hasOwn(BODIES, type))
     return err(`Failed to convert JSON into Call protobuf: Failed to parse enum value '${type}'`)
-  const errors: Faults = []
+  const errors: ParseErrors = []
   const name = type as CallName
   const body = { ...(name === 'SUBSCRIBE' ? {} : { frameworkId }), ...BODIES[name](payload ?? {}, errors) }
   const [firstError] = errors

@@ -8,11 +8,11 @@ import type { MasterInfo, Offer, TaskStatus, InverseOffer, Unavailability } from
 import type { SchedulerEvents } from '../messages/driverBodies.ts'
 import { resourcesOf } from '../resources.ts'
 import { uuidToBytes } from './bytes.ts'
-import { present } from './reader.ts'
+import { omitUndefined } from './reader.ts'
 import { resourcesProtobuf } from './resources.ts'
 
 /** An id as a protobuf. */
-export const value = (text: string) => ({ value: text })
+export const wrapId = (text: string) => ({ value: text })
 
 /** Placeholder address, because simulated machines have only names. */
 const IP = '127.0.0.1'
@@ -29,15 +29,15 @@ export function attributeJson(name: string, text: string): object {
 function offerJson(offer: Evolved<Offer>): object {
   const { hostname, domain, allocationInfo, unavailability } = offer
   return {
-    id: value(offer.id),
-    framework_id: value(offer.frameworkId),
-    agent_id: value(offer.agentId),
+    id: wrapId(offer.id),
+    framework_id: wrapId(offer.frameworkId),
+    agent_id: wrapId(offer.agentId),
     hostname,
     url: { scheme: 'http', address: { hostname, ip: IP, port: AGENT_PORT }, path: '/slave(1)', query: [] },
     ...(domain ? { domain: { fault_domain: { region: { name: domain.region }, zone: { name: domain.zone } } } } : {}),
     resources: resourcesProtobuf(resourcesOf(offer.resources), allocationInfo.role),
     attributes: Object.entries(offer.attributes).map(([name, text]) => attributeJson(name, text)),
-    executor_ids: offer.executorIds.map(value),
+    executor_ids: offer.executorIds.map(wrapId),
     allocation_info: allocationInfo,
     ...(unavailability ? { unavailability: unavailabilityJson(unavailability) } : {}),
   }
@@ -50,9 +50,9 @@ export function unavailabilityJson({ start, duration }: Unavailability): object 
 
 function inverseOfferJson({ id, frameworkId, agentId, unavailability }: Evolved<InverseOffer>): object {
   return {
-    id: value(id),
-    framework_id: value(frameworkId),
-    agent_id: value(agentId),
+    id: wrapId(id),
+    framework_id: wrapId(frameworkId),
+    agent_id: wrapId(agentId),
     unavailability: unavailabilityJson(unavailability),
     resources: [],
   }
@@ -60,14 +60,14 @@ function inverseOfferJson({ id, frameworkId, agentId, unavailability }: Evolved<
 
 function statusJson(status: Evolved<TaskStatus>): object {
   const { taskId, agentId, uuid, unreachableTime } = status
-  return present({
-    task_id: value(taskId),
+  return omitUndefined({
+    task_id: wrapId(taskId),
     state: status.state,
     message: status.message,
     source: status.source,
     reason: status.reason,
     // The agent's command executor has the id of its task. Source: slave.cpp, getExecutorInfo.
-    ...(agentId === undefined ? {} : { agent_id: value(agentId), executor_id: value(status.executorId ?? taskId) }),
+    ...(agentId === undefined ? {} : { agent_id: wrapId(agentId), executor_id: wrapId(status.executorId ?? taskId) }),
     timestamp: status.timestamp,
     uuid: uuid === undefined ? undefined : uuidToBytes(uuid),
     healthy: status.healthy,
@@ -94,27 +94,27 @@ type Bodies = Omit<MessageBodies, 'MESSAGE'> & SchedulerEvents
 const BODIES: { readonly [K in keyof Bodies]?: (body: Bodies[K]) => object } = {
   SUBSCRIBED: ({ frameworkId = '', heartbeatIntervalSeconds, masterInfo }) => ({
     subscribed: {
-      framework_id: value(frameworkId),
+      framework_id: wrapId(frameworkId),
       heartbeat_interval_seconds: heartbeatIntervalSeconds,
       ...(masterInfo ? { master_info: masterInfoJson(masterInfo) } : {}),
     },
   }),
   OFFERS: ({ offers }) => ({ offers: { offers: offers.map(offerJson) } }),
-  RESCIND: ({ offerId }) => ({ rescind: { offer_id: value(offerId) } }),
+  RESCIND: ({ offerId }) => ({ rescind: { offer_id: wrapId(offerId) } }),
   INVERSE_OFFERS: ({ inverseOffers }) => ({
     inverse_offers: { inverse_offers: inverseOffers.map(inverseOfferJson) },
   }),
   RESCIND_INVERSE_OFFER: ({ inverseOfferId }) => ({
-    rescind_inverse_offer: { inverse_offer_id: value(inverseOfferId) },
+    rescind_inverse_offer: { inverse_offer_id: wrapId(inverseOfferId) },
   }),
   UPDATE: ({ status }) => ({ update: { status: statusJson(status) } }),
   MESSAGE: ({ agentId, executorId, data }) => ({
-    message: { agent_id: value(agentId), executor_id: value(executorId), data },
+    message: { agent_id: wrapId(agentId), executor_id: wrapId(executorId), data },
   }),
   FAILURE: ({ agentId, executorId, status }) => ({
     failure: {
-      agent_id: value(agentId),
-      ...(executorId === undefined ? {} : { executor_id: value(executorId) }),
+      agent_id: wrapId(agentId),
+      ...(executorId === undefined ? {} : { executor_id: wrapId(executorId) }),
       ...(status === undefined ? {} : { status }),
     },
   }),

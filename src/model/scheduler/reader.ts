@@ -2,7 +2,7 @@
 import { asObject, asText, isPlainObject } from '#base/json.ts'
 
 /** The errors that were found; the first one is reported. */
-export type Faults = string[]
+export type ParseErrors = string[]
 
 function hasNull(value: unknown): boolean {
   return typeof value === 'object' && (value === null || Object.values(value).some(hasNull))
@@ -19,7 +19,7 @@ export function withoutNulls(value: unknown): unknown {
 }
 
 /** Id from `{ "value": "…" }`. */
-export function idOf(value: unknown): string | undefined {
+export function unwrapId(value: unknown): string | undefined {
   return asText(asObject(value)?.['value'])
 }
 
@@ -29,7 +29,7 @@ export function numberOf(value: unknown): number | undefined {
 }
 
 /** Object without the members that have no value. */
-export function present<T extends object>(value: T): { [K in keyof T]: Exclude<T[K], undefined> } {
+export function omitUndefined<T extends object>(value: T): { [K in keyof T]: Exclude<T[K], undefined> } {
   return Object.fromEntries(Object.entries(value).filter(([, each]) => each !== undefined)) as {
     [K in keyof T]: Exclude<T[K], undefined>
   }

@@ -1,6 +1,6 @@
 /** Resources in the form of the HTTP API. Source: include/mesos/v1/mesos.proto, Resource. */
 import { asObject, asObjects, asText, type Fields } from '#base/json.ts'
-import { sourceIn, sourceJson } from '../diskJson.ts'
+import { parseDiskSource, diskSourceJson } from '../diskJson.ts'
 import type { JsonObject } from '../marathon/jsonText.ts'
 import { reservationJson } from '../reservations.ts'
 import {
@@ -14,7 +14,7 @@ import {
   type Resources,
   toMilli,
 } from '../resources.ts'
-import { type Faults } from './reader.ts'
+import { type ParseErrors } from './reader.ts'
 
 const NAME = /^[A-Za-z][\w.-]*$/
 /** Role names that the text form of resources can represent. */
@@ -31,7 +31,7 @@ function roleIn(entry: Fields): string {
   return asText(last?.['role']) ?? asText(entry['role']) ?? '*'
 }
 
-function labelsIn(errors: Faults, entry: Fields): string | undefined {
+function labelsIn(errors: ParseErrors, entry: Fields): string | undefined {
   const reservation = asObject(asObjects(entry['reservations']).at(-1) ?? entry['reservation'])
   if (!reservation || reservation['type'] === 'STATIC') return undefined
   const list = asObjects(asObject(reservation['labels'])?.['labels'])
@@ -47,7 +47,7 @@ function volumeIn(entry: Fields): string | undefined {
   return id === undefined ? undefined : `${id}:${path}`
 }
 
-function resource(errors: Faults, entry: Fields): Resource | [] {
+function resource(errors: ParseErrors, entry: Fields): Resource | [] {
   const name = asText(entry['name']) ?? ''
   const role = roleIn(entry)
   const isRanges = entry['type'] === 'RANGES' || entry['ranges'] !== undefined
@@ -59,7 +59,7 @@ function resource(errors: Faults, entry: Fields): Resource | [] {
     value >= 0 &&
     Number.isFinite(value) &&
     (ranges ?? []).every(([a, b]) => a <= b)
-  const [labels, volume, source] = [labelsIn(errors, entry), volumeIn(entry), sourceIn(entry['disk'])]
+  const [labels, volume, source] = [labelsIn(errors, entry), volumeIn(entry), parseDiskSource(entry['disk'])]
   if (!isValid || /[[\]]/.test(volume ?? '')) {
     errors.push(`Invalid resource: ${JSON.stringify(entry).slice(0, 200)}`)
     return []
@@ -80,7 +80,7 @@ function resource(errors: Faults, entry: Fields): Resource | [] {
  * Parses resources to Mesos text. Roles and allocation may be absent, because the master knows the offer's
  * framework.
  */
-export function readResources(errors: Faults, list: unknown): string {
+export function readResources(errors: ParseErrors, list: unknown): string {
   const entries = asObjects(list).flatMap((entry) => resource(errors, entry))
   // Ranges that overlap stay as they are, so that the master rejects them.
   const given = formatResources(entries)
@@ -89,9 +89,9 @@ export function readResources(errors: Faults, list: unknown): string {
 
 /** Disk information of a volume `ID:PATH`. */
 function diskJson({ volume, source }: Resource): object {
-  if (volume === undefined) return source === undefined ? {} : { disk: sourceJson(source) }
+  if (volume === undefined) return source === undefined ? {} : { disk: diskSourceJson(source) }
   const [id = '', path = ''] = volume.split(/:(.*)/s)
-  return { disk: { persistence: { id }, volume: { mode: 'RW', container_path: path }, ...sourceJson(source) } }
+  return { disk: { persistence: { id }, volume: { mode: 'RW', container_path: path }, ...diskSourceJson(source) } }
 }
 
 /**

@@ -12,9 +12,9 @@ import type {
   Operation,
   TaskInfo,
 } from '../messages/objects.ts'
-import { byReservation } from '../reservations.ts'
+import { splitByReservation } from '../reservations.ts'
 import { formatResources, resourcesOf } from '../resources.ts'
-import { idOf, numberOf, present, type Faults } from './reader.ts'
+import { unwrapId, numberOf, omitUndefined, type ParseErrors } from './reader.ts'
 import { readResources } from './resources.ts'
 
 type Pairs = Readonly<Record<string, string>>
@@ -28,7 +28,7 @@ function command(fields: Fields | undefined): CommandInfo | undefined {
   if (!fields) return undefined
   const environment = pairsOf(asObject(fields['environment'])?.['variables'], 'name')
   const uris = asObjects(fields['uris']).map((uri) => String(uri['value'] ?? ''))
-  return present({
+  return omitUndefined({
     shell: fields['shell'] !== false,
     value: asText(fields['value']),
     arguments: Array.isArray(fields['arguments']) ? asTexts(fields['arguments']) : undefined,
@@ -44,7 +44,7 @@ function container(fields: Fields | undefined): ContainerInfo | undefined {
   const image =
     asText(docker?.['image']) ?? asText(asObject(asObject(asObject(fields['mesos'])?.['image'])?.['docker'])?.['name'])
   const type = fields['type'] === 'DOCKER' ? 'DOCKER' : 'MESOS'
-  return present({
+  return omitUndefined({
     type,
     image,
     forcePullImage: docker?.['force_pull_image'] === true ? true : undefined,
@@ -73,13 +73,13 @@ function healthCheck(fields: Fields | undefined): HealthCheckInfo | undefined {
   }
 }
 
-function executor(errors: Faults, fields: Fields | undefined): ExecutorInfo | undefined {
+function executor(errors: ParseErrors, fields: Fields | undefined): ExecutorInfo | undefined {
   if (!fields) return undefined
   const type = fields['type']
-  return present({
+  return omitUndefined({
     type: type === 'DEFAULT' || type === 'CUSTOM' ? type : undefined,
-    executorId: idOf(fields['executor_id']) ?? '',
-    frameworkId: idOf(fields['framework_id']),
+    executorId: unwrapId(fields['executor_id']) ?? '',
+    frameworkId: unwrapId(fields['framework_id']),
     command: command(asObject(fields['command'])),
     container: container(asObject(fields['container'])),
     resources: readResources(errors, fields['resources']),
@@ -90,11 +90,11 @@ function executor(errors: Faults, fields: Fields | undefined): ExecutorInfo | un
   }) as ExecutorInfo
 }
 
-function task(errors: Faults, fields: Fields): Evolved<TaskInfo> {
-  return present({
+function task(errors: ParseErrors, fields: Fields): Evolved<TaskInfo> {
+  return omitUndefined({
     name: asText(fields['name']) ?? '',
-    taskId: idOf(fields['task_id']) ?? '',
-    agentId: idOf(fields['agent_id']) ?? '',
+    taskId: unwrapId(fields['task_id']) ?? '',
+    agentId: unwrapId(fields['agent_id']) ?? '',
     resources: readResources(errors, fields['resources']),
     command: command(asObject(fields['command'])),
     executor: executor(errors, asObject(fields['executor'])),
@@ -108,14 +108,14 @@ function task(errors: Faults, fields: Fields): Evolved<TaskInfo> {
 }
 
 /** Parses a reservation to one operation for each role and labels. The amounts have neither. */
-function reservation(errors: Faults, type: 'RESERVE' | 'UNRESERVE', fields: Fields): Evolved<Operation>[] {
-  const parts = byReservation(resourcesOf(readResources(errors, fields['resources'])))
+function reservation(errors: ParseErrors, type: 'RESERVE' | 'UNRESERVE', fields: Fields): Evolved<Operation>[] {
+  const parts = splitByReservation(resourcesOf(readResources(errors, fields['resources'])))
   if (parts.length === 0) return [{ type, role: '*', resources: '' }]
   return parts.map(({ amounts, ...owner }) => ({ type, ...owner, resources: formatResources(amounts) }))
 }
 
 /** Parses an operation; empty if the simulated master does not support its type. */
-function operation(errors: Faults, fields: Fields): Evolved<Operation> | Evolved<Operation>[] {
+function operation(errors: ParseErrors, fields: Fields): Evolved<Operation> | Evolved<Operation>[] {
   const type = asText(fields['type']) ?? ''
   const payload = asObject(fields[type.toLowerCase()]) ?? {}
   switch (type) {
@@ -139,6 +139,6 @@ function operation(errors: Faults, fields: Fields): Evolved<Operation> | Evolved
   }
 }
 
-export function readOperations(errors: Faults, list: unknown): readonly Evolved<Operation>[] {
+export function readOperations(errors: ParseErrors, list: unknown): readonly Evolved<Operation>[] {
   return asObjects(list).flatMap((fields) => operation(errors, fields))
 }

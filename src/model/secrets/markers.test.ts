@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { isPlainObject } from '#base/json.ts'
 import { simulate } from '#sim/simulate.ts'
-import { gathered } from '../import/gather.ts'
+import { scenarioFromFiles } from '../import/gather.ts'
 import { recognise } from '../import/recognise.ts'
 import { checksumOf } from '../link/checksum.fixture.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
@@ -102,7 +102,7 @@ it('a random dump keeps markers only in its names', () => {
     const more = { labels: labels.labels, user: text(), note: text(), discovery: { name: text() } }
     const framework = { id: 'F0', name: 'batch', user: text(), principal: text(), tasks: [{ ...task, ...more }] }
     const state = { flags: { zk: text() }, slaves: [agent], frameworks: [framework] }
-    const { document } = gathered([{ name: 'state.json', found: recognise(state) }])
+    const { document } = scenarioFromFiles([{ name: 'state.json', found: recognise(state) }])
     const short = { ...(document as ScenarioDocument), untilMs: 5000 }
     const { document: cleaned } = redact(short)
     expect(markedPaths(short)).toContain('/agents/n/tasks/n/name')

@@ -1,7 +1,7 @@
 /** Replaces possibly secret strings by `redacted-N`, in such a way that the redacted scenario simulates the same. */
 import { sameJson } from '#base/json.ts'
 import { isUri } from '../marathon/rulesDeprecated.ts'
-import { processOf } from '../process.ts'
+import { parseCommand } from '../process.ts'
 
 const PLACEHOLDER = /redacted-(\d{1,9})/g
 
@@ -9,7 +9,7 @@ const PLACEHOLDER = /redacted-(\d{1,9})/g
 export const UNKNOWN_COMMAND = '# the command is not in the dump'
 
 function isSimulated(step: string): boolean {
-  return processOf(step).runMs !== null || /^sleep\s+infinity$/.test(step)
+  return parseCommand(step).runMs !== null || /^sleep\s+infinity$/.test(step)
 }
 
 /**
@@ -58,7 +58,7 @@ export class Placeholders {
     const line = words.join(' ')
     if (line.split(/;|&&/).every((step) => isSimulated(step.trim()))) return words
     const replaced = words.map((word) => this.command(word))
-    return sameJson(processOf(replaced.join(' ')), processOf(line)) ? replaced : [this.command(line)]
+    return sameJson(parseCommand(replaced.join(' ')), parseCommand(line)) ? replaced : [this.command(line)]
   }
 
   /** Replaces the user, password, query and fragment of an address. An address that Marathon refuses stays invalid. */

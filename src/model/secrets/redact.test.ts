@@ -6,17 +6,18 @@ import { redactForSharing } from '#content/scenarios/redaction.ts'
 import { simulate } from '#sim/simulate.ts'
 import { DCOS_CLUSTER } from '../import/dcos.ts'
 import { FORTY } from '../import/fortyApps.fixture.ts'
-import { gathered } from '../import/gather.ts'
+import { scenarioFromFiles } from '../import/gather.ts'
 import { recognise, recogniseText } from '../import/recognise.ts'
 import { checksumOf } from '../link/checksum.fixture.ts'
-import { processOf } from '../process.ts'
+import { parseCommand } from '../process.ts'
 import { parseScenario } from '../scenario/parse.ts'
 import { isLikelySecret } from './likely.ts'
 import { Placeholders } from './placeholders.ts'
 import { redact } from './redact.ts'
 import { MARKER, SECRET_APP, SECRET_DOCKER_APP, SECRET_STATE } from './secrets.fixture.ts'
 
-const imported = (...values) => gathered(values.map((value) => ({ name: 'file', found: recognise(value) }))).document
+const imported = (...values) =>
+  scenarioFromFiles(values.map((value) => ({ name: 'file', found: recognise(value) }))).document
 const withActions = (...actions) => ({
   ...DCOS_CLUSTER,
   actions: actions.map((action, n) => ({ atMs: 3000 + 8000 * n, framework: 'marathon', ...action })),
@@ -111,7 +112,7 @@ describe('redaction', () => {
       name: '',
       found: recogniseText(text),
     }))
-    const { document } = gathered(files)
+    const { document } = scenarioFromFiles(files)
     expect(runOf(redact(document).document)).toEqual(runOf(document))
   })
 
@@ -141,7 +142,7 @@ describe('placeholders', () => {
     const holds = (pieces) => {
       const command = fresh().command(pieces.join(''))
       expect(command).not.toContain(MARKER)
-      expect(processOf(command)).toEqual(processOf(pieces.join('')))
+      expect(parseCommand(command)).toEqual(parseCommand(pieces.join('')))
     }
     fc.assert(fc.property(fc.array(piece, { maxLength: 8 }), holds), { seed: 1, numRuns: 500 })
   })

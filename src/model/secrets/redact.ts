@@ -5,17 +5,17 @@
  */
 import { type Fields, isPlainObject } from '#base/json.ts'
 import type { ScenarioDocument } from '../scenario/document.ts'
-import { below } from '../scenario/read.ts'
-import { KEPT } from './kept/scenario.ts'
+import { childPath } from '../scenario/read.ts'
+import { SCENARIO_RULES } from './kept/scenario.ts'
 import { isLikelySecret, isSecretName } from './likely.ts'
 import { Placeholders } from './placeholders.ts'
 import {
   APP_ID,
   ARGUMENTS,
   CREDENTIAL,
-  OTHER,
+  REDACT,
   type RemainingKind,
-  replaced as replacedAs,
+  redactAs as replacedAs,
   type Rule,
   type SecretKind,
   TextRule,
@@ -56,7 +56,7 @@ type Rules = Readonly<Record<string, Rule | undefined>>
 function defaultRule(expected: Rule, { key }: Position): TextRule {
   if (expected === CREDENTIAL || isSecretName(key)) return CREDENTIAL
   if (Array.isArray(expected)) return defaultRule(expected[0], ROOT)
-  return expected instanceof TextRule && expected.kind !== 'credential' ? replacedAs(expected.kind) : OTHER
+  return expected instanceof TextRule && expected.kind !== 'credential' ? replacedAs(expected.kind) : REDACT
 }
 
 class Redactor {
@@ -74,7 +74,7 @@ class Redactor {
   }
 
   redact(document: ScenarioDocument): ScenarioDocument {
-    return this.#walk(document, KEPT, ROOT) as ScenarioDocument
+    return this.#walk(document, SCENARIO_RULES, ROOT) as ScenarioDocument
   }
 
   #walk(value: unknown, rule: Rule, at: Position): unknown {
@@ -93,7 +93,7 @@ class Redactor {
       return words
     }
     const item: Rule = Array.isArray(rule) ? rule[0] : defaultRule(rule, at)
-    return list.map((value, i) => this.#walk(value, item, { ...at, path: below(at.path, i) }))
+    return list.map((value, i) => this.#walk(value, item, { ...at, path: childPath(at.path, i) }))
   }
 
   #object(holder: Fields, rule: Rule, at: Position): Fields {
@@ -105,9 +105,9 @@ class Redactor {
     const members = Object.entries(holder).map(([given, value]) => {
       const own = Object.hasOwn(rules, given) && given !== '*' ? rules[given] : undefined
       const key = own ? given : this.placeholders.key(given, value === null || value === '')
-      const inner = { path: below(at.path, key), owner, name: key === 'value' ? pairName : key, key, holder }
+      const inner = { path: childPath(at.path, key), owner, name: key === 'value' ? pairName : key, key, holder }
       if (key !== given) this.#record('credential', inner, given)
-      return [key, this.#walk(value, own ?? rules['*'] ?? defaultRule(OTHER, inner), inner)]
+      return [key, this.#walk(value, own ?? rules['*'] ?? defaultRule(REDACT, inner), inner)]
     })
     return Object.fromEntries(members)
   }

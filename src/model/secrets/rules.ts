@@ -32,7 +32,7 @@ export class TextRule {
 }
 
 /** Where a value is. */
-export interface Place {
+export interface ValueContext {
   readonly key: string
   /** The innermost object around the value. */
   readonly holder: Fields
@@ -41,19 +41,19 @@ export interface Place {
 }
 
 /** Picks the rule by the value or its place. */
-export type Choice = (value: unknown, place: Place) => Rule
+export type RuleSelector = (value: unknown, place: ValueContext) => Rule
 
 /** The key `*` of an object's rules stands for all other keys. */
-export type Rule = TextRule | Choice | readonly [Rule] | { readonly [key: string]: Rule | undefined }
+export type Rule = TextRule | RuleSelector | readonly [Rule] | { readonly [key: string]: Rule | undefined }
 
 /** An allowlist for documents of type `T`: it can name only keys that `T` has. */
-export type Kept<T> =
+export type Allowlist<T> =
   | TextRule
-  | Choice
+  | RuleSelector
   | (T extends readonly (infer Item)[]
-      ? readonly [Kept<Item>]
+      ? readonly [Allowlist<Item>]
       : T extends object
-        ? { readonly [K in keyof T as unknown extends T[K] ? never : K]?: Kept<T[K]> }
+        ? { readonly [K in keyof T as unknown extends T[K] ? never : K]?: Allowlist<T[K]> }
         : never)
 
 type HasText<T> = T extends string
@@ -64,42 +64,44 @@ type HasText<T> = T extends string
       ? { [K in keyof T]-?: HasText<T[K]> }[keyof T]
       : never
 
-/** Like `Kept`, but every key of `T` that holds text needs a rule, so that a new field is not replaced unnoticed. */
-export type KeptAll<T> = { readonly [K in keyof T as true extends HasText<T[K]> ? K : never]-?: Kept<T[K]> }
+/** Like `Allowlist`, but every key of `T` that holds text needs a rule, so that a new field is not replaced unnoticed. */
+export type CompleteAllowlist<T> = {
+  readonly [K in keyof T as true extends HasText<T[K]> ? K : never]-?: Allowlist<T[K]>
+}
 
-export function replaced(kind: SecretKind): TextRule {
+export function redactAs(kind: SecretKind): TextRule {
   return new TextRule(kind, (text, placeholders) => placeholders.whole(text))
 }
 
-export const OTHER = replaced('other')
-export const CREDENTIAL = replaced('credential')
+export const REDACT = redactAs('other')
+export const CREDENTIAL = redactAs('credential')
 export const COMMAND = new TextRule('command', (text, placeholders) => placeholders.command(text))
 /** The words of a program that runs without a shell. They are replaced together, because `sleep 5` has two. */
 export const ARGUMENTS: readonly [TextRule] = [COMMAND]
 
 const withoutCredentials: Clean = (text, placeholders) => placeholders.urisIn(text)
 /** Keeps the string, except for credentials in any URIs within it. */
-export const NAME = new TextRule('credential', withoutCredentials)
+export const KEEP = new TextRule('credential', withoutCredentials)
 export const APP_ID = new TextRule('credential', withoutCredentials, 'apps')
 export const URI = new TextRule('credential', (text, placeholders) => placeholders.uri(text), 'uris')
 export const IMAGE = new TextRule('credential', (text, placeholders) => placeholders.image(text), 'images')
 
 /** Keeps a text that passes the test; otherwise `rule` applies. */
-export function keptIf(test: (text: string) => boolean, rule: TextRule = OTHER): TextRule {
+export function keepIf(test: (text: string) => boolean, rule: TextRule = REDACT): TextRule {
   return new TextRule(rule.kind, (text, placeholders) => (test(text) ? text : rule.clean(text, placeholders)))
 }
 
 /** Keeps a text that is one of the words, in any case. */
 export function oneOf(...words: readonly string[]): TextRule {
   const known = new Set(words.map((word) => word.toLowerCase()))
-  return keptIf((text) => known.has(text.toLowerCase()))
+  return keepIf((text) => known.has(text.toLowerCase()))
 }
 
-export const NUMBER = keptIf((text) => Number.isFinite(Number(text)))
+export const NUMBER = keepIf((text) => Number.isFinite(Number(text)))
 export const BOOLEAN = oneOf('true', 'false')
 
 /** Makes the replacement of an invalid string invalid too, so that a rejected document is still rejected. */
-export function validLike(isValid: (text: string) => boolean, rule: TextRule): TextRule {
+export function preserveInvalidity(isValid: (text: string) => boolean, rule: TextRule): TextRule {
   const clean: Clean = (text, placeholders) => {
     const cleaned = rule.clean(text, placeholders)
     return cleaned !== text && isValid(cleaned) && !isValid(text) ? `${cleaned}// ` : cleaned
@@ -107,8 +109,8 @@ export function validLike(isValid: (text: string) => boolean, rule: TextRule): T
   return new TextRule(rule.kind, clean, rule.listedAs)
 }
 
-/** Like `validLike`, for a limit of the length. */
-export function atMost(length: number, rule: TextRule): TextRule {
+/** Like `preserveInvalidity`, for a limit of the length. */
+export function preserveTooLong(length: number, rule: TextRule): TextRule {
   const clean: Clean = (text, placeholders) => {
     const cleaned = rule.clean(text, placeholders)
     return text.length > length ? cleaned.padEnd(length + 1, ' ') : cleaned
@@ -118,8 +120,8 @@ export function atMost(length: number, rule: TextRule): TextRule {
 
 /** Rule for a map or a list of pairs of `kind`. Only the values whose name passes the test stay. */
 function valuesOf(kind: SecretKind, stays: (name: string) => boolean): (name: unknown) => TextRule {
-  const rule = replaced(kind)
-  return (name) => (typeof name === 'string' && stays(name) ? NAME : rule)
+  const rule = redactAs(kind)
+  return (name) => (typeof name === 'string' && stays(name) ? KEEP : rule)
 }
 
 /** Labels that Marathon itself reads. Source: Apps.scala, AppValidation.scala, ResourceMatcher.scala, TaskLabels.scala. */
@@ -133,22 +135,22 @@ const MARATHON_LABELS: ReadonlySet<string> = new Set([
   INSTANCE_LABEL,
 ])
 
-export const variableValue = valuesOf('environment', (name) => name.startsWith('MESOSCOPE_'))
-export const labelValue = valuesOf('label', (name) => MARATHON_LABELS.has(name))
+export const variableValueRule = valuesOf('environment', (name) => name.startsWith('MESOSCOPE_'))
+export const labelValueRule = valuesOf('label', (name) => MARATHON_LABELS.has(name))
 
 /** Rule for a map of the user's own names. Anything else in its place is replaced as `kind`. */
-export function mapOf(kind: SecretKind, member: Choice): Choice {
-  const [members, otherwise] = [{ '*': member }, replaced(kind)]
+export function mapOf(kind: SecretKind, member: RuleSelector): RuleSelector {
+  const [members, otherwise] = [{ '*': member }, redactAs(kind)]
   return (value) => (isPlainObject(value) ? members : otherwise)
 }
 
-export const LABELS = mapOf('label', (_, { key }) => labelValue(key))
+export const LABELS = mapOf('label', (_, { key }) => labelValueRule(key))
 
 /**
  * A task's name is kept only if the task's id contains it anyway: some frameworks use the whole command as the name.
  */
-export function taskName(id: unknown): TextRule {
+export function taskNameRule(id: unknown): TextRule {
   const text = typeof id === 'string' ? id : ''
   const app = (parseTaskId(text) ?? parsePodTaskId(text))?.app
-  return keptIf((name) => !name.includes('://') && (text.includes(name) || (!!app && name === mesosTaskName(app))))
+  return keepIf((name) => !name.includes('://') && (text.includes(name) || (!!app && name === mesosTaskName(app))))
 }

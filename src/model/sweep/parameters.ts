@@ -111,23 +111,24 @@ function withPointer(document: ScenarioDocument, path: string, value: number): R
 
 interface ParameterKind {
   /** The highest allowed value; higher ones would make the runs too slow. */
-  readonly most: number
+  readonly max: number
   /** Whether a document has the parameter. `of`: the framework or app in brackets after its name. */
-  readonly isIn: (document: ScenarioDocument, of: string | null) => boolean
+  readonly existsIn: (document: ScenarioDocument, of: string | null) => boolean
   /** Returns the document with the parameter set to `value`. */
-  readonly turn: (document: ScenarioDocument, value: number, of: string | null, rng: RngState) => ScenarioDocument
+  readonly apply: (document: ScenarioDocument, value: number, of: string | null, rng: RngState) => ScenarioDocument
 }
 
-const hasNoArgument: ParameterKind['isIn'] = (_, of) => of === null
-const hasRefusing: ParameterKind['isIn'] = ({ frameworks }, of) => frameworks.some((one) => hasRefuseSetting(one, of))
-const hasApp: ParameterKind['isIn'] = ({ actions = [] }, of) => actions.some((action) => isSubmitOf(action, of))
+const hasNoArgument: ParameterKind['existsIn'] = (_, of) => of === null
+const hasRefusing: ParameterKind['existsIn'] = ({ frameworks }, of) =>
+  frameworks.some((one) => hasRefuseSetting(one, of))
+const hasApp: ParameterKind['existsIn'] = ({ actions = [] }, of) => actions.some((action) => isSubmitOf(action, of))
 
 const KINDS = new Map<string, ParameterKind>([
-  ['latencyMs', { most: 600_000, isIn: hasNoArgument, turn: withLatency }],
-  ['losses', { most: 100, isIn: hasNoArgument, turn: withLosses }],
-  ['agents', { most: 1000, isIn: hasNoArgument, turn: withAgents }],
-  ['refuseMs', { most: 31_536_000_000, isIn: hasRefusing, turn: withRefuseMs }],
-  ['instances', { most: 1000, isIn: hasApp, turn: withInstances }],
+  ['latencyMs', { max: 600_000, existsIn: hasNoArgument, apply: withLatency }],
+  ['losses', { max: 100, existsIn: hasNoArgument, apply: withLosses }],
+  ['agents', { max: 1000, existsIn: hasNoArgument, apply: withAgents }],
+  ['refuseMs', { max: 31_536_000_000, existsIn: hasRefusing, apply: withRefuseMs }],
+  ['instances', { max: 1000, existsIn: hasApp, apply: withInstances }],
 ])
 
 /** Splits `refuseMs(marathon)` into kind and argument. `kind` is undefined for a JSON pointer or an unknown name. */
@@ -138,7 +139,7 @@ function parseName(name: string) {
 
 function withParameter(document: ScenarioDocument, name: string, value: number, rng: RngState) {
   const { kind, of } = parseName(name)
-  return kind ? ok(kind.turn(document, value, of, rng)) : withPointer(document, name, value)
+  return kind ? ok(kind.apply(document, value, of, rng)) : withPointer(document, name, value)
 }
 
 function drawValue({ from, to }: Parameter, rng: RngState): number {
@@ -175,11 +176,11 @@ function readParameter(text: string, at: number, document: ScenarioDocument): Re
   const name = written.trim()
   const parameter: Parameter = { name, from: Number(low), to: Number(high) }
   const { kind, of } = parseName(name)
-  if (!name.startsWith('/') && !kind?.isIn(document, of))
+  if (!name.startsWith('/') && !kind?.existsIn(document, of))
     return issue(offset, 'parameter', name, `this scenario has no parameter '${name}'`)
   const isWhole = Number.isInteger(parameter.from) && Number.isInteger(parameter.to)
-  const isOutside = kind && (parameter.from < 0 || parameter.to > kind.most || !isWhole)
-  const rule = kind ? `whole numbers from 0 to ${kind.most}, upwards` : 'upwards'
+  const isOutside = kind && (parameter.from < 0 || parameter.to > kind.max || !isWhole)
+  const rule = kind ? `whole numbers from 0 to ${kind.max}, upwards` : 'upwards'
   if (parameter.from > parameter.to || isOutside) return issue(offset, 'range', name, `${name}: ${rule}`)
   const tried = withParameter(document, name, parameter.from, makeRng(0, name))
   return tried.ok ? ok(parameter) : issue(offset, 'parameter', name, `${name}: ${tried.error}`)

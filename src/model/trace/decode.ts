@@ -48,7 +48,7 @@ const KEYS: { readonly [T in RecordType]: (columns: Columns) => object } = {
   timer: ({ trace, i, from, name }) => ({
     of: from,
     name,
-    what: trace.whatOf(i),
+    what: trace.timerEventOf(i),
     dueAt: orNull(trace.due[i] as number),
   }),
   task: taskKeys,
@@ -98,7 +98,7 @@ function fastKeysJson(trace: TraceStore, i: number): string | null {
     case RECORD.state:
       return `"of":${text(from)},"from":${text(trace.link[i] as number)},"to":${text(to)},"event":${text(name)}`
     case RECORD.timer:
-      return `"of":${text(from)},"name":${text(name)},"what":"${trace.whatOf(i)}","dueAt":${orNull(trace.due[i] as number)}`
+      return `"of":${text(from)},"name":${text(name)},"what":"${trace.timerEventOf(i)}","dueAt":${orNull(trace.due[i] as number)}`
     default:
       return null
   }

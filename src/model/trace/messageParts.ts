@@ -6,7 +6,7 @@ import type { MessageBodies } from '../messages/bodies.ts'
 import type { DriverCalls } from '../messages/driverBodies.ts'
 import type { StatusUpdateEvent } from '../messages/marathonBodies.ts'
 import type { Offer, TaskStatus } from '../messages/objects.ts'
-import type { Readable } from './readable.ts'
+import type { RecordColumns } from './readable.ts'
 import type { Grant } from './records.ts'
 
 /** Keys in the bodies of messages; the texts are those of Marathon's events. */
@@ -40,22 +40,22 @@ function firstCapture(pattern: RegExp, text: string): string | undefined {
 }
 
 /** Ids of the tasks, executors and Marathon instances that a message names. The app can be read from each id. */
-export function workIdsIn(trace: Readable, sent: number): readonly string[] {
+export function workIdsIn(trace: RecordColumns, sent: number): readonly string[] {
   return allCaptures(WORK_ID, trace.bodyText(sent))
 }
 
 /** Texts that may be the id of an app or of a BCS process, in a message from or to the client. */
-export function appNamesIn(trace: Readable, sent: number): readonly string[] {
+export function appNamesIn(trace: RecordColumns, sent: number): readonly string[] {
   return Array.from(trace.bodyText(sent).matchAll(APP_IDS), ([, id, inPath]) => id ?? inPath ?? '')
 }
 
 /** The state of a task in a status update, or in Marathon's event for one. */
-export function reportedState(trace: Readable, sent: number): string | undefined {
+export function reportedState(trace: RecordColumns, sent: number): string | undefined {
   return firstCapture(STATE, trace.bodyText(sent))
 }
 
 /** The first offer that a call answers. */
-export function answeredOffer(trace: Readable, sent: number): string | undefined {
+export function answeredOffer(trace: RecordColumns, sent: number): string | undefined {
   return firstCapture(OFFER, trace.bodyText(sent))
 }
 
@@ -70,16 +70,16 @@ const PATTERNS_BY_KEY = {
 }
 
 /** The texts under a key, at any depth. */
-export function textsIn(trace: Readable, sent: number, key: keyof typeof PATTERNS_BY_KEY): readonly string[] {
+export function textsIn(trace: RecordColumns, sent: number, key: keyof typeof PATTERNS_BY_KEY): readonly string[] {
   return allCaptures(PATTERNS_BY_KEY[key], trace.bodyText(sent))
 }
 
 /** The duration of the filter that a call asks for, in seconds; 0 if it names none. */
-export function refuseSecondsIn(trace: Readable, sent: number): number {
+export function refuseSecondsIn(trace: RecordColumns, sent: number): number {
   return Number(firstCapture(/"refuseSeconds":([\d.e+]+)/, trace.bodyText(sent)) ?? 0)
 }
 
 /** Whether the body of a record has exactly this text, under any key. */
-export function mentions(trace: Readable, i: number, text: string): boolean {
+export function mentions(trace: RecordColumns, i: number, text: string): boolean {
   return trace.bodyText(i).includes(JSON.stringify(text))
 }

@@ -1,9 +1,9 @@
 /** One chunk of a trace, readable without the chunks before it: for programs that stream a trace. */
 import { decodeText } from '#base/platform.ts'
 import type { TraceChunk } from './chunk.ts'
-import { Readable } from './readable.ts'
+import { RecordColumns } from './readable.ts'
 
-export class TracePiece extends Readable {
+export class TracePiece extends RecordColumns {
   declare readonly first: number
   declare readonly bodyStart: Uint32Array
   declare readonly arena: Uint8Array

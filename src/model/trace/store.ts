@@ -5,12 +5,12 @@
  */
 import { assert } from '#base/assert.ts'
 import { growColumns } from '#base/collections.ts'
-import { firstNot, lastAtMost } from '#base/search.ts'
+import { partitionPoint, lastAtMost } from '#base/search.ts'
 import { readUtf8 } from '#base/utf8.ts'
 import { RECORD, type SeenBy } from './records.ts'
 import { RECORD_COLUMNS, type TraceChunk } from './chunk.ts'
 import { type FlagKey, memberFlag, memberText, type TextKey } from './memberText.ts'
-import { Readable } from './readable.ts'
+import { RecordColumns } from './readable.ts'
 
 /** The JSON bodies of one chunk: their UTF-8 bytes, and the offset of each body. */
 type Arena = Pick<TraceChunk, 'first' | 'count' | 'bodyStart' | 'arena'>
@@ -32,7 +32,7 @@ const GROWTH = 4
 const COLUMNS = [...RECORD_COLUMNS, 'fate'] as const
 
 /** Growing columns, append-only except for `truncate`. Readers must not write to the columns. */
-export class TraceStore extends Readable {
+export class TraceStore extends RecordColumns {
   override count = 0
   /** Number of truncations. Memoized derivations are invalid when it changes. */
   cuts = 0
@@ -241,7 +241,7 @@ interface BodyBytes {
 }
 
 function bodyAt(arenas: readonly Arena[], i: number): BodyBytes {
-  const arena = arenas[firstNot(0, arenas.length, (k) => (arenas[k] as Arena).first <= i) - 1]
+  const arena = arenas[partitionPoint(0, arenas.length, (k) => (arenas[k] as Arena).first <= i) - 1]
   assert(arena !== undefined && i - arena.first < arena.count, `record ${i} has an arena`)
   const k = i - arena.first
   return { arena: arena.arena, from: arena.bodyStart[k] as number, to: arena.bodyStart[k + 1] as number }

@@ -1,23 +1,23 @@
 /** Warnings about the apps in a scenario: Marathon refuses them, ignores a key, or a `MESOSCOPE_*` variable is wrong. */
 import { asList, isPlainObject } from '#base/json.ts'
-import { docAt, listAt } from '../import/dump/values.ts'
-import { appErrorsOf } from '../import/judge.ts'
-import { groupMembers, membersOf } from '../import/members.ts'
-import { CONTAINER_STEPS, FAILURE_VARIABLES, failuresIn } from '../launchFailures.ts'
+import { objectAt, objectsAt } from '../import/dump/values.ts'
+import { appErrorsOf } from '../import/validateApps.ts'
+import { listGroupDefinitions, listDefinitions } from '../import/members.ts'
+import { CONTAINER_STEPS, FAILURE_VARIABLES, failuresFromEnvironment } from '../launchFailures.ts'
 import { type ClusterView, EMPTY_CLUSTER, mergeAppUpdate } from '../marathon/answer.ts'
-import { type Hosts, hostsAt } from '../marathon/hosts.ts'
+import { type Hosts, hostnamesAt } from '../marathon/hosts.ts'
 import { canonicalPath } from '../marathon/ids.ts'
 import { parseRunSpec } from '../marathon/pod.ts'
 import { podOfAction } from '../marathon/podDocument.ts'
 import type { App } from '../marathon/shape.ts'
 import { pointer } from '../pointer.ts'
 import { BEHAVIOUR_VARIABLES } from '../process.ts'
-import { closest } from '../scenario/closest.ts'
+import { closestName } from '../scenario/closest.ts'
 import type { ForeignDocument, ScenarioDocument } from '../scenario/document.ts'
 import type { MarathonSpec, Scenario } from '../scenario/types.ts'
-import { below, definitionWarnings, dependencyWarnings, keyWarnings, knownIds } from './definition.ts'
+import { prefixPaths, definitionWarnings, dependencyWarnings, keyWarnings, knownIds } from './definition.ts'
 import { hostWarnings } from './hosts.ts'
-import { meant, warning, type Warning } from './warning.ts'
+import { suggestionParam, warning, type Warning } from './warning.ts'
 
 const NUMBER = { pattern: /^\d+(?:\.\d+)?$/, examples: '"1", "30"' }
 const SECONDS_OR_NEVER = { pattern: /^(?:\d+(?:\.\d+)?|never)$/, examples: '"30", "never"' }
@@ -38,14 +38,17 @@ function* variableWarnings(env: unknown, path: string): Generator<Warning> {
     if (!/^MESOSCOPE_/i.test(name) || typeof value !== 'string') continue
     const { pattern, examples = '' } = VARIABLES.get(name) ?? {}
     if (!pattern)
-      yield warning('unknownVariable', path + pointer(name), { name, ...meant(closest(name, [...VARIABLES.keys()])) })
+      yield warning('unknownVariable', path + pointer(name), {
+        name,
+        ...suggestionParam(closestName(name, [...VARIABLES.keys()])),
+      })
     else if (!pattern.test(value.trim())) yield warning('badVariable', path + pointer(name), { name, examples })
   }
 }
 
 /** Warns if a variable asks for the failure of a step that the launch does not have without `key`. */
 function* missingStepWarnings(env: unknown, path: string, step: 'pull' | 'fetch', key: string): Generator<Warning> {
-  if (failuresIn(isPlainObject(env) ? env : {}).steps.includes(step))
+  if (failuresFromEnvironment(isPlainObject(env) ? env : {}).steps.includes(step))
     yield warning('needs', path + pointer(FAILURE_VARIABLES[step]), { key })
 }
 
@@ -57,7 +60,7 @@ function* validationWarnings(
   old?: App | null,
 ): Generator<Warning, App | null> {
   const read = old ? mergeAppUpdate(old, app, settings) : parseRunSpec(app, settings)
-  yield* below(path, definitionWarnings(app, read.ok ? read.value : null))
+  yield* prefixPaths(path, definitionWarnings(app, read.ok ? read.value : null))
   if (read.ok) return read.value
   // The run reports the refusal of an update.
   if (old !== undefined) return old
@@ -71,10 +74,10 @@ function* validationWarnings(
 /** Keys of a pod that Marathon validates and stores, but that change nothing in the simulation. */
 function* unsimulatedKeys(pod: ForeignDocument): Generator<readonly (string | number)[]> {
   if (pod['linuxInfo']) yield ['linuxInfo']
-  for (const [k, container] of listAt(pod, 'containers').entries()) {
+  for (const [k, container] of objectsAt(pod, 'containers').entries()) {
     for (const key of ['linuxInfo', 'check', 'tty']) if (container[key]) yield ['containers', k, key]
-    if (docAt(container, 'image')['pullConfig']) yield ['containers', k, 'image', 'pullConfig']
-    for (const [n, { networkNames }] of listAt(container, 'endpoints').entries())
+    if (objectAt(container, 'image')['pullConfig']) yield ['containers', k, 'image', 'pullConfig']
+    for (const [n, { networkNames }] of objectsAt(container, 'endpoints').entries())
       if (Array.isArray(networkNames) && networkNames.length > 0)
         yield ['containers', k, 'endpoints', n, 'networkNames']
   }
@@ -82,16 +85,16 @@ function* unsimulatedKeys(pod: ForeignDocument): Generator<readonly (string | nu
 
 function* podWarnings(pod: ForeignDocument, path: string, settings: ClusterView, hosts: Hosts): Generator<Warning> {
   yield* validationWarnings({ containers: [], ...pod }, path, settings)
-  yield* below(path, keyWarnings(pod, 'pod'))
+  yield* prefixPaths(path, keyWarnings(pod, 'pod'))
   for (const keys of unsimulatedKeys(pod)) yield warning('notSimulated', path + pointer(...keys))
   yield* variableWarnings(pod['environment'], `${path}/environment`)
-  for (const [k, { environment: env, image, artifacts }] of listAt(pod, 'containers').entries()) {
+  for (const [k, { environment: env, image, artifacts }] of objectsAt(pod, 'containers').entries()) {
     const at = path + pointer('containers', k, 'environment')
     yield* variableWarnings(env, at)
     if (!image) yield* missingStepWarnings(env, at, 'pull', 'image')
     if (!artifacts) yield* missingStepWarnings(env, at, 'fetch', 'artifacts')
   }
-  yield* below(path, hostWarnings(pod, hosts))
+  yield* prefixPaths(path, hostWarnings(pod, hosts))
 }
 
 /** `old`: undefined for a new app; for an update, the stored app, or null if that is not known. */
@@ -103,19 +106,19 @@ function* singleAppWarnings(
   old?: App | null,
 ): Generator<Warning, App | null> {
   const stored = yield* validationWarnings(app, path, settings, old)
-  yield* below(path, keyWarnings(app, 'app'))
+  yield* prefixPaths(path, keyWarnings(app, 'app'))
   yield* variableWarnings(app['env'], `${path}/env`)
-  if (old === undefined && !docAt(app, 'container')['docker'])
+  if (old === undefined && !objectAt(app, 'container')['docker'])
     yield* missingStepWarnings(app['env'], `${path}/env`, 'pull', 'container.docker.image')
   if (old === undefined && [...asList(app['fetch']), ...asList(app['uris'])].length === 0)
     yield* missingStepWarnings(app['env'], `${path}/env`, 'fetch', 'fetch')
-  yield* below(path, hostWarnings(app, hosts))
+  yield* prefixPaths(path, hostWarnings(app, hosts))
   return stored
 }
 
 function* groupWarnings(group: ForeignDocument, path: string, settings: ClusterView, hosts: Hosts): Generator<Warning> {
-  for (const { kind, id, document, path: own } of groupMembers(group, path)) {
-    if (kind === 'group') yield* below(own, keyWarnings(document, kind))
+  for (const { kind, id, document, path: own } of listGroupDefinitions(group, path)) {
+    if (kind === 'group') yield* prefixPaths(own, keyWarnings(document, kind))
     if (kind !== 'app') continue
     // One invalid app makes Marathon refuse the whole group.
     for (const one of singleAppWarnings('id' in document ? { ...document, id } : document, own, settings, hosts))
@@ -127,10 +130,10 @@ function* groupWarnings(group: ForeignDocument, path: string, settings: ClusterV
 function dependenciesIn({ actions = [] }: ScenarioDocument, spec: MarathonSpec, path: string): Iterable<Warning> {
   const submitted = actions.flatMap((action, i) =>
     action['framework'] === spec.id
-      ? ['app', 'group', 'body'].flatMap((key) => membersOf(action[key], `/actions/${i}/${key}`))
+      ? ['app', 'group', 'body'].flatMap((key) => listDefinitions(action[key], `/actions/${i}/${key}`))
       : [],
   )
-  const members = [...membersOf(spec.apps, `${path}/apps`), ...submitted]
+  const members = [...listDefinitions(spec.apps, `${path}/apps`), ...submitted]
   return dependencyWarnings(members, knownIds(members))
 }
 
@@ -141,7 +144,7 @@ function settingsOf({ roles, flags }: MarathonSpec): ClusterView {
 /** Each app is checked by itself, in linear time. Conflicts between apps show in the run. */
 export function* appWarnings(document: ScenarioDocument, scenario: Scenario): Generator<Warning> {
   const { frameworks } = scenario
-  const hosts = hostsAt(scenario, Infinity)
+  const hosts = hostnamesAt(scenario, Infinity)
   const marathons = new Map<unknown, { settings: ClusterView; apps: Map<string, App | null> }>()
   const idOf = (app: ForeignDocument): string => canonicalPath(String(app['id']))
   for (const [i, spec] of frameworks.entries()) {

@@ -3,8 +3,8 @@
  * the same in a scenario, in `app --check` and in the form. Paths are relative to the given document.
  */
 import { asObjects, asTexts, fieldOf, listOf } from '#base/json.ts'
-import { asWritten } from '../import/apps.ts'
-import type { Member } from '../import/members.ts'
+import { withoutStatusFields } from '../import/apps.ts'
+import type { LocatedDefinition } from '../import/members.ts'
 import { canonicalPath, groupsAbove } from '../marathon/ids.ts'
 import { isHostMode } from '../marathon/migrate.ts'
 import { servicePortOnly } from '../marathon/servicePorts.ts'
@@ -12,15 +12,19 @@ import type { App } from '../marathon/shape.ts'
 import { repeatedHostPort } from '../marathon/task.ts'
 import { unknownKeysOf } from '../marathon/unknownKeys.ts'
 import { pointer, valueAt } from '../pointer.ts'
-import { closest } from '../scenario/closest.ts'
+import { closestName } from '../scenario/closest.ts'
 import type { ForeignDocument } from '../scenario/document.ts'
-import { meant, warning, type Warning } from './warning.ts'
+import { suggestionParam, warning, type Warning } from './warning.ts'
 
 /** For a group, only its own keys are checked, not those of its apps and subgroups. */
-export function keyWarnings(document: ForeignDocument, kind: Member['kind']): readonly Warning[] {
+export function keyWarnings(document: ForeignDocument, kind: LocatedDefinition['kind']): readonly Warning[] {
   const own = kind === 'group' ? { ...document, apps: [], groups: [] } : document
-  return unknownKeysOf(asWritten(own), kind).map((key) =>
-    warning('unknownKey', pointer(...key.path), key.belongs === null ? meant(key.meant) : { belongs: key.belongs }),
+  return unknownKeysOf(withoutStatusFields(own), kind).map((key) =>
+    warning(
+      'unknownKey',
+      pointer(...key.path),
+      key.belongs === null ? suggestionParam(key.meant) : { belongs: key.belongs },
+    ),
   )
 }
 
@@ -63,7 +67,9 @@ export interface KnownIds {
   readonly groups: ReadonlySet<string>
 }
 
-export function knownIds(members: readonly { readonly id: string; readonly kind?: Member['kind'] }[]): KnownIds {
+export function knownIds(
+  members: readonly { readonly id: string; readonly kind?: LocatedDefinition['kind'] }[],
+): KnownIds {
   return {
     apps: new Set(members.flatMap(({ id, kind = 'app' }) => (kind === 'app' ? id : []))),
     groups: new Set([
@@ -77,16 +83,16 @@ export function knownIds(members: readonly { readonly id: string; readonly kind?
 const MAX_SUGGESTED = 2000
 
 /** An id with a similar spelling, else one with the same name in another group: `/shop/db` for `/db`. */
-function similarId(id: string, dependent: Member, { apps, groups }: KnownIds): string | null {
+function similarId(id: string, dependent: LocatedDefinition, { apps, groups }: KnownIds): string | null {
   if (apps.size > MAX_SUGGESTED) return null
   // A dependency on itself or on one of its own groups would be a cycle.
   const others = [...apps, ...groups].filter((other) => other !== '/' && !`${dependent.id}/`.startsWith(`${other}/`))
   const name = id.slice(id.lastIndexOf('/'))
-  return closest(id, others) ?? others.find((other) => other.endsWith(name)) ?? null
+  return closestName(id, others) ?? others.find((other) => other.endsWith(name)) ?? null
 }
 
 /** An app can depend on apps and groups, a group only on groups. Source: RootGroup.scala, applicationDependencies. */
-export function* dependencyWarnings(members: readonly Member[], known: KnownIds): Generator<Warning> {
+export function* dependencyWarnings(members: readonly LocatedDefinition[], known: KnownIds): Generator<Warning> {
   const { apps, groups } = known
   for (const member of members.filter(({ kind }) => kind !== 'pod'))
     for (const [k, given] of asTexts(member.document['dependencies']).entries()) {
@@ -95,11 +101,11 @@ export function* dependencyWarnings(members: readonly Member[], known: KnownIds)
       const path = member.path + pointer('dependencies', k)
       yield apps.has(id)
         ? warning('dependencyOnApp', path, { id })
-        : warning('unknownDependency', path, { id, ...meant(similarId(id, member, known)) })
+        : warning('unknownDependency', path, { id, ...suggestionParam(similarId(id, member, known)) })
     }
 }
 
 /** Prefixes the warnings' paths with the path of their document. */
-export function below(path: string, warnings: Iterable<Warning>): readonly Warning[] {
+export function prefixPaths(path: string, warnings: Iterable<Warning>): readonly Warning[] {
   return Array.from(warnings, (one) => ({ ...one, path: path + one.path }))
 }

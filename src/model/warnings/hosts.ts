@@ -2,7 +2,7 @@
 import { fieldOf, listOf } from '#base/json.ts'
 import { appsInGroup } from '../import/apps.ts'
 import { prepareConstraints } from '../marathon/constraints.ts'
-import { type Hosts, hostsAt, namedId } from '../marathon/hosts.ts'
+import { type Hosts, hostnamesAt, agentIdUsedAsHostname } from '../marathon/hosts.ts'
 import { canonicalPath } from '../marathon/ids.ts'
 import { isPodDocument, podOfAction } from '../marathon/podDocument.ts'
 import type { ForeignDocument } from '../scenario/document.ts'
@@ -24,7 +24,7 @@ export function* hostWarnings(document: ForeignDocument, hosts: Hosts): Generato
     (one): one is string[] => Array.isArray(one) && one.every((part) => typeof part === 'string'),
   )
   for (const constraint of prepareConstraints(lists)) {
-    const id = namedId(constraint, hosts)
+    const id = agentIdUsedAsHostname(constraint, hosts)
     if (id !== null) yield warning('pinnedToId', path, { id, hostname: hosts.get(id) ?? '' })
   }
 }
@@ -37,7 +37,7 @@ function documentsOf(action: Action): readonly ForeignDocument[] {
 
 /** The warnings about the constraints that an app or pod has at a time. */
 export function hostWarningsAt(scenario: Scenario, app: string, atMs: number): readonly Warning[] {
-  const hosts = hostsAt(scenario, atMs)
+  const hosts = hostnamesAt(scenario, atMs)
   if (hosts.size === 0) return []
   const documents = [
     ...scenario.frameworks.flatMap((spec) => (spec.kind === 'marathon' ? [...spec.apps, ...spec.pods] : [])),

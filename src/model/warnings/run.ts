@@ -7,7 +7,7 @@ import { type ActionRefusal, refusalAt } from '../errors/refusal.ts'
 import type { Action, ScenarioDocument } from '../scenario/document.ts'
 import type { TraceChunk } from '../trace/chunk.ts'
 import { TracePiece } from '../trace/piece.ts'
-import type { Readable } from '../trace/readable.ts'
+import type { RecordColumns } from '../trace/readable.ts'
 import { RECORD } from '../trace/records.ts'
 import { warning, type Warning } from './warning.ts'
 
@@ -40,7 +40,7 @@ export class RunWarnings {
   }
 
   /** Reads `count` records; `first` is the ordinal of the first. */
-  add(trace: Readable, first: number, count: number): this {
+  add(trace: RecordColumns, first: number, count: number): this {
     for (let i = 0; i < count; i += 1) {
       const type = trace.type[i]
       if (type === RECORD.action) this.#readAction(trace, i, first + i)
@@ -50,7 +50,7 @@ export class RunWarnings {
     return this
   }
 
-  #readAction(trace: Readable, i: number, ordinal: number): void {
+  #readAction(trace: RecordColumns, i: number, ordinal: number): void {
     const performed = { atMs: trace.at[i] ?? 0, body: trace.bodyText(i) }
     const { framework } = JSON.parse(performed.body) as { framework?: string }
     const refusal = refusalAt(trace, i)
@@ -58,7 +58,7 @@ export class RunWarnings {
     else if (framework !== undefined) this.#requests.set(ordinal, performed)
   }
 
-  #readMessage(trace: Readable, i: number, ordinal: number): void {
+  #readMessage(trace: RecordColumns, i: number, ordinal: number): void {
     const cause = trace.cause[i] ?? -1
     const performed = this.#requests.get(cause)
     if (!performed) return

@@ -1,12 +1,12 @@
 /** Finds the keys of a valid scenario that have no effect, without running it. docs/import.md#warnings has the list. */
 import { MESSAGE_ENTRIES } from '../messages/index.ts'
 import { expandedIds } from '../scenario/agent.ts'
-import { closest } from '../scenario/closest.ts'
+import { closestName } from '../scenario/closest.ts'
 import type { Action, AgentDocument, FrameworkDocument, ScenarioDocument, TaskDocument } from '../scenario/document.ts'
 import { MAX_MS } from '../scenario/shape.ts'
 import type { Scenario } from '../scenario/types.ts'
 import { appWarnings } from './apps.ts'
-import { meant, warning, type Warning } from './warning.ts'
+import { suggestionParam, warning, type Warning } from './warning.ts'
 
 /** Keys that are accepted because the real programs have them, and that nothing simulates. @internal */
 export const NOT_SIMULATED = {
@@ -140,7 +140,7 @@ function* actionWarnings(action: Action, path: string, context: Context): Genera
       const { name } = action
       const names = MESSAGE_ENTRIES.map((entry): string => entry.name)
       if (name !== undefined && !names.includes(name))
-        yield warning('unknownMessage', `${path}/name`, { name, ...meant(closest(name, names)) })
+        yield warning('unknownMessage', `${path}/name`, { name, ...suggestionParam(closestName(name, names)) })
     }
   }
 }

@@ -1,4 +1,4 @@
-/** A valid part of a scenario that does not do what it says. The texts are `warning.CODE` in `locales/en/warnings.ts`. */
+/** A valid part of a scenario that does not do what it says. The texts are `warning.REASON_CODE` in `locales/en/warnings.ts`. */
 import type { ActionRefusal } from '../errors/refusal.ts'
 
 export type WarningCode =
@@ -40,6 +40,6 @@ export function warning(code: WarningCode, path: string, params: Warning['params
 }
 
 /** The parameter for a "did you mean" suggestion; empty if there is none. */
-export function meant(name: string | null): Warning['params'] {
+export function suggestionParam(name: string | null): Warning['params'] {
   return name === null ? {} : { meant: name }
 }

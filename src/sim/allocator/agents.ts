@@ -16,16 +16,16 @@ import {
 } from '#model/resources.ts'
 import { joinResources, scalarVector, splitResources } from './amounts.ts'
 import { dropAgentFilters } from './filters.ts'
-import { convert, refreshFree, releaseRow, holdLaunched } from './holdings.ts'
+import { convertHeldResources, refreshFree, releaseRow, holdLaunched } from './holdings.ts'
 import { dropCandidate, queueAgent } from './queue.ts'
 import {
   type AllocatorState,
   agentRow,
-  clientOf,
-  columnOf,
-  frameworkOf,
+  ensureClientRow,
+  ensureResourceColumn,
+  ensureFrameworkRow,
   frameworkRow,
-  roleOf,
+  ensureRoleRow,
   roleAt,
 } from './state.ts'
 import { type AgentCapability, type AgentDomain, AGENT_CAPABILITIES } from './tables.ts'
@@ -76,8 +76,8 @@ function countTotals(state: AllocatorState, agent: number, factor: 1 | -1): void
   totals.version += 1
   for (const entry of rest) {
     if (entry.ranges !== null || entry.role === '*') continue
-    const column = columnOf(state, entry.name)
-    const top = roleAt(state, roleAt(state, roleOf(state, entry.role)).top)
+    const column = ensureResourceColumn(state, entry.name)
+    const top = roleAt(state, roleAt(state, ensureRoleRow(state, entry.role)).top)
     top.reserved[column] = (top.reserved[column] ?? 0) + factor * entry.milli
     state.reserved[column] = (state.reserved[column] ?? 0) + factor * entry.milli
   }
@@ -133,8 +133,8 @@ export function addAgent(state: AllocatorState, spec: AgentSpec): boolean {
 }
 
 function addUse(state: AllocatorState, agent: number, use: AgentUse): void {
-  const framework = frameworkOf(state, use.framework)
-  const client = clientOf(state, framework, roleOf(state, use.role))
+  const framework = ensureFrameworkRow(state, use.framework)
+  const client = ensureClientRow(state, framework, ensureRoleRow(state, use.role))
   holdLaunched(state, agent, client, splitResources(state, use.resources), framework.known)
 }
 
@@ -220,8 +220,8 @@ export function updateAllocation(
   to: Resources,
 ): void {
   const agent = agentRow(state, what.agent)
-  const client = clientOf(state, frameworkRow(state, what.framework), roleOf(state, what.role))
-  convert(state, agent, client, splitResources(state, from), splitResources(state, to))
+  const client = ensureClientRow(state, frameworkRow(state, what.framework), ensureRoleRow(state, what.role))
+  convertHeldResources(state, agent, client, splitResources(state, from), splitResources(state, to))
   replaceTotal(state, agent, addResources(subtractResources(state.agents.total[agent] as Resources, from), to))
   refreshFree(state, agent)
 }

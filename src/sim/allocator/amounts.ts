@@ -13,7 +13,7 @@ import {
   scalar,
 } from '#model/resources.ts'
 import { type Quantities, amountIn } from './quantities.ts'
-import { type AllocatorState, columnOf } from './state.ts'
+import { type AllocatorState, ensureResourceColumn } from './state.ts'
 import type { Amounts } from './tables.ts'
 
 function isPlain(entry: Resource): boolean {
@@ -27,7 +27,7 @@ function isPlain(entry: Resource): boolean {
 export function splitResources(state: AllocatorState, resources: Resources): Amounts {
   const { newestSplit } = state
   if (newestSplit !== null && newestSplit.resources === resources) return newestSplit.amounts
-  for (const entry of resources) if (entry.ranges === null) columnOf(state, entry.name)
+  for (const entry of resources) if (entry.ranges === null) ensureResourceColumn(state, entry.name)
   const amounts = split(state, resources)
   state.newestSplit = { resources, amounts }
   return amounts
@@ -39,7 +39,7 @@ function split(state: AllocatorState, resources: Resources): Amounts {
   let plainEntries = 0
   for (const entry of resources) {
     if (!isPlain(entry)) continue
-    const column = columnOf(state, entry.name)
+    const column = ensureResourceColumn(state, entry.name)
     plain[column] = (plain[column] as number) + entry.milli
     plainEntries += 1
   }
@@ -81,7 +81,7 @@ export function scalarVector(state: AllocatorState, plain: ArrayLike<number>, ba
   for (let s = 0; s < state.width; s += 1) sums.push(plain[base + s] ?? 0)
   for (const entry of rest) {
     if (entry.ranges !== null) continue
-    const column = columnOf(state, entry.name)
+    const column = ensureResourceColumn(state, entry.name)
     sums[column] = (sums[column] as number) + entry.milli
   }
   return sums

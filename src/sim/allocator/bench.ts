@@ -13,7 +13,7 @@ import { addFramework, recoverResources } from './frameworks.ts'
 import type { AllocationPlan } from './plan.ts'
 import { queueBatch } from './queue.ts'
 import { runAllocation } from './run.ts'
-import { type AllocatorState, agentRow, clientOf, frameworkRow, makeAllocator, roleOf } from './state.ts'
+import { type AllocatorState, agentRow, ensureClientRow, frameworkRow, makeAllocator, ensureRoleRow } from './state.ts'
 
 const AGENTS = [1000, 5000, 10_000, 50_000]
 const FRAMEWORKS = [50, 200]
@@ -47,10 +47,10 @@ export function giveBackAll(state: AllocatorState, plan: AllocationPlan): void {
  * Sets the filters that declines of all offers would leave: one of the whole agent for each framework on each agent.
  */
 export function declineEverything({ state, agents, frameworks }: BenchCluster): void {
-  const role = roleOf(state, '*')
+  const role = ensureRoleRow(state, '*')
   const rows = agents.map((agent) => agentRow(state, agent))
   for (const framework of frameworks) {
-    const client = clientOf(state, frameworkRow(state, framework), role)
+    const client = ensureClientRow(state, frameworkRow(state, framework), role)
     for (const agent of rows) setFilter(state, agent, client, TOTAL, LONGEST_REFUSE_MS)
   }
 }

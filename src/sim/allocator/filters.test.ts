@@ -3,7 +3,7 @@ import { resourcesOf } from '#model/resources.ts'
 import { addAgent, removeAgent, updateAgent } from './agents.ts'
 import { dropClientFilters, expireFilter, filterLifeMs, setFilter } from './filters.ts'
 import { addFramework } from './frameworks.ts'
-import { type AllocatorState, agentRow, clientOf, frameworkRow, makeAllocator, roleOf } from './state.ts'
+import { type AllocatorState, agentRow, ensureClientRow, frameworkRow, makeAllocator, ensureRoleRow } from './state.ts'
 import { filtersInForce, filtersOn } from './views.fixture.ts'
 import { filterCount } from './views.ts'
 
@@ -15,7 +15,7 @@ function aCluster(): AllocatorState {
 }
 
 function filter(state: AllocatorState, framework: string, agent: string, refused: string): number {
-  const client = clientOf(state, frameworkRow(state, framework), roleOf(state, 'r'))
+  const client = ensureClientRow(state, frameworkRow(state, framework), ensureRoleRow(state, 'r'))
   return setFilter(state, agentRow(state, agent), client, resourcesOf(refused), 5000)
 }
 
@@ -44,7 +44,7 @@ describe('filters', () => {
   it('expire once: the id of a dropped filter never names a later one', () => {
     const state = aCluster()
     const first = filter(state, 'f1', 'a1', 'cpus:1')
-    dropClientFilters(state, clientOf(state, frameworkRow(state, 'f1'), roleOf(state, 'r')))
+    dropClientFilters(state, ensureClientRow(state, frameworkRow(state, 'f1'), ensureRoleRow(state, 'r')))
     const second = filter(state, 'f1', 'a2', 'cpus:1')
     expect(second).not.toBe(first)
     expect(expireFilter(state, first)).toBe(false)
@@ -86,7 +86,7 @@ describe('filters', () => {
 
   it('keep the refused resources after an equal filter expired', () => {
     const state = aCluster()
-    const client = clientOf(state, frameworkRow(state, 'f1'), roleOf(state, 'r'))
+    const client = ensureClientRow(state, frameworkRow(state, 'f1'), ensureRoleRow(state, 'r'))
     const refused = resourcesOf('cpus:3')
     expireFilter(state, setFilter(state, agentRow(state, 'a1'), client, refused, 5000))
     setFilter(state, agentRow(state, 'a1'), client, refused, 5000)

@@ -7,7 +7,7 @@
  * Source: hierarchical.cpp, recoverResources, expire, _expire, removeFilters.
  */
 import { assert, must } from '#base/assert.ts'
-import { grown } from '#base/collections.ts'
+import { enlargedCopy } from '#base/collections.ts'
 import { type Resources, formatResources } from '#model/resources.ts'
 import { containsRest, splitResources } from './amounts.ts'
 import type { AllocatorState } from './state.ts'
@@ -36,7 +36,7 @@ function newShapeRow(state: AllocatorState): number {
   const reused = shapes.unused.pop()
   if (reused !== undefined) return reused
   const needed = (shapes.rows + 1) * state.width
-  if (shapes.plain.length < needed) shapes.plain = grown(shapes.plain, Math.max(16 * state.width, 2 * needed))
+  if (shapes.plain.length < needed) shapes.plain = enlargedCopy(shapes.plain, Math.max(16 * state.width, 2 * needed))
   shapes.rows += 1
   return shapes.rows - 1
 }
@@ -89,8 +89,8 @@ function newFilterRow(filters: FilterTable): number {
   if (filters.rows === filters.untilMs.length) {
     const capacity = Math.max(64, 2 * filters.rows)
     assert(capacity <= MAX_ROWS, 'there are fewer than 67 million filters')
-    filters.row = grown(filters.row, capacity * FILTER_STRIDE)
-    filters.untilMs = grown(filters.untilMs, capacity)
+    filters.row = enlargedCopy(filters.row, capacity * FILTER_STRIDE)
+    filters.untilMs = enlargedCopy(filters.untilMs, capacity)
   }
   filters.rows += 1
   return filters.rows - 1
@@ -103,7 +103,7 @@ function newBlock(filters: FilterTable, size: number): number {
   const start = filters.entries
   filters.entries += 4 << size
   const needed = filters.entries * ENTRY_STRIDE
-  if (needed > filters.entry.length) filters.entry = grown(filters.entry, Math.max(256, 2 * needed))
+  if (needed > filters.entry.length) filters.entry = enlargedCopy(filters.entry, Math.max(256, 2 * needed))
   return start
 }
 

@@ -16,7 +16,7 @@ import {
   release,
   releaseRow,
   takeFromRow,
-  track,
+  trackClient,
   tryUntrack,
   holdLaunched,
 } from './holdings.ts'
@@ -26,13 +26,13 @@ import {
   type AllocatorState,
   agentRow,
   clientNamed,
-  clientOf,
-  frameworkOf,
+  ensureClientRow,
+  ensureFrameworkRow,
   frameworkRow,
-  roleOf,
+  ensureRoleRow,
   rowOfAgent,
 } from './state.ts'
-import { ABILITY, SPECIAL, type FrameworkRow } from './tables.ts'
+import { ABILITY, HAS_OWN_OFFER_RULES, type FrameworkRow } from './tables.ts'
 
 /** Framework properties of a SUBSCRIBE or UPDATE_FRAMEWORK; absent ones are empty. */
 export interface FrameworkInfo {
@@ -55,7 +55,7 @@ export interface FrameworkSpec extends FrameworkInfo {
 }
 
 function byRole<T>(state: AllocatorState, record: Readonly<Record<string, T>> | undefined): ReadonlyMap<number, T> {
-  return new Map(Object.entries(record ?? {}).map(([role, value]) => [roleOf(state, role), value]))
+  return new Map(Object.entries(record ?? {}).map(([role, value]) => [ensureRoleRow(state, role), value]))
 }
 
 function abilitiesOf(capabilities: readonly string[]): number {
@@ -71,14 +71,14 @@ function setInfo(state: AllocatorState, framework: FrameworkRow, info: Framework
 
 function setClient(state: AllocatorState, framework: FrameworkRow, role: number, client: number): void {
   const isSpecial = framework.minAllocatable.has(role) || framework.constraints.has(role)
-  state.clients.abilities[client] = framework.abilities | (isSpecial ? SPECIAL : 0)
+  state.clients.abilities[client] = framework.abilities | (isSpecial ? HAS_OWN_OFFER_RULES : 0)
 }
 
 function subscribe(state: AllocatorState, framework: FrameworkRow, role: number): void {
-  const client = clientOf(state, framework, role)
+  const client = ensureClientRow(state, framework, role)
   framework.roles.add(role)
   setClient(state, framework, role, client)
-  track(state, client)
+  trackClient(state, client)
 }
 
 function refreshAll(state: AllocatorState, framework: FrameworkRow): void {
@@ -87,13 +87,13 @@ function refreshAll(state: AllocatorState, framework: FrameworkRow): void {
 
 /** Adds a framework. An active one queues a run for all agents. Returns true if a run must be dispatched now. */
 export function addFramework(state: AllocatorState, spec: FrameworkSpec): boolean {
-  const framework = frameworkOf(state, spec.framework)
+  const framework = ensureFrameworkRow(state, spec.framework)
   assert(!framework.known, `the allocator does not know the framework ${spec.framework} yet`)
   framework.known = true
   framework.active = spec.active ?? true
-  framework.suppressed = new Set((spec.suppressedRoles ?? []).map((role) => roleOf(state, role)))
+  framework.suppressed = new Set((spec.suppressedRoles ?? []).map((role) => ensureRoleRow(state, role)))
   setInfo(state, framework, spec)
-  for (const role of spec.roles) subscribe(state, framework, roleOf(state, role))
+  for (const role of spec.roles) subscribe(state, framework, ensureRoleRow(state, role))
   refreshAll(state, framework)
   for (const use of spec.used ?? []) chargeUse(state, framework, use)
   return framework.active && queueAll(state, 'addFramework')
@@ -105,7 +105,7 @@ type Use = NonNullable<FrameworkSpec['used']>[number]
 function chargeUse(state: AllocatorState, framework: FrameworkRow, use: Use): void {
   const agent = state.agents.index.get(use.agent)
   if (agent === undefined) return
-  const client = clientOf(state, framework, roleOf(state, use.role))
+  const client = ensureClientRow(state, framework, ensureRoleRow(state, use.role))
   const row = holdingRow(state, agent, client, false)
   assert(row >= 0, 'what a framework is said to use is in use on its agent')
   const amounts = splitResources(state, use.resources)
@@ -158,16 +158,16 @@ export function deactivateFramework(state: AllocatorState, id: string): void {
  */
 export function updateFramework(state: AllocatorState, id: string, info: FrameworkInfo): void {
   const framework = frameworkRow(state, id)
-  const suppressed = new Set((info.suppressedRoles ?? []).map((role) => roleOf(state, role)))
+  const suppressed = new Set((info.suppressedRoles ?? []).map((role) => ensureRoleRow(state, role)))
   const left = new Set(framework.roles)
   for (const name of info.roles) {
-    const role = roleOf(state, name)
+    const role = ensureRoleRow(state, name)
     if (!left.delete(role)) subscribe(state, framework, role)
     else if (framework.suppressed.has(role) && !suppressed.has(role))
-      dropClientFilters(state, clientOf(state, framework, role))
+      dropClientFilters(state, ensureClientRow(state, framework, role))
   }
   for (const role of left) {
-    const client = clientOf(state, framework, role)
+    const client = ensureClientRow(state, framework, role)
     framework.roles.delete(role)
     dropClientFilters(state, client)
     tryUntrack(state, client)
@@ -180,7 +180,7 @@ export function updateFramework(state: AllocatorState, id: string, info: Framewo
 /** The given roles that the framework is subscribed to; all its roles if none are given. */
 function rolesOf(state: AllocatorState, framework: FrameworkRow, roles: readonly string[]): readonly number[] {
   if (roles.length === 0) return [...framework.roles]
-  return roles.map((role) => roleOf(state, role)).filter((role) => framework.roles.has(role))
+  return roles.map((role) => ensureRoleRow(state, role)).filter((role) => framework.roles.has(role))
 }
 
 /** Stops offers for these roles, or for all roles of the framework if none are given. Filters stay. Queues nothing. */
@@ -188,7 +188,7 @@ export function suppressOffers(state: AllocatorState, id: string, roles: readonl
   const framework = frameworkRow(state, id)
   for (const role of rolesOf(state, framework, roles)) {
     framework.suppressed.add(role)
-    refreshActivity(state, clientOf(state, framework, role))
+    refreshActivity(state, ensureClientRow(state, framework, role))
   }
 }
 
@@ -199,7 +199,7 @@ export function suppressOffers(state: AllocatorState, id: string, roles: readonl
 export function reviveOffers(state: AllocatorState, id: string, roles: readonly string[] = []): boolean {
   const framework = frameworkRow(state, id)
   for (const role of rolesOf(state, framework, roles)) {
-    const client = clientOf(state, framework, role)
+    const client = ensureClientRow(state, framework, role)
     framework.suppressed.delete(role)
     dropClientFilters(state, client)
     refreshActivity(state, client)
@@ -257,7 +257,7 @@ export function recoverResources(state: AllocatorState, nowMs: number, what: Rec
  */
 export function transitionOfferedToAllocated(state: AllocatorState, what: Use & { readonly framework: string }): void {
   const agent = agentRow(state, what.agent)
-  const client = clientOf(state, frameworkRow(state, what.framework), roleOf(state, what.role))
+  const client = ensureClientRow(state, frameworkRow(state, what.framework), ensureRoleRow(state, what.role))
   const row = holdingRow(state, agent, client, true)
   assert(row >= 0, 'what runs a task was on offer')
   moveLaunched(state, row, splitResources(state, what.resources), 1)

@@ -23,7 +23,7 @@ export function clientRole(state: AllocatorState, client: number): RoleRow {
 }
 
 /** Adds a client to the sorters, inactive. The first client of a role adds the role too. */
-export function track(state: AllocatorState, client: number): void {
+export function trackClient(state: AllocatorState, client: number): void {
   if (state.clients.tracked[client]) return
   const role = clientRole(state, client)
   if (role.sorter === null) {
@@ -158,7 +158,7 @@ function countQuota(state: AllocatorState, role: RoleRow, { plain, rest }: Amoun
 
 /** Adds resources of a client to the sorters and to the used quota of its top-level role. */
 function charge(state: AllocatorState, client: number, amounts: Amounts, guess: number): void {
-  track(state, client)
+  trackClient(state, client)
   const role = clientRole(state, client)
   const sums = countedScalars(state, amounts)
   allocated(state.roleSorter, role.name, sums)
@@ -187,7 +187,7 @@ function changeRow(state: AllocatorState, agent: number, row: number, { plain, r
  * Marks resources of an agent as held by a client. `charged`: whether the framework is known, so that the resources
  * count in shares as one more allocation. `guess`: probable index of the framework in the order of its role.
  */
-export function hold(
+export function holdResources(
   state: AllocatorState,
   agent: number,
   client: number,
@@ -202,7 +202,7 @@ export function hold(
 
 /** Holds resources that run tasks already. */
 export function holdLaunched(state: AllocatorState, agent: number, client: number, amounts: Amounts, charged: boolean) {
-  hold(state, agent, client, amounts, charged)
+  holdResources(state, agent, client, amounts, charged)
   moveLaunched(state, holdingRow(state, agent, client, charged), amounts, 1)
 }
 
@@ -255,7 +255,13 @@ export function moveLaunched(state: AllocatorState, row: number, amounts: Amount
 }
 
 /** Replaces a part of the held resources with others of the same amounts (RESERVE, UNRESERVE). Counts do not change. */
-export function convert(state: AllocatorState, agent: number, client: number, from: Amounts, to: Amounts): void {
+export function convertHeldResources(
+  state: AllocatorState,
+  agent: number,
+  client: number,
+  from: Amounts,
+  to: Amounts,
+): void {
   const row = holdingRow(state, agent, client, true)
   assert(row >= 0 && rowContains(state.holdings, row, state.width, from), 'what is converted is held')
   changeRow(state, agent, row, from, -1)

@@ -2,13 +2,21 @@
 import type { Resources } from '#model/resources.ts'
 import { joinResources } from './amounts.ts'
 import { clientFramework } from './holdings.ts'
-import { type AllocationPlan, type Grant, MAX_REFUSALS, REASONS, type Reason, type Refusal, CODE } from './plan.ts'
+import {
+  type AllocationPlan,
+  type Grant,
+  MAX_REFUSALS,
+  REASONS,
+  type Reason,
+  type Refusal,
+  REASON_CODE,
+} from './plan.ts'
 import type { AllocatorState, Trigger } from './state.ts'
 import type { RoleRow } from './tables.ts'
-import type { Candidate, Visit } from './visit.ts'
+import type { CandidateOffer, Visit } from './visit.ts'
 
 /** The first four arrays are parallel, with one element per grant. A grant's index in them is its "turn". */
-export class Notes {
+export class RunDecisions {
   readonly clients: number[] = []
   readonly agents: number[] = []
   readonly stages: (1 | 2)[] = []
@@ -17,7 +25,13 @@ export class Notes {
   omitted = 0
 }
 
-export function noteRefusal(state: AllocatorState, notes: Notes, visit: Visit, client: number, code: number): void {
+export function noteRefusal(
+  state: AllocatorState,
+  notes: RunDecisions,
+  visit: Visit,
+  client: number,
+  code: number,
+): void {
   if (notes.refusals.length >= MAX_REFUSALS) {
     notes.omitted += 1
     return
@@ -32,17 +46,17 @@ export function noteRefusal(state: AllocatorState, notes: Notes, visit: Visit, c
 }
 
 /** Notes a refusal for each framework that the role's sorter skips, because it is inactive or suppressed. */
-export function noteIdle(state: AllocatorState, notes: Notes, visit: Visit, role: RoleRow): void {
+export function noteSkippedFrameworks(state: AllocatorState, notes: RunDecisions, visit: Visit, role: RoleRow): void {
   const idle = role.sorter?.root.idle ?? []
   for (const leaf of idle) {
     const framework = state.frameworks[state.clients.framework[leaf.tag] as number]
     if (!framework?.roles.has(visit.role)) continue
-    noteRefusal(state, notes, visit, leaf.tag, framework.active ? CODE.Suppressed : CODE.Inactive)
+    noteRefusal(state, notes, visit, leaf.tag, framework.active ? REASON_CODE.Suppressed : REASON_CODE.Inactive)
   }
 }
 
 /** Resources of an offer. Most offers contain the whole agent, and then share the agent's `total` object. */
-export function grantedResources(state: AllocatorState, agent: number, candidate: Candidate): Resources {
+export function grantedResources(state: AllocatorState, agent: number, candidate: CandidateOffer): Resources {
   const { agents, width } = state
   let isAll = candidate.rest === agents.totalRest[agent]
   for (let s = 0; s < width && isAll; s += 1) isAll = candidate.plain[s] === agents.totalPlain[agent * width + s]
@@ -75,7 +89,7 @@ function frameworkRanks(state: AllocatorState, granted: readonly number[]): Reco
 }
 
 /** Turns of the grants by framework id, then agent id, then turn. Mesos does not define the order; ours is by id. */
-function sortedTurns(state: AllocatorState, notes: Notes): number[] {
+function sortedTurns(state: AllocatorState, notes: RunDecisions): number[] {
   const { clients, agents } = notes
   const count = clients.length
   const frameworkRank = frameworkRanks(state, clients)
@@ -93,7 +107,7 @@ function sortedTurns(state: AllocatorState, notes: Notes): number[] {
   return turns
 }
 
-function grantAt(state: AllocatorState, notes: Notes, i: number): Grant {
+function grantAt(state: AllocatorState, notes: RunDecisions, i: number): Grant {
   const client = notes.clients[i] as number
   return {
     framework: clientFramework(state, client).id,
@@ -104,7 +118,7 @@ function grantAt(state: AllocatorState, notes: Notes, i: number): Grant {
   }
 }
 
-export function finishPlan(state: AllocatorState, notes: Notes, triggers: readonly Trigger[]): AllocationPlan {
+export function finishPlan(state: AllocatorState, notes: RunDecisions, triggers: readonly Trigger[]): AllocationPlan {
   const turns = sortedTurns(state, notes)
   return {
     run: state.runs,

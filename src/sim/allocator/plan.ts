@@ -35,7 +35,7 @@ export const REASONS = [
 export type Reason = Exclude<(typeof REASONS)[number], 'Granted'>
 
 /** Codes of the reasons: indexes in `REASONS`. 0 means granted. */
-export const CODE = Object.fromEntries(REASONS.map((reason, code) => [reason, code])) as Readonly<
+export const REASON_CODE = Object.fromEntries(REASONS.map((reason, code) => [reason, code])) as Readonly<
   Record<(typeof REASONS)[number], number>
 >
 

@@ -5,7 +5,7 @@
 import type { Resources } from '#model/resources.ts'
 import type { AllocatorState } from './state.ts'
 import type { Quota } from './tables.ts'
-import type { Candidate, QuotaEntry, Visit } from './visit.ts'
+import type { CandidateOffer, RunQuotaState, Visit } from './visit.ts'
 
 /** Difference, at least 0. Source: resource_quantities.cpp. */
 function minus(from: readonly number[], taken: readonly number[], width: number): number[] {
@@ -43,7 +43,7 @@ function availableHeadroom(state: AllocatorState): number[] {
  * Creates the quota state of a run. Consumed quota: reservations for the role and the roles below it, plus unreserved
  * resources held there.
  */
-export function makeQuotaEntry(state: AllocatorState): QuotaEntry {
+export function makeRunQuotaState(state: AllocatorState): RunQuotaState {
   const { width } = state
   const consumed = new Map<number, number[]>()
   let required: number[] = minus([], [], width)
@@ -73,7 +73,7 @@ export function unmetGuarantee(visit: Visit, role: number, quota: Quota | null):
  * Counts a grant. In stage 2 only grants to a role with its own quota count as consumed: those to roles below it count
  * from the next run on. Source: hierarchical.cpp, __generateOffers.
  */
-export function recordGrant(visit: Visit, candidate: Candidate): void {
+export function recordGrant(visit: Visit, candidate: CandidateOffer): void {
   const { entry } = visit
   const consumed = entry.consumed.get(visit.role)
   for (let col = 0; col < candidate.plain.length; col += 1) {

@@ -2,11 +2,11 @@
 import { assert } from '#base/assert.ts'
 import type { Quantities } from './quantities.ts'
 import { setWeight } from './sorter.ts'
-import { type AllocatorState, columnOf, roleOf, roleAt } from './state.ts'
+import { type AllocatorState, ensureResourceColumn, ensureRoleRow, roleAt } from './state.ts'
 import type { Quota } from './tables.ts'
 
 function makeQuota(state: AllocatorState, guarantees: Quantities, limits: Quantities): Quota {
-  for (const name of [...guarantees.keys(), ...limits.keys()]) columnOf(state, name)
+  for (const name of [...guarantees.keys(), ...limits.keys()]) ensureResourceColumn(state, name)
   return {
     guarantees: state.names.map((name) => guarantees.get(name) ?? 0),
     limits: state.names.map((name) => limits.get(name) ?? Infinity),
@@ -22,14 +22,14 @@ function makeQuota(state: AllocatorState, guarantees: Quantities, limits: Quanti
 export function updateQuota(state: AllocatorState, role: string, guarantees: Quantities, limits: Quantities): void {
   assert(!role.includes('/'), 'quota is for top-level roles only')
   const quota = makeQuota(state, guarantees, limits)
-  roleAt(state, roleOf(state, role)).quota = quota.hasGuarantees || quota.hasLimits ? quota : null
+  roleAt(state, ensureRoleRow(state, role)).quota = quota.hasGuarantees || quota.hasLimits ? quota : null
 }
 
 /** Sets weights of known or unknown roles. Throws for a weight that is not greater than 0. Queues nothing. */
 export function updateWeights(state: AllocatorState, weights: Readonly<Record<string, number>>): void {
   for (const [role, weight] of Object.entries(weights)) {
     assert(weight > 0, 'a weight is above 0')
-    roleOf(state, role) // Adds the row of an unknown role.
+    ensureRoleRow(state, role) // Adds the row of an unknown role.
     setWeight(state.roleSorter, role, weight)
   }
 }

@@ -9,16 +9,16 @@ import type { Resources } from '#model/resources.ts'
 import { isEmptyRow } from './amounts.ts'
 import { isAgentExcluded } from './constraints.ts'
 import { shapeContains } from './filters.ts'
-import { hold, clientFramework } from './holdings.ts'
-import { Notes, finishPlan, grantedResources, noteIdle, noteRefusal } from './notes.ts'
-import { type AllocationPlan, CODE } from './plan.ts'
+import { holdResources, clientFramework } from './holdings.ts'
+import { RunDecisions, finishPlan, grantedResources, noteSkippedFrameworks, noteRefusal } from './notes.ts'
+import { type AllocationPlan, REASON_CODE } from './plan.ts'
 import { takeCandidates } from './queue.ts'
-import { recordGrant, makeQuotaEntry, unmetGuarantee } from './quotaEntry.ts'
+import { recordGrant, makeRunQuotaState, unmetGuarantee } from './quotaEntry.ts'
 import { liveOrder, sortedTags, refresh } from './sorter.ts'
 import type { SorterNode } from './sorterTree.ts'
 import { type AllocatorState, roleAt } from './state.ts'
-import { ENTRY, ENTRY_STRIDE, type RoleRow, SPECIAL } from './tables.ts'
-import { type Candidate, candidateFor, clearVerdicts, evaluate, beginVisit, verdictFor, Visit } from './visit.ts'
+import { ENTRY, ENTRY_STRIDE, type RoleRow, HAS_OWN_OFFER_RULES } from './tables.ts'
+import { type CandidateOffer, candidateFor, clearVerdicts, evaluate, beginVisit, verdictFor, Visit } from './visit.ts'
 
 /** Filters of the visited agent by client. Working memory of one run. */
 interface FilterLookup {
@@ -33,7 +33,7 @@ const SEVERAL = -2
 
 interface Run {
   readonly state: AllocatorState
-  readonly notes: Notes
+  readonly notes: RunDecisions
   readonly visit: Visit
   readonly lookup: FilterLookup
 }
@@ -53,8 +53,8 @@ export function runAllocation(state: AllocatorState, rng: RngState): AllocationP
   if (agents.length > 0) sortAll(state)
   const run: Run = {
     state,
-    notes: new Notes(),
-    visit: new Visit(state, makeQuotaEntry(state)),
+    notes: new RunDecisions(),
+    visit: new Visit(state, makeRunQuotaState(state)),
     lookup: makeLookup(state),
   }
   shuffle(rng, agents)
@@ -108,7 +108,7 @@ function lookUpFilters(run: Run, agent: number): void {
 }
 
 /** Whether a filter of this shape covers the candidate. Caches the last result: most filters share a shape. */
-function hides(state: AllocatorState, shape: number, candidate: Candidate): boolean {
+function hides(state: AllocatorState, shape: number, candidate: CandidateOffer): boolean {
   if (shape !== candidate.shape) {
     candidate.shape = shape
     candidate.hidden = shapeContains(state, shape, candidate.plain, candidate.rest)
@@ -116,7 +116,7 @@ function hides(state: AllocatorState, shape: number, candidate: Candidate): bool
   return candidate.hidden
 }
 
-function isFiltered(run: Run, client: number, candidate: Candidate): boolean {
+function isFiltered(run: Run, client: number, candidate: CandidateOffer): boolean {
   const { lookup, state, visit } = run
   if (lookup.turns[client] !== lookup.turn) return false
   const shape = lookup.shapes[client] as number
@@ -160,7 +160,7 @@ function serveFairly(run: Run, agent: number): void {
     if (isAgentEmpty(state, agent)) return
     beginVisit(state, visit, agent, role)
     const row = roleAt(state, role)
-    noteIdle(state, run.notes, visit, row)
+    noteSkippedFrameworks(state, run.notes, visit, row)
     serveRole(run, row, null)
   }
 }
@@ -188,7 +188,7 @@ function serveRole(run: Run, role: RoleRow, shouldContinue: (() => boolean) | nu
         at -= 1
       }
     }
-    if (code === CODE.NothingAllocatable) return
+    if (code === REASON_CODE.NothingAllocatable) return
   }
 }
 
@@ -196,24 +196,24 @@ function serveRole(run: Run, role: RoleRow, shouldContinue: (() => boolean) | nu
 function refusalCode(run: Run, client: number): number {
   const { state, visit } = run
   const abilities = state.clients.abilities[client] as number
-  if (abilities >= SPECIAL) return uncachedRefusalCode(run, client, abilities - SPECIAL)
-  if (visit.nothing) return CODE.NothingAllocatable
+  if (abilities >= HAS_OWN_OFFER_RULES) return uncachedRefusalCode(run, client, abilities - HAS_OWN_OFFER_RULES)
+  if (visit.nothing) return REASON_CODE.NothingAllocatable
   const verdict = verdictFor(state, visit, abilities)
   if (verdict !== 0) return verdict
-  return isFiltered(run, client, candidateFor(visit, abilities)) ? CODE.Filtered : 0
+  return isFiltered(run, client, candidateFor(visit, abilities)) ? REASON_CODE.Filtered : 0
 }
 
 /** Checks a client with its own offer constraints or minimum offers, to which cached verdicts do not apply. */
 function uncachedRefusalCode(run: Run, client: number, abilities: number): number {
   const { state, visit } = run
   const framework = clientFramework(state, client)
-  if (isAgentExcluded(state, visit.agent, framework.constraints.get(visit.role))) return CODE.OfferConstraints
-  if (visit.nothing) return CODE.NothingAllocatable
+  if (isAgentExcluded(state, visit.agent, framework.constraints.get(visit.role))) return REASON_CODE.OfferConstraints
+  if (visit.nothing) return REASON_CODE.NothingAllocatable
   const minima = framework.minAllocatable.get(visit.role) ?? state.options.minAllocatable
   clearVerdicts(visit)
   const verdict = evaluate(state, visit, abilities, minima)
   if (verdict !== 0) return verdict
-  return isFiltered(run, client, candidateFor(visit, abilities)) ? CODE.Filtered : 0
+  return isFiltered(run, client, candidateFor(visit, abilities)) ? REASON_CODE.Filtered : 0
 }
 
 function grant(run: Run, client: number, at: number): void {
@@ -224,5 +224,5 @@ function grant(run: Run, client: number, at: number): void {
   notes.stages.push(visit.stage)
   notes.resources.push(grantedResources(state, visit.agent, candidate))
   recordGrant(visit, candidate)
-  hold(state, visit.agent, client, candidate, true, at)
+  holdResources(state, visit.agent, client, candidate, true, at)
 }

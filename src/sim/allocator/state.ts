@@ -96,12 +96,12 @@ export class AllocatorState {
 /** Creates an allocator without agents and frameworks. */
 export function makeAllocator(options: Partial<AllocatorOptions> = {}): AllocatorState {
   const state = new AllocatorState({ ...DEFAULT_OPTIONS, ...options })
-  for (const name of STANDARD_SCALARS) columnOf(state, name)
+  for (const name of STANDARD_SCALARS) ensureResourceColumn(state, name)
   return state
 }
 
 /** Column of a scalar name; adds one for a new name. */
-export function columnOf(state: AllocatorState, name: string): number {
+export function ensureResourceColumn(state: AllocatorState, name: string): number {
   const known = state.columns.get(name)
   if (known !== undefined) return known
   const column = state.names.length
@@ -137,11 +137,11 @@ function widen(state: AllocatorState, to: number): void {
 }
 
 /** Row of a role; adds one for a new name. Rows are never removed. */
-export function roleOf(state: AllocatorState, name: string): number {
+export function ensureRoleRow(state: AllocatorState, name: string): number {
   const known = state.roleIndex.get(name)
   if (known !== undefined) return known
   const slash = name.indexOf('/')
-  const top = slash < 0 ? state.roles.length : roleOf(state, name.slice(0, slash))
+  const top = slash < 0 ? state.roles.length : ensureRoleRow(state, name.slice(0, slash))
   const row = state.roles.length
   state.roles.push({ name, top, quota: null, sorter: null, reserved: [], plainHeld: [] })
   state.roleIndex.set(name, row)
@@ -153,7 +153,7 @@ export function roleAt(state: AllocatorState, row: number): RoleRow {
 }
 
 /** The framework with this id, which the allocator need not know yet. */
-export function frameworkOf(state: AllocatorState, id: string): FrameworkRow {
+export function ensureFrameworkRow(state: AllocatorState, id: string): FrameworkRow {
   return getOrAdd(state.frameworkIndex, id, () => {
     const framework = new FrameworkRow(id, state.frameworks.length)
     state.frameworks.push(framework)
@@ -162,7 +162,7 @@ export function frameworkOf(state: AllocatorState, id: string): FrameworkRow {
 }
 
 /** Row of a framework in a role; adds one for a new pair. */
-export function clientOf(state: AllocatorState, framework: FrameworkRow, role: number): number {
+export function ensureClientRow(state: AllocatorState, framework: FrameworkRow, role: number): number {
   const known = framework.clients.get(role)
   if (known !== undefined) return known
   const { clients } = state
@@ -185,7 +185,7 @@ export function clientNamed(state: AllocatorState, framework: string, role: stri
     return newestClient.client
   const row = state.frameworkIndex.get(framework)
   if (!row?.known) return -1
-  const client = clientOf(state, row, roleOf(state, role))
+  const client = ensureClientRow(state, row, ensureRoleRow(state, role))
   state.newestClient = { framework, role, client }
   return client
 }

@@ -73,7 +73,7 @@ export const ABILITY = { GPU_RESOURCES: 1, REVOCABLE_RESOURCES: 2, REGION_AWARE:
  * Flag next to the abilities: the client has constraints or minima of its own, so verdicts are not shared with other
  * clients.
  */
-export const SPECIAL = 16
+export const HAS_OWN_OFFER_RULES = 16
 
 export class FrameworkRow {
   readonly id: string
@@ -129,7 +129,7 @@ export class ClientTable {
   tracked: boolean[] = []
   /** Number of the client's rows in `HoldingTable` that count in the sorters. */
   holdings: number[] = []
-  /** Copy of the framework's abilities, plus `SPECIAL` if it has constraints or minima of its own for this role. */
+  /** Copy of the framework's abilities, plus `HAS_OWN_OFFER_RULES` if it has constraints or minima of its own for this role. */
   abilities: number[] = []
   firstFilter: number[] = []
   filters: number[] = []

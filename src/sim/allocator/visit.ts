@@ -9,13 +9,13 @@
  */
 import type { Resources } from '#model/resources.ts'
 import { allocatableRest, isAllocatable, isEmptyRow, withoutRevocable } from './amounts.ts'
-import { CODE } from './plan.ts'
+import { REASON_CODE } from './plan.ts'
 import type { Quantities } from './quantities.ts'
 import type { AllocatorState } from './state.ts'
 import { ABILITY, type Quota } from './tables.ts'
 
 /** Headroom and consumed quota of one run; vectors by column, in thousandths. Source: hierarchical.cpp. */
-export interface QuotaEntry {
+export interface RunQuotaState {
   /** Consumed quota by role; only roles with quota. */
   readonly consumed: ReadonlyMap<number, number[]>
   readonly required: number[]
@@ -25,7 +25,7 @@ export interface QuotaEntry {
 }
 
 /** Resources that a framework would be offered. */
-export interface Candidate {
+export interface CandidateOffer {
   readonly plain: Float64Array
   /** Stage 1: the part of `plain` that is for the guarantee. */
   readonly guaranteed: Float64Array
@@ -46,20 +46,20 @@ export class Visit {
   rest: Resources = []
   /** Whether there are no free resources that the role may use. */
   nothing = true
-  readonly entry: QuotaEntry
+  readonly entry: RunQuotaState
   /** Reason code (see `REASONS`) for each set of abilities, or -1 if not computed yet. */
   readonly verdicts: Int8Array = new Int8Array(16).fill(-1)
   /** Candidate without and candidate with revocable resources. */
-  readonly candidates: readonly [Candidate, Candidate]
+  readonly candidates: readonly [CandidateOffer, CandidateOffer]
 
-  constructor({ width }: AllocatorState, entry: QuotaEntry) {
+  constructor({ width }: AllocatorState, entry: RunQuotaState) {
     this.unmet = new Float64Array(width)
     this.entry = entry
     this.candidates = [makeCandidate(width), makeCandidate(width)]
   }
 }
 
-function makeCandidate(width: number): Candidate {
+function makeCandidate(width: number): CandidateOffer {
   return { plain: new Float64Array(width), guaranteed: new Float64Array(width), rest: [], shape: -1, hidden: false }
 }
 
@@ -79,7 +79,7 @@ export function clearVerdicts(visit: Visit): void {
   visit.verdicts.fill(-1)
 }
 
-export function candidateFor(visit: Visit, abilities: number): Candidate {
+export function candidateFor(visit: Visit, abilities: number): CandidateOffer {
   return visit.candidates[abilities & ABILITY.REVOCABLE_RESOURCES ? 1 : 0]
 }
 
@@ -101,35 +101,40 @@ export function evaluate(
 ): number {
   const { agents, width, options } = state
   const base = visit.agent * width
-  if (!isAllocatable(state, minima, agents.freePlain, base, visit.rest)) return CODE.MinAllocatable
+  if (!isAllocatable(state, minima, agents.freePlain, base, visit.rest)) return REASON_CODE.MinAllocatable
   if (options.filterGpuResources && agents.gpu[visit.agent] === 1 && !(abilities & ABILITY.GPU_RESOURCES))
-    return CODE.Gpus
-  if (agents.remote[visit.agent] === 1 && !(abilities & ABILITY.REGION_AWARE)) return CODE.Region
+    return REASON_CODE.Gpus
+  if (agents.remote[visit.agent] === 1 && !(abilities & ABILITY.REGION_AWARE)) return REASON_CODE.Region
   const candidate = candidateFor(visit, abilities)
   candidate.shape = -1
   candidate.rest = abilities & ABILITY.REVOCABLE_RESOURCES ? visit.rest : withoutRevocable(visit.rest)
   for (let col = 0; col < width; col += 1) candidate.plain[col] = agents.freePlain[base + col] as number
   const refused = applyQuota(state, visit, candidate, minima)
   if (refused !== 0) return refused
-  if (abilities & ABILITY.MULTI_ROLE && agents.multiRole[visit.agent] === 0) return CODE.AgentCapability
+  if (abilities & ABILITY.MULTI_ROLE && agents.multiRole[visit.agent] === 0) return REASON_CODE.AgentCapability
   const isNested = state.roles[visit.role]?.top !== visit.role
-  return isNested && agents.hierarchicalRole[visit.agent] === 0 ? CODE.AgentCapability : 0
+  return isNested && agents.hierarchicalRole[visit.agent] === 0 ? REASON_CODE.AgentCapability : 0
 }
 
 /** Reduces the candidate as quota requires. Returns the code of the reduction that left too little, or 0. */
-function applyQuota(state: AllocatorState, visit: Visit, candidate: Candidate, minima: readonly Quantities[]): number {
+function applyQuota(
+  state: AllocatorState,
+  visit: Visit,
+  candidate: CandidateOffer,
+  minima: readonly Quantities[],
+): number {
   const { entry, quota } = visit
   const isEnough = () => isAllocatable(state, minima, candidate.plain, 0, candidate.rest)
-  if (candidate.rest !== visit.rest && !isEnough()) return CODE.Incapable
-  if (visit.stage === 1 && !computeGuaranteed(visit, candidate)) return CODE.GuaranteeUnserved
+  if (candidate.rest !== visit.rest && !isEnough()) return REASON_CODE.Incapable
+  if (visit.stage === 1 && !computeGuaranteed(visit, candidate)) return REASON_CODE.GuaranteeUnserved
   if (quota?.hasLimits) {
     const consumed = entry.consumed.get(visit.role) ?? []
     applyLimits(visit, candidate, (col) => (quota.limits[col] ?? Infinity) - (consumed[col] ?? 0))
-    if (!isEnough()) return CODE.QuotaLimit
+    if (!isEnough()) return REASON_CODE.QuotaLimit
   }
   if (entry.isRequired) {
     applyHeadroom(visit, candidate)
-    if (!isEnough()) return CODE.Headroom
+    if (!isEnough()) return REASON_CODE.Headroom
   }
   return 0
 }
@@ -138,7 +143,7 @@ function applyQuota(state: AllocatorState, visit: Visit, candidate: Candidate, m
  * Stage 1: computes the part for the guarantee, which is granted regardless of headroom. Returns false if that part is
  * empty.
  */
-function computeGuaranteed(visit: Visit, candidate: Candidate): boolean {
+function computeGuaranteed(visit: Visit, candidate: CandidateOffer): boolean {
   let serves = false
   for (let col = 0; col < candidate.plain.length; col += 1) {
     const part = Math.min(candidate.plain[col] as number, visit.unmet[col] as number)
@@ -152,7 +157,7 @@ function computeGuaranteed(visit: Visit, candidate: Candidate): boolean {
  * Applies the role's limits: reduces the part above the guarantee to the limit minus the consumed quota, guaranteed
  * part included.
  */
-function applyLimits(visit: Visit, candidate: Candidate, allowed: (column: number) => number): void {
+function applyLimits(visit: Visit, candidate: CandidateOffer, allowed: (column: number) => number): void {
   for (let col = 0; col < candidate.plain.length; col += 1) {
     const guaranteedPart = visit.stage === 1 ? (candidate.guaranteed[col] as number) : 0
     const extra = (candidate.plain[col] as number) - guaranteedPart
@@ -161,7 +166,7 @@ function applyLimits(visit: Visit, candidate: Candidate, allowed: (column: numbe
 }
 
 /** Applies the headroom: reduces the part above the guarantee to the surplus, available minus required. */
-function applyHeadroom(visit: Visit, candidate: Candidate): void {
+function applyHeadroom(visit: Visit, candidate: CandidateOffer): void {
   const { required, available } = visit.entry
   for (let col = 0; col < candidate.plain.length; col += 1) {
     const guaranteedPart = visit.stage === 1 ? (candidate.guaranteed[col] as number) : 0

@@ -8,10 +8,10 @@ import type { AllocationPlan } from './plan.ts'
 import { quantitiesOf } from './quantities.ts'
 import { updateQuota } from './roles.ts'
 import { runAllocation } from './run.ts'
-import { type AllocatorState, agentRow, clientOf, frameworkRow, makeAllocator, roleOf } from './state.ts'
+import { type AllocatorState, agentRow, ensureClientRow, frameworkRow, makeAllocator, ensureRoleRow } from './state.ts'
 
 function filter(state: AllocatorState, framework: string, role: string, agent: string, refused: string): void {
-  const client = clientOf(state, frameworkRow(state, framework), roleOf(state, role))
+  const client = ensureClientRow(state, frameworkRow(state, framework), ensureRoleRow(state, role))
   setFilter(state, agentRow(state, agent), client, resourcesOf(refused), 1e9)
 }
 

@@ -1,13 +1,13 @@
 /**
  * Compiles an XState machine to a fast, pure step function that looks transitions up in tables (`tables.ts`). A leaf is
- * a state without children (`over`: the machine has ended). A row lists a leaf's candidate transitions for one event
- * type. A program is a transition's actions; `fixed` holds its effects if they are constant.
+ * a state without children (`isFinal`: the machine has ended). A row lists a leaf's candidate transitions for one event
+ * type. A program is a transition's actions; `constantEffects` holds its effects if they are constant.
  */
 import type { AnyStateMachine } from 'xstate'
 import { getOrAdd } from '#base/collections.ts'
 import { ActionArgs } from './actions.ts'
 import { checkShape } from './check.ts'
-import { perform, type Run } from './program.ts'
+import { runProgram, type Macrostep } from './program.ts'
 import {
   assertSteppable,
   MAX_MICROSTEPS,
@@ -17,7 +17,7 @@ import {
   type ChartStep,
   type Stepper,
 } from './stepper.ts'
-import { choose, compileTables, rowOf, type Candidate, type Leaf } from './tables.ts'
+import { firstEnabled, compileTables, candidatesForEvent, type Candidate, type Leaf } from './tables.ts'
 
 /** Cache of steppers. A stepper holds no data of a run, so all runs share one per machine and a sweep compiles once. */
 const compiled = new WeakMap<AnyStateMachine, Stepper>()
@@ -39,13 +39,13 @@ function makeStepper(machine: AnyStateMachine): Stepper {
   const { leaves, start } = compileTables(machine)
 
   const { program, leaf: first } = start
-  const hasFixedStart = program.fixed !== null && (first.always.length === 0 || first.over)
+  const hasFixedStart = program.constantEffects !== null && (first.always.length === 0 || first.isFinal)
   /** The first step if it does not depend on the input, else null. */
   const same: ChartStep | null =
     hasFixedStart && typeof machine.config.context !== 'function'
       ? {
           state: { value: first.value, context: (machine.config.context ?? {}) as object },
-          effects: program.fixed,
+          effects: program.constantEffects,
           taken: true,
         }
       : null
@@ -54,9 +54,9 @@ function makeStepper(machine: AnyStateMachine): Stepper {
     if (same !== null) return same
     const event = { type: 'xstate.init', input }
     const context = firstContext(machine, event)
-    if (hasFixedStart) return { state: { value: first.value, context }, effects: program.fixed, taken: true }
-    const run: Run = { context, effects: [], queue: [] }
-    perform(program, run, event)
+    if (hasFixedStart) return { state: { value: first.value, context }, effects: program.constantEffects, taken: true }
+    const run: Macrostep = { context, effects: [], queue: [] }
+    runProgram(program, run, event)
     const leaf = settle(machine, first, run, event)
     return { state: { value: leaf.value, context: run.context }, effects: run.effects, taken: true }
   }
@@ -68,8 +68,8 @@ function makeStepper(machine: AnyStateMachine): Stepper {
 
   const step = (state: ChartState, event: ChartEvent): ChartStep => {
     if (state.value !== leaf.value || event.type !== type) loadRow(state.value, event.type)
-    if (leaf.over) return { state, effects: NO_EFFECTS, taken: false }
-    const chosen = choose(row, state.context, event)
+    if (leaf.isFinal) return { state, effects: NO_EFFECTS, taken: false }
+    const chosen = firstEnabled(row, state.context, event)
     if (chosen === null && leaf.always.length === 0) return { state, effects: NO_EFFECTS, taken: false }
     return chosen !== null && isPlain(chosen)
       ? plainStep(state, leaf, chosen)
@@ -79,10 +79,10 @@ function makeStepper(machine: AnyStateMachine): Stepper {
   const loadRow = (value: string, wanted: string): void => {
     const found = leaves.get(value)
     if (found === undefined) throw new Error(`Machine '${machine.id}' has no state '${value}'.`)
-    let known = found.rows.get(wanted)
+    let known = found.candidatesByEvent.get(wanted)
     if (known === undefined) {
       assertSteppable(machine, wanted)
-      known = rowOf(found, wanted)
+      known = candidatesForEvent(found, wanted)
     }
     leaf = found
     type = wanted
@@ -94,20 +94,20 @@ function makeStepper(machine: AnyStateMachine): Stepper {
 
 /** Whether the effects are fixed, the context is unchanged and no further transition follows. */
 function isPlain(chosen: Candidate): boolean {
-  return chosen.program.fixed !== null && (chosen.next.always.length === 0 || chosen.next.over)
+  return chosen.program.constantEffects !== null && (chosen.next.always.length === 0 || chosen.next.isFinal)
 }
 
 /** Takes a plain transition. Reuses its last result (`newest`) where that is equal, to avoid allocating. */
 function plainStep(state: ChartState, leaf: Leaf, chosen: Candidate): ChartStep {
-  const { newest, next } = chosen
+  const { cachedStep: newest, next } = chosen
   if (newest !== null && (next === leaf ? newest.state === state : newest.state.context === state.context))
     return newest
-  chosen.newest = {
+  chosen.cachedStep = {
     state: next === leaf ? state : { value: next.value, context: state.context },
-    effects: chosen.program.fixed as readonly ChartEffect[],
-    taken: chosen.visible,
+    effects: chosen.program.constantEffects as readonly ChartEffect[],
+    taken: chosen.hasEffect,
   }
-  return chosen.newest
+  return chosen.cachedStep
 }
 
 function macrostep(
@@ -117,35 +117,36 @@ function macrostep(
   chosen: Candidate | null,
   event: ChartEvent,
 ): ChartStep {
-  const run: Run = { context: state.context, effects: [], queue: [] }
-  if (chosen !== null) perform(chosen.program, run, event)
+  const run: Macrostep = { context: state.context, effects: [], queue: [] }
+  if (chosen !== null) runProgram(chosen.program, run, event)
   const last = settle(machine, chosen === null ? leaf : chosen.next, run, event)
   const same = last === leaf && run.context === state.context
-  const taken = !same || run.effects.length > 0 || (chosen !== null && chosen.visible)
+  const taken = !same || run.effects.length > 0 || (chosen !== null && chosen.hasEffect)
   return { state: same ? state : { value: last.value, context: run.context }, effects: run.effects, taken }
 }
 
 /** Takes eventless transitions and raised events until none is left, and returns the leaf that is then active. */
-function settle(machine: AnyStateMachine, from: Leaf, run: Run, event: ChartEvent): Leaf {
+function settle(machine: AnyStateMachine, from: Leaf, run: Macrostep, event: ChartEvent): Leaf {
   let leaf = from
   let current = event
   let eventless = true
-  for (let count = 1, taken = 0; !leaf.over; count += 1) {
+  for (let count = 1, taken = 0; !leaf.isFinal; count += 1) {
     if (count > MAX_MICROSTEPS)
       throw new Error(`Machine '${machine.id}' does not settle after '${event.type}' in '${from.value}'.`)
     const { context } = run
-    let chosen: Candidate | null = eventless && leaf.always.length > 0 ? choose(leaf.always, context, current) : null
+    let chosen: Candidate | null =
+      eventless && leaf.always.length > 0 ? firstEnabled(leaf.always, context, current) : null
     const tookEventless: boolean = chosen !== null
     if (chosen === null) {
       const raised = run.queue[taken]
       if (raised === undefined) break
       taken += 1
       current = raised
-      chosen = choose(rowOf(leaf, raised.type), context, raised)
+      chosen = firstEnabled(candidatesForEvent(leaf, raised.type), context, raised)
     }
     const before = leaf
     if (chosen !== null) {
-      perform(chosen.program, run, current)
+      runProgram(chosen.program, run, current)
       leaf = chosen.next
     }
     // An eventless transition that changed nothing is not retried before the next event, or it would loop forever.

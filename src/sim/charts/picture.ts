@@ -4,7 +4,7 @@ import type { AnyStateMachine, AnyStateNode } from 'xstate'
 import { checkShape } from './check.ts'
 import { actionName, delayOf, guardName, isTimerOfAfter } from './names.ts'
 import { allNodes, matchesDescriptor } from './tables.ts'
-import { chainOf, type Edge } from './topology.ts'
+import { selfAndAncestors, type Edge } from './topology.ts'
 
 /** Exports a chart for drawing. Throws for unsupported features, as the steppers do. */
 export function exportChart(machine: AnyStateMachine): ChartPicture {
@@ -27,7 +27,7 @@ export function nextEvents(machine: AnyStateMachine, value: string): readonly Pi
   if (leaf === undefined) throw new Error(`Machine '${machine.id}' has no state '${value}'.`)
   if (leaf.type === 'final' && leaf.parent === machine.root) return []
   const shadowing: string[] = []
-  return chainOf(leaf).flatMap((node) =>
+  return selfAndAncestors(leaf).flatMap((node) =>
     reachable(edgesOf(node), shadowing).map((edge) => pictureTransition(machine, edge)),
   )
 }

@@ -2,17 +2,17 @@
 import type { AnyStateMachine, AnyStateNode } from 'xstate'
 import { ActionArgs, compileAction, type Op } from './actions.ts'
 import type { ChartEffect, ChartEvent } from './stepper.ts'
-import { type Entries, chainOf, isRootFinal } from './topology.ts'
+import { type Entries, selfAndAncestors, isRootFinal } from './topology.ts'
 
 /** The instructions of one transition taken from one leaf, in XState's order. */
 export interface Program {
   readonly ops: readonly Op[]
   /** Effects of the transition if they are constant and the context is unchanged, else null. Shared by all steps. */
-  readonly fixed: readonly ChartEffect[] | null
+  readonly constantEffects: readonly ChartEffect[] | null
 }
 
 /** State of a running macrostep. */
-export interface Run {
+export interface Macrostep {
   context: object
   readonly effects: ChartEffect[]
   readonly queue: ChartEvent[]
@@ -38,9 +38,9 @@ export function compileProgram(machine: AnyStateMachine, plan: Plan, where: stri
   }
   // When a top-level final state is entered, the exit actions of the active states run at once.
   const over = isRootFinal(plan.leaf)
-  if (over && plan.entries.nodes.includes(plan.leaf)) ops.push(...chainOf(plan.leaf).flatMap(exit))
+  if (over && plan.entries.nodes.includes(plan.leaf)) ops.push(...selfAndAncestors(plan.leaf).flatMap(exit))
   // Events that are queued there are never taken.
-  return { ops, fixed: fixedEffects(over ? ops.filter(({ kind }) => kind !== 'queue') : ops) }
+  return { ops, constantEffects: fixedEffects(over ? ops.filter(({ kind }) => kind !== 'queue') : ops) }
 }
 
 function doneEvent(parent: AnyStateNode): ChartEvent {
@@ -57,7 +57,7 @@ function fixedEffects(ops: readonly Op[]): readonly ChartEffect[] | null {
 }
 
 /** Runs the instructions. Params and assigners get the context that the previous instructions left. */
-export function perform(program: Program, run: Run, event: ChartEvent): void {
+export function runProgram(program: Program, run: Macrostep, event: ChartEvent): void {
   for (const op of program.ops) {
     switch (op.kind) {
       case 'effect':
@@ -80,7 +80,7 @@ export function perform(program: Program, run: Run, event: ChartEvent): void {
   }
 }
 
-function performDynamic(op: Extract<Op, { kind: 'raise' | 'cancel' }>, run: Run, event: ChartEvent): void {
+function performDynamic(op: Extract<Op, { kind: 'raise' | 'cancel' }>, run: Macrostep, event: ChartEvent): void {
   const args = new ActionArgs(run.context, event)
   const params = op.params === null ? undefined : op.params(args)
   if (op.kind === 'cancel') {

@@ -4,7 +4,16 @@ import { compileAction } from './actions.ts'
 import { compileGuard, type Guard } from './guards.ts'
 import { compileProgram, type Program } from './program.ts'
 import type { ChartEvent, ChartStep } from './stepper.ts'
-import { chainOf, entriesOf, exitsOf, initialEntries, isLeaf, leafAfter, type Edge, isRootFinal } from './topology.ts'
+import {
+  selfAndAncestors,
+  enteredStates,
+  exitedStates,
+  initialEntries,
+  isLeaf,
+  leafAfter,
+  type Edge,
+  isRootFinal,
+} from './topology.ts'
 
 /** A transition that can be taken from a leaf, precomputed. */
 export interface Candidate {
@@ -12,21 +21,21 @@ export interface Candidate {
   readonly program: Program
   readonly next: Leaf
   /** False for a forbidden event: no target, no actions. */
-  readonly visible: boolean
+  readonly hasEffect: boolean
   /** Cache of the last plain step: machines without a context of their own all get the same one. */
-  newest: ChartStep | null
+  cachedStep: ChartStep | null
 }
 
 export interface Leaf {
   /** Dotted path, as in the state's value. */
   readonly value: string
   /** Whether the leaf is a top-level final state, which takes no more events. */
-  readonly over: boolean
+  readonly isFinal: boolean
   /** Cached candidates by event type, in the order in which XState tries them: leaf first, wildcards after exact names. */
-  readonly rows: Map<string, readonly Candidate[]>
+  readonly candidatesByEvent: Map<string, readonly Candidate[]>
   readonly always: readonly Candidate[]
   readonly node: AnyStateNode
-  /** Events of each state from leaf to root. Events that are not in `rows` yet are matched against these. */
+  /** Events of each state from leaf to root. Events that are not in `candidatesByEvent` yet are matched against these. */
   readonly listeners: readonly (readonly (readonly [string, readonly Candidate[]])[])[]
 }
 
@@ -45,7 +54,7 @@ export function compileTables(machine: AnyStateMachine): Tables {
   const leafOf = (node: AnyStateNode) => byNode.get(node) as Leaf
   for (const leaf of byNode.values()) {
     const candidate = candidateMaker(machine, leaf, leafOf)
-    const chain = chainOf(leaf.node)
+    const chain = selfAndAncestors(leaf.node)
     leaf.always = chain.flatMap((node) => (node.always ?? []).map(candidate))
     leaf.listeners = chain.map((node) =>
       [...node.transitions].map(([descriptor, edges]) => [descriptor, edges.map(candidate)] as const),
@@ -71,19 +80,26 @@ export function allNodes(node: AnyStateNode): readonly AnyStateNode[] {
 }
 
 function emptyLeaf(node: AnyStateNode): MutableLeaf {
-  return { value: node.path.join('.'), over: isRootFinal(node), rows: new Map(), always: [], node, listeners: [] }
+  return {
+    value: node.path.join('.'),
+    isFinal: isRootFinal(node),
+    candidatesByEvent: new Map(),
+    always: [],
+    node,
+    listeners: [],
+  }
 }
 
 function candidateMaker(machine: AnyStateMachine, leaf: Leaf, leafOf: (node: AnyStateNode) => Leaf) {
   return (edge: Edge): Candidate => {
     const where = `on '${edge.eventType === '' || edge.eventType === null ? 'always' : edge.eventType}' in '${edge.source.id}'`
-    const exits = exitsOf(edge, leaf.node)
-    const entries = entriesOf(edge)
+    const exits = exitedStates(edge, leaf.node)
+    const entries = enteredStates(edge)
     const next = leafAfter(leaf.node, exits, entries)
     const program = compileProgram(machine, { exits, actions: edge.actions, entries, leaf: next }, where)
     const guard = edge.guard ? compileGuard(machine, edge.guard, where) : null
     const visible = edge.target !== undefined || edge.actions.length > 0
-    return { guard, program, next: leafOf(next), visible, newest: null }
+    return { guard, program, next: leafOf(next), hasEffect: visible, cachedStep: null }
   }
 }
 
@@ -95,11 +111,11 @@ function compileStart(machine: AnyStateMachine, leafOf: (node: AnyStateNode) => 
 }
 
 /** Candidates of a leaf for an event type. They are matched at the first event of the type, and cached. */
-export function rowOf(leaf: Leaf, type: string): readonly Candidate[] {
-  const known = leaf.rows.get(type)
+export function candidatesForEvent(leaf: Leaf, type: string): readonly Candidate[] {
+  const known = leaf.candidatesByEvent.get(type)
   if (known !== undefined) return known
   const row = matchRow(leaf, type)
-  if (leaf.rows.size < ROW_LIMIT) leaf.rows.set(type, row)
+  if (leaf.candidatesByEvent.size < ROW_LIMIT) leaf.candidatesByEvent.set(type, row)
   return row
 }
 
@@ -120,7 +136,7 @@ export function matchesDescriptor(type: string, descriptor: string): boolean {
 }
 
 /** Returns the first candidate whose guard passes, or null. */
-export function choose(row: readonly Candidate[], context: object, event: ChartEvent): Candidate | null {
+export function firstEnabled(row: readonly Candidate[], context: object, event: ChartEvent): Candidate | null {
   for (const candidate of row) if (candidate.guard === null || candidate.guard(context, event)) return candidate
   return null
 }

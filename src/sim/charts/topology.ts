@@ -29,7 +29,7 @@ export function isRootFinal(node: AnyStateNode): boolean {
 }
 
 /** Node and its ancestors, deepest first. */
-export function chainOf(node: AnyStateNode): AnyStateNode[] {
+export function selfAndAncestors(node: AnyStateNode): AnyStateNode[] {
   return [node, ...properAncestors(node, undefined)]
 }
 
@@ -60,15 +60,15 @@ function domainOf(edge: Edge, target: AnyStateNode): AnyStateNode | undefined {
 }
 
 /** States left when the edge is taken while `leaf` is active, deepest first. */
-export function exitsOf(edge: Edge, leaf: AnyStateNode): readonly AnyStateNode[] {
+export function exitedStates(edge: Edge, leaf: AnyStateNode): readonly AnyStateNode[] {
   const target = edge.target?.[0]
   if (target === undefined) return []
   const domain = domainOf(edge, target)
-  return chainOf(leaf).filter((node) => isBelow(node, domain))
+  return selfAndAncestors(leaf).filter((node) => isBelow(node, domain))
 }
 
 /** States entered when the edge is taken. */
-export function entriesOf(edge: Edge): Entries {
+export function enteredStates(edge: Edge): Entries {
   const nodes = new Set<AnyStateNode>()
   const byDefault = new Set<AnyStateNode>()
   const target = edge.target?.[0]
@@ -103,7 +103,7 @@ function inDocumentOrder(nodes: ReadonlySet<AnyStateNode>): AnyStateNode[] {
 
 /** The leaf that is active after leaving `exits` from `leaf` and entering `entries`. */
 export function leafAfter(leaf: AnyStateNode, exits: readonly AnyStateNode[], entries: Entries): AnyStateNode {
-  const active = new Set(chainOf(leaf))
+  const active = new Set(selfAndAncestors(leaf))
   for (const node of exits) active.delete(node)
   for (const node of entries.nodes) active.add(node)
   const leaves = [...active].filter(isLeaf)

@@ -3,13 +3,13 @@ import type { CausePoint } from '#model/trace/causes.ts'
 import { causesSeries } from '#model/trace/series.ts'
 import type { Api } from '../kernel/definition.ts'
 
-type Writer = Pick<Api<object>, 'point' | 'recordsSeries' | 'focus'>
+type Writer = Pick<Api<object>, 'recordPoint' | 'recordsSeries' | 'focus'>
 
 /** A run that only tries a fix (its `focus` has a `serving` target) records no causes, because nobody reads them. */
 export function recordsCauses({ recordsSeries, focus }: Writer): boolean {
   return recordsSeries && (focus === null || focus.serving < 0)
 }
 
-export function noteCause(api: Writer, point: CausePoint): void {
-  if (recordsCauses(api)) api.point(causesSeries(), 1, point)
+export function recordCause(api: Writer, point: CausePoint): void {
+  if (recordsCauses(api)) api.recordPoint(causesSeries(), 1, point)
 }

@@ -27,12 +27,12 @@ type Chart<Table, Context extends object, Input> = SetupReturn<
  * XState's `setup` for a machine whose action names are the keys of a table of effects: `setupMachine<typeof
  * EFFECTS>().createMachine(…)`. Guards, delays and assignments are added with `extend`.
  */
-export function chartWith<Table, Context extends object = object, Input = Context>(): Chart<Table, Context, Input> {
+export function setupMachine<Table, Context extends object = object, Input = Context>(): Chart<Table, Context, Input> {
   return setup({}) as unknown as Chart<Table, Context, Input> // -- XState looks up no implementation of an effect
 }
 
 /** Builds an `on` block in which each event runs the effect of the same name. */
-export function runningEach<Name extends string>(effects: Readonly<Record<Name, unknown>>) {
+export function sameNameTransitions<Name extends string>(effects: Readonly<Record<Name, unknown>>) {
   const entries = Object.keys(effects).map((name) => [name, { actions: name }])
   return Object.fromEntries(entries) as Record<Name, { readonly actions: Name }> // -- the keys are those of the table
 }

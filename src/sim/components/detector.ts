@@ -3,14 +3,14 @@ import type { Api, SimEvent } from '../kernel/definition.ts'
 
 export const MASTER = 'master'
 
-type DetectorApi = Pick<Api<unknown>, 'id' | 'scenario' | 'isUp' | 'step' | 'arm'>
+type DetectorApi = Pick<Api<unknown>, 'id' | 'scenario' | 'isUp' | 'sendEvent' | 'startTimer'>
 
 /**
  * Detects the leader. A standalone detector always returns its configured address, ZooKeeper's only a running master.
  */
 export function findLeader(api: DetectorApi): void {
   const known = api.scenario.master.detector === 'standalone' || api.isUp(MASTER)
-  if (known) api.step(api.id, { type: 'detected', leader: MASTER })
+  if (known) api.sendEvent(api.id, { type: 'detected', leader: MASTER })
 }
 
 /**
@@ -22,5 +22,5 @@ export function masterExited(api: DetectorApi, event: SimEvent): void {
   const { detector, zkSessionTimeoutMs } = api.scenario.master
   // If only the connection ended and the master still leads, ZooKeeper reports nothing.
   if (detector === 'leader' && event['lives'] !== true)
-    api.arm('zkSessionTimeout', zkSessionTimeoutMs, { type: 'leaderLost' })
+    api.startTimer('zkSessionTimeout', zkSessionTimeoutMs, { type: 'leaderLost' })
 }

@@ -3,7 +3,7 @@ import { MESSAGE_ENTRIES, messageEntry } from '#model/messages/index.ts'
 import type { SentBy } from '#model/messages/channels.ts'
 import { actionName } from '../charts/names.ts'
 import { allNodes } from '../charts/tables.ts'
-import { chainOf, entriesOf, exitsOf, initialEntries, isLeaf } from '../charts/topology.ts'
+import { selfAndAncestors, enteredStates, exitedStates, initialEntries, isLeaf } from '../charts/topology.ts'
 import type { Role } from '#model/roles.ts'
 import type { Api, Definition } from '../kernel/definition.ts'
 import { declaredEvents, on, type Received } from '../kernel/handlers.ts'
@@ -20,12 +20,12 @@ function eventsByAction({ machine }: Definition): Map<string, Set<string>> {
   }
   for (const node of initialEntries(machine.root).nodes) note(node.entry, 'start')
   for (const leaf of allNodes(machine.root).filter(isLeaf)) {
-    for (const node of chainOf(leaf)) {
+    for (const node of selfAndAncestors(leaf)) {
       for (const edge of [...(node.always ?? []), ...[...node.transitions.values()].flat()]) {
         const event = edge.eventType ?? ''
-        for (const left of exitsOf(edge, leaf)) note(left.exit, event)
+        for (const left of exitedStates(edge, leaf)) note(left.exit, event)
         note(edge.actions, event)
-        for (const entered of entriesOf(edge).nodes) note(entered.entry, event)
+        for (const entered of enteredStates(edge).nodes) note(entered.entry, event)
       }
     }
   }

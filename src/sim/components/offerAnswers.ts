@@ -3,7 +3,7 @@ import { refuse } from '#model/errors/refusal.ts'
 import type { Filters } from '#model/messages/objects.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
 import type { ActionDefinition, SimEvent } from '../kernel/definition.ts'
-import { instanceOf } from './schedulerInstances.ts'
+import { currentScheduler } from './schedulerInstances.ts'
 import { refuseNotRunning } from './parts/notRunning.ts'
 
 export interface OfferAnswer {
@@ -16,28 +16,28 @@ export interface OfferAnswer {
 /** Answers by agent. */
 export type OfferAnswers = Map<string, OfferAnswer>
 
-export function noteAnswer(answers: OfferAnswers, event: SimEvent): void {
+export function storeManualAnswer(answers: OfferAnswers, event: SimEvent): void {
   const { agent, launch, refuseMs } = event as unknown as ActionOf<'answerOffer'>
   answers.set(agent, { launch: launch ?? [], refuseMs: refuseMs ?? null })
 }
 
 /** Returns and removes the answer for an offer of an agent: it is used only once. */
-export function takeAnswer(answers: OfferAnswers, agent: string): OfferAnswer | null {
+export function takeManualAnswer(answers: OfferAnswers, agent: string): OfferAnswer | null {
   const answer = answers.get(agent) ?? null
   answers.delete(agent)
   return answer
 }
 
-export function filtersOf(answer: OfferAnswer | null, own: Filters): Filters {
+export function declineFilters(answer: OfferAnswer | null, own: Filters): Filters {
   return answer === null || answer.refuseMs === null ? own : { refuseSeconds: answer.refuseMs / 1000 }
 }
 
 export const ANSWER_OFFER: ActionDefinition<ActionOf<'answerOffer'>> = {
-  possible: (api, { framework }) => {
+  whyNot: (api, { framework }) => {
     const spec = api.scenario.frameworks.find(({ id }) => id === framework)
     if (spec?.kind !== 'marathon' && spec?.kind !== 'batch') return refuse('answersOffersItself', { framework })
-    return api.stateOf(instanceOf(api, framework)) === null ? refuseNotRunning(api, framework) : null
+    return api.stateOf(currentScheduler(api, framework)) === null ? refuseNotRunning(api, framework) : null
   },
   perform: (api, { framework, do: type, atMs: _atMs, ...keys }) =>
-    void api.step(instanceOf(api, framework), { ...keys, type }),
+    void api.sendEvent(currentScheduler(api, framework), { ...keys, type }),
 }

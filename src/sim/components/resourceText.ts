@@ -34,7 +34,7 @@ export function resourceText(resources: Resources): string {
 }
 
 /** Parses a text that our own code wrote. Throws if it is invalid. */
-export function resourcesIn(text: string): Resources {
+export function toResources(text: string): Resources {
   if (newestEntries !== null && text === newestText) return newestEntries
   let resources = entriesOf.get(text)
   if (resources === undefined) {
@@ -57,7 +57,7 @@ export function withReserved(total: Resources, reserved: Resources): Resources {
   return addResources(subtractResources(total, withRole(reserved, '*')), reserved)
 }
 
-export function sumOf(all: Iterable<Resources>): Resources {
+export function sumResources(all: Iterable<Resources>): Resources {
   let sum = NO_RESOURCES
   for (const resources of all) sum = addResources(sum, resources)
   return sum

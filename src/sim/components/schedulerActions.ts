@@ -4,7 +4,7 @@ import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionTable } from '../kernel/definition.ts'
 import { frameworkProcess } from './frameworkProcess.ts'
-import { instanceOf, otherInstance, restartingInstance, runningInstances } from './schedulerInstances.ts'
+import { currentScheduler, otherInstance, restartingInstance, runningInstances } from './schedulerInstances.ts'
 import { refuseNotRunning } from './parts/notRunning.ts'
 
 function restartRefusal(api: ActionApi, { framework, takeover }: ActionOf<'restartScheduler'>): ActionRefusal | null {
@@ -17,7 +17,7 @@ function restartRefusal(api: ActionApi, { framework, takeover }: ActionOf<'resta
 function restart(api: ActionApi, { framework, takeover, forgets }: ActionOf<'restartScheduler'>): void {
   const spec = api.scenario.frameworks.find(({ id }) => id === framework)
   if (!spec) return
-  const first = instanceOf(api, framework)
+  const first = currentScheduler(api, framework)
   const { store } = (api.dataOf(first) ?? {}) as { readonly store?: object }
   const stored = forgets === true ? undefined : store && cloneData(store)
   const plan =
@@ -28,11 +28,11 @@ function restart(api: ActionApi, { framework, takeover, forgets }: ActionOf<'res
 export const SCHEDULER_ACTIONS: ActionTable<'crashScheduler' | 'restartScheduler'> = {
   crashScheduler: {
     // A Marathon that waits for its supervisor can be crashed too, and then stays down.
-    possible: (api, { framework }) =>
+    whyNot: (api, { framework }) =>
       runningInstances(api, framework).length > 0 || restartingInstance(api, framework)
         ? null
         : refuseNotRunning(api, framework),
-    perform: (api, { framework }) => api.endProcess(instanceOf(api, framework)),
+    perform: (api, { framework }) => api.endProcess(currentScheduler(api, framework)),
   },
-  restartScheduler: { possible: restartRefusal, perform: restart },
+  restartScheduler: { whyNot: restartRefusal, perform: restart },
 }

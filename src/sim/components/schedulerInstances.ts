@@ -3,40 +3,40 @@ import { type Action } from '#model/scenario/types.ts'
 import type { ActionApi } from '../kernel/definition.ts'
 
 /** Suffix of the ids of a second instance's components. */
-export const SECOND = '~2'
+export const SECOND_SUFFIX = '~2'
 
 /** Running instances of a framework, newest last. */
 export function runningInstances(api: ActionApi, framework: string): readonly string[] {
-  return [framework, framework + SECOND].filter((instance) => api.processUp(instance))
+  return [framework, framework + SECOND_SUFFIX].filter((instance) => api.processUp(instance))
 }
 
 /** The instance that has exited and waits for its supervisor to start it again. */
 export function restartingInstance(api: ActionApi, framework: string): string | undefined {
-  return [framework, framework + SECOND].find((instance) => api.restartsAt(instance) !== null)
+  return [framework, framework + SECOND_SUFFIX].find((instance) => api.restartsAt(instance) !== null)
 }
 
 /** The instance that actions apply to: the newest running one, or else the one that waits for its restart. */
-export function instanceOf(api: ActionApi, framework: string): string {
+export function currentScheduler(api: ActionApi, framework: string): string {
   return runningInstances(api, framework).at(-1) ?? restartingInstance(api, framework) ?? framework
 }
 
 export function otherInstance(framework: string, instance: string): string {
-  return instance === framework ? framework + SECOND : framework
+  return instance === framework ? framework + SECOND_SUFFIX : framework
 }
 
 /** Data of the newest running instance, or null. */
 export function schedulerData<Data>(api: ActionApi, framework: string): Data | null {
-  return api.dataOf(instanceOf(api, framework)) as Data | null // -- the caller knows the framework's kind
+  return api.dataOf(currentScheduler(api, framework)) as Data | null // -- the caller knows the framework's kind
 }
 
 export type OnFramework = Action & { readonly framework: string }
 
 /** Passes an action to the scheduler, as an event of the same name. */
-export function tellScheduler(api: ActionApi, { do: type, atMs: _atMs, framework, ...keys }: OnFramework): void {
-  api.step(instanceOf(api, framework), { ...keys, type })
+export function passToScheduler(api: ActionApi, { do: type, atMs: _atMs, framework, ...keys }: OnFramework): void {
+  api.sendEvent(currentScheduler(api, framework), { ...keys, type })
 }
 
 /** Makes the client send the request of an action (`client/requests.ts`). */
-export function tellClient(api: ActionApi, { do: type, atMs: _atMs, ...keys }: Action, more?: object): void {
-  api.step('client', { ...keys, type, ...more })
+export function passToClient(api: ActionApi, { do: type, atMs: _atMs, ...keys }: Action, more?: object): void {
+  api.sendEvent('client', { ...keys, type, ...more })
 }

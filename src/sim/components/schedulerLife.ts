@@ -44,8 +44,8 @@ export function startDriver(
 }
 
 /** Arms the timer of a framework that leaves at a given time. */
-export function armStop(api: SchedulerApi, stopAtMs: number | null): void {
-  if (stopAtMs !== null && stopAtMs >= api.now) api.arm('stopAt', stopAtMs - api.now, { type: 'stopAt' })
+export function scheduleStop(api: SchedulerApi, stopAtMs: number | null): void {
+  if (stopAtMs !== null && stopAtMs >= api.now) api.startTimer('stopAt', stopAtMs - api.now, { type: 'stopAt' })
 }
 
 /** Roles of the action `suppress` or `revive`; empty for all. */
@@ -60,10 +60,10 @@ export const EXIT_MS = 1
 const ANSWER_MS = 1000
 
 export const EXIT_EFFECTS = {
-  awaitAnswer: (api) => api.arm('processExit', ANSWER_MS, { type: 'processExit' }),
-  exitSoon: (api) => api.arm('processExit', EXIT_MS, { type: 'processExit' }),
+  awaitAnswer: (api) => api.startTimer('processExit', ANSWER_MS, { type: 'processExit' }),
+  exitSoon: (api) => api.startTimer('processExit', EXIT_MS, { type: 'processExit' }),
   exit: (api) => api.endProcess(api.id),
-} satisfies Effects<Pick<SchedulerApi, 'id' | 'arm' | 'endProcess'>>
+} satisfies Effects<Pick<SchedulerApi, 'id' | 'startTimer' | 'endProcess'>>
 
 export const EXIT_STATES = {
   // Waits for the response: if the scheduler exited now, the connection would end before the master reads the TEARDOWN.

@@ -8,20 +8,20 @@ import type { SeenStatus, TaskStatus } from '#model/messages/objects.ts'
 export type StoredStatus = SeenStatus & Partial<TaskStatus>
 
 /** Appends a status. It replaces the last one if both have the same state. */
-export function withWholeStatus(before: readonly StoredStatus[], status: StoredStatus): readonly StoredStatus[] {
+export function appendFullStatus(before: readonly StoredStatus[], status: StoredStatus): readonly StoredStatus[] {
   return [...(before.at(-1)?.state === status.state ? before.slice(0, -1) : before), status]
 }
 
 /** Appends only the part of a status that agents report when they re-register. */
-export function withStatus(
+export function appendBriefStatus(
   before: readonly SeenStatus[],
   { state, timestamp, healthy }: SeenStatus,
 ): readonly SeenStatus[] {
-  return withWholeStatus(before, { state, timestamp, ...(healthy === undefined ? {} : { healthy }) })
+  return appendFullStatus(before, { state, timestamp, ...(healthy === undefined ? {} : { healthy }) })
 }
 
 /** The health in the task's last status. Source: protobuf_utils.cpp, getTaskHealth. */
-export function healthIn(statuses: readonly SeenStatus[] = []): { readonly healthy?: boolean } {
+export function latestHealthField(statuses: readonly SeenStatus[] = []): { readonly healthy?: boolean } {
   const healthy = statuses.at(-1)?.healthy
   return healthy === undefined ? {} : { healthy }
 }

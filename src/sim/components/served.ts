@@ -7,7 +7,7 @@ export interface TaskDetails {
   readonly network: { readonly ip: string; readonly name?: string } | null
 }
 
-export interface Served {
+export interface LiveServerInfo {
   /** Address at which the client reaches the master and Marathon. */
   readonly ip: string
   readonly port: number
@@ -19,13 +19,13 @@ export function hostAndPort(ip: string, port: number): string {
 }
 
 /** IP address of a task in Marathon's format. Source: slave.cpp, _statusUpdate. */
-export function taskAddress(served: Served, frameworkId: string, taskId: string) {
+export function taskAddress(served: LiveServerInfo, frameworkId: string, taskId: string) {
   const ipAddress = served.detailsOf(frameworkId, taskId).network?.ip ?? served.ip
   return { ipAddress, protocol: ipAddress.includes(':') ? 'IPv6' : 'IPv4' }
 }
 
 /** The member `container_status`, which an agent adds to each status. Source: slave.cpp, _statusUpdate. */
-export function containerStatus(served: Served, frameworkId: string, taskId: string) {
+export function containerStatus(served: LiveServerInfo, frameworkId: string, taskId: string) {
   const { ipAddress, protocol } = taskAddress(served, frameworkId, taskId)
   const name = served.detailsOf(frameworkId, taskId).network?.name
   const network = { ip_addresses: [{ protocol, ip_address: ipAddress }], ...(name === undefined ? {} : { name }) }

@@ -10,8 +10,8 @@ import { instanceOf, viewOf, type Sim } from './sim.ts'
 function actionApi(sim: Sim): ActionApi {
   return {
     ...viewOf(sim),
-    has: (id) => instanceOf(sim, id) !== undefined,
-    step: (id, event) => {
+    hasMachine: (id) => instanceOf(sim, id) !== undefined,
+    sendEvent: (id, event) => {
       const instance = instanceOf(sim, id)
       return instance ? stepInstance(sim, instance, event) : false
     },
@@ -32,7 +32,7 @@ function definitionOf(sim: Sim, action: Action): readonly [ActionDefinition<Acti
 /** Returns why an action is not possible now, or null. Changes nothing. */
 export function whyNot(sim: Sim, action: Action): ActionRefusal | null {
   const [definition, target] = definitionOf(sim, action)
-  return definition ? definition.possible(target, action) : refuse('unsupported', { action: action.do })
+  return definition ? definition.whyNot(target, action) : refuse('unsupported', { action: action.do })
 }
 
 /**
@@ -40,7 +40,7 @@ export function whyNot(sim: Sim, action: Action): ActionRefusal | null {
  * possible now, the record contains the reason (`impossible`) and nothing else happens. The reason's code and
  * parameters are stored beside the body, so that they are not part of an exported trace.
  */
-export function act(sim: Sim, action: Action): void {
+export function performAction(sim: Sim, action: Action): void {
   const { atMs: _atMs, ...keys } = action
   const { recorder, world } = sim
   sim.cause = recorder.next
@@ -50,7 +50,7 @@ export function act(sim: Sim, action: Action): void {
     type: 'action',
     name: action.do,
     cause: -1,
-    link: refusal === null ? -1 : recorder.number(JSON.stringify(refusal)),
+    link: refusal === null ? -1 : recorder.intern(JSON.stringify(refusal)),
     body: refusal === null ? keys : { ...keys, impossible: englishRefusal(refusal) },
   })
   const [definition, target] = definitionOf(sim, action)

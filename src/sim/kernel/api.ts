@@ -5,9 +5,9 @@ import { nextUuid, type RngState } from '#base/rng.ts'
 import type { SimTime } from '#base/units.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { BulkApi, type Machine } from './bulk.ts'
-import type { AllocationEntry, Api, ArmOptions, Focus, ProcessPlan, SimEvent, TaskEntry } from './definition.ts'
+import type { AllocationEntry, Api, TimerOptions, Focus, ProcessPlan, SimEvent, TaskEntry } from './definition.ts'
 import { armTimer, cancelTimer, stepInstance } from './machines.ts'
-import { sendMessage, wayKey } from './network.ts'
+import { sendMessage, directionKey } from './network.ts'
 import { addLink, endProcess, removeInstance, hangUp, restartProcess, startProcess } from './processes.ts'
 import { dataOf, instanceOf, type Sim } from './sim.ts'
 import { spawnMachine } from './spawn.ts'
@@ -65,7 +65,7 @@ class MachineApi implements Api<object> {
   }
 
   send(to: string, name: string, body: unknown): void {
-    sendMessage(this.sim, this.self.home ?? this.self, to, name, body)
+    sendMessage(this.sim, this.self.ownerInstance ?? this.self, to, name, body)
   }
 
   private sameProcess(id: string): Instance | undefined {
@@ -75,7 +75,7 @@ class MachineApi implements Api<object> {
     return other
   }
 
-  step(id: string, event: SimEvent): boolean {
+  sendEvent(id: string, event: SimEvent): boolean {
     const other = this.sameProcess(id)
     return other ? stepInstance(this.sim, other, event) : false
   }
@@ -86,12 +86,12 @@ class MachineApi implements Api<object> {
     spawnMachine(this.sim, { kind, id, input, ...(state === undefined ? {} : { state }) }, this.self.process, owner)
   }
 
-  remove(id: string): void {
+  removeMachine(id: string): void {
     const other = this.sameProcess(id)
     if (other) removeInstance(this.sim, other)
   }
 
-  has(id: string): boolean {
+  hasMachine(id: string): boolean {
     return this.sameProcess(id) !== undefined
   }
 
@@ -107,20 +107,20 @@ class MachineApi implements Api<object> {
     return this.sameProcess(id)?.state.context ?? null
   }
 
-  arm(name: string, delayMs: number, event: SimEvent, options?: ArmOptions): void {
+  startTimer(name: string, delayMs: number, event: SimEvent, options?: TimerOptions): void {
     armTimer(this.sim, this.self, name, delayMs, event, options?.periodic ?? false)
   }
 
-  cancel(name: string): void {
+  cancelTimer(name: string): void {
     cancelTimer(this.sim, this.self, name)
   }
 
-  dueAt(name: string): SimTime | null {
+  timerDueAt(name: string): SimTime | null {
     return this.self.timers?.get(name)?.at ?? null
   }
 
-  nameNumber(text: string): number {
-    return this.sim.recorder.number(text)
+  intern(text: string): number {
+    return this.sim.recorder.intern(text)
   }
 
   uuid(): string {
@@ -133,14 +133,14 @@ class MachineApi implements Api<object> {
 
   linkStream(to: string): void {
     this.link(to)
-    this.sim.world.streamLinks.add(wayKey(to, this.self.owner))
+    this.sim.world.streamLinks.add(directionKey(to, this.self.owner))
   }
 
   unlink(to: string): void {
     const { links, watching, streamLinks } = this.sim.world
     links.get(to)?.delete(this.self.owner)
     watching.get(this.self.owner)?.delete(to)
-    streamLinks.delete(wayKey(to, this.self.owner))
+    streamLinks.delete(directionKey(to, this.self.owner))
   }
 
   hangUp(watcher: string): void {
@@ -163,28 +163,28 @@ class MachineApi implements Api<object> {
     restartProcess(this.sim, plan, delayMs)
   }
 
-  task({ framework, task, agent, state, seenBy, reason }: TaskEntry): void {
+  recordTask({ framework, task, agent, state, seenBy, reason }: TaskEntry): void {
     const { world, recorder, cause } = this.sim
-    const link = recorder.number(agent)
+    const link = recorder.intern(agent)
     const body = { seenBy, reason }
     recorder.add({ at: world.now, type: 'task', from: framework, to: task, name: state, link, cause, body })
   }
 
-  allocation({ run: link, trigger: name, json }: AllocationEntry): void {
+  recordAllocation({ run: link, trigger: name, json }: AllocationEntry): void {
     const { world, recorder, cause } = this.sim
     recorder.add({ at: world.now, type: 'allocation', name, link, cause, json })
   }
 
-  point(series: string | number, value: number, body?: unknown): void {
+  recordPoint(series: string | number, value: number, body?: unknown): void {
     if (!this.recordsSeries) return
     const { recorder, world } = this.sim
-    recorder.point(world.now, typeof series === 'string' ? recorder.number(series) : series, value, body)
+    recorder.point(world.now, typeof series === 'string' ? recorder.intern(series) : series, value, body)
   }
 
-  pointOfJson(series: string, value: number, json: string): void {
+  recordJsonPoint(series: string, value: number, json: string): void {
     if (!this.recordsSeries) return
     const { recorder, world } = this.sim
-    recorder.point(world.now, recorder.number(series), value, undefined, json)
+    recorder.point(world.now, recorder.intern(series), value, undefined, json)
   }
 }
 

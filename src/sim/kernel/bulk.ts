@@ -7,7 +7,7 @@ import { armAnonymous, cancelAnonymous, stepInstance } from './machines.ts'
 import { removeInstance } from './processes.ts'
 import type { Sim } from './sim.ts'
 import { spawnAnonymous } from './spawn.ts'
-import { memberNumber, setMember, type Instance, type Timer } from './world.ts'
+import { numberedNameId, setNumberedNameId, type Instance, type Timer } from './world.ts'
 
 /** Reference to a machine of the same process. A component may store it in its data, which checkpoints copy. */
 export interface Machine {
@@ -37,7 +37,7 @@ export class BulkApi {
    * `master/offer:O7`, but it cannot be looked up by that id.
    */
   spawn(kind: string, family: string, index: number, input: unknown): Machine {
-    return spawnAnonymous(this.sim, kind, family, index, this.self.home ?? this.self, input)
+    return spawnAnonymous(this.sim, kind, family, index, this.self.ownerInstance ?? this.self, input)
   }
 
   /** Steps a machine immediately. Returns false if it was removed or ignored the event. */
@@ -65,13 +65,13 @@ export class BulkApi {
    * interned by family and index, which avoids hashing their text, so all code must look them up this way.
    */
   nameNumber(family: string, index: number): number {
-    return memberNumber(this.sim.world, family, index)
+    return numberedNameId(this.sim.world, family, index)
   }
 
   /** Interns `text` as the name `index` of a family and returns its string id. */
   addName(family: string, index: number, text: string): number {
-    const number = this.sim.recorder.fresh(text)
-    setMember(this.sim.world, family, index, number)
+    const number = this.sim.recorder.appendString(text)
+    setNumberedNameId(this.sim.world, family, index, number)
     return number
   }
 }

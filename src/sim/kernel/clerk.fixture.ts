@@ -36,7 +36,7 @@ const CLIENT: Definition<Api<object>> = {
   effects: {
     order: (api) => {
       api.send('clerk', 'job', null)
-      api.arm('tick', JOB_EVERY_MS, { type: 'tick' })
+      api.startTimer('tick', JOB_EVERY_MS, { type: 'tick' })
     },
   },
 }
@@ -56,7 +56,7 @@ export const CLERKS: ClusterDefinition = {
   ],
   actions: {
     crashAgent: {
-      possible: (api) => refuseVerbatim(`${(api.dataOf('clerk') as ClerkData).done} jobs are done`),
+      whyNot: (api) => refuseVerbatim(`${(api.dataOf('clerk') as ClerkData).done} jobs are done`),
       perform: () => {},
     },
   },

@@ -61,7 +61,7 @@ export interface ProcessPlan {
   readonly members: readonly MemberPlan[]
 }
 
-export interface ArmOptions {
+export interface TimerOptions {
   /** Marks a recurring timer. A run with only periodic timers left counts as quiet and halts. */
   readonly periodic?: boolean
 }
@@ -70,7 +70,7 @@ export interface AllocationEntry {
   readonly run: number
   readonly trigger: string
   /**
-   * Body of the `allocation` record as JSON text. Serialized at once, because a run may grant ten thousand offers; in
+   * Body of the `recordAllocation` record as JSON text. Serialized at once, because a run may grant ten thousand offers; in
    * pieces, because concatenating a megabyte costs more than writing it.
    */
   readonly json: readonly string[]
@@ -116,12 +116,12 @@ export interface Api<B, Sent = Bodies> {
    */
   send<Name extends keyof Sent & string>(to: string, name: Name, body: Sent[Name]): void
   /** Steps another machine of this process immediately. Returns false if it does not exist or ignored the event. */
-  step(id: string, event: SimEvent): boolean
+  sendEvent(id: string, event: SimEvent): boolean
   /** Starts a machine in this process. With `state` it starts there and performs no entry actions. */
   spawn(kind: string, id: string, input: unknown, state?: string): void
   /** Removes a machine of this process and cancels its timers. */
-  remove(id: string): void
-  has(id: string): boolean
+  removeMachine(id: string): void
+  hasMachine(id: string): boolean
   /** A reference to a machine of this process, to read its state without a look-up by id. */
   machine(id: string): Machine | null
   /** Dotted state of a machine of this process, or null if there is none. */
@@ -129,12 +129,12 @@ export interface Api<B, Sent = Bodies> {
   contextOf(id: string): object | null
 
   /** Starts a named timer of this machine and replaces a running one of the same name. `event` steps the machine when it is due. */
-  arm(name: string, delayMs: number, event: SimEvent, options?: ArmOptions): void
-  cancel(name: string): void
+  startTimer(name: string, delayMs: number, event: SimEvent, options?: TimerOptions): void
+  cancelTimer(name: string): void
   /** Virtual time at which the timer is due, or null if it does not run. */
-  dueAt(name: string): SimTime | null
+  timerDueAt(name: string): SimTime | null
   /** Id of a string in the trace's table of interned strings. */
-  nameNumber(text: string): number
+  intern(text: string): number
   uuid(): string
 
   /** Subscribes this component to the end of the process of `to`: it receives `exited`. */
@@ -153,25 +153,25 @@ export interface Api<B, Sent = Bodies> {
   /** Ends a process and starts it again after a delay, as a supervisor such as systemd does. */
   restartProcess(plan: ProcessPlan, delayMs: number): void
 
-  /** Writes a `task` record. */
-  task(entry: TaskEntry): void
-  /** Writes an `allocation` record. */
-  allocation(entry: AllocationEntry): void
+  /** Writes a `recordTask` record. */
+  recordTask(entry: TaskEntry): void
+  /** Writes an `recordAllocation` record. */
+  recordAllocation(entry: AllocationEntry): void
   /** Whether this run records series. If false, skip computing their points. */
   readonly recordsSeries: boolean
   /** Restriction of the apps' series, or null. */
   readonly focus: Focus | null
   /** Writes a point of a series (`#model/trace/series.ts`). */
-  point(series: string | number, value: number, body?: unknown): void
+  recordPoint(series: string | number, value: number, body?: unknown): void
   /** Writes a point whose body is JSON already. */
-  pointOfJson(series: string, value: number, json: string): void
+  recordJsonPoint(series: string, value: number, json: string): void
 }
 
 /** The kernel's functions for performing a user's action. */
 export interface ActionApi extends WorldView {
-  has(id: string): boolean
+  hasMachine(id: string): boolean
   /** Steps a component with an event. Returns false if it ignored the event. */
-  step(id: string, event: SimEvent): boolean
+  sendEvent(id: string, event: SimEvent): boolean
   startProcess(plan: ProcessPlan): void
   endProcess(process: string): void
   processUp(process: string): boolean
@@ -182,7 +182,7 @@ export interface ActionApi extends WorldView {
 /** An action of a scenario: whether it is possible, and its effect. */
 export interface ActionDefinition<A = Action, On = ActionApi> {
   /** Returns why the action is not possible now, or null. Changes nothing. */
-  readonly possible: (on: On, action: A) => ActionRefusal | null
+  readonly whyNot: (on: On, action: A) => ActionRefusal | null
   /** Performs the action. Called only if it is possible. */
   readonly perform: (on: On, action: A) => void
 }

@@ -13,13 +13,13 @@ export function stepInstance(sim: Sim, instance: Instance, event: SimEvent): boo
   if (!step.taken) return false
   instance.state = step.state
   if (step.state.value !== before) recordState(sim, instance, before, event)
-  perform(sim, instance, step, event)
+  performEffects(sim, instance, step, event)
   return true
 }
 
 export function recordState(sim: Sim, instance: Instance, before: string, event: SimEvent): void {
   const name = timerName(sim, instance, event.type)
-  sim.recorder.state(sim.world.now, instance.number, before, instance.state.value, name, sim.cause)
+  sim.recorder.state(sim.world.now, instance.traceId, before, instance.state.value, name, sim.cause)
 }
 
 /**
@@ -34,7 +34,7 @@ function timerName(sim: Sim, instance: Instance, id: string): string {
   return at < 0 ? rest : rest.slice(0, at)
 }
 
-export function perform(sim: Sim, instance: Instance, step: ChartStep, event: SimEvent): void {
+export function performEffects(sim: Sim, instance: Instance, step: ChartStep, event: SimEvent): void {
   if (step.effects.length === 0) return
   const kind = kindOf(sim, instance)
   const api = instance[API] ?? sim.makeApi(sim, instance)
@@ -53,7 +53,7 @@ export function perform(sim: Sim, instance: Instance, step: ChartStep, event: Si
  * consecutive effects are usually of the same type.
  */
 function handlerOf(kind: Kind, effect: ChartEffect): Effect<never> | null {
-  const run = kind.runs.get(effect.type)
+  const run = kind.handlers.get(effect.type)
   if (run === undefined) assert(false, `${kind.definition.kind} has an effect '${effect.type}'`)
   kind.effect = effect
   kind.run = run
@@ -64,7 +64,7 @@ function handlerOf(kind: Kind, effect: ChartEffect): Effect<never> | null {
 export function makeKind(definition: Definition, stepper: Stepper): Kind {
   const runs = new Map<string, Effect<never> | null>(Object.entries(definition.effects))
   for (const type of BUILT_IN) runs.set(type, null)
-  return { definition, stepper, runs, effect: null, run: null }
+  return { definition, stepper, handlers: runs, effect: null, run: null }
 }
 
 const BUILT_IN = ['chart.arm', 'chart.cancel'] as const
@@ -88,8 +88,8 @@ export function armTimer(
     assert(false, `timer ${name} of ${instance.id} waits whole ms, not ${delayMs}`)
   if (instance.timers?.has(name)) cancelTimer(sim, instance, name)
   const due = world.now + delayMs
-  const number = recorder.number(timerName(sim, instance, name))
-  recorder.timer(world.now, instance.number, number, 'armed', due, sim.cause)
+  const number = recorder.intern(timerName(sim, instance, name))
+  recorder.timer(world.now, instance.traceId, number, 'armed', due, sim.cause)
   instance.timers ??= new Map()
   instance.timers.set(name, enqueueTimer(sim, due, instance, name, number, event, periodic))
 }
@@ -98,7 +98,7 @@ export function armTimer(
 export function armAnonymous(sim: Sim, instance: Instance, number: number, delayMs: number, event: SimEvent): Timer {
   const { world, recorder } = sim
   const due = world.now + delayMs
-  recorder.timer(world.now, instance.number, number, 'armed', due, sim.cause)
+  recorder.timer(world.now, instance.traceId, number, 'armed', due, sim.cause)
   instance.anonymousTimers += 1
   return enqueueTimer(sim, due, instance, null, number, event, false)
 }
@@ -108,7 +108,7 @@ export function cancelAnonymous(sim: Sim, timer: Timer): void {
   timer.live = false
   timer.of.anonymousTimers -= 1
   sim.world.pending -= 1
-  sim.recorder.timer(sim.world.now, timer.of.number, timer.nameNumber, 'cancelled', timer.at, sim.cause)
+  sim.recorder.timer(sim.world.now, timer.of.traceId, timer.nameNumber, 'cancelled', timer.at, sim.cause)
 }
 
 export function cancelTimer(sim: Sim, instance: Instance, name: string): void {
@@ -117,5 +117,5 @@ export function cancelTimer(sim: Sim, instance: Instance, name: string): void {
   instance.timers?.delete(name)
   timer.live = false
   if (!timer.periodic) sim.world.pending -= 1
-  sim.recorder.timer(sim.world.now, instance.number, timer.nameNumber, 'cancelled', timer.at, sim.cause)
+  sim.recorder.timer(sim.world.now, instance.traceId, timer.nameNumber, 'cancelled', timer.at, sim.cause)
 }

@@ -11,7 +11,7 @@ import type { Span } from '#model/scenario/types.ts'
 import { namesComponent, type Role } from '#model/roles.ts'
 import type { Depth } from '#model/trace/records.ts'
 import { stepInstance } from './machines.ts'
-import { enqueue, enqueueFlight, hostOf, instanceOf, roleIn, type Sim } from './sim.ts'
+import { enqueue, enqueueFlight, hostOf, instanceOf, componentRole, type Sim } from './sim.ts'
 import {
   flightId,
   ROUTE,
@@ -19,13 +19,13 @@ import {
   sentBy,
   type Flight,
   type Instance,
-  type NextRule,
+  type MessageFault,
   type Pair,
   type Route,
 } from './world.ts'
 
 /** Key of one direction of a link in `faults.cuts`. */
-export function wayKey(from: string, to: string): string {
+export function directionKey(from: string, to: string): string {
   return `${from}>${to}`
 }
 
@@ -34,7 +34,7 @@ function isCut(sim: Sim, from: string, to: string): boolean {
   if (cuts.size === 0) return false
   const fromHost = hostOf(sim, from)
   const toHost = hostOf(sim, to)
-  return [from, fromHost].some((x) => [to, toHost].some((y) => cuts.has(wayKey(x, y))))
+  return [from, fromHost].some((x) => [to, toHost].some((y) => cuts.has(directionKey(x, y))))
 }
 
 function latencyOf(sim: Sim, from: string, to: string): Span {
@@ -52,7 +52,7 @@ function pairOf({ world, scenario }: Sim, from: string, to: string): Pair {
 }
 
 /** Returns the arrival time of a message sent now, and advances the pair's random stream. */
-export function arrival(sim: Sim, from: string, to: string, extraMs = 0, pair = pairOf(sim, from, to)): number {
+export function drawArrivalTime(sim: Sim, from: string, to: string, extraMs = 0, pair = pairOf(sim, from, to)): number {
   const [low, high] = latencyOf(sim, from, to)
   const at = Math.max(sim.world.now + nextInt(pair.rng, low, high) + extraMs, pair.lastArrival)
   pair.lastArrival = at
@@ -63,12 +63,12 @@ export function arrival(sim: Sim, from: string, to: string, extraMs = 0, pair = 
  * Returns the time at which the watcher notices that a stream was closed. The operating system closes it, not the
  * process, so this takes at most the shortest latency.
  */
-export function endOfStream(sim: Sim, from: string, to: string): number {
+export function drawStreamCloseTime(sim: Sim, from: string, to: string): number {
   const [shortest] = latencyOf(sim, from, to)
   return sim.world.now + nextInt(pairOf(sim, from, to).rng, 0, shortest)
 }
 
-function takeFaultRule(sim: Sim, from: string, to: string, name: string): NextRule | null {
+function takeFaultRule(sim: Sim, from: string, to: string, name: string): MessageFault | null {
   const { next } = sim.world.faults
   if (next.length === 0) return null
   const at = next.findIndex(
@@ -136,9 +136,14 @@ function isLiveRouteTo({ to, receiver }: Route, id: string): boolean {
 function newRoute(sim: Sim, from: Instance, to: string, name: string): Route {
   const { recorder } = sim
   const receiver = instanceOf(sim, to) ?? null
-  const entry = entryOf(sim, name, from.mail?.role ?? roleIn(sim, from.id), receiver?.mail?.role ?? roleIn(sim, to))
-  const toNumber = receiver ? receiver.number : recorder.number(to)
-  const nameNumber = recorder.number(name)
+  const entry = entryOf(
+    sim,
+    name,
+    from.mail?.role ?? componentRole(sim, from.id),
+    receiver?.mail?.role ?? componentRole(sim, to),
+  )
+  const toNumber = receiver ? receiver.traceId : recorder.intern(to)
+  const nameNumber = recorder.intern(name)
   const depth: Depth = entry?.depth ?? 3
   return {
     from: from.id,
@@ -146,7 +151,7 @@ function newRoute(sim: Sim, from: Instance, to: string, name: string): Route {
     name,
     receiver,
     local: receiver?.process === from.process,
-    fromNumber: from.number,
+    fromNumber: from.traceId,
     toNumber,
     nameNumber,
     depth,
@@ -180,12 +185,12 @@ function sendOverNetwork(sim: Sim, from: Instance, route: Route, n: number, body
   const rule = takeFaultRule(sim, id, to, name)
   const why = lossReason(sim, id, to, rule)
   route.pair ??= pairOf(sim, id, to)
-  const drawn = arrival(sim, id, to, rule?.what === 'delay' ? rule.byMs : 0, route.pair)
+  const drawn = drawArrivalTime(sim, id, to, rule?.what === 'delay' ? rule.byMs : 0, route.pair)
   const at = plannedAt(sim, id, n) ?? drawn
   const flight = recordSent(sim, route, n, at, why === null ? at : Number.NaN, body)
   if (why !== null) return dropFlight(sim, flight, why)
   enqueueFlight(sim, flight)
-  if (rule?.what === 'duplicate') enqueueFlight(sim, { ...flight, at: arrival(sim, id, to) })
+  if (rule?.what === 'duplicate') enqueueFlight(sim, { ...flight, at: drawArrivalTime(sim, id, to) })
 }
 
 /** Arrival time that a `deliverAt` action sets for the sender's n-th message, but not before now. */
@@ -195,7 +200,7 @@ function plannedAt({ world }: Sim, from: string, n: number): number | undefined 
   return planned === undefined ? undefined : Math.max(world.now, planned)
 }
 
-function lossReason(sim: Sim, from: string, to: string, rule: NextRule | null): string | null {
+function lossReason(sim: Sim, from: string, to: string, rule: MessageFault | null): string | null {
   if (rule?.what === 'lose') return 'lost by an action'
   if (isCut(sim, from, to)) return 'the link is cut'
   return null
@@ -218,21 +223,21 @@ function receiverOf(sim: Sim, { local, receiver, to }: Route): Instance | undefi
 }
 
 /** Delivers an arrived message, or puts it into the inbox while the receiver is busy. */
-export function arrive(sim: Sim, flight: Flight): void {
+export function handleArrival(sim: Sim, flight: Flight): void {
   const { route } = flight
   const receiver = receiverOf(sim, route)
   if (!receiver) return dropFlight(sim, flight, 'nobody there')
   if (!route.local && isCut(sim, route.from, route.to)) return dropFlight(sim, flight, 'the link is cut')
   const { mail } = receiver
-  if (mail !== null && mail.working !== null) (mail.inbox ??= []).push(flight)
+  if (mail !== null && mail.busyWith !== null) (mail.inbox ??= []).push(flight)
   else deliver(sim, receiver, flight)
 }
 
 function deliver(sim: Sim, receiver: Instance, flight: Flight): void {
-  const delivered = sim.recorder.delivered(sim.world.now, flight.route, receiver.number, flight.sent, flight.step)
+  const delivered = sim.recorder.delivered(sim.world.now, flight.route, receiver.traceId, flight.sent, flight.step)
   const { mail } = receiver
   if (mail === null || mail.serviceMs === 0) return handleMessage(sim, receiver, flight, delivered)
-  mail.working = flightId(flight)
+  mail.busyWith = flightId(flight)
   enqueue(sim, sim.world.now + mail.serviceMs, { kind: 'service', of: receiver.id, flight, cause: delivered })
 }
 
@@ -245,8 +250,8 @@ function handleMessage(sim: Sim, receiver: Instance, flight: Flight, cause: numb
 export function finishService(sim: Sim, of: string, flight: Flight, cause: number): void {
   const receiver = instanceOf(sim, of)
   const mail = receiver?.mail
-  if (!receiver || !mail || mail.working !== flightId(flight)) return
-  mail.working = null
+  if (!receiver || !mail || mail.busyWith !== flightId(flight)) return
+  mail.busyWith = null
   handleMessage(sim, receiver, flight, cause)
   const next = mail.inbox?.shift()
   if (next) deliver(sim, receiver, next)

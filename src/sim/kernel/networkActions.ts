@@ -3,18 +3,18 @@ import type { NetworkAction } from '#model/actions/descriptions.ts'
 import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import type { ActionOf, Span } from '#model/scenario/types.ts'
 import type { ActionDefinition, ActionTable } from './definition.ts'
-import { wayKey } from './network.ts'
+import { directionKey } from './network.ts'
 import { hangUp } from './processes.ts'
 import { hasEntry, moveEntry } from './queue.ts'
 import { instanceOf, type Sim } from './sim.ts'
-import { flightId, type NextRule, type QueueEntry } from './world.ts'
+import { flightId, type MessageFault, type QueueEntry } from './world.ts'
 
 type OnNext = ActionOf<'loseNext' | 'duplicateNext' | 'delayNext'>
 
 /** Definition of an action that adds a rule for the next messages from one component to another. */
-function nextMessageFault(what: NextRule['what']): ActionDefinition<OnNext, Sim> {
+function nextMessageFault(what: MessageFault['what']): ActionDefinition<OnNext, Sim> {
   return {
-    possible: (sim, action) => (withinOneProcess(sim, action) ? refuse('sameProcess') : null),
+    whyNot: (sim, action) => (withinOneProcess(sim, action) ? refuse('sameProcess') : null),
     perform: ({ world }, { from, to, name = null, count = 1, byMs = 0 }) => {
       world.faults.next.push({ what, from, to, name, left: count as number, byMs: byMs as number })
     },
@@ -28,7 +28,7 @@ function withinOneProcess(sim: Sim, { from, to }: OnNext): boolean {
 
 /** Both directions of a link. */
 function directionsOf({ between: [a, b] }: ActionOf<'cutLink' | 'healLink'>): readonly string[] {
-  return [wayKey(a, b), wayKey(b, a)]
+  return [directionKey(a, b), directionKey(b, a)]
 }
 
 /** `deliverAt` may name a message that is not sent yet; one that was sent must still be in flight. */
@@ -53,25 +53,26 @@ function connectionOf({ world }: Sim, { of, peer }: ActionOf<'closeConnection'>)
 
 export const NETWORK_ACTIONS: ActionTable<NetworkAction, Sim> = {
   cutLink: {
-    possible: ({ world }, action) =>
+    whyNot: ({ world }, action) =>
       directionsOf(action).every((way) => world.faults.cuts.has(way)) ? refuse('linkCut') : null,
     perform: ({ world }, action) => {
       for (const way of directionsOf(action)) world.faults.cuts.add(way)
     },
   },
   cutOneWay: {
-    possible: ({ world }, { from, to }) => (world.faults.cuts.has(wayKey(from, to)) ? refuse('directionCut') : null),
-    perform: ({ world }, { from, to }) => void world.faults.cuts.add(wayKey(from, to)),
+    whyNot: ({ world }, { from, to }) =>
+      world.faults.cuts.has(directionKey(from, to)) ? refuse('directionCut') : null,
+    perform: ({ world }, { from, to }) => void world.faults.cuts.add(directionKey(from, to)),
   },
   healLink: {
-    possible: ({ world }, action) =>
+    whyNot: ({ world }, action) =>
       directionsOf(action).some((way) => world.faults.cuts.has(way)) ? null : refuse('linkNotCut'),
     perform: ({ world }, action) => {
       for (const way of directionsOf(action)) world.faults.cuts.delete(way)
     },
   },
   closeConnection: {
-    possible: (sim, action) =>
+    whyNot: (sim, action) =>
       connectionOf(sim, action) ? null : refuse('noConnection', { of: action.of, peer: action.peer }),
     perform: (sim, action) => {
       const [watched, watcher] = connectionOf(sim, action) ?? []
@@ -79,7 +80,7 @@ export const NETWORK_ACTIONS: ActionTable<NetworkAction, Sim> = {
     },
   },
   setLatency: {
-    possible: () => null,
+    whyNot: () => null,
     perform: ({ world }, { between, latencyMs }) => {
       const latency: Span = typeof latencyMs === 'number' ? [latencyMs, latencyMs] : latencyMs
       if (between) world.faults.links.push({ between, latency })
@@ -90,7 +91,7 @@ export const NETWORK_ACTIONS: ActionTable<NetworkAction, Sim> = {
   duplicateNext: nextMessageFault('duplicate'),
   delayNext: nextMessageFault('delay'),
   deliverAt: {
-    possible: deliverAtRefusal,
+    whyNot: deliverAtRefusal,
     /**
      * Moves a message in flight to the new arrival time. For a message that is not sent yet, the time is stored until
      * then.

@@ -1,7 +1,7 @@
 /** Processes: components that start and end together, and the watchers that are notified of their end. */
 import { getOrAdd } from '#base/collections.ts'
 import type { ProcessPlan } from './definition.ts'
-import { arrival, dropFlight, endOfStream, wayKey } from './network.ts'
+import { drawArrivalTime, dropFlight, drawStreamCloseTime, directionKey } from './network.ts'
 import { enqueue, type Sim } from './sim.ts'
 import { spawnMachine } from './spawn.ts'
 import type { Instance, Process, World } from './world.ts'
@@ -44,31 +44,31 @@ export function removeInstance(sim: Sim, instance: Instance): void {
   for (const flight of instance.mail?.inbox?.splice(0) ?? []) dropFlight(sim, flight, 'nobody there')
   // Machines of a component's state end in a final state; a component itself is just removed.
   if (instance.owner === instance.id)
-    sim.recorder.state(world.now, instance.number, instance.state.value, '', 'gone', sim.cause)
+    sim.recorder.state(world.now, instance.traceId, instance.state.value, '', 'gone', sim.cause)
 }
 
 /** Removes a machine from its process. The last machine of the list takes its place. */
-function removeFromProcess(process: Process | undefined, { id, place }: Instance): void {
+function removeFromProcess(process: Process | undefined, { id, indexInProcess: place }: Instance): void {
   if (!process) return
   if (place < 0) {
     process.members.delete(id)
     return
   }
   const last = process.machines.pop() as Instance
-  if (last.place === place) return
+  if (last.indexInProcess === place) return
   process.machines[place] = last
-  last.place = place
+  last.indexInProcess = place
 }
 
 /** Removes all links from and to a component. The cost depends only on the number of its links. */
 function unlink({ links, watching, streamLinks }: World, id: string): void {
   for (const watcher of links.get(id) ?? []) {
     watching.get(watcher)?.delete(id)
-    streamLinks.delete(wayKey(id, watcher))
+    streamLinks.delete(directionKey(id, watcher))
   }
   for (const watched of watching.get(id) ?? []) {
     links.get(watched)?.delete(id)
-    streamLinks.delete(wayKey(watched, id))
+    streamLinks.delete(directionKey(watched, id))
   }
   links.delete(id)
   watching.delete(id)
@@ -79,12 +79,18 @@ export function hangUp(sim: Sim, peer: string, watcher: string): void {
   const { links, watching } = sim.world
   if (links.get(peer)?.delete(watcher) !== true) return
   watching.get(watcher)?.delete(peer)
-  enqueue(sim, arrival(sim, peer, watcher), { kind: 'exited', of: watcher, peer, cause: sim.cause, lives: true })
+  enqueue(sim, drawArrivalTime(sim, peer, watcher), {
+    kind: 'exited',
+    of: watcher,
+    peer,
+    cause: sim.cause,
+    lives: true,
+  })
 }
 
 function noticedAt(sim: Sim, peer: string, watcher: string): number {
-  const isStream = sim.world.streamLinks.has(wayKey(peer, watcher))
-  return isStream ? endOfStream(sim, peer, watcher) : arrival(sim, peer, watcher)
+  const isStream = sim.world.streamLinks.has(directionKey(peer, watcher))
+  return isStream ? drawStreamCloseTime(sim, peer, watcher) : drawArrivalTime(sim, peer, watcher)
 }
 
 /**

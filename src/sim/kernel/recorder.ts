@@ -3,13 +3,13 @@
  * ordinal is its index in the run. A point is one sample of a time series. Strings are interned over the whole run.
  */
 import { assert } from '#base/assert.ts'
-import { growColumns, grown } from '#base/collections.ts'
+import { growColumns, enlargedCopy } from '#base/collections.ts'
 import { encodeText } from '#base/platform.ts'
 import { writeUtf8 } from '#base/utf8.ts'
 import { FLAG_STEP_SHIFT, FLAG_WHAT_SHIFT, POINT_COLUMNS, RECORD_COLUMNS, type TraceChunk } from '#model/trace/chunk.ts'
-import { RECORD, TIMER_WHATS, type Depth, type RecordType, type TimerWhat } from '#model/trace/records.ts'
+import { RECORD, TIMER_EVENTS, type Depth, type RecordType, type TimerEvent } from '#model/trace/records.ts'
 
-const WHAT_NUMBER = new Map<TimerWhat, number>(TIMER_WHATS.map((what, n) => [what, n]))
+const WHAT_NUMBER = new Map<TimerEvent, number>(TIMER_EVENTS.map((what, n) => [what, n]))
 
 export interface RecordFields {
   readonly at: number
@@ -24,7 +24,7 @@ export interface RecordFields {
   readonly due?: number | null
   readonly depth?: Depth
   readonly step?: number
-  readonly what?: TimerWhat
+  readonly what?: TimerEvent
   readonly body?: unknown
   /** The body as JSON text, in pieces; replaces `body`. */
   readonly json?: readonly string[]
@@ -69,7 +69,7 @@ class Arena {
   addText(text: string): void {
     const need = this.used + text.length * 3
     if (need > this.bytes.length) {
-      this.bytes = grown(this.bytes.subarray(0, this.used), Math.max(need, this.bytes.length * 2))
+      this.bytes = enlargedCopy(this.bytes.subarray(0, this.used), Math.max(need, this.bytes.length * 2))
     }
     this.used = (text.length < SHORT_TEXT_LENGTH ? writeUtf8 : encodeText)(this.bytes, this.used, text)
   }
@@ -101,7 +101,7 @@ class Columns {
   grow(): void {
     const capacity = this.at.length * 2
     growColumns(this, RECORD_COLUMNS, capacity)
-    this.bodyStart = grown(this.bodyStart, capacity + 1)
+    this.bodyStart = enlargedCopy(this.bodyStart, capacity + 1)
   }
 }
 
@@ -117,7 +117,7 @@ class PointColumns {
   grow(): void {
     const capacity = this.at.length * 2
     growColumns(this, POINT_COLUMNS, capacity)
-    this.bodyStart = grown(this.bodyStart, capacity + 1)
+    this.bodyStart = enlargedCopy(this.bodyStart, capacity + 1)
   }
 }
 
@@ -165,7 +165,7 @@ export class Recorder {
     const recorder = new Recorder()
     recorder.next = next
     recorder.first = next
-    for (const text of strings) recorder.number(text)
+    for (const text of strings) recorder.intern(text)
     recorder.stringsFirst = strings.length
     return recorder
   }
@@ -191,17 +191,17 @@ export class Recorder {
   }
 
   /** Interns a string and returns its number in the trace's string table. */
-  number(text: string): number {
+  intern(text: string): number {
     let n = this.numbers.get(text) ?? this.inherited?.get(text)
     if (n === undefined) {
-      n = this.fresh(text)
+      n = this.appendString(text)
       this.numbers.set(text, n)
     }
     return n
   }
 
-  /** Appends a new string without indexing it. The caller must keep the returned number: `number` cannot find it. */
-  fresh(text: string): number {
+  /** Appends a new string without indexing it. The caller must keep the returned number: `intern` cannot find it. */
+  appendString(text: string): number {
     return this.forgotten + this.strings.push(text) - 1
   }
 
@@ -212,9 +212,9 @@ export class Recorder {
     return this.write(
       row.at,
       RECORD[row.type],
-      row.from === undefined ? -1 : this.number(row.from),
-      row.to === undefined ? -1 : this.number(row.to),
-      row.name === undefined ? -1 : this.number(row.name),
+      row.from === undefined ? -1 : this.intern(row.from),
+      row.to === undefined ? -1 : this.intern(row.to),
+      row.name === undefined ? -1 : this.intern(row.name),
       row.cause,
       row.link ?? -1,
       row.due ?? Number.NaN,
@@ -242,14 +242,14 @@ export class Recorder {
     const c = this.change
     if (c.before !== before || c.after !== after || c.event !== event) {
       Object.assign(c, { before, after, event })
-      c.to = this.number(after)
-      c.name = this.number(event)
-      c.from = this.number(before)
+      c.to = this.intern(after)
+      c.name = this.intern(event)
+      c.from = this.intern(before)
     }
     return this.write(at, RECORD.state, of, c.to, c.name, cause, c.from, Number.NaN, 0, undefined)
   }
 
-  timer(at: number, of: number, name: number, what: TimerWhat, due: number, cause: number): number {
+  timer(at: number, of: number, name: number, what: TimerEvent, due: number, cause: number): number {
     const flags = (WHAT_NUMBER.get(what) as number) << FLAG_WHAT_SHIFT
     return this.write(at, RECORD.timer, of, -1, name, cause, -1, due, flags, undefined)
   }

@@ -11,11 +11,11 @@ import { englishRefusal } from '#model/errors/refusal.ts'
 import type { Action, FrameworkSpec, Scenario } from '#model/scenario/types.ts'
 import type { TraceChunk } from '#model/trace/chunk.ts'
 import { compiledStepper } from '../charts/compile.ts'
-import { act, whyNot } from './actions.ts'
+import { performAction, whyNot } from './actions.ts'
 import { makeApi } from './api.ts'
 import type { ClusterDefinition, Focus, WorldView, Definition } from './definition.ts'
 import { makeKind, stepInstance } from './machines.ts'
-import { arrive, finishService } from './network.ts'
+import { handleArrival, finishService } from './network.ts'
 import { startProcess } from './processes.ts'
 import { Recorder } from './recorder.ts'
 import { dropFirst, peekEntry } from './queue.ts'
@@ -243,12 +243,12 @@ export class Run {
     const action = this.nextAction()
     if (action !== null && action.atMs <= at) {
       world.nextAction += 1
-      act(this.sim, action)
+      performAction(this.sim, action)
     } else {
       assert(entry !== undefined, 'something is due')
       dropFirst(world.queue)
       if (entry.kind !== 'timer') world.pending -= 1
-      if (entry.kind === 'flight') arrive(this.sim, entry)
+      if (entry.kind === 'flight') handleArrival(this.sim, entry)
       else if (entry.kind === 'timer') fire(this.sim, entry)
       else handleJob(this.sim, entry.chore)
     }
@@ -320,7 +320,7 @@ function fire(sim: Sim, entry: Timer): void {
   else instance.timers?.delete(entry.name)
   if (!entry.periodic) sim.world.pending -= 1
   const { at, nameNumber, cause } = entry
-  sim.cause = sim.recorder.timer(sim.world.now, instance.number, nameNumber, 'fired', at, cause)
+  sim.cause = sim.recorder.timer(sim.world.now, instance.traceId, nameNumber, 'fired', at, cause)
   stepInstance(sim, instance, entry.event)
 }
 

@@ -95,7 +95,7 @@ export function kindOf(sim: Sim, instance: Instance): Kind {
   return (instance[KIND] ??= kindNamed(sim, instance.kind))
 }
 
-export function roleIn(sim: Sim, id: string): Role {
+export function componentRole(sim: Sim, id: string): Role {
   return getOrAdd(sim.roles, id, () => roleOf(id, (agent) => sim.agents.has(agent)))
 }
 
@@ -116,7 +116,7 @@ export function instanceOf(sim: Sim, id: string): Instance | undefined {
 
 /** Data of a machine: its own or its owner's. */
 export function dataOf(instance: Instance): object {
-  const data = instance.data ?? instance.home?.data
+  const data = instance.data ?? instance.ownerInstance?.data
   if (!data) assert(false, `${instance.id} has data to work on`)
   return data
 }

@@ -2,17 +2,17 @@
 import { assert } from '#base/assert.ts'
 import type { ChartState, ChartStep } from '../charts/stepper.ts'
 import type { MemberPlan } from './definition.ts'
-import { perform, recordState } from './machines.ts'
-import { kindNamed, roleIn, type Sim } from './sim.ts'
+import { performEffects, recordState } from './machines.ts'
+import { kindNamed, componentRole, type Sim } from './sim.ts'
 import {
   API,
   KIND,
   ROUTE,
   ROUTES,
-  memberNumber,
+  numberedNameId,
   sentBy,
-  setMember,
-  streamOf,
+  setNumberedNameId,
+  componentRng,
   type Instance,
   type Kind,
   type Process,
@@ -29,11 +29,11 @@ export function spawnMachine(sim: Sim, member: MemberPlan, process: string, owne
   const kindData = kindNamed(sim, kind)
   const first = firstStep(kindData, input, state)
   const instance = newInstance(sim, kindData, id, process, owner, home, input, first.state)
-  instance.number = sim.recorder.number(id)
+  instance.traceId = sim.recorder.intern(id)
   if (owner === id) {
-    instance.home = instance
-    const [role, sent] = [roleIn(sim, id), sentBy(world, id)]
-    instance.mail = { role, sent, serviceMs, working: null, inbox: null, [ROUTE]: null, [ROUTES]: null }
+    instance.ownerInstance = instance
+    const [role, sent] = [componentRole(sim, id), sentBy(world, id)]
+    instance.mail = { role, sent, serviceMs, busyWith: null, inbox: null, [ROUTE]: null, [ROUTES]: null }
   }
   world.instances.set(id, instance)
   registerAndEnter(sim, instance, first, input)
@@ -61,10 +61,10 @@ export function spawnAnonymous(
   const first = kindData.stepper.initial(input)
   const instance = newInstance(sim, kindData, id, home.process, home.id, home, input, first.state)
   instance.unlisted = true
-  instance.number = memberNumber(world, family, index)
-  if (instance.number < 0) {
-    instance.number = recorder.fresh(id)
-    setMember(world, family, index, instance.number)
+  instance.traceId = numberedNameId(world, family, index)
+  if (instance.traceId < 0) {
+    instance.traceId = recorder.appendString(id)
+    setNumberedNameId(world, family, index, instance.traceId)
   }
   registerAndEnter(sim, instance, first, input)
   return instance
@@ -86,8 +86,8 @@ function newInstance(
   return {
     state,
     gone: false,
-    number: -1,
-    home,
+    traceId: -1,
+    ownerInstance: home,
     [KIND]: kindData,
     [API]: null,
     mail: null,
@@ -96,9 +96,9 @@ function newInstance(
     id,
     kind: definition.kind,
     owner,
-    rng: home ? home.rng : streamOf(world, scenario.seed, owner),
+    rng: home ? home.rng : componentRng(world, scenario.seed, owner),
     timers: null,
-    place: -1,
+    indexInProcess: -1,
     unlisted: false,
     anonymousTimers: 0,
   }
@@ -111,11 +111,11 @@ function newInstance(
 function registerAndEnter(sim: Sim, instance: Instance, step: ChartStep, input: unknown): void {
   addToProcess(sim.world.processes.get(instance.process), instance)
   recordState(sim, instance, '', START)
-  if (step.effects.length > 0) perform(sim, instance, step, { type: 'start', body: input })
+  if (step.effects.length > 0) performEffects(sim, instance, step, { type: 'start', body: input })
 }
 
 function addToProcess(process: Process | undefined, instance: Instance): void {
   if (!process) return
   if (instance.owner === instance.id) process.members.add(instance.id)
-  else instance.place = process.machines.push(instance) - 1
+  else instance.indexInProcess = process.machines.push(instance) - 1
 }

@@ -51,8 +51,8 @@ const PLAYER: Definition<Api<PlayerData>> = {
     watch: (api) => api.link('wall'),
     hear: (api) => {
       api.data.heard += 1
-      api.arm('tick', 10 + (api.rng.s % 5), { type: 'tick' })
-      api.point('heard', api.data.heard, { by: api.id })
+      api.startTimer('tick', 10 + (api.rng.s % 5), { type: 'tick' })
+      api.recordPoint('heard', api.data.heard, { by: api.id })
     },
   },
 }
@@ -85,7 +85,7 @@ export const TOY: ClusterDefinition = {
   ],
   actions: {
     crashAgent: {
-      possible: (api, { agent }) => (api.processUp(agent) ? null : refuseVerbatim('it is not up')),
+      whyNot: (api, { agent }) => (api.processUp(agent) ? null : refuseVerbatim('it is not up')),
       perform: (api, { agent }) => api.endProcess(agent),
     },
   },

@@ -3,7 +3,7 @@
  * (such as the master), which exchange messages. A component is a state machine and may own child machines (such as one
  * per offer). An `Instance` is one running machine of either sort.
  */
-import { getOrAdd, grown } from '#base/collections.ts'
+import { getOrAdd, enlargedCopy } from '#base/collections.ts'
 import { type Due } from '#base/heap.ts'
 import { makeRng, type RngState } from '#base/rng.ts'
 import type { SimTime } from '#base/units.ts'
@@ -33,19 +33,19 @@ export interface Instance {
   /** Id of the component that owns the machine: `master` for `master/offer:O7`. A component owns itself. */
   readonly owner: string
   /** Instance of `owner`: the component itself, or null if the owner did not exist. */
-  home: Instance | null
+  ownerInstance: Instance | null
   state: ChartState
   /** The component's mutable data. Null for child machines, which use their owner's. */
   readonly data: object | null
   readonly rng: RngState
   /** Number of the id in the trace's strings. */
-  number: number
+  traceId: number
   /** Null for child machines: they send under their owner's id and receive no messages. */
   mail: Mailbox | null
   /** Running timers by name; null until the first one. */
   timers: Map<string, Timer> | null
   /** Index in `Process.machines`; -1 for a component. */
-  place: number
+  indexInProcess: number
   /** Whether the machine was removed. */
   gone: boolean
   /** Whether the machine is not registered by id (`BulkApi.spawn`). */
@@ -63,7 +63,7 @@ export interface Mailbox {
   readonly sent: Count
   readonly serviceMs: number
   /** Id of the message that is being handled; later ones wait in the inbox. */
-  working: string | null
+  busyWith: string | null
   inbox: Flight[] | null
   [ROUTE]?: Route | null
   [ROUTES]?: Map<string, Route> | null
@@ -74,8 +74,8 @@ export interface Kind {
   readonly definition: Definition
   readonly stepper: Stepper
   /** Effects by the type of the chart's action; null: performed by the kernel. */
-  readonly runs: ReadonlyMap<string, Effect<never> | null>
-  /** Cache of the last look-up in `runs`. */
+  readonly handlers: ReadonlyMap<string, Effect<never> | null>
+  /** Cache of the last look-up in `handlers`. */
   effect: ChartEffect | null
   run: Effect<never> | null
 }
@@ -171,7 +171,7 @@ export type KernelJob =
 export type QueueEntry = Flight | Timer | (Due & { readonly kind: 'chore'; readonly chore: KernelJob })
 
 /** A fault that applies to the next `left` matching messages. A null `name` matches every message. */
-export interface NextRule {
+export interface MessageFault {
   readonly what: 'lose' | 'duplicate' | 'delay'
   readonly from: string
   readonly to: string
@@ -183,7 +183,7 @@ export interface NextRule {
 export interface Faults {
   /** Directions that no message passes, as `wayKey`. */
   readonly cuts: Set<string>
-  readonly next: NextRule[]
+  readonly next: MessageFault[]
   /** Message id to the virtual time at which it is delivered. */
   readonly deliverAt: Map<string, SimTime>
   latency: Span
@@ -247,7 +247,7 @@ export function releaseWorld({ queue, ...world }: World): void {
 }
 
 /** Random stream of a component, created at first use from the scenario's seed and the component's id. */
-export function streamOf(world: World, seed: number, id: string): RngState {
+export function componentRng(world: World, seed: number, id: string): RngState {
   return getOrAdd(world.streams, id, () => makeRng(seed, id))
 }
 
@@ -262,14 +262,14 @@ export function sentBy(world: World, id: string): Count {
 }
 
 /** String id of the name with the prefix `family` and the number `index`, or -1. */
-export function memberNumber({ families }: World, family: string, index: number): number {
+export function numberedNameId({ families }: World, family: string, index: number): number {
   return (families.get(family)?.[index] ?? 0) - 1
 }
 
-export function setMember({ families }: World, family: string, index: number, number: number): void {
+export function setNumberedNameId({ families }: World, family: string, index: number, number: number): void {
   let numbers = families.get(family)
   if (numbers === undefined || numbers.length <= index) {
-    numbers = grown(numbers ?? new Int32Array(0), Math.max(64, 2 * index))
+    numbers = enlargedCopy(numbers ?? new Int32Array(0), Math.max(64, 2 * index))
     families.set(family, numbers)
   }
   numbers[index] = number + 1

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { answerCall, parseCall, serveParent } from './embed.ts'
-import type { Page, PageState } from './pageApi.ts'
+import type { PageApi, PageState } from './pageApi.ts'
 
 const STATE: PageState = {
   scenario: 'first-app',
@@ -13,7 +13,7 @@ const STATE: PageState = {
   compared: null,
 }
 
-function aPage(asked: unknown[] = []): Page {
+function aPage(asked: unknown[] = []): PageApi {
   return {
     ready: Promise.resolve(),
     getState: () => STATE,

@@ -5,7 +5,7 @@
 import { isPlainObject } from '#base/json.ts'
 import { errorText } from '#model/errors/text.ts'
 import { plainDataError } from '#model/scenario/plain.ts'
-import type { Page } from './pageApi.ts'
+import type { PageApi } from './pageApi.ts'
 
 /** Longest text or document that is accepted, in characters. */
 const MAX_LENGTH = 2 * 1024 * 1024
@@ -44,7 +44,7 @@ function scenario(value: unknown): unknown {
   return value
 }
 
-const CALLS = new Map<string, (page: Page, args: readonly unknown[]) => unknown>([
+const CALLS = new Map<string, (page: PageApi, args: readonly unknown[]) => unknown>([
   ['getState', (page) => page.getState()],
   ['goto', (page, [record]) => page.goto(ordinal(record))],
   ['play', (page) => page.play()],
@@ -53,14 +53,14 @@ const CALLS = new Map<string, (page: Page, args: readonly unknown[]) => unknown>
   ['lines', (page, [from, to]) => page.lines(ordinal(from), Math.min(ordinal(to), ordinal(from) + MAX_LINES - 1))],
 ])
 
-function performCall(page: Page, { call, args }: Call): unknown {
+function performCall(page: PageApi, { call, args }: Call): unknown {
   if (!Array.isArray(args) || args.length > 2) throw new Error('args: expected a list of at most two')
   const run = CALLS.get(call)
   if (run) return run(page, args)
   throw new Error(`unknown call ${JSON.stringify(call.slice(0, 100))}: expected one of ${[...CALLS.keys()].join(', ')}`)
 }
 
-export async function answerCall(page: Page, call: Call): Promise<Answer> {
+export async function answerCall(page: PageApi, call: Call): Promise<Answer> {
   const { id } = call
   try {
     return { mesoscope: 1, id, ok: true, value: (await performCall(page, call)) ?? null }
@@ -70,7 +70,7 @@ export async function answerCall(page: Page, call: Call): Promise<Answer> {
 }
 
 /** Handles calls from the parent of an embedded page, and sends it a `ready` event once. */
-export function serveParent(frame: Window, page: Page): void {
+export function serveParent(frame: Window, page: PageApi): void {
   const { parent } = frame
   if (parent === frame) return
   frame.addEventListener('message', (event: MessageEvent<unknown>) => {

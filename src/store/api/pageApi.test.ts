@@ -33,7 +33,7 @@ describe('window.mesoscope', () => {
     const works = setInterval(work, 1)
     await app.page.load('resident-agent-lost').finally(() => clearInterval(works))
     const lines = app.page.lines(0, Number.MAX_SAFE_INTEGER)
-    app.playback.land(5)
+    app.playback.jumpToRecord(5)
     work()
     expect(currentBranch(app.store.getState()).halted).not.toBe(null)
     expect((await lines).trimEnd().split('\n')).toHaveLength(app.page.getState().records)

@@ -1,14 +1,14 @@
 /** `window.mesoscope`: the page's API for programs. Described in docs/embed.md. */
 import { sameJson } from '#base/json.ts'
 import type { Figure } from '#derive/view.ts'
-import { fragmentIn } from '#model/link/linkText.ts'
+import { findLinkFragment } from '#model/link/linkText.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
 import type { Depth } from '#model/trace/records.ts'
-import { linesOf } from '../session/answers.ts'
+import { traceAsJsonLines } from '../session/workerHandlers.ts'
 import { builtIn } from '../links/builtIn.ts'
-import { openBuiltIn, openLink, until, type Opener } from '../links/opening.ts'
-import { comparedBranch, comparing } from '../compare/comparing.ts'
+import { openBuiltIn, openLink, waitForSession, type Opener } from '../links/opening.ts'
+import { comparedBranch, comparisonStore } from '../compare/comparing.ts'
 import { currentBranch, type Lang, type Session } from '../session/session.ts'
 import type { Playback } from '../playback/playback.ts'
 
@@ -30,7 +30,7 @@ export interface PageState {
   readonly compared: { readonly name: string; readonly scenario: string | ScenarioDocument } | null
 }
 
-export interface Page {
+export interface PageApi {
   /** Resolves when the first scenario is open and has its first records. */
   readonly ready: Promise<void>
   readonly getState: () => PageState
@@ -46,12 +46,12 @@ export interface Page {
 
 declare global {
   interface Window {
-    mesoscope: Page
+    mesoscope: PageApi
   }
 }
 
 function waitUntilOpen({ writer }: Opener): Promise<void> {
-  return until(writer, () => writer.session.order.length > 0 && !writer.session.opening)
+  return waitForSession(writer, () => writer.session.branchIds.length > 0 && !writer.session.opening)
 }
 
 /** The id of the built-in scenario if the document is unchanged, else the shortest document. */
@@ -64,10 +64,10 @@ function scenarioOf({ base }: Session, document: ScenarioDocument): string | Sce
 
 function stateOf({ writer }: Opener): PageState {
   const { session } = writer
-  if (session.order.length === 0) throw new Error('No scenario is open yet: await mesoscope.ready first.')
+  if (session.branchIds.length === 0) throw new Error('No scenario is open yet: await mesoscope.ready first.')
   const { document, trace } = currentBranch(session)
   const { cursor, view, playing, lang } = session
-  const other = session.branches[comparedBranch(session, comparing.getState().with) ?? '']
+  const other = session.branches[comparedBranch(session, comparisonStore.getState().with) ?? '']
   return {
     scenario: scenarioOf(session, document),
     record: cursor.ordinal,
@@ -92,16 +92,16 @@ async function waitForRecord({ writer }: Opener, ordinal: number): Promise<void>
   const isSimulated = (): boolean => {
     const branch = writer.session.branches[id]
     if (!branch || branch.halted !== null) return true
-    // After an edit, records beyond `aheadMs` belong to the former run.
-    return branch.trace.count > ordinal && (branch.trace.at[ordinal] as number) <= branch.aheadMs
+    // After an edit, records beyond `simulatedUntilMs` belong to the former run.
+    return branch.trace.count > ordinal && (branch.trace.at[ordinal] as number) <= branch.simulatedUntilMs
   }
-  const release = isSimulated() ? null : writer.require(Math.min(ordinal, Number.MAX_SAFE_INTEGER - 1))
-  await until(writer, isSimulated)
+  const release = isSimulated() ? null : writer.requireRecord(Math.min(ordinal, Number.MAX_SAFE_INTEGER - 1))
+  await waitForSession(writer, isSimulated)
   release?.()
 }
 
 async function load(opener: Opener, scenario: unknown): Promise<void> {
-  const fragment = typeof scenario === 'string' ? fragmentIn(scenario) : null
+  const fragment = typeof scenario === 'string' ? findLinkFragment(scenario) : null
   if (fragment !== null) {
     const before = opener.writer.session.notices.at(-1)?.n ?? 0
     await openLink(opener, fragment, { restore: false })
@@ -110,14 +110,14 @@ async function load(opener: Opener, scenario: unknown): Promise<void> {
   } else if (typeof scenario !== 'string' || !(await openBuiltIn(opener, scenario))) {
     if (typeof scenario === 'string' && !/^\s*[[{]/.test(scenario))
       throw new Error('/: neither a link, nor the id of a built-in scenario, nor JSON')
-    const { openGiven } = await import('./documentOf.ts')
+    const { openApiInput: openGiven } = await import('./documentOf.ts')
     const issues = openGiven(opener, scenario)
     if (issues.length > 0) throw new Error(issues.map(({ path, message }) => `${path}: ${message}`).join('\n'))
   }
   await waitUntilOpen(opener)
 }
 
-export function makePage(opener: Opener, playback: Playback): Page {
+export function makePageApi(opener: Opener, playback: Playback): PageApi {
   const { intents, writer } = opener
   return {
     ready: waitUntilOpen(opener),
@@ -127,8 +127,8 @@ export function makePage(opener: Opener, playback: Playback): Page {
       intents.setPlaying(false)
       await waitForRecord(opener, ordinal)
       // A link that is still on its way to its moment would move the cursor there afterwards.
-      if (typeof writer.session.replaying === 'number') writer.set({ replaying: null })
-      playback.land(ordinal)
+      if (typeof writer.session.replayTarget === 'number') writer.set({ replayTarget: null })
+      playback.jumpToRecord(ordinal)
     },
     play: () => intents.setPlaying(true),
     pause: () => intents.setPlaying(false),
@@ -136,7 +136,7 @@ export function makePage(opener: Opener, playback: Playback): Page {
     lines: async (from, to) => {
       const [first, last] = [ordinalOf(from), ordinalOf(to)]
       await waitForRecord(opener, last)
-      return linesOf(currentBranch(writer.session).trace, first, last)
+      return traceAsJsonLines(currentBranch(writer.session).trace, first, last)
     },
   }
 }

@@ -4,7 +4,7 @@ import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import { parseLesson } from '#model/lesson/parse.ts'
 import { describe, expect, it, vi } from 'vitest'
 import { endLesson } from '../learning/lessonOpening.ts'
-import { decoded } from '../links/link.ts'
+import { decodeFragment } from '../links/link.ts'
 import { openLink } from '../links/opening.ts'
 import { linkOfLesson } from '../links/writeLink.ts'
 import { nearApp } from '../nearApp.fixture.ts'
@@ -12,9 +12,9 @@ import RELEASED from '../persistence/released.fixture.json' with { type: 'json' 
 import { memoryStorage } from '../persistence/storage.fixture.ts'
 import { currentBranch } from '../session/session.ts'
 import { deleteDraft, listDrafts } from './draftStorage.ts'
-import { closeEditor, editLesson, openDraft, previewLesson, writeLesson } from './editorOpening.ts'
-import { changeLesson, editorOf, undoOrRedoLesson } from './editorState.ts'
-import { finishedLesson, insertParts, movePart, removePart, withPart, withText } from './lessonEdits.ts'
+import { closeEditor, editLesson, openDraft, previewLesson, openLessonEditor } from './editorOpening.ts'
+import { changeLesson, lessonEditorStore, undoOrRedoLesson } from './editorState.ts'
+import { playableLesson, insertParts, movePart, removePart, withPart, withText } from './lessonEdits.ts'
 
 function browserWith(entries = {}) {
   const kept = new Map<string, string>(Object.entries(entries))
@@ -30,14 +30,14 @@ async function opened(browser = browserWith(), link = '#/s/first-app?v=1') {
   const { app, work } = nearApp(browser)
   await openLink(app.opener, link, { restore: true })
   work()
-  const editor = editorOf(app)
+  const editor = lessonEditorStore(app)
   const stored = async () => (await editor.saves, listDrafts(browser.entryStorage))
   return { app, work, browser, stored, lesson: () => editor.getState().draft?.lesson }
 }
 
 async function writing(browser = browserWith()) {
   const page = await opened(browser)
-  await writeLesson(page.app)
+  await openLessonEditor(page.app)
   changeLesson(page.app, (lesson) => insertParts(lesson, 0, [{ moment: { ordinal: 50 }, text: 'One' }]), { part: 0 })
   return page
 }
@@ -48,12 +48,12 @@ const type = (app, text) => changeLesson(app, (lesson) => withPart(lesson, 0, { 
 describe('a draft', () => {
   it('is stored from its first change on, and found again by its run', async () => {
     const first = await opened()
-    await writeLesson(first.app)
+    await openLessonEditor(first.app)
     expect(await first.stored()).toEqual([])
     const { stored, browser } = await writing(first.browser)
     expect(await stored()).toHaveLength(1)
     const later = await opened(browser)
-    await writeLesson(later.app)
+    await openLessonEditor(later.app)
     expect(later.lesson().parts).toMatchObject([{ text: 'One' }])
   })
 
@@ -89,17 +89,17 @@ describe('a draft', () => {
       ...browser,
       entryStorage: { ...browser.entryStorage, change: () => Promise.reject(new Error('no')) },
     })
-    await editorOf(app).saves
-    expect(editorOf(app).getState().saving).toBe('failed')
+    await lessonEditorStore(app).saves
+    expect(lessonEditorStore(app).getState().saving).toBe('failed')
   })
 
   it('takes over what the author does to the run, but not what is done in a preview', async () => {
     const { app, work, lesson } = await writing()
-    previewLesson(app, finishedLesson(lesson()), 0)
+    previewLesson(app, playableLesson(lesson()), 0)
     work()
     crash(app)
     endLesson(app)
-    await vi.waitFor(() => expect(editorOf(app).getState().run).toBe('scenario'))
+    await vi.waitFor(() => expect(lessonEditorStore(app).getState().run).toBe('scenario'))
     expect(lesson().scenario).toEqual(FIRST_APP)
     expect(currentBranch(app.store.getState()).document).toEqual(FIRST_APP)
     crash(app)
@@ -124,14 +124,14 @@ describe('a stored storyboard', () => {
   it('opens as a lesson with its pictures, captions and scenario, once', async () => {
     const { app, lesson, stored } = await released()
     const { frames, document } = currentBranch(app.store.getState())
-    await writeLesson(app)
+    await openLessonEditor(app)
     const picture = { z: frames[0].z, width: 868, height: 362 }
     expect(lesson().parts).toEqual([{ moment: { ordinal: 170, atMs: 6000 }, title: 'The agent is gone', picture }])
     expect(lesson().scenario).toBe(document)
-    expect(parseLesson(finishedLesson(lesson())).ok).toBe(true)
+    expect(parseLesson(playableLesson(lesson())).ok).toBe(true)
     type(app, 'Mine')
     closeEditor(app)
-    await writeLesson(app)
+    await openLessonEditor(app)
     expect(lesson().parts[0]).toMatchObject({ text: 'Mine', picture })
     expect(await stored()).toHaveLength(1)
   })
@@ -139,7 +139,7 @@ describe('a stored storyboard', () => {
   it('brings along the title, note and question that were typed for its link', async () => {
     const { app, lesson } = await released()
     app.intents.setDraft('briefing', JSON.stringify({ title: 'Lost', note: 'Watch', question: 'Why?', until: '180' }))
-    await writeLesson(app)
+    await openLessonEditor(app)
     expect(lesson()).toMatchObject({
       title: 'Lost',
       parts: [
@@ -151,10 +151,10 @@ describe('a stored storyboard', () => {
 
   it('does not come back after its lesson was deleted', async () => {
     const { app, browser, lesson, stored } = await released()
-    await writeLesson(app)
+    await openLessonEditor(app)
     await deleteDraft(browser.entryStorage, (await stored())[0].id)
     closeEditor(app)
-    await writeLesson(app)
+    await openLessonEditor(app)
     expect(lesson().parts).toEqual([])
   })
 })
@@ -164,7 +164,7 @@ describe('any lesson', () => {
     const { app, lesson } = await opened()
     for (const { id, ...original } of await loadLessons()) {
       await editLesson(app, { id, ...original }, {})
-      const link = await decoded(await linkOfLesson(finishedLesson(lesson()), true))
+      const link = await decodeFragment(await linkOfLesson(playableLesson(lesson()), true))
       expect(link.lesson?.source, id).toEqual(original)
     }
   })
@@ -191,7 +191,7 @@ describe('any lesson', () => {
       scenario: FIRST_APP,
       parts: [{ title: '', text: 'One', question }],
     }
-    expect(finishedLesson(draft).parts).toEqual([{ text: 'One', question: { text: 'Why?' } }])
-    expect(parseLesson(finishedLesson(draft)).ok).toBe(true)
+    expect(playableLesson(draft).parts).toEqual([{ text: 'One', question: { text: 'Why?' } }])
+    expect(parseLesson(playableLesson(draft)).ok).toBe(true)
   })
 })

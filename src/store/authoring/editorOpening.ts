@@ -1,22 +1,22 @@
 /** Opens and closes the lesson editor, and previews its draft in the player. */
-import { allOf } from '#base/collections.ts'
+import { combineCallbacks } from '#base/collections.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '../app.ts'
 import { compareWith } from '../compare/comparing.ts'
 import { beginLesson, endLesson } from '../learning/lessonOpening.ts'
 import { sameDocument } from '../links/opening.ts'
 import { isLive } from '../live/live.ts'
-import { freshId, markImported } from '../session/edits.ts'
+import { randomWorkspaceId, markImported } from '../session/edits.ts'
 import { currentBranch, type Session } from '../session/session.ts'
 import { type Draft, listDrafts, loadDraft } from './draftStorage.ts'
-import { openPart, openScenario, showRun } from './editorRun.ts'
-import { changeLesson, CLOSED, editorOf, saveOpenDraft } from './editorState.ts'
-import { finishedLesson } from './lessonEdits.ts'
+import { openPart, openScenario, showRunInEditor } from './editorRun.ts'
+import { changeLesson, CLOSED_EDITOR, lessonEditorStore, saveOpenDraft } from './editorState.ts'
+import { playableLesson } from './lessonEdits.ts'
 import { storyboardLesson } from './storyboardLesson.ts'
 
 /** What the user does to the run while writing becomes part of the lesson's scenario. */
 function copyScenarioToDraft(app: App, session: Session, before: Session): void {
-  const { draft, run } = editorOf(app).getState()
+  const { draft, run } = lessonEditorStore(app).getState()
   if (!draft || session.branches === before.branches) return
   if (session.workspace !== before.workspace && draft.lesson.parts.length > 0) return closeEditor(app)
   const { document } = currentBranch(session)
@@ -25,11 +25,11 @@ function copyScenarioToDraft(app: App, session: Session, before: Session): void 
   const options = isLive(session) ? { field: 'scenario' } : {}
   // An empty draft is not worth storing yet.
   if (draft.lesson.parts.length > 0) changeLesson(app, (lesson) => ({ ...lesson, scenario: document }), options)
-  else editorOf(app).setState({ draft: { ...draft, lesson: { ...draft.lesson, scenario: document } } })
+  else lessonEditorStore(app).setState({ draft: { ...draft, lesson: { ...draft.lesson, scenario: document } } })
 }
 
 function subscribeEditor(app: App): () => void {
-  return allOf(
+  return combineCallbacks(
     app.store.subscribe((session, before) => copyScenarioToDraft(app, session, before)),
     app.panels.subscribe(({ lesson, editor }, before) => {
       if (lesson === before.lesson) return
@@ -40,9 +40,9 @@ function subscribeEditor(app: App): () => void {
 }
 
 export function closeEditor(app: App): void {
-  editorOf(app).stopWatching?.()
+  lessonEditorStore(app).stopWatching?.()
   app.panels.setState({ editor: null })
-  editorOf(app).setState(CLOSED)
+  lessonEditorStore(app).setState(CLOSED_EDITOR)
 }
 
 /** Opens a draft in the editor and goes to its part `part`; null leaves the cursor where it is. */
@@ -52,14 +52,14 @@ export async function openDraft(app: App, draft: Draft, part: number | null): Pr
   await openScenario(app, draft.lesson.scenario)
   if (draft.isImported) markImported(app.opener.writer)
   const saving = draft.edition > 0 ? 'saved' : 'new'
-  editorOf(app).setState({ ...CLOSED, draft, part, saving, run: 'scenario' })
+  lessonEditorStore(app).setState({ ...CLOSED_EDITOR, draft, part, saving, run: 'scenario' })
   compareWith(null)
   app.panels.setState({ editor: 'writing', dialog: null })
-  editorOf(app).stopWatching = subscribeEditor(app)
+  lessonEditorStore(app).stopWatching = subscribeEditor(app)
   if (part !== null) openPart(app, part)
 }
 
-function newDraft({ store }: App, lesson: Lesson, id = freshId()): Draft {
+function newDraft({ store }: App, lesson: Lesson, id = randomWorkspaceId()): Draft {
   const isImported = store.getState().isImported === true
   return { id, edition: 0, savedAtMs: 0, lesson, isImported }
 }
@@ -75,15 +75,15 @@ export function editLesson(app: App, { id: _id, ...lesson }: Lesson, options: Co
   return openDraft(app, { ...draft, isImported: options.isImported ?? draft.isImported }, options.part ?? 0)
 }
 
-export function startLesson(app: App): Promise<void> {
+export function startNewDraft(app: App): Promise<void> {
   const { document: scenario } = currentBranch(app.store.getState())
   return openDraft(app, newDraft(app, { version: 1, kind: 'lesson', title: '', scenario, parts: [] }), null)
 }
 
 /** Edits the open run's lesson: its storyboard (an older format), or else its newest draft, or else a new one. */
-export async function writeLesson(app: App): Promise<void> {
+export async function openLessonEditor(app: App): Promise<void> {
   if (app.panels.getState().editor === 'preview') return endLesson(app)
-  await editorOf(app).saves
+  await lessonEditorStore(app).saves
   const entries = await app.opener.persistence.entries()
   const session = app.store.getState()
   const board = storyboardLesson(session, app.opener.storage)
@@ -95,7 +95,7 @@ export async function writeLesson(app: App): Promise<void> {
   const drafts = await listDrafts(entries).catch(() => [])
   const { document } = currentBranch(session)
   const own = drafts.find(({ id, lesson }) => id === board?.id || sameDocument(lesson.scenario, document))
-  return own ? openDraft(app, own, null) : startLesson(app)
+  return own ? openDraft(app, own, null) : startNewDraft(app)
 }
 
 /** Edits a copy of the lesson that plays; in a preview, the draft itself. */
@@ -106,17 +106,17 @@ export async function editPlayingLesson(app: App): Promise<void> {
 }
 
 /** Opens the editor if necessary, which then adds a part at the cursor. */
-export async function addPartSoon(app: App): Promise<void> {
-  if (app.panels.getState().editor === null) await writeLesson(app)
+export async function requestNewPart(app: App): Promise<void> {
+  if (app.panels.getState().editor === null) await openLessonEditor(app)
   app.panels.setState({ addsPart: true, dialog: null })
 }
 
 /** Plays the draft from its start in the presentation that has just begun, and returns to the editor after it. */
 export async function presentDraft(app: App): Promise<void> {
-  if (app.panels.getState().editor === null) await writeLesson(app)
-  const lesson = editorOf(app).getState().draft?.lesson
+  if (app.panels.getState().editor === null) await openLessonEditor(app)
+  const lesson = lessonEditorStore(app).getState().draft?.lesson
   if (!lesson?.parts.length || !app.panels.getState().presenting) return
-  previewLesson(app, finishedLesson(lesson), 0)
+  previewLesson(app, playableLesson(lesson), 0)
   const stop = app.panels.subscribe(({ presenting, editor }) => {
     if (presenting) return
     stop()
@@ -126,7 +126,7 @@ export async function presentDraft(app: App): Promise<void> {
 
 /** Plays the finished draft from a part on. What is done to the run meanwhile does not change the draft. */
 export function previewLesson(app: App, lesson: Lesson, part: number): void {
-  showRun(app, lesson.scenario, 'other')
+  showRunInEditor(app, lesson.scenario, 'other')
   app.panels.setState({ editor: 'preview', dialog: null })
   beginLesson(app, lesson, { part, keepRun: true })
 }

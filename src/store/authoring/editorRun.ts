@@ -1,33 +1,33 @@
 /** Shows one part (step) of the lesson being edited: opens its run, applies its view and seeks to its moment. */
 import { documentText } from '#content/locales/documentText.ts'
-import { lessonPlaces } from '#derive/lessons/lessonProgress.ts'
+import { findPartPositions } from '#derive/lessons/lessonProgress.ts'
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
-import { searchMoment, START } from '#derive/lessons/momentSearch.ts'
+import { searchMoment, RUN_START } from '#derive/lessons/momentSearch.ts'
 import type { Lesson, Part } from '#model/lesson/document.ts'
 import { momentOfPosition } from '#model/link/briefingLesson.ts'
 import { recordName } from '#model/link/moment.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { App } from '../app.ts'
-import { lessonRun } from '../learning/lessonRun.ts'
+import { simulateLesson } from '../learning/lessonRun.ts'
 import { jumpTo, simulateUntil } from '../learning/lessonSearch.ts'
-import { switchToDocument } from '../learning/ownAnswer.ts'
-import { baseOf, titleOf } from '../links/builtIn.ts'
+import { switchToDocument } from '../learning/userDecision.ts'
+import { findBuiltInOrigin, titleOf } from '../links/builtIn.ts'
 import { addBranch, switchBranch } from '../session/edits.ts'
 import { currentBranch, type Cursor, type Session } from '../session/session.ts'
-import { SideRuns } from '../simulator/sideRuns.ts'
-import { editorOf, type EditorState } from './editorState.ts'
+import { OffscreenRuns } from '../simulator/offscreenRuns.ts'
+import { lessonEditorStore, type EditorState } from './editorState.ts'
 
 /** Opens a lesson's scenario, unless the open workspace has it. */
 export async function openScenario(app: App, document: ScenarioDocument): Promise<void> {
   if (switchToDocument(app, document)) return
-  const base = (await baseOf(document))?.id ?? null
+  const base = (await findBuiltInOrigin(document))?.id ?? null
   app.intents.openDocument(document, { name: titleOf(document, app.store.getState().lang), base })
 }
 
 /** Switches to the branch with `document`, adding one if needed. `run` tells the editor what that branch is for. */
-export function showRun(app: App, document: ScenarioDocument, run: EditorState['run']): void {
-  const editor = editorOf(app)
+export function showRunInEditor(app: App, document: ScenarioDocument, run: EditorState['run']): void {
+  const editor = lessonEditorStore(app)
   const { writer } = app.opener
   editor.setState({ run: 'other' })
   if (!switchToDocument(app, document)) {
@@ -41,7 +41,7 @@ export function showRun(app: App, document: ScenarioDocument, run: EditorState['
 export function stopOfPart(lesson: Lesson, trace: TraceStore, n: number): Cursor | null {
   const moment = lesson.parts[n]?.moment
   const isFixed = moment && ('ordinal' in moment || 'atMs' in moment)
-  return isFixed ? searchMoment(trace, moment, START)() : (lessonPlaces(lesson, trace)[n]?.stop ?? null)
+  return isFixed ? searchMoment(trace, moment, RUN_START)() : (findPartPositions(lesson, trace)[n]?.stop ?? null)
 }
 
 async function scenarioWithEarlierSolutions(
@@ -49,54 +49,54 @@ async function scenarioWithEarlierSolutions(
   lesson: Lesson,
   n: number,
 ): Promise<ScenarioDocument | null> {
-  const runs = new SideRuns(makeWorker)
-  const played = await lessonRun(lesson, (document) => runs.run(document), n).finally(() => runs.stop())
+  const runs = new OffscreenRuns(makeWorker)
+  const played = await simulateLesson(lesson, (document) => runs.run(document), n).finally(() => runs.stop())
   return played?.document ?? null
 }
 
 async function showPart(app: App, lesson: Lesson, n: number): Promise<void> {
   const { store, intents } = app
-  const editor = editorOf(app)
+  const editor = lessonEditorStore(app)
   const isStale = (): boolean => editor.getState().part !== n || app.panels.getState().editor !== 'writing'
   const withTasksDone = lesson.parts.slice(0, n).some(({ task }) => task)
     ? await scenarioWithEarlierSolutions(app, lesson, n)
     : null
   if (isStale()) return
-  showRun(app, withTasksDone ?? lesson.scenario, withTasksDone ? 'afterTask' : 'scenario')
+  showRunInEditor(app, withTasksDone ?? lesson.scenario, withTasksDone ? 'afterTask' : 'scenario')
   intents.setPlaying(false)
   intents.setView({ figure: store.getState().view.figure, ...viewOfPart(lesson, n) })
   const find = (): Cursor | null => stopOfPart(lesson, currentBranch(store.getState()).trace, n)
   const stop = await simulateUntil(app, lesson.parts[n]?.moment, find)
   if (isStale()) return
-  if (stop === 'missing') editor.setState({ isLost: true })
+  if (stop === 'missing') editor.setState({ isMomentMissing: true })
   else if (stop !== 'left') jumpTo(app, stop)
 }
 
 /** Opens a part's form and goes to its moment; null closes the form and leaves the cursor. */
 export function openPart(app: App, n: number | null): void {
-  const editor = editorOf(app)
+  const editor = lessonEditorStore(app)
   const lesson = editor.getState().draft?.lesson
   if (!lesson) return
   const part = n !== null && lesson.parts[n] ? n : null
-  editor.setState({ part, picked: null, isLost: false })
-  if (part === null) showRun(app, lesson.scenario, 'scenario')
+  editor.setState({ part, picked: null, isMomentMissing: false })
+  if (part === null) showRunInEditor(app, lesson.scenario, 'scenario')
   else void showPart(app, lesson, part)
 }
 
 /** A record as a moment that is also found if the run replays differently. */
-export function momentAt(trace: TraceStore, ordinal: number): NonNullable<Part['moment']> {
+export function momentOfRecord(trace: TraceStore, ordinal: number): NonNullable<Part['moment']> {
   return momentOfPosition({ ordinal, at: trace.at[ordinal] as number, name: recordName(trace, ordinal) })
 }
 
 /** The cursor and the view as the place of a part. */
-export function placeNow(session: Session): Required<Pick<Part, 'moment' | 'view'>> {
+export function currentMomentAndView(session: Session): Required<Pick<Part, 'moment' | 'view'>> {
   const { trace } = currentBranch(session)
   const { figure, depth, dialect, follow = null, hidden, folded } = session.view
   const ordinal = Math.min(session.cursor.ordinal, trace.count - 1)
   const atMs = Math.floor(session.cursor.at)
   const isBetween = atMs > (trace.at[ordinal] ?? 0) && trace.ordinalAt(atMs) === ordinal
   return {
-    moment: ordinal < 0 ? { ordinal: -1 } : isBetween ? { ordinal, atMs } : momentAt(trace, ordinal),
+    moment: ordinal < 0 ? { ordinal: -1 } : isBetween ? { ordinal, atMs } : momentOfRecord(trace, ordinal),
     view: figure === 'sequence' ? { figure, depth, dialect, follow, hidden, folded } : { figure },
   }
 }

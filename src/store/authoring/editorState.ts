@@ -4,7 +4,7 @@ import type { Lesson, Subject } from '#model/lesson/document.ts'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { App } from '../app.ts'
 import { failureOf } from '../persistence/failure.ts'
-import { freshId } from '../session/edits.ts'
+import { randomWorkspaceId } from '../session/edits.ts'
 import { type Draft, saveDraft } from './draftStorage.ts'
 
 const MAX_UNDO = 200
@@ -32,11 +32,11 @@ export interface EditorState {
   /** What the user clicked while the cursor was not at the open part's moment: the subject of the next new part. */
   readonly picked: Subject | null
   /** Whether the run lacks the moment of the open part. */
-  readonly isLost: boolean
+  readonly isMomentMissing: boolean
   readonly saving: 'new' | 'pending' | 'saved' | 'failed'
 }
 
-export const CLOSED: EditorState = {
+export const CLOSED_EDITOR: EditorState = {
   draft: null,
   part: null,
   undo: [],
@@ -44,7 +44,7 @@ export const CLOSED: EditorState = {
   field: null,
   run: 'other',
   picked: null,
-  isLost: false,
+  isMomentMissing: false,
   saving: 'new',
 }
 
@@ -59,20 +59,20 @@ interface Editor extends StoreApi<EditorState> {
 
 const EDITORS = new WeakMap<App['store'], Editor>()
 
-export function editorOf({ store }: Pick<App, 'store'>): Editor {
-  const create = (): Editor => ({ ...createStore(() => CLOSED), saves: Promise.resolve(), stored: new Map() })
+export function lessonEditorStore({ store }: Pick<App, 'store'>): Editor {
+  const create = (): Editor => ({ ...createStore(() => CLOSED_EDITOR), saves: Promise.resolve(), stored: new Map() })
   return getOrAdd(EDITORS, store, create)
 }
 
 /** The draft with the id and edition under which this tab stored it last. */
-export function asStored(app: App, draft: Draft): Draft {
-  const last = editorOf(app).stored.get(draft.id)
+export function withStoredEdition(app: App, draft: Draft): Draft {
+  const last = lessonEditorStore(app).stored.get(draft.id)
   return last && last.edition > draft.edition ? { ...draft, id: last.id, edition: last.edition } : draft
 }
 
 /** Queues the open draft for storage. A newer change of the same draft replaces a waiting one. */
 export function saveOpenDraft(app: App): void {
-  const editor = editorOf(app)
+  const editor = lessonEditorStore(app)
   const { draft } = editor.getState()
   if (!draft) return
   const report = (saving: EditorState['saving']): void => {
@@ -82,13 +82,13 @@ export function saveOpenDraft(app: App): void {
     const now = editor.getState().draft
     if (now !== draft && now?.id === draft.id) return
     const entries = await app.opener.persistence.entries()
-    editor.stored.set(draft.id, await saveDraft(entries, asStored(app, draft), freshId()))
+    editor.stored.set(draft.id, await saveDraft(entries, withStoredEdition(app, draft), randomWorkspaceId()))
     report('saved')
   }
   report('pending')
   editor.saves = editor.saves.then(save).catch((error: unknown) => {
     report('failed')
-    app.opener.persistence.tell(failureOf(error))
+    app.opener.persistence.reportProblem(failureOf(error))
   })
 }
 
@@ -100,7 +100,7 @@ interface ChangeOptions {
 }
 
 export function changeLesson(app: App, change: (lesson: Lesson) => Lesson, options: ChangeOptions = {}): void {
-  const editor = editorOf(app)
+  const editor = lessonEditorStore(app)
   const { draft, part, undo, field: lastField } = editor.getState()
   if (!draft) return
   const lesson = change(draft.lesson)
@@ -118,7 +118,7 @@ export function changeLesson(app: App, change: (lesson: Lesson) => Lesson, optio
 
 /** Undoes or redoes one change; returns false if there is none. */
 export function undoOrRedoLesson(app: App, way: 'undo' | 'redo'): boolean {
-  const editor = editorOf(app)
+  const editor = lessonEditorStore(app)
   const state = editor.getState()
   const { draft } = state
   const target = state[way].at(-1)

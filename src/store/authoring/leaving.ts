@@ -1,18 +1,19 @@
 /** Saves the open draft or lesson to `sessionStorage` when the page closes, for `reload.ts` to restore. */
 import type { App } from '../app.ts'
-import { keptIn } from '../links/ownAddress.ts'
-import { ownLesson } from '../links/playingLesson.ts'
+import { workspaceIdInFragment } from '../links/workspaceAddress.ts'
+import { lessonForAddressBar } from '../links/playingLesson.ts'
 import { storedDraft } from './draftStorage.ts'
-import { asStored, editorOf } from './editorState.ts'
+import { withStoredEdition, lessonEditorStore } from './editorState.ts'
 import { tryStorage } from '../persistence/failure.ts'
 
 const KEY = 'mesoscope.lesson'
 
 function snapshotOf(app: App, page: Window): object | null {
-  const { draft, part, saving } = editorOf(app).getState()
-  if (draft) return { draft: storedDraft(asStored(app, draft)), part, isChanged: saving !== 'new' }
-  const playing = ownLesson(app.panels.getState())
-  const isInAddress = keptIn(page.location.hash) === null && /[?&](?:l|title|note|ask|to)=/.test(page.location.hash)
+  const { draft, part, saving } = lessonEditorStore(app).getState()
+  if (draft) return { draft: storedDraft(withStoredEdition(app, draft)), part, isChanged: saving !== 'new' }
+  const playing = lessonForAddressBar(app.panels.getState())
+  const isInAddress =
+    workspaceIdInFragment(page.location.hash) === null && /[?&](?:l|title|note|ask|to)=/.test(page.location.hash)
   if (!playing || isInAddress) return null
   return { lesson: playing.source, part: playing.part, workspace: app.store.getState().workspace }
 }

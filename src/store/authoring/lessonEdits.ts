@@ -1,5 +1,5 @@
 /** Changes to a lesson that is being written, as pure functions. */
-import type { Lesson, Part, Pointing, Question, Subject } from '#model/lesson/document.ts'
+import type { Lesson, Part, HasSubjects, Question, Subject } from '#model/lesson/document.ts'
 import type { Goal } from '#model/lesson/goal.ts'
 import type { Bilingual, LessonText } from '#model/lesson/text.ts'
 
@@ -10,7 +10,7 @@ const SOLUTION: Bilingual = { en: 'One way to reach the goal.', zh: '达成目�
 /** A change of some keys; `undefined` removes a key. */
 export type Changes<T> = { readonly [K in keyof T]?: T[K] | undefined }
 
-export function changed<T extends object>(value: T, changes: Changes<T>): T {
+export function withChangedKeys<T extends object>(value: T, changes: Changes<T>): T {
   return Object.fromEntries(Object.entries({ ...value, ...changes }).filter(([, one]) => one !== undefined)) as T
 }
 
@@ -20,11 +20,11 @@ export function withText(before: LessonText | undefined, lang: keyof Bilingual, 
 }
 
 export function withPart(lesson: Lesson, n: number, changes: Changes<Part>): Lesson {
-  return { ...lesson, parts: lesson.parts.map((part, k) => (k === n ? changed(part, changes) : part)) }
+  return { ...lesson, parts: lesson.parts.map((part, k) => (k === n ? withChangedKeys(part, changes) : part)) }
 }
 
 /** A single subject is written as `subject`, which older releases also read. */
-export function pointingAt(subjects: readonly Subject[]): Pointing {
+export function subjectKeysFor(subjects: readonly Subject[]): HasSubjects {
   return subjects.length > 1 ? { subject: undefined, subjects } : { subject: subjects[0], subjects: undefined }
 }
 
@@ -36,7 +36,7 @@ function independentParts({ view: first, parts }: Lesson): readonly Part[] {
     // Only an absolute moment is copied. A relative one (next matching record, delay) would move on a second time.
     const isFixed = moment !== undefined && ('ordinal' in moment || 'atMs' in moment)
     moment = part.moment ?? (isFixed ? moment : undefined)
-    return changed(part, { view, moment })
+    return withChangedKeys(part, { view, moment })
   })
 }
 
@@ -55,12 +55,12 @@ export function movePart(lesson: Lesson, n: number, by: 1 | -1): Lesson {
 }
 
 /** Sets a part to another moment and view. Its stored picture shows the old one, so it is removed. */
-export function withPlace(lesson: Lesson, n: number, place: Pick<Part, 'moment' | 'view'>): Lesson {
+export function withMomentAndView(lesson: Lesson, n: number, place: Pick<Part, 'moment' | 'view'>): Lesson {
   return withPart({ ...lesson, parts: independentParts(lesson) }, n, { ...place, picture: undefined })
 }
 
 /** Undefined for a blank text; a blank translation is replaced by the other one. */
-export function filled(text: LessonText | undefined): LessonText | undefined {
+export function nonBlankText(text: LessonText | undefined): LessonText | undefined {
   if (typeof text !== 'object') return text?.trim() ? text : undefined
   const [en, zh] = [text.en.trim() !== '', text.zh.trim() !== '']
   return en && zh ? text : en ? text.en : zh ? text.zh : undefined
@@ -68,43 +68,43 @@ export function filled(text: LessonText | undefined): LessonText | undefined {
 
 function finishedQuestion(question: Question): Question {
   const answers = (question.answers ?? []).flatMap((answer) => {
-    const text = filled(answer.text)
-    return text ? [changed(answer, { text, explanation: filled(answer.explanation) })] : []
+    const text = nonBlankText(answer.text)
+    return text ? [withChangedKeys(answer, { text, explanation: nonBlankText(answer.explanation) })] : []
   })
-  return changed(question, {
-    text: filled(question.text) ?? '',
+  return withChangedKeys(question, {
+    text: nonBlankText(question.text) ?? '',
     answers: answers.length > 0 ? answers : undefined,
-    explanation: filled(question.explanation),
+    explanation: nonBlankText(question.explanation),
   })
 }
 
 function finishedGoal(goal: Goal): Goal {
   const { solution } = goal
-  const hints = (goal.hints ?? []).flatMap((hint) => filled(hint) ?? [])
-  return changed(goal, {
+  const hints = (goal.hints ?? []).flatMap((hint) => nonBlankText(hint) ?? [])
+  return withChangedKeys(goal, {
     hints: hints.length > 0 ? hints : undefined,
-    cause: filled(goal.cause),
-    solution: solution && { ...solution, text: filled(solution.text) ?? SOLUTION },
+    cause: nonBlankText(goal.cause),
+    solution: solution && { ...solution, text: nonBlankText(solution.text) ?? SOLUTION },
   })
 }
 
 function finishedPart(part: Part): Part {
-  return changed(part, {
-    title: filled(part.title),
-    text: filled(part.text),
-    notes: filled(part.notes),
+  return withChangedKeys(part, {
+    title: nonBlankText(part.title),
+    text: nonBlankText(part.text),
+    notes: nonBlankText(part.notes),
     question: part.question && finishedQuestion(part.question),
-    task: part.task && changed(part.task, { hint: filled(part.task.hint) }),
+    task: part.task && withChangedKeys(part.task, { hint: nonBlankText(part.task.hint) }),
     goal: part.goal && finishedGoal(part.goal),
   })
 }
 
 /** The draft without its blank optional fields, as it is played and shared. */
-export function finishedLesson(lesson: Lesson): Lesson {
-  return changed(lesson, {
-    title: filled(lesson.title) ?? UNTITLED,
-    subtitle: filled(lesson.subtitle),
-    summary: filled(lesson.summary),
+export function playableLesson(lesson: Lesson): Lesson {
+  return withChangedKeys(lesson, {
+    title: nonBlankText(lesson.title) ?? UNTITLED,
+    subtitle: nonBlankText(lesson.subtitle),
+    summary: nonBlankText(lesson.summary),
     parts: lesson.parts.map(finishedPart),
   })
 }

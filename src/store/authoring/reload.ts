@@ -4,7 +4,7 @@
  */
 import { isPlainObject, sameJson } from '#base/json.ts'
 import type { App } from '../app.ts'
-import { playHere, readLessonInput } from '../links/lessonLink.ts'
+import { playLessonOnOpenRun, readLessonInput } from '../links/lessonLink.ts'
 import { loadDraft, parseDraft } from './draftStorage.ts'
 import { openDraft } from './editorOpening.ts'
 import { saveOpenDraft } from './editorState.ts'
@@ -18,7 +18,7 @@ export async function resumeAfterReload(app: App, text: string): Promise<void> {
     const lesson = await readLessonInput(snapshot['lesson'])
     await app.page.ready
     if (lesson.ok && snapshot['workspace'] === app.store.getState().workspace)
-      await playHere(app, lesson.value, part ?? 0)
+      await playLessonOnOpenRun(app, lesson.value, part ?? 0)
     return
   }
   const found = await loadDraft(await app.opener.persistence.entries(), draft.id).catch(() => null)

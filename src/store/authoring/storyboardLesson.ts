@@ -2,8 +2,8 @@
 import { isPlainObject, parseOrUndefined } from '#base/json.ts'
 import { hashText } from '#base/rng.ts'
 import type { Lesson, Part } from '#model/lesson/document.ts'
-import { releasedFrames } from '../persistence/releasedBoards.ts'
-import type { Store } from '../persistence/versioned.ts'
+import { legacyStoryboardFrames } from '../persistence/legacyStoryboards.ts'
+import type { LocalStorage } from '../persistence/versioned.ts'
 import { currentBranch, type SavedFrame, type Session } from '../session/session.ts'
 
 /** The fields of the link's form, which a workspace stored as its draft `briefing`. */
@@ -18,10 +18,11 @@ function partOf({ caption, ordinal, at, z, width, height }: SavedFrame): Part {
 }
 
 /** The lesson of the current branch's storyboard, with an id that is the same each time; null if there is none. */
-export function storyboardLesson(session: Session, storage: Store): { id: string; lesson: Lesson } | null {
+export function storyboardLesson(session: Session, storage: LocalStorage): { id: string; lesson: Lesson } | null {
   const { id, document, parent, frames: own } = currentBranch(session)
   // Storyboards of the first release belong to original branches; later branches may reuse their ids.
-  const frames = own ?? (parent === null ? releasedFrames(storage, { id, document, base: session.base }) : null) ?? []
+  const frames =
+    own ?? (parent === null ? legacyStoryboardFrames(storage, { id, document, base: session.base }) : null) ?? []
   const { title, note, question, until } = briefingFields(session.drafts['briefing'])
   if (frames.length === 0 && `${title}${note}${question}`.trim() === '') return null
   const parts = frames.length > 0 ? frames.map(partOf) : [{ moment: { ordinal: -1 } }]

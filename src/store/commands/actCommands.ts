@@ -1,16 +1,16 @@
 /** Commands that perform actions in the cluster, and their undo and redo. */
 import type { App } from '../app.ts'
-import { type Command, hasRun, inGroup, opens } from './command.ts'
+import { type Command, hasRun, defineCommands, dialogOpener } from './command.ts'
 import { deliveryOf, type Delivery } from '../session/delivery.ts'
 import { currentBranch } from '../session/session.ts'
 import { canUndoOrRedo } from '../session/undo.ts'
-import { type MenuPlace, openDialog } from '../session/openPanels.ts'
-import { openWork, workOf } from '../session/work.ts'
+import { type ContextMenuState, openDialog } from '../session/openPanels.ts'
+import { openSubmitForm, submittableKinds } from '../session/work.ts'
 
 function openFaultMenu({ panels, store }: App): void {
   const { selection } = store.getState()
   const middle = { x: Math.round(globalThis.innerWidth / 2), y: Math.round(globalThis.innerHeight / 3) }
-  const open = (what: MenuPlace['what']): void => panels.setState({ menu: { what, ...middle } })
+  const open = (what: ContextMenuState['what']): void => panels.setState({ menu: { what, ...middle } })
   if (selection?.kind === 'record') open({ kind: 'message', ordinal: selection.ordinal })
   else open(selection?.kind === 'component' ? { kind: 'lane', id: selection.id } : { kind: 'faults' })
 }
@@ -22,28 +22,28 @@ function selectedDelivery({ store }: App): Delivery | null {
 }
 
 export const ACT_COMMANDS: readonly Command[] = [
-  ...inGroup('act', {
+  ...defineCommands('act', {
     submit: {
       keys: ['n'],
       when: hasRun,
-      run: ({ panels, store }) => openWork(panels, workOf(currentBranch(store.getState()).scenario)[0]),
+      run: ({ panels, store }) => openSubmitForm(panels, submittableKinds(currentBranch(store.getState()).scenario)[0]),
     },
     faults: { keys: ['x'], run: openFaultMenu },
-    operate: { when: hasRun, run: opens('operate') },
+    operate: { when: hasRun, run: dialogOpener('operate') },
     deliver: {
       keys: ['L'],
       when: (app) => selectedDelivery(app) !== null,
       run: (app) => openDialog(app.panels, 'deliver', String(selectedDelivery(app)?.sent)),
     },
-    why: { keys: ['u'], when: hasRun, run: opens('why') },
+    why: { keys: ['u'], when: hasRun, run: dialogOpener('why') },
     branch: {
       keys: ['b'],
       when: hasRun,
       run: ({ intents, store }) => intents.branchHere(`@ ${(store.getState().cursor.at / 1000).toFixed(3)} s`),
     },
-    renameBranch: { when: hasRun, run: opens('branchName') },
+    renameBranch: { when: hasRun, run: dialogOpener('branchName') },
     closeBranch: {
-      when: ({ store }) => store.getState().order.length > 1,
+      when: ({ store }) => store.getState().branchIds.length > 1,
       run: ({ intents, store }) => intents.closeBranch(store.getState().current),
     },
     undo: {
@@ -57,7 +57,7 @@ export const ACT_COMMANDS: readonly Command[] = [
       run: ({ intents }) => intents.redo(),
     },
   }),
-  ...inGroup('page', {
+  ...defineCommands('page', {
     restartWorker: { run: ({ client }) => client.restart() },
   }),
 ]

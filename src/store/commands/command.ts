@@ -23,13 +23,13 @@ type IdIn<K> = K extends `command.${infer Id}` ? Id : never
 type Behaviour = Pick<Command, 'when' | 'run'> & Partial<Pick<Command, 'keys'>>
 
 /** Commands by their ids. The text `command.ID` is a command's name. */
-export function inGroup(group: CommandGroup, table: { readonly [Id in IdIn<PlainKey>]?: Behaviour }): Command[] {
+export function defineCommands(group: CommandGroup, table: { readonly [Id in IdIn<PlainKey>]?: Behaviour }): Command[] {
   const nameOf = (id: string) => `command.${id}` as PlainKey // -- the table's type allows only ids with a text
   return Object.entries(table).map(([id, behaviour]) => ({ id, name: nameOf(id), group, keys: [], ...behaviour }))
 }
 
-export const hasRun = ({ store }: App): boolean => store.getState().order.length > 0
+export const hasRun = ({ store }: App): boolean => store.getState().branchIds.length > 0
 
-export function opens(dialog: DialogName): Command['run'] {
+export function dialogOpener(dialog: DialogName): Command['run'] {
   return ({ panels }) => openDialog(panels, dialog)
 }

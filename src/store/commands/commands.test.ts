@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { commandOf, prefixOf, runCommand } from './commands.ts'
+import { commandById, sequencePrefixOf, runCommand } from './commands.ts'
 import { nearApp, type NearApp } from '../nearApp.fixture.ts'
 import { currentBranch } from '../session/session.ts'
 
@@ -20,10 +20,10 @@ function opened(): NearApp {
 describe('the first key of a sequence', () => {
   it('is recognized, unless single keys are switched off', () => {
     const { app } = opened()
-    expect(prefixOf(app, ['code:KeyG', 'g'])).toBe('g')
-    expect(prefixOf(app, ['code:KeyJ', 'j'])).toBeNull()
+    expect(sequencePrefixOf(app, ['code:KeyG', 'g'])).toBe('g')
+    expect(sequencePrefixOf(app, ['code:KeyJ', 'j'])).toBeNull()
     app.intents.setSettings({ shortcuts: false })
-    expect(prefixOf(app, ['code:KeyG', 'g'])).toBeNull()
+    expect(sequencePrefixOf(app, ['code:KeyG', 'g'])).toBeNull()
   })
 })
 
@@ -45,7 +45,7 @@ describe('going to a lane', () => {
     app.intents.seek({ ordinal: 0, at: 0 })
     runCommand(app, 'goLane3')
     expect(app.store.getState().selection).toMatchObject({ kind: 'component' })
-    expect(commandOf('goLane9').when?.(app)).toBe(false)
+    expect(commandById('goLane9').when?.(app)).toBe(false)
   })
 })
 
@@ -64,7 +64,7 @@ describe('a branch created at the cursor', () => {
     expect(app.store.getState().cursor.ordinal).toBe(40)
     app.intents.act({ do: 'crashAgent', agent: 'node' } as never, 'crash')
     work()
-    const { order, branches } = app.store.getState()
+    const { branchIds: order, branches } = app.store.getState()
     expect(order).toHaveLength(2)
     expect(branches[id]?.document.actions ?? []).toEqual([])
     expect(currentBranch(app.store.getState()).document.actions).toHaveLength(1)

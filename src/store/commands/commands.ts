@@ -6,14 +6,14 @@ import { ACT_COMMANDS } from './actCommands.ts'
 import { COMPARE_COMMANDS } from './compareCommands.ts'
 import { LEARN_COMMANDS } from './learnCommands.ts'
 import { PLAY_COMMANDS } from './playCommands.ts'
-import { SEE_COMMANDS } from './seeCommands.ts'
+import { INSPECT_COMMANDS } from './inspectCommands.ts'
 import { VIEW_COMMANDS } from './viewCommands.ts'
-import { isSingle } from './keys.ts'
+import { isSingleKey } from './keys.ts'
 
 export const COMMANDS: readonly Command[] = [
   ...PLAY_COMMANDS,
   ...VIEW_COMMANDS,
-  ...SEE_COMMANDS,
+  ...INSPECT_COMMANDS,
   ...COMPARE_COMMANDS,
   ...ACT_COMMANDS,
   ...LEARN_COMMANDS,
@@ -21,7 +21,7 @@ export const COMMANDS: readonly Command[] = [
 
 const BY_ID: ReadonlyMap<string, Command> = new Map(COMMANDS.map((command) => [command.id, command]))
 
-export function commandOf(id: string): Command {
+export function commandById(id: string): Command {
   return must(BY_ID.get(id), `there is a command '${id}'`)
 }
 
@@ -31,11 +31,11 @@ export function keysOf(
   settings: { shortcuts: boolean; keys: Readonly<Record<string, readonly string[]>> },
 ): readonly string[] {
   const keys = settings.keys[command.id] ?? command.keys
-  return settings.shortcuts ? keys : keys.filter((chord) => !isSingle(chord))
+  return settings.shortcuts ? keys : keys.filter((chord) => !isSingleKey(chord))
 }
 
 /** The command that one of the chords runs, or null. A remapped key takes precedence over a default one. */
-export function commandFor(app: App, chords: readonly string[]): Command | null {
+export function commandForChords(app: App, chords: readonly string[]): Command | null {
   const { settings } = app.store.getState()
   const withKey = (chord: string): readonly Command[] =>
     COMMANDS.filter((command) => keysOf(command, settings).includes(chord))
@@ -44,7 +44,7 @@ export function commandFor(app: App, chords: readonly string[]): Command | null 
 }
 
 /** The chord that is the first key of a sequence such as `g 1`, or null. */
-export function prefixOf(app: App, chords: readonly string[]): string | null {
+export function sequencePrefixOf(app: App, chords: readonly string[]): string | null {
   const { settings } = app.store.getState()
   const sequences = COMMANDS.flatMap((command) => keysOf(command, settings).filter((key) => key.includes(' ')))
   return chords.find((chord) => sequences.some((key) => key.startsWith(`${chord} `))) ?? null
@@ -52,6 +52,6 @@ export function prefixOf(app: App, chords: readonly string[]): string | null {
 
 /** Runs a command if it has an effect now. */
 export function runCommand(app: App, id: string): void {
-  const command = commandOf(id)
+  const command = commandById(id)
   if (command.when?.(app) ?? true) command.run(app)
 }

@@ -1,10 +1,16 @@
 /** Commands for comparing two branches. */
 import type { App } from '../app.ts'
-import { type Command, inGroup } from './command.ts'
-import { comparedBranch, compareWith, comparing, counterpartOf, startComparison } from '../compare/comparing.ts'
+import { type Command, defineCommands } from './command.ts'
+import {
+  comparedBranch,
+  compareWith,
+  comparisonStore,
+  defaultComparedBranch,
+  startComparison,
+} from '../compare/comparing.ts'
 
 function isOpen({ store }: App): boolean {
-  return comparedBranch(store.getState(), comparing.getState().with) !== null
+  return comparedBranch(store.getState(), comparisonStore.getState().with) !== null
 }
 
 /** Whether one run is shown, with its cluster and the other views. */
@@ -14,19 +20,19 @@ export function isSingleRun(app: App): boolean {
 
 function toggle(app: App): void {
   const session = app.store.getState()
-  const other = isOpen(app) ? null : counterpartOf(session)
+  const other = isOpen(app) ? null : defaultComparedBranch(session)
   if (other === null) compareWith(null)
   else startComparison(app, other)
-  if (!isOpen(app) && session.order.length < 2)
+  if (!isOpen(app) && session.branchIds.length < 2)
     app.intents.notify({ key: 'notice.onlyBranch', params: {}, tone: 'info' })
 }
 
-export const COMPARE_COMMANDS: readonly Command[] = inGroup('view', {
+export const COMPARE_COMMANDS: readonly Command[] = defineCommands('view', {
   compare: {
     keys: ['c'],
-    when: ({ store }) => store.getState().order.length > 0 && !store.getState().embed,
+    when: ({ store }) => store.getState().branchIds.length > 0 && !store.getState().embed,
     run: toggle,
   },
-  nextDifference: { keys: ['J'], when: isOpen, run: () => comparing.getState().go?.(1) },
-  previousDifference: { keys: ['K'], when: isOpen, run: () => comparing.getState().go?.(-1) },
+  nextDifference: { keys: ['J'], when: isOpen, run: () => comparisonStore.getState().goToDifference?.(1) },
+  previousDifference: { keys: ['K'], when: isOpen, run: () => comparisonStore.getState().goToDifference?.(-1) },
 })

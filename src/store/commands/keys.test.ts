@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { COMMANDS } from './commands.ts'
-import { chordsOf, chordText, isSingle, type KeyPress } from './keys.ts'
+import { chordsOf, chordText, isSingleKey, type KeyPress } from './keys.ts'
 
 function press(key: string, more: Partial<KeyPress> = {}): KeyPress {
   return { key, code: '', ctrlKey: false, metaKey: false, altKey: false, shiftKey: false, ...more }
@@ -52,12 +52,12 @@ describe('the registry of commands', () => {
   })
 
   it('binds no letter that other layouts print on W, A, S, D', () => {
-    const taken = COMMANDS.flatMap(({ keys }) => keys).filter((key) => isSingle(key) && 'wasdqzoe,'.includes(key))
+    const taken = COMMANDS.flatMap(({ keys }) => keys).filter((key) => isSingleKey(key) && 'wasdqzoe,'.includes(key))
     expect(taken).toEqual([])
   })
 
   it('distinguishes single keys, which can be switched off, from all others', () => {
-    expect(['j', 'code:KeyW', '?'].map(isSingle)).toEqual([true, true, true])
-    expect(['Space', 'ArrowUp', 'Escape', 'Mod+k', 'F1'].map(isSingle)).toEqual([false, false, false, false, false])
+    expect(['j', 'code:KeyW', '?'].map(isSingleKey)).toEqual([true, true, true])
+    expect(['Space', 'ArrowUp', 'Escape', 'Mod+k', 'F1'].map(isSingleKey)).toEqual([false, false, false, false, false])
   })
 })

@@ -54,7 +54,7 @@ export function chordsAfter(before: string | null, chords: readonly string[]): r
 }
 
 /** Single printable keys: a user can switch them off (WCAG 2.1.4). */
-export function isSingle(chord: string): boolean {
+export function isSingleKey(chord: string): boolean {
   return chord.includes('code:') || (chord.length === 1 && chord !== ' ')
 }
 

@@ -1,13 +1,13 @@
 /** Commands for teaching: handout, presentation, the lesson editor. */
 import type { App } from '../app.ts'
-import { type Command, inGroup } from './command.ts'
+import { type Command, defineCommands } from './command.ts'
 import { openDialog } from '../session/openPanels.ts'
 import { currentBranch } from '../session/session.ts'
 
 const loadEditor = () => import('../authoring/editorOpening.ts')
 
 function canEdit({ store, panels }: App): boolean {
-  const { order, embed } = store.getState()
+  const { branchIds: order, embed } = store.getState()
   return order.length > 0 && !embed && !panels.getState().presenting
 }
 
@@ -22,7 +22,7 @@ function present({ panels, intents }: App): void {
   else if (!presenting) void documentElement.requestFullscreen?.().catch(() => undefined)
 }
 
-export const LEARN_COMMANDS: readonly Command[] = inGroup('page', {
+export const LEARN_COMMANDS: readonly Command[] = defineCommands('page', {
   handout: { run: ({ panels }) => openDialog(panels, 'handout', panels.getState().lesson?.id ?? null) },
   present: { run: present },
   // The ids of the next three commands date from the storyboard; users' own keys are stored under them.
@@ -39,13 +39,13 @@ export const LEARN_COMMANDS: readonly Command[] = inGroup('page', {
     when: canEdit,
     run: (app) =>
       void loadEditor().then((it) =>
-        app.panels.getState().editor === 'writing' ? it.closeEditor(app) : it.writeLesson(app),
+        app.panels.getState().editor === 'writing' ? it.closeEditor(app) : it.openLessonEditor(app),
       ),
   },
   addMoment: {
     keys: ['A'],
     when: (app) => canEdit(app) && app.panels.getState().editor !== 'preview',
-    run: (app) => void loadEditor().then((it) => it.addPartSoon(app)),
+    run: (app) => void loadEditor().then((it) => it.requestNewPart(app)),
   },
   editLesson: {
     when: (app) => canEdit(app) && app.panels.getState().lesson !== null,

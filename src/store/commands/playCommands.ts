@@ -1,8 +1,8 @@
 /** Commands that move the cursor and the selection. */
 import { RECORD } from '#model/trace/records.ts'
 import type { App } from '../app.ts'
-import { type Command, hasRun, inGroup } from './command.ts'
-import { causeOf, effectOf, headOf } from '../playback/follow.ts'
+import { type Command, hasRun, defineCommands } from './command.ts'
+import { findShownCause, findShownEffect, sentRecordOrSelf } from '../playback/causeAndEffect.ts'
 import { currentBranch } from '../session/session.ts'
 import { diagramCode } from '../session/diagramCode.ts'
 import { startAgain } from '../session/startAgain.ts'
@@ -21,7 +21,7 @@ function selectRecord({ intents }: App, ordinal: number): void {
 
 /** Selects the row below or above the selected one; without a selection, the newest row. */
 function selectNeighbour(app: App, by: 1 | -1): void {
-  const body = diagramCode()?.shownBody(app.store.getState())
+  const body = diagramCode()?.openChapterRows(app.store.getState())
   if (!body) return
   const selected = body.indexOf(selectedOrdinal(app))
   const direction = selected < 0 ? -1 : by
@@ -36,8 +36,8 @@ function follow(app: App, where: 'cause' | 'effect'): void {
   const { trace } = currentBranch(session)
   const from = selectedOrdinal(app)
   if (from < 0 || from >= trace.count) return
-  const shown = diagramCode()?.shownIn(session)
-  const found = where === 'cause' ? causeOf(trace, from, shown) : effectOf(trace, from, shown)
+  const shown = diagramCode()?.hasRowTest(session)
+  const found = where === 'cause' ? findShownCause(trace, from, shown) : findShownEffect(trace, from, shown)
   // If the effect is after the cursor, the cursor moves to it.
   if (found > session.cursor.ordinal) {
     app.intents.setPlaying(false)
@@ -54,13 +54,13 @@ function focus({ store, playback }: App): void {
   const { trace } = currentBranch(session)
   const { selection } = session
   if (selection?.kind !== 'record') return
-  const head = headOf(trace, selection.ordinal)
+  const head = sentRecordOrSelf(trace, selection.ordinal)
   const fate = trace.type[head] === RECORD.sent ? (trace.fate[head] as number) : head
-  playback.land(fate < 0 ? head : fate)
+  playback.jumpToRecord(fate < 0 ? head : fate)
 }
 
 export const PLAY_COMMANDS: readonly Command[] = [
-  ...inGroup('play', {
+  ...defineCommands('play', {
     play: {
       keys: ['Space', '.'],
       when: hasRun,
@@ -97,9 +97,9 @@ export const PLAY_COMMANDS: readonly Command[] = [
       run: ({ intents, store }) => intents.setSpeed(store.getState().speed * 2),
     },
     normalSpeed: { keys: ['\\'], run: ({ intents }) => intents.setSpeed(1) },
-    goOn: { when: runEnded, run: ({ intents }) => intents.goOn() },
+    goOn: { when: runEnded, run: ({ intents }) => intents.extendRun() },
   }),
-  ...inGroup('select', {
+  ...defineCommands('select', {
     selectNext: { keys: ['ArrowDown', 'j'], when: hasRun, run: (app) => selectNeighbour(app, 1) },
     selectPrevious: { keys: ['ArrowUp', 'k'], when: hasRun, run: (app) => selectNeighbour(app, -1) },
     effect: { keys: ['l'], when: isSelected, run: (app) => follow(app, 'effect') },
@@ -111,5 +111,5 @@ export const PLAY_COMMANDS: readonly Command[] = [
 /** Whether the run ended at its scenario's end time and can be extended. */
 export function runEnded({ store }: App): boolean {
   const session = store.getState()
-  return session.order.length > 0 && currentBranch(session).halted === 'until'
+  return session.branchIds.length > 0 && currentBranch(session).halted === 'until'
 }

@@ -3,8 +3,8 @@ import { LANGS } from '#content/locales/languages.ts'
 import type { Lane } from '#derive/diagram/types.ts'
 import { type Dialect, DIALECTS } from '#derive/view.ts'
 import type { App } from '../app.ts'
-import { type Command, inGroup, opens } from './command.ts'
-import { compareWith, comparing } from '../compare/comparing.ts'
+import { type Command, defineCommands, dialogOpener } from './command.ts'
+import { compareWith, comparisonStore } from '../compare/comparing.ts'
 import { isSingleRun } from './compareCommands.ts'
 import { preferredFigure } from '../links/preferredView.ts'
 import { copyText } from '../session/clipboard.ts'
@@ -34,7 +34,7 @@ const levelNow = ({ store }: App): Level => levelOf(store.getState())
 
 /** The lanes of the open chapter; `hidden` are left out. */
 function lanesOf({ store }: App, hidden: readonly string[] = []): readonly Lane[] {
-  return diagramCode()?.shownBody(store.getState(), { hidden })?.lanes ?? []
+  return diagramCode()?.openChapterRows(store.getState(), { hidden })?.lanes ?? []
 }
 
 function toggleLane(app: App, n: number): void {
@@ -47,7 +47,7 @@ function toggleLane(app: App, n: number): void {
 /** Hides the lanes that exchange no message with a lane, or shows all again. */
 function soloLane(app: App, n: number): void {
   const session = app.store.getState()
-  const body = diagramCode()?.shownBody(session, { hidden: [] })
+  const body = diagramCode()?.openChapterRows(session, { hidden: [] })
   const id = body?.lanes[n]?.id
   if (!body || id === undefined) return
   const hops = body.slice(body.count - NEAR_ROWS, body.count).flatMap((row) => row.hops)
@@ -58,7 +58,7 @@ function soloLane(app: App, n: number): void {
 
 /** Selects the newest row of a lane; the diagram scrolls to the selection. */
 function goToLane({ store, intents }: App, n: number): void {
-  const body = diagramCode()?.shownBody(store.getState())
+  const body = diagramCode()?.openChapterRows(store.getState())
   const lane = body?.lanes[n]
   if (!body || !lane) return
   const rows = body.slice(body.count - NEAR_ROWS, body.count)
@@ -71,12 +71,15 @@ function goToLane({ store, intents }: App, n: number): void {
 
 /** Copies a link to the current moment and shows a notice. */
 async function copyLink({ store, intents, panels, opener }: App): Promise<void> {
-  const [{ isRedacted, linkOf }, { playingLesson }, { isLocalAddress, readPublicAddress, sharedAddress }] =
-    await Promise.all([
-      import('../links/writeLink.ts'),
-      import('../links/playingLesson.ts'),
-      import('../links/publicAddress.ts'),
-    ])
+  const [
+    { isRedacted, linkOf },
+    { lessonForSharedLink: playingLesson },
+    { isLocalAddress, readPublicAddress, sharedAddress },
+  ] = await Promise.all([
+    import('../links/writeLink.ts'),
+    import('../links/playingLesson.ts'),
+    import('../links/publicAddress.ts'),
+  ])
   const lesson = playingLesson(panels.getState())
   const session = store.getState()
   const fragment = await linkOf(session, lesson)
@@ -93,9 +96,9 @@ function escape({ panels, intents, store }: App): void {
   if (dialog) closeDialog(panels)
   else if (menu) panels.setState({ menu: null })
   else if (find.open) panels.setState({ find: { open: false, text: '' } })
-  else if (comparing.getState().selection) comparing.setState({ selection: null })
+  else if (comparisonStore.getState().selection) comparisonStore.setState({ selection: null })
   else if (store.getState().selection) intents.select(null)
-  else if (comparing.getState().with !== null) compareWith(null)
+  else if (comparisonStore.getState().with !== null) compareWith(null)
 }
 
 /** Commands for each of the lanes 1 to 9; `prefix` stands before the digit in their keys. */
@@ -118,7 +121,7 @@ const LANES: readonly Command[] = Array.from({ length: 9 }, (_, n) =>
 ).flat()
 
 export const VIEW_COMMANDS: readonly Command[] = [
-  ...inGroup('view', {
+  ...defineCommands('view', {
     deeper: {
       keys: ['P'],
       when: (app) => levelNow(app) < 3,
@@ -143,7 +146,7 @@ export const VIEW_COMMANDS: readonly Command[] = [
     },
   }),
   ...LANES,
-  ...inGroup('view', {
+  ...defineCommands('view', {
     showLanes: {
       when: (app) => isDetailed(app) && app.store.getState().view.hidden.length > 0,
       run: ({ intents }) => intents.setView({ hidden: [] }),
@@ -153,22 +156,22 @@ export const VIEW_COMMANDS: readonly Command[] = [
     shares: { when: isSingleRun, run: (app) => togglePanel(app, 'shares') },
     search: { keys: ['/'], run: ({ panels }) => panels.setState((s) => ({ find: { ...s.find, open: true } })) },
   }),
-  ...inGroup('page', {
+  ...defineCommands('page', {
     theme: {
       run: ({ intents, store }) => intents.setSettings({ theme: nextOf(THEMES, store.getState().settings.theme) }),
     },
     language: { run: ({ intents, store }) => intents.setLang(nextOf(LANGS, store.getState().lang)) },
-    palette: { keys: ['Mod+k', 'F1'], run: opens('palette') },
-    help: { keys: ['?'], run: opens('help') },
-    learn: { run: opens('learn') },
-    settings: { run: opens('settings') },
-    share: { keys: ['y'], run: opens('share') },
+    palette: { keys: ['Mod+k', 'F1'], run: dialogOpener('palette') },
+    help: { keys: ['?'], run: dialogOpener('help') },
+    learn: { run: dialogOpener('learn') },
+    settings: { run: dialogOpener('settings') },
+    share: { keys: ['y'], run: dialogOpener('share') },
     copyLink: { keys: ['Y'], run: (app) => void copyLink(app) },
-    editor: { run: opens('editor') },
-    gallery: { run: opens('gallery') },
-    logs: { run: opens('logs') },
-    runs: { run: opens('runs') },
-    find: { keys: ['R'], run: opens('find') },
+    editor: { run: dialogOpener('editor') },
+    gallery: { run: dialogOpener('gallery') },
+    logs: { run: dialogOpener('logs') },
+    runs: { run: dialogOpener('runs') },
+    find: { keys: ['R'], run: dialogOpener('find') },
     escape: { keys: ['Escape'], run: escape },
   }),
 ]

@@ -1,7 +1,7 @@
 /** Keeps the compared branch simulated as far as the current one. Loaded together with the comparison. */
 import { printScenario } from '#model/scenario/print.ts'
 import type { App } from '../app.ts'
-import { AHEAD_MS } from '../session/sessionWriter.ts'
+import { LOOK_AHEAD_MS } from '../session/sessionWriter.ts'
 import { currentBranch } from '../session/session.ts'
 
 const AHEAD_RECORDS = 20_000
@@ -9,7 +9,7 @@ const AHEAD_RECORDS = 20_000
 const SLACK_MS = 2000
 
 /** Simulates a branch as far ahead as the current one, at lower priority. Returns a function that stops it. */
-export function keepBeside(app: App, id: string): () => void {
+export function simulateComparedBranch(app: App, id: string): () => void {
   const { store, client, opener } = app
   const { writer } = opener
   let requested: { readonly epoch: number; readonly untilMs: number } | null = null
@@ -24,7 +24,7 @@ export function keepBeside(app: App, id: string): () => void {
       client.openBeside(id, sent.epoch, printScenario(sent.document), session.current)
       return
     }
-    const untilMs = Math.max(session.cursor.at + AHEAD_MS, currentBranch(session).aheadMs)
+    const untilMs = Math.max(session.cursor.at + LOOK_AHEAD_MS, currentBranch(session).simulatedUntilMs)
     if (requested?.epoch === branch.epoch && Math.abs(requested.untilMs - untilMs) < SLACK_MS) return
     requested = { epoch: branch.epoch, untilMs }
     const cursorOrdinal = branch.trace.ordinalAt(session.cursor.at)

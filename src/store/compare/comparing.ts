@@ -3,7 +3,7 @@ import { createStore } from 'zustand/vanilla'
 import type { App } from '../app.ts'
 import type { Selection, Session } from '../session/session.ts'
 
-export interface Comparing {
+export interface ComparisonState {
   /** Id of the branch compared with the current one, or null. */
   readonly with: string | null
   /** The side that the user touched last. A phone shows only this one. */
@@ -11,28 +11,28 @@ export interface Comparing {
   /** Whether the cursor is still to move to the outcomes. A comparison from a link stays at the link's moment. */
   readonly seeksOutcome: boolean
   /** Moves to the next (1) or previous (-1) difference; null outside comparison mode. */
-  readonly go: ((by: 1 | -1) => void) | null
+  readonly goToDifference: ((by: 1 | -1) => void) | null
   /** The selection in the compared branch; the session has that of the current one. At most one of them is set. */
   readonly selection: Selection | null
   /** Returns the `App` of the side with the selection, for commands that act on the selection. */
-  readonly acting: (() => App) | null
+  readonly appWithSelection: (() => App) | null
 }
 
 /** Global: the page compares at most one pair. */
-export const comparing = createStore<Comparing>(() => ({
+export const comparisonStore = createStore<ComparisonState>(() => ({
   with: null,
   side: 'left',
   seeksOutcome: false,
-  go: null,
+  goToDifference: null,
   selection: null,
-  acting: null,
+  appWithSelection: null,
 }))
 
 /**
  * Default branch to compare with: the parent of the current branch, else its last child, else the last other branch.
  */
-export function counterpartOf(session: Session): string | null {
-  const { branches, current, order } = session
+export function defaultComparedBranch(session: Session): string | null {
+  const { branches, current, branchIds: order } = session
   const parent = branches[current]?.parent
   if (parent && branches[parent]) return parent
   const child = order.findLast((id) => branches[id]?.parent === current)
@@ -40,13 +40,13 @@ export function counterpartOf(session: Session): string | null {
 }
 
 export function compareWith(id: string | null): void {
-  comparing.setState({ with: id, side: 'left', seeksOutcome: false, selection: null })
+  comparisonStore.setState({ with: id, side: 'left', seeksOutcome: false, selection: null })
 }
 
 /** Opens a comparison at the user's request. The cursor then moves on to the outcomes of both runs. */
 export function startComparison({ intents }: App, id: string): void {
   intents.setPlaying(false)
-  comparing.setState({ with: id, side: 'left', seeksOutcome: true, selection: null })
+  comparisonStore.setState({ with: id, side: 'left', seeksOutcome: true, selection: null })
 }
 
 /** Returns `id` if that branch still exists and is not the current one, else null. */

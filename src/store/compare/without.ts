@@ -2,7 +2,7 @@
 import { sameJson } from '#base/json.ts'
 import type { Action } from '#model/scenario/document.ts'
 import type { App } from '../app.ts'
-import { branchWith } from '../links/opening.ts'
+import { findBranchByDocument } from '../links/opening.ts'
 import { addBranch } from '../session/edits.ts'
 import { currentBranch } from '../session/session.ts'
 import { startComparison } from './comparing.ts'
@@ -13,6 +13,6 @@ export function compareWithout(app: App, actions: readonly Action[], name: strin
   const { document } = currentBranch(session)
   const remaining = (document.actions ?? []).filter((action) => !actions.some((other) => sameJson(action, other)))
   const without = { ...document, actions: remaining }
-  const id = branchWith(session, without) ?? addBranch(app.opener.writer, without, name)
+  const id = findBranchByDocument(session, without) ?? addBranch(app.opener.writer, without, name)
   if (id !== null && id !== session.current) startComparison(app, id)
 }

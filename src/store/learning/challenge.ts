@@ -5,13 +5,13 @@ import type { Lesson } from '#model/lesson/document.ts'
 import type { GoalSolution } from '#model/lesson/goal.ts'
 import { applyPatch } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { samePrefix } from '#model/scenario/edit.ts'
+import { identicalUntilMs } from '#model/scenario/edit.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { App } from '../app.ts'
 import { openBranch } from '../session/openBranch.ts'
 import { openDialog } from '../session/openPanels.ts'
 import { type Branch, currentBranch, type Session } from '../session/session.ts'
-import { learningOf } from './learning.ts'
+import { learnerProgressStore } from './learning.ts'
 import { beginLesson } from './lessonOpening.ts'
 import { goToPart } from './lessonPlay.ts'
 import { playTo, simulateUntil } from './lessonSearch.ts'
@@ -24,7 +24,7 @@ const SAMPLE = {
 } as const
 
 /** Whether the current branch is the sample solution, or was made from it. */
-export function isSample({ branches, current, order }: Session): boolean {
+export function isSampleSolution({ branches, current, branchIds: order }: Session): boolean {
   let branch: Branch | undefined = branches[current]
   // The id of a closed parent may have gone to a later branch, so the chain can be a cycle.
   for (let n = 0; branch && n < order.length; n += 1) {
@@ -35,13 +35,13 @@ export function isSample({ branches, current, order }: Session): boolean {
 }
 
 /** Opens the sample solution as a branch, just before its change. Returns false if it does not apply. */
-export function openSample(app: App, { scenario }: Lesson, { change }: GoalSolution): boolean {
+export function openSampleSolution(app: App, { scenario }: Lesson, { change }: GoalSolution): boolean {
   const patched = applyPatch(scenario, change)
   if (!patched.ok) return false
   const document = patched.value as ScenarioDocument
   if (!parseScenario(document).ok) return false
   const { lang } = app.store.getState()
-  const atMs = Math.max(0, Math.min(samePrefix(scenario, document), app.store.getState().cursor.at) - 1)
+  const atMs = Math.max(0, Math.min(identicalUntilMs(scenario, document), app.store.getState().cursor.at) - 1)
   openBranch(app, document, { text: CHALLENGE_TEXTS[lang]['goal.solution'], lang, from: SAMPLE }, { atMs })
   return true
 }
@@ -58,16 +58,16 @@ export async function playToTime(app: App, atMs: number): Promise<void> {
   intents.setPlaying(false)
   if ((document.untilMs ?? Infinity) <= atMs) intents.edit({ ...document, untilMs: null }, name, id)
   const stop = await simulateUntil(app, undefined, () => {
-    const { trace, aheadMs } = currentBranch(store.getState())
+    const { trace, simulatedUntilMs: aheadMs } = currentBranch(store.getState())
     return aheadMs > atMs ? { ordinal: trace.ordinalAt(atMs), at: atMs } : null
   })
   if (typeof stop !== 'string') playTo(app, stop)
 }
 
 /** Returns to the lesson's own scenario at the current part. Undo or the other branches keep the attempts. */
-export async function retry(app: App, { scenario }: Lesson): Promise<void> {
+export async function retryChallenge(app: App, { scenario }: Lesson): Promise<void> {
   const { store, intents, panels, opener } = app
-  const [root = ''] = store.getState().order
+  const [root = ''] = store.getState().branchIds
   intents.switchBranch(root)
   intents.select(null)
   const { document, name } = currentBranch(store.getState())
@@ -78,7 +78,7 @@ export async function retry(app: App, { scenario }: Lesson): Promise<void> {
 }
 
 export function saveSolved(app: App, id: string): void {
-  learningOf(app).setState(({ lessons }) => ({
+  learnerProgressStore(app).setState(({ lessons }) => ({
     lessons: { ...lessons, [id]: { ...lessons[id], reached: 1, done: true } },
   }))
 }
@@ -86,7 +86,7 @@ export function saveSolved(app: App, id: string): void {
 /** Opens the next unsolved challenge after `id`, or the list if all are solved. */
 export async function openNextChallenge(app: App, id: string): Promise<void> {
   const { CHALLENGES } = await import('#content/gallery/lessons.ts')
-  const { lessons } = learningOf(app).getState()
+  const { lessons } = learnerProgressStore(app).getState()
   const after = CHALLENGES.findIndex((one) => one.id === id) + 1
   const next = [...CHALLENGES.slice(after), ...CHALLENGES].find((one) => one.id !== id && !lessons[one.id]?.done)
   if (next) beginLesson(app, next)

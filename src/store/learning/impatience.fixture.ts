@@ -7,7 +7,7 @@ import { nearApp } from '../nearApp.fixture.ts'
 import { currentBranch } from '../session/session.ts'
 import { beginLesson } from './lessonOpening.ts'
 import { syncPlayback } from './lessonPace.ts'
-import { pressNext, type NextResult, progressNow } from './lessonPlay.ts'
+import { pressNext, type NextResult, currentLessonProgress } from './lessonPlay.ts'
 
 /** One frame of playing, ms: long, so that a skipped part of the lesson is noticed. */
 const FRAME_MS = 250
@@ -38,7 +38,7 @@ export class ImpatientUser {
   }
 
   get progress() {
-    return progressNow(this.app, this.lesson)
+    return currentLessonProgress(this.app, this.lesson)
   }
 
   /** Records each shown step: no step may be skipped. */

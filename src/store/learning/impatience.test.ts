@@ -4,7 +4,7 @@ import type { LessonAction } from '#model/lesson/document.ts'
 import type { Action, AgentDocument, ScenarioDocument } from '#model/scenario/document.ts'
 import { describe, expect, it } from 'vitest'
 import { ImpatientUser } from './impatience.fixture.ts'
-import { takeBack } from './lessonUndo.ts'
+import { returnToLesson } from './lessonUndo.ts'
 
 const lessons = await loadLessons()
 
@@ -82,11 +82,11 @@ describe.each(lessons.filter(({ parts }) => parts.some(({ task }) => task)))('a 
     const user = new ImpatientUser(lesson)
     await user.breathe()
     // The first two parts may stop within the same millisecond.
-    user.app.playback.land(-1)
+    user.app.playback.jumpToRecord(-1)
     user.act(task?.solution as Omit<Action, 'atMs'>, true)
     await user.watch(FRAMES)
     expect(user.progress.strayActions).toHaveLength(1)
-    takeBack(user.app, lesson, 'back to the lesson')
+    returnToLesson(user.app, lesson, 'back to the lesson')
     await user.watch()
     expect(user.progress).toMatchObject({ part: 0, strayActions: [] })
     for (let presses = 0; user.progress.part < lesson.parts.length - 1; presses += 1) {

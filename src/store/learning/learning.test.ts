@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { withProgress } from './learningMerge.ts'
-import { keepLearning, NOTHING_LEARNT, parseLearning, printLearning } from './learning.ts'
-import { clearLearning, noteStep } from './learningNotes.ts'
+import { createLearningStore, NOTHING_LEARNT, parseLearning, printLearning } from './learning.ts'
+import { clearLearning, saveReachedPart } from './saveProgress.ts'
 
 const PREDICTED = { predicted: { offered: { right: 1, wrong: 0 } } }
 
@@ -15,34 +15,34 @@ function memory() {
   }
 }
 
-const makeLearning = (storage: ReturnType<typeof memory>) => keepLearning(storage, () => undefined).store
+const makeLearning = (storage: ReturnType<typeof memory>) => createLearningStore(storage, () => undefined).store
 
 describe('a learner’s progress', () => {
   it('survives a reload', () => {
     const storage = memory()
     const store = makeLearning(storage)
-    noteStep(store, 'twelve-steps', 3, 14)
+    saveReachedPart(store, 'twelve-steps', 3, 14)
     expect(makeLearning(storage).getState()).toEqual(store.getState())
     expect(store.getState().lessons['twelve-steps']).toEqual({ reached: 4, done: false })
   })
 
   it('never decreases, and is complete at the last step', () => {
     const store = makeLearning(memory())
-    noteStep(store, 'a', 4, 5)
-    noteStep(store, 'a', 1, 5)
+    saveReachedPart(store, 'a', 4, 5)
+    saveReachedPart(store, 'a', 1, 5)
     expect(store.getState().lessons['a']).toEqual({ reached: 5, done: true })
   })
 
   it('is cleared on request', () => {
     const store = makeLearning(memory())
-    noteStep(store, 'a', 4, 5)
+    saveReachedPart(store, 'a', 4, 5)
     clearLearning(store)
     expect(store.getState()).toEqual({ ...NOTHING_LEARNT, cleared: 1 })
   })
 
   it('is restored from its exported text', () => {
     const store = makeLearning(memory())
-    noteStep(store, 'a', 4, 5)
+    saveReachedPart(store, 'a', 4, 5)
     store.setState({ ...PREDICTED, missed: { k1: ['answer:3:O1'] } })
     expect(parseLearning(printLearning(store.getState()))).toEqual(store.getState())
   })
@@ -71,9 +71,9 @@ describe('progress in two tabs', () => {
   it('is merged: neither tab removes progress of the other', () => {
     const storage = memory()
     const [one, other] = [makeLearning(storage), makeLearning(storage)]
-    noteStep(one, 'a', 4, 9)
+    saveReachedPart(one, 'a', 4, 9)
     one.setState(PREDICTED)
-    noteStep(other, 'b', 2, 9)
+    saveReachedPart(other, 'b', 2, 9)
     const { lessons, predicted } = makeLearning(storage).getState()
     expect(lessons).toEqual({ a: { reached: 5, done: false }, b: { reached: 3, done: false } })
     expect(predicted).toEqual({ offered: { right: 1, wrong: 0 } })
@@ -83,11 +83,11 @@ describe('progress in two tabs', () => {
     const storage = memory()
     storage.setItem('mesoscope.learning', printLearning({ ...NOTHING_LEARNT, ...PREDICTED, missed: { k: ['q'] } }))
     const [one, other] = [makeLearning(storage), makeLearning(storage)]
-    noteStep(one, 'a', 4, 9)
-    noteStep(other, 'b', 2, 9)
+    saveReachedPart(one, 'a', 4, 9)
+    saveReachedPart(other, 'b', 2, 9)
     expect(makeLearning(storage).getState()).toMatchObject({ ...PREDICTED, missed: { k: ['q'] } })
     clearLearning(one)
-    noteStep(other, 'b', 3, 9)
+    saveReachedPart(other, 'b', 3, 9)
     const { predicted, missed } = makeLearning(storage).getState()
     expect([predicted, missed]).toEqual([{}, {}])
   })
@@ -95,9 +95,9 @@ describe('progress in two tabs', () => {
   it('is not restored by a tab that was open before it was cleared', () => {
     const storage = memory()
     const [one, other] = [makeLearning(storage), makeLearning(storage)]
-    noteStep(one, 'a', 4, 9)
+    saveReachedPart(one, 'a', 4, 9)
     clearLearning(one)
-    noteStep(other, 'b', 2, 9)
+    saveReachedPart(other, 'b', 2, 9)
     expect(makeLearning(storage).getState().lessons).toEqual({ b: { reached: 3, done: false } })
   })
 })
@@ -117,7 +117,7 @@ describe('unreadable progress', () => {
     const storage = memory()
     const newer = '{"version":2,"lessons":{"a":{"reached":3}}}'
     storage.setItem('mesoscope.learning', newer)
-    noteStep(makeLearning(storage), 'b', 0, 9)
+    saveReachedPart(makeLearning(storage), 'b', 0, 9)
     expect(storage.getItem('mesoscope.learning')).toBe(newer)
     expect(makeLearning(storage).getState().lessons['b']?.reached).toBe(1)
   })
@@ -126,7 +126,7 @@ describe('unreadable progress', () => {
     const storage = memory()
     storage.setItem('mesoscope.learning', '{"version":1,"less')
     const result: string[] = []
-    noteStep(keepLearning(storage, (trouble) => void result.push(trouble)).store, 'b', 0, 9)
+    saveReachedPart(createLearningStore(storage, (trouble) => void result.push(trouble)).store, 'b', 0, 9)
     expect([...storage.kept.values()]).toContain('{"version":1,"less')
     expect(result).toEqual(['aside'])
   })

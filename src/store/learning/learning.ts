@@ -6,8 +6,8 @@ import { getOrAdd } from '#base/collections.ts'
 import { asObject, asTexts, isPlainObject, parseOrUndefined } from '#base/json.ts'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { App } from '../app.ts'
-import type { Failure } from '../persistence/failure.ts'
-import { readVersioned, type Store, writeVersioned } from '../persistence/versioned.ts'
+import type { StorageFailure } from '../persistence/failure.ts'
+import { readVersioned, type LocalStorage, writeVersioned } from '../persistence/versioned.ts'
 import { mergedLearning } from './learningMerge.ts'
 
 const KEY = 'mesoscope.learning'
@@ -94,7 +94,7 @@ export function printLearning(learning: Learning): string {
   return JSON.stringify({ version: VERSION, ...learning })
 }
 
-function read(storage: Store): Learning {
+function read(storage: LocalStorage): Learning {
   const stored = readVersioned(storage, KEY, VERSION)
   return stored ? sanitizeLearning(stored) : NOTHING_LEARNT
 }
@@ -103,7 +103,7 @@ function read(storage: Store): Learning {
  * Creates the store of the progress. Each change is merged with the changes of other tabs before it is written;
  * `follow` merges what another tab stored.
  */
-export function keepLearning(storage: Store, reportFailure: (trouble: Failure | 'aside') => void) {
+export function createLearningStore(storage: LocalStorage, reportFailure: (trouble: StorageFailure | 'aside') => void) {
   let lastMerged = read(storage)
   const store = createStore<Learning>(() => lastMerged)
   const follow = (): void => {
@@ -121,10 +121,10 @@ export function keepLearning(storage: Store, reportFailure: (trouble: Failure | 
 
 const STORES = new WeakMap<App, LearningStore>()
 
-export function learningOf(app: App): LearningStore {
+export function learnerProgressStore(app: App): LearningStore {
   return getOrAdd(STORES, app, () => {
     const { storage, persistence } = app.opener
-    const { store, follow } = keepLearning(storage, persistence.tell)
+    const { store, follow } = createLearningStore(storage, persistence.reportProblem)
     globalThis.addEventListener?.('storage', (event: StorageEvent) => {
       if (event.key?.startsWith(KEY)) follow()
     })

@@ -22,7 +22,7 @@ export function undoAnswer(app: App): void {
 }
 
 /** Makes a branch name from a text of the lesson, with the match of `ending` cut off. */
-export function nameByText({ store }: App, text: LessonText, ending: RegExp | string = ''): BranchName {
+export function branchNameFromText({ store }: App, text: LessonText, ending: RegExp | string = ''): BranchName {
   const { lang } = store.getState()
   const names = { en: lessonText(text, 'en').replace(ending, ''), zh: lessonText(text, 'zh').replace(ending, '') }
   return { text: documentText(text, lang).replace(ending, ''), lang, from: { is: 'sentence', ...names } }
@@ -46,7 +46,7 @@ function performAnswerActions(
   // If all answers run the same actions, the learner only predicts the result. Name the branch after the question's
   // first sentence then, because the chosen answer may be wrong.
   const isPrediction = answers.length > 1 && answers.every((other) => sameJson(other.actions, actions))
-  const name = isPrediction ? nameByText(app, asked, /(\.\s|。).*/s) : nameByText(app, text)
+  const name = isPrediction ? branchNameFromText(app, asked, /(\.\s|。).*/s) : branchNameFromText(app, text)
   intents.branchHere(name)
   // The other answers already lead back to the former run, so the notice about the new branch is redundant.
   for (const { n, key } of store.getState().notices) if (key === 'notice.branched') intents.dismiss(n)
@@ -71,7 +71,7 @@ export async function chooseAnswer(app: App, index: number): Promise<void> {
   if (!answer.moment) return intents.setPlaying(true)
   let search: MomentSearch | undefined
   const find = (): Cursor | null => {
-    const { trace, aheadMs } = currentBranch(store.getState())
+    const { trace, simulatedUntilMs: aheadMs } = currentBranch(store.getState())
     // Until the actions are simulated, the records after the cursor belong to the former run.
     if (aheadMs <= cursor.at) return null
     search ??= searchMoment(trace, answer.moment, cursor)

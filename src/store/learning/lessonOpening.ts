@@ -7,10 +7,10 @@ import type { Lesson, LessonDocument } from '#model/lesson/document.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { App } from '../app.ts'
 import { builtIn, loadBuiltIn } from '../links/builtIn.ts'
-import { openStored } from '../links/opening.ts'
+import { openStoredWorkspace } from '../links/opening.ts'
 import { currentBranch } from '../session/session.ts'
-import { learningOf } from './learning.ts'
-import { noteRun } from './learningNotes.ts'
+import { learnerProgressStore } from './learning.ts'
+import { saveLessonWorkspace } from './saveProgress.ts'
 import { goToPart } from './lessonPlay.ts'
 
 const LOADED = new Map<string, Lesson>()
@@ -58,8 +58,8 @@ function isOpen(app: App, lesson: Lesson): boolean {
 function attach(app: App, lesson: Lesson, part: number, isSeekingPart: boolean): void {
   const { panels, store } = app
   const { workspace } = store.getState()
-  learningOf(app).setState({ current: lesson.id ?? null })
-  if (lesson.id !== undefined) noteRun(learningOf(app), lesson.id, workspace)
+  learnerProgressStore(app).setState({ current: lesson.id ?? null })
+  if (lesson.id !== undefined) saveLessonWorkspace(learnerProgressStore(app), lesson.id, workspace)
   // A lesson from the address may finish loading after the user has opened a dialog, which then stays open.
   panels.setState(({ dialog, sheet }) => ({
     lesson,
@@ -102,7 +102,7 @@ export function beginLesson(app: App, lesson: Lesson, options: PlayOptions = {})
 
 /** Shows the lesson that was open before a reload, if its run is the open one. */
 export async function resumeLesson(app: App): Promise<void> {
-  const { current } = learningOf(app).getState()
+  const { current } = learnerProgressStore(app).getState()
   const lesson = current === null ? null : await loadLesson(current)
   if (current === null || app.panels.getState().lesson) return
   if (lesson && isOpen(app, lesson)) attach(app, lesson, 0, false)
@@ -111,13 +111,13 @@ export async function resumeLesson(app: App): Promise<void> {
 
 /** Reopens the user's own run of a lesson. If the browser no longer has it, opens a new run at the same part. */
 export async function continueLesson(app: App, lesson: Lesson): Promise<void> {
-  const { run, reached = 1 } = learningOf(app).getState().lessons[lesson.id ?? ''] ?? {}
-  const keepRun = run !== undefined && (await openStored(app.opener, run)) && isOpen(app, lesson)
+  const { run, reached = 1 } = learnerProgressStore(app).getState().lessons[lesson.id ?? ''] ?? {}
+  const keepRun = run !== undefined && (await openStoredWorkspace(app.opener, run)) && isOpen(app, lesson)
   beginLesson(app, lesson, { part: reached - 1, keepRun })
 }
 
 export function endLesson(app: App): void {
   UNWATCH.get(app)?.()
   app.panels.setState({ lesson: null, part: 0, answer: null, isSeekingPart: false })
-  learningOf(app).setState({ current: null })
+  learnerProgressStore(app).setState({ current: null })
 }

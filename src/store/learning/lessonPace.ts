@@ -3,10 +3,10 @@
  * set an exercise (`task`). The shown part follows the cursor. Playback pauses at each part, and at an open exercise
  * until it is done. `strayActions` are the user's actions that depart from the lesson.
  */
-import { allOf } from '#base/collections.ts'
+import { combineCallbacks } from '#base/collections.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '../app.ts'
-import { isSettled, playToNextPart, progressNow, showPart } from './lessonPlay.ts'
+import { isSimulatedPastCursor, playToNextPart, currentLessonProgress, showPart } from './lessonPlay.ts'
 
 /** `onHeld` is called when the user tries to play past an open task. Returns a function that stops synchronizing. */
 export function syncPlayback(app: App, lesson: Lesson, onHeld: () => void): () => void {
@@ -16,7 +16,7 @@ export function syncPlayback(app: App, lesson: Lesson, onHeld: () => void): () =
     const { lesson: open, part: shown, answer, isSeekingPart } = panels.getState()
     if (open !== lesson || isSeekingPart || answer?.from) return void (openTask = null)
     const { current, cursor, playing, playUntil } = store.getState()
-    const { part, places, task, next, strayActions } = progressNow(app, lesson)
+    const { part, places, task, next, strayActions } = currentLessonProgress(app, lesson)
     const wasOpen = openTask?.branch === current && openTask.part === part
     openTask = task === 'open' ? { branch: current, part } : null
     showPart(app, lesson, part)
@@ -30,10 +30,10 @@ export function syncPlayback(app: App, lesson: Lesson, onHeld: () => void): () =
     if (strayActions.length > 0) return
     if (task !== 'open') return void playToNextPart(app)
     // The newest action may not be simulated yet.
-    if (!isSettled(app)) return
+    if (!isSimulatedPastCursor(app)) return
     intents.setPlaying(false)
     onHeld()
   }
   update()
-  return allOf(store.subscribe(update), panels.subscribe(update))
+  return combineCallbacks(store.subscribe(update), panels.subscribe(update))
 }

@@ -2,15 +2,15 @@ import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { SAYING_NO } from '#content/lessons/saying-no.ts'
 import type { Lesson, Part } from '#model/lesson/document.ts'
 import { describe, expect, it } from 'vitest'
-import { playHere } from '../links/lessonLink.ts'
-import { beside, openBeside } from '../session/lowerPanel.ts'
+import { playLessonOnOpenRun } from '../links/lessonLink.ts'
+import { dockStore, openDockTab } from '../session/dock.ts'
 import { currentBranch } from '../session/session.ts'
 import { ImpatientUser } from './impatience.fixture.ts'
-import { learningOf } from './learning.ts'
+import { learnerProgressStore } from './learning.ts'
 import { chooseAnswer } from './lessonAnswer.ts'
 import { beginLesson, resolveLesson } from './lessonOpening.ts'
 import { pressBack, goToPart } from './lessonPlay.ts'
-import { missedParts } from './subjectMessage.ts'
+import { failedNextCount } from './lessonStores.ts'
 
 const lessonOf = (...parts: Part[]): Lesson => ({ version: 1, kind: 'lesson', title: 'T', scenario: FIRST_APP, parts })
 const OFFER = { type: 'delivered', where: { name: 'ResourceOffersMessage' } } as const
@@ -82,18 +82,18 @@ it('continues by itself after a task at a part that stops at a time', async () =
 
 it('says so if the run lacks the next moment', async () => {
   const user = await opened(lessonOf({}, { moment: { type: 'broken' } }))
-  const before = missedParts.getState()
+  const before = failedNextCount.getState()
   const result = user.press()
   await user.watch()
   expect(await result).toBe('missing')
-  expect(missedParts.getState()).toBe(before + 1)
+  expect(failedNextCount.getState()).toBe(before + 1)
 })
 
 it('stays at a part with a goal when the learner goes back in time', async () => {
   const goal = { conditions: [{ kind: 'drained', agent: 'agent-1' }] } as const
   const user = await opened(lessonOf({}, { moment: OFFER, goal }))
   await next(user)
-  user.app.playback.land(-1)
+  user.app.playback.jumpToRecord(-1)
   expect(user.progress.part).toBe(1)
 })
 
@@ -122,11 +122,11 @@ it('names the run of a prediction by the question, not by the guess', async () =
 it('clears the selection for the next part, and closes the transcript only if it hides a subject', async () => {
   const user = await opened(lessonOf({ moment: OFFER }, {}, { subject: { kind: 'agent', id: 'agent-1' } }))
   user.app.intents.select({ kind: 'record', ordinal: 5 })
-  openBeside('transcript')
+  openDockTab('transcript')
   await next(user)
-  expect([user.app.store.getState().selection, beside.getState().tab]).toEqual([null, 'transcript'])
+  expect([user.app.store.getState().selection, dockStore.getState().tab]).toEqual([null, 'transcript'])
   await next(user)
-  expect(beside.getState().tab).toBeNull()
+  expect(dockStore.getState().tab).toBeNull()
 })
 
 it.each([
@@ -134,8 +134,8 @@ it.each([
   [35, 35],
 ])('keeps the part of a link whose cursor is at record %i, and opens at %i', async (linked, ordinal) => {
   const user = await opened(lessonOf({ moment: { ordinal: 5 } }, { moment: { ordinal: 30 } }))
-  user.app.playback.land(linked)
-  await playHere(user.app, user.lesson, 1)
+  user.app.playback.jumpToRecord(linked)
+  await playLessonOnOpenRun(user.app, user.lesson, 1)
   expect(position(user)).toMatchObject({ part: 1, ordinal })
 })
 
@@ -156,7 +156,7 @@ it('plays a document with a built-in scenario, saves no progress for a copy, and
   expect(beginLesson(app, await resolveLesson({ ...lessonOf({}), scenario: 'first-app' }))).toEqual([])
   expect(app.panels.getState().lesson?.scenario).toBe(FIRST_APP)
   beginLesson(app, await resolveLesson({ ...SAYING_NO, title: 'Mine' }))
-  expect([app.panels.getState().lesson?.title, learningOf(app).getState().current]).toEqual(['Mine', null])
+  expect([app.panels.getState().lesson?.title, learnerProgressStore(app).getState().current]).toEqual(['Mine', null])
   app.intents.openDocument(FIRST_APP, { name: 'other', base: null })
   expect(app.panels.getState().lesson).toBeNull()
 })

@@ -4,17 +4,22 @@
  * does it. An `ordinal` is the index of a trace record.
  */
 import { sameJson } from '#base/json.ts'
-import { EFFECT_MS, lessonPlaces, lessonProgress, type LessonProgress } from '#derive/lessons/lessonProgress.ts'
+import {
+  TASK_EFFECT_MS,
+  findPartPositions,
+  lessonProgress,
+  type LessonProgress,
+} from '#derive/lessons/lessonProgress.ts'
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '../app.ts'
 import { currentBranch } from '../session/session.ts'
-import { nameByText, performAction, undoAnswer } from './lessonAnswer.ts'
+import { branchNameFromText, performAction, undoAnswer } from './lessonAnswer.ts'
 import { jumpTo, playTo, type SearchResult, simulateUntil } from './lessonSearch.ts'
-import { missedParts } from './subjectMessage.ts'
+import { failedNextCount } from './lessonStores.ts'
 import { uncoverSubjects } from './uncover.ts'
 
-export function progressNow({ store, panels }: App, lesson: Lesson): LessonProgress {
+export function currentLessonProgress({ store, panels }: App, lesson: Lesson): LessonProgress {
   const session = store.getState()
   const { part: shown, answer, isSeekingPart } = panels.getState()
   // During a jump to a part, or while a quiz answer is tried out, the shown part does not follow the cursor.
@@ -32,7 +37,7 @@ export function showPart({ panels, intents, store }: App, lesson: Lesson, part: 
 }
 
 function simulateToPart(app: App, lesson: Lesson, part: number): Promise<SearchResult> {
-  const stop = () => lessonPlaces(lesson, currentBranch(app.store.getState()).trace)[part]?.stop ?? null
+  const stop = () => findPartPositions(lesson, currentBranch(app.store.getState()).trace)[part]?.stop ?? null
   return simulateUntil(app, lesson.parts[part]?.moment, stop)
 }
 
@@ -41,7 +46,7 @@ function performSolution(app: App, lesson: Lesson, part: number): void {
   const task = lesson.parts[part]?.task
   if (!task) return
   app.intents.setPlaying(false)
-  performAction(app, task.solution, nameByText(app, task.text, /[.。]$/))
+  performAction(app, task.solution, branchNameFromText(app, task.text, /[.。]$/))
 }
 
 /** Solves the open exercises before a part. Returns the part's stop, or a string that says why there is none. */
@@ -50,7 +55,7 @@ async function reachPart(app: App, lesson: Lesson, part: number): Promise<Search
     if (!task) continue
     const stop = await simulateToPart(app, lesson, n)
     if (typeof stop === 'string') return stop
-    if (lessonPlaces(lesson, currentBranch(app.store.getState()).trace)[n]?.done !== null) continue
+    if (findPartPositions(lesson, currentBranch(app.store.getState()).trace)[n]?.done !== null) continue
     // Do not add the solution twice: the scenario may already have the action, with its effect not yet simulated.
     const next = currentBranch(app.store.getState()).document.actions?.find(({ atMs }) => atMs > stop.at)
     if (next?.do === task.solution.do) continue
@@ -99,22 +104,23 @@ export async function playToNextPart(app: App): Promise<NextResult> {
   if (!lesson) return 'moved'
   if (isSeekingPart) {
     // Drop the press if the seek ends at a task that the user had not seen when pressing Next.
-    const { task: before } = progressNow(app, lesson)
-    const shouldAdvance = (await waitForSeek(app)) && (before === 'open' || progressNow(app, lesson).task !== 'open')
+    const { task: before } = currentLessonProgress(app, lesson)
+    const shouldAdvance =
+      (await waitForSeek(app)) && (before === 'open' || currentLessonProgress(app, lesson).task !== 'open')
     return shouldAdvance ? playToNextPart(app) : 'moved'
   }
   if (playing && playUntil !== null) {
-    app.playback.land(playUntil)
+    app.playback.jumpToRecord(playUntil)
     return 'moved'
   }
-  const { part, task } = progressNow(app, lesson)
+  const { part, task } = currentLessonProgress(app, lesson)
   if (task === 'open') return 'task'
   if (part === lesson.parts.length - 1) return 'moved'
   // Pausing comes first: `syncPlayback` calls this function on every change while the run is playing.
   app.intents.setPlaying(false)
   undoAnswer(app)
   uncoverSubjects(app, lesson.parts[part + 1])
-  const stop = progressNow(app, lesson).next ?? (await simulateToPart(app, lesson, part + 1))
+  const stop = currentLessonProgress(app, lesson).next ?? (await simulateToPart(app, lesson, part + 1))
   if (stop === 'left') return 'moved'
   if (stop === 'missing') return showStrayAction(app, lesson)
   const { trace } = currentBranch(app.store.getState())
@@ -133,7 +139,7 @@ function showStrayAction(app: App, lesson: Lesson): NextResult {
   const { strayActions } = lessonProgress(lesson, trace, { ordinal: trace.count - 1, shown })
   const ordinal = strayActions.find((action) => action > session.cursor.ordinal)
   if (ordinal === undefined) {
-    missedParts.setState((count) => count + 1)
+    failedNextCount.setState((count) => count + 1)
     return 'missing'
   }
   playTo(app, { ordinal, at: trace.at[ordinal] as number })
@@ -144,7 +150,7 @@ function showStrayAction(app: App, lesson: Lesson): NextResult {
 export function pressBack(app: App): void {
   const { lesson } = app.panels.getState()
   if (!lesson) return
-  const { part, places } = progressNow(app, lesson)
+  const { part, places } = currentLessonProgress(app, lesson)
   const isPast = app.store.getState().cursor.ordinal > (places[part]?.stop?.ordinal ?? Infinity)
   const target = isPast ? part : Math.max(0, part - 1)
   uncoverSubjects(app, lesson.parts[target])
@@ -152,10 +158,10 @@ export function pressBack(app: App): void {
 }
 
 /** Whether the run is simulated far enough to show the effect of an action at the cursor. */
-export function isSettled({ store }: App): boolean {
+export function isSimulatedPastCursor({ store }: App): boolean {
   const session = store.getState()
-  const { aheadMs, halted } = currentBranch(session)
-  return halted !== null || aheadMs - session.cursor.at > EFFECT_MS
+  const { simulatedUntilMs: aheadMs, halted } = currentBranch(session)
+  return halted !== null || aheadMs - session.cursor.at > TASK_EFFECT_MS
 }
 
 /** The Next button and its key. At an open task, it performs the solution. */
@@ -165,8 +171,9 @@ export async function pressNext(app: App): Promise<NextResult> {
   if (!lesson || result !== 'task') return result
   // The user may have just solved the exercise. Simulate past the cursor to find out before solving it again.
   const { cursor } = app.store.getState()
-  if ((await simulateUntil(app, undefined, () => (isSettled(app) ? cursor : null))) !== cursor) return result
-  const { part, task } = progressNow(app, lesson)
-  if (task === 'open' && isSettled(app)) performSolution(app, lesson, part)
+  if ((await simulateUntil(app, undefined, () => (isSimulatedPastCursor(app) ? cursor : null))) !== cursor)
+    return result
+  const { part, task } = currentLessonProgress(app, lesson)
+  if (task === 'open' && isSimulatedPastCursor(app)) performSolution(app, lesson, part)
   return result
 }

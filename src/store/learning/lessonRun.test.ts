@@ -5,7 +5,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { simulate } from '#sim/simulate.ts'
-import { lessonRun } from './lessonRun.ts'
+import { simulateLesson } from './lessonRun.ts'
 
 function run(document: ScenarioDocument): Promise<TraceStore | null> {
   const parsed = parseScenario(document)
@@ -14,7 +14,7 @@ function run(document: ScenarioDocument): Promise<TraceStore | null> {
 
 describe('a lesson simulated in the background', () => {
   it.each([SAYING_NO, CRASHES])('reaches every step and completes every task: $id', async (lesson) => {
-    const played = await lessonRun(lesson, run)
+    const played = await simulateLesson(lesson, run)
     expect(played?.places.map(({ stop }) => stop)).not.toContain(null)
     const tasks = lesson.parts.flatMap(({ task }, step) => (task ? [played?.places[step]?.done ?? null] : []))
     expect(tasks.length).toBeGreaterThan(1)
@@ -24,7 +24,7 @@ describe('a lesson simulated in the background', () => {
 
   it('stops at a given step with its task open, so that the user can continue there', async () => {
     const step = SAYING_NO.parts.findLastIndex(({ task }) => task)
-    const played = await lessonRun(SAYING_NO, run, step)
+    const played = await simulateLesson(SAYING_NO, run, step)
     expect(played?.places[step]).toMatchObject({ stop: expect.any(Object), done: null })
     expect(played?.places[step - 1]?.stop).not.toBeNull()
   })
@@ -33,6 +33,6 @@ describe('a lesson simulated in the background', () => {
     const [first, second] = SAYING_NO.parts
     const never = { type: 'broken' } as const
     const lesson = { ...SAYING_NO, parts: [first, { ...second, moment: never }] } as typeof SAYING_NO
-    expect(await lessonRun(lesson, run)).toBe(null)
+    expect(await simulateLesson(lesson, run)).toBe(null)
   })
 })

@@ -1,5 +1,5 @@
 /** Simulates a lesson off screen, solving each part's exercise (`task`) as soon as that part begins. */
-import { lessonPlaces, type PartPlace } from '#derive/lessons/lessonProgress.ts'
+import { findPartPositions, type PartPosition } from '#derive/lessons/lessonProgress.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { withAction } from '#model/scenario/edit.ts'
@@ -8,7 +8,7 @@ import type { TraceStore } from '#model/trace/store.ts'
 export interface LessonRun {
   readonly document: ScenarioDocument
   readonly trace: TraceStore
-  readonly places: readonly PartPlace[]
+  readonly places: readonly PartPosition[]
 }
 
 export type RunScenario = (document: ScenarioDocument) => Promise<TraceStore | null>
@@ -27,14 +27,14 @@ async function simulateToPart(
   for (const lookaheadMs of LOOKAHEADS_MS) {
     const untilMs = Math.max(fromMs, ...times) + lookaheadMs
     const trace = await run({ ...document, untilMs })
-    const stop = trace && lessonPlaces(lesson, trace)[part]?.stop
+    const stop = trace && findPartPositions(lesson, trace)[part]?.stop
     if (stop && stop.at < untilMs) return trace
   }
   return null
 }
 
 /** Simulates a lesson up to the start of the part `last`, whose task stays open. Null if that part is not reachable. */
-export async function lessonRun(
+export async function simulateLesson(
   lesson: Lesson,
   run: RunScenario,
   last = lesson.parts.length - 1,
@@ -45,7 +45,7 @@ export async function lessonRun(
     if (!task && part !== last) continue
     const trace = await simulateToPart(lesson, document, { part, fromMs }, run)
     if (!trace) return null
-    const places = lessonPlaces(lesson, trace)
+    const places = findPartPositions(lesson, trace)
     if (!task || part === last) return { document, trace, places }
     fromMs = places[part]?.stop?.at ?? 0
     document = withAction(document, { ...task.solution, atMs: fromMs + 1 } as Action)

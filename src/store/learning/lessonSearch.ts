@@ -1,7 +1,7 @@
 /** Simulates the current run until it contains a moment of a lesson, and moves there. */
 import type { Moment } from '#model/lesson/document.ts'
 import type { App } from '../app.ts'
-import { until } from '../links/opening.ts'
+import { waitForSession } from '../links/opening.ts'
 import { currentBranch, type Cursor, type Session } from '../session/session.ts'
 
 /** Virtual ms in which a pattern is searched: longer than the master's timeouts for an agent. */
@@ -39,12 +39,13 @@ export async function simulateUntil(
     const branch = currentBranch(session)
     const isSameRun = session.workspace === workspace && session.current === current && branch.epoch === epoch
     if (!isSameRun || hasMoved(session, cursor) || panels.getState().lesson !== lesson) return 'left'
-    const isOver = branch.halted !== null || branch.aheadMs > endMs || branch.trace.count - cursor.ordinal > MAX_RECORDS
+    const isOver =
+      branch.halted !== null || branch.simulatedUntilMs > endMs || branch.trace.count - cursor.ordinal > MAX_RECORDS
     return find() ?? (isOver ? 'missing' : null)
   }
-  await until(opener.writer, () => {
+  await waitForSession(opener.writer, () => {
     if (result() !== null) return true
-    opener.writer.reach(currentBranch(store.getState()).trace.count + BATCH)
+    opener.writer.simulateUpTo(currentBranch(store.getState()).trace.count + BATCH)
     return false
   })
   return result() ?? 'left'

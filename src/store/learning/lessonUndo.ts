@@ -1,13 +1,13 @@
 /** The way back to a lesson after the user's own actions or edits. */
 import { sameJson } from '#base/json.ts'
-import { START } from '#derive/lessons/momentSearch.ts'
+import { RUN_START } from '#derive/lessons/momentSearch.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
 import type { App } from '../app.ts'
 import type { BranchName } from '../session/branchName.ts'
 import { currentBranch } from '../session/session.ts'
-import { progressNow } from './lessonPlay.ts'
+import { currentLessonProgress } from './lessonPlay.ts'
 import { jumpTo } from './lessonSearch.ts'
 
 function isScripted({ scenario }: Lesson, { atMs, do: name }: Action): boolean {
@@ -15,7 +15,7 @@ function isScripted({ scenario }: Lesson, { atMs, do: name }: Action): boolean {
 }
 
 /** Whether a run uses the lesson's cluster, regardless of the user's actions. An edited cluster does not count. */
-export function isOfLesson(lesson: Lesson, document: ScenarioDocument): boolean {
+export function usesLessonScenario(lesson: Lesson, document: ScenarioDocument): boolean {
   const actions = (document.actions ?? []).filter((action) => isScripted(lesson, action))
   // The run may last longer than the lesson's.
   const untilMs = null
@@ -26,22 +26,22 @@ export function isOfLesson(lesson: Lesson, document: ScenarioDocument): boolean 
  * Returns to the part at which the user deviated from the lesson: undoes the user's own actions, or else the last task.
  * The run with these actions stays as a branch.
  */
-export function takeBack(app: App, lesson: Lesson, name: BranchName): void {
+export function returnToLesson(app: App, lesson: Lesson, name: BranchName): void {
   const session = app.store.getState()
   const { trace, document } = currentBranch(session)
-  if (!isOfLesson(lesson, document)) {
-    const lessonBranch = session.order.find((id) =>
-      isOfLesson(lesson, session.branches[id]?.document as ScenarioDocument),
+  if (!usesLessonScenario(lesson, document)) {
+    const lessonBranch = session.branchIds.find((id) =>
+      usesLessonScenario(lesson, session.branches[id]?.document as ScenarioDocument),
     )
     if (lessonBranch !== undefined) return app.intents.switchBranch(lessonBranch)
   }
-  const { strayActions, places } = progressNow(app, lesson)
+  const { strayActions, places } = currentLessonProgress(app, lesson)
   const [firstStray] = strayActions
   // Find the last part before the first action that departs from the lesson, or else the last solved exercise.
   const place = places.findLast(
     ({ stop, done }) => stop && (firstStray === undefined ? done !== null : stop.ordinal < firstStray),
   )
-  const to = place?.stop ?? START
+  const to = place?.stop ?? RUN_START
   const sinceMs = firstStray === undefined ? (to.ordinal < 0 ? 0 : to.at + 1) : (trace.at[firstStray] as number)
   const actions = (document.actions ?? []).filter((one) => one.atMs < sinceMs || isScripted(lesson, one))
   jumpTo(app, to)

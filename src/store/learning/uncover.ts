@@ -1,13 +1,13 @@
-import { type Pointing, pointsAt } from '#model/lesson/document.ts'
+import { type HasSubjects, hasSubjectKind } from '#model/lesson/document.ts'
 import type { App } from '../app.ts'
-import { openBeside } from '../session/lowerPanel.ts'
+import { openDockTab } from '../session/dock.ts'
 
 /**
  * Clears the view for what the lesson points at next (its "subjects"). A selection would dim the other diagram rows,
  * and the inspector, a state chart or the transcript would cover the cluster panel.
  */
-export function uncoverSubjects({ intents, highlight }: App, next: Pointing | undefined): void {
+export function uncoverSubjects({ intents, highlight }: App, next: HasSubjects | undefined): void {
   intents.select(null)
   highlight.clear()
-  if (pointsAt(next, 'agent', 'task', 'share') && !pointsAt(next, 'chart')) openBeside(null)
+  if (hasSubjectKind(next, 'agent', 'task', 'share') && !hasSubjectKind(next, 'chart')) openDockTab(null)
 }

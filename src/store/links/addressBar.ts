@@ -3,14 +3,14 @@
  * history entry is added when the scenario, the branch or the view changed. Back and Forward return to these entries. A
  * workspace is an open scenario with the user's variants of it (branches).
  */
-import { allOf } from '#base/collections.ts'
+import { combineCallbacks } from '#base/collections.ts'
 import type { App } from '../app.ts'
-import { ownLesson } from './playingLesson.ts'
+import { lessonForAddressBar } from './playingLesson.ts'
 import { isPrivate } from './privacy.ts'
 import { addressOf, type PlayingLesson } from './writeLink.ts'
-import { keptIn, workspaceIn } from './ownAddress.ts'
+import { workspaceIdInFragment, workspaceIdInHistory } from './workspaceAddress.ts'
 import { isLive } from '../live/live.ts'
-import { comparedBranch, comparing } from '../compare/comparing.ts'
+import { comparedBranch, comparisonStore } from '../compare/comparing.ts'
 import { markersOf } from '../session/markers.ts'
 import { currentBranch, type Session, type SessionStore } from '../session/session.ts'
 
@@ -23,7 +23,7 @@ function historyKeyOf(session: Session): readonly unknown[] {
   const { view, current } = session
   // The document of a live cluster grows every second.
   const document = isLive(session) ? null : currentBranch(session).document
-  const compared = comparedBranch(session, comparing.getState().with)
+  const compared = comparedBranch(session, comparisonStore.getState().with)
   const viewParts = [view.depth, view.figure, view.hidden.join()]
   return [session.workspace, current, document, compared, ...viewParts]
 }
@@ -80,15 +80,15 @@ export class AddressBar {
     this.page = page
     this.follow = follow
     this.historyKey = historyKeyOf(store.getState())
-    this.addressLesson = { workspace: store.getState().workspace, lesson: ownLesson(panels.getState()) }
+    this.addressLesson = { workspace: store.getState().workspace, lesson: lessonForAddressBar(panels.getState()) }
     const listening = new AbortController()
     const { signal } = listening
     for (const name of ['popstate', 'hashchange']) page.addEventListener(name, () => this.onPop(), { signal })
-    this.unsubscribe = allOf(
+    this.unsubscribe = combineCallbacks(
       store.subscribe((session, before) => this.onSessionChange(session, before)),
-      comparing.subscribe(() => this.onSessionChange(store.getState(), store.getState())),
+      comparisonStore.subscribe(() => this.onSessionChange(store.getState(), store.getState())),
       panels.subscribe((now, before) => {
-        if (now.lesson !== before.lesson || now.part !== before.part) this.onLessonChange(ownLesson(now))
+        if (now.lesson !== before.lesson || now.part !== before.part) this.onLessonChange(lessonForAddressBar(now))
       }),
       () => listening.abort(),
     )
@@ -104,7 +104,7 @@ export class AddressBar {
   }
 
   /** Called after a scenario was opened from the address: it needs no new history entry. */
-  settle(): void {
+  finishNavigation(): void {
     const session = this.store.getState()
     this.addsEntry = false
     this.awaitsNewScenario = false
@@ -117,7 +117,7 @@ export class AddressBar {
 
   /** Takes a link with secrets out of the address as soon as it is open. */
   private hidePrivate(): void {
-    if (keptIn(this.page.location.hash) === null && isPrivate(this.store.getState())) this.schedule()
+    if (workspaceIdInFragment(this.page.location.hash) === null && isPrivate(this.store.getState())) this.schedule()
   }
 
   /** Writes the current moment into the present history entry, even without a change. */
@@ -138,8 +138,8 @@ export class AddressBar {
 
   /** Schedules a new history entry, a rewrite of the current one, or nothing (while loading or navigating). */
   private onSessionChange(session: Session, before: Session): void {
-    if (session.order.length === 0) return
-    const hasLeftWorkspace = session.workspace !== before.workspace && before.order.length > 0
+    if (session.branchIds.length === 0) return
+    const hasLeftWorkspace = session.workspace !== before.workspace && before.branchIds.length > 0
     if (hasLeftWorkspace && this.timer !== null && !this.isNavigating)
       this.previous ??= { session: before, lesson: this.lessonOf(before.workspace), addsEntry: this.addsEntry }
     const next = historyKeyOf(session)
@@ -198,7 +198,7 @@ export class AddressBar {
 
   private onPop(): void {
     const { hash } = this.page.location
-    const entryWorkspace = workspaceIn(this.page.history.state)
+    const entryWorkspace = workspaceIdInHistory(this.page.history.state)
     if (hash === this.written && (entryWorkspace ?? this.workspace) === this.workspace) return
     this.writeGeneration += 1
     this.previous = null

@@ -9,19 +9,19 @@ import type { Cursor } from '#derive/view.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 
 /** The scenario of the story. */
-export const FIRST = 'first-app'
+export const FIRST_APP_ID = 'first-app'
 export const PLAYGROUND = 'playground'
 
 /** Virtual ms by which the playground's agents have joined and Marathon is idle. */
 const PLAYGROUND_READY_MS = 10_000
 
 /** Where a scenario opens: the playground as a started cluster, all others before their first record. */
-export function startOf(id: string | null): Cursor {
+export function initialCursorOf(id: string | null): Cursor {
   return { ordinal: -1, at: id === PLAYGROUND ? PLAYGROUND_READY_MS : 0 }
 }
 
 let known: readonly Pick<BuiltInScenario, 'id' | 'document'>[] = [
-  { id: FIRST, document: FIRST_APP },
+  { id: FIRST_APP_ID, document: FIRST_APP },
   { id: PLAYGROUND, document: PLAYGROUND_DOCUMENT },
 ]
 
@@ -38,7 +38,7 @@ export function builtIn(id: string): ScenarioDocument | undefined {
 }
 
 /** The built-in scenario that a document came from: edits keep the title. */
-export async function baseOf({ title }: ScenarioDocument): Promise<BuiltInScenario | null> {
+export async function findBuiltInOrigin({ title }: ScenarioDocument): Promise<BuiltInScenario | null> {
   return (await loadBuiltIn()).find(({ document }) => sameJson(document.title, title)) ?? null
 }
 

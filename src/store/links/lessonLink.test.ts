@@ -6,9 +6,9 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import { describe, expect, it, vi } from 'vitest'
 import { nearApp } from '../nearApp.fixture.ts'
 import { isLessonText, playLessonFile } from './lessonLink.ts'
-import { decoded } from './link.ts'
+import { decodeFragment } from './link.ts'
 import { openLink } from './opening.ts'
-import { ownLesson, playingLesson } from './playingLesson.ts'
+import { lessonForAddressBar, lessonForSharedLink } from './playingLesson.ts'
 import { addressOf, linkOfLesson } from './writeLink.ts'
 
 const submit = (id, password) => ({
@@ -83,8 +83,8 @@ describe('a lesson in a link or a file', () => {
   it('is shared without its speaker notes, which only the own address keeps', async () => {
     const parts = [{ text: 'Why?', notes: 'Because.' }]
     const panels = await opened(await linkOfLesson(lessonOf(parts), true))
-    expect(playingLesson(panels).source.parts).toEqual([{ text: 'Why?' }])
-    expect(ownLesson(panels).source.parts).toEqual(parts)
+    expect(lessonForSharedLink(panels).source.parts).toEqual([{ text: 'Why?' }])
+    expect(lessonForAddressBar(panels).source.parts).toEqual(parts)
   })
 
   it('reports an unknown id', async () => {
@@ -113,14 +113,14 @@ describe('secrets in a lesson', () => {
   const SECRETS = /in-(scenario|solution|task|answer)/g
 
   it('are replaced in its scenario, tasks, answers and solutions, which still apply', async () => {
-    const link = await decoded(await linkOfLesson(lessonOf(parts, scenario), false))
+    const link = await decodeFragment(await linkOfLesson(lessonOf(parts, scenario), false))
     expect(JSON.stringify(link).match(SECRETS)).toBe(null)
     const { value } = parseLesson(link.lesson.source)
     expect(parseScenario(applyPatch(value.scenario, value.parts[2].goal.solution.change).value).ok).toBe(true)
   })
 
   it('are included on request', async () => {
-    const { lesson } = await decoded(await linkOfLesson(lessonOf(parts, scenario), true))
+    const { lesson } = await decodeFragment(await linkOfLesson(lessonOf(parts, scenario), true))
     expect(new Set(JSON.stringify(lesson).match(SECRETS)).size).toBe(4)
   })
 

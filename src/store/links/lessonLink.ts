@@ -6,7 +6,7 @@ import { coded } from '#model/errors/coded.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { parseLesson } from '#model/lesson/parse.ts'
 import { briefingLesson } from '#model/link/briefingLesson.ts'
-import type { OpenedLink } from '#model/link/types.ts'
+import type { DecodedLink } from '#model/link/types.ts'
 import { issueAt } from '#model/scenario/read.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { App } from '../app.ts'
@@ -14,7 +14,7 @@ import { goToPart } from '../learning/lessonPlay.ts'
 import { beginLesson, endLesson, loadLesson, resolveLesson } from '../learning/lessonOpening.ts'
 import { markImported } from '../session/edits.ts'
 import { currentBranch } from '../session/session.ts'
-import { ownLesson } from './playingLesson.ts'
+import { lessonForAddressBar } from './playingLesson.ts'
 
 /** Validates JSON text or a JSON value, and loads the built-in scenario that it may name. */
 export async function readLessonInput(input: unknown): Promise<Result<Lesson, readonly ParseIssue[]>> {
@@ -50,7 +50,7 @@ export async function playLessonFile(app: App, text: string, name: string): Prom
   if (lesson && beginLesson(app, lesson).length === 0) markImported(app.opener.writer)
 }
 
-async function lessonIn(app: App, { lesson, briefing, position, scenario }: OpenedLink): Promise<Lesson | null> {
+async function lessonIn(app: App, { lesson, briefing, position, scenario }: DecodedLink): Promise<Lesson | null> {
   if (!lesson) return briefing && scenario ? briefingLesson(briefing, position ?? null, scenario.document) : null
   const { source } = lesson
   if (typeof source !== 'string') return readOrReport(app, source, null)
@@ -60,7 +60,7 @@ async function lessonIn(app: App, { lesson, briefing, position, scenario }: Open
 }
 
 /** Starts a lesson at `part` on the open run. Keeps the cursor, unless the cursor is before that part. */
-export async function playHere(app: App, lesson: Lesson, part: number): Promise<void> {
+export async function playLessonOnOpenRun(app: App, lesson: Lesson, part: number): Promise<void> {
   const { store, panels, intents } = app
   const { cursor, selection, view } = store.getState()
   beginLesson(app, lesson, { part, keepRun: true })
@@ -75,8 +75,8 @@ export async function playHere(app: App, lesson: Lesson, part: number): Promise<
 }
 
 /** Plays a link's lesson. `settled` resolves when the cursor is at the link's position; null if the link has none. */
-export async function playLinkedLesson(app: App, link: OpenedLink, settled: Promise<void> | null): Promise<void> {
-  if (!link.lesson && !link.briefing) return ownLesson(app.panels.getState()) ? endLesson(app) : undefined
+export async function playLinkedLesson(app: App, link: DecodedLink, settled: Promise<void> | null): Promise<void> {
+  if (!link.lesson && !link.briefing) return lessonForAddressBar(app.panels.getState()) ? endLesson(app) : undefined
   const { workspace } = app.store.getState()
   const [lesson] = await Promise.all([lessonIn(app, link), settled])
   if (!lesson || app.store.getState().workspace !== workspace) return
@@ -85,6 +85,6 @@ export async function playLinkedLesson(app: App, link: OpenedLink, settled: Prom
   const playing = app.panels.getState().lesson
   const same = playing && sameJson(playing, lesson) ? playing : lesson
   const part = link.lesson?.part ?? 0
-  if (settled) await playHere(app, same, part)
+  if (settled) await playLessonOnOpenRun(app, same, part)
   else beginLesson(app, same, { part, keepRun: true })
 }

@@ -1,14 +1,14 @@
 /** Decodes links, and finds their moment in a run. */
 import { decodeLink } from '#model/link/decode.ts'
-import { foundMoment, reaches, type FoundMoment } from '#model/link/moment.ts'
-import type { LinkPosition, OpenedLink } from '#model/link/types.ts'
+import { locatePosition, traceReaches, type FoundMoment } from '#model/link/moment.ts'
+import type { LinkPosition, DecodedLink } from '#model/link/types.ts'
 import type { Branch } from '../session/session.ts'
 import { builtIn } from './builtIn.ts'
 import { inflate } from './deflate.ts'
 
-export { ownMomentIn } from './ownMoment.ts'
+export { parseWorkspaceQuery } from './workspaceQuery.ts'
 
-export function decoded(fragment: string): Promise<OpenedLink> {
+export function decodeFragment(fragment: string): Promise<DecodedLink> {
   return decodeLink(fragment, inflate, builtIn)
 }
 
@@ -16,10 +16,10 @@ export function decoded(fragment: string): Promise<OpenedLink> {
  * The record that a link refers to; null until the run has reached it. A new branch still contains its parent's
  * records: those after `aheadMs` do not belong to its own run.
  */
-export function momentIn(
-  { trace, halted, aheadMs }: Pick<Branch, 'trace' | 'halted' | 'aheadMs'>,
+export function locateInBranch(
+  { trace, halted, simulatedUntilMs: aheadMs }: Pick<Branch, 'trace' | 'halted' | 'simulatedUntilMs'>,
   position: LinkPosition,
 ): FoundMoment | null {
   const isOwn = Math.max(position.at, trace.at[position.ordinal] ?? 0) <= aheadMs
-  return halted !== null || (isOwn && reaches(trace, position)) ? foundMoment(trace, position) : null
+  return halted !== null || (isOwn && traceReaches(trace, position)) ? locatePosition(trace, position) : null
 }

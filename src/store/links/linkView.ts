@@ -1,6 +1,6 @@
 /** Converts between the page's view and the view part of a link. */
 import { DEFAULT_VIEW, type Figure, FIGURES, type Follow, type ViewOptions } from '#derive/view.ts'
-import type { LinkView, OpenedLink } from '#model/link/types.ts'
+import type { LinkView, DecodedLink } from '#model/link/types.ts'
 import { markersOf, markersText } from '../session/markers.ts'
 import type { Selection, Session } from '../session/session.ts'
 
@@ -9,7 +9,7 @@ export function selectionText(selection: Selection | null): string | undefined {
   return selection.kind === 'record' ? `ev:${selection.ordinal}` : `of:${selection.id}`
 }
 
-export function selectionOf(text: string | undefined): Selection | null {
+export function parseSelection(text: string | undefined): Selection | null {
   const match = /^(ev|of):(.+)$/.exec(text ?? '')
   if (!match) return null
   const [, kind, rest = ''] = match
@@ -34,22 +34,22 @@ export function linkViewOf(session: Session): LinkView {
 }
 
 /** Whether a link has a key that implies the view `sequence`: a moment, a depth, lanes, a selection, a comparison. */
-function isDetailed({ view, position, compared, briefing }: OpenedLink): boolean {
+function isDetailed({ view, position, compared, briefing }: DecodedLink): boolean {
   const parts = [position, compared, briefing, view.depth, view.timeScale, view.hidden, view.selection, view.markers]
   return parts.some((part) => part !== undefined && part !== null)
 }
 
 /** A link stores only `follow=all`. A single followed instance is derived from the link's position instead. */
-export function followOf({ follow }: LinkView): Follow | null {
+export function followFromLink({ follow }: LinkView): Follow | null {
   return follow === 'all' ? { kind: 'all' } : null
 }
 
 /** The view of a link, completed with defaults; invalid values are ignored. */
-export function viewOf(
-  opened: OpenedLink,
+export function viewFromLink(
+  opened: DecodedLink,
   preferred: Figure,
 ): Pick<ViewOptions, 'depth' | 'follow' | 'hidden' | 'figure'> {
   const link = opened.view
   const figure = FIGURES.find((name) => name === link.view) ?? (isDetailed(opened) ? 'sequence' : preferred)
-  return { depth: link.depth ?? DEFAULT_VIEW.depth, follow: followOf(link), hidden: link.hidden ?? [], figure }
+  return { depth: link.depth ?? DEFAULT_VIEW.depth, follow: followFromLink(link), hidden: link.hidden ?? [], figure }
 }

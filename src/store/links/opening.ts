@@ -5,38 +5,38 @@
  */
 import { LANGS } from '#content/locales/languages.ts'
 import { sameJson } from '#base/json.ts'
-import { type LinkCompared, type LinkPosition, type OpenedLink, UNTIMED } from '#model/link/types.ts'
+import { type LinkCompared, type LinkPosition, type DecodedLink, UNTIMED } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { readScenario } from '#model/scenario/parse.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { Workspace } from '../persistence/workspace.ts'
-import { keptIn } from './ownAddress.ts'
-import { builtIn, FIRST, loadBuiltIn, PLAYGROUND, startOf, titleOf } from './builtIn.ts'
+import { workspaceIdInFragment } from './workspaceAddress.ts'
+import { builtIn, FIRST_APP_ID, loadBuiltIn, PLAYGROUND, initialCursorOf, titleOf } from './builtIn.ts'
 import { loadCodec } from './codec.ts'
 import type { SessionWriter } from '../session/sessionWriter.ts'
 import { compareWith } from '../compare/comparing.ts'
 import { addBranch, openDocument, switchBranch, undoOrRedoTo } from '../session/edits.ts'
 import type { Intents } from '../session/intents.ts'
-import { joined, markersIn } from '../session/markers.ts'
+import { mergeMarkers, parseMarkers } from '../session/markers.ts'
 import type { Persistence } from '../persistence/persistence.ts'
-import type { Store } from '../persistence/persist.ts'
+import type { LocalStorage } from '../persistence/persist.ts'
 import { openWorkspace } from '../persistence/restore.ts'
 import { currentBranch, type Cursor, type Session } from '../session/session.ts'
-import { selectionOf, viewOf } from './linkView.ts'
+import { parseSelection, viewFromLink } from './linkView.ts'
 import { hasVisitedPlayground, preferredFigure } from './preferredView.ts'
 
 export interface Opener {
   readonly writer: SessionWriter
   readonly intents: Intents
-  readonly storage: Store
+  readonly storage: LocalStorage
   readonly persistence: Persistence
   /** Plays the lesson of a link whose run is open, or ends the one that plays. `settled`: the link's moment is shown. */
-  readonly openLesson: (link: OpenedLink, settled: Promise<void> | null) => void
+  readonly openLesson: (link: DecodedLink, settled: Promise<void> | null) => void
 }
 
 /** Context of a fragment to open. */
-export interface Visit {
+export interface OpenLinkOptions {
   /** Whether to restore the stored branches of the scenario. */
   readonly restore: boolean
   /** Workspace in the state of the history entry. */
@@ -69,19 +69,19 @@ async function restoreOrOpenBuiltIn(opener: Opener, id: string): Promise<void> {
 
 /** Starts playback if the cursor is still at the very beginning of the run. */
 export function playFromStart({ writer, intents }: Opener): void {
-  const { order, cursor } = writer.session
+  const { branchIds: order, cursor } = writer.session
   if (order.length > 0 && cursor.ordinal < 0 && cursor.at === 0) intents.setPlaying(true)
 }
 
 function openLoadedBuiltIn({ writer }: Opener, id: string): boolean {
   const document = builtIn(id)
   if (!document) return false
-  openDocument(writer, document, { name: titleOf(document, writer.session.lang), base: id, at: startOf(id) })
+  openDocument(writer, document, { name: titleOf(document, writer.session.lang), base: id, at: initialCursorOf(id) })
   return true
 }
 
 /** Opens a scenario given as JSON text or value. An invalid one changes nothing; its issues are returned. */
-export function openAnything({ writer }: Opener, input: unknown): readonly ParseIssue[] {
+export function openScenarioInput({ writer }: Opener, input: unknown): readonly ParseIssue[] {
   const read = readScenario(input)
   if (!read.ok) return read.error
   const { document } = read.value
@@ -94,30 +94,32 @@ export function sameDocument(a: ScenarioDocument, b: ScenarioDocument): boolean 
 }
 
 /** Id of the branch with an equal document, or null. */
-export function branchWith(session: Session, document: ScenarioDocument): string | null {
+export function findBranchByDocument(session: Session, document: ScenarioDocument): string | null {
   if (sameDocument(currentBranch(session).document, document)) return session.current
-  return session.order.find((id) => sameDocument(session.branches[id]?.document as typeof document, document)) ?? null
+  return (
+    session.branchIds.find((id) => sameDocument(session.branches[id]?.document as typeof document, document)) ?? null
+  )
 }
 
 /** Opens the scenario that a fragment refers to. If that fails on an empty page, opens the first built-in one. */
-export async function openLink(opener: Opener, fragment: string, visit: Visit): Promise<void> {
+export async function openLink(opener: Opener, fragment: string, visit: OpenLinkOptions): Promise<void> {
   const { writer } = opener
-  const own = keptIn(fragment)
+  const own = workspaceIdInFragment(fragment)
   if (own !== null) return openWorkspaceAddress(opener, own, fragment, visit)
   if (/^#?\/?$/.test(fragment)) {
     await openDefaultScenario(opener)
     return visit.plays ? playFromStart(opener) : undefined
   }
   // A link with its own scenario needs no built-in one, unless stored work that is based on one is restored.
-  const needsBuiltIn = !fragment.startsWith('#/d/') || opener.persistence.mayHold()
-  const [{ decoded }] = await Promise.all([loadCodec(), needsBuiltIn && loadBuiltIn()])
+  const needsBuiltIn = !fragment.startsWith('#/d/') || opener.persistence.mayHaveWorkspaces()
+  const [{ decodeFragment: decoded }] = await Promise.all([loadCodec(), needsBuiltIn && loadBuiltIn()])
   const link = await decoded(fragment)
   for (const { code, about, issues, cause } of link.problems) {
     const details = issues ? { details: issues } : {}
     writer.notify({ key: `notice.link.${code}`, params: { about }, tone: 'error', cause, ...details })
   }
   if (!link.scenario) {
-    if (writer.session.order.length === 0) await openDefaultScenario(opener)
+    if (writer.session.branchIds.length === 0) await openDefaultScenario(opener)
     return
   }
   await applyLink(opener, link, link.scenario, visit)
@@ -126,7 +128,7 @@ export async function openLink(opener: Opener, fragment: string, visit: Visit): 
 function openDefaultScenario(opener: Opener): Promise<void> {
   return restoreOrOpenBuiltIn(
     opener,
-    !opener.writer.session.embed && hasVisitedPlayground(opener.storage) ? PLAYGROUND : FIRST,
+    !opener.writer.session.embed && hasVisitedPlayground(opener.storage) ? PLAYGROUND : FIRST_APP_ID,
   )
 }
 
@@ -136,18 +138,23 @@ async function storedWorkspace(
   document: ScenarioDocument,
   base: string | null,
 ): Promise<Workspace | null> {
-  return persistence.mayHold() ? (await persistence.workspaceStore()).find(document, base) : null
+  return persistence.mayHaveWorkspaces() ? (await persistence.workspaceStore()).find(document, base) : null
 }
 
 /** Opens an address `#/kept/ID`: a workspace stored in this browser, because it is private or too large for a link. */
-async function openWorkspaceAddress(opener: Opener, id: string, fragment: string, visit: Visit): Promise<void> {
+async function openWorkspaceAddress(
+  opener: Opener,
+  id: string,
+  fragment: string,
+  visit: OpenLinkOptions,
+): Promise<void> {
   const { writer, intents } = opener
-  const [{ ownMomentIn }] = await Promise.all([loadCodec(), loadBuiltIn()])
+  const [{ parseWorkspaceQuery: ownMomentIn }] = await Promise.all([loadCodec(), loadBuiltIn()])
   // Another tab may have changed the workspace, which then has a new id in this one.
-  const currentId = visit.isReload ? id : (await opener.persistence.workspaceStore()).nowOf(id)
-  if (!(await openStored(opener, currentId))) {
+  const currentId = visit.isReload ? id : (await opener.persistence.workspaceStore()).currentIdOf(id)
+  if (!(await openStoredWorkspace(opener, currentId))) {
     writer.notify({ key: 'notice.keep.elsewhere', params: {}, tone: 'error' })
-    if (writer.session.order.length === 0) await openDefaultScenario(opener)
+    if (writer.session.branchIds.length === 0) await openDefaultScenario(opener)
     return
   }
   const { view, position, selection, branch, comparedWith, isDocument } = ownMomentIn(fragment)
@@ -162,43 +169,43 @@ async function openWorkspaceAddress(opener: Opener, id: string, fragment: string
   }
   if (!visit.isReload) intents.setPlaying(false)
   const place = visit.place ?? (isAddressedDocument() || !visit.isReload ? position : null)
-  if (place) void settle(opener, place)
+  if (place) void seekToLinkPosition(opener, place)
   else if (view && !visit.isReload) intents.seek({ ordinal: -1, at: 0 })
 }
 
 /** Opens a stored workspace as it was left; returns false if this browser does not have it. */
-export async function openStored({ writer, persistence }: Opener, id: string): Promise<boolean> {
+export async function openStoredWorkspace({ writer, persistence }: Opener, id: string): Promise<boolean> {
   const workspaceStore = await persistence.workspaceStore()
-  if (writer.session.order.length > 0 && writer.session.workspace === id) return true
+  if (writer.session.branchIds.length > 0 && writer.session.workspace === id) return true
   const stored = await workspaceStore.open(id)
   return stored !== null && openWorkspace(writer, stored, null)
 }
 
-type OpenedScenario = NonNullable<OpenedLink['scenario']>
+type OpenedScenario = NonNullable<DecodedLink['scenario']>
 
 async function applyLink(
   opener: Opener,
-  link: OpenedLink,
+  link: DecodedLink,
   { document, base }: OpenedScenario,
-  visit: Visit,
+  visit: OpenLinkOptions,
 ): Promise<void> {
   const { writer, intents } = opener
   const { view } = link
   const position = visit.place ?? link.position
   const at = position ? { ordinal: position.ordinal, at: Math.max(0, position.at) } : null
-  const { order, workspace } = writer.session
+  const { branchIds: order, workspace } = writer.session
   const isOpen = order.length > 0 && writer.session.base === base && (visit.workspace ?? workspace) === workspace
   // The view comes first, so that only the view of the link is loaded.
-  intents.setView(viewOf(link, preferredFigure(opener.storage, writer.session.embed)))
-  if (!isOpen || !switchTo(opener, document, at ?? startOf(base)))
+  intents.setView(viewFromLink(link, preferredFigure(opener.storage, writer.session.embed)))
+  if (!isOpen || !switchTo(opener, document, at ?? initialCursorOf(base)))
     await restoreOrOpenDocument(opener, { document, base, at, visit })
   if (view.markers !== undefined)
-    intents.setMarkers(joined(currentBranch(writer.session).markers, markersIn(view.markers)))
+    intents.setMarkers(mergeMarkers(currentBranch(writer.session).markers, parseMarkers(view.markers)))
   const lang = LANGS.find((one) => one === view.lang)
   if (lang) intents.setLang(lang)
-  intents.select(selectionOf(view.selection))
+  intents.select(parseSelection(view.selection))
   compareWith(link.compared ? comparedBranchOf(opener, link.compared) : null)
-  opener.openLesson(link, position ? settle(opener, position) : null)
+  opener.openLesson(link, position ? seekToLinkPosition(opener, position) : null)
   const isPlain = !(position ?? link.lesson ?? link.briefing ?? link.compared ?? view.selection)
   if (visit.plays && isPlain) playFromStart(opener)
 }
@@ -207,13 +214,13 @@ async function applyLink(
 function comparedBranchOf({ writer, intents }: Opener, { document, names: [own, other] }: LinkCompared): string | null {
   const { isNamed, parent, id } = currentBranch(writer.session)
   if (own !== null && parent === null && isNamed !== true) intents.renameBranch(id, own)
-  const known = branchWith(writer.session, document)
+  const known = findBranchByDocument(writer.session, document)
   return known === id ? null : (known ?? addBranch(writer, document, other))
 }
 
 /** Switches to a document within the open workspace: to its branch, or by undo and redo. */
 function switchTo({ writer, intents }: Opener, document: ScenarioDocument, at: Cursor): boolean {
-  const known = branchWith(writer.session, document)
+  const known = findBranchByDocument(writer.session, document)
   if (known !== null) switchBranch(writer, known)
   else if (!undoOrRedoTo(writer, (other) => sameDocument(other, document))) return false
   intents.setPlaying(false)
@@ -224,7 +231,7 @@ function switchTo({ writer, intents }: Opener, document: ScenarioDocument, at: C
 interface DocumentToOpen extends Pick<OpenedScenario, 'document' | 'base'> {
   /** Null if the link names no moment: a stored workspace then opens where the user left it. */
   readonly at: Cursor | null
-  readonly visit: Visit
+  readonly visit: OpenLinkOptions
 }
 
 async function restoreOrOpenDocument(opener: Opener, { document, base, at, visit }: DocumentToOpen): Promise<void> {
@@ -233,25 +240,29 @@ async function restoreOrOpenDocument(opener: Opener, { document, base, at, visit
   const fromHistory = workspace ? await (await persistence.workspaceStore()).open(workspace) : null
   if (fromHistory && openWorkspace(writer, fromHistory, null)) {
     const isNewer = isReload && !sameDocument(currentBranch(writer.session).document, document)
-    if (isNewer || switchTo(opener, document, at ?? startOf(base))) return
+    if (isNewer || switchTo(opener, document, at ?? initialCursorOf(base))) return
   }
   const stored = restore ? await storedWorkspace(opener, document, base) : null
   if (stored && openWorkspace(writer, stored, at)) return
-  openDocument(writer, document, { name: titleOf(document, writer.session.lang), base, at: at ?? startOf(base) })
+  openDocument(writer, document, {
+    name: titleOf(document, writer.session.lang),
+    base,
+    at: at ?? initialCursorOf(base),
+  })
 }
 
 /** Seeks to a link's record once it is simulated. Shows a notice if that record has moved or no longer exists. */
-export async function settle({ writer, intents }: Opener, position: LinkPosition): Promise<void> {
-  const { momentIn } = await loadCodec()
+export async function seekToLinkPosition({ writer, intents }: Opener, position: LinkPosition): Promise<void> {
+  const { locateInBranch: momentIn } = await loadCodec()
   const id = writer.session.current
   const hasLeftBranch = (): boolean => writer.session.current !== id || !writer.session.branches[id]
   const findMoment = () => (hasLeftBranch() ? null : momentIn(currentBranch(writer.session), position))
-  const isCancelled = (): boolean => hasLeftBranch() || (writer.session.replaying ?? null) === null
+  const isCancelled = (): boolean => hasLeftBranch() || (writer.session.replayTarget ?? null) === null
   if (findMoment() === null) {
-    writer.set({ replaying: position.ordinal })
-    await until(writer, () => isCancelled() || findMoment() !== null)
+    writer.set({ replayTarget: position.ordinal })
+    await waitForSession(writer, () => isCancelled() || findMoment() !== null)
     const stopped = isCancelled()
-    writer.set({ replaying: null })
+    writer.set({ replayTarget: null })
     if (stopped) return
   }
   const moment = findMoment()
@@ -266,7 +277,7 @@ export async function settle({ writer, intents }: Opener, position: LinkPosition
 }
 
 /** Resolves when `holds` returns true; it is called after each change of the session. */
-export function until(writer: SessionWriter, holds: () => boolean): Promise<void> {
+export function waitForSession(writer: SessionWriter, holds: () => boolean): Promise<void> {
   if (holds()) return Promise.resolve()
   return new Promise((resolve) => {
     const stop = writer.subscribe(() => {

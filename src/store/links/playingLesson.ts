@@ -5,7 +5,7 @@ import type { LinkLesson } from '#model/link/types.ts'
 import type { OpenPanels } from '../session/openPanels.ts'
 
 /** The lesson for a link to others, without speaker notes. A built-in lesson is named by its id. */
-export function playingLesson({ lesson, part }: OpenPanels): LinkLesson<Lesson> | null {
+export function lessonForSharedLink({ lesson, part }: OpenPanels): LinkLesson<Lesson> | null {
   return lesson && { source: lesson.id ?? withoutNotes(lesson), part }
 }
 
@@ -13,6 +13,6 @@ export function playingLesson({ lesson, part }: OpenPanels): LinkLesson<Lesson> 
  * The lesson for the address bar, including speaker notes, so that a reload loses nothing. Null for built-in lessons
  * and while the editor is open: those are restored separately.
  */
-export function ownLesson({ editor, lesson, part }: OpenPanels): LinkLesson<Lesson> | null {
+export function lessonForAddressBar({ editor, lesson, part }: OpenPanels): LinkLesson<Lesson> | null {
   return editor === null && lesson && lesson.id === undefined ? { source: lesson, part } : null
 }

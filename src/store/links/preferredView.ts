@@ -1,36 +1,36 @@
 /** The view and the scenario that open when a link names none. */
 import type { Figure } from '#derive/view.ts'
-import type { Store } from '../persistence/persist.ts'
+import type { LocalStorage } from '../persistence/persist.ts'
 import { tryStorage } from '../persistence/failure.ts'
 
 const VIEW_KEY = 'mesoscope.view'
 /** `1` once the lab was opened, `playground` once the playground was. Also read by `ui/shell/early.js`. */
 const LAB_KEY = 'mesoscope.lab'
 
-const read = (storage: Store, key: string) => tryStorage(() => storage.getItem(key)) ?? null
+const read = (storage: LocalStorage, key: string) => tryStorage(() => storage.getItem(key)) ?? null
 
 /** If storage is full or denied, the next visit opens like a first one. */
-const write = (storage: Store, key: string, value: string): void => tryStorage(() => storage.setItem(key, value))
+const write = (storage: LocalStorage, key: string, value: string): void => tryStorage(() => storage.setItem(key, value))
 
 /** The Overview, unless the user last chose a detailed depth. An embedded page shows the Overview only on request. */
-export function preferredFigure(storage: Store, isEmbedded: boolean): Figure {
+export function preferredFigure(storage: LocalStorage, isEmbedded: boolean): Figure {
   return isEmbedded || read(storage, VIEW_KEY) === 'sequence' ? 'sequence' : 'overview'
 }
 
-export function savePreferredFigure(storage: Store, figure: 'overview' | 'sequence'): void {
+export function savePreferredFigure(storage: LocalStorage, figure: 'overview' | 'sequence'): void {
   write(storage, VIEW_KEY, figure)
 }
 
 /** From now on the plain address opens the lab instead of the story. */
-export function saveLabVisit(storage: Store): void {
+export function saveLabVisit(storage: LocalStorage): void {
   if (read(storage, LAB_KEY) === null) write(storage, LAB_KEY, '1')
 }
 
 /** From now on the plain address opens the playground. */
-export function savePlaygroundVisit(storage: Store): void {
+export function savePlaygroundVisit(storage: LocalStorage): void {
   write(storage, LAB_KEY, 'playground')
 }
 
-export function hasVisitedPlayground(storage: Store): boolean {
+export function hasVisitedPlayground(storage: LocalStorage): boolean {
   return read(storage, LAB_KEY) === 'playground'
 }

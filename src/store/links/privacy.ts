@@ -1,20 +1,20 @@
 /** Decides whether the address may contain the open scenario. Described in docs/privacy.md. */
 import { likelySecretsIn } from '#content/scenarios/redaction.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { live } from '../live/live.ts'
-import { comparedBranch, comparing } from '../compare/comparing.ts'
+import { liveStore } from '../live/live.ts'
+import { comparedBranch, comparisonStore } from '../compare/comparing.ts'
 import { currentBranch, type Session } from '../session/session.ts'
 import { builtIn } from './builtIn.ts'
 
 /** The documents that a link to the session contains: the current one, and the one that it is compared with. */
 export function linkedDocuments(session: Session): readonly ScenarioDocument[] {
-  const other = session.branches[comparedBranch(session, comparing.getState().with) ?? '']
+  const other = session.branches[comparedBranch(session, comparisonStore.getState().with) ?? '']
   return [currentBranch(session).document, ...(other ? [other.document] : [])]
 }
 
 /** Whether the scenario must stay out of the address and the browser's history. */
 export function isPrivate(session: Session): boolean {
-  const isOwn = session.isImported === true || live.getState().shownIn?.workspace === session.workspace
+  const isOwn = session.isImported === true || liveStore.getState().shownIn?.workspace === session.workspace
   const original = session.base === null ? undefined : builtIn(session.base)
   return linkedDocuments(session).some(
     (document) => document !== original && (isOwn || likelySecretsIn(document).length > 0),

@@ -1,5 +1,5 @@
 /** The address of the page in links for other people. A trainer who works on localhost sets the public one. */
-import { readVersioned, type Store, writeVersioned } from '../persistence/versioned.ts'
+import { readVersioned, type LocalStorage, writeVersioned } from '../persistence/versioned.ts'
 
 const KEY = 'mesoscope.address'
 const VERSION = 1
@@ -25,12 +25,12 @@ export function parseAddress(text: string): string | null {
 }
 
 /** The text that the user typed, or empty. */
-export function readPublicAddress(storage: Store): string {
+export function readPublicAddress(storage: LocalStorage): string {
   const address = readVersioned(storage, KEY, VERSION)?.['address']
   return typeof address === 'string' ? address : ''
 }
 
-export function savePublicAddress(storage: Store, address: string): void {
+export function savePublicAddress(storage: LocalStorage, address: string): void {
   writeVersioned(storage, KEY, VERSION, { address: address.slice(0, MAX_LENGTH) })
 }
 

@@ -3,7 +3,7 @@ export type StoryAddress =
   | { readonly is: 'opening' | 'end' | 'submit' | 'learn' }
   | { readonly is: 'step'; readonly n: number }
 
-export function readAddress(hash: string): StoryAddress {
+export function parseStoryAddress(hash: string): StoryAddress {
   const part = /^#\/story\/([\w-]+)/.exec(hash)?.[1] ?? ''
   if (part === 'end' || part === 'submit' || part === 'learn') return { is: part }
   const n = Number(part)
@@ -18,7 +18,7 @@ export function isStoryAddress(hash: string): boolean {
  * Writes the address of a story page. Moving on within the story replaces the history entry, so that Back leaves the
  * story at once.
  */
-export function writeAddress(part: string, isNew: boolean): void {
+export function writeStoryAddress(part: string, isNew: boolean): void {
   const to = part === '' ? '#/story' : `#/story/${part}`
   if (to === location.hash || (part === '' && location.hash === '')) return
   if (isNew) history.pushState(null, '', to)

@@ -8,13 +8,13 @@ import type { Lesson } from '#model/lesson/document.ts'
 import type { LinkCompared, LinkLesson, LinkParts } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { comparedBranch, comparing } from '../compare/comparing.ts'
+import { comparedBranch, comparisonStore } from '../compare/comparing.ts'
 import { currentBranch, type Branch, type Session } from '../session/session.ts'
-import { baseOf, builtIn } from './builtIn.ts'
+import { findBuiltInOrigin, builtIn } from './builtIn.ts'
 import { deflate } from './deflate.ts'
 import { lessonDocuments, redactLesson } from './lessonSecrets.ts'
 import { linkViewOf } from './linkView.ts'
-import { ownAddressOf } from './ownMoment.ts'
+import { workspaceAddressOf } from './workspaceQuery.ts'
 import { isPrivate, linkedDocuments } from './privacy.ts'
 
 const CHECKSUM_CACHE = new WeakMap<TraceStore, { readonly cuts: number; readonly sums: TraceChecksums }>()
@@ -51,7 +51,7 @@ function customNameOf({ parent, isNamed, name }: Branch): string | null {
 }
 
 function comparedOf(session: Session): LinkCompared | null {
-  const id = comparedBranch(session, comparing.getState().with)
+  const id = comparedBranch(session, comparisonStore.getState().with)
   const other = id === null ? undefined : session.branches[id]
   return other ? { document: other.document, names: [customNameOf(currentBranch(session)), customNameOf(other)] } : null
 }
@@ -100,7 +100,7 @@ async function encodeFragment(parts: LinkParts, isOriginal: boolean): Promise<st
 /** The fragment that opens a lesson at its start, or null if it is too large. Redacted unless `isOriginal`. */
 export async function linkOfLesson(lesson: Lesson, isOriginal: boolean): Promise<string | null> {
   const { scenario: document } = lesson
-  const base = await baseOf(document)
+  const base = await findBuiltInOrigin(document)
   const { figure } = viewOfPart(lesson, 0)
   const view = figure ? { view: figure } : {}
   return encodeFragment({ document, base, view, lesson: { source: lesson, part: 0 } }, isOriginal)
@@ -122,6 +122,6 @@ export async function linkOf(
 /** The fragment for the address bar. Null: an embedded page stores nothing, so it keeps its address. */
 export async function addressOf(session: Session, lesson: PlayingLesson = null): Promise<string | null> {
   const hasSecrets = lesson !== null && sharedDocuments(session, lesson).some((one) => likelySecretsIn(one).length > 0)
-  if (hasSecrets || isPrivate(session)) return session.embed ? null : ownAddressOf(session)
-  return (await linkOf(session, lesson, true)) ?? ownAddressOf(session)
+  if (hasSecrets || isPrivate(session)) return session.embed ? null : workspaceAddressOf(session)
+  return (await linkOf(session, lesson, true)) ?? workspaceAddressOf(session)
 }

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { nearApp } from '../nearApp.fixture.ts'
 import { currentBranch } from '../session/session.ts'
-import { delayMs } from './delay.ts'
+import { playbackLagMs } from './delay.ts'
 
 it('counts the time up to the last change of a cluster, not the quiet time after it', () => {
   const { app, work } = nearApp()
@@ -18,7 +18,7 @@ it('counts the time up to the last change of a cluster, not the quiet time after
     work()
     app.intents.seek({ ordinal: currentBranch(app.store.getState()).trace.ordinalAt(at), at })
     work()
-    return Math.floor(delayMs(app.store.getState(), 90_000) / 1000)
+    return Math.floor(playbackLagMs(app.store.getState(), 90_000) / 1000)
   }
   expect(secondsBehind(10_000)).toBeGreaterThanOrEqual(10)
   expect(secondsBehind(10_000)).toBeLessThan(18)

@@ -6,7 +6,7 @@ import { currentBranch, type Session } from '../session/session.ts'
  * Virtual ms from the cursor to the cluster's newest action or change of a task. Heartbeats and allocation rounds do
  * not count, so a quiet cluster is up to date however long it has been running.
  */
-export function delayMs(session: Session, now: number): number {
+export function playbackLagMs(session: Session, now: number): number {
   const { trace, scenario } = currentBranch(session)
   const { ordinal, at } = session.cursor
   const unseen = trace.type.subarray(ordinal + 1, trace.count).lastIndexOf(RECORD.task)

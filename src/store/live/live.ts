@@ -4,14 +4,14 @@ import { createStore } from 'zustand/vanilla'
 import { currentBranch, type Session } from '../session/session.ts'
 
 /** A program's request to the cluster, such as `POST /v2/apps` by `curl`. */
-export interface Talk {
+export interface LoggedApiRequest {
   readonly atMs: number
   readonly who: string
   readonly what: string
   readonly status: number
 }
 
-export interface Live {
+export interface LiveClusterState {
   /** Workspace and branch that show the live cluster; null if another scenario is open. */
   readonly shownIn: { readonly workspace: string; readonly branch: string } | null
   /** Whether the cursor stays at the cluster's present. */
@@ -23,14 +23,14 @@ export interface Live {
   /** Whether the session refuses changes because of its size. */
   readonly full: boolean
   /** Newest requests, in order of time. */
-  readonly talks: readonly Talk[]
+  readonly talks: readonly LoggedApiRequest[]
   /** Opens the live session or returns to its present; null without a live cluster. */
   readonly watch: (() => void) | null
   /** Performs an action in the live cluster itself; null without a live cluster. */
   readonly send: ((action: Omit<Action, 'atMs'>) => void) | null
 }
 
-export const live = createStore<Live>(() => ({
+export const liveStore = createStore<LiveClusterState>(() => ({
   shownIn: null,
   follows: false,
   now: 0,
@@ -43,12 +43,12 @@ export const live = createStore<Live>(() => ({
 }))
 
 /** Whether the open branch is the live session. */
-export function isLive({ workspace, current }: Session, { shownIn }: Live = live.getState()): boolean {
+export function isLive({ workspace, current }: Session, { shownIn }: LiveClusterState = liveStore.getState()): boolean {
   return shownIn !== null && shownIn.workspace === workspace && shownIn.branch === current
 }
 
 /** Whether the cursor is at the cluster's present, so that the user's actions are sent to the cluster. */
 export function isAtPresent(session: Session): boolean {
-  const { follows } = live.getState()
+  const { follows } = liveStore.getState()
   return isLive(session) && (follows || session.cursor.ordinal >= currentBranch(session).trace.count - 1)
 }

@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it, vi } from 'vitest'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { nearApp } from '../nearApp.fixture.ts'
 import { currentBranch } from '../session/session.ts'
-import { live } from './live.ts'
+import { liveStore } from './live.ts'
 import { LiveLink } from './liveLink.ts'
 
 const CLUSTER: ScenarioDocument = {
@@ -34,7 +34,7 @@ async function beside(now = 3000) {
   new LiveLink(near.app).connect()
   const tell = (name: string, data: unknown): void => heard.get(name)?.({ data: JSON.stringify(data) })
   tell('session', { now, speed: 1, paused: false, edits: 1, talks: [] })
-  await vi.waitFor(() => expect(live.getState().shownIn).not.toBeNull())
+  await vi.waitFor(() => expect(liveStore.getState().shownIn).not.toBeNull())
   opened.mockClear()
   const branch = () => currentBranch(near.app.store.getState())
   return { ...near, tell, opened, branch }
@@ -46,7 +46,7 @@ describe('a page that follows a live cluster', () => {
     return () => {
       vi.useRealTimers()
       vi.unstubAllGlobals()
-      live.setState({ shownIn: null, follows: false })
+      liveStore.setState({ shownIn: null, follows: false })
     }
   })
 
@@ -69,7 +69,7 @@ describe('a page that follows a live cluster', () => {
     expect(app.store.getState().playing).toBe(false)
     work()
     const cursor = { at: 1_800_000, ordinal: branch().trace.ordinalAt(1_800_000) }
-    expect([app.store.getState(), live.getState()]).toMatchObject([{ playing: true, cursor }, { follows: true }])
+    expect([app.store.getState(), liveStore.getState()]).toMatchObject([{ playing: true, cursor }, { follows: true }])
   })
 
   it('extends its document every second while the simulation keeps up', async () => {

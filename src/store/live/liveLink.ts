@@ -6,9 +6,9 @@ import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { readScenario } from '#model/scenario/parse.ts'
 import type { App } from '../app.ts'
 import { PLAYGROUND } from '../links/builtIn.ts'
-import { followDocument } from '../session/edits.ts'
+import { applyLiveDocument } from '../session/edits.ts'
 import { currentBranch } from '../session/session.ts'
-import { isLive, live, type Live, type Talk } from './live.ts'
+import { isLive, liveStore, type LiveClusterState, type LoggedApiRequest } from './live.ts'
 
 /** Interval at which the document is extended to the present. */
 const GROW_MS = 1000
@@ -21,8 +21,8 @@ const RELOAD_EDITS = 500
 /** Extending a long session is slow, so the next extension waits this many times the duration of the last one. */
 const GROW_BACKOFF_FACTOR = 10
 
-type Clock = Pick<Live, 'now' | 'speed' | 'paused' | 'full'>
-type State = Clock & Pick<Live, 'talks'> & { readonly edits: number }
+type Clock = Pick<LiveClusterState, 'now' | 'speed' | 'paused' | 'full'>
+type State = Clock & Pick<LiveClusterState, 'talks'> & { readonly edits: number }
 
 /** Whether the server was started with a cluster that is too large for a link. */
 function isShownAtOnce(): boolean {
@@ -65,20 +65,22 @@ export class LiveLink {
     onEvent<State>('session', (state) => this.onSession(state))
     onEvent<Clock>('now', (state) => this.onClock(state))
     onEvent<Action>('edit', (action) => this.onEdit(action))
-    onEvent<Talk>('talk', (talk) => live.setState({ talks: [...live.getState().talks, talk].slice(-MAX_REQUESTS) }))
+    onEvent<LoggedApiRequest>('talk', (talk) =>
+      liveStore.setState({ talks: [...liveStore.getState().talks, talk].slice(-MAX_REQUESTS) }),
+    )
     onEvent('reset', () => void this.onReset())
-    live.setState({ watch: () => void this.watch(), send: (action) => void this.send(action) })
+    liveStore.setState({ watch: () => void this.watch(), send: (action) => void this.send(action) })
     setInterval(() => this.grow(), GROW_MS)
     for (const name of ['pointerdown', 'keydown'])
       window.addEventListener(name, () => (this.hasUserInteracted = true), { once: true, capture: true })
     this.app.store.subscribe((session, before) => {
       if (this.isBehind && currentBranch(session).halted !== null) this.grow()
-      if (before.playing && !session.playing && live.getState().follows) live.setState({ follows: false })
+      if (before.playing && !session.playing && liveStore.getState().follows) liveStore.setState({ follows: false })
     })
   }
 
   private onSession({ now, speed, paused, full, edits, talks }: State): void {
-    live.setState({ now, speed, paused, full, talks: talks.slice(-MAX_REQUESTS) })
+    liveStore.setState({ now, speed, paused, full, talks: talks.slice(-MAX_REQUESTS) })
     this.clockReceivedAt = performance.now()
     // The document may have grown during a reload or a lost connection.
     this.document = null
@@ -92,13 +94,13 @@ export class LiveLink {
   }
 
   private onClock(state: Clock): void {
-    live.setState(state)
+    liveStore.setState(state)
     this.clockReceivedAt = performance.now()
   }
 
   /** Current virtual ms of the cluster, extrapolated from the server's last message. */
   private get now(): number {
-    const { now, speed, paused } = live.getState()
+    const { now, speed, paused } = liveStore.getState()
     return paused ? now : Math.floor(now + (performance.now() - this.clockReceivedAt) * speed)
   }
 
@@ -119,7 +121,7 @@ export class LiveLink {
   private announce(): void {
     if (this.isAnnounced) return
     this.isAnnounced = true
-    const { cursor, playing, order, base } = this.app.store.getState()
+    const { cursor, playing, branchIds: order, base } = this.app.store.getState()
     // Playback starts and pauses automatically, so neither state shows that the user is at work.
     const isUnattended = cursor.ordinal < 0 || playing || this.app.playback.pace.getState().pause?.cursor === cursor
     const canSwitch = (isUnattended || base === PLAYGROUND) && order.length === 1 && base !== null
@@ -157,7 +159,7 @@ export class LiveLink {
     if (!read.ok) return intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details: read.error })
     intents.openDocument(document, { name: '', base: null })
     const { workspace, current } = store.getState()
-    live.setState({ shownIn: { workspace, branch: current } })
+    liveStore.setState({ shownIn: { workspace, branch: current } })
     // If the cluster has no recent edit, playing starts at the present.
     const newest = document.actions?.at(-1)?.atMs ?? Number.NEGATIVE_INFINITY
     this.follow(untilMs - newest < RECENT_EDIT_MS ? Math.max(0, newest - BEFORE_EDIT_MS) : untilMs)
@@ -168,19 +170,19 @@ export class LiveLink {
     const { intents, store } = this.app
     this.stopWaiting?.()
     const isReached = (): boolean => {
-      const { halted, aheadMs } = currentBranch(store.getState())
+      const { halted, simulatedUntilMs: aheadMs } = currentBranch(store.getState())
       return halted !== null || aheadMs >= atMs
     }
     const seek = () => intents.seek({ ordinal: currentBranch(store.getState()).trace.ordinalAt(atMs), at: atMs })
     // Playing would move the cursor back to the last simulated record, and the run would stop short of the moment.
     if (!isReached()) intents.setPlaying(false)
-    live.setState({ follows: true })
+    liveStore.setState({ follows: true })
     seek()
     if (isReached()) return intents.setPlaying(true)
     this.stopWaiting = store.subscribe((session) => {
       if (isLive(session) && session.cursor.at === atMs && !isReached()) return
       this.stopWaiting?.()
-      if (!isLive(session) || !isReached()) return live.setState({ follows: false })
+      if (!isLive(session) || !isReached()) return liveStore.setState({ follows: false })
       seek()
       intents.setPlaying(true)
     })
@@ -203,7 +205,7 @@ export class LiveLink {
     const untilMs = Math.max(this.now, document.actions?.at(-1)?.atMs ?? 0)
     if (untilMs <= this.grownTo && currentBranch(session).document.untilMs === this.grownTo) return
     this.grownTo = untilMs
-    followDocument(this.app.opener.writer, { ...document, untilMs })
+    applyLiveDocument(this.app.opener.writer, { ...document, untilMs })
     this.nextGrowAt = startedAt + (performance.now() - startedAt) * GROW_BACKOFF_FACTOR
   }
 

@@ -55,7 +55,7 @@ export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStor
     busyUntilMs = Date.now() + (Date.now() - startMs) * BACKOFF_FACTOR
     const { workspace } = store.getState()
     // After a conflict with another tab, the workspace was saved under a new id.
-    const currentId = workspaceStore.nowOf(workspace)
+    const currentId = workspaceStore.currentIdOf(workspace)
     if (currentId !== workspace) store.setState({ workspace: currentId })
   }
   const flush = (): Promise<void> => {
@@ -71,11 +71,11 @@ export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStor
     timer = setTimeout(() => void flush(), saveAtMs - Date.now())
   }
   const onChange = (session: Session, before: Session): void => {
-    if (session.order.length === 0) return
+    if (session.branchIds.length === 0) return
     if (session.workspace !== before.workspace) {
-      if (workspaceStore.nowOf(before.workspace) === session.workspace) return
-      if (before.order.length > 0) void save(before)
-      workspaceStore.adopt(session)
+      if (workspaceStore.currentIdOf(before.workspace) === session.workspace) return
+      if (before.branchIds.length > 0) void save(before)
+      workspaceStore.recordOpenedState(session)
       schedule(0)
       return
     }
@@ -85,13 +85,13 @@ export function startAutosave(store: SessionStore, workspaceStore: WorkspaceStor
       schedule(0)
     } else if (session.cursor !== before.cursor) schedule(session.playing ? PLAYING_MS : CURSOR_SAVE_MS)
   }
-  workspaceStore.adopt(store.getState())
-  if (store.getState().order.length > 0) schedule(0)
+  workspaceStore.recordOpenedState(store.getState())
+  if (store.getState().branchIds.length > 0) schedule(0)
   if (store.getState().isImported) askToPersist(store.getState())
   const unwatch = store.subscribe(onChange)
-  workspaceStore.readsAfter(flush)
+  workspaceStore.setFlushBeforeRead(flush)
   const stopListening = onPageLeave(page, () => {
-    workspaceStore.leave(store.getState())
+    workspaceStore.backUpOnUnload(store.getState())
     void flush()
   })
   return {

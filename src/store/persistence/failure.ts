@@ -1,7 +1,7 @@
 /** Reason why storing failed: the quota is exceeded, or the browser denies storage to this page. */
-export type Failure = 'full' | 'refused'
+export type StorageFailure = 'full' | 'refused'
 
-export function failureOf(error: unknown): Failure {
+export function failureOf(error: unknown): StorageFailure {
   const name = error instanceof Error ? error.name : ''
   return /quota/i.test(name) ? 'full' : 'refused'
 }

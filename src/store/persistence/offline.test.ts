@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import type { Intents } from '../session/intents.ts'
-import { keepOffline } from './offline.ts'
+import { enableOfflineUse } from './offline.ts'
 
 describe('registration of the service worker', () => {
   beforeEach(() => void vi.useFakeTimers())
@@ -8,7 +8,7 @@ describe('registration of the service worker', () => {
 
   const opened = (moment: () => number) => {
     const register = vi.fn(() => new Promise<ServiceWorkerRegistration>(() => undefined))
-    keepOffline({ navigator: { serviceWorker: { register } } } as unknown as Window, {} as Intents, () =>
+    enableOfflineUse({ navigator: { serviceWorker: { register } } } as unknown as Window, {} as Intents, () =>
       String(moment()),
     )
     return register

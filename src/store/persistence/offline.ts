@@ -18,7 +18,7 @@ const MAX_TRIES = 10
  * Registers the service worker, which downloads all files of the page, once the run is computed and paused. Without
  * browser support the page works as before. `activityKey` changes while the run grows or the cursor moves.
  */
-export function keepOffline({ navigator }: Window, intents: Intents, activityKey: () => string): void {
+export function enableOfflineUse({ navigator }: Window, intents: Intents, activityKey: () => string): void {
   if (!('serviceWorker' in navigator)) return
   const { serviceWorker } = navigator
   let tries = 0

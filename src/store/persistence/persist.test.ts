@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
-import { readSettings, type Store, writeSettings } from './persist.ts'
+import { readSettings, type LocalStorage, writeSettings } from './persist.ts'
 import { DEFAULT_SETTINGS, startLang } from './settings.ts'
 
-function storage(start: Readonly<Record<string, string>> = {}): Store {
+function storage(start: Readonly<Record<string, string>> = {}): LocalStorage {
   const kept = new Map(Object.entries(start))
   return {
     getItem: (key) => kept.get(key) ?? null,
@@ -33,7 +33,7 @@ describe('settings', () => {
   })
 
   it('report the reason if storage is full or forbidden', () => {
-    const store: Store = {
+    const store: LocalStorage = {
       getItem: () => null,
       removeItem: () => undefined,
       setItem: () => {
@@ -53,7 +53,7 @@ describe('settings', () => {
 
   it('are backed up if they cannot be read, before their key is written', () => {
     const kept = new Map([['mesoscope.settings', '{"version":1,"theme":']])
-    const store: Store = {
+    const store: LocalStorage = {
       getItem: (key) => kept.get(key) ?? null,
       setItem: (key, value) => void kept.set(key, value),
       removeItem: (key) => void kept.delete(key),

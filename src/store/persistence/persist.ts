@@ -3,10 +3,10 @@ import { asObject, isPlainObject } from '#base/json.ts'
 import { LANGS } from '#content/locales/languages.ts'
 import { type PanelChoices, CHOICE_KEYS } from '../session/sidePanels.ts'
 import { DEFAULT_SETTINGS, type Settings } from './settings.ts'
-import type { Failure } from './failure.ts'
-import { readVersioned, type Store, writeVersioned } from './versioned.ts'
+import type { StorageFailure } from './failure.ts'
+import { readVersioned, type LocalStorage, writeVersioned } from './versioned.ts'
 
-export type { Store } from './versioned.ts'
+export type { LocalStorage } from './versioned.ts'
 
 const SETTINGS_KEY = 'mesoscope.settings'
 const VERSION = 1
@@ -32,7 +32,7 @@ function panelsOf(value: unknown): PanelChoices {
   )
 }
 
-export function readSettings(store: Store): Settings {
+export function readSettings(store: LocalStorage): Settings {
   const saved = readVersioned(store, SETTINGS_KEY, VERSION)
   if (!saved) return DEFAULT_SETTINGS
   const { theme, lang, shortcuts, keys, dialect, reducedMotion, invited, panels } = saved
@@ -48,6 +48,6 @@ export function readSettings(store: Store): Settings {
   }
 }
 
-export function writeSettings(store: Store, settings: Settings): Failure | 'aside' | null {
+export function writeSettings(store: LocalStorage, settings: Settings): StorageFailure | 'aside' | null {
   return writeVersioned(store, SETTINGS_KEY, VERSION, settings)
 }

@@ -1,35 +1,35 @@
 /** Loads the workspace store on demand and notifies the user of storage problems. */
-import { freshId } from '../session/edits.ts'
+import { randomWorkspaceId } from '../session/edits.ts'
 import { openDialog, type OpenPanelsStore } from '../session/openPanels.ts'
 import type { SessionWriter } from '../session/sessionWriter.ts'
 import type { Notice } from '../session/session.ts'
-import type { WorkspaceStore, Trouble } from './workspaceStore.ts'
+import type { WorkspaceStore, StorageProblem } from './workspaceStore.ts'
 import type { KeyValueStorage } from './storage.ts'
-import type { Store } from './versioned.ts'
+import type { LocalStorage } from './versioned.ts'
 import { tryStorage } from './failure.ts'
 
 /** Key in `localStorage` that is set if there are stored workspaces. */
-export const HINT_KEY = 'mesoscope.kept'
+export const HAS_WORKSPACES_KEY = 'mesoscope.kept'
 /** Legacy key, under which an earlier release stored its single workspace. It is read, never written. */
-export const RELEASED_KEY = 'mesoscope.branches'
+export const LEGACY_WORKSPACE_KEY = 'mesoscope.branches'
 
 export interface Persistence {
   readonly workspaceStore: () => Promise<WorkspaceStore>
   /** The storage itself, for the user's own lessons. */
   readonly entries: () => Promise<KeyValueStorage>
   /** Whether there may be stored workspaces; a first visit does not wait for storage. */
-  readonly mayHold: () => boolean
+  readonly mayHaveWorkspaces: () => boolean
   /** Notifies the user, once for each kind of problem. */
-  readonly tell: (trouble: Trouble, count?: number) => void
+  readonly reportProblem: (trouble: StorageProblem, count?: number) => void
 }
 
 export interface PersistenceOptions {
-  readonly storage: Store
+  readonly storage: LocalStorage
   /** Absent: the browser's IndexedDB. */
   readonly entryStorage?: KeyValueStorage
 }
 
-function buttonFor(trouble: Trouble, panels: OpenPanelsStore): Pick<Notice, 'act'> {
+function buttonFor(trouble: StorageProblem, panels: OpenPanelsStore): Pick<Notice, 'act'> {
   if (trouble === 'full') return { act: { label: 'notice.keep.runs', run: () => openDialog(panels, 'runs') } }
   if (trouble === 'refused') return { act: { label: 'notice.keep.share', run: () => openDialog(panels, 'share') } }
   return {}
@@ -41,8 +41,8 @@ export function makePersistence(
   options: PersistenceOptions,
 ): Persistence {
   const { storage } = options
-  const reported = new Set<Trouble>()
-  const tell = (trouble: Trouble, count = 0): void => {
+  const reported = new Set<StorageProblem>()
+  const tell = (trouble: StorageProblem, count = 0): void => {
     if (reported.has(trouble) || writer.session.embed) return
     reported.add(trouble)
     const tone = trouble === 'unread' || trouble === 'aside' ? 'info' : 'warning'
@@ -54,13 +54,14 @@ export function makePersistence(
     (opened ??= import('./indexedDb.ts').then((it) => options.entryStorage ?? it.indexedDbStorage(window)))
   const loadWorkspaceStore = async (): Promise<WorkspaceStore> => {
     const [{ WorkspaceStore }, entryStorage] = await Promise.all([import('./workspaceStore.ts'), entries()])
-    return new WorkspaceStore({ entryStorage, storage, nowMs: Date.now, freshId, tell })
+    return new WorkspaceStore({ entryStorage, storage, nowMs: Date.now, freshId: randomWorkspaceId, tell })
   }
   let workspaceStore: Promise<WorkspaceStore> | null = null
   return {
     workspaceStore: () => (workspaceStore ??= loadWorkspaceStore()),
     entries,
-    mayHold: () => [HINT_KEY, RELEASED_KEY].some((key) => tryStorage(() => storage.getItem(key))),
-    tell,
+    mayHaveWorkspaces: () =>
+      [HAS_WORKSPACES_KEY, LEGACY_WORKSPACE_KEY].some((key) => tryStorage(() => storage.getItem(key))),
+    reportProblem: tell,
   }
 }

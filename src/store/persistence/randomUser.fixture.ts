@@ -6,7 +6,7 @@
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { makeRng, nextInt } from '#base/rng.ts'
 import type { App } from '../app.ts'
-import { openStored } from '../links/opening.ts'
+import { openStoredWorkspace } from '../links/opening.ts'
 import { nearApp } from '../nearApp.fixture.ts'
 import { withMarker } from '../session/markers.ts'
 import { currentBranch, type SavedFrame } from '../session/session.ts'
@@ -52,7 +52,7 @@ function frameWith(caption: string): SavedFrame {
 
 /** Words of all items in a tab: documents including undo and redo, names, markers, storyboards, drafts. */
 function madeIn({ app }: Tab): ReadonlySet<string> {
-  const { branches, order, drafts } = app.store.getState()
+  const { branches, branchIds: order, drafts } = app.store.getState()
   const parts = order.flatMap((id) => {
     const { document, name, markers, frames, undo, redo } = branches[id] as (typeof branches)[string]
     return [document, name, markers, frames, undo, redo]
@@ -116,7 +116,7 @@ export class RandomUser {
     const { app } = nearApp({ storage: this.storage, entryStorage: this.entryStorage() })
     app.client.stop()
     const workspaceStore = await app.opener.persistence.workspaceStore()
-    const isThere = workspace !== null && (await openStored(app.opener, workspace))
+    const isThere = workspace !== null && (await openStoredWorkspace(app.opener, workspace))
     if (!isThere) this.fresh(app)
     return { app, workspaceStore, persistence: startAutosave(app.store, workspaceStore, WINDOW) }
   }
@@ -128,11 +128,11 @@ export class RandomUser {
   private async confirm(tab: Tab): Promise<void> {
     const made = madeIn(tab)
     await tab.persistence.flush()
-    if (tab.workspaceStore.hasKeptAll) for (const word of made) this.confirmed.add(word)
+    if (tab.workspaceStore.hasSavedAll) for (const word of made) this.confirmed.add(word)
   }
 
   /** Items that disappear through the user's own action count as deleted on purpose. */
-  private within(tab: Tab, act: (app: App) => void): void {
+  private childMachineIds(tab: Tab, act: (app: App) => void): void {
     const before = madeIn(tab)
     act(tab.app)
     const after = madeIn(tab)
@@ -142,7 +142,7 @@ export class RandomUser {
   private edit(tab: Tab): void {
     const word = this.word()
     const app = { id: `/${word}`, cmd: 'sleep 9' }
-    this.within(tab, ({ intents }) => void intents.act({ do: 'submitApp', framework: 'marathon', app }, word))
+    this.childMachineIds(tab, ({ intents }) => void intents.act({ do: 'submitApp', framework: 'marathon', app }, word))
   }
 
   private seek({ app }: Tab): void {
@@ -167,7 +167,7 @@ export class RandomUser {
       () => intents.redo(),
       () => intents.closeBranch(current),
     ]
-    this.within(tab, acts[this.any(acts.length)] as () => void)
+    this.childMachineIds(tab, acts[this.any(acts.length)] as () => void)
   }
 
   /**
@@ -177,16 +177,16 @@ export class RandomUser {
   private async reload(n: number): Promise<void> {
     const tab = this.tabs[n] as Tab
     const made = madeIn(tab)
-    tab.workspaceStore.leave(tab.app.store.getState())
+    tab.workspaceStore.backUpOnUnload(tab.app.store.getState())
     tab.persistence.stop()
-    if (!this.isFailing && tab.workspaceStore.hasKeptAll) for (const word of made) this.confirmed.add(word)
+    if (!this.isFailing && tab.workspaceStore.hasSavedAll) for (const word of made) this.confirmed.add(word)
     this.tabs[n] = await this.open(tab.app.store.getState().workspace)
   }
 
   private async another(tab: Tab): Promise<void> {
     const runs = await tab.workspaceStore.list()
     const run = runs[this.any(Math.min(runs.length, 5) || 1)]
-    if (run) await openStored(tab.app.opener, run.id)
+    if (run) await openStoredWorkspace(tab.app.opener, run.id)
   }
 
   private async duplicate({ app }: Tab): Promise<void> {

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import { openLink } from '../links/opening.ts'
 import { nearApp } from '../nearApp.fixture.ts'
-import { keepLearning } from '../learning/learning.ts'
+import { createLearningStore } from '../learning/learning.ts'
 import RELEASED from './released.fixture.json' with { type: 'json' }
 import { memoryStorage } from './storage.fixture.ts'
 
@@ -20,7 +20,7 @@ it('branches, markers, the storyboard and settings of the released version are r
   const browser = releasedBrowser()
   const { app } = nearApp(browser)
   await openLink(app.opener, '', { restore: true })
-  const { branches, order, settings, lang } = app.store.getState()
+  const { branches, branchIds: order, settings, lang } = app.store.getState()
   expect(order).toEqual(['b0', 'b1'])
   expect(branches['b0']).toMatchObject({ parent: null, markers: [{ ordinal: 150, at: 5000, name: '' }] })
   expect(branches['b1']).toMatchObject({
@@ -40,7 +40,7 @@ it('branches, markers, the storyboard and settings of the released version are r
 
 it('progress of the released version is read, and its storage entries stay unchanged', () => {
   const { kept, storage } = releasedBrowser()
-  expect(keepLearning(storage, () => undefined).store.getState()).toMatchObject({
+  expect(createLearningStore(storage, () => undefined).store.getState()).toMatchObject({
     lessons: { 'saying-no': { reached: 4, done: false } },
     predicted: { framework: { right: 0, wrong: 1 }, answer: { right: 1, wrong: 0 } },
     missed: { '7wt2un': ['framework:88:agent-1'] },

@@ -2,7 +2,7 @@
 import { parseScenario } from '#model/scenario/parse.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import type { SessionWriter } from '../session/sessionWriter.ts'
-import { freshBranch } from '../session/edits.ts'
+import { createBranch } from '../session/edits.ts'
 import type { Branch, Cursor } from '../session/session.ts'
 import type { SavedBranch, Workspace } from './workspace.ts'
 
@@ -10,7 +10,7 @@ function restoreBranch(saved: SavedBranch): Branch[] {
   const { id, name, document, cursor, seen = cursor.ordinal } = saved
   const parsed = parseScenario(document)
   if (!parsed.ok) return []
-  return [{ ...freshBranch(id, name, { document, scenario: parsed.value }, new TraceStore(), 0), ...saved, seen }]
+  return [{ ...createBranch(id, name, { document, scenario: parsed.value }, new TraceStore(), 0), ...saved, seen }]
 }
 
 /** Replaces the open workspace. `at`: cursor instead of the stored one. Returns false if no branch can be opened. */
@@ -19,13 +19,13 @@ export function openWorkspace(writer: SessionWriter, workspace: Workspace, at: C
   const branches = workspace.branches.flatMap(restoreBranch)
   const current = branches.find((branch) => branch.id === workspace.current) ?? branches[0]
   if (!current) return false
-  for (const one of writer.session.order) writer.close(one)
+  for (const one of writer.session.branchIds) writer.close(one)
   const cursor = at ?? current.cursor
   const seen = Math.max(current.seen, cursor.ordinal)
   const here: Branch = { ...current, cursor, seen, epoch: writer.nextEpoch() }
   writer.set({
     branches: { ...Object.fromEntries(branches.map((branch) => [branch.id, branch])), [here.id]: here },
-    order: branches.map((branch) => branch.id),
+    branchIds: branches.map((branch) => branch.id),
     current: here.id,
     cursor,
     base,
@@ -40,6 +40,6 @@ export function openWorkspace(writer: SessionWriter, workspace: Workspace, at: C
     selection: null,
     opening: true,
   })
-  writer.send(here, null)
+  writer.sendToWorker(here, null)
   return true
 }

@@ -13,7 +13,7 @@ function partsOf(branch: Branch | undefined): readonly unknown[] {
   return [document, name, isNamed, markers, frames, undo, redo]
 }
 
-export function userWork({ order, branches, drafts, branchSteps, isImported }: Session): UserWork {
+export function userWork({ branchIds: order, branches, drafts, branchSteps, isImported }: Session): UserWork {
   return [drafts, branchSteps, isImported, ...order.flatMap((id) => [id, ...partsOf(branches[id])])]
 }
 
@@ -23,7 +23,7 @@ export function isSameWork(a: UserWork, b: UserWork): boolean {
 
 /** Whether a session needs to be stored: an unchanged built-in scenario does not. */
 export function isWorthKeeping(session: Session): boolean {
-  const { base, order, branches, drafts, embed, branchSteps = [] } = session
+  const { base, branchIds: order, branches, drafts, embed, branchSteps = [] } = session
   if (order.length === 0) return false
   const hasEdits = (id: string): boolean => {
     const { markers, frames = [], isNamed, undo, redo } = branches[id] as Branch

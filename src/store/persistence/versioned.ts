@@ -4,28 +4,28 @@
  */
 import { hashText } from '#base/rng.ts'
 import { asObject, parseOrUndefined } from '#base/json.ts'
-import { type Failure, failureOf, tryStorage } from './failure.ts'
+import { type StorageFailure, failureOf, tryStorage } from './failure.ts'
 
-export type Store = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>
+export type LocalStorage = Pick<Storage, 'getItem' | 'setItem' | 'removeItem'>
 
 type Entry = Readonly<Record<string, unknown>>
 
 const parseEntry = (text: string | null): Entry | undefined => asObject(parseOrUndefined(text ?? ''))
 
 /** The key that this version reads and writes: a separate one if the entry belongs to a newer version. */
-function ownKey(store: Store, key: string, version: number): string {
+function ownKey(store: LocalStorage, key: string, version: number): string {
   const found = parseEntry(store.getItem(key))?.['version']
   return typeof found === 'number' && found > version ? `${key}.v${version}` : key
 }
 
 /** The stored entry; null if there is none or it is not readable. */
-export function readVersioned(store: Store, key: string, version: number): Entry | null {
+export function readVersioned(store: LocalStorage, key: string, version: number): Entry | null {
   const value = tryStorage(() => parseEntry(store.getItem(ownKey(store, key, version))))
   return value?.['version'] === version ? value : null
 }
 
 /** Copies an unreadable text to a backup key; returns false if that copy already exists or storage fails. */
-export function setAside(store: Store, key: string, text: string): boolean {
+export function backUpUnreadable(store: LocalStorage, key: string, text: string): boolean {
   const backupKey = `${key}.unread-${hashText(text).toString(36)}`
   try {
     if (store.getItem(backupKey) !== null) return false
@@ -37,12 +37,17 @@ export function setAside(store: Store, key: string, text: string): boolean {
 }
 
 /** Writes an entry. Returns the reason of a failure, `aside` if an unreadable entry was backed up, else null. */
-export function writeVersioned(store: Store, key: string, version: number, value: object): Failure | 'aside' | null {
+export function writeVersioned(
+  store: LocalStorage,
+  key: string,
+  version: number,
+  value: object,
+): StorageFailure | 'aside' | null {
   try {
     const own = ownKey(store, key, version)
     const before = store.getItem(own)
     const isUnreadable = before !== null && parseEntry(before)?.['version'] !== version
-    const isBackedUp = isUnreadable && setAside(store, key, before)
+    const isBackedUp = isUnreadable && backUpUnreadable(store, key, before)
     store.setItem(own, JSON.stringify({ version, ...value }))
     return isBackedUp ? 'aside' : null
   } catch (error) {

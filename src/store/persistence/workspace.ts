@@ -8,7 +8,7 @@ import { hashText } from '#base/rng.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { printScenario } from '#model/scenario/print.ts'
-import { madeOf } from '../session/branchName.ts'
+import { parseGeneratedName } from '../session/branchName.ts'
 import { MAX_MARKER_NAME, MAX_MARKERS } from '../session/markers.ts'
 import type { Branch, BranchStep, Cursor, Marker, SavedFrame, Session } from '../session/session.ts'
 
@@ -49,7 +49,7 @@ export interface Workspace {
 }
 
 /** Summary of a workspace, for lists and look-ups that need no documents. */
-export interface Summary {
+export interface WorkspaceSummary {
   readonly id: string
   readonly title: ScenarioDocument['title'] | null
   readonly base: string | null
@@ -62,11 +62,11 @@ export interface Summary {
 
 const HASHES = new WeakMap<ScenarioDocument, number>()
 
-export function hashOf(document: ScenarioDocument): number {
+export function documentHash(document: ScenarioDocument): number {
   return getOrAdd(HASHES, document, () => hashText(printScenario(document)))
 }
 
-export function summaryOf({ id, base, savedAtMs, current, branches }: Workspace): Summary {
+export function summaryOf({ id, base, savedAtMs, current, branches }: Workspace): WorkspaceSummary {
   const shown = branches.find((branch) => branch.id === current) ?? branches[0]
   return {
     id,
@@ -75,7 +75,7 @@ export function summaryOf({ id, base, savedAtMs, current, branches }: Workspace)
     savedAtMs,
     branches: branches.length,
     markers: branches.reduce((sum, { markers }) => sum + markers.length, 0),
-    hashes: branches.map(({ document }) => hashOf(document)),
+    hashes: branches.map(({ document }) => documentHash(document)),
   }
 }
 
@@ -89,7 +89,7 @@ function savedBranch(branch: Branch, { ordinal, at }: Cursor): SavedBranch {
 
 /** The parts of a workspace that come from the session, in their stored form. */
 export function savedWork(session: Session): Omit<Workspace, 'id' | 'edition' | 'savedAtMs' | 'unread'> {
-  const { base, current, drafts, order, cursor, isImported = false, branchSteps = [] } = session
+  const { base, current, drafts, branchIds: order, cursor, isImported = false, branchSteps = [] } = session
   const open = order.flatMap((id) => session.branches[id] ?? [])
   const branches = open.map((branch) => savedBranch(branch, branch.id === current ? cursor : branch.cursor))
   const closed = branchSteps
@@ -102,7 +102,7 @@ function integerOr(value: unknown, fallback: number): number {
   return Number.isInteger(value) ? (value as number) : fallback
 }
 
-function markerOf(value: unknown): Marker[] {
+function parseMarker(value: unknown): Marker[] {
   if (!isPlainObject(value)) return []
   const { ordinal, at, name } = value
   if (!Number.isInteger(ordinal) || !Number.isInteger(at) || typeof name !== 'string') return []
@@ -117,7 +117,7 @@ function isSize(value: unknown): value is number {
  * Parses a storyboard frame; returns an empty list if it is invalid. The picture is decompressed when the storyboard is
  * shown.
  */
-export function frameOf(value: unknown): SavedFrame[] {
+export function parseSavedFrame(value: unknown): SavedFrame[] {
   if (!isPlainObject(value)) return []
   const { caption, ordinal, at, width, height, z } = value
   if (typeof caption !== 'string' || typeof z !== 'string' || !isSize(width) || !isSize(height)) return []
@@ -126,16 +126,16 @@ export function frameOf(value: unknown): SavedFrame[] {
 }
 
 /** Documents of undo or redo. */
-function stepsOf(value: unknown): readonly ScenarioDocument[] {
+function parseUndoStack(value: unknown): readonly ScenarioDocument[] {
   return asObjects(value) as unknown as ScenarioDocument[] // -- validated when they are used
 }
 
-function branchOf(value: unknown): SavedBranch | null {
+function parseBranch(value: unknown): SavedBranch | null {
   if (!isPlainObject(value)) return null
   const { id, name, isNamed, parent, forkedAtMs, document, cursor, seen, markers, frames, undo, redo } = value
   if (typeof id !== 'string' || !/^b\d{1,6}$/.test(id) || typeof name !== 'string') return null
   if (!parseScenario(document).ok) return null
-  const made = madeOf(value['made'])
+  const made = parseGeneratedName(value['made'])
   const place = asObject(cursor) ?? {}
   const ordinal = integerOr(place['ordinal'], -1)
   return {
@@ -148,35 +148,35 @@ function branchOf(value: unknown): SavedBranch | null {
     document: document as ScenarioDocument,
     cursor: { ordinal, at: integerOr(place['at'], 0) },
     seen: integerOr(seen, ordinal),
-    markers: asList(markers).slice(0, MAX_MARKERS).flatMap(markerOf),
-    ...(Array.isArray(frames) ? { frames: frames.slice(0, MAX_FRAMES).flatMap(frameOf) } : {}),
-    undo: stepsOf(undo),
-    redo: stepsOf(redo),
+    markers: asList(markers).slice(0, MAX_MARKERS).flatMap(parseMarker),
+    ...(Array.isArray(frames) ? { frames: frames.slice(0, MAX_FRAMES).flatMap(parseSavedFrame) } : {}),
+    undo: parseUndoStack(undo),
+    redo: parseUndoStack(redo),
   }
 }
 
-function closedOf(value: Fields): ClosedBranch[] {
-  const branch = branchOf(value['branch'])
+function parseClosedBranch(value: Fields): ClosedBranch[] {
+  const branch = parseBranch(value['branch'])
   const counts = Object.entries(asObject(value['edits']) ?? {})
   const edits = Object.fromEntries(counts.map(([id, count]) => [id, Math.min(integerOr(count, 0), MAX_UNDO_STEPS)]))
   const to = value['to'] === 'redo' ? 'redo' : 'undo'
   return branch ? [{ branch, to, index: integerOr(value['index'], 0), edits }] : []
 }
 
-function draftsOf(value: unknown): Readonly<Record<string, string>> {
+function parseDrafts(value: unknown): Readonly<Record<string, string>> {
   const entries = Object.entries(asObject(value) ?? {})
   return Object.fromEntries(entries.filter((entry): entry is [string, string] => typeof entry[1] === 'string'))
 }
 
 /** Whether a newer version wrote the entry, which must then stay unchanged. */
-export function isNewer(value: unknown): boolean {
+export function isFromNewerVersion(value: unknown): boolean {
   return isPlainObject(value) && typeof value['version'] === 'number' && value['version'] > WORKSPACE_VERSION
 }
 
 /** Parses a workspace and its readable branches; returns null if there are none. */
 export function parseWorkspace(value: unknown, id: string): Workspace | null {
   if (!isPlainObject(value) || value['version'] !== WORKSPACE_VERSION || !Array.isArray(value['branches'])) return null
-  const read = value['branches'].map((branch: unknown) => ({ value: branch, branch: branchOf(branch) }))
+  const read = value['branches'].map((branch: unknown) => ({ value: branch, branch: parseBranch(branch) }))
   const branches = read.flatMap(({ branch }) => (branch ? [branch] : []))
   const first = branches[0]
   if (!first) return null
@@ -187,9 +187,9 @@ export function parseWorkspace(value: unknown, id: string): Workspace | null {
     savedAtMs: integerOr(value['savedAtMs'], 0),
     current: branches.some((branch) => branch.id === value['current']) ? String(value['current']) : first.id,
     branches,
-    drafts: draftsOf(value['drafts']),
+    drafts: parseDrafts(value['drafts']),
     isImported: value['isImported'] === true,
-    closed: asObjects(value['closed']).flatMap(closedOf),
+    closed: asObjects(value['closed']).flatMap(parseClosedBranch),
     unread: [...asList(value['unread']), ...read.flatMap((one) => (one.branch ? [] : [one.value]))],
   }
 }

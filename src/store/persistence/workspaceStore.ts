@@ -8,18 +8,18 @@ import { hashText } from '#base/rng.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { minimalDocument } from '#model/scenario/print.ts'
 import type { Session } from '../session/session.ts'
-import { HINT_KEY, RELEASED_KEY } from './persistence.ts'
+import { HAS_WORKSPACES_KEY, LEGACY_WORKSPACE_KEY } from './persistence.ts'
 import type { KeyValueStorage, Puts } from './storage.ts'
 import { isSameWork, isWorthKeeping, type UserWork, userWork } from './userWork.ts'
-import { type Failure, failureOf, tryStorage } from './failure.ts'
-import { withReleasedBoards } from './releasedBoards.ts'
-import { setAside, type Store } from './versioned.ts'
+import { type StorageFailure, failureOf, tryStorage } from './failure.ts'
+import { withLegacyStoryboards } from './legacyStoryboards.ts'
+import { backUpUnreadable, type LocalStorage } from './versioned.ts'
 import {
-  hashOf,
-  isNewer,
+  documentHash,
+  isFromNewerVersion,
   parseWorkspace,
   savedWork,
-  type Summary,
+  type WorkspaceSummary,
   summaryOf,
   type Workspace,
   WORKSPACE_VERSION,
@@ -32,7 +32,7 @@ const LEGACY_ID_PREFIX = 'v1-'
 const LEAVING_KEY = 'mesoscope.leaving'
 
 /** `unread`: some stored branches cannot be parsed. `aside`: an unreadable entry was copied to a backup key. */
-export type Trouble = Failure | 'unread' | 'aside'
+export type StorageProblem = StorageFailure | 'unread' | 'aside'
 
 interface KnownEdition {
   readonly edition: number
@@ -48,10 +48,10 @@ interface Write {
 
 export interface WorkspaceStoreOptions {
   readonly entryStorage: KeyValueStorage
-  readonly storage: Store
+  readonly storage: LocalStorage
   readonly nowMs: () => number
   readonly freshId: () => string
-  readonly tell: (trouble: Trouble, count: number) => void
+  readonly tell: (trouble: StorageProblem, count: number) => void
 }
 
 export class WorkspaceStore {
@@ -74,22 +74,22 @@ export class WorkspaceStore {
   }
 
   /** Sets a function that writes pending changes; it is called before each read. */
-  readsAfter(flush: () => Promise<void>): void {
+  setFlushBeforeRead(flush: () => Promise<void>): void {
     this.flush = flush
   }
 
   /** Whether all saved workspaces were written successfully. */
-  get hasKeptAll(): boolean {
+  get hasSavedAll(): boolean {
     return this.failedWrites.size === 0
   }
 
   /** The current id of a workspace in this tab. */
-  nowOf(id: string): string {
+  currentIdOf(id: string): string {
     return this.forkedIds.get(id) ?? id
   }
 
   /** Records the state of a workspace that was just opened; later changes are compared with it. */
-  adopt(session: Session): void {
+  recordOpenedState(session: Session): void {
     const known = this.known.get(session.workspace)
     if (known?.made === null) this.known.set(session.workspace, { ...known, made: userWork(session) })
   }
@@ -98,7 +98,7 @@ export class WorkspaceStore {
   save(session: Session): Promise<void> {
     const made = userWork(session)
     return this.enqueue(async () => {
-      const id = this.nowOf(session.workspace)
+      const id = this.currentIdOf(session.workspace)
       if (!this.known.has(id) && !isWorthKeeping(session)) return
       await this.write({ workspace: this.workspaceOf(id, session), made })
     })
@@ -113,8 +113,8 @@ export class WorkspaceStore {
    * Called when the page closes and asynchronous writes may not finish: an unwritten change is stored in
    * `localStorage`.
    */
-  leave(session: Session): void {
-    const id = this.nowOf(session.workspace)
+  backUpOnUnload(session: Session): void {
+    const id = this.currentIdOf(session.workspace)
     const made = this.known.get(id)?.made
     if ((made && isSameWork(made, userWork(session))) || !isWorthKeeping(session)) return
     const entry = { version: WORKSPACE_VERSION, tab: this.tab, ...this.workspaceOf(id, session) }
@@ -184,7 +184,7 @@ export class WorkspaceStore {
 
   /** The newest workspace with a branch whose document equals `document`; its `current` is that branch. */
   async find(document: ScenarioDocument, base: string | null): Promise<Workspace | null> {
-    const hash = hashOf(document)
+    const hash = documentHash(document)
     const wanted = minimalDocument(document)
     const likely = (await this.list()).filter((one) => one.base === base && one.hashes.includes(hash))
     for (const { id } of likely) {
@@ -197,9 +197,9 @@ export class WorkspaceStore {
   }
 
   /** Summaries of all workspaces, the newest first. */
-  list(): Promise<readonly Summary[]> {
+  list(): Promise<readonly WorkspaceSummary[]> {
     return this.afterWrites(async () => {
-      const saved = (await this.options.entryStorage.list('summary/').catch(() => [])) as readonly Summary[]
+      const saved = (await this.options.entryStorage.list('summary/').catch(() => [])) as readonly WorkspaceSummary[]
       const unsaved = [...this.failedWrites.values()].map(({ workspace }) => summaryOf(workspace))
       const others = saved.filter(({ id }) => !this.failedWrites.has(id))
       return [...unsaved, ...others].toSorted((a, b) => b.savedAtMs - a.savedAtMs)
@@ -257,7 +257,7 @@ export class WorkspaceStore {
 
   private markHasWorkspaces(): void {
     // Without this hint, a new tab does not look for workspaces automatically; the list of runs still shows them.
-    tryStorage(() => this.options.storage.setItem(HINT_KEY, '1'))
+    tryStorage(() => this.options.storage.setItem(HAS_WORKSPACES_KEY, '1'))
   }
 
   private async put({ workspace, made }: Write): Promise<void> {
@@ -266,7 +266,8 @@ export class WorkspaceStore {
     const isChanged = !known?.made || !isSameWork(known.made, made)
     let saved: Workspace | null = null
     await this.options.entryStorage.change([`workspace/${id}`], ([stored]) => {
-      const isConflict = stored !== undefined && (isNewer(stored) || editionOf(stored) !== (known?.edition ?? 0))
+      const isConflict =
+        stored !== undefined && (isFromNewerVersion(stored) || editionOf(stored) !== (known?.edition ?? 0))
       saved = null
       // If only the cursor has moved, no separate workspace is created.
       if (isConflict && !isChanged) return {}
@@ -285,14 +286,14 @@ export class WorkspaceStore {
   /** Migrates an earlier release's workspace once. Its entry stays, in case the site is rolled back to that release. */
   private async migrateLegacyWorkspace(): Promise<void> {
     const { storage, entryStorage, nowMs, tell } = this.options
-    const text = tryStorage(() => storage.getItem(RELEASED_KEY)) ?? null
+    const text = tryStorage(() => storage.getItem(LEGACY_WORKSPACE_KEY)) ?? null
     if (text === null) return
     const id = `${LEGACY_ID_PREFIX}${hashText(text).toString(36)}`
     const value = parseOrUndefined(text)
     const read = parseWorkspace(value, id)
-    const workspace = read && withReleasedBoards(read, storage)
+    const workspace = read && withLegacyStoryboards(read, storage)
     if (!workspace) {
-      if (!isNewer(value) && setAside(storage, RELEASED_KEY, text)) tell('aside', 1)
+      if (!isFromNewerVersion(value) && backUpUnreadable(storage, LEGACY_WORKSPACE_KEY, text)) tell('aside', 1)
       return
     }
     const puts = putsOf({ ...workspace, savedAtMs: nowMs() })

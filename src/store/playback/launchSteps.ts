@@ -1,7 +1,7 @@
 /** Indexes the messages of a run that are among the twelve launch steps of the DC/OS figure. Grows with the trace. */
 import type { IntColumn } from '#derive/trace/columns.ts'
 import { Ordinals } from '#derive/trace/ordinals.ts'
-import { perTrace } from '#derive/trace/perTrace.ts'
+import { memoizePerTrace } from '#derive/trace/perTrace.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 
@@ -43,4 +43,4 @@ export class LaunchSteps {
 }
 
 /** The memoized launch steps of a trace, up to date; rebuilt after the trace was truncated. */
-export const launchStepsIn = perTrace((trace) => new LaunchSteps(trace))
+export const launchStepsIn = memoizePerTrace((trace) => new LaunchSteps(trace))

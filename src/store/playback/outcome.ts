@@ -6,11 +6,11 @@ import { loadDictionary } from '#content/locales/index.ts'
 import { type Lang, makeWords } from '#content/locales/words.ts'
 import type { Change } from '#derive/outcome.ts'
 import type { App } from '../app.ts'
-import { isLive, live } from '../live/live.ts'
+import { isLive, liveStore } from '../live/live.ts'
 import { currentBranch } from '../session/session.ts'
 
 async function loadOutcomeCode(lang: Lang) {
-  const [{ overviewOf }, { outcomeOf }, dictionary] = await Promise.all([
+  const [{ overviewOf }, { findOutcomeRecord: outcomeOf }, dictionary] = await Promise.all([
     import('#derive/overview/overview.ts'),
     import('#derive/outcome.ts'),
     loadDictionary(lang),
@@ -34,7 +34,7 @@ function pauseAtOutcome(app: App, { overviewOf, outcomeOf, words }: OutcomeCode,
   const onSessionChange = (): void => {
     const session = store.getState()
     const branch = currentBranch(session)
-    const { trace, scenario, halted, aheadMs } = branch
+    const { trace, scenario, halted, simulatedUntilMs: aheadMs } = branch
     const overview = overviewOf(trace, scenario, words)
     if (!session.playing || branch.epoch !== epoch) {
       unsubscribe()
@@ -70,7 +70,7 @@ export function playToOutcome(
   if (lesson !== null && !lesson.parts[part]?.goal) return
   intents.setPlaying(true)
   // A live cluster cannot pause at the outcome, so playback follows its present instead.
-  if (isLive(store.getState())) return live.setState({ follows: true })
+  if (isLive(store.getState())) return liveStore.setState({ follows: true })
   const { epoch } = currentBranch(store.getState())
   const { lang } = store.getState()
   if (cachedCode?.words.lang === lang) return pauseAtOutcome(app, cachedCode, change, epoch)

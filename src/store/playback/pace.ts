@@ -1,16 +1,16 @@
 /** What the Overview is showing and animating, and why playing has paused by itself. */
-import type { Stop } from '#derive/overview/chapter.ts'
+import type { PlaybackStop } from '#derive/overview/chapter.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import { createStore, type StoreApi } from 'zustand/vanilla'
 import type { Cursor } from '../session/session.ts'
 
 /** A row whose message is travelling. The cursor moves to its stop when it arrives. */
 export interface Flight {
-  readonly stop: Stop
+  readonly stop: PlaybackStop
   readonly durationMs: number
 }
 
-export interface Pace {
+export interface PlaybackStatus {
   readonly flight: Flight | null
   /** Why playback paused by itself. Valid only while the session's cursor is still this `cursor`. */
   readonly pause: { readonly reason: 'outcome' | 'quiet'; readonly cursor: Cursor } | null
@@ -18,8 +18,8 @@ export interface Pace {
   readonly owner: Owner | null
 }
 
-export type PaceStore = StoreApi<Pace>
+export type PaceStore = StoreApi<PlaybackStatus>
 
 export function makePace(): PaceStore {
-  return createStore<Pace>(() => ({ flight: null, pause: null, owner: null }))
+  return createStore<PlaybackStatus>(() => ({ flight: null, pause: null, owner: null }))
 }

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { WORDS } from '#derive/diagram/diagram.fixture.ts'
-import { diagramOf } from '#derive/diagram/diagram.ts'
-import { live } from '../live/live.ts'
+import { diagramModelOf } from '#derive/diagram/diagram.ts'
+import { liveStore } from '../live/live.ts'
 import { nearApp } from '../nearApp.fixture.ts'
 import { currentBranch } from '../session/session.ts'
 
@@ -29,7 +29,7 @@ it('plays through the records of a millisecond in which the simulation has pause
   const at = trace.at[ordinal] as number
   expect(ordinal).toBeGreaterThan(100)
   intents.seek({ ordinal, at })
-  store.setState({ branches: { [branch.id]: { ...branch, aheadMs: at, halted: null } } })
+  store.setState({ branches: { [branch.id]: { ...branch, simulatedUntilMs: at, halted: null } } })
   intents.setPlaying(true)
   await vi.advanceTimersByTimeAsync(2000)
   expect(store.getState().cursor.ordinal).toBeGreaterThan(ordinal)
@@ -47,7 +47,7 @@ it('plays on through a quiet time that is longer than what is simulated ahead', 
   intents.openDocument(document, { name: '', base: null })
   intents.setView({ depth: 1 })
   work()
-  const { trace, aheadMs } = currentBranch(store.getState())
+  const { trace, simulatedUntilMs: aheadMs } = currentBranch(store.getState())
   intents.seek({ ordinal: trace.ordinalAt(1000), at: 1000 })
   intents.setSpeed(16)
   intents.setPlaying(true)
@@ -87,8 +87,8 @@ describe('a followed live run', () => {
     intents.setView({ depth: 1 })
     work()
     const { workspace, current } = store.getState()
-    live.setState({ shownIn: { workspace, branch: current }, follows })
-    onTestFinished(() => live.setState({ shownIn: null, follows: false }))
+    liveStore.setState({ shownIn: { workspace, branch: current }, follows })
+    onTestFinished(() => liveStore.setState({ shownIn: null, follows: false }))
     const { trace } = currentBranch(store.getState())
     const ordinal = trace.ordinalAt(1000)
     intents.seek({ ordinal, at: 1000 })
@@ -128,7 +128,7 @@ describe('following an instance', () => {
     const { trace, scenario } = currentBranch(app.store.getState())
     const body = () => {
       const { view, cursor } = app.store.getState()
-      const diagram = diagramOf(trace, scenario, view, WORDS)
+      const diagram = diagramModelOf(trace, scenario, view, WORDS)
       return diagram.bodyAt(diagram.openAt(cursor.ordinal), cursor.ordinal)
     }
     return { app, work, trace, body }
@@ -137,7 +137,7 @@ describe('following an instance', () => {
   it.each([1, 2, 3] as const)('moves by one row with Next, and returns with Back, at depth %i', (depth) => {
     const { app, work, trace, body } = launched()
     app.intents.setView({ depth })
-    app.playback.land(trace.ordinalAt(10_000))
+    app.playback.jumpToRecord(trace.ordinalAt(10_000))
     const arrived = () =>
       body()
         .slice(0, body().newest + 1)
@@ -160,7 +160,7 @@ describe('following an instance', () => {
     const last = trace.type.findLastIndex(
       (_, i) => i < trace.count && trace.typeOf(i) === 'delivered' && trace.stepOf(i) === 7,
     )
-    app.playback.land(last)
+    app.playback.jumpToRecord(last)
     expect(body().follow?.current.label).toBe('everything')
     app.intents.setView({ depth: 2 })
     expect(app.store.getState().cursor.ordinal).toBe(last)

@@ -47,7 +47,7 @@ export class Playback {
 
   /** Moves to the end of the scenario, or to the last simulated record if that is later. */
   toEnd(): void {
-    const { trace, scenario, halted, aheadMs } = currentBranch(this.store.getState())
+    const { trace, scenario, halted, simulatedUntilMs: aheadMs } = currentBranch(this.store.getState())
     const endMs = plannedEndMs(scenario)
     if (halted === null && endMs > aheadMs) return this.seekTime(endMs)
     this.intents.setPlaying(false)
@@ -57,7 +57,7 @@ export class Playback {
   /** Moves to a virtual time and stops playing. If that is not simulated yet, the cursor finds its record later. */
   seekTime(atMs: number): void {
     if (atMs <= 0) return this.toStart()
-    const { trace, halted, aheadMs } = currentBranch(this.store.getState())
+    const { trace, halted, simulatedUntilMs: aheadMs } = currentBranch(this.store.getState())
     const at = halted === null || halted === 'quiet' ? atMs : Math.min(atMs, aheadMs)
     this.intents.setPlaying(false)
     this.intents.seek({ ordinal: trace.ordinalAt(halted === null ? Math.min(at, aheadMs) : at), at })
@@ -74,22 +74,22 @@ export class Playback {
     const isOnTheWay = playing && playUntil !== null
     const target = view.figure === 'overview' ? null : isOnTheWay ? playUntil : (this.launchStep(1)?.ordinal ?? null)
     if (target === null) this.step(1)
-    else if (reducedMotion || isOnTheWay) this.land(target)
+    else if (reducedMotion || isOnTheWay) this.jumpToRecord(target)
     else this.intents.playUntil(target)
   }
 
   previousLaunchStep(): void {
     if (this.store.getState().view.figure === 'overview') this.step(-1)
-    else withDiagram(() => this.land(this.launchStep(-1)?.ordinal ?? -1))
+    else withDiagram(() => this.jumpToRecord(this.launchStep(-1)?.ordinal ?? -1))
   }
 
   /** Moves the cursor to a record and stops playing. */
-  land(ordinal: number): void {
+  jumpToRecord(ordinal: number): void {
     const { trace } = currentBranch(this.store.getState())
     this.intents.setPlaying(false)
     const to = Math.max(-1, Math.min(ordinal, trace.count - 1))
     this.intents.seek({ ordinal: to, at: to < 0 ? 0 : (trace.at[to] as number) })
-    diagramCode()?.followCursor(this.store.getState(), this.intents)
+    diagramCode()?.followInstanceAtCursor(this.store.getState(), this.intents)
   }
 
   /** Returns to the start if the cursor is at the end of a finished run, so that Play replays it. */

@@ -3,9 +3,9 @@
  * `ordinal`) on which the cursor lands. A "flight" is the animation of the row's arrow, after which the cursor moves.
  * The worker simulates concurrently: it has reached `aheadMs`, and `halted` is set once the run has ended.
  */
-import type { Stop } from '#derive/overview/chapter.ts'
+import type { PlaybackStop } from '#derive/overview/chapter.ts'
 import type { App } from '../app.ts'
-import { isLive, live } from '../live/live.ts'
+import { isLive, liveStore } from '../live/live.ts'
 import type { DiagramCode } from '../session/diagramCode.ts'
 import { currentBranch, type Cursor, type Session } from '../session/session.ts'
 
@@ -26,7 +26,7 @@ export type Host = Pick<App, 'store' | 'intents' | 'playback' | 'opener' | 'redu
 
 /** Whether the user follows a live run: its end moves on, so playing waits there instead of stopping. */
 export function isFollowed(session: Session): boolean {
-  return live.getState().follows && isLive(session)
+  return liveStore.getState().follows && isLive(session)
 }
 
 /**
@@ -35,7 +35,7 @@ export function isFollowed(session: Session): boolean {
  * moves on through them.
  */
 function isSimulationBehind(session: Session): boolean {
-  const { aheadMs, halted, trace } = currentBranch(session)
+  const { simulatedUntilMs: aheadMs, halted, trace } = currentBranch(session)
   if (halted !== null || aheadMs > session.cursor.at) return false
   const next = session.cursor.ordinal + 1
   return next >= trace.count || (trace.at[next] as number) > aheadMs
@@ -63,7 +63,7 @@ export class RowPlayer {
   start(): () => void {
     const { store, intents } = this.app
     const unsubscribe = store.subscribe((session, before) => this.onChange(session, before))
-    this.diagram.followCursor(store.getState(), intents)
+    this.diagram.followInstanceAtCursor(store.getState(), intents)
     this.proceed()
     return () => {
       unsubscribe()
@@ -92,13 +92,14 @@ export class RowPlayer {
   }
 
   private onChange(session: Session, before: Session): void {
-    if (this.isSeeking || session.order.length === 0) return
+    if (this.isSeeking || session.branchIds.length === 0) return
     const isEdited = !isLive(session) && currentBranch(session).epoch !== before.branches[before.current]?.epoch
     const isOtherDepth = session.view.depth !== before.view.depth || session.view.figure !== before.view.figure
     if (session.cursor !== before.cursor || session.current !== before.current || isEdited) this.cancel()
     else if ((before.playing && !session.playing) || isOtherDepth) this.finishFlight()
-    const hasOpened = (before.opening && !session.opening) || (before.replaying ?? null) !== (session.replaying ?? null)
-    if (isOtherDepth || hasOpened) this.diagram.followCursor(this.app.store.getState(), this.app.intents)
+    const hasOpened =
+      (before.opening && !session.opening) || (before.replayTarget ?? null) !== (session.replayTarget ?? null)
+    if (isOtherDepth || hasOpened) this.diagram.followInstanceAtCursor(this.app.store.getState(), this.app.intents)
     // Let other subscribers run first: a lesson may pause playback, or set `playUntil` from the new records.
     if (session.cursor === before.cursor && session.playing) queueMicrotask(() => this.proceed())
     else this.proceed()
@@ -132,7 +133,7 @@ export class RowPlayer {
     }, ms)
   }
 
-  private fly(stop: Stop, speed: number): void {
+  private fly(stop: PlaybackStop, speed: number): void {
     const isMotionReduced = this.app.reducedMotion()
     const arrive = (): void => {
       this.seek(stop.ordinal)
@@ -153,11 +154,11 @@ export class RowPlayer {
     if (
       this.timer !== null ||
       !(playing || this.isStepPending) ||
-      session.order.length === 0 ||
+      session.branchIds.length === 0 ||
       isSimulationBehind(session)
     )
       return
-    const { trace, halted, aheadMs } = currentBranch(session)
+    const { trace, halted, simulatedUntilMs: aheadMs } = currentBranch(session)
     const isSimulated = (ordinal: number): boolean =>
       ordinal < trace.count && (halted !== null || (trace.at[ordinal] as number) <= aheadMs)
     const found = this.diagram.stopsIn(session).nextStop(cursor.ordinal)
@@ -167,7 +168,7 @@ export class RowPlayer {
     if (playing && endsInRow && stop && stop.ordinal > playUntil && trace.at[stop.ordinal] === trace.at[playUntil])
       return this.fly({ ...stop, ordinal: playUntil }, paceOf(session))
     if (playing && playUntil !== null && isSimulated(playUntil) && (stop?.ordinal ?? Infinity) > playUntil)
-      return this.app.playback.land(Math.max(playUntil, cursor.ordinal))
+      return this.app.playback.jumpToRecord(Math.max(playUntil, cursor.ordinal))
     if (isFollowed(session) && playing) return this.followLive(stop)
     if (!stop) return this.handleNoNextRow()
     this.isStepPending = false
@@ -178,9 +179,9 @@ export class RowPlayer {
   }
 
   /** The stops from `stop` up to the ordinal `until`, at most `BACKLOG.jump` of them. */
-  private backlog(stop: Stop | null, until: number): readonly Stop[] {
+  private backlog(stop: PlaybackStop | null, until: number): readonly PlaybackStop[] {
     const stops = this.diagram.stopsIn(this.app.store.getState())
-    const found: Stop[] = []
+    const found: PlaybackStop[] = []
     for (
       let next = stop;
       next && next.ordinal <= until && found.length < BACKLOG.jump;
@@ -190,7 +191,7 @@ export class RowPlayer {
     return found
   }
 
-  private followLive(stop: Stop | null): void {
+  private followLive(stop: PlaybackStop | null): void {
     const session = this.app.store.getState()
     const { trace, halted } = currentBranch(session)
     const { length } = this.backlog(stop, Infinity)
@@ -208,7 +209,7 @@ export class RowPlayer {
     const { trace, halted, scenario } = currentBranch(store.getState())
     const last = trace.count - 1
     if (halted === null && last < cursor.ordinal + SEARCH_RECORDS - 1) {
-      if (this.searchedFrom !== cursor) opener.writer.reach(cursor.ordinal + SEARCH_RECORDS)
+      if (this.searchedFrom !== cursor) opener.writer.simulateUpTo(cursor.ordinal + SEARCH_RECORDS)
       this.searchedFrom = cursor
       return
     }

@@ -1,24 +1,24 @@
 /** Searches a run ahead for a record that satisfies a condition; has the worker simulate as far as the search needs. */
-import { firstHolding, type Condition } from '#derive/search/until.ts'
+import { findFirstRecordWhere, type Condition } from '#derive/search/until.ts'
 import type { Halt } from '#model/protocol.ts'
 import type { App } from '../app.ts'
 import { currentBranch } from '../session/session.ts'
 
 /** Upper limit of the records that one search checks; the user can continue it. */
-export const BOUND = 200_000
+export const MAX_SEARCHED_RECORDS = 200_000
 const SLICE = 2000
 /** Length of a search slice, ms: the page can draw between two slices. */
 const TIME_SLICE_MS = 8
 /** Number of further records requested from the worker at a time. */
 const AHEAD = 20_000
 
-export interface Looked {
+export interface SearchProgress {
   /** Number of searched records, and the virtual ms that they reach. */
   readonly records: number
   readonly at: number
 }
 
-export type Ended =
+export type SearchOutcome =
   | { readonly how: 'found'; readonly ordinal: number }
   /** The run ended; `until`: at the end time of its scenario. */
   | { readonly how: 'halted'; readonly why: Halt }
@@ -31,11 +31,14 @@ export interface Search {
   /** Ordinal to begin at. */
   readonly from: number
   readonly signal: AbortSignal
-  readonly onLooked: (progress: Looked) => void
+  readonly onLooked: (progress: SearchProgress) => void
 }
 
 /** Searches the run ahead. Returns how the search ended and the position to continue from. */
-export async function searchAhead(app: App, { condition, from, signal, onLooked }: Search): Promise<Ended & Looked> {
+export async function searchAhead(
+  app: App,
+  { condition, from, signal, onLooked }: Search,
+): Promise<SearchOutcome & SearchProgress> {
   const { store } = app
   const id = store.getState().current
   let next = Math.max(0, from)
@@ -47,19 +50,19 @@ export async function searchAhead(app: App, { condition, from, signal, onLooked 
     if (found.ordinal >= 0) return ended({ how: 'found', ordinal: found.ordinal })
     next = found.next
     onLooked(progress())
-    if (next - from >= BOUND) return ended({ how: 'bound' })
+    if (next - from >= MAX_SEARCHED_RECORDS) return ended({ how: 'bound' })
     if (next < trace.count) await yieldToBrowser()
     else if (halted !== null) return ended({ how: 'halted', why: halted })
     else await waitForRecords(app, next, signal)
   }
 
-  function progress(): Looked {
+  function progress(): SearchProgress {
     const { trace } = currentBranch(store.getState())
     const last = Math.min(next, trace.count) - 1
     return { records: next, at: last < 0 ? 0 : (trace.at[last] as number) }
   }
 
-  function ended(how: Ended): Ended & Looked {
+  function ended(how: SearchOutcome): SearchOutcome & SearchProgress {
     return { ...how, ...progress() }
   }
 }
@@ -75,7 +78,7 @@ function scanTimeSlice(
   let next = from
   while (next < trace.count && performance.now() - start < TIME_SLICE_MS) {
     const end = Math.min(trace.count, next + SLICE)
-    const ordinal = firstHolding({ trace, scenario }, condition, [next, end])
+    const ordinal = findFirstRecordWhere({ trace, scenario }, condition, [next, end])
     if (ordinal >= 0) return { ordinal, next }
     next = end
   }
@@ -92,7 +95,7 @@ function yieldToBrowser(): Promise<void> {
 function waitForRecords(app: App, count: number, signal: AbortSignal): Promise<void> {
   const { store, opener } = app
   const { current } = store.getState()
-  opener.writer.reach(count + AHEAD)
+  opener.writer.simulateUpTo(count + AHEAD)
   return new Promise((resolve) => {
     const check = (): void => {
       const session = store.getState()

@@ -6,11 +6,11 @@
 import { getOrAdd } from '#base/collections.ts'
 import { type MessageType, type RunIndex, runIndex } from '#derive/diagram/runIndex.ts'
 import { bcsCallOf, sourceNameOf } from '#derive/diagram/sourceNames.ts'
-import { presetRecords, typedQuery } from '#derive/search/query.ts'
-import { recordTest } from '#derive/search/select.ts'
+import { presetRecords, parseSearchText } from '#derive/search/query.ts'
+import { queryMatcher } from '#derive/search/select.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import type { Found } from './found.ts'
+import type { SearchMatches } from './searchResults.ts'
 import { currentBranch, type Session } from '../session/session.ts'
 
 type Test = (ordinal: number) => boolean
@@ -30,12 +30,12 @@ export class Search {
     const run = runIndex(trace, scenario)
     this.trace = trace
     this.depth = session.view.depth
-    const { words, query, presets } = typedQuery(text)
+    const { words, query, presets } = parseSearchText(text)
     const sets = presets.map((preset) => new Set(presetRecords(trace, preset, session.cursor.ordinal)))
-    const isAtDepth = (i: number): boolean => run.typeOf(i).depth <= this.depth
+    const isAtDepth = (i: number): boolean => run.messageTypeOf(i).depth <= this.depth
     const tests = [
       ...sets.map((set) => (i: number) => set.has(i)),
-      ...(Object.keys(query).length > 0 ? [recordTest({ trace, scenario }, query)] : []),
+      ...(Object.keys(query).length > 0 ? [queryMatcher({ trace, scenario }, query)] : []),
       ...(words.length > 0 ? [wordTest(run, words, label)] : []),
     ]
     this.tests = tests.length > 0 ? [isAtDepth, ...tests] : []
@@ -64,7 +64,7 @@ export class Search {
     return this.work(limit)
   }
 
-  get found(): Found {
+  get found(): SearchMatches {
     const { matches, hits, read, trace } = this
     return { matches, hits, part: trace.count === 0 ? 1 : read / trace.count }
   }
@@ -86,7 +86,7 @@ function wordTest(run: RunIndex, words: readonly string[], label: (messageType: 
     )
   return (i) => {
     const names = [trace.name, trace.from, trace.to].map((column) => textOf(column[i] as number))
-    const shown = `${labelOf(run.typeOf(i))} ${bcsCallOf(trace, i)?.toLowerCase() ?? ''}`
+    const shown = `${labelOf(run.messageTypeOf(i))} ${bcsCallOf(trace, i)?.toLowerCase() ?? ''}`
     const unmatched = words.filter((word) => !shown.includes(word) && !names.some((name) => name.includes(word)))
     if (unmatched.length === 0) return true
     const body = trace.bodyText(i).toLowerCase()

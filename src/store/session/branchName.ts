@@ -9,37 +9,37 @@ import type { FixLabel } from '#model/questions.ts'
 import type { Action } from '#model/scenario/types.ts'
 
 /** A value of a placeholder: text, a list of names, or the key of a sentence. */
-export type Part = Value | readonly string[] | { readonly key: string }
+export type BranchNameParam = Value | readonly string[] | { readonly key: string }
 
 /** The cause of a branch, from which its name can be derived in each language. */
-export type Origin =
+export type BranchNameOrigin =
   | { readonly is: 'action'; readonly action: Omit<Action, 'atMs'> }
   | ({ readonly is: 'fix' } & FixLabel)
   | { readonly is: 'key'; readonly key: string; readonly params: Params }
-  | ({ readonly is: 'sentence'; readonly parts?: Readonly<Record<string, Part>> } & Readonly<
+  | ({ readonly is: 'sentence'; readonly parts?: Readonly<Record<string, BranchNameParam>> } & Readonly<
       Record<DocumentLang, Sentence>
     >)
 
-export interface Made {
+export interface GeneratedName {
   /** Language of the branch's present name. */
   readonly lang: Lang
-  readonly from: Origin
+  readonly from: BranchNameOrigin
 }
 
 /** A name as text, with its cause if the page made it. */
-export type BranchName = string | ({ readonly text: string } & Made)
+export type BranchName = string | ({ readonly text: string } & GeneratedName)
 
-export function nameParts(name: BranchName): { readonly name: string; readonly made?: Made } {
+export function branchNameFields(name: BranchName): { readonly name: string; readonly made?: GeneratedName } {
   return typeof name === 'string' ? { name } : { name: name.text, made: { lang: name.lang, from: name.from } }
 }
 
-const KINDS: readonly unknown[] = ['action', 'fix', 'key', 'sentence'] satisfies readonly Origin['is'][]
+const KINDS: readonly unknown[] = ['action', 'fix', 'key', 'sentence'] satisfies readonly BranchNameOrigin['is'][]
 
 /** Parses the stored reason for a branch's name. If the reason is invalid, the branch keeps its stored name. */
-export function madeOf(value: unknown): Made | undefined {
+export function parseGeneratedName(value: unknown): GeneratedName | undefined {
   if (!isPlainObject(value)) return undefined
   const { lang, from } = value
   const known = LANGS.find((one) => one === lang)
   if (!known || !isPlainObject(from) || !KINDS.includes(from['is'])) return undefined
-  return { lang: known, from: from as unknown as Origin }
+  return { lang: known, from: from as unknown as BranchNameOrigin }
 }

@@ -2,7 +2,7 @@
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { headOf } from '../playback/follow.ts'
+import { sentRecordOrSelf } from '../playback/causeAndEffect.ts'
 
 export interface Delivery {
   /** Ordinal of its `sent` record. */
@@ -19,7 +19,7 @@ export interface Delivery {
 /** The delivery of the message that a record belongs to; null if the record belongs to no message. */
 export function deliveryOf(trace: TraceStore, ordinal: number): Delivery | null {
   if (ordinal < 0 || ordinal >= trace.count) return null
-  const sent = headOf(trace, ordinal)
+  const sent = sentRecordOrSelf(trace, ordinal)
   if (trace.type[sent] !== RECORD.sent) return null
   const fate = trace.fate[sent] as number
   const due = trace.due[sent] as number

@@ -5,12 +5,12 @@
  * to the worker gets a new `epoch` (0: not sent yet).
  */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { samePrefix, withAction } from '#model/scenario/edit.ts'
+import { identicalUntilMs, withAction } from '#model/scenario/edit.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { Action, ParseIssue, Scenario } from '#model/scenario/types.ts'
 import { TraceStore } from '#model/trace/store.ts'
-import { type BranchName, nameParts } from './branchName.ts'
-import { AHEAD_MS, START, type SessionWriter } from './sessionWriter.ts'
+import { type BranchName, branchNameFields } from './branchName.ts'
+import { LOOK_AHEAD_MS, START_CURSOR, type SessionWriter } from './sessionWriter.ts'
 import { currentBranch, type Branch, type Cursor, type Marker } from './session.ts'
 
 /** If an action lies after `untilMs`, the run is extended to this long after the action. */
@@ -21,10 +21,10 @@ interface Parsed {
   readonly scenario: Scenario
 }
 
-export function freshBranch(id: string, name: BranchName, parsed: Parsed, trace: TraceStore, epoch: number): Branch {
+export function createBranch(id: string, name: BranchName, parsed: Parsed, trace: TraceStore, epoch: number): Branch {
   return {
     id,
-    ...nameParts(name),
+    ...branchNameFields(name),
     parent: null,
     forkedAtMs: null,
     ...parsed,
@@ -33,16 +33,20 @@ export function freshBranch(id: string, name: BranchName, parsed: Parsed, trace:
     epoch,
     trace,
     revision: 0,
-    aheadMs: 0,
+    simulatedUntilMs: 0,
     halted: null,
     seen: -1,
     markers: [],
-    cursor: START,
+    cursor: START_CURSOR,
   }
 }
 
 /** Adds the action 1 ms after the time `at`, and extends a run that would end too soon after the action. */
-export function actedDocument(document: ScenarioDocument, action: Omit<Action, 'atMs'>, at: number): ScenarioDocument {
+export function withActionAfter(
+  document: ScenarioDocument,
+  action: Omit<Action, 'atMs'>,
+  at: number,
+): ScenarioDocument {
   const atMs = Math.floor(at) + 1
   const acted = withAction(document, { ...action, atMs } as Action)
   const { untilMs } = document
@@ -50,7 +54,7 @@ export function actedDocument(document: ScenarioDocument, action: Omit<Action, '
 }
 
 /** How a document is opened. */
-export interface Opening {
+export interface OpenDocumentOptions {
   /** Name of its branch. */
   readonly name: string
   /** Id of the built-in scenario that it came from. */
@@ -64,25 +68,25 @@ export interface Opening {
 export function openDocument(
   writer: SessionWriter,
   document: ScenarioDocument,
-  opening: Opening,
+  opening: OpenDocumentOptions,
 ): readonly ParseIssue[] {
   const parsed = parseScenario(document)
   if (!parsed.ok) return parsed.error
-  for (const id of writer.session.order) writer.close(id)
-  const at = opening.at ?? START
+  for (const id of writer.session.branchIds) writer.close(id)
+  const at = opening.at ?? START_CURSOR
   const next = { document, scenario: parsed.value }
-  const fresh = freshBranch('b0', opening.name, next, new TraceStore(), writer.nextEpoch())
+  const fresh = createBranch('b0', opening.name, next, new TraceStore(), writer.nextEpoch())
   const branch = { ...fresh, markers: opening.markers ?? [] }
   const { view } = writer.session
   writer.set({
     // Instances and ordinals mean nothing in another run.
     view: { ...view, follow: view.follow?.kind === 'all' ? view.follow : null, open: [] },
     branches: { b0: branch },
-    order: ['b0'],
+    branchIds: ['b0'],
     current: 'b0',
     cursor: at,
     base: opening.base,
-    workspace: freshId(),
+    workspace: randomWorkspaceId(),
     isImported: false,
     branchSteps: [],
     drafts: {},
@@ -91,7 +95,7 @@ export function openDocument(
     selection: null,
     opening: true,
   })
-  writer.send(branch, null)
+  writer.sendToWorker(branch, null)
   return []
 }
 
@@ -145,7 +149,7 @@ function sharedRecords(trace: TraceStore, ms: number): number {
 }
 
 function replaceDocument(writer: SessionWriter, branch: Branch, parsed: Parsed, undoable: boolean): void {
-  const sameUntilMs = samePrefix(branch.document, parsed.document)
+  const sameUntilMs = identicalUntilMs(branch.document, parsed.document)
   const changed: Branch = {
     ...branch,
     ...parsed,
@@ -154,18 +158,18 @@ function replaceDocument(writer: SessionWriter, branch: Branch, parsed: Parsed, 
     epoch: writer.nextEpoch(),
     halted: null,
     // The new run is unknown after this time, so playing waits for it.
-    aheadMs: Math.min(branch.aheadMs, Math.max(0, sameUntilMs - 1)),
+    simulatedUntilMs: Math.min(branch.simulatedUntilMs, Math.max(0, sameUntilMs - 1)),
   }
   writer.setBranch(branch.id, changed)
-  writer.send(changed, branch.id, sharedRecords(branch.trace, sameUntilMs))
+  writer.sendToWorker(changed, branch.id, sharedRecords(branch.trace, sameUntilMs))
 }
 
 /** Random id for a workspace: unique across browser tabs. */
-export function freshId(): string {
+export function randomWorkspaceId(): string {
   return [...crypto.getRandomValues(new Uint32Array(3))].map((part) => part.toString(36)).join('')
 }
 
-export function freeId(writer: SessionWriter): string {
+export function unusedBranchId(writer: SessionWriter): string {
   const { branches } = writer.session
   let n = Object.keys(branches).length
   while (branches[`b${n}`]) n += 1
@@ -179,14 +183,14 @@ export function branchHere(writer: SessionWriter, name: BranchName): void {
 }
 
 function makeBranch(writer: SessionWriter, parent: Branch, parsed: Parsed, name: BranchName): void {
-  const { cursor, order, branches } = writer.session
-  const id = freeId(writer)
-  const sameUntilMs = samePrefix(parent.document, parsed.document)
+  const { cursor, branchIds: order, branches } = writer.session
+  const id = unusedBranchId(writer)
+  const sameUntilMs = identicalUntilMs(parent.document, parsed.document)
   const sharedCount = sharedRecords(parent.trace, sameUntilMs)
   // Outdated records before the cursor stay on the screen until the worker replaces them.
   const copy = parent.trace.fork(sharedCount > cursor.ordinal ? sharedCount : parent.trace.count)
   const branch: Branch = {
-    ...freshBranch(id, name, parsed, copy, writer.nextEpoch()),
+    ...createBranch(id, name, parsed, copy, writer.nextEpoch()),
     parent: parent.id,
     forkedAtMs: Math.min(Math.floor(cursor.at), sameUntilMs),
     seen: cursor.ordinal,
@@ -196,12 +200,12 @@ function makeBranch(writer: SessionWriter, parent: Branch, parsed: Parsed, name:
   }
   writer.set({
     branches: { ...branches, [parent.id]: { ...parent, cursor }, [id]: branch },
-    order: [...order, id],
+    branchIds: [...order, id],
     current: id,
     selection: null,
   })
-  writer.send(branch, parent.id, sharedCount)
-  writer.notify({ key: 'notice.branched', params: { name: nameParts(name).name }, tone: 'info' })
+  writer.sendToWorker(branch, parent.id, sharedCount)
+  writer.notify({ key: 'notice.branched', params: { name: branchNameFields(name).name }, tone: 'info' })
 }
 
 /**
@@ -212,10 +216,10 @@ export function addBranch(writer: SessionWriter, document: ScenarioDocument, nam
   const parsed = parseScenario(document)
   if (!parsed.ok) return null
   const { session } = writer
-  const id = freeId(writer)
-  const fresh = freshBranch(id, name ?? '', { document, scenario: parsed.value }, new TraceStore(), 0)
+  const id = unusedBranchId(writer)
+  const fresh = createBranch(id, name ?? '', { document, scenario: parsed.value }, new TraceStore(), 0)
   const branch = { ...fresh, parent: name === null ? null : session.current }
-  writer.set({ branches: { ...session.branches, [id]: branch }, order: [...session.order, id] })
+  writer.set({ branches: { ...session.branches, [id]: branch }, branchIds: [...session.branchIds, id] })
   return id
 }
 
@@ -234,7 +238,7 @@ export function undoOrRedo(writer: SessionWriter, from: 'undo' | 'redo'): void {
 /** Undoes or redoes edits of any branch until its document satisfies `fits`; returns false if no document does. */
 export function undoOrRedoTo(writer: SessionWriter, fits: (document: ScenarioDocument) => boolean): boolean {
   const { session } = writer
-  for (const id of [session.current, ...session.order]) {
+  for (const id of [session.current, ...session.branchIds]) {
     const branch = session.branches[id] as Branch
     for (const way of ['undo', 'redo'] as const) {
       const n = branch[way].findLastIndex(fits)
@@ -253,16 +257,16 @@ export function markImported(writer: SessionWriter): void {
 }
 
 /** Replaces the document by the newer one of a live cluster; the change cannot be undone. */
-export function followDocument(writer: SessionWriter, document: ScenarioDocument): void {
+export function applyLiveDocument(writer: SessionWriter, document: ScenarioDocument): void {
   const parsed = parseScenario(document)
   markImported(writer)
   if (parsed.ok) replaceDocument(writer, currentBranch(writer.session), { document, scenario: parsed.value }, false)
 }
 
 /** Extends a run that ended at its `untilMs`. */
-export function goOn(writer: SessionWriter): void {
+export function extendEndedRun(writer: SessionWriter): void {
   const branch = currentBranch(writer.session)
-  const document = { ...branch.document, untilMs: branch.aheadMs + AHEAD_MS }
+  const document = { ...branch.document, untilMs: branch.simulatedUntilMs + LOOK_AHEAD_MS }
   const parsed = parseScenario(document)
   if (parsed.ok) replaceDocument(writer, branch, { document, scenario: parsed.value }, false)
 }
@@ -283,14 +287,14 @@ export function switchBranch(writer: SessionWriter, id: string): void {
   if (target.epoch > 0) return writer.lookAhead()
   const sent = { ...target, epoch: writer.nextEpoch() }
   writer.setBranch(id, sent)
-  writer.send(sent, left.id)
+  writer.sendToWorker(sent, left.id)
 }
 
 export function removeBranch(writer: SessionWriter, id: string): void {
-  const { order, current } = writer.session
+  const { branchIds: order, current } = writer.session
   if (order.length < 2) return
   if (current === id) switchBranch(writer, order.find((other) => other !== id) as string)
   const { [id]: _closed, ...branches } = writer.session.branches
-  writer.set({ branches, order: order.filter((other) => other !== id) })
+  writer.set({ branches, branchIds: order.filter((other) => other !== id) })
   writer.close(id)
 }

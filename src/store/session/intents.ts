@@ -1,20 +1,29 @@
 /**
- * The user's commands as functions. Only these functions and the worker's answers (`answers.ts`) change the session.
+ * The user's commands as functions. Only these functions and the worker's answers (`workerHandlers.ts`) change the session.
  */
 import type { ViewOptions } from '#derive/view.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { Action, ParseIssue } from '#model/scenario/types.ts'
 import type { BranchName } from './branchName.ts'
 import type { SessionWriter } from './sessionWriter.ts'
-import { actedDocument, branchHere, edit, editFrom, goOn, openDocument, switchBranch, type Opening } from './edits.ts'
+import {
+  withActionAfter,
+  branchHere,
+  edit,
+  editFrom,
+  extendEndedRun,
+  openDocument,
+  switchBranch,
+  type OpenDocumentOptions,
+} from './edits.ts'
 import { currentBranch, type Cursor, type Lang, type Marker, type Notice, type Selection } from './session.ts'
 import { closeBranch, undoOrRedoOneStep } from './undo.ts'
-import { isAtPresent, live } from '../live/live.ts'
+import { isAtPresent, liveStore } from '../live/live.ts'
 import type { Settings } from '../persistence/settings.ts'
 
 export interface Intents {
   /** Closes all branches and opens a document. An invalid document changes nothing; its issues are returned. */
-  readonly openDocument: (document: ScenarioDocument, opening: Opening) => readonly ParseIssue[]
+  readonly openDocument: (document: ScenarioDocument, opening: OpenDocumentOptions) => readonly ParseIssue[]
   /** Adds an action one millisecond after the cursor. */
   readonly act: (action: Omit<Action, 'atMs'>, name: BranchName) => readonly ParseIssue[]
   /** `own`: branch created by this editing session, which is edited in place. */
@@ -29,7 +38,7 @@ export interface Intents {
   readonly undo: () => void
   readonly redo: () => void
   /** Extends a run that ended at its `untilMs` by a minute. */
-  readonly goOn: () => void
+  readonly extendRun: () => void
   readonly switchBranch: (id: string) => void
   readonly renameBranch: (id: string, name: string) => void
   /** Sets the names of branches, by their ids, after the language has changed. */
@@ -65,7 +74,7 @@ function seek(writer: SessionWriter, cursor: Cursor): void {
 function stopReplaying(writer: SessionWriter): void {
   const { trace } = currentBranch(writer.session)
   const ordinal = trace.count - 1
-  writer.set({ replaying: null })
+  writer.set({ replayTarget: null })
   seek(writer, { ordinal, at: ordinal < 0 ? 0 : (trace.at[ordinal] as number) })
 }
 
@@ -91,13 +100,13 @@ function setDraft(writer: SessionWriter, form: string, text: string | null): voi
 
 /** At the present of a live session, the action is sent to the live cluster, which returns the edited document. */
 function act(writer: SessionWriter, action: Omit<Action, 'atMs'>, name: BranchName): readonly ParseIssue[] {
-  const { send } = live.getState()
+  const { send } = liveStore.getState()
   if (send && isAtPresent(writer.session)) {
     send(action)
     return []
   }
   const { cursor } = writer.session
-  return edit(writer, actedDocument(currentBranch(writer.session).document, action, cursor.at), name)
+  return edit(writer, withActionAfter(currentBranch(writer.session).document, action, cursor.at), name)
 }
 
 export function makeIntents(writer: SessionWriter): Intents {
@@ -109,7 +118,7 @@ export function makeIntents(writer: SessionWriter): Intents {
     branchHere: (name) => branchHere(writer, name),
     undo: () => undoOrRedoOneStep(writer, 'undo'),
     redo: () => undoOrRedoOneStep(writer, 'redo'),
-    goOn: () => goOn(writer),
+    extendRun: () => extendEndedRun(writer),
     switchBranch: (id) => switchBranch(writer, id),
     renameBranch: (id, name) => writer.setBranch(id, { name, isNamed: true, made: undefined }),
     translateBranches: (names, lang) => translateBranches(writer, names, lang),

@@ -1,6 +1,6 @@
 /** The state machine that the user chose for the chart beside the diagram. */
 import { createStore } from 'zustand/vanilla'
-import { openBeside } from './lowerPanel.ts'
+import { openDockTab } from './dock.ts'
 
 export interface MachineChoice {
   /** Null while the chart follows the selection. */
@@ -20,5 +20,5 @@ export const machineChoice = createStore<MachineChoice>(() => ({ id: null, pinne
  */
 export function openMachine(id: string, transition: number | null = null): void {
   machineChoice.setState({ id, pinned: transition })
-  openBeside('machine')
+  openDockTab('machine')
 }

@@ -1,6 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import { TraceStore } from '#model/trace/store.ts'
-import { markersIn, markersText, momentOf, MAX_MARKERS, withMarker, withName, without } from './markers.ts'
+import {
+  parseMarkers,
+  markersText,
+  cursorOfMarker,
+  MAX_MARKERS,
+  withMarker,
+  withMarkerRenamed,
+  withoutMarker,
+} from './markers.ts'
 import type { Branch, Marker } from './session.ts'
 
 const branch = (markers: readonly Marker[]): Branch => ({ markers }) as Branch
@@ -20,24 +28,24 @@ describe('markers', () => {
   })
 
   it('are renamed and removed by the ordinal of their record', () => {
-    expect(withName([A, B], 9, 'here')).toEqual([A, { ...B, name: 'here' }])
-    expect(without([A, B], 3)).toEqual([B])
+    expect(withMarkerRenamed([A, B], 9, 'here')).toEqual([A, { ...B, name: 'here' }])
+    expect(withoutMarker([A, B], 3)).toEqual([B])
   })
 
   it("are found by their time if the run's past has changed", () => {
     const empty = new TraceStore()
-    expect(momentOf(empty, A)).toEqual({ ordinal: -1, at: 40 })
-    expect(momentOf(empty, { ordinal: -1, at: 0, name: '' })).toEqual({ ordinal: -1, at: 0 })
+    expect(cursorOfMarker(empty, A)).toEqual({ ordinal: -1, at: 40 })
+    expect(cursorOfMarker(empty, { ordinal: -1, at: 0, name: '' })).toEqual({ ordinal: -1, at: 0 })
   })
 
   it('survive the round trip through a link, whatever their names', () => {
     const named = [A, { ...B, name: '第 6 步: accept @ 12' }]
-    expect(markersIn(markersText(named))).toEqual(named)
-    expect(markersIn(markersText([{ ...A, name: 'a~b' }]))).toEqual([{ ...A, name: 'a-b' }])
+    expect(parseMarkers(markersText(named))).toEqual(named)
+    expect(parseMarkers(markersText([{ ...A, name: 'a~b' }]))).toEqual([{ ...A, name: 'a-b' }])
   })
 
   it('are dropped if their text in a link is invalid', () => {
-    expect(markersIn(undefined)).toEqual([])
-    expect(markersIn('x~3@~3@40:a~-7@1:~1e9@2:q')).toEqual([A])
+    expect(parseMarkers(undefined)).toEqual([])
+    expect(parseMarkers('x~3@~3@40:a~-7@1:~1e9@2:q')).toEqual([A])
   })
 })

@@ -7,7 +7,7 @@ export const MAX_MARKERS = 50
 export const MAX_MARKER_NAME = 60
 
 /** The marker's moment in a run: its record, or the last record at its time if the run has a different past. */
-export function momentOf(trace: TraceStore, { ordinal, at }: Marker): Cursor {
+export function cursorOfMarker(trace: TraceStore, { ordinal, at }: Marker): Cursor {
   const same = ordinal < 0 || trace.at[ordinal] === at
   return same ? { ordinal, at } : { ordinal: trace.count === 0 ? -1 : trace.ordinalAt(at), at }
 }
@@ -18,11 +18,11 @@ function sorted(markers: readonly Marker[]): readonly Marker[] {
 }
 
 export function markersOf(session: Session): readonly Marker[] {
-  return session.order.length === 0 ? [] : currentBranch(session).markers
+  return session.branchIds.length === 0 ? [] : currentBranch(session).markers
 }
 
 /** The marker on the cursor's record, or null. */
-export function markerHere(session: Session): Marker | null {
+export function markerAtCursor(session: Session): Marker | null {
   const { ordinal } = session.cursor
   return markersOf(session).find((marker) => marker.ordinal === ordinal) ?? null
 }
@@ -34,26 +34,26 @@ export function withMarker({ markers }: Branch, cursor: Cursor, name = ''): read
   return sorted([...markers, { ordinal, at: Math.floor(cursor.at), name: name.slice(0, MAX_MARKER_NAME) }])
 }
 
-export function withName(markers: readonly Marker[], ordinal: number, name: string): readonly Marker[] {
+export function withMarkerRenamed(markers: readonly Marker[], ordinal: number, name: string): readonly Marker[] {
   const kept = name.slice(0, MAX_MARKER_NAME)
   return markers.map((marker) => (marker.ordinal === ordinal ? { ...marker, name: kept } : marker))
 }
 
-export function without(markers: readonly Marker[], ordinal: number): readonly Marker[] {
+export function withoutMarker(markers: readonly Marker[], ordinal: number): readonly Marker[] {
   return markers.filter((marker) => marker.ordinal !== ordinal)
 }
 
 /** The next marker after the cursor, or the last one before it; null if there is none. */
-export function neighbour(session: Session, by: 1 | -1): Marker | null {
+export function adjacentMarker(session: Session, by: 1 | -1): Marker | null {
   const { ordinal } = session.cursor
   const { trace } = currentBranch(session)
-  const markers = markersOf(session).map((marker) => ({ marker, ordinal: momentOf(trace, marker).ordinal }))
+  const markers = markersOf(session).map((marker) => ({ marker, ordinal: cursorOfMarker(trace, marker).ordinal }))
   const found = by === 1 ? markers.find((m) => m.ordinal > ordinal) : markers.findLast((m) => m.ordinal < ordinal)
   return found?.marker ?? null
 }
 
 /** Merges two lists with one marker for each record; names of the second list win. */
-export function joined(markers: readonly Marker[], more: readonly Marker[]): readonly Marker[] {
+export function mergeMarkers(markers: readonly Marker[], more: readonly Marker[]): readonly Marker[] {
   const others = markers.filter(({ ordinal }) => more.every((marker) => marker.ordinal !== ordinal))
   return sorted([...others, ...more]).slice(0, MAX_MARKERS)
 }
@@ -76,7 +76,7 @@ export function markersText(markers: readonly Marker[]): string {
 }
 
 /** Parses the markers of a link. Invalid markers are dropped. */
-export function markersIn(text: string | undefined): readonly Marker[] {
+export function parseMarkers(text: string | undefined): readonly Marker[] {
   const found = (text ?? '').split('~').flatMap((part): Marker[] => {
     const match = /^(-1|\d{1,9})@(\d{1,12}):(.*)$/.exec(part)
     return match

@@ -1,13 +1,13 @@
 /** Opens a document as a new branch, at a given moment of its run. Loaded on demand by the panels that use it. */
 import type { LinkPosition } from '#model/link/types.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { samePrefix } from '#model/scenario/edit.ts'
+import { identicalUntilMs } from '#model/scenario/edit.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import type { App } from '../app.ts'
-import { type BranchName, nameParts } from './branchName.ts'
-import { freeId, freshBranch } from './edits.ts'
-import { settle } from '../links/opening.ts'
+import { type BranchName, branchNameFields } from './branchName.ts'
+import { unusedBranchId, createBranch } from './edits.ts'
+import { seekToLinkPosition } from '../links/opening.ts'
 import { playToOutcome } from '../playback/outcome.ts'
 import { currentBranch, type Branch, type Cursor } from './session.ts'
 
@@ -44,12 +44,12 @@ export function openBranch(
   if (!parsed.ok) return parsed.error
   const { session } = writer
   const parent = currentBranch(session)
-  const id = freeId(writer)
-  const divergesAtMs = samePrefix(parent.document, document)
+  const id = unusedBranchId(writer)
+  const divergesAtMs = identicalUntilMs(parent.document, document)
   const playsToEffect = 'atMs' in moment && divergesAtMs <= moment.atMs
   const cursor = playsToEffect ? playbackStart(parent, session.cursor, divergesAtMs, moment.atMs) : cursorOf(moment)
   const branch: Branch = {
-    ...freshBranch(
+    ...createBranch(
       id,
       name,
       { document, scenario: parsed.value },
@@ -62,16 +62,16 @@ export function openBranch(
   }
   writer.set({
     branches: { ...session.branches, [parent.id]: { ...parent, cursor: session.cursor }, [id]: branch },
-    order: [...session.order, id],
+    branchIds: [...session.branchIds, id],
     current: id,
     cursor,
     playing: false,
     playUntil: null,
     selection: null,
   })
-  writer.send(branch, parent.id)
-  writer.notify({ key: 'notice.branched', params: { name: nameParts(name).name }, tone: 'info' })
-  if ('position' in moment) void settle(opener, moment.position)
+  writer.sendToWorker(branch, parent.id)
+  writer.notify({ key: 'notice.branched', params: { name: branchNameFields(name).name }, tone: 'info' })
+  if ('position' in moment) void seekToLinkPosition(opener, moment.position)
   if (playsToEffect) playToOutcome(app, { worksAtMs: moment.atMs })
   return []
 }

@@ -39,7 +39,7 @@ export interface OpenPanels {
   readonly sheet: { readonly tab: SheetTab; readonly size: 'closed' | 'low' | 'high' }
   readonly find: { readonly open: boolean; readonly text: string }
   /** Position of the open context menu (of a lane, a message or the faults), or null. */
-  readonly menu: MenuPlace | null
+  readonly menu: ContextMenuState | null
   /** The lesson that is playing, and the index of its part on the screen. */
   readonly lesson: Lesson | null
   readonly part: number
@@ -69,7 +69,7 @@ export interface ChosenAnswer {
   readonly stop: Cursor | null
 }
 
-export interface MenuPlace {
+export interface ContextMenuState {
   readonly what:
     | { readonly kind: 'lane'; readonly id: string }
     | { readonly kind: 'message'; readonly ordinal: number }

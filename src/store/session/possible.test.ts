@@ -1,6 +1,6 @@
 import { act, cluster, read } from '#derive/overview/chapters.fixture.ts'
 import { expect, it } from 'vitest'
-import { clusterStatusAt, refusalOf } from './possible.ts'
+import { clusterStatusAt, noEffectReason } from './possible.ts'
 
 it('allows a restart of a Marathon that has exited and waits for its supervisor', () => {
   const failover = [
@@ -10,7 +10,7 @@ it('allows a restart of a Marathon that has exited and waits for its supervisor'
   const refusals = (actions, times) => {
     const { trace, scenario } = read(cluster(actions))
     const status = (at) => clusterStatusAt({ trace, scenario, at, ordinal: trace.ordinalAt(at) })
-    return times.map((at) => refusalOf({ do: 'restartScheduler', framework: 'marathon' }, status(at)))
+    return times.map((at) => noEffectReason({ do: 'restartScheduler', framework: 'marathon' }, status(at)))
   }
   expect(refusals(failover, [25_000, 35_000, 40_000, 60_000])).toEqual(['isUp', null, null, 'isUp'])
   expect(refusals([...failover, act(35_000, 'restartScheduler')], [40_000])).toEqual(['isUp'])

@@ -6,7 +6,7 @@ import { historyOf } from '#derive/history/history.ts'
 import { stepsUntil } from '#derive/history/steps.ts'
 import type { ComponentState } from '#derive/history/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import { cutWaysOf } from '#model/actions/cutWays.ts'
+import { blockedDirections } from '#model/actions/cutWays.ts'
 import { agentOf } from '#model/roles.ts'
 import type { ActionKeys } from '#model/actions/actions.ts'
 import type { ActionName, Scenario } from '#model/scenario/types.ts'
@@ -65,9 +65,17 @@ export function clusterStatusAt(moment: TraceMoment): ClusterStatus {
   return { scenario, agents, ...sets, cut: new Set(links.waysCutAt(ordinal).map(wayKey)) }
 }
 
-export type Refusal = 'isUp' | 'isDown' | 'isGone' | 'isCut' | 'isWhole' | 'isDraining' | 'isInactive' | 'isActive'
+export type NoEffectReason =
+  | 'isUp'
+  | 'isDown'
+  | 'isGone'
+  | 'isCut'
+  | 'isWhole'
+  | 'isDraining'
+  | 'isInactive'
+  | 'isActive'
 
-function agentRefusal(draft: ActionDraft, status: ClusterStatus): Refusal | null {
+function agentRefusal(draft: ActionDraft, status: ClusterStatus): NoEffectReason | null {
   if (!('agent' in draft) || typeof draft.agent !== 'string') return null
   const { down, gone, draining, deactivated } = status
   const { agent } = draft
@@ -81,7 +89,7 @@ function agentRefusal(draft: ActionDraft, status: ClusterStatus): Refusal | null
 }
 
 /** Reason why an action would have no effect now, or null. */
-export function refusalOf(draft: ActionDraft, status: ClusterStatus): Refusal | null {
+export function noEffectReason(draft: ActionDraft, status: ClusterStatus): NoEffectReason | null {
   const { down, cut } = status
   switch (draft.do) {
     case 'crashMaster':
@@ -95,7 +103,7 @@ export function refusalOf(draft: ActionDraft, status: ClusterStatus): Refusal | 
     case 'healLink':
       return bothWays(draft.between).some((way) => cut.has(way)) ? null : 'isWhole'
     default: {
-      const ways = cutWaysOf(draft)
+      const ways = blockedDirections(draft)
       const isCut = ways.length > 0 && ways.every((way) => cut.has(wayKey(way)))
       return isCut ? 'isCut' : agentRefusal(draft, status)
     }

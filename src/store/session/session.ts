@@ -2,7 +2,7 @@
  * The state of the page as data. Only `intents.ts` changes it; components select the smallest part they need. The
  * worker's answers are appended to the traces in place; `revision` counts these changes.
  */
-import type { Made } from './branchName.ts'
+import type { GeneratedName } from './branchName.ts'
 import type { Lang, Key } from '#content/locales/words.ts'
 import type { Cursor, ViewOptions } from '#derive/view.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
@@ -48,7 +48,7 @@ export interface Branch {
    */
   readonly isNamed?: boolean
   /** What a generated name was derived from, so that it can be translated; absent if the user typed the name. */
-  readonly made?: Made | undefined
+  readonly made?: GeneratedName | undefined
   readonly parent: string | null
   /** Virtual ms at which the branch diverges from its parent. */
   readonly forkedAtMs: number | null
@@ -62,7 +62,7 @@ export interface Branch {
   readonly trace: TraceStore
   readonly revision: number
   /** Virtual ms up to which the worker has simulated the run. */
-  readonly aheadMs: number
+  readonly simulatedUntilMs: number
   /** Why the run has ended; null while it can continue. */
   readonly halted: Halt | null
   /** Ordinal of the last record that the user has seen. */
@@ -80,7 +80,7 @@ export interface BranchStep {
   readonly to: 'undo' | 'redo'
   readonly does: 'reopen' | 'close'
   readonly branch: Branch
-  /** Position of the branch in `order`. */
+  /** Position of the branch in `branchIds`. */
   readonly index: number
   /** Number of undoable edits of each open branch when the step was made. */
   readonly edits: Readonly<Record<string, number>>
@@ -104,7 +104,7 @@ export type WorkerState = 'starting' | 'ready' | 'restarting'
 export interface Session {
   readonly branches: Readonly<Record<string, Branch>>
   /** Branch ids in order of creation. */
-  readonly order: readonly string[]
+  readonly branchIds: readonly string[]
   readonly current: string
   readonly cursor: Cursor
   readonly playing: boolean
@@ -134,7 +134,7 @@ export interface Session {
   /** Whether the page still waits for the scenario or its first records. */
   readonly opening: boolean
   /** Ordinal of a link's record that the run has not reached yet; null or absent: none. */
-  readonly replaying?: number | null
+  readonly replayTarget?: number | null
 }
 
 export type Selection =

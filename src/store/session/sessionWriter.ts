@@ -5,13 +5,13 @@ import type { Branch, Cursor, Notice, Session, SessionStore } from './session.ts
 import type { SimClient } from '../simulator/simClient.ts'
 
 /** The worker computes this far ahead of the cursor, so that playing and stepping never wait for it. */
-export const AHEAD_MS = 60_000
+export const LOOK_AHEAD_MS = 60_000
 const AHEAD_RECORDS = 20_000
 /** Distance of the cursor, ms, after which the worker gets a new look-ahead target. */
 const SLACK_MS = 2000
 const SLACK_RECORDS = 500
 
-export const START: Cursor = { ordinal: -1, at: 0 }
+export const START_CURSOR: Cursor = { ordinal: -1, at: 0 }
 
 export class SessionWriter {
   private epochs = 0
@@ -59,7 +59,7 @@ export class SessionWriter {
   }
 
   /** Sends the branch's document to the worker. `have`: number of records it shares with the run `from`. */
-  send(branch: Branch, from: string | null, have = 0): void {
+  sendToWorker(branch: Branch, from: string | null, have = 0): void {
     this.client().open(branch.id, branch.epoch, printScenario(branch.document), from, have)
     this.lookAhead()
   }
@@ -69,16 +69,16 @@ export class SessionWriter {
   }
 
   /** Simulates at least up to a record, regardless of its virtual time. */
-  reach(ordinal: number): void {
+  simulateUpTo(ordinal: number): void {
     this.lastSent = null
     this.sendGoal(Number.MAX_SAFE_INTEGER, Math.max(ordinal + 1, this.session.cursor.ordinal + AHEAD_RECORDS))
   }
 
-  /** Like `reach`, and no later target falls short of the record until the returned function is called. */
-  require(ordinal: number): () => void {
+  /** Like `simulateUpTo`, and no later target falls short of the record until the returned function is called. */
+  requireRecord(ordinal: number): () => void {
     const target = { run: this.session.current, records: ordinal + 1 }
     this.required.add(target)
-    this.reach(ordinal)
+    this.simulateUpTo(ordinal)
     return () => void this.required.delete(target)
   }
 
@@ -93,23 +93,23 @@ export class SessionWriter {
    * the cursor has moved only a little, as during playing.
    */
   lookAhead(): void {
-    const { cursor, current, branches, replaying } = this.session
+    const { cursor, current, branches, replayTarget: replaying } = this.session
     const ordinal = Math.max(cursor.ordinal, replaying ?? -1)
     const lastSent = this.lastSent
     const branch = branches[current]
     const epoch = branch?.epoch
-    const isShort = branch !== undefined && branch.halted === null && branch.aheadMs < cursor.at
+    const isShort = branch !== undefined && branch.halted === null && branch.simulatedUntilMs < cursor.at
     const same = lastSent?.current === current && lastSent.epoch === epoch && lastSent.isShort === isShort
     if (same && Math.abs(lastSent.at - cursor.at) < SLACK_MS && Math.abs(lastSent.ordinal - ordinal) < SLACK_RECORDS)
       return
     this.lastSent = { current, epoch, at: cursor.at, ordinal, isShort }
     // The number of records before that time is unknown and may be very large in a big cluster, so it is not limited.
     if (isShort) this.client().goal(current, cursor.at + SLACK_MS, Number.MAX_SAFE_INTEGER)
-    else this.sendGoal(cursor.at + AHEAD_MS, Math.max(0, ordinal) + AHEAD_RECORDS)
+    else this.sendGoal(cursor.at + LOOK_AHEAD_MS, Math.max(0, ordinal) + AHEAD_RECORDS)
   }
 
   /** Called on the worker's progress: restores the usual look-ahead once the run has reached the cursor's time. */
-  goneOn(): void {
+  onWorkerProgress(): void {
     if (this.lastSent?.isShort) this.lookAhead()
   }
 

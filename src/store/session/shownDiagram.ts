@@ -6,7 +6,7 @@
 import { sameJson } from '#base/json.ts'
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
-import { diagramOf, followAt, launchStopAt, rowListAt, stopsOf } from '#derive/diagram/diagram.ts'
+import { diagramModelOf, instanceToFollowAt, launchStopAt, rowListAt, diagramStopsOf } from '#derive/diagram/diagram.ts'
 import type { DiagramBody, DiagramStops } from '#derive/diagram/types.ts'
 import type { ViewOptions } from '#derive/view.ts'
 import type { Intents } from './intents.ts'
@@ -16,27 +16,27 @@ import { currentBranch, type Session, shownMoment } from './session.ts'
 const WORDS = makeWords('en', en)
 
 /** Rows and lanes of the chapter with the selected record, or else with the cursor. Null before the first record. */
-export function shownBody(session: Session, viewOverrides: Partial<ViewOptions> = {}): DiagramBody | null {
+export function openChapterRows(session: Session, viewOverrides: Partial<ViewOptions> = {}): DiagramBody | null {
   const { trace, scenario, ordinal } = shownMoment(session)
   const { view, selection } = session
   const revealed = selection?.kind === 'record' && selection.ordinal <= ordinal ? [selection.ordinal] : []
-  const diagram = diagramOf(trace, scenario, { ...view, revealed, ...viewOverrides }, WORDS)
+  const diagram = diagramModelOf(trace, scenario, { ...view, revealed, ...viewOverrides }, WORDS)
   const chapter = revealed[0] === undefined ? diagram.openAt(ordinal) : diagram.chapterOf(revealed[0], ordinal)
   return chapter === null ? null : diagram.bodyAt(chapter, ordinal)
 }
 
 /** Tests whether a `sent` or `action` record has a row. In the Overview, answers as if depth 1 were open. */
-export function shownIn(session: Session): (ordinal: number) => boolean {
+export function hasRowTest(session: Session): (ordinal: number) => boolean {
   const { trace, scenario } = currentBranch(session)
   const view = session.view.figure === 'overview' ? { ...session.view, depth: 1 as const } : session.view
   return (ordinal) =>
-    trace.typeOf(ordinal) !== 'sent' || (rowListAt(trace, scenario, view, ordinal)?.shows(ordinal) ?? true)
+    trace.typeOf(ordinal) !== 'sent' || (rowListAt(trace, scenario, view, ordinal)?.showsMessage(ordinal) ?? true)
 }
 
 /** The records on which the Next and Back buttons land. */
 export function stopsIn(session: Session): DiagramStops {
   const { trace, scenario } = currentBranch(session)
-  return stopsOf(trace, scenario, session.view)
+  return diagramStopsOf(trace, scenario, session.view)
 }
 
 /** The next (1) or previous (-1) of a task launch's twelve numbered steps. In the Overview: the adjacent row. */
@@ -51,12 +51,12 @@ export function launchStep(session: Session, by: 1 | -1): { readonly ordinal: nu
  * Makes the diagram follow the app instance at the cursor, unless the user has chosen what to follow. Call it after a
  * jump or a change of depth, but not after Next or Back: a row shared by several instances must not switch instance.
  */
-export function followCursor(session: Session, intents: Intents): void {
-  const { view, cursor, order } = session
+export function followInstanceAtCursor(session: Session, intents: Intents): void {
+  const { view, cursor, branchIds: order } = session
   // Only an automatically followed instance has a `chapter`.
   const isChosenByUser = view.follow && (view.follow.kind !== 'instance' || view.follow.chapter === undefined)
   if (isChosenByUser || order.length === 0) return
   const { trace, scenario } = currentBranch(session)
-  const follow = followAt(trace, scenario, view, cursor.ordinal)
+  const follow = instanceToFollowAt(trace, scenario, view, cursor.ordinal)
   if (!sameJson(follow, view.follow ?? null)) intents.setView({ follow })
 }

@@ -2,12 +2,12 @@
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { App } from '../app.ts'
 import { isLive } from '../live/live.ts'
-import { builtIn, startOf } from '../links/builtIn.ts'
+import { builtIn, initialCursorOf } from '../links/builtIn.ts'
 import { currentBranch, type Session } from './session.ts'
 
 /** The document before any edit: the built-in scenario, or the first state of the first branch. */
 function openedDocument(session: Session): ScenarioDocument {
-  const { undo, document } = session.branches[session.order[0] ?? ''] ?? currentBranch(session)
+  const { undo, document } = session.branches[session.branchIds[0] ?? ''] ?? currentBranch(session)
   const beforeEdits = undo[0] ?? document
   return builtIn(session.base ?? '') ?? beforeEdits
 }
@@ -16,7 +16,8 @@ export function startAgain(app: App): void {
   const { store, intents, opener, panels } = app
   const { lesson, part } = panels.getState()
   // In a lesson's goal, restart at the symptom that the learner has to fix.
-  if (lesson?.parts[part]?.goal) return void import('../learning/challenge.ts').then(({ retry }) => retry(app, lesson))
+  if (lesson?.parts[part]?.goal)
+    return void import('../learning/challenge.ts').then(({ retryChallenge: retry }) => retry(app, lesson))
   const session = store.getState()
   const { id, name, document } = currentBranch(session)
   const opened = openedDocument(session)
@@ -24,7 +25,7 @@ export function startAgain(app: App): void {
   intents.setPlaying(false)
   intents.select(null)
   if (isEdited && !isLive(session)) intents.edit(opened, name, id)
-  const { at } = startOf(session.base)
+  const { at } = initialCursorOf(session.base)
   const ordinal = at === 0 ? -1 : currentBranch(store.getState()).trace.ordinalAt(at)
   intents.seek({ ordinal, at })
   // The next action changes this branch instead of making another one.

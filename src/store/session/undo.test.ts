@@ -21,7 +21,7 @@ function branched() {
   intents.setMarkers(MARKERS)
   app.opener.writer.setBranch(app.store.getState().current, { frames: FRAMES })
   work()
-  const state = () => `${store.getState().order.join(' ')} at ${store.getState().current}`
+  const state = () => `${store.getState().branchIds.join(' ')} at ${store.getState().current}`
   return { app, work, intents, store, state, branch: () => currentBranch(store.getState()) }
 }
 
@@ -66,7 +66,11 @@ describe('undo', () => {
     intents.switchBranch('b0')
     intents.undo()
     expect(branch().name).toBe('crash')
-    expect(store.getState().order.map((id) => store.getState().branches[id].name)).toEqual(['two', 'crash', 'other'])
+    expect(store.getState().branchIds.map((id) => store.getState().branches[id].name)).toEqual([
+      'two',
+      'crash',
+      'other',
+    ])
   })
 
   it('brings back a closed branch after a reload', () => {

@@ -4,7 +4,7 @@
  * `BranchStep` is the closing or reopening of a branch that waits for undo or redo.
  */
 import { TraceStore } from '#model/trace/store.ts'
-import { freeId, removeBranch, switchBranch, undoOrRedo } from './edits.ts'
+import { unusedBranchId, removeBranch, switchBranch, undoOrRedo } from './edits.ts'
 import { type Branch, type BranchStep, currentBranch, type Session } from './session.ts'
 import type { SessionWriter } from './sessionWriter.ts'
 
@@ -14,7 +14,7 @@ type Direction = 'undo' | 'redo'
 const MAX_STEPS = 10
 
 function pushBranchStep(writer: SessionWriter, to: Direction, step: Omit<BranchStep, 'edits' | 'to'>): void {
-  const { order, branches, branchSteps = [] } = writer.session
+  const { branchIds: order, branches, branchSteps = [] } = writer.session
   const edits = Object.fromEntries(order.map((id) => [id, branches[id]?.undo.length ?? 0]))
   const own = [...branchSteps.filter((one) => one.to === to), { ...step, to, edits }].slice(-MAX_STEPS)
   writer.set({ branchSteps: [...branchSteps.filter((one) => one.to !== to), ...own] })
@@ -22,7 +22,7 @@ function pushBranchStep(writer: SessionWriter, to: Direction, step: Omit<BranchS
 
 /** Closes a branch; `to` is the direction that opens it again. */
 function close(writer: SessionWriter, id: string, to: Direction): void {
-  const { order, branches, current, cursor } = writer.session
+  const { branchIds: order, branches, current, cursor } = writer.session
   const branch = branches[id]
   if (!branch || order.length < 2) return
   if (id === current && branch.parent !== null) switchBranch(writer, branch.parent)
@@ -39,10 +39,10 @@ export function closeBranch(writer: SessionWriter, id: string): void {
 }
 
 function reopen(writer: SessionWriter, step: BranchStep): void {
-  const { branches, order } = writer.session
-  const id = branches[step.branch.id] ? freeId(writer) : step.branch.id
+  const { branches, branchIds: order } = writer.session
+  const id = branches[step.branch.id] ? unusedBranchId(writer) : step.branch.id
   const branch: Branch = { ...step.branch, id }
-  writer.set({ branches: { ...branches, [id]: branch }, order: order.toSpliced(step.index, 0, id) })
+  writer.set({ branches: { ...branches, [id]: branch }, branchIds: order.toSpliced(step.index, 0, id) })
   switchBranch(writer, id)
   // A branch that redo brought back needs no step: undo closes it like any new branch.
   if (step.to === 'undo') pushBranchStep(writer, 'redo', { does: 'close', branch, index: step.index })
@@ -63,8 +63,8 @@ function dueStep(session: Session, to: Direction): BranchStep | undefined {
 function hasParent(session: Session): boolean {
   const { parent, id } = currentBranch(session)
   // The id of a closed parent may have gone to a later branch.
-  const at = parent === null ? -1 : session.order.indexOf(parent)
-  return at >= 0 && at < session.order.indexOf(id)
+  const at = parent === null ? -1 : session.branchIds.indexOf(parent)
+  return at >= 0 && at < session.branchIds.indexOf(id)
 }
 
 export function canUndoOrRedo(session: Session, to: Direction): boolean {

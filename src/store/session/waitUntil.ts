@@ -17,7 +17,7 @@ export function waitUntil(
   toMs: number,
   name: BranchName,
 ): void {
-  const { document, aheadMs: knownMs } = currentBranch(store.getState())
+  const { document, simulatedUntilMs: knownMs } = currentBranch(store.getState())
   const { actions = [], untilMs } = document
   const hasActionsBetween = actions.some(({ atMs = 0 }) => atMs > fromMs && atMs <= toMs)
   // A run without an end stops when it is quiet, and a periodic timer does not keep it going.
@@ -34,6 +34,6 @@ export function waitUntil(
     intents.edit(changed, name, store.getState().current)
   }
   // Until the worker has come that far, the cursor stays at its record.
-  const { trace, aheadMs } = currentBranch(store.getState())
+  const { trace, simulatedUntilMs: aheadMs } = currentBranch(store.getState())
   intents.seek({ ordinal: aheadMs > toMs ? trace.ordinalAt(toMs) : store.getState().cursor.ordinal, at: toMs })
 }

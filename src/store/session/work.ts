@@ -2,7 +2,7 @@
 import type { Scenario } from '#model/scenario/types.ts'
 import { openDialog, type OpenPanelsStore } from './openPanels.ts'
 
-export type Work = 'app' | 'process' | 'job'
+export type SubmittableKind = 'app' | 'process' | 'job'
 
 const FRAMEWORK_KIND_BY_WORK = [
   ['app', 'marathon'],
@@ -14,13 +14,13 @@ const FRAMEWORK_KIND_BY_WORK = [
  * The kinds of work that the scenario's frameworks accept, the main kind first. Without any, a job adds its own
  * framework.
  */
-export function workOf({ frameworks }: Scenario): readonly [Work, ...Work[]] {
+export function submittableKinds({ frameworks }: Scenario): readonly [SubmittableKind, ...SubmittableKind[]] {
   const accepted = FRAMEWORK_KIND_BY_WORK.filter(([, kind]) => frameworks.some((framework) => framework.kind === kind))
   const [main = 'job', ...others] = accepted.map(([work]) => work)
   return [main, ...others]
 }
 
-export function openWork(panels: OpenPanelsStore, work: Work): void {
+export function openSubmitForm(panels: OpenPanelsStore, work: SubmittableKind): void {
   if (work === 'app') openDialog(panels, 'submit')
   else openDialog(panels, 'operate', work)
 }

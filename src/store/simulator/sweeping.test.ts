@@ -10,7 +10,7 @@ import type { ToWorker } from '#model/protocol.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { withEnd } from '#model/scenario/edit.ts'
 import { readParameters, variantOf } from '#model/sweep/parameters.ts'
-import { shrink, sweep, type Found, type Sweep } from './sweeping.ts'
+import { shrink, sweep, type SweepFindings, type Sweep } from './sweeping.ts'
 import { asWorker, FakeWorker } from './sweeping.fixture.ts'
 import { WorkerPool } from './workerPool.ts'
 
@@ -34,9 +34,9 @@ function aPool(size: number): WorkerPool {
   return new WorkerPool(() => asWorker(new FakeWorker()), size)
 }
 
-async function inPage(workers: number, job = SWEEP): Promise<Found> {
+async function inPage(workers: number, job = SWEEP): Promise<SweepFindings> {
   const pool = aPool(workers)
-  let last: Found | null = null
+  let last: SweepFindings | null = null
   await sweep(
     job,
     pool,
@@ -110,7 +110,7 @@ describe('a sweep in the page', () => {
       return Array.isArray(seeds) && seeds.includes(7)
     }
     const pool = new WorkerPool(() => asWorker(new FakeWorker({ dies: poison })), 2)
-    let last: Found | null = null
+    let last: SweepFindings | null = null
     await sweep(
       SWEEP,
       pool,

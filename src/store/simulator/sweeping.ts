@@ -23,7 +23,7 @@ export interface HitGroup {
   readonly runs: number
 }
 
-export interface Found {
+export interface SweepFindings {
   readonly tried: number
   readonly total: number
   readonly hits: number
@@ -44,7 +44,11 @@ function batchSize(total: number, workers: number): number {
   return Math.max(1, Math.min(16, MAX_SEEDS_ASKED, Math.floor(total / (workers * 8))))
 }
 
-function withAnswer(found: Found, hitGroups: Map<string, HitGroup>, { tried, impossible, hits }: TrialsAnswer): Found {
+function withAnswer(
+  found: SweepFindings,
+  hitGroups: Map<string, HitGroup>,
+  { tried, impossible, hits }: TrialsAnswer,
+): SweepFindings {
   for (const hit of hits) {
     const known = hitGroups.get(hit.likeness)
     const first = known && known.hit.seed < hit.seed ? known.hit : hit
@@ -67,14 +71,14 @@ export async function sweep(
   { document, find, vary, from, to }: Sweep,
   pool: Answerer,
   workers: number,
-  onProgress: (found: Found) => void,
+  onProgress: (found: SweepFindings) => void,
   stopped: () => boolean,
 ): Promise<void> {
   const text = printScenario(withEnd(document))
   const total = to - from + 1
   const size = batchSize(total, workers)
   const hitGroups = new Map<string, HitGroup>()
-  let found: Found = { tried: 0, total, hits: 0, impossible: 0, failed: 0, hitGroups: [] }
+  let found: SweepFindings = { tried: 0, total, hits: 0, impossible: 0, failed: 0, hitGroups: [] }
   let next = from
   const work = async (): Promise<void> => {
     while (next <= to && !stopped()) {

@@ -33,20 +33,22 @@ function linkEndNames(words: Words, draft: ActionDraft): Params {
 }
 
 /** `params`: values for the label's placeholders (`content/locales/en/actions.ts`). */
-export function labelWith(words: Words, name: ActionName, params: Params): string {
+export function formatActionLabel(words: Words, name: ActionName, params: Params): string {
   return words.maybe(`actionLabel.${name}`, params, actionName(words, name))
 }
 
 export function actionLabel(words: Words, draft: ActionDraft): string {
   const pod = podOfAction(draft)
   if (pod && draft.do === 'request')
-    return labelWith(words, draft.method === 'POST' ? 'submitApp' : 'updateApp', { name: String(pod['id'] ?? '') })
+    return formatActionLabel(words, draft.method === 'POST' ? 'submitApp' : 'updateApp', {
+      name: String(pod['id'] ?? ''),
+    })
   const name = subjectOf(words, draft)
   if (draft.do === 'restartScheduler' && draft.takeover === true) return words.t('act.takeover', { name })
   const peer =
     draft.do === 'healLink' && draft.between.includes('master') && draft.between.find((end) => end !== 'master')
   if (peer) return words.t('act.reconnect', { name: componentName(words, peer) })
-  return labelWith(words, draft.do, {
+  return formatActionLabel(words, draft.do, {
     name,
     ...linkEndNames(words, draft),
     ...('instances' in draft ? { count: draft.instances } : {}),

@@ -6,7 +6,7 @@ import { roleOf } from '#model/roles.ts'
 import { RECORD } from '#model/trace/records.ts'
 import {
   executorsAt,
-  refusalOf,
+  noEffectReason,
   clusterStatusAt,
   type ClusterStatus,
   type ActionDraft,
@@ -16,10 +16,10 @@ import { currentBranch } from '#store/session/session.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import type { App } from '#store/app.ts'
 import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
-import { clusterAt } from './cluster.ts'
-import { fitsKind, type FrameworkKind, kindOf } from './fitting.ts'
-import { actionEntry } from './perform.ts'
-import { subjectsOf } from './subjects.ts'
+import { actionContextAt } from './actionContext.ts'
+import { isActionSupportedBy, type FrameworkKind, frameworkKindById } from './supportedActions.ts'
+import { actionMenuEntry } from './perform.ts'
+import { validActionTargets } from './actionTargets.ts'
 
 /** Upper limit of agents in a menu; the others are reachable through the menus of their lanes. */
 const MAX_AGENTS = 12
@@ -35,13 +35,13 @@ function menuContext(app: App, words: Words): ClusterStatus & { readonly itemFor
   const session = app.store.getState()
   const status = clusterStatusAt({ ...currentBranch(session), ...session.cursor })
   const itemFor: MenuItemFactory = (draft) => {
-    const refusal = refusalOf(draft, status)
-    return { ...actionEntry(app, words, draft), refused: refusal && words.t(`refusal.${refusal}`) }
+    const refusal = noEffectReason(draft, status)
+    return { ...actionMenuEntry(app, words, draft), refused: refusal && words.t(`refusal.${refusal}`) }
   }
   return { ...status, itemFor }
 }
 
-export function crashGroups(app: App, words: Words): readonly MenuGroup[] {
+export function crashMenu(app: App, words: Words): readonly MenuGroup[] {
   const { scenario, agents, itemFor } = menuContext(app, words)
   const session = app.store.getState()
   const executors = executorsAt(currentBranch(session).trace, session.cursor.ordinal)
@@ -49,7 +49,7 @@ export function crashGroups(app: App, words: Words): readonly MenuGroup[] {
     {
       label: words.t('lane.scheduler'),
       items: scenario.frameworks
-        .filter(({ kind }) => fitsKind('crashScheduler', kind))
+        .filter(({ kind }) => isActionSupportedBy('crashScheduler', kind))
         .map(({ id }) => itemFor({ do: 'crashScheduler', framework: id })),
     },
     { label: words.t('lane.master'), items: [itemFor({ do: 'crashMaster' })] },
@@ -61,7 +61,7 @@ export function crashGroups(app: App, words: Words): readonly MenuGroup[] {
   ]
 }
 
-export function cutGroups(app: App, words: Words): readonly MenuGroup[] {
+export function cutLinkMenu(app: App, words: Words): readonly MenuGroup[] {
   const { scenario, agents, itemFor } = menuContext(app, words)
   const pairs = [
     ...scenario.frameworks.map(({ id }) => [id, 'master'] as const),
@@ -71,7 +71,7 @@ export function cutGroups(app: App, words: Words): readonly MenuGroup[] {
 }
 
 /** One group for each direction of a link that carries messages. */
-export function loseGroups(app: App, words: Words): readonly MenuGroup[] {
+export function loseMessageMenu(app: App, words: Words): readonly MenuGroup[] {
   const { scenario, agents, itemFor } = menuContext(app, words)
   const ways = [
     ...scenario.frameworks.map(({ id }) => ({ from: `driver:${id}`, to: 'master' })),
@@ -90,7 +90,7 @@ function agentGroup(agent: string, itemFor: MenuItemFactory): MenuGroup {
   return { label: agent, items: sectionEntries('agentService', { agent }, itemFor) }
 }
 
-export function drainGroups(app: App, words: Words): readonly MenuGroup[] {
+export function drainAgentMenu(app: App, words: Words): readonly MenuGroup[] {
   const { agents, itemFor } = menuContext(app, words)
   return agents.slice(0, MAX_AGENTS).map((agent) => agentGroup(agent, itemFor))
 }
@@ -103,7 +103,7 @@ function sectionEntries(
   kind?: FrameworkKind,
 ): MenuAction[] {
   return MENU_SECTIONS[section]
-    .filter((name) => fitsKind(name, kind))
+    .filter((name) => isActionSupportedBy(name, kind))
     .map((name) => {
       const keys = Object.entries(values).filter(([key]) => Object.hasOwn(ACTIONS[name].keys, key))
       return itemFor({ do: name, ...Object.fromEntries(keys) } as ActionDraft)
@@ -122,7 +122,7 @@ function linkEntries(a: string, b: string, itemFor: MenuItemFactory): readonly M
 
 function schedulerGroups(framework: string, kind: FrameworkKind, itemFor: MenuItemFactory): readonly MenuGroup[] {
   const schedulerItems = sectionEntries('scheduler', { framework }, itemFor, kind)
-  const takeover = fitsKind('restartScheduler', kind)
+  const takeover = isActionSupportedBy('restartScheduler', kind)
     ? [itemFor({ do: 'restartScheduler', framework, takeover: true })]
     : []
   return [
@@ -135,23 +135,25 @@ function schedulerGroups(framework: string, kind: FrameworkKind, itemFor: MenuIt
 
 /** Crashes or restarts the process-daemon of each agent. */
 function daemonActions({ store }: App, itemFor: MenuItemFactory): readonly MenuAction[] {
-  const cluster = clusterAt({ ...currentBranch(store.getState()), ...store.getState().cursor })
+  const cluster = actionContextAt({ ...currentBranch(store.getState()), ...store.getState().cursor })
   return (['restartDaemon', 'crashDaemon'] as const)
-    .flatMap((name) => subjectsOf(name, cluster).map(({ agent }) => itemFor({ do: name, agent: String(agent) })))
+    .flatMap((name) =>
+      validActionTargets(name, cluster).map(({ agent }) => itemFor({ do: name, agent: String(agent) })),
+    )
     .slice(0, MAX_AGENTS)
 }
 
 /** Context menu of a lane (a component's column in the diagram). An id such as `marathon~2` is a later registration. */
-export function laneGroups(app: App, words: Words, id: string): readonly MenuGroup[] {
+export function componentActionMenu(app: App, words: Words, id: string): readonly MenuGroup[] {
   const { scenario, agents, itemFor } = menuContext(app, words)
   const component = id.replace(/^(driver|updates):/, '')
   const role = roleOf(component, (name) => agents.includes(name))
-  const kind = role === 'scheduler' ? kindOf(scenario, component) : undefined
+  const kind = role === 'scheduler' ? frameworkKindById(scenario, component) : undefined
   if (kind) return schedulerGroups(component.split('~')[0] as string, kind, itemFor)
   if (id === 'client' || id === 'registry') return []
   if (id === 'daemon') return [{ items: daemonActions(app, itemFor) }]
   if (role === 'master' || role === 'allocator')
-    return [{ items: sectionEntries('master', {}, itemFor) }, ...cutGroups(app, words)]
+    return [{ items: sectionEntries('master', {}, itemFor) }, ...cutLinkMenu(app, words)]
   if (role === 'agent') {
     return [
       { items: sectionEntries('agentProcess', { agent: component }, itemFor) },
@@ -160,11 +162,11 @@ export function laneGroups(app: App, words: Words, id: string): readonly MenuGro
     ]
   }
   // Any other lane gets the last group, which crashes executors.
-  return crashGroups(app, words).slice(-1)
+  return crashMenu(app, words).slice(-1)
 }
 
 /** Menu of a message: actions on the message in flight, or on the next one of its kind. */
-export function messageGroups(app: App, words: Words, ordinal: number): readonly MenuGroup[] {
+export function messageActionMenu(app: App, words: Words, ordinal: number): readonly MenuGroup[] {
   const { trace } = currentBranch(app.store.getState())
   const sent = trace.type[ordinal] === RECORD.sent ? ordinal : (trace.link[ordinal] as number)
   const [from, to, name] = [trace.from, trace.to, trace.name].map((column) => trace.text(column[sent] as number))

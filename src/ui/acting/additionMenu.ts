@@ -7,11 +7,14 @@ import type { App } from '#store/app.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
 import { editScenario } from './editScenario.ts'
-import { perform, showOutcome } from './perform.ts'
+import { performUserAction, showOutcome } from './perform.ts'
 
 export function addAgentEntry(app: App, words: Words): MenuAction {
   const run = (): void =>
-    void perform(app, words, { do: 'addAgent', agent: nextAgent(currentBranch(app.store.getState()).scenario) })
+    void performUserAction(app, words, {
+      do: 'addAgent',
+      agent: nextAgent(currentBranch(app.store.getState()).scenario),
+    })
   return { label: words.with(CLUSTER_TEXTS).t('do.addAgent'), run }
 }
 
@@ -22,7 +25,7 @@ export function addFramework(app: App, words: Words, kind: AddedKind): void {
   if (editScenario(app, words, withFramework(document, scenario, kind, atMs))) showOutcome(app, atMs)
 }
 
-export function addFrameworkGroups(app: App, words: Words): readonly MenuGroup[] {
+export function addFrameworkMenu(app: App, words: Words): readonly MenuGroup[] {
   const { t } = words.with(DRF_TEXTS)
   const items = ADDED_KINDS.map((kind) => ({
     label: t(`add.${kind}`),

@@ -1,13 +1,13 @@
 /** Builds names of branches (forks of a run). Each keeps its origin in `from`, so that it can be translated later. */
 import type { Key, FeatureTexts, Sentence, Texts, Words } from '#content/locales/words.ts'
 import type { Action } from '#model/scenario/types.ts'
-import type { BranchName, Origin, Part } from '#store/session/branchName.ts'
+import type { BranchName, BranchNameOrigin, BranchNameParam } from '#store/session/branchName.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { actionLabel } from './actionLabel.ts'
 
-type SentenceOrigin = Extract<Origin, { readonly is: 'sentence' }>
+type SentenceOrigin = Extract<BranchNameOrigin, { readonly is: 'sentence' }>
 
-export function actionBranch(words: Words, action: ActionDraft): BranchName {
+export function branchNameFromAction(words: Words, action: ActionDraft): BranchName {
   return {
     text: actionLabel(words, action),
     lang: words.lang,
@@ -16,36 +16,36 @@ export function actionBranch(words: Words, action: ActionDraft): BranchName {
 }
 
 /** Names a branch by a key of the shared translations. */
-export function keyBranch(words: Words, key: Key): BranchName {
+export function branchNameFromKey(words: Words, key: Key): BranchName {
   return { text: words.maybe(key, {}, ''), lang: words.lang, from: { is: 'key', key, params: {} } }
 }
 
 /** Names a branch by a template given in both languages. `parts`: the values of its placeholders. */
-export function textBranch(
+export function branchNameFromTemplate(
   words: Words,
   text: { readonly en: Sentence; readonly zh: Sentence },
-  parts: Readonly<Record<string, Part>> = {},
+  parts: Readonly<Record<string, BranchNameParam>> = {},
 ): BranchName {
   const from: SentenceOrigin = { is: 'sentence', en: text.en, zh: text.zh, parts }
-  return { text: sentenceName(words, from), lang: words.lang, from }
+  return { text: formatBranchTemplate(words, from), lang: words.lang, from }
 }
 
 /** Names a branch by a key of one feature's translations. */
-export function partBranch<D extends Texts>(
+export function branchNameFromFeatureText<D extends Texts>(
   words: Words,
   texts: FeatureTexts<D>,
   key: keyof D,
-  parts: Readonly<Record<string, Part>> = {},
+  parts: Readonly<Record<string, BranchNameParam>> = {},
 ): BranchName {
-  return textBranch(words, { en: texts.en[key] as Sentence, zh: texts.zh[key] }, parts)
+  return branchNameFromTemplate(words, { en: texts.en[key] as Sentence, zh: texts.zh[key] }, parts)
 }
 
-export function sentenceName(words: Words, from: SentenceOrigin): string {
+export function formatBranchTemplate(words: Words, from: SentenceOrigin): string {
   const parts = Object.entries(from.parts ?? {}).map(([place, part]) => [place, valueOf(words, part)] as const)
   return words.say(from[words.documentLang], Object.fromEntries(parts))
 }
 
-function valueOf(words: Words, part: Part): string | number {
+function valueOf(words: Words, part: BranchNameParam): string | number {
   if (typeof part !== 'object') return part
   return 'key' in part ? words.maybe(part.key, {}, part.key) : words.list(part)
 }

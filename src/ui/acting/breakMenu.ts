@@ -3,19 +3,19 @@ import type { Words } from '#content/locales/words.ts'
 import type { App } from '#store/app.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import type { MenuGroup } from '../widgets/Menu.tsx'
-import { crashGroups, cutGroups, drainGroups, loseGroups } from './actionMenus.ts'
-import { launchGroups } from './launchMenus.ts'
-import { repairGroups } from './repairMenu.ts'
+import { crashMenu, cutLinkMenu, drainAgentMenu, loseMessageMenu } from './actionMenus.ts'
+import { failLaunchesMenu } from './launchMenus.ts'
+import { repairsMenu } from './repairMenu.ts'
 
 const FAULTS = [
-  ['crash', 'cross', crashGroups],
-  ['cut', 'cut', cutGroups],
-  ['lose', 'lose', loseGroups],
-  ['drain', 'drain', drainGroups],
-  ['launches', 'warning', launchGroups],
+  ['crash', 'cross', crashMenu],
+  ['cut', 'cut', cutLinkMenu],
+  ['lose', 'lose', loseMessageMenu],
+  ['drain', 'drain', drainAgentMenu],
+  ['launches', 'warning', failLaunchesMenu],
 ] as const
 
-export function breakGroups(app: App, words: Words): readonly MenuGroup[] {
+export function breakItMenu(app: App, words: Words): readonly MenuGroup[] {
   const faults = FAULTS.map(([name, icon, groupsOf]) => ({
     label: words.t(`act.${name}`),
     icon,
@@ -23,5 +23,5 @@ export function breakGroups(app: App, words: Words): readonly MenuGroup[] {
     run: () => undefined,
   }))
   const more = { label: words.t('act.more'), run: () => openDialog(app.panels, 'operate') }
-  return [...repairGroups(app, words), { items: faults }, { items: [more] }]
+  return [...repairsMenu(app, words), { items: faults }, { items: [more] }]
 }

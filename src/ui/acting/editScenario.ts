@@ -5,14 +5,14 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { App } from '#store/app.ts'
 import { isLive } from '#store/live/live.ts'
 import { currentBranch } from '#store/session/session.ts'
-import { partBranch } from './branchName.ts'
+import { branchNameFromFeatureText } from './branchName.ts'
 
 /** The result of the previous edit. Editing it again reuses its branch, so that not every click creates one. */
 let lastEdited: ScenarioDocument | null = null
 
 /** Returns false if the scenario refuses the edit; a notice then shows the reason. */
 export function editScenario({ store, intents }: App, words: Words, document: ScenarioDocument): boolean {
-  const name = partBranch(words, DRF_TEXTS, 'branch')
+  const name = branchNameFromFeatureText(words, DRF_TEXTS, 'branch')
   // The frameworks of a live cluster are fixed, so the edit continues in a copy.
   if (isLive(store.getState())) intents.branchHere(name)
   const branch = currentBranch(store.getState())

@@ -14,7 +14,7 @@ import { currentBranch } from '#store/session/session.ts'
 import type { MenuAction } from '../widgets/Menu.tsx'
 import { frameworkName } from '../widgets/names.ts'
 import { addFramework } from './additionMenu.ts'
-import { actionEntry } from './perform.ts'
+import { actionMenuEntry } from './perform.ts'
 import { repairEntry } from './repairMenu.ts'
 
 function entryOf(app: App, words: Words, moment: TraceMoment, experiment: Experiment): MenuAction {
@@ -28,15 +28,15 @@ function entryOf(app: App, words: Words, moment: TraceMoment, experiment: Experi
     case 'brokenVersion': {
       const isOnlyApp = existingApps(moment.trace, moment.ordinal).length === 1
       const label = isOnlyApp ? t('brokenVersion') : t('brokenVersionOf', { name: experiment.name })
-      return actionEntry(app, words, experiment.action, label)
+      return actionMenuEntry(app, words, experiment.action, label)
     }
     case 'cutLink':
-      return actionEntry(app, words, experiment.action, t('cutLink', { name: experiment.name }))
+      return actionMenuEntry(app, words, experiment.action, t('cutLink', { name: experiment.name }))
     case 'weight':
     case 'limit': {
       const { kind, action } = experiment
       const amount = kind === 'limit' ? amountText(words, 'cpus', experiment.amount) : experiment.amount
-      return actionEntry(app, words, action, t(kind, { name: frameworkName(experiment.name), amount }))
+      return actionMenuEntry(app, words, action, t(kind, { name: frameworkName(experiment.name), amount }))
     }
   }
 }

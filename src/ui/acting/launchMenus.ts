@@ -3,12 +3,12 @@ import { LAUNCH_FAULTS_TEXTS } from '#content/locales/features/launchFaults.ts'
 import type { Words } from '#content/locales/words.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
 import { LAUNCH_STEPS, type LaunchStep } from '#model/launchFailures.ts'
-import { covers, launchFaultsAt } from '#model/launchFaults.ts'
+import { scopeIncludes, launchFaultsAt } from '#model/launchFaults.ts'
 import type { App } from '#store/app.ts'
 import { clusterStatusAt } from '#store/session/possible.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
-import { actionEntry } from './perform.ts'
+import { actionMenuEntry } from './perform.ts'
 
 /** Further apps and agents are reachable through “More…”. */
 const MAX_TARGETS = 8
@@ -31,16 +31,16 @@ function stepGroups(app: App, words: Words, scope: Scope, document: AppDocument 
   const { t } = words.with(LAUNCH_FAULTS_TEXTS)
   const session = app.store.getState()
   const { actions } = currentBranch(session).scenario
-  const faults = launchFaultsAt(actions, session.cursor.at).filter((fault) => covers(scope, fault))
+  const faults = launchFaultsAt(actions, session.cursor.at).filter((fault) => scopeIncludes(scope, fault))
   const items = LAUNCH_STEPS.map((step): MenuAction => {
     const refusal = faults.some((fault) => fault.step === step) ? 'alreadyFails' : missingStep(step, document)
-    const entry = actionEntry(app, words, { do: 'failLaunches', step, ...scope }, t(`step.${step}`))
+    const entry = actionMenuEntry(app, words, { do: 'failLaunches', step, ...scope }, t(`step.${step}`))
     return { ...entry, refused: refusal && t(refusal) }
   })
   return [{ label: t('fromNow'), items }]
 }
 
-export function launchGroups(app: App, words: Words): readonly MenuGroup[] {
+export function failLaunchesMenu(app: App, words: Words): readonly MenuGroup[] {
   const { t } = words.with(LAUNCH_FAULTS_TEXTS)
   const session = app.store.getState()
   const { trace, scenario } = currentBranch(session)

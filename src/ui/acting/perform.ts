@@ -10,9 +10,9 @@ import { TRAITS } from '#model/actions/traits.ts'
 import { podOfAction } from '#model/marathon/podDocument.ts'
 import type { Action, ParseIssue } from '#model/scenario/types.ts'
 import type { App } from '#store/app.ts'
-import { until } from '#store/links/opening.ts'
+import { waitForSession } from '#store/links/opening.ts'
 import { playToOutcome } from '#store/playback/outcome.ts'
-import { openBeside } from '#store/session/lowerPanel.ts'
+import { openDockTab } from '#store/session/dock.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { isPanelOpen, togglePanel } from '#store/session/sidePanels.ts'
@@ -20,7 +20,7 @@ import { focusResultAfterDialog } from '../widgets/focus.ts'
 import { isPhone } from '../widgets/media.ts'
 import type { MenuAction } from '../widgets/Menu.tsx'
 import { actionLabel } from './actionLabel.ts'
-import { actionBranch } from './branchName.ts'
+import { branchNameFromAction } from './branchName.ts'
 
 /** Plays to the outcome of the user's action at `atMs`. Closes a small screen's bottom sheet if that would hide it. */
 export function showOutcome(app: App, atMs: number, showsInOfferOrder = false): void {
@@ -35,7 +35,7 @@ export function showOutcome(app: App, atMs: number, showsInOfferOrder = false): 
 /** Opens the order of offers in the right column, where a new weight or quota shows, and plays to the outcome. */
 function showOrder(app: App, atMs: number): void {
   app.intents.select(null)
-  openBeside(null)
+  openDockTab(null)
   if (!isPanelOpen('shares', app.store.getState())) togglePanel(app, 'shares')
   showOutcome(app, atMs, true)
 }
@@ -46,8 +46,8 @@ async function reportRefusal(app: App, words: Words, draft: ActionDraft, atMs: n
   // `epoch` rises with each edit of the branch; `aheadMs` is how far the worker has simulated it.
   const { id, epoch } = currentBranch(writer.session)
   const isSuperseded = (): boolean => writer.session.current !== id || currentBranch(writer.session).epoch !== epoch
-  await until(writer, () => {
-    const { halted, aheadMs } = currentBranch(writer.session)
+  await waitForSession(writer, () => {
+    const { halted, simulatedUntilMs: aheadMs } = currentBranch(writer.session)
     return isSuperseded() || halted !== null || aheadMs >= atMs + RESPONDS_WITHIN_MS
   })
   const refusal = isSuperseded() ? null : refusalOfAction(currentBranch(writer.session).trace, draft.do, atMs)
@@ -66,7 +66,7 @@ async function reportRefusal(app: App, words: Words, draft: ActionDraft, atMs: n
 /** Returns the errors if the scenario cannot contain the action. If the cluster refuses it later, a notice says why. */
 export function tryAction(app: App, words: Words, draft: ActionDraft): readonly ParseIssue[] {
   const atMs = Math.floor(app.store.getState().cursor.at) + 1
-  const issues = app.intents.act(draft as Omit<Action, 'atMs'>, actionBranch(words, draft))
+  const issues = app.intents.act(draft as Omit<Action, 'atMs'>, branchNameFromAction(words, draft))
   // The form of an app predicts Marathon's response and reports it itself.
   const isAppRequest = draft.do === 'submitApp' || draft.do === 'updateApp' || podOfAction(draft) !== null
   if (issues.length === 0 && !(isAppRequest && app.panels.getState().dialog?.name === 'submit'))
@@ -77,7 +77,7 @@ export function tryAction(app: App, words: Words, draft: ActionDraft): readonly 
 }
 
 /** Returns false if the scenario cannot contain the action; a notice then says why. */
-export function perform(app: App, words: Words, draft: ActionDraft): boolean {
+export function performUserAction(app: App, words: Words, draft: ActionDraft): boolean {
   const issues = tryAction(app, words, draft)
   if (issues.length === 0) return true
   const why = words.series(issues.map((issue) => translatedError(words, issue)))
@@ -87,6 +87,11 @@ export function perform(app: App, words: Words, draft: ActionDraft): boolean {
 }
 
 /** The menu entry that performs an action. */
-export function actionEntry(app: App, words: Words, draft: ActionDraft, label = actionLabel(words, draft)): MenuAction {
-  return { label, run: () => void perform(app, words, draft) }
+export function actionMenuEntry(
+  app: App,
+  words: Words,
+  draft: ActionDraft,
+  label = actionLabel(words, draft),
+): MenuAction {
+  return { label, run: () => void performUserAction(app, words, draft) }
 }

@@ -4,15 +4,15 @@ import { type Repair, repairsAt } from '#derive/repairs.ts'
 import type { App } from '#store/app.ts'
 import { shownMoment } from '#store/session/session.ts'
 import type { MenuAction, MenuGroup } from '../widgets/Menu.tsx'
-import { actionEntry } from './perform.ts'
+import { actionMenuEntry } from './perform.ts'
 
 export function repairEntry(app: App, words: Words, repair: Repair): MenuAction {
   const name = repair.do === 'cancelDeployment' ? repair.app : repair.do === 'updateApp' && String(repair.app['id'])
-  return actionEntry(app, words, repair, name ? words.t('act.rollBack', { name }) : undefined)
+  return actionMenuEntry(app, words, repair, name ? words.t('act.rollBack', { name }) : undefined)
 }
 
 /** No group if nothing is broken. */
-export function repairGroups(app: App, words: Words): readonly MenuGroup[] {
+export function repairsMenu(app: App, words: Words): readonly MenuGroup[] {
   const items = repairsAt(shownMoment(app.store.getState())).map((repair) => repairEntry(app, words, repair))
   return items.length === 0 ? [] : [{ label: words.t('act.repair'), items }]
 }

@@ -1,8 +1,8 @@
 /** Menu entries for an app, a BCS process and a task: only the actions that fit its framework and its state. */
 import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import type { Words } from '#content/locales/words.ts'
-import type { AppAt } from '#derive/trace/seriesIndex.ts'
-import { podBehind } from '#model/marathon/podDocument.ts'
+import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
+import { embeddedPod } from '#model/marathon/podDocument.ts'
 import type { App } from '#store/app.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
@@ -11,18 +11,18 @@ import { historyOf } from '#derive/history/history.ts'
 import { canRollBack } from '#derive/repairs.ts'
 import type { MenuAction } from '../widgets/Menu.tsx'
 import { shortTask } from '../widgets/names.ts'
-import { labelWith } from './actionLabel.ts'
-import { fitsKind, type FrameworkKind, kindOf } from './fitting.ts'
-import { actionEntry } from './perform.ts'
+import { formatActionLabel } from './actionLabel.ts'
+import { isActionSupportedBy, type FrameworkKind, frameworkKindById } from './supportedActions.ts'
+import { actionMenuEntry } from './perform.ts'
 import { repairEntry } from './repairMenu.ts'
 
 function kindIn({ store }: App, framework: string): FrameworkKind | undefined {
-  return kindOf(currentBranch(store.getState()).scenario, framework)
+  return frameworkKindById(currentBranch(store.getState()).scenario, framework)
 }
 
-export function appActions(app: App, words: Words, { framework, point }: AppAt): readonly MenuAction[] {
+export function appMenuEntries(app: App, words: Words, { framework, point }: AppSnapshot): readonly MenuAction[] {
   const { id } = point
-  const itemFor = (draft: ActionDraft): MenuAction => actionEntry(app, words, draft)
+  const itemFor = (draft: ActionDraft): MenuAction => actionMenuEntry(app, words, draft)
   // A process has its actions as buttons in its row.
   if (kindIn(app, framework) === 'bcs') return []
   const { t } = words.with(APP_TEXTS)
@@ -35,7 +35,7 @@ export function appActions(app: App, words: Words, { framework, point }: AppAt):
     { label: t('apps.scale'), run: () => openDialog(app.panels, 'scale', id) },
     { label: t('apps.edit'), run: () => openDialog(app.panels, 'submit', id) },
     // Marathon has no request that restarts a pod.
-    ...(podBehind(point.app) ? [] : [itemFor({ do: 'restartApp', ...onApp })]),
+    ...(embeddedPod(point.app) ? [] : [itemFor({ do: 'restartApp', ...onApp })]),
     ...(point.queued > 0 && point.delayUntilMs !== null ? [itemFor({ do: 'resetDelay', ...onApp })] : []),
     ...(point.deployments.length > 0 ? [undo] : []),
     itemFor({ do: 'destroyApp', ...onApp }),
@@ -53,10 +53,10 @@ interface MenuTask {
 function taskLabel(words: Words, draft: ActionDraft, name: string): string {
   if (draft.do === 'killTask' && draft.scale) return words.t('act.killAndScale', { name })
   if (draft.do === 'killTask' && draft.wipe) return words.t('act.killAndWipe', { name })
-  return labelWith(words, draft.do, { name })
+  return formatActionLabel(words, draft.do, { name })
 }
 
-export function taskActions(app: App, words: Words, task: MenuTask): readonly MenuAction[] {
+export function taskMenuEntries(app: App, words: Words, task: MenuTask): readonly MenuAction[] {
   const { id, framework, isRunning, hasVolume } = task
   const kind = kindIn(app, framework)
   const kill = { do: 'killTask', framework, task: id } as const
@@ -68,6 +68,6 @@ export function taskActions(app: App, words: Words, task: MenuTask): readonly Me
     ...ends.map((name) => ({ do: name, task: id })),
   ]
   return drafts
-    .filter((draft) => fitsKind(draft.do, kind))
-    .map((draft) => actionEntry(app, words, draft, taskLabel(words, draft, shortTask(id))))
+    .filter((draft) => isActionSupportedBy(draft.do, kind))
+    .map((draft) => actionMenuEntry(app, words, draft, taskLabel(words, draft, shortTask(id))))
 }

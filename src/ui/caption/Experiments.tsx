@@ -16,7 +16,7 @@ import { type ReactNode, useRef } from 'react'
 import { experimentEntries } from '../acting/experimentMenu.ts'
 import { Button } from '../widgets/Button.tsx'
 import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
-import { useFocusKept } from '../widgets/focus.ts'
+import { useRefocusOnRemoval } from '../widgets/focus.ts'
 import { lazily } from '../widgets/lazily.tsx'
 import { useScreenSize } from '../widgets/media.ts'
 import { useShownMoment } from '../widgets/moment.ts'
@@ -63,7 +63,7 @@ export function Experiments({ chapter, isAtRow }: ExperimentsProps): ReactNode {
   const moment = useShownMoment()
   const controls = useRef<HTMLDivElement>(null)
   // A click starts playback, which unmounts these buttons; the focus must not be lost with them.
-  useFocusKept(controls)
+  useRefocusOnRemoval(controls)
   // On a smaller screen the order of offers is in the sheet, which is usually closed.
   const isSheetOnOrder = useOpenPanels(({ sheet }) => sheet.tab === 'cluster' && sheet.size !== 'closed')
   const showsDrfOrder = useScreenSize() !== 'desktop' && !isSheetOnOrder && latestRoleChange(moment) !== null

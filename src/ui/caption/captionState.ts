@@ -1,6 +1,6 @@
 /** What the caption explains. The diagram publishes it, because the diagram knows which chapter and row are open. */
 import type { Caption, Chapter } from '#derive/overview/chapter.ts'
-import type { Flight, Pace } from '#store/playback/pace.ts'
+import type { Flight, PlaybackStatus } from '#store/playback/pace.ts'
 import { useLayoutEffect } from 'react'
 import { createStore, useStore } from 'zustand'
 
@@ -14,7 +14,7 @@ export interface CaptionState {
   /** The playback step that is being animated, if any. */
   readonly flight: Flight | null
   /** Why playing has paused by itself at the cursor. */
-  readonly pause: NonNullable<Pace['pause']>['reason'] | null
+  readonly pause: NonNullable<PlaybackStatus['pause']>['reason'] | null
 }
 
 const published = createStore<CaptionState | null>(() => null)

@@ -3,13 +3,13 @@
  * shows its rows (`body`). Subjects are what a lesson points at. Ordinals and records are indexes into the trace.
  */
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
-import { diagramOf } from '#derive/diagram/diagram.ts'
+import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import type { DiagramBody, DiagramRow, Lane, StateMark } from '#derive/diagram/types.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
 import { type Owner, ownerColorIndex } from '#derive/trace/owners.ts'
 import type { ViewOptions } from '#derive/view.ts'
 import type { Flight } from '#store/playback/pace.ts'
-import type { MenuPlace } from '#store/session/openPanels.ts'
+import type { ContextMenuState } from '#store/session/openPanels.ts'
 import { type ReactNode, useState } from 'react'
 import { useWords } from '../widgets/context.ts'
 import { emphasize, type Highlights } from './emphasis.ts'
@@ -50,14 +50,14 @@ export interface DiagramProps extends Run, Highlights {
   readonly onState?: ((mark: StateMark) => void) | undefined
   readonly onLane?: ((lane: Lane) => void) | undefined
   readonly onView?: ((patch: Partial<ViewOptions>) => void) | undefined
-  readonly onMenu?: ((menu: MenuPlace) => void) | undefined
+  readonly onMenu?: ((menu: ContextMenuState) => void) | undefined
 }
 
 /** The chapters and the open one's rows. A selected record or a subject gets a row even if the view leaves it out. */
 function contentOf(props: DiagramProps, words: DiagramWords) {
   const { trace, scenario, ordinal, view, selection, subjects, hidesCauses } = props
   const formats = hidesCauses ? { ...words, hidesCauses } : words
-  const plain = diagramOf(trace, scenario, view, formats)
+  const plain = diagramModelOf(trace, scenario, view, formats)
   const missing = [...(subjects?.records ?? []), ...(typeof selection === 'number' ? [selection] : [])].filter(
     (record) => {
       const id = record <= ordinal ? plain.chapterOf(record, ordinal) : undefined
@@ -65,7 +65,7 @@ function contentOf(props: DiagramProps, words: DiagramWords) {
     },
   )
   const revealed = [...(view.revealed ?? []), ...missing]
-  const model = missing.length > 0 ? diagramOf(trace, scenario, { ...view, revealed }, formats) : plain
+  const model = missing.length > 0 ? diagramModelOf(trace, scenario, { ...view, revealed }, formats) : plain
   const subject = subjects?.records.findLast((record) => record <= ordinal)
   const byDefault = () => (subject === undefined ? null : model.chapterOf(subject, ordinal)) ?? model.openAt(ordinal)
   const id = props.chapter === undefined ? byDefault() : props.chapter
@@ -135,11 +135,11 @@ function handlersOf({ trace, view, selection, selectedRow, onSelect, onView, onM
     else if (selectedRow ? row.id === selectedRow : row.records.includes(selection ?? -1)) onSelect?.(null, row)
     else onSelectRow(row)
   }
-  const onRowMenu = (row: DiagramRow, place: Omit<MenuPlace, 'what'>): void => {
+  const onRowMenu = (row: DiagramRow, place: Omit<ContextMenuState, 'what'>): void => {
     onSelectRow(row)
     onMenu?.({ what: { kind: 'message', ordinal: recordOf(row) ?? -1 }, ...place })
   }
-  const onLaneMenu = ({ id }: Lane, place: Omit<MenuPlace, 'what'>): void =>
+  const onLaneMenu = ({ id }: Lane, place: Omit<ContextMenuState, 'what'>): void =>
     onMenu?.({ what: { kind: 'lane', id }, ...place })
   // The program that was unfolded last comes last, and so gets the room first.
   const onUnfold = (program: string): void => {

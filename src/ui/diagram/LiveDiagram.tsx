@@ -2,12 +2,12 @@
  * Connects `Diagram` to the session, and publishes the state of the caption, the text that explains the current step.
  * `ordinal` is the last trace record shown: the cursor's or, while a message is animated (`flight`), its arrival.
  */
-import { diagramOf } from '#derive/diagram/diagram.ts'
+import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import type { DiagramModel } from '#derive/diagram/types.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
-import { futureOf, pastOf } from '#derive/search/cone.ts'
+import { allEffectsOf, causeChainOf } from '#derive/search/causality.ts'
 import { ownerKey } from '#derive/trace/owners.ts'
-import { subjectMessage } from '#store/learning/subjectMessage.ts'
+import { diagramSubjectsStore } from '#store/learning/lessonStores.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { machineChoice, openMachine } from '#store/session/machineChoice.ts'
 import { memo, type ReactNode, useEffect, useRef, useState } from 'react'
@@ -78,11 +78,13 @@ function useHighlights(ordinal: number, isOverview: boolean) {
   const selection = useSelectedRecord()
   const { owner: highlighted } = useHighlight()
   const hasCone = !isOverview && selection !== null && selection <= ordinal
-  const related = hasCone ? new Set([...pastOf(trace, selection), ...futureOf(trace, selection, ordinal)]) : undefined
+  const related = hasCone
+    ? new Set([...causeChainOf(trace, selection), ...allEffectsOf(trace, selection, ordinal)])
+    : undefined
   return {
     selection,
     related,
-    subjects: useStore(subjectMessage),
+    subjects: useStore(diagramSubjectsStore),
     matches: useHits(),
     transition: useStore(machineChoice, ({ transition }) => transition),
     anchor: useStore(machineChoice, ({ pinned, transition }) => (transition === null ? null : pinned)),
@@ -104,7 +106,7 @@ export function LiveDiagram(): ReactNode {
   const flight = useStore(playback.pace, (pace) => pace.flight)
   const cursor = useSession((session) => session.cursor.ordinal)
   const { overview, ordinal, chapters } = useChaptersAt(flight?.stop.ordinal ?? cursor)
-  const model = diagramOf(trace, scenario, view, useWords())
+  const model = diagramModelOf(trace, scenario, view, useWords())
   const highlights = useHighlights(ordinal, isOverview)
   const [opened, open] = useOpenedChapter(model, chapters, ordinal, isOverview)
   const chosen = opened ?? chapters.find(({ id }) => id === highlights.subjects.chapter)
@@ -131,13 +133,13 @@ export function LiveDiagram(): ReactNode {
         selectedRow={explained?.selected?.id}
         rowsInView={(height - PX.frame) / (width < NARROW_PX ? PX.narrowRow : PX.row)}
         hidesCauses={useHidesCauses()}
-        isBusy={useSession(({ opening, replaying }) => opening || typeof replaying === 'number')}
+        isBusy={useSession(({ opening, replayTarget: replaying }) => opening || typeof replaying === 'number')}
         onOpenChapter={({ id }) => open(id)}
         onSelect={(record, row) => {
           setClickedRow(row.id)
           intents.select(record === null ? null : { kind: 'record', ordinal: record })
         }}
-        onSeek={(record) => playback.land(record)}
+        onSeek={(record) => playback.jumpToRecord(record)}
         onState={(mark) => openMachine(mark.machine, mark.ordinal)}
         onLane={({ id, component }) => openMachine(component ?? id)}
         onView={(patch) => intents.setView(patch)}

@@ -3,19 +3,19 @@ import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { DiagramBody, DiagramRow, Lane } from '#derive/diagram/types.ts'
 import { type ReactNode, type RefObject, useLayoutEffect, useRef } from 'react'
 import { useWords } from '../widgets/context.ts'
-import { widthsIn } from '../widgets/textWidth.ts'
+import { textMeasurer } from '../widgets/textWidth.ts'
 import { drawRows, type Scene } from './drawRows.ts'
 import type { DiagramWords } from './lanes.ts'
-import { layoutRows, type RowSpace } from './rowLayout.ts'
+import { layoutRows, type RowLayoutContext } from './rowLayout.ts'
 import styles from './rows.module.css'
 import { type RowHandlers, useRowEvents } from './useRowEvents.ts'
-import { type Target, useRowWindow, useScrolling } from './useRowWindow.ts'
+import { type ScrollTarget, useRowWindow, useScrolling } from './useRowWindow.ts'
 
 export interface RowsProps
-  extends Omit<Scene, 'layout' | 'first' | 'nameOf'>, Pick<RowSpace, 'times' | 'fromMs'>, RowHandlers {
+  extends Omit<Scene, 'layout' | 'first' | 'nameOf'>, Pick<RowLayoutContext, 'times' | 'fromMs'>, RowHandlers {
   readonly title: string
   readonly body: Pick<DiagramBody, 'count' | 'slice'>
-  readonly target: Target
+  readonly target: ScrollTarget
   /** The user's markers in this chapter. */
   readonly markers?: readonly { readonly ordinal: number; readonly name: string }[] | undefined
   /** The element that scrolls, and its height. */
@@ -66,9 +66,9 @@ export function Rows({
     columns,
     times,
     fromMs,
-    widthOf: widthsIn('600 13px'),
-    plainWidthOf: widthsIn('500 13px'),
-    smallWidthOf: widthsIn('600 12px'),
+    widthOf: textMeasurer('600 13px'),
+    plainWidthOf: textMeasurer('500 13px'),
+    smallWidthOf: textMeasurer('600 12px'),
     timeText: (ms) => words.t('time.s', { s: times === 'all' ? words.seconds(ms) : words.number(ms / 1000, 0) }),
     markersAfter: (row) => markers.filter(({ ordinal }) => rowBefore(ordinal) === row).map(({ name }) => name),
   })

@@ -8,7 +8,7 @@ import { useSize } from '../widgets/useSize.ts'
 import { Chapters, type ChaptersProps } from './Chapters.tsx'
 import { type Column, fitColumns, NARROW_PX } from './columns.ts'
 import styles from './diagram.module.css'
-import { Heads, type HeadsProps } from './Heads.tsx'
+import { LaneHeaders, type LaneHeadersProps } from './LaneHeaders.tsx'
 import { Rows, type RowsProps } from './Rows.tsx'
 import { enterRows } from './useRowEvents.ts'
 
@@ -19,7 +19,7 @@ interface SequenceProps<C> extends ChaptersProps<C> {
   readonly name: string
   readonly lanes: readonly Lane[]
   readonly folded?: Readonly<Record<string, boolean>>
-  readonly heads: Omit<HeadsProps, 'columns' | 'colorOf'>
+  readonly heads: Omit<LaneHeadersProps, 'columns' | 'colorOf'>
   /** Null if no chapter is open. */
   readonly rows: Omit<RowsProps, 'title' | 'columns' | 'colorOf' | 'downSince' | 'area' | 'height'> | null
   readonly hasGutter?: boolean
@@ -74,7 +74,7 @@ export function Sequence<C extends Chapter>(props: SequenceProps<C>): ReactNode 
       data-narrow={width < NARROW_PX || undefined}
       data-export={fixedWidth === undefined ? undefined : ''}
     >
-      <Heads {...heads} {...{ columns, colorOf }} />
+      <LaneHeaders {...heads} {...{ columns, colorOf }} />
       <div className={styles.area} ref={area}>
         <Chapters {...list}>
           {rows && width > 0 ? (

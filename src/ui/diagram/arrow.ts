@@ -1,6 +1,6 @@
 /** Draws a message of the story as a horizontal or vertical arrow, in flight or delivered, with the number of its step. */
 import type { MessageKind } from '#model/messages/catalogue.ts'
-import { type Drawn, drawn } from './nodes.ts'
+import { type SvgNode, svgNode } from './nodes.ts'
 
 export interface Arrow {
   readonly key: string
@@ -34,18 +34,18 @@ const HEADS: Readonly<
  * The number is in the middle of the line; on a short line it moves towards the sender, so that it does not cover the
  * head.
  */
-function numberMark(shown: Arrow, [dx, dy]: readonly [number, number], room: number): Drawn {
+function numberMark(shown: Arrow, [dx, dy]: readonly [number, number], room: number): SvgNode {
   const { number: n, radius, lift = 0 } = shown
   const length = Math.hypot(dx, dy)
   const back = Math.max(0, radius + room + 1 - length / 2) / length
   const style = `transform: translate(${-dx * back}px, ${-dy * back - lift}px)`
-  return drawn('g', { class: 'n', key: 'n', style }, [
-    drawn('circle', { r: radius }),
-    drawn('text', { y: 4.3 }, String(n)),
+  return svgNode('g', { class: 'n', key: 'n', style }, [
+    svgNode('circle', { r: radius }),
+    svgNode('text', { y: 4.3 }, String(n)),
   ])
 }
 
-export function arrow(shown: Arrow): Drawn {
+export function arrow(shown: Arrow): SvgNode {
   const { key, from, to, kind, number, variant, radius, turn } = shown
   const [dx, dy] = [to[0] - from[0], to[1] - from[1]]
   const length = Math.hypot(dx, dy)
@@ -57,18 +57,18 @@ export function arrow(shown: Arrow): Drawn {
   const along = { style: `transform: translateX(${-length / 2}px)` }
   const isLit = variant === 'flying' || variant === 'lit'
   const line = [
-    ...(variant === 'flying' ? [drawn('path', { class: 'way', d: `M0 0H${length - room}`, key: 'way' })] : []),
-    ...(isLit ? [drawn('path', { class: 'band', d: `M7 0H${length - 7}`, key: 'band' })] : []),
-    drawn('path', { class: 'line', d: `M0 0H${length - room}`, key: 'line' }),
+    ...(variant === 'flying' ? [svgNode('path', { class: 'way', d: `M0 0H${length - room}`, key: 'way' })] : []),
+    ...(isLit ? [svgNode('path', { class: 'band', d: `M7 0H${length - 7}`, key: 'band' })] : []),
+    svgNode('path', { class: 'line', d: `M0 0H${length - room}`, key: 'line' }),
   ]
-  const tip = drawn('path', { class: isOpen ? 'tip open' : 'tip', d: shape, transform: `scale(${size})` })
-  const head = drawn('g', { class: 'head' }, [tip])
+  const tip = svgNode('path', { class: isOpen ? 'tip open' : 'tip', d: shape, transform: `scale(${size})` })
+  const head = svgNode('g', { class: 'head' }, [tip])
   const pace = turn === undefined ? '' : `; --turn: ${turn}`
   const middle = `transform: translate(${(from[0] + to[0]) / 2}px, ${(from[1] + to[1]) / 2}px); --length: ${length}px${pace}`
-  return drawn('g', { key, class: `arrow ${kind} ${variant}${turn === undefined ? '' : ' echo'}`, style: middle }, [
-    drawn('g', { key: 'turned', transform: `rotate(${angle})` }, [
-      drawn('g', { key: 'line', ...along }, line),
-      drawn('g', { key: 'head', style: `transform: translateX(${length / 2}px)` }, [head]),
+  return svgNode('g', { key, class: `arrow ${kind} ${variant}${turn === undefined ? '' : ' echo'}`, style: middle }, [
+    svgNode('g', { key: 'turned', transform: `rotate(${angle})` }, [
+      svgNode('g', { key: 'line', ...along }, line),
+      svgNode('g', { key: 'head', style: `transform: translateX(${length / 2}px)` }, [head]),
     ]),
     ...(number > 0 ? [numberMark(shown, [dx, dy], room)] : []),
   ])

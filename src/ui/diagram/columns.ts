@@ -7,7 +7,7 @@
  *     You | Marathon           | Master  | agent-1         | 2 agents | Executor
  *         | scheduler | driver | 3 parts | agent | updates |          | 3 parts
  */
-import type { Lane, Tone } from '#derive/diagram/types.ts'
+import type { Lane, LaneGroup } from '#derive/diagram/types.ts'
 import { group, sum } from 'd3'
 
 export interface Column {
@@ -47,7 +47,7 @@ export interface Fit {
 
 interface Program {
   readonly id: string
-  readonly role: Tone
+  readonly role: LaneGroup
   readonly lanes: readonly Lane[]
   readonly rows: number
 }

@@ -5,7 +5,7 @@ import type { Flight } from '#store/playback/pace.ts'
 import { easeSinInOut, local, select, type Selection } from 'd3'
 import { stopTween, tween } from '../widgets/tween.ts'
 import type { Column, Columns } from './columns.ts'
-import { draw, type Drawn, drawn, setAttributes } from './nodes.ts'
+import { renderSvgNodes, type SvgNode, svgNode, setAttributes } from './nodes.ts'
 import type { PlacedRow, RowLayout } from './rowLayout.ts'
 import { HEAD_PX, labelShapes, type MarkStates, type NamedRow, rowShapes } from './rowShapes.ts'
 
@@ -59,18 +59,18 @@ const colorOfRow = (row: DiagramRow, { colorOf }: Scene): string =>
   row.isTrouble ? 'var(--trouble)' : colorOf(row.owner)
 
 /** The line of a component that is down turns red at the first row after its end. */
-function lifelines({ columns, layout, downSince }: Scene): readonly Drawn[] {
+function lifelines({ columns, layout, downSince }: Scene): readonly SvgNode[] {
   return columns.all.flatMap((column) => {
     const since = downSince(column) ?? Infinity
     const end = layout.rows.find(({ row }) => (row.records[0] ?? -1) >= since)?.top ?? layout.height
-    const alive = drawn('path', { class: 'lifeline', d: `M${column.x},0V${end}` })
-    const down = drawn('path', { class: 'lifeline down', d: `M${column.x},${end}V${layout.height}` })
+    const alive = svgNode('path', { class: 'lifeline', d: `M${column.x},0V${end}` })
+    const down = svgNode('path', { class: 'lifeline down', d: `M${column.x},${end}V${layout.height}` })
     return end < layout.height ? [alive, down] : [alive]
   })
 }
 
 /** A late or crossing message slopes from the row after which it was sent to the row of its arrival. */
-function slopes(scene: Scene): readonly Drawn[] {
+function slopes(scene: Scene): readonly SvgNode[] {
   const { rows } = scene.layout
   return rows.flatMap(({ row, top, y, hops }) =>
     hops.flatMap(({ hop, from, to, end }) => {
@@ -82,35 +82,35 @@ function slopes(scene: Scene): readonly Drawn[] {
       const [y0, y1] = [sender ? sender.top + (mark ? sender.y : sender.height + 1) : 0, top + y]
       const x1 = end - Math.sign(to - from) * HEAD_PX
       const middle = (x0 + x1) / 2
-      const line = drawn('path', { class: 'line', d: `M${x0},${y0}C${middle},${y0} ${middle},${y1} ${x1},${y1}` })
-      const start = drawn('circle', { class: 'tip', cx: x0, cy: y0, r: 3 })
+      const line = svgNode('path', { class: 'line', d: `M${x0},${y0}C${middle},${y0} ${middle},${y1} ${x1},${y1}` })
+      const start = svgNode('circle', { class: 'tip', cx: x0, cy: y0, r: 3 })
       const attributes = { key: `${row.id} ${from}`, class: `slope ${row.shape}` }
-      return [drawn('g', { ...attributes, style: `--kind: ${colorOfRow(row, scene)}` }, [line, start])]
+      return [svgNode('g', { ...attributes, style: `--kind: ${colorOfRow(row, scene)}` }, [line, start])]
     }),
   )
 }
 
 /** Everything that lies under the rows. */
-function backgroundShapes(scene: Scene, emphases: readonly Emphasis[]): readonly Drawn[] {
+function backgroundShapes(scene: Scene, emphases: readonly Emphasis[]): readonly SvgNode[] {
   const { layout, columns } = scene
   const bands = layout.rows.flatMap(({ top, height }, k) => {
     const box = { x: 3, y: top, width: Math.max(0, columns.width - 6), height, rx: 6 }
-    return emphases[k]?.current || emphases[k]?.marked ? [drawn('rect', { class: 'band', ...box })] : []
+    return emphases[k]?.current || emphases[k]?.marked ? [svgNode('rect', { class: 'band', ...box })] : []
   })
   const frames = layout.frames.map(({ left, right, top, bottom, label }) =>
-    drawn('g', { class: 'frame' }, [
-      drawn('rect', { x: left, y: top, width: Math.max(0, right - left), height: bottom - top || 0.1, rx: 8 }),
+    svgNode('g', { class: 'frame' }, [
+      svgNode('rect', { x: left, y: top, width: Math.max(0, right - left), height: bottom - top || 0.1, rx: 8 }),
       ...labelShapes(label),
     ]),
   )
   return Object.entries({ bands, lifelines: lifelines(scene), slopes: slopes(scene), frames }).map(([key, shapes]) =>
-    drawn('g', { key }, shapes),
+    svgNode('g', { key }, shapes),
   )
 }
 
 /** Paints a row, animated while its message travels. A redraw during the same flight continues the animation. */
 function paintRow(element: SVGGElement, placed: NamedRow, scene: Scene): void {
-  const paintAt = (progress: number): void => draw(element, rowShapes(placed, scene.columns, progress, scene))
+  const paintAt = (progress: number): void => renderSvgNodes(element, rowShapes(placed, scene.columns, progress, scene))
   const flight = scene.flight?.stop.row === placed.row.id ? scene.flight : null
   if (!flight) {
     stopTween(element)
@@ -161,7 +161,10 @@ export function drawRows(svg: SVGSVGElement, scene: Scene): void {
   const root = select(svg)
   setAttributes(svg, { width: columns.width, height: layout.height })
   const emphases = layout.rows.map(({ row }, k) => scene.emphasisOf(row, first + k))
-  draw(layer(root, 'ground').attr('aria-hidden', true).node() as SVGGElement, backgroundShapes(scene, emphases))
+  renderSvgNodes(
+    layer(root, 'ground').attr('aria-hidden', true).node() as SVGGElement,
+    backgroundShapes(scene, emphases),
+  )
   // The rows are one stop of the Tab key.
   const selected = emphases.findIndex((emphasis) => emphasis.selected)
   const tabStop = selected < 0 ? emphases.length - 1 : selected

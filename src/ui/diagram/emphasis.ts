@@ -2,7 +2,7 @@
 import type { DiagramBody, DiagramRow } from '#derive/diagram/types.ts'
 import type { Owner } from '#derive/trace/owners.ts'
 import type { Emphasis } from './drawRows.ts'
-import type { Target } from './useRowWindow.ts'
+import type { ScrollTarget } from './useRowWindow.ts'
 
 /** Positions are ordinals of records. */
 export interface Highlights {
@@ -47,11 +47,11 @@ export function emphasize(body: DiagramBody, highlights: Highlights, isSelection
       dimmed: !isSelected && (isDimmed?.(row.owner) === true || (related !== undefined && !isRelated)),
     }
   }
-  const targetOf = (indexes: readonly number[], align: Target['align']): Target => {
+  const targetOf = (indexes: readonly number[], align: ScrollTarget['align']): ScrollTarget => {
     const [from, to] = [Math.min(...indexes), Math.max(...indexes)]
     return { from, to, align, key: `${from} ${to} ${body.count} ${align}` }
   }
-  const targetNow = (): Target => {
+  const targetNow = (): ScrollTarget => {
     const anchored = indexesOf(body, typeof anchor === 'number' ? [anchor] : [])
     if (anchored.length > 0 && highlights.marked === undefined) return targetOf(anchored, 'nearest')
     if (selected !== undefined && isSelectionNew) return targetOf([selected], 'nearest')

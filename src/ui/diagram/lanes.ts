@@ -1,7 +1,7 @@
 /** The lanes of the Overview, and what the head of a lane says at the cursor. */
 import type { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
-import type { DiagramRow, Lane, Tone } from '#derive/diagram/types.ts'
+import type { DiagramRow, Lane, LaneGroup } from '#derive/diagram/types.ts'
 import type { LaneId } from '#derive/overview/chapter.ts'
 import { laneFacts } from '#derive/panels/laneFacts.ts'
 import { stateIndex } from '#derive/trace/stateIndex.ts'
@@ -33,7 +33,7 @@ export function overviewLanes(
 ): readonly Lane[] {
   const ends = rows.flatMap(({ hops, lane }) => (lane ? [lane] : hops.flatMap(({ from, to }) => [from, to])))
   const counts = rollup(ends, ({ length }) => length, String)
-  const laneOf = (id: LaneId, role: Tone, name: string, framework: string | null = null): Lane => {
+  const laneOf = (id: LaneId, role: LaneGroup, name: string, framework: string | null = null): Lane => {
     return { id, name, program: id, programName: name, role, framework, component: id, rows: counts.get(id) ?? 0 }
   }
   const hasClient = counts.has('client') || frameworks.some(({ kind }) => kind === 'marathon' || kind === 'bcs')
@@ -60,7 +60,7 @@ export function mergedLanes(one: readonly Lane[], other: readonly Lane[]): reado
     else merged[known] = { ...lane, rows: lane.rows + (merged[known] as Lane).rows }
     place = (known < 0 ? place : known) + 1
   }
-  const roles: readonly Tone[] = ['client', 'scheduler', 'master', 'agent', 'executor']
+  const roles: readonly LaneGroup[] = ['client', 'scheduler', 'master', 'agent', 'executor']
   return merged.toSorted((a, b) => roles.indexOf(a.role) - roles.indexOf(b.role))
 }
 

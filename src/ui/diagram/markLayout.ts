@@ -17,7 +17,7 @@ const MARK_GAP_PX = NUMBERED_PX.least + BADGE_RADIUS + 2
 /** How far a mark may stand beside the middle of its lifeline to stay on one line. */
 const MAX_OFFSET_PX = 14
 
-export interface Space {
+export interface LayoutContext {
   readonly columns: Columns
   /** Widths of a label in bold, of a plain one, and of the smaller text of a mark or a time. */
   readonly widthOf: WidthOf
@@ -48,7 +48,7 @@ export interface PlacedHop {
 }
 
 /** One line if it fits into `maxWidth`; else the subject above the state. */
-function sizeMark(mark: StateMark, x: number, maxWidth: number, { smallWidthOf, columns }: Space): PlacedMark {
+function sizeMark(mark: StateMark, x: number, maxWidth: number, { smallWidthOf, columns }: LayoutContext): PlacedMark {
   const { of, state } = mark
   const wrapLines = (text: string) => (text ? wrap(text, Math.max(84, columns.step), smallWidthOf) : [])
   const lines =
@@ -87,7 +87,7 @@ function spread(marks: readonly PlacedMark[], lifelines: readonly number[], [min
 }
 
 /** `min`: the left end of the room for marks. Of several marks in one column, trouble or else the last is shown. */
-export function placeMarks(row: DiagramRow, min: number, space: Space): readonly PlacedMark[] {
+export function placeMarks(row: DiagramRow, min: number, space: LayoutContext): readonly PlacedMark[] {
   const { x, step, width } = space.columns
   const byColumn = new Map<number, StateMark>()
   for (const mark of row.marks ?? []) {
@@ -111,7 +111,11 @@ export function placeMarks(row: DiagramRow, min: number, space: Space): readonly
 }
 
 /** The arrows between different columns. */
-export function placeHops(row: DiagramRow, marks: readonly PlacedMark[], { columns }: Space): readonly PlacedHop[] {
+export function placeHops(
+  row: DiagramRow,
+  marks: readonly PlacedMark[],
+  { columns }: LayoutContext,
+): readonly PlacedHop[] {
   const crossing = row.hops.flatMap((hop) => {
     const [from, to] = [columns.x(hop.from), columns.x(hop.to)]
     return from === undefined || to === undefined || from === to ? [] : [{ hop, from, to }]

@@ -4,16 +4,20 @@
  */
 import { namespaces, select } from 'd3'
 
-export interface Drawn {
+export interface SvgNode {
   readonly tag: string
   readonly key: string
   readonly attributes: Readonly<Record<string, string | number>>
-  readonly children: readonly Drawn[]
+  readonly children: readonly SvgNode[]
   readonly text: string
 }
 
 /** Describes an SVG element. The attribute `key` identifies it among its siblings; by default, tag and position do. */
-export function drawn(tag: string, attributes: Drawn['attributes'], children: readonly Drawn[] | string = []): Drawn {
+export function svgNode(
+  tag: string,
+  attributes: SvgNode['attributes'],
+  children: readonly SvgNode[] | string = [],
+): SvgNode {
   const { key = '', ...rest } = attributes
   const isText = typeof children === 'string'
   return { tag, key: String(key), attributes: rest, children: isText ? [] : children, text: isText ? children : '' }
@@ -28,24 +32,24 @@ export function setAttributes(element: Element, attributes: Readonly<Record<stri
   }
 }
 
-function update(element: Element, { attributes, children, text }: Drawn): void {
+function update(element: Element, { attributes, children, text }: SvgNode): void {
   for (const name of element.getAttributeNames()) if (!(name in attributes)) element.removeAttribute(name)
   setAttributes(element, attributes)
-  if (children.length > 0 || element.firstElementChild) draw(element, children)
+  if (children.length > 0 || element.firstElementChild) renderSvgNodes(element, children)
   else if (element.textContent !== text) element.textContent = text
 }
 
-const keyOf = (child: Drawn | undefined, place: number): string => child?.key || `${child?.tag} ${place}`
+const keyOf = (child: SvgNode | undefined, place: number): string => child?.key || `${child?.tag} ${place}`
 
 /** The keys of each element's children. While they stay the same, the join would change nothing. */
 const childKeys = new WeakMap<Element, string>()
 
 /** Updates the children of an element to match the given ones, by a keyed join. */
-export function draw(parent: Element, children: readonly Drawn[]): void {
+export function renderSvgNodes(parent: Element, children: readonly SvgNode[]): void {
   const keys = children.map(keyOf).join()
   if (childKeys.get(parent) !== keys || parent.childElementCount !== children.length)
     select(parent)
-      .selectChildren<Element, Drawn | undefined>()
+      .selectChildren<Element, SvgNode | undefined>()
       .data(children, keyOf)
       .join((enter) => enter.append(({ tag }) => document.createElementNS(namespaces['svg'] as string, tag)))
   childKeys.set(parent, keys)

@@ -2,14 +2,14 @@
  * Chooses the open chapter (an episode of the run) and the row that the caption text explains. Rows are those of the
  * Overview, the least detailed diagram. `ordinal` is the current trace record; a row is complete at the record `stop`.
  */
-import type { Caption, Chapter, Overview, Row } from '#derive/overview/chapter.ts'
+import type { Caption, Chapter, Overview, OverviewRow } from '#derive/overview/chapter.ts'
 
 export interface OpenChapter {
   readonly chapter: Chapter
-  readonly rows: readonly Row[]
+  readonly rows: readonly OverviewRow[]
   /** The row that the caption explains; null if the caption sums up the whole chapter. */
-  readonly current: Row | null
-  readonly selected: Row | null
+  readonly current: OverviewRow | null
+  readonly selected: OverviewRow | null
   readonly caption: Caption
 }
 
@@ -33,13 +33,13 @@ function isAtStop(overview: Overview, ordinal: number): boolean {
   return overview.previousStop(ordinal + 1)?.ordinal === ordinal
 }
 
-function selectedRow(rows: readonly Row[], { selectedRecord, clickedRow }: Position): Row | null {
+function selectedRow(rows: readonly OverviewRow[], { selectedRecord, clickedRow }: Position): OverviewRow | null {
   const citing = rows.filter(({ records }) => records.includes(selectedRecord ?? -1))
   return citing.find(({ id }) => id === clickedRow) ?? citing.find(({ shape }) => shape !== 'note') ?? citing[0] ?? null
 }
 
 /** The row that has just arrived, or is still under way. Finer steps pass through the oldest of those under way first. */
-function newestRow(rows: readonly Row[], { ordinal, hasFinerSteps }: Position): Row | null {
+function newestRow(rows: readonly OverviewRow[], { ordinal, hasFinerSteps }: Position): OverviewRow | null {
   if (hasFinerSteps) return rows[rows.findLastIndex(({ stop }) => stop < ordinal) + 1] ?? rows.at(-1) ?? null
   return rows.findLast(({ stop }) => stop === ordinal || stop === Infinity) ?? null
 }
@@ -48,7 +48,7 @@ function newestRow(rows: readonly Row[], { ordinal, hasFinerSteps }: Position): 
  * The caption explains, in this order: the travelling message, the selected row, the newest row. It tells the whole
  * chapter instead of the newest row once the chapter has its outcome, or playing has paused by itself.
  */
-function explainedRow(chapter: Chapter, rows: readonly Row[], position: Position): Row | null {
+function explainedRow(chapter: Chapter, rows: readonly OverviewRow[], position: Position): OverviewRow | null {
   const newest = newestRow(rows, position)
   if (position.isFlying) return newest
   const isUnderWay = chapter.outcome === null && !position.isPaused

@@ -9,7 +9,14 @@
  */
 import type { DiagramRow } from '#derive/diagram/types.ts'
 import { extent, group, max } from 'd3'
-import { BADGE_RADIUS, type PlacedHop, type PlacedMark, placeHops, placeMarks, type Space } from './markLayout.ts'
+import {
+  BADGE_RADIUS,
+  type PlacedHop,
+  type PlacedMark,
+  placeHops,
+  placeMarks,
+  type LayoutContext,
+} from './markLayout.ts'
 import { wrap } from './wrap.ts'
 
 export const LINE_PX = 16
@@ -51,7 +58,7 @@ export interface PlacedRow extends RowParts {
 }
 
 /** A frame around a repeated exchange, or the line of a marker, which has no height. */
-export interface Frame {
+export interface RowGroupFrame {
   readonly left: number
   readonly right: number
   readonly top: number
@@ -61,11 +68,11 @@ export interface Frame {
 
 export interface RowLayout {
   readonly rows: readonly PlacedRow[]
-  readonly frames: readonly Frame[]
+  readonly frames: readonly RowGroupFrame[]
   readonly height: number
 }
 
-export interface RowSpace extends Space {
+export interface RowLayoutContext extends LayoutContext {
   /** `all`: whenever the time has changed. `gaps`: after a long gap. */
   readonly times: 'all' | 'gaps' | 'none'
   /** Start of the chapter, from which the first gap is measured. A lesson may add a row from before it. */
@@ -77,7 +84,7 @@ export interface RowSpace extends Space {
 
 type Range = readonly [left: number, right: number]
 
-function labelIn([from, to]: Range, middle: number, [text, remark]: readonly string[], space: Space): Label {
+function labelIn([from, to]: Range, middle: number, [text, remark]: readonly string[], space: LayoutContext): Label {
   const { widthOf, plainWidthOf } = space
   const maxWidth = Math.min(MAX_LABEL_PX, to - from)
   const [main, red] = [remark ? `${text} · ` : (text ?? ''), remark ?? '']
@@ -101,7 +108,7 @@ function labelIn([from, to]: Range, middle: number, [text, remark]: readonly str
 }
 
 /** The label and the remark. A column that several programs share does not tell which one is meant, so the label does. */
-function textsOf(row: DiagramRow, { columns, widthOf }: Space): readonly string[] {
+function textsOf(row: DiagramRow, { columns, widthOf }: LayoutContext): readonly string[] {
   const label = widthOf(row.label) > 2.8 * columns.width ? row.shortLabel : row.label
   const lanes = [row.lane ?? '', ...row.hops.flatMap(({ from, to }) => [from, to])]
   const names = [...new Set(lanes.flatMap((lane) => columns.sharedName(lane) ?? []))]
@@ -121,7 +128,12 @@ function labelOnLine(label: Label, minPx: number) {
   return { label: { ...label, top: (height - label.lines.length * LINE_PX) / 2 }, y: height / 2, height }
 }
 
-function arrowRow(texts: readonly string[], range: Range, parts: Pick<RowParts, 'marks' | 'hops'>, space: Space) {
+function arrowRow(
+  texts: readonly string[],
+  range: Range,
+  parts: Pick<RowParts, 'marks' | 'hops'>,
+  space: LayoutContext,
+) {
   const { marks, hops } = parts
   const [left, right] = extent(hops.flatMap(({ start, end }) => [start, end])) as Range
   const late = hops.find(({ hop }) => hop.sentAfter !== undefined)
@@ -132,7 +144,13 @@ function arrowRow(texts: readonly string[], range: Range, parts: Pick<RowParts, 
 }
 
 /** A timer, a loop, or a note with a mark: the label stands on the side that has more room. */
-function singleLaneRow(row: DiagramRow, x: number, [min, end]: Range, marks: readonly PlacedMark[], space: Space) {
+function singleLaneRow(
+  row: DiagramRow,
+  x: number,
+  [min, end]: Range,
+  marks: readonly PlacedMark[],
+  space: LayoutContext,
+) {
   const texts = textsOf(row, space)
   const overhang = row.shape === 'timer' ? SYMBOL_PX / 2 : 0
   const [left, right] = extent([
@@ -153,7 +171,7 @@ function singleLaneRow(row: DiagramRow, x: number, [min, end]: Range, marks: rea
   return { ...parts, ...labelAbove(labelIn([min, end], x, texts, space), marks, SYMBOL_PX / 2) }
 }
 
-function partsOf(row: DiagramRow, time: string, space: Space): RowParts {
+function partsOf(row: DiagramRow, time: string, space: LayoutContext): RowParts {
   const { columns } = space
   const { gutter, width } = columns
   const afterTime = Math.max(gutter, time === '' ? 0 : space.smallWidthOf(time) + 4) + EDGE_PX
@@ -177,7 +195,7 @@ function partsOf(row: DiagramRow, time: string, space: Space): RowParts {
   return { marks: [], hops, ...labelOnLine(label, 0) }
 }
 
-function frameAround(rows: readonly PlacedRow[], text: string, space: Space): Frame {
+function frameAround(rows: readonly PlacedRow[], text: string, space: LayoutContext): RowGroupFrame {
   const { width } = space.columns
   const edges = rows.flatMap(({ label, hops, marks }) => [
     ...[label, ...marks].flatMap((box) => [box.left, box.left + box.width]),
@@ -198,10 +216,10 @@ function frameAround(rows: readonly PlacedRow[], text: string, space: Space): Fr
   }
 }
 
-export function layoutRows(rows: readonly DiagramRow[], space: RowSpace): RowLayout {
+export function layoutRows(rows: readonly DiagramRow[], space: RowLayoutContext): RowLayout {
   const { width } = space.columns
   const placed: PlacedRow[] = []
-  const frames: Frame[] = []
+  const frames: RowGroupFrame[] = []
   let [top, run] = [4, 0]
   let lastMs: number | undefined
   const timeOf = ({ atMs }: DiagramRow): string => {
@@ -211,7 +229,7 @@ export function layoutRows(rows: readonly DiagramRow[], space: RowSpace): RowLay
     lastMs = atMs
     return isShown ? space.timeText(atMs) : ''
   }
-  const addFrame = (frame: Frame): void => {
+  const addFrame = (frame: RowGroupFrame): void => {
     frames.push(frame)
     top = frame.label.top + frame.label.lines.length * LINE_PX + 8
   }

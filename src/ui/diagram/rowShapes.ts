@@ -2,7 +2,7 @@
 import type { DiagramHop } from '#derive/diagram/types.ts'
 import type { Columns } from './columns.ts'
 import { BADGE_RADIUS, MARK_LINE_PX, type PlacedHop, type PlacedMark } from './markLayout.ts'
-import { type Drawn, drawn } from './nodes.ts'
+import { type SvgNode, svgNode } from './nodes.ts'
 import { type Label, LINE_PX, type PlacedRow, SYMBOL_PX } from './rowLayout.ts'
 
 /** Fraction of an arrow's length that is drawn, by the fate of its message. */
@@ -26,13 +26,13 @@ const middleOf = (line: string, x: number): number => (line.endsWith(' ') ? x + 
 /** A label on an opaque rectangle, so that no lifeline shows between its words. */
 export function labelShapes(
   { lines, left, top, width, plainWidth }: Label,
-  attributes: Drawn['attributes'] = {},
-): readonly Drawn[] {
+  attributes: SvgNode['attributes'] = {},
+): readonly SvgNode[] {
   const spans = lines.flatMap(({ text, remark }, k) => {
     const start = { x: middleOf(text + remark, left + width / 2), y: top + 12 + k * LINE_PX }
     return [
-      ...(text ? [drawn('tspan', start, text)] : []),
-      ...(remark ? [drawn('tspan', { class: 'remark', ...(text ? {} : start) }, remark)] : []),
+      ...(text ? [svgNode('tspan', start, text)] : []),
+      ...(remark ? [svgNode('tspan', { class: 'remark', ...(text ? {} : start) }, remark)] : []),
     ]
   })
   const plate = {
@@ -43,34 +43,35 @@ export function labelShapes(
     rx: 3,
   }
   return [
-    drawn('rect', { key: 'plate', class: 'plate', ...plate }),
-    drawn('text', { key: 'label', class: 'label', ...attributes }, spans),
+    svgNode('rect', { key: 'plate', class: 'plate', ...plate }),
+    svgNode('text', { key: 'label', class: 'label', ...attributes }, spans),
   ]
 }
 
-function tipShape(x: number, y: number, direction: number, fate: DiagramHop['fate']): Drawn {
-  if (fate === 'lost') return drawn('path', { key: 'tip', class: 'cross', d: `M${x - 5},${y - 5}l10,10m0,-10l-10,10` })
+function tipShape(x: number, y: number, direction: number, fate: DiagramHop['fate']): SvgNode {
+  if (fate === 'lost')
+    return svgNode('path', { key: 'tip', class: 'cross', d: `M${x - 5},${y - 5}l10,10m0,-10l-10,10` })
   const d = `M${x},${y}l${-direction * HEAD_PX},-4.5v9z`
-  return drawn('path', { key: 'tip', class: fate === 'sent' ? 'tip open' : 'tip', d })
+  return svgNode('path', { key: 'tip', class: fate === 'sent' ? 'tip open' : 'tip', d })
 }
 
-function badgeShape(x: number, y: number, step: number): Drawn {
-  return drawn('g', { key: 'step', class: 'step' }, [
-    drawn('circle', { cx: x, cy: y, r: BADGE_RADIUS }),
-    drawn('text', { x, y: y + 4.2 }, String(step)),
+function badgeShape(x: number, y: number, step: number): SvgNode {
+  return svgNode('g', { key: 'step', class: 'step' }, [
+    svgNode('circle', { cx: x, cy: y, r: BADGE_RADIUS }),
+    svgNode('text', { x, y: y + 4.2 }, String(step)),
   ])
 }
 
 /** `part`: how much of its way the message has travelled. The line of a late message is its slope, drawn apart. */
-function hopShape({ hop, from, to, start, end, step }: PlacedHop, place: number, y: number, part: number): Drawn {
+function hopShape({ hop, from, to, start, end, step }: PlacedHop, place: number, y: number, part: number): SvgNode {
   const direction = Math.sign(to - from)
   const isSloped = hop.sentAfter !== undefined && hop.fate === 'arrived'
   const shortestEnd = start + direction * Math.min(20, Math.abs(end - start))
   const x = isSloped ? end : shortestEnd + (end - shortestEnd) * part * REACH[hop.fate]
   const fate = hop.fate === 'lost' && part < 1 ? 'arrived' : hop.fate
   const line = `M${start},${y}H${fate === 'lost' ? x : x - direction * HEAD_PX}`
-  return drawn('g', { key: `hop ${place}`, class: hop.fate === 'unseen' ? 'hop assumed' : 'hop' }, [
-    ...(isSloped ? [] : [drawn('path', { key: 'line', class: 'line', d: line })]),
+  return svgNode('g', { key: `hop ${place}`, class: hop.fate === 'unseen' ? 'hop assumed' : 'hop' }, [
+    ...(isSloped ? [] : [svgNode('path', { key: 'line', class: 'line', d: line })]),
     tipShape(x, y, direction, fate),
     ...(step === null || isSloped ? [] : [badgeShape(start, y, step)]),
   ])
@@ -81,8 +82,8 @@ function markShape({ mark, left, width, height, lines }: PlacedMark, y: number, 
   const spans = lines.flatMap(({ of, state }, k) => {
     const start = { x: middleOf(of + state, left + width / 2), y: top + 13 + k * MARK_LINE_PX }
     return [
-      ...(of ? [drawn('tspan', { class: 'of', ...start }, of)] : []),
-      ...(state ? [drawn('tspan', of ? {} : start, state)] : []),
+      ...(of ? [svgNode('tspan', { class: 'of', ...start }, of)] : []),
+      ...(state ? [svgNode('tspan', of ? {} : start, state)] : []),
     ]
   })
   const attributes = {
@@ -91,24 +92,32 @@ function markShape({ mark, left, width, height, lines }: PlacedMark, y: number, 
     ...(opacity < 1 ? { opacity } : {}),
     ...(states.subjects?.includes(mark.ordinal) ? { 'data-subject': '', 'data-phase': 'delivered' } : {}),
   }
-  return drawn('g', attributes, [drawn('rect', { x: left, y: top, width, height, rx: 9 }), drawn('text', {}, spans)])
+  return svgNode('g', attributes, [
+    svgNode('rect', { x: left, y: top, width, height, rx: 9 }),
+    svgNode('text', {}, spans),
+  ])
 }
 
-function symbolShapes({ row, symbol, y }: PlacedRow): readonly Drawn[] {
+function symbolShapes({ row, symbol, y }: PlacedRow): readonly SvgNode[] {
   if (!symbol) return []
   const { x, direction } = symbol
   if (row.shape === 'timer') {
     const cx = x + (direction * SYMBOL_PX) / 2
-    const face = [drawn('circle', { cx, cy: y, r: 7.5 }), drawn('path', { d: `M${cx},${y - 4.5}V${y}h3.5` })]
-    return [drawn('g', { key: 'clock', class: 'clock' }, face)]
+    const face = [svgNode('circle', { cx, cy: y, r: 7.5 }), svgNode('path', { d: `M${cx},${y - 4.5}V${y}h3.5` })]
+    return [svgNode('g', { key: 'clock', class: 'clock' }, face)]
   }
   const loop = `M${x},${y - 6}h${direction * SYMBOL_PX}v11H${x + direction * HEAD_PX}`
   const tip = tipShape(x, y + 5, -direction, row.hops[0]?.fate ?? 'arrived')
-  return [drawn('g', { key: 'loop', class: 'hop' }, [drawn('path', { class: 'line', d: loop }), tip])]
+  return [svgNode('g', { key: 'loop', class: 'hop' }, [svgNode('path', { class: 'line', d: loop }), tip])]
 }
 
 /** `progress`: 0 when the message leaves, 1 when it has arrived and its state is shown. */
-export function rowShapes(placed: NamedRow, columns: Columns, progress: number, states: MarkStates): readonly Drawn[] {
+export function rowShapes(
+  placed: NamedRow,
+  columns: Columns,
+  progress: number,
+  states: MarkStates,
+): readonly SvgNode[] {
   const { row, label, height, y, hops, marks, time } = placed
   const { width, gutter } = columns
   // The hops of a status update travel one after the other.
@@ -128,8 +137,8 @@ export function rowShapes(placed: NamedRow, columns: Columns, progress: number, 
   const timeY = gutter > 0 ? Math.min(y + 4, height - 5) : label.top + 12
   const target = { key: 'target', class: 'target', x: 3, width: Math.max(0, width - 6), height, rx: 6 }
   const shapes = [
-    ...(isLine ? [drawn('path', { key: 'rule', class: 'rule', d: `M${ruleStart},${y}H${width - 8}` })] : []),
-    ...(time === '' ? [] : [drawn('text', { key: 'time', class: 'time', x: 8, y: timeY }, time)]),
+    ...(isLine ? [svgNode('path', { key: 'rule', class: 'rule', d: `M${ruleStart},${y}H${width - 8}` })] : []),
+    ...(time === '' ? [] : [svgNode('text', { key: 'time', class: 'time', x: 8, y: timeY }, time)]),
     ...labelShapes(label, { 'data-row-label': '' }),
     ...arrows,
     ...symbolShapes(placed),
@@ -137,7 +146,7 @@ export function rowShapes(placed: NamedRow, columns: Columns, progress: number, 
   ]
   // Screen readers get one sentence instead of the scattered texts.
   return [
-    drawn('rect', { ...target, role: 'img', 'aria-label': placed.name }),
+    svgNode('rect', { ...target, role: 'img', 'aria-label': placed.name }),
     ...shapes.map((shape) => ({ ...shape, attributes: { 'aria-hidden': 'true', ...shape.attributes } })),
   ]
 }

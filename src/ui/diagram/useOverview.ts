@@ -7,7 +7,7 @@ import { useCallback } from 'react'
 import { useStore } from 'zustand'
 import type { CaptionState } from '../caption/captionState.ts'
 import { useApp, useSession, useWords } from '../widgets/context.ts'
-import { useMoment, usePast } from '../widgets/moment.ts'
+import { useThrottledCursor, useRerenderOnRecordsUpTo } from '../widgets/moment.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
 import { defaultChapter, openChapter } from './openChapter.ts'
 
@@ -26,8 +26,8 @@ export function useOverview(): () => Overview {
 export function useChaptersAt(record: number) {
   const { store } = useApp()
   const overview = useOverview()()
-  const wanted = useSession(({ replaying }) => typeof replaying === 'number') ? -1 : record
-  usePast(wanted)
+  const wanted = useSession(({ replayTarget: replaying }) => typeof replaying === 'number') ? -1 : record
+  useRerenderOnRecordsUpTo(wanted)
   const ordinal = Math.min(wanted, currentBranch(store.getState()).trace.count - 1)
   return { overview, ordinal, chapters: overview.chaptersAt(ordinal) }
 }
@@ -43,7 +43,7 @@ export function usePauseReason(): CaptionState['pause'] {
 
 /** The caption at the cursor, for any view but the Overview. `opened`: a chapter that replaces the one at the cursor. */
 export function useCaptionState(opened?: string): CaptionState {
-  const { overview, ordinal, chapters } = useChaptersAt(useMoment().ordinal)
+  const { overview, ordinal, chapters } = useChaptersAt(useThrottledCursor().ordinal)
   const selectedRecord = useSelectedRecord()
   const pause = usePauseReason()
   const usual = defaultChapter(overview, chapters, ordinal)

@@ -19,7 +19,7 @@ const MAX_HEIGHT_PX = 8_000_000
 const HEAD_GAP_PX = 3
 
 /** The rows to scroll into view whenever `key` changes. */
-export interface Target {
+export interface ScrollTarget {
   readonly key: string
   readonly from: number
   readonly to: number
@@ -43,7 +43,7 @@ export const useExporting = create(() => false)
 
 const rowHeightOf = (count: number): number => Math.min(ROW_PX.usual, MAX_HEIGHT_PX / count)
 
-export function useRowWindow(count: number, viewHeight: number, target: Target): RowWindow {
+export function useRowWindow(count: number, viewHeight: number, target: ScrollTarget): RowWindow {
   const inView = Math.ceil(viewHeight / ROW_PX.least)
   const isExporting = useExporting()
   const windowAt = (topRow: number, spare: number) => {
@@ -78,7 +78,13 @@ const headHeightOf = (area: HTMLElement): number =>
   (area.querySelector<HTMLElement>('[aria-expanded=true]')?.offsetHeight ?? 0) + HEAD_GAP_PX
 
 /** Any `scrollTop` from `minTop` to `maxTop` shows the target's rows; its alignment chooses one. */
-function scrollToTarget(area: HTMLElement, svg: SVGSVGElement, layout: RowLayout, first: number, target: Target): void {
+function scrollToTarget(
+  area: HTMLElement,
+  svg: SVGSVGElement,
+  layout: RowLayout,
+  first: number,
+  target: ScrollTarget,
+): void {
   const [origin, head, height] = [topIn(area, svg), headHeightOf(area), area.clientHeight]
   const [upper, lower] = [layout.rows[target.from - first], layout.rows[target.to - first]]
   const isLast = !lower || lower === layout.rows.at(-1)
@@ -118,7 +124,7 @@ interface Scrolled {
   readonly svg: RefObject<SVGSVGElement | null>
   readonly layout: RowLayout
   readonly rows: RowWindow
-  readonly target: Target
+  readonly target: ScrollTarget
 }
 
 /** Keeps the target in view, moves the window while the user scrolls, and holds the rows still when it moves. */

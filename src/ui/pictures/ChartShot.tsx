@@ -1,6 +1,6 @@
 /** The state chart of a machine at one moment, laid out for paper. */
-import { drawingOf } from '#derive/charts/drawing.ts'
-import { stepsOf } from '#derive/charts/transitions.ts'
+import { buildDrawing } from '#derive/charts/drawing.ts'
+import { machineSteps } from '#derive/charts/transitions.ts'
 import type { ReactNode } from 'react'
 import { ChartPicture } from '../panels/inspect/machine/ChartPicture.tsx'
 import { machineName } from '../panels/inspect/machine/choices.ts'
@@ -12,12 +12,12 @@ import type { Shot } from './shot.ts'
 export function ChartShot({ shot, machine }: { readonly shot: Shot; readonly machine: string }): ReactNode {
   const name = machineName(useWords(), machine)
   const chart = useChart(machine)
-  const steps = chart && stepsOf(shot.trace, chart, machine, shot.ordinal)
+  const steps = chart && machineSteps(shot.trace, chart, machine, shot.ordinal)
   return (
     <div className={styles.chart} aria-busy={chart === undefined}>
       <b>{name}</b>
       {chart && steps ? (
-        <ChartPicture {...{ chart, steps, name }} drawing={drawingOf(chart)} onOpen={() => undefined} />
+        <ChartPicture {...{ chart, steps, name }} drawing={buildDrawing(chart)} onOpen={() => undefined} />
       ) : null}
     </div>
   )

@@ -1,8 +1,8 @@
 /** The timeline up to one moment, laid out for paper. */
 import { timeAxis } from '#derive/timeline/axis.ts'
 import { extentOf } from '#derive/timeline/extent.ts'
-import { FOLDED, isTarget, rowsOf } from '#derive/timeline/rows.ts'
-import { heightOf, variantsOf, placeRows, rowScene, rowsBetween } from '#derive/timeline/scene.ts'
+import { FOLDED, matchesTargets, buildTimelineRows } from '#derive/timeline/rows.ts'
+import { totalRowsHeight, legendVariants, placeRows, rowScene, rowsBetween } from '#derive/timeline/scene.ts'
 import type { ReactNode } from 'react'
 import { textWidth } from '../widgets/textWidth.ts'
 import { CursorLine } from '../timeline/Cursor.tsx'
@@ -21,8 +21,8 @@ export function TimelineShot({ shot, width }: { readonly shot: Shot; readonly wi
   const { current, cursor } = useApp().store.getState()
   const run = useSeenRun(current, cursor)
   const targets = shot.timeline ?? []
-  const unfolding = shot.timeline ? { ...FOLDED, spareRows: 12, isSelected: isTarget(targets, run) } : FOLDED
-  const rows = rowsBetween(placeRows(rowsOf(run, unfolding)), 0, MAX_PX[shot.timeline ? 'alone' : 'under'])
+  const unfolding = shot.timeline ? { ...FOLDED, spareRows: 12, isSelected: matchesTargets(targets, run) } : FOLDED
+  const rows = rowsBetween(placeRows(buildTimelineRows(run, unfolding)), 0, MAX_PX[shot.timeline ? 'alone' : 'under'])
   // Before the first workload there is nothing to show but the ruler.
   if (rows.length < 2 && !shot.timeline) return null
   const { endMs, folds } = extentOf([run], false)
@@ -35,14 +35,14 @@ export function TimelineShot({ shot, width }: { readonly shot: Shot; readonly wi
         <Picture
           {...{ scenes, context, width, targets }}
           left={LEFT_PX}
-          height={heightOf(rows)}
+          height={totalRowsHeight(rows)}
           scrollTop={0}
           selected={null}
         />
         <CursorLine axis={axis} left={LEFT_PX} width={width} at={run.at} />
       </div>
       <div style={{ marginLeft: LEFT_PX }}>
-        <KeyLines variants={variantsOf(scenes)} width={axis.width} />
+        <KeyLines variants={legendVariants(scenes)} width={axis.width} />
       </div>
     </>
   )

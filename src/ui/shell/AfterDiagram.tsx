@@ -1,6 +1,6 @@
 import { getOrAdd } from '#base/collections.ts'
 import type { SessionStore } from '#store/session/session.ts'
-import { yielding } from '#store/session/yielding.ts'
+import { withDeferredUpdates } from '#store/session/deferredUpdates.ts'
 import type { ReactNode } from 'react'
 import { SessionContext, useApp } from '../widgets/context.ts'
 
@@ -9,5 +9,5 @@ const STORES = new WeakMap<SessionStore, SessionStore>()
 /** Delays the children's rendering after an edit, so that the diagram is drawn first (see `yielding.ts`). */
 export function AfterDiagram({ children }: { readonly children: ReactNode }): ReactNode {
   const { store } = useApp()
-  return <SessionContext value={getOrAdd(STORES, store, () => yielding(store))}>{children}</SessionContext>
+  return <SessionContext value={getOrAdd(STORES, store, () => withDeferredUpdates(store))}>{children}</SessionContext>
 }

@@ -23,7 +23,7 @@ export function BranchMenu({ compact }: { readonly compact: boolean }): ReactNod
   const words = useWords()
   const { t, seconds } = words
   const nameOf = useBranchName()
-  const order = useSessionShallow((session) => session.order)
+  const order = useSessionShallow((session) => session.branchIds)
   const current = useSession((session) => session.current)
   useSession((session) => session.branches[current]?.name)
   const groups = (): readonly MenuGroup[] => {

@@ -41,7 +41,7 @@ const DIALOGS: Readonly<Record<DialogName, Lazy<DialogProps>>> = {
   timelineTable: lazily(async () => (await import('../timeline/Dialogs.tsx')).TableDialog),
   runs: lazily(async () => (await import('../panels/navigate/runs/Runs.tsx')).Runs),
   plan: lazily(async () => (await import('../panels/edit/plan/Plan.tsx')).Plan),
-  decide: lazily(async () => (await import('../panels/learn/decide/DecideRoom.tsx')).DecideRoom),
+  decide: lazily(async () => (await import('../panels/learn/decide/DecidePage.tsx')).DecidePage),
   branchName: lazily(async () => (await import('../panels/navigate/branches/RenameDialog.tsx')).RenameDialog),
 }
 

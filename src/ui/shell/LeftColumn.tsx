@@ -2,7 +2,7 @@
 import { TRAITS } from '#model/actions/traits.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { ReactNode } from 'react'
-import { SubmitButton, useWork } from '../panels/act/buttons/SubmitButton.tsx'
+import { SubmitButton, useSubmittableWork } from '../panels/act/buttons/SubmitButton.tsx'
 import { LessonSlot } from '../panels/learn/lessons/LessonSlot.tsx'
 import { useBranch, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { AfterDiagram } from './AfterDiagram.tsx'
@@ -11,7 +11,7 @@ import { Apps, BreakMenu, Caption, NewApp, PreviewBar } from './later.tsx'
 import styles from './shell.module.css'
 
 /** The lesson or challenge, else the caption. An embedded page has a caption only in the Overview. */
-export function WordsBox(): ReactNode {
+export function CaptionOrLesson(): ReactNode {
   const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
   const isPreview = useOpenPanels(({ editor }) => editor === 'preview')
   const hasCaption = useSession(({ embed, view }) => !embed || view.figure === 'overview') && !isInLesson
@@ -34,11 +34,11 @@ export function LeftColumn(): ReactNode {
   const { t } = useWords()
   const isInLesson = useOpenPanels(({ lesson }) => lesson !== null)
   const hasApps = useOpenPanels(({ lessonPanels }) => lessonPanels?.apps ?? true)
-  const works = useWork()
+  const works = useSubmittableWork()
   const hasForm = useBranch(({ scenario }) => isUnused(scenario)) && works[0] === 'app' && !isInLesson
   return (
     <aside className={styles.left} aria-label={t('shell.left')} data-form={hasForm || undefined}>
-      <WordsBox />
+      <CaptionOrLesson />
       <AfterDiagram>
         {hasForm || hasApps ? <div className={styles.apps}>{hasForm ? <NewApp /> : <Apps />}</div> : null}
         <section className={styles.actions} aria-label={t('act.title')}>

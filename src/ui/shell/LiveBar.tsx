@@ -3,8 +3,8 @@
  * to the present.
  */
 import { LIVE_TEXTS } from '#content/locales/features/live.ts'
-import { delayMs } from '#store/live/delay.ts'
-import { live } from '#store/live/live.ts'
+import { playbackLagMs } from '#store/live/delay.ts'
+import { liveStore } from '#store/live/live.ts'
 import type { ReactNode } from 'react'
 import { useStore } from 'zustand'
 import { Button } from '../widgets/Button.tsx'
@@ -19,8 +19,8 @@ const BEHIND_S = 5
 export function LiveBar(): ReactNode {
   const { t } = useWords(LIVE_TEXTS)
   // `follows`: playback tracks the live cluster. `talks`: its latest requests. `watch`: returns to the present.
-  const { follows, talks, watch, now, full } = useStore(live)
-  const behind = useSession((session) => (follows ? Math.floor(delayMs(session, now) / 1000) : 0))
+  const { follows, talks, watch, now, full } = useStore(liveStore)
+  const behind = useSession((session) => (follows ? Math.floor(playbackLagMs(session, now) / 1000) : 0))
   const last = talks.at(-1)
   const isPresent = follows && behind < BEHIND_S
   return (

@@ -13,7 +13,7 @@ export function RightColumn(): ReactNode {
   const lessonChoice = useOpenPanels(({ lessonPanels }) => lessonPanels?.cluster)
   const hasCluster = usePanel('capacity')
   // The run up to a link's moment arrives in many chunks; drawing the cluster for each would block the page.
-  const isReplaying = useSession(({ replaying }) => typeof replaying === 'number')
+  const isReplaying = useSession(({ replayTarget: replaying }) => typeof replaying === 'number')
   const isWriting = useOpenPanels(({ editor }) => editor === 'writing')
   const inspector = (
     <aside className={styles.right} aria-label={t('inspector.title')}>

@@ -3,9 +3,9 @@ import { translatedText } from '#content/locales/documentText.ts'
 import type { BuiltInScenario } from '#content/scenarios/index.ts'
 import { loadBuiltIn, titleOf } from '#store/links/builtIn.ts'
 import type { Words } from '#content/locales/words.ts'
-import { type App, playsByItself } from '#store/app.ts'
-import { chooseBuiltIn, openStored, playFromStart } from '#store/links/opening.ts'
-import type { Summary } from '#store/persistence/workspace.ts'
+import { type App, mayAutoplay } from '#store/app.ts'
+import { chooseBuiltIn, openStoredWorkspace, playFromStart } from '#store/links/opening.ts'
+import type { WorkspaceSummary } from '#store/persistence/workspace.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useEffect, useState } from 'react'
 import { Button } from '../widgets/Button.tsx'
@@ -21,11 +21,11 @@ import styles from './topbar.module.css'
 const MAX_RECENT = 4
 
 /** Stored runs for the menu, and a function that reads them again before the menu opens. */
-function useRecentRuns(): readonly [readonly Summary[], () => void] {
+function useRecentRuns(): readonly [readonly WorkspaceSummary[], () => void] {
   const { opener, store } = useApp()
-  const [runs, setRuns] = useState<readonly Summary[]>([])
+  const [runs, setRuns] = useState<readonly WorkspaceSummary[]>([])
   const read = (): void => {
-    if (!opener.persistence.mayHold()) return
+    if (!opener.persistence.mayHaveWorkspaces()) return
     void opener.persistence
       .workspaceStore()
       .then((workspaceStore) => workspaceStore.list())
@@ -34,11 +34,11 @@ function useRecentRuns(): readonly [readonly Summary[], () => void] {
   return [runs, read]
 }
 
-function recentGroup(app: App, words: Words, runs: readonly Summary[]): MenuGroup {
+function recentGroup(app: App, words: Words, runs: readonly WorkspaceSummary[]): MenuGroup {
   const items = runs.map((run) => ({
     label: runTitle(words, run),
     note: runNote(words, run, false),
-    run: () => void openStored(app.opener, run.id),
+    run: () => void openStoredWorkspace(app.opener, run.id),
   }))
   const all = { label: words.t('runs.all'), run: () => openDialog(app.panels, 'runs') }
   return { label: words.t('command.runs'), items: [...items, all] }
@@ -46,7 +46,7 @@ function recentGroup(app: App, words: Words, runs: readonly Summary[]): MenuGrou
 
 async function choose(app: App, id: string): Promise<void> {
   await chooseBuiltIn(app.opener, id)
-  if (playsByItself(app)) playFromStart(app.opener)
+  if (mayAutoplay(app)) playFromStart(app.opener)
 }
 
 export function ScenarioMenu(): ReactNode {
@@ -58,7 +58,7 @@ export function ScenarioMenu(): ReactNode {
   const title = titleOf(document, lang) || t('scenario.untitled')
   const [builtIns, setBuiltIns] = useState<readonly BuiltInScenario[]>([])
   // Loaded after the first chapter, so that they do not delay it.
-  useEffect(() => void app.drawn.then(loadBuiltIn).then(setBuiltIns), [app])
+  useEffect(() => void app.firstDiagramDrawn.then(loadBuiltIn).then(setBuiltIns), [app])
   const [runs, readRuns] = useRecentRuns()
   const groups = (): readonly MenuGroup[] => [
     ...(runs.length === 0 ? [] : [recentGroup(app, words, runs)]),

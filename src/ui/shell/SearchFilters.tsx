@@ -1,7 +1,7 @@
 /** Menu of search filters: each adds its keyword to the search field or removes it. */
 import { SEARCH_TEXTS } from '#content/locales/features/search.ts'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
-import { PRESETS, toggledFilter } from '#derive/search/query.ts'
+import { PRESETS, toggleSearchFilter } from '#derive/search/query.ts'
 import { MESSAGE_KINDS } from '#model/messages/catalogue.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
@@ -24,7 +24,7 @@ export function SearchFilters(): ReactNode {
     chosen: panels.getState().find.text.split(/\s+/).includes(filter),
     run: () => {
       const { text } = panels.getState().find
-      panels.setState({ find: { open: true, text: toggledFilter(text, filter) } })
+      panels.setState({ find: { open: true, text: toggleSearchFilter(text, filter) } })
     },
   })
   const groups = (): readonly MenuGroup[] => {

@@ -2,7 +2,7 @@
 import { SHEET_TABS, type SheetTab } from '#store/session/openPanels.ts'
 import type { ReactNode } from 'react'
 import { BreakMenu } from '../panels/act/buttons/BreakMenu.tsx'
-import { SubmitButton, useWork } from '../panels/act/buttons/SubmitButton.tsx'
+import { SubmitButton, useSubmittableWork } from '../panels/act/buttons/SubmitButton.tsx'
 import { Apps } from '../panels/inspect/apps/Apps.tsx'
 import { ClusterColumn } from '../panels/inspect/cluster/ClusterColumn.tsx'
 import { Inspector } from '../panels/inspect/inspector/Inspector.tsx'
@@ -14,7 +14,7 @@ import styles from './sheet.module.css'
 /** The left-hand column of a wide window. The play bar has the button for the main kind of work. */
 function AppsTab(): ReactNode {
   const { t } = useWords()
-  const [, ...others] = useWork()
+  const [, ...others] = useSubmittableWork()
   return (
     <>
       <section className={styles.actions} aria-label={t('act.title')}>

@@ -3,8 +3,8 @@
  * and play bar. A smaller screen has the caption in a box of its own, and the panels in a bottom sheet.
  */
 import { LANGUAGES } from '#content/locales/languages.ts'
-import { comparedBranch, comparing } from '#store/compare/comparing.ts'
-import { isLive, live } from '#store/live/live.ts'
+import { comparedBranch, comparisonStore } from '#store/compare/comparing.ts'
+import { isLive, liveStore } from '#store/live/live.ts'
 import { chordText } from '#store/commands/keys.ts'
 import { type ReactNode, useEffect } from 'react'
 import { useStore } from 'zustand'
@@ -19,7 +19,7 @@ import {
   BesidePanel,
   ClusterStrip,
   Compare,
-  DropPlace,
+  DropOverlay,
   LessonEditor,
   LiveBar,
   PlaceMenu,
@@ -28,7 +28,7 @@ import {
   Speaker,
   Tips,
 } from './later.tsx'
-import { LeftColumn, WordsBox } from './LeftColumn.tsx'
+import { LeftColumn, CaptionOrLesson } from './LeftColumn.tsx'
 import { Notices } from './Notices.tsx'
 import { RightColumn } from './RightColumn.tsx'
 import styles from './shell.module.css'
@@ -85,7 +85,7 @@ interface CentreProps {
 
 function Centre({ compared, hasStrip, hasColumns }: CentreProps): ReactNode {
   const hasContextMenu = useOpenPanels((s) => s.menu !== null)
-  const shownIn = useStore(live, (state) => state.shownIn)
+  const shownIn = useStore(liveStore, (state) => state.shownIn)
   const isShownLive = useSession((session) => shownIn !== null && isLive(session))
   const tab = useBeside((state) => state.tab)
   const { t } = useWords()
@@ -114,8 +114,8 @@ export function Shell(): ReactNode {
   const screenSize = useScreenSize()
   const embed = useSession((session) => session.embed)
   const presenting = useOpenPanels((s) => s.presenting)
-  const empty = useSession((session) => session.order.length === 0)
-  const wanted = useStore(comparing, (state) => state.with)
+  const empty = useSession((session) => session.branchIds.length === 0)
+  const wanted = useStore(comparisonStore, (state) => state.with)
   const compared = useSession((session) => comparedBranch(session, wanted))
   const isSingleRun = compared === null
   // A comparison has its own caption.
@@ -147,14 +147,14 @@ export function Shell(): ReactNode {
           </OrEditor>
         ) : null}
         <Centre compared={compared} hasStrip={hasStrip} hasColumns={hasRightColumn} />
-        {hasCaptionOrLesson && !hasColumns ? <WordsBox /> : null}
+        {hasCaptionOrLesson && !hasColumns ? <CaptionOrLesson /> : null}
         <AfterDiagram>
           {hasRightColumn && isSingleRun ? <RightColumn /> : null}
           {hasSheet ? <SheetPlace isPhone={screenSize === 'phone'} /> : null}
         </AfterDiagram>
         {presenting ? <Presentation /> : <Transport screenSize={screenSize} hasSheet={hasSheet} />}
         <Speaker />
-        {embed ? null : <DropPlace />}
+        {embed ? null : <DropOverlay />}
         <Dialogs />
       </div>
       <Tips chordText={(chord) => chordText(chord, isMac())} />

@@ -8,7 +8,7 @@ const LOADING = <div aria-busy="true" />
 
 export function Stage(): ReactNode {
   const figure = useSession((session) => session.view.figure)
-  const replaying = useSession((session) => typeof session.replaying === 'number')
+  const replaying = useSession((session) => typeof session.replayTarget === 'number')
   return (
     <div className={styles.stage}>
       {figure === 'concept' ? (

@@ -1,18 +1,18 @@
 /** The bottom of the page at every depth: the timeline, and the play bar under it. */
-import { commandOf } from '#store/commands/commands.ts'
+import { commandById } from '#store/commands/commands.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { timelineView } from '#store/session/timelineView.ts'
-import { openWork } from '#store/session/work.ts'
+import { openSubmitForm } from '#store/session/work.ts'
 import { type ReactNode, useLayoutEffect, useRef } from 'react'
-import { useWork } from '../panels/act/buttons/SubmitButton.tsx'
+import { useSubmittableWork } from '../panels/act/buttons/SubmitButton.tsx'
 import { RULER_PX, useTracksHeight } from '../timeline/height.ts'
 import { useAtEnd } from '../widgets/atEnd.ts'
-import { Button, CommandButton, IconButton, useChord } from '../widgets/Button.tsx'
+import { Button, CommandButton, IconButton, useShortcut } from '../widgets/Button.tsx'
 import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../widgets/context.ts'
 import { Icon } from '../widgets/Icon.tsx'
 import type { ScreenSize } from '../widgets/media.ts'
 import { type MenuAction, MenuButton, type MenuGroup } from '../widgets/Menu.tsx'
-import { useMoment } from '../widgets/moment.ts'
+import { useThrottledCursor } from '../widgets/moment.ts'
 import { useSize } from '../widgets/useSize.ts'
 import { AfterDiagram } from './AfterDiagram.tsx'
 import { commandEntry } from './commandEntry.ts'
@@ -30,7 +30,7 @@ function PlayButton(): ReactNode {
   const app = useApp()
   const { t } = useWords()
   const playing = useSession((session) => session.playing)
-  const chord = useChord('play')
+  const chord = useShortcut('play')
   const label = t(playing ? 'transport.pause' : 'transport.play')
   return (
     <Button
@@ -39,7 +39,7 @@ function PlayButton(): ReactNode {
       aria-label={label}
       data-tip={label}
       data-chord={chord}
-      onClick={() => commandOf('play').run(app)}
+      onClick={() => commandById('play').run(app)}
     >
       <Icon name={playing ? 'pause' : 'play'} />
     </Button>
@@ -77,7 +77,7 @@ function Speed(): ReactNode {
 
 function Clock(): ReactNode {
   const { t, seconds } = useWords()
-  const { ordinal, at } = useMoment('atOnce')
+  const { ordinal, at } = useThrottledCursor('atOnce')
   const count = useBranch((branch) => (branch.revision, branch.trace.count))
   return (
     <div className={styles.clock} role="timer" aria-live="off" aria-label={t('transport.clock')}>
@@ -93,7 +93,7 @@ function GoOn(): ReactNode {
   const { t } = useWords()
   if (!useAtEnd()) return null
   return (
-    <Button aria-label={t('command.goOn')} data-tip={t('command.goOn')} onClick={() => intents.goOn()}>
+    <Button aria-label={t('command.goOn')} data-tip={t('command.goOn')} onClick={() => intents.extendRun()}>
       {t('transport.goOnShort')}
     </Button>
   )
@@ -103,7 +103,7 @@ function GoOn(): ReactNode {
 function Rewind({ variant }: { readonly variant: 'icon' | 'bare' }): ReactNode {
   const app = useApp()
   const { t } = useWords()
-  const canUndo = useSession(() => commandOf('undo').when?.(app) ?? true)
+  const canUndo = useSession(() => commandById('undo').when?.(app) ?? true)
   return (
     <div className={styles.buttons}>
       <CommandButton id="undo" icon="undo" variant={variant} isOff={!canUndo}>
@@ -147,8 +147,8 @@ function More({ screenSize }: { readonly screenSize: ScreenSize }): ReactNode {
 function AddApp(): ReactNode {
   const app = useApp()
   const { t } = useWords()
-  const [work] = useWork()
-  const open = (): void => (work === 'app' ? openDialog(app.panels, 'newApp') : openWork(app.panels, work))
+  const [work] = useSubmittableWork()
+  const open = (): void => (work === 'app' ? openDialog(app.panels, 'newApp') : openSubmitForm(app.panels, work))
   return (
     <Button variant="primary" data-command="submit" onClick={open}>
       {work === 'app' ? <Icon name="plus" /> : null}

@@ -1,6 +1,6 @@
 /** The menu “View”: all panels and views of the run, with check marks for the open ones. */
 import { LAB_TEXTS } from '#content/locales/features/lab.ts'
-import { BESIDE_TABS, beside } from '#store/session/lowerPanel.ts'
+import { DOCK_TABS, dockStore } from '#store/session/dock.ts'
 import { isPanelOpen, SIDE_PANELS } from '#store/session/sidePanels.ts'
 import type { ReactNode } from 'react'
 import { Button } from '../widgets/Button.tsx'
@@ -15,14 +15,14 @@ export function useViewGroups(): () => readonly MenuGroup[] {
   const entry = (id: string, checked?: boolean) => commandEntry(app, words, id, checked)
   return () => {
     const session = app.store.getState()
-    const { tab } = beside.getState()
+    const { tab } = dockStore.getState()
     return [
       { label: words.t('panels'), items: SIDE_PANELS.flatMap((name) => entry(name, isPanelOpen(name, session))) },
       {
         label: words.t('views'),
         items: [
           ...entry('nextView', session.view.figure === 'concept'),
-          ...BESIDE_TABS.flatMap((name) => entry(name, tab === name)),
+          ...DOCK_TABS.flatMap((name) => entry(name, tab === name)),
         ],
       },
       { label: words.t('moments'), items: ['markers', 'until', 'branch'].flatMap((id) => entry(id)) },

@@ -3,8 +3,8 @@ import { en } from '#content/locales/en/index.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
-import { type BranchName, madeOf } from '#store/session/branchName.ts'
-import { actionBranch, partBranch, textBranch } from '../acting/branchName.ts'
+import { type BranchName, parseGeneratedName } from '#store/session/branchName.ts'
+import { branchNameFromAction, branchNameFromFeatureText, branchNameFromTemplate } from '../acting/branchName.ts'
 import { derivedBranchName } from './derivedBranchName.ts'
 
 const english = makeWords('en', en)
@@ -12,16 +12,16 @@ const chinese = makeWords('zh', zh)
 
 /** The name after storing the branch and opening it in Chinese. */
 function inChinese(name: BranchName): string {
-  const made = madeOf(JSON.parse(JSON.stringify(name)))
+  const made = parseGeneratedName(JSON.parse(JSON.stringify(name)))
   return made ? derivedBranchName(chinese, made.from) : ''
 }
 
 describe('the name of a branch that the page made', () => {
   it.each<readonly [BranchName, string, string]>([
-    [actionBranch(english, { do: 'crashAgent', agent: 'agent-1' }), 'Crash agent-1', '让 agent-1 崩溃'],
-    [partBranch(english, LESSON_TEXTS, 'back'), 'back to the lesson', '回到课程'],
+    [branchNameFromAction(english, { do: 'crashAgent', agent: 'agent-1' }), 'Crash agent-1', '让 agent-1 崩溃'],
+    [branchNameFromFeatureText(english, LESSON_TEXTS, 'back'), 'back to the lesson', '回到课程'],
     [
-      textBranch(english, { en: 'My answer: {apps}', zh: '我的答复：{apps}' }, { apps: ['/a', '/b'] }),
+      branchNameFromTemplate(english, { en: 'My answer: {apps}', zh: '我的答复：{apps}' }, { apps: ['/a', '/b'] }),
       'My answer: /a and /b',
       '我的答复：/a 和 /b',
     ],
@@ -31,8 +31,8 @@ describe('the name of a branch that the page made', () => {
   })
 
   it('stays if its stored cause is damaged', () => {
-    expect(madeOf({ lang: 'en', from: { is: 'other' } })).toBeUndefined()
-    expect(madeOf({ lang: 'xx', from: { is: 'fix' } })).toBeUndefined()
+    expect(parseGeneratedName({ lang: 'en', from: { is: 'other' } })).toBeUndefined()
+    expect(parseGeneratedName({ lang: 'xx', from: { is: 'fix' } })).toBeUndefined()
     // The type is bypassed because stored data can contain anything.
     expect(derivedBranchName(chinese, { is: 'action', action: null } as never)).toBe('')
   })

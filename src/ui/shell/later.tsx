@@ -1,37 +1,37 @@
 /** Components that are loaded when they are first shown. */
-import type { BesideTab } from '#store/session/lowerPanel.ts'
+import type { DockTab } from '#store/session/dock.ts'
 import type { ReactNode } from 'react'
 import { lazily } from '../widgets/lazily.tsx'
 import type { ScreenSize } from '../widgets/media.ts'
 import type { Closing } from '../widgets/CloseButton.tsx'
-import { onceDrawn } from './onceDrawn.tsx'
+import { lazilyAfterDiagram } from './lazilyAfterDiagram.tsx'
 
 export const Inspector = lazily<Closing>(
   async () => (await import('../panels/inspect/inspector/Inspector.tsx')).Inspector,
 )
-export const BesidePanel = lazily<{ readonly tab: BesideTab }>(
+export const BesidePanel = lazily<{ readonly tab: DockTab }>(
   async () => (await import('../panels/inspect/dock/Beside.tsx')).BesidePanel,
 )
-export const Apps = onceDrawn(async () => (await import('../panels/inspect/apps/Apps.tsx')).Apps)
+export const Apps = lazilyAfterDiagram(async () => (await import('../panels/inspect/apps/Apps.tsx')).Apps)
 export const ClusterPicture = lazily(async () => (await import('../panels/inspect/cluster/Cluster.tsx')).ClusterPicture)
-export const ClusterColumn = onceDrawn(
+export const ClusterColumn = lazilyAfterDiagram(
   async () => (await import('../panels/inspect/cluster/ClusterColumn.tsx')).ClusterColumn,
 )
 export const ClusterStrip = lazily(
   async () => (await import('../panels/inspect/cluster/ClusterStrip.tsx')).ClusterStrip,
 )
-export const Caption = onceDrawn(async () => (await import('../caption/Caption.tsx')).Caption)
+export const Caption = lazilyAfterDiagram(async () => (await import('../caption/Caption.tsx')).Caption)
 export const PresentedCaption = lazily(async () => (await import('../caption/PresentedCaption.tsx')).PresentedCaption)
 export const LiveDiagram = lazily(async () => (await import('../diagram/LiveDiagram.tsx')).LiveDiagram)
-export const Timeline = onceDrawn<{ readonly screenSize: ScreenSize }>(
+export const Timeline = lazilyAfterDiagram<{ readonly screenSize: ScreenSize }>(
   async () => (await import('../timeline/Timeline.tsx')).Timeline,
 )
-export const InlineKey = onceDrawn(async () => (await import('../timeline/Timeline.tsx')).InlineKey)
-export const NewApp = onceDrawn(async () => (await import('../panels/act/submit/NewApp.tsx')).NewApp)
-export const BreakMenu = onceDrawn(async () => (await import('../panels/act/buttons/BreakMenu.tsx')).BreakMenu)
-export const PlaceMenu = lazily(async () => (await import('../acting/PlaceMenu.tsx')).PlaceMenu)
+export const InlineKey = lazilyAfterDiagram(async () => (await import('../timeline/Timeline.tsx')).InlineKey)
+export const NewApp = lazilyAfterDiagram(async () => (await import('../panels/act/submit/NewApp.tsx')).NewApp)
+export const BreakMenu = lazilyAfterDiagram(async () => (await import('../panels/act/buttons/BreakMenu.tsx')).BreakMenu)
+export const PlaceMenu = lazily(async () => (await import('../acting/ContextMenu.tsx')).ContextMenu)
 export const Sheet = lazily(async () => (await import('./Sheet.tsx')).Sheet)
-export const DropPlace = onceDrawn(async () => (await import('./DropPlace.tsx')).DropPlace)
+export const DropOverlay = lazilyAfterDiagram(async () => (await import('./DropOverlay.tsx')).DropOverlay)
 export const Replaying = lazily(async () => (await import('./Replaying.tsx')).Replaying)
 export const SearchBar = lazily(async () => (await import('./SearchBar.tsx')).SearchBar)
 export const Concept = lazily(async () => (await import('../panels/inspect/concept/Concept.tsx')).Concept)
@@ -39,8 +39,8 @@ export const Compare = lazily<{ readonly other: string }>(
   async () => (await import('../panels/explain/compare/Compare.tsx')).Compare,
 )
 export const LiveBar = lazily(async () => (await import('./LiveBar.tsx')).LiveBar)
-export const Speaker = onceDrawn(async () => (await import('./Speaker.tsx')).Speaker)
-export const Tips = onceDrawn<{ readonly chordText: (chord: string) => string }>(
+export const Speaker = lazilyAfterDiagram(async () => (await import('./Speaker.tsx')).Speaker)
+export const Tips = lazilyAfterDiagram<{ readonly chordText: (chord: string) => string }>(
   async () => (await import('../widgets/Tip.tsx')).Tips,
 )
 export const LessonEditor = lazily<{ readonly children: ReactNode }>(

@@ -3,9 +3,9 @@
  * Marathon`.
  */
 import type { Words } from '#content/locales/words.ts'
-import { type Part, TONES } from '#derive/diagram/parts.ts'
+import { type Part, GROUP_BY_ROLE } from '#derive/diagram/participants.ts'
 import { runIndex } from '#derive/diagram/runIndex.ts'
-import { headOf } from '#store/playback/follow.ts'
+import { sentRecordOrSelf } from '#store/playback/causeAndEffect.ts'
 import type { Branch } from '#store/session/session.ts'
 import { componentName, messageText } from '../widgets/names.ts'
 
@@ -13,14 +13,14 @@ import { componentName, messageText } from '../widgets/names.ts'
 export function eventText(words: Words, branch: Branch, ordinal: number): string {
   const { trace } = branch
   if (ordinal < 0 || ordinal >= trace.count) return ''
-  const head = headOf(trace, ordinal)
+  const head = sentRecordOrSelf(trace, ordinal)
   if (trace.typeOf(head) !== 'sent') return ''
   const run = runIndex(trace, branch.scenario)
-  const message = messageText(words, run.typeOf(head), 'figure')
+  const message = messageText(words, run.messageTypeOf(head), 'figure')
   const step = trace.stepOf(head)
   // The ends of a step are named by their lanes, as in the diagram, without drivers and executor ids.
   const nameOf = ({ role, program, component }: Part): string =>
-    step > 0 && TONES[role] === 'executor'
+    step > 0 && GROUP_BY_ROLE[role] === 'executor'
       ? words.t('lane.executor')
       : componentName(words, step > 0 ? program : component)
   const [from, to] = [nameOf(run.from(head)), nameOf(run.to(head))]

@@ -1,9 +1,9 @@
 /** Handles files and texts that are dropped or pasted on the page. The code that reads them is loaded on demand. */
-import { type Held, heldIn, takeHeld } from '#store/links/pendingFiles.ts'
+import { type DroppedData, readDroppedData, takePendingDrop } from '#store/links/pendingFiles.ts'
 import { type RefObject, useEffect, useRef } from 'react'
 import { useApp, useWords } from '../widgets/context.ts'
 
-const load = () => import('../panels/edit/import/opened.ts')
+const load = () => import('../panels/edit/import/openFiles.ts')
 
 const FIELDS = 'input, textarea, select, [contenteditable], .cm-editor'
 
@@ -20,7 +20,7 @@ export function useImports(): RefObject<HTMLDivElement | null> {
     const show = (on: boolean): void => {
       if (over.current) over.current.hidden = !on
     }
-    const take = async ({ sources, text }: Held, alone = false): Promise<void> => {
+    const take = async ({ sources, text }: DroppedData, alone = false): Promise<void> => {
       const { openSources, openText } = await load()
       if (sources) await openSources(app, words, await sources, { alone })
       else if (text !== '') await openText(app, words, text, { alone })
@@ -37,14 +37,14 @@ export function useImports(): RefObject<HTMLDivElement | null> {
       show(false)
       if (isField(event.target) || !event.dataTransfer) return
       event.preventDefault()
-      void take(heldIn(event.dataTransfer))
+      void take(readDroppedData(event.dataTransfer))
     }
     const onPaste = (event: ClipboardEvent): void => {
       if (isField(event.target) || !event.clipboardData) return
       event.preventDefault()
-      void take(heldIn(event.clipboardData))
+      void take(readDroppedData(event.clipboardData))
     }
-    const files = takeHeld()
+    const files = takePendingDrop()
     if (files) void app.page.ready.then(() => take(files, true))
     // Tests wait for this attribute.
     if (over.current) over.current.dataset['listens'] = ''

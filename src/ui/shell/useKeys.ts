@@ -1,9 +1,9 @@
 /** Keyboard shortcuts of the page: runs the command of a key, unless the focused element uses the key itself. */
 import type { App } from '#store/app.ts'
 import type { Command } from '#store/commands/command.ts'
-import { commandFor, prefixOf } from '#store/commands/commands.ts'
-import { comparing } from '#store/compare/comparing.ts'
-import { chordsAfter, chordsOf, isSingle } from '#store/commands/keys.ts'
+import { commandForChords, sequencePrefixOf } from '#store/commands/commands.ts'
+import { comparisonStore } from '#store/compare/comparing.ts'
+import { chordsAfter, chordsOf, isSingleKey } from '#store/commands/keys.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { useEffect, useRef } from 'react'
 import { useApp } from '../widgets/context.ts'
@@ -46,7 +46,7 @@ function bufferTypeAhead({ panels }: App, event: KeyboardEvent): boolean {
 
 /** In comparison mode, commands for the selection act on the focused side. */
 function targetApp(app: App, { id }: Command): App {
-  return SELECTION_COMMANDS.has(id) ? (comparing.getState().acting?.() ?? app) : app
+  return SELECTION_COMMANDS.has(id) ? (comparisonStore.getState().appWithSelection?.() ?? app) : app
 }
 
 function isDialogThere(): boolean {
@@ -65,10 +65,10 @@ class Sequence {
     if (chords.some((chord) => MODIFIERS.has(chord))) return null
     const first = this.begun !== null && at - this.begun.at < SEQUENCE_TIMEOUT_MS ? this.begun.key : null
     this.begun = null
-    const together = first === null ? null : commandFor(app, chordsAfter(first, chords))
+    const together = first === null ? null : commandForChords(app, chordsAfter(first, chords))
     if (together) return together
-    const key = prefixOf(app, chords)
-    if (key === null) return commandFor(app, chords)
+    const key = sequencePrefixOf(app, chords)
+    if (key === null) return commandForChords(app, chords)
     this.begun = { key, at }
     return 'begun'
   }
@@ -90,7 +90,7 @@ export function useKeys(): void {
       if (!command || command === 'begun') return
       // An open dialog handles Esc itself; a dialog that is still loading is cancelled here.
       if (open && command.id === 'escape') return isDialogThere() ? undefined : closeDialog(app.panels)
-      if (open && chords.some(isSingle)) return
+      if (open && chords.some(isSingleKey)) return
       // The browser also uses Esc, to close its own layers.
       if (command.id !== 'escape') event.preventDefault()
       const acting = targetApp(app, command)

@@ -2,7 +2,7 @@
  * Keeps the search results up to date with text, run and view. The search runs between frames and reports matches as
  * they are found.
  */
-import { forgetFound, found } from '#store/search/found.ts'
+import { clearSearchResults, searchResultsStore } from '#store/search/searchResults.ts'
 import { Search } from '#store/search/search.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { useEffect, useRef } from 'react'
@@ -26,7 +26,7 @@ function searchInSlices(search: Search, text: string): () => void {
     while (!isDone && performance.now() - began < SLICE_MS) isDone = search.work(BATCH_SIZE)
     if (isDone || began - reportedAt > REPORT_MS) {
       reportedAt = began
-      found.setState({ ...search.found, text }, true)
+      searchResultsStore.setState({ ...search.found, text }, true)
     }
     if (!isDone) timer = setTimeout(slice, 0)
   }
@@ -63,7 +63,7 @@ export function useSearching(): void {
         messageText(words, messageType, session.view.dialect)
       const search = canResume && before ? before.search : new Search(session, text, labelOf)
       known.current = { key, search }
-      if (search.isEmpty) forgetFound()
+      if (search.isEmpty) clearSearchResults()
       else stop = searchInSlices(search, text)
     }
     const timer = setTimeout(begin, text === '' ? 0 : DEBOUNCE_MS)
@@ -72,5 +72,5 @@ export function useSearching(): void {
       stop?.()
     }
   }, [text, ordinal, revision, view, current, store, words])
-  useEffect(() => forgetFound, [])
+  useEffect(() => clearSearchResults, [])
 }

@@ -1,5 +1,5 @@
 /** Texts in the component boxes of the landing page's diagram: each one's state, and the agent's free resources. */
-import { freeOn } from '#derive/story/amount.ts'
+import { freeOnAgent } from '#derive/story/amount.ts'
 import type { StoryMessage, StoryRole } from '#derive/story/messages.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { StoryWords } from './storyWords.ts'
@@ -28,8 +28,8 @@ function appOf(past: readonly StoryMessage[]): string {
 }
 
 function agentText({ trace, agent, past, isOpening }: StoryState, { say, amount, cpus }: StoryWords): string {
-  const free = freeOn(trace, agent, past.at(-1)?.delivered ?? -1) ?? freeOn(trace, agent, trace.count - 1)
-  const initial = freeOn(trace, agent, trace.series.get(`agent/${agent}`)?.ordinals[0] ?? -1)
+  const free = freeOnAgent(trace, agent, past.at(-1)?.delivered ?? -1) ?? freeOnAgent(trace, agent, trace.count - 1)
+  const initial = freeOnAgent(trace, agent, trace.series.get(`agent/${agent}`)?.ordinals[0] ?? -1)
   if (!free || !initial) return say('at.agent', { amount: amount({ cpus: 1, memMb: 128 }) })
   if (isOpening) return say('at.agent', { amount: amount(initial) })
   const wasOffered = past.some(({ meaning }) => meaning.is === 'offers')

@@ -3,7 +3,7 @@ import { LANGUAGES } from '#content/locales/languages.ts'
 import type { StoryMessage } from '#derive/story/messages.ts'
 import type { CardPlace } from './cardPlace.ts'
 import { element } from './controls.ts'
-import { inHalves } from './halves.ts'
+import { appendInHalves } from './halves.ts'
 import type { StoryWords } from './storyWords.ts'
 
 export interface Sentence {
@@ -25,13 +25,13 @@ export function writeCard(card: HTMLElement, sentence: Sentence | null, words: S
   const key = `${words.lang} ${n} ${more}`
   if (card.dataset['key'] === key) return
   card.dataset['key'] = key
-  const { say, term, tell } = words
+  const { say, term, sentenceFor: tell } = words
   const ends = { from: say(message.from), to: say(message.to) }
   const step = `${say('step', { n, count })}${LANGUAGES[words.lang].isWide ? '。' : '. '}`
   card.replaceChildren(
     element('span', 'unseen', `${step}${say('from', ends)}`),
     element('small', 'term', term(message)),
-    inHalves(element('p', 'sentence'), tell(message)),
+    appendInHalves(element('p', 'sentence'), tell(message)),
     ...(more === '' ? [] : [element('p', 'explanation', more)]),
   )
 }

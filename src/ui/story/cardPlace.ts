@@ -1,6 +1,6 @@
 /** Places the landing page's explanation card below or above the arrow of message `n`, within the area `room`. */
 import type { StoryMessage } from '#derive/story/messages.ts'
-import type { Bounds, Places } from './places.ts'
+import type { Bounds, StoryLayout } from './places.ts'
 import type { Grid } from './sequence.ts'
 
 export interface CardPlace extends Bounds {
@@ -26,7 +26,7 @@ export function isCovered(message: StoryMessage, n: number, grid: Grid, card: Bo
 export function cardPlace(
   narrated: readonly StoryMessage[],
   n: number,
-  { room, isStacked }: Places,
+  { sequenceArea: room, isStacked }: StoryLayout,
   grid: Grid,
   { width, height }: { readonly width: number; readonly height: number },
 ): CardPlace {

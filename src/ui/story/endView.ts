@@ -1,7 +1,7 @@
 /** The landing page's last screen: a conclusion (`thought`), and links (`doors`) into the full simulator, the lab. */
 import { element } from './controls.ts'
 import { LAB_LINKS, type LabLink } from './labLinks.ts'
-import { inHalves } from './halves.ts'
+import { appendInHalves } from './halves.ts'
 import type { StoryMessage } from '#derive/story/messages.ts'
 import type { StoryWords } from './storyWords.ts'
 
@@ -20,7 +20,7 @@ function labLinkOf({ id, picture }: LabLink, index: number, { say }: StoryWords)
   node.style.setProperty('--turn', String(index))
   // The markup contains only the project's own drawings, no text of a run or user.
   node.innerHTML = `<svg class="sketch" viewBox="0 0 72 48" aria-hidden="true">${picture}</svg>${CHEVRON}`
-  node.firstElementChild?.after(element('b', '', say(key)), inHalves(element('span', ''), say(`${key}.about`)))
+  node.firstElementChild?.after(element('b', '', say(key)), appendInHalves(element('span', ''), say(`${key}.about`)))
   return node
 }
 
@@ -28,7 +28,7 @@ function labLinkOf({ id, picture }: LabLink, index: number, { say }: StoryWords)
 function listOf(messages: readonly StoryMessage[], words: StoryWords): HTMLElement {
   const list = element('ol', 'unseen')
   const ends = ({ from, to }: StoryMessage): string => words.say('from', { from: words.say(from), to: words.say(to) })
-  list.append(...messages.map((message) => element('li', '', `${ends(message)}${words.means(message)}`)))
+  list.append(...messages.map((message) => element('li', '', `${ends(message)}${words.labelFor(message)}`)))
   return list
 }
 

@@ -10,7 +10,7 @@ export interface StoryRun {
   /** Resolves when the run has its first records. */
   readonly ready: Promise<void>
   /** Resolves when the run has ended. */
-  readonly whole: Promise<void>
+  readonly finished: Promise<void>
   /** Returns the worker without ending it, so that the lab can use it. */
   readonly release: () => Worker | null
   /** Resolves `ready` for a run that was released before it had records. */
@@ -46,7 +46,7 @@ export function startRun(makeWorker: () => Worker): StoryRun {
   return {
     trace,
     ready: ready.promise,
-    whole: whole.promise,
+    finished: whole.promise,
     release: () => client.release(),
     markReady: ready.resolve,
   }

@@ -4,7 +4,7 @@
  */
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { STORY_TEXTS } from '#content/locales/features/story.ts'
-import { amountOf } from '#derive/story/amount.ts'
+import { parseCpusAndMemory } from '#derive/story/amount.ts'
 import { LOAD_ERRORS_TEXTS } from '#content/locales/features/loadErrors.ts'
 import { type Lang, LANGS, LANGUAGES } from '#content/locales/languages.ts'
 import template from './story.html?raw'
@@ -13,7 +13,7 @@ import { type StoryKey, storyWords } from './storyWords.ts'
 function textOf(lang: Lang): (key: string) => string {
   const { say, amount } = storyWords(lang)
   const [agent] = FIRST_APP.agents ?? []
-  const params = { app: 'my-app', amount: amount(amountOf(agent?.resources ?? '')) }
+  const params = { app: 'my-app', amount: amount(parseCpusAndMemory(agent?.resources ?? '')) }
   return (key) => {
     if (key !== 'language' && !(key in STORY_TEXTS.en))
       throw new Error(`story.html has a word that nobody wrote: ${key}`)

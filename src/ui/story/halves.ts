@@ -14,7 +14,7 @@ function halvesOf(text: string): readonly string[] {
  * Appends a text as one or two spans, which the style sheet keeps unwrapped. Chinese punctuation includes its own
  * space, so none is added.
  */
-export function inHalves(host: HTMLElement, text: string): HTMLElement {
+export function appendInHalves(host: HTMLElement, text: string): HTMLElement {
   for (const half of halvesOf(text)) host.append(element('span', 'half', half.trim()), half.endsWith(' ') ? ' ' : '')
   return host
 }

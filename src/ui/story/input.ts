@@ -1,18 +1,18 @@
 /** Buttons, keys and browser history on the landing page (the story). Some inputs open the full simulator (the lab). */
 import { LANGUAGES, nextLang } from '#content/locales/languages.ts'
-import type { Arrival } from '#store/session/arrival.ts'
+import type { LabHandover } from '#store/session/handover.ts'
 import { copyText } from '#store/session/clipboard.ts'
-import { hold } from '#store/links/pendingFiles.ts'
-import { isStoryAddress, readAddress, writeAddress } from '#store/links/storyAddress.ts'
+import { savePendingDrop } from '#store/links/pendingFiles.ts'
+import { isStoryAddress, parseStoryAddress, writeStoryAddress } from '#store/links/storyAddress.ts'
 import { hasSingleKeys, saveSetting, toggleTheme } from './settings.ts'
 import { find } from './controls.ts'
 import { LAB_LINKS } from './labLinks.ts'
 import type { StoryEvent } from './player.ts'
 import type { StoryPage } from './storyPage.ts'
 
-type OpenLab = (arrival: Arrival) => unknown
+type OpenLab = (arrival: LabHandover) => unknown
 
-const LEARN: Arrival = { isPlayground: true, dialog: { name: 'learn', about: null } }
+const LEARN: LabHandover = { isPlayground: true, dialog: { name: 'learn', about: null } }
 
 /** Keys that open the lab and run the same command as there. */
 const LAB_KEYS: Readonly<Record<string, string>> = { n: 'submit', '?': 'help', '/': 'search' }
@@ -35,7 +35,7 @@ function act(story: StoryPage, event: StoryEvent): void {
   story.send(event)
   const { state, host } = story
   const part = state.phase === 'opening' ? '' : state.phase === 'end' ? 'end' : String(state.n)
-  if (state.phase !== before.phase || state.n !== before.n) writeAddress(part, before.phase === 'opening')
+  if (state.phase !== before.phase || state.n !== before.n) writeStoryAddress(part, before.phase === 'opening')
   if (state.phase === before.phase) return
   if (state.phase === 'told') find(host, '[data-do="next"]').focus({ preventScroll: true })
   if (state.phase === 'end' && !state.isMoving) find(host, '.thought').focus({ preventScroll: true })
@@ -59,7 +59,7 @@ function buttonHandlers(story: StoryPage, openLab: OpenLab): Readonly<Record<str
     again: event({ do: 'go', n: 1 }),
     play: () => act(story, { do: story.state.isPlaying ? 'pause' : 'play' }),
     loop: () => story.toggleLoop(),
-    lab: () => openLab(story.state.phase === 'told' ? story.place() : { isPlayground: true }),
+    lab: () => openLab(story.state.phase === 'told' ? story.handoverHere() : { isPlayground: true }),
     submit: () => openLab({ isPlayground: true, opensForm: true }),
     learn: () => openLab(LEARN),
     share: (button) => void share(button, story, openLab),
@@ -75,8 +75,8 @@ function buttonHandlers(story: StoryPage, openLab: OpenLab): Readonly<Record<str
 }
 
 /** Opens the story page in the address; returns false if the address does not belong to the story. */
-export function follow(story: StoryPage, openLab: OpenLab): boolean {
-  const address = readAddress(location.hash)
+export function showAddressedPage(story: StoryPage, openLab: OpenLab): boolean {
+  const address = parseStoryAddress(location.hash)
   if (location.hash !== '' && !isStoryAddress(location.hash)) return false
   if (address.is === 'submit') openLab({ isPlayground: true, opensForm: true })
   else if (address.is === 'learn') openLab(LEARN)
@@ -87,7 +87,7 @@ export function follow(story: StoryPage, openLab: OpenLab): boolean {
 }
 
 /** Adds listeners for buttons and keys; returns a function that removes them. */
-export function listen(story: StoryPage, openLab: OpenLab): () => void {
+export function addStoryListeners(story: StoryPage, openLab: OpenLab): () => void {
   const { host } = story
   const handlers = buttonHandlers(story, openLab)
   const stop = new AbortController()
@@ -108,21 +108,21 @@ export function listen(story: StoryPage, openLab: OpenLab): () => void {
     if (!isPalette && /^\S$/.test(key) && !hasSingleKeys()) return
     const isPressed = (key === 'Enter' || key === ' ') && (target as Element).closest?.('button, a')
     if (isPressed) return
-    if (command !== undefined) openLab({ ...story.place(), command })
+    if (command !== undefined) openLab({ ...story.handoverHere(), command })
     else if (STORY_KEYS[key]) act(story, STORY_KEYS[key])
     else return
     event.preventDefault()
   }
   const onFiles = (event: DragEvent | ClipboardEvent): void => {
     event.preventDefault()
-    if (hold('dataTransfer' in event ? event.dataTransfer : event.clipboardData)) openLab({})
+    if (savePendingDrop('dataTransfer' in event ? event.dataTransfer : event.clipboardData)) openLab({})
   }
   host.addEventListener('click', onClick, { signal })
   document.addEventListener('dragover', (event) => event.preventDefault(), { signal })
   document.addEventListener('drop', onFiles, { signal })
   document.addEventListener('paste', onFiles, { signal })
   document.addEventListener('keydown', onKey, { signal })
-  window.addEventListener('popstate', () => follow(story, openLab) || location.reload(), { signal })
+  window.addEventListener('popstate', () => showAddressedPage(story, openLab) || location.reload(), { signal })
   window.addEventListener('resize', () => story.render(), { signal })
   return () => stop.abort()
 }

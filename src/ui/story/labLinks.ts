@@ -5,14 +5,14 @@
 import { FIRST_APP } from '#content/scenarios/first-app.ts'
 import { YOU_DECIDE } from '#content/scenarios/you-decide.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import type { Arrival } from '#store/session/arrival.ts'
+import type { LabHandover } from '#store/session/handover.ts'
 
 export interface LabLink {
   /** Its texts are `door.ID` and `door.ID.about`. */
   readonly id: 'big' | 'crash' | 'decide'
   /** Content of an SVG of 72 by 48. */
   readonly picture: string
-  readonly leadsTo: () => Arrival
+  readonly leadsTo: () => LabHandover
 }
 
 const TOO_MANY_CPUS = 4

@@ -2,12 +2,12 @@
  * Draws messages on the landing page's map (a box for each component). Track: the straight line of a message's arrow.
  * Saying: a quote (`said`) and the message's technical name (`term`) beside a track, in the opening animation.
  */
-import { KIND_OF, type StoryMessage } from '#derive/story/messages.ts'
+import { KIND_BY_MEANING, type StoryMessage } from '#derive/story/messages.ts'
 import { arrow, type Arrow } from '../diagram/arrow.ts'
-import { type Drawn, drawn } from '../diagram/nodes.ts'
-import type { Places } from './places.ts'
+import { type SvgNode, svgNode } from '../diagram/nodes.ts'
+import type { StoryLayout } from './places.ts'
 import { widthOf } from '../widgets/textWidth.ts'
-import { trackWidth, wayOf } from './tracks.ts'
+import { trackWidth, trackEnds } from './tracks.ts'
 
 /** Distance between tracks below which their numbers are placed at two heights, px. */
 const CLOSE_TRACKS = 22
@@ -18,32 +18,40 @@ const LIFT = 9
  * Vertical offset of a message's number: the five close tracks between scheduler and master have their numbers at two
  * heights.
  */
-function liftOf({ step, from, to }: StoryMessage, { boxes }: Places): number {
+function liftOf({ step, from, to }: StoryMessage, { boxes }: StoryLayout): number {
   const isAmongFive = [from, to].every((role) => role === 'scheduler' || role === 'master')
   if (!isAmongFive || trackWidth(boxes.client) >= CLOSE_TRACKS) return 0
   return step === 2 || step === 3 ? LIFT : -LIFT
 }
 
 /** A message's numbered arrow. `name` makes its key unique; `turn` is its position in a staggered animation. */
-export function onMap(
+export function mapArrow(
   message: StoryMessage,
-  places: Places,
+  places: StoryLayout,
   variant: Arrow['variant'],
   name = '',
   turn?: number,
-): Drawn {
-  const { x1, y1, x2, y2 } = wayOf(message, places)
+): SvgNode {
+  const { x1, y1, x2, y2 } = trackEnds(message, places)
   const ends = { from: [x1, y1], to: [x2, y2] } as const
   const { client } = places.boxes
   // Radius at which the numbers of neighbouring tracks do not touch.
   const radius = Math.min(client.bottom - client.top < 60 ? 9 : 10, trackWidth(client) / 2 - 0.5)
   const { step, meaning } = message
   const lift = liftOf(message, places)
-  const shape = { key: `map ${step} ${name}`, ...ends, kind: KIND_OF[meaning.is], number: step, variant, radius, lift }
+  const shape = {
+    key: `map ${step} ${name}`,
+    ...ends,
+    kind: KIND_BY_MEANING[meaning.is],
+    number: step,
+    variant,
+    radius,
+    lift,
+  }
   return arrow(turn === undefined ? shape : { ...shape, turn })
 }
 
-export interface Saying {
+export interface MapQuote {
   readonly message: StoryMessage
   readonly said: string
   readonly term: string
@@ -70,9 +78,9 @@ const NARROW_TEXT_GAP = 14
 const MIN_COLUMN_GAP = 130
 
 /** Text position on a vertically stacked map: between the columns, directly above the border of two layers. */
-function besideStacked(message: StoryMessage, places: Places): TextPosition {
+function besideStacked(message: StoryMessage, places: StoryLayout): TextPosition {
   const { master, agent } = places.boxes
-  const { x1, y1, x2, y2 } = wayOf(message, places)
+  const { x1, y1, x2, y2 } = trackEnds(message, places)
   const y = (y1 + y2) / 2 - 13
   if (x1 !== x2) {
     const isBelow = x2 < x1 || agent.left - master.right < MIN_COLUMN_GAP
@@ -88,10 +96,10 @@ function besideStacked(message: StoryMessage, places: Places): TextPosition {
 }
 
 /** Text position of a message: next to its track, on the side with more room. */
-function besideTrack(message: StoryMessage, places: Places): TextPosition {
+function besideTrack(message: StoryMessage, places: StoryLayout): TextPosition {
   if (places.isStacked) return besideStacked(message, places)
   const { client, scheduler, agent, executor } = places.boxes
-  const { x1, y1, x2, y2 } = wayOf(message, places)
+  const { x1, y1, x2, y2 } = trackEnds(message, places)
   const track = trackWidth(client)
   const middle = (client.left + client.right) / 2
   const room = Infinity
@@ -107,7 +115,7 @@ function besideTrack(message: StoryMessage, places: Places): TextPosition {
 }
 
 /** Whether the texts of two messages have the same position. */
-export function isSamePlace(a: StoryMessage, b: StoryMessage, places: Places): boolean {
+export function haveSameQuotePosition(a: StoryMessage, b: StoryMessage, places: StoryLayout): boolean {
   const [one, other] = [besideTrack(a, places), besideTrack(b, places)]
   return one.x === other.x && one.y === other.y
 }
@@ -119,23 +127,23 @@ const TWO_LINES = 84
 const MIDDLE = 5
 
 /** Connects a text with its vertical track, because other tracks may lie between them. */
-function leader(message: StoryMessage, { x, y, anchor }: TextPosition, places: Places): readonly Drawn[] {
-  const { x1, x2 } = wayOf(message, places)
+function leader(message: StoryMessage, { x, y, anchor }: TextPosition, places: StoryLayout): readonly SvgNode[] {
+  const { x1, x2 } = trackEnds(message, places)
   if (x1 !== x2) return []
   const start = x + (anchor === 'end' ? MIDDLE : -MIDDLE)
-  return [drawn('path', { class: 'leader', d: `M${start} ${y - MIDDLE}H${x1}m-2 0a2 2 0 1 0 4 0a2 2 0 1 0-4 0` })]
+  return [svgNode('path', { class: 'leader', d: `M${start} ${y - MIDDLE}H${x1}m-2 0a2 2 0 1 0 4 0a2 2 0 1 0-4 0` })]
 }
 
-export function saying({ message, said, term, isNew }: Saying, places: Places): Drawn {
+export function quoteNode({ message, said, term, isNew }: MapQuote, places: StoryLayout): SvgNode {
   const beside = besideTrack(message, places)
   const { x, y, anchor, room } = beside
   const place = { x, 'text-anchor': anchor }
   const { client, scheduler } = places.boxes
   const hasTerm = scheduler.top - client.bottom >= TWO_LINES && widthOf(term, '400 14px') < room
   const termY = y + (places.isStacked ? 29 : 21)
-  return drawn('g', { key: `said ${message.step} ${message.sent}`, class: isNew ? 'said' : 'said before' }, [
+  return svgNode('g', { key: `said ${message.step} ${message.sent}`, class: isNew ? 'said' : 'said before' }, [
     ...leader(message, beside, places),
-    drawn('text', { ...place, y, class: 'words-of' }, said),
-    ...(hasTerm ? [drawn('text', { ...place, y: termY, class: 'term-of' }, term)] : []),
+    svgNode('text', { ...place, y, class: 'words-of' }, said),
+    ...(hasTerm ? [svgNode('text', { ...place, y: termY, class: 'term-of' }, term)] : []),
   ])
 }

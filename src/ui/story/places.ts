@@ -8,10 +8,10 @@ export interface Bounds {
   readonly bottom: number
 }
 
-export interface Places {
+export interface StoryLayout {
   readonly boxes: Readonly<Record<StoryRole, Bounds>>
   /** Area of the sequence. */
-  readonly room: Bounds
+  readonly sequenceArea: Bounds
   /** Whether the map is above the sequence instead of next to it. */
   readonly isStacked: boolean
 }
@@ -22,7 +22,7 @@ function placeOf(host: HTMLElement, selector: string): Bounds {
   return { left: left - own.left, top: top - own.top, right: right - own.left, bottom: bottom - own.top }
 }
 
-export function readPlaces(host: HTMLElement): Places {
+export function measureStoryLayout(host: HTMLElement): StoryLayout {
   const box = (role: StoryRole): Bounds => placeOf(host, `.place.${role}`)
   return {
     boxes: {
@@ -32,7 +32,7 @@ export function readPlaces(host: HTMLElement): Places {
       agent: box('agent'),
       executor: box('executor'),
     },
-    room: placeOf(host, '.room'),
+    sequenceArea: placeOf(host, '.room'),
     isStacked: getComputedStyle(host).getPropertyValue('--stacked').trim() === '1',
   }
 }

@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { after, holdMs, OPENING, type StoryEvent, type StoryState } from './player.ts'
+import { reduceStory, readingTimeMs, OPENING, type StoryEvent, type StoryState } from './player.ts'
 
 const COUNT = 12
 const run = (events: readonly StoryEvent[], from: StoryState = OPENING): StoryState =>
-  events.reduce((state, event) => after(state, event, COUNT), from)
+  events.reduce((state, event) => reduceStory(state, event, COUNT), from)
 const presses = (n: number): readonly StoryEvent[] => Array.from({ length: n }, () => ({ do: 'next' }))
 
 describe('Next', () => {
@@ -53,6 +53,6 @@ it('the state stays valid for every sequence of events', () => {
 })
 
 it('a sentence is shown for 1.2 s plus 0.3 s for each word', () => {
-  expect(holdMs('It fits: the scheduler says yes.')).toBe(1200 + 6 * 300)
-  expect(holdMs('任务 my-app 在跑')).toBe(1200 + 300 * 3)
+  expect(readingTimeMs('It fits: the scheduler says yes.')).toBe(1200 + 6 * 300)
+  expect(readingTimeMs('任务 my-app 在跑')).toBe(1200 + 300 * 3)
 })

@@ -40,7 +40,7 @@ function back(state: StoryState, count: number): StoryState {
 }
 
 /** Returns the state after an event, in a story with `count` messages. */
-export function after(state: StoryState, event: StoryEvent, count: number): StoryState {
+export function reduceStory(state: StoryState, event: StoryEvent, count: number): StoryState {
   switch (event.do) {
     case 'next':
       return next(state, count)
@@ -69,13 +69,13 @@ export function after(state: StoryState, event: StoryEvent, count: number): Stor
 
 export const FLIGHT_MS = 1000
 /** Time, ms, for the last report, “running”, which follows the last message automatically. */
-export const ECHO_MS = 2000
+export const LATER_UPDATES_MS = 2000
 
 /**
  * Time for which a sentence is shown while the story plays, ms. Chinese has no spaces, so two characters count as a
  * word.
  */
-export function holdMs(sentence: string): number {
+export function readingTimeMs(sentence: string): number {
   const hanCharacters = sentence.match(/\p{Script=Han}/gu)?.length ?? 0
   const words = sentence.match(/[\p{L}\p{N}][^\s\p{Script=Han}]*/gu)?.length ?? 0
   const latin = hanCharacters > 0 ? (sentence.match(/[A-Za-z0-9][\w-]*/g)?.length ?? 0) : words

@@ -1,7 +1,7 @@
 /** The landing page's sequence diagram, with a lane per component. Message n is always in row n, so nothing scrolls. */
-import { KIND_OF, type StoryMessage, type StoryRole } from '#derive/story/messages.ts'
+import { KIND_BY_MEANING, type StoryMessage, type StoryRole } from '#derive/story/messages.ts'
 import { arrow, type Arrow } from '../diagram/arrow.ts'
-import { type Drawn, drawn } from '../diagram/nodes.ts'
+import { type SvgNode, svgNode } from '../diagram/nodes.ts'
 import type { Bounds } from './places.ts'
 import type { StoryWords } from './storyWords.ts'
 import { widthOf } from '../widgets/textWidth.ts'
@@ -52,23 +52,23 @@ export function gridOf({ left, right, top, bottom }: Bounds, rows: number, words
 }
 
 /** Name and lifeline of a component; the lifeline is dotted from `until` on, which is the future. */
-export function laneOf(
+export function laneNode(
   role: StoryRole,
   grid: Grid,
   words: StoryWords,
   lifeline: { until: number; isDimmed: boolean },
-): Drawn {
+): SvgNode {
   const x = grid.lane(role)
   const { isTight } = grid
   const nameX = x - headWidth(role, isTight, words) / 2 + (isTight ? 0 : DOT.room)
   const dot = isTight
     ? { cx: x, cy: grid.lifeTop, r: 3.5 }
     : { cx: nameX - DOT.room + DOT.radius, cy: grid.headY(role) - 5 }
-  return drawn('g', { key: `lane ${role}`, class: `lane ${role}${lifeline.isDimmed ? ' dim' : ''}` }, [
-    drawn('text', { x: nameX, y: grid.headY(role), class: isTight ? 'head small' : 'head' }, words.say(role)),
-    drawn('path', { d: `M${x} ${grid.lifeTop}V${lifeline.until}`, class: 'life' }),
-    drawn('path', { d: `M${x} ${lifeline.until}V${Math.max(lifeline.until, grid.lifeEnd)}`, class: 'life ahead' }),
-    drawn('circle', { r: DOT.radius, ...dot }),
+  return svgNode('g', { key: `lane ${role}`, class: `lane ${role}${lifeline.isDimmed ? ' dim' : ''}` }, [
+    svgNode('text', { x: nameX, y: grid.headY(role), class: isTight ? 'head small' : 'head' }, words.say(role)),
+    svgNode('path', { d: `M${x} ${grid.lifeTop}V${lifeline.until}`, class: 'life' }),
+    svgNode('path', { d: `M${x} ${lifeline.until}V${Math.max(lifeline.until, grid.lifeEnd)}`, class: 'life ahead' }),
+    svgNode('circle', { r: DOT.radius, ...dot }),
   ])
 }
 
@@ -83,23 +83,23 @@ export interface StoryRow {
   readonly turn?: number
 }
 
-export function rowOf({ key, message, y, variant, label, number, turn }: StoryRow, grid: Grid): Drawn {
+export function rowNode({ key, message, y, variant, label, number, turn }: StoryRow, grid: Grid): SvgNode {
   const [a, b] = [grid.lane(message.from), grid.lane(message.to)]
   const inset = a < b ? 5 : -5
   const dots = [message.from, message.to].map((role) =>
-    drawn('circle', { key: role, class: `dot ${role}`, cx: grid.lane(role), cy: 0, r: grid.isTight ? 3.6 : 4.5 }),
+    svgNode('circle', { key: role, class: `dot ${role}`, cx: grid.lane(role), cy: 0, r: grid.isTight ? 3.6 : 4.5 }),
   )
   const ends = { from: [a + inset, 0], to: [b - inset, 0], ...(turn === undefined ? {} : { turn }) } as const
   const shape = arrow({
     ...ends,
     key: 'arrow',
-    kind: KIND_OF[message.meaning.is],
+    kind: KIND_BY_MEANING[message.meaning.is],
     number,
     variant,
     radius: grid.radius,
   })
-  const text = drawn('text', { key: 'label', x: (a + b) / 2, y: -16, 'text-anchor': 'middle', class: 'label' }, label)
-  return drawn('g', { key, class: `row ${variant}`, style: `transform: translateY(${y}px)` }, [
+  const text = svgNode('text', { key: 'label', x: (a + b) / 2, y: -16, 'text-anchor': 'middle', class: 'label' }, label)
+  return svgNode('g', { key, class: `row ${variant}`, style: `transform: translateY(${y}px)` }, [
     ...dots,
     shape,
     ...(label === '' ? [] : [text]),
@@ -107,10 +107,10 @@ export function rowOf({ key, message, y, variant, label, number, turn }: StoryRo
 }
 
 /** A message that has not been sent yet, shown only by its number. */
-export function ghostOf(message: StoryMessage, n: number, grid: Grid): Drawn {
+export function upcomingNumberNode(message: StoryMessage, n: number, grid: Grid): SvgNode {
   const x = (grid.lane(message.from) + grid.lane(message.to)) / 2
-  return drawn('g', { key: `ghost ${n}`, class: 'n ghost', transform: `translate(${x} ${grid.row(n)})` }, [
-    drawn('circle', { r: grid.radius }),
-    drawn('text', { y: 4.3 }, String(n)),
+  return svgNode('g', { key: `ghost ${n}`, class: 'n ghost', transform: `translate(${x} ${grid.row(n)})` }, [
+    svgNode('circle', { r: grid.radius }),
+    svgNode('text', { y: 4.3 }, String(n)),
   ])
 }

@@ -2,10 +2,10 @@
 import type { StoryMessage } from '#derive/story/messages.ts'
 import type { Arrow } from '../diagram/arrow.ts'
 import { type CardPlace, isCovered } from './cardPlace.ts'
-import { onMap } from './mapDrawing.ts'
-import type { Drawn } from '../diagram/nodes.ts'
-import type { Places } from './places.ts'
-import { ghostOf, type Grid, laneOf, LANES, rowOf } from './sequence.ts'
+import { mapArrow } from './mapDrawing.ts'
+import type { SvgNode } from '../diagram/nodes.ts'
+import type { StoryLayout } from './places.ts'
+import { upcomingNumberNode, type Grid, laneNode, LANES, rowNode } from './sequence.ts'
 import type { StoryWords } from './storyWords.ts'
 
 export interface StepView {
@@ -24,26 +24,29 @@ function variantOf({ n, isMoving, echo }: StepView, index: number): Arrow['varia
   return isMoving ? 'flying' : 'lit'
 }
 
-function rows(view: StepView, words: StoryWords, card: CardPlace | null): readonly Drawn[] {
+function rows(view: StepView, words: StoryWords, card: CardPlace | null): readonly SvgNode[] {
   const { narrated, grid, n } = view
   return narrated.slice(0, n).flatMap((message, i) => {
     // Rows whose number is partly covered by the card are hidden.
     if (card && i < n - 1 && isCovered(message, i + 1, grid, card)) return []
     const variant = variantOf(view, i)
-    const label = grid.isTight ? '' : variant === 'past' ? words.means(message) : words.term(message)
-    return rowOf({ key: `told ${i}`, message, y: grid.row(i + 1), variant, label, number: i + 1 }, grid)
+    const label = grid.isTight ? '' : variant === 'past' ? words.labelFor(message) : words.term(message)
+    return rowNode({ key: `told ${i}`, message, y: grid.row(i + 1), variant, label, number: i + 1 }, grid)
   })
 }
 
 /** The later reports, animated over the arrows of the first ones. */
-function echoRows({ narrated, grid, echo }: StepView): readonly Drawn[] {
+function echoRows({ narrated, grid, echo }: StepView): readonly SvgNode[] {
   return echo.map((message, i) => {
     const n = narrated.findIndex(({ step }) => step === message.step) + 1
-    return rowOf({ key: `echo ${i}`, message, y: grid.row(n), variant: 'flying', label: '', number: n, turn: i }, grid)
+    return rowNode(
+      { key: `echo ${i}`, message, y: grid.row(n), variant: 'flying', label: '', number: n, turn: i },
+      grid,
+    )
   })
 }
 
-export function stepPicture(view: StepView, places: Places, words: StoryWords, card: CardPlace | null): Drawn[] {
+export function stepPicture(view: StepView, places: StoryLayout, words: StoryWords, card: CardPlace | null): SvgNode[] {
   const { narrated, grid, n, echo } = view
   const current = narrated[n - 1] as StoryMessage
   const isInvolved = (role: string): boolean => echo.length > 0 || role === current.from || role === current.to
@@ -52,10 +55,10 @@ export function stepPicture(view: StepView, places: Places, words: StoryWords, c
     i < n || (card && isCovered(message, i + 1, grid, card)) ? [] : [{ message, n: i + 1 }],
   )
   return [
-    ...narrated.slice(0, n).map((message, i) => onMap(message, places, variantOf(view, i), String(i))),
-    ...echo.map((message, i) => onMap(message, places, 'flying', `echo ${i}`, i)),
-    ...LANES.map((role) => laneOf(role, grid, words, { until, isDimmed: !isInvolved(role) })),
-    ...ahead.map(({ message, n: number }) => ghostOf(message, number, grid)),
+    ...narrated.slice(0, n).map((message, i) => mapArrow(message, places, variantOf(view, i), String(i))),
+    ...echo.map((message, i) => mapArrow(message, places, 'flying', `echo ${i}`, i)),
+    ...LANES.map((role) => laneNode(role, grid, words, { until, isDimmed: !isInvolved(role) })),
+    ...ahead.map(({ message, n: number }) => upcomingNumberNode(message, number, grid)),
     ...rows(view, words, card),
     ...echoRows(view),
   ]

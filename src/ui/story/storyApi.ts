@@ -1,6 +1,6 @@
 /** `window.mesoscope` on the landing page (the story). Calls that change the run open the full simulator (the lab). */
 import { jsonLine } from '#model/trace/decode.ts'
-import type { Page, PageState } from '#store/api/pageApi.ts'
+import type { PageApi, PageState } from '#store/api/pageApi.ts'
 import type { StoryPage } from './storyPage.ts'
 
 function stateOf({ run, state, narrated, words }: StoryPage): PageState {
@@ -20,9 +20,9 @@ function stateOf({ run, state, narrated, words }: StoryPage): PageState {
 }
 
 /** `open`: opens the lab once and returns its API. */
-export function storyApi(story: StoryPage, open: () => Promise<Page>): Page {
+export function storyApi(story: StoryPage, open: () => Promise<PageApi>): PageApi {
   const { run } = story
-  const lab = async (): Promise<Page> => {
+  const lab = async (): Promise<PageApi> => {
     const page = await open()
     await page.ready
     return page
@@ -35,7 +35,7 @@ export function storyApi(story: StoryPage, open: () => Promise<Page>): Page {
     pause: () => story.send({ do: 'pause' }),
     load: async (scenario) => (await lab()).load(scenario),
     lines: async (from, to) => {
-      await run.whole
+      await run.finished
       const { trace } = run
       let text = ''
       for (let i = Math.max(0, from); i <= Math.min(to, trace.count - 1); i += 1) text += `${jsonLine(trace, i)}\n`

@@ -3,7 +3,7 @@
  * `narrated` are the explained messages; `echo` are the later status updates, which are only animated.
  */
 import { type StoryMessage, storyOf } from '#derive/story/messages.ts'
-import type { Arrival } from '#store/session/arrival.ts'
+import type { LabHandover } from '#store/session/handover.ts'
 import { boxTexts } from './boxes.ts'
 import { fitCard, placeCard, writeCard } from './card.ts'
 import { cardPlace } from './cardPlace.ts'
@@ -11,10 +11,18 @@ import { find, setControls, setDots, setPausable, translate } from './controls.t
 import { writeEnd } from './endView.ts'
 import type { StoryRun } from './engine.ts'
 import { FIRST_MS, Loop, type LoopView } from './loop.ts'
-import { draw } from '../diagram/nodes.ts'
+import { renderSvgNodes } from '../diagram/nodes.ts'
 import { openingPicture } from './openingView.ts'
-import { type Places, readPlaces } from './places.ts'
-import { after, ECHO_MS, FLIGHT_MS, holdMs, OPENING, type StoryEvent, type StoryState } from './player.ts'
+import { type StoryLayout, measureStoryLayout } from './places.ts'
+import {
+  reduceStory,
+  LATER_UPDATES_MS,
+  FLIGHT_MS,
+  readingTimeMs,
+  OPENING,
+  type StoryEvent,
+  type StoryState,
+} from './player.ts'
 import { gridOf } from './sequence.ts'
 import { type StoryWords, storyWords } from './storyWords.ts'
 import { stepPicture } from './stepView.ts'
@@ -89,7 +97,7 @@ export class StoryPage {
   }
 
   /** Called when the run has ended: the story continues with the run's messages. */
-  know(): void {
+  onRunFinished(): void {
     const { narrated, echo } = storyOf(this.run.trace)
     this.narrated = narrated
     this.echo = echo
@@ -111,7 +119,7 @@ export class StoryPage {
 
   send(event: StoryEvent): void {
     const { host, state: before } = this
-    const next = after(before, event, this.count)
+    const next = reduceStory(before, event, this.count)
     this.state = this.isStill ? { ...next, isMoving: false } : next
     this.isGliding = before.phase === 'opening' && this.state.isMoving && event.do === 'next'
     if (this.state.phase === 'opening' && before.phase !== 'opening' && !this.isStill) this.loop.start()
@@ -134,8 +142,8 @@ export class StoryPage {
     }
     const message = this.narrated[n - 1]
     if (this.isGliding) this.timer = setTimeout(() => this.endGlide(), GLIDE_MS)
-    else if (isMoving) after(phase === 'end' ? ECHO_MS : FLIGHT_MS, { do: 'arrive' })
-    else if (isPlaying && message) after(holdMs(this.words.tell(message)), { do: 'next' })
+    else if (isMoving) after(phase === 'end' ? LATER_UPDATES_MS : FLIGHT_MS, { do: 'arrive' })
+    else if (isPlaying && message) after(readingTimeMs(this.words.sentenceFor(message)), { do: 'next' })
   }
 
   /** Called when the map has reached its position: the first message is sent. */
@@ -164,26 +172,29 @@ export class StoryPage {
   private drawPicture(phase: StoryState['phase'], isEcho: boolean): void {
     const { host, words, narrated } = this
     const picture = host.querySelector('.picture') as SVGSVGElement
-    const places = readPlaces(host)
+    const places = measureStoryLayout(host)
     if (phase === 'told' && !this.isGliding) return this.drawStep(picture, places, isEcho ? this.echo : [])
     writeCard(find(host, '.say'), null, words)
-    if (this.isGliding) draw(picture, [])
-    else if (phase === 'opening') draw(picture, openingPicture(narrated, this.loopView, places, words))
-    else draw(picture, wholePicture(narrated, this.echo, places, words))
+    if (this.isGliding) renderSvgNodes(picture, [])
+    else if (phase === 'opening') renderSvgNodes(picture, openingPicture(narrated, this.loopView, places, words))
+    else renderSvgNodes(picture, wholePicture(narrated, this.echo, places, words))
   }
 
-  private drawStep(picture: SVGSVGElement, places: Places, echo: readonly StoryMessage[]): void {
+  private drawStep(picture: SVGSVGElement, places: StoryLayout, echo: readonly StoryMessage[]): void {
     const { host, words, narrated, state } = this
     const message = narrated[state.n - 1]
     if (!message) return
-    const grid = gridOf(places.room, narrated.length, words)
+    const grid = gridOf(places.sequenceArea, narrated.length, words)
     const card = find(host, '.say')
     const showsCard = !state.isMoving
     const more = state.isOpen ? words.explain(message) : ''
     writeCard(card, showsCard ? { message, n: state.n, count: narrated.length, more } : null, words)
     const place = showsCard ? cardPlace(narrated, state.n, places, grid, fitCard(card)) : null
     if (place) placeCard(card, place)
-    draw(picture, stepPicture({ narrated, grid, n: state.n, isMoving: state.isMoving, echo }, places, words, place))
+    renderSvgNodes(
+      picture,
+      stepPicture({ narrated, grid, n: state.n, isMoving: state.isMoving, echo }, places, words, place),
+    )
   }
 
   private writeBoxes(): void {
@@ -206,13 +217,13 @@ export class StoryPage {
   }
 
   /** Stops all timers. */
-  leave(): void {
+  stopTimers(): void {
     this.loop.stop()
     if (this.timer !== null) clearTimeout(this.timer)
   }
 
   /** The trace record at which the full simulator (the lab) should open; empty during the opening. */
-  place(): Arrival {
+  handoverHere(): LabHandover {
     const message = this.state.phase === 'opening' ? undefined : this.narrated[this.state.n - 1]
     return message && message.delivered >= 0 ? { record: message.delivered } : {}
   }

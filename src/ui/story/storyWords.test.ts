@@ -17,20 +17,20 @@ it('starts with the message that is animated while the simulator starts', () => 
 
 describe('the sentences of the story', () => {
   it('have at most 15 words', () => {
-    const { tell } = storyWords('en')
+    const { sentenceFor: tell } = storyWords('en')
     expect(narrated.map(tell).filter((sentence) => sentence.split(' ').length > 15)).toEqual([])
   })
 
   it('contain the numbers of the run, in both languages', () => {
     const [, offer] = narrated
     if (!offer) throw new Error('the run has an offer')
-    expect(storyWords('en').tell(offer)).toBe('The master offers Marathon what is free: 1 CPU, 128 MB.')
-    expect(storyWords('zh').tell(offer)).toBe('管理节点给 Marathon 发邀约：空着 1 个 CPU、128 MB 内存。')
+    expect(storyWords('en').sentenceFor(offer)).toBe('The master offers Marathon what is free: 1 CPU, 128 MB.')
+    expect(storyWords('zh').sentenceFor(offer)).toBe('管理节点给 Marathon 发邀约：空着 1 个 CPU、128 MB 内存。')
   })
 
   it('have no empty placeholder', () => {
     for (const lang of ['en', 'zh'] as const) {
-      const { tell, said, means, term } = storyWords(lang)
+      const { sentenceFor: tell, quoteFor: said, labelFor: means, term } = storyWords(lang)
       const texts = narrated.flatMap((one) => [tell(one), said(one), means(one), means(one, true), term(one)])
       expect(texts.filter((text) => /[{}]/.test(text) || text === '')).toEqual([])
     }

@@ -4,7 +4,7 @@ import { STORY_TEXTS } from '#content/locales/features/story.ts'
 import { UNIT_TEXTS } from '#content/locales/features/units.ts'
 import { LANGUAGES, nextLang } from '#content/locales/languages.ts'
 import { filled, type Lang, type Params, type Sentence, wordsFor } from '#content/locales/words.ts'
-import type { Amount } from '#derive/story/amount.ts'
+import type { CpusAndMemory } from '#derive/story/amount.ts'
 import type { Meaning, StoryMessage } from '#derive/story/messages.ts'
 import { amountText, cpusAndMemoryText } from '#derive/text/amounts.ts'
 
@@ -16,17 +16,17 @@ export interface StoryWords {
   readonly say: (key: StoryKey, params?: Params) => string
   readonly cpus: (count: number) => string
   /** `1 CPU, 128 MB` */
-  readonly amount: (amount: Amount) => string
+  readonly amount: (amount: CpusAndMemory) => string
   /** The message's name in the DC/OS figure. */
   readonly term: (message: StoryMessage) => string
   /** Description of the message in one sentence of at most 15 words. */
-  readonly tell: (message: StoryMessage) => string
+  readonly sentenceFor: (message: StoryMessage) => string
   /** Shown by “Tell me more”: the explanation of the message's step. */
   readonly explain: (message: StoryMessage) => string
   /** The message as a quote of its sender. */
-  readonly said: (message: StoryMessage, isLast?: boolean) => string
+  readonly quoteFor: (message: StoryMessage, isLast?: boolean) => string
   /** Short label next to the arrow after the message was explained. */
-  readonly means: (message: StoryMessage, isBrief?: boolean) => string
+  readonly labelFor: (message: StoryMessage, isBrief?: boolean) => string
 }
 
 function keySuffix(meaning: Meaning): string {
@@ -52,7 +52,7 @@ export function storyWords(lang: Lang): StoryWords {
   }
   const units = wordsFor(lang, UNIT_TEXTS)
   const cpus = (count: number): string => amountText(units, 'cpus', count)
-  const amount = ({ cpus: count, memMb }: Amount): string => cpusAndMemoryText(units, count, memMb)
+  const amount = ({ cpus: count, memMb }: CpusAndMemory): string => cpusAndMemoryText(units, count, memMb)
   const paramsOf = (meaning: Meaning): Params => ({
     ...('app' in meaning ? { app: meaning.app } : {}),
     ...(meaning.is === 'reports'
@@ -68,13 +68,13 @@ export function storyWords(lang: Lang): StoryWords {
     cpus,
     amount,
     term: ({ meaning }) => say(`term.${meaning.is}`),
-    tell: (message) => say(tellKey(message), paramsOf(message.meaning)),
+    sentenceFor: (message) => say(tellKey(message), paramsOf(message.meaning)),
     explain: ({ step }) => STEP_TEXTS[lang][`step.${step}.text` as keyof typeof STEP_TEXTS.en], // -- steps are 1 to 12
-    said: ({ meaning }, isLast = false) => {
+    quoteFor: ({ meaning }, isLast = false) => {
       if (isLast) return say('said.last')
       if (meaning.is !== 'offers') return of('said', meaning)
       return say('said.offers', { cpus: say('cpus.are', { count: meaning.amount.cpus }) })
     },
-    means: ({ meaning }, isBrief = false) => of(isBrief ? 'brief' : 'means', meaning),
+    labelFor: ({ meaning }, isBrief = false) => of(isBrief ? 'brief' : 'means', meaning),
   }
 }

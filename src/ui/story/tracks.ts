@@ -3,9 +3,9 @@
  * Between scheduler and master, offers go up on the left, reports in the middle, and answers down on the right.
  */
 import type { StoryMessage } from '#derive/story/messages.ts'
-import type { Bounds, Places } from './places.ts'
+import type { Bounds, StoryLayout } from './places.ts'
 
-type Way = Readonly<Record<'x1' | 'y1' | 'x2' | 'y2', number>>
+type TrackEnds = Readonly<Record<'x1' | 'y1' | 'x2' | 'y2', number>>
 
 /** Offset from the middle of the link, in track widths, by step. */
 const TRACKS: Readonly<Record<number, number>> = {
@@ -37,7 +37,7 @@ export function trackWidth({ left, right }: Bounds): number {
 }
 
 /** Both ends of a message's track on the map, px. */
-export function wayOf({ step, from, to }: StoryMessage, { boxes }: Places): Way {
+export function trackEnds({ step, from, to }: StoryMessage, { boxes }: StoryLayout): TrackEnds {
   const [a, b] = [boxes[from], boxes[to]]
   const offset = (TRACKS[step] ?? 0) * trackWidth(a)
   if (a.left === b.left) {

@@ -4,9 +4,9 @@
  */
 import { bracketsOf, type Bracket } from '#derive/story/brackets.ts'
 import type { StoryMessage } from '#derive/story/messages.ts'
-import { type Drawn, drawn } from '../diagram/nodes.ts'
-import type { Bounds, Places } from './places.ts'
-import { type Grid, headWidth, LANES, laneOf, rowOf } from './sequence.ts'
+import { type SvgNode, svgNode } from '../diagram/nodes.ts'
+import type { Bounds, StoryLayout } from './places.ts'
+import { type Grid, headWidth, LANES, laneNode, rowNode } from './sequence.ts'
 import type { StoryKey, StoryWords } from './storyWords.ts'
 import { widthOf } from '../widgets/textWidth.ts'
 
@@ -47,7 +47,7 @@ function columnsOf(
   messages: readonly StoryMessage[],
   words: StoryWords,
 ): Pick<Layout, 'labelX' | 'bracketX'> & { readonly start: number; readonly end: number } {
-  const { say, means } = words
+  const { say, labelFor: means } = words
   const start = left + headWidth('client', hasSideLabels, words) / 2
   if (!hasSideLabels) {
     const about = [say('bracket.launch.by'), ...say('bracket.report.twice').split('\n')]
@@ -90,7 +90,7 @@ function layoutOf(place: Bounds, messages: readonly StoryMessage[], words: Story
   }
 }
 
-function bracket({ kind, first, last }: Bracket, index: number, layout: Layout, words: StoryWords): Drawn {
+function bracket({ kind, first, last }: Bracket, index: number, layout: Layout, words: StoryWords): SvgNode {
   const half = Math.min(13, layout.pitch / 2 - 4)
   const [y1, y2] = [layout.row(first + 1) - half, layout.row(last + 1) + half]
   const [wide, gap] = layout.isTight ? [BRACKET.narrow, BRACKET.narrowGap] : [BRACKET.wide, BRACKET.gap]
@@ -102,42 +102,42 @@ function bracket({ kind, first, last }: Bracket, index: number, layout: Layout, 
     kind === 'launch' ? 'bracket.launch.by' : kind === 'report' ? 'bracket.report.twice' : null
   const lines = about === null || layout.isTight ? [] : words.say(about).split('\n')
   const y = (y1 + y2) / 2 + 5 - lines.length * 9
-  return drawn('g', { key: `bracket ${first}`, class: 'bracket', style: `--turn: ${index}` }, [
-    drawn('path', { d: `M${x} ${y1}h${wide}V${y2}h${-wide}` }),
-    drawn('text', { x: textX, y, class: layout.isTight ? 'name small' : 'name' }, name),
-    ...lines.map((line, i) => drawn('text', { x: textX, y: y + 18 * (i + 1), class: 'about' }, line)),
+  return svgNode('g', { key: `bracket ${first}`, class: 'bracket', style: `--turn: ${index}` }, [
+    svgNode('path', { d: `M${x} ${y1}h${wide}V${y2}h${-wide}` }),
+    svgNode('text', { x: textX, y, class: layout.isTight ? 'name small' : 'name' }, name),
+    ...lines.map((line, i) => svgNode('text', { x: textX, y: y + 18 * (i + 1), class: 'about' }, line)),
   ])
 }
 
 export function wholePicture(
   narrated: readonly StoryMessage[],
   echo: readonly StoryMessage[],
-  places: Places,
+  places: StoryLayout,
   words: StoryWords,
-): readonly Drawn[] {
+): readonly SvgNode[] {
   const messages = [...narrated, ...echo].sort((a, b) => a.sent - b.sent)
-  const layout = layoutOf(places.room, messages, words)
+  const layout = layoutOf(places.sequenceArea, messages, words)
   const keyOf = (message: StoryMessage): string =>
     echo.includes(message) ? `echo ${echo.indexOf(message)}` : `told ${narrated.indexOf(message)}`
   // A later status update reuses the number of the narrated message with the same step.
   const numberOf = (message: StoryMessage): number =>
     narrated.findIndex((one) => (echo.includes(message) ? one.step === message.step : one === message)) + 1
   return [
-    ...LANES.map((role) => laneOf(role, layout, words, { until: layout.lifeEnd, isDimmed: false })),
+    ...LANES.map((role) => laneNode(role, layout, words, { until: layout.lifeEnd, isDimmed: false })),
     ...messages.map((message, i) => {
       const variant = echo.includes(message) ? 'past' : 'plain'
-      const row = rowOf({ key: keyOf(message), message, y: layout.row(i + 1), variant, label: '', number: 0 }, layout)
+      const row = rowNode({ key: keyOf(message), message, y: layout.row(i + 1), variant, label: '', number: 0 }, layout)
       return { ...row, children: [...row.children, labelOf(message, numberOf(message), layout, words)] }
     }),
     ...bracketsOf(messages).map((one, i) => bracket(one, i, layout, words)),
   ]
 }
 
-function labelOf(message: StoryMessage, n: number, layout: Layout, words: StoryWords): Drawn {
+function labelOf(message: StoryMessage, n: number, layout: Layout, words: StoryWords): SvgNode {
   const middle = (layout.lane(message.from) + layout.lane(message.to)) / 2
   const place = layout.isTight ? { x: layout.labelX, y: 4 } : { x: middle, y: -8, 'text-anchor': 'middle' }
-  return drawn('text', { key: 'meaning', class: 'label meaning', ...place }, [
-    drawn('tspan', { class: 'strong' }, String(n)),
-    drawn('tspan', { dx: SIDE_LABEL.afterNumber }, words.means(message, layout.isTight)),
+  return svgNode('text', { key: 'meaning', class: 'label meaning', ...place }, [
+    svgNode('tspan', { class: 'strong' }, String(n)),
+    svgNode('tspan', { dx: SIDE_LABEL.afterNumber }, words.labelFor(message, layout.isTight)),
   ])
 }

@@ -8,8 +8,8 @@ import { type PointerEvent, type ReactNode, useEffect, useLayoutEffect, useRef }
 import { textWidth } from '../widgets/textWidth.ts'
 import { momentText } from '../shell/momentText.ts'
 import { useApp, useBranch, useSession, useWords } from '../widgets/context.ts'
-import { useMoment } from '../widgets/moment.ts'
-import { clearRuler } from './draw.ts'
+import { useThrottledCursor } from '../widgets/moment.ts'
+import { hideRulerLabels } from './draw.ts'
 import { RULER_PX } from './height.ts'
 import styles from './timeline.module.css'
 
@@ -38,7 +38,7 @@ export function CursorLine({ axis, left, width, at, seenMs = at }: CursorProps &
   const element = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
     const from = isVisible ? pillX - left : Infinity
-    if (element.current?.parentElement) clearRuler(element.current.parentElement, from, from + pillPx)
+    if (element.current?.parentElement) hideRulerLabels(element.current.parentElement, from, from + pillPx)
   })
   return (
     <div ref={element} className={styles.cursor} aria-hidden="true">
@@ -74,7 +74,7 @@ export function MovingCursor(props: CursorProps): ReactNode {
 export function Slider({ axis, left, onHold }: Plot & { readonly onHold: (isHeld: boolean) => void }): ReactNode {
   const { store, panels, playback } = useApp()
   const words = useWords()
-  const { ordinal, at } = useMoment('atOnce')
+  const { ordinal, at } = useThrottledCursor('atOnce')
   useBranch((branch) => branch.revision)
   const seek = (event: PointerEvent): void => {
     const x = event.clientX - event.currentTarget.getBoundingClientRect().left

@@ -1,6 +1,6 @@
 /** The timeline's dialogs: its facts as a table, and its whole key. */
 import { TIMELINE_TEXTS } from '#content/locales/features/timeline.ts'
-import { factsOf } from '#derive/timeline/table.ts'
+import { timelineTableRows } from '#derive/timeline/table.ts'
 import { BAR_VARIANTS, MARK_VARIANTS } from '#derive/timeline/types.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useMemo, useState } from 'react'
@@ -10,7 +10,7 @@ import { DialogFrame } from '../widgets/DialogFrame.tsx'
 import { Table } from '../widgets/Table.tsx'
 import styles from './dialogs.module.css'
 import { Entry, type KeyVariant } from './Key.tsx'
-import { type Side, useSides } from './useSeenRun.ts'
+import { type TimelineBranch, useTimelineBranches } from './useSeenRun.ts'
 
 const PAGE_ROWS = 200
 const ALL_VARIANTS: readonly KeyVariant[] = ['versions', ...BAR_VARIANTS, ...MARK_VARIANTS, 'fold']
@@ -30,11 +30,17 @@ export function KeyDialog(): ReactNode {
   )
 }
 
-function Facts({ side: { name, run }, isNamed }: { readonly side: Side; readonly isNamed: boolean }): ReactNode {
+function Facts({
+  side: { name, run },
+  isNamed,
+}: {
+  readonly side: TimelineBranch
+  readonly isNamed: boolean
+}): ReactNode {
   const { panels, playback } = useApp()
   const { t } = run.words
   const [limit, setLimit] = useState(PAGE_ROWS)
-  const facts = useMemo(() => factsOf(run, limit + 1), [run, limit])
+  const facts = useMemo(() => timelineTableRows(run, limit + 1), [run, limit])
   const go = (atMs: number): void => {
     playback.seekTime(atMs)
     closeDialog(panels)
@@ -66,7 +72,7 @@ function Facts({ side: { name, run }, isNamed }: { readonly side: Side; readonly
 
 export function TableDialog(): ReactNode {
   const { t } = useWords()
-  const sides = useSides()
+  const sides = useTimelineBranches()
   return (
     <DialogFrame title={t('timeline.table')} size="wide">
       {sides.map((side) => (

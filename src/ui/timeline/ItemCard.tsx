@@ -1,6 +1,6 @@
 /** Tooltip of a bar or mark. After a click it stays open, adds why the task ended, and links to that moment. */
 import type { Box, Glyph } from '#derive/timeline/scene.ts'
-import { endOf, endText } from '#derive/timeline/taskBars.ts'
+import { endStepAt, endText } from '#derive/timeline/taskBars.ts'
 import { momentText, periodText } from '#derive/timeline/times.ts'
 import type { TrackRow, SeenRun } from '#derive/timeline/types.ts'
 import { type ReactNode, useEffect, useRef } from 'react'
@@ -11,7 +11,7 @@ import styles from './timeline.module.css'
 const MAX_MARKS = 5
 const HALF_WIDTH_PX = 176
 
-export interface Pointed {
+export interface PointedItem {
   readonly item: Box | Glyph
   readonly row: TrackRow
   readonly run: SeenRun
@@ -24,7 +24,7 @@ export function taskOf(item: Box | Glyph) {
   return ('bar' in item ? item.bar : item.mark).task
 }
 
-function Lines({ item, row, run: { words, at } }: Pointed): ReactNode {
+function Lines({ item, row, run: { words, at } }: PointedItem): ReactNode {
   if ('marks' in item)
     return item.marks
       .slice(0, MAX_MARKS + 1)
@@ -50,7 +50,7 @@ export function ItemCard({
   pointed,
   onClose,
 }: {
-  readonly pointed: Pointed
+  readonly pointed: PointedItem
   readonly onClose?: () => void
 }): ReactNode {
   const { store, playback } = useApp()
@@ -65,11 +65,11 @@ export function ItemCard({
   const { item, row, run } = pointed
   const { t } = run.words
   const task = taskOf(item)
-  const end = task && endOf(task, run.ordinal)
+  const end = task && endStepAt(task, run.ordinal)
   const go = (): void => {
     if (row.side !== undefined && row.side !== store.getState().current)
       playback.seekTime(end?.atMs ?? ('bar' in item ? item.bar : item.mark).fromMs)
-    else playback.land((end ?? ('bar' in item ? item.bar : item.mark)).ordinal)
+    else playback.jumpToRecord((end ?? ('bar' in item ? item.bar : item.mark)).ordinal)
     onClose?.()
   }
   const left = Math.max(HALF_WIDTH_PX, Math.min(innerWidth - HALF_WIDTH_PX, pointed.x))

@@ -9,7 +9,7 @@ import { textWidth } from '../widgets/textWidth.ts'
 import { Button } from '../widgets/Button.tsx'
 import { useApp, useWords } from '../widgets/context.ts'
 import { useSize } from '../widgets/useSize.ts'
-import { patchesOf, SYMBOLS } from './draw.ts'
+import { barRectangles, SYMBOLS } from './draw.ts'
 import { Patterns } from './Picture.tsx'
 import picture from './picture.module.css'
 import styles from './timeline.module.css'
@@ -36,11 +36,11 @@ const IN_PLAY_BAR = [
 
 const isMark = (variant: KeyVariant): variant is MarkVariant => MARK_VARIANTS.some((one) => one === variant)
 
-function patchesFor(variant: Exclude<KeyVariant, MarkVariant>, patterns: string): ReturnType<typeof patchesOf> {
+function patchesFor(variant: Exclude<KeyVariant, MarkVariant>, patterns: string): ReturnType<typeof barRectangles> {
   if (variant === 'fold') return [{ ...SWATCH, variant }]
-  if (variant !== 'versions') return patchesOf(SWATCH, { variant }, patterns)
+  if (variant !== 'versions') return barRectangles(SWATCH, { variant }, patterns)
   return [1, 2, 3].flatMap((version) =>
-    patchesOf({ ...SWATCH, x: 8 * version - 8, width: 8 }, { variant: 'serving', task: { version } }, patterns),
+    barRectangles({ ...SWATCH, x: 8 * version - 8, width: 8 }, { variant: 'serving', task: { version } }, patterns),
   )
 }
 

@@ -16,7 +16,7 @@ import { RULER_PX, useTracksHeight } from './height.ts'
 import styles from './timeline.module.css'
 import { Tracks } from './Tracks.tsx'
 import { useRows } from './useRows.ts'
-import { useSides } from './useSeenRun.ts'
+import { useTimelineBranches } from './useSeenRun.ts'
 import { useWheelZoom } from './useZoom.ts'
 
 export { InlineKey } from './Key.tsx'
@@ -40,7 +40,7 @@ export function Timeline({ screenSize }: { readonly screenSize: ScreenSize }): R
   useFreshView()
   const element = useRef<HTMLElement>(null)
   const { width } = useSize(element)
-  const sides = useSides()
+  const sides = useTimelineBranches()
   const height = useTracksHeight(screenSize)
   const rows = useRows(sides, screenSize, height)
   const zoom = useStore(timelineView, (view) => view.zoom)

@@ -1,8 +1,8 @@
 /** The picture of the visible rows, under a transparent area that scrolls, zooms and explains them. */
 import {
-  heightOf,
+  totalRowsHeight,
   itemAt,
-  variantsOf,
+  legendVariants,
   type PlacedRow,
   type RowScene,
   rowScene,
@@ -26,10 +26,10 @@ import { useStore } from 'zustand'
 import { useApp } from '../widgets/context.ts'
 import { useHighlight } from '../widgets/useHighlight.ts'
 import { RULER_PX } from './height.ts'
-import { ItemCard, type Pointed, taskOf } from './ItemCard.tsx'
+import { ItemCard, type PointedItem, taskOf } from './ItemCard.tsx'
 import { holdsTarget, Picture } from './Picture.tsx'
 import styles from './timeline.module.css'
-import type { Side } from './useSeenRun.ts'
+import type { TimelineBranch } from './useSeenRun.ts'
 import { useDragZoom } from './useZoom.ts'
 
 /** Rows outside the view that still have a button, so that Tab goes on to them. */
@@ -37,7 +37,7 @@ const OVERSCAN_PX = 60
 
 interface TracksProps {
   readonly rows: readonly PlacedRow[]
-  readonly sides: readonly Side[]
+  readonly sides: readonly TimelineBranch[]
   readonly context: SceneContext
   readonly left: number
   readonly width: number
@@ -76,7 +76,7 @@ function useReveal(
     const view = area.current
     if (!view || !targetRows[0]) return
     view.scrollTo({
-      top: Math.min(targetRows[0].top, Math.max(view.scrollTop, heightOf(targetRows) - view.clientHeight)),
+      top: Math.min(targetRows[0].top, Math.max(view.scrollTop, totalRowsHeight(targetRows) - view.clientHeight)),
     })
   })
   const key = `${targetRows[0]?.row.key} ${targetRows.length}`
@@ -95,20 +95,20 @@ export function Tracks({ rows, sides, context, left, width, height }: TracksProp
   const targets = useStore(timelineView, (view) => view.targets)
   const area = useRef<HTMLDivElement>(null)
   const [scrolled, setScrolled] = useState(0)
-  const scrollTop = Math.max(0, Math.min(scrolled, heightOf(rows) - height))
+  const scrollTop = Math.max(0, Math.min(scrolled, totalRowsHeight(rows) - height))
   const scenes = useMemo(
     () => rowsBetween(rows, scrollTop, scrollTop + height).map((row) => sceneAbove(scrollTop + height, row, context)),
     [rows, scrollTop, height, context],
   )
   const track = owner?.app ?? agent
   useReveal(area, rows, targets.length > 0 ? targets : selected ? [{ task: selected }] : track ? [{ track }] : [])
-  const variants = variantsOf(scenes).join(' ')
+  const variants = legendVariants(scenes).join(' ')
   useEffect(() => timelineView.setState({ variants }), [variants])
-  const [hovered, setHovered] = useState<Pointed | null>(null)
-  const [clicked, setClicked] = useState<Pointed | null>(null)
+  const [hovered, setHovered] = useState<PointedItem | null>(null)
+  const [clicked, setClicked] = useState<PointedItem | null>(null)
   // A card is hidden once the run has advanced, because its text would be stale.
-  const isCurrent = (one: Pointed | null): one is Pointed => sides.some(({ run }) => run === one?.run)
-  const pointedBy = ({ clientX, clientY, currentTarget }: PointerEvent): Pointed | null => {
+  const isCurrent = (one: PointedItem | null): one is PointedItem => sides.some(({ run }) => run === one?.run)
+  const pointedBy = ({ clientX, clientY, currentTarget }: PointerEvent): PointedItem | null => {
     const box = currentTarget.getBoundingClientRect()
     const scene = scenes.find((one) => clientY - box.top + scrollTop < one.top + one.height)
     const item = scene && itemAt(scene, clientX - box.left - left)
@@ -136,7 +136,7 @@ export function Tracks({ rows, sides, context, left, width, height }: TracksProp
         onPointerLeave={() => setHovered(null)}
         {...drag}
       >
-        <div style={{ height: heightOf(rows) }} />
+        <div style={{ height: totalRowsHeight(rows) }} />
         <Toggles
           rows={rowsBetween(rows, scrollTop - OVERSCAN_PX, scrollTop + height + OVERSCAN_PX)}
           {...{ context, left }}

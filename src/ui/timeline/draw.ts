@@ -6,7 +6,7 @@ import { lengthText, tickText } from '#derive/timeline/times.ts'
 import type { BarVariant, MarkVariant } from '#derive/timeline/types.ts'
 import { select } from 'd3'
 import { textWidth, truncate } from '../widgets/textWidth.ts'
-import { draw, type Drawn, drawn } from '../diagram/nodes.ts'
+import { renderSvgNodes, type SvgNode, svgNode } from '../diagram/nodes.ts'
 import type { OwnerColor } from '../widgets/useOwnerColor.ts'
 import { RULER_PX } from './height.ts'
 
@@ -57,23 +57,23 @@ interface Shape {
   readonly color?: string
 }
 
-const layer = (name: string, children: readonly Drawn[]): Drawn => drawn('g', { 'data-layer': name }, children)
+const layer = (name: string, children: readonly SvgNode[]): SvgNode => svgNode('g', { 'data-layer': name }, children)
 
-function rectOf({ variant, x, y, width, height, radius = 2, fill }: Patch): Drawn {
-  return drawn('rect', { 'data-variant': variant, x, y, width, height, rx: radius, ...(fill && { fill }) })
+function rectOf({ variant, x, y, width, height, radius = 2, fill }: Patch): SvgNode {
+  return svgNode('rect', { 'data-variant': variant, x, y, width, height, rx: radius, ...(fill && { fill }) })
 }
 
-function textOf({ variant, x, y, color, text }: Text): Drawn {
-  return drawn('text', { 'data-variant': variant, x, y, ...(color && { color }) }, text)
+function textOf({ variant, x, y, color, text }: Text): SvgNode {
+  return svgNode('text', { 'data-variant': variant, x, y, ...(color && { color }) }, text)
 }
 
-function pathOf({ variant, path, at, color }: Shape): Drawn {
+function pathOf({ variant, path, at, color }: Shape): SvgNode {
   const transform = at && { transform: `translate(${at.join(',')})` }
-  return drawn('path', { 'data-variant': variant, d: path, ...transform, ...(color && { color }) })
+  return svgNode('path', { 'data-variant': variant, d: path, ...transform, ...(color && { color }) })
 }
 
 /** The layers of a bar: its colour, then its version's shade or its pattern, then the part that serves. */
-export function patchesOf(
+export function barRectangles(
   area: Area,
   bar: { variant: BarVariant; level?: number; task?: Pick<Task, 'version'> },
   patterns: string,
@@ -97,7 +97,7 @@ function rowPatches({ row, boxes, labels }: RowScene, { patterns, selected }: Dr
   // Round corners between two levels of a workload would look like a gap in its service.
   const radius = row.isOpen === undefined ? 2 : 0
   return [
-    ...boxes.flatMap(({ bar, ...area }) => patchesOf(area, bar, patterns)).map((patch) => ({ ...patch, radius })),
+    ...boxes.flatMap(({ bar, ...area }) => barRectangles(area, bar, patterns)).map((patch) => ({ ...patch, radius })),
     ...plates.map(({ x, y, width, ground }) => {
       // Dots above and below a text would blur it.
       const [variant, height] = ground === 'dots' ? ['serving', boxes[0]?.height ?? 0] : ['plate', 15]
@@ -167,7 +167,7 @@ export function drawRuler(ruler: Element, { axis, words }: SceneContext, height:
     ...ticks.filter(isClear).map(({ x, text }) => ({ x, y, text, variant: 'tick' })),
     ...folds.map(({ middle, text }) => ({ x: middle, y, text, variant: 'foldLength' })),
   ]
-  draw(ruler, [
+  renderSvgNodes(ruler, [
     layer('grid', lines.map(pathOf)),
     layer('folds', [...bands.map(rectOf), ...edges.map(pathOf)]),
     layer('times', times.map(textOf)),
@@ -175,16 +175,16 @@ export function drawRuler(ruler: Element, { axis, words }: SceneContext, height:
 }
 
 /** Hides the ruler's labels that reach between two positions of the plot, and shows the others. */
-export function clearRuler(picture: Element, from: number, to: number): void {
+export function hideRulerLabels(picture: Element, from: number, to: number): void {
   select(picture)
-    .selectAll<SVGTextElement, Drawn>('[data-layer=times] > text')
+    .selectAll<SVGTextElement, SvgNode>('[data-layer=times] > text')
     .each(function ({ attributes, text }) {
       const [x, reach] = [Number(attributes['x']), textWidth(text) / 2 + 2]
       this.toggleAttribute('data-hidden', x + reach > from && x - reach < to)
     })
 }
 
-function trackOf(scene: RowScene, drawing: Drawing): Drawn {
+function trackOf(scene: RowScene, drawing: Drawing): SvgNode {
   const { row, top, curves, labels } = scene
   const { color, left, axis } = drawing
   const lines = [
@@ -195,7 +195,7 @@ function trackOf(scene: RowScene, drawing: Drawing): Drawn {
     owner ? { ...label, variant: 'owned', color: color(owner) } : { ...label, variant: label.ground },
   )
   const names = { key: `${row.side} ${row.key}`, 'data-kind': row.kind, ...(row.track && { 'data-track': row.track }) }
-  return drawn('g', { ...names, color: color(row.owner) }, [
+  return svgNode('g', { ...names, color: color(row.owner) }, [
     layer('lines', lines.map(pathOf)),
     layer('bars', rowPatches(scene, drawing).map(rectOf)),
     layer('marks', rowShapes(scene, drawing).map(pathOf)),
@@ -208,7 +208,7 @@ export function drawRows(group: Element, drawing: Drawing): void {
   const { scenes, subjects } = drawing
   const tracks = scenes.map((scene) => trackOf(scene, drawing))
   const frames = subjects.map((area) =>
-    drawn('rect', { ...area, rx: 2, 'data-subject': '', 'data-variant': 'subject', 'data-timeline-subject': '' }),
+    svgNode('rect', { ...area, rx: 2, 'data-subject': '', 'data-variant': 'subject', 'data-timeline-subject': '' }),
   )
-  draw(group, [layer('tracks', tracks), layer('subject', frames)])
+  renderSvgNodes(group, [layer('tracks', tracks), layer('subject', frames)])
 }

@@ -2,32 +2,36 @@
  * Chooses and positions the timeline's rows. A workload (an app or job) has one row, which can unfold into rows for its
  * instances: by a click (`chosen`), when it is selected or a lesson points at it (`targets`), or automatically.
  */
-import { ownerOf } from '#derive/history/steps.ts'
+import { workloadOwner } from '#derive/history/steps.ts'
 import { ownerKey } from '#derive/trace/owners.ts'
-import { isTarget, rowsOf, sideRows, type Unfolding } from '#derive/timeline/rows.ts'
-import { heightOf, INSTANCE_PX, type PlacedRow, placeRows } from '#derive/timeline/scene.ts'
+import { matchesTargets, buildTimelineRows, sideRows, type Unfolding } from '#derive/timeline/rows.ts'
+import { totalRowsHeight, INSTANCE_PX, type PlacedRow, placeRows } from '#derive/timeline/scene.ts'
 import type { TrackRow, SeenRun } from '#derive/timeline/types.ts'
-import { comparing } from '#store/compare/comparing.ts'
+import { comparisonStore } from '#store/compare/comparing.ts'
 import { timelineView } from '#store/session/timelineView.ts'
 import { useMemo } from 'react'
 import { useStore } from 'zustand'
 import { useOpenPanels, useSession } from '../widgets/context.ts'
 import type { ScreenSize } from '../widgets/media.ts'
 import { useHighlight } from '../widgets/useHighlight.ts'
-import type { Side } from './useSeenRun.ts'
+import type { TimelineBranch } from './useSeenRun.ts'
 
-function rowsOfSides(sides: readonly Side[], unfolding: (run: SeenRun) => Unfolding): readonly TrackRow[] {
+function rowsOfSides(sides: readonly TimelineBranch[], unfolding: (run: SeenRun) => Unfolding): readonly TrackRow[] {
   return sides.flatMap(({ id, name, run }) =>
-    sides.length > 1 ? sideRows(run, unfolding(run), id, name) : rowsOf(run, unfolding(run)),
+    sides.length > 1 ? sideRows(run, unfolding(run), id, name) : buildTimelineRows(run, unfolding(run)),
   )
 }
 
 /** `sides`: the run on screen and, in a comparison, the other run. `height`: px available for the rows. */
-export function useRows(sides: readonly Side[], screenSize: ScreenSize, height: number): readonly PlacedRow[] {
+export function useRows(
+  sides: readonly TimelineBranch[],
+  screenSize: ScreenSize,
+  height: number,
+): readonly PlacedRow[] {
   const chosen = useStore(timelineView, (view) => view.chosen)
   const targets = useStore(timelineView, (view) => view.targets)
   // A phone shows one of two compared runs at a time, so put that run's rows first.
-  const isReversed = useStore(comparing, ({ side }) => screenSize === 'phone' && side === 'right')
+  const isReversed = useStore(comparisonStore, ({ side }) => screenSize === 'phone' && side === 'right')
   const { owner } = useHighlight()
   const embed = useSession((session) => session.embed)
   const hasLesson = useOpenPanels(({ lesson }) => lesson !== null)
@@ -39,7 +43,8 @@ export function useRows(sides: readonly Side[], screenSize: ScreenSize, height: 
       const unfolding = (run: SeenRun): Unfolding => ({
         chosen,
         spareRows,
-        isSelected: (workload) => ownerKey(ownerOf(workload)) === selectedKey || isTarget(targets, run)(workload),
+        isSelected: (workload) =>
+          ownerKey(workloadOwner(workload)) === selectedKey || matchesTargets(targets, run)(workload),
       })
       return placeRows(rowsOfSides(isReversed ? sides.toReversed() : sides, unfolding))
     }
@@ -48,7 +53,7 @@ export function useRows(sides: readonly Side[], screenSize: ScreenSize, height: 
     // the second layout then moves all outage rows but a current one below the workloads.
     const baseLayout = layOut(0)
     const openInstanceRows = baseLayout.filter(({ row }) => row.kind === 'instance').length
-    const spareRows = Math.floor((height - heightOf(baseLayout)) / INSTANCE_PX + openInstanceRows)
+    const spareRows = Math.floor((height - totalRowsHeight(baseLayout)) / INSTANCE_PX + openInstanceRows)
     return spareRows < 0 || (canAutoUnfold && spareRows > 0) ? layOut(spareRows) : baseLayout
   }, [sides, isReversed, chosen, targets, owner, embed, height, canAutoUnfold])
 }

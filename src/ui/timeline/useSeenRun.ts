@@ -1,22 +1,22 @@
 /** The run as the timeline may show it: up to the furthest moment that the user has seen. */
 import { TIMELINE_TEXTS } from '#content/locales/features/timeline.ts'
 import { historyOf } from '#derive/history/history.ts'
-import { shortWhy } from '#derive/overview/lines/why.ts'
+import { shortCauseText } from '#derive/overview/lines/why.ts'
 import { Phrases } from '#derive/overview/phrases.ts'
 import type { Names, SeenRun, TimelineWords } from '#derive/timeline/types.ts'
 import type { Cursor } from '#derive/view.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { isNetworkFault } from '#model/actions/traits.ts'
-import { comparedBranch, comparing } from '#store/compare/comparing.ts'
+import { comparedBranch, comparisonStore } from '#store/compare/comparing.ts'
 import { type Branch, currentBranch, type Session } from '#store/session/session.ts'
-import { START } from '#store/session/sessionWriter.ts'
+import { START_CURSOR } from '#store/session/sessionWriter.ts'
 import { panelChoice } from '#store/session/sidePanels.ts'
 import { useMemo } from 'react'
 import { useStore } from 'zustand'
 import { actionLabel } from '../acting/actionLabel.ts'
 import { useBranchName } from '../shell/BranchMenu.tsx'
 import { useApp, useSession, useSessionShallow, useWords } from '../widgets/context.ts'
-import { useMoment, usePast } from '../widgets/moment.ts'
+import { useThrottledCursor, useRerenderOnRecordsUpTo } from '../widgets/moment.ts'
 import { componentName, markerName, shortTask } from '../widgets/names.ts'
 import { useHidesCauses } from '../widgets/useHidesCauses.ts'
 
@@ -24,8 +24,8 @@ import { useHidesCauses } from '../widgets/useHidesCauses.ts'
 const FURTHEST = new WeakMap<TraceStore, Cursor & { readonly cuts: number }>()
 
 function furthestOf(session: Session): Cursor {
-  if (typeof session.replaying === 'number') return START
-  const { trace, seen, halted, aheadMs } = currentBranch(session)
+  if (typeof session.replayTarget === 'number') return START_CURSOR
+  const { trace, seen, halted, simulatedUntilMs: aheadMs } = currentBranch(session)
   const ordinal = Math.min(Math.max(seen, session.cursor.ordinal), trace.count - 1)
   const known = FURTHEST.get(trace)
   const cachedMs = known?.ordinal === ordinal && known.cuts === trace.cuts ? known.at : 0
@@ -38,10 +38,10 @@ function furthestOf(session: Session): Cursor {
 /** The furthest moment seen. Changes only when the cursor passes it, at most a few times a second. */
 function useFurthest(): Cursor {
   const { store } = useApp()
-  useMoment()
-  useSession((session) => `${session.current} ${session.replaying}`)
+  useThrottledCursor()
+  useSession((session) => `${session.current} ${session.replayTarget}`)
   const { ordinal, at } = furthestOf(store.getState())
-  usePast(ordinal)
+  useRerenderOnRecordsUpTo(ordinal)
   return useMemo(() => ({ ordinal, at }), [ordinal, at])
 }
 
@@ -53,7 +53,7 @@ function useNames(words: TimelineWords): Names {
       task: shortTask,
       action: (action) =>
         hidesCauses && isNetworkFault(action) ? new Phrases(words).t('fault.hidden') : actionLabel(words, action),
-      cause: (wait, workload) => (hidesCauses ? null : shortWhy(new Phrases(words), wait, workload)),
+      cause: (wait, workload) => (hidesCauses ? null : shortCauseText(new Phrases(words), wait, workload)),
       hidesCauses,
     }),
     [words, hidesCauses],
@@ -65,7 +65,12 @@ export function useSeenRun(branch: string, furthest: Cursor): SeenRun {
   const words = useWords(TIMELINE_TEXTS)
   const names = useNames(words)
   const parts = useSessionShallow((session) => {
-    const { trace, scenario, markers, aheadMs } = (session.branches[branch] ?? currentBranch(session)) as Branch
+    const {
+      trace,
+      scenario,
+      markers,
+      simulatedUntilMs: aheadMs,
+    } = (session.branches[branch] ?? currentBranch(session)) as Branch
     const isCurrent = branch === session.current
     const at = isCurrent ? furthest.at : Math.min(furthest.at, aheadMs)
     const ordinal = isCurrent ? Math.min(furthest.ordinal, trace.count - 1) : trace.ordinalAt(at)
@@ -78,15 +83,15 @@ export function useSeenRun(branch: string, furthest: Cursor): SeenRun {
   }, [parts, words, names])
 }
 
-export interface Side {
+export interface TimelineBranch {
   readonly id: string
   readonly name: string
   readonly run: SeenRun
 }
 
 /** The current branch, and the compared one if there is one. */
-export function useSides(): readonly [Side, ...Side[]] {
-  const wanted = useStore(comparing, (state) => state.with)
+export function useTimelineBranches(): readonly [TimelineBranch, ...TimelineBranch[]] {
+  const wanted = useStore(comparisonStore, (state) => state.with)
   const id = useSession((session) => session.current)
   const otherId = useSession((session) => comparedBranch(session, wanted))
   const furthest = useFurthest()

@@ -2,7 +2,7 @@
  * Buttons: one primary button for each region, outlined or plain ones for the rest. A command's button has the name and
  * keys of the command.
  */
-import { commandOf, keysOf, runCommand } from '#store/commands/commands.ts'
+import { commandById, keysOf, runCommand } from '#store/commands/commands.ts'
 import { chordText } from '#store/commands/keys.ts'
 import type { ComponentProps, ReactNode } from 'react'
 import styles from './button.module.css'
@@ -41,9 +41,9 @@ export function isMac(): boolean {
 }
 
 /** First key of a command under the user's settings, or undefined. */
-export function useChord(id: string): string | undefined {
+export function useShortcut(id: string): string | undefined {
   const settings = useSession((session) => session.settings)
-  return keysOf(commandOf(id), settings)[0]
+  return keysOf(commandById(id), settings)[0]
 }
 
 export function Kbd({ chord }: { readonly chord: string | undefined }): ReactNode {
@@ -69,8 +69,8 @@ interface CommandProps {
 export function CommandButton({ id, icon, variant = 'icon', children, isOff = false }: CommandProps): ReactNode {
   const app = useApp()
   const { t } = useWords()
-  const chord = useChord(id)
-  const command = commandOf(id)
+  const chord = useShortcut(id)
+  const command = commandById(id)
   const name = t(command.name)
   const run = (): void => (isOff ? undefined : runCommand(app, id))
   const commandProps = { onClick: run, 'data-command': id, 'aria-disabled': isOff || undefined }

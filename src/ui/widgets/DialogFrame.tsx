@@ -1,12 +1,12 @@
 /** The frame of all dialogs: title, close button, scrolling body, buttons at the bottom. */
-import { openTask } from '#store/learning/subjectMessage.ts'
+import { openTaskText } from '#store/learning/lessonStores.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { Dialog } from '@base-ui/react/dialog'
 import { type FormEvent, type ReactNode, useId, useRef } from 'react'
 import { useStore } from 'zustand'
 import { Button, IconButton } from './Button.tsx'
 import { useApp, useOpenPanels, useWords } from './context.ts'
-import { useOpener } from './focus.ts'
+import { useFocusAfterDialog } from './focus.ts'
 import styles from './dialog.module.css'
 
 interface DialogFrameProps {
@@ -32,7 +32,7 @@ const INITIAL_FOCUS_SELECTORS = [
 const TASK_FORMS: ReadonlySet<string | undefined> = new Set(['submit', 'scale', 'operate'])
 
 function LessonTask(): ReactNode {
-  const task = useStore(openTask)
+  const task = useStore(openTaskText)
   const isForm = useOpenPanels(({ dialog }) => TASK_FORMS.has(dialog?.name))
   return isForm && task !== null ? <p className={styles.task}>{task}</p> : null
 }
@@ -54,7 +54,7 @@ export function DialogFrame({ title, size = 'medium', children, actions }: Dialo
   const { panels } = useApp()
   const body = useRef<HTMLDivElement>(null)
 
-  const opener = useOpener()
+  const opener = useFocusAfterDialog()
   const findInitialFocus = (): HTMLElement | true => {
     const found = INITIAL_FOCUS_SELECTORS.map((selector) => body.current?.querySelector<HTMLElement>(selector))
     return found.find((element) => element) ?? true

@@ -45,7 +45,7 @@ export function focusResultAfterDialog(): void {
 }
 
 /** For dialogs: returns the element that was focused when the dialog opened, or the diagram if that element is gone. */
-export function useOpener(): () => HTMLElement | true {
+export function useFocusAfterDialog(): () => HTMLElement | true {
   const [opener] = useState(lastPageFocus)
   useEffect(() => void (hasActed = false), [])
   return () => {
@@ -60,7 +60,7 @@ export function useOpener(): () => HTMLElement | true {
  * For components that may be removed while they contain the focus. The focus then moves to the caption if the component
  * was in the caption or in the form below it, and otherwise to the diagram.
  */
-export function useFocusKept(part: RefObject<HTMLElement | null>): void {
+export function useRefocusOnRemoval(part: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
     const element = part.current
     const focus = element?.closest('[data-caption], [data-form]') ? focusCaption : focusDiagram

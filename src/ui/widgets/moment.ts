@@ -7,30 +7,31 @@ import { type Cursor, shownMoment } from '#store/session/session.ts'
 import { useEffect, useLayoutEffect, useState } from 'react'
 import { flushSync } from 'react-dom'
 import { useApp, useBranch, useSessionStore } from './context.ts'
-import { Jumps, Pacing } from './pacing.ts'
+import { SeekTracker, UpdateThrottle } from './pacing.ts'
 
 /** `atOnce`: updates with every seek while dragging, for the slider and for panels that are the focus of attention. */
-export function useMoment(how: 'throttled' | 'atOnce' = 'throttled'): Cursor {
+export function useThrottledCursor(how: 'throttled' | 'atOnce' = 'throttled'): Cursor {
   const { panels } = useApp()
   const store = useSessionStore()
   const [moment, setMoment] = useState(() => store.getState().cursor)
-  const [jumps] = useState(() => new Jumps())
-  useLayoutEffect(() => jumps.rendered(), [jumps, moment])
+  const [jumps] = useState(() => new SeekTracker())
+  useLayoutEffect(() => jumps.markRenderEnd(), [jumps, moment])
   useEffect(() => {
     let shown = store.getState().cursor
     const show = (): void => {
       const { cursor } = store.getState()
-      if (cursor !== shown) jumps.rendering()
+      if (cursor !== shown) jumps.markRenderStart()
       setMoment((shown = cursor))
     }
-    const pacing = new Pacing(() => flushSync(show))
+    const pacing = new UpdateThrottle(() => flushSync(show))
     // The cursor may have moved since the first render.
     show()
     const stop = store.subscribe((session, before) => {
       const hasPaused = before.playing && !session.playing
       if (session.cursor === before.cursor && !hasPaused) return
-      const isThrottled = how === 'throttled' && !hasPaused && (jumps.defers() || panels.getState().scrubbing)
-      if (session.playing || isThrottled) return pacing.moved(session.playing ? 'play' : 'drag')
+      const isThrottled =
+        how === 'throttled' && !hasPaused && (jumps.shouldDeferUpdate() || panels.getState().scrubbing)
+      if (session.playing || isThrottled) return pacing.scheduleUpdate(session.playing ? 'play' : 'drag')
       pacing.cancel()
       show()
     })
@@ -43,14 +44,14 @@ export function useMoment(how: 'throttled' | 'atOnce' = 'throttled'): Cursor {
 }
 
 /** Renders a panel again when the run changes up to a record, but not for each chunk of later records. */
-export function usePast(ordinal: number): void {
+export function useRerenderOnRecordsUpTo(ordinal: number): void {
   // `epoch` and `cuts` change with edits; `revision` changes whenever the worker delivers records.
   useBranch(({ epoch, trace, revision }) => `${epoch} ${trace.cuts} ${trace.count > ordinal + 1 ? '' : revision}`)
 }
 
 /** Returns the run at the throttled cursor, and renders again when either changes. */
 export function useShownMoment(): TraceMoment {
-  const cursor = useMoment()
-  usePast(cursor.ordinal)
+  const cursor = useThrottledCursor()
+  useRerenderOnRecordsUpTo(cursor.ordinal)
   return shownMoment(useApp().store.getState(), cursor)
 }

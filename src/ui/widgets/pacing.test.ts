@@ -1,11 +1,12 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { Jumps, Pacing } from './pacing.ts'
+import { SeekTracker, UpdateThrottle } from './pacing.ts'
 
 /** Moves the cursor in every frame for 5 s, beside a panel whose update takes `costMs` on the test's clock. */
 function moving(movement: 'play' | 'drag', costMs: number) {
   const render = vi.fn(() => void vi.advanceTimersByTime(costMs))
-  const pacing = new Pacing(render)
-  for (const end = performance.now() + 5000; performance.now() < end; vi.advanceTimersByTime(16)) pacing.moved(movement)
+  const pacing = new UpdateThrottle(render)
+  for (const end = performance.now() + 5000; performance.now() < end; vi.advanceTimersByTime(16))
+    pacing.scheduleUpdate(movement)
   return { pacing, render, updates: render.mock.calls.length }
 }
 
@@ -36,7 +37,7 @@ describe('a panel beside a moving cursor', () => {
     vi.advanceTimersByTime(1000)
     for (let step = 0; step < 5; step += 1) {
       render.mockClear()
-      pacing.moved('play')
+      pacing.scheduleUpdate('play')
       vi.advanceTimersByTime(120)
       expect(render).toHaveBeenCalledOnce()
       vi.advanceTimersByTime(480)
@@ -59,12 +60,12 @@ describe('a panel after a jump of the cursor', () => {
     [45, 60, true],
     [300, 500, true],
   ])('that took %i ms, %i ms before the next jump, is deferred: %s', (costMs, pauseMs, isDeferred) => {
-    const jumps = new Jumps()
-    expect(jumps.defers()).toBe(false)
-    jumps.rendering()
+    const jumps = new SeekTracker()
+    expect(jumps.shouldDeferUpdate()).toBe(false)
+    jumps.markRenderStart()
     vi.advanceTimersByTime(costMs)
-    jumps.rendered()
+    jumps.markRenderEnd()
     vi.advanceTimersByTime(pauseMs)
-    expect(jumps.defers()).toBe(isDeferred)
+    expect(jumps.shouldDeferUpdate()).toBe(isDeferred)
   })
 })

@@ -18,7 +18,7 @@ const STAGGER_MS = 20
 const STAGGER_SLOTS = 6
 let nextSlot = 0
 
-export class Pacing {
+export class UpdateThrottle {
   private readonly render: () => void
   private readonly staggerMs = (nextSlot++ % STAGGER_SLOTS) * STAGGER_MS
   private timer: ReturnType<typeof setTimeout> | undefined
@@ -35,7 +35,7 @@ export class Pacing {
   }
 
   /** Called when the cursor moves. Even a heavy panel updates promptly when a drag pauses or playback steps slowly. */
-  moved(movement: Movement): void {
+  scheduleUpdate(movement: Movement): void {
     const now = performance.now()
     const isStep = movement === 'play' && now - this.movedAt > STEP_MS
     this.movedAt = now
@@ -73,25 +73,25 @@ const SCRUB_MS = 90
 const SLOW_MS = 50
 
 /** Decides whether a panel follows a jump of the cursor together with the diagram, or after it as in a drag. */
-export class Jumps {
+export class SeekTracker {
   private busyUntil = -Infinity
   private renderingSince: number | null = null
   private isSlow = false
 
   /** Called at each jump. Returns whether the panel updates later, because it is slow or jumps come in a series. */
-  defers(): boolean {
+  shouldDeferUpdate(): boolean {
     const now = performance.now()
     const isSeries = now - this.busyUntil < SCRUB_MS
     this.busyUntil = now
     return isSeries || this.isSlow
   }
 
-  rendering(): void {
+  markRenderStart(): void {
     this.renderingSince = performance.now()
   }
 
   /** The pause between two jumps starts here: otherwise slow panels would make every series look like single jumps. */
-  rendered(): void {
+  markRenderEnd(): void {
     if (this.renderingSince === null) return
     this.busyUntil = performance.now()
     this.isSlow = this.busyUntil - this.renderingSince > SLOW_MS

@@ -29,13 +29,13 @@ function makeWidthOf(font: string): WidthOf {
 }
 
 /** Returns a function that measures in the page's font. `font`: weight and size, as in `600 15px`. */
-export function widthsIn(font: string): WidthOf {
+export function textMeasurer(font: string): WidthOf {
   if (typeof document === 'undefined') return estimatedWidth
   return getOrAdd(measurers, `${document.documentElement.lang} ${font}`, () => makeWidthOf(font))
 }
 
 export function widthOf(text: string, font: string): number {
-  return widthsIn(font)(text)
+  return textMeasurer(font)(text)
 }
 
 /** Width at 12 px with tabular figures, which are all as wide as a zero. */

@@ -34,13 +34,13 @@ export function useDraft(form: string, first: () => string): Draft {
 }
 
 /** Returns a function that gives the control of a field its `value` and `onChange`. */
-export function binder<F>(fields: F, change: (part: Partial<F>) => void) {
+export function fieldPropsFactory<F>(fields: F, change: (part: Partial<F>) => void) {
   const part = (key: keyof F, value: unknown) => ({ [key]: value }) as Partial<F> // -- a computed key widens to string
   return <K extends keyof F>(key: K) => ({ value: fields[key], onChange: (value: F[K]) => change(part(key, value)) })
 }
 
 /** `first`, overwritten with those fields of a stored text that have the same type. */
-export function fieldsIn<F extends object>(text: string, first: F): F {
+export function parseStoredFields<F extends object>(text: string, first: F): F {
   const stored = parseOrUndefined(text)
   if (!isPlainObject(stored)) return first
   const known = Object.entries(first).map(([key, own]) => [key, typeof stored[key] === typeof own ? stored[key] : own])
@@ -52,6 +52,6 @@ export function useFieldsDraft<F extends object>(form: string, first: () => F) {
   const [initial] = useState(first)
   const { text, setText, clear } = useDraft(form, () => JSON.stringify(initial))
   const change = (part: Partial<F>): void =>
-    setText((before) => JSON.stringify({ ...fieldsIn(before, initial), ...part }))
-  return { fields: fieldsIn(text, initial), change, clear }
+    setText((before) => JSON.stringify({ ...parseStoredFields(before, initial), ...part }))
+  return { fields: parseStoredFields(text, initial), change, clear }
 }

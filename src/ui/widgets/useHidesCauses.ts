@@ -1,10 +1,10 @@
 /** Tells panels to hide why an app waits while a lesson is asking the learner exactly that. */
-import { explainedGoal } from '#store/learning/subjectMessage.ts'
+import { explainedGoal } from '#store/learning/lessonStores.ts'
 import { useStore } from 'zustand'
 import { useOpenPanels } from './context.ts'
 
 /** Whether a lesson's question with a correct answer is open. Predictions (answers with a `moment`) do not count. */
-export function useIsAsking(): boolean {
+export function useHasOpenQuestion(): boolean {
   return useOpenPanels(({ lesson, part, answer }) => {
     return (
       answer === null &&
@@ -17,5 +17,5 @@ export function useIsAsking(): boolean {
 export function useHidesCauses(): boolean {
   const goal = useOpenPanels(({ lesson, part }) => lesson?.parts[part]?.goal)
   const isExplained = useStore(explainedGoal) === goal
-  return useIsAsking() || (goal?.cause !== undefined && !isExplained)
+  return useHasOpenQuestion() || (goal?.cause !== undefined && !isExplained)
 }

@@ -8,7 +8,7 @@ import { recordAt } from '#model/trace/decode.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
-import { sentenceOf } from './sentence.ts'
+import { recordSentence } from './sentence.ts'
 
 const DICTIONARY: Readonly<Record<string, unknown>> = en
 const SMALL = SCENARIOS.filter(({ id }) => id !== 'large')
@@ -46,7 +46,7 @@ describe('the sentence of a message', () => {
     for (let ordinal = 0; ordinal < trace.count; ordinal += 1) {
       const record = recordAt(trace, ordinal)
       if (record.type !== 'sent') continue
-      sentenceOf({ words, record, messageType: run.typeOf(ordinal), body: record.body })
+      recordSentence({ words, record, messageType: run.messageTypeOf(ordinal), body: record.body })
     }
     expect([...empty]).toEqual([])
   })
@@ -65,7 +65,7 @@ describe('the sentence of a message', () => {
     const body = { path: '/v2/apps', body: { id: '/web' } }
     const messageType = { figure: 'launchProcess' }
     const said = (['en', 'zh'] as const).map((lang) =>
-      sentenceOf({ words: makeWords(lang, lang === 'en' ? en : zh), record, messageType, body }),
+      recordSentence({ words: makeWords(lang, lang === 'en' ? en : zh), record, messageType, body }),
     )
     for (const sentence of said) expect(sentence).toContain('/web')
   })

@@ -117,7 +117,7 @@ function messageSentence({
   return words.maybe(`sentence.${figure}`, params, fallback)
 }
 
-export function sentenceOf(context: SentenceContext): string {
+export function recordSentence(context: SentenceContext): string {
   const { words, record } = context
   const { t } = words
   switch (record.type) {
@@ -158,7 +158,7 @@ export function sentenceOf(context: SentenceContext): string {
 }
 
 /** Title of a record: the message's label, or the kind of record. */
-export function titleOf({ words, record, messageType }: SentenceContext): string {
+export function recordTitle({ words, record, messageType }: SentenceContext): string {
   if (messageType) return messageText(words, messageType, 'figure')
   if (record.type === 'task') return words.maybe(`task.${record.state}`, {}, record.state)
   if (record.type === 'action') return actionName(words, record.do)

@@ -21,6 +21,6 @@ export function sequenceText(format: ExportFormat, session: Session, { t, maybe 
     return role === 'driver' ? `${driver} ${frameworkName(id.slice('driver:'.length))}` : driver
   }
   const words = (figure: string): string => maybe(`message.${figure}`, {}, figure)
-  const depthOf = (sent: number): number => run.typeOf(sent).depth
+  const depthOf = (sent: number): number => run.messageTypeOf(sent).depth
   return sequenceDiagram(format, trace, { components, depth, depthOf, dialect, to, words, laneName })
 }

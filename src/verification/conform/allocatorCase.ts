@@ -4,12 +4,12 @@
  */
 import { isPlainObject } from '#base/json.ts'
 import { boolean, withDefault } from '#model/scenario/shape.ts'
-import { command } from './allocatorCommands.ts'
-import { expectation } from './allocatorExpectations.ts'
-import { type CaseResult, atStep } from './caseResult.ts'
+import { performCommand } from './allocatorCommands.ts'
+import { checkExpectation } from './allocatorExpectations.ts'
+import { type CaseResult, failureAtStep } from './caseResult.ts'
 import { NUMBER, QUANTITIES, TEXTS, listOf, parseRecord } from './caseShapes.ts'
 import { runDivisionCase } from './divisionCase.ts'
-import { makePlay, settle, toMs } from './play.ts'
+import { makeHarness, settle, toMs } from './harness.ts'
 import { runSorterCase } from './sorterCase.ts'
 
 const CONFIG = {
@@ -38,13 +38,13 @@ function playSteps(json: Readonly<Record<string, unknown>>, seed: number): CaseR
   const options = { allocationIntervalMs: toMs(allocationInterval), excludedFromFairShare, ...rest }
   if (options.allocationIntervalMs <= 0) return { ok: false, difference: `config 'allocationInterval' is not above 0` }
   if (!Array.isArray(json.steps)) return { ok: false, difference: `'steps' is not a list` }
-  const harness = makePlay(options, seed)
+  const harness = makeHarness(options, seed)
   for (const [index, step] of json.steps.entries()) {
-    if (!isPlainObject(step)) return atStep(index, 'undefined', 'is not an object')
+    if (!isPlainObject(step)) return failureAtStep(index, 'undefined', 'is not an object')
     const name = String(step.do ?? step.expect)
     if (step.do === undefined) settle(harness)
-    const difference = step.do === undefined ? expectation(harness, step) : command(harness, step)
-    if (difference !== null) return atStep(index, name, difference)
+    const difference = step.do === undefined ? checkExpectation(harness, step) : performCommand(harness, step)
+    if (difference !== null) return failureAtStep(index, name, difference)
   }
   return { ok: true }
 }

@@ -12,7 +12,7 @@ import { updateQuota, updateWeights } from '#sim/allocator/roles.ts'
 import { ABILITY, AGENT_CAPABILITIES } from '#sim/allocator/tables.ts'
 import { heldRows } from '#sim/allocator/views.ts'
 import { NUMBER, QUANTITIES, RESOURCES, type Step, TEXT, TEXTS, listOf, mapOf, splitStep, step } from './caseShapes.ts'
-import { type Play, advance, giveBack, settle, toMs } from './play.ts'
+import { type Harness, advance, returnResources, settle, toMs } from './harness.ts'
 
 const ABILITIES = Object.keys(ABILITY) as (keyof typeof ABILITY)[]
 const NAME = required(TEXT)
@@ -31,40 +31,40 @@ const FRAMEWORK = {
 const IN_ROLE = { role: NAME, resources: required(RESOURCES) }
 const ROLES = { roles: withDefault(TEXTS, []), framework: NAME }
 
-function knowsAgent(harness: Play, agent: string): boolean {
+function knowsAgent(harness: Harness, agent: string): boolean {
   return harness.state.agents.index.has(agent)
 }
 
-function knowsFramework(harness: Play, framework: string): boolean {
+function knowsFramework(harness: Harness, framework: string): boolean {
   return harness.state.frameworkIndex.get(framework)?.known ?? false
 }
 
 /** Performs a command that needs an existing agent. */
-function onAgent(harness: Play, agent: string, act: () => string | null | void): string | null | void {
+function onAgent(harness: Harness, agent: string, act: () => string | null | void): string | null | void {
   return knowsAgent(harness, agent) ? act() : `there is no agent ${agent}`
 }
 
-function onFramework(harness: Play, framework: string, act: () => unknown): string | void {
+function onFramework(harness: Harness, framework: string, act: () => unknown): string | void {
   if (!knowsFramework(harness, framework)) return `there is no framework ${framework}`
   act()
 }
 
-const agentStep = (act: (state: Play['state'], agent: string) => unknown) =>
-  step({ agent: NAME }, (harness: Play, { agent }) => onAgent(harness, agent, () => void act(harness.state, agent)))
+const agentStep = (act: (state: Harness['state'], agent: string) => unknown) =>
+  step({ agent: NAME }, (harness: Harness, { agent }) => onAgent(harness, agent, () => void act(harness.state, agent)))
 
-const frameworkStep = (act: (state: Play['state'], framework: string) => unknown) =>
-  step({ framework: NAME }, (harness: Play, { framework }) =>
+const frameworkStep = (act: (state: Harness['state'], framework: string) => unknown) =>
+  step({ framework: NAME }, (harness: Harness, { framework }) =>
     onFramework(harness, framework, () => act(harness.state, framework)),
   )
 
-const rolesStep = (act: (state: Play['state'], framework: string, roles: readonly string[]) => unknown) =>
-  step(ROLES, (harness: Play, { framework, roles }) =>
+const rolesStep = (act: (state: Harness['state'], framework: string, roles: readonly string[]) => unknown) =>
+  step(ROLES, (harness: Harness, { framework, roles }) =>
     onFramework(harness, framework, () => act(harness.state, framework, roles)),
   )
 
 const doAddAgent = step(
   { ...AGENT, resources: required(RESOURCES), used: withDefault(listOf(object({ framework: NAME, ...IN_ROLE })), []) },
-  (harness: Play, spec) => {
+  (harness: Harness, spec) => {
     if (knowsAgent(harness, spec.agent)) return `${spec.agent} is there already`
     agents.addAgent(harness.state, spec)
   },
@@ -72,7 +72,7 @@ const doAddAgent = step(
 
 /** Whether the agent was added with these resources in use. Their row is not `counted` until the framework is known. */
 function isListed(
-  harness: Play,
+  harness: Harness,
   framework: string,
   use: { agent: string; role: string; resources: Resources },
 ): boolean {
@@ -89,7 +89,7 @@ const doAddFramework = step(
     active: withDefault(boolean(), true),
     used: withDefault(listOf(object({ agent: NAME, ...IN_ROLE })), []),
   },
-  (harness: Play, info) => {
+  (harness: Harness, info) => {
     if (knowsFramework(harness, info.framework)) return `${info.framework} is there already`
     const stray = info.used.find((use) => knowsAgent(harness, use.agent) && !isListed(harness, info.framework, use))
     if (stray) return `${stray.agent} does not list ${formatResources(stray.resources)} as in use by ${info.framework}`
@@ -98,7 +98,7 @@ const doAddFramework = step(
 )
 
 /** Replaces the framework except for its capabilities, which a case cannot change. */
-const doUpdateFramework = step(FRAMEWORK, (harness: Play, info) =>
+const doUpdateFramework = step(FRAMEWORK, (harness: Harness, info) =>
   onFramework(harness, info.framework, () => {
     const row = harness.state.frameworkIndex.get(info.framework)
     const capabilities = ABILITIES.filter((each) => ((row?.abilities ?? 0) & ABILITY[each]) !== 0)
@@ -106,7 +106,7 @@ const doUpdateFramework = step(FRAMEWORK, (harness: Play, info) =>
   }),
 )
 
-function heldBy(harness: Play, framework: string, role?: string, agent?: string) {
+function heldBy(harness: Harness, framework: string, role?: string, agent?: string) {
   return heldRows(harness.state).filter(
     (row) =>
       row.counted &&
@@ -118,33 +118,33 @@ function heldBy(harness: Play, framework: string, role?: string, agent?: string)
 
 const doRecoverResources = step(
   { framework: NAME, role: NAME, agent: NAME, resources: required(RESOURCES), refuseSeconds: optional(NUMBER) },
-  (harness: Play, { refuseSeconds, ...what }) => {
+  (harness: Harness, { refuseSeconds, ...what }) => {
     if (!knowsFramework(harness, what.framework) || !knowsAgent(harness, what.agent)) return null
     const held = heldBy(harness, what.framework, what.role, what.agent)[0]?.resources ?? []
     if (!containsResources(held, what.resources)) {
       return `${what.framework} holds only '${formatResources(held)}' in ${what.role} on ${what.agent}`
     }
-    giveBack(harness, { ...what, refuseMs: refuseSeconds && toMs(refuseSeconds) })
+    returnResources(harness, { ...what, refuseMs: refuseSeconds && toMs(refuseSeconds) })
   },
 )
 
 const doRecoverAll = step(
   { framework: NAME, role: optional(TEXT), agent: optional(TEXT), refuseSeconds: optional(NUMBER) },
-  (harness: Play, { framework, refuseSeconds, ...only }) => {
+  (harness: Harness, { framework, refuseSeconds, ...only }) => {
     for (const { role, agent, resources } of heldBy(harness, framework, only.role, only.agent))
-      giveBack(harness, { framework, role, agent, resources, refuseMs: refuseSeconds && toMs(refuseSeconds) })
+      returnResources(harness, { framework, role, agent, resources, refuseMs: refuseSeconds && toMs(refuseSeconds) })
   },
 )
 
 const doUpdateQuota = step(
   { role: NAME, guarantees: required(QUANTITIES), limits: required(QUANTITIES) },
-  (harness: Play, { role, guarantees, limits }) => {
+  (harness: Harness, { role, guarantees, limits }) => {
     if (role.includes('/')) return `quota is for top-level roles, ${role} is none`
     updateQuota(harness.state, role, guarantees, limits)
   },
 )
 
-const doUpdateWeights = step({ weights: required(mapOf(NUMBER)) }, (harness: Play, { weights }) => {
+const doUpdateWeights = step({ weights: required(mapOf(NUMBER)) }, (harness: Harness, { weights }) => {
   if (Object.values(weights).some((weight) => weight <= 0)) return 'a weight is not above 0'
   updateWeights(harness.state, weights)
 })
@@ -158,7 +158,7 @@ function outcomeMismatch(done: boolean, fails: boolean): string | null {
 const doReserve = (isReserve: boolean) =>
   step(
     { ...IN_ROLE, framework: optional(TEXT), fails: withDefault(boolean(), false), agent: NAME },
-    (harness: Play, { role, resources, framework, fails, agent }) =>
+    (harness: Harness, { role, resources, framework, fails, agent }) =>
       onAgent(harness, agent, () => {
         const [unreserved, reserved] = [withRole(resources, '*'), withRole(resources, role)]
         const [from, to] = isReserve ? [unreserved, reserved] : [reserved, unreserved]
@@ -171,10 +171,10 @@ const doReserve = (isReserve: boolean) =>
       }),
   )
 
-const COMMANDS: Readonly<Record<string, Step<Play>>> = {
+const COMMANDS: Readonly<Record<string, Step<Harness>>> = {
   addAgent: doAddAgent,
   removeAgent: agentStep(agents.removeAgent),
-  updateAgent: step(AGENT, (harness: Play, { agent, ...update }) =>
+  updateAgent: step(AGENT, (harness: Harness, { agent, ...update }) =>
     onAgent(harness, agent, () => void agents.updateAgent(harness.state, agent, update)),
   ),
   activateAgent: agentStep((state, agent) => agents.setAgentActive(state, agent, true)),
@@ -190,13 +190,13 @@ const COMMANDS: Readonly<Record<string, Step<Play>>> = {
   recoverAll: doRecoverAll,
   updateWeights: doUpdateWeights,
   updateQuota: doUpdateQuota,
-  updateWhitelist: step({ agents: required(nullable(TEXTS)) }, (harness: Play, keys) =>
+  updateWhitelist: step({ agents: required(nullable(TEXTS)) }, (harness: Harness, keys) =>
     updateWhitelist(harness.state, keys.agents),
   ),
   reserve: doReserve(true),
   unreserve: doReserve(false),
-  settle: step({}, (harness: Play) => settle(harness)),
-  advance: step({ seconds: required(NUMBER) }, (harness: Play, { seconds }) =>
+  settle: step({}, (harness: Harness) => settle(harness)),
+  advance: step({ seconds: required(NUMBER) }, (harness: Harness, { seconds }) =>
     toMs(seconds) < 0 ? 'time does not run backwards' : advance(harness, toMs(seconds)),
   ),
 }
@@ -210,7 +210,7 @@ function attributesOf(value: unknown): Readonly<Record<string, string>> {
 }
 
 /** Performs a `do` step. Returns an error text or null. */
-export function command(harness: Play, record: unknown): string | null {
+export function performCommand(harness: Harness, record: unknown): string | null {
   const { name, keys } = splitStep(record, 'do')
   const perform = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined
   if (perform === undefined) return `'${name}' is not a command`

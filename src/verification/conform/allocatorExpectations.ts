@@ -2,9 +2,9 @@
 import { type Resources, addResources, equalResources, formatResources } from '#model/resources.ts'
 import { optional, required, nullable, object } from '#model/scenario/shape.ts'
 import { filterCount, heldRows, roleShare, totalResources } from '#sim/allocator/views.ts'
-import { isNear, listed } from './caseResult.ts'
+import { isNear, sortedListText } from './caseResult.ts'
 import { NUMBER, RESOURCES, type Step, TEXT, listOf, mapOf, parseRecord, splitStep, step } from './caseShapes.ts'
-import type { Offer, Play } from './play.ts'
+import type { Offer, Harness } from './harness.ts'
 
 const OFFERS = listOf(
   object({ framework: required(TEXT), role: required(TEXT), agent: required(TEXT), resources: required(RESOURCES) }),
@@ -20,19 +20,19 @@ function offerTexts(offers: Iterable<Offer>): readonly string[] {
   return [...sums].map(([key, resources]) => `${key}: ${formatResources(resources)}`)
 }
 
-function takeOffers(harness: Play): string {
-  const got = listed(offerTexts(harness.offers.values()))
+function takeOffers(harness: Harness): string {
+  const got = sortedListText(offerTexts(harness.offers.values()))
   harness.offers = new Map()
   return got
 }
 
-const expectOffers = step({ offers: required(OFFERS) }, (harness: Play, { offers }) => {
-  const [got, wanted] = [takeOffers(harness), listed(offerTexts(offers))]
+const expectOffers = step({ offers: required(OFFERS) }, (harness: Harness, { offers }) => {
+  const [got, wanted] = [takeOffers(harness), sortedListText(offerTexts(offers))]
   return got === wanted ? null : `offers ${got}; expected ${wanted}`
 })
 
-const expectOneOf = step({ alternatives: required(listOf(OFFERS)) }, (harness: Play, { alternatives }) => {
-  const [got, wanted] = [takeOffers(harness), alternatives.map((offers) => listed(offerTexts(offers)))]
+const expectOneOf = step({ alternatives: required(listOf(OFFERS)) }, (harness: Harness, { alternatives }) => {
+  const [got, wanted] = [takeOffers(harness), alternatives.map((offers) => sortedListText(offerTexts(offers)))]
   return wanted.includes(got) ? null : `offers ${got}; expected one of ${wanted.join(' | ')}`
 })
 
@@ -56,7 +56,7 @@ function compareResources(actual: Resources, wanted: Resources): string | null {
 
 const expectAllocated = step(
   { framework: optional(TEXT), role: optional(TEXT), agent: optional(TEXT), resources: required(RESOURCES) },
-  (harness: Play, { resources: wanted, ...only }) => {
+  (harness: Harness, { resources: wanted, ...only }) => {
     const rows = heldRows(harness.state).filter((row) =>
       (['framework', 'role', 'agent'] as const).every((key) => row[key] === (only[key] ?? row[key])),
     )
@@ -70,7 +70,7 @@ const expectAllocated = step(
 
 const expectShares = step(
   { shares: required(mapOf(nullable(NUMBER))), tolerance: required(NUMBER) },
-  (harness: Play, { shares: wanted, tolerance }) => {
+  (harness: Harness, { shares: wanted, tolerance }) => {
     for (const [role, share] of Object.entries(wanted)) {
       const actual = roleShare(harness.state, role)?.share ?? null
       const isSame = actual === null || share === null ? actual === share : isNear(actual, share, tolerance)
@@ -80,27 +80,27 @@ const expectShares = step(
   },
 )
 
-const expectFilters = step({ counts: required(mapOf(NUMBER)) }, (harness: Play, { counts: wanted }) => {
+const expectFilters = step({ counts: required(mapOf(NUMBER)) }, (harness: Harness, { counts: wanted }) => {
   const wrong = Object.entries(wanted).find(([role, count]) => filterCount(harness.state, role) !== count)
   return wrong ? `${filterCount(harness.state, wrong[0])} filters in ${wrong[0]}; expected ${wrong[1]}` : null
 })
 
-const EXPECTATIONS: Readonly<Record<string, Step<Play>>> = {
+const EXPECTATIONS: Readonly<Record<string, Step<Harness>>> = {
   offers: expectOffers,
   oneOf: (harness, keys) => alternativesError(keys.alternatives) ?? expectOneOf(harness, keys),
   allocated: expectAllocated,
-  total: step({ resources: required(RESOURCES) }, (harness: Play, { resources }) =>
+  total: step({ resources: required(RESOURCES) }, (harness: Harness, { resources }) =>
     compareResources(totalResources(harness.state), resources),
   ),
   shares: expectShares,
   filters: expectFilters,
-  allocationRuns: step({ count: required(NUMBER) }, ({ state }: Play, { count }) =>
+  allocationRuns: step({ count: required(NUMBER) }, ({ state }: Harness, { count }) =>
     state.runs === count ? null : `${state.runs} runs; expected ${count}`,
   ),
 }
 
 /** Checks an `expect` step. Returns the difference, or the error in the step, or null. */
-export function expectation(harness: Play, record: unknown): string | null {
+export function checkExpectation(harness: Harness, record: unknown): string | null {
   const { name, keys } = splitStep(record, 'expect')
   const check = Object.hasOwn(EXPECTATIONS, name) ? EXPECTATIONS[name] : undefined
   return check ? check(harness, keys) : `'${name}' is not an expectation`

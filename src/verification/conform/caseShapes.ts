@@ -15,7 +15,7 @@ import {
   number,
   object,
   text,
-  written,
+  parsedText,
 } from '#model/scenario/shape.ts'
 import { parseQuantities } from '#sim/allocator/quantities.ts'
 
@@ -23,8 +23,8 @@ export const listOf = <T>(of: Shape<T>) => list(of, Infinity)
 export const TEXT = text('text', Infinity)
 export const TEXTS = listOf(TEXT)
 export const NUMBER = number(-Infinity, Infinity)
-export const RESOURCES = written('resources', parseResources)
-export const QUANTITIES = written('quantities', parseQuantities)
+export const RESOURCES = parsedText('resources', parseResources)
+export const QUANTITIES = parsedText('quantities', parseQuantities)
 export const mapOf = <T>(of: Shape<T>) => map(TEXT, of, Infinity)
 
 type Keys = Readonly<Record<string, Key<unknown>>>

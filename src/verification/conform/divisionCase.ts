@@ -1,7 +1,7 @@
 /** Runs a JSON test case that checks how many tasks each user gets under DRF or asset fairness. */
 import { required, object, withDefault } from '#model/scenario/shape.ts'
 import { type DivisionPolicy, divide } from '#sim/allocator/division.ts'
-import { type CaseResult, atStep, isNear } from './caseResult.ts'
+import { type CaseResult, failureAtStep, isNear } from './caseResult.ts'
 import { NUMBER, QUANTITIES, TEXT, listOf, mapOf, parseRecord, splitStep } from './caseShapes.ts'
 
 const CASE = {
@@ -29,16 +29,16 @@ export function runDivisionCase(json: Readonly<Record<string, unknown>>): CaseRe
   if (!Array.isArray(json.steps)) return { ok: false, difference: `'steps' is not a list` }
   for (const [index, value] of json.steps.entries()) {
     const read = parseRecord(STEP, value)
-    if (!read.ok) return atStep(index, splitStep(value, 'expect').name, read.error)
+    if (!read.ok) return failureAtStep(index, splitStep(value, 'expect').name, read.error)
     const step = read.value
-    if (step.expect !== 'division') return atStep(index, step.expect, 'is not an expectation of a division')
-    if (!isPolicy(step.policy)) return atStep(index, step.expect, `'${step.policy}' is not a policy`)
+    if (step.expect !== 'division') return failureAtStep(index, step.expect, 'is not an expectation of a division')
+    if (!isPolicy(step.policy)) return failureAtStep(index, step.expect, `'${step.policy}' is not a policy`)
     const tasks = divide(step.policy, capacity, users)
     for (const [name, wanted] of Object.entries(step.tasks)) {
       const actual = tasks.get(name)
-      if (actual === undefined) return atStep(index, step.expect, `there is no user ${name}`)
+      if (actual === undefined) return failureAtStep(index, step.expect, `there is no user ${name}`)
       if (!isNear(actual, wanted, step.tolerance)) {
-        return atStep(index, step.expect, `${name} has ${actual} tasks; expected ${wanted}`)
+        return failureAtStep(index, step.expect, `${name} has ${actual} tasks; expected ${wanted}`)
       }
     }
   }

@@ -14,7 +14,7 @@ import {
 import { boolean, optional, required, withDefault } from '#model/scenario/shape.ts'
 import { allocated, reallocated, setWeight, shareOf, sortedTags, unallocated } from '#sim/allocator/sorter.ts'
 import { activate, addClient, deactivate, makeTotals, removeClient, Sorter } from '#sim/allocator/sorterTree.ts'
-import { type CaseResult, atStep, isNear, listed } from './caseResult.ts'
+import { type CaseResult, failureAtStep, isNear, sortedListText } from './caseResult.ts'
 import { NUMBER, RESOURCES, type Step, TEXT, TEXTS, mapOf, splitStep, step } from './caseShapes.ts'
 
 interface Harness {
@@ -139,7 +139,7 @@ const expectOrder = step(
   { clients: required(TEXTS), anyOrder: withDefault(boolean(), false) },
   (harness: Harness, { clients: wanted, anyOrder }) => {
     const order = sortedTags(harness.sorter).map((tag) => harness.clients[tag] ?? '')
-    const text = (names: readonly string[]) => (anyOrder ? listed(names) : names.join(', '))
+    const text = (names: readonly string[]) => (anyOrder ? sortedListText(names) : names.join(', '))
     return text(order) === text(wanted) ? null : `the order is ${order.join(', ')}; expected ${wanted.join(', ')}`
   },
 )
@@ -209,7 +209,7 @@ export function runSorterCase(json: Readonly<Record<string, unknown>>): CaseResu
     const { name, keys } = splitStep(record, key)
     const perform = Object.hasOwn(STEPS, `${key} ${name}`) ? STEPS[`${key} ${name}`] : undefined
     const difference = perform ? perform(harness, keys) : 'is not a step of a sorter'
-    if (difference !== null) return atStep(index, name, difference)
+    if (difference !== null) return failureAtStep(index, name, difference)
   }
   return { ok: true }
 }

@@ -5,20 +5,20 @@
 import { nextInt, type RngState } from '#base/rng.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import type { Chooser, Keys } from '#model/actions/chooser.ts'
-import { cutWaysOf } from '#model/actions/cutWays.ts'
-import { DRAWS } from '#model/actions/draws.ts'
+import { blockedDirections } from '#model/actions/cutWays.ts'
+import { ACTION_GENERATORS } from '#model/actions/draws.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { chance, pick } from './cluster.ts'
-import type { Seen } from './seen.ts'
+import type { ActionTargets } from './seen.ts'
 
 export interface FuzzContext {
   readonly rng: RngState
   readonly document: ScenarioDocument
-  readonly seen: Seen
+  readonly seen: ActionTargets
   readonly at: number
 }
 
-export function idsOf(document: ScenarioDocument, kind: string): string[] {
+export function frameworkIdsOfKind(document: ScenarioDocument, kind: string): string[] {
   return document.frameworks.filter((framework) => framework.kind === kind).map(({ id }) => id)
 }
 
@@ -128,14 +128,16 @@ function bcsProcess(rng: RngState): Keys {
 function chooserAt(context: FuzzContext): Chooser {
   const { rng, document, seen, at } = context
   const one = <T>(items: readonly T[]): T | null => (items.length === 0 ? null : pick(rng, items))
-  const cuts = (document.actions ?? []).flatMap(cutWaysOf)
+  const cuts = (document.actions ?? []).flatMap(blockedDirections)
   return {
     at,
     pick: (items) => pick(rng, items),
     chance: (percent) => chance(rng, percent),
     whole: (low, high) => nextInt(rng, low, high),
     framework: (kind) => {
-      const id = one(kind === undefined ? document.frameworks.map((framework) => framework.id) : idsOf(document, kind))
+      const id = one(
+        kind === undefined ? document.frameworks.map((framework) => framework.id) : frameworkIdsOfKind(document, kind),
+      )
       return id === null ? null : { framework: id }
     },
     agent: () => ({ agent: pick(rng, agents(context)) }),
@@ -148,9 +150,9 @@ function chooserAt(context: FuzzContext): Chooser {
     },
     process: () => bcsProcess(rng),
     processName: () => `proc-${nextInt(rng, 0, 1)}`,
-    ends: () => randomLinkEnds(context),
+    linkEnds: () => randomLinkEnds(context),
     cutEnds: () => one(cuts),
-    way: () => randomRoute(context),
+    messageRoute: () => randomRoute(context),
     message: () => movableMessage(context),
   }
 }
@@ -160,6 +162,6 @@ function chooserAt(context: FuzzContext): Chooser {
  * chosen.
  */
 export function drawAction(name: ActionName, context: FuzzContext, fixed: Keys = {}): Keys | null {
-  const keys = DRAWS[name](chooserAt(context), fixed)
+  const keys = ACTION_GENERATORS[name](chooserAt(context), fixed)
   return keys === null ? null : { atMs: context.at, do: name, ...keys, ...fixed }
 }

@@ -14,7 +14,7 @@ export function chance(rng: RngState, percent: number): boolean {
 }
 
 /** A choice that `pick` takes `weight` times as often as one that is listed once. */
-export function times<const T>(weight: number, choice: T): T[] {
+export function weighted<const T>(weight: number, choice: T): T[] {
   return Array.from({ length: weight }, () => choice)
 }
 
@@ -95,7 +95,12 @@ function batch(rng: RngState, k: number): FrameworkDocument {
 }
 
 function framework(rng: RngState, k: number): FrameworkDocument {
-  const kind = pick(rng, [...times(3, 'batch'), ...times(3, 'marathon'), 'hoarder', ...times(3, 'bcs')] as const)
+  const kind = pick(rng, [
+    ...weighted(3, 'batch'),
+    ...weighted(3, 'marathon'),
+    'hoarder',
+    ...weighted(3, 'bcs'),
+  ] as const)
   if (kind === 'batch') return batch(rng, k)
   if (kind === 'marathon') {
     const flags = {

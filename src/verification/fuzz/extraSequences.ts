@@ -5,7 +5,7 @@
  */
 import { makeRng, type RngState } from '#base/rng.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { idsOf } from './actions.ts'
+import { frameworkIdsOfKind } from './actions.ts'
 import { chance, pick } from './cluster.ts'
 import { podSteps } from './podSequence.ts'
 import { type Step, step, type TimedStep } from './sequence.ts'
@@ -81,7 +81,7 @@ const SEQUENCES: Readonly<Record<string, ExtraSequence>> = {
 export function extraSteps(document: ScenarioDocument): readonly TimedStep[] {
   return Object.entries(SEQUENCES).flatMap(([name, { kind, percent, steps }]) => {
     const rng = makeRng(document.seed ?? 0, name)
-    const ids = idsOf(document, kind)
+    const ids = frameworkIdsOfKind(document, kind)
     if (ids.length === 0 || !chance(rng, percent)) return []
     // These sequences begin with the run.
     let atMs = 0

@@ -13,7 +13,7 @@ import { Run } from '#sim/kernel/run.ts'
 import { drawAction } from './actions.ts'
 import { randomCluster } from './cluster.ts'
 import { brokenTraceInvariant } from './invariants/index.ts'
-import { seenIn } from './seen.ts'
+import { findActionTargets } from './seen.ts'
 import { randomTimeline } from './sequences.ts'
 import type { TimedStep } from './sequence.ts'
 
@@ -39,7 +39,7 @@ function parseOrNull(document: ScenarioDocument): Scenario | null {
 }
 
 /** First failure in a trace, by an invariant at some moment or over the whole run; or null. */
-export function brokenIn(trace: TraceStore): string | null {
+export function firstViolation(trace: TraceStore): string | null {
   for (let i = 0; i < trace.count; i += 1) {
     if (trace.typeOf(i) !== 'broken') continue
     return `${trace.nameAt(i)}: ${(trace.body(i) as { detail: string }).detail}`
@@ -56,11 +56,11 @@ function failureOf(trace: TraceStore, prepareRun: () => Run): string | null {
   } catch (error) {
     return error instanceof Error ? error.message : String(error)
   }
-  return brokenIn(trace)
+  return firstViolation(trace)
 }
 
 /** Runs a document from the start and returns its first failure, or null. For replay and shrinking. */
-export function whatBreaks(document: ScenarioDocument): string | null {
+export function replayFailure(document: ScenarioDocument): string | null {
   const scenario = parseOrNull(document)
   return scenario && failureOf(new TraceStore(), () => Run.start(scenario, CLUSTER, OPTIONS))
 }
@@ -77,7 +77,7 @@ function appendRandomAction(current: RunInProgress, rng: RngState, step: TimedSt
   current.run.advance({ untilMs: at - 1 })
   current.trace.append(current.run.takeChunk())
   if (current.run.halted !== null) return
-  const action = drawAction(name, { rng, document: current.document, seen: seenIn(current.trace), at }, keys)
+  const action = drawAction(name, { rng, document: current.document, seen: findActionTargets(current.trace), at }, keys)
   if (!action) return
   const document = { ...current.document, actions: [...(current.document.actions ?? []), action as unknown as Action] }
   const scenario = parseOrNull(document)
@@ -112,7 +112,7 @@ export function makeCoverage(): Coverage {
   return { runs: 0, messages: new Map(), actions: new Map() }
 }
 
-export function cover(coverage: Coverage, trace: TraceStore): void {
+export function addToCoverage(coverage: Coverage, trace: TraceStore): void {
   const messages = new Set<string>()
   const actions = new Set<string>()
   for (let i = 0; i < trace.count; i += 1) {

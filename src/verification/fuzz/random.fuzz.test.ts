@@ -6,7 +6,7 @@ import { jsonLine } from '#model/trace/decode.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
-import { cover, fuzzRun, makeCoverage } from './fuzz.ts'
+import { addToCoverage, fuzzRun, makeCoverage } from './fuzz.ts'
 
 const SEEDS = Array.from({ length: 60 }, (_, k) => k + 1)
 
@@ -15,7 +15,7 @@ describe('random clusters with random faults', () => {
 
   it.each(SEEDS)('cause no failure, seed %i', (seed) => {
     const { trace, failure } = fuzzRun(seed)
-    cover(coverage, trace)
+    addToCoverage(coverage, trace)
     expect(failure).toBe(null)
   })
 

@@ -5,8 +5,8 @@
  */
 import { nextInt } from '#base/rng.ts'
 import type { AgentDocument, FrameworkDocument, ScenarioDocument } from '#model/scenario/document.ts'
-import { idsOf } from './actions.ts'
-import { chance, pick, times } from './cluster.ts'
+import { frameworkIdsOfKind } from './actions.ts'
+import { chance, pick, weighted } from './cluster.ts'
 import { forFramework, step, type Step, type Sequence, NOW } from './sequence.ts'
 
 /** Frameworks that use the v0 driver. */
@@ -16,7 +16,7 @@ function v0(document: ScenarioDocument): readonly FrameworkDocument[] {
 
 /** The first answer of a new master is lost. Asked again, it reports that the framework is already registered. */
 const lostRegistration: Sequence = (rng, document) => {
-  const marathons = idsOf(document, 'marathon')
+  const marathons = frameworkIdsOfKind(document, 'marathon')
   const framework = chance(rng, 70) && marathons.length > 0 ? pick(rng, marathons) : pick(rng, v0(document))?.id
   if (framework === undefined) return []
   const lost = {
@@ -59,7 +59,7 @@ function unreachableAfterMs({ master }: ScenarioDocument): number {
 
 /** Agents are removed and their instances forgotten; when they return, Marathon does not know their tasks. */
 const unknownTasks: Sequence = (rng, document) => {
-  const ids = idsOf(document, 'marathon')
+  const ids = frameworkIdsOfKind(document, 'marathon')
   const timeoutMs = unreachableAfterMs(document)
   if (ids.length === 0 || timeoutMs > 20_000) return []
   const framework = pick(rng, ids)
@@ -178,17 +178,17 @@ const halfOpen: Sequence = (rng, document) => {
 }
 
 export const RARE_SEQUENCES: readonly Sequence[] = [
-  ...times(2, requests),
-  ...times(2, group),
+  ...weighted(2, requests),
+  ...weighted(2, group),
   oneWay,
   manualOfferAnswers,
-  ...times(5, maintenance),
+  ...weighted(5, maintenance),
   halfOpen,
-  ...times(2, lostRegistration),
+  ...weighted(2, lostRegistration),
   takeover,
   forgottenReservation,
-  ...times(3, unknownTasks),
+  ...weighted(3, unknownTasks),
   simultaneousRequests,
-  ...times(2, failingChecks),
-  ...times(3, manyChanges),
+  ...weighted(2, failingChecks),
+  ...weighted(3, manyChanges),
 ]

@@ -2,7 +2,7 @@
 import type { TaskPoint } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 
-export interface Seen {
+export interface ActionTargets {
   readonly tasks: readonly TaskPoint[]
   /** Ids of live components. */
   readonly components: readonly string[]
@@ -31,9 +31,9 @@ function liveTasks(trace: TraceStore): TaskPoint[] {
 }
 
 /** Scans the whole trace, because fuzz runs are short. */
-export function seenIn(trace: TraceStore): Seen {
+export function findActionTargets(trace: TraceStore): ActionTargets {
   const alive = new Set<string>()
-  const messages: Seen['messages'][number][] = []
+  const messages: ActionTargets['messages'][number][] = []
   for (let i = 0; i < trace.count; i += 1) {
     const type = trace.typeOf(i)
     const from = trace.fromAt(i)

@@ -3,7 +3,7 @@ import { nextInt, type RngState } from '#base/rng.ts'
 import type { ActionName } from '#model/actions/actions.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { Keys } from '#model/actions/chooser.ts'
-import { idsOf } from './actions.ts'
+import { frameworkIdsOfKind } from './actions.ts'
 import { pick } from './cluster.ts'
 
 export interface Step {
@@ -22,7 +22,7 @@ export function forFramework(
   steps: (rng: RngState, framework: string, document: ScenarioDocument) => readonly Step[],
 ): Sequence {
   return (rng, document) => {
-    const ids = idsOf(document, kind)
+    const ids = frameworkIdsOfKind(document, kind)
     return ids.length === 0 ? [] : steps(rng, pick(rng, ids), document)
   }
 }

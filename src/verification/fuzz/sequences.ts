@@ -8,7 +8,7 @@ import { nextInt, type RngState } from '#base/rng.ts'
 import { ACTION_NAMES, type ActionName } from '#model/actions/actions.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { Keys } from '#model/actions/chooser.ts'
-import { chance, pick, times } from './cluster.ts'
+import { chance, pick, weighted } from './cluster.ts'
 import { extraSteps } from './extraSequences.ts'
 import { RARE_SEQUENCES } from './rareSequences.ts'
 import { forFramework, step, type Step, type Sequence, type TimedStep, NOW } from './sequence.ts'
@@ -128,8 +128,8 @@ const singleAction: Sequence = (rng) => [step(rng, NOW, pick(rng, ACTION_NAMES))
 
 const network = oneOf('loseNext', 'duplicateNext', 'delayNext', 'deliverAt', 'setLatency')
 const tasks = oneOf(
-  ...times(3, 'failTask'),
-  ...times(3, 'exceedMemory'),
+  ...weighted(3, 'failTask'),
+  ...weighted(3, 'exceedMemory'),
   'finishTask',
   'killTask',
   'setHealth',
@@ -141,15 +141,15 @@ const agents = oneOf('addAgent', 'unregisterAgent', 'markAgentGone', 'drainAgent
 
 const SEQUENCES: readonly Sequence[] = [
   singleAction,
-  ...times(3, network),
-  ...times(4, tasks),
-  ...times(2, commands),
-  ...times(2, agents),
-  ...times(
+  ...weighted(3, network),
+  ...weighted(4, tasks),
+  ...weighted(2, commands),
+  ...weighted(2, agents),
+  ...weighted(
     2,
     twoSteps('crashMaster', 'restartMaster', () => ({})),
   ),
-  ...times(2, twoSteps('crashAgent', 'restartAgent', anAgent)),
+  ...weighted(2, twoSteps('crashAgent', 'restartAgent', anAgent)),
   twoSteps('crashScheduler', 'restartScheduler', (r, d) => ({ ...aFramework(r, d), takeover: false })),
   twoSteps('crashDaemon', 'restartDaemon', anAgent),
   twoSteps('deactivateAgent', 'reactivateAgent', anAgent),
@@ -158,10 +158,10 @@ const SEQUENCES: readonly Sequence[] = [
   brokenAgent,
   failover,
   cut,
-  ...times(2, partitionAllAgents),
-  ...times(2, app),
-  ...times(2, unhealthy),
-  ...times(7, processes),
+  ...weighted(2, partitionAllAgents),
+  ...weighted(2, app),
+  ...weighted(2, unhealthy),
+  ...weighted(7, processes),
   ...RARE_SEQUENCES,
 ]
 

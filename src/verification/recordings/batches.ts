@@ -5,8 +5,8 @@
  * A batch is the allocator's periodic run. `times.ts` uses this to compare real and simulated offers.
  */
 import { containsResources, parseResources, type Resources } from '#model/resources.ts'
-import { heardAt, isUpdate, type Item, type EventLog, type LoggedOffer } from './eventLog.ts'
-import { agentAt } from './names.ts'
+import { effectiveTime, isUpdate, type LoggedEvent, type EventLog, type LoggedOffer } from './eventLog.ts'
+import { agentEndpoint } from './names.ts'
 
 type OutstandingOffer = LoggedOffer & { readonly framework: string }
 
@@ -27,7 +27,7 @@ interface Release {
 }
 
 /** Events after which new offers are possible, sorted by time. */
-export interface Openings {
+export interface OfferConditions {
   readonly filters: readonly Filter[]
   readonly releases: readonly Release[]
 }
@@ -48,10 +48,14 @@ function resources(text: string): Resources {
 }
 
 /** The filter of an answer to an offer, on the resources that it does not use. It lasts at least one interval. */
-function filterOf(item: Item, { agent, framework, resources: text }: OutstandingOffer, intervalMs: number): Filter {
+function filterOf(
+  item: LoggedEvent,
+  { agent, framework, resources: text }: OutstandingOffer,
+  intervalMs: number,
+): Filter {
   const used = resources(item.launches.map((launch) => launch.resources).join(';'))
   const left = item.launches.length === 0 ? resources(text) : without(resources(text), used)
-  const fromMs = heardAt(item)
+  const fromMs = effectiveTime(item)
   return { agent, framework, resources: left, fromMs, untilMs: fromMs + Math.max(item.refuseMs ?? 0, intervalMs) }
 }
 
@@ -65,13 +69,17 @@ function without(whole: Resources, part: Resources): Resources {
 }
 
 /** Collects the filters and the releases of resources in a log. `homes`: the agent of each `FRAMEWORK/TASK`. */
-export function openingsOf({ items }: EventLog, homes: ReadonlyMap<string, string>, intervalMs: number): Openings {
+export function collectOfferConditions(
+  { items }: EventLog,
+  homes: ReadonlyMap<string, string>,
+  intervalMs: number,
+): OfferConditions {
   const offersById = new Map<string, OutstandingOffer>()
   const filters: Filter[] = []
   const releases: Release[] = []
   for (const item of items) {
     const { framework, name, task } = item
-    const at = heardAt(item)
+    const at = effectiveTime(item)
     for (const offer of item.offers) offersById.set(offer.id, { ...offer, framework: framework ?? '' })
     for (const id of item.offerIds) {
       const offer = offersById.get(id)
@@ -81,7 +89,7 @@ export function openingsOf({ items }: EventLog, homes: ReadonlyMap<string, strin
       releases.push({ agent: offer.agent, framework: null, at })
     }
     if (SUBSCRIPTIONS.has(name)) releases.push({ agent: null, framework, at })
-    if (ADMISSIONS.has(name)) releases.push({ agent: agentAt(item), framework: null, at })
+    if (ADMISSIONS.has(name)) releases.push({ agent: agentEndpoint(item), framework: null, at })
     const ended = isUpdate(item) && TERMINAL.test(item.latestState ?? item.state ?? '')
     if (ended)
       releases.push({ agent: homes.get(`${framework ?? ''}/${task ?? ''}`) ?? null, framework: null, at: item.at })
@@ -91,7 +99,11 @@ export function openingsOf({ items }: EventLog, homes: ReadonlyMap<string, strin
 }
 
 /** Earliest time at which the offer was possible, or null if unknown. */
-export function openSince({ filters, releases }: Openings, item: Item, offer: LoggedOffer): number | null {
+export function earliestOfferTime(
+  { filters, releases }: OfferConditions,
+  item: LoggedEvent,
+  offer: LoggedOffer,
+): number | null {
   const { framework, at } = item
   const offered = resources(offer.resources)
   let since: number | null = null

@@ -32,7 +32,7 @@ export function causeOf(trace: TraceStore, i: number, isCompared: (ordinal: numb
     if (type === RECORD.delivered && isCompared(trace.link[at] as number))
       return { trigger: trace.link[at] as number, at: time, root: '', timers }
     if (type === RECORD.exited && isCompared(at)) return { trigger: at, at: time, root: '', timers }
-    if (trace.typeOf(at) === 'timer' && trace.whatOf(at) === 'fired') timers.push(trace.nameAt(at))
+    if (trace.typeOf(at) === 'timer' && trace.timerEventOf(at) === 'fired') timers.push(trace.nameAt(at))
     if (timers.at(-1) === BATCH_TIMER) return { trigger: null, at: time, root: BATCH_TIMER, timers }
     next = trace.cause[at] as number
   }

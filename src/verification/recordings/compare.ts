@@ -10,7 +10,7 @@ import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { withoutLastCall, withoutLateShutdowns } from './lastCall.ts'
 import { matchLogs, type Difference, type Sides } from './matching.ts'
-import { componentsOf, type Pairing, OWN_NAMES, translate, withOwners } from './names.ts'
+import { componentsOf, type Pairing, OWN_NAMES, pairAllNames, withOwners } from './names.ts'
 import { recordedLog } from './recorded.ts'
 import { simulatedLog } from './simulated.ts'
 import type { EventLog } from './eventLog.ts'
@@ -59,8 +59,8 @@ function fewestDifferences(
 function sidesOf(theirs: EventLog, ours: EventLog, pairing: Pairing): Sides {
   const theirComponents = componentsOf(theirs)
   const ourComponents = componentsOf(ours)
-  const translated = translate(theirComponents, ourComponents, pairing)
-  const ownNames = { ...OWN_NAMES, tellsInstances: translated.tellsInstances }
+  const translated = pairAllNames(theirComponents, ourComponents, pairing)
+  const ownNames = { ...OWN_NAMES, distinguishesInstances: translated.distinguishesInstances }
   return {
     theirs: { log: theirs, components: theirComponents, names: translated },
     ours: { log: ours, components: ourComponents, names: ownNames },

@@ -25,9 +25,9 @@ export interface LoggedTask {
   readonly resources: string
 }
 
-export interface Item {
+export interface LoggedEvent {
   /** Position in the log. */
-  readonly n: number
+  readonly position: number
   /** `broken`: `to` detects that its connection to `from` was closed. */
   readonly kind: 'message' | 'broken'
   /** Time of sending in ms; for HTTP calls and events, the time of the record. */
@@ -59,15 +59,15 @@ export interface Item {
 }
 
 export interface EventLog {
-  readonly items: readonly Item[]
+  readonly items: readonly LoggedEvent[]
   /** End of the recording in ms; later events are not compared. */
   readonly endMs: number
 }
 
 /** An item with default values for the keys that are not given. */
-export function anItem(
-  keys: Pick<Item, 'n' | 'kind' | 'at' | 'receivedAt' | 'from' | 'to' | 'name'> & Partial<Item>,
-): Item {
+export function makeLoggedEvent(
+  keys: Pick<LoggedEvent, 'position' | 'kind' | 'at' | 'receivedAt' | 'from' | 'to' | 'name'> & Partial<LoggedEvent>,
+): LoggedEvent {
   return {
     framework: null,
     task: null,
@@ -91,20 +91,20 @@ export function anItem(
 const UPDATES: ReadonlySet<string> = new Set(['StatusUpdateMessage', 'UPDATE'])
 const OFFERS: ReadonlySet<string> = new Set(['ResourceOffersMessage', 'OFFERS'])
 
-export function isUpdate({ name }: Pick<Item, 'name'>): boolean {
+export function isUpdate({ name }: Pick<LoggedEvent, 'name'>): boolean {
   return UPDATES.has(name)
 }
 
-export function isAcknowledgement({ name }: Pick<Item, 'name'>): boolean {
+export function isAcknowledgement({ name }: Pick<LoggedEvent, 'name'>): boolean {
   return ACKNOWLEDGEMENTS.has(name)
 }
 
-export function isOffers({ name }: Pick<Item, 'name'>): boolean {
+export function isOffers({ name }: Pick<LoggedEvent, 'name'>): boolean {
   return OFFERS.has(name)
 }
 
 /** Time at which an item took effect. */
-export const heardAt = ({ receivedAt, at }: Item): number => receivedAt ?? at
+export const effectiveTime = ({ receivedAt, at }: LoggedEvent): number => receivedAt ?? at
 
 /** Kind of an error whose text matters: why a framework was refused. */
 export function errorKind(message: string): string {

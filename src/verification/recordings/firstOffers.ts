@@ -1,7 +1,7 @@
 /** Checks that a recording and the simulation first offer identical agents to frameworks in the same (DRF) order. */
 import { isOffers } from './eventLog.ts'
 import type { Difference, Sides } from './matching.ts'
-import type { Side } from './names.ts'
+import type { ComparedLog } from './names.ts'
 
 interface FirstOffer {
   readonly at: number
@@ -15,7 +15,7 @@ function numberOf(offer: string): number {
   return Number(/O(\d+)$/.exec(offer)?.[1] ?? 0)
 }
 
-function firstOffersOf({ log, names }: Side): readonly FirstOffer[] {
+function firstOffersOf({ log, names }: ComparedLog): readonly FirstOffer[] {
   const seen = new Set<string>()
   const firsts: (FirstOffer & { readonly n: number })[] = []
   for (const item of log.items.filter(isOffers)) {

@@ -9,19 +9,20 @@
  *     4  master → agent     acknowledgement
  *     5  agent → master     TASK_RUNNING    held back: the acknowledgement arrived after the executor's report
  */
-import { isAcknowledgement, isUpdate, type EventLog, heardAt } from './eventLog.ts'
+import { isAcknowledgement, isUpdate, type EventLog, effectiveTime } from './eventLog.ts'
 
 /** Positions of the updates that were forwarded because of an acknowledgement. */
-export function heldBack({ items }: EventLog): ReadonlySet<number> {
+export function findHeldBackUpdates({ items }: EventLog): ReadonlySet<number> {
   const reported = new Map<string, number>()
   const acknowledged = new Map<string, number>()
   const held = new Set<number>()
   for (const item of items) {
-    const { n, from, to, state } = item
+    const { position: n, from, to, state } = item
     const task = `${item.framework ?? ''}/${item.task ?? ''}`
-    if (isAcknowledgement(item) && from.role === 'master' && to.role === 'agent') acknowledged.set(task, heardAt(item))
+    if (isAcknowledgement(item) && from.role === 'master' && to.role === 'agent')
+      acknowledged.set(task, effectiveTime(item))
     if (!isUpdate(item)) continue
-    if (from.role === 'executor') reported.set(`${task} ${state ?? ''}`, heardAt(item))
+    if (from.role === 'executor') reported.set(`${task} ${state ?? ''}`, effectiveTime(item))
     const since = reported.get(`${task} ${state ?? ''}`)
     const isForwarded = from.role === 'agent' && since !== undefined
     if (isForwarded && (acknowledged.get(task) ?? -1) >= since) held.add(n)

@@ -96,7 +96,7 @@ function withReceiver(lines: readonly Line[], at: number): Line {
 }
 
 /** The same lines with both ends of each call and event, as far as they are known. */
-export function withEnds(lines: readonly Line[]): readonly Line[] {
+export function withHttpEndpoints(lines: readonly Line[]): readonly Line[] {
   const withReceivers = lines.map((_, at) => withReceiver(lines, at))
   const labels = labelsOf(withReceivers)
   return withReceivers.map((_, at) => withCaller(withReceivers, at, labels))

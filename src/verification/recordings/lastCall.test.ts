@@ -1,19 +1,30 @@
 import { describe, expect, it } from 'vitest'
 import { withoutLastCall, withoutLateShutdowns } from './lastCall.ts'
-import { anItem, type Actor, type Item } from './eventLog.ts'
+import { makeLoggedEvent, type Actor, type LoggedEvent } from './eventLog.ts'
 
 const MASTER: Actor = { role: 'master', id: 'master' }
 const F: Actor = { role: 'framework', id: 'f' }
 const AGENT: Actor = { role: 'agent', id: 'a' }
 
-function item(at: number, from: Actor, to: Actor, name: string, acknowledges: string | null = null): Item {
+function item(at: number, from: Actor, to: Actor, name: string, acknowledges: string | null = null): LoggedEvent {
   const task = acknowledges === null ? null : 't'
-  return anItem({ n: at, kind: 'message', at, receivedAt: at, from, to, name, framework: 'F', task, acknowledges })
+  return makeLoggedEvent({
+    position: at,
+    kind: 'message',
+    at,
+    receivedAt: at,
+    from,
+    to,
+    name,
+    framework: 'F',
+    task,
+    acknowledges,
+  })
 }
 
 const PASSED = 'StatusUpdateAcknowledgementMessage'
 
-function namesOf(registered: string, last: readonly Item[]): readonly string[] {
+function namesOf(registered: string, last: readonly LoggedEvent[]): readonly string[] {
   const items = [
     item(0, MASTER, F, registered),
     item(1, F, MASTER, 'ACKNOWLEDGE', 'TASK_RUNNING'),

@@ -4,18 +4,18 @@
  * master/http.cpp, scheduler.
  */
 import { isTerminal } from '#model/taskState.ts'
-import { isAcknowledgement, isUpdate, type Item, type EventLog } from './eventLog.ts'
+import { isAcknowledgement, isUpdate, type LoggedEvent, type EventLog } from './eventLog.ts'
 
 /** The log without the effects of a last acknowledgement before `untilMs`, the end of the other log. */
 export function withoutLastCall({ items, endMs }: EventLog, untilMs = endMs): EventLog {
   const streams = new Set<string>()
-  const last = new Map<string, Item>()
+  const last = new Map<string, LoggedEvent>()
   for (const item of items) {
     if (item.kind !== 'message' || item.framework === null) continue
     if (item.name === 'SUBSCRIBED' && item.to.role === 'framework') streams.add(item.framework)
     if (item.from.role === 'framework' && item.at <= untilMs) last.set(item.framework, item)
   }
-  const forwardsLastAck = (item: Item): boolean => {
+  const forwardsLastAck = (item: LoggedEvent): boolean => {
     const call = last.get(item.framework ?? '')
     if (call?.name !== 'ACKNOWLEDGE' || !streams.has(item.framework ?? '')) return false
     const isPassedOn = isAcknowledgement(item) && item.from.role === 'master' && item.to.role === 'agent'
@@ -34,7 +34,7 @@ const SHUTDOWNS: ReadonlySet<string> = new Set(['ShutdownExecutorMessage', 'SHUT
  */
 export function withoutLateShutdowns({ items, endMs }: EventLog): EventLog {
   const ended = new Map<string, number>()
-  const isLate = ({ from, to, name, state, at }: Item): boolean => {
+  const isLate = ({ from, to, name, state, at }: LoggedEvent): boolean => {
     if (from.role === 'executor' && isUpdate({ name }) && isTerminal(state ?? '')) ended.set(`${from.id}@${to.id}`, at)
     if (to.role !== 'executor' || !SHUTDOWNS.has(name)) return false
     return at - (ended.get(`${to.id}@${from.id}`) ?? at) >= SELF_EXIT_MS

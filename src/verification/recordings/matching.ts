@@ -7,14 +7,14 @@ import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { align } from './align.ts'
 import { BATCH_TIMER, causeOf } from './causes.ts'
-import type { Side } from './names.ts'
-import type { Item } from './eventLog.ts'
-import { breaksOf, strandsOf, type TopicItem } from './topics.ts'
+import type { ComparedLog } from './names.ts'
+import type { LoggedEvent } from './eventLog.ts'
+import { brokenLinksByEnds, strandsOf, type StrandItem } from './topics.ts'
 
 /** `theirs`: the recording of a real cluster. `ours`: the simulated run. */
 export interface Sides {
-  readonly theirs: Side
-  readonly ours: Side
+  readonly theirs: ComparedLog
+  readonly ours: ComparedLog
 }
 
 export interface Difference {
@@ -24,14 +24,14 @@ export interface Difference {
 }
 
 export interface Pair {
-  readonly theirs: TopicItem
-  readonly ours: TopicItem
+  readonly theirs: StrandItem
+  readonly ours: StrandItem
 }
 
 export interface Matching {
   readonly pairs: readonly Pair[]
   /** Broken links that occur in both. */
-  readonly breaks: readonly (readonly [theirs: Item, ours: Item])[]
+  readonly breaks: readonly (readonly [theirs: LoggedEvent, ours: LoggedEvent])[]
   readonly differences: readonly Difference[]
 }
 
@@ -55,18 +55,18 @@ const AFTER_LAUNCH: ReadonlySet<string> = new Set([
  * the recorded kinds are compared. In a complete recording, a missing kind must not occur in the simulated run
  * either.
  */
-export function isShortened(items: readonly Item[]): boolean {
+export function isShortened(items: readonly LoggedEvent[]): boolean {
   const has = (names: ReadonlySet<string>): boolean => items.some(({ name }) => names.has(name))
   const launched = items.some(({ launches }) => launches.length > 0)
   const admitted = items.some(({ name }) => name === 'SlaveRegisteredMessage')
   return (launched && !has(AFTER_LAUNCH)) || (admitted && !has(AFTER_ADMISSION))
 }
 
-export function seconds(ms: number): string {
+export function secondsLabel(ms: number): string {
   return `${(ms / 1000).toFixed(3)} s`
 }
 
-export function words({ strand, key }: TopicItem): string {
+export function describeStrandItem({ strand, key }: StrandItem): string {
   return `${strand}: ${key}`
 }
 
@@ -78,23 +78,23 @@ function medianShiftMs(pairs: readonly Pair[]): number {
 }
 
 interface Unmatched {
-  readonly theirs: readonly TopicItem[]
-  readonly ours: readonly TopicItem[]
+  readonly theirs: readonly StrandItem[]
+  readonly ours: readonly StrandItem[]
 }
 
 function compareStrand(
-  theirs: readonly TopicItem[],
-  ours: readonly TopicItem[],
+  theirs: readonly StrandItem[],
+  ours: readonly StrandItem[],
 ): { readonly pairs: readonly Pair[]; readonly unmatched: Unmatched } {
   const { both, onlyFirst, onlySecond } = align(
     theirs.map(({ key }) => key),
     ours.map(({ key }) => key),
   )
   return {
-    pairs: both.map(([a, b]) => ({ theirs: theirs[a] as TopicItem, ours: ours[b] as TopicItem })),
+    pairs: both.map(([a, b]) => ({ theirs: theirs[a] as StrandItem, ours: ours[b] as StrandItem })),
     unmatched: {
-      theirs: onlyFirst.map((at) => theirs[at] as TopicItem),
-      ours: onlySecond.map((at) => ours[at] as TopicItem),
+      theirs: onlyFirst.map((at) => theirs[at] as StrandItem),
+      ours: onlySecond.map((at) => ours[at] as StrandItem),
     },
   }
 }
@@ -107,15 +107,21 @@ function strandDifferences({ theirs, ours }: Unmatched): readonly Difference[] {
     const alike = same >= 0 ? same : rest.findIndex(({ item }) => item.name === entry.item.name)
     const [counterpart] = alike >= 0 ? rest.splice(alike, 1) : []
     const at = entry.item.at
-    const when = `recorded at ${seconds(at)}`
-    if (!counterpart) return { at, text: `${words(entry)}: ${when}, missing in ours` }
+    const when = `recorded at ${secondsLabel(at)}`
+    if (!counterpart) return { at, text: `${describeStrandItem(entry)}: ${when}, missing in ours` }
     if (counterpart.key === entry.key)
-      return { at, text: `${words(entry)}: in another order (${when}, ours at ${seconds(counterpart.item.at)})` }
-    return { at, text: `${words(entry)}: ${when}, ours is ${counterpart.key} at ${seconds(counterpart.item.at)}` }
+      return {
+        at,
+        text: `${describeStrandItem(entry)}: in another order (${when}, ours at ${secondsLabel(counterpart.item.at)})`,
+      }
+    return {
+      at,
+      text: `${describeStrandItem(entry)}: ${when}, ours is ${counterpart.key} at ${secondsLabel(counterpart.item.at)}`,
+    }
   })
   const extra = rest.map((entry) => ({
     at: entry.item.at,
-    text: `${words(entry)}: ours at ${seconds(entry.item.at)}, not recorded`,
+    text: `${describeStrandItem(entry)}: ours at ${secondsLabel(entry.item.at)}, not recorded`,
   }))
   return [...differences, ...extra]
 }
@@ -123,10 +129,10 @@ function strandDifferences({ theirs, ours }: Unmatched): readonly Difference[] {
 /** Removes simulated messages at the end of a strand that are later than the recording's end. */
 function withoutTail(
   unmatched: Unmatched,
-  strand: readonly TopicItem[],
-  isLate: (entry: TopicItem) => boolean,
+  strand: readonly StrandItem[],
+  isLate: (entry: StrandItem) => boolean,
 ): Unmatched {
-  const late = new Set<TopicItem>()
+  const late = new Set<StrandItem>()
   for (const entry of [...strand].reverse()) {
     if (!unmatched.ours.includes(entry) || !isLate(entry)) break
     late.add(entry)
@@ -140,7 +146,7 @@ function receptionDifferences(pairs: readonly Pair[], endMs: number, ourEndMs: n
     const isUnderWay = their.at > endMs - TAIL_MS || our.at > ourEndMs - TAIL_MS
     if ((their.receivedAt === null) === (our.receivedAt === null) || isUnderWay) return []
     const what = their.receivedAt === null ? 'never received there, received in ours' : 'received there, lost in ours'
-    return [{ at: their.at, text: `${words(theirs)}: recorded at ${seconds(their.at)}: ${what}` }]
+    return [{ at: their.at, text: `${describeStrandItem(theirs)}: recorded at ${secondsLabel(their.at)}: ${what}` }]
   })
 }
 
@@ -148,21 +154,22 @@ function receptionDifferences(pairs: readonly Pair[], endMs: number, ourEndMs: n
  * Makes a test of whether a simulated message may fall after the recording's end. The real cluster's periodic
  * allocation (batch) may be up to an interval later, and so may all its effects.
  */
-function makeIsLate(trace: TraceStore, scenario: Scenario, endMs: number): (entry: TopicItem) => boolean {
+function makeIsLate(trace: TraceStore, scenario: Scenario, endMs: number): (entry: StrandItem) => boolean {
   const lastIntervalStartMs = endMs - scenario.master.allocationIntervalMs
   return ({ item }) => {
     if (item.at > endMs - TAIL_MS) return true
     if (item.at <= lastIntervalStartMs) return false
-    const { root, at } = causeOf(trace, item.n, () => false)
+    const { root, at } = causeOf(trace, item.position, () => false)
     return root === BATCH_TIMER && at > lastIntervalStartMs
   }
 }
 
 export function matchLogs(trace: TraceStore, { theirs, ours }: Sides, scenario: Scenario): Matching {
   const [recorded, simulated] = [strandsOf(theirs), strandsOf(ours)]
-  const sorts = new Set([...recorded.values()].flat().map(({ sort }) => sort))
+  const sorts = new Set([...recorded.values()].flat().map(({ messageKind: sort }) => sort))
   const shortened = isShortened(theirs.log.items)
-  const isCompared = ({ sort, item }: TopicItem): boolean => sorts.has(sort) || (!shortened && !NOISE.has(item.name))
+  const isCompared = ({ messageKind: sort, item }: StrandItem): boolean =>
+    sorts.has(sort) || (!shortened && !NOISE.has(item.name))
   const strands = [...new Set([...recorded.keys(), ...simulated.keys()])].map((strand) => {
     const own = (simulated.get(strand) ?? []).filter(isCompared)
     return { own, ...compareStrand(recorded.get(strand) ?? [], own) }
@@ -177,11 +184,11 @@ export function matchLogs(trace: TraceStore, { theirs, ours }: Sides, scenario: 
   }
 }
 
-function matchedBreaks(theirs: Side, ours: Side): Matching['breaks'] {
-  const simulated = breaksOf(ours)
-  return [...breaksOf(theirs)].flatMap(([strand, list]) => {
+function matchedBreaks(theirs: ComparedLog, ours: ComparedLog): Matching['breaks'] {
+  const simulated = brokenLinksByEnds(ours)
+  return [...brokenLinksByEnds(theirs)].flatMap(([strand, list]) => {
     const own = simulated.get(strand) ?? []
-    return list.flatMap((item, at): readonly (readonly [Item, Item])[] => {
+    return list.flatMap((item, at): readonly (readonly [LoggedEvent, LoggedEvent])[] => {
       const counterpart = own[at]
       return counterpart ? [[item, counterpart]] : []
     })

@@ -4,7 +4,7 @@
  * launch, executors by their tasks or order of appearance.
  */
 import { isTerminal } from '#model/taskState.ts'
-import { isUpdate, type Item, type EventLog } from './eventLog.ts'
+import { isUpdate, type LoggedEvent, type EventLog } from './eventLog.ts'
 
 /** Names in an event log, in order of appearance. */
 export interface Components {
@@ -19,9 +19,9 @@ export interface Components {
   /** Executors `ID@AGENT` that are not made for a single task, by framework. */
   readonly executors: ReadonlyMap<string, readonly string[]>
   /** Agent of each task `FRAMEWORK/TASK`. */
-  readonly homes: ReadonlyMap<string, string>
+  readonly taskAgents: ReadonlyMap<string, string>
   /** Framework of each executor `ID@AGENT`. */
-  readonly owners: ReadonlyMap<string, string>
+  readonly executorFrameworks: ReadonlyMap<string, string>
 }
 
 class UniqueLists {
@@ -36,18 +36,18 @@ class UniqueLists {
 
 const REGISTRATIONS: ReadonlySet<string> = new Set(['FrameworkRegisteredMessage', 'SUBSCRIBED'])
 
-function frameworksOf(items: readonly Item[]): readonly string[] {
+function frameworksOf(items: readonly LoggedEvent[]): readonly string[] {
   const registered = items.filter(({ name, to }) => REGISTRATIONS.has(name) && to.role === 'framework')
   const all = [...registered, ...items].flatMap(({ framework }) => (framework === null ? [] : [framework]))
   return [...new Set(all)]
 }
 
-export function agentAt({ from, to }: Item): string | null {
+export function agentEndpoint({ from, to }: LoggedEvent): string | null {
   return [from, to].find(({ role }) => role === 'agent')?.id ?? null
 }
 
 /** Agent of each task: that of the offer that launched it, or where it first appeared. */
-function agentsByTask(items: readonly Item[]): ReadonlyMap<string, string> {
+function agentsByTask(items: readonly LoggedEvent[]): ReadonlyMap<string, string> {
   const offers = new Map<string, string>()
   const homes = new Map<string, string>()
   const assignAgent = (framework: string | null, task: string, agent: string | null | undefined): void => {
@@ -57,18 +57,18 @@ function agentsByTask(items: readonly Item[]): ReadonlyMap<string, string> {
   for (const item of items) {
     for (const { id, agent } of item.offers) offers.set(id, agent)
     for (const { task } of item.launches) assignAgent(item.framework, task, offers.get(item.offerIds[0] ?? ''))
-    if (item.task !== null) assignAgent(item.framework, item.task, agentAt(item))
+    if (item.task !== null) assignAgent(item.framework, item.task, agentEndpoint(item))
   }
   return homes
 }
 
 /** Key `ID@AGENT`, because several agents may have executors with the same id. */
-export function executorKey(item: Item): string | null {
-  const agent = agentAt(item) ?? item.agent
+export function executorKey(item: LoggedEvent): string | null {
+  const agent = agentEndpoint(item) ?? item.agent
   return item.executor === null ? null : `${item.executor}@${agent ?? ''}`
 }
 
-function endingsOf(items: readonly Item[], tasks: UniqueLists['map']): ReadonlyMap<string, readonly string[]> {
+function endingsOf(items: readonly LoggedEvent[], tasks: UniqueLists['map']): ReadonlyMap<string, readonly string[]> {
   const endings = new UniqueLists()
   for (const item of items)
     if (isUpdate(item) && item.to.role === 'framework' && isTerminal(item.state ?? ''))
@@ -78,7 +78,7 @@ function endingsOf(items: readonly Item[], tasks: UniqueLists['map']): ReadonlyM
 }
 
 /** Sorts executors by the launch of their first task, because it is random which of them starts first. */
-function sortByTask(executors: UniqueLists['map'], tasks: UniqueLists['map'], items: readonly Item[]): void {
+function sortByTask(executors: UniqueLists['map'], tasks: UniqueLists['map'], items: readonly LoggedEvent[]): void {
   const first = new Map<string, number>()
   for (const item of items) {
     const key = executorKey(item)
@@ -116,7 +116,13 @@ export function componentsOf({ items }: EventLog): Components {
   sortByTask(executors.map, tasks.map, items)
   const maps = { instances: instances.map, agents: agents.map, tasks: tasks.map, executors: executors.map }
   const endings = endingsOf(items, tasks.map)
-  return { frameworks: frameworksOf(items), ...maps, endings, homes: agentsByTask(items), owners }
+  return {
+    frameworks: frameworksOf(items),
+    ...maps,
+    endings,
+    taskAgents: agentsByTask(items),
+    executorFrameworks: owners,
+  }
 }
 
 /**
@@ -124,7 +130,7 @@ export function componentsOf({ items }: EventLog): Components {
  * executor.proto, Event.
  */
 export function withOwners(log: EventLog): EventLog {
-  const { owners } = componentsOf(log)
+  const { executorFrameworks: owners } = componentsOf(log)
   const items = log.items.map((item) => {
     if (item.framework !== null || item.task === null) return item
     return { ...item, framework: owners.get(executorKey(item) ?? '') ?? null }
@@ -138,11 +144,11 @@ export interface Names {
   readonly agent: (id: string) => string
   readonly task: (framework: string, id: string) => string
   /** Whether a scheduler that took over is distinguished from its predecessor. */
-  readonly tellsInstances: boolean
+  readonly distinguishesInstances: boolean
 }
 
 /** A log with its names, and their translation. */
-export interface Side {
+export interface ComparedLog {
   readonly log: EventLog
   readonly components: Components
   readonly names: Names
@@ -152,7 +158,7 @@ export const OWN_NAMES: Names = {
   framework: (id) => id,
   agent: (id) => id,
   task: (_framework, id) => id,
-  tellsInstances: true,
+  distinguishesInstances: true,
 }
 
 /** Pairs equal names first, then the remaining ones in order. */
@@ -214,7 +220,7 @@ function pairAgents(
   byTasks: boolean,
 ): ReadonlyMap<string, string> {
   const shared = (agent: string, own: string): number =>
-    [...theirs.homes].filter(([key, home]) => home === agent && ours.homes.get(taskOf(key)) === own).length
+    [...theirs.taskAgents].filter(([key, home]) => home === agent && ours.taskAgents.get(taskOf(key)) === own).length
   const map = new Map<string, string>()
   for (const [resources, list] of theirs.agents) {
     const free = ours.agents.get(resources) ?? []
@@ -229,7 +235,7 @@ function pairAgents(
   return map
 }
 
-export function translate(theirs: Components, ours: Components, { byEnding, byTasks }: Pairing): Names {
+export function pairAllNames(theirs: Components, ours: Components, { byEnding, byTasks }: Pairing): Names {
   const frameworks = pairNames(theirs.frameworks, ours.frameworks, (id) => [id, ...(theirs.instances.get(id) ?? [])])
   const tasks = pairTasks(theirs, ours, frameworks, byEnding)
   const taskOf = (key: string): string => `${frameworks.get(key.split('/', 1)[0] ?? '') ?? ''}/${tasks.get(key) ?? ''}`
@@ -242,6 +248,6 @@ export function translate(theirs: Components, ours: Components, { byEnding, byTa
     framework: (id) => frameworks.get(id) ?? `?${id}`,
     agent: (id) => agents.get(id) ?? `?${id}`,
     task: (framework, id) => tasks.get(`${framework}/${id}`) ?? `?${id}`,
-    tellsInstances,
+    distinguishesInstances: tellsInstances,
   }
 }

@@ -4,14 +4,14 @@
  */
 import { err, ok, type Result } from '#base/result.ts'
 import { formatResources, parseResources } from '#model/resources.ts'
-import { type Labels, labelsOf, withEnds } from './httpEnds.ts'
+import { type Labels, labelsOf, withHttpEndpoints } from './httpEnds.ts'
 import { actorOf, type Line, list, nameOf, number, readLines, text } from './lines.ts'
 import {
-  anItem,
+  makeLoggedEvent,
   errorKind,
   isAcknowledgement,
   type Actor,
-  type Item,
+  type LoggedEvent,
   type EventLog,
   type LoggedOffer,
 } from './eventLog.ts'
@@ -47,7 +47,7 @@ function offerIdsOf(line: Line): readonly string[] {
   return one === null ? named : [...named, one]
 }
 
-function launchesOf(line: Line): Item['launches'] {
+function launchesOf(line: Line): LoggedEvent['launches'] {
   return list(line['operations']).flatMap((operation) =>
     list(operation['tasks']).map((task) => ({
       task: text(task['task']) ?? '',
@@ -92,7 +92,7 @@ function executorOf(line: Line, from: Actor, to: Actor): string | null {
 const ANSWERS: ReadonlySet<string> = new Set(['ACCEPT', 'DECLINE'])
 const DEFAULT_REFUSE_S = 5
 
-function itemOf(line: Line, n: number, labels: Labels): Item | null {
+function itemOf(line: Line, n: number, labels: Labels): LoggedEvent | null {
   const from = actorOf(line['from'] ?? (line['kind'] === 'http_event' ? 'master' : null), line['to'])
   const to = actorOf(line['to'] ?? line['at'], line['from'])
   const name = nameOf(line)
@@ -103,8 +103,8 @@ function itemOf(line: Line, n: number, labels: Labels): Item | null {
   const agent = text(line['agent'])
   const uuid = text(line['uuid'])
   const refuse = number(line['refuse_s']) ?? (ANSWERS.has(name) ? DEFAULT_REFUSE_S : null)
-  return anItem({
-    n,
+  return makeLoggedEvent({
+    position: n,
     kind: 'message',
     at,
     receivedAt: isMessage ? number(line['recv_t']) : at,
@@ -129,11 +129,11 @@ function itemOf(line: Line, n: number, labels: Labels): Item | null {
   })
 }
 
-function brokenOf(line: Line, n: number): Item | null {
+function brokenOf(line: Line, n: number): LoggedEvent | null {
   const [from, to] = [actorOf(line['from'], line['to']), actorOf(line['to'], line['from'])]
   const at = number(line['t'])
   if (!from || !to || at === null) return null
-  return anItem({ n, kind: 'broken', at, receivedAt: at, from, to, name: 'link broken' })
+  return makeLoggedEvent({ position: n, kind: 'broken', at, receivedAt: at, from, to, name: 'link broken' })
 }
 
 /** Whether a line begins the test's clean-up after the recording. */
@@ -145,12 +145,12 @@ function isCleanup(line: Line): boolean {
 export function recordedLog(source: string): Result<EventLog, string> {
   const read = readLines(source)
   if (!read.ok) return read
-  const all = withEnds(read.value)
+  const all = withHttpEndpoints(read.value)
   const labels = labelsOf(all)
   const cleanup = all.findIndex(isCleanup)
   const lines = cleanup < 0 ? all : all.slice(0, cleanup)
   const last = number((cleanup < 0 ? all.at(-1) : all[cleanup])?.['t']) ?? 0
-  const items = lines.flatMap((line, n): readonly Item[] => {
+  const items = lines.flatMap((line, n): readonly LoggedEvent[] => {
     const { kind } = line
     const isCompared = kind === 'msg' || ((kind === 'http_call' || kind === 'http_event') && isOfCluster(line))
     const item = isCompared ? itemOf(line, n, labels) : kind === 'link_broken' ? brokenOf(line, n) : null

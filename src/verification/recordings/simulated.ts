@@ -15,7 +15,15 @@ import type { Scenario } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { agentIds } from '#sim/kernel/sim.ts'
-import { anItem, errorKind, isAcknowledgement, isUpdate, type Actor, type Item, type EventLog } from './eventLog.ts'
+import {
+  makeLoggedEvent,
+  errorKind,
+  isAcknowledgement,
+  isUpdate,
+  type Actor,
+  type LoggedEvent,
+  type EventLog,
+} from './eventLog.ts'
 
 /** Fields of all compared messages; all are optional, because one function reads every body. */
 interface AnyBody {
@@ -84,7 +92,7 @@ function collectIds(scan: ScanState, to: Actor, name: string, body: AnyBody): vo
   if (reported && uuid !== undefined) scan.states.set(uuid, reported.state)
 }
 
-function launchesOf(operations: readonly Operation[] | undefined): Item['launches'] {
+function launchesOf(operations: readonly Operation[] | undefined): LoggedEvent['launches'] {
   return (operations ?? []).flatMap((operation) => {
     if (operation.type !== 'LAUNCH' && operation.type !== 'LAUNCH_GROUP') return []
     const infos = operation.type === 'LAUNCH' ? operation.taskInfos : operation.taskGroup.tasks
@@ -121,7 +129,7 @@ function refuseMsOf(name: string, { filters }: AnyBody): number | null {
   return name === 'ACCEPT' || name === 'DECLINE' ? (filters?.refuseSeconds ?? REFUSE_SECONDS) * 1000 : null
 }
 
-function offerFieldsOf(name: string, body: AnyBody): Partial<Item> {
+function offerFieldsOf(name: string, body: AnyBody): Partial<LoggedEvent> {
   const { offers = [], offerIds, offerId } = body
   return {
     offers: offers.map(({ id, resources, allocationInfo, hostname }) => ({
@@ -136,7 +144,7 @@ function offerFieldsOf(name: string, body: AnyBody): Partial<Item> {
   }
 }
 
-function statusFieldsOf(scan: ScanState, name: string, body: AnyBody): Partial<Item> {
+function statusFieldsOf(scan: ScanState, name: string, body: AnyBody): Partial<LoggedEvent> {
   const { update, status, uuid } = body
   const reported = isUpdate({ name }) ? (update?.status ?? status) : undefined
   return {
@@ -148,7 +156,7 @@ function statusFieldsOf(scan: ScanState, name: string, body: AnyBody): Partial<I
   }
 }
 
-function subjectsOf(scan: ScanState, from: Actor, to: Actor, body: AnyBody): Partial<Item> {
+function subjectsOf(scan: ScanState, from: Actor, to: Actor, body: AnyBody): Partial<LoggedEvent> {
   const { update, status, task } = body
   const end = [from, to].find(({ role }) => role === 'framework')
   const frameworkId = body.frameworkId ?? update?.frameworkId ?? body.frameworkInfo?.id
@@ -169,7 +177,7 @@ function isInMasterProcess({ role }: Actor): boolean {
 }
 
 /** Item for a message between two processes; null for others, and for HTTP answers, which recordings lack. */
-function sentItem(scan: ScanState, i: number): Item | null {
+function sentItem(scan: ScanState, i: number): LoggedEvent | null {
   const { trace } = scan
   const from = actorOf(scan, trace.fromAt(i))
   const to = actorOf(scan, trace.toAt(i))
@@ -179,8 +187,8 @@ function sentItem(scan: ScanState, i: number): Item | null {
   collectIds(scan, to, name, body)
   const fate = trace.fate[i] as number
   const delivered = fate >= 0 && trace.type[fate] === RECORD.delivered
-  return anItem({
-    n: i,
+  return makeLoggedEvent({
+    position: i,
     kind: 'message',
     at: trace.at[i] as number,
     receivedAt: delivered ? (trace.at[fate] as number) : null,
@@ -194,15 +202,17 @@ function sentItem(scan: ScanState, i: number): Item | null {
   })
 }
 
-function brokenItem(scan: ScanState, i: number): Item | null {
+function brokenItem(scan: ScanState, i: number): LoggedEvent | null {
   const { trace } = scan
   const from = actorOf(scan, trace.toAt(i))
   const to = actorOf(scan, trace.fromAt(i))
   const at = trace.at[i] as number
-  return from && to ? anItem({ n: i, kind: 'broken', at, receivedAt: at, from, to, name: 'link broken' }) : null
+  return from && to
+    ? makeLoggedEvent({ position: i, kind: 'broken', at, receivedAt: at, from, to, name: 'link broken' })
+    : null
 }
 
-/** Creates the log; `n` of an item is the ordinal of its record. */
+/** Creates the log; `position` of an item is the ordinal of its record. */
 export function simulatedLog(trace: TraceStore, scenario: Scenario): EventLog {
   const agents = agentIds(scenario)
   const scan: ScanState = {
@@ -212,7 +222,7 @@ export function simulatedLog(trace: TraceStore, scenario: Scenario): EventLog {
     agents: new Map(),
     states: new Map(),
   }
-  const items: Item[] = []
+  const items: LoggedEvent[] = []
   for (let i = 0; i < trace.count; i += 1) {
     const item =
       trace.type[i] === RECORD.sent ? sentItem(scan, i) : trace.type[i] === RECORD.exited ? brokenItem(scan, i) : null

@@ -7,11 +7,11 @@
  */
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { openingsOf, openSince, type Openings } from './batches.ts'
+import { collectOfferConditions, earliestOfferTime, type OfferConditions } from './batches.ts'
 import { BATCH_TIMER, causeOf, randomWaitMs, type Cause } from './causes.ts'
-import { heardAt, type Item, type EventLog } from './eventLog.ts'
-import { heldBack } from './heldBack.ts'
-import { type Difference, type Matching, type Pair, type Sides, seconds, words } from './matching.ts'
+import { effectiveTime, type LoggedEvent, type EventLog } from './eventLog.ts'
+import { findHeldBackUpdates } from './heldBack.ts'
+import { type Difference, type Matching, type Pair, type Sides, secondsLabel, describeStrandItem } from './matching.ts'
 
 /**
  * Maximum additional latency of a message, or delay of a timer, in the recorded cluster: a slow build on a busy
@@ -30,7 +30,7 @@ const LATE_BATCH_MS = 150
 const EARLY_MS = 20
 
 interface DescribedItem {
-  readonly item: Item
+  readonly item: LoggedEvent
   readonly label: string
 }
 
@@ -40,9 +40,13 @@ type Counterparts = ReadonlyMap<number, DescribedItem>
 function counterpartsOf({ pairs, breaks }: Matching): Counterparts {
   const counterparts = new Map<number, DescribedItem>()
   for (const { theirs, ours } of pairs)
-    if (!counterparts.has(ours.item.n)) counterparts.set(ours.item.n, { item: theirs.item, label: words(theirs) })
+    if (!counterparts.has(ours.item.position))
+      counterparts.set(ours.item.position, { item: theirs.item, label: describeStrandItem(theirs) })
   for (const [item, ours] of breaks)
-    counterparts.set(ours.n, { item, label: `${item.to.role} notices the end of ${item.from.role} ${item.from.id}` })
+    counterparts.set(ours.position, {
+      item,
+      label: `${item.to.role} notices the end of ${item.from.role} ${item.from.id}`,
+    })
   return new Map([...counterparts].sort(([a], [b]) => a - b))
 }
 
@@ -67,7 +71,9 @@ function waitOf(
   const own = recorded.item.at
   if (cause.trigger !== null) {
     const before = counterparts.get(cause.trigger)
-    return before ? { theirs: own - heardAt(before.item), ours: at - cause.at, what: before.label, spreadMs } : null
+    return before
+      ? { theirs: own - effectiveTime(before.item), ours: at - cause.at, what: before.label, spreadMs }
+      : null
   }
   const first = firstByRoot.get(cause.root)
   if (first)
@@ -81,11 +87,14 @@ function waitDifference(wait: Wait, cause: Cause, recorded: DescribedItem): Diff
   const { theirs, ours, what, spreadMs } = wait
   const at = recorded.item.at
   if (cause.trigger !== null && theirs < 0)
-    return { at, text: `${recorded.label}: recorded at ${seconds(at)}, before what leads to it (${what})` }
+    return { at, text: `${recorded.label}: recorded at ${secondsLabel(at)}, before what leads to it (${what})` }
   const script = cause.timers.some((timer) => SCRIPT_TIMERS.has(timer)) ? SCRIPT_MS : 0
   if (Math.abs(theirs - ours) <= LATENCY_MS + spreadMs + script) return null
   const by = cause.timers.length > 0 ? `by ${[...new Set(cause.timers)].join(', ')}: ` : ''
-  return { at, text: `${recorded.label}: ${by}recorded ${seconds(theirs)} after ${what}, ours ${seconds(ours)}` }
+  return {
+    at,
+    text: `${recorded.label}: ${by}recorded ${secondsLabel(theirs)} after ${what}, ours ${secondsLabel(ours)}`,
+  }
 }
 
 /** Differences in times that messages and timers determine; offers of batches are compared separately. */
@@ -111,9 +120,9 @@ function topicOf(label: string): string {
  */
 function orderDifferences(trace: TraceStore, counterparts: Counterparts, theirs: EventLog): readonly Difference[] {
   const last = new Map<string, DescribedItem>()
-  const held = heldBack(theirs)
+  const held = findHeldBackUpdates(theirs)
   return [...counterparts].flatMap(([ordinal, recorded]): readonly Difference[] => {
-    if (recorded.item.kind === 'broken' || held.has(recorded.item.n)) return []
+    if (recorded.item.kind === 'broken' || held.has(recorded.item.position)) return []
     const { trigger } = causeOf(trace, ordinal, (other) => counterparts.has(other))
     if (trigger === null) return []
     const { at: sentAt, receivedAt, to } = recorded.item
@@ -125,7 +134,7 @@ function orderDifferences(trace: TraceStore, counterparts: Counterparts, theirs:
     last.set(key, recorded)
     if (!before || before.item.at <= recorded.item.at) return []
     const { at } = recorded.item
-    return [{ at, text: `${recorded.label}: recorded at ${seconds(at)}, before ${before.label}` }]
+    return [{ at, text: `${recorded.label}: recorded at ${secondsLabel(at)}, before ${before.label}` }]
   })
 }
 
@@ -136,8 +145,8 @@ interface Batch {
   readonly ours: number | null
 }
 
-function waitedFor(openings: Openings, { item, offer }: Pair['ours']): number | null {
-  const since = offer && openSince(openings, item, offer)
+function waitedFor(openings: OfferConditions, { item, offer }: Pair['ours']): number | null {
+  const since = offer && earliestOfferTime(openings, item, offer)
   return since === null ? null : item.at - since
 }
 
@@ -150,7 +159,7 @@ function batchDifference({ pair, theirs, ours }: Batch, intervalMs: number): Dif
   const { at } = pair.theirs.item
   return {
     at,
-    text: `${words(pair.theirs)}: offered ${seconds(theirs)} after it could be, ours after ${seconds(ours)} (one batch takes ${intervalMs} ms)`,
+    text: `${describeStrandItem(pair.theirs)}: offered ${secondsLabel(theirs)} after it could be, ours after ${secondsLabel(ours)} (one batch takes ${intervalMs} ms)`,
   }
 }
 
@@ -170,7 +179,7 @@ function phaseDifferences(batches: readonly Batch[], intervalMs: number): readon
     const phaseErrorMs = gap - Math.round(gap / intervalMs) * intervalMs
     const drift = (DRIFT_PER_BATCH_MS * gap) / intervalMs
     if (phaseErrorMs >= -PHASE_TOLERANCE_MS - drift && phaseErrorMs <= LATE_BATCH_MS + drift) return []
-    const text = `${words(recorded)}: recorded at ${seconds(recorded.item.at)}, ${seconds(gap)} after the batch before: no whole number of intervals`
+    const text = `${describeStrandItem(recorded)}: recorded at ${secondsLabel(recorded.item.at)}, ${secondsLabel(gap)} after the batch before: no whole number of intervals`
     return [{ at: recorded.item.at, text }]
   })
 }
@@ -182,11 +191,12 @@ function offerDifferences(
   { pairs }: Matching,
 ): readonly Difference[] {
   const intervalMs = scenario.master.allocationIntervalMs
-  const theirOpenings = openingsOf(theirs.log, theirs.components.homes, intervalMs)
-  const ourOpenings = openingsOf(ours.log, ours.components.homes, intervalMs)
+  const theirOpenings = collectOfferConditions(theirs.log, theirs.components.taskAgents, intervalMs)
+  const ourOpenings = collectOfferConditions(ours.log, ours.components.taskAgents, intervalMs)
   const batches = pairs
     .filter(
-      ({ ours: { offer, item } }) => offer !== null && causeOf(trace, item.n, () => false).timers.includes(BATCH_TIMER),
+      ({ ours: { offer, item } }) =>
+        offer !== null && causeOf(trace, item.position, () => false).timers.includes(BATCH_TIMER),
     )
     .map((pair) => ({ pair, theirs: waitedFor(theirOpenings, pair.theirs), ours: waitedFor(ourOpenings, pair.ours) }))
   const late = batches.flatMap((batch) => batchDifference(batch, intervalMs) ?? [])

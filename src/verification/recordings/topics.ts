@@ -2,60 +2,60 @@
  * Splits a log into strands. A strand contains the messages from one actor to another about one subject (a task, an
  * executor, a framework's offers, an agent's registration). Causes determine its order, independently of latencies; the
  * order across strands is random.
- * `matching.ts` compares a real cluster's recording with a simulated run strand by strand. A `Side` is one of the two
+ * `matching.ts` compares a real cluster's recording with a simulated run strand by strand. A `ComparedLog` is one of the two
  * logs, with `names` that translate its ids to those of the simulation.
  */
 import { pushTo } from '#base/collections.ts'
-import { agentAt, executorKey, type Components, type Side } from './names.ts'
-import { isOffers, type Actor, type Item, type LoggedOffer } from './eventLog.ts'
+import { agentEndpoint, executorKey, type Components, type ComparedLog } from './names.ts'
+import { isOffers, type Actor, type LoggedEvent, type LoggedOffer } from './eventLog.ts'
 
 /** An item, or one offer of a message with several. */
-export interface TopicItem {
-  readonly item: Item
+export interface StrandItem {
+  readonly item: LoggedEvent
   readonly offer: LoggedOffer | null
   readonly strand: string
   /** Equal in both logs for corresponding items. */
   readonly key: string
   /** Kind of message, used to detect which kinds a shortened recording contains. */
-  readonly sort: string
+  readonly messageKind: string
 }
 
 /** Number of a framework's process, if both logs have several. */
-function instanceSuffix({ components, names }: Side, { role, id }: Actor, framework: string | null): string {
-  if (role !== 'framework' || !names.tellsInstances || framework === null) return ''
+function instanceSuffix({ components, names }: ComparedLog, { role, id }: Actor, framework: string | null): string {
+  if (role !== 'framework' || !names.distinguishesInstances || framework === null) return ''
   const at = components.instances.get(framework)?.indexOf(id) ?? 0
   return at > 0 ? `(${at + 1})` : ''
 }
 
-function route(side: Side, item: Item): string {
+function route(side: ComparedLog, item: LoggedEvent): string {
   const { from, to, framework } = item
   const end = (actor: Actor): string => `${actor.role}${instanceSuffix(side, actor, framework)}`
   return `${end(from)} → ${end(to)}`
 }
 
-function taskTopic({ names }: Side, framework: string | null, task: string): string {
+function taskTopic({ names }: ComparedLog, framework: string | null, task: string): string {
   const own = framework === null ? '' : names.framework(framework)
   return `task ${own}/${framework === null ? task : names.task(framework, task)}`
 }
 
-function executorTopic(side: Side, item: Item): string | null {
+function executorTopic(side: ComparedLog, item: LoggedEvent): string | null {
   const key = executorKey(item)
   if (key === null) return null
-  const owner = item.framework ?? side.components.owners.get(key) ?? null
+  const owner = item.framework ?? side.components.executorFrameworks.get(key) ?? null
   const id = item.executor ?? ''
   if (owner !== null && side.components.tasks.get(owner)?.includes(id)) return taskTopic(side, owner, id)
   const at = owner === null ? -1 : (side.components.executors.get(owner)?.indexOf(key) ?? -1)
   return `executor ${owner === null ? '' : side.names.framework(owner)}/${at + 1}`
 }
 
-function agentTopic({ names }: Side, { from, to }: Item): string | null {
+function agentTopic({ names }: ComparedLog, { from, to }: LoggedEvent): string | null {
   const agent = [from, to].find(({ role }) => role === 'agent')
   if (!agent) return null
   const observed = [from, to].some(({ role }) => role === 'observer')
   return `${observed ? 'ping' : 'agent'} ${names.agent(agent.id)}`
 }
 
-function topicOf(side: Side, item: Item): string {
+function topicOf(side: ComparedLog, item: LoggedEvent): string {
   const { framework, task } = item
   if (task !== null) return taskTopic(side, framework, task)
   const executor = executorTopic(side, item)
@@ -67,17 +67,17 @@ function topicOf(side: Side, item: Item): string {
 }
 
 /** `on AGENT` if a message about a task involves another agent than the one that launched the task; else empty. */
-function unexpectedAgentText(side: Side, item: Item): string {
-  const agent = agentAt(item)
+function unexpectedAgentText(side: ComparedLog, item: LoggedEvent): string {
+  const agent = agentEndpoint(item)
   const id = item.task ?? item.executor
   if (agent === null || id === null) return ''
-  const home = side.components.homes.get(`${item.framework ?? ''}/${id}`)
+  const home = side.components.taskAgents.get(`${item.framework ?? ''}/${id}`)
   return home === undefined || home === agent ? '' : `on ${side.names.agent(agent)}`
 }
 
 const NAMED_RESOURCES: ReadonlySet<string> = new Set(['RegisterSlaveMessage', 'RunTaskMessage'])
 
-function launchText(side: Side, { framework, launches }: Item): string {
+function launchText(side: ComparedLog, { framework, launches }: LoggedEvent): string {
   const texts = launches.map(({ task, resources }) => {
     const own = framework === null ? task : side.names.task(framework, task)
     return `${own} ${resources}`
@@ -85,7 +85,7 @@ function launchText(side: Side, { framework, launches }: Item): string {
   return texts.sort().join(', ')
 }
 
-function keyOf(side: Side, item: Item): string {
+function keyOf(side: ComparedLog, item: LoggedEvent): string {
   const { name, state, reason, source, acknowledges, refuseMs, resources, detail } = item
   const parts = [
     name,
@@ -103,15 +103,21 @@ function keyOf(side: Side, item: Item): string {
   return parts.filter((part) => part !== null && part !== '').join(' ')
 }
 
-function topicItemsOf(side: Side, item: Item): readonly TopicItem[] {
+function topicItemsOf(side: ComparedLog, item: LoggedEvent): readonly StrandItem[] {
   const strand = `${route(side, item)} about ${topicOf(side, item)}`
   const { name, from, to, state, acknowledges } = item
   const sort = [name, from.role, to.role, state ?? '', acknowledges ?? ''].join('|')
   const key = keyOf(side, item)
   if (isOffers(item))
-    return item.offers.map((offer) => ({ item, offer, strand, key: `${key} ${offer.role} ${offer.resources}`, sort }))
+    return item.offers.map((offer) => ({
+      item,
+      offer,
+      strand,
+      key: `${key} ${offer.role} ${offer.resources}`,
+      messageKind: sort,
+    }))
   const times = name === 'DECLINE' ? Math.max(1, item.offerIds.length) : 1
-  return Array.from({ length: times }, () => ({ item, offer: null, strand, key, sort }))
+  return Array.from({ length: times }, () => ({ item, offer: null, strand, key, messageKind: sort }))
 }
 
 /**
@@ -121,13 +127,13 @@ function topicItemsOf(side: Side, item: Item): readonly TopicItem[] {
 const BURST_MS = 150
 const SHUFFLED: ReadonlySet<string> = new Set(['ResourceOffersMessage', 'OFFERS', 'ACCEPT', 'DECLINE'])
 
-function inBurst(before: TopicItem | undefined, next: TopicItem): boolean {
+function inBurst(before: StrandItem | undefined, next: StrandItem): boolean {
   if (!before || !SHUFFLED.has(before.item.name) || !SHUFFLED.has(next.item.name)) return false
   return next.item.at - before.item.at <= BURST_MS
 }
 
-function withSortedBursts(list: readonly TopicItem[]): readonly TopicItem[] {
-  const bursts: TopicItem[][] = []
+function withSortedBursts(list: readonly StrandItem[]): readonly StrandItem[] {
+  const bursts: StrandItem[][] = []
   for (const entry of list) {
     const burst = bursts.at(-1)
     if (burst && inBurst(burst.at(-1), entry)) burst.push(entry)
@@ -137,8 +143,8 @@ function withSortedBursts(list: readonly TopicItem[]): readonly TopicItem[] {
 }
 
 /** Messages of an event log by strand, each sorted by time of sending. */
-export function strandsOf(side: Side): ReadonlyMap<string, readonly TopicItem[]> {
-  const strands = new Map<string, TopicItem[]>()
+export function strandsOf(side: ComparedLog): ReadonlyMap<string, readonly StrandItem[]> {
+  const strands = new Map<string, StrandItem[]>()
   for (const item of side.log.items) {
     if (item.kind !== 'message') continue
     for (const entry of topicItemsOf(side, item)) pushTo(strands, entry.strand, entry)
@@ -147,9 +153,9 @@ export function strandsOf(side: Side): ReadonlyMap<string, readonly TopicItem[]>
 }
 
 /** Broken links by their two ends. */
-export function breaksOf(side: Side): ReadonlyMap<string, readonly Item[]> {
+export function brokenLinksByEnds(side: ComparedLog): ReadonlyMap<string, readonly LoggedEvent[]> {
   const { components, names } = side
-  const strands = new Map<string, Item[]>()
+  const strands = new Map<string, LoggedEvent[]>()
   const idOf = ({ role, id }: Actor, other: Actor): string => {
     if (role === 'agent') return names.agent(id)
     if (role === 'framework') return names.framework(frameworkOf(components, id))
@@ -168,9 +174,9 @@ function frameworkOf({ instances }: Components, process: string): string {
   return [...instances].find(([, list]) => list.includes(process))?.[0] ?? process
 }
 
-function executorNamed({ components, names }: Side, id: string, other: Actor): string {
+function executorNamed({ components, names }: ComparedLog, id: string, other: Actor): string {
   const key = `${id}@${other.id}`
-  const owner = components.owners.get(key)
+  const owner = components.executorFrameworks.get(key)
   if (owner === undefined) return `executor ${id}`
   const isTask = components.tasks.get(owner)?.includes(id) ?? false
   return isTask ? `executor ${names.task(owner, id)}` : `executor ${names.framework(owner)}`

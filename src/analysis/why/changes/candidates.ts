@@ -2,7 +2,7 @@
  * Lists changes that might help, with those for the cause first. `fixes.ts` tries them and sorts the successful
  * ones.
  */
-import type { Case, Change } from './case.ts'
+import type { WaitProblem, Change } from './case.ts'
 import {
   anotherAgent,
   expiringOffers,
@@ -24,7 +24,7 @@ import { fixRefusedApp, restartAsNewFramework, submitAgain } from './refused.ts'
 import { repairs } from './repairs.ts'
 import { cancelUpgrade, otherChecks, SCHEDULER_CHANGES, withoutReadiness } from './scheduler.ts'
 
-const CLUSTER_CHANGES: Readonly<Record<string, readonly ((problem: Case) => readonly Change[])[]>> = {
+const CLUSTER_CHANGES: Readonly<Record<string, readonly ((problem: WaitProblem) => readonly Change[])[]>> = {
   HeldByOthers: [offerTimeout, longerDeclines, stopHolders],
   QuotaLimit: [raiseLimit],
   Headroom: [lowerGuarantee],
@@ -38,13 +38,13 @@ const CLUSTER_CHANGES: Readonly<Record<string, readonly ((problem: Case) => read
 const NOT_ABOUT_CAPACITY: ReadonlySet<string> = new Set(['Backoff', 'LaunchTokens', 'OffersSuppressed', 'QuotaLimit'])
 
 /** Adds an agent and changes the checks, for an app that would not pass them on the new agent either. */
-function capacityWithoutChecks(problem: Case): readonly Change[] {
+function capacityWithoutChecks(problem: WaitProblem): readonly Change[] {
   const checks = [...otherChecks(problem), ...withoutReadiness(problem)]
   return anotherAgent(problem).flatMap((agent) => checks.map((check) => withAgent(check, agent)))
 }
 
 /** Changes against failures that have happened, or that the launch in progress is heading for. */
-function failureFixes(problem: Case): readonly Change[] {
+function failureFixes(problem: WaitProblem): readonly Change[] {
   const { failures } = problem.explanation
   return [
     ...moreMemory(problem),
@@ -55,7 +55,7 @@ function failureFixes(problem: Case): readonly Change[] {
   ]
 }
 
-export function candidates(problem: Case): readonly Change[] {
+export function proposeChanges(problem: WaitProblem): readonly Change[] {
   const why = problem.explanation.why ?? ''
   if (why === 'NotDeployed')
     return problem.explanation.facts['how'] === 'refused' ? fixRefusedApp(problem) : submitAgain(problem)

@@ -3,7 +3,7 @@ import { must } from '#base/assert.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { PendingWorkload } from '#derive/why/pendingWorkload.ts'
 import type { ActionName } from '#model/actions/actions.ts'
-import type { Deed, Explanation, Fix, FixFacts } from '#model/questions.ts'
+import type { FixKind, Explanation, Fix, FixFacts } from '#model/questions.ts'
 import { applyPatch, type PatchOperation } from '#model/patch.ts'
 import { pointer } from '#model/pointer.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -14,7 +14,7 @@ export interface Change {
   readonly operations: readonly PatchOperation[]
   /** Relative size of the change; an added or removed part counts 1. */
   readonly size: number
-  readonly does: Deed
+  readonly does: FixKind
   readonly facts: FixFacts
   readonly also?: Fix['also']
   /** Set if the change is omitted when the app starts by itself after a while. */
@@ -22,11 +22,11 @@ export interface Change {
   /** Set if the change is worth making without an earlier launch, because the attempts before it no longer fail. */
   readonly endsFailures?: boolean
   /** Kind of change that makes this one unnecessary if it helps. */
-  readonly unless?: Deed
+  readonly unless?: FixKind
 }
 
 /** The wait to be fixed: the scenario, the moment that the user asks about, the diagnosis, and what waits. */
-export interface Case {
+export interface WaitProblem {
   readonly document: ScenarioDocument
   readonly moment: TraceMoment
   readonly explanation: Explanation
@@ -38,7 +38,7 @@ export interface Case {
 export type Path = readonly (string | number)[]
 
 /** Operation that sets the value at a path, including missing parents. */
-export function setting(document: ScenarioDocument, path: Path, value: unknown): PatchOperation {
+export function setValueOp(document: ScenarioDocument, path: Path, value: unknown): PatchOperation {
   let inside: unknown = document
   for (const [depth, key] of path.entries()) {
     const here = inside as Readonly<Record<string | number, unknown>>
@@ -54,17 +54,17 @@ export function setting(document: ScenarioDocument, path: Path, value: unknown):
   return { op: 'replace', path: '', value }
 }
 
-export const removal = (path: Path): PatchOperation => ({ op: 'remove', path: pointer(...path) })
+export const removeValueOp = (path: Path): PatchOperation => ({ op: 'remove', path: pointer(...path) })
 
 /** Operations that set one value at several paths, which may share a missing parent. */
-export function settings(
+export function setValueOps(
   document: ScenarioDocument,
   paths: readonly Path[],
   value: unknown,
 ): readonly PatchOperation[] {
   let changed = document
   return paths.map((path, k) => {
-    const operation = setting(changed, path, value)
+    const operation = setValueOp(changed, path, value)
     const isShared = paths[k + 1]?.slice(0, -1).join() === path.slice(0, -1).join()
     const patched = isShared ? applyPatch(changed, [operation]) : null
     if (patched?.ok) changed = patched.value as ScenarioDocument
@@ -73,28 +73,28 @@ export function settings(
 }
 
 /** Operation that adds an action at the moment of the question, or `afterMs` later, unless it has its own time. */
-export function acting({ document, moment }: Case, action: object, afterMs = 0): PatchOperation {
+export function addActionOp({ document, moment }: WaitProblem, action: object, afterMs = 0): PatchOperation {
   const value = { atMs: Math.ceil(moment.at) + afterMs, ...action }
   return document.actions ? { op: 'add', path: '/actions/-', value } : { op: 'add', path: '/actions', value: [value] }
 }
 
-export function change(operations: Change['operations'], does: Deed, facts: FixFacts, size = 1): Change {
+export function makeChange(operations: Change['operations'], does: FixKind, facts: FixFacts, size = 1): Change {
   return { operations, size, does, facts }
 }
 
 /** A change that adds one action. The action's keys are the facts of its label. */
 export function actionChange(
-  problem: Case,
-  does: Deed,
+  problem: WaitProblem,
+  does: FixKind,
   action: FixFacts & { readonly do: ActionName },
   size = 1,
 ): Change {
   const { do: _, ...facts } = action
-  return change([acting(problem, action)], does, facts, size)
+  return makeChange([addActionOp(problem, action)], does, facts, size)
 }
 
 /** Makes one change of several. It goes by the first one's kind, and its label names them all. */
-export function together(changes: readonly Change[]): Change {
+export function combineChanges(changes: readonly Change[]): Change {
   const first = must(changes[0], 'a change has a part')
   const also = changes.flatMap(({ does, facts, also: more = [] }) => [{ does, facts }, ...more]).slice(1)
   const operations = changes.flatMap((part) => part.operations)
@@ -103,7 +103,7 @@ export function together(changes: readonly Change[]): Change {
 }
 
 /** The waiting framework in the document: its index, its entry as written (`entry`), and its flags. */
-export function frameworkIn({ document, pending }: Case) {
+export function waitingFrameworkEntry({ document, pending }: WaitProblem) {
   const index = document.frameworks.findIndex(({ id }) => id === pending.framework)
   const entry = (document.frameworks[index] ?? {}) as Readonly<Record<string, unknown>>
   return { index, entry, flags: (entry['flags'] ?? {}) as Readonly<Record<string, unknown>> }

@@ -4,14 +4,14 @@
  * it to see whether it helps.
  */
 import type { Demand } from '#derive/why/demand.ts'
-import { agentFor } from '#derive/why/newAgent.ts'
+import { designAgent } from '#derive/why/newAgent.ts'
 import { quotasAt } from '#derive/why/quota.ts'
-import { agentsOf, siteOf } from '#derive/why/candidates.ts'
+import { agentsStartedBy, siteOf } from '#derive/why/agentSnapshots.ts'
 import { callbackMsOf } from '#derive/why/slow.ts'
-import { sitesOf } from '#derive/why/pendingWorkload.ts'
-import { WITH_AGENT } from '#model/questions.ts'
+import { occupiedSites } from '#derive/why/pendingWorkload.ts'
+import { FIX_WITH_ADDED_AGENT } from '#model/questions.ts'
 import { formatMilli } from '#model/resources.ts'
-import { acting, type Case, type Change, change, setting, together } from './case.ts'
+import { addActionOp, type WaitProblem, type Change, makeChange, setValueOp, combineChanges } from './case.ts'
 
 /** Number of records from which on a run is too long to be repeated from its start. */
 const LONG_RUN = 150_000
@@ -20,32 +20,32 @@ const LONG_RUN = 150_000
  * Adds agents with room for all waiting instances. Tasks that end by themselves get it at the moment of the
  * question, so that they run after it; so do the instances of a long run, which is then continued from that moment.
  */
-export function anotherAgent(problem: Case): readonly Change[] {
+export function anotherAgent(problem: WaitProblem): readonly Change[] {
   const { document, moment, pending } = problem
   const { demand, unmatched, kind, wanted, serving } = pending
   if (!demand || unmatched === 0) return []
   // An instance of an older version may wait in addition to the new one.
   const missing = Math.ceil(Math.min(unmatched, Math.max(1, wanted - serving)) / demand.together)
-  const sites = new Map(agentsOf(moment).map((spec) => [spec.id, siteOf(spec)]))
-  const { agent, does, facts } = agentFor(
-    { demand, missing, placed: sitesOf(pending, sites), roles: pending.roles },
+  const sites = new Map(agentsStartedBy(moment).map((spec) => [spec.id, siteOf(spec)]))
+  const { agent, does, facts } = designAgent(
+    { demand, missing, placed: occupiedSites(pending, sites), roles: pending.roles },
     moment.scenario,
     document,
   )
   const operation =
     kind === 'batch' || moment.trace.count > LONG_RUN
-      ? acting(problem, { do: 'addAgent', agent })
+      ? addActionOp(problem, { do: 'addAgent', agent })
       : ({ op: 'add', path: '/agents/-', value: agent } as const)
-  return [change([operation], does, facts, 1.5)]
+  return [makeChange([operation], does, facts, 1.5)]
 }
 
 /** A change that helps only together with another agent. */
 export function withAgent(first: Change, agent: Change): Change {
-  return { ...together([first, agent]), does: WITH_AGENT[first.does] ?? first.does }
+  return { ...combineChanges([first, agent]), does: FIX_WITH_ADDED_AGENT[first.does] ?? first.does }
 }
 
 /** Path of a role's quota: in the newest `setQuota`, or in the role itself. */
-function quotaPath({ document, moment }: Case, role: string): readonly (string | number)[] {
+function quotaPath({ document, moment }: WaitProblem, role: string): readonly (string | number)[] {
   const acted = (document.actions ?? []).findLastIndex(
     (action) => action.do === 'setQuota' && action.role === role && action.atMs <= moment.at,
   )
@@ -61,7 +61,7 @@ function quantitiesText(amounts: Amounts): string {
 }
 
 /** Raises the limit to the demand of all waiting instances, also where another cause comes first. */
-export function raiseLimit(problem: Case): readonly Change[] {
+export function raiseLimit(problem: WaitProblem): readonly Change[] {
   const { moment, pending, document, explanation } = problem
   const role = String((explanation.why === 'QuotaLimit' ? explanation.facts['role'] : pending.roles[0]) ?? '')
   const quota = quotasAt(moment).get(role)
@@ -81,14 +81,14 @@ export function raiseLimit(problem: Case): readonly Change[] {
     const limit = quota.limits[name] ?? 0
     return sum + ((raised[name] ?? 0) - limit) / Math.max(limit, 1000)
   }, 0)
-  const operations = [setting(document, [...quotaPath(problem, role), 'limits'], limits)]
-  const raise = change(operations, 'raiseLimit', { role, resources: quantitiesText(raised) }, size)
+  const operations = [setValueOp(document, [...quotaPath(problem, role), 'limits'], limits)]
+  const raise = makeChange(operations, 'raiseLimit', { role, resources: quantitiesText(raised) }, size)
   // The cluster may be too small for the higher limit.
   return [raise, ...anotherAgent(problem).map((agent) => withAgent(raise, agent))]
 }
 
 /** Lowers the guarantee of another role, but not below its use. */
-export function lowerGuarantee(problem: Case): readonly Change[] {
+export function lowerGuarantee(problem: WaitProblem): readonly Change[] {
   const { moment, pending, document, explanation } = problem
   const { demand, unmatched } = pending
   const quotas = quotasAt(moment)
@@ -105,62 +105,64 @@ export function lowerGuarantee(problem: Case): readonly Change[] {
     const changed = Object.entries(lowered).filter(([name, milli]) => milli !== quota.guarantees[name])
     if (changed.length === 0) return []
     const size = changed.reduce((sum, [name, milli]) => sum + 1 - milli / (quota.guarantees[name] ?? 1), 0)
-    const operations = [setting(document, [...quotaPath(problem, role), 'guarantees'], quantitiesText(lowered))]
+    const operations = [setValueOp(document, [...quotaPath(problem, role), 'guarantees'], quantitiesText(lowered))]
     const facts = { role, resources: quantitiesText(Object.fromEntries(changed)) }
-    return [change(operations, 'lowerGuarantee', facts, size)]
+    return [makeChange(operations, 'lowerGuarantee', facts, size)]
   })
 }
 
 /** Extends the offer timeout, so that the scheduler has time to answer. */
-export function longerOffers({ document, moment, pending, explanation }: Case): readonly Change[] {
+export function longerOffers({ document, moment, pending, explanation }: WaitProblem): readonly Change[] {
   if (explanation.facts['how'] !== 'expires') return []
   const ms = 10 * callbackMsOf(moment, pending.framework)
-  return [change([setting(document, ['master', 'offerTimeoutMs'], ms)], 'longerOffers', { ms })]
+  return [makeChange([setValueOp(document, ['master', 'offerTimeoutMs'], ms)], 'longerOffers', { ms })]
 }
 
 /** Speeds up the scheduler, because one that processes every message late never catches up. */
-export function fasterScheduler({ document, pending, explanation }: Case): readonly Change[] {
+export function fasterScheduler({ document, pending, explanation }: WaitProblem): readonly Change[] {
   const { framework } = pending
   if (!/^(?:expires|slow)$/.test(String(explanation.facts['how'] ?? ''))) return []
   const index = document.frameworks.findIndex(({ id }) => id === framework)
-  return [change([setting(document, ['frameworks', index, 'callbackMs'], 0)], 'fasterScheduler', { framework }, 1.2)]
+  return [
+    makeChange([setValueOp(document, ['frameworks', index, 'callbackMs'], 0)], 'fasterScheduler', { framework }, 1.2),
+  ]
 }
 
 const LONG_DECLINE_MS = 120_000
 
 /** Extends the declines of idle frameworks that are served first, so that others get the offer. */
-export function longerDeclines({ document, explanation }: Case): readonly Change[] {
+export function longerDeclines({ document, explanation }: WaitProblem): readonly Change[] {
   if (explanation.facts['how'] !== 'passed') return []
   const idle = String(explanation.facts['framework']).split(', ')
   const operations = document.frameworks.flatMap((framework, index) =>
     framework.kind === 'batch' && idle.includes(framework.id)
-      ? [setting(document, ['frameworks', index, 'refuseMs'], LONG_DECLINE_MS)]
+      ? [setValueOp(document, ['frameworks', index, 'refuseMs'], LONG_DECLINE_MS)]
       : [],
   )
   if (operations.length === 0) return []
-  return [change(operations, 'longerDeclines', { framework: idle.join(', '), ms: LONG_DECLINE_MS })]
+  return [makeChange(operations, 'longerDeclines', { framework: idle.join(', '), ms: LONG_DECLINE_MS })]
 }
 
 const OFFER_TIMEOUT_MS = 10_000
 
 /** Sets an offer timeout, because a lost offer is made again only after it is rescinded. */
-export function expiringOffers(problem: Case): readonly Change[] {
+export function expiringOffers(problem: WaitProblem): readonly Change[] {
   return problem.explanation.facts['how'] === 'unanswered' ? offerTimeout(problem) : []
 }
 
 /** Tears down the frameworks that hold offers; adds an agent if that is not enough. */
-export function stopHolders(problem: Case): readonly Change[] {
+export function stopHolders(problem: WaitProblem): readonly Change[] {
   const { explanation, pending } = problem
   const held = explanation.agents.flatMap(({ heldBy = '' }) => heldBy.split(', '))
   const holders = [...new Set(held)].filter((id) => id !== '' && id !== pending.framework)
   if (holders.length === 0) return []
-  const stops = holders.map((framework) => acting(problem, { do: 'teardown', framework }))
-  const stop = change(stops, 'stopHolders', { framework: holders.join(', ') }, 2)
+  const stops = holders.map((framework) => addActionOp(problem, { do: 'teardown', framework }))
+  const stop = makeChange(stops, 'stopHolders', { framework: holders.join(', ') }, 2)
   if (explanation.why === 'HeldByOthers') return [{ ...stop, isLastResort: true }]
   return anotherAgent(problem).map((agent) => withAgent(stop, agent))
 }
 
-export function offerTimeout({ document }: Case): readonly Change[] {
-  const operations = [setting(document, ['master', 'offerTimeoutMs'], OFFER_TIMEOUT_MS)]
-  return [change(operations, 'offerTimeout', { ms: OFFER_TIMEOUT_MS })]
+export function offerTimeout({ document }: WaitProblem): readonly Change[] {
+  const operations = [setValueOp(document, ['master', 'offerTimeoutMs'], OFFER_TIMEOUT_MS)]
+  return [makeChange(operations, 'offerTimeout', { ms: OFFER_TIMEOUT_MS })]
 }

@@ -3,14 +3,22 @@
  * is a need that an agent does not meet, and `source` locates the app in the scenario. A change is a JSON Patch of the
  * scenario with a label (`does`, `facts`) and a size for sorting; `../fixes.ts` simulates it to see whether it helps.
  */
-import { agentsOf, siteOf } from '#derive/why/candidates.ts'
-import { hostsAt, valuesOf } from '#model/marathon/hosts.ts'
-import { listAt } from '#model/import/dump/values.ts'
+import { agentsStartedBy, siteOf } from '#derive/why/agentSnapshots.ts'
+import { hostnamesAt, distinctFieldValues } from '#model/marathon/hosts.ts'
+import { objectsAt } from '#model/import/dump/values.ts'
 import type { DiskNeed } from '#model/marathon/disks.ts'
 import type { Misfit } from '#model/questions.ts'
 import { formatMilli, quantities, resourcesOf } from '#model/resources.ts'
-import { SCALARS, type ScalarName, shortResource } from '#model/shortages.ts'
-import { type Case, type Change, change, type Path, removal, setting, together } from './case.ts'
+import { SCALARS, type ScalarName, insufficientResource } from '#model/shortages.ts'
+import {
+  type WaitProblem,
+  type Change,
+  makeChange,
+  type Path,
+  removeValueOp,
+  setValueOp,
+  combineChanges,
+} from './case.ts'
 import type { AppSource } from './source.ts'
 import { containersOf, shrinkContainers } from './pod.ts'
 
@@ -35,17 +43,17 @@ function volumesOf({ values, pathOf, podPath }: AppSource): readonly PersistentV
 }
 
 /** Shrinks the largest volume until all fit; null if that is not enough. */
-function smallerVolume({ document }: Case, source: AppSource, missingMb: number): Change | null {
+function smallerVolume({ document }: WaitProblem, source: AppSource, missingMb: number): Change | null {
   const [largest] = volumesOf(source).toSorted((a, b) => b.size - a.size)
   const value = Math.floor((largest?.size ?? 0) - missingMb)
   if (!largest || value < largest.size * MIN_SHARES.disk) return null
   const path = [...largest.path, 'size']
   const size = (largest.size - value) / largest.size
-  return change([setting(document, path, value)], 'smallerVolume', { mb: value }, size)
+  return makeChange([setValueOp(document, path, value)], 'smallerVolume', { mb: value }, size)
 }
 
 /** Lowers the demand to the free resources of an agent; null if these are too few for the program. */
-function reduceDemand(problem: Case, source: AppSource, resources: string): Change | null {
+function reduceDemand(problem: WaitProblem, source: AppSource, resources: string): Change | null {
   const free = quantities(resourcesOf(resources).filter(({ source }) => source === undefined))
   const { demand } = problem.pending
   if (!demand || demand.disks.length > 0) return null
@@ -57,29 +65,29 @@ function reduceDemand(problem: Case, source: AppSource, resources: string): Chan
   const operations = short.flatMap((name) =>
     source.podPath
       ? shrinkContainers(problem.document, source, name, (demand.scalars[name] - freeMilli(name)) / 1000)
-      : [setting(problem.document, source.pathOf(name), freeMilli(name) / 1000)],
+      : [setValueOp(problem.document, source.pathOf(name), freeMilli(name) / 1000)],
   )
   const size = short.reduce((sum, name) => sum + 1 - freeMilli(name) / demand.scalars[name], 0)
   const asked = short.map((name) => `${name}:${formatMilli(freeMilli(name))}`).join(';')
-  return change(operations, 'ask', { resources: asked }, size)
+  return makeChange(operations, 'ask', { resources: asked }, size)
 }
 
-export function lowerDemands(problem: Case): readonly Change[] {
+export function lowerDemands(problem: WaitProblem): readonly Change[] {
   const { source, explanation } = problem
   if (!source) return []
   const near = explanation.agents.filter(
     ({ standing, misfits }) =>
-      standing === 'active' && misfits.length > 0 && misfits.every(({ reason }) => shortResource(reason)),
+      standing === 'active' && misfits.length > 0 && misfits.every(({ reason }) => insufficientResource(reason)),
   )
   return near.flatMap(({ free }) => reduceDemand(problem, source, free) ?? [])
 }
 
 /** Moves volumes from path and mount disks to the root disk, without the keys that only those disks have. */
-function onRootDisk({ document, pending }: Case, source: AppSource): readonly Change[] {
+function onRootDisk({ document, pending }: WaitProblem, source: AppSource): readonly Change[] {
   const operations = volumesOf(source).flatMap(({ path, type, size }) =>
-    type === 'path' || type === 'mount' ? [setting(document, path, { type: 'root', size })] : [],
+    type === 'path' || type === 'mount' ? [setValueOp(document, path, { type: 'root', size })] : [],
   )
-  return operations.length === 0 ? [] : [change(operations, 'rootVolume', { app: pending.point?.id ?? '' })]
+  return operations.length === 0 ? [] : [makeChange(operations, 'rootVolume', { app: pending.point?.id ?? '' })]
 }
 
 interface PortDocument {
@@ -90,7 +98,7 @@ interface PortDocument {
 function mappingsOf(source: AppSource): readonly (PortDocument & { readonly path: Path })[] {
   if (source.podPath)
     return containersOf(source).flatMap(({ values, path }) =>
-      listAt(values, 'endpoints').map((endpoint, k) => ({ ...endpoint, path: [...path, 'endpoints', k] })),
+      objectsAt(values, 'endpoints').map((endpoint, k) => ({ ...endpoint, path: [...path, 'endpoints', k] })),
     )
   const container = (source.values['container'] ?? {}) as {
     readonly portMappings?: readonly PortDocument[]
@@ -102,39 +110,39 @@ function mappingsOf(source: AppSource): readonly (PortDocument & { readonly path
 }
 
 /** Replaces static host ports by dynamic ones. */
-function freeHostPorts({ document }: Case, source: AppSource): readonly Change[] {
+function freeHostPorts({ document }: WaitProblem, source: AppSource): readonly Change[] {
   const fixed = mappingsOf(source).filter(({ hostPort }) => hostPort)
   if (fixed.length === 0) return []
-  const operations = fixed.map(({ path }) => setting(document, [...path, 'hostPort'], 0))
-  return [change(operations, 'anyPort', { port: fixed.map((one) => one.hostPort).join(', ') })]
+  const operations = fixed.map(({ path }) => setValueOp(document, [...path, 'hostPort'], 0))
+  return [makeChange(operations, 'anyPort', { port: fixed.map((one) => one.hostPort).join(', ') })]
 }
 
 function drop(source: AppSource, key: string, does: Change['does']): readonly Change[] {
-  return key in source.values ? [change([removal(source.pathOf(key))], does, {})] : []
+  return key in source.values ? [makeChange([removeValueOp(source.pathOf(key))], does, {})] : []
 }
 
 /** Removes the port that an app gets by default. */
-function withoutPorts({ document }: Case, source: AppSource): readonly Change[] {
+function withoutPorts({ document }: WaitProblem, source: AppSource): readonly Change[] {
   const declaresPorts = ['ports', 'portDefinitions', 'container', 'containers', 'networks'].some(
     (key) => key in source.values,
   )
   if (declaresPorts) return []
-  return [change([setting(document, source.pathOf('portDefinitions'), [])], 'noPorts', {})]
+  return [makeChange([setValueOp(document, source.pathOf('portDefinitions'), [])], 'noPorts', {})]
 }
 
 const constraintsOf = ({ values }: AppSource) => (values['constraints'] ?? []) as readonly (readonly string[])[]
 
 function dropConstraints(source: AppSource): readonly Change[] {
   return constraintsOf(source).map((constraint, k, all) => {
-    const operations = [removal([...source.pathOf('constraints'), k])]
-    return change(operations, 'dropConstraint', { constraint: constraint.join(' ') }, 1 / all.length)
+    const operations = [removeValueOp([...source.pathOf('constraints'), k])]
+    return makeChange(operations, 'dropConstraint', { constraint: constraint.join(' ') }, 1 / all.length)
   })
 }
 
 const MAX_CORRECTIONS = 2
 
 /** Gives a constraint that no agent satisfies the value of an agent with room. */
-function correctConstraints({ document, moment, explanation }: Case, source: AppSource): readonly Change[] {
+function correctConstraints({ document, moment, explanation }: WaitProblem, source: AppSource): readonly Change[] {
   const { field, needed = '' } = explanation.facts
   const k = constraintsOf(source).findIndex((one) => one[0] === field && needed.includes(one.join(':')))
   const [, operator] = constraintsOf(source)[k] ?? []
@@ -142,13 +150,13 @@ function correctConstraints({ document, moment, explanation }: Case, source: App
   const agentsWithCapacity = new Set(
     explanation.agents.flatMap(({ agent, misfits }) => (misfits.length === 1 ? agent : [])),
   )
-  const sites = agentsOf(moment).flatMap((spec) => (agentsWithCapacity.has(spec.id) ? siteOf(spec) : []))
+  const sites = agentsStartedBy(moment).flatMap((spec) => (agentsWithCapacity.has(spec.id) ? siteOf(spec) : []))
   const path = [...source.pathOf('constraints'), k, source.podPath ? 'value' : 2]
-  return valuesOf(field, sites, hostsAt(moment.scenario, moment.at))
+  return distinctFieldValues(field, sites, hostnamesAt(moment.scenario, moment.at))
     .slice(0, MAX_CORRECTIONS)
     .map((value) =>
-      change(
-        [setting(document, path, value)],
+      makeChange(
+        [setValueOp(document, path, value)],
         'correctConstraint',
         { constraint: `${field} ${operator} ${value}` },
         0.1,
@@ -156,7 +164,7 @@ function correctConstraints({ document, moment, explanation }: Case, source: App
     )
 }
 
-function otherPorts(problem: Case, source: AppSource): readonly Change[] {
+function otherPorts(problem: WaitProblem, source: AppSource): readonly Change[] {
   return [
     ...freeHostPorts(problem, source),
     ...drop(source, 'requirePorts', 'anyPort'),
@@ -165,46 +173,46 @@ function otherPorts(problem: Case, source: AppSource): readonly Change[] {
 }
 
 /** Accepts reservations that were offered but that the app does not accept. */
-function otherRoles(problem: Case, source: AppSource): readonly Change[] {
+function otherRoles(problem: WaitProblem, source: AppSource): readonly Change[] {
   const offered = problem.explanation.agents
     .flatMap(({ misfits }) => misfits.filter(({ reason }) => reason === 'UnfulfilledRole'))
     .map((misfit) => misfit.offered ?? '')
     .filter((role) => role !== '' && role !== '*')
   const taken = [...new Set(offered)].map((roles): Change => {
-    const operations = [setting(problem.document, source.pathOf('acceptedResourceRoles'), roles.split(', '))]
-    return change(operations, 'takeRole', { role: roles })
+    const operations = [setValueOp(problem.document, source.pathOf('acceptedResourceRoles'), roles.split(', '))]
+    return makeChange(operations, 'takeRole', { role: roles })
   })
   return [...drop(source, 'acceptedResourceRoles', 'anyRole'), ...taken]
 }
 
-function onGpuAgents({ document, pending }: Case, source: AppSource): readonly Change[] {
+function onGpuAgents({ document, pending }: WaitProblem, source: AppSource): readonly Change[] {
   const path = [...source.pathOf('labels'), 'GPU_SCHEDULING_BEHAVIOR']
   const facts = { app: pending.point?.id ?? '' }
-  return [change([setting(document, path, 'unrestricted')], 'gpuAgentsForApp', facts)]
+  return [makeChange([setValueOp(document, path, 'unrestricted')], 'gpuAgentsForApp', facts)]
 }
 
 /** Adds a constraint on the region, without which Marathon uses only its own. */
-function otherRegion({ document }: Case, source: AppSource, region: string): readonly Change[] {
+function otherRegion({ document }: WaitProblem, source: AppSource, region: string): readonly Change[] {
   if (region === '') return []
   const all = [...constraintsOf(source), ['@region', 'IS', region]]
   const written = source.podPath
     ? all.map(([fieldName, operator, value]) => ({ fieldName, operator, ...(value && { value }) }))
     : all
-  return [change([setting(document, source.pathOf('constraints'), written)], 'allowRegion', { region })]
+  return [makeChange([setValueOp(document, source.pathOf('constraints'), written)], 'allowRegion', { region })]
 }
 
 /**
  * Stops old instances before new ones start, so that no additional room is needed. Source:
  * docs/reference/marathon.md#rolling-upgrade.
  */
-function oldOnesFirst({ document, pending }: Case, source: AppSource): readonly Change[] {
+function oldOnesFirst({ document, pending }: WaitProblem, source: AppSource): readonly Change[] {
   if (pending.running === 0) return []
   const value = { minimumHealthCapacity: 0, maximumOverCapacity: 0 }
-  return [change([setting(document, source.pathOf('upgradeStrategy'), value)], 'oldFirst', {})]
+  return [makeChange([setValueOp(document, source.pathOf('upgradeStrategy'), value)], 'oldFirst', {})]
 }
 
 /** Changes of an app that waits for an offer. */
-export function otherDemands(problem: Case): readonly Change[] {
+export function otherDemands(problem: WaitProblem): readonly Change[] {
   const { source, pending, explanation } = problem
   if (!source || pending.kind !== 'marathon') return []
   const reasons = new Set(explanation.agents.flatMap(({ misfits }) => misfits.map(({ reason }) => reason)))
@@ -232,7 +240,11 @@ function dropUnmet(source: AppSource, unmet: string): readonly Change[] {
 }
 
 /** The changes of the app that remove one obstacle other than a lack of scalars; empty if there is none. */
-function removalOf(problem: Case, source: AppSource, { reason, needed = '', offered = '' }: Misfit): readonly Change[] {
+function removalOf(
+  problem: WaitProblem,
+  source: AppSource,
+  { reason, needed = '', offered = '' }: Misfit,
+): readonly Change[] {
   if (reason === 'UnfulfilledConstraint') return dropUnmet(source, needed)
   if (reason === 'UnfulfilledRole') return otherRoles(problem, source).slice(0, 1)
   if (reason === 'InsufficientPorts') return otherPorts(problem, source).slice(0, 1)
@@ -241,10 +253,10 @@ function removalOf(problem: Case, source: AppSource, { reason, needed = '', offe
   return reason === 'Region' ? otherRegion(problem, source, offered) : []
 }
 
-const isScalar = ({ reason, disk }: Misfit): boolean => shortResource(reason) !== undefined && disk === undefined
+const isScalar = ({ reason, disk }: Misfit): boolean => insufficientResource(reason) !== undefined && disk === undefined
 
 /** Removes all obstacles on the agent that fits best, if it has several and the app can avoid each. */
-export function allObstacles(problem: Case): readonly Change[] {
+export function allObstacles(problem: WaitProblem): readonly Change[] {
   const { source, pending, explanation } = problem
   const { closest } = explanation
   if (!source || !closest || pending.kind !== 'marathon') return []
@@ -256,5 +268,5 @@ export function allObstacles(problem: Case): readonly Change[] {
     ...ordered.map((misfit) => removalOf(problem, source, misfit)),
   ]
   const parts = removals.flat()
-  return parts.length < 2 || removals.some(({ length }) => length === 0) ? [] : [together(parts)]
+  return parts.length < 2 || removals.some(({ length }) => length === 0) ? [] : [combineChanges(parts)]
 }

@@ -1,19 +1,27 @@
 /** Changes against launches that fail before the process starts: longer timeouts, and the repair of agents. */
-import { agentsOf } from '#derive/why/candidates.ts'
+import { agentsStartedBy } from '#derive/why/agentSnapshots.ts'
 import { launchFaultsAt } from '#model/launchFaults.ts'
-import { podBehind } from '#model/marathon/podDocument.ts'
+import { embeddedPod } from '#model/marathon/podDocument.ts'
 import { expandedIds } from '#model/scenario/agent.ts'
 import type { MarathonSpec } from '#model/scenario/types.ts'
 import type { AppPoint } from '#model/trace/series.ts'
-import { containerMs, slowestContainerMs } from '../goal.ts'
-import { actionChange, type Case, type Change, frameworkIn, type Path, settings, together } from './case.ts'
+import { containerStartMs, slowestContainerMs } from '../goal.ts'
+import {
+  actionChange,
+  type WaitProblem,
+  type Change,
+  waitingFrameworkEntry,
+  type Path,
+  setValueOps,
+  combineChanges,
+} from './case.ts'
 
 const MINUTE_MS = 60_000
 /** The registration timeout that Marathon's documentation recommends for Docker images. */
 const USUAL_TIMEOUT_MS = 5 * MINUTE_MS
 
 /** The document's entries for agents, each with its path: the initial ones, and those that actions add. */
-function agentEntries({ document }: Case) {
+function agentEntries({ document }: WaitProblem) {
   const initial = document.agents.map((agent, k) => ({ agent, path: ['agents', k] }))
   const added = (document.actions ?? []).flatMap((action, k) =>
     action.do === 'addAgent' ? [{ agent: action.agent, path: ['actions', k, 'agent'] }] : [],
@@ -22,11 +30,11 @@ function agentEntries({ document }: Case) {
 }
 
 /** Paths of the registration timeouts that end before the app's container has started on their agent. */
-function shortAgentTimeouts(problem: Case, app: AppPoint): readonly Path[] {
+function shortAgentTimeouts(problem: WaitProblem, app: AppPoint): readonly Path[] {
   // The executor of a pod registers before its images are pulled.
-  if (podBehind(app.app) !== null) return []
-  const agents = agentsOf(problem.moment).filter(
-    (one) => one.flags.executorRegistrationTimeoutMs <= containerMs(app, one),
+  if (embeddedPod(app.app) !== null) return []
+  const agents = agentsStartedBy(problem.moment).filter(
+    (one) => one.flags.executorRegistrationTimeoutMs <= containerStartMs(app, one),
   )
   const ids = new Set(agents.map(({ id }) => id))
   // The agents of an entry with a `count` are equal, so the first stands for all.
@@ -36,17 +44,17 @@ function shortAgentTimeouts(problem: Case, app: AppPoint): readonly Path[] {
 }
 
 /** Paths of Marathon's launch timeouts that end within a time. */
-function shortMarathonTimeouts(problem: Case, { flags }: MarathonSpec, withinMs: number): readonly Path[] {
+function shortMarathonTimeouts(problem: WaitProblem, { flags }: MarathonSpec, withinMs: number): readonly Path[] {
   return (['taskLaunchConfirmTimeoutMs', 'taskLaunchTimeoutMs'] as const)
     .filter((flag) => flags[flag] <= withinMs)
-    .map((flag) => ['frameworks', frameworkIn(problem).index, 'flags', flag])
+    .map((flag) => ['frameworks', waitingFrameworkEntry(problem).index, 'flags', flag])
 }
 
 /**
  * Raises, in one change, every timeout that the slowest launch outlasts: to twice its time in whole minutes, and at
  * least to the usual one. For a pull of 200 s, the agents' 1 minute becomes 7, and Marathon's 5 minutes stay.
  */
-export function longerTimeouts(problem: Case): readonly Change[] {
+export function longerTimeouts(problem: WaitProblem): readonly Change[] {
   const { point: app, framework } = problem.pending
   const marathon = problem.moment.scenario.frameworks.find(({ id }) => id === framework)
   if (!app || marathon?.kind !== 'marathon') return []
@@ -61,16 +69,16 @@ export function longerTimeouts(problem: Case): readonly Change[] {
     .map(({ does, paths }) => ({
       does,
       facts: { ms, framework },
-      operations: settings(problem.document, paths, ms),
+      operations: setValueOps(problem.document, paths, ms),
       size: 1,
     }))
   const endsFailures =
     app.failures?.kind === 'register' || app.failures?.kind === 'overdue' || problem.explanation.facts.how === 'aborts'
-  return parts.length === 0 ? [] : [{ ...together(parts), size: 1, endsFailures }]
+  return parts.length === 0 ? [] : [{ ...combineChanges(parts), size: 1, endsFailures }]
 }
 
 /** Ends a `failLaunches` of all agents; repairs or avoids a single faulty agent. A fault of one app is the app's own. */
-export function repairLaunches(problem: Case): readonly Change[] {
+export function repairLaunches(problem: WaitProblem): readonly Change[] {
   const { framework, point: app, kind } = problem.pending
   const faults = launchFaultsAt(problem.moment.scenario.actions, problem.moment.at).filter(
     (fault) => fault.app === undefined,
@@ -78,7 +86,7 @@ export function repairLaunches(problem: Case): readonly Change[] {
   if (!app || faults.length === 0) return []
   // After many failures, Marathon would wait for minutes before it tries the repaired agent.
   const retry = actionChange(problem, 'resetDelay', { do: 'resetDelay', framework, app: app.id }, 0)
-  const withRetry = (change: Change): Change => (kind === 'marathon' ? together([change, retry]) : change)
+  const withRetry = (change: Change): Change => (kind === 'marathon' ? combineChanges([change, retry]) : change)
   const faulty = faults.map(({ agent }) => agent)
   if (faulty.includes(undefined)) return [withRetry(actionChange(problem, 'repairLaunches', { do: 'repairLaunches' }))]
   // Of several faulty agents, the one on which the app failed last.

@@ -4,7 +4,7 @@ import { podOfAction } from '#model/marathon/podDocument.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { type Case, type Change, change, setting } from './case.ts'
+import { type WaitProblem, type Change, makeChange, setValueOp } from './case.ts'
 
 /** Maximum time between a request and Marathon's answer. */
 export const ANSWER_MS = 1000
@@ -29,7 +29,7 @@ export function actionsRefusedByLock({ actions = [] }: ScenarioDocument, moment:
 }
 
 /** Sends the newest refused change of the app again, with `force`. */
-export function forceLockedChange({ document, moment, pending }: Case): readonly Change[] {
+export function forceLockedChange({ document, moment, pending }: WaitProblem): readonly Change[] {
   const app = pending.point?.id
   const index = actionsRefusedByLock(document, moment).findLast((k) => {
     const action = document.actions?.[k] ?? {}
@@ -39,7 +39,7 @@ export function forceLockedChange({ document, moment, pending }: Case): readonly
   if (index === undefined) return []
   const operation =
     document.actions?.[index]?.do === 'request'
-      ? setting(document, ['actions', index, 'query', 'force'], 'true')
-      : setting(document, ['actions', index, 'force'], true)
-  return [change([operation], 'force', {}, 0.1)]
+      ? setValueOp(document, ['actions', index, 'query', 'force'], 'true')
+      : setValueOp(document, ['actions', index, 'force'], true)
+  return [makeChange([operation], 'force', {}, 0.1)]
 }

@@ -1,8 +1,8 @@
 /** Proposes more memory for processes that use more than they may. */
 import type { Fields } from '#base/json.ts'
 import { behaviorsOf } from '#derive/why/failures.ts'
-import { docAt, textAt } from '#model/import/dump/values.ts'
-import { type Case, type Change, type Path, setting, together } from './case.ts'
+import { objectAt, textAt } from '#model/import/dump/values.ts'
+import { type WaitProblem, type Change, type Path, setValueOp, combineChanges } from './case.ts'
 import { anotherAgent, withAgent } from './cluster.ts'
 import { amountOf, containersOf } from './pod.ts'
 
@@ -25,14 +25,14 @@ interface Overuse extends Process {
   readonly hasLimit: boolean
 }
 
-function processesOf({ source, pending: { demand } }: Case): readonly Process[] {
+function processesOf({ source, pending: { demand } }: WaitProblem): readonly Process[] {
   if (!source || !demand) return []
   if (source.podPath)
     return containersOf(source).map((container) => ({
       container: textAt(container.values, 'name'),
       requestedMb: amountOf(container, 'mem'),
       requestPath: [...container.path, 'resources', 'mem'],
-      limits: docAt(container.values, 'resourceLimits'),
+      limits: objectAt(container.values, 'resourceLimits'),
       limitsPath: [...container.path, 'resourceLimits'],
     }))
   return [
@@ -40,14 +40,14 @@ function processesOf({ source, pending: { demand } }: Case): readonly Process[] 
       container: '',
       requestedMb: demand.scalars.mem / 1000,
       requestPath: source.pathOf('mem'),
-      limits: docAt(source.values, 'resourceLimits'),
+      limits: objectAt(source.values, 'resourceLimits'),
       limitsPath: source.pathOf('resourceLimits'),
     },
   ]
 }
 
 /** A leak is left out, because no amount is enough for it. */
-function overusesOf(problem: Case): readonly Overuse[] {
+function overusesOf(problem: WaitProblem): readonly Overuse[] {
   const behaviors = problem.pending.point ? behaviorsOf(problem.moment, problem.pending.point) : []
   return processesOf(problem).flatMap((process, k) => {
     const usedMb = behaviors[k]?.memoryMb ?? 0
@@ -62,19 +62,19 @@ function withMargin(mb: number): number {
   return Math.ceil((mb * MARGIN) / STEP_MB) * STEP_MB
 }
 
-function raiseMemory({ document }: Case, overuses: readonly Overuse[], round: (mb: number) => number): Change {
+function raiseMemory({ document }: WaitProblem, overuses: readonly Overuse[], round: (mb: number) => number): Change {
   const changes = overuses.map(({ container, usedMb, hasLimit, requestPath, limitsPath }): Change => {
     const mb = round(usedMb)
-    const operation = setting(document, hasLimit ? [...limitsPath, 'mem'] : requestPath, mb)
+    const operation = setValueOp(document, hasLimit ? [...limitsPath, 'mem'] : requestPath, mb)
     const how = [...(hasLimit ? ['limit'] : []), ...(container === '' ? [] : ['container'])].join('.')
     const facts = { mb, ...(how === '' ? {} : { how }), ...(container === '' ? {} : { container }) }
     return { operations: [operation], size: 1, does: 'moreMemory', facts }
   })
-  return { ...together(changes), size: 1 }
+  return { ...combineChanges(changes), size: 1 }
 }
 
 /** The case in which all instances wait for an offer with the higher requests. A higher limit needs no larger offer. */
-function needingMore(problem: Case, overuses: readonly Overuse[]): Case {
+function needingMore(problem: WaitProblem, overuses: readonly Overuse[]): WaitProblem {
   const { demand, wanted } = problem.pending
   const requests = overuses.filter(({ hasLimit }) => !hasLimit)
   const addedMb = requests.reduce((sum, { usedMb, requestedMb }) => sum + withMargin(usedMb) - requestedMb, 0)
@@ -86,7 +86,7 @@ function needingMore(problem: Case, overuses: readonly Overuse[]): Case {
 }
 
 /** Three attempts, of which the first that works counts: with a margin, exactly what is used, with another agent. */
-export function moreMemory(problem: Case): readonly Change[] {
+export function moreMemory(problem: WaitProblem): readonly Change[] {
   const overuses = overusesOf(problem)
   if (overuses.length === 0) return []
   const generous = raiseMemory(problem, overuses, withMargin)

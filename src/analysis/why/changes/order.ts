@@ -1,10 +1,10 @@
 /** Sorts the proposed fixes for a wait, the least invasive first. `does` names the kind of a change. */
 import type { PatchOperation } from '#model/patch.ts'
-import type { Deed } from '#model/questions.ts'
+import type { FixKind } from '#model/questions.ts'
 import type { Change } from './case.ts'
 
 /** Below 0: keeps what the user asked for and removes the cause. Above 0: gives up a safeguard. */
-const RANKS: Readonly<Partial<Record<Deed, number>>> = {
+const RANKS: Readonly<Partial<Record<FixKind, number>>> = {
   moreMemory: -1,
   moreMemoryAndAdd: -1,
   longerRegistration: -1,
@@ -43,7 +43,7 @@ function rewrites({ operations }: Change): number {
  * Sorts by rank, number of operations and relative size; of equal ones, that which acts now comes first. Removes
  * duplicates: three equal agents lead to the same change.
  */
-export function inOrder(changes: readonly Change[]): readonly Change[] {
+export function sortChanges(changes: readonly Change[]): readonly Change[] {
   const distinct = new Map(changes.map((change) => [JSON.stringify(change.operations), change]))
   return [...distinct.values()]
     .map((change) => ({ ...change, operations: withOneList(change.operations) }))

@@ -1,12 +1,12 @@
 /** Locates a pod's settings in the scenario document, so that fixes can patch pods as well as apps. */
 import type { Fields } from '#base/json.ts'
 import type { ScalarName } from '#model/shortages.ts'
-import { docAt, listAt, numberOf, textAt } from '#model/import/dump/values.ts'
+import { objectAt, objectsAt, numberOf, textAt } from '#model/import/dump/values.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import { podOfAction } from '#model/marathon/podDocument.ts'
 import type { PatchOperation } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { type Path, setting } from './case.ts'
+import { type Path, setValueOp } from './case.ts'
 import type { AppSource } from './source.ts'
 
 /** Keys of an app that a pod has in another place. */
@@ -19,8 +19,8 @@ const POD_KEYS: Readonly<Record<string, Path>> = {
 }
 
 function sourceOf(pod: Fields, path: Path): AppSource {
-  const placement = docAt(pod['scheduling'], 'placement')
-  const constraints = listAt(placement, 'constraints').map((one) =>
+  const placement = objectAt(pod['scheduling'], 'placement')
+  const constraints = objectsAt(placement, 'constraints').map((one) =>
     ['fieldName', 'operator', 'value'].flatMap((key) => textAt(one, key) || []),
   )
   const values = { ...pod, ...placement, constraints }
@@ -35,7 +35,7 @@ export function sourceOfPod(
   refused: readonly number[] = [],
 ): AppSource | null {
   const stored = frameworks.flatMap((framework, index) =>
-    listAt(framework, 'pods').map((pod, k) => ({ pod, path: ['frameworks', index, 'pods', k] })),
+    objectsAt(framework, 'pods').map((pod, k) => ({ pod, path: ['frameworks', index, 'pods', k] })),
   )
   const sent = actions.flatMap((action, index) => {
     const pod = action.atMs <= at && !refused.includes(index) ? podOfAction(action) : null
@@ -52,14 +52,14 @@ export interface ContainerSource {
 
 /** Empty for an app. */
 export function containersOf({ values, pathOf, podPath }: AppSource): readonly ContainerSource[] {
-  const containers = podPath ? listAt(values, 'containers') : []
+  const containers = podPath ? objectsAt(values, 'containers') : []
   return containers.map((own, k) => ({ values: own, path: [...pathOf('containers'), k] }))
 }
 
 const DEFAULT_AMOUNTS: Readonly<Record<ScalarName, number>> = { cpus: 1, mem: 128, disk: 0, gpus: 0 }
 
 export function amountOf({ values }: ContainerSource, name: ScalarName): number {
-  return numberOf(docAt(values, 'resources')[name]) ?? DEFAULT_AMOUNTS[name]
+  return numberOf(objectAt(values, 'resources')[name]) ?? DEFAULT_AMOUNTS[name]
 }
 
 /** Takes `missing` from the containers, from each by its share. */
@@ -74,6 +74,6 @@ export function shrinkContainers(
   const unit = name === 'cpus' ? 1000 : 1
   return containers.map((container) => {
     const exact = (amountOf(container, name) * (total - missing)) / total
-    return setting(document, [...container.path, 'resources', name], Math.floor(exact * unit + 1e-6) / unit)
+    return setValueOp(document, [...container.path, 'resources', name], Math.floor(exact * unit + 1e-6) / unit)
   })
 }

@@ -1,13 +1,21 @@
 /** Proposes changes of an app that its scheduler refused or never received. */
-import { runningScheduler } from '#derive/why/moment.ts'
-import { acting, type Case, type Change, change, frameworkIn, removal, setting } from './case.ts'
+import { runningScheduler } from '#derive/why/connections.ts'
+import {
+  addActionOp,
+  type WaitProblem,
+  type Change,
+  makeChange,
+  waitingFrameworkEntry,
+  removeValueOp,
+  setValueOp,
+} from './case.ts'
 import { gpuSupport } from './scheduler.ts'
 
 /** Keys that an app cannot do without. */
 const NEEDED: ReadonlySet<string> = new Set(['', 'id', 'cmd', 'args', 'container', 'containers', 'instances'])
 
 /** The action that submitted the app, without its time; null if none did. */
-function submissionOf({ document, source }: Case): object | null {
+function submissionOf({ document, source }: WaitProblem): object | null {
   const [key, index] = source?.pathOf('id') ?? []
   const action = key === 'actions' ? document.actions?.[Number(index)] : undefined
   if (!action) return null
@@ -16,44 +24,44 @@ function submissionOf({ document, source }: Case): object | null {
 }
 
 /** Repeats the newest submission to a running scheduler. */
-export function submitAgain(problem: Case): readonly Change[] {
+export function submitAgain(problem: WaitProblem): readonly Change[] {
   const { framework } = problem.pending
   const submission = submissionOf(problem)
   if (!submission) return []
   if (runningScheduler(problem.moment, framework) !== null)
-    return [change([acting(problem, submission)], 'submitAgain', { framework })]
-  const restart = acting(problem, { do: 'restartScheduler', framework })
-  return [change([restart, acting(problem, submission, 2000)], 'restartAndSubmit', { framework })]
+    return [makeChange([addActionOp(problem, submission)], 'submitAgain', { framework })]
+  const restart = addActionOp(problem, { do: 'restartScheduler', framework })
+  return [makeChange([restart, addActionOp(problem, submission, 2000)], 'restartAndSubmit', { framework })]
 }
 
 /**
  * Restarts a framework that the master has removed and therefore refuses: it returns with an empty store, and
  * without its apps.
  */
-export function restartAsNewFramework(problem: Case): readonly Change[] {
+export function restartAsNewFramework(problem: WaitProblem): readonly Change[] {
   const { moment, pending, explanation } = problem
   if (explanation.why !== 'SchedulerGone' || explanation.facts['how'] !== 'removed') return []
   const { framework, point } = pending
   const crash =
-    runningScheduler(moment, framework) === null ? [] : [acting(problem, { do: 'crashScheduler', framework })]
-  const restart = acting(problem, { do: 'restartScheduler', framework, forgets: true }, 1000)
+    runningScheduler(moment, framework) === null ? [] : [addActionOp(problem, { do: 'crashScheduler', framework })]
+  const restart = addActionOp(problem, { do: 'restartScheduler', framework, forgets: true }, 1000)
   const facts = { framework }
-  if (!point) return [change([...crash, restart], 'restartAnew', facts)]
+  if (!point) return [makeChange([...crash, restart], 'restartAnew', facts)]
   const submission = submissionOf(problem)
   if (!submission) return []
-  return [change([...crash, restart, acting(problem, submission, 3000)], 'restartAnewAndSubmit', facts)]
+  return [makeChange([...crash, restart, addActionOp(problem, submission, 3000)], 'restartAnewAndSubmit', facts)]
 }
 
 /** Sets a role of its own for the framework, because volumes cannot be reserved for the unreserved role. */
-function ownRole(problem: Case): readonly Change[] {
+function ownRole(problem: WaitProblem): readonly Change[] {
   const { framework } = problem.pending
   const role = 'apps'
-  const operations = [setting(problem.document, ['frameworks', frameworkIn(problem).index, 'role'], role)]
-  return [change(operations, 'joinRole', { framework, role })]
+  const operations = [setValueOp(problem.document, ['frameworks', waitingFrameworkEntry(problem).index, 'role'], role)]
+  return [makeChange(operations, 'joinRole', { framework, role })]
 }
 
 /** Removes the key that the refusal names, or enables the missing feature. */
-export function fixRefusedApp(problem: Case): readonly Change[] {
+export function fixRefusedApp(problem: WaitProblem): readonly Change[] {
   const { explanation, source } = problem
   const { message = '', paths = '' } = explanation.facts
   if (!source) return []
@@ -64,5 +72,5 @@ export function fixRefusedApp(problem: Case): readonly Change[] {
     .map((path) => path.replace(/^\//, '').replace(/\(\d+\).*|\/.*/, ''))
   return [...new Set(keys)]
     .filter((key) => !NEEDED.has(key) && key in source.values)
-    .map((key) => change([removal(source.pathOf(key))], 'leaveOut', { key }))
+    .map((key) => makeChange([removeValueOp(source.pathOf(key))], 'leaveOut', { key }))
 }

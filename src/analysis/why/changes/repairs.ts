@@ -4,22 +4,30 @@
  * see whether it helps.
  */
 import { historyOf } from '#derive/history/history.ts'
-import { masterViewOf, runningScheduler, stateOf } from '#derive/why/moment.ts'
+import { stateInMaster, runningScheduler, machineStateAt } from '#derive/why/connections.ts'
 import { maintenanceOf } from '#derive/why/maintenance.ts'
-import { agentsOf, hasLeft, candidatesOf } from '#derive/why/candidates.ts'
-import { podBehind } from '#model/marathon/podDocument.ts'
-import { acting, actionChange, type Case, type Change, change, setting, together } from './case.ts'
+import { agentsStartedBy, hasLeftCluster, agentSnapshots } from '#derive/why/agentSnapshots.ts'
+import { embeddedPod } from '#model/marathon/podDocument.ts'
+import {
+  addActionOp,
+  actionChange,
+  type WaitProblem,
+  type Change,
+  makeChange,
+  setValueOp,
+  combineChanges,
+} from './case.ts'
 
 /** Heals the cut links, with the names of the action that cut them. */
-function linkRepairs(problem: Case): readonly Change[] {
+function linkRepairs(problem: WaitProblem): readonly Change[] {
   const { document, moment } = problem
   const found = new Map<string, Change>()
   for (const action of document.actions ?? []) {
     if (action.atMs > moment.at || (action.do !== 'cutLink' && action.do !== 'cutOneWay')) continue
     const [a, b] = action.do === 'cutLink' ? action.between : [action.from, action.to]
     if (historyOf(moment).links.cutAt([a], [b], moment.ordinal) === null) continue
-    const operations = [acting(problem, { do: 'healLink', between: [a, b] })]
-    found.set([a, b].toSorted().join(' '), change(operations, 'healLink', { one: a, other: b }))
+    const operations = [addActionOp(problem, { do: 'healLink', between: [a, b] })]
+    found.set([a, b].toSorted().join(' '), makeChange(operations, 'healLink', { one: a, other: b }))
   }
   return [...found.values()]
 }
@@ -28,36 +36,36 @@ function linkRepairs(problem: Case): readonly Change[] {
  * Restarts a scheduler that the master has removed, because it does not detect this itself: the new process
  * registers again. Without a failover timeout, the old id ended with the old process.
  */
-function registerAgain(problem: Case): readonly Change[] {
+function registerAgain(problem: WaitProblem): readonly Change[] {
   const { framework } = problem.pending
   const spec = problem.moment.scenario.frameworks.find(({ id }) => id === framework)
   const forgets = spec?.kind === 'batch' && spec.failoverTimeoutMs === 0 ? { forgets: true } : {}
   const cuts = linkRepairs(problem).flatMap(({ operations }) => operations)
-  const crash = acting(problem, { do: 'crashScheduler', framework })
-  const restart = acting(problem, { do: 'restartScheduler', framework, ...forgets }, 1000)
+  const crash = addActionOp(problem, { do: 'crashScheduler', framework })
+  const restart = addActionOp(problem, { do: 'restartScheduler', framework, ...forgets }, 1000)
   const does = cuts.length > 0 ? 'healAndRestart' : 'restartScheduler'
-  return [change([...cuts, crash, restart], does, { framework })]
+  return [makeChange([...cuts, crash, restart], does, { framework })]
 }
 
-export function restartApp(problem: Case): Change {
+export function restartApp(problem: WaitProblem): Change {
   const { framework, point } = problem.pending
   const app = point?.id ?? ''
-  return change([acting(problem, { do: 'restartApp', framework, app, force: true })], 'restartApp', { app })
+  return makeChange([addActionOp(problem, { do: 'restartApp', framework, app, force: true })], 'restartApp', { app })
 }
 
 /** Restarts an agent, which then reports its tasks to the master: a launch that never arrived is detected as lost. */
-function relaunches(problem: Case): readonly Change[] {
+function relaunches(problem: WaitProblem): readonly Change[] {
   const { facts } = problem.explanation
   const { agent, how } = facts
   const { kind } = problem.pending
   if (typeof agent !== 'string' || (how !== 'unheard' && how !== 'launching')) return []
   const cuts = linkRepairs(problem).flatMap(({ operations }) => operations)
   // The state is '' while the agent's process is not running.
-  const isUp = stateOf(problem.moment, agent).state !== ''
-  const crash = isUp ? [acting(problem, { do: 'crashAgent', agent })] : []
-  const restart = acting(problem, { do: 'restartAgent', agent }, isUp ? 1000 : 0)
+  const isUp = machineStateAt(problem.moment, agent).state !== ''
+  const crash = isUp ? [addActionOp(problem, { do: 'crashAgent', agent })] : []
+  const restart = addActionOp(problem, { do: 'restartAgent', agent }, isUp ? 1000 : 0)
   const does = cuts.length > 0 ? 'healAndRestartAgent' : 'restartAgent'
-  const relaunch = change([...cuts, ...crash, restart], does, { agent })
+  const relaunch = makeChange([...cuts, ...crash, restart], does, { agent })
   // The master may not know the launch either; it reports this when it is asked to kill the task.
   return kind === 'marathon' && how === 'unheard' ? [relaunch, restartApp(problem)] : [relaunch]
 }
@@ -66,58 +74,58 @@ function relaunches(problem: Case): readonly Change[] {
  * Ends the maintenance. Marathon has declined the agent for minutes, and requests it again only when a new app is
  * submitted.
  */
-function maintenanceEnds(problem: Case, agent: string): readonly Change[] {
+function maintenanceEnds(problem: WaitProblem, agent: string): readonly Change[] {
   const { framework, point } = problem.pending
   const { window, isDown } = maintenanceOf(problem.moment, agent)
   if (isDown && window === null) return [actionChange(problem, 'restartAgent', { do: 'restartAgent', agent })]
-  const ends = acting(problem, { do: isDown ? 'stopMaintenance' : 'cancelMaintenance', agent })
+  const ends = addActionOp(problem, { do: isDown ? 'stopMaintenance' : 'cancelMaintenance', agent })
   const app = point?.id ?? ''
   const then = isDown ? { do: 'restartAgent', agent } : { do: 'restartApp', framework, app, force: true }
-  const later = acting(problem, then, 1000)
+  const later = addActionOp(problem, then, 1000)
   // Marathon cannot restart a pod, which has to wait until the decline filter expires.
-  if (!isDown && podBehind(point?.app)) return [change([ends], 'cancelMaintenance', { agent, how: 'only' })]
+  if (!isDown && embeddedPod(point?.app)) return [makeChange([ends], 'cancelMaintenance', { agent, how: 'only' })]
   const does = isDown ? 'endMaintenance' : 'cancelMaintenance'
   return [{ operations: [ends, later], size: 1, does, facts: isDown ? { agent } : { agent, app } }]
 }
 
 /** Repairs agents that are not offered, or that have instances but are unreachable. */
-function agentRepairs(problem: Case): readonly Change[] {
+function agentRepairs(problem: WaitProblem): readonly Change[] {
   const { moment, pending, document } = problem
   const used = new Set(pending.placed.map(({ agent }) => agent))
-  return candidatesOf(moment, pending.framework, null).flatMap(({ agent, standing }): readonly Change[] => {
+  return agentSnapshots(moment, pending.framework, null).flatMap(({ agent, standing }): readonly Change[] => {
     if (pending.unmatched === 0 && !used.has(agent)) return []
     if (standing === 'deactivated' || standing === 'draining')
       return [actionChange(problem, 'reactivateAgent', { do: 'reactivateAgent', agent })]
     if (standing === 'maintenance' || standing === 'down') return maintenanceEnds(problem, agent)
-    if (standing === 'unreachable' && stateOf(moment, agent).state === '')
+    if (standing === 'unreachable' && machineStateAt(moment, agent).state === '')
       return [actionChange(problem, 'restartAgent', { do: 'restartAgent', agent })]
     if (standing !== 'unlisted') return []
     const listed = [...(moment.scenario.master.whitelist ?? []), agent]
-    return [change([setting(document, ['master', 'whitelist'], listed)], 'listAgent', { agent })]
+    return [makeChange([setValueOp(document, ['master', 'whitelist'], listed)], 'listAgent', { agent })]
   })
 }
 
 /** Restarts agents that were shut down; those marked gone cannot return. */
-function agentRestarts(problem: Case): readonly Change[] {
+function agentRestarts(problem: WaitProblem): readonly Change[] {
   const { moment, pending } = problem
   if (pending.unmatched === 0) return []
-  return agentsOf(moment).flatMap(({ id }) => {
-    const isGone = /[gG]one$/.test(masterViewOf(moment, 'agent', id).state ?? '')
-    const comesBack = hasLeft(moment, id) && !isGone
+  return agentsStartedBy(moment).flatMap(({ id }) => {
+    const isGone = /[gG]one$/.test(stateInMaster(moment, 'agent', id).state ?? '')
+    const comesBack = hasLeftCluster(moment, id) && !isGone
     return comesBack ? [actionChange(problem, 'restartAgent', { do: 'restartAgent', agent: id })] : []
   })
 }
 
 /** Restarts the crashed daemons of BCS, without which no process starts on their agents. */
-function daemonRestarts(problem: Case): readonly Change[] {
-  const down = agentsOf(problem.moment).filter(
-    ({ id }) => problem.pending.kind === 'bcs' && stateOf(problem.moment, `daemon:${id}`).state === '',
+function daemonRestarts(problem: WaitProblem): readonly Change[] {
+  const down = agentsStartedBy(problem.moment).filter(
+    ({ id }) => problem.pending.kind === 'bcs' && machineStateAt(problem.moment, `daemon:${id}`).state === '',
   )
   return down.map(({ id }) => actionChange(problem, 'restartDaemon', { do: 'restartDaemon', agent: id }))
 }
 
 /** All repairs, which are tried before other changes. */
-export function repairs(problem: Case): readonly Change[] {
+export function repairs(problem: WaitProblem): readonly Change[] {
   const { moment, pending, explanation } = problem
   const { framework } = pending
   // Marathon refuses to register anew while it has instances in its store. Source: MesosSchedulerDriverFactory.scala.
@@ -133,7 +141,7 @@ export function repairs(problem: Case): readonly Change[] {
   return [
     ...restarts,
     // With overlapping faults, the restart only uncovers the next one; without it, no repair removes the cause.
-    ...others.map((other) => (restarts[0] ? together([restarts[0], other]) : other)),
+    ...others.map((other) => (restarts[0] ? combineChanges([restarts[0], other]) : other)),
     ...(explanation.why === 'MasterUnreachable' || isUnanswered ? registerAgain(problem) : []),
     ...relaunches(problem),
     ...agentRestarts(problem),

@@ -7,14 +7,14 @@ import { podRequest } from '#model/marathon/podDocument.ts'
 import { applyPatch, type PatchOperation } from '#model/patch.ts'
 import { pointer, valueAt } from '#model/pointer.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
-import { acting, type Case, type Change, type Path } from './case.ts'
+import { addActionOp, type WaitProblem, type Change, type Path } from './case.ts'
 import { sourceOfApp } from './source.ts'
 
 /** Values with which an update removes a key. */
 const REMOVED: Fields = { constraints: [], healthChecks: [], readinessChecks: [], requirePorts: false }
 
 /** The action that an operation adds, or null. */
-function actionOf(problem: Case, operation: PatchOperation): Fields | null {
+function actionOf(problem: WaitProblem, operation: PatchOperation): Fields | null {
   if (operation.op !== 'add') return null
   if (operation.path === '/agents/-')
     return { atMs: Math.ceil(problem.moment.at), do: 'addAgent', agent: operation.value }
@@ -23,7 +23,11 @@ function actionOf(problem: Case, operation: PatchOperation): Fields | null {
 }
 
 /** A forced replacement of the pod by its changed document; null if the operations change anything else. */
-function replacementOf({ document, moment, pending }: Case, podPath: Path, operations: readonly PatchOperation[]) {
+function replacementOf(
+  { document, moment, pending }: WaitProblem,
+  podPath: Path,
+  operations: readonly PatchOperation[],
+) {
   const isOwn = operations.every(({ path }) => path.startsWith(`${pointer(...podPath)}/`))
   const patched = isOwn ? applyPatch(document, operations) : null
   if (!patched?.ok) return null
@@ -37,7 +41,7 @@ function replacementOf({ document, moment, pending }: Case, podPath: Path, opera
 }
 
 /** A forced update with the effect of operations on the app's document; null if they change anything else. */
-function updateOf(problem: Case, operations: readonly PatchOperation[]): Fields | null {
+function updateOf(problem: WaitProblem, operations: readonly PatchOperation[]): Fields | null {
   const { document, moment, pending, source } = problem
   const id = pending.point?.id
   if (!source || id === undefined || pending.kind !== 'marathon') return null
@@ -56,14 +60,14 @@ function updateOf(problem: Case, operations: readonly PatchOperation[]): Fields 
 }
 
 /** Null if no action has the change's effect, as for a flag. */
-export function asActions(problem: Case, change: Change): Change | null {
+export function asActions(problem: WaitProblem, change: Change): Change | null {
   const actions = change.operations.map((operation) => actionOf(problem, operation)).filter((action) => action !== null)
   const others = change.operations.filter((operation) => actionOf(problem, operation) === null)
   const update = others.length === 0 ? null : updateOf(problem, others)
   if (update === null && others.length > 0) return null
   // The run has handled the moment's own millisecond.
   const operations = [...(update ? [update] : []), ...actions].map((action) =>
-    acting(problem, { ...action, atMs: Number(action['atMs']) + 1 }),
+    addActionOp(problem, { ...action, atMs: Number(action['atMs']) + 1 }),
   )
   return { ...change, operations }
 }

@@ -1,8 +1,8 @@
 /** What each cause of a wait claims, with its facts, checked against the simulator's own state. */
-import { valuesIn } from '#base/window.ts'
+import { windowValues } from '#base/window.ts'
 import type { AgentAvailability, Why, WhyFacts } from '#model/questions.ts'
 import { resourcesOf, scalarMilli, toMilli } from '#model/resources.ts'
-import { shortResource } from '#model/shortages.ts'
+import { insufficientResource } from '#model/shortages.ts'
 import type { NoMatchReason } from '#model/trace/series.ts'
 import { type AgentData, executorMachine, executorsOf } from '#sim/components/agent/data.ts'
 import type { AllocatorData } from '#sim/components/allocator/data.ts'
@@ -20,7 +20,7 @@ export const NEVER = {
 } as const satisfies Partial<Record<Why, string>>
 
 const amount = (text = ''): number => toMilli(Number(text))
-const recordOf = ({ master }: World, agent = '') => master.agentAt.get(agent)
+const recordOf = ({ master }: World, agent = '') => master.agentsByName.get(agent)
 const instanceWith = ({ instances }: World, task?: string) => instances.find((one) => one.task?.id === task)
 
 /** No agent fits, and the scheduler would give this reason on the named one. */
@@ -62,7 +62,7 @@ function isShort(world: World, resource: string, facts: WhyFacts): boolean {
   if (!world.fitsNowhere || (oldOn && !world.instances.some(({ task }) => task?.placement.agent === oldOn)))
     return false
   const named = recordOf(world, agent)
-  const compared = near === undefined ? resource : shortResource(near)
+  const compared = near === undefined ? resource : insufficientResource(near)
   if (named && compared && !disk && world.freeOn(named, compared) !== amount(offered)) return false
   if (together ?? near) return together !== undefined && isShortOfAll(world, facts)
   if (disk) return true
@@ -110,8 +110,9 @@ function isUnreachable(world: World, { agent = '', how, task, untilMs = 0 }: Why
   const { lostSince = null, reservation, spec } = instanceWith(world, task) ?? {}
   const strategy = spec?.app.unreachableStrategy
   const isGivenUp =
-    [...world.master.unreachable.keys(), ...world.master.gone].some((id) => world.master.names.get(id) === agent) &&
-    !recordOf(world, agent)
+    [...world.master.unreachable.keys(), ...world.master.gone].some(
+      (id) => world.master.agentNames.get(id) === agent,
+    ) && !recordOf(world, agent)
   if (how === 'missed') return !isAlive(world.view, task)
   if (how === 'unreported') return !world.isReachable(agent) && !recordOf(world, agent) && lostSince === null
   if (how === undefined || how === 'launching') return !world.isReachable(agent) && !isGivenUp && lostSince === null
@@ -156,7 +157,7 @@ const CLAIMS: Readonly<Record<Exclude<Why, keyof typeof NEVER>, Claim>> = {
     const policy = app?.spec.restartPolicy.policy
     const isCovered =
       policy === 'Always' ? state !== 'killed' && state !== 'error' : policy === 'OnFailure' && state === 'fail'
-    return isLeft && (how === 'maxtimes' ? isCovered && app?.times === maxtimes : !isCovered)
+    return isLeft && (how === 'maxtimes' ? isCovered && app?.rescheduleCount === maxtimes : !isCovered)
   },
   Backoff: ({ marathon, bcs, instances, now }, { how, untilMs = 0 }) => {
     if ((how === 'over') !== untilMs <= now) return false
@@ -182,7 +183,7 @@ const CLAIMS: Readonly<Record<Exclude<Why, keyof typeof NEVER>, Claim>> = {
       world.isUsable(agent) &&
       world.fitsOn(agent) &&
       filters !== undefined &&
-      valuesIn(filters).some((one) => one.agent === agent)
+      windowValues(filters).some((one) => one.agent === agent)
     )
   },
   AgentsUnavailable: (world, facts) => {

@@ -8,7 +8,7 @@ import type { TraceMoment } from '../../trace/moment.ts'
 import { diagnose, explain } from '../../why/explain.ts'
 import { historyOf } from '../history.ts'
 import type { Workload } from '../types.ts'
-import { causeAt, lastingWaitsOf } from '../waits.ts'
+import { waitCauseAt, lastingWaitsOf } from '../waits.ts'
 import { isTrueCause } from './causes.fixture.ts'
 import { falseEnds } from './ends.fixture.ts'
 import { falsehoods } from './states.fixture.ts'
@@ -37,7 +37,7 @@ export function subjectOf({ id, framework, kind }: World['workload']): Subject {
 /** The cause of each workload that waits, and of each submitted app that has never existed. */
 function checkCauses(run: Run, moment: TraceMoment): readonly Checked[] {
   const history = historyOf(moment)
-  const checked = (workload: World['workload'], found: ReturnType<typeof causeAt>): Checked | [] => {
+  const checked = (workload: World['workload'], found: ReturnType<typeof waitCauseAt>): Checked | [] => {
     if (!found?.why) return []
     const { why, facts } = found
     return {
@@ -61,7 +61,7 @@ function checkCauses(run: Run, moment: TraceMoment): readonly Checked[] {
     return wanted > 0 && (confirmed < wanted || deploying || run.view().stateOf(framework) === null)
   }
   return [
-    ...history.workloads.filter(mayWait).flatMap((workload) => checked(workload, causeAt(moment, workload))),
+    ...history.workloads.filter(mayWait).flatMap((workload) => checked(workload, waitCauseAt(moment, workload))),
     ...missing.flatMap((workload) => checked(workload, diagnose(moment, subjectOf(workload)))),
   ]
 }

@@ -30,7 +30,7 @@ function checkRecord(master: MasterData, record: TaskRecord, task: Task, expect:
   const { state } = stepOf(task)
   const claim = `${task.id} is ${state}; the master has ${record.state}`
   expect((STATES[record.state] ?? ['ended']).includes(state), claim)
-  expect(task.agent === master.names.get(record.slaveId), `${task.id} is on ${task.agent}`)
+  expect(task.agent === master.agentNames.get(record.slaveId), `${task.id} is on ${task.agent}`)
   const agent = master.agents.get(record.slaveId)
   const isKilled = agent?.killed.get(record.frameworkId)?.has(record.taskId) === true
   if (isKilled && !isTerminal(record.state)) expect(state === 'stopping', `${claim} and its kill`)
@@ -54,19 +54,19 @@ function checkMaster(view: WorldView, history: History, expect: Expect): void {
   // A new master does not know the tasks of an agent that has not returned.
   for (const task of history.workloads.flatMap(({ tasks }) => tasks)) {
     const { state } = stepOf(task)
-    if (state !== 'ended' && master.agentAt.has(task.agent) && view.stateOf(`task:${task.id}`) === 'running')
+    if (state !== 'ended' && master.agentsByName.has(task.agent) && view.stateOf(`task:${task.id}`) === 'running')
       expect(known.has(task), `${task.id} is ${state}; the master does not have it`)
   }
   for (const { id } of view.scenario.agents) {
     const states = statesOf(history, id)
-    const slaveId = master.agentAt.get(id)?.id
+    const slaveId = master.agentsByName.get(id)?.id
     if (slaveId === undefined) continue
     expect(!states.includes('unreachable') && !states.includes('removed'), `${id} is ${states.join()}, but registered`)
     if (states.includes('draining')) expect(master.draining.has(slaveId), `${id} is draining`)
   }
   for (const slaveId of master.unreachable.keys()) {
-    const id = master.names.get(slaveId) ?? ''
-    if (!master.agentAt.has(id)) expect(statesOf(history, id).length > 0, `${id} is well, but marked unreachable`)
+    const id = master.agentNames.get(slaveId) ?? ''
+    if (!master.agentsByName.has(id)) expect(statesOf(history, id).length > 0, `${id} is well, but marked unreachable`)
   }
 }
 

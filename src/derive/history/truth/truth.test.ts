@@ -1,7 +1,7 @@
 // @module-tag long
 /** `SEEDS=2000` runs more seeds, and `FIRST_SEED` others. */
 import { getOrAdd } from '#base/collections.ts'
-import { WHYS } from '#model/questions.ts'
+import { WAIT_CAUSES } from '#model/questions.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { simulate } from '#sim/simulate.ts'
 import { describe, expect, it } from 'vitest'
@@ -49,7 +49,7 @@ describe('a generated run', () => {
 
   it.runIf(SEEDS.length >= DEFAULT_SEEDS)('has each cause in one of the seeds, except those that cannot occur', () => {
     const seen = new Set(SEEDS.flatMap((seed) => [...verdict(seed).causes]))
-    const missing = [...WHYS, ...NO_MATCH_REASONS].filter((why) => !seen.has(why))
+    const missing = [...WAIT_CAUSES, ...NO_MATCH_REASONS].filter((why) => !seen.has(why))
     expect(missing.toSorted()).toEqual(Object.keys(NEVER).toSorted())
   })
 

@@ -4,20 +4,20 @@
  */
 import { makeRng } from '#base/rng.ts'
 import type { Offer } from '#model/messages/objects.ts'
-import { forAnyTask, withoutLabels } from '#model/reservations.ts'
+import { undedicatedResources, withoutLabels } from '#model/reservations.ts'
 import { formatResources, type Resources, resourcesOf, scalarMilli, subtractResources } from '#model/resources.ts'
 import type { NoMatch } from '#model/trace/series.ts'
-import { type BatchData, sizeOf } from '#sim/components/batch/data.ts'
+import { type BatchData, batchSize } from '#sim/components/batch/data.ts'
 import { firstFit } from '#sim/components/batch/fit.ts'
 import { unmetConstraint } from '#sim/components/bcs/scheduler/constraints.ts'
-import { type BcsData, type Offer as BcsOffer, groupsOf } from '#sim/components/bcs/scheduler/data.ts'
+import { type BcsData, type Offer as BcsOffer, taskgroupsOfApp } from '#sim/components/bcs/scheduler/data.ts'
 import { fits } from '#sim/components/bcs/scheduler/launch.ts'
 import { LOST_AGENT_MS } from '#sim/components/bcs/scheduler/pool.ts'
-import { isOver } from '#sim/components/bcs/scheduler/status.ts'
+import { isFinalStatus } from '#sim/components/bcs/scheduler/status.ts'
 import { isScheduled } from '#sim/components/marathon/conditions.ts'
 import { instancesOf, type MarathonApi, type MarathonData } from '#sim/components/marathon/data.ts'
-import { placementOf, type Round, tryFit } from '#sim/components/marathon/fit.ts'
-import { isResident, residentTurn } from '#sim/components/marathon/resident.ts'
+import { placementOf, type OfferRound, tryFit } from '#sim/components/marathon/fit.ts'
+import { isResident, decideResidentOffer } from '#sim/components/marathon/resident.ts'
 import type { AgentRecord, MasterData } from '#sim/components/master/data.ts'
 import type { WorldView } from '#sim/kernel/definition.ts'
 import type { Run } from '#sim/kernel/run.ts'
@@ -81,7 +81,7 @@ export class World {
   }
 
   get groups() {
-    return this.bcs ? groupsOf(this.bcs, this.workload.id) : []
+    return this.bcs ? taskgroupsOfApp(this.bcs, this.workload.id) : []
   }
 
   /** Marathon's instances that wait for an offer: those without a reservation if any, and of these the newest definition's. */
@@ -95,7 +95,7 @@ export class World {
   }
 
   get agents(): readonly AgentRecord[] {
-    return [...this.master.agentAt.values()]
+    return [...this.master.agentsByName.values()]
   }
 
   isCut(id: string): boolean {
@@ -104,7 +104,7 @@ export class World {
 
   /** The state of the master's machine of an agent. */
   masterState(agent: string): string {
-    return this.view.stateOf(`master/agent:${this.master.agentAt.get(agent)?.key}`) ?? ''
+    return this.view.stateOf(`master/agent:${this.master.agentsByName.get(agent)?.key}`) ?? ''
   }
 
   isReachable(agent = ''): boolean {
@@ -163,7 +163,7 @@ export class World {
     const { marathon, bcs, batch, workload, now } = this
     if (marathon) return this.marathonReasons(marathon, agent, offered)
     if (batch) {
-      const job = batch.store.batches.filter((one) => one.spec.id === workload.id && one.next < sizeOf(one.spec))
+      const job = batch.store.batches.filter((one) => one.spec.id === workload.id && one.next < batchSize(one.spec))
       return firstFit(job, formatResources(offered), now).length > 0 ? null : []
     }
     const spec = bcs?.store.apps.get(workload.id)?.spec
@@ -173,7 +173,7 @@ export class World {
       attributes: this.view.scenario.agents.find(({ id }) => id === hostname)?.attributes ?? {},
     })
     const placed = this.groups.flatMap(({ status, app, agent: host }) =>
-      isOver(status) ? [] : { ...placeOf(host), app, labels: {} },
+      isFinalStatus(status) ? [] : { ...placeOf(host), app, labels: {} },
     )
     const needed = unmetConstraint(spec, placeOf(agent.name), placed)
     if (needed !== null) return [{ reason: 'UnfulfilledConstraint', needed }]
@@ -188,17 +188,17 @@ export class World {
       offer: {} as Offer,
       rest,
       placement: placementOf({ hostname: name, slaveId: id, domain, attributes } as Offer),
-    } as Round
+    } as OfferRound
     if (isResident(first.spec.app)) {
-      const turn = residentTurn(api, round, this.waiting)
+      const turn = decideResidentOffer(api, round, this.waiting)
       return turn.kind === 'none' ? turn.result.reasons : null
     }
-    const result = tryFit(api, round, first, { offered: withoutLabels(forAnyTask(rest)) })
+    const result = tryFit(api, round, first, { offered: withoutLabels(undedicatedResources(rest)) })
     return result.fits ? null : result.reasons
   }
 
   fitsOn(agent = ''): boolean {
-    const record = this.master.agentAt.get(agent)
+    const record = this.master.agentsByName.get(agent)
     return record !== undefined && this.reasonsOn(record) === null
   }
 

@@ -8,17 +8,17 @@ import { translatedRefusal } from '#content/locales/refusalText.ts'
 import { refusalAt } from '#model/errors/refusal.ts'
 import type { Task } from '../../history/types.ts'
 import type { Outcome } from '../chapter.ts'
-import { type Context, eventsUntil } from '../context.ts'
-import { isServing, stepOf } from '../facts.ts'
+import { type OverviewContext, eventsUntil } from '../context.ts'
+import { isServing, taskStepAt } from '../facts.ts'
 import { unique } from '../phrases.ts'
-import { briefRefusal, explanationOf, refusalText, subjectsOf } from '../rows/clusterRows.ts'
+import { briefRefusal, eventExplanation, refusalText, subjectNamesText } from '../rows/clusterRows.ts'
 import { isFault } from '../scan/actions.ts'
-import { type ClusterEventKind, type EventKind, isKind, TRAITS } from '../scan/eventKinds.ts'
-import { endOf } from '../scan/scan.ts'
-import type { ChapterLog, Event } from '../scan/types.ts'
-import { actionText, paramsOf } from './actionText.ts'
-import type { Line } from './line.ts'
-import { doubledSentences, type Result, strandedResults, taskResults } from './outages.ts'
+import { type ClusterEventKind, type EventKind, isKind, EVENT_TRAITS } from '../scan/eventKinds.ts'
+import { chapterEndAt } from '../scan/scan.ts'
+import type { ChapterLog, ChapterEvent } from '../scan/types.ts'
+import { actionText, actionTextParams } from './actionText.ts'
+import type { ChapterLine } from './line.ts'
+import { duplicateProcessSentences, type Consequence, unnoticedConsequences, taskConsequences } from './outages.ts'
 import { joinText } from './startLine.ts'
 
 /** The events that count as consequences. Of each group, only the newest is reported. */
@@ -31,7 +31,7 @@ const CONSEQUENCE_GROUPS: readonly (readonly (ClusterEventKind | 'sigkill')[])[]
   ['lost', 'late', 'doubled', 'probe', 'readinessProbe', 'inverseDecline', 'sigkill'],
 ]
 /** The short line has room for one consequence: the first of these that occurred, or else the newest. */
-const MAIN_CONSEQUENCE_ORDER: readonly Result['kind'][] = [
+const MAIN_CONSEQUENCE_ORDER: readonly Consequence['kind'][] = [
   'frameworkRemoved',
   'frameworkError',
   'lateKills',
@@ -53,7 +53,7 @@ const OUTCOMES: Readonly<Record<string, Outcome>> = {
 }
 
 /** The line of an action that had no effect or was refused; null for any other. */
-export function refusedLine(context: Context, chapter: ChapterLog): Line | null {
+export function refusedLine(context: OverviewContext, chapter: ChapterLog): ChapterLine | null {
   const { phrases, cursor, scan } = context
   const impossible = chapter.action ? refusalAt(scan.trace, chapter.first) : null
   const events = eventsUntil(chapter.events.slice(0, 3), cursor)
@@ -77,7 +77,7 @@ export function refusedLine(context: Context, chapter: ChapterLog): Line | null 
     result: phrases.t(answer === undefined ? 'brief.impossible' : 'brief.rejected'),
     isResultTrouble: true,
     title,
-    toMs: scan.ms(answer ?? (isLost ? scan.arrivalOrLoss(request) : chapter.first)),
+    toMs: scan.timeOf(answer ?? (isLost ? scan.arrivalOrLoss(request) : chapter.first)),
     outcome: 'refused',
     why,
     isTrouble: true,
@@ -87,11 +87,11 @@ export function refusedLine(context: Context, chapter: ChapterLog): Line | null 
 }
 
 function describeConsequence(
-  context: Context,
+  context: OverviewContext,
   chapter: ChapterLog,
-  events: readonly Event[],
+  events: readonly ChapterEvent[],
   kinds: (typeof CONSEQUENCE_GROUPS)[number],
-): Result | null {
+): Consequence | null {
   const { phrases, scan } = context
   // A scheduler that has crashed or left does not get the master's error.
   const isShown = (kind: EventKind): boolean =>
@@ -101,17 +101,17 @@ function describeConsequence(
   if (!kind || !isKind(kind, ...kinds) || (kind === 'lost' && chapter.action?.do !== 'loseNext')) return null
   const same = events.filter((event) => event.kind === kind)
   // What repeats, such as a lost health check, is told by its first occurrence.
-  const last = same.find(({ subject }) => subject === newest.subject) as Event
+  const last = same.find(({ subject }) => subject === newest.subject) as ChapterEvent
   const subjects = unique(same.flatMap(({ subject }) => subject ?? []))
   const sent = last.messages[0] ?? last.at
-  const ms = last.kind === 'late' ? scan.delayMs(sent) || 0 : scan.ms(last.at) - scan.ms(chapter.first)
+  const ms = last.kind === 'late' ? scan.delayMs(sent) || 0 : scan.timeOf(last.at) - scan.timeOf(chapter.first)
   const tasks = same.flatMap(({ task }) => task ?? [])
   const params = {
-    who: subjectsOf(context, kind, subjects),
+    who: subjectNamesText(context, kind, subjects),
     count: subjects.length,
-    time: phrases.time(ms),
+    time: phrases.duration(ms),
     what: phrases.tasks(tasks),
-    at: phrases.moment(scan.ms(last.at)),
+    at: phrases.timestamp(scan.timeOf(last.at)),
     message: last.kind === 'frameworkError' ? String(fieldOf(scan.trace.body(sent), 'message')) : '',
   }
   const later = ms >= MENTIONED_DELAY_MS && phrases.optional(`result.${kind}.later`, params)
@@ -124,14 +124,14 @@ function describeConsequence(
       (ms >= MENTIONED_DELAY_MS && phrases.optional(`brief.${kind}.later`, params)) ||
       phrases.optional(isMissed ? 'brief.agentMissed' : `brief.${kind}`, params),
     headline: phrases.optional(`head.${kind}`, params),
-    explanation: explanationOf(context, last, params),
-    isTrouble: TRAITS[kind].isTrouble ?? false,
+    explanation: eventExplanation(context, last, params),
+    isTrouble: EVENT_TRAITS[kind].isTrouble ?? false,
     at: last.at,
   }
 }
 
 /** The outcome of several apps: the worst one, once all have one. */
-function combinedOutcome(lines: readonly Line[]): Pick<Line, 'outcome' | 'why' | 'isTrouble'> {
+function combinedOutcome(lines: readonly ChapterLine[]): Pick<ChapterLine, 'outcome' | 'why' | 'isTrouble'> {
   const worst = (['failing', 'waiting'] as const).flatMap(
     (name) => lines.find(({ outcome }) => outcome === name) ?? [],
   )[0]
@@ -142,7 +142,7 @@ function combinedOutcome(lines: readonly Line[]): Pick<Line, 'outcome' | 'why' |
 }
 
 /** The line of a request about several apps, each of which has its own chapters. */
-function groupLine({ phrases }: Context, request: string, lines: readonly Line[]): Line {
+function groupLine({ phrases }: OverviewContext, request: string, lines: readonly ChapterLine[]): ChapterLine {
   const done = lines.filter(({ outcome }) => outcome === 'running' || outcome === 'stopped').length
   const stopped = lines.filter(({ outcome }) => outcome === 'stopped').length
   const result = phrases.t(stopped > 0 ? 'line.group.stopped' : 'line.group', {
@@ -169,11 +169,11 @@ function groupLine({ phrases }: Context, request: string, lines: readonly Line[]
 function decidingChapter(chapter: ChapterLog, cursor: number): ChapterLog {
   const { next } = chapter
   const isTakenOver =
-    next && next.at <= cursor && (next.chapter.root || endOf(chapter, cursor)?.state === 'interrupted')
+    next && next.at <= cursor && (next.chapter.root || chapterEndAt(chapter, cursor)?.state === 'interrupted')
   return isTakenOver ? decidingChapter(next.chapter, cursor) : chapter
 }
 
-function openingText(context: Context, chapter: ChapterLog, events: readonly Event[]): string | null {
+function openingText(context: OverviewContext, chapter: ChapterLog, events: readonly ChapterEvent[]): string | null {
   const { phrases } = context
   if (chapter.action) return actionText(context, chapter)
   if (chapter.origin === 'join')
@@ -184,7 +184,11 @@ function openingText(context: Context, chapter: ChapterLog, events: readonly Eve
   return phrases.t('do.teardown', { scheduler: phrases.framework(chapter.subject ?? '') })
 }
 
-export function actionLine(context: Context, chapter: ChapterLog, lineOf: (child: ChapterLog) => Line): Line {
+export function actionLine(
+  context: OverviewContext,
+  chapter: ChapterLog,
+  lineOf: (child: ChapterLog) => ChapterLine,
+): ChapterLine {
   const { phrases, cursor, scan } = context
   const { action } = chapter
   const events = eventsUntil(chapter.events, cursor)
@@ -197,16 +201,16 @@ export function actionLine(context: Context, chapter: ChapterLog, lineOf: (child
       members.map((member) => lineOf(decidingChapter(member, cursor))),
     )
   const consequences = [
-    ...strandedResults(context, chapter),
+    ...unnoticedConsequences(context, chapter),
     ...CONSEQUENCE_GROUPS.flatMap((kinds) => describeConsequence(context, chapter, events, kinds) ?? []),
-    ...taskResults(context, chapter, events),
+    ...taskConsequences(context, chapter, events),
   ].sort((a, b) => a.at - b.at)
   const title = phrases.paragraph([opening ?? [], consequences.map(({ text }) => text)].flat())
   const state = events[0]?.task ? events.findLast(({ kind }) => kind === 'status')?.status?.state : undefined
   const outcome = events.some(({ kind }) => kind === 'frameworkRemoved') ? 'stopped' : (OUTCOMES[state ?? ''] ?? null)
   const name = action?.do ?? chapter.origin
-  const params = action ? paramsOf(context, chapter, action) : {}
-  const isBcs = (task: Task): boolean => task.workload.kind === 'process' && isServing(stepOf(task, chapter.first))
+  const params = action ? actionTextParams(context, chapter, action) : {}
+  const isBcs = (task: Task): boolean => task.workload.kind === 'process' && isServing(taskStepAt(task, chapter.first))
   const isDrainIgnored = name === 'drainAgent' && scan.history.tasksOn(chapter.subject ?? '').some(isBcs)
   const generalNote =
     name !== 'teardown' && phrases.optional(isDrainIgnored ? 'tell.drainIgnored' : `about.${name}`, params)
@@ -216,11 +220,11 @@ export function actionLine(context: Context, chapter: ChapterLog, lineOf: (child
   const others = consequences
     .filter((one) => one !== main && (one.kind !== 'agentBack' || main?.kind !== 'lateKills'))
     .map(({ text }) => phrases.sentence(text))
-  const doubled = () => doubledSentences(context, events)
+  const doubled = () => duplicateProcessSentences(context, events)
   const hasJoined =
     (name === 'addAgent' || name === 'join') && events.some(({ kind }) => isKind(kind, 'register', 'subscribe'))
   // Without an action, the first result is what began the chapter.
-  const label = opening ?? phrases.capital(consequences[0]?.text ?? phrases.framework(chapter.subject ?? ''))
+  const label = opening ?? phrases.capitalize(consequences[0]?.text ?? phrases.framework(chapter.subject ?? ''))
   const leads = main?.kind === 'agentBack' ? consequences.find(({ kind }) => kind === 'masterLeads') : undefined
   const headline = (leads ?? main)?.headline ?? phrases.optional(`after.${name}`, params)
   return {
@@ -228,7 +232,7 @@ export function actionLine(context: Context, chapter: ChapterLog, lineOf: (child
     result: main?.brief ?? phrases.optional(hasJoined ? 'brief.joined' : `brief.${name}`, params),
     isResultTrouble: main?.isTrouble ?? false,
     title,
-    toMs: scan.ms(consequences.at(-1)?.at ?? chapter.first),
+    toMs: scan.timeOf(consequences.at(-1)?.at ?? chapter.first),
     outcome,
     isTrouble: isFault(chapter),
     caption: () =>

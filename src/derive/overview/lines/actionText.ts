@@ -7,10 +7,10 @@ import type { Params } from '#content/locales/words.ts'
 import { TRAITS } from '#model/actions/traits.ts'
 import { changedFields } from '../../history/changes.ts'
 import { capacityText } from '../../text/whyText.ts'
-import type { Context } from '../context.ts'
+import type { OverviewContext } from '../context.ts'
 import { eventsUntil } from '../context.ts'
-import { countsAt, newVersionOf } from '../facts.ts'
-import { endsOf } from '../scan/actions.ts'
+import { instanceCountsAt, versionCreatedBy } from '../facts.ts'
+import { endpointsOfAction } from '../scan/actions.ts'
 import { baseComponentOf } from '#model/roles.ts'
 import { appOfAction, groupOfAction } from '../scan/requests.ts'
 import type { ActionBody, ChapterLog } from '../scan/types.ts'
@@ -22,15 +22,15 @@ const MAX_CHANGES_LENGTH = 46
 /** Marathon's defaults. */
 const DEFAULTS = { instances: 1, cpus: 1, mem: 128 }
 
-function sizeText({ phrases }: Context, name: string, count: number, cpus: number, mem: number): string {
+function sizeText({ phrases }: OverviewContext, name: string, count: number, cpus: number, mem: number): string {
   const amount = phrases.words.series([phrases.amount('cpus', cpus), phrases.amount('mem', mem)])
   return count === 1 ? phrases.t('asked.one', { name, amount }) : phrases.t('asked.many', { name, count, amount })
 }
 
 /** What a submission asks for: `/api × 3, each 2 CPUs, 1 GB`; null for other chapters. */
-export function askedText(context: Context, { action, topic, kind }: ChapterLog): string | null {
+export function submissionText(context: OverviewContext, { action, topic, kind }: ChapterLog): string | null {
   if (topic?.kind === 'job')
-    return context.phrases.cut(
+    return context.phrases.truncatedList(
       topic.parts.map(({ spec: { id, count, cpus, mem } }) => sizeText(context, id, count ?? 1, cpus, mem)),
     )
   if (!action || !topic || kind !== 'launch') return null
@@ -46,19 +46,19 @@ export function askedText(context: Context, { action, topic, kind }: ChapterLog)
   return isValid ? sizeText(context, topic.id, count, cpus, mem) : topic.id
 }
 
-function endpointName({ phrases, scan }: Context, component: string): string {
+function endpointName({ phrases, scan }: OverviewContext, component: string): string {
   const role = scan.role(component)
   if (role === 'master') return phrases.t('master')
   return role === 'driver' || role === 'scheduler' ? phrases.framework(baseComponentOf(component)) : component
 }
 
 /** Returns values for every placeholder that the text of any action may use. Each text picks those that it needs. */
-export function paramsOf(context: Context, chapter: ChapterLog, action: ActionBody): Params {
+export function actionTextParams(context: OverviewContext, chapter: ChapterLog, action: ActionBody): Params {
   const { phrases, scan, cursor } = context
   const scalarFields = Object.entries(action).filter((entry): entry is [string, string | number] =>
     /^(?:string|number)$/.test(typeof entry[1]),
   )
-  const [one = '', other = ''] = endsOf(action).map((end) => endpointName(context, end))
+  const [one = '', other = ''] = endpointsOfAction(action).map((end) => endpointName(context, end))
   const events = eventsUntil(chapter.events, cursor)
   const task = action.impossible === undefined ? events[0]?.task : undefined
   const addedAgents =
@@ -91,8 +91,8 @@ export function paramsOf(context: Context, chapter: ChapterLog, action: ActionBo
     one,
     other,
     what: String(action['name'] ?? fieldOf(action['call'], 'type') ?? phrases.t('message')),
-    time: phrases.time(Number(action['byMs'] ?? 0)),
-    at: phrases.moment(Number(action['deliverMs'] ?? action['startMs'] ?? 0)),
+    time: phrases.duration(Number(action['byMs'] ?? 0)),
+    at: phrases.timestamp(Number(action['deliverMs'] ?? action['startMs'] ?? 0)),
     latency: [action['latencyMs']].flat().join('–'),
     ...Object.fromEntries(['resources', 'guarantees', 'limits'].map((key) => [key, resourcesText(key)])),
   }
@@ -108,14 +108,14 @@ function specialTextKey({ events }: ChapterLog, action: ActionBody) {
 }
 
 /** The version that a chapter's own request made. A later request may have made one too. */
-function ownVersion({ cursor }: Context, chapter: ChapterLog) {
-  return newVersionOf(chapter, Math.min(cursor, (chapter.next?.chapter.first ?? Infinity) - 1))
+function ownVersion({ cursor }: OverviewContext, chapter: ChapterLog) {
+  return versionCreatedBy(chapter, Math.min(cursor, (chapter.next?.chapter.first ?? Infinity) - 1))
 }
 
 /** The label of an action's row, which stands right under the line that names the action; empty if it has none. */
-export function actionRowText(context: Context, chapter: ChapterLog): string {
+export function actionRowText(context: OverviewContext, chapter: ChapterLog): string {
   const action = chapter.action as ActionBody
-  const params = paramsOf(context, chapter, action)
+  const params = actionTextParams(context, chapter, action)
   const version = ownVersion(context, chapter)
   if (version && version.cause !== 'restart')
     return context.phrases.say('row.do.version', { ...params, number: version.number })
@@ -126,13 +126,14 @@ export function actionRowText(context: Context, chapter: ChapterLog): string {
 }
 
 /** `isBrief`: for the line on the page, which has no room for a long list of changes. */
-export function actionText(context: Context, chapter: ChapterLog, isBrief = false): string {
+export function actionText(context: OverviewContext, chapter: ChapterLog, isBrief = false): string {
   const { phrases } = context
   const action = chapter.action as ActionBody
-  const params = paramsOf(context, chapter, action)
+  const params = actionTextParams(context, chapter, action)
   const version = ownVersion(context, chapter)
   if (version?.cause === 'rollback') return phrases.say('do.rollBack', params)
-  const before = chapter.topic && action.do === 'scaleApp' ? countsAt(chapter.topic, chapter.first)?.wanted : undefined
+  const before =
+    chapter.topic && action.do === 'scaleApp' ? instanceCountsAt(chapter.topic, chapter.first)?.wanted : undefined
   if (before !== undefined && before !== params['count']) return phrases.say('do.scaleApp.from', { ...params, before })
   const changes = version && action.do === 'updateApp' ? changesText(context, version) : ''
   const [first, ...others] = version ? changedFields(version) : []

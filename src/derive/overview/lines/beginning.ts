@@ -2,10 +2,10 @@
  * Describes what began an Overview chapter about a workload: an action, the loss of instances, or the end of an earlier
  * wait. The text becomes the label of the chapter's line and the first sentence of its long title.
  */
-import { instancesOf } from '../phrases.ts'
-import { failureRounds } from '../waits.ts'
+import { oneTaskPerInstance } from '../phrases.ts'
+import { firstFailurePerAttempt } from '../waits.ts'
 import { actionText } from './actionText.ts'
-import { lossOf } from './failures.ts'
+import { describeLoss } from './failures.ts'
 import { launchedTasks } from './launchTime.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
@@ -18,7 +18,7 @@ function sequelLabel(context: WorkloadContext, name: string): string {
   const accepted = chapter.events.flatMap(({ kind, task, at }) =>
     kind === 'accept' && task && at <= context.cursor ? [task] : [],
   )
-  const count = instancesOf(
+  const count = oneTaskPerInstance(
     state === 'running' ? launchedTasks(context).filter((task) => accepted.includes(task)) : accepted,
   ).length
   if (state === 'failing' || count === 0)
@@ -26,20 +26,20 @@ function sequelLabel(context: WorkloadContext, name: string): string {
   return phrases.t(topic.id ? 'label.newInstances' : 'label.newTasks', { name, count })
 }
 
-export function labelOf(context: WorkloadContext, name: string): string {
+export function chapterLabel(context: WorkloadContext, name: string): string {
   const { phrases, chapter, topic } = context
   if (chapter.action) return actionText(context, chapter, true)
   if (chapter.origin === 'sequel') return sequelLabel(context, name)
-  if (chapter.origin === 'loss') return lossOf(context)?.label ?? phrases.t('label.trouble', { name })
+  if (chapter.origin === 'loss') return describeLoss(context)?.label ?? phrases.t('label.trouble', { name })
   const scheduler = phrases.framework(topic.framework)
   if (topic.id === '') return phrases.t('label.job', { name })
   return phrases.t(chapter.kind === 'launch' ? 'label.launch' : 'label.change', { scheduler, name })
 }
 
 /** The action or the loss that a title begins with; null for a launch, whose title tells only the outcome. */
-export function openingOf(context: WorkloadContext): string | null {
+export function openingSentence(context: WorkloadContext): string | null {
   const { chapter, state } = context
   if (chapter.action && chapter.kind !== 'launch') return actionText(context, chapter)
-  const isCrashLoop = state === 'failing' && failureRounds(chapter, context.cursor, 2).length > 1
-  return chapter.origin === 'loss' && !isCrashLoop ? (lossOf(context)?.text ?? null) : null
+  const isCrashLoop = state === 'failing' && firstFailurePerAttempt(chapter, context.cursor, 2).length > 1
+  return chapter.origin === 'loss' && !isCrashLoop ? (describeLoss(context)?.text ?? null) : null
 }

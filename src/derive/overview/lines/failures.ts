@@ -8,17 +8,17 @@ import { resourcesOf } from '#model/resources.ts'
 import type { EndCause } from '../../history/types.ts'
 import { brokenText } from '../../text/failureText.ts'
 import { whyText } from '../../text/whyText.ts'
-import { shortScalars } from '../../why/demand.ts'
+import { insufficientScalars } from '../../why/demand.ts'
 import { diagnoseAt, eventsUntil, explainAt } from '../context.ts'
-import { causeIn, stepOf } from '../facts.ts'
-import { instancesOf, unique } from '../phrases.ts'
-import { quoted, stepText } from '../rows/endings.ts'
-import { delaysText } from '../rows/rows.ts'
+import { endCauseOfStep, taskStepAt } from '../facts.ts'
+import { oneTaskPerInstance, unique } from '../phrases.ts'
+import { quoteMesosStatus, notServingReason } from '../rows/endings.ts'
+import { backoffDelaysText } from '../rows/rows.ts'
 import { backoffText, definitionOf } from '../rows/rules.ts'
-import { demandAt, offersOf } from '../scan/offers.ts'
-import type { TaskNews } from '../scan/types.ts'
-import { isObstacle, isStep } from '../waits.ts'
-import type { Parts } from './line.ts'
+import { demandAt, offersOfRound } from '../scan/offers.ts'
+import type { TaskIncident } from '../scan/types.ts'
+import { isObstacle, isLaunchPhase } from '../waits.ts'
+import type { WorkloadLineParts } from './line.ts'
 import { oldGoneText } from './versions.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
@@ -28,14 +28,14 @@ const MIN_FAILURES_ON_ONE_AGENT = 3
 const EXTERNAL_CAUSES: ReadonlySet<EndCause | null> = new Set(['drain', 'maintenance', 'lost', 'teardown', 'sibling'])
 
 /** `exited with code 1` */
-export function failureText(context: WorkloadContext, { task, at }: TaskNews): string {
-  return stepText(context, task, stepOf(task, at))
+export function failureText(context: WorkloadContext, { task, at }: TaskIncident): string {
+  return notServingReason(context, task, taskStepAt(task, at))
 }
 
 /** The step that explains a loss: an unhealthy or stopping task has usually ended since. */
-export function lossStep({ cursor }: WorkloadContext, { task, at }: TaskNews) {
-  const [first, now] = [stepOf(task, at), stepOf(task, cursor)]
-  return first?.state !== 'unreachable' && causeIn(now) !== null ? now : first
+export function lossStep({ cursor }: WorkloadContext, { task, at }: TaskIncident) {
+  const [first, now] = [taskStepAt(task, at), taskStepAt(task, cursor)]
+  return first?.state !== 'unreachable' && endCauseOfStep(now) !== null ? now : first
 }
 
 interface Loss {
@@ -48,23 +48,23 @@ interface Loss {
 }
 
 /** Null if the chapter has lost nothing. */
-export function lossOf(context: WorkloadContext): Loss | null {
+export function describeLoss(context: WorkloadContext): Loss | null {
   const { phrases, chapter, topic, cursor } = context
   // Replacements that are lost in turn are told as failures.
   const losses = eventsUntil(chapter.losses, cursor).filter(({ task }) => task.accepted < chapter.first)
-  const first = losses.find((loss) => causeIn(lossStep(context, loss)) !== 'sibling') ?? losses[0]
+  const first = losses.find((loss) => endCauseOfStep(lossStep(context, loss)) !== 'sibling') ?? losses[0]
   if (!first) return null
   const step = lossStep(context, first)
-  const cause = stepText(context, first.task, step)
+  const cause = notServingReason(context, first.task, step)
   const tasks = losses.flatMap((loss) =>
-    stepText(context, loss.task, lossStep(context, loss)) === cause ? [loss.task] : [],
+    notServingReason(context, loss.task, lossStep(context, loss)) === cause ? [loss.task] : [],
   )
   const params = { name: phrases.name(topic), agents: phrases.agents(tasks.map(({ agent }) => agent)) }
   const unhealthy = step?.state === 'unhealthy' && step.stopping === null && phrases.t('line.unhealthy', params)
   if (unhealthy) return { label: unhealthy, sentence: '', text: unhealthy }
-  const what = phrases.t(topic.id ? 'instances' : 'tasks', { count: instancesOf(unique(tasks)).length })
+  const what = phrases.t(topic.id ? 'instances' : 'tasks', { count: oneTaskPerInstance(unique(tasks)).length })
   const label = phrases.t('line.loss', { ...params, what })
-  const isFromOutside = step?.state === 'unreachable' || EXTERNAL_CAUSES.has(causeIn(step))
+  const isFromOutside = step?.state === 'unreachable' || EXTERNAL_CAUSES.has(endCauseOfStep(step))
   const sentence = isFromOutside
     ? phrases.t('tell.loss', { what, cause, agents: params.agents })
     : phrases.t('tell.failedBefore', { cause })
@@ -72,7 +72,7 @@ export function lossOf(context: WorkloadContext): Loss | null {
 }
 
 /** The one agent on which all launches fail although the app is sound; null if there is no such pattern. */
-function findFaultyAgent(context: WorkloadContext, failures: readonly TaskNews[]): string | null {
+function findFaultyAgent(context: WorkloadContext, failures: readonly TaskIncident[]): string | null {
   const { scan, topic, moment } = context
   const [agent, ...others] = unique(failures.map(({ task }) => task.agent))
   if (failures.length < MIN_FAILURES_ON_ONE_AGENT || others.length > 0 || scan.scenario.agents.length < 2) return null
@@ -81,7 +81,7 @@ function findFaultyAgent(context: WorkloadContext, failures: readonly TaskNews[]
 }
 
 /** Why the launches keep going to one agent: a constraint, the lack of other offers, or the scheduler's choice. */
-function sameAgentText(context: WorkloadContext, { task }: TaskNews): string {
+function sameAgentText(context: WorkloadContext, { task }: TaskIncident): string {
   const { scan, phrases, topic, events } = context
   const { agent, accepted } = task
   const demand = demandAt(scan, topic, accepted)
@@ -89,8 +89,9 @@ function sameAgentText(context: WorkloadContext, { task }: TaskNews): string {
   if (constraints.length > 0)
     return phrases.t('tell.oneAgent.constraint', { constraints: phrases.words.list(constraints) })
   const round = events.find(({ kind, at }) => kind === 'accept' && at === accepted)?.round
-  const hadChoice = (round ? offersOf(scan.trace, round) : []).some(
-    (offer) => offer.agent !== agent && demand && shortScalars(demand, resourcesOf(offer.resources)).length === 0,
+  const hadChoice = (round ? offersOfRound(scan.trace, round) : []).some(
+    (offer) =>
+      offer.agent !== agent && demand && insufficientScalars(demand, resourcesOf(offer.resources)).length === 0,
   )
   const scheduler = phrases.framework(topic.framework)
   return phrases.t(hadChoice ? 'tell.oneAgent.choice' : 'tell.oneAgent.only', { scheduler })
@@ -103,33 +104,37 @@ function outlookText(context: WorkloadContext): string | false {
   if (isOver) return false
   if (why === null) return phrases.t('tell.upForNow')
   if (why === 'Backoff' && facts['how'] !== 'over')
-    return phrases.t('tell.nextLaunch', { at: phrases.moment(Number(facts['untilMs'])) })
-  const isWorthMentioning = isObstacle(why) || (isStep(why) && why !== 'Starting')
+    return phrases.t('tell.nextLaunch', { at: phrases.timestamp(Number(facts['untilMs'])) })
+  const isWorthMentioning = isObstacle(why) || (isLaunchPhase(why) && why !== 'Starting')
   return isWorthMentioning && whyText(phrases.words, why, facts, topic.framework)
 }
 
-export function failing(context: WorkloadContext): Parts {
+export function describeFailing(context: WorkloadContext): WorkloadLineParts {
   const { phrases, chapter, cursor, topic, scan, moment, counts } = context
   const failures = eventsUntil(chapter.failures, cursor)
-  const last = failures.at(-1) as TaskNews
-  const step = stepOf(last.task, last.at)
+  const last = failures.at(-1) as TaskIncident
+  const step = taskStepAt(last.task, last.at)
   const agent = findFaultyAgent(context, failures)
   const count = failures.length
   const cause = failureText(context, last)
   const sentences = () => {
     const summary = explainAt(scan, topic, moment).failures
-    const delays = delaysText(context, chapter)
+    const delays = backoffDelaysText(context, chapter)
     const where = agent !== null && phrases.t('tell.oneAgent', { count, agent })
     return [
       where && where + phrases.words.gap + sameAgentText(context, last),
       // The message of a kill tells only the signal.
       step?.state === 'ended' &&
         step.end.status !== 'TASK_KILLED' &&
-        quoted(context, { ...step.end, state: step.end.status, message: step.end.message || summary?.message }),
+        quoteMesosStatus(context, {
+          ...step.end,
+          state: step.end.status,
+          message: step.end.message || summary?.message,
+        }),
       summary !== null && summary.broken && brokenText(phrases.words, summary),
       oldGoneText(context),
       outlookText(context),
-      causeIn(step) === 'memory' &&
+      endCauseOfStep(step) === 'memory' &&
         last.task.workload.kind === 'app' &&
         last.task.image === null &&
         phrases.t('tell.memoryLimit'),
@@ -137,7 +142,7 @@ export function failing(context: WorkloadContext): Parts {
       delays !== '' && count > 1 && backoffText(context, topic, cursor),
     ]
   }
-  const exitsCleanly = causeIn(step) === 'finished'
+  const exitsCleanly = endCauseOfStep(step) === 'finished'
   const frequency = agent !== null || count > counts.wanted ? 'failing' : 'failed'
   const variant = exitsCleanly ? 'finishes' : frequency
   const key = agent !== null && !exitsCleanly ? 'line.failingOn' : (`line.${variant}` as const)

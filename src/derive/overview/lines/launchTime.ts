@@ -4,21 +4,21 @@
  */
 import type { Task } from '../../history/types.ts'
 import { launchOfTask, type Phase } from '../../cluster/launch.ts'
-import { lastingWaitsOf, SMALL_CLUSTER } from '../../history/waits.ts'
-import { momentAt } from '../context.ts'
-import { runningTasks, stepOf } from '../facts.ts'
+import { lastingWaitsOf, SMALL_CLUSTER_AGENTS } from '../../history/waits.ts'
+import { toTraceMoment } from '../context.ts'
+import { runningTasks, taskStepAt } from '../facts.ts'
 import { isObstacle } from '../waits.ts'
-import { isShortage } from './why.ts'
+import { isResourceShortage } from './why.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
 /** A shorter time needs no explanation. */
-export const NOTABLE_MS = 2500
+export const NOTABLE_DELAY_MS = 2500
 /** Two measurements of one launch differ by less than this. */
 const SAME_MS = 50
 
 /** The running tasks that a chapter has launched, ordered by their latest change of state. */
 export function launchedTasks({ topic, chapter, cursor }: WorkloadContext): readonly Task[] {
-  const since = (task: Task): number => stepOf(task, cursor)?.ordinal ?? 0
+  const since = (task: Task): number => taskStepAt(task, cursor)?.ordinal ?? 0
   const first = (chapter.root ?? chapter).first
   return runningTasks(topic, cursor)
     .filter(({ accepted }) => accepted >= first)
@@ -27,15 +27,15 @@ export function launchedTasks({ topic, chapter, cursor }: WorkloadContext): read
 
 /** Returns the workload's waits with their causes. Empty in a large cluster, where diagnosing them costs too much. */
 function waitsSoFar({ scan, topic: { workload }, moment }: WorkloadContext) {
-  return workload && scan.scenario.agents.length <= SMALL_CLUSTER
-    ? lastingWaitsOf(momentAt(scan, moment), workload)
+  return workload && scan.scenario.agents.length <= SMALL_CLUSTER_AGENTS
+    ? lastingWaitsOf(toTraceMoment(scan, moment), workload)
     : []
 }
 
 /** Names a wait of more than `ms` for a deployment or for the launch to reach its agent; else empty. */
 function delayText(context: WorkloadContext, ms: number): string {
   const { scan, phrases, chapter } = context
-  const long = waitsSoFar(context).find(({ fromMs, toMs }) => toMs - Math.max(fromMs, scan.ms(chapter.first)) > ms)
+  const long = waitsSoFar(context).find(({ fromMs, toMs }) => toMs - Math.max(fromMs, scan.timeOf(chapter.first)) > ms)
   if (long?.step.why === 'DeploymentWaits') return phrases.t('phase.deployment')
   return long?.step.why === 'Starting' && long.step.facts.how === 'unheard' ? phrases.t('phase.unheard') : ''
 }
@@ -46,17 +46,20 @@ function waitText(context: WorkloadContext, { fromMs, toMs }: Phase): string {
   const middleMs = (fromMs + toMs) / 2
   const { why = null, facts = {} } = waitsSoFar(context).findLast((wait) => wait.fromMs <= middleMs)?.step ?? {}
   if (why === 'DeploymentWaits') return phrases.t('phase.deployment')
-  if (why !== null && isShortage(why)) return phrases.t(facts.oldOn === undefined ? 'phase.room' : 'phase.oldInstances')
+  if (why !== null && isResourceShortage(why))
+    return phrases.t(facts.oldOn === undefined ? 'phase.room' : 'phase.oldInstances')
   if (why !== null && isObstacle(why)) return ''
-  const hasDeclined = events.some(({ round }) => round && round.declines.length > 0 && scan.ms(round.sent) <= middleMs)
+  const hasDeclined = events.some(
+    ({ round }) => round && round.declines.length > 0 && scan.timeOf(round.sent) <= middleMs,
+  )
   return phrases.t(hasDeclined ? 'phase.fittingOffer' : 'phase.offer')
 }
 
 /** The phase of a launch that took more than `ms`, as `pulling nginx`; empty if there is none. */
 function longPhase(context: WorkloadContext, task: Task, ms: number): string {
   const { scan, phrases, topic, chapter, moment } = context
-  const launch = launchOfTask(momentAt(scan, moment), topic.framework, task.id)
-  const phases = launch?.phases.map((one) => ({ ...one, fromMs: Math.max(one.fromMs, scan.ms(chapter.first)) }))
+  const launch = launchOfTask(toTraceMoment(scan, moment), topic.framework, task.id)
+  const phases = launch?.phases.map((one) => ({ ...one, fromMs: Math.max(one.fromMs, scan.timeOf(chapter.first)) }))
   const phase = phases?.find(({ fromMs, toMs }) => toMs - fromMs > ms)
   if (!launch || !phase) return delayText(context, ms)
   const { kind } = phase
@@ -70,11 +73,11 @@ function longPhase(context: WorkloadContext, task: Task, ms: number): string {
 
 /** The time from the beginning of a chapter, or of the wait that it ends, until its last instance ran. */
 function launchMs({ scan, topic, chapter, moment }: WorkloadContext, last: Task): number {
-  const ms = moment.at - scan.ms((chapter.root ?? chapter).first)
-  if (ms >= NOTABLE_MS || scan.scenario.agents.length > SMALL_CLUSTER) return ms
+  const ms = moment.at - scan.timeOf((chapter.root ?? chapter).first)
+  if (ms >= NOTABLE_DELAY_MS || scan.scenario.agents.length > SMALL_CLUSTER_AGENTS) return ms
   // The cluster's panel shows the same launch without the request's way to the scheduler. Both must give one figure.
   const newest = topic.tasks.findLast(({ accepted }) => accepted <= moment.ordinal) ?? last
-  const { phases = [] } = launchOfTask(momentAt(scan, moment), topic.framework, newest.id) ?? {}
+  const { phases = [] } = launchOfTask(toTraceMoment(scan, moment), topic.framework, newest.id) ?? {}
   const panelMs = (phases.at(-1)?.toMs ?? 0) - (phases[0]?.fromMs ?? 0)
   return Math.abs(panelMs - ms) < SAME_MS ? panelMs : ms
 }
@@ -89,16 +92,16 @@ export interface LaunchTime {
 }
 
 /** Null if nothing was launched. */
-export function launchTime(context: WorkloadContext): LaunchTime | null {
+export function describeLaunchTime(context: WorkloadContext): LaunchTime | null {
   const { phrases, chapter } = context
   const last = launchedTasks(context).at(-1)
   if (!last) return null
   const ms = launchMs(context, last)
-  const time = phrases.time(ms)
+  const time = phrases.duration(ms)
   if (chapter.root)
     return { time, remark: phrases.t('remark.waited', { time }), sentence: () => phrases.t('tell.waited', { time }) }
   const phase = (): string => (chapter.failures.length > 0 ? '' : longPhase(context, last, ms / 2))
-  const mostly = ms < NOTABLE_MS ? '' : phase()
+  const mostly = ms < NOTABLE_DELAY_MS ? '' : phase()
   const sentence = (): string | false => {
     const text = mostly || phase()
     return text !== '' && phrases.t('tell.mostly', { mostly: text })

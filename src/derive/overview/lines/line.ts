@@ -4,7 +4,7 @@ import type { Caption, Chapter, ChapterFacts } from '../chapter.ts'
 type Optional = 'toMs' | 'result' | 'isResultTrouble' | 'remark' | 'outcome' | 'isTrouble' | 'order'
 
 /** The expensive parts are functions, so that they are computed only if shown. `false` omits a sentence. */
-export interface Line extends Pick<Chapter, 'label' | 'title'>, Partial<Pick<Chapter, Optional>> {
+export interface ChapterLine extends Pick<Chapter, 'label' | 'title'>, Partial<Pick<Chapter, Optional>> {
   /** Its sentences are ordered by importance: the page shows only the first three. */
   readonly caption: () => Caption
   /** The sentences that follow `title` in the command's summary; by default those of the caption. */
@@ -16,7 +16,7 @@ export interface Line extends Pick<Chapter, 'label' | 'title'>, Partial<Pick<Cha
 }
 
 /** What the state of a workload adds to its line. */
-export interface Parts extends Pick<Line, 'remark' | 'outcome' | 'isTrouble' | 'why'> {
+export interface WorkloadLineParts extends Pick<ChapterLine, 'remark' | 'outcome' | 'isTrouble' | 'why'> {
   readonly result: string
   /** For the title. `name` is the workload, its version, or a pronoun. */
   readonly statement: (name: string) => string

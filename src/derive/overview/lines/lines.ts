@@ -6,11 +6,11 @@ import { lastAtMost } from '#base/search.ts'
 import { isNetworkFault } from '#model/actions/traits.ts'
 import type { Chapter } from '../chapter.ts'
 import type { Owner } from '../../trace/owners.ts'
-import { ownerOf, type Phrases } from '../phrases.ts'
+import { topicOwner, type Phrases } from '../phrases.ts'
 import type { Scan } from '../scan/scan.ts'
 import type { ChapterLog } from '../scan/types.ts'
 import { actionLine, refusedLine } from './actionLine.ts'
-import type { Line } from './line.ts'
+import type { ChapterLine } from './line.ts'
 import { offerLine } from './offerLine.ts'
 import { startLine } from './startLine.ts'
 import { workloadLine } from './workloadLine.ts'
@@ -26,12 +26,12 @@ interface Memo {
   readonly changed: number
   /** The record for which the line is computed. */
   readonly at: number
-  line: Line | null
+  line: ChapterLine | null
   chapter: Chapter | null
 }
 
 export function ownerOfChapter({ topic, kind, subject, origin, action }: ChapterLog): Owner | null {
-  if (topic) return ownerOf(topic)
+  if (topic) return topicOwner(topic)
   const framework = kind === 'offer' && origin === 'contest' ? subject : action?.['framework']
   return typeof framework === 'string' ? { framework, app: null } : null
 }
@@ -42,7 +42,7 @@ function isSame(a: Chapter, b: Chapter): boolean {
   return CHANGING_FIELDS.every((field) => a[field] === b[field])
 }
 
-export class Lines {
+export class ChapterLineCache {
   private readonly scan: Scan
   private readonly phrases: Phrases
   private readonly memos = new Map<ChapterLog, Memo>()
@@ -58,7 +58,7 @@ export class Lines {
     return (chapters[maxChapters]?.listed ?? Infinity) <= cursor
   }
 
-  private compute(chapter: ChapterLog, { at: cursor }: Memo): Line {
+  private compute(chapter: ChapterLog, { at: cursor }: Memo): ChapterLine {
     const context = { scan: this.scan, phrases: this.phrases, cursor }
     if (chapter.origin === 'start') return startLine(context, chapter)
     if (chapter.kind === 'offer') return offerLine(context, chapter)
@@ -78,7 +78,7 @@ export class Lines {
     const cached = last?.changed === changed ? last : undefined
     if (cached?.line && !cached.line.isMoving && cached.at <= cursor) return cached
     const isCoarse = this.isLarge(cursor) && trace.typeOf(cursor) !== 'halted'
-    const lastWholeSecond = (): number => trace.ordinalAt(Math.floor(this.scan.ms(cursor) / 1000) * 1000 - 1)
+    const lastWholeSecond = (): number => trace.ordinalAt(Math.floor(this.scan.timeOf(cursor) / 1000) * 1000 - 1)
     const at = isCoarse ? Math.max(changed, lastWholeSecond()) : cursor
     if (cached?.at === at) return cached
     const memo: Memo = { changed, at, line: null, chapter: null }
@@ -86,7 +86,7 @@ export class Lines {
     return memo
   }
 
-  lineAt(chapter: ChapterLog, cursor: number): Line {
+  lineAt(chapter: ChapterLog, cursor: number): ChapterLine {
     const memo = this.memoAt(chapter, cursor)
     return (memo.line ??= this.compute(chapter, memo))
   }
@@ -100,9 +100,9 @@ export class Lines {
     return (memo.chapter = before && !this.isLarge(cursor) && isSame(before, chapter) ? before : chapter)
   }
 
-  private lazyChapter(log: ChapterLog, line: () => Line): Chapter {
+  private lazyChapter(log: ChapterLog, line: () => ChapterLine): Chapter {
     const { id, kind, first, subject } = log
-    const fromMs = this.scan.ms(first)
+    const fromMs = this.scan.timeOf(first)
     let label: string | undefined
     const chapter = {
       id,

@@ -7,30 +7,39 @@ import { shareSeries } from '#model/trace/series.ts'
 import type { Task } from '../../history/types.ts'
 import { firstGrant, type GrantOrder } from '../../drf/order.ts'
 import { stepAt } from '../../history/steps.ts'
-import { type Context, eventsUntil, until } from '../context.ts'
+import { type OverviewContext, eventsUntil, ordinalsUntil } from '../context.ts'
 import { countBy, unique } from '../phrases.ts'
-import { entriesOf, orderFor, orderOf, verdictOf } from '../rows/shares.ts'
+import { activeOrderEntries, orderForGrant, orderForRound, explainOrder } from '../rows/shares.ts'
 import type { Scan } from '../scan/scan.ts'
-import type { Round, ChapterLog } from '../scan/types.ts'
-import type { Line } from './line.ts'
+import type { OfferRound, ChapterLog } from '../scan/types.ts'
+import type { ChapterLine } from './line.ts'
 
-function unansweredOfferCount({ declines, accepts, rescinds, size }: Round, cursor: number): number {
-  return size - until(declines, cursor).length - until(accepts, cursor).length - until(rescinds, cursor).length
+function unansweredOfferCount({ declines, accepts, rescinds, size }: OfferRound, cursor: number): number {
+  return (
+    size -
+    ordinalsUntil(declines, cursor).length -
+    ordinalsUntil(accepts, cursor).length -
+    ordinalsUntil(rescinds, cursor).length
+  )
 }
 
-function keepsOffers({ frameworks }: Scan, { framework }: Round): boolean {
+function keepsOffers({ frameworks }: Scan, { framework }: OfferRound): boolean {
   return /^(?:hoarder|bcs|external)$/.test(frameworks.get(framework)?.kind ?? '')
 }
 
 /** The winner's share before and after its launch; null until the master has taken back the rest of the offers. */
-function shareChange({ scan, phrases, cursor }: Context, { grant, entries, winner }: GrantOrder, round: Round) {
+function shareChange(
+  { scan, phrases, cursor }: OverviewContext,
+  { grant, entries, winner }: GrantOrder,
+  round: OfferRound,
+) {
   const { trace } = scan
   const series = trace.series.get(shareSeries(grant.role, grant.framework))
   const answers = [round.accepts, keepsOffers(scan, round) ? [] : round.declines]
-  const arrival = scan.arrivalOrLoss(Math.max(...answers.map((sent) => until(sent, cursor).at(-1) ?? -1)))
-  const after = arrival === Infinity ? Infinity : trace.ordinalAt(scan.ms(arrival))
+  const arrival = scan.arrivalOrLoss(Math.max(...answers.map((sent) => ordinalsUntil(sent, cursor).at(-1) ?? -1)))
+  const after = arrival === Infinity ? Infinity : trace.ordinalAt(scan.timeOf(arrival))
   const share = series?.values[trace.pointAt(series, after)]
-  const hasMovedOn = after < cursor && scan.ms(cursor) > scan.ms(arrival)
+  const hasMovedOn = after < cursor && scan.timeOf(cursor) > scan.timeOf(arrival)
   if (!hasMovedOn || share === undefined) return null
   return {
     who: phrases.framework(entries[winner]?.framework ?? ''),
@@ -40,7 +49,7 @@ function shareChange({ scan, phrases, cursor }: Context, { grant, entries, winne
 }
 
 /** A master offers an agent until it marks it unreachable, although no launch arrives there. */
-function launchOutcome({ scan }: Context, tasks: readonly Task[]) {
+function launchOutcome({ scan }: OverviewContext, tasks: readonly Task[]) {
   const isLost = ({ agent, accepted }: Task): boolean => {
     const { down, cut = 'toMaster' } = stepAt(scan.history.component(agent)?.steps ?? [], accepted) ?? {}
     return down !== undefined || cut !== 'toMaster'
@@ -49,25 +58,25 @@ function launchOutcome({ scan }: Context, tasks: readonly Task[]) {
 }
 
 /** What became of offers with which nothing has been launched. */
-function unusedOfferOutcome({ scan, cursor }: Context, round: Round) {
+function unusedOfferOutcome({ scan, cursor }: OverviewContext, round: OfferRound) {
   if (scan.deliveryAt(round.sent, cursor) === 'lost') return 'offerLost'
   return unansweredOfferCount(round, cursor) > 0 ? 'gets' : 'declines'
 }
 
 /** `first`: the order for the allocation's first grant, which may go to another framework for its quota. */
 function contestLine(
-  context: Context,
+  context: OverviewContext,
   chapter: ChapterLog,
-  rounds: readonly Round[],
+  rounds: readonly OfferRound[],
   first: GrantOrder | null,
-): Omit<Line, 'order'> {
+): Omit<ChapterLine, 'order'> {
   const { phrases, cursor } = context
   const tasks = eventsUntil(chapter.events, cursor).flatMap(({ kind, task }) =>
     kind === 'accept' && task ? [task] : [],
   )
-  const round = rounds.find(({ framework }) => framework === chapter.subject) as Round
-  const order = orderOf(context, round)
-  const { clause = '', sentences = [] } = order ? verdictOf(context, order) : {}
+  const round = rounds.find(({ framework }) => framework === chapter.subject) as OfferRound
+  const order = orderForRound(context, round)
+  const { clause = '', sentences = [] } = order ? explainOrder(context, order) : {}
   const counts = countBy(tasks, ({ framework }) => framework)
   const winnerTasks = tasks.filter(({ framework }) => framework === round.framework)
   const others = [...counts].filter(([framework]) => framework !== round.framework)
@@ -91,7 +100,7 @@ function contestLine(
   }
   const statement = phrases.say(`line.${outcome}`, params)
   const isGuaranteed = first?.grant.stage === 1 && first.entries[first.winner]?.framework !== round.framework
-  const guarantee = isGuaranteed && verdictOf(context, first).clause
+  const guarantee = isGuaranteed && explainOrder(context, first).clause
   const title = phrases.paragraph([guarantee, statement, othersText].filter((part) => part !== false))
   const change = order && winnerTasks.length > 0 ? shareChange(context, order, round) : null
   const remark = change ? phrases.t('remark.share', change) : ''
@@ -109,19 +118,22 @@ function contestLine(
   }
 }
 
-function idleLine({ phrases, cursor, scan }: Context, rounds: readonly Round[]): Omit<Line, 'order'> {
-  const names = (some: readonly Round[]) => {
+function idleLine(
+  { phrases, cursor, scan }: OverviewContext,
+  rounds: readonly OfferRound[],
+): Omit<ChapterLine, 'order'> {
+  const names = (some: readonly OfferRound[]) => {
     const frameworks = unique(some.map(({ framework }) => framework))
     return { who: phrases.names(frameworks, 'frameworks'), count: frameworks.length }
   }
   const heldRounds = rounds.filter(
     (round) =>
       keepsOffers(scan, round) &&
-      until(round.declines, cursor).length === 0 &&
-      until(round.accepts, cursor).length === 0,
+      ordinalsUntil(round.declines, cursor).length === 0 &&
+      ordinalsUntil(round.accepts, cursor).length === 0,
   )
-  const declined = rounds.filter(({ declines }) => until(declines, cursor).length > 0)
-  const count = declined.reduce((sum, { declines }) => sum + until(declines, cursor).length, 0)
+  const declined = rounds.filter(({ declines }) => ordinalsUntil(declines, cursor).length > 0)
+  const count = declined.reduce((sum, { declines }) => sum + ordinalsUntil(declines, cursor).length, 0)
   const parts = [
     ...(heldRounds.length > 0 ? [phrases.t('line.holds', names(heldRounds))] : []),
     ...(declined.length > 0
@@ -129,7 +141,7 @@ function idleLine({ phrases, cursor, scan }: Context, rounds: readonly Round[]):
       : []),
   ]
   const title = parts.length === 0 ? phrases.t('line.offered', names(rounds)) : phrases.paragraph(parts)
-  const takenBack = rounds.reduce((sum, { rescinds }) => sum + until(rescinds, cursor).length, 0)
+  const takenBack = rounds.reduce((sum, { rescinds }) => sum + ordinalsUntil(rescinds, cursor).length, 0)
   const remark = takenBack > 0 ? phrases.t('remark.takenBack', { count: takenBack }) : ''
   const use = heldRounds.length > 0 ? 'held' : 'idle'
   return {
@@ -141,14 +153,16 @@ function idleLine({ phrases, cursor, scan }: Context, rounds: readonly Round[]):
   }
 }
 
-export function offerLine(context: Context, chapter: ChapterLog): Line {
+export function offerLine(context: OverviewContext, chapter: ChapterLog): ChapterLine {
   const { trace } = context.scan
   const rounds = eventsUntil(chapter.events, context.cursor).flatMap(({ kind, round }) =>
     kind === 'offer' && round ? [round] : [],
   )
-  const first = orderFor(context, chapter.first, firstGrant(trace, chapter.first))
+  const first = orderForGrant(context, chapter.first, firstGrant(trace, chapter.first))
   const line = chapter.origin === 'idle' ? idleLine(context, rounds) : contestLine(context, chapter, rounds, first)
   const answers = rounds.flatMap(({ sent, accepts, declines, rescinds }) => [[sent], accepts, declines, rescinds])
-  const toMs = context.scan.ms(answers.reduce((last, one) => Math.max(last, until(one, context.cursor).at(-1) ?? 0), 0))
-  return { ...line, toMs, ...(first ? { order: entriesOf(first) } : {}) }
+  const toMs = context.scan.timeOf(
+    answers.reduce((last, one) => Math.max(last, ordinalsUntil(one, context.cursor).at(-1) ?? 0), 0),
+  )
+  return { ...line, toMs, ...(first ? { order: activeOrderEntries(first) } : {}) }
 }

@@ -7,23 +7,23 @@ import { TRAITS } from '#model/actions/traits.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { hasDied, isProcessRunning } from '../../history/steps.ts'
 import type { Task, TaskStep } from '../../history/types.ts'
-import { schedulerTrouble } from '../../why/moment.ts'
-import { type Context, eventsUntil, momentAt } from '../context.ts'
-import { countsAt, endCauseOf, isKilledOnReturn, stepOf } from '../facts.ts'
-import { countBy, instancesOf, unique } from '../phrases.ts'
-import { causeText, stateText } from '../rows/endings.ts'
+import { schedulerConnectionCause } from '../../why/connections.ts'
+import { type OverviewContext, eventsUntil, toTraceMoment } from '../context.ts'
+import { instanceCountsAt, endCauseOf, isKilledOnReturn, taskStepAt } from '../facts.ts'
+import { countBy, oneTaskPerInstance, unique } from '../phrases.ts'
+import { updateCauseText, mesosStateText } from '../rows/endings.ts'
 import type { EventKind } from '../scan/eventKinds.ts'
-import { rootOf } from '../scan/scan.ts'
-import { AT_ONCE_MS } from '../scan/taskSteps.ts'
-import type { ChapterLog, Event, Topic } from '../scan/types.ts'
-import { shortWhy } from './why.ts'
+import { rootChapterOf } from '../scan/scan.ts'
+import { SAME_FAULT_MS } from '../scan/taskSteps.ts'
+import type { ChapterLog, ChapterEvent, Topic } from '../scan/types.ts'
+import { shortCauseText } from './why.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
 /** Maximum number of apps for which a caption reports duplicate processes. */
 const MAX_APPS_WITH_DUPLICATES = 2
 
 /** One consequence of an action. */
-export interface Result {
+export interface Consequence {
   readonly kind: EventKind | 'keepRunning' | 'dead' | 'lateKills' | 'taskEnds' | 'taskNews'
   /** A sentence for the title, and a few words for the line. */
   readonly text: string
@@ -37,19 +37,19 @@ export interface Result {
 }
 
 /** What happens to the tasks of an agent that crashes or is cut off, before the master knows. */
-export function strandedResults(
-  { phrases, cursor, scan }: Context,
+export function unnoticedConsequences(
+  { phrases, cursor, scan }: OverviewContext,
   { losses, first, action }: ChapterLog,
-): readonly Result[] {
+): readonly Consequence[] {
   const known = eventsUntil(losses, cursor)
   const at = known[0]?.at ?? 0
-  const after = Math.min(cursor, scan.trace.ordinalAt(scan.ms(first) + AT_ONCE_MS - 1))
+  const after = Math.min(cursor, scan.trace.ordinalAt(scan.timeOf(first) + SAME_FAULT_MS - 1))
   // The master reports the tasks that it has given up by then.
-  const steps = unique(known.map(({ task }) => task)).flatMap((task) => stepOf(task, after) ?? [])
+  const steps = unique(known.map(({ task }) => task)).flatMap((task) => taskStepAt(task, after) ?? [])
   const discrepancies = steps.flatMap(({ state, discrepancy }) => (state === 'ended' ? [] : [discrepancy]))
   const dead = discrepancies.filter((discrepancy) => discrepancy === 'dead').length
   const alive = discrepancies.length - dead
-  const result = (kind: 'keepRunning' | 'dead', count: number): readonly Result[] => {
+  const result = (kind: 'keepRunning' | 'dead', count: number): readonly Consequence[] => {
     const [text, brief] = [phrases.t(`result.${kind}`, { count }), phrases.t(`brief.${kind}`, { count })]
     return count > 0 ? [{ kind, text, brief, isTrouble: kind === 'dead', at }] : []
   }
@@ -59,16 +59,16 @@ export function strandedResults(
 }
 
 /** Kills of tasks that have come back after they were replaced. */
-function lateKills(events: readonly Event[]): readonly Event[] {
+function lateKills(events: readonly ChapterEvent[]): readonly ChapterEvent[] {
   return events.filter(({ kind, task, at }) => kind === 'kill' && task && isKilledOnReturn(task, at))
 }
 
-function lateKillConsequence({ phrases }: Context, kills: readonly Event[]): Result | null {
+function lateKillConsequence({ phrases }: OverviewContext, kills: readonly ChapterEvent[]): Consequence | null {
   const last = kills.at(-1)
   if (!last?.task) return null
   const params = {
     scheduler: phrases.framework(last.task.framework),
-    count: instancesOf(kills.flatMap(({ task }) => task ?? [])).length,
+    count: oneTaskPerInstance(kills.flatMap(({ task }) => task ?? [])).length,
   }
   const key = endCauseOf(last.task, last.at) === 'givenUp' ? 'result.givenUp' : 'result.surplus'
   const text = phrases.t(key, params)
@@ -76,21 +76,26 @@ function lateKillConsequence({ phrases }: Context, kills: readonly Event[]): Res
 }
 
 /** Summarizes the latest status of each task: `t-0 is lost; 2 instances of /web are unreachable`. */
-function statusConsequence(context: Context, chapter: ChapterLog, events: readonly Event[]): Result | null {
+function statusConsequence(
+  context: OverviewContext,
+  chapter: ChapterLog,
+  events: readonly ChapterEvent[],
+): Consequence | null {
   const { phrases, scan, cursor } = context
   const killed = new Set(lateKills(events).map(({ task }) => task))
-  const wasSentToScheduler = ({ messages }: Event): boolean => scan.isSentToScheduler(messages, cursor)
+  const wasSentToScheduler = ({ messages }: ChapterEvent): boolean => scan.isSentToScheduler(messages, cursor)
   // An end that the master only confirms is older than this chapter.
-  const isConfirmed = ({ kind, status }: Event): boolean => kind === 'confirm' && !isTerminal(status?.state ?? '')
-  const isStatusChange = (event: Event): boolean =>
+  const isConfirmed = ({ kind, status }: ChapterEvent): boolean =>
+    kind === 'confirm' && !isTerminal(status?.state ?? '')
+  const isStatusChange = (event: ChapterEvent): boolean =>
     event.kind === 'removedWith' || ((event.kind === 'status' || isConfirmed(event)) && wasSentToScheduler(event))
   // A task that returns may have been waiting for its kill.
-  const stateOf = ({ status, task, at }: Event): string =>
+  const stateOf = ({ status, task, at }: ChapterEvent): string =>
     status?.state === 'TASK_RUNNING' && task && endCauseOf(task, at) === 'upgrade'
       ? 'TASK_KILLING'
       : (status?.state ?? 'TASK_KILLED')
   // An agent that is marked unreachable says the same of its tasks.
-  const isReportedElsewhere = (event: Event): boolean =>
+  const isReportedElsewhere = (event: ChapterEvent): boolean =>
     killed.has(event.task) || (stateOf(event) === 'TASK_UNREACHABLE' && chapter.losses.length > 0)
   const changes = [...new Map(events.filter(isStatusChange).map((event) => [event.task, event])).values()].filter(
     (event) => !isReportedElsewhere(event),
@@ -98,20 +103,20 @@ function statusConsequence(context: Context, chapter: ChapterLog, events: readon
   const at = changes.reduce((last, event) => Math.max(last, event.at), 0)
   // The master confirms the state that the scheduler has acknowledged last, also of a task that has ended since.
   const newest = changes.filter(
-    (event) => stateOf(event) !== 'TASK_RUNNING' || !event.task || !hasDied(stepOf(event.task, at)),
+    (event) => stateOf(event) !== 'TASK_RUNNING' || !event.task || !hasDied(taskStepAt(event.task, at)),
   )
   const parts = [...countBy(newest, stateOf).keys()].map((state) => {
     const same = newest.filter((event) => stateOf(event) === state)
-    const [{ task, status }] = same as [Event]
+    const [{ task, status }] = same as [ChapterEvent]
     const cause =
-      newest.length === 1 && task && status && state === 'TASK_FAILED' ? causeText(context, task, status) : ''
+      newest.length === 1 && task && status && state === 'TASK_FAILED' ? updateCauseText(context, task, status) : ''
     const tasks = same.map((event) => event.task as Task)
-    const count = instancesOf(tasks).length
+    const count = oneTaskPerInstance(tasks).length
     const name = count === 1 ? task?.app : ''
     const params = {
-      who: name ? phrases.t('instancesOf', { count, name }) : phrases.subject(tasks),
+      who: name ? phrases.t('instancesOf', { count, name }) : phrases.tasksAsSubject(tasks),
       count,
-      state: stateText(context, state),
+      state: mesosStateText(context, state),
     }
     const text = phrases.optional(`result.${state}`, params) || phrases.t('result.tasks', params)
     return cause === '' ? text : text + phrases.words.colon + cause
@@ -125,13 +130,17 @@ function statusConsequence(context: Context, chapter: ChapterLog, events: readon
     kind: ends.length > 0 ? 'taskEnds' : 'taskNews',
     text: parts.join(phrases.t('semicolon')),
     headline: parts[0] ?? '',
-    brief: phrases.t('brief.tasks', { tasks, state: stateText(context, state) }),
+    brief: phrases.t('brief.tasks', { tasks, state: mesosStateText(context, state) }),
     isTrouble: !/^TASK_(?:STAGING|STARTING|RUNNING|KILLING|KILLED|FINISHED)$/.test(state),
     at,
   }
 }
 
-export function taskResults(context: Context, chapter: ChapterLog, events: readonly Event[]): readonly Result[] {
+export function taskConsequences(
+  context: OverviewContext,
+  chapter: ChapterLog,
+  events: readonly ChapterEvent[],
+): readonly Consequence[] {
   return [statusConsequence(context, chapter, events), lateKillConsequence(context, lateKills(events))].filter(
     (one) => one !== null,
   )
@@ -141,24 +150,32 @@ export function taskResults(context: Context, chapter: ChapterLog, events: reado
  * `For 69 s, /cache had 4 processes instead of 2`, if lost tasks ran beside their replacements at the record `back`.
  * The time runs from the start of the last replacement to the first end of a process after `back`, or to the cursor.
  */
-function duplicateProcessText({ phrases, scan, cursor }: Context, topic: Topic, back: number): string | null {
+function duplicateProcessText({ phrases, scan, cursor }: OverviewContext, topic: Topic, back: number): string | null {
   const running = topic.tasks.filter((task) => isProcessRunning(task, back))
-  const counts = countsAt(topic, back)
-  const count = instancesOf(running).length
-  const hasLost = running.some((task) => stepOf(task, back)?.discrepancy === 'stillRunning')
+  const counts = instanceCountsAt(topic, back)
+  const count = oneTaskPerInstance(running).length
+  const hasLost = running.some((task) => taskStepAt(task, back)?.discrepancy === 'stillRunning')
   if (!counts || counts.old > 0 || !hasLost || count <= counts.wanted || counts.wanted === 0) return null
   const ordinals = ({ steps }: Task): readonly number[] => steps.map(({ ordinal }) => ordinal)
   const starts = running.map((task) => ordinals(task).find((i) => isProcessRunning(task, i)) ?? back)
   const ends = running.map((task) => ordinals(task).find((i) => i > back && !isProcessRunning(task, i)) ?? cursor)
-  const ms = scan.ms(ends.reduce((a, b) => Math.min(a, b), cursor)) - scan.ms(starts.reduce((a, b) => Math.max(a, b)))
-  return phrases.t('tell.doubled', { time: phrases.time(ms), name: phrases.name(topic), count, wanted: counts.wanted })
+  const ms =
+    scan.timeOf(ends.reduce((a, b) => Math.min(a, b), cursor)) - scan.timeOf(starts.reduce((a, b) => Math.max(a, b)))
+  return phrases.t('tell.doubled', {
+    time: phrases.duration(ms),
+    name: phrases.name(topic),
+    count,
+    wanted: counts.wanted,
+  })
 }
 
 /** What became of the lost instances that a chapter has replaced, if they have come back meanwhile. */
-export function returnedText({ phrases, chapter, topic, cursor }: WorkloadContext): string | false {
-  const lost = eventsUntil(rootOf(chapter).losses, cursor).map(({ task }) => task)
+export function returnedInstancesText({ phrases, chapter, topic, cursor }: WorkloadContext): string | false {
+  const lost = eventsUntil(rootChapterOf(chapter).losses, cursor).map(({ task }) => task)
   const isKilled = (step: TaskStep | undefined): boolean => step?.state === 'ended' && step.end.status === 'TASK_KILLED'
-  const tasks = instancesOf(lost.filter((task) => isKilledOnReturn(task, cursor) && isKilled(stepOf(task, cursor))))
+  const tasks = oneTaskPerInstance(
+    lost.filter((task) => isKilledOnReturn(task, cursor) && isKilled(taskStepAt(task, cursor))),
+  )
   const params = {
     agents: phrases.agents(tasks.map(({ agent }) => agent)),
     scheduler: phrases.framework(topic.framework),
@@ -169,19 +186,22 @@ export function returnedText({ phrases, chapter, topic, cursor }: WorkloadContex
 /** The instances that run on because their scheduler cannot deliver their kill, and why; null if there are none. */
 export function undeliveredKills({ phrases, scan, topic, moment, cursor }: WorkloadContext) {
   const awaitsKill = (step: TaskStep | undefined): boolean => step?.state === 'running' && step.stopping !== null
-  const count = instancesOf(topic.tasks.filter((task) => awaitsKill(stepOf(task, cursor)))).length
-  const cause = count > 0 && schedulerTrouble(momentAt(scan, moment), topic.framework)
+  const count = oneTaskPerInstance(topic.tasks.filter((task) => awaitsKill(taskStepAt(task, cursor)))).length
+  const cause = count > 0 && schedulerConnectionCause(toTraceMoment(scan, moment), topic.framework)
   if (!cause) return null
-  const sentence = phrases.t('tell.undelivered', { why: shortWhy(phrases, cause, topic) })
+  const sentence = phrases.t('tell.undelivered', { why: shortCauseText(phrases, cause, topic) })
   return { remark: phrases.t('remark.notKilled', { count }), sentence }
 }
 
 /** Sentences about the apps that ran twice while an agent was unreachable. */
-export function doubledSentences(context: Context, events: readonly Event[]): readonly string[] {
-  const isBack = ({ kind, subject }: Event): boolean =>
+export function duplicateProcessSentences(
+  context: OverviewContext,
+  events: readonly ChapterEvent[],
+): readonly string[] {
+  const isBack = ({ kind, subject }: ChapterEvent): boolean =>
     kind === 'reregister' && events.some((event) => event.kind === 'agentBack' && event.subject === subject)
   const returns = events.filter(isBack)
-  const topics = unique(events.flatMap(({ task }) => (task?.app ? [context.scan.logOf(task).topic] : [])))
+  const topics = unique(events.flatMap(({ task }) => (task?.app ? [context.scan.taskLog(task).topic] : [])))
   const texts = topics
     .flatMap((topic) => returns.flatMap(({ at }) => duplicateProcessText(context, topic, at) ?? []).slice(0, 1))
     .slice(0, MAX_APPS_WITH_DUPLICATES)

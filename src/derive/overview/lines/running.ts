@@ -4,28 +4,31 @@
  */
 import type { Task } from '../../history/types.ts'
 import { eventsUntil } from '../context.ts'
-import { causeIn } from '../facts.ts'
-import { instancesOf } from '../phrases.ts'
-import { quoted } from '../rows/endings.ts'
-import { rootOf } from '../scan/scan.ts'
-import { failureRounds } from '../waits.ts'
+import { endCauseOfStep } from '../facts.ts'
+import { oneTaskPerInstance } from '../phrases.ts'
+import { quoteMesosStatus } from '../rows/endings.ts'
+import { rootChapterOf } from '../scan/scan.ts'
+import { firstFailurePerAttempt } from '../waits.ts'
 import { failureText, lossStep } from './failures.ts'
-import { launchedTasks, launchTime } from './launchTime.ts'
-import type { Parts } from './line.ts'
-import { returnedText, undeliveredKills } from './outages.ts'
-import { endsText, mishaps, placedTasks } from './tasks.ts'
+import { launchedTasks, describeLaunchTime } from './launchTime.ts'
+import type { WorkloadLineParts } from './line.ts'
+import { returnedInstancesText, undeliveredKills } from './outages.ts'
+import { endCountsText, incidentSentences, tasksShownAsRunning } from './tasks.ts'
 import { replacementSentences } from './versions.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
 /** Says where lost instances were replaced. Returns null if the chapter is not about a loss. */
-function describeReplacement(context: WorkloadContext): Pick<Parts, 'statement' | 'result'> | null {
+function describeReplacement(context: WorkloadContext): Pick<WorkloadLineParts, 'statement' | 'result'> | null {
   const { phrases, chapter, topic, cursor } = context
   const losses = eventsUntil(chapter.losses, cursor)
   const launched = launchedTasks(context)
   const isLossOnly = chapter.origin === 'loss' || chapter.events[0]?.task !== undefined
   if (!topic.id || !isLossOnly || chapter.root || launched.length === 0) return null
-  const isMemory = chapter.action && losses.some((loss) => causeIn(lossStep(context, loss)) === 'memory')
-  const params = { agents: phrases.agents(launched.map(({ agent }) => agent)), count: instancesOf(launched).length }
+  const isMemory = chapter.action && losses.some((loss) => endCauseOfStep(lossStep(context, loss)) === 'memory')
+  const params = {
+    agents: phrases.agents(launched.map(({ agent }) => agent)),
+    count: oneTaskPerInstance(launched).length,
+  }
   const statement = (): string => phrases.t(isMemory ? 'line.killedForMemory' : 'line.replaced', params)
   return { statement, result: phrases.t('brief.replaced', params) }
 }
@@ -33,8 +36,8 @@ function describeReplacement(context: WorkloadContext): Pick<Parts, 'statement' 
 /** Chooses the wording: the workload runs for the first time, runs again, was restarted, or just keeps running. */
 function runningKey(context: WorkloadContext) {
   const { chapter, topic, cursor, events } = context
-  const { action, origin, losses } = rootOf(chapter)
-  const [first] = rootOf(chapter).events
+  const { action, origin, losses } = rootChapterOf(chapter)
+  const [first] = rootChapterOf(chapter).events
   const hasLaunched = launchedTasks(context).length > 0
   const hasRestarted = events.some(({ kind, at }) => kind === 'daemonStarts' && at <= cursor)
   if (action?.do === 'restartProcess' && !hasLaunched) return hasRestarted ? 'restarted' : 'keepsRunning'
@@ -55,39 +58,39 @@ function reloadText({ phrases, chapter, events }: WorkloadContext): string | fal
 
 /** `3 instances on agent-1.`, or `3 instances: 2 on agent-1, 1 on agent-2.` */
 function placesSentence({ phrases, topic }: WorkloadContext, tasks: readonly Task[]): string {
-  const places = phrases.places(tasks)
-  const all = phrases.t(topic.id ? 'instances' : 'tasks', { count: instancesOf(tasks).length })
+  const places = phrases.placement(tasks)
+  const all = phrases.t(topic.id ? 'instances' : 'tasks', { count: oneTaskPerInstance(tasks).length })
   return phrases.t(places.includes(all) ? 'tell.places' : 'tell.placesOfAll', { all, places })
 }
 
-export function running(context: WorkloadContext): Parts {
+export function describeRunning(context: WorkloadContext): WorkloadLineParts {
   const { phrases, chapter, cursor } = context
   const failure = eventsUntil(chapter.failures, cursor).at(-1)
   const loss = chapter.action ? eventsUntil(chapter.losses, cursor).at(-1) : undefined
   const step = loss && lossStep(context, loss)
   const key = runningKey(context)
   const undelivered = undeliveredKills(context)
-  const shown = placedTasks(context)
-  const places = phrases.places(shown)
+  const shown = tasksShownAsRunning(context)
+  const places = phrases.placement(shown)
   const hasUnplannedEnd = step?.state === 'ended' && !step.end.planned && step.end.status !== 'TASK_KILLED'
   const sentences = () => [
     reloadText(context),
     undelivered !== null && undelivered.sentence,
-    returnedText(context),
+    returnedInstancesText(context),
     failure && chapter.origin !== 'loss'
       ? phrases.t('tell.failedBefore', { cause: failureText(context, failure) })
-      : hasUnplannedEnd && quoted(context, { ...step.end, state: step.end.status }),
-    ...mishaps(context),
+      : hasUnplannedEnd && quoteMesosStatus(context, { ...step.end, state: step.end.status }),
+    ...incidentSentences(context),
     ...replacementSentences(context),
   ]
-  const timing = launchTime(context)
+  const timing = describeLaunchTime(context)
   const lead = () => [
     placesSentence(context, shown),
     sentences().filter(Boolean).length < 2 && (timing?.sentence() ?? false),
   ]
   const headline = (name: string): string => phrases.t(`head.now.${key}`, { name })
   const common = { outcome: 'running', headline, lead, sentences } as const
-  if (failureRounds(chapter, cursor, 2).length > 1) {
+  if (firstFailurePerAttempt(chapter, cursor, 2).length > 1) {
     const count = eventsUntil(chapter.failures, cursor).length
     const statement = (name: string): string => phrases.t('line.relaunched', { name, places })
     return {
@@ -108,6 +111,6 @@ export function running(context: WorkloadContext): Parts {
     statement: (name) => phrases.t(`line.${key}`, { name, places }),
     result: undelivered?.remark ?? launched ?? unchanged,
     ...describeReplacement(context),
-    remark: undelivered?.remark ?? (endsText(context) || (timing?.remark ?? '')),
+    remark: undelivered?.remark ?? (endCountsText(context) || (timing?.remark ?? '')),
   }
 }

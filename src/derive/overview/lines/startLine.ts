@@ -4,18 +4,18 @@
  */
 import { formatResources, quantities } from '#model/resources.ts'
 import { isTerminal } from '#model/taskState.ts'
-import { type Context, eventsUntil, until } from '../context.ts'
+import { type OverviewContext, eventsUntil, ordinalsUntil } from '../context.ts'
 import { unique } from '../phrases.ts'
 import type { EventKind } from '../scan/eventKinds.ts'
-import type { Event, ChapterLog } from '../scan/types.ts'
-import type { Line } from './line.ts'
+import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
+import type { ChapterLine } from './line.ts'
 
-function subjects(events: readonly Event[], ...kinds: readonly EventKind[]): readonly string[] {
+function subjects(events: readonly ChapterEvent[], ...kinds: readonly EventKind[]): readonly string[] {
   return unique(events.flatMap(({ kind, subject }) => (kinds.includes(kind) && subject !== undefined ? [subject] : [])))
 }
 
 /** `3 agents and Marathon join` */
-export function joinText({ phrases }: Context, events: readonly Event[]): string | null {
+export function joinText({ phrases }: OverviewContext, events: readonly ChapterEvent[]): string | null {
   const [agents, frameworks] = [subjects(events, 'register', 'reregister'), subjects(events, 'subscribe')]
   const names = [
     ...(agents.length > 1 ? [phrases.t('agents', { count: agents.length })] : agents),
@@ -28,7 +28,7 @@ export function joinText({ phrases }: Context, events: readonly Event[]): string
     : phrases.t('line.join', { who: phrases.words.list(names), count: agents.length + frameworks.length })
 }
 
-function importLine({ phrases, scan: { scenario } }: Context): Line {
+function importLine({ phrases, scan: { scenario } }: OverviewContext): ChapterLine {
   const agents = scenario.agents.filter(({ startAtMs }) => startAtMs === 0)
   const tasks = agents.flatMap((agent) => agent.tasks.filter(({ state }) => !isTerminal(state)))
   const used = [...tasks, ...agents.flatMap(({ executors }) => executors)]
@@ -42,7 +42,8 @@ function importLine({ phrases, scan: { scenario } }: Context): Line {
     phrases.t('tasks', { count: tasks.length }),
   ])
   const total = phrases.totalResources(agents.map(({ resources }) => formatResources(resources)))
-  const frameworks = phrases.cut(scenario.frameworks.map(({ id }) => phrases.framework(id))) || phrases.t('none')
+  const frameworks =
+    phrases.truncatedList(scenario.frameworks.map(({ id }) => phrases.framework(id))) || phrases.t('none')
   return {
     label: phrases.t('label.import'),
     result,
@@ -57,29 +58,29 @@ function importLine({ phrases, scan: { scenario } }: Context): Line {
   }
 }
 
-export function startLine(context: Context, chapter: ChapterLog): Line {
+export function startLine(context: OverviewContext, chapter: ChapterLog): ChapterLine {
   if (chapter.kind === 'import') return importLine(context)
   const { phrases, cursor, scan } = context
   const events = eventsUntil(chapter.events, cursor)
   const label = phrases.t('line.start')
   const joinedText = joinText(context, events)
-  const round = events.find((event) => event.round && until(event.round.declines, cursor).length > 0)?.round
+  const round = events.find((event) => event.round && ordinalsUntil(event.round.declines, cursor).length > 0)?.round
   const declines = round && phrases.t('line.nothingToRun', { scheduler: phrases.framework(round.framework) })
   const heldRound = events.find((event) => scan.frameworks.get(event.round?.framework ?? '')?.kind === 'hoarder')?.round
   const holdsText = heldRound && phrases.t('line.holds', { who: phrases.framework(heldRound.framework), count: 1 })
   const title = phrases.paragraph([joinedText ?? label, declines, holdsText].filter((part) => part !== undefined))
   const [requester] = subjects(events, 'request')
   const requestText = requester !== undefined && phrases.t('tell.asked', { scheduler: phrases.framework(requester) })
-  const firstRescind = heldRound && until(heldRound.rescinds, cursor)[0]
+  const firstRescind = heldRound && ordinalsUntil(heldRound.rescinds, cursor)[0]
   const rescindText =
-    firstRescind !== undefined && phrases.t('tell.takenBack', { at: phrases.moment(scan.ms(firstRescind)) })
+    firstRescind !== undefined && phrases.t('tell.takenBack', { at: phrases.timestamp(scan.timeOf(firstRescind)) })
   const lastJoin = events.findLast(({ kind }) => kind === 'register' || kind === 'subscribe')?.at ?? 0
   const idle = round && phrases.t('brief.nothingToRun', { scheduler: phrases.framework(round.framework) })
   return {
     label,
     result: holdsText ?? idle ?? joinedText ?? '',
     title,
-    toMs: scan.ms(Math.max(lastJoin, round?.declines[0] ?? 0, heldRound?.sent ?? 0)),
+    toMs: scan.timeOf(Math.max(lastJoin, round?.declines[0] ?? 0, heldRound?.sent ?? 0)),
     caption: () =>
       subjects(events, 'register').length > 0
         ? phrases.caption(phrases.t('head.cluster'), requestText, rescindText, phrases.t('tell.cluster'))

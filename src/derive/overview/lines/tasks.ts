@@ -3,44 +3,44 @@
  * (`topic`) at the playback position (`cursor`), and describe incidents such as a lost status update.
  */
 import type { Task } from '../../history/types.ts'
-import { runningTasks, stepOf } from '../facts.ts'
+import { runningTasks, taskStepAt } from '../facts.ts'
 import { countBy } from '../phrases.ts'
-import { stateText } from '../rows/endings.ts'
-import { NOTABLE_MS } from './launchTime.ts'
+import { mesosStateText } from '../rows/endings.ts'
+import { NOTABLE_DELAY_MS } from './launchTime.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 import { LAUNCH_STEP } from '../launchStep.ts'
 
 /** A status update was resent, an executor destroyed, a process sent SIGKILL, or started after its task had ended. */
 const INCIDENTS = ['resend', 'destroyed', 'sigkill', 'orphan'] as const
 
-export function tasksIn({ topic, cursor }: WorkloadContext, ...states: readonly string[]): readonly Task[] {
-  return topic.tasks.filter((task) => states.includes(stepOf(task, cursor)?.state ?? ''))
+export function tasksInStates({ topic, cursor }: WorkloadContext, ...states: readonly string[]): readonly Task[] {
+  return topic.tasks.filter((task) => states.includes(taskStepAt(task, cursor)?.state ?? ''))
 }
 
 /** The tasks whose places a line names: without those that have died unnoticed, unless all have. */
-export function placedTasks({ topic, cursor }: WorkloadContext): readonly Task[] {
+export function tasksShownAsRunning({ topic, cursor }: WorkloadContext): readonly Task[] {
   const all = runningTasks(topic, cursor)
-  const alive = all.filter((task) => stepOf(task, cursor)?.discrepancy !== 'dead')
+  const alive = all.filter((task) => taskStepAt(task, cursor)?.discrepancy !== 'dead')
   return alive.length > 0 ? alive : all
 }
 
-export function endsOf(context: WorkloadContext) {
+export function taskEnds(context: WorkloadContext) {
   return context.topic.tasks.flatMap((task) => {
-    const step = stepOf(task, context.cursor)
+    const step = taskStepAt(task, context.cursor)
     return step?.state === 'ended' ? [step.end] : []
   })
 }
 
 /** `2 finished, 1 killed`, for a job. */
-export function endsText(context: WorkloadContext): string {
+export function endCountsText(context: WorkloadContext): string {
   const { phrases, topic, state } = context
-  const counts = [...countBy(topic.id ? [] : endsOf(context), ({ status }) => stateText(context, status))]
+  const counts = [...countBy(topic.id ? [] : taskEnds(context), ({ status }) => mesosStateText(context, status))]
   const key = counts.length === 1 && state === 'ended' ? 'all' : 'counted'
   return phrases.words.series(counts.map(([name, count]) => phrases.t(key, { count, state: name })))
 }
 
 /** Events that are worth a sentence even when all went well in the end. */
-export function mishaps({ phrases, events, scan, cursor }: WorkloadContext): readonly string[] {
+export function incidentSentences({ phrases, events, scan, cursor }: WorkloadContext): readonly string[] {
   // The executor of BCS reports its state periodically. Those are new updates, not the agent's retries.
   const isFromExecutor = (at: number): boolean => scan.trace.stepOf(at) === LAUNCH_STEP.updateToAgent
   return INCIDENTS.flatMap((name) => {
@@ -48,13 +48,13 @@ export function mishaps({ phrases, events, scan, cursor }: WorkloadContext): rea
       events.find((one) => one.kind === name && !(name === 'resend' && isFromExecutor(one.at))) ?? {}
     if (!task || at === undefined) return []
     // For a resent update, we look up the original to tell how long it was delayed, and whether it was lost.
-    const same = scan.logOf(task).statuses.filter(({ state }) => state === status?.state)
+    const same = scan.taskLog(task).statuses.filter(({ state }) => state === status?.state)
     const forwarded = same.findLast(({ messages: [first = at, second = at] }) => second < at && isFromExecutor(first))
     const hops = (forwarded ?? same[0])?.messages ?? []
     const [sent = at] = hops
-    const ms = scan.ms(at) - scan.ms(sent)
-    if (name === 'resend' && (ms < NOTABLE_MS || at > cursor)) return []
-    const params = { what: phrases.subject([task]), agents: task.agent, time: phrases.time(ms) }
+    const ms = scan.timeOf(at) - scan.timeOf(sent)
+    if (name === 'resend' && (ms < NOTABLE_DELAY_MS || at > cursor)) return []
+    const params = { what: phrases.tasksAsSubject([task]), agents: task.agent, time: phrases.duration(ms) }
     const isLost = hops.some((hop) => scan.deliveryAt(hop) === 'lost')
     return [phrases.sentence(phrases.t(isLost ? 'mishap.lostUpdate' : `mishap.${name}`, params))]
   })

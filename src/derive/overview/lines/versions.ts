@@ -2,26 +2,26 @@
  * Describes the rolling replacement of an app's instances for the Overview: what the new version changed, how far the
  * replacement is, and how many instances served meanwhile. `topic` is the app, and `cursor` the playback position.
  */
-import { shortResource } from '#model/shortages.ts'
+import { insufficientResource } from '#model/shortages.ts'
 import { changedFields } from '../../history/changes.ts'
-import { countsDuring, servingOf } from '../../history/service.ts'
-import type { Counts, Task, Version } from '../../history/types.ts'
+import { countsDuring, confirmedServingCount } from '../../history/service.ts'
+import type { InstanceCounts, Task, Version } from '../../history/types.ts'
 import { pendingWorkloadOf } from '../../why/explain.ts'
-import { type Context, momentAt, subjectOf } from '../context.ts'
-import { isServing, newVersionOf, stepOf, versionAt } from '../facts.ts'
-import { instancesOf, unique } from '../phrases.ts'
-import { rootOf } from '../scan/scan.ts'
+import { type OverviewContext, toTraceMoment, explainSubjectOf } from '../context.ts'
+import { isServing, versionCreatedBy, taskStepAt, versionAt } from '../facts.ts'
+import { oneTaskPerInstance, unique } from '../phrases.ts'
+import { rootChapterOf } from '../scan/scan.ts'
 import type { Topic } from '../scan/types.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
 /** `mem 128 → 256, MODE changed`. Values other than numbers are left out, because they may be secrets. */
-export function changesText({ phrases }: Context, version: Version): string {
+export function changesText({ phrases }: OverviewContext, version: Version): string {
   const fields = changedFields(version)
   const amounts = fields.flatMap(({ name, values }) => (values ? `${name} ${values.join(' → ')}` : []))
   const others = fields.flatMap(({ name, values }) => (values ? [] : name))
-  return phrases.cut([
+  return phrases.truncatedList([
     ...amounts,
-    ...(others.length > 0 ? [phrases.t('changed', { fields: phrases.cut(others) })] : []),
+    ...(others.length > 0 ? [phrases.t('changed', { fields: phrases.truncatedList(others) })] : []),
   ])
 }
 
@@ -31,97 +31,103 @@ function oldTasks(topic: Topic, ordinal: number): readonly Task[] {
   return newest > 1 ? topic.tasks.filter(({ version }) => version < newest) : []
 }
 
-function versionsText({ phrases }: Context, tasks: readonly Task[]) {
+function versionsText({ phrases }: OverviewContext, tasks: readonly Task[]) {
   const numbers = unique(tasks.map(({ version }) => version)).sort((a, b) => a - b)
   return { versions: phrases.words.list(numbers.map(String)), count: numbers.length }
 }
 
 /** The tasks of older versions that serve, and that the master can reach. */
-export function oldServing({ topic, cursor }: WorkloadContext): readonly Task[] {
-  return oldTasks(topic, cursor).filter((task) => isServing(stepOf(task, cursor)) && !stepOf(task, cursor)?.discrepancy)
+export function oldServingTasks({ topic, cursor }: WorkloadContext): readonly Task[] {
+  return oldTasks(topic, cursor).filter(
+    (task) => isServing(taskStepAt(task, cursor)) && !taskStepAt(task, cursor)?.discrepancy,
+  )
 }
 
 /** The tasks of older versions that had not ended when the chapter's request was made. */
 function replacedTasks({ topic, chapter, cursor }: WorkloadContext): readonly Task[] {
-  const { first } = rootOf(chapter)
-  if (!newVersionOf(chapter, cursor)) return []
-  return oldTasks(topic, cursor).filter((task) => (stepOf(task, first)?.state ?? 'ended') !== 'ended')
+  const { first } = rootChapterOf(chapter)
+  if (!versionCreatedBy(chapter, cursor)) return []
+  return oldTasks(topic, cursor).filter((task) => (taskStepAt(task, first)?.state ?? 'ended') !== 'ended')
 }
 
 /** The number of the version that a chapter speaks of; null if the app has only one in use. */
 export function versionInFocus(context: WorkloadContext): number | null {
   const { chapter, topic, cursor, counts } = context
-  const version = newVersionOf(chapter, cursor) ?? (counts.old > 0 ? versionAt(topic, cursor) : undefined)
+  const version = versionCreatedBy(chapter, cursor) ?? (counts.old > 0 ? versionAt(topic, cursor) : undefined)
   return version && version.cause !== 'restart' ? version.number : null
 }
 
 /** The instances that run. `explain` does not count those that the master or the scheduler is wrong about. */
 export function runningCount({ scan, topic, moment, state, counts }: WorkloadContext): number {
-  const pending = state === 'waiting' && topic.id ? pendingWorkloadOf(momentAt(scan, moment), subjectOf(topic)) : null
+  const pending =
+    state === 'waiting' && topic.id ? pendingWorkloadOf(toTraceMoment(scan, moment), explainSubjectOf(topic)) : null
   return pending?.serving ?? counts.running
 }
 
 /** `2 of 5 replaced`, or else `2 of 5 running`; empty if there is nothing to count. */
 export function progressText(context: WorkloadContext): string {
   const [running, wanted] = [runningCount(context), context.counts.wanted]
-  if (instancesOf(replacedTasks(context)).length >= wanted)
+  if (oneTaskPerInstance(replacedTasks(context)).length >= wanted)
     return context.phrases.t('remark.replaced', { running, wanted })
   return running > 0 ? context.phrases.t('remark.running', { running, wanted }) : ''
 }
 
 /** `Version 1 keeps serving` */
 export function oldServesText(context: WorkloadContext): string | null {
-  const tasks = oldServing(context)
+  const tasks = oldServingTasks(context)
   if (tasks.length === 0) return null
-  if (versionInFocus(context) === null) return context.phrases.t('line.oldServe', { count: instancesOf(tasks).length })
+  if (versionInFocus(context) === null)
+    return context.phrases.t('line.oldServe', { count: oneTaskPerInstance(tasks).length })
   return context.phrases.t('line.oldVersionServes', versionsText(context, tasks))
 }
 
 /** Says when the last old instance was stopped, if the deployment has stopped all of them. */
 export function oldGoneText(context: WorkloadContext): string | false {
-  const steps = replacedTasks(context).flatMap((task) => stepOf(task, context.cursor) ?? [])
+  const steps = replacedTasks(context).flatMap((task) => taskStepAt(task, context.cursor) ?? [])
   if (steps.length === 0 || !steps.every((step) => step.state === 'ended' && step.end.planned)) return false
   const lastMs = steps.reduce((latest, { atMs }) => Math.max(latest, atMs), 0)
-  return context.phrases.t('tell.oldGone', { at: context.phrases.moment(lastMs) })
+  return context.phrases.t('tell.oldGone', { at: context.phrases.timestamp(lastMs) })
 }
 
 /** For a replacement that lacks resources: how many new instances have found room beside the old ones. */
 export function blockedByOldText({ phrases, topic, cursor, counts, found }: WorkloadContext): string | false {
-  if (counts.old === 0 || shortResource(found?.why ?? '') === undefined || found?.facts.oldOn === undefined)
+  if (counts.old === 0 || insufficientResource(found?.why ?? '') === undefined || found?.facts.oldOn === undefined)
     return false
   const newest = versionAt(topic, cursor)?.number
-  const isPlaced = (task: Task): boolean => /^(?:launching|checking|running)$/.test(stepOf(task, cursor)?.state ?? '')
-  const count = instancesOf(topic.tasks.filter((task) => task.version === newest && isPlaced(task))).length
+  const isPlaced = (task: Task): boolean =>
+    /^(?:launching|checking|running)$/.test(taskStepAt(task, cursor)?.state ?? '')
+  const count = oneTaskPerInstance(topic.tasks.filter((task) => task.version === newest && isPlaced(task))).length
   return count > 0 && phrases.t('tell.roomBeside', { count, wanted: counts.wanted })
 }
 
 /** The counts during the replacement that a chapter tells; empty if it tells none, or nothing served before it. */
-function countsOfReplacement({ topic, chapter, cursor }: WorkloadContext): readonly Counts[] {
+function countsOfReplacement({ topic, chapter, cursor }: WorkloadContext): readonly InstanceCounts[] {
   const { workload } = topic
-  const during = workload && newVersionOf(chapter, cursor) ? countsDuring(workload, rootOf(chapter).first, cursor) : []
-  return during[0] && servingOf(during[0]) > 0 ? during : []
+  const during =
+    workload && versionCreatedBy(chapter, cursor) ? countsDuring(workload, rootChapterOf(chapter).first, cursor) : []
+  return during[0] && confirmedServingCount(during[0]) > 0 ? during : []
 }
 
-export function leastServing(context: WorkloadContext): number | null {
-  const served = countsOfReplacement(context).map(servingOf)
+export function minServingCount(context: WorkloadContext): number | null {
+  const served = countsOfReplacement(context).map(confirmedServingCount)
   return served.length === 0 ? null : served.reduce((least, one) => Math.min(least, one))
 }
 
 /** How many instances served during a replacement, or for how long none did. */
 function serviceText(context: WorkloadContext): string | false {
   const { phrases, topic, moment } = context
-  const [name, count] = [phrases.name(topic), leastServing(context)]
+  const [name, count] = [phrases.name(topic), minServingCount(context)]
   if (count !== 0) return count !== null && phrases.t('tell.keptServing', { name, count })
   const during = countsOfReplacement(context)
-  const served = during.map(servingOf)
+  const served = during.map(confirmedServingCount)
   const ms = during.reduce((sum, { atMs }, k) => sum + (served[k] ? 0 : (during[k + 1]?.atMs ?? moment.at) - atMs), 0)
-  return phrases.t('tell.outage', { name, time: phrases.time(ms) })
+  return phrases.t('tell.outage', { name, time: phrases.duration(ms) })
 }
 
 /** What a finished replacement did. */
 export function replacementSentences(context: WorkloadContext): readonly (string | false)[] {
   const { phrases, chapter, cursor } = context
-  const version = newVersionOf(chapter, cursor)
+  const version = versionCreatedBy(chapter, cursor)
   if (!version) return []
   const { number, restores, cause } = version
   const replaced = replacedTasks(context)

@@ -3,22 +3,22 @@
  * the diagnosed cause, and `facts` are its details. In a list of sentences, `false` omits one.
  */
 import { quantities, resourcesOf } from '#model/resources.ts'
-import { shortResource } from '#model/shortages.ts'
+import { insufficientResource } from '#model/shortages.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { agentsAt } from '../../trace/seriesIndex.ts'
 import { whyText } from '../../text/whyText.ts'
 import type { Diagnosis } from '../../why/explain.ts'
-import { type Context, explainAt } from '../context.ts'
+import { type OverviewContext, explainAt } from '../context.ts'
 import { unhealthyText } from '../rows/rules.ts'
 import { launchedTasks } from './launchTime.ts'
-import type { Parts } from './line.ts'
-import { tasksIn } from './tasks.ts'
+import type { WorkloadLineParts } from './line.ts'
+import { tasksInStates } from './tasks.ts'
 import { progressText, blockedByOldText, runningCount } from './versions.ts'
-import { shortWhy } from './why.ts'
+import { shortCauseText } from './why.ts'
 import type { WorkloadContext } from './workloadStatus.ts'
 
 /** The unused amount of a resource on all agents, in its own unit. */
-function totalFree({ scan, cursor }: Context, resource: string): number {
+function totalFree({ scan, cursor }: OverviewContext, resource: string): number {
   const amount = (text: string): number => quantities(resourcesOf(text)).get(resource) ?? 0
   const free = agentsAt(scan.trace, cursor, Infinity).map(({ active, point }) =>
     active ? Object.values(point.used).reduce((rest, used) => rest - amount(used), amount(point.total)) : 0,
@@ -34,9 +34,9 @@ function waitSentences(context: WorkloadContext): readonly (string | false)[] {
   const filterEndMs = filters.reduce((first, { untilMs }) => Math.min(first, untilMs), Infinity)
   const isDeclined = why === 'ClusterFull' || NO_MATCH_REASONS.some((reason) => reason === why)
   const isDue = !isOver && isDeclined && filterEndMs < Infinity
-  const next = isDue && phrases.t('tell.due', { at: phrases.moment(filterEndMs) })
+  const next = isDue && phrases.t('tell.due', { at: phrases.timestamp(filterEndMs) })
   const isPlainShortage = (facts.near ?? facts.oldOn ?? facts.withheld ?? facts.unaccepted) === undefined
-  const resource = isPlainShortage ? shortResource(why ?? '') : undefined
+  const resource = isPlainShortage ? insufficientResource(why ?? '') : undefined
   const [free, needed] = [resource === undefined ? 0 : totalFree(context, resource), Number(facts['needed'])]
   const amount = (value: number): string => phrases.amount(resource ?? '', value)
   // The cluster has enough in total, but no single agent has.
@@ -50,9 +50,9 @@ function waitSentences(context: WorkloadContext): readonly (string | false)[] {
   ]
 }
 
-export function waiting(context: WorkloadContext, found: Diagnosis): Parts {
+export function describeWaiting(context: WorkloadContext, found: Diagnosis): WorkloadLineParts {
   const { phrases, chapter, counts, topic } = context
-  const why = shortWhy(phrases, found, topic)
+  const why = shortCauseText(phrases, found, topic)
   const running = runningCount(context)
   const isUnmanaged = found.why === 'SchedulerGone' && counts.running >= counts.wanted
   // The cause may be the chapter's own launches, and then did not hold at its start.
@@ -60,7 +60,7 @@ export function waiting(context: WorkloadContext, found: Diagnosis): Parts {
   const hangs = found.facts.how === 'stuck'
   const partial = topic.id ? 'restWaits' : 'restOfJobWaits'
   const state = (isUnmanaged && 'unmanaged') || (hangs && 'hangs') || (isPartial ? partial : 'waiting')
-  const isUnhealthy = found.why === 'Unhealthy' && tasksIn(context, 'unhealthy').length > 0
+  const isUnhealthy = found.why === 'Unhealthy' && tasksInStates(context, 'unhealthy').length > 0
   const params = { why, count: running, wanted: counts.wanted }
   // A row tells the wait for a check, so the line tells how far it has come.
   const progress = phrases.words.hidesCauses

@@ -3,13 +3,13 @@
  * sentences. `why` is the cause's code, and `facts` (see `WhyFacts`) select the most specific text.
  */
 import type { Why } from '#model/questions.ts'
-import { type INSUFFICIENT, type ScalarName, shortResource } from '#model/shortages.ts'
-import { portsText, togetherText } from '../../text/whyText.ts'
+import { type INSUFFICIENT, type ScalarName, insufficientResource } from '#model/shortages.ts'
+import { parsePortDemand, togetherText } from '../../text/whyText.ts'
 import type { Diagnosis } from '../../why/explain.ts'
 import type { Phrases } from '../phrases.ts'
 
-export function isShortage(why: Why): why is (typeof INSUFFICIENT)[ScalarName] | 'ClusterFull' {
-  return why === 'ClusterFull' || shortResource(why) !== undefined
+export function isResourceShortage(why: Why): why is (typeof INSUFFICIENT)[ScalarName] | 'ClusterFull' {
+  return why === 'ClusterFull' || insufficientResource(why) !== undefined
 }
 
 /** The resources may be held by old instances, be of a role that the app does not accept, or not be offered. */
@@ -20,7 +20,7 @@ function shortageKey({ oldOn, unaccepted, withheld }: Diagnosis['facts']) {
 }
 
 /** Returns a text such as `no agent has 3 CPUs free`. */
-export function shortWhy(
+export function shortCauseText(
   phrases: Phrases,
   { why, facts }: Diagnosis,
   pendingWorkload: { readonly framework: string },
@@ -39,11 +39,11 @@ export function shortWhy(
       constraint: constraint ?? '',
     })
   if (disk) return phrases.t('why.short.disk', { disk, needed: phrases.amount('mem', Number(needed)) })
-  if (isShortage(cause)) {
-    const resource = shortResource(cause) ?? String(facts.resource)
+  if (isResourceShortage(cause)) {
+    const resource = insufficientResource(cause) ?? String(facts.resource)
     return phrases.t(shortageKey(facts), { needed: phrases.amount(resource, Number(needed)) })
   }
-  const { port } = portsText(needed)
+  const { port } = parsePortDemand(needed)
   if (cause === 'InsufficientPorts' && port !== '') return phrases.t('why.port', { port })
   if (cause === 'UnfulfilledConstraint' && !facts.how && /^hostname\W+UNIQUE$/.test(needed))
     return phrases.t('why.unique')

@@ -6,30 +6,30 @@
 import type { Task } from '../../history/types.ts'
 import { whyText } from '../../text/whyText.ts'
 import type { ChapterFacts } from '../chapter.ts'
-import { type Context, diagnoseAt, eventsOf, eventsUntil } from '../context.ts'
-import { causeIn, countsAt, NO_COUNTS, runningTasks, stepOf } from '../facts.ts'
-import { instancesOf } from '../phrases.ts'
-import { quoted } from '../rows/endings.ts'
-import { stillPulling } from '../rows/taskRows.ts'
-import { endOf, rootOf } from '../scan/scan.ts'
+import { type OverviewContext, diagnoseAt, chapterEventsUntil, eventsUntil } from '../context.ts'
+import { endCauseOfStep, instanceCountsAt, NO_COUNTS, runningTasks, taskStepAt } from '../facts.ts'
+import { oneTaskPerInstance } from '../phrases.ts'
+import { quoteMesosStatus } from '../rows/endings.ts'
+import { stillPullingText } from '../rows/taskRows.ts'
+import { chapterEndAt, rootChapterOf } from '../scan/scan.ts'
 import type { ChapterLog, Topic } from '../scan/types.ts'
-import { presentObstacle } from '../waits.ts'
-import { labelOf, openingOf } from './beginning.ts'
-import { failing, lossOf } from './failures.ts'
-import type { Line, Parts } from './line.ts'
-import { running } from './running.ts'
-import { endsOf, endsText, mishaps, placedTasks, tasksIn } from './tasks.ts'
-import { leastServing, oldServesText, oldServing, progressText, versionInFocus } from './versions.ts'
-import { waiting } from './waiting.ts'
-import { shortWhy } from './why.ts'
-import { statusAt, type WorkloadContext } from './workloadStatus.ts'
+import { currentObstacle } from '../waits.ts'
+import { chapterLabel, openingSentence } from './beginning.ts'
+import { describeFailing, describeLoss } from './failures.ts'
+import type { ChapterLine, WorkloadLineParts } from './line.ts'
+import { describeRunning } from './running.ts'
+import { taskEnds, endCountsText, incidentSentences, tasksShownAsRunning, tasksInStates } from './tasks.ts'
+import { minServingCount, oldServesText, oldServingTasks, progressText, versionInFocus } from './versions.ts'
+import { describeWaiting } from './waiting.ts'
+import { shortCauseText } from './why.ts'
+import { workloadStatusAt, type WorkloadContext } from './workloadStatus.ts'
 
 /** Of a message of more than 100 characters a caption quotes only the end, which has the cause. Its row has all of it. */
 const LONG_QUOTATION = /“(?=[^”]{100})[^”]*? ([^”]{1,60})”/
 
-function describeStopped(context: WorkloadContext): Parts {
+function describeStopped(context: WorkloadContext): WorkloadLineParts {
   const { phrases, scan, chapter, counts, moment, topic, cursor } = context
-  const steps = topic.tasks.flatMap((task) => stepOf(task, cursor) ?? [])
+  const steps = topic.tasks.flatMap((task) => taskStepAt(task, cursor) ?? [])
   const last = steps.findLast((step) => step.state === 'ended' && step.ordinal >= chapter.first)
   const hasTasksLeft = steps.some((step) => step.state !== 'ended')
   const state = hasTasksLeft ? 'leftRunning' : counts.presence === 'present' ? 'stopped' : 'gone'
@@ -39,28 +39,30 @@ function describeStopped(context: WorkloadContext): Parts {
     statement: (name) => phrases.t(`line.${state}`, { name }),
     outcome: 'stopped',
     remark:
-      last && !hasTasksLeft ? phrases.t('remark.took', { time: phrases.time(moment.at - scan.ms(chapter.first)) }) : '',
-    sentences: () => [failed && quoted(context, failed), ...mishaps(context)],
+      last && !hasTasksLeft
+        ? phrases.t('remark.took', { time: phrases.duration(moment.at - scan.timeOf(chapter.first)) })
+        : '',
+    sentences: () => [failed && quoteMesosStatus(context, failed), ...incidentSentences(context)],
   }
 }
 
-function describeEnded(context: WorkloadContext): Parts {
+function describeEnded(context: WorkloadContext): WorkloadLineParts {
   const { phrases, chapter, moment } = context
-  const ends = endsOf(context)
+  const ends = taskEnds(context)
   const hasFailed = ends.some(({ status }) => status === 'TASK_FAILED' || status === 'TASK_ERROR')
   const unplannedEnd = ends.findLast(({ planned }) => !planned)
   const coversWholeJob = chapter.events.some(({ kind }) => kind === 'accept') && !chapter.root
-  const params = { places: phrases.places(tasksIn(context, 'ended')), ends: endsText(context) }
+  const params = { places: phrases.placement(tasksInStates(context, 'ended')), ends: endCountsText(context) }
   return {
     result: params.ends,
     statement: (name) => phrases.t(coversWholeJob ? 'line.ended' : 'line.noTasksLeft', { name, ...params }),
     headline: (name) => phrases.t('head.ended', { name }),
     outcome: hasFailed ? 'failing' : ends.every(({ cause }) => cause === 'finished') ? 'finished' : 'stopped',
-    remark: coversWholeJob ? phrases.t('remark.ended', { at: phrases.moment(moment.at) }) : '',
+    remark: coversWholeJob ? phrases.t('remark.ended', { at: phrases.timestamp(moment.at) }) : '',
     isTrouble: hasFailed,
     sentences: () => [
-      unplannedEnd !== undefined && quoted(context, { ...unplannedEnd, state: unplannedEnd.status }),
-      ...mishaps(context),
+      unplannedEnd !== undefined && quoteMesosStatus(context, { ...unplannedEnd, state: unplannedEnd.status }),
+      ...incidentSentences(context),
     ],
   }
 }
@@ -68,7 +70,7 @@ function describeEnded(context: WorkloadContext): Parts {
 /** Why instances that run do not count yet. */
 function pendingCheckSentences(context: WorkloadContext): readonly (string | false)[] {
   const { scan, phrases, topic, counts, moment } = context
-  if (topic.kind !== 'app' || tasksIn(context, 'checking', 'unhealthy').length === 0) return []
+  if (topic.kind !== 'app' || tasksInStates(context, 'checking', 'unhealthy').length === 0) return []
   const { why, facts } = diagnoseAt(scan, topic, moment)
   if (why !== 'Unhealthy' && why !== 'NotReady') return []
   return [whyText(phrases.words, why, facts, topic.framework), counts.old > 0 && phrases.t('tell.oldStay')]
@@ -77,31 +79,31 @@ function pendingCheckSentences(context: WorkloadContext): readonly (string | fal
 /** Chooses the text for a workload that lacks instances but is not stuck: it launches, awaits an offer, and so on. */
 function launchKey(context: WorkloadContext) {
   const { chapter, topic, cursor, counts } = context
-  const isKilled = (task: Task): boolean => causeIn(stepOf(task, cursor)) !== null
-  const live = tasksIn(context, 'running', 'unhealthy', 'stopping')
+  const isKilled = (task: Task): boolean => endCauseOfStep(taskStepAt(task, cursor)) !== null
+  const live = tasksInStates(context, 'running', 'unhealthy', 'stopping')
   // Instances that are being killed may still fill the count, so that nothing is launched.
-  const awaitsKill = live.some(isKilled) && instancesOf(live).length === counts.wanted
+  const awaitsKill = live.some(isKilled) && oneTaskPerInstance(live).length === counts.wanted
   if (context.isOver) return awaitsKill ? 'notKilled' : 'unfinished'
-  if (rootOf(chapter).action?.do === 'restartProcess') return 'restarting'
+  if (rootChapterOf(chapter).action?.do === 'restartProcess') return 'restarting'
   const isAccepted = ({ accepted, steps }: Task): boolean =>
     accepted >= chapter.first && accepted <= cursor && (steps[0]?.ordinal ?? Infinity) > cursor
   if (counts.running >= counts.wanted || topic.tasks.some(isAccepted)) return 'launching'
-  if (tasksIn(context, 'launching', 'checking').length > 0) return 'launching'
-  if (tasksIn(context, 'unhealthy').some((task) => !isKilled(task))) return 'failsCheck'
+  if (tasksInStates(context, 'launching', 'checking').length > 0) return 'launching'
+  if (tasksInStates(context, 'unhealthy').some((task) => !isKilled(task))) return 'failsCheck'
   return awaitsKill ? 'awaitsKill' : 'awaitsOffer'
 }
 
-function describeLaunching(context: WorkloadContext): Parts {
+function describeLaunching(context: WorkloadContext): WorkloadLineParts {
   const { scan, phrases, chapter, topic, cursor, moment, isOver } = context
   const key = launchKey(context)
-  const obstacle = key === 'awaitsOffer' ? presentObstacle(scan, topic, moment) : null
-  const why = obstacle && shortWhy(phrases, obstacle, topic)
+  const obstacle = key === 'awaitsOffer' ? currentObstacle(scan, topic, moment) : null
+  const why = obstacle && shortCauseText(phrases, obstacle, topic)
   const statement = (name: string): string =>
     why ? phrases.t('line.waiting', { name, why }) : phrases.t(`line.${key}`, { name })
   const sentences = () => {
     const tasks = runningTasks(topic, cursor)
-    const part = tasks.length > 0 && phrases.t('tell.sofar', { places: phrases.places(tasks) })
-    return isOver ? [] : [part, stillPulling(context, chapter), ...pendingCheckSentences(context)]
+    const part = tasks.length > 0 && phrases.t('tell.sofar', { places: phrases.placement(tasks) })
+    return isOver ? [] : [part, stillPullingText(context, chapter), ...pendingCheckSentences(context)]
   }
   const remark = progressText(context)
   if (!why) return { statement, result: remark || phrases.t(`brief.${key}`), remark, sentences }
@@ -109,17 +111,17 @@ function describeLaunching(context: WorkloadContext): Parts {
   return { statement, headline, result: phrases.t('brief.waiting', { why }), remark, sentences }
 }
 
-function describeState(context: WorkloadContext): Parts {
+function describeState(context: WorkloadContext): WorkloadLineParts {
   const { state, found, phrases } = context
-  if (state === 'running') return running(context)
-  if (state === 'failing') return failing(context)
+  if (state === 'running') return describeRunning(context)
+  if (state === 'failing') return describeFailing(context)
   if (state === 'ended') return describeEnded(context)
   if (state === 'stopped') return describeStopped(context)
   if (state === 'stopping')
     return { result: phrases.t('brief.stopping'), statement: (name) => phrases.t('line.stopping', { name }) }
   if (!found) return describeLaunching(context)
-  const parts = waiting(context, found)
-  return { ...parts, remark: phrases.words.series([parts.remark ?? '', endsText(context)].filter(Boolean)) }
+  const parts = describeWaiting(context, found)
+  return { ...parts, remark: phrases.words.series([parts.remark ?? '', endCountsText(context)].filter(Boolean)) }
 }
 
 /** `/web`, `Version 2 of /web`, or for one of several jobs `Job a of batch`. */
@@ -127,29 +129,30 @@ function nameOf({ phrases, scan, topic, chapter }: WorkloadContext, number: numb
   const name = phrases.name(topic)
   if (number !== null) return phrases.t('versionOf', { number, name })
   const spec = scan.frameworks.get(topic.framework)
-  const others = spec?.kind === 'batch' ? spec.tasks.length - (rootOf(chapter).action ? 0 : topic.parts.length) : 0
+  const others =
+    spec?.kind === 'batch' ? spec.tasks.length - (rootChapterOf(chapter).action ? 0 : topic.parts.length) : 0
   if (topic.kind !== 'job' || others <= 0) return name
-  return phrases.t('jobOf', { scheduler: name, job: phrases.cut(topic.parts.map((part) => part.spec.id)) })
+  return phrases.t('jobOf', { scheduler: name, job: phrases.truncatedList(topic.parts.map((part) => part.spec.id)) })
 }
 
 function factsOf(context: WorkloadContext): ChapterFacts {
   const { counts, chapter, cursor } = context
   return {
     wanted: counts.wanted,
-    agents: instancesOf(placedTasks(context)).map(({ agent }) => agent),
-    oldServing: instancesOf(oldServing(context)).length,
-    leastServing: leastServing(context),
+    agents: oneTaskPerInstance(tasksShownAsRunning(context)).map(({ agent }) => agent),
+    oldServing: oneTaskPerInstance(oldServingTasks(context)).length,
+    leastServing: minServingCount(context),
     setbacks: eventsUntil(chapter.failures, cursor).length + eventsUntil(chapter.losses, cursor).length,
   }
 }
 
-export function workloadLine({ scan, phrases, cursor }: Context, chapter: ChapterLog): Line {
+export function workloadLine({ scan, phrases, cursor }: OverviewContext, chapter: ChapterLog): ChapterLine {
   const topic = chapter.topic as Topic
-  const status = statusAt(scan, chapter, cursor)
+  const status = workloadStatusAt(scan, chapter, cursor)
   const { state, moment } = status
-  const isOver = endOf(chapter, cursor) !== null
-  const counts = countsAt(topic, moment.ordinal) ?? NO_COUNTS
-  const events = eventsOf(chapter, cursor)
+  const isOver = chapterEndAt(chapter, cursor) !== null
+  const counts = instanceCountsAt(topic, moment.ordinal) ?? NO_COUNTS
+  const events = chapterEventsUntil(chapter, cursor)
   const context: WorkloadContext = {
     ...status,
     scan,
@@ -162,11 +165,12 @@ export function workloadLine({ scan, phrases, cursor }: Context, chapter: Chapte
     events,
   }
   const { statement, headline = statement, lead = () => [], sentences = () => [], ...rest } = describeState(context)
-  const opening = openingOf(context)
+  const opening = openingSentence(context)
   const number = versionInFocus(context)
   const name = nameOf(context, number)
   const isUnhealthy =
-    state === 'launching' && tasksIn(context, 'unhealthy').some((task) => !causeIn(stepOf(task, context.cursor)))
+    state === 'launching' &&
+    tasksInStates(context, 'unhealthy').some((task) => !endCauseOfStep(taskStepAt(task, context.cursor)))
   // The title is only the opening sentence while there is nothing to add to the request or the loss.
   const isOpeningOnly =
     opening !== null && (state === 'asked' || ((isUnhealthy || state === 'failing') && chapter.origin === 'loss'))
@@ -181,7 +185,7 @@ export function workloadLine({ scan, phrases, cursor }: Context, chapter: Chapte
     : phrases.paragraph([opening, statement(subject), old].filter((part) => part !== null))
   const caption = () => {
     if (state === 'asked') return phrases.caption(phrases.t('head.asked', { name }))
-    const loss = chapter.origin === 'loss' && state !== 'failing' ? lossOf(context) : null
+    const loss = chapter.origin === 'loss' && state !== 'failing' ? describeLoss(context) : null
     const [first = '', ...others] = [
       ...lead(),
       ...sentences().flatMap((one) => (one ? one.replace(LONG_QUOTATION, '“… $1”') : [])),
@@ -193,7 +197,7 @@ export function workloadLine({ scan, phrases, cursor }: Context, chapter: Chapte
   return {
     ...rest,
     get label() {
-      return labelOf(context, nameOf(context, null))
+      return chapterLabel(context, nameOf(context, null))
     },
     result: state === 'asked' || (isOpeningOnly && state !== 'failing') ? '' : rest.result,
     isResultTrouble: rest.isTrouble ?? false,

@@ -5,16 +5,16 @@
  * Every launch lacks instances for a while, so we report `waiting` only if the cause has lasted, is an obstacle (it
  * rarely ends by itself, like a lack of CPUs), or is a phase of the launch, such as a pull, that takes unusually long.
  */
-import { continues } from '../../history/shortage.ts'
+import { hasSameCause } from '../../history/shortage.ts'
 import { stepAt } from '../../history/steps.ts'
-import type { Counts } from '../../history/types.ts'
+import type { InstanceCounts } from '../../history/types.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
 import type { Diagnosis } from '../../why/explain.ts'
-import { type Context, diagnoseAt, eventsUntil, until } from '../context.ts'
-import { countsAt } from '../facts.ts'
-import { endOf, type Scan, WAIT_MS } from '../scan/scan.ts'
-import type { ChapterLog, Event, Moment, Round, Topic } from '../scan/types.ts'
-import { isObstacle, isStep, lastingWaits, lastMoment } from '../waits.ts'
+import { type OverviewContext, diagnoseAt, eventsUntil, ordinalsUntil } from '../context.ts'
+import { instanceCountsAt } from '../facts.ts'
+import { chapterEndAt, type Scan, NORMAL_WAIT_MS } from '../scan/scan.ts'
+import type { ChapterLog, ChapterEvent, Moment, OfferRound, Topic } from '../scan/types.ts'
+import { isObstacle, isLaunchPhase, lastingWaitsInChapter, findLastMomentWhere } from '../waits.ts'
 
 /** An instance that is placed but does not serve yet waits after this time. */
 const SLOW_PHASE_MS = 20_000
@@ -30,22 +30,22 @@ export interface WorkloadStatus {
 }
 
 /** What the line of a workload's chapter is made from. Its `cursor` is the record of the moment. */
-export interface WorkloadContext extends Context, WorkloadStatus {
+export interface WorkloadContext extends OverviewContext, WorkloadStatus {
   readonly chapter: ChapterLog
   readonly topic: Topic
-  readonly counts: Pick<Counts, 'wanted' | 'running' | 'old' | 'presence'>
+  readonly counts: Pick<InstanceCounts, 'wanted' | 'running' | 'old' | 'presence'>
   /** Whether the chapter has ended, so that its line is final. */
   readonly isOver: boolean
   /** The chapter's events, including those after `moment`. */
-  readonly events: readonly Event[]
+  readonly events: readonly ChapterEvent[]
 }
 
 /** The newest event other than an offer. */
-export function lastProgress(chapter: ChapterLog, cursor: number): number {
+export function lastProgressOrdinal(chapter: ChapterLog, cursor: number): number {
   return chapter.events.findLast(({ at, kind }) => at <= cursor && kind !== 'offer')?.at ?? chapter.first
 }
 
-function lastRound({ events }: ChapterLog, cursor: number): Round | undefined {
+function lastRound({ events }: ChapterLog, cursor: number): OfferRound | undefined {
   return events.findLast(({ at, kind }) => at <= cursor && kind === 'offer')?.round
 }
 
@@ -53,10 +53,10 @@ function lastRound({ events }: ChapterLog, cursor: number): Round | undefined {
 function hasDeclined(scan: Scan, chapter: ChapterLog, cursor: number): boolean {
   const round = lastRound(chapter, cursor)
   if (!round) return false
-  const declines = until(round.declines, cursor)
-  if (declines.length === 0 || declines.length + until(round.accepts, cursor).length < round.size) return false
+  const declines = ordinalsUntil(round.declines, cursor)
+  if (declines.length === 0 || declines.length + ordinalsUntil(round.accepts, cursor).length < round.size) return false
   const hasArrived = (sent: number): boolean => scan.arrivalOrLoss(sent) <= cursor
-  return declines.every(hasArrived) && round.sent > lastProgress(chapter, cursor)
+  return declines.every(hasArrived) && round.sent > lastProgressOrdinal(chapter, cursor)
 }
 
 /**
@@ -66,31 +66,34 @@ function hasDeclined(scan: Scan, chapter: ChapterLog, cursor: number): boolean {
 function lastingWait(scan: Scan, chapter: ChapterLog, now: Moment, isOver: boolean): WorkloadStatus | null {
   const topic = chapter.topic as Topic
   const { why, seen, facts } = chapter.wait as NonNullable<ChapterLog['wait']>
-  const holds = (moment: Moment): boolean => continues({ why, facts }, diagnoseAt(scan, topic, moment))
+  const holds = (moment: Moment): boolean => hasSameCause({ why, facts }, diagnoseAt(scan, topic, moment))
   const waiting = (moment: Moment) => ({ state: 'waiting', moment, found: diagnoseAt(scan, topic, moment) }) as const
   if (holds(now)) return waiting(now)
   const currentCause = diagnoseAt(scan, topic, now).why
   const lastAction = stepAt(scan.history.actions, now.ordinal)?.ordinal ?? -1
   const hasJustActed =
     lastAction > chapter.first &&
-    scan.ms(now.ordinal) - scan.ms(lastAction) < WAIT_MS &&
+    scan.timeOf(now.ordinal) - scan.timeOf(lastAction) < NORMAL_WAIT_MS &&
     scan.trace.typeOf(now.ordinal) !== 'halted'
-  if (!isOver && (currentCause === null || isStep(currentCause))) return null
+  if (!isOver && (currentCause === null || isLaunchPhase(currentCause))) return null
   if (!isOver && !hasJustActed) return waiting(now)
-  const sampled = lastingWaits(scan, chapter, now).findLast((wait) => wait.why === why)?.seen
+  const sampled = lastingWaitsInChapter(scan, chapter, now).findLast((wait) => wait.why === why)?.seen
   const earlier = [sampled, seen].filter((one): one is Moment => one !== undefined && one.at < now.at && holds(one))
   const [latest] = earlier.sort((a, b) => b.at - a.at)
-  return latest ? waiting(lastMoment(scan, latest, now, holds)) : null
+  return latest ? waiting(findLastMomentWhere(scan, latest, now, holds)) : null
 }
 
 /** A wait that is not known to last: offers were declined for an obstacle, a step is slow, or the run has ended. */
 function presentWait(scan: Scan, chapter: ChapterLog, moment: Moment, isOver: boolean): WorkloadStatus | null {
-  const waits = lastingWaits(scan, chapter, moment)
+  const waits = lastingWaitsInChapter(scan, chapter, moment)
   const last = waits.at(-1)
-  const slowPhase = last?.isOpen && isStep(last.why) && last.toMs - last.fromMs >= SLOW_PHASE_MS ? last.why : null
+  const slowPhase =
+    last?.isOpen && isLaunchPhase(last.why) && last.toMs - last.fromMs >= SLOW_PHASE_MS ? last.why : null
   const isEndOfRun = scan.trace.typeOf(moment.ordinal) === 'halted'
   const isUnsampled =
-    !isOver && (chapter.diagnoseAfterMs ?? 0) > WAIT_MS && moment.at - scan.ms(chapter.first) >= WAIT_MS
+    !isOver &&
+    (chapter.diagnoseAfterMs ?? 0) > NORMAL_WAIT_MS &&
+    moment.at - scan.timeOf(chapter.first) >= NORMAL_WAIT_MS
   if (!isEndOfRun && !isUnsampled && slowPhase === null && !hasDeclined(scan, chapter, moment.ordinal)) return null
   const found = diagnoseAt(scan, chapter.topic as Topic, moment)
   const { why } = found
@@ -106,11 +109,11 @@ function isFailing({ trace }: Scan, { failures, topic }: ChapterLog, { ordinal }
   return appAt(trace, topic.framework, topic.id, ordinal)?.point.failures !== undefined
 }
 
-export function statusAt(scan: Scan, chapter: ChapterLog, cursor: number): WorkloadStatus {
-  const end = endOf(chapter, cursor)
-  const moment = end ?? { ordinal: cursor, at: scan.ms(cursor) }
+export function workloadStatusAt(scan: Scan, chapter: ChapterLog, cursor: number): WorkloadStatus {
+  const end = chapterEndAt(chapter, cursor)
+  const moment = end ?? { ordinal: cursor, at: scan.timeOf(cursor) }
   if (end && end.state !== 'interrupted') return { state: end.state, moment }
-  const counts = countsAt(chapter.topic as Topic, moment.ordinal)
+  const counts = instanceCountsAt(chapter.topic as Topic, moment.ordinal)
   if (moment.ordinal < chapter.opened || !counts) return { state: 'asked', moment }
   if (isFailing(scan, chapter, moment, end !== null)) return { state: 'failing', moment }
   const wait =

@@ -1,7 +1,7 @@
 /** Finds the trace record at which each row of the Overview is complete; the Next button stops there. */
 import { isKind } from '../scan/eventKinds.ts'
 import type { Scan } from '../scan/scan.ts'
-import { BRIEF_MS, type Plan } from './plan.ts'
+import { NEGLIGIBLE_WAIT_MS, type RowPlan } from './plan.ts'
 
 /** A message that takes longer is drawn under way, and Next does not wait for it. */
 const LATE_MS = 1000
@@ -17,7 +17,7 @@ function lastImmediateEffect({ trace }: Scan, i: number): number {
 }
 
 /** The record at which the last message of a row has had its effect, or is lost; Infinity if the trace ends before. */
-function arrivalOf(scan: Scan, { events }: Plan): number {
+function arrivalOf(scan: Scan, { events }: RowPlan): number {
   const { trace } = scan
   let stop = -1
   for (const { at, messages } of events) {
@@ -35,7 +35,7 @@ function arrivalOf(scan: Scan, { events }: Plan): number {
  * Returns the record at which Next stops for each row, by the row's id. A scheduler reacts to a status update before it
  * forwards the update to the client; we move such a reaction behind the update, so that the cause comes first.
  */
-export function stopsOf(scan: Scan, plans: readonly Plan[]): ReadonlyMap<string, number> {
+export function findRowStops(scan: Scan, plans: readonly RowPlan[]): ReadonlyMap<string, number> {
   const stops = new Map<string, number>()
   let lastUpdateStop = -1
   for (const plan of plans) {
@@ -43,7 +43,7 @@ export function stopsOf(scan: Scan, plans: readonly Plan[]): ReadonlyMap<string,
     const isEarly =
       isKind(plan.kind, 'backoff', 'round') &&
       lastUpdateStop >= arrival &&
-      scan.ms(lastUpdateStop) - scan.ms(arrival) < BRIEF_MS
+      scan.timeOf(lastUpdateStop) - scan.timeOf(arrival) < NEGLIGIBLE_WAIT_MS
     const afterUpdate = lastUpdateStop + 1 < scan.trace.count ? lastUpdateStop + 1 : Infinity
     stops.set(plan.id, isEarly ? afterUpdate : arrival)
     if (plan.kind === 'status') lastUpdateStop = arrival

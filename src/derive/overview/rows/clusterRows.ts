@@ -9,20 +9,20 @@ import type { Params } from '#content/locales/words.ts'
 import { actsOn } from '#model/actions/traits.ts'
 import { refusalAt } from '#model/errors/refusal.ts'
 import { maskCredentials } from '#model/secrets/mask.ts'
-import { errorsOf } from '../../why/refused.ts'
+import { errorsOf } from '../../why/rejectedSubmission.ts'
 import type { LaneId } from '../chapter.ts'
-import type { Context } from '../context.ts'
-import { countsAt } from '../facts.ts'
-import { actionRowText, actionText, askedText, paramsOf } from '../lines/actionText.ts'
+import type { OverviewContext } from '../context.ts'
+import { instanceCountsAt } from '../facts.ts'
+import { actionRowText, actionText, submissionText, actionTextParams } from '../lines/actionText.ts'
 import { unique } from '../phrases.ts'
-import { endsOf, isFault } from '../scan/actions.ts'
-import { type ClusterEventKind, type EventKind, type OpeningEventKind, TRAITS } from '../scan/eventKinds.ts'
+import { endpointsOfAction, isFault } from '../scan/actions.ts'
+import { type ClusterEventKind, type EventKind, type OpeningEventKind, EVENT_TRAITS } from '../scan/eventKinds.ts'
 import { baseComponentOf } from '#model/roles.ts'
-import type { ActionBody, Event, Topic } from '../scan/types.ts'
-import type { Draft, Drafters, RowContext } from './draft.ts'
+import type { ActionBody, ChapterEvent, Topic } from '../scan/types.ts'
+import type { RowTexts, RowDescribers, RowContext } from './rowTexts.ts'
 import { unreachableText } from './rules.ts'
 
-export function laneOf({ scan }: Context, component: string): LaneId {
+export function overviewLaneOf({ scan }: OverviewContext, component: string): LaneId {
   const role = scan.role(component)
   if (role === 'client') return 'client'
   if (role === 'master' || role === 'allocator' || role === 'observer') return 'master'
@@ -30,16 +30,16 @@ export function laneOf({ scan }: Context, component: string): LaneId {
   return role === 'agent' || role === 'updates' ? 'agents' : 'executors'
 }
 
-function actionLane(context: Context, action: ActionBody): LaneId {
+function actionLane(context: OverviewContext, action: ActionBody): LaneId {
   const { framework, agent, task, executor } = action
   if (typeof framework === 'string') return `framework:${framework}`
   if (task !== undefined || executor !== undefined) return 'executors'
   if (agent !== undefined) return actsOn(action, 'agent', 'daemon') ? 'agents' : 'master'
-  const end = endsOf(action).find((one) => one !== 'master')
-  return end === undefined ? 'master' : laneOf(context, end)
+  const end = endpointsOfAction(action).find((one) => one !== 'master')
+  return end === undefined ? 'master' : overviewLaneOf(context, end)
 }
 
-function actionRow(context: RowContext): Draft {
+function actionRow(context: RowContext): RowTexts {
   const { phrases, chapter, scan } = context
   const body = chapter.action as ActionBody
   const text = actionText(context, chapter)
@@ -50,10 +50,10 @@ function actionRow(context: RowContext): Draft {
     const caption = phrases.caption(phrases.t('head.impossible'), phrases.sentence(reason))
     return { label: phrases.t('row.impossible', { action: text }), caption, lane, isTrouble: true }
   }
-  const submission = askedText(context, chapter)
+  const submission = submissionText(context, chapter)
   const scheduler = phrases.framework(String(body['framework']))
   const isFirstRequest = chapter.first === scan.firstSubmit
-  const params = paramsOf(context, chapter, body)
+  const params = actionTextParams(context, chapter, body)
   const headline =
     submission === null
       ? phrases.optional(`after.${body.do}`, params) ||
@@ -74,16 +74,16 @@ function actionRow(context: RowContext): Draft {
 }
 
 /** The message of a refusal, or its list of errors. */
-export function refusalText({ scan, phrases }: Context, answer: number): string {
+export function refusalText({ scan, phrases }: OverviewContext, answer: number): string {
   return explainErrorKeys(phrases.words, maskCredentials(errorsOf(scan.trace, answer).message)) || scan.name(answer)
 }
 
 /** The first sentence of a refusal. */
-export function briefRefusal(context: Context, answer: number): string {
+export function briefRefusal(context: OverviewContext, answer: number): string {
   return refusalText(context, answer).split(/\.(?: |$)|\n/)[0] ?? ''
 }
 
-function refusalRow(context: RowContext): Draft {
+function refusalRow(context: RowContext): RowTexts {
   const { phrases, scan, first } = context
   const status = scan.name(first.at)
   const headline = phrases.t('head.refusal', {
@@ -95,12 +95,12 @@ function refusalRow(context: RowContext): Draft {
 }
 
 /** A scheduler wants to launch tasks without a request, as for a batch job that is due. */
-function demandRow(context: RowContext): Draft {
+function demandRow(context: RowContext): RowTexts {
   const { phrases, chapter, scan, cursor, first } = context
   const topic = chapter.topic as Topic
   const scheduler = phrases.framework(topic.framework)
-  const count = countsAt(topic, Math.min(cursor, scan.trace.ordinalAt(scan.ms(first.at))))?.wanted ?? 1
-  const what = askedText(context, chapter) ?? `${topic.id} × ${count}`
+  const count = instanceCountsAt(topic, Math.min(cursor, scan.trace.ordinalAt(scan.timeOf(first.at))))?.wanted ?? 1
+  const what = submissionText(context, chapter) ?? `${topic.id} × ${count}`
   const label = phrases.t('row.wants', { scheduler, what })
   return {
     label,
@@ -109,7 +109,7 @@ function demandRow(context: RowContext): Draft {
   }
 }
 
-function runsAgainRow({ phrases, chapter }: RowContext): Draft {
+function runsAgainRow({ phrases, chapter }: RowContext): RowTexts {
   const topic = chapter.topic as Topic
   const label = phrases.t('row.runsAgain', { name: phrases.name(topic) })
   return {
@@ -120,26 +120,28 @@ function runsAgainRow({ phrases, chapter }: RowContext): Draft {
 }
 
 /** The names in a row about agents or frameworks. */
-export function subjectsOf({ phrases }: Context, kind: EventKind, subjects: readonly string[]): string {
-  return phrases.names(subjects, TRAITS[kind].about === 'framework' ? 'frameworks' : 'agents')
+export function subjectNamesText({ phrases }: OverviewContext, kind: EventKind, subjects: readonly string[]): string {
+  return phrases.names(subjects, EVENT_TRAITS[kind].about === 'framework' ? 'frameworks' : 'agents')
 }
 
 /** The sentences that explain an event of the cluster; empty if it needs none. */
-export function explanationOf(context: Context, { kind, at }: Event, params: Params): string {
+export function eventExplanation(context: OverviewContext, { kind, at }: ChapterEvent, params: Params): string {
   return kind === 'agentUnreachable' ? unreachableText(context, at) : context.phrases.optional(`tell.${kind}`, params)
 }
 
 /** A row whose texts are found by its kind. */
-export function clusterRow(context: RowContext<ClusterEventKind>): Draft {
+export function clusterRow(context: RowContext<ClusterEventKind>): RowTexts {
   const { phrases, plan, scan, first, chapter, kind } = context
   const { events } = plan
-  const { about, isTrouble = false } = TRAITS[kind]
+  const { about, isTrouble = false } = EVENT_TRAITS[kind]
   const subjects = unique(events.flatMap(({ subject }) => subject ?? []))
   const sent = first.messages[0] ?? first.at
   const params = {
-    who: subjectsOf(context, kind, subjects),
+    who: subjectNamesText(context, kind, subjects),
     count: kind === 'rescind' ? events.length : subjects.length,
-    time: phrases.time(kind === 'late' ? scan.delayMs(sent) || 0 : scan.ms(first.at) - scan.ms(chapter.first)),
+    time: phrases.duration(
+      kind === 'late' ? scan.delayMs(sent) || 0 : scan.timeOf(first.at) - scan.timeOf(chapter.first),
+    ),
     message: kind === 'frameworkError' ? String(fieldOf(scan.trace.body(sent), 'message')) : '',
     scheduler: phrases.framework(chapter.topic?.framework ?? baseComponentOf(scan.from(sent))),
   }
@@ -148,11 +150,11 @@ export function clusterRow(context: RowContext<ClusterEventKind>): Draft {
   const label = phrases.t(`row.${key}`, params)
   const laneFramework = kind === 'member' ? chapter.topic?.framework : kind === 'abdicates' ? first.subject : undefined
   const lane: LaneId = laneFramework === undefined ? 'master' : `framework:${laneFramework}`
-  const caption = phrases.caption(phrases.t(`head.${key}`, params), explanationOf(context, first, params))
+  const caption = phrases.caption(phrases.t(`head.${key}`, params), eventExplanation(context, first, params))
   return { label, caption, lane, isTrouble, agents: about === undefined ? subjects : [] }
 }
 
-export const OPENING_ROWS: Drafters<OpeningEventKind> = {
+export const OPENING_ROWS: RowDescribers<OpeningEventKind> = {
   action: actionRow,
   refusal: refusalRow,
   wants: demandRow,

@@ -3,17 +3,17 @@
  * to it, `topic` is the app or job that needs offers, and a decline is given by the index of its trace record.
  */
 import type { MessageBodies } from '#model/messages/bodies.ts'
-import { shortResource } from '#model/shortages.ts'
-import { type DeclineReason, declineReasons } from '../../declineReason.ts'
-import { type Context, momentAt } from '../context.ts'
-import { demandAt, offersOf } from '../scan/offers.ts'
-import type { Offered, Round, Topic } from '../scan/types.ts'
+import { insufficientResource } from '#model/shortages.ts'
+import { type DeclineReason, declineReasonFinder } from '../../declineReason.ts'
+import { type OverviewContext, toTraceMoment } from '../context.ts'
+import { demandAt, offersOfRound } from '../scan/offers.ts'
+import type { OfferSummary, OfferRound, Topic } from '../scan/types.ts'
 
 /** Mesos' filter if a DECLINE names none. */
 const DEFAULT_REFUSE_S = 5
 
 /** Declined offers with the same reason. */
-export interface Declined {
+export interface DeclineGroup {
   readonly agents: readonly string[]
   /** `too few CPUs` */
   readonly brief: string
@@ -21,17 +21,21 @@ export interface Declined {
   readonly text: string
 }
 
-function bodyOf({ scan }: Context, decline: number): MessageBodies['DECLINE'] {
+function bodyOf({ scan }: OverviewContext, decline: number): MessageBodies['DECLINE'] {
   return scan.trace.body(decline) as MessageBodies['DECLINE']
 }
 
-export function refuseMs(context: Context, decline: number): number {
+export function refuseMs(context: OverviewContext, decline: number): number {
   return (bodyOf(context, decline).filters?.refuseSeconds ?? DEFAULT_REFUSE_S) * 1000
 }
 
 /** The offers that these DECLINEs of a round answer. */
-function declinedOffers(context: Context, round: Round, declines: readonly number[]): readonly Offered[] {
-  const offers = offersOf(context.scan.trace, round)
+function declinedOffers(
+  context: OverviewContext,
+  round: OfferRound,
+  declines: readonly number[],
+): readonly OfferSummary[] {
+  const offers = offersOfRound(context.scan.trace, round)
   if (declines.length === offers.length) return offers
   for (let k = round.declinedIds.length; k < declines.length; k += 1)
     round.declinedIds.push(bodyOf(context, declines[k] as number).offerIds)
@@ -39,7 +43,11 @@ function declinedOffers(context: Context, round: Round, declines: readonly numbe
   return offers.filter(({ id }) => ids.has(id))
 }
 
-function describeReasons({ phrases }: Context, topic: Topic | null, reasons: readonly (DeclineReason | null)[]) {
+function describeReasons(
+  { phrases }: OverviewContext,
+  topic: Topic | null,
+  reasons: readonly (DeclineReason | null)[],
+) {
   const [first] = reasons
   if (!first) return { brief: phrases.t('lack.other'), text: phrases.t('lack.other') }
   const idle = phrases.t(topic ? 'lack.placed' : 'lack.idle')
@@ -50,7 +58,7 @@ function describeReasons({ phrases }: Context, topic: Topic | null, reasons: rea
     return { brief: phrases.t('lack.backoff'), text: phrases.t('no.backoff', { name: workloadName }) }
   const name = first.isOldVersion ? phrases.t('no.oldVersion', { name: workloadName }) : workloadName
   const brief = phrases.reason(first.reason)
-  const resource = shortResource(first.reason)
+  const resource = insufficientResource(first.reason)
   if (resource === undefined) return { brief, text: phrases.optional(`no.${first.reason}`, { name }) || brief }
   const largestOffer = reasons.reduce(
     (best, one) => Math.max(best, Number((one?.kind === 'misfit' && one.offered) || 0)),
@@ -63,17 +71,17 @@ function describeReasons({ phrases }: Context, topic: Topic | null, reasons: rea
 }
 
 /** The declined offers of some rounds by reason, the most frequent first. */
-export function declinedIn(
-  context: Context,
+export function groupDeclinesByReason(
+  context: OverviewContext,
   topic: Topic | null,
-  answers: readonly { readonly round: Round; readonly declines: readonly number[] }[],
-): readonly Declined[] {
+  answers: readonly { readonly round: OfferRound; readonly declines: readonly number[] }[],
+): readonly DeclineGroup[] {
   const { scan } = context
   const groups = new Map<string, { agents: string[]; reasons: (DeclineReason | null)[] }>()
   for (const { round, declines } of answers) {
     const at = declines[0] as number
     const candidate = topic ? { id: topic.id, demand: demandAt(scan, topic, at) } : undefined
-    const reasonFor = declineReasons(momentAt(scan, at), round.framework, candidate)
+    const reasonFor = declineReasonFinder(toTraceMoment(scan, at), round.framework, candidate)
     for (const offer of declinedOffers(context, round, declines)) {
       const reason = reasonFor(offer)
       const isReasonShown = reason?.kind === 'misfit' && !context.phrases.words.hidesCauses

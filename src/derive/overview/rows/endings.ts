@@ -6,9 +6,9 @@ import { failureKind, isLaunchFailure } from '#model/failureKind.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
 import { stepsUntil } from '../../history/steps.ts'
 import type { EndCause, Task, TaskStep } from '../../history/types.ts'
-import { type Context, until } from '../context.ts'
-import { causeIn, stepOf } from '../facts.ts'
-import type { Status } from '../scan/types.ts'
+import { type OverviewContext, ordinalsUntil } from '../context.ts'
+import { endCauseOfStep, taskStepAt } from '../facts.ts'
+import type { TrackedUpdate } from '../scan/types.ts'
 import { LAUNCH_STEP } from '../launchStep.ts'
 
 /** Mesos' words about a task. */
@@ -24,7 +24,7 @@ interface Body {
 }
 
 /** Returns the status from the update's latest hop towards the scheduler, because the agent may add the reason. */
-export function reportOf({ scan: { trace }, cursor }: Context, { messages }: Status): Report {
+export function statusReportOf({ scan: { trace }, cursor }: OverviewContext, { messages }: TrackedUpdate): Report {
   const { update, status } = trace.body(
     messages.findLast((sent) => sent <= cursor && trace.stepOf(sent) < LAUNCH_STEP.updateToClient) as number,
   ) as Body
@@ -32,34 +32,38 @@ export function reportOf({ scan: { trace }, cursor }: Context, { messages }: Sta
 }
 
 /** The step of a task when the newest message of an update was sent. */
-export function stepWith({ cursor }: Context, task: Task, { messages }: Status): TaskStep | undefined {
-  return stepOf(task, until(messages, cursor).at(-1) ?? cursor)
+export function taskStepAtUpdate(
+  { cursor }: OverviewContext,
+  task: Task,
+  { messages }: TrackedUpdate,
+): TaskStep | undefined {
+  return taskStepAt(task, ordinalsUntil(messages, cursor).at(-1) ?? cursor)
 }
 
 /** `running`, `lost` */
-export function stateText({ phrases }: Context, state: string): string {
+export function mesosStateText({ phrases }: OverviewContext, state: string): string {
   return phrases.optional(`state.${state}`) || state
 }
 
 /** Says that the task's agent is in maintenance, shut down or unreachable at a record; otherwise empty. */
-function agentText({ scan, phrases }: Context, { agent }: Task, ordinal: number): string {
+function agentText({ scan, phrases }: OverviewContext, { agent }: Task, ordinal: number): string {
   const steps = stepsUntil(scan.history.component(agent)?.steps ?? [], ordinal)
   const step = steps.at(-1)
   if (step?.states.includes('maintenance')) return phrases.t('end.maintenance')
   // An agent unregisters before its process ends.
-  const left = until(scan.unregistered.get(agent) ?? [], ordinal).at(-1)
+  const left = ordinalsUntil(scan.unregistered.get(agent) ?? [], ordinal).at(-1)
   const hasLeft = left !== undefined && !steps.some((one) => one.ordinal > left && one.states.length === 0)
   if (step?.down === 'shutdown' || hasLeft) return phrases.t('end.shutdown')
   return step?.states.includes('unreachable') ? phrases.t('end.unreachable') : ''
 }
 
 /** Whether to hide why a launch failed, because the user is to find that out in a challenge. */
-function isWithheld({ words }: Context['phrases'], report: Report): boolean {
+function isWithheld({ words }: OverviewContext['phrases'], report: Report): boolean {
   return words.hidesCauses === true && isLaunchFailure(failureKind(report))
 }
 
 /** What a report says beyond its state: `exited with code 1`. */
-function reportText(context: Context, task: Task, report: Report, ordinal: number): string {
+function reportText(context: OverviewContext, task: Task, report: Report, ordinal: number): string {
   const { phrases } = context
   const { state } = report
   const [reason, message] = [report.reason?.replace('_AGENT_', '_SLAVE_') ?? '', report.message ?? '']
@@ -83,28 +87,29 @@ function needsReport(cause: EndCause): boolean {
 }
 
 /** Why a task does not serve at a step of the history. */
-export function stepText(context: Context, task: Task, step: TaskStep | undefined): string {
+export function notServingReason(context: OverviewContext, task: Task, step: TaskStep | undefined): string {
   const { phrases } = context
   if (step?.state === 'unreachable') return phrases.t('end.unreachable')
-  const cause = causeIn(step) ?? (step?.state === 'unhealthy' || step?.state === 'checking' ? 'health' : 'killed')
+  const cause =
+    endCauseOfStep(step) ?? (step?.state === 'unhealthy' || step?.state === 'checking' ? 'health' : 'killed')
   const end = step?.state === 'ended' && needsReport(cause) ? step.end : null
   const detail = end && step && reportText(context, task, { ...end, state: end.status }, step.ordinal)
   return detail || (cause === 'lost' && step && agentText(context, task, step.ordinal)) || phrases.t(`end.${cause}`)
 }
 
 /** Why a status update ends a task; empty if its state says it all. */
-export function causeText(context: Context, task: Task, status: Status): string {
+export function updateCauseText(context: OverviewContext, task: Task, status: TrackedUpdate): string {
   if (status.state === 'TASK_UNREACHABLE') return ''
-  const step = stepWith(context, task, status)
-  const cause = status.state === 'TASK_KILLED' ? causeIn(step) : null
+  const step = taskStepAtUpdate(context, task, status)
+  const cause = status.state === 'TASK_KILLED' ? endCauseOfStep(step) : null
   if (cause !== null && cause !== 'killed' && !needsReport(cause)) return context.phrases.t(`end.${cause}`)
-  const report = reportOf(context, status)
+  const report = statusReportOf(context, status)
   if (isWithheld(context.phrases, report)) return ''
-  return reportText(context, task, report, until(status.messages, context.cursor).at(-1) ?? 0)
+  return reportText(context, task, report, ordinalsUntil(status.messages, context.cursor).at(-1) ?? 0)
 }
 
 /** The state, reason and message as Mesos sends them. */
-export function quoted({ phrases }: Context, report: Report): string {
+export function quoteMesosStatus({ phrases }: OverviewContext, report: Report): string {
   const { state, reason, message } = report
   if (isWithheld(phrases, report)) return phrases.t('mesos.state', { what: state })
   const what = reason ? `${state} (${reason})` : state

@@ -7,26 +7,26 @@
 import { naturalOrder } from '#base/naturalOrder.ts'
 import { type QuotaPoint, quotaSeries } from '#model/trace/series.ts'
 import { firstGrant } from '../../drf/order.ts'
-import { pointOf } from '../../trace/seriesIndex.ts'
-import { amountOf } from '../../story/amount.ts'
+import { readSeriesAt } from '../../trace/seriesIndex.ts'
+import { parseCpusAndMemory } from '../../story/amount.ts'
 import { whyText } from '../../text/whyText.ts'
-import { refusalsOf } from '../../why/refusals.ts'
-import { diagnoseAt, firstAt, momentAt, until } from '../context.ts'
-import { shortWhy } from '../lines/why.ts'
+import { allocatorRefusals } from '../../why/refusals.ts'
+import { diagnoseAt, firstOrdinalAtTime, toTraceMoment, ordinalsUntil } from '../context.ts'
+import { shortCauseText } from '../lines/why.ts'
 import type { OfferEventKind } from '../scan/eventKinds.ts'
-import { offersOf } from '../scan/offers.ts'
-import type { Offered, Round, Topic } from '../scan/types.ts'
+import { offersOfRound } from '../scan/offers.ts'
+import type { OfferSummary, OfferRound, Topic } from '../scan/types.ts'
 import { isObstacle } from '../waits.ts'
-import { declinedIn, refuseMs } from './declines.ts'
-import type { Draft, Drafters, RowContext } from './draft.ts'
-import { entriesOf, grantsOf, orderFor, verdictOf } from './shares.ts'
+import { groupDeclinesByReason, refuseMs } from './declines.ts'
+import type { RowTexts, RowDescribers, RowContext } from './rowTexts.ts'
+import { activeOrderEntries, grantIndexesOf, orderForGrant, explainOrder } from './shares.ts'
 
 /** Larger rounds among competing frameworks have one row for all agents. */
 const MAX_GRANT_ROWS = 24
 /** Offers are listed in a caption up to this number. */
 const MAX_LISTED = 4
 
-function roundsOf({ plan }: RowContext): readonly Round[] {
+function roundsOf({ plan }: RowContext): readonly OfferRound[] {
   return plan.events.flatMap(({ round }) => round ?? [])
 }
 
@@ -34,18 +34,18 @@ function roundsOf({ plan }: RowContext): readonly Round[] {
 function withheldSentences(
   { scan, phrases, first }: RowContext,
   framework: string,
-  offers: readonly Offered[],
+  offers: readonly OfferSummary[],
 ): string[] {
-  const moment = momentAt(scan, first.at)
+  const moment = toTraceMoment(scan, first.at)
   const offered = new Set(offers.map(({ agent }) => agent))
-  const filtered = refusalsOf(moment, scan.history.frameworkName(framework)).flatMap(({ agent, at, reason }) =>
+  const filtered = allocatorRefusals(moment, scan.history.frameworkName(framework)).flatMap(({ agent, at, reason }) =>
     reason === 'Filtered' && at === moment.at && !offered.has(agent) ? [agent] : [],
   )
   const params = { agents: phrases.agents(filtered), count: filtered.length, scheduler: phrases.framework(framework) }
   const role = scan.frameworks.get(framework)?.roles.find((one) => {
     const series = scan.trace.series.get(quotaSeries(one))
     const { limits = {}, consumed = {} } =
-      (series && pointOf<QuotaPoint | null>(scan.trace, series, first.at)?.body) ?? {}
+      (series && readSeriesAt<QuotaPoint | null>(scan.trace, series, first.at)?.body) ?? {}
     return Object.entries(limits).some(([resource, limit]) => (consumed[resource] ?? 0) >= limit)
   })
   return [
@@ -57,9 +57,9 @@ function withheldSentences(
 function describeOffers(
   context: RowContext,
   framework: string,
-  offers: readonly Offered[],
+  offers: readonly OfferSummary[],
   notes: string[] = [],
-): Draft {
+): RowTexts {
   const { phrases, chapter } = context
   const agents = offers.map(({ agent }) => agent)
   const amount = phrases.totalResources(offers.map(({ resources }) => resources))
@@ -74,7 +74,7 @@ function describeOffers(
     phrases.t('offer.each', { agent, amount: phrases.totalResources([resources]) }),
   )
   const cpus = sorted.map(({ agent, resources }) =>
-    phrases.t('offer.part', { agent, amount: phrases.amount('cpus', amountOf(resources).cpus) }),
+    phrases.t('offer.part', { agent, amount: phrases.amount('cpus', parseCpusAndMemory(resources).cpus) }),
   )
   const label =
     offers.length > 1 && offers.length < MAX_LISTED
@@ -91,35 +91,35 @@ function describeOffers(
 }
 
 /** One row, or among competing frameworks one for each agent, since the allocator sorts again for each. */
-export function offerRows(context: RowContext): readonly Draft[] {
+export function offerRows(context: RowContext): readonly RowTexts[] {
   const { scan, phrases, chapter } = context
-  const round = context.first.round as Round
-  const offers = roundsOf(context).flatMap((one) => offersOf(scan.trace, one))
-  const grants = round.allocation < 0 ? [] : grantsOf(context, round)
+  const round = context.first.round as OfferRound
+  const offers = roundsOf(context).flatMap((one) => offersOfRound(scan.trace, one))
+  const grants = round.allocation < 0 ? [] : grantIndexesOf(context, round)
   const isSplit = !chapter.topic && chapter.origin !== 'idle' && grants.length <= MAX_GRANT_ROWS
   const orders = (isSplit ? grants : grants.slice(0, 1)).flatMap(
-    (index) => orderFor(context, round.allocation, index) ?? [],
+    (index) => orderForGrant(context, round.allocation, index) ?? [],
   )
-  const rows = orders.flatMap((order): Draft[] => {
+  const rows = orders.flatMap((order): RowTexts[] => {
     const { agent, resources, stage } = order.grant
     const isOffered = offers.some((offer) => offer.agent === agent)
     if (isSplit && !isOffered) return []
     const draft = describeOffers(context, round.framework, isSplit ? [{ id: '', agent, resources }] : offers)
-    const { clause, sentences } = verdictOf(context, order)
+    const { clause, sentences } = explainOrder(context, order)
     const caption = { headline: draft.caption.headline, sentences: [phrases.sentence(clause), ...sentences] }
-    return [{ ...draft, caption, stage, order: entriesOf(order) }]
+    return [{ ...draft, caption, stage, order: activeOrderEntries(order) }]
   })
   return rows.length > 0
     ? rows
     : [describeOffers(context, round.framework, offers, withheldSentences(context, round.framework, offers))]
 }
 
-function declineRow(context: RowContext): Draft {
+function declineRow(context: RowContext): RowTexts {
   const { phrases, plan, chapter, first } = context
-  const round = first.round as Round
+  const round = first.round as OfferRound
   const scheduler = phrases.framework(round.framework)
-  const answers = plan.events.map((event) => ({ round: event.round as Round, declines: event.messages }))
-  const groups = declinedIn(context, chapter.topic, answers)
+  const answers = plan.events.map((event) => ({ round: event.round as OfferRound, declines: event.messages }))
+  const groups = groupDeclinesByReason(context, chapter.topic, answers)
   const agents = groups.flatMap((group) => group.agents)
   const briefs = groups.map(({ brief }) => brief)
   const reason = groups.length === 1 ? (groups[0]?.text ?? '') : phrases.words.series(briefs)
@@ -128,7 +128,8 @@ function declineRow(context: RowContext): Draft {
     phrases.sentence(phrases.agents(group.agents) + phrases.words.colon + group.text),
   )
   const ms = refuseMs(context, first.at)
-  const filter = ms > 0 ? phrases.t('tell.filter', { scheduler, time: phrases.time(ms) }) : phrases.t('tell.noFilter')
+  const filter =
+    ms > 0 ? phrases.t('tell.filter', { scheduler, time: phrases.duration(ms) }) : phrases.t('tell.noFilter')
   const caption = phrases.caption(
     phrases.t('head.decline', params),
     ...(groups.length > 1 ? details.slice(0, 2) : []),
@@ -145,54 +146,55 @@ function declineRow(context: RowContext): Draft {
   return { label, shortLabel, caption, agents }
 }
 
-function shareComparisonRow(context: RowContext): Draft {
+function shareComparisonRow(context: RowContext): RowTexts {
   const { phrases } = context
-  const round = context.first.round as Round
-  const order = orderFor(context, round.allocation, firstGrant(context.scan.trace, round.allocation))
-  const { clause = '', figures = '', sentences = [] } = order ? verdictOf(context, order) : {}
+  const round = context.first.round as OfferRound
+  const order = orderForGrant(context, round.allocation, firstGrant(context.scan.trace, round.allocation))
+  const { clause = '', figures = '', sentences = [] } = order ? explainOrder(context, order) : {}
   const caption = phrases.caption(clause, ...sentences)
   return { label: phrases.t('row.compare', { figures }), shortLabel: figures, caption, lane: 'master' }
 }
 
 /** A wait of a workload: for the next allocation round, or for the cause that `explain` finds. */
-function waitRow(context: RowContext): Draft {
+function waitRow(context: RowContext): RowTexts {
   const { phrases, scan, first, chapter, plan } = context
   const topic = chapter.topic as Topic
-  const ms = scan.ms(first.at) - scan.ms(first.since ?? first.at)
+  const ms = scan.timeOf(first.at) - scan.timeOf(first.since ?? first.at)
   const interval = scan.scenario.master.allocationIntervalMs
   const name = phrases.name(topic)
   // `round`: a wait that an offer has ended. One allocation interval, with 10% slack, needs no diagnosis.
   if (plan.kind === 'round' && ms <= interval * 1.1) {
-    const label = phrases.t('row.round', { time: phrases.time(ms) })
+    const label = phrases.t('row.round', { time: phrases.duration(ms) })
     const headline = phrases.t('head.round', { name })
     return {
       label,
-      caption: phrases.caption(headline, phrases.t('tell.round', { time: phrases.time(interval) })),
+      caption: phrases.caption(headline, phrases.t('tell.round', { time: phrases.duration(interval) })),
       lane: 'master',
     }
   }
   const spec = scan.frameworks.get(topic.framework)
   const lane = `framework:${topic.framework}` as const
-  const revive = until(scan.revives.get(topic.framework) ?? [], first.at).at(-1)
-  const followsRevive = revive !== undefined && scan.ms(first.at) - scan.ms(revive) <= interval * 1.1
+  const revive = ordinalsUntil(scan.revives.get(topic.framework) ?? [], first.at).at(-1)
+  const followsRevive = revive !== undefined && scan.timeOf(first.at) - scan.timeOf(revive) <= interval * 1.1
   if (plan.kind === 'round' && spec?.kind === 'marathon' && followsRevive) {
-    const params = { time: phrases.time(ms), scheduler: phrases.framework(spec.id) }
-    const rule = phrases.t('tell.reviveInterval', { time: phrases.time(spec.flags.minReviveOffersIntervalMs) })
+    const params = { time: phrases.duration(ms), scheduler: phrases.framework(spec.id) }
+    const rule = phrases.t('tell.reviveInterval', { time: phrases.duration(spec.flags.minReviveOffersIntervalMs) })
     return {
       label: phrases.t('row.reviveWait', params),
       caption: phrases.caption(phrases.t('head.reviveWait', { name }), rule),
       lane,
     }
   }
-  const ordinal = plan.kind === 'wait' ? first.at : Math.min(first.at, firstAt(scan, scan.ms(first.at) - ms / 2))
+  const ordinal =
+    plan.kind === 'wait' ? first.at : Math.min(first.at, firstOrdinalAtTime(scan, scan.timeOf(first.at) - ms / 2))
   const found = diagnoseAt(scan, topic, ordinal)
-  const why = shortWhy(phrases, found, topic)
+  const why = shortCauseText(phrases, found, topic)
   // An obstacle is named by the chapter's line, unless that tells of failures.
   const isInLine = found.why !== null && isObstacle(found.why) && (chapter.failures[0]?.at ?? Infinity) > first.at
   const label =
     plan.kind === 'wait'
       ? phrases.t(isInLine ? 'row.stalled' : 'row.wait', { why })
-      : phrases.t('row.waited', { why, time: phrases.time(ms) })
+      : phrases.t('row.waited', { why, time: phrases.duration(ms) })
   const sentence = found.why !== null && whyText(phrases.words, found.why, found.facts, topic.framework)
   return {
     label,
@@ -205,9 +207,12 @@ function waitRow(context: RowContext): Draft {
 }
 
 /** The note that a launch uses an offer which the scheduler has held since before this chapter. */
-function heldOfferRow({ phrases, first, scan }: RowContext): Draft {
-  const { framework, sent } = first.round as Round
-  const label = phrases.t('row.kept', { scheduler: phrases.framework(framework), at: phrases.moment(scan.ms(sent)) })
+function heldOfferRow({ phrases, first, scan }: RowContext): RowTexts {
+  const { framework, sent } = first.round as OfferRound
+  const label = phrases.t('row.kept', {
+    scheduler: phrases.framework(framework),
+    at: phrases.timestamp(scan.timeOf(sent)),
+  })
   return {
     label,
     caption: phrases.caption(phrases.t('head.kept'), phrases.t('tell.kept')),
@@ -215,13 +220,13 @@ function heldOfferRow({ phrases, first, scan }: RowContext): Draft {
   }
 }
 
-function offerTimeoutRow({ phrases, first, plan }: RowContext): Draft {
+function offerTimeoutRow({ phrases, first, plan }: RowContext): RowTexts {
   const count = plan.events.reduce((sum, { messages }) => sum + messages.length, 0)
-  const label = phrases.t('row.rescind', { who: phrases.framework((first.round as Round).framework), count })
+  const label = phrases.t('row.rescind', { who: phrases.framework((first.round as OfferRound).framework), count })
   return { label, caption: phrases.caption(phrases.t('head.rescind', { count }), phrases.t('tell.rescind')) }
 }
 
-export const OFFER_ROWS: Drafters<Exclude<OfferEventKind, 'offer'>> = {
+export const OFFER_ROWS: RowDescribers<Exclude<OfferEventKind, 'offer'>> = {
   decline: declineRow,
   compare: shareComparisonRow,
   round: waitRow,

@@ -9,75 +9,80 @@
  */
 import { isTerminal } from '#model/taskState.ts'
 import type { Task } from '../../history/types.ts'
-import { eventsOf, eventsUntil, firstAt, horizonOf, until } from '../context.ts'
-import { endCauseOf, hasEnded, isShort, stepOf } from '../facts.ts'
-import { type EventKind, isKind, TRAITS } from '../scan/eventKinds.ts'
-import { type Scan, NO_MESSAGES, WAIT_MS } from '../scan/scan.ts'
-import { offersOf, signatureOf } from '../scan/offers.ts'
-import type { ChapterLog, Event, Round } from '../scan/types.ts'
-import { failureRounds } from '../waits.ts'
+import { chapterEventsUntil, eventsUntil, firstOrdinalAtTime, lastCoveredOrdinal, ordinalsUntil } from '../context.ts'
+import { endCauseOf, hasEnded, hasTooFewRunning, taskStepAt } from '../facts.ts'
+import { type EventKind, isKind, EVENT_TRAITS } from '../scan/eventKinds.ts'
+import { type Scan, NO_MESSAGES, NORMAL_WAIT_MS } from '../scan/scan.ts'
+import { offersOfRound, roundSignature } from '../scan/offers.ts'
+import type { ChapterLog, ChapterEvent, OfferRound } from '../scan/types.ts'
+import { firstFailurePerAttempt } from '../waits.ts'
 
 /** Events of one kind merge if they are at most this far apart. */
 const MERGE_MS = 600
 /** A shorter wait for an offer gets no note. */
-export const BRIEF_MS = 50
+export const NEGLIGIBLE_WAIT_MS = 50
 /** Further rows of one kind fold into the last of these. */
 const MAX_SIMILAR_ROWS = 4
 /** The failure at which an app counts as failing for good. */
-export const MAX_ATTEMPTS = 3
+export const CRASH_LOOP_FAILURES = 3
 
 /** The master's acceptance of a registration is told by the row of that registration. */
 const REQUEST_BY_ANSWER: Partial<Record<EventKind, EventKind>> = { agentBack: 'reregister', frameworkBack: 'subscribe' }
 
 /** Why events are folded: declined offers, failed launches, or more of the same. */
-export type Fold = 'declines' | 'retries' | 'more'
+export type FoldReason = 'declines' | 'retries' | 'more'
 
 /** A row without its texts. */
-export interface Plan {
+export interface RowPlan {
   readonly id: string
   readonly kind: EventKind
-  readonly events: Event[]
-  readonly folded: Event[]
-  fold: Fold | null
+  readonly events: ChapterEvent[]
+  readonly folded: ChapterEvent[]
+  fold: FoldReason | null
 }
 
 function isOfRound(kind: EventKind): boolean {
   return isKind(kind, 'offer', 'decline', 'timeout', 'compare')
 }
 
-function derivedEvent(kind: EventKind, at: number, base: Event, more: Partial<Event> = {}): Event {
+function derivedEvent(kind: EventKind, at: number, base: ChapterEvent, more: Partial<ChapterEvent> = {}): ChapterEvent {
   return { at, kind, messages: NO_MESSAGES, isSkippedByNext: base.isSkippedByNext, ...more }
 }
 
-function isDeclined({ declines, accepts, rescinds, size }: Round, cursor: number): boolean {
-  return until(accepts, cursor).length === 0 && until(declines, cursor).length + until(rescinds, cursor).length >= size
+function isDeclined({ declines, accepts, rescinds, size }: OfferRound, cursor: number): boolean {
+  return (
+    ordinalsUntil(accepts, cursor).length === 0 &&
+    ordinalsUntil(declines, cursor).length + ordinalsUntil(rescinds, cursor).length >= size
+  )
 }
 
 /** A note if the workload lacks instances for long after an event. */
-function longWait(scan: Scan, chapter: ChapterLog, last: Event, before: number): Event | null {
+function longWait(scan: Scan, chapter: ChapterLog, last: ChapterEvent, before: number): ChapterEvent | null {
   const { topic } = chapter
-  const at = firstAt(scan, scan.ms(last.at) + WAIT_MS)
-  if (!topic || at > before || at < chapter.opened || TRAITS[last.kind].explainsPause) return null
-  if (last.kind === 'offer' && until(last.round?.declines ?? [], at).length > 0) return null
+  const at = firstOrdinalAtTime(scan, scan.timeOf(last.at) + NORMAL_WAIT_MS)
+  if (!topic || at > before || at < chapter.opened || EVENT_TRAITS[last.kind].explainsPause) return null
+  if (last.kind === 'offer' && ordinalsUntil(last.round?.declines ?? [], at).length > 0) return null
   const isUpdateOfLiveTask = last.status && last.task && !hasEnded(last.task, last.at)
   const isUnheard = isUpdateOfLiveTask && !scan.isSentToScheduler(last.messages, at)
   const more = { since: last.at, isSkippedByNext: false, ...(isUnheard && last.task ? { task: last.task } : {}) }
-  return isShort(topic, at) ? derivedEvent(isUnheard ? 'unheard' : 'wait', at, last, more) : null
+  return hasTooFewRunning(topic, at) ? derivedEvent(isUnheard ? 'unheard' : 'wait', at, last, more) : null
 }
 
 /** Returns a note on the pause between two events: a long wait, or the wait for the next allocation round. */
-function pauseNote(scan: Scan, chapter: ChapterLog, last: Event, event: Event): Event | null {
-  const pauseMs = scan.ms(event.at) - scan.ms(last.at)
-  const wait = pauseMs >= WAIT_MS ? longWait(scan, chapter, last, event.at - 1) : null
+function pauseNote(scan: Scan, chapter: ChapterLog, last: ChapterEvent, event: ChapterEvent): ChapterEvent | null {
+  const pauseMs = scan.timeOf(event.at) - scan.timeOf(last.at)
+  const wait = pauseMs >= NORMAL_WAIT_MS ? longWait(scan, chapter, last, event.at - 1) : null
   if (wait) return wait
   const awaitedOffer = chapter.topic && event.kind === 'offer' && !isKind(last.kind, 'offer', 'backoff', 'wait')
-  return awaitedOffer && pauseMs >= BRIEF_MS ? derivedEvent('round', event.at, event, { since: last.at }) : null
+  return awaitedOffer && pauseMs >= NEGLIGIBLE_WAIT_MS
+    ? derivedEvent('round', event.at, event, { since: last.at })
+    : null
 }
 
 /** Returns one event for the declines of a round, and one for its rescinded offers. */
-function answerEvents(scan: Scan, offer: Event, round: Round, cursor: number): readonly Event[] {
+function answerEvents(scan: Scan, offer: ChapterEvent, round: OfferRound, cursor: number): readonly ChapterEvent[] {
   return (['decline', 'timeout'] as const).flatMap((kind) => {
-    const messages = until(kind === 'decline' ? round.declines : round.rescinds, cursor)
+    const messages = ordinalsUntil(kind === 'decline' ? round.declines : round.rescinds, cursor)
     const [first] = messages
     if (first === undefined) return []
     // Next stops for a rescind in the chapter of the action that caused it.
@@ -87,11 +92,11 @@ function answerEvents(scan: Scan, offer: Event, round: Round, cursor: number): r
 }
 
 /** The events of a chapter, with the answers to its offers and the notes on its waits. */
-function withDerivedEvents(scan: Scan, chapter: ChapterLog, cursor: number): readonly Event[] {
-  const all: Event[] = []
-  let last: Event | null = null
+function withDerivedEvents(scan: Scan, chapter: ChapterLog, cursor: number): readonly ChapterEvent[] {
+  const all: ChapterEvent[] = []
+  let last: ChapterEvent | null = null
   const checkedByMesos = new Set<Task | undefined>()
-  for (const event of eventsOf(chapter, cursor)) {
+  for (const event of chapterEventsUntil(chapter, cursor)) {
     const { kind, at, round } = event
     if (isKind(kind, 'health', 'healthFails')) checkedByMesos.add(event.task)
     // The status update with the result has a row already.
@@ -107,23 +112,27 @@ function withDerivedEvents(scan: Scan, chapter: ChapterLog, cursor: number): rea
     if (kind === 'offer' && round) all.push(...answerEvents(scan, event, round, cursor))
     last = event
   }
-  const wait = last && longWait(scan, chapter, last, horizonOf(chapter, cursor))
+  const wait = last && longWait(scan, chapter, last, lastCoveredOrdinal(chapter, cursor))
   return (wait ? [...all, wait] : all).sort((a, b) => a.at - b.at)
 }
 
 /** Events with the same key may share a row. */
-function mergeKey({ topic }: ChapterLog, { kind, status, round, task, subject, at }: Event, cursor: number): string {
+function mergeKey(
+  { topic }: ChapterLog,
+  { kind, status, round, task, subject, at }: ChapterEvent,
+  cursor: number,
+): string {
   const whose = topic ? '' : (task?.framework ?? (kind === 'compare' ? '' : round?.framework) ?? '')
-  const message = TRAITS[kind].about === 'message' ? subject : ''
-  const isEnd = task && stepOf(task, at) && (kind === 'kill' || /KILL/.test(status?.state ?? ''))
+  const message = EVENT_TRAITS[kind].about === 'message' ? subject : ''
+  const isEnd = task && taskStepAt(task, at) && (kind === 'kill' || /KILL/.test(status?.state ?? ''))
   const why = isEnd ? `${task.version} ${kind === 'kill' ? endCauseOf(task, at) : ''}` : ''
   // An offer that is used must not fold into offers that were not: its ACCEPT would have no offer.
-  const isUsed = topic && kind === 'offer' && until(round?.accepts ?? [], cursor).length > 0
+  const isUsed = topic && kind === 'offer' && ordinalsUntil(round?.accepts ?? [], cursor).length > 0
   return `${kind} ${status?.state ?? ''} ${whose} ${message} ${why} ${isUsed ? 'used' : ''}`
 }
 
 /** Tells which events belong to launches that failed after the first failure. */
-function retryTest(chapter: ChapterLog, cursor: number): (event: Event) => boolean {
+function retryTest(chapter: ChapterLog, cursor: number): (event: ChapterEvent) => boolean {
   const failures = eventsUntil(chapter.failures, cursor)
   const first = failures[0]?.at ?? Infinity
   const failed = failures.flatMap(({ task }) => (task.accepted > first ? [task] : []))
@@ -135,30 +144,30 @@ function retryTest(chapter: ChapterLog, cursor: number): (event: Event) => boole
 }
 
 /** Notes on repeated failures, where Next stops although their launches are folded. */
-function failedAgain(scan: Scan, chapter: ChapterLog, cursor: number): readonly Event[] {
-  return failureRounds(chapter, cursor, MAX_ATTEMPTS)
+function failedAgain(scan: Scan, chapter: ChapterLog, cursor: number): readonly ChapterEvent[] {
+  return firstFailurePerAttempt(chapter, cursor, CRASH_LOOP_FAILURES)
     .slice(1)
     .map(({ at, task }) => {
       const update = scan
-        .logOf(task)
+        .taskLog(task)
         .statuses.find(({ state, messages }) => isTerminal(state) && (messages[0] as number) <= at)
       return { at, kind: 'failedAgain', task, messages: update?.messages ?? NO_MESSAGES, isSkippedByNext: false }
     })
 }
 
 class Planner {
-  readonly plans: Plan[] = []
-  private readonly similarRows = new Map<string, Plan[]>()
+  readonly plans: RowPlan[] = []
+  private readonly similarRows = new Map<string, RowPlan[]>()
   private readonly scan: Scan
   private readonly chapter: ChapterLog
   private readonly cursor: number
-  private readonly isRetry: (event: Event) => boolean
+  private readonly isRetry: (event: ChapterEvent) => boolean
   /** The first declined round with each signature. */
-  private readonly declined = new Map<string, Round>()
+  private readonly declined = new Map<string, OfferRound>()
   /** The kinds of events so far, each with its subject. */
   private readonly seenSubjects = new Set<string>()
-  private readonly offeredAgents = new Map<Plan, Set<string>>()
-  private readonly rowsByRound = new Map<Round, Map<EventKind, Plan>>()
+  private readonly offeredAgents = new Map<RowPlan, Set<string>>()
+  private readonly rowsByRound = new Map<OfferRound, Map<EventKind, RowPlan>>()
 
   constructor(scan: Scan, chapter: ChapterLog, cursor: number) {
     this.scan = scan
@@ -168,56 +177,57 @@ class Planner {
   }
 
   /** The row of an earlier round that offered the same and was declined too. */
-  private repeated({ kind, round }: Event): Plan | undefined {
+  private repeated({ kind, round }: ChapterEvent): RowPlan | undefined {
     if (!round || !isOfRound(kind) || this.chapter.origin === 'contest') return undefined
     const isIdle = this.chapter.origin === 'idle'
     if (!isIdle && !isDeclined(round, this.cursor)) return undefined
-    const signature = isIdle ? round.framework : signatureOf(this.scan.trace, round)
+    const signature = isIdle ? round.framework : roundSignature(this.scan.trace, round)
     const first = this.declined.get(signature) ?? round
     this.declined.set(signature, first)
     return first === round ? undefined : this.rowsByRound.get(first)?.get(kind)
   }
 
   /** Whether a row of offers has an agent of this round already: their amounts must not be added up. */
-  private isOffered(plan: Plan, round: Round): boolean {
+  private isOffered(plan: RowPlan, round: OfferRound): boolean {
     const { trace } = this.scan
     const agents =
-      this.offeredAgents.get(plan) ?? new Set(offersOf(trace, plan.events[0]?.round as Round).map(({ agent }) => agent))
+      this.offeredAgents.get(plan) ??
+      new Set(offersOfRound(trace, plan.events[0]?.round as OfferRound).map(({ agent }) => agent))
     this.offeredAgents.set(plan, agents)
     const known = agents.size
-    for (const { agent } of offersOf(trace, round)) agents.add(agent)
+    for (const { agent } of offersOfRound(trace, round)) agents.add(agent)
     return agents.size < known + round.size
   }
 
-  private isNewSubject({ kind, subject }: Event): boolean {
+  private isNewSubject({ kind, subject }: ChapterEvent): boolean {
     return subject === undefined || !this.seenSubjects.has(`${kind} ${subject}`)
   }
 
   /** After a failover, Marathon subscribes much later than other frameworks, and gets a row of its own. */
-  private isLate({ events }: Plan, event: Event): boolean {
-    const pause = this.scan.ms(event.at) - this.scan.ms((events.at(-1) as Event).at)
-    return event.kind === 'subscribe' && pause >= WAIT_MS && this.isNewSubject(event)
+  private isLate({ events }: RowPlan, event: ChapterEvent): boolean {
+    const pause = this.scan.timeOf(event.at) - this.scan.timeOf((events.at(-1) as ChapterEvent).at)
+    return event.kind === 'subscribe' && pause >= NORMAL_WAIT_MS && this.isNewSubject(event)
   }
 
   /** A repeated kill that gets through is no repetition of those that a cut link swallowed. */
-  private isCutOffKill({ kind, task, at }: Event): boolean {
+  private isCutOffKill({ kind, task, at }: ChapterEvent): boolean {
     if (kind !== 'killAgain' || !task) return false
     return this.scan.history.links.cutAt([task.framework, task.agent], ['master'], at) !== null
   }
 
-  private canMerge(plan: Plan, event: Event): boolean {
+  private canMerge(plan: RowPlan, event: ChapterEvent): boolean {
     const { kind, round } = event
-    if (TRAITS[kind].rows === 'merged') return this.isNewSubject(event) && !this.isLate(plan, event)
+    if (EVENT_TRAITS[kind].rows === 'merged') return this.isNewSubject(event) && !this.isLate(plan, event)
     if (isKind(kind, 'round', 'wait', 'compare') || (kind === 'offer' && round && round.allocation >= 0)) return false
-    const offerOf = (one: Round | undefined) => one && this.rowsByRound.get(one)?.get('offer')
+    const offerOf = (one: OfferRound | undefined) => one && this.rowsByRound.get(one)?.get('offer')
     if (kind === 'decline' && offerOf(round) !== offerOf(plan.events[0]?.round)) return false
-    const pause = this.scan.ms(event.at) - this.scan.ms((plan.events.at(-1) as Event).at)
+    const pause = this.scan.timeOf(event.at) - this.scan.timeOf((plan.events.at(-1) as ChapterEvent).at)
     const isNear = plan.folded.length === 0 && pause <= (this.chapter.origin === 'start' ? 2 * MERGE_MS : MERGE_MS)
     return isNear && !(kind === 'offer' && round && this.isOffered(plan, round))
   }
 
   /** Merges the event into the last row with its key, folds it into a row as a repetition, or starts a new row. */
-  add(event: Event): void {
+  add(event: ChapterEvent): void {
     const request = REQUEST_BY_ANSWER[event.kind]
     const answered =
       request &&
@@ -230,7 +240,7 @@ class Planner {
     const isRetry = this.isRetry(event)
     const repeated = isRetry ? undefined : this.repeated(event)
     const isMerged = last !== undefined && !repeated && this.canMerge(last, event)
-    const isOnce = TRAITS[event.kind].rows !== undefined && !(last && this.isLate(last, event))
+    const isOnce = EVENT_TRAITS[event.kind].rows !== undefined && !(last && this.isLate(last, event))
     const limit = isOnce || (event.kind === 'compare' && this.chapter.origin === 'idle') ? 1 : MAX_SIMILAR_ROWS
     const exceedsLimit = similarRows.length >= limit && this.chapter.origin !== 'contest'
     let plan = repeated ?? last
@@ -254,10 +264,10 @@ class Planner {
 }
 
 /** The rows of a chapter at a record, in the order of their first events. */
-export function plansAt(scan: Scan, chapter: ChapterLog, cursor: number): readonly Plan[] {
+export function planRows(scan: Scan, chapter: ChapterLog, cursor: number): readonly RowPlan[] {
   const planner = new Planner(scan, chapter, cursor)
   for (const event of withDerivedEvents(scan, chapter, cursor)) planner.add(event)
-  const notes = failedAgain(scan, chapter, cursor).map((event): Plan => ({
+  const notes = failedAgain(scan, chapter, cursor).map((event): RowPlan => ({
     id: `failedAgain-${event.at}`,
     kind: event.kind,
     events: [event],

@@ -5,18 +5,18 @@
  */
 import { getOrAdd } from '#base/collections.ts'
 import { lastAtMost } from '#base/search.ts'
-import type { Hop, Row } from '../chapter.ts'
+import type { OverviewArrow, OverviewRow } from '../chapter.ts'
 import type { Owner } from '../../trace/owners.ts'
-import { type Context, eventsUntil, until } from '../context.ts'
-import { ownerOf, type Phrases, shortened, unique } from '../phrases.ts'
-import { isClusterKind, isKind, TRAITS } from '../scan/eventKinds.ts'
-import type { Event, ChapterLog } from '../scan/types.ts'
-import { stopsOf } from './arrivals.ts'
-import { clusterRow, laneOf, OPENING_ROWS } from './clusterRows.ts'
+import { type OverviewContext, eventsUntil, ordinalsUntil } from '../context.ts'
+import { topicOwner, type Phrases, truncateCaption, unique } from '../phrases.ts'
+import { isClusterKind, isKind, EVENT_TRAITS } from '../scan/eventKinds.ts'
+import type { ChapterEvent, ChapterLog } from '../scan/types.ts'
+import { findRowStops } from './arrivals.ts'
+import { clusterRow, overviewLaneOf, OPENING_ROWS } from './clusterRows.ts'
 import { refuseMs } from './declines.ts'
-import type { Draft, RowContext } from './draft.ts'
+import type { RowTexts, RowContext } from './rowTexts.ts'
 import { OFFER_ROWS, offerRows } from './offerRows.ts'
-import { type Plan, plansAt } from './plan.ts'
+import { type RowPlan, planRows } from './plan.ts'
 import { TASK_ROWS } from './taskRows.ts'
 import { LAUNCH_STEP } from '../launchStep.ts'
 
@@ -25,13 +25,13 @@ const DESCRIBERS = { ...TASK_ROWS, ...OFFER_ROWS, ...OPENING_ROWS }
 const MAX_DELAYS = 4
 
 /** One arrow for each pair of lanes; it has arrived when all its messages have. */
-function arrowsOf(context: Context, chapter: ChapterLog, { kind, events }: Plan): readonly Hop[] {
+function arrowsOf(context: OverviewContext, chapter: ChapterLog, { kind, events }: RowPlan): readonly OverviewArrow[] {
   const { scan, cursor } = context
   const { trace } = scan
-  const hops = new Map<string, Hop>()
-  const lanes = new Map<number, ReturnType<typeof laneOf>>()
-  const lane = (name: number) => getOrAdd(lanes, name, () => laneOf(context, trace.text(name)))
-  for (const sent of kind === 'failedAgain' ? [] : events.flatMap(({ messages }) => until(messages, cursor))) {
+  const hops = new Map<string, OverviewArrow>()
+  const lanes = new Map<number, ReturnType<typeof overviewLaneOf>>()
+  const lane = (name: number) => getOrAdd(lanes, name, () => overviewLaneOf(context, trace.text(name)))
+  for (const sent of kind === 'failedAgain' ? [] : events.flatMap(({ messages }) => ordinalsUntil(messages, cursor))) {
     const [from, to] = [lane(trace.from[sent] as number), lane(trace.to[sent] as number)]
     const delivery = scan.deliveryAt(sent, cursor)
     const before = hops.get(`${from} ${to}`)?.fate
@@ -40,7 +40,7 @@ function arrowsOf(context: Context, chapter: ChapterLog, { kind, events }: Plan)
     hops.set(`${from} ${to}`, {
       from,
       to,
-      step: step === 0 || TRAITS[kind].about === 'message' ? null : step,
+      step: step === 0 || EVENT_TRAITS[kind].about === 'message' ? null : step,
       fate,
     })
   }
@@ -48,24 +48,29 @@ function arrowsOf(context: Context, chapter: ChapterLog, { kind, events }: Plan)
 }
 
 /** `1 s, 1.2 s, … 5.2 s`: Marathon's delays before the launches of a crash loop; empty if it had none. */
-export function delaysText(context: Context, chapter: ChapterLog): string {
+export function backoffDelaysText(context: OverviewContext, chapter: ChapterLog): string {
   const { phrases, cursor, scan } = context
   // A timer before the first failure is the rest of an earlier delay.
   const first = chapter.failures[0]?.at ?? Infinity
   const timers = eventsUntil(chapter.events, cursor).filter(({ kind, at }) => kind === 'backoff' && at > first)
-  const isLastOfBurst = ({ at }: Event, k: number): boolean =>
-    scan.ms(timers[k + 1]?.at ?? at) >= (scan.trace.due[at] as number) || k === timers.length - 1
-  const delays = timers.filter(isLastOfBurst).map(({ at }) => phrases.time(scan.delayMs(at)))
+  const isLastOfBurst = ({ at }: ChapterEvent, k: number): boolean =>
+    scan.timeOf(timers[k + 1]?.at ?? at) >= (scan.trace.due[at] as number) || k === timers.length - 1
+  const delays = timers.filter(isLastOfBurst).map(({ at }) => phrases.duration(scan.delayMs(at)))
   const shown = delays.length <= MAX_DELAYS ? delays : [...delays.slice(0, MAX_DELAYS - 1), `… ${delays.at(-1)}`]
   return phrases.words.series(shown)
 }
 
 /** The count and label of the repetitions folded into a row; null if there are none. */
-function repeatOf(context: Context, chapter: ChapterLog, plan: Plan, plans: readonly Plan[]): Row['repeat'] {
+function repeatOf(
+  context: OverviewContext,
+  chapter: ChapterLog,
+  plan: RowPlan,
+  plans: readonly RowPlan[],
+): OverviewRow['repeat'] {
   const { phrases, scan, cursor } = context
   if (plan.fold === null) return null
   if (plan.fold === 'retries') {
-    const [count, delays] = [eventsUntil(chapter.failures, cursor).length, delaysText(context, chapter)]
+    const [count, delays] = [eventsUntil(chapter.failures, cursor).length, backoffDelaysText(context, chapter)]
     const label = phrases.t(delays === '' ? 'repeat.relaunched' : 'repeat.retries', { count, delays })
     return { id: `${chapter.id}/retries`, count, label }
   }
@@ -77,16 +82,16 @@ function repeatOf(context: Context, chapter: ChapterLog, plan: Plan, plans: read
   const offer =
     plans.find(({ kind, events }) => kind === 'offer' && events.some((event) => event.round === round)) ?? plan
   const count = Math.max(offer.folded.length, plan.folded.length) + 1
-  const declines = until(offer.folded.at(-1)?.round?.declines ?? [], cursor)
+  const declines = ordinalsUntil(offer.folded.at(-1)?.round?.declines ?? [], cursor)
   const last = declines.at(-1)
-  const due = last === undefined ? 0 : scan.ms(last) + refuseMs(context, last)
+  const due = last === undefined ? 0 : scan.timeOf(last) + refuseMs(context, last)
   const isDue =
-    due > scan.ms(cursor) &&
+    due > scan.timeOf(cursor) &&
     chapter.topic !== null &&
     chapter.events.findLast(({ at }) => at <= cursor)?.kind === 'offer' &&
     cursor < (chapter.next?.at ?? Infinity)
   const label = isDue
-    ? phrases.t('repeat.due', { count, at: phrases.moment(due) })
+    ? phrases.t('repeat.due', { count, at: phrases.timestamp(due) })
     : phrases.t('repeat.times', { count })
   return { id: `${chapter.id}/${offer.id}`, count, label }
 }
@@ -94,32 +99,32 @@ function repeatOf(context: Context, chapter: ChapterLog, plan: Plan, plans: read
 function ownerOfRow({ chapter, tasks, first, plan }: RowContext): Owner | null {
   const [task] = tasks
   if (task) return { framework: task.framework, app: (tasks.every(({ app }) => app === task.app) && task.app) || null }
-  if (chapter.topic) return isKind(plan.kind, 'offer', 'decline', 'round', 'timeout') ? null : ownerOf(chapter.topic)
+  if (chapter.topic) return isKind(plan.kind, 'offer', 'decline', 'round', 'timeout') ? null : topicOwner(chapter.topic)
   return first.round && first.round.allocation >= 0 ? { framework: first.round.framework, app: null } : null
 }
 
-function recordsOf({ events, folded }: Plan, cursor: number): readonly number[] {
-  const recordsOfEvent = ({ at, messages, kind, round }: Event): readonly number[] => {
+function recordsOf({ events, folded }: RowPlan, cursor: number): readonly number[] {
+  const recordsOfEvent = ({ at, messages, kind, round }: ChapterEvent): readonly number[] => {
     if (round && (kind === 'compare' || kind === 'kept')) return [kind === 'kept' ? round.sent : round.allocation]
-    return messages.length > 0 ? until(messages, cursor) : [at]
+    return messages.length > 0 ? ordinalsUntil(messages, cursor) : [at]
   }
   return unique([...events, ...folded].flatMap(recordsOfEvent)).sort((a, b) => a - b)
 }
 
-function describeRow(context: RowContext): readonly Draft[] {
+function describeRow(context: RowContext): readonly RowTexts[] {
   const { kind } = context
   if (kind === 'offer') return offerRows(context)
   if (isClusterKind(kind)) return [clusterRow({ ...context, kind })]
-  return [(DESCRIBERS[kind] as (context: RowContext) => Draft)(context)]
+  return [(DESCRIBERS[kind] as (context: RowContext) => RowTexts)(context)]
 }
 
 const TEXT_CACHE = new WeakMap<
   Phrases,
-  Map<string, { readonly version: string; readonly rowTexts: readonly Draft[] }>
+  Map<string, { readonly version: string; readonly rowTexts: readonly RowTexts[] }>
 >()
 
 /** The texts of a row, which are made again only when it has merged more: an offer may be of a thousand agents. */
-function cachedRowTexts(context: RowContext): readonly Draft[] {
+function cachedRowTexts(context: RowContext): readonly RowTexts[] {
   const { phrases, chapter, plan, first, cursor } = context
   // These texts also depend on what has happened since.
   if (isKind(plan.kind, 'pull', 'fetch', 'wants', 'action') || first.status?.state === 'TASK_RUNNING')
@@ -137,15 +142,22 @@ function cachedRowTexts(context: RowContext): readonly Draft[] {
 }
 
 function rowsOfPlan(
-  context: Context,
+  context: OverviewContext,
   chapter: ChapterLog,
-  plan: Plan,
-  plans: readonly Plan[],
+  plan: RowPlan,
+  plans: readonly RowPlan[],
   stop: number,
-): readonly Row[] {
+): readonly OverviewRow[] {
   const { phrases, cursor } = context
   const tasks = unique(plan.events.flatMap(({ task }) => task ?? []))
-  const rowContext: RowContext = { ...context, chapter, plan, tasks, kind: plan.kind, first: plan.events[0] as Event }
+  const rowContext: RowContext = {
+    ...context,
+    chapter,
+    plan,
+    tasks,
+    kind: plan.kind,
+    first: plan.events[0] as ChapterEvent,
+  }
   const rowTexts = cachedRowTexts(rowContext)
   const hops = arrowsOf(context, chapter, plan)
   const isLost = hops.some(({ fate }) => fate === 'lost')
@@ -158,11 +170,11 @@ function rowsOfPlan(
     ...more,
     ...texts,
     id: `${chapter.id}/${plan.id}${k === rowTexts.length - 1 ? '' : `/${k}`}`,
-    shortLabel: phrases.short(shortLabel || texts.label),
+    shortLabel: phrases.truncateLabel(shortLabel || texts.label),
     lane: shape === 'note' ? lane : null,
     isTrouble: isTrouble || isLost,
     agents: unique(agents ?? tasks.map(({ agent }) => agent)),
-    caption: shortened(
+    caption: truncateCaption(
       isLost && !isKind(plan.kind, 'lost', 'ping', 'probe', 'readinessProbe')
         ? { ...caption, sentences: [phrases.t('tell.neverArrives'), ...caption.sentences] }
         : caption,
@@ -171,7 +183,7 @@ function rowsOfPlan(
 }
 
 /** Leaves off the numbers of steps before the status updates that would look out of order. */
-function hideUnorderedStepNumbers(rows: readonly Row[], chapter: ChapterLog): readonly Row[] {
+function hideUnorderedStepNumbers(rows: readonly OverviewRow[], chapter: ChapterLog): readonly OverviewRow[] {
   let highest = 0
   return rows.map((row) => {
     const step = row.hops[0]?.step ?? null
@@ -189,11 +201,15 @@ function hideUnorderedStepNumbers(rows: readonly Row[], chapter: ChapterLog): re
 }
 
 /** `stops` has the stop of each row as far as the trace reaches: a row that will merge more is not complete yet. */
-export function rowsAt(context: Context, chapter: ChapterLog, stops: ReadonlyMap<string, number>): readonly Row[] {
+export function buildChapterRows(
+  context: OverviewContext,
+  chapter: ChapterLog,
+  stops: ReadonlyMap<string, number>,
+): readonly OverviewRow[] {
   const { scan, cursor } = context
-  const plans = plansAt(scan, chapter, cursor)
-  const stopsSoFar = stopsOf(scan, plans)
-  const stopAt = (plan: Plan): number => {
+  const plans = planRows(scan, chapter, cursor)
+  const stopsSoFar = findRowStops(scan, plans)
+  const stopAt = (plan: RowPlan): number => {
     const stop = stops.get(plan.id) ?? stopsSoFar.get(plan.id) ?? Infinity
     return stop <= cursor ? stop : Infinity
   }

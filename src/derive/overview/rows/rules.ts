@@ -2,7 +2,7 @@
 import { asObjects, fieldOf } from '#base/json.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
 import { stateIndex } from '../../trace/stateIndex.ts'
-import type { Context } from '../context.ts'
+import type { OverviewContext } from '../context.ts'
 import type { Topic } from '../scan/types.ts'
 
 /** Protocols of the health checks that Marathon runs itself. */
@@ -10,19 +10,19 @@ const BY_MARATHON = /^(?:HTTPS?|TCP)$/
 /** Marking an agent unreachable takes no more changes of state than this. */
 const MAX_STATES = 4
 
-export function definitionOf({ scan }: Context, { framework, id }: Topic, ordinal: number): unknown {
+export function definitionOf({ scan }: OverviewContext, { framework, id }: Topic, ordinal: number): unknown {
   return appAt(scan.trace, framework, id, ordinal)?.point.app
 }
 
 /** What Marathon's `backoffFactor` does to the delays of an app. */
-export function backoffText(context: Context, topic: Topic, ordinal: number): string {
+export function backoffText(context: OverviewContext, topic: Topic, ordinal: number): string {
   const factor = fieldOf(definitionOf(context, topic, ordinal), 'backoffFactor')
   if (typeof factor !== 'number') return ''
   return context.phrases.t(factor > 1 ? 'tell.backoff.grows' : 'tell.backoff.stays', { factor: String(factor) })
 }
 
 /** What follows from a failed health check. With `maxConsecutiveFailures: 0`, Marathon's own checks never kill. */
-export function unhealthyText(context: Context, topic: Topic, ordinal: number): string {
+export function unhealthyText(context: OverviewContext, topic: Topic, ordinal: number): string {
   const checks = asObjects(fieldOf(definitionOf(context, topic, ordinal), 'healthChecks'))
   const limits = checks.map(({ protocol = 'HTTP', maxConsecutiveFailures: limit }) =>
     limit === 0 && BY_MARATHON.test(String(protocol)) ? Infinity : Math.max(1, Number(limit)),
@@ -35,9 +35,9 @@ export function unhealthyText(context: Context, topic: Topic, ordinal: number): 
 }
 
 /** Why the master marks an agent unreachable. A new master does not ping an agent that has not registered with it. */
-export function unreachableText({ scan, phrases }: Context, ordinal: number): string {
+export function unreachableText({ scan, phrases }: OverviewContext, ordinal: number): string {
   const states = stateIndex(scan.trace).history(scan.from(ordinal), ordinal, MAX_STATES)
   const before = states.find(({ state }) => /^(?:registered|recovered)/.test(state))?.state
-  const time = phrases.time(scan.scenario.master.agentReregisterTimeoutMs)
+  const time = phrases.duration(scan.scenario.master.agentReregisterTimeoutMs)
   return before?.startsWith('recovered') ? phrases.t('tell.agentMissed', { time }) : phrases.t('tell.agentUnreachable')
 }

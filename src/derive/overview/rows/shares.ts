@@ -5,26 +5,32 @@
  */
 
 import { getOrAdd } from '#base/collections.ts'
-import { compare, type Contender, type GrantOrder, orderAt, type RankedFramework } from '../../drf/order.ts'
-import { roundAt } from '../../drf/round.ts'
+import {
+  explainPrecedence,
+  type SorterNodeShare,
+  type GrantOrder,
+  drfOrderForGrant,
+  type RankedFramework,
+} from '../../drf/order.ts'
+import { indexedAllocationAt } from '../../drf/round.ts'
 import type { OrderEntry } from '../chapter.ts'
-import type { Context } from '../context.ts'
-import type { Round } from '../scan/types.ts'
+import type { OverviewContext } from '../context.ts'
+import type { OfferRound } from '../scan/types.ts'
 
 const IDLE = /^(?:Suppressed|Inactive)$/
 
-export function entriesOf({ entries }: GrantOrder): readonly OrderEntry[] {
+export function activeOrderEntries({ entries }: GrantOrder): readonly OrderEntry[] {
   return entries
     .filter(({ skipped }) => !IDLE.test(skipped ?? ''))
     .map(({ framework, role, weight, share }) => ({ framework, role, weight, share }))
 }
 
-const GRANTS = new WeakMap<Round, readonly number[]>()
+const GRANTS = new WeakMap<OfferRound, readonly number[]>()
 
 /** The indexes of an allocation's grants to the framework of a round, in the order in which they were made. */
-export function grantsOf({ scan }: Context, round: Round): readonly number[] {
+export function grantIndexesOf({ scan }: OverviewContext, round: OfferRound): readonly number[] {
   return getOrAdd(GRANTS, round, () => {
-    const run = roundAt(scan.trace, round.allocation)
+    const run = indexedAllocationAt(scan.trace, round.allocation)
     const name = scan.history.frameworkName(round.framework)
     const indexes = (run?.record.grants ?? []).flatMap(({ framework }, index) => (framework === name ? [index] : []))
     return indexes.sort((a, b) => (run?.sorters.turns[a] ?? 0) - (run?.sorters.turns[b] ?? 0))
@@ -32,8 +38,8 @@ export function grantsOf({ scan }: Context, round: Round): readonly number[] {
 }
 
 /** The order for one grant, with the scenario's ids of the frameworks. */
-export function orderFor({ scan }: Context, allocation: number, grant: number): GrantOrder | null {
-  const order = orderAt(scan.trace, allocation, grant)
+export function orderForGrant({ scan }: OverviewContext, allocation: number, grant: number): GrantOrder | null {
+  const order = drfOrderForGrant(scan.trace, allocation, grant)
   if (!order) return order
   return {
     ...order,
@@ -44,11 +50,11 @@ export function orderFor({ scan }: Context, allocation: number, grant: number): 
   }
 }
 
-export function orderOf(context: Context, round: Round): GrantOrder | null {
-  return orderFor(context, round.allocation, grantsOf(context, round)[0] ?? -1)
+export function orderForRound(context: OverviewContext, round: OfferRound): GrantOrder | null {
+  return orderForGrant(context, round.allocation, grantIndexesOf(context, round)[0] ?? -1)
 }
 
-export interface Verdict {
+export interface OrderExplanation {
   /** `cpu-hungry has the lower share (33 % < 44 %)` */
   readonly clause: string
   /** `33 % < 44 %` */
@@ -56,18 +62,19 @@ export interface Verdict {
   readonly sentences: readonly string[]
 }
 
-function shareText({ phrases }: Context, { share, weight }: Contender, isWeighted: boolean): string {
+function shareText({ phrases }: OverviewContext, { share, weight }: SorterNodeShare, isWeighted: boolean): string {
   return isWeighted ? `${phrases.percent(share)} ÷ ${phrases.words.number(weight)}` : phrases.percent(share)
 }
 
 /** `X holds 33 % of the CPUs and 6 % of the memory: CPUs are its dominant resource.` */
 function holdingsSentence(
-  { phrases }: Context,
-  { kind, name, dominant, amounts }: Contender,
+  { phrases }: OverviewContext,
+  { kind, name, dominant, amounts }: SorterNodeShare,
   ranked: RankedFramework,
 ): string {
   const isOwn =
-    kind === 'framework' || ranked.levels.at(-1)?.share === ranked.levels.find((level) => level.name === name)?.share
+    kind === 'framework' ||
+    ranked.sorterPath.at(-1)?.share === ranked.sorterPath.find((level) => level.name === name)?.share
   const who = isOwn ? phrases.framework(ranked.framework) : phrases.t('role', { name })
   if (dominant === null) return phrases.t('share.nothing', { who })
   const resourceName = (resource: string): string => phrases.optional(`resource.${resource}`) || resource
@@ -79,7 +86,7 @@ function holdingsSentence(
   return phrases.t('share.holds', { who, parts: phrases.words.list(parts), resource: resourceName(dominant) })
 }
 
-export function verdictOf(context: Context, { entries, winner, grant }: GrantOrder): Verdict {
+export function explainOrder(context: OverviewContext, { entries, winner, grant }: GrantOrder): OrderExplanation {
   const { phrases } = context
   const ranked = entries[winner] as RankedFramework
   const who = phrases.framework(ranked.framework)
@@ -111,10 +118,10 @@ export function verdictOf(context: Context, { entries, winner, grant }: GrantOrd
     return {
       clause,
       figures: phrases.t('share.isNext', { who }),
-      sentences: [...skips, holdingsSentence(context, ranked.levels.at(-1) as Contender, ranked)],
+      sentences: [...skips, holdingsSentence(context, ranked.sorterPath.at(-1) as SorterNodeShare, ranked)],
     }
   }
-  const { by, first, second } = compare(ranked, rival)
+  const { by, first, second } = explainPrecedence(ranked, rival)
   const isWeighted = first.weight !== second.weight
   const figures = `${shareText(context, first, isWeighted)} ${by === 'share' ? '<' : '='} ${shareText(context, second, isWeighted)}`
   const params = { who, figures, other: phrases.framework(rival.framework), own: first.count, others: second.count }

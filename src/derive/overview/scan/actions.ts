@@ -12,7 +12,7 @@ import type { ActionOf } from '#model/scenario/types.ts'
 import type { Task } from '../../history/types.ts'
 import { hasEnded } from '../facts.ts'
 import type { Scan } from './scan.ts'
-import { appOfAction, appsOfAction, groupOfAction, plainAction } from './requests.ts'
+import { appOfAction, appsOfAction, groupOfAction, normalizeRequestAction } from './requests.ts'
 import { tasksOfExecutor } from './tasks.ts'
 import type { ActionBody, ChapterLog, Topic } from './types.ts'
 
@@ -37,22 +37,22 @@ function targetedTasks(scan: Scan, { task, executor, framework }: ActionBody, i:
 
 function topicOf(scan: Scan, action: ActionBody, [task]: readonly Task[]): Topic | null {
   const framework = String(action['framework'])
-  if (action.do === 'submitTasks') return scan.job(framework, submittedTasks(action as ActionOf<'submitTasks'>))
-  if (task) return task.app === '' ? null : scan.logOf(task).topic
+  if (action.do === 'submitTasks') return scan.addJobTopic(framework, submittedTasks(action as ActionOf<'submitTasks'>))
+  if (task) return task.app === '' ? null : scan.taskLog(task).topic
   if (action['framework'] === undefined) return null
   const id = appOfAction(action)
-  return id === null ? null : scan.app(framework, id)
+  return id === null ? null : scan.appTopic(framework, id)
 }
 
 /** The components at the ends of the link or the message that an action names. */
-export function endsOf(action: ActionBody): readonly string[] {
+export function endpointsOfAction(action: ActionBody): readonly string[] {
   const { from, to, of, peer, message } = action
   const sender = typeof message === 'string' ? message.slice(0, message.lastIndexOf('#')) : undefined
   return [...listOf(action, 'between'), from, to, of, peer, sender].filter((end) => typeof end === 'string')
 }
 
 /** Returns a component's key in `Scan.chapterAbout`, which maps it to the chapter that gets its events. */
-export function keyOf(scan: Scan, component: string): string {
+export function componentKey(scan: Scan, component: string): string {
   const role = scan.role(component)
   if (role === 'master' || role === 'allocator' || role === 'observer') return 'master'
   if (role === 'scheduler' || role === 'driver') return `framework:${baseComponentOf(component)}`
@@ -61,7 +61,7 @@ export function keyOf(scan: Scan, component: string): string {
 
 export function linkKey(scan: Scan, ends: readonly string[]): string {
   return `link:${ends
-    .map((end) => keyOf(scan, end))
+    .map((end) => componentKey(scan, end))
     .toSorted()
     .join(' ')}`
 }
@@ -85,8 +85,11 @@ function affectedKeys(scan: Scan, action: ActionBody): readonly string[] {
     case 'daemon':
       return [`agent:${String(fieldOf(agent, 'id') ?? agent)}`]
     case 'link': {
-      const keys = endsOf(action).map((end) => keyOf(scan, end))
-      return [linkKey(scan, endsOf(action)), ...(keys.includes('master') ? keys.filter((key) => key !== 'master') : [])]
+      const keys = endpointsOfAction(action).map((end) => componentKey(scan, end))
+      return [
+        linkKey(scan, endpointsOfAction(action)),
+        ...(keys.includes('master') ? keys.filter((key) => key !== 'master') : []),
+      ]
     }
     default:
       return []
@@ -101,7 +104,7 @@ function subjectOf(scan: Scan, action: ActionBody, [task]: readonly Task[]): str
   if (typeof framework === 'string') return groupOfAction(action) ?? framework
   if (role !== undefined) return 'master'
   if (typeof action['app'] === 'string') return canonicalPath(action['app'])
-  const keys = endsOf(action).map((end) => keyOf(scan, end))
+  const keys = endpointsOfAction(action).map((end) => componentKey(scan, end))
   const key = keys.find((one) => one.startsWith('agent:')) ?? keys.find((one) => one.startsWith('framework:'))
   return key?.slice(key.indexOf(':') + 1) ?? null
 }
@@ -109,7 +112,8 @@ function subjectOf(scan: Scan, action: ActionBody, [task]: readonly Task[]): str
 /** Agents that are added at once share a chapter. */
 function sharedChapter(scan: Scan, action: ActionBody, i: number): ChapterLog | null {
   const last = scan.lastAction
-  const isSame = action.do === 'addAgent' && last?.action?.do === 'addAgent' && scan.ms(last.first) === scan.ms(i)
+  const isSame =
+    action.do === 'addAgent' && last?.action?.do === 'addAgent' && scan.timeOf(last.first) === scan.timeOf(i)
   return isSame && action.impossible === undefined && last.action?.impossible === undefined ? last : null
 }
 
@@ -119,43 +123,45 @@ function addIfRoutineCall(scan: Scan, action: ActionBody, i: number): boolean {
   if ((type !== 'ACKNOWLEDGE' && type !== 'DECLINE') || action.impossible !== undefined) return false
   const subject = String(action['framework'])
   const key = `${type}:${subject}`
-  const chapter = scan.watchers.get(key) ?? scan.open(i, { kind: 'other', origin: 'action', subject, action })
-  scan.watchers.set(key, chapter)
-  scan.add(chapter, { at: i, kind: 'action', subject }, true)
+  const chapter =
+    scan.chapterAbout.get(key) ?? scan.openChapter(i, { kind: 'other', origin: 'action', subject, action })
+  scan.chapterAbout.set(key, chapter)
+  scan.addEvent(chapter, { at: i, kind: 'action', subject }, true)
   return true
 }
 
 export function scanAction(scan: Scan, i: number): void {
-  const action = plainAction(scan.trace.body(i) as ActionBody)
+  const action = normalizeRequestAction(scan.trace.body(i) as ActionBody)
   if (addIfRoutineCall(scan, action, i)) return
   const tasks = targetedTasks(scan, action, i)
   const topic = topicOf(scan, action, tasks)
   const subject = topic ? topic.id || topic.framework : subjectOf(scan, action, tasks)
   const isNew = action.do === 'updateApp' && !topic?.chapter && topic?.tasks.length === 0
   const kind = isNew ? 'launch' : TRAITS[action.do].kind
-  const chapter = sharedChapter(scan, action, i) ?? scan.open(i, { kind, origin: 'action', subject, action, topic })
-  scan.add(chapter, { at: i, kind: 'action', ...(tasks[0] ? { task: tasks[0] } : {}) })
+  const chapter =
+    sharedChapter(scan, action, i) ?? scan.openChapter(i, { kind, origin: 'action', subject, action, topic })
+  scan.addEvent(chapter, { at: i, kind: 'action', ...(tasks[0] ? { task: tasks[0] } : {}) })
   scan.lastAction = chapter
   if (action.impossible !== undefined) return
-  scan.lastNoted = chapter
+  scan.lastActiveChapter = chapter
   if (scan.firstSubmit < 0 && kind === 'launch' && topic?.kind === 'app') scan.firstSubmit = i
   scan.requests.set(i, chapter)
   // The chapter waits for the end of the targeted tasks, unless the action only makes them healthy.
-  if (action['healthy'] !== true) for (const task of tasks) scan.logOf(task).target = chapter
-  if (action.do === 'restartProcess') for (const task of topic?.tasks ?? []) scan.logOf(task).target = chapter
-  for (const key of affectedKeys(scan, action)) scan.watchers.set(key, chapter)
-  if (actsOn(action, 'message')) scan.traps.push({ chapter, left: Number(action['count'] ?? 1) })
+  if (action['healthy'] !== true) for (const task of tasks) scan.taskLog(task).target = chapter
+  if (action.do === 'restartProcess') for (const task of topic?.tasks ?? []) scan.taskLog(task).target = chapter
+  for (const key of affectedKeys(scan, action)) scan.chapterAbout.set(key, chapter)
+  if (actsOn(action, 'message')) scan.messageFaults.push({ chapter, left: Number(action['count'] ?? 1) })
   if (!topic || actsOn(action, 'workload') || (action.do === 'killTask' && topic.kind === 'app')) return
-  scan.takeOver(chapter, i)
-  if (topic.kind === 'job') scan.setWanting(topic, true)
+  scan.makeCurrent(chapter, i)
+  if (topic.kind === 'job') scan.setNeedsOffers(topic, true)
 }
 
 /** A message of the client that an action caused. */
 export function scanRequest(scan: Scan, i: number): void {
-  const chapter = scan.causeIn(i, scan.requests)
+  const chapter = scan.findInCauses(i, scan.requests)
   if (!chapter || scan.name(i).startsWith('GET ')) return
   scan.requests.set(i, chapter)
-  scan.add(chapter, { at: i, kind: 'action', messages: [i] })
+  scan.addEvent(chapter, { at: i, kind: 'action', messages: [i] })
 }
 
 export function scanRequestArrival(scan: Scan, i: number): void {
@@ -171,11 +177,11 @@ function openChildren(scan: Scan, parent: ChapterLog, action: ActionBody, i: num
       .filter((app) => app.framework === framework && app.tasks.some((task) => !hasEnded(task, i)))
       .map(({ id }) => id)
   for (const id of appsOfAction(action, known)) {
-    const topic = scan.app(framework, id)
+    const topic = scan.appTopic(framework, id)
     const kind = topic.tasks.length === 0 ? 'launch' : action['method'] === 'DELETE' ? 'kill' : 'change'
-    const child = scan.open(i, { kind, origin: 'demand', subject: id, topic })
-    scan.add(child, { at: i, kind: 'member', subject: parent.subject ?? '', since: parent.first }, true)
-    scan.takeOver(child, i)
+    const child = scan.openChapter(i, { kind, origin: 'demand', subject: id, topic })
+    scan.addEvent(child, { at: i, kind: 'member', subject: parent.subject ?? '', since: parent.first }, true)
+    scan.makeCurrent(child, i)
     parent.children.push(child)
   }
 }
@@ -187,29 +193,29 @@ export function scanAnswer(scan: Scan, i: number): void {
   const { topic, action } = chapter
   if (Number(scan.name(i)) >= 400) {
     if (topic?.pending === chapter) topic.pending = null
-    scan.add(chapter, { at: i, kind: 'refusal', messages: [i] })
+    scan.addEvent(chapter, { at: i, kind: 'refusal', messages: [i] })
     return
   }
-  scan.mark(chapter, i)
+  scan.markChanged(chapter, i)
   if (!topic) return openChildren(scan, chapter, action, i)
-  scan.current(topic, i)
-  if (topic.kind === 'process') scan.setWanting(topic, true)
+  scan.currentChapter(topic, i)
+  if (topic.kind === 'process') scan.setNeedsOffers(topic, true)
 }
 
 /** Gives a message to the action that loses, repeats or delays it. */
-export function scanTrapped(scan: Scan, i: number): void {
-  const index = scan.traps.findIndex(({ chapter: { action } }) =>
+export function scanInterceptedMessage(scan: Scan, i: number): void {
+  const index = scan.messageFaults.findIndex(({ chapter: { action } }) =>
     action?.do === 'deliverAt'
       ? action['message'] === scan.trace.messageId(i)
       : namesComponent(action?.['from'], scan.from(i)) &&
         namesComponent(action?.['to'], scan.to(i)) &&
         (action?.['name'] ?? scan.name(i)) === scan.name(i),
   )
-  const fault = scan.traps[index]
+  const fault = scan.messageFaults[index]
   if (!fault) return
   const name = fault.chapter.action?.do
   const kind = name === 'loseNext' ? 'lost' : name === 'duplicateNext' ? 'doubled' : 'late'
-  scan.add(fault.chapter, { at: i, kind, messages: [i], subject: scan.name(i) })
+  scan.addEvent(fault.chapter, { at: i, kind, messages: [i], subject: scan.name(i) })
   fault.left -= 1
-  if (fault.left === 0) scan.traps.splice(index, 1)
+  if (fault.left === 0) scan.messageFaults.splice(index, 1)
 }

@@ -20,8 +20,8 @@ const START_MS = 2500
 const TOGETHER_MS = 1000
 
 /** Whether the cluster is still starting: nothing else has happened yet. */
-export function isStarting(scan: Scan, i: number): boolean {
-  return scan.ms(i) <= START_MS || scan.chapters.every(({ origin }) => origin === 'start' || origin === 'idle')
+export function isClusterStarting(scan: Scan, i: number): boolean {
+  return scan.timeOf(i) <= START_MS || scan.chapters.every(({ origin }) => origin === 'start' || origin === 'idle')
 }
 
 function addClusterEvent(
@@ -34,9 +34,9 @@ function addClusterEvent(
   if (!chapter) return
   const messages = scan.trace.typeOf(i) === 'sent' ? [i] : []
   const isBackground = chapter.origin === 'start' && scan.lastAction !== null && kind === 'suppress'
-  scan.add(chapter, { at: i, kind, messages, subject }, isBackground)
-  scan.lastNoted = chapter
-  if (messages.length > 0) scan.noted.set(i, chapter)
+  scan.addEvent(chapter, { at: i, kind, messages, subject }, isBackground)
+  scan.lastActiveChapter = chapter
+  if (messages.length > 0) scan.clusterMessages.set(i, chapter)
 }
 
 function firstChapter(scan: Scan): ChapterLog {
@@ -44,31 +44,33 @@ function firstChapter(scan: Scan): ChapterLog {
 }
 
 function openJoinOrLeave(scan: Scan, i: number, origin: 'join' | 'leave', key: string): ChapterLog {
-  const last = scan.watchers.get(origin)
-  const isShared = origin === 'join' && last !== undefined && scan.ms(i) - scan.ms(last.first) <= TOGETHER_MS
+  const last = scan.chapterAbout.get(origin)
+  const isShared = origin === 'join' && last !== undefined && scan.timeOf(i) - scan.timeOf(last.first) <= TOGETHER_MS
   const subject = key.slice(key.indexOf(':') + 1)
-  const chapter = isShared ? last : scan.open(i, { kind: origin === 'join' ? 'other' : 'fault', origin, subject })
-  scan.watchers.set(origin, chapter).set(key, chapter)
+  const chapter = isShared
+    ? last
+    : scan.openChapter(i, { kind: origin === 'join' ? 'other' : 'fault', origin, subject })
+  scan.chapterAbout.set(origin, chapter).set(key, chapter)
   return chapter
 }
 
 /** The chapter of a registration. */
-export function joined(scan: Scan, i: number, key: string): ChapterLog {
+export function chapterForRegistration(scan: Scan, i: number, key: string): ChapterLog {
   const id = key.slice(key.indexOf(':') + 1)
   const spec = key.startsWith('agent:') ? scan.agents.get(id) : scan.frameworks.get(id)
-  const candidate = scan.watcher(key, 'master')
+  const candidate = scan.newestChapterAbout(key, 'master')
   // An earlier restart of the master is not why a new component registers.
-  if (candidate && scan.ms(candidate.first) >= (spec?.startAtMs ?? 0)) return candidate
-  if (scan.ms(i) <= START_MS) return candidate ?? firstChapter(scan)
+  if (candidate && scan.timeOf(candidate.first) >= (spec?.startAtMs ?? 0)) return candidate
+  if (scan.timeOf(i) <= START_MS) return candidate ?? firstChapter(scan)
   const isEarly = spec !== undefined && spec.startAtMs <= START_MS
-  return isEarly && (isStarting(scan, i) || firstChapter(scan).kind === 'import')
+  return isEarly && (isClusterStarting(scan, i) || firstChapter(scan).kind === 'import')
     ? firstChapter(scan)
     : openJoinOrLeave(scan, i, 'join', key)
 }
 
 /** The chapter that got an event at this very moment. */
-export function justNoted(scan: Scan, i: number): ChapterLog | null {
-  const chapter = scan.lastNoted
+export function chapterActiveNow(scan: Scan, i: number): ChapterLog | null {
+  const chapter = scan.lastActiveChapter
   return chapter && scan.idleMs(chapter, i) === 0 ? chapter : null
 }
 
@@ -93,17 +95,17 @@ function scanAgentState(scan: Scan, i: number, agent: string, before: string): v
   const kind = AGENT_STATES[scan.to(i)]
   if (kind === undefined || before === 'registering' || before === 'unknown') return
   const key = `agent:${agent}`
-  const fault = scan.watcher(key, 'master')
+  const fault = scan.newestChapterAbout(key, 'master')
   if (!isKind(kind, 'agentBack', 'agentDeactivated', 'agentDraining', 'agentDrained'))
     return addClusterEvent(scan, fault ?? openJoinOrLeave(scan, i, 'leave', key), i, kind, agent)
   // An agent that returns is in the state that its operator had left it in.
   if (!before.startsWith('registered.connected')) {
-    if (fault) scan.watchers.set('returned', fault)
+    if (fault) scan.chapterAbout.set('returned', fault)
     return addClusterEvent(scan, fault, i, 'agentBack', agent)
   }
   addClusterEvent(
     scan,
-    scan.watcher(`operator:${agent}`) ?? fault,
+    scan.newestChapterAbout(`operator:${agent}`) ?? fault,
     i,
     kind === 'agentBack' ? 'agentActive' : kind,
     agent,
@@ -114,9 +116,15 @@ function scanFrameworkState(scan: Scan, i: number, framework: string, before: st
   const kind = FRAMEWORK_STATES[scan.to(i)]
   const key = `framework:${framework}`
   if (kind === 'frameworkBack')
-    return addClusterEvent(scan, before === 'absent' ? null : scan.watcher(key, 'master'), i, kind, framework)
+    return addClusterEvent(
+      scan,
+      before === 'absent' ? null : scan.newestChapterAbout(key, 'master'),
+      i,
+      kind,
+      framework,
+    )
   if (kind === undefined) return
-  const candidate = scan.watcher(key, 'master')
+  const candidate = scan.newestChapterAbout(key, 'master')
   const isCause = candidate !== null && (candidate.kind !== 'other' || candidate.action?.do === 'call')
   addClusterEvent(scan, isCause ? candidate : openJoinOrLeave(scan, i, 'leave', key), i, kind, framework)
 }
@@ -124,9 +132,9 @@ function scanFrameworkState(scan: Scan, i: number, framework: string, before: st
 export function scanClusterState(scan: Scan, i: number): void {
   const machine = scan.from(i)
   if (scan.to(i) === 'abdicating')
-    return addClusterEvent(scan, scan.watcher('master'), i, 'abdicates', baseComponentOf(machine))
+    return addClusterEvent(scan, scan.newestChapterAbout('master'), i, 'abdicates', baseComponentOf(machine))
   if (!machine.startsWith('master')) return
-  if (machine === 'master') return addClusterEvent(scan, scan.watcher('master'), i, 'masterLeads', 'master')
+  if (machine === 'master') return addClusterEvent(scan, scan.newestChapterAbout('master'), i, 'masterLeads', 'master')
   const [, kind, name] = /^master\/(agent|framework):([^~]+)/.exec(machine) ?? []
   if (name === undefined) return
   const before = scan.trace.text(scan.trace.link[i] as number)
@@ -137,32 +145,39 @@ export function scanClusterState(scan: Scan, i: number): void {
 type Handler = (scan: Scan, i: number) => void
 
 function fromAgent(kind: ClusterEventKind): Handler {
-  return (scan, i) => addClusterEvent(scan, joined(scan, i, `agent:${scan.from(i)}`), i, kind, scan.from(i))
+  return (scan, i) =>
+    addClusterEvent(scan, chapterForRegistration(scan, i, `agent:${scan.from(i)}`), i, kind, scan.from(i))
 }
 
 function toAgent(kind: ClusterEventKind, key: 'agent' | 'operator'): Handler {
-  return (scan, i) => addClusterEvent(scan, scan.watcher(`${key}:${scan.to(i)}`), i, kind, scan.to(i))
+  return (scan, i) => addClusterEvent(scan, scan.newestChapterAbout(`${key}:${scan.to(i)}`), i, kind, scan.to(i))
 }
 
 /** A message that follows at once from the newest event, such as the news of a lost agent. */
 function immediateFollowUp(kind: ClusterEventKind): Handler {
-  return (scan, i) => addClusterEvent(scan, justNoted(scan, i), i, kind, baseComponentOf(scan.to(i)))
+  return (scan, i) => addClusterEvent(scan, chapterActiveNow(scan, i), i, kind, baseComponentOf(scan.to(i)))
 }
 
 /** A call that schedulers also make by themselves; it is shown if an action asked for it, or during the start. */
 function schedulerCall(kind: ClusterEventKind, isInStart = false): Handler {
   return (scan, i) => {
     const framework = baseComponentOf(scan.from(i))
-    const candidate = scan.causeOf(i)
+    const candidate = scan.causingChapter(i)
     const name = candidate?.action?.do
     const isAfterRepair = kind === 'reconcile' && name !== undefined && TRAITS[name].kind === 'recovery'
     const chapter = (name === kind && kind !== 'request') || name === 'call' || isAfterRepair ? candidate : null
-    addClusterEvent(scan, chapter ?? (isInStart && isStarting(scan, i) ? firstChapter(scan) : null), i, kind, framework)
+    addClusterEvent(
+      scan,
+      chapter ?? (isInStart && isClusterStarting(scan, i) ? firstChapter(scan) : null),
+      i,
+      kind,
+      framework,
+    )
   }
 }
 
 function inverseAnswer(kind: ClusterEventKind): Handler {
-  return (scan, i) => addClusterEvent(scan, scan.causeOf(i), i, kind, baseComponentOf(scan.from(i)))
+  return (scan, i) => addClusterEvent(scan, scan.causingChapter(i), i, kind, baseComponentOf(scan.from(i)))
 }
 
 const inverseOffer: Handler = (scan, i) => {
@@ -174,13 +189,13 @@ const subscribe: Handler = (scan, i) => {
   if (scan.to(i) !== 'master') return
   const framework = baseComponentOf(scan.from(i))
 
-  addClusterEvent(scan, joined(scan, i, `framework:${framework}`), i, 'subscribe', framework)
+  addClusterEvent(scan, chapterForRegistration(scan, i, `framework:${framework}`), i, 'subscribe', framework)
 }
 
 const teardown: Handler = (scan, i) => {
   const framework = baseComponentOf(scan.from(i))
   const key = `framework:${framework}`
-  const candidate = scan.causeOf(i)
+  const candidate = scan.causingChapter(i)
   const isCause = candidate?.action?.do === 'teardown' || candidate?.action?.do === 'call'
   addClusterEvent(scan, isCause ? candidate : openJoinOrLeave(scan, i, 'leave', key), i, 'teardown', framework)
 }
@@ -188,7 +203,7 @@ const teardown: Handler = (scan, i) => {
 const frameworkError: Handler = (scan, i) => {
   const framework = baseComponentOf(scan.to(i))
   if (scan.from(i) === 'master')
-    addClusterEvent(scan, joined(scan, i, `framework:${framework}`), i, 'frameworkError', framework)
+    addClusterEvent(scan, chapterForRegistration(scan, i, `framework:${framework}`), i, 'frameworkError', framework)
 }
 
 const revive = schedulerCall('revive')
@@ -197,7 +212,13 @@ const suppress = schedulerCall('suppress', true)
 /** Handlers of `sent` records by the name of the message. */
 export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
   'GET /v2/info': (scan, i) =>
-    addClusterEvent(scan, isStarting(scan, i) ? firstChapter(scan) : null, i, 'find', baseComponentOf(scan.to(i))),
+    addClusterEvent(
+      scan,
+      isClusterStarting(scan, i) ? firstChapter(scan) : null,
+      i,
+      'find',
+      baseComponentOf(scan.to(i)),
+    ),
   RegisterSlaveMessage: fromAgent('register'),
   ReregisterSlaveMessage: fromAgent('reregister'),
   UnregisterSlaveMessage: (scan, i) => {
@@ -207,7 +228,7 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
   ShutdownMessage: toAgent('shutdown', 'agent'),
   DrainSlaveMessage: toAgent('drain', 'operator'),
   ApplyOperationMessage: (scan, i) => {
-    const order = scan.watcher(`operator:${scan.to(i)}`)?.action?.do
+    const order = scan.newestChapterAbout(`operator:${scan.to(i)}`)?.action?.do
     if (order === 'reserve' || order === 'unreserve') toAgent('operation', 'operator')(scan, i)
   },
   LostSlaveMessage: immediateFollowUp('agentLost'),
@@ -228,7 +249,7 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
   UPDATE_FRAMEWORK: (scan, i) => {
     if (listOf(scan.trace.body(i), 'suppressedRoles').length === 0)
       pushTo(scan.revives, baseComponentOf(scan.from(i)), i)
-    else if (isStarting(scan, i)) suppress(scan, i)
+    else if (isClusterStarting(scan, i)) suppress(scan, i)
   },
   InverseOffersMessage: inverseOffer,
   INVERSE_OFFERS: inverseOffer,
@@ -238,8 +259,8 @@ export const CLUSTER_MESSAGES: Readonly<Record<string, Handler>> = {
 
 /** A weight or a quota has reached the allocator. */
 export function scanSetting(scan: Scan, i: number): void {
-  const chapter = scan.causeOf(i)
-  if (chapter && chapter === scan.watcher('allocator')) scan.add(chapter, { at: i, kind: 'applied' })
+  const chapter = scan.causingChapter(i)
+  if (chapter && chapter === scan.newestChapterAbout('allocator')) scan.addEvent(chapter, { at: i, kind: 'applied' })
 }
 
 function probeKind({ trace }: Scan, sent: number): ClusterEventKind {
@@ -256,13 +277,15 @@ export function scanLost(scan: Scan, i: number): void {
   const host = to.startsWith('task:')
     ? scan.history.tasksWithId(to.slice('task:'.length), i).findLast((task) => !hasEnded(task, i))?.agent
     : to
-  const chapter = isPing ? scan.watcher(`agent:${agent}`) : scan.watcher(linkKey(scan, [from, host ?? to]))
+  const chapter = isPing
+    ? scan.newestChapterAbout(`agent:${agent}`)
+    : scan.newestChapterAbout(linkKey(scan, [from, host ?? to]))
   // The master sends one more ping in the instant in which it gives up, and does not count that one.
   if (isPing && stepAt(scan.history.component(agent)?.steps ?? [], i)?.states.includes('unreachable')) return
   // Registrations have rows of their own.
   if (chapter?.kind !== 'fault' || /^(?:Reregister|Register)Slave|^SUBSCRIBE$/.test(scan.name(i))) return
   const kind = isPing ? 'ping' : host === to ? 'lost' : probeKind(scan, sent)
-  scan.add(chapter, {
+  scan.addEvent(chapter, {
     at: i,
     kind,
     messages: [sent],

@@ -125,7 +125,7 @@ export type OpeningEventKind = keyof typeof OPENING_EVENTS
 export type ClusterEventKind = keyof typeof CLUSTER_EVENTS
 export type EventKind = TaskEventKind | OfferEventKind | OpeningEventKind | ClusterEventKind
 
-export const TRAITS: Readonly<Record<EventKind, Traits>> = {
+export const EVENT_TRAITS: Readonly<Record<EventKind, Traits>> = {
   ...TASK_EVENTS,
   ...OFFER_EVENTS,
   ...OPENING_EVENTS,

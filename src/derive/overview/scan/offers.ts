@@ -11,21 +11,21 @@ import { resourcesOf } from '#model/resources.ts'
 import { type SorterEntry, type SortersPoint, sortersSeries } from '#model/trace/series.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { appAt } from '../../trace/seriesIndex.ts'
-import { type Demand, demandOfApp, demandOfTask, shortScalars } from '../../why/demand.ts'
+import { type Demand, demandOfApp, demandOfTask, insufficientScalars } from '../../why/demand.ts'
 import { demandOfProcess } from '../../why/processDemand.ts'
-import { unplacedAt } from '../context.ts'
-import { isStarting, justNoted } from './cluster.ts'
-import { type Scan, rootOf } from './scan.ts'
+import { unplacedCountAt } from '../context.ts'
+import { isClusterStarting, chapterActiveNow } from './cluster.ts'
+import { type Scan, rootChapterOf } from './scan.ts'
 import { baseComponentOf } from '#model/roles.ts'
 import { scanLaunches, scanOperations } from './tasks.ts'
-import type { Offered, Round, ChapterLog, Topic } from './types.ts'
+import type { OfferSummary, OfferRound, ChapterLog, Topic } from './types.ts'
 
 /** The rounds of one allocation are looked for among this many of each framework's latest. */
 const RECENT_ROUNDS = 20
 /** For this long after an action, Next does not stop for offers that nobody uses. */
 const AFTER_ACTION_MS = 15_000
 
-export function offersOf(trace: TraceStore, round: Round): readonly Offered[] {
+export function offersOfRound(trace: TraceStore, round: OfferRound): readonly OfferSummary[] {
   round.offers ??= (trace.body(round.sent) as MessageBodies['ResourceOffersMessage']).offers.map(
     ({ id, hostname, resources }) => ({ id, agent: hostname, resources }),
   )
@@ -33,8 +33,8 @@ export function offersOf(trace: TraceStore, round: Round): readonly Offered[] {
 }
 
 /** Equal for rounds that offer a framework the same resources. */
-export function signatureOf(trace: TraceStore, round: Round): string {
-  round.signature ??= `${round.framework} ${offersOf(trace, round)
+export function roundSignature(trace: TraceStore, round: OfferRound): string {
+  round.signature ??= `${round.framework} ${offersOfRound(trace, round)
     .map(({ agent, resources }) => `${agent}=${resources}`)
     .sort()
     .join(' ')}`
@@ -62,10 +62,10 @@ function contendersIn({ name, children, idle }: SorterEntry): readonly string[] 
 
 export class OfferScan {
   private readonly scan: Scan
-  private readonly bySent = new Map<number, Round>()
+  private readonly bySent = new Map<number, OfferRound>()
   /** The newest allocation among competing frameworks, with its rounds and its chapter. */
   private allocation = -1
-  private siblings: Round[] = []
+  private siblings: OfferRound[] = []
   private contest: ChapterLog | null = null
   /** The chapter of the rounds that change nothing. */
   private idle: ChapterLog | null = null
@@ -78,7 +78,7 @@ export class OfferScan {
     this.scan = scan
   }
 
-  allocated(i: number): void {
+  onAllocation(i: number): void {
     const { trace, frameworks } = this.scan
     const series = frameworks.size > 1 ? trace.series.get(sortersSeries()) : undefined
     const k = series ? trace.pointAt(series, i) : -1
@@ -89,17 +89,17 @@ export class OfferScan {
   }
 
   /** The master creates an offer; the message with it follows. */
-  created(): void {
+  onOfferCreated(): void {
     this.unsentOffers += 1
   }
 
-  offered(i: number): void {
+  onOffers(i: number): void {
     const { scan, allocation } = this
     if (scan.from(i) !== 'master') return
     const framework = baseComponentOf(scan.to(i))
     const lists = { declines: [], accepts: [], rescinds: [], chapters: [], declinedIds: [] }
     const size = this.unsentOffers
-    const round: Round = {
+    const round: OfferRound = {
       framework,
       sent: i,
       allocation,
@@ -112,50 +112,57 @@ export class OfferScan {
     this.unsentOffers = 0
     this.bySent.set(i, round)
     pushTo(scan.rounds, framework, round)
-    const wanting = [...(scan.wanting.get(framework) ?? [])].filter(
-      (topic) => topic.kind !== 'process' || unplacedAt(scan, topic, i) > 0,
+    const wanting = [...(scan.topicsNeedingOffers.get(framework) ?? [])].filter(
+      (topic) => topic.kind !== 'process' || unplacedCountAt(scan, topic, i) > 0,
     )
     if (allocation >= 0) this.addCompetingRound(round, wanting)
     for (const topic of wanting) {
-      const chapter = scan.current(topic, i)
+      const chapter = scan.currentChapter(topic, i)
       if (chapter)
-        scan.add(chapter, { at: i, kind: 'offer', messages: [i], round }, isSkippedInAppChapter(scan, chapter, round))
+        scan.addEvent(
+          chapter,
+          { at: i, kind: 'offer', messages: [i], round },
+          isSkippedInAppChapter(scan, chapter, round),
+        )
     }
-    const manualAnswer = scan.watchers.get(`offer:${framework}`)
-    if (manualAnswer && offersOf(scan.trace, round).some(({ agent }) => agent === manualAnswer.action?.['agent'])) {
-      scan.watchers.delete(`offer:${framework}`)
+    const manualAnswer = scan.chapterAbout.get(`offer:${framework}`)
+    if (
+      manualAnswer &&
+      offersOfRound(scan.trace, round).some(({ agent }) => agent === manualAnswer.action?.['agent'])
+    ) {
+      scan.chapterAbout.delete(`offer:${framework}`)
       this.addRound(manualAnswer, round, wanting.length > 0)
     } else if (wanting.length === 0 && allocation < 0) this.addUnwantedRound(round)
   }
 
-  private addUnwantedRound(round: Round): void {
+  private addUnwantedRound(round: OfferRound): void {
     const { scan } = this
     const last = scan.lastAction
     const isAsked = last !== null && isAnswerTo(scan, last, round)
     const isIdle =
-      isStarting(scan, round.sent) && !scan.chapters.some(({ topic }) => topic?.framework === round.framework)
+      isClusterStarting(scan, round.sent) && !scan.chapters.some(({ topic }) => topic?.framework === round.framework)
     const chapter = isAsked ? last : isIdle ? scan.chapters[0] : null
     if (chapter) this.addRound(chapter, round, false)
   }
 
-  private addRound(chapter: ChapterLog, round: Round, isSkippedByNext: boolean): void {
+  private addRound(chapter: ChapterLog, round: OfferRound, isSkippedByNext: boolean): void {
     round.chapters.push(chapter)
-    this.scan.add(chapter, { at: round.sent, kind: 'offer', messages: [round.sent], round }, isSkippedByNext)
+    this.scan.addEvent(chapter, { at: round.sent, kind: 'offer', messages: [round.sent], round }, isSkippedByNext)
   }
 
   /** Files a round under its allocation's contest if an offer seems usable, otherwise under the `idle` chapter. */
-  private addCompetingRound(round: Round, wanting: readonly Topic[]): void {
+  private addCompetingRound(round: OfferRound, wanting: readonly Topic[]): void {
     const { scan } = this
-    const isSkippedByNext = wanting.some(({ chapter }) => chapter && rootOf(chapter).origin === 'action')
+    const isSkippedByNext = wanting.some(({ chapter }) => chapter && rootChapterOf(chapter).origin === 'action')
     if (!this.contest && this.seemsUseful(round, wanting))
       this.contest = this.openContest(round, round.sent, this.siblings)
     this.siblings.push(round)
     round.contest = this.contest
     if (this.contest) return this.addRound(this.contest, round, isSkippedByNext)
     const action = scan.lastAction?.first ?? -1
-    const joined = scan.watchers.get('join')?.first ?? -1
+    const joined = scan.chapterAbout.get('join')?.first ?? -1
     if (!this.idle || (this.idle.first < action && this.idle.first < this.lastContest) || this.idle.first < joined)
-      this.idle = scan.open(round.sent, {
+      this.idle = scan.openChapter(round.sent, {
         kind: 'offer',
         origin: 'idle',
         subject: round.framework,
@@ -164,13 +171,13 @@ export class OfferScan {
     this.addRound(
       this.idle,
       round,
-      isSkippedByNext || (action >= 0 && scan.ms(round.sent) - scan.ms(action) < AFTER_ACTION_MS),
+      isSkippedByNext || (action >= 0 && scan.timeOf(round.sent) - scan.timeOf(action) < AFTER_ACTION_MS),
     )
   }
 
-  private openContest(round: Round, i: number, earlier: readonly Round[]): ChapterLog {
+  private openContest(round: OfferRound, i: number, earlier: readonly OfferRound[]): ChapterLog {
     const { framework: subject, allocation: first } = round
-    const chapter = this.scan.open(i, { kind: 'offer', origin: 'contest', subject, first })
+    const chapter = this.scan.openChapter(i, { kind: 'offer', origin: 'contest', subject, first })
     this.lastContest = first
     for (const other of earlier) {
       other.contest = chapter
@@ -179,61 +186,64 @@ export class OfferScan {
     return chapter
   }
 
-  private seemsUseful(round: Round, wanting: readonly Topic[]): boolean {
+  private seemsUseful(round: OfferRound, wanting: readonly Topic[]): boolean {
     const { scan } = this
     if (wanting.length === 0) return false
     if (
       this.declinedSignatures.size > 0 &&
-      this.declinedSignatures.get(signatureOf(scan.trace, round)) === (scan.lastAction?.first ?? -1)
+      this.declinedSignatures.get(roundSignature(scan.trace, round)) === (scan.lastAction?.first ?? -1)
     )
       return false
-    const offers = offersOf(scan.trace, round)
+    const offers = offersOfRound(scan.trace, round)
     return wanting.some((topic) => {
       const demand = (topic.demand ??= demandAt(scan, topic, round.sent))
       return (
-        demand !== null && offers.some(({ resources }) => shortScalars(demand, resourcesOf(resources)).length === 0)
+        demand !== null &&
+        offers.some(({ resources }) => insufficientScalars(demand, resourcesOf(resources)).length === 0)
       )
     })
   }
 
   /** The round of an answer. Marathon and batch schedulers answer as they get an offer; the others may keep it. */
-  private roundOf(i: number, framework: string, idOf: () => string | undefined): Round | undefined {
+  private roundOf(i: number, framework: string, idOf: () => string | undefined): OfferRound | undefined {
     const { scan } = this
     const kind = scan.frameworks.get(framework)?.kind
-    const caused = kind === 'marathon' || kind === 'batch' ? scan.causeIn(i, this.bySent) : undefined
+    const caused = kind === 'marathon' || kind === 'batch' ? scan.findInCauses(i, this.bySent) : undefined
     if (caused?.framework === framework) return caused
     const id = idOf()
-    return scan.rounds.get(framework)?.findLast((round) => offersOf(scan.trace, round).some((offer) => offer.id === id))
+    return scan.rounds
+      .get(framework)
+      ?.findLast((round) => offersOfRound(scan.trace, round).some((offer) => offer.id === id))
   }
 
-  private recordAnswer(round: Round | undefined, list: 'declines' | 'accepts' | 'rescinds', i: number): void {
+  private recordAnswer(round: OfferRound | undefined, list: 'declines' | 'accepts' | 'rescinds', i: number): void {
     round?.[list].push(i)
-    for (const chapter of round?.chapters ?? []) this.scan.mark(chapter, i)
+    for (const chapter of round?.chapters ?? []) this.scan.markChanged(chapter, i)
   }
 
-  declined(i: number): void {
+  onDecline(i: number): void {
     const { scan } = this
     const idOf = () => (scan.trace.body(i) as MessageBodies['DECLINE']).offerIds[0]
     const round = this.roundOf(i, baseComponentOf(scan.from(i)), idOf)
     this.recordAnswer(round, 'declines', i)
     if (round?.contest && round.declines.length === round.size)
-      this.declinedSignatures.set(signatureOf(scan.trace, round), scan.lastAction?.first ?? -1)
+      this.declinedSignatures.set(roundSignature(scan.trace, round), scan.lastAction?.first ?? -1)
   }
 
-  accepted(i: number): void {
+  onAccept(i: number): void {
     const { scan } = this
     const body = (): MessageBodies['ACCEPT'] => scan.trace.body(i) as MessageBodies['ACCEPT']
     const round = this.roundOf(i, baseComponentOf(scan.from(i)), () => body().offerIds[0])
     if (scan.history.launchedBy(i).length === 0) {
       const { operations, offerIds } = body()
       this.recordAnswer(round, operations.length === 0 ? 'declines' : 'accepts', i)
-      const offer = round && offersOf(scan.trace, round).find(({ id }) => id === offerIds[0])
+      const offer = round && offersOfRound(scan.trace, round).find(({ id }) => id === offerIds[0])
       if (operations.length > 0) scanOperations(scan, i, operations, round ?? null, offer?.agent ?? '')
       return
     }
     this.recordAnswer(round, 'accepts', i)
     if (round && round.allocation >= 0 && !round.contest) {
-      const isSibling = (other: Round): boolean => other.allocation === round.allocation
+      const isSibling = (other: OfferRound): boolean => other.allocation === round.allocation
       const all = [...scan.rounds.values()].flatMap((rounds) => rounds.slice(-RECENT_ROUNDS).filter(isSibling))
       this.openContest(
         round,
@@ -244,28 +254,28 @@ export class OfferScan {
     scanLaunches(scan, i, round ?? null)
   }
 
-  rescinded(i: number): void {
+  onRescind(i: number): void {
     const { scan } = this
     if (scan.from(i) !== 'master') return
     const framework = baseComponentOf(scan.to(i))
     const { offerId } = scan.trace.body(i) as MessageBodies['RESCIND']
     // A new weight or quota takes offers back only after the master has stored it.
-    const cause = scan.causeOf(i)
-    const chapter = justNoted(scan, i) ?? (cause === scan.watcher('allocator') ? cause : null)
+    const cause = scan.causingChapter(i)
+    const chapter = chapterActiveNow(scan, i) ?? (cause === scan.newestChapterAbout('allocator') ? cause : null)
     if (chapter) scan.rescindedByAction.add(i)
-    if (chapter) scan.add(chapter, { at: i, kind: 'rescind', messages: [i], subject: framework })
-    const isOpen = (round: Round): boolean => offersOf(scan.trace, round).some(({ id }) => id === offerId)
+    if (chapter) scan.addEvent(chapter, { at: i, kind: 'rescind', messages: [i], subject: framework })
+    const isOpen = (round: OfferRound): boolean => offersOfRound(scan.trace, round).some(({ id }) => id === offerId)
     this.recordAnswer(scan.rounds.get(framework)?.findLast(isOpen), 'rescinds', i)
   }
 }
 
 /** Whether offers are the first ones for a framework that has asked for them, or the first of a new agent. */
-function isAnswerTo({ trace, rounds }: Scan, { action, events, first }: ChapterLog, round: Round): boolean {
+function isAnswerTo({ trace, rounds }: Scan, { action, events, first }: ChapterLog, round: OfferRound): boolean {
   const hasAsked = action?.['framework'] === round.framework && events.some(({ kind }) => kind === 'revive')
   const added = action?.do === 'addAgent' ? fieldOf(action['agent'], 'id') : null
-  const isAnswer = (one: Round): boolean =>
-    hasAsked || (added !== null && offersOf(trace, one).some(({ agent }) => agent === added))
-  const isEarlierAnswer = (one: Round): boolean => one !== round && one.sent > first && isAnswer(one)
+  const isAnswer = (one: OfferRound): boolean =>
+    hasAsked || (added !== null && offersOfRound(trace, one).some(({ agent }) => agent === added))
+  const isEarlierAnswer = (one: OfferRound): boolean => one !== round && one.sent > first && isAnswer(one)
   return isAnswer(round) && !rounds.get(round.framework)?.some(isEarlierAnswer)
 }
 
@@ -273,11 +283,11 @@ function isAnswerTo({ trace, rounds }: Scan, { action, events, first }: ChapterL
  * Whether Next skips an offer in an app's chapter. It does while the user follows another app and this one has had offers
  * before, and when the offer's stop is in the chapter of the competing frameworks.
  */
-function isSkippedInAppChapter(scan: Scan, chapter: ChapterLog, { contest, sent }: Round): boolean {
+function isSkippedInAppChapter(scan: Scan, chapter: ChapterLog, { contest, sent }: OfferRound): boolean {
   const { lastAction: last } = scan
   const isElsewhere =
     last?.topic &&
     last.first > (chapter.events.find(({ kind }) => kind === 'offer')?.at ?? sent) &&
     scan.idleMs(last, sent) < AFTER_ACTION_MS
-  return Boolean(isElsewhere) || (contest !== null && rootOf(chapter).origin !== 'action')
+  return Boolean(isElsewhere) || (contest !== null && rootChapterOf(chapter).origin !== 'action')
 }

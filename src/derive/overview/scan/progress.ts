@@ -15,13 +15,20 @@ import { stepAt } from '../../history/steps.ts'
 import type { HistoryEvent, Task } from '../../history/types.ts'
 import { appAt, servingSince } from '../../trace/seriesIndex.ts'
 import { isLooping } from '../../why/failures.ts'
-import { diagnoseAt, firstAt, momentAt, seriesOf, unplacedAt } from '../context.ts'
-import { countsAt, isServing, isShort, stepOf } from '../facts.ts'
-import { failureRounds, isObstacle, isStep, lastingWaits, lastMoment, proofMs } from '../waits.ts'
-import { hangsSince, heardMs, isExplainedAsWaiting } from './explained.ts'
-import { endOf, type Scan, WAIT_MS } from './scan.ts'
-import { newsBegin, scanTaskStep } from './taskSteps.ts'
-import type { ChapterLog, End, Moment, Topic } from './types.ts'
+import { diagnoseAt, firstOrdinalAtTime, toTraceMoment, appSeriesOfTopic, unplacedCountAt } from '../context.ts'
+import { instanceCountsAt, isServing, hasTooFewRunning, taskStepAt } from '../facts.ts'
+import {
+  firstFailurePerAttempt,
+  isObstacle,
+  isLaunchPhase,
+  lastingWaitsInChapter,
+  findLastMomentWhere,
+  stableAfterMs,
+} from '../waits.ts'
+import { deploymentHangsSinceMs, failureNoticedMs, isExplainedAsWaiting } from './explained.ts'
+import { chapterEndAt, type Scan, NORMAL_WAIT_MS } from './scan.ts'
+import { firstSignOfLoss, scanTaskStep } from './taskSteps.ts'
+import type { ChapterLog, ChapterEnd, Moment, Topic } from './types.ts'
 
 /** Time alone can make a wait lasting or end a crash loop; this is how often that is checked. */
 const TICK_MS = 1000
@@ -34,7 +41,7 @@ function lastLaunchBegin({ events }: ChapterLog, after: number): number | null {
   return [accept?.round?.sent, accept?.at].find((at) => at !== undefined && at > after) ?? null
 }
 
-export class Progress {
+export class ChapterProgress {
   private readonly scan: Scan
   /** Number of the history's events that are read. */
   private eventsRead = 0
@@ -60,9 +67,9 @@ export class Progress {
   }
 
   /** Called before a record is filed: the time up to it may have made a wait lasting. */
-  before(i: number): void {
+  beforeRecord(i: number): void {
     const { scan } = this
-    const ms = scan.ms(i)
+    const ms = scan.timeOf(i)
     if (ms < this.nextTickMs) return
     this.nextTickMs = ms - (ms % TICK_MS) + TICK_MS
     if (i === 0) return
@@ -73,7 +80,7 @@ export class Progress {
   }
 
   /** Called after a record is filed: reads the history's events up to it. */
-  after(i: number): void {
+  afterRecord(i: number): void {
     const { scan, checksByOrdinal } = this
     const { events } = scan.history
     const { touched } = scan
@@ -86,9 +93,9 @@ export class Progress {
 
   private checkTouchedTopics(i: number): void {
     const { scan } = this
-    const moment = { ordinal: i, at: scan.ms(i) }
+    const moment = { ordinal: i, at: scan.timeOf(i) }
     for (const topic of scan.touched) {
-      if (!topic.chapter || endOf(topic.chapter)) continue
+      if (!topic.chapter || chapterEndAt(topic.chapter)) continue
 
       this.underWay.add(topic)
       if (!this.tryFinish(topic, i, moment)) this.checkAtNextReport(topic, i)
@@ -99,7 +106,7 @@ export class Progress {
 
   /** Schedules a check of the topic for the next record at which its scheduler reports on it. */
   private checkAtNextReport(topic: Topic, i: number): void {
-    const series = seriesOf(this.scan, topic)
+    const series = appSeriesOfTopic(this.scan, topic)
     const next = series?.ordinals[this.scan.trace.pointAt(series, i) + 1]
     if (next !== undefined && !this.checksByOrdinal.get(next)?.includes(topic))
       pushTo(this.checksByOrdinal, next, topic)
@@ -111,7 +118,7 @@ export class Progress {
     if (event.kind === 'component') for (const topic of this.underWay) scan.touched.add(topic)
     if (event.kind === 'task') {
       const { task, step } = event
-      const { topic } = scan.logOf(task)
+      const { topic } = scan.taskLog(task)
       scanTaskStep(scan, task, step)
       if (step === task.steps[0]) this.endWaitByLaunch(topic, i)
       if (topic.id === '') this.endJob(task, i)
@@ -122,31 +129,31 @@ export class Progress {
     if (topic.id === '') return
     scan.touched.add(topic)
     if (!topic.chapter) return
-    scan.mark(topic.chapter, i)
-    if (endOf(topic.chapter) && !this.changedAfterEnd.has(topic)) this.changedAfterEnd.set(topic, i)
+    scan.markChanged(topic.chapter, i)
+    if (chapterEndAt(topic.chapter) && !this.changedAfterEnd.has(topic)) this.changedAfterEnd.set(topic, i)
   }
 
   /** At an action on the cluster, saves the obstacle that each waiting chapter shows, even if it was only brief. */
   private saveObstacles(i: number): void {
     const { scan } = this
     if (scan.lastAction?.first !== i || scan.lastAction.topic || this.diagnosisLoad() > 1) return
-    const seen = { ordinal: scan.trace.ordinalAt(scan.ms(i) - 1), at: scan.ms(i) - 1 }
+    const seen = { ordinal: scan.trace.ordinalAt(scan.timeOf(i) - 1), at: scan.timeOf(i) - 1 }
     for (const topic of this.underWay) {
       const chapter = topic.chapter as ChapterLog
-      if (chapter.wait || chapter.failures.length > 0 || endOf(chapter) || chapter.first > seen.ordinal) continue
+      if (chapter.wait || chapter.failures.length > 0 || chapterEndAt(chapter) || chapter.first > seen.ordinal) continue
       const { why, facts } = diagnoseAt(scan, topic, seen)
-      const isOnlyCause = lastingWaits(scan, chapter, seen).every((wait) => wait.why === why)
+      const isOnlyCause = lastingWaitsInChapter(scan, chapter, seen).every((wait) => wait.why === why)
       if (why === null || !isObstacle(why) || !isOnlyCause) continue
-      if (this.hadNoWait(chapter, seen.at - WAIT_MS)) continue
+      if (this.hadNoWait(chapter, seen.at - NORMAL_WAIT_MS)) continue
       chapter.wait = { at: i, why, facts, seen }
-      scan.mark(chapter, i)
+      scan.markChanged(chapter, i)
     }
   }
 
   /** Whether `at` is over a tick into the chapter and the workload was not waiting then, as during a slow stop. */
   private hadNoWait({ topic, first }: ChapterLog, at: number): boolean {
     const { scan } = this
-    if (at <= scan.ms(first) + TICK_MS) return false
+    if (at <= scan.timeOf(first) + TICK_MS) return false
     return diagnoseAt(scan, topic as Topic, { ordinal: scan.trace.ordinalAt(at), at }).why === null
   }
 
@@ -158,21 +165,24 @@ export class Progress {
   /** The last task of a job has ended after all had run. A short job stays one chapter. */
   private endJob(task: Task, i: number): void {
     const { scan } = this
-    const { topic, target } = scan.logOf(task)
+    const { topic, target } = scan.taskLog(task)
     const { chapter } = topic
-    const end = chapter && endOf(chapter)
-    if (!chapter || end?.state !== 'running' || countsAt(topic, i)?.wanted !== 0) return
-    if (scan.ms(i) - end.at < proofMs(scan, chapter, i) && !target) scan.setEnd(chapter, i, null)
-    else scan.begin(topic, i, 'sequel', newsBegin(scan, chapter, task, i))
+    const end = chapter && chapterEndAt(chapter)
+    if (!chapter || end?.state !== 'running' || instanceCountsAt(topic, i)?.wanted !== 0) return
+    if (scan.timeOf(i) - end.at < stableAfterMs(scan, chapter, i) && !target) scan.setEnd(chapter, i, null)
+    else scan.beginChapter(topic, i, 'sequel', firstSignOfLoss(scan, chapter, task, i))
   }
 
   /** Begins a chapter for each app that has changed without a request or a loss of its own, as in a group's rollback. */
   private beginUnannounced(i: number): void {
     for (const [topic, at] of this.changedAfterEnd) {
-      const end = topic.chapter && endOf(topic.chapter)
-      const isOther = end && countsAt(topic, i - 1)?.wanted !== countsAt(topic, end.ordinal)?.wanted
-      if (!end || topic.pending || !(isOther || isShort(topic, i - 1))) continue
-      this.scan.add(this.scan.begin(topic, i, 'demand', Math.max(at, end.ordinal + 1)), { at: i, kind: 'wants' })
+      const end = topic.chapter && chapterEndAt(topic.chapter)
+      const isOther = end && instanceCountsAt(topic, i - 1)?.wanted !== instanceCountsAt(topic, end.ordinal)?.wanted
+      if (!end || topic.pending || !(isOther || hasTooFewRunning(topic, i - 1))) continue
+      this.scan.addEvent(this.scan.beginChapter(topic, i, 'demand', Math.max(at, end.ordinal + 1)), {
+        at: i,
+        kind: 'wants',
+      })
     }
     this.changedAfterEnd.clear()
   }
@@ -182,9 +192,9 @@ export class Progress {
     const { scan } = this
     for (const topic of this.deploying) {
       const current = topic.chapter as ChapterLog
-      const end = endOf(current)
-      if (end?.state !== 'running' || !countsAt(topic, moment.ordinal)?.deploying) this.deploying.delete(topic)
-      const sinceMs = end?.state === 'running' ? hangsSince(scan, topic, moment) : null
+      const end = chapterEndAt(current)
+      if (end?.state !== 'running' || !instanceCountsAt(topic, moment.ordinal)?.deploying) this.deploying.delete(topic)
+      const sinceMs = end?.state === 'running' ? deploymentHangsSinceMs(scan, topic, moment) : null
       if (!end || sinceMs === null) continue
       const { why, facts } = diagnoseAt(scan, topic, moment)
       if (why === null) continue
@@ -196,30 +206,30 @@ export class Progress {
   /** Ends the chapter of a workload that runs or has stopped. Returns whether the chapter is over. */
   private tryFinish(topic: Topic, i: number, moment: Moment, isEndOfRun = false): boolean {
     const chapter = topic.chapter as ChapterLog
-    if (!endOf(chapter)) {
+    if (!chapterEndAt(chapter)) {
       const state = this.endStateAt(chapter, moment, isEndOfRun)
       if (state === null) return false
       if (state === 'running') this.finishRunning(chapter, i, moment)
       else this.scan.setEnd(chapter, i, { ...moment, state })
     }
     this.underWay.delete(topic)
-    if (countsAt(topic, i)?.deploying) this.deploying.add(topic)
+    if (instanceCountsAt(topic, i)?.deploying) this.deploying.add(topic)
     return true
   }
 
   /** The state in which the chapter ends at this moment; null if it goes on.  */
-  private endStateAt(chapter: ChapterLog, moment: Moment, isEndOfRun: boolean): End['state'] | null {
+  private endStateAt(chapter: ChapterLog, moment: Moment, isEndOfRun: boolean): ChapterEnd['state'] | null {
     const { scan } = this
     const topic = chapter.topic as Topic
     const { ordinal } = moment
-    const counts = countsAt(topic, ordinal)
+    const counts = instanceCountsAt(topic, ordinal)
     if (!counts) return null
     // An instance whose kill cannot be delivered still runs, also for its scheduler.
     const isEnough = (chapter.wait !== null || isEndOfRun) && counts.old === 0 && counts.serving >= counts.wanted
     if (counts.running < counts.wanted && !isEnough) return null
-    const stateOf = (task: Task) => stepOf(task, ordinal)?.state ?? 'ended'
+    const stateOf = (task: Task) => taskStepAt(task, ordinal)?.state ?? 'ended'
     if (counts.wanted === 0) {
-      if (topic.id === '') return topic.tasks.some((task) => stepOf(task, ordinal)) ? 'ended' : null
+      if (topic.id === '') return topic.tasks.some((task) => taskStepAt(task, ordinal)) ? 'ended' : null
       // The first counts of a submitted app may follow the answer.
       const isStale = (stepAt(topic.workload?.counts ?? [], ordinal)?.ordinal ?? 0) < chapter.opened
       if (chapter.kind === 'launch' && counts.presence !== 'present' && isStale && !isEndOfRun) return null
@@ -228,15 +238,17 @@ export class Progress {
       return isOver || isEndOfRun ? 'stopped' : null
     }
     const awaitsEffect = topic.tasks.some(
-      (task) => scan.logOf(task).target === chapter && isServing(stepOf(task, ordinal)),
+      (task) => scan.taskLog(task).target === chapter && isServing(taskStepAt(task, ordinal)),
     )
     const isDestroyed = chapter.action?.do === 'destroyApp' || chapter.action?.do === 'stopProcess'
     if ((counts.running > counts.wanted || isDestroyed || (awaitsEffect && chapter.losses.length === 0)) && !isEndOfRun)
       return null
     if (isExplainedAsWaiting(scan, topic, moment)) return null
     const app =
-      failureRounds(chapter, ordinal, 2).length > 1 ? appAt(scan.trace, topic.framework, topic.id, ordinal) : null
-    if (!app || !isLooping(momentAt(scan, moment), app)) return 'running'
+      firstFailurePerAttempt(chapter, ordinal, 2).length > 1
+        ? appAt(scan.trace, topic.framework, topic.id, ordinal)
+        : null
+    if (!app || !isLooping(toTraceMoment(scan, moment), app)) return 'running'
     this.crashLoops.add(chapter)
     return null
   }
@@ -246,16 +258,18 @@ export class Progress {
     const { scan } = this
     const topic = chapter.topic as Topic
     for (const task of topic.tasks)
-      if (scan.logOf(task).target === chapter && stepOf(task, i)?.state === 'running') scan.logOf(task).target = null
+      if (scan.taskLog(task).target === chapter && taskStepAt(task, i)?.state === 'running')
+        scan.taskLog(task).target = null
     if (!this.crashLoops.delete(chapter) && !chapter.wait) return scan.setEnd(chapter, i, { ...now, state: 'running' })
     // Only time shows that a crash loop is over; the app has run since its last launch.
     const lastFailure = chapter.failures.at(-1)?.at
-    const since = lastFailure === undefined ? null : servingSince(scan.trace, seriesOf(scan, topic), now.ordinal, 'all')
+    const since =
+      lastFailure === undefined ? null : servingSince(scan.trace, appSeriesOfTopic(scan, topic), now.ordinal, 'all')
     const hasRunSince = since !== null && since > (lastFailure as number) && !isExplainedAsWaiting(scan, topic, since)
-    const moment = hasRunSince ? { ordinal: since, at: scan.ms(since) } : now
+    const moment = hasRunSince ? { ordinal: since, at: scan.timeOf(since) } : now
     const launch = lastFailure === undefined ? null : lastLaunchBegin(chapter, lastFailure)
-    const sequel = scan.begin(topic, i, 'sequel', Math.min(launch ?? Infinity, moment.ordinal))
-    if (launch === null) scan.add(sequel, { at: i, kind: 'runsAgain' })
+    const sequel = scan.beginChapter(topic, i, 'sequel', Math.min(launch ?? Infinity, moment.ordinal))
+    if (launch === null) scan.addEvent(sequel, { at: i, kind: 'runsAgain' })
     scan.setEnd(sequel, i, { ...moment, state: 'running' })
   }
 
@@ -263,8 +277,8 @@ export class Progress {
   private endWaitByLaunch(topic: Topic, i: number): void {
     const { scan } = this
     const { chapter } = topic
-    if (!chapter?.wait || endOf(chapter) || unplacedAt(scan, topic, i) > 0) return
-    scan.begin(topic, i, 'sequel', lastLaunchBegin(chapter, chapter.wait.at - 1) ?? i)
+    if (!chapter?.wait || chapterEndAt(chapter) || unplacedCountAt(scan, topic, i) > 0) return
+    scan.beginChapter(topic, i, 'sequel', lastLaunchBegin(chapter, chapter.wait.at - 1) ?? i)
   }
 
   /** Gives a lasting cause to the current chapter, or to a sequel if that chapter has told something else. */
@@ -272,77 +286,77 @@ export class Progress {
     const { scan } = this
     const current = topic.chapter as ChapterLog
 
-    if (moment.at - scan.ms(current.first) >= WAIT_MS - 2 * TICK_MS)
-      current.diagnoseAfterMs ??= WAIT_MS * Math.max(1, this.diagnosisLoad())
+    if (moment.at - scan.timeOf(current.first) >= NORMAL_WAIT_MS - 2 * TICK_MS)
+      current.diagnoseAfterMs ??= NORMAL_WAIT_MS * Math.max(1, this.diagnosisLoad())
     const failure = current.failures.at(-1)
-    if (failure && moment.at - scan.ms(failure.at) < proofMs(scan, current, i)) return
-    const wait = lastingWaits(scan, current, moment).at(-1)
+    if (failure && moment.at - scan.timeOf(failure.at) < stableAfterMs(scan, current, i)) return
+    const wait = lastingWaitsInChapter(scan, current, moment).at(-1)
     if (!wait?.isOpen || wait.why === current.wait?.why) return
     const { why } = wait
-    if (failure ? !isObstacle(why) : isStep(why) && !current.wait) return
+    if (failure ? !isObstacle(why) : isLaunchPhase(why) && !current.wait) return
     const { why: present, facts } = diagnoseAt(scan, topic, moment)
     // Marathon's pauses between two requests for offers are part of a plain launch.
-    const isThrottled = !current.wait && (facts.revivesAtMs ?? Infinity) - wait.fromMs < 2 * WAIT_MS
+    const isThrottled = !current.wait && (facts.revivesAtMs ?? Infinity) - wait.fromMs < 2 * NORMAL_WAIT_MS
     if (present !== why || isThrottled) return
     const chapter = this.chapterOfWait(current, why, i, moment)
-    if (!isStep(why)) chapter.wait = { at: i, why, facts, seen: moment }
-    scan.mark(chapter, i)
+    if (!isLaunchPhase(why)) chapter.wait = { at: i, why, facts, seen: moment }
+    scan.markChanged(chapter, i)
   }
 
   /** The chapter for cause `why`: `current`, or a new sequel after another cause, a failure or a time of no wait. */
   private chapterOfWait(current: ChapterLog, why: Why, i: number, moment: Moment): ChapterLog {
     const { scan } = this
-    const waits = lastingWaits(scan, current, moment)
+    const waits = lastingWaitsInChapter(scan, current, moment)
     const other = waits.findLast((wait) => wait.why !== why)
     const failure = current.failures.at(-1)
     const last = waits.at(-1)
-    const isWanted = Boolean(countsAt(current.topic as Topic, i)?.wanted)
+    const isWanted = Boolean(instanceCountsAt(current.topic as Topic, i)?.wanted)
     // The workload did not wait at first, so the wait must not be dated from the start of the current chapter.
     const isLate =
-      !current.wait && (isObstacle(why) || isWanted) && last && this.hadNoWait(current, last.fromMs - WAIT_MS)
+      !current.wait && (isObstacle(why) || isWanted) && last && this.hadNoWait(current, last.fromMs - NORMAL_WAIT_MS)
     if (!other && !failure && !isLate && (current.wait?.why ?? why) === why) return current
     const earlier = other?.seen ?? current.wait?.seen
     const isOther = (one: Moment): boolean => diagnoseAt(scan, current.topic as Topic, one).why !== why
     const sinceMs =
       last?.why === why && last.isOpen && last.fromMs > (current.wait?.seen.at ?? -1)
         ? last.fromMs
-        : earlier && lastMoment(scan, earlier, moment, isOther).at + 1
+        : earlier && findLastMomentWhere(scan, earlier, moment, isOther).at + 1
     const fromMs = Math.max(
       sinceMs ?? moment.at,
-      (failure ? heardMs(scan, current.topic as Topic, failure.at, moment) : scan.ms(current.first)) + 1,
+      (failure ? failureNoticedMs(scan, current.topic as Topic, failure.at, moment) : scan.timeOf(current.first)) + 1,
     )
     // The history dates a wait by the end of the one before, and its cause may come some seconds later.
     const from = { ordinal: scan.trace.ordinalAt(fromMs + TICK_MS / 2), at: fromMs + TICK_MS / 2 }
     const isEarly = from.at < moment.at && isObstacle(why) && isOther(from)
-    const otherMs = isEarly ? lastMoment(scan, from, moment, isOther).at : fromMs - 1
+    const otherMs = isEarly ? findLastMomentWhere(scan, from, moment, isOther).at : fromMs - 1
     return this.beginWait(current, 'sequel', i, otherMs + 1)
   }
 
   private beginWait(current: ChapterLog, origin: 'sequel' | 'loss', i: number, fromMs: number): ChapterLog {
     const { scan } = this
-    const chapter = scan.begin(current.topic as Topic, i, origin, Math.min(i, firstAt(scan, fromMs)))
-    scan.add(chapter, { at: i, kind: 'wait' })
+    const chapter = scan.beginChapter(current.topic as Topic, i, origin, Math.min(i, firstOrdinalAtTime(scan, fromMs)))
+    scan.addEvent(chapter, { at: i, kind: 'wait' })
     return chapter
   }
 
   /** At the end of the run, the last chapter of each workload must tell the state that it is left in. */
   private onEndOfRun(i: number): void {
     const { scan } = this
-    const moment = { ordinal: i, at: scan.ms(i) }
+    const moment = { ordinal: i, at: scan.timeOf(i) }
     this.beginUnannounced(i)
     this.beginHanging(i, moment)
     for (const topic of [...scan.apps.values(), ...scan.jobs]) {
       if (!topic.chapter) continue
-      const wasOver = endOf(topic.chapter) !== null
+      const wasOver = chapterEndAt(topic.chapter) !== null
       if (!wasOver && this.tryFinish(topic, i, moment, true)) continue
       const { chapter } = topic
-      const end = endOf(chapter)
+      const end = chapterEndAt(chapter)
       // Instances that are cut off or unmanaged are told by the chapter of the fault, until the run ends that way.
       if (end && (end.state !== 'running' || !isExplainedAsWaiting(scan, topic, moment))) continue
       const { why } = diagnoseAt(scan, topic, moment)
       if (why === null) continue
       if (end) {
-        const wait = lastingWaits(scan, chapter, moment).at(-1)
+        const wait = lastingWaitsInChapter(scan, chapter, moment).at(-1)
         const fromMs = wait?.why === why && wait.isOpen ? Math.max(wait.fromMs, end.at + 1) : moment.at
         this.beginWait(chapter, 'loss', i, fromMs)
       } else if (chapter.failures.length === 0) this.chapterOfWait(chapter, why, i, moment)

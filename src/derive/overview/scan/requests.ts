@@ -2,13 +2,13 @@
 import { fieldOf, listOf } from '#base/json.ts'
 import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
 import { podSummary } from '#model/marathon/podDocument.ts'
-import { appsOfGroup, pathOf } from '../../trace/owners.ts'
+import { appsOfGroup, canonicalIdOf } from '../../trace/owners.ts'
 import type { ActionBody } from './types.ts'
 
 const ROUTE = /^\/v2\/(apps|pods|queue)(\/.*?)??(\/restart|\/delay|\/tasks(?:\/([^/]+))?|::instances.*)?\/?$/
 
 /** A `request` about one app as the action that does the same; any other action is returned as it is. */
-export function plainAction(action: ActionBody): ActionBody {
+export function normalizeRequestAction(action: ActionBody): ActionBody {
   const [, route, path = '', tail, task] = (action.do === 'request' && ROUTE.exec(String(action['path']))) || []
   if (route === undefined) return action
   const { method } = action
@@ -28,7 +28,7 @@ export function plainAction(action: ActionBody): ActionBody {
 /** Id of the one app or process that an action names, or null. */
 export function appOfAction({ app, process, task, framework }: ActionBody): string | null {
   if (typeof app === 'string') return canonicalPath(app)
-  if (app !== undefined) return pathOf(app, '/')[0] ?? null
+  if (app !== undefined) return canonicalIdOf(app, '/')[0] ?? null
   if (typeof process === 'string') return process
   const name = fieldOf(fieldOf(process, 'metadata'), 'name')
   if (typeof name === 'string') return name
@@ -37,9 +37,9 @@ export function appOfAction({ app, process, task, framework }: ActionBody): stri
 
 /** Id of the group that an action names, or null. */
 export function groupOfAction(action: ActionBody): string | null {
-  if (action.do === 'submitGroup') return pathOf(action['group'], '/')[0] ?? '/'
+  if (action.do === 'submitGroup') return canonicalIdOf(action['group'], '/')[0] ?? '/'
   const [whole, path = ''] = /^\/v2\/groups(\/.*)?$/.exec(String(action['path'])) ?? []
-  return whole === undefined ? null : (pathOf(action['body'], canonicalPath(path))[0] ?? canonicalPath(path))
+  return whole === undefined ? null : (canonicalIdOf(action['body'], canonicalPath(path))[0] ?? canonicalPath(path))
 }
 
 /** Ids of the apps that a request about several apps changes. `known` lists the apps so far. */
@@ -48,7 +48,7 @@ export function appsOfAction(action: ActionBody, known: () => readonly string[])
   const root = groupOfAction(action)
   if (root === null) {
     const ofTasks = listOf(body, 'ids').flatMap((id) => parseTaskId(String(id))?.app ?? [])
-    return [...new Set([...listOf(action, 'list').flatMap((app) => pathOf(app, '/')), ...ofTasks])]
+    return [...new Set([...listOf(action, 'list').flatMap((app) => canonicalIdOf(app, '/')), ...ofTasks])]
   }
   const named = appsOfGroup(group ?? body, canonicalPath(String(path ?? '').slice('/v2/groups'.length)))
   return named.length > 0 ? named : known().filter((id) => root === '/' || id.startsWith(`${root}/`))

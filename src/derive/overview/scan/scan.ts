@@ -9,18 +9,18 @@ import type { AgentSpec, FrameworkSpec, Scenario, TaskSpec } from '#model/scenar
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { History, Task, Workload } from '../../history/types.ts'
-import type { ChapterLog, End, Event, JobPart, Round, TaskLog, Topic } from './types.ts'
+import type { ChapterLog, ChapterEnd, ChapterEvent, JobPart, OfferRound, TaskLog, Topic } from './types.ts'
 import { LAUNCH_STEP } from '../launchStep.ts'
 
 /** The longest chain of records that is followed from an effect to its cause. */
 const MAX_CAUSES = 24
 /** A plain launch may wait this long for an offer: Marathon takes up to 5 s to ask for one, the allocator 1 s. */
-export const WAIT_MS = 7000
+export const NORMAL_WAIT_MS = 7000
 export const NO_MESSAGES: readonly number[] = []
 
 type NewChapter = Pick<ChapterLog, 'kind' | 'origin' | 'subject'> &
   Partial<Pick<ChapterLog, 'action' | 'topic' | 'first' | 'root'>>
-export type NewEvent = Omit<Event, 'isSkippedByNext' | 'messages'> & Partial<Pick<Event, 'messages'>>
+export type NewEvent = Omit<ChapterEvent, 'isSkippedByNext' | 'messages'> & Partial<Pick<ChapterEvent, 'messages'>>
 
 export class Scan {
   readonly trace: TraceStore
@@ -35,13 +35,13 @@ export class Scan {
    * The newest chapter about each subject, which gets that subject's events. Keys are `master`, `framework:ID`,
    * `link:ENDS`, `agent:ID`, and `operator:ID` for an operator's action on an agent.
    */
-  readonly watchers = new Map<string, ChapterLog>()
+  readonly chapterAbout = new Map<string, ChapterLog>()
   /** Chapters of requests, by the ordinal of the action and of its message. */
   readonly requests = new Map<number, ChapterLog>()
   /** Chapters of the messages about the cluster, by their ordinal. */
-  readonly noted = new Map<number, ChapterLog>()
+  readonly clusterMessages = new Map<number, ChapterLog>()
   /** Chapters of actions that wait for a message to lose, repeat or delay. */
-  readonly traps: { readonly chapter: ChapterLog; left: number }[] = []
+  readonly messageFaults: { readonly chapter: ChapterLog; left: number }[] = []
   /** By `FRAMEWORK ID`. */
   readonly apps = new Map<string, Topic>()
   readonly jobs: Topic[] = []
@@ -50,9 +50,9 @@ export class Scan {
   /** Topics that have changed or got a chapter since `ChapterProgress` last looked. */
   readonly touched = new Set<Topic>()
   /** The topics that need offers, by framework. A BCS process stays listed, because it may be rescheduled. */
-  readonly wanting = new Map<string, Set<Topic>>()
+  readonly topicsNeedingOffers = new Map<string, Set<Topic>>()
   /** By framework. */
-  readonly rounds = new Map<string, Round[]>()
+  readonly rounds = new Map<string, OfferRound[]>()
   readonly rescindedByAction = new Set<number>()
   /** REVIVE calls, by framework. */
   readonly revives = new Map<string, number[]>()
@@ -61,7 +61,7 @@ export class Scan {
   private readonly taskLogs = new Map<Task, TaskLog>()
   /** The newest chapter of an action, and the newest that got an event about the cluster. */
   lastAction: ChapterLog | null = null
-  lastNoted: ChapterLog | null = null
+  lastActiveChapter: ChapterLog | null = null
   /** The first request to run an app and the first ACCEPT for one, whose captions introduce terms. */
   firstSubmit = -1
   firstAccept = -1
@@ -75,14 +75,14 @@ export class Scan {
   }
 
   /** Takes a scenario with further actions, as a live session has; false if its cluster differs. */
-  adopt(scenario: Scenario): boolean {
+  adoptScenario(scenario: Scenario): boolean {
     const clusterOf = ({ agents, frameworks }: Scenario): string => JSON.stringify([agents.length, frameworks])
     if (scenario !== this.scenario && clusterOf(scenario) !== clusterOf(this.scenario)) return false
     this.scenario = scenario
     return true
   }
 
-  ms(i: number): number {
+  timeOf(i: number): number {
     return this.trace.at[i] as number
   }
 
@@ -100,7 +100,7 @@ export class Scan {
 
   /** Returns the delay of the timer that record `i` arms, or of the message that it sends (NaN if that is dropped). */
   delayMs(i: number): number {
-    return (this.trace.due[i] as number) - this.ms(i)
+    return (this.trace.due[i] as number) - this.timeOf(i)
   }
 
   /** Returns the record at which a message arrives or is lost; Infinity if the trace has neither yet. */
@@ -124,7 +124,7 @@ export class Scan {
     return roleOf(component, (id) => !this.frameworks.has(baseComponentOf(id)))
   }
 
-  open(i: number, { first = i, action = null, topic = null, root = null, ...rest }: NewChapter): ChapterLog {
+  openChapter(i: number, { first = i, action = null, topic = null, root = null, ...rest }: NewChapter): ChapterLog {
     let id = `${rest.origin}-${first}`
     if (this.byId.has(id)) id += `-${this.chapters.length}`
     const lists = { events: [], marks: [i], children: [], failures: [], losses: [], ends: [] }
@@ -136,40 +136,40 @@ export class Scan {
   }
 
   /** Notes that the chapter's line may change at record `i`, so that the cached line is computed again. */
-  mark(chapter: ChapterLog, i: number): void {
+  markChanged(chapter: ChapterLog, i: number): void {
     if ((chapter.marks.at(-1) as number) < i) chapter.marks.push(i)
   }
 
-  add(chapter: ChapterLog, fields: NewEvent, isSkippedByNext = false): void {
+  addEvent(chapter: ChapterLog, fields: NewEvent, isSkippedByNext = false): void {
     const { at, kind, messages = NO_MESSAGES, subject, task, status, round, since } = fields
-    const event = { at, kind, messages, isSkippedByNext, subject, task, status, round, since } as Event
+    const event = { at, kind, messages, isSkippedByNext, subject, task, status, round, since } as ChapterEvent
     chapter.events.push(event)
-    this.mark(chapter, at)
+    this.markChanged(chapter, at)
   }
 
   /** Time from the newest event of a chapter to a record. */
   idleMs(chapter: ChapterLog, i: number): number {
-    return this.ms(i) - this.ms(chapter.events.at(-1)?.at ?? chapter.first)
+    return this.timeOf(i) - this.timeOf(chapter.events.at(-1)?.at ?? chapter.first)
   }
 
   /** Returns the newest chapter about any of these keys of `chapterAbout`. */
-  watcher(...keys: readonly string[]): ChapterLog | null {
+  newestChapterAbout(...keys: readonly string[]): ChapterLog | null {
     let newest: ChapterLog | null = null
     for (const key of keys) {
-      const chapter = this.watchers.get(key)
+      const chapter = this.chapterAbout.get(key)
       if (chapter && (!newest || chapter.first > newest.first)) newest = chapter
     }
     return newest
   }
 
   /** The chapter of the action, or of the message about the cluster, from which a record follows. */
-  causeOf(i: number): ChapterLog | null {
+  causingChapter(i: number): ChapterLog | null {
     const { cause, type, name } = this.trace
     let timer = -1
     for (let k = cause[i] as number, left = MAX_CAUSES; k >= 0 && left > 0; k = cause[k] as number, left -= 1) {
-      const chapter = this.requests.get(k) ?? this.noted.get(k)
+      const chapter = this.requests.get(k) ?? this.clusterMessages.get(k)
       if (chapter) return chapter
-      if (type[k] !== RECORD.timer || this.trace.whatOf(k) !== 'fired') continue
+      if (type[k] !== RECORD.timer || this.trace.timerEventOf(k) !== 'fired') continue
       // A timer that has armed itself again is routine.
       if (name[k] === timer) return null
       timer = name[k] as number
@@ -178,12 +178,12 @@ export class Scan {
   }
 
   /** The app or process with this id; the id is empty for the tasks of any other scheduler. */
-  app(framework: string, id: string): Topic {
+  appTopic(framework: string, id: string): Topic {
     const kind = this.frameworks.get(framework)?.kind === 'bcs' ? 'process' : 'app'
     return getOrAdd(this.apps, `${framework} ${id}`, () => newTopic(id === '' ? 'outside' : kind, framework, id, []))
   }
 
-  job(framework: string, specs: readonly TaskSpec[]): Topic {
+  addJobTopic(framework: string, specs: readonly TaskSpec[]): Topic {
     const topic = newTopic('job', framework, '', specs)
     this.jobs.push(topic)
     for (const part of topic.parts) this.jobParts.set(`${framework} ${part.spec.id}`, [topic, part])
@@ -196,11 +196,11 @@ export class Scan {
     const framework = this.history.frameworkWithName(workload.framework)
     const [job, part] = (kind === 'job' && this.jobParts.get(`${framework} ${id}`)) || []
     if (part) part.taken ??= { workload, ordinal }
-    return job ?? Object.assign(this.app(framework, kind === 'job' || kind === 'tasks' ? '' : id), { workload })
+    return job ?? Object.assign(this.appTopic(framework, kind === 'job' || kind === 'tasks' ? '' : id), { workload })
   }
 
   /** The first call for a task files it under its topic. */
-  logOf(task: Task): TaskLog {
+  taskLog(task: Task): TaskLog {
     return getOrAdd(this.taskLogs, task, () => {
       const { workload, accepted, steps } = task
       const topic = this.topicOf(workload, Math.max(accepted, 0))
@@ -211,9 +211,9 @@ export class Scan {
     })
   }
 
-  setEnd(chapter: ChapterLog, i: number, end: End | null): void {
+  setEnd(chapter: ChapterLog, i: number, end: ChapterEnd | null): void {
     chapter.ends.push({ at: i, end })
-    this.mark(chapter, i)
+    this.markChanged(chapter, i)
   }
 
   /**
@@ -224,48 +224,48 @@ export class Scan {
    *     event      declines      offer   accept   the master has the task: the wait is over
    *     chapter    |- waiting -| |- sequel, from = 200, i = 207 -…
    */
-  takeOver(chapter: ChapterLog, i: number, from = i): void {
+  makeCurrent(chapter: ChapterLog, i: number, from = i): void {
     const { topic } = chapter
     if (!topic) return
     const before = topic.chapter
     if (before) {
-      const at = Math.max(this.ms(chapter.first) - 1, this.ms(before.first))
+      const at = Math.max(this.timeOf(chapter.first) - 1, this.timeOf(before.first))
       const ordinal = Math.max(before.first, Math.min(this.trace.ordinalAt(at), chapter.first - 1))
-      if ((endOf(before)?.at ?? Infinity) > at) this.setEnd(before, i, { state: 'interrupted', ordinal, at })
+      if ((chapterEndAt(before)?.at ?? Infinity) > at) this.setEnd(before, i, { state: 'interrupted', ordinal, at })
       if (from < i) chapter.events.push(...before.events.filter((event) => event.at >= from))
       before.next = { chapter, from, at: i }
-      this.mark(before, i)
+      this.markChanged(before, i)
     }
     Object.assign(topic, { chapter, pending: null, demand: null })
     chapter.opened = from
-    this.mark(chapter, i)
+    this.markChanged(chapter, i)
     this.touched.add(topic)
   }
 
   /** The topic's chapter, or null. An event about the topic shows that a pending request was accepted. */
-  current(topic: Topic, i: number): ChapterLog | null {
-    if (topic.pending) this.takeOver(topic.pending, i)
+  currentChapter(topic: Topic, i: number): ChapterLog | null {
+    if (topic.pending) this.makeCurrent(topic.pending, i)
     return topic.chapter
   }
 
   /** Begins a chapter for a workload without an action of its own, at the record `first`. */
-  begin(topic: Topic, i: number, origin: 'demand' | 'loss' | 'sequel', first = i): ChapterLog {
+  beginChapter(topic: Topic, i: number, origin: 'demand' | 'loss' | 'sequel', first = i): ChapterLog {
     const before = topic.chapter
-    const root = origin === 'sequel' && before ? rootOf(before) : null
+    const root = origin === 'sequel' && before ? rootChapterOf(before) : null
     const kind = root?.kind ?? (origin === 'loss' ? 'recovery' : before && topic.id ? 'change' : 'launch')
-    const chapter = this.open(i, { kind, origin, subject: topic.id || topic.framework, topic, first, root })
-    this.takeOver(chapter, i, first)
+    const chapter = this.openChapter(i, { kind, origin, subject: topic.id || topic.framework, topic, first, root })
+    this.makeCurrent(chapter, i, first)
     return chapter
   }
 
-  setWanting(topic: Topic, wants: boolean): void {
-    const all = getOrAdd(this.wanting, topic.framework, () => new Set())
+  setNeedsOffers(topic: Topic, wants: boolean): void {
+    const all = getOrAdd(this.topicsNeedingOffers, topic.framework, () => new Set())
     if (wants) all.add(topic)
     else all.delete(topic)
   }
 
   /** Follows the causes of a record back to the first one that is in `entries`, and returns its entry. */
-  causeIn<T>(i: number, entries: ReadonlyMap<number, T>): T | undefined {
+  findInCauses<T>(i: number, entries: ReadonlyMap<number, T>): T | undefined {
     const { cause } = this.trace
     for (let k = cause[i] as number, left = 10; k >= 0 && left > 0; k = cause[k] as number, left -= 1) {
       const found = entries.get(k)
@@ -276,12 +276,12 @@ export class Scan {
 }
 
 /** The end of a chapter as it is known at a record; null while the chapter is under way. */
-export function endOf({ ends }: ChapterLog, cursor = Infinity): End | null {
+export function chapterEndAt({ ends }: ChapterLog, cursor = Infinity): ChapterEnd | null {
   return ends.findLast(({ at }) => at <= cursor)?.end ?? null
 }
 
 /** The chapter that a sequel continues; any other chapter itself. */
-export function rootOf(chapter: ChapterLog): ChapterLog {
+export function rootChapterOf(chapter: ChapterLog): ChapterLog {
   return chapter.root ?? chapter
 }
 

@@ -7,15 +7,15 @@ import type { Scenario } from '#model/scenario/types.ts'
 import { RECORD } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { History } from '../../history/types.ts'
-import { scanAction, scanAnswer, scanRequest, scanRequestArrival, scanTrapped } from './actions.ts'
+import { scanAction, scanAnswer, scanRequest, scanRequestArrival, scanInterceptedMessage } from './actions.ts'
 import { CLUSTER_MESSAGES, CLUSTER_STATES, scanClusterState, scanLost, scanSetting } from './cluster.ts'
 import type { TaskEventKind } from './eventKinds.ts'
 import { Scan } from './scan.ts'
 import { OfferScan } from './offers.ts'
-import { Progress } from './progress.ts'
+import { ChapterProgress } from './progress.ts'
 import { JobQueue, scanBackoff, scanHealth, scanLauncher } from './schedulers.ts'
 import { StatusScan } from './statuses.ts'
-import { scanNestedPull, scanPull, scanRun } from './tasks.ts'
+import { scanNestedPull, scanPull, scanRunTask } from './tasks.ts'
 
 type Handler = (i: number) => void
 type Rule = readonly [names: readonly string[], handler: Handler]
@@ -40,25 +40,25 @@ class HandlerTable {
 }
 
 function messageTable(scan: Scan, offers: OfferScan, statuses: StatusScan): HandlerTable {
-  const toProcess = (kind: TaskEventKind) => (i: number) => statuses.note(i, scan.to(i), kind)
+  const toProcess = (kind: TaskEventKind) => (i: number) => statuses.addNote(i, scan.to(i), kind)
   const rules: readonly Rule[] = [
     ...Object.entries(CLUSTER_MESSAGES).map(([name, handler]): Rule => [[name], (i) => handler(scan, i)]),
-    [['ResourceOffersMessage', 'OFFERS'], (i) => offers.offered(i)],
-    [['DECLINE'], (i) => offers.declined(i)],
-    [['ACCEPT'], (i) => offers.accepted(i)],
-    [['RescindResourceOfferMessage', 'RESCIND'], (i) => offers.rescinded(i)],
-    [['RunTaskMessage', 'RunTaskGroupMessage', 'LAUNCH', 'LAUNCH_GROUP'], (i) => scanRun(scan, i)],
-    [['StatusUpdateMessage', 'UPDATE', 'status_update_event'], (i) => statuses.hop(i)],
-    [['KILL', 'KillTaskMessage', 'SHUTDOWN', 'ShutdownExecutorMessage'], (i) => statuses.kill(i)],
+    [['ResourceOffersMessage', 'OFFERS'], (i) => offers.onOffers(i)],
+    [['DECLINE'], (i) => offers.onDecline(i)],
+    [['ACCEPT'], (i) => offers.onAccept(i)],
+    [['RescindResourceOfferMessage', 'RESCIND'], (i) => offers.onRescind(i)],
+    [['RunTaskMessage', 'RunTaskGroupMessage', 'LAUNCH', 'LAUNCH_GROUP'], (i) => scanRunTask(scan, i)],
+    [['StatusUpdateMessage', 'UPDATE', 'status_update_event'], (i) => statuses.onStatusMessage(i)],
+    [['KILL', 'KillTaskMessage', 'SHUTDOWN', 'ShutdownExecutorMessage'], (i) => statuses.onKill(i)],
     [['health_status_changed_event', 'failed_health_check_event'], (i) => scanHealth(scan, i)],
     [['StartCmd'], toProcess('daemonStarts')],
     [['StopCmd'], toProcess('daemonStops')],
     [
       ['PUT /process/{id}/reload', 'PUT /process/{id}/restart'],
-      (i) => statuses.note(i, scan.trace.member(i, 'id') ?? '', 'daemonAsked'),
+      (i) => statuses.addNote(i, scan.trace.member(i, 'id') ?? '', 'daemonAsked'),
     ],
     [['ReloadCmd'], toProcess('daemonReloads')],
-    [['MESSAGE', 'FrameworkToExecutorMessage'], (i) => statuses.command(i)],
+    [['MESSAGE', 'FrameworkToExecutorMessage'], (i) => statuses.onCommand(i)],
     [['SIGKILL'], toProcess('sigkill')],
   ]
   const answer: Handler = (i) => {
@@ -78,15 +78,15 @@ function isRequest(name: string): boolean {
 function stateTable(scan: Scan, offers: OfferScan, statuses: StatusScan): HandlerTable {
   const cluster: Handler = (i) => {
     const isExit = scan.name(i) === 'run' && scan.from(i).startsWith('process:')
-    if (isExit) statuses.note(i, scan.from(i), 'processExits')
+    if (isExit) statuses.addNote(i, scan.from(i), 'processExits')
     else scanClusterState(scan, i)
   }
   return new HandlerTable([
     [CLUSTER_STATES, cluster],
-    [['outstanding'], () => offers.created()],
+    [['outstanding'], () => offers.onOfferCreated()],
     [['matching'], (i) => scanLauncher(scan, i)],
-    [['staging.downloading'], (i) => statuses.note(i, scan.from(i).replace(/^.*\//, ''), 'download')],
-    [['terminating.destroyed'], (i) => statuses.destroyed(i)],
+    [['staging.downloading'], (i) => statuses.addNote(i, scan.from(i).replace(/^.*\//, ''), 'download')],
+    [['terminating.destroyed'], (i) => statuses.onExecutorDestroyed(i)],
     [['registering.pulling', 'registering.fetching'], (i) => scanPull(scan, i)],
     [['pulling', 'fetching'], (i) => scanNestedPull(scan, i)],
   ])
@@ -97,7 +97,7 @@ export class Scanner {
   private readonly offers: OfferScan
   private readonly statuses: StatusScan
   private readonly jobs: JobQueue
-  private readonly progress: Progress
+  private readonly progress: ChapterProgress
   private readonly messages: HandlerTable
   private readonly arrivals: HandlerTable
   private readonly enteredStates: HandlerTable
@@ -111,7 +111,7 @@ export class Scanner {
     this.offers = new OfferScan(scan)
     this.statuses = new StatusScan(scan)
     this.jobs = new JobQueue(scan)
-    this.progress = new Progress(scan)
+    this.progress = new ChapterProgress(scan)
     this.messages = messageTable(scan, this.offers, this.statuses)
     this.arrivals = new HandlerTable([[['updateWeights', 'updateQuota'], (i) => scanSetting(scan, i)]], (name) =>
       isRequest(name) ? (i) => scanRequestArrival(scan, i) : null,
@@ -128,13 +128,13 @@ export class Scanner {
     progress.resume(this.recordsRead)
     if (this.recordsRead === 0) {
       const isImport = scenario.agents.some(({ agentId, tasks }) => agentId !== null || tasks.length > 0)
-      scan.open(0, { kind: isImport ? 'import' : 'start', origin: 'start', subject: null })
+      scan.openChapter(0, { kind: isImport ? 'import' : 'start', origin: 'start', subject: null })
     }
     for (let i = this.recordsRead; i < trace.count; i += 1) {
-      progress.before(i)
+      progress.beforeRecord(i)
       if ((trace.at[i] as number) >= jobs.nextMs) jobs.release(i)
       this.dispatch(trace, i)
-      progress.after(i)
+      progress.afterRecord(i)
     }
     this.recordsRead = trace.count
   }
@@ -143,13 +143,13 @@ export class Scanner {
     const type = trace.type[i]
     if (type === RECORD.sent) {
       this.messages.at(trace, trace.name[i] as number)?.(i)
-      if (this.scan.traps.length > 0) scanTrapped(this.scan, i)
+      if (this.scan.messageFaults.length > 0) scanInterceptedMessage(this.scan, i)
     } else if (type === RECORD.delivered) this.arrivals.at(trace, trace.name[i] as number)?.(i)
     else if (type === RECORD.state) {
       this.exitedStates.at(trace, trace.link[i] as number)?.(i)
       this.enteredStates.at(trace, trace.to[i] as number)?.(i)
     } else if (type === RECORD.timer) this.timers.at(trace, trace.name[i] as number)?.(i)
-    else if (type === RECORD.allocation) this.offers.allocated(i)
+    else if (type === RECORD.allocation) this.offers.onAllocation(i)
     else if (type === RECORD.action) scanAction(this.scan, i)
     else if (type === RECORD.lost) scanLost(this.scan, i)
   }

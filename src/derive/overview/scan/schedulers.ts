@@ -6,7 +6,7 @@
 import { pushTo } from '#base/collections.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
 import { hasEnded, versionAt } from '../facts.ts'
-import { joined } from './cluster.ts'
+import { chapterForRegistration } from './cluster.ts'
 import type { Scan } from './scan.ts'
 import { baseComponentOf } from '#model/roles.ts'
 import type { Topic } from './types.ts'
@@ -15,7 +15,7 @@ const MACHINE = /^([^/]+)\/(?:launcher|app):(.+)$/
 
 function appOf(scan: Scan, i: number): Topic | null {
   const [, scheduler = '', id] = MACHINE.exec(scan.from(i)) ?? []
-  return id === undefined ? null : scan.app(baseComponentOf(scheduler), id)
+  return id === undefined ? null : scan.appTopic(baseComponentOf(scheduler), id)
 }
 
 /** A launcher of Marathon begins or ceases to look at offers. */
@@ -23,37 +23,37 @@ export function scanLauncher(scan: Scan, i: number): void {
   const topic = appOf(scan, i)
   if (!topic) return
   const wants = scan.to(i) === 'matching'
-  scan.setWanting(topic, wants)
+  scan.setNeedsOffers(topic, wants)
   if (!wants) return
-  const current = scan.current(topic, i)
-  if (current) return scan.mark(current, i)
-  const chapter = scan.begin(topic, i, 'demand')
-  scan.add(chapter, { at: i, kind: 'wants' })
-  scan.causeOf(i)?.children.push(chapter)
+  const current = scan.currentChapter(topic, i)
+  if (current) return scan.markChanged(current, i)
+  const chapter = scan.beginChapter(topic, i, 'demand')
+  scan.addEvent(chapter, { at: i, kind: 'wants' })
+  scan.causingChapter(i)?.children.push(chapter)
 }
 
 export function scanBackoff(scan: Scan, i: number): void {
-  const topic = scan.trace.whatOf(i) === 'armed' ? appOf(scan, i) : null
-  const chapter = topic && scan.current(topic, i)
+  const topic = scan.trace.timerEventOf(i) === 'armed' ? appOf(scan, i) : null
+  const chapter = topic && scan.currentChapter(topic, i)
   if (!chapter) return
   // Each version has its own delay, and that of a replaced version delays nothing.
   const newest = versionAt(topic, i)?.number
   const isOfNewestVersion = topic.tasks.findLast((task) => task.version === newest && hasEnded(task, i)) !== undefined
-  if (isOfNewestVersion) scan.add(chapter, { at: i, kind: 'backoff' })
+  if (isOfNewestVersion) scan.addEvent(chapter, { at: i, kind: 'backoff' })
 }
 
 /** A result of one of Marathon's health checks. */
 export function scanHealth(scan: Scan, i: number): void {
   const { trace } = scan
   const framework = baseComponentOf(scan.from(i))
-  const topic = scan.app(framework, trace.member(i, 'appId') ?? '')
+  const topic = scan.appTopic(framework, trace.member(i, 'appId') ?? '')
   // Marathon calls the id of the instance `taskId` in the event of a failed check.
   const instance = trace.member(i, 'instanceId') ?? trace.member(i, 'taskId') ?? ''
   const task = topic.tasks.findLast(({ id }) => id.startsWith(instance))
   const isHealthy = trace.flag(i, 'alive') === true
   if (!task || (!isHealthy && scan.name(i) !== 'failed_health_check_event')) return
-  const chapter = scan.current(topic, i)
-  if (chapter) scan.add(chapter, { at: i, kind: isHealthy ? 'healthy' : 'unhealthy', task })
+  const chapter = scan.currentChapter(topic, i)
+  if (chapter) scan.addEvent(chapter, { at: i, kind: isHealthy ? 'healthy' : 'unhealthy', task })
 }
 
 /** The jobs that the scenario gives to batch schedulers: the tasks of a framework that are due at the same time. */
@@ -78,15 +78,15 @@ export class JobQueue {
   /** Begins the chapters of the jobs that are due at a record. */
   release(i: number): void {
     const { scan, jobs } = this
-    for (let job = jobs.at(-1); job && job.atMs <= scan.ms(i); job = jobs.at(-1)) {
+    for (let job = jobs.at(-1); job && job.atMs <= scan.timeOf(i); job = jobs.at(-1)) {
       jobs.pop()
       // A framework that starts with a job joins first, and that has its outcome with the job's.
       const isFirst = job.atMs === scan.frameworks.get(job.framework)?.startAtMs
-      const join = isFirst ? joined(scan, i, `framework:${job.framework}`) : null
-      const topic = scan.job(job.framework, job.specs)
-      scan.setWanting(topic, true)
-      const chapter = scan.begin(topic, i, 'demand')
-      scan.add(chapter, { at: i, kind: 'wants' }, job.atMs === 0)
+      const join = isFirst ? chapterForRegistration(scan, i, `framework:${job.framework}`) : null
+      const topic = scan.addJobTopic(job.framework, job.specs)
+      scan.setNeedsOffers(topic, true)
+      const chapter = scan.beginChapter(topic, i, 'demand')
+      scan.addEvent(chapter, { at: i, kind: 'wants' }, job.atMs === 0)
       if (join?.origin === 'join') join.children.push(chapter)
     }
     this.nextMs = jobs.at(-1)?.atMs ?? Infinity

@@ -10,34 +10,34 @@
  */
 import { isTerminal } from '#model/taskState.ts'
 import type { Task } from '../../history/types.ts'
-import { faultOf } from './faults.ts'
+import { findFaultChapter } from './faults.ts'
 import { endCauseOf, hasEnded, isKilledOnReturn } from '../facts.ts'
 import type { TaskEventKind } from './eventKinds.ts'
-import { endOf, type Scan, type NewEvent } from './scan.ts'
+import { chapterEndAt, type Scan, type NewEvent } from './scan.ts'
 import { baseComponentOf } from '#model/roles.ts'
-import { addLaunchEvent, addressedTasks, taskIn, taskOf, tasksOfMachine } from './tasks.ts'
-import type { ChapterLog, Status } from './types.ts'
+import { addLaunchEvent, addressedTasks, findTaskOnAgent, findFrameworkTask, tasksOfMachine } from './tasks.ts'
+import type { ChapterLog, TrackedUpdate } from './types.ts'
 import { LAUNCH_STEP } from '../launchStep.ts'
 
 const LAUNCH_STATES: ReadonlySet<string> = new Set(['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING'])
 
 /** Adds news of a task to the chapter of its workload, and to that of the action or fault that caused it. */
-export function addNews(scan: Scan, task: Task, event: NewEvent, fault: ChapterLog | null): ChapterLog[] {
-  const { topic, target } = scan.logOf(task)
+export function addTaskEvent(scan: Scan, task: Task, event: NewEvent, fault: ChapterLog | null): ChapterLog[] {
+  const { topic, target } = scan.taskLog(task)
   const cause = target && !target.topic ? target : fault
-  const current = scan.current(topic, event.at) ?? (cause ? null : scan.begin(topic, event.at, 'loss'))
+  const current = scan.currentChapter(topic, event.at) ?? (cause ? null : scan.beginChapter(topic, event.at, 'loss'))
   // A task that its scheduler has written off belongs in the chapter of the returning agent, not in its app's.
-  const isStray = cause && current && endOf(current) && isKilledOnReturn(task, event.at)
+  const isStray = cause && current && chapterEndAt(current) && isKilledOnReturn(task, event.at)
   const workloadChapter = isStray ? null : current
-  if (workloadChapter) scan.add(workloadChapter, event, cause !== null)
-  if (cause) scan.add(cause, event)
+  if (workloadChapter) scan.addEvent(workloadChapter, event, cause !== null)
+  if (cause) scan.addEvent(cause, event)
   return [workloadChapter, cause].filter((chapter) => chapter !== null)
 }
 
 export class StatusScan {
   private readonly scan: Scan
   /** By the ordinal of its newest message. */
-  private readonly updatesInFlight = new Map<number, { readonly task: Task; readonly status: Status }>()
+  private readonly updatesInFlight = new Map<number, { readonly task: Task; readonly status: TrackedUpdate }>()
   /** The messages of each task's newest command. */
   private readonly commands = new Map<Task, number[]>()
 
@@ -46,23 +46,23 @@ export class StatusScan {
   }
 
   /** Adds one hop of a status update to the update that it forwards, or begins a new update. */
-  hop(i: number): void {
+  onStatusMessage(i: number): void {
     const { scan } = this
     const step = scan.trace.stepOf(i)
     if (step < LAUNCH_STEP.updateToAgent) return
-    const before = step > LAUNCH_STEP.updateToAgent ? scan.causeIn(i, this.updatesInFlight) : undefined
+    const before = step > LAUNCH_STEP.updateToAgent ? scan.findInCauses(i, this.updatesInFlight) : undefined
     if (before && before.status.step === step - 1) return this.addHop(before.task, before.status, i, step)
     if (step === LAUNCH_STEP.updateToClient) return
     const [id = '', state = ''] = [scan.trace.member(i, 'taskId'), scan.trace.member(i, 'state')]
     const task =
       step === LAUNCH_STEP.updateToScheduler
-        ? taskOf(scan, i, baseComponentOf(scan.to(i)), id)
-        : taskIn(scan, i, step === LAUNCH_STEP.updateToAgent ? scan.to(i) : scan.from(i), id)
+        ? findFrameworkTask(scan, i, baseComponentOf(scan.to(i)), id)
+        : findTaskOnAgent(scan, i, step === LAUNCH_STEP.updateToAgent ? scan.to(i) : scan.from(i), id)
     if (!task) return
     // An agent holds an update back until the one before is acknowledged, and repeats one that is not.
-    const isSame = (status: Status): boolean =>
+    const isSame = (status: TrackedUpdate): boolean =>
       status.state === state && scan.trace.stepOf(status.messages[0] as number) < LAUNCH_STEP.updateToScheduler
-    const same = step === LAUNCH_STEP.updateToMaster ? scan.logOf(task).statuses.filter(isSame) : []
+    const same = step === LAUNCH_STEP.updateToMaster ? scan.taskLog(task).statuses.filter(isSame) : []
     const held = same.find((status) => status.step === LAUNCH_STEP.updateToAgent)
     const isResent =
       same.at(-1)?.messages.some((sent) => scan.trace.stepOf(sent) === LAUNCH_STEP.updateToMaster) ?? false
@@ -70,19 +70,19 @@ export class StatusScan {
     else this.beginUpdate(task, state, i, isResent)
   }
 
-  private addHop(task: Task, status: Status, i: number, step: number): void {
+  private addHop(task: Task, status: TrackedUpdate, i: number, step: number): void {
     this.updatesInFlight.delete(status.messages.at(-1) as number)
     if (step < LAUNCH_STEP.updateToClient) this.updatesInFlight.set(i, { task, status })
     status.messages.push(i)
     status.step = step
-    if (step === LAUNCH_STEP.updateToScheduler) this.scan.logOf(task).reportedState = status.state
-    for (const chapter of status.chapters) this.scan.mark(chapter, i)
+    if (step === LAUNCH_STEP.updateToScheduler) this.scan.taskLog(task).reportedState = status.state
+    for (const chapter of status.chapters) this.scan.markChanged(chapter, i)
   }
 
   private beginUpdate(task: Task, state: string, i: number, isResent: boolean): void {
     const step = this.scan.trace.stepOf(i)
     const isFromMaster = step === LAUNCH_STEP.updateToScheduler
-    const { statuses, reportedState } = this.scan.logOf(task)
+    const { statuses, reportedState } = this.scan.taskLog(task)
     // BCS reports a process that it restarts as being killed, and then as running.
     const isRestarted =
       step === LAUNCH_STEP.updateToAgent && state === 'TASK_RUNNING' && statuses.at(-1)?.state === 'TASK_KILLING'
@@ -90,7 +90,7 @@ export class StatusScan {
       ? state !== reportedState && state !== 'TASK_STAGING'
       : isRestarted || !statuses.some((one) => one.state === state)
     const kind = isNewState ? 'status' : this.repetitionKind(i)
-    const status: Status = { state, messages: [], step, chapters: [] }
+    const status: TrackedUpdate = { state, messages: [], step, chapters: [] }
     statuses.push(status)
     this.addHop(task, status, i, step)
     const event: NewEvent = { at: i, kind: isResent ? 'resend' : kind, messages: status.messages, task, status }
@@ -106,21 +106,21 @@ export class StatusScan {
     return isHealthy ? 'health' : 'healthFails'
   }
 
-  private addToChapters(task: Task, event: NewEvent, { state, step }: Status): readonly ChapterLog[] {
+  private addToChapters(task: Task, event: NewEvent, { state, step }: TrackedUpdate): readonly ChapterLog[] {
     const { scan } = this
     const { kind, at } = event
     const isLaunch = LAUNCH_STATES.has(state) && step !== LAUNCH_STEP.updateToScheduler
     if (kind === 'status' && isLaunch) return addLaunchEvent(scan, task, event)
-    const fault = isLaunch && endCauseOf(task, at) === null ? null : faultOf(scan, task, at)
-    if (kind === 'status' && !LAUNCH_STATES.has(state)) return addNews(scan, task, event, fault)
+    const fault = isLaunch && endCauseOf(task, at) === null ? null : findFaultChapter(scan, task, at)
+    if (kind === 'status' && !LAUNCH_STATES.has(state)) return addTaskEvent(scan, task, event, fault)
     // An agent that returns also lists the tasks that had ended before it left.
     if (kind === 'confirm' && fault && fault.subject === task.agent && isTerminal(state) && hasEnded(task, fault.first))
       return []
     // The rest repeats a state, or tells that a task is back. Neither begins a chapter.
-    const current = kind === 'confirm' ? null : scan.current(scan.logOf(task).topic, at)
-    const workloadChapter = current && fault && endOf(current) ? null : current
-    if (workloadChapter) scan.add(workloadChapter, event, fault !== null)
-    if (fault) scan.add(fault, event)
+    const current = kind === 'confirm' ? null : scan.currentChapter(scan.taskLog(task).topic, at)
+    const workloadChapter = current && fault && chapterEndAt(current) ? null : current
+    if (workloadChapter) scan.addEvent(workloadChapter, event, fault !== null)
+    if (fault) scan.addEvent(fault, event)
     return [workloadChapter, fault].filter((chapter) => chapter !== null)
   }
 
@@ -131,22 +131,27 @@ export class StatusScan {
   }
 
   /** A KILL or a SHUTDOWN: from the scheduler to the master, to the agent, to the executor. */
-  kill(i: number): void {
+  onKill(i: number): void {
     const { scan } = this
     for (const task of addressedTasks(scan, i)) {
-      const log = scan.logOf(task)
+      const log = scan.taskLog(task)
       if (scan.to(i) !== 'master') {
         this.passOn(log.kill, i)
         continue
       }
       const messages = [i]
-      addNews(scan, task, { at: i, kind: log.kill ? 'killAgain' : 'kill', messages, task }, faultOf(scan, task, i))
+      addTaskEvent(
+        scan,
+        task,
+        { at: i, kind: log.kill ? 'killAgain' : 'kill', messages, task },
+        findFaultChapter(scan, task, i),
+      )
       log.kill = messages
     }
   }
 
   /** BCS' RELOAD or RESTART, on the same way as a kill. */
-  command(i: number): void {
+  onCommand(i: number): void {
     const { scan, commands } = this
     const data = scan.trace.member(i, 'data')
     if (data !== 'RELOAD' && data !== 'RESTART') return
@@ -157,26 +162,31 @@ export class StatusScan {
       }
       const messages = [i]
       commands.set(task, messages)
-      addNews(scan, task, { at: i, kind: data === 'RELOAD' ? 'reloadCommand' : 'restartCommand', messages, task }, null)
+      addTaskEvent(
+        scan,
+        task,
+        { at: i, kind: data === 'RELOAD' ? 'reloadCommand' : 'restartCommand', messages, task },
+        null,
+      )
     }
   }
 
   /** An agent destroys an executor that it had told to shut down. */
-  destroyed(i: number): void {
+  onExecutorDestroyed(i: number): void {
     const { scan } = this
     if (scan.trace.text(scan.trace.link[i] as number) !== 'terminating.asked') return
     for (const task of tasksOfMachine(scan, i))
-      if (scan.logOf(task).kill) addNews(scan, task, { at: i, kind: 'destroyed', task }, null)
+      if (scan.taskLog(task).kill) addTaskEvent(scan, task, { at: i, kind: 'destroyed', task }, null)
   }
 
   /** A note on a task whose id follows the prefix of a component: `task:ID`, `process:ID`. */
-  note(i: number, component: string, kind: TaskEventKind): void {
+  addNote(i: number, component: string, kind: TaskEventKind): void {
     const { scan } = this
     const tasks = scan.history.tasksWithId(component.slice(component.indexOf(':') + 1), i)
-    const task = tasks.findLast((one) => scan.logOf(one).kill !== null) ?? tasks.at(-1)
+    const task = tasks.findLast((one) => scan.taskLog(one).kill !== null) ?? tasks.at(-1)
     if (!task) return
-    if (kind === 'daemonStarts' && hasEnded(task, i)) addNews(scan, task, { at: i, kind: 'orphan', task }, null)
+    if (kind === 'daemonStarts' && hasEnded(task, i)) addTaskEvent(scan, task, { at: i, kind: 'orphan', task }, null)
     else if (kind === 'daemonStarts' || kind === 'download') addLaunchEvent(scan, task, { at: i, kind, task })
-    else addNews(scan, task, { at: i, kind, task }, faultOf(scan, task, i))
+    else addTaskEvent(scan, task, { at: i, kind, task }, findFaultChapter(scan, task, i))
   }
 }

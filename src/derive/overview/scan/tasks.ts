@@ -8,18 +8,23 @@ import type { Operation } from '#model/messages/objects.ts'
 import { agentOf, baseComponentOf } from '#model/roles.ts'
 import { appOfId } from '#model/taskOwner.ts'
 import type { Task } from '../../history/types.ts'
-import { unplacedAt } from '../context.ts'
+import { unplacedCountAt } from '../context.ts'
 import { hasEnded } from '../facts.ts'
-import { type Scan, type NewEvent, endOf, rootOf } from './scan.ts'
-import type { ChapterLog, Round } from './types.ts'
+import { type Scan, type NewEvent, chapterEndAt, rootChapterOf } from './scan.ts'
+import type { ChapterLog, OfferRound } from './types.ts'
 import { LAUNCH_STEP } from '../launchStep.ts'
 
-export function taskOf({ history }: Scan, i: number, framework: string, id: string): Task | undefined {
+export function findFrameworkTask({ history }: Scan, i: number, framework: string, id: string): Task | undefined {
   return history.tasksWithId(id, i).findLast((task) => task.framework === framework)
 }
 
 /** The task on an agent that a message is about. */
-export function taskIn(scan: Scan, i: number, agent: string, id = scan.trace.member(i, 'taskId')): Task | undefined {
+export function findTaskOnAgent(
+  scan: Scan,
+  i: number,
+  agent: string,
+  id = scan.trace.member(i, 'taskId'),
+): Task | undefined {
   const all = scan.history.tasksWithId(id ?? '', i)
   if (all.length <= 1) return all[0]
   const frameworkId = scan.trace.member(i, 'frameworkId')
@@ -29,12 +34,12 @@ export function taskIn(scan: Scan, i: number, agent: string, id = scan.trace.mem
 
 /** Adds an event of a task's launch to the chapter of its workload, and to that of the offer. */
 export function addLaunchEvent(scan: Scan, task: Task, event: NewEvent): readonly ChapterLog[] {
-  const { topic, contest } = scan.logOf(task)
-  const chapter = scan.current(topic, event.at) ?? scan.begin(topic, event.at, 'demand')
+  const { topic, contest } = scan.taskLog(task)
+  const chapter = scan.currentChapter(topic, event.at) ?? scan.beginChapter(topic, event.at, 'demand')
   // `contest` is the chapter of an offer that frameworks competed for. Next stops in only one of the two chapters.
-  const isOwn = contest === null || rootOf(chapter).origin === 'action'
-  scan.add(chapter, event, !isOwn)
-  if (contest) scan.add(contest, event, isOwn)
+  const isOwn = contest === null || rootChapterOf(chapter).origin === 'action'
+  scan.addEvent(chapter, event, !isOwn)
+  if (contest) scan.addEvent(contest, event, isOwn)
   return contest ? [chapter, contest] : [chapter]
 }
 
@@ -43,7 +48,7 @@ export function scanOperations(
   scan: Scan,
   i: number,
   operations: readonly Operation[],
-  round: Round | null,
+  round: OfferRound | null,
   agent: string,
 ): void {
   const framework = baseComponentOf(scan.from(i))
@@ -52,44 +57,44 @@ export function scanOperations(
   )
   const id = /([\w.-]+)\.(?:instance|marathon)-[0-9a-f-]{36}/.exec(labels.join(' '))?.[0]
   const app = id === undefined ? null : appOfId(id)
-  const chapter = app === null ? null : scan.app(framework, app).chapter
+  const chapter = app === null ? null : scan.appTopic(framework, app).chapter
   const kind = operations.some(({ type }) => type === 'RESERVE' || type === 'CREATE') ? 'reserve' : 'unreserve'
   const event: NewEvent = { at: i, kind, messages: [i], subject: agent }
-  if (chapter) scan.add(chapter, event)
-  for (const other of round?.chapters ?? []) scan.add(other, event, chapter !== null)
+  if (chapter) scan.addEvent(chapter, event)
+  for (const other of round?.chapters ?? []) scan.addEvent(other, event, chapter !== null)
 }
 
-export function scanLaunches(scan: Scan, i: number, round: Round | null): void {
+export function scanLaunches(scan: Scan, i: number, round: OfferRound | null): void {
   // The user has made this call, or has answered this offer.
-  const call = scan.causeIn(i, scan.requests)
+  const call = scan.findInCauses(i, scan.requests)
   const byUser =
     call?.action?.do === 'call' ? [call] : (round?.chapters ?? []).filter(({ action }) => action?.do === 'answerOffer')
   for (const task of scan.history.launchedBy(i)) {
-    const log = scan.logOf(task)
+    const log = scan.taskLog(task)
     const { topic } = log
     if (topic.kind === 'job') {
       topic.demand = null
-      scan.setWanting(topic, unplacedAt(scan, topic, i) > 0)
+      scan.setNeedsOffers(topic, unplacedCountAt(scan, topic, i) > 0)
     }
     if (scan.firstAccept < 0 && topic.kind === 'app') scan.firstAccept = i
     log.contest = round?.contest ?? null
     // Nothing else announces the launches of a scheduler whose intentions are unknown.
-    if (topic.kind === 'outside' && topic.chapter && endOf(topic.chapter)) scan.begin(topic, i, 'demand')
+    if (topic.kind === 'outside' && topic.chapter && chapterEndAt(topic.chapter)) scan.beginChapter(topic, i, 'demand')
     const event: NewEvent = { at: i, kind: 'accept', messages: [i], task, ...(round ? { round } : {}) }
     const chapters = addLaunchEvent(scan, task, event)
-    for (const other of byUser) if (!chapters.includes(other)) scan.add(other, event, true)
+    for (const other of byUser) if (!chapters.includes(other)) scan.addEvent(other, event, true)
   }
 }
 
 /** The master sends a task to its agent, or the agent to its executor. */
-export function scanRun(scan: Scan, i: number): void {
+export function scanRunTask(scan: Scan, i: number): void {
   const step = scan.trace.stepOf(i)
   if (step !== LAUNCH_STEP.taskToAgent && step !== LAUNCH_STEP.taskToExecutor) return
   const agent = step === LAUNCH_STEP.taskToAgent ? scan.to(i) : scan.from(i)
   const isGroup = /GROUP|Group/.test(scan.name(i))
   const group = isGroup ? (scan.trace.body(i) as MessageBodies['RunTaskGroupMessage']).taskGroup.tasks : null
   for (const id of group?.map(({ taskId }) => taskId) ?? [scan.trace.member(i, 'taskId')]) {
-    const task = taskIn(scan, i, agent, id)
+    const task = findTaskOnAgent(scan, i, agent, id)
     if (task)
       addLaunchEvent(scan, task, {
         at: i,
@@ -128,7 +133,10 @@ export function addressedTasks(scan: Scan, i: number): readonly Task[] {
   const [from, to] = [scan.from(i), scan.to(i)]
   const id = scan.trace.member(i, 'taskId')
   if (id !== undefined) {
-    const task = to === 'master' ? taskOf(scan, i, baseComponentOf(from), id) : taskIn(scan, i, agentOf(to) ?? to, id)
+    const task =
+      to === 'master'
+        ? findFrameworkTask(scan, i, baseComponentOf(from), id)
+        : findTaskOnAgent(scan, i, agentOf(to) ?? to, id)
     return task ? [task] : []
   }
   if (to.startsWith('execdriver:'))

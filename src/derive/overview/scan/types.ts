@@ -49,7 +49,7 @@ export interface JobPart {
 /** The messages about a task, and the chapters under which they are filed. */
 export interface TaskLog {
   readonly topic: Topic
-  readonly statuses: Status[]
+  readonly statuses: TrackedUpdate[]
   /** The newest state that was sent to the scheduler. */
   reportedState: string
   /** The messages of the newest kill. */
@@ -61,7 +61,7 @@ export interface TaskLog {
 }
 
 /** A status update on its way. */
-export interface Status {
+export interface TrackedUpdate {
   readonly state: string
   readonly messages: number[]
   /** The `LAUNCH_STEP` of its newest message. */
@@ -69,14 +69,14 @@ export interface Status {
   readonly chapters: ChapterLog[]
 }
 
-export interface Offered {
+export interface OfferSummary {
   readonly id: string
   readonly agent: string
   readonly resources: string
 }
 
 /** One message with offers, and the answers to it. */
-export interface Round {
+export interface OfferRound {
   readonly framework: string
   readonly sent: number
   /** The `allocation` record, if frameworks competed in it; else -1. */
@@ -89,13 +89,13 @@ export interface Round {
   /** Chapters without a workload that show it. */
   readonly chapters: ChapterLog[]
   /** Decoded on demand. */
-  offers: readonly Offered[] | null
+  offers: readonly OfferSummary[] | null
   signature: string | null
   readonly declinedIds: (readonly string[])[]
 }
 
 /** Something that happened in a chapter. `at` is the ordinal of its trace record, not a time. */
-export interface Event {
+export interface ChapterEvent {
   readonly at: number
   readonly kind: EventKind
   /** `sent` records; empty for a note. */
@@ -105,8 +105,8 @@ export interface Event {
   /** The agent, framework or message that it is about. */
   readonly subject?: string
   readonly task?: Task
-  readonly status?: Status
-  readonly round?: Round
+  readonly status?: TrackedUpdate
+  readonly round?: OfferRound
   /** For a wait: the record at which it began. For a member of a group: the group's request. */
   readonly since?: number
 }
@@ -120,7 +120,7 @@ export interface Event {
  * - `join`, `leave`: an agent or a framework comes or goes
  * - `contest`, `idle`: frameworks compete for offers, and one of them or none can use them
  */
-export type Origin = 'start' | 'action' | 'demand' | 'loss' | 'sequel' | 'join' | 'leave' | 'contest' | 'idle'
+export type ChapterOrigin = 'start' | 'action' | 'demand' | 'loss' | 'sequel' | 'join' | 'leave' | 'contest' | 'idle'
 
 /** A record, and a time at or after it. */
 export interface Moment {
@@ -129,12 +129,12 @@ export interface Moment {
 }
 
 /** The moment that the line of a finished chapter describes. `interrupted`: the next chapter began before an outcome. */
-export interface End extends Moment {
+export interface ChapterEnd extends Moment {
   readonly state: 'running' | 'stopped' | 'ended' | 'interrupted'
 }
 
 /** What happened to a task at a record of the history. */
-export interface TaskNews {
+export interface TaskIncident {
   readonly at: number
   readonly task: Task
 }
@@ -143,7 +143,7 @@ export interface TaskNews {
 export interface ChapterLog {
   readonly id: string
   readonly kind: ChapterKind
-  readonly origin: Origin
+  readonly origin: ChapterOrigin
   /** Its first record. */
   readonly first: number
   /** The record from which it is listed; later than `first` if only later records show that it is a chapter. */
@@ -153,17 +153,17 @@ export interface ChapterLog {
   readonly topic: Topic | null
   /** For a sequel, the first chapter of its series: the launch, change or loss that it continues. */
   readonly root: ChapterLog | null
-  readonly events: Event[]
+  readonly events: ChapterEvent[]
   /** The records at which the chapter's line may change. */
   readonly marks: number[]
   /** The chapters of the apps that it changes or harms. */
   readonly children: ChapterLog[]
   /** Tasks of the newest version that ended by themselves although they should run. */
-  readonly failures: TaskNews[]
+  readonly failures: TaskIncident[]
   /** Running tasks that its workload lost, or that its fault cut off. */
-  readonly losses: TaskNews[]
+  readonly losses: TaskIncident[]
   /** Each end, with the record from which it is known. Null reopens the chapter: the app ran for only a few seconds. */
-  readonly ends: { readonly at: number; readonly end: End | null }[]
+  readonly ends: { readonly at: number; readonly end: ChapterEnd | null }[]
   /** The lasting cause for which its workload waits, from the record `at` on. A chapter has one at most. */
   wait: { readonly at: number; readonly why: Why; readonly facts: WhyFacts; readonly seen: Moment } | null
   /** Diagnose waits once the chapter is this old; null in its first seconds. */

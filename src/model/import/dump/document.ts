@@ -30,15 +30,15 @@ import { MAX_MS } from '../../scenario/shape.ts'
 import { isTerminal } from '../../taskState.ts'
 import { DCOS_FEATURES, DCOS_FLAGS, DCOS_ROLE } from '../dcos.ts'
 import type { Notes } from '../note.ts'
-import { masterOf } from './flags.ts'
-import { appsOf, needFeatures } from './marathon.ts'
-import { Names } from './names.ts'
+import { masterSettingsFromDump } from './flags.ts'
+import { savedOrGuessedApps, needFeatures } from './marathon.ts'
+import { UniqueIds } from './names.ts'
 import { FreeResources } from './freeResources.ts'
 import { appsByMarathon, type SavedApps, type SavedByMarathon } from './savedApps.ts'
 import type { DumpedAgent, DumpedCluster, DumpedExecutor, DumpedFramework, DumpedTask, HeldTask } from './types.ts'
 
 /** Data about the cluster from other documents. */
-export interface Beside extends SavedByMarathon {
+export interface SupplementaryData extends SavedByMarathon {
   readonly roles: Readonly<Record<string, RoleDocument>>
 }
 
@@ -53,7 +53,7 @@ interface AgentSlot {
   held: Resources
 }
 
-interface Owner {
+interface FrameworkSlot {
   readonly framework: DumpedFramework
   readonly id: string
   readonly role: string
@@ -64,9 +64,9 @@ interface Owner {
 const SETTLED_MS = 4000
 const DRAIN_AND_KILL_MS = 6000
 
-export function scenarioOf(cluster: DumpedCluster, beside: Beside, notes: Notes): ScenarioDocument {
-  const names = new Names()
-  const owners = cluster.frameworks.map((framework): Owner => {
+export function scenarioFromDump(cluster: DumpedCluster, beside: SupplementaryData, notes: Notes): ScenarioDocument {
+  const names = new UniqueIds()
+  const owners = cluster.frameworks.map((framework): FrameworkSlot => {
     const id = names.idFor(framework.name || framework.id)
     return { framework, id, role: framework.roles[0] ?? '*', tasks: [] }
   })
@@ -89,7 +89,7 @@ export function scenarioOf(cluster: DumpedCluster, beside: Beside, notes: Notes)
   return {
     version: 1,
     title: cluster.name || 'A cluster',
-    ...masterOf(cluster),
+    ...masterSettingsFromDump(cluster),
     ...(roles.length === 0 ? {} : { roles: beside.roles }),
     agents: [...slots.values()].map(agentDocument),
     frameworks: [...owners.map((owner) => frameworkDocument(owner, saved.get(owner.framework), notes)), ...rest],
@@ -97,7 +97,7 @@ export function scenarioOf(cluster: DumpedCluster, beside: Beside, notes: Notes)
   }
 }
 
-function assignTasksAndExecutors(owner: Owner, slots: ReadonlyMap<string, AgentSlot>, notes: Notes): void {
+function assignTasksAndExecutors(owner: FrameworkSlot, slots: ReadonlyMap<string, AgentSlot>, notes: Notes): void {
   // Not all versions of the master name an executor's type.
   const ofPods = new Set(owner.framework.tasks.flatMap(({ id, executorId }) => (parsePodTaskId(id) ? executorId : [])))
   for (const executor of owner.framework.executors) {
@@ -114,7 +114,12 @@ function assignTasksAndExecutors(owner: Owner, slots: ReadonlyMap<string, AgentS
   }
 }
 
-function assignExecutor(owner: Owner, executor: DumpedExecutor, slot: AgentSlot | undefined, notes: Notes): void {
+function assignExecutor(
+  owner: FrameworkSlot,
+  executor: DumpedExecutor,
+  slot: AgentSlot | undefined,
+  notes: Notes,
+): void {
   const role = executor.role || owner.role
   const held = slot?.freeResources.take(executor.resources, role)
   if (!slot || !held) return notes.add(slot ? 'taskTooLarge' : 'taskWithoutAgent', executor.id)
@@ -132,7 +137,7 @@ function isTaskId(id: string): boolean {
   return id.length <= LONGEST_TASK_ID && badTaskId(id) === null
 }
 
-function assignTask(owner: Owner, task: DumpedTask, slot: AgentSlot, notes: Notes): void {
+function assignTask(owner: FrameworkSlot, task: DumpedTask, slot: AgentSlot, notes: Notes): void {
   const state = RUNNING_STATES.find((one) => one === task.state)
   const role = task.role || owner.role
   if (state === undefined || !isTaskId(task.id)) return notes.add('taskUnreadable', task.id)
@@ -157,9 +162,9 @@ function assignTask(owner: Owner, task: DumpedTask, slot: AgentSlot, notes: Note
 
 /** Adds a task for the used resources that no dumped task explains: a summary, or `/slaves` alone, lists no tasks. */
 function addPlaceholderTasks(
-  owners: readonly Owner[],
+  owners: readonly FrameworkSlot[],
   slots: ReadonlyMap<string, AgentSlot>,
-  names: Names,
+  names: UniqueIds,
   notes: Notes,
 ): readonly FrameworkDocument[] {
   let placeholderId: string | null = null
@@ -203,7 +208,7 @@ const NEVER_MS = MAX_MS
 const WEEK_MS = 604_800_000
 
 /** `saved`: undefined if the framework is no Marathon. */
-function frameworkDocument(owner: Owner, saved: SavedApps | undefined, notes: Notes): FrameworkDocument {
+function frameworkDocument(owner: FrameworkSlot, saved: SavedApps | undefined, notes: Notes): FrameworkDocument {
   const { framework, id, role, tasks } = owner
   const { name, roles, active } = framework
   const failoverTimeoutMs = Math.min(MAX_MS, Math.round(framework.failoverTimeoutMs))
@@ -217,7 +222,7 @@ function frameworkDocument(owner: Owner, saved: SavedApps | undefined, notes: No
     ...(active || tasks.length === 0 ? {} : { startAtMs: NEVER_MS }),
   }
   if (!saved) return { ...common, kind: 'batch', checkpoint: framework.checkpoint, failoverTimeoutMs }
-  const apps = appsOf(tasks, saved, role, notes)
+  const apps = savedOrGuessedApps(tasks, saved, role, notes)
   const flags = role === DCOS_ROLE ? DCOS_FLAGS : needFeatures(apps, role) ? { enableFeatures: DCOS_FEATURES } : {}
   const pods = apps.filter(isPodDocument)
   return {
@@ -240,7 +245,7 @@ function* agentActions(slots: Iterable<AgentSlot>, notes: Notes): Generator<Acti
   }
 }
 
-function* frameworkActions(owners: readonly Owner[], notes: Notes): Generator<Action> {
+function* frameworkActions(owners: readonly FrameworkSlot[], notes: Notes): Generator<Action> {
   for (const { framework, id, tasks } of owners) {
     if (!framework.active) notes.add('inactiveFramework', id)
     if (!framework.active && tasks.length === 0) yield { atMs: SETTLED_MS, do: 'crashScheduler', framework: id }

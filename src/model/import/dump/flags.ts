@@ -15,7 +15,7 @@ const DURATIONS = {
 } as const
 
 /** Settings of the master; an empty object if all flags have their defaults. */
-export function masterOf({ flags, domain, agents }: DumpedCluster): { readonly master?: MasterDocument } {
+export function masterSettingsFromDump({ flags, domain, agents }: DumpedCluster): { readonly master?: MasterDocument } {
   const found: Record<string, unknown> = {}
   for (const [key, names] of Object.entries(DURATIONS)) {
     const ms = names.map((name) => durationMs(flags[name])).find((value) => value !== null)

@@ -10,7 +10,7 @@ import { countRanges, portRanges } from '../../resources.ts'
 import type { ForeignDocument } from '../../scenario/document.ts'
 import { UNKNOWN_COMMAND } from '../../secrets/placeholders.ts'
 import { DCOS_FEATURES } from '../dcos.ts'
-import { appErrorsOf } from '../judge.ts'
+import { appErrorsOf } from '../validateApps.ts'
 import type { Notes } from '../note.ts'
 import { amountsOf, guessedPod } from './guessedPod.ts'
 import type { HeldTask } from './types.ts'
@@ -41,7 +41,7 @@ export function needFeatures(apps: readonly ForeignDocument[], role: string): bo
 }
 
 /** Documents for the apps and pods of all tasks, and for saved ones without tasks. */
-export function appsOf(
+export function savedOrGuessedApps(
   tasks: readonly HeldTask[],
   saved: ReadonlyMap<string, ForeignDocument>,
   role: string,

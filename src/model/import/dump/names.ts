@@ -1,10 +1,10 @@
 /** Converts names of a real cluster to unique ids of components, without reserved characters. */
-import { OWN_IDS } from '../../scenario/leaves.ts'
+import { RESERVED_IDS } from '../../scenario/leaves.ts'
 
 const MAX_ID_LENGTH = 90
 
-export class Names {
-  readonly #taken = new Set<string>(OWN_IDS)
+export class UniqueIds {
+  readonly #taken = new Set<string>(RESERVED_IDS)
 
   /** Returns the name itself if it is a valid and unused id. */
   idFor(name: string): string {

@@ -4,40 +4,40 @@
  */
 import { pushTo } from '#base/collections.ts'
 import { type Fields, isPlainObject } from '#base/json.ts'
-import { sourceIn } from '../../diskJson.ts'
+import { parseDiskSource } from '../../diskJson.ts'
 import { normalise, type Resources, scalarMilli, subtractResources, withRole } from '../../resources.ts'
 import type { Domain } from '../../scenario/types.ts'
 import type { DumpedAgent, DumpedCluster, DumpedExecutor, DumpedFramework, DumpedTask } from './types.ts'
 import {
-  amounts,
-  anyResources,
+  parseSummaryResources,
+  parseAnyResources,
   booleanAt,
-  docAt,
-  listAt,
+  objectAt,
+  objectsAt,
   numberOf,
-  protobufs,
-  reservedAtRunTime,
+  parseProtobufResources,
+  dynamicReservations,
   textAt,
   textsAt,
 } from './values.ts'
 
-export function readAnswer(answer: Fields): DumpedCluster {
+export function parseMasterResponse(answer: Fields): DumpedCluster {
   const state = isPlainObject(answer['get_state']) ? answer['get_state'] : answer
   return 'get_agents' in state || 'get_frameworks' in state ? readGetState(state) : readState(answer)
 }
 
 function domainOf(value: unknown): Domain | null {
-  const fault = docAt(value, 'fault_domain')
-  const [region, zone] = [textAt(docAt(fault, 'region'), 'name'), textAt(docAt(fault, 'zone'), 'name')]
+  const fault = objectAt(value, 'fault_domain')
+  const [region, zone] = [textAt(objectAt(fault, 'region'), 'name'), textAt(objectAt(fault, 'zone'), 'name')]
   return region === '' || zone === '' ? null : { region, zone }
 }
 
 function readState(answer: Fields): DumpedCluster {
   return {
     name: textAt(answer, 'cluster') || textAt(answer, 'hostname'),
-    agents: listAt(answer, 'slaves').map(agentOf),
-    frameworks: listAt(answer, 'frameworks').map(frameworkOf),
-    flags: docAt(answer, 'flags'),
+    agents: objectsAt(answer, 'slaves').map(agentOf),
+    frameworks: objectsAt(answer, 'frameworks').map(frameworkOf),
+    flags: objectAt(answer, 'flags'),
     domain: domainOf(answer['domain']),
   }
 }
@@ -52,17 +52,21 @@ function attributesOf(value: Fields): Readonly<Record<string, string>> {
  * count as root disk if tasks may use them.
  */
 function unreservedOf(agent: Fields): Resources {
-  const all = listAt(agent, 'unreserved_resources_full')
+  const all = objectsAt(agent, 'unreserved_resources_full')
   const withSources = all.flatMap((entry) => {
-    const source = sourceIn(entry['disk'])
-    return protobufs([entry]).map((resource) => (source === undefined ? resource : { ...resource, source }))
+    const source = parseDiskSource(entry['disk'])
+    return parseProtobufResources([entry]).map((resource) =>
+      source === undefined ? resource : { ...resource, source },
+    )
   })
-  const reserved = Object.values(docAt(agent, 'reserved_resources_full')).flatMap(protobufs)
+  const reserved = Object.values(objectAt(agent, 'reserved_resources_full')).flatMap(parseProtobufResources)
   const rootDiskMilli = scalarMilli(
     [...withSources, ...reserved].filter(({ source }) => source === undefined),
     'disk',
   )
-  return scalarMilli(amounts(agent['used_resources']), 'disk') > rootDiskMilli ? protobufs(all) : withSources
+  return scalarMilli(parseSummaryResources(agent['used_resources']), 'disk') > rootDiskMilli
+    ? parseProtobufResources(all)
+    : withSources
 }
 
 /** Total resources, with reservations if the answer lists them; masters before 0.26 only return the sum. */
@@ -70,25 +74,27 @@ function totalOf(agent: Fields): Resources {
   if (Array.isArray(agent['unreserved_resources_full']))
     return normalise([
       ...unreservedOf(agent),
-      ...Object.values(docAt(agent, 'reserved_resources_full')).flatMap(protobufs),
+      ...Object.values(objectAt(agent, 'reserved_resources_full')).flatMap(parseProtobufResources),
     ])
-  const reserved = Object.entries(docAt(agent, 'reserved_resources')).flatMap(([role, part]) => amounts(part, role))
+  const reserved = Object.entries(objectAt(agent, 'reserved_resources')).flatMap(([role, part]) =>
+    parseSummaryResources(part, role),
+  )
   const unreserved =
     'unreserved_resources' in agent
-      ? amounts(agent['unreserved_resources'])
-      : subtractResources(amounts(agent['resources']), withRole(normalise(reserved), '*'))
+      ? parseSummaryResources(agent['unreserved_resources'])
+      : subtractResources(parseSummaryResources(agent['resources']), withRole(normalise(reserved), '*'))
   return normalise([...reserved, ...unreserved])
 }
 
 function agentOf(agent: Fields): DumpedAgent {
-  const full = Object.values(docAt(agent, 'reserved_resources_full'))
+  const full = Object.values(objectAt(agent, 'reserved_resources_full'))
   return {
     id: textAt(agent, 'id'),
     hostname: textAt(agent, 'hostname'),
     total: totalOf(agent),
-    reserved: normalise(full.flatMap(reservedAtRunTime)),
-    used: 'used_resources' in agent ? amounts(agent['used_resources']) : null,
-    attributes: attributesOf(docAt(agent, 'attributes')),
+    reserved: normalise(full.flatMap(dynamicReservations)),
+    used: 'used_resources' in agent ? parseSummaryResources(agent['used_resources']) : null,
+    attributes: attributesOf(objectAt(agent, 'attributes')),
     domain: domainOf(agent['domain']),
     active: booleanAt(agent, 'active', true),
     deactivated: booleanAt(agent, 'deactivated', false),
@@ -115,8 +121,8 @@ function frameworkOf(framework: Fields): DumpedFramework {
     active: booleanAt(framework, 'active', true) && booleanAt(framework, 'connected', true),
     failoverTimeoutMs: (numberOf(framework['failover_timeout']) ?? 0) * SECOND_MS,
     checkpoint: booleanAt(framework, 'checkpoint', false),
-    ...tasksOf(listAt(framework, 'tasks'), listAt(framework, 'unreachable_tasks')),
-    executors: listAt(framework, 'executors').map(executorOf),
+    ...tasksOf(objectsAt(framework, 'tasks'), objectsAt(framework, 'unreachable_tasks')),
+    executors: objectsAt(framework, 'executors').map(executorOf),
   }
 }
 
@@ -132,22 +138,22 @@ function tasksOf(listed: readonly Fields[], away: readonly Fields[]): Pick<Dumpe
 
 /** Role to which the resources are allocated, if the answer contains it. */
 function allocatedTo(value: Fields): string {
-  const [first] = Array.isArray(value['resources']) ? listAt(value, 'resources') : []
-  return textAt(value, 'role') || (first ? textAt(docAt(first, 'allocation_info'), 'role') : '')
+  const [first] = Array.isArray(value['resources']) ? objectsAt(value, 'resources') : []
+  return textAt(value, 'role') || (first ? textAt(objectAt(first, 'allocation_info'), 'role') : '')
 }
 
 function taskOf(task: Fields): DumpedTask {
-  const docker = docAt(docAt(task, 'container'), 'docker')
-  const mesos = docAt(docAt(docAt(task, 'container'), 'mesos'), 'image')
+  const docker = objectAt(objectAt(task, 'container'), 'docker')
+  const mesos = objectAt(objectAt(objectAt(task, 'container'), 'mesos'), 'image')
   return {
     id: textAt(task, 'id', 'task_id'),
     name: textAt(task, 'name'),
     agentId: textAt(task, 'slave_id', 'agent_id'),
     executorId: textAt(task, 'executor_id'),
     state: textAt(task, 'state'),
-    resources: anyResources(task['resources']),
+    resources: parseAnyResources(task['resources']),
     role: allocatedTo(task),
-    image: textAt(docker, 'image') || textAt(docAt(mesos, 'docker'), 'name'),
+    image: textAt(docker, 'image') || textAt(objectAt(mesos, 'docker'), 'name'),
   }
 }
 
@@ -156,7 +162,7 @@ function executorOf(executor: Fields): DumpedExecutor {
     id: textAt(executor, 'executor_id', 'id'),
     isDefault: executor['type'] === 'DEFAULT',
     agentId: textAt(executor, 'slave_id', 'agent_id'),
-    resources: anyResources(executor['resources']),
+    resources: parseAnyResources(executor['resources']),
     role: allocatedTo(executor),
   }
 }
@@ -165,7 +171,7 @@ function executorOf(executor: Fields): DumpedExecutor {
 function attributeText({ scalar, text, ranges }: Fields): string {
   if (isPlainObject(scalar)) return String(scalar['value'])
   if (isPlainObject(text)) return String(text['value'])
-  return `[${listAt(ranges, 'range')
+  return `[${objectsAt(ranges, 'range')
     .map(({ begin, end }) => `${String(begin)}-${String(end)}`)
     .join(', ')}]`
 }
@@ -173,15 +179,15 @@ function attributeText({ scalar, text, ranges }: Fields): string {
 function operatorAgent(agent: Fields): DumpedAgent {
   // Tools that imitate the operator's API return agents in the form of GET /slaves.
   if (!('agent_info' in agent)) return agentOf(agent)
-  const info = docAt(agent, 'agent_info')
+  const info = objectAt(agent, 'agent_info')
   const total = agent['total_resources'] ?? info['resources']
-  const attributes = listAt(info, 'attributes').map((one) => [textAt(one, 'name'), attributeText(one)])
+  const attributes = objectsAt(info, 'attributes').map((one) => [textAt(one, 'name'), attributeText(one)])
   return {
     id: textAt(info, 'id'),
     hostname: textAt(info, 'hostname'),
-    total: protobufs(total),
-    reserved: reservedAtRunTime(total),
-    used: 'allocated_resources' in agent ? withRole(protobufs(agent['allocated_resources']), '*') : null,
+    total: parseProtobufResources(total),
+    reserved: dynamicReservations(total),
+    used: 'allocated_resources' in agent ? withRole(parseProtobufResources(agent['allocated_resources']), '*') : null,
     attributes: Object.fromEntries(attributes),
     domain: domainOf(info['domain']),
     active: booleanAt(agent, 'active', true),
@@ -199,17 +205,17 @@ function byFramework(list: readonly Fields[], idOf: (entry: Fields) => string): 
 
 function readGetState(state: Fields): DumpedCluster {
   const [tasks, away] = ['tasks', 'unreachable_tasks'].map((name) =>
-    byFramework(listAt(state['get_tasks'], name), (task) => textAt(task, 'framework_id')),
+    byFramework(objectsAt(state['get_tasks'], name), (task) => textAt(task, 'framework_id')),
   )
-  const executors = byFramework(listAt(state['get_executors'], 'executors'), (executor) =>
-    textAt(docAt(executor, 'executor_info'), 'framework_id'),
+  const executors = byFramework(objectsAt(state['get_executors'], 'executors'), (executor) =>
+    textAt(objectAt(executor, 'executor_info'), 'framework_id'),
   )
-  const frameworks = listAt(state['get_frameworks'], 'frameworks').map((framework): DumpedFramework => {
-    const info = docAt(framework, 'framework_info')
+  const frameworks = objectsAt(state['get_frameworks'], 'frameworks').map((framework): DumpedFramework => {
+    const info = objectAt(framework, 'framework_info')
     const id = textAt(info, 'id')
-    const capabilities = listAt(info, 'capabilities').map((one) => textAt(one, 'type'))
+    const capabilities = objectsAt(info, 'capabilities').map((one) => textAt(one, 'type'))
     const own = (executors.get(id) ?? []).map((executor) => ({
-      ...docAt(executor, 'executor_info'),
+      ...objectAt(executor, 'executor_info'),
       agent_id: executor['agent_id'],
     }))
     return {
@@ -219,6 +225,6 @@ function readGetState(state: Fields): DumpedCluster {
       executors: own.map(executorOf),
     }
   })
-  const agents = listAt(state['get_agents'], 'agents').map(operatorAgent)
+  const agents = objectsAt(state['get_agents'], 'agents').map(operatorAgent)
   return { name: '', agents, frameworks, flags: {}, domain: null }
 }

@@ -11,11 +11,11 @@ import {
   toMilli,
 } from '../../resources.ts'
 
-export function listAt(value: unknown, key: string): readonly Fields[] {
+export function objectsAt(value: unknown, key: string): readonly Fields[] {
   return asObjects(fieldOf(value, key))
 }
 
-export function docAt(value: unknown, key: string): Fields {
+export function objectAt(value: unknown, key: string): Fields {
   return asObject(fieldOf(value, key)) ?? {}
 }
 
@@ -48,7 +48,7 @@ export function booleanAt(value: Fields, key: string, otherwise: boolean): boole
 const RANGE = /(\d+)\s*-\s*(\d+)/g
 
 /** Parses ranges such as `[31000-31005, 31007-31007]`, in any order and with overlaps. */
-export function rangesIn(text: string): readonly Range[] {
+export function parseRangeText(text: string): readonly Range[] {
   return mergeRanges([...text.matchAll(RANGE)].map(([, low, high]): Range => [Number(low), Number(high)]))
 }
 
@@ -62,18 +62,18 @@ function entryOf(name: string, role: string, value: unknown): Resource | null {
   const amount = numberOf(value)
   if (amount !== null && amount >= 0) return { name: plain, role, revocable, milli: toMilli(amount), ranges: null }
   if (typeof value !== 'string' || !value.startsWith('[')) return null
-  return { name: plain, role, revocable, milli: 0, ranges: rangesIn(value) }
+  return { name: plain, role, revocable, milli: 0, ranges: parseRangeText(value) }
 }
 
 /** Parses amounts such as `{ "cpus": 4, "ports": "[1-21, 23-5050]" }`. */
-export function amounts(value: unknown, role = '*'): Resources {
+export function parseSummaryResources(value: unknown, role = '*'): Resources {
   if (!isPlainObject(value)) return NO_RESOURCES
   return normalise(Object.entries(value).flatMap(([name, amount]) => entryOf(name, role, amount) ?? []))
 }
 
 /** Role of a resource's reservation, and whether it is dynamic. Source: mesos.proto, Resource; both of its formats. */
 function reservationOf(resource: Fields): { readonly role: string; readonly dynamic: boolean } {
-  const last = listAt(resource, 'reservations').at(-1)
+  const last = objectsAt(resource, 'reservations').at(-1)
   if (last) return { role: textAt(last, 'role') || '*', dynamic: last['type'] === 'DYNAMIC' }
   return { role: textAt(resource, 'role') || '*', dynamic: isPlainObject(resource['reservation']) }
 }
@@ -83,24 +83,24 @@ function protobufEntry(resource: Fields): Resource | null {
   const { role } = reservationOf(resource)
   const revocable = 'revocable' in resource
   if (!NAME.test(name)) return null
-  const ranges = listAt(resource['ranges'], 'range').map(({ begin, end }): Range => [Number(begin), Number(end)])
+  const ranges = objectsAt(resource['ranges'], 'range').map(({ begin, end }): Range => [Number(begin), Number(end)])
   if (ranges.length > 0) return { name, role, revocable, milli: 0, ranges: mergeRanges(ranges) }
-  const amount = Number(docAt(resource, 'scalar')['value'] ?? 0)
+  const amount = Number(objectAt(resource, 'scalar')['value'] ?? 0)
   return amount > 0 ? { name, role, revocable, milli: toMilli(amount), ranges: null } : null
 }
 
-export function protobufs(value: unknown): Resources {
+export function parseProtobufResources(value: unknown): Resources {
   return normalise(asObjects(value).flatMap((resource) => protobufEntry(resource) ?? []))
 }
 
 /** Dynamically reserved resources of a list. */
-export function reservedAtRunTime(value: unknown): Resources {
-  return protobufs(asObjects(value).filter((resource) => reservationOf(resource).dynamic))
+export function dynamicReservations(value: unknown): Resources {
+  return parseProtobufResources(asObjects(value).filter((resource) => reservationOf(resource).dynamic))
 }
 
 /** Parses resources in summary or protobuf form. */
-export function anyResources(value: unknown): Resources {
-  return Array.isArray(value) ? protobufs(value) : amounts(value)
+export function parseAnyResources(value: unknown): Resources {
+  return Array.isArray(value) ? parseProtobufResources(value) : parseSummaryResources(value)
 }
 
 /** Converts a duration such as `15secs` to whole ms; null if it is not in Mesos' format. */

@@ -1,8 +1,8 @@
 /** Log patterns for failures of masters, agents and schedulers. A row is [pattern, source file, example line]. */
-import { guessed, guessedFrom, stated, type TroublePattern } from './pattern.ts'
+import { guessedCause, guessedCauseAfter, provenCause, type TroublePattern } from './pattern.ts'
 
 export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
-  ...stated('master-exited', 'master', [
+  ...provenCause('master-exited', 'master', [
     [
       'Recovery failed: ',
       'master.cpp',
@@ -50,7 +50,7 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
       "Invalid weight: 'a=0'. Weights must be positive",
     ],
   ]),
-  ...stated('agent-start-failed', 'agent', [
+  ...provenCause('agent-start-failed', 'agent', [
     ['Failed to perform recovery', 'slave.cpp', 'Failed to perform recovery: Incompatible agent info detected.'],
     ['Incompatible <AGENT_WORD> info detected', 'slave.cpp', 'Incompatible slave info detected.'],
     ['Failed to initialize systemd', 'slave/main.cpp', 'Failed to initialize systemd: no runtime directory'],
@@ -88,7 +88,7 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
       'Failed to sync checkpointed resources: Failed to create volume',
     ],
   ]),
-  ...stated('address-unusable', null, [
+  ...provenCause('address-unusable', null, [
     [
       'Failed to initialize(?:: Failed to bind|, bind)',
       'process.cpp',
@@ -106,14 +106,14 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
       'LIBPROCESS_IP=node-1 was unparseable',
     ],
   ]),
-  ...stated('master-unreachable', null, [
+  ...provenCause('master-unreachable', null, [
     [
       'Failed to create a master detector',
       'sched.cpp',
       "Got error 'Failed to create a master detector for 'm': Failed to parse 'm''",
     ],
   ]),
-  ...stated('scheduler-refused', null, [
+  ...provenCause('scheduler-refused', null, [
     [
       "Refusing (?:subscription|registration|re-registration)(?: request)? of framework(?: '<SUBJECT>)?",
       'master.cpp',
@@ -141,7 +141,7 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
       'sched.cpp:520] Master master@10.0.0.1:5050 refused authentication',
     ],
   ]),
-  ...stated('scheduler-exited', 'scheduler', [
+  ...provenCause('scheduler-exited', 'scheduler', [
     [
       '(?:Failed to load libmesos|Failed to load native Mesos library|no mesos in java\\.library\\.path)',
       'Main.scala',
@@ -173,10 +173,10 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
       'Refusing to create a new Framework ID while there are existing instances.',
     ],
   ]),
-  ...guessed('scheduler-exited', 'scheduler', [
+  ...guessedCause('scheduler-exited', 'scheduler', [
     ['Asked to abort the driver', 'sched.cpp', 'Asked to abort the driver'],
   ]),
-  ...stated('scheduler-disconnected', 'master', [
+  ...provenCause('scheduler-disconnected', 'master', [
     ['Framework <SUBJECT> (?:\\(.{0,300})?disconnected\\s*$', 'master.cpp', 'Framework F1 (shop) at s@h disconnected'],
     [
       'Giving framework <SUBJECT> .{0,300}to failover',
@@ -184,7 +184,7 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
       'Giving framework F1 (shop) at s@h 0ns to failover',
     ],
   ]),
-  ...stated('agent-refused', null, [
+  ...provenCause('agent-refused', null, [
     [
       'Refusing (?:registration|re-registration) of <AGENT_WORD> (?:(?:\\S+ )?at <SUBJECT_PID>)?',
       'master.cpp',
@@ -216,7 +216,7 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
       "Agent asked to shut down by m@h because 'Agent is not authenticated'",
     ],
   ]),
-  ...stated('no-leader', null, [
+  ...provenCause('no-leader', null, [
     [
       'Timed out waiting to (?:connect|reconnect) to ZooKeeper',
       'group.cpp',
@@ -244,7 +244,7 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
     ],
   ]),
   // One server of several may be down without harm.
-  ...guessed('no-leader', null, [
+  ...guessedCause('no-leader', null, [
     [
       'ZOO_ERROR@(?:handle_socket_error_msg|getaddrs)',
       'ZooKeeper’s C client',
@@ -252,14 +252,14 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
     ],
     ['KeeperErrorCode = ConnectionLoss', 'ZooKeeper’s Java client', 'KeeperErrorCode = ConnectionLoss for /marathon'],
   ]),
-  ...guessedFrom(2, 'no-quorum', 'master', [
+  ...guessedCauseAfter(2, 'no-quorum', 'master', [
     [
       'Unable to finish the recover protocol',
       'recover.cpp',
       'Unable to finish the recover protocol in 10secs, retrying',
     ],
   ]),
-  ...stated('master-unreachable', null, [
+  ...provenCause('master-unreachable', null, [
     ['No pings from master received within', 'slave.cpp', 'No pings from master received within 75secs'],
     [
       'Master disconnected! Waiting for a new master',
@@ -272,14 +272,14 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
       'Too many subsequent heartbeats missed; inferring disconnected from mesos master',
     ],
   ]),
-  ...stated('scheduler-gone', 'master', [
+  ...provenCause('scheduler-gone', 'master', [
     [
       'Framework failover timeout, removing framework',
       'master.cpp',
       'Framework failover timeout, removing framework F1 (shop)',
     ],
   ]),
-  ...guessedFrom(2, 'scheduler-not-registered', null, [
+  ...guessedCauseAfter(2, 'scheduler-not-registered', null, [
     [
       'sched\\.cpp:\\d+\\] No credentials provided\\. Attempting to register',
       'sched.cpp',
@@ -291,7 +291,7 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
       'Framework F1 (shop) at s@h already subscribed, resending acknowledgement',
     ],
   ]),
-  ...guessedFrom(3, 'agent-not-registered', null, [
+  ...guessedCauseAfter(3, 'agent-not-registered', null, [
     [
       'slave\\.cpp:\\d+\\] No credentials provided\\. Attempting to register',
       'slave.cpp',
@@ -304,13 +304,13 @@ export const CLUSTER_TROUBLES: readonly TroublePattern[] = [
     ],
   ]),
   // Harmless on a single host, where the next lines show the registration.
-  ...guessed('scheduler-not-registered', null, [
+  ...guessedCause('scheduler-not-registered', null, [
     ['Scheduler driver bound to loopback', 'sched.cpp', 'Scheduler driver bound to loopback interface!'],
   ]),
-  ...guessed('agent-not-registered', null, [
+  ...guessedCause('agent-not-registered', null, [
     ['(?:Agent|Slave) bound to loopback', 'slave.cpp', 'Agent bound to loopback interface!'],
   ]),
-  ...guessed('no-agents', 'master', [
+  ...guessedCause('no-agents', 'master', [
     ['Recovered 0 <AGENT_WORD>s from the [Rr]egistry', 'master.cpp', 'Recovered 0 agents from the registry (135B)'],
   ]),
 ]

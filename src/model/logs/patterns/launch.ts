@@ -1,8 +1,8 @@
 /** Log patterns for failures from task validation to executor registration. Rows: [pattern, source file, example]. */
-import { guessed, stated, type TroublePattern } from './pattern.ts'
+import { guessedCause, provenCause, type TroublePattern } from './pattern.ts'
 
 export const LAUNCH_TROUBLES: readonly TroublePattern[] = [
-  ...stated('stale-offer', null, [
+  ...provenCause('stale-offer', null, [
     [
       'ACCEPT call used invalid offers',
       'master.cpp',
@@ -15,7 +15,7 @@ export const LAUNCH_TROUBLES: readonly TroublePattern[] = [
     ],
     ['REASON_INVALID_OFFERS', 'mesos.proto', 'job-1 TASK_LOST REASON_INVALID_OFFERS'],
   ]),
-  ...stated('invalid-task', null, [
+  ...provenCause('invalid-task', null, [
     [
       '(?:Task uses more resources|Total resources .{1,1000} is more than available)',
       'validation.cpp',
@@ -44,7 +44,7 @@ export const LAUNCH_TROUBLES: readonly TroublePattern[] = [
     ],
     ['REASON_TASK_(?:GROUP_)?(?:INVALID|UNAUTHORIZED)', 'mesos.proto', 'job-1 TASK_ERROR REASON_TASK_INVALID'],
   ]),
-  ...stated('executor-timeout', null, [
+  ...provenCause('executor-timeout', null, [
     [
       'Terminating executor <EXECUTOR>.{0,300} did not register within',
       'slave.cpp',
@@ -54,7 +54,7 @@ export const LAUNCH_TROUBLES: readonly TroublePattern[] = [
     ['REASON_EXECUTOR_REGISTRATION_TIMEOUT', 'mesos.proto', 'job-1 TASK_FAILED REASON_EXECUTOR_REGISTRATION_TIMEOUT'],
   ]),
   // The agent destroyed the container in the middle of its launch: after the timeout, or for a kill.
-  ...guessed('executor-timeout', null, [
+  ...guessedCause('executor-timeout', null, [
     [
       '(?:failed to start|Failed to launch container): +(?:future discarded|discarded|Container is already destroyed)',
       'slave.cpp',
@@ -71,7 +71,7 @@ export const LAUNCH_TROUBLES: readonly TroublePattern[] = [
       "Failed to fetch all URIs for container 'c': terminated with signal Killed",
     ],
   ]),
-  ...stated('image-pull-failed', null, [
+  ...provenCause('image-pull-failed', null, [
     [
       "Failed to (?:run 'docker|'docker) (?:-H \\S+ )?(?:--config\\S* (?:\\S+ )?)?pull ",
       'docker.cpp',
@@ -99,7 +99,7 @@ export const LAUNCH_TROUBLES: readonly TroublePattern[] = [
       'Error response from daemon: manifest for shop:9 not found',
     ],
   ]),
-  ...stated('fetch-failed', null, [
+  ...provenCause('fetch-failed', null, [
     [
       "Failed to fetch(?: all URIs| URIs| '|: )",
       'fetcher.cpp',
@@ -122,7 +122,7 @@ export const LAUNCH_TROUBLES: readonly TroublePattern[] = [
       "Fetcher could not execute `os::su()` for user 'shop'",
     ],
   ]),
-  ...stated('container-start-failed', null, [
+  ...provenCause('container-start-failed', null, [
     [
       'None of the enabled containerizers',
       'slave.cpp',
@@ -177,7 +177,7 @@ export const LAUNCH_TROUBLES: readonly TroublePattern[] = [
     ],
     ['REASON_CONTAINER_LAUNCH_FAILED', 'mesos.proto', 'job-1 TASK_FAILED REASON_CONTAINER_LAUNCH_FAILED'],
   ]),
-  ...stated('staging-timeout', 'scheduler', [
+  ...provenCause('staging-timeout', 'scheduler', [
     [
       'Should kill: <TASK_OR_INSTANCE>.{0,300} was (?:staged|launched)',
       'OverdueInstancesActor.scala',

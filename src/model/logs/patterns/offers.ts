@@ -1,15 +1,15 @@
 /** Log patterns for Marathon refusing an app or declining offers. A row is [pattern, source file, example line]. */
-import { guessed, stated, type TroublePattern } from './pattern.ts'
+import { guessedCause, provenCause, type TroublePattern } from './pattern.ts'
 
 export const OFFER_TROUBLES: readonly TroublePattern[] = [
-  ...stated('app-refused', 'scheduler', [
+  ...provenCause('app-refused', 'scheduler', [
     [
       '(?:POST|PUT) (?:/v2/|//)\\S{0,200}?(?:apps|pods|groups)\\S* HTTP/[\\d.]+" (?:400|401|403|409|422)',
       'JettyRequestLog.scala',
       '"POST /v2/apps HTTP/1.1" 422 120',
     ],
   ]),
-  ...stated('constraint-unmet', 'scheduler', [
+  ...provenCause('constraint-unmet', 'scheduler', [
     [
       'Constraints for (?:run spec|app) <APP>\\]? not satisfied',
       'ResourceMatcher.scala',
@@ -21,7 +21,7 @@ export const OFFER_TROUBLES: readonly TroublePattern[] = [
       'Offer did not satisfy constraints for app [/shop].',
     ],
   ]),
-  ...stated('port-unavailable', 'scheduler', [
+  ...provenCause('port-unavailable', 'scheduler', [
     [
       "(?:Couldn't find host port|Cannot find range with host port)(?:.{0,200} for (?:run spec|app) <APP>)?",
       'PortsMatcher.scala',
@@ -34,7 +34,7 @@ export const OFFER_TROUBLES: readonly TroublePattern[] = [
     ],
     ['App ports are not available in the offer', 'TaskBuilder.scala 0.8', 'App ports are not available in the offer.'],
   ]),
-  ...stated('insufficient-resources', 'scheduler', [
+  ...provenCause('insufficient-resources', 'scheduler', [
     [
       '(?:Not all basic resources satisfied| NOT SATISFIED)',
       'ResourceMatcher.scala',
@@ -43,7 +43,7 @@ export const OFFER_TROUBLES: readonly TroublePattern[] = [
     ['(?:cpus|cpu|mem|disk|gpus) not in offer', 'ResourceMatcher.scala 0.15', 'Offer [O1]. cpu not in offer'],
   ]),
   // Despite its wording, Marathon goes on to match the offer after this warning.
-  ...guessed('insufficient-resources', 'scheduler', [
+  ...guessedCause('insufficient-resources', 'scheduler', [
     [
       'Will never match for <APP>\\. ',
       'InstanceOpFactoryImpl.scala',
@@ -51,7 +51,7 @@ export const OFFER_TROUBLES: readonly TroublePattern[] = [
     ],
   ]),
   // Marathon prints these after any mismatch.
-  ...guessed('insufficient-resources', 'scheduler', [
+  ...guessedCause('insufficient-resources', 'scheduler', [
     [
       'Insufficient (?:resources for|for) <APP>\\]? \\(need',
       'TaskBuilder.scala 0.15',
@@ -59,7 +59,7 @@ export const OFFER_TROUBLES: readonly TroublePattern[] = [
     ],
     ['No matching offer for <APP>', 'TaskBuilder.scala 0.8', 'No matching offer for /shop (need cpus=9.0)'],
   ]),
-  ...stated('agent-in-maintenance', 'scheduler', [
+  ...provenCause('agent-in-maintenance', 'scheduler', [
     [
       'Agent \\[.{0,200} on host \\[[^\\]]{1,200}\\] unavailable',
       'ResourceMatcher.scala',
@@ -68,7 +68,7 @@ export const OFFER_TROUBLES: readonly TroublePattern[] = [
     // The agent's id ends with a line break, so this is usually a line of its own.
     ['on host \\[[^\\]]{1,200}\\] unavailable', 'ResourceMatcher.scala', 'on host [node-1] unavailable.'],
   ]),
-  ...stated('offer-timeout', 'scheduler', [
+  ...provenCause('offer-timeout', 'scheduler', [
     [
       'Could not process offer .{1,200} (?:in time|within \\d+)',
       'OfferProcessorImpl.scala 1.4',
@@ -80,7 +80,7 @@ export const OFFER_TROUBLES: readonly TroublePattern[] = [
       'Matchers m did not respond with a matching result in time for offer O1.',
     ],
   ]),
-  ...stated('backoff', 'scheduler', [
+  ...provenCause('backoff', 'scheduler', [
     [
       'Task launch delay for <APP>.{0,200}(?:is now|is set to| to) \\[?<NONZERO>',
       'RateLimiter.scala',

@@ -64,7 +64,7 @@ export function line(program: Program | null, source: string, options: PatternOp
 type PatternRow = readonly [pattern: string, source: string, example: string]
 
 /** Patterns whose lines prove their cause. */
-export function stated(
+export function provenCause(
   cause: LogCause,
   program: Program | null,
   rows: readonly PatternRow[],
@@ -72,20 +72,23 @@ export function stated(
   return rows.map(([pattern, source, example]) => ({ ...line(program, pattern), cause, source, example }))
 }
 
-export function guessed(
+export function guessedCause(
   cause: LogCause,
   program: Program | null,
   rows: readonly PatternRow[],
 ): readonly TroublePattern[] {
-  return guessedFrom(1, cause, program, rows)
+  return guessedCauseAfter(1, cause, program, rows)
 }
 
 /** Troubles after which the task is killed or the agent is removed. */
-export function final(...table: Parameters<typeof stated>): readonly TroublePattern[] {
-  return stated(...table).map((row) => ({ ...row, isFinal: true }))
+export function irreversibleCause(...table: Parameters<typeof provenCause>): readonly TroublePattern[] {
+  return provenCause(...table).map((row) => ({ ...row, isFinal: true }))
 }
 
 /** Patterns that only suggest their cause, which is reported after `minLines` matching or confirming lines. */
-export function guessedFrom(minLines: number, ...table: Parameters<typeof stated>): readonly TroublePattern[] {
-  return stated(...table).map((row) => ({ ...row, isGuess: true, minLines }))
+export function guessedCauseAfter(
+  minLines: number,
+  ...table: Parameters<typeof provenCause>
+): readonly TroublePattern[] {
+  return provenCause(...table).map((row) => ({ ...row, isGuess: true, minLines }))
 }

@@ -1,8 +1,8 @@
 /** Log patterns for failures of a task after its launch. A row is [pattern, source file, example line]. */
-import { final, guessed, guessedFrom, stated, type TroublePattern } from './pattern.ts'
+import { irreversibleCause, guessedCause, guessedCauseAfter, provenCause, type TroublePattern } from './pattern.ts'
 
 export const RUNNING_TROUBLES: readonly TroublePattern[] = [
-  ...stated('out-of-memory', null, [
+  ...provenCause('out-of-memory', null, [
     ['Memory limit exceeded', 'memory.cpp', 'Memory limit exceeded: Requested: 96MB Maximum Used: 96MB'],
     ['OOM detected for container', 'memory.cpp', 'OOM detected for container c'],
     [
@@ -11,7 +11,7 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
       'job-1 TASK_FAILED REASON_CONTAINER_LIMITATION_MEMORY',
     ],
   ]),
-  ...stated('out-of-memory', 'kernel', [
+  ...provenCause('out-of-memory', 'kernel', [
     [
       '(?:Memory cgroup out of memory|killed as a result of limit of)',
       'Linux, memcontrol.c',
@@ -24,21 +24,21 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
     ],
   ]),
   // Docker reports the kernel's kill only by the exit code.
-  ...guessed('out-of-memory', null, [
+  ...guessedCause('out-of-memory', null, [
     [
       'Container exited (?:on error: exited )?with status 137',
       'docker/executor.cpp',
       'Container exited with status 137',
     ],
   ]),
-  ...stated('disk-limit', null, [
+  ...provenCause('disk-limit', null, [
     ['Disk usage \\([^)]{1,40}\\) exceeds quota', 'posix/disk.cpp', 'Disk usage (150MB) exceeds quota (100MB)'],
     ['REASON_CONTAINER_LIMITATION_DISK', 'mesos.proto', 'job-1 TASK_FAILED REASON_CONTAINER_LIMITATION_DISK'],
   ]),
-  ...stated('port-limit', null, [
+  ...provenCause('port-limit', null, [
     ['is listening on unallocated port', 'ports.cpp', 'Container c is listening on unallocated port(s): [8080-8080]'],
   ]),
-  ...final('health-check-failed', null, [
+  ...irreversibleCause('health-check-failed', null, [
     [
       'Detected unhealthy <TASK_OR_INSTANCE>.{0,300}? of app <APP>',
       'HealthCheckActor.scala',
@@ -57,7 +57,7 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
       'main.cpp:387] Health check failed Health command check exited with status 7',
     ],
   ]),
-  ...stated('health-check-failed', null, [
+  ...provenCause('health-check-failed', null, [
     [
       'Received health result(?: for app <APP>)?.{0,200}?: \\[Unhealthy\\(<TASK_OR_INSTANCE>',
       'HealthCheckActor.scala',
@@ -81,7 +81,7 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
     ],
     ['in health state unhealthy', 'messages.cpp', 'for task t in health state unhealthy of framework F1'],
   ]),
-  ...stated('command-failed', null, [
+  ...provenCause('command-failed', null, [
     [
       '(?:Command|Container) exited (?:on error: exited )?with status <NONZERO>',
       'executor.cpp',
@@ -99,7 +99,7 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
     ],
     ['Failed to execute command: ', 'mesos/launch.cpp 1.2', 'Failed to execute command: No such file or directory'],
   ]),
-  ...final('agent-lost', null, [
+  ...irreversibleCause('agent-lost', null, [
     [
       'Shutting down <AGENT_WORD> .{0,300}health check time',
       'master.cpp 0.28',
@@ -122,7 +122,7 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
       'Instance i is unreachable since 10:00 and will be expunged.',
     ],
   ]),
-  ...stated('agent-lost', null, [
+  ...provenCause('agent-lost', null, [
     [
       'Marking agent <SUBJECT> .{0,300}unreachable',
       'master.cpp',
@@ -141,14 +141,14 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
     ['Reconciliation: Task is (?:unreachable|gone)', 'master.cpp', 'Reconciliation: Task is unreachable'],
     ['REASON_(?:SLAVE|AGENT)_(?:REMOVED|DISCONNECTED)', 'mesos.proto', 'job-1 TASK_LOST REASON_SLAVE_REMOVED'],
   ]),
-  ...stated('executor-exited', 'agent', [
+  ...provenCause('executor-exited', 'agent', [
     [
       'Executor <EXECUTOR> of framework \\S+ (?:has )?(?:exited with status <NONZERO>|terminated with signal (?!Terminated))',
       'slave.cpp',
       "Executor 'e' of framework F1 exited with status 127",
     ],
   ]),
-  ...stated('executor-exited', null, [
+  ...provenCause('executor-exited', null, [
     ['Executor did not re-?register within', 'slave.cpp', 'Executor did not reregister within 2secs'],
     [
       '(?:Abnormal executor termination|Executor terminated)',
@@ -169,7 +169,7 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
       'job-1 TASK_FAILED REASON_EXECUTOR_TERMINATED',
     ],
   ]),
-  ...stated('task-lost', null, [
+  ...provenCause('task-lost', null, [
     [
       'Reconciliation: (?:Task is unknown|task unknown to the)',
       'master.cpp',
@@ -196,10 +196,10 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
       'job-1 TASK_LOST REASON_MASTER_DISCONNECTED',
     ],
   ]),
-  ...stated('disk-full', null, [
+  ...provenCause('disk-full', null, [
     ['No space left on device', 'strerror', "Failed to write '/var/lib/mesos/meta/boot_id': No space left on device"],
   ]),
-  ...stated('kill-unanswered', 'scheduler', [
+  ...provenCause('kill-unanswered', 'scheduler', [
     [
       'No kill ack received for <TASK_OR_INSTANCE>',
       'KillServiceActor.scala',
@@ -207,7 +207,7 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
     ],
   ]),
   // A slow shutdown gets a second kill too.
-  ...guessedFrom(3, 'kill-unanswered', null, [
+  ...guessedCauseAfter(3, 'kill-unanswered', null, [
     ['Received (?:killTask|kill for task)', 'docker/executor.cpp', 'Received killTask for task t'],
     [
       'Asked to kill task <TASK_OR_INSTANCE>(?<=slave\\.cpp:\\d+\\] .{1,300})',
@@ -215,14 +215,14 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
       'slave.cpp:3571] Asked to kill task t of framework F1',
     ],
   ]),
-  ...guessedFrom(2, 'docker-hangs', null, [
+  ...guessedCauseAfter(2, 'docker-hangs', null, [
     [
       '(?:Docker inspect timed out|Docker stop timed out|Previous docker stop has not terminated)',
       'docker/executor.cpp',
       "Docker inspect timed out after 5secs for container 'mesos-c'",
     ],
   ]),
-  ...stated('update-unacknowledged', 'agent', [
+  ...provenCause('update-unacknowledged', 'agent', [
     [
       'Resending (?:task status|status) update',
       'task_status_update_manager.cpp',
@@ -232,7 +232,7 @@ export const RUNNING_TROUBLES: readonly TroublePattern[] = [
 ]
 
 /** A failed state in a line whose form and message are unknown, as other schedulers print it. */
-export const FAILED_STATE: readonly TroublePattern[] = stated('task-failed', null, [
+export const FAILED_STATE: readonly TroublePattern[] = provenCause('task-failed', null, [
   [
     'TASK_(?:FAILED|LOST|ERROR|DROPPED|GONE|UNREACHABLE)(?<=\\d\\d:\\d\\d:\\d\\d.{1,400})',
     'mesos.proto',

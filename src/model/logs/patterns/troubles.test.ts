@@ -1,9 +1,9 @@
 import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import { wordsFor } from '#content/locales/words.ts'
-import { captionOf, logChapters } from '#derive/logs/cases.ts'
+import { buildLogCaption, logChapters } from '#derive/logs/cases.ts'
 import { expect, it } from 'vitest'
 import { glog, report } from '../logs.fixture.ts'
-import { beginningsOf, looksLikeLog, matchLine } from '../matchLine.ts'
+import { literalPrefixes, looksLikeLog, matchLine } from '../matchLine.ts'
 import { adviceFor, nextLogFor } from './advice.ts'
 import { ERROR_PATTERNS } from './errors.ts'
 import { STEP_PATTERNS } from './steps.ts'
@@ -13,7 +13,7 @@ const say = wordsFor('en', LOGS_TEXTS).t
 
 it('begins every pattern with four fixed characters', () => {
   const all = [...STEP_PATTERNS, ...TROUBLE_PATTERNS, ...ERROR_PATTERNS]
-  expect(all.flatMap(({ pattern }) => beginningsOf(pattern.source)).filter(({ length }) => length < 4)).toEqual([])
+  expect(all.flatMap(({ pattern }) => literalPrefixes(pattern.source)).filter(({ length }) => length < 4)).toEqual([])
 })
 
 it.each(TROUBLE_PATTERNS)('$cause, from $source: $example', (rule) => {
@@ -24,7 +24,7 @@ it.each(TROUBLE_PATTERNS)('$cause, from $source: $example', (rule) => {
   const after = cause === 'no-agents' ? ["Received SUBSCRIBE call for framework 'shop'"] : []
   const found = report([...Array.from({ length: minLines }, () => glog('main', example).replace('I', 'E')), ...after])
   expect([found.cause, found.evidence[0].line.line, found.unexplained]).toEqual([cause, 1, []])
-  const { sentences } = captionOf(say, found, logChapters(say, found)[0].cases[0])
+  const { sentences } = buildLogCaption(say, found, logChapters(say, found)[0].cases[0])
   expect(sentences.join(' ')).toMatch(/^0\.log, line 1: “.+”.* Look next at /)
   expect(sentences.includes(say('guess'))).toBe(rule.isGuess === true)
 })

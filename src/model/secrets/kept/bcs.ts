@@ -3,56 +3,59 @@ import { isPlainObject } from '#base/json.ts'
 import { DOCUMENT, type DocumentRead, type ProcessRead, SHORT_DOCUMENT, type ShortRead } from '../../bcs/shape.ts'
 import {
   APP_ID,
-  type Choice,
+  type RuleSelector,
   COMMAND,
   CREDENTIAL,
-  type Kept,
-  NAME,
+  type Allowlist,
+  KEEP,
   NUMBER,
   oneOf,
-  replaced,
+  redactAs,
   URI,
-  variableValue,
+  variableValueRule,
 } from '../rules.ts'
-import { ruleOf } from './shapes.ts'
+import { rulesFromSchema } from './shapes.ts'
 
 /** A label's value is kept only if a placement constraint refers to it. */
-const label: Choice = (value, { key, constraints }) =>
-  constraints.includes(JSON.stringify(`${key}:${String(value)}`)) ? NAME : replaced('label')
+const label: RuleSelector = (value, { key, constraints }) =>
+  constraints.includes(JSON.stringify(`${key}:${String(value)}`)) ? KEEP : redactAs('label')
 const LABELS = { '*': label }
-const variable: Choice = (_, { holder }) => variableValue(holder['name'])
-const ITEMS = [{ dataKey: NAME }] as const
+const variable: RuleSelector = (_, { holder }) => variableValueRule(holder['name'])
+const ITEMS = [{ dataKey: KEEP }] as const
 
 const PROCESS = {
-  procName: NAME,
-  ports: [{ name: NAME, protocol: oneOf('TCP', 'UDP', 'HTTP') }],
+  procName: KEEP,
+  ports: [{ name: KEEP, protocol: oneOf('TCP', 'UDP', 'HTTP') }],
   uris: [{ value: URI, user: CREDENTIAL, pwd: CREDENTIAL }],
   startCmd: COMMAND,
   stopCmd: COMMAND,
   restartCmd: COMMAND,
   reloadCmd: COMMAND,
   healthChecks: [
-    { command: { value: COMMAND }, http: { portName: NAME, path: URI, headers: CREDENTIAL }, tcp: { portName: NAME } },
+    { command: { value: COMMAND }, http: { portName: KEEP, path: URI, headers: CREDENTIAL }, tcp: { portName: KEEP } },
   ],
   resources: { limits: { cpu: NUMBER, memory: NUMBER } },
-  env: [{ name: NAME, value: variable }],
-  secrets: [{ secretName: NAME, items: ITEMS }],
-} as const satisfies Kept<ProcessRead>
+  env: [{ name: KEEP, value: variable }],
+  secrets: [{ secretName: KEEP, items: ITEMS }],
+} as const satisfies Allowlist<ProcessRead>
 
 const COMMON = {
   apiVersion: oneOf('v4'),
-  metadata: { name: APP_ID, namespace: NAME, labels: LABELS },
-  constraint: NAME,
+  metadata: { name: APP_ID, namespace: KEEP, labels: LABELS },
+  constraint: KEEP,
 } as const
 
-const STANDARD = ruleOf(DOCUMENT, {
+const STANDARD = rulesFromSchema(DOCUMENT, {
   ...COMMON,
   spec: { template: { metadata: { labels: LABELS }, spec: { processes: [PROCESS] } } },
-} satisfies Kept<DocumentRead>)
+} satisfies Allowlist<DocumentRead>)
 
-const SHORT = ruleOf(SHORT_DOCUMENT, { ...COMMON, spec: { ...PROCESS, constraint: NAME } } satisfies Kept<ShortRead>)
+const SHORT = rulesFromSchema(SHORT_DOCUMENT, {
+  ...COMMON,
+  spec: { ...PROCESS, constraint: KEEP },
+} satisfies Allowlist<ShortRead>)
 
-export const BCS_PROCESS: Choice = (value) => {
+export const BCS_PROCESS: RuleSelector = (value) => {
   const spec = isPlainObject(value) ? value['spec'] : null
   return isPlainObject(spec) && spec['template'] === undefined ? SHORT : STANDARD
 }

@@ -5,28 +5,28 @@ import { textFromBytes, uuidFromBytes } from '../../scheduler/bytes.ts'
 import { CALL_TYPES } from '../../scheduler/calls.ts'
 import {
   ARGUMENTS,
-  type Choice,
+  type RuleSelector,
   COMMAND,
   CREDENTIAL,
   IMAGE,
-  keptIf,
-  labelValue,
-  NAME,
+  keepIf,
+  labelValueRule,
+  KEEP,
   NUMBER,
   oneOf,
-  replaced,
+  redactAs,
   type Rule,
-  taskName,
+  taskNameRule,
   TextRule,
   URI,
-  variableValue,
+  variableValueRule,
 } from '../rules.ts'
 
-const ID = { value: NAME }
+const ID = { value: KEEP }
 const DURATION = { nanoseconds: NUMBER }
 const KILL_POLICY = { grace_period: DURATION }
-const labelOfPair: Choice = (_, { holder }) => labelValue(holder['key'])
-const LABELS = { labels: [{ key: NAME, value: labelOfPair }] } as const
+const labelOfPair: RuleSelector = (_, { holder }) => labelValueRule(holder['key'])
+const LABELS = { labels: [{ key: KEEP, value: labelOfPair }] } as const
 
 /** A custom executor gets its command as base64, or as plain text. */
 const DATA = new TextRule('command', (text, placeholders) => {
@@ -35,40 +35,41 @@ const DATA = new TextRule('command', (text, placeholders) => {
   return cleaned === command ? text : cleaned
 })
 
-const RESERVATION = { type: oneOf('STATIC', 'DYNAMIC'), role: NAME, labels: LABELS }
+const RESERVATION = { type: oneOf('STATIC', 'DYNAMIC'), role: KEEP, labels: LABELS }
 const RESOURCES: Rule = [
   {
-    name: NAME,
+    name: KEEP,
     type: oneOf('SCALAR', 'RANGES', 'SET'),
     scalar: { value: NUMBER },
     ranges: { range: [{ begin: NUMBER, end: NUMBER }] },
-    role: NAME,
-    allocation_info: { role: NAME },
+    role: KEEP,
+    allocation_info: { role: KEEP },
     reservation: RESERVATION,
     reservations: [RESERVATION],
     disk: {
-      persistence: { id: NAME },
-      volume: { container_path: NAME, mode: oneOf('RO', 'RW') },
-      source: { type: oneOf('PATH', 'MOUNT'), path: { root: NAME }, mount: { root: NAME } },
+      persistence: { id: KEEP },
+      volume: { container_path: KEEP, mode: oneOf('RO', 'RW') },
+      source: { type: oneOf('PATH', 'MOUNT'), path: { root: KEEP }, mount: { root: KEEP } },
     },
   },
 ]
 
 /** `failLaunches` finds the tasks of an app by `MARATHON_APP_ID`. */
-const variableOfPair: Choice = (_, { holder: { name } }) => (name === 'MARATHON_APP_ID' ? NAME : variableValue(name))
+const variableOfPair: RuleSelector = (_, { holder: { name } }) =>
+  name === 'MARATHON_APP_ID' ? KEEP : variableValueRule(name)
 
 const COMMAND_INFO: Rule = {
   value: COMMAND,
   arguments: ARGUMENTS,
   uris: [{ value: URI }],
   environment: {
-    variables: [{ name: NAME, type: oneOf('VALUE', 'SECRET'), value: variableOfPair, secret: CREDENTIAL }],
+    variables: [{ name: KEEP, type: oneOf('VALUE', 'SECRET'), value: variableOfPair, secret: CREDENTIAL }],
   },
 }
 
 const CONTAINER: Rule = {
   type: oneOf('DOCKER', 'MESOS'),
-  docker: { image: IMAGE, parameters: [{ key: NAME, value: replaced('parameter') }] },
+  docker: { image: IMAGE, parameters: [{ key: KEEP, value: redactAs('parameter') }] },
   mesos: { image: { type: oneOf('DOCKER', 'APPC'), docker: { name: IMAGE } } },
 }
 
@@ -84,7 +85,7 @@ const EXECUTOR: Rule = {
 }
 
 const TASK: Rule = {
-  name: (_, { holder: { task_id: id } }) => taskName(isPlainObject(id) ? id['value'] : ''),
+  name: (_, { holder: { task_id: id } }) => taskNameRule(isPlainObject(id) ? id['value'] : ''),
   task_id: ID,
   agent_id: ID,
   resources: RESOURCES,
@@ -121,17 +122,17 @@ const OPERATION: Rule = {
 const MEMBERS: Rule = {
   framework_info: {
     id: ID,
-    name: NAME,
-    hostname: NAME,
+    name: KEEP,
+    hostname: KEEP,
     webui_url: URI,
-    role: NAME,
-    roles: [NAME],
+    role: KEEP,
+    roles: [KEEP],
     capabilities: [{ type: oneOf(...CAPABILITIES) }],
     failover_timeout: NUMBER,
     labels: LABELS,
   },
-  roles: [NAME],
-  suppressed_roles: [NAME],
+  roles: [KEEP],
+  suppressed_roles: [KEEP],
   offer_ids: [ID],
   inverse_offer_ids: [ID],
   operations: [OPERATION],
@@ -141,7 +142,7 @@ const MEMBERS: Rule = {
   executor_id: ID,
   tasks: [{ task_id: ID, agent_id: ID }],
   kill_policy: KILL_POLICY,
-  uuid: keptIf((text) => uuidFromBytes(text) !== null),
+  uuid: keepIf((text) => uuidFromBytes(text) !== null),
   data: DATA,
   requests: [{ resources: RESOURCES }],
 }

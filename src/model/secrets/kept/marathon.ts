@@ -9,65 +9,65 @@ import { NO_MATCH_REASONS } from '../../trace/series.ts'
 import {
   APP_ID,
   ARGUMENTS,
-  atMost,
+  preserveTooLong,
   BOOLEAN,
-  type Choice,
+  type RuleSelector,
   COMMAND,
   CREDENTIAL,
   IMAGE,
-  type Kept,
-  type KeptAll,
-  keptIf,
+  type Allowlist,
+  type CompleteAllowlist,
+  keepIf,
   LABELS,
   mapOf,
-  NAME,
+  KEEP,
   NUMBER,
   oneOf,
-  OTHER,
-  replaced,
+  REDACT,
+  redactAs,
   type Rule,
   TextRule,
   URI,
-  validLike,
-  variableValue,
+  preserveInvalidity,
+  variableValueRule,
 } from '../rules.ts'
 
 const MAX_PATH = 1024
-const PATH = atMost(MAX_PATH, OTHER)
-const ADDRESS = atMost(MAX_PATH, URI)
+const PATH = preserveTooLong(MAX_PATH, REDACT)
+const ADDRESS = preserveTooLong(MAX_PATH, URI)
 /** A name by which one part of a document refers to another, such as that of a port. */
-const SHORT_NAME = keptIf(isName, validLike(isName, OTHER))
+const SHORT_NAME = keepIf(isName, preserveInvalidity(isName, REDACT))
 const PROTOCOL = oneOf('tcp', 'udp', 'udp,tcp')
 const SCHEME = oneOf('HTTP', 'HTTPS')
 const KILL_SELECTION = oneOf('YOUNGEST_FIRST', 'OLDEST_FIRST')
 const UNREACHABLE = oneOf('disabled')
-const CONSTRAINTS = [[NAME]] as const
+const CONSTRAINTS = [[KEEP]] as const
 const LIMITS = { cpus: oneOf('unlimited'), mem: oneOf('unlimited') }
 
 /** The name of an entry in a secret store is no secret, and Marathon compares such names with each other. */
-const REFERENCE = { secret: NAME }
-const SECRETS = { '*': { source: NAME } }
+const REFERENCE = { secret: KEEP }
+const SECRETS = { '*': { source: KEEP } }
 const ENVIRONMENT = mapOf('environment', (value, { key }) =>
-  isPlainObject(value) ? { ...REFERENCE, '*': replaced('environment') } : variableValue(key),
+  isPlainObject(value) ? { ...REFERENCE, '*': redactAs('environment') } : variableValueRule(key),
 )
 
 const SHELL_OR_ARGV = { shell: COMMAND, argv: ARGUMENTS }
-const ARTIFACT: Kept<Marathon.Artifact> = { uri: ADDRESS, destPath: PATH }
-const NETWORK: Kept<Marathon.Network> = {
-  name: NAME,
+const ARTIFACT: Allowlist<Marathon.Artifact> = { uri: ADDRESS, destPath: PATH }
+const NETWORK: Allowlist<Marathon.Network> = {
+  name: KEEP,
   mode: oneOf('container', 'container/bridge', 'host'),
   labels: LABELS,
 }
-const PORT = { name: SHORT_NAME, protocol: PROTOCOL, labels: LABELS, networkNames: [NAME] } as const
-const LINUX: Kept<Marathon.LinuxInfo> = { ipcInfo: { mode: oneOf('PRIVATE', 'SHARE_PARENT') } }
-const PERSISTENT: Kept<Marathon.PersistentVolume> = {
+const PORT = { name: SHORT_NAME, protocol: PROTOCOL, labels: LABELS, networkNames: [KEEP] } as const
+const LINUX: Allowlist<Marathon.LinuxInfo> = { ipcInfo: { mode: oneOf('PRIVATE', 'SHARE_PARENT') } }
+const PERSISTENT: Allowlist<Marathon.PersistentVolume> = {
   type: oneOf('root', 'path', 'mount'),
-  profileName: NAME,
+  profileName: KEEP,
   constraints: CONSTRAINTS,
 }
 
 /** Validation reads only the start and the end of an access mode. */
-const ACCESS_MODE = keptIf(
+const ACCESS_MODE = keepIf(
   (mode) => /^(?:SINGLE|MULTI)_NODE_(?:READER_ONLY|(?:SINGLE_|MULTI_)?WRITER)$/.test(mode),
   new TextRule('other', (mode, placeholders) =>
     mode.replace(
@@ -80,29 +80,29 @@ const ACCESS_MODE = keptIf(
 /** The options of both providers of external volumes. */
 const VOLUME_OPTIONS: Rule = {
   'dvdi/driver': SHORT_NAME,
-  'dvdi/volumetype': validLike(isName, OTHER),
-  'dvdi/newfstype': validLike(isName, OTHER),
+  'dvdi/volumetype': preserveInvalidity(isName, REDACT),
+  'dvdi/newfstype': preserveInvalidity(isName, REDACT),
   'dvdi/iops': NUMBER,
   'dvdi/overwritefs': BOOLEAN,
   capability: { accessType: oneOf('mount', 'block'), accessMode: ACCESS_MODE, mountFlags: [CREDENTIAL] },
-  nodeStageSecret: { '*': NAME },
-  nodePublishSecret: { '*': NAME },
+  nodeStageSecret: { '*': KEEP },
+  nodePublishSecret: { '*': KEEP },
 }
 
 const VOLUME: Rule = {
   // The path of a persistent volume is part of the volume's id in Mesos.
-  containerPath: (_, { holder }) => (holder['persistent'] ? NAME : oneOf('.', '..')),
+  containerPath: (_, { holder }) => (holder['persistent'] ? KEEP : oneOf('.', '..')),
   mode: oneOf('RO', 'RW'),
-  secret: NAME,
+  secret: KEEP,
   persistent: PERSISTENT,
   external: { provider: oneOf('dvdi', 'csi'), options: VOLUME_OPTIONS },
 }
 
-const CONTAINER: KeptAll<Marathon.RawContainer> = {
+const CONTAINER: CompleteAllowlist<Marathon.RawContainer> = {
   type: oneOf('MESOS', 'DOCKER'),
   docker: {
     image: IMAGE,
-    parameters: [{ key: NAME, value: replaced('parameter') }],
+    parameters: [{ key: KEEP, value: redactAs('parameter') }],
     pullConfig: REFERENCE,
     credential: CREDENTIAL,
     network: oneOf('BRIDGE', 'HOST', 'NONE', 'USER'),
@@ -115,32 +115,32 @@ const CONTAINER: KeptAll<Marathon.RawContainer> = {
 
 /** What an import keeps of a real Marathon's reports (`import/evidence.ts`). */
 const EVIDENCE = {
-  lastTaskFailure: { state: oneOf(...TASK_STATES), host: NAME },
+  lastTaskFailure: { state: oneOf(...TASK_STATES), host: KEEP },
   lastUnusedOffers: [{ reason: [oneOf(...NO_MATCH_REASONS)] }],
 } as const
 
-const VERSION = keptIf(isTimeText)
+const VERSION = keepIf(isTimeText)
 
 const APP_MEMBERS = {
   id: APP_ID,
-  user: OTHER,
+  user: REDACT,
   cmd: COMMAND,
   args: ARGUMENTS,
   env: ENVIRONMENT,
   labels: LABELS,
   secrets: SECRETS,
   container: CONTAINER,
-  executor: keptIf((text) => text === '//cmd', validLike(isExecutorText, OTHER)),
+  executor: keepIf((text) => text === '//cmd', preserveInvalidity(isExecutorText, REDACT)),
   fetch: [ARTIFACT],
   uris: [URI],
-  role: NAME,
-  acceptedResourceRoles: [NAME],
+  role: KEEP,
+  acceptedResourceRoles: [KEEP],
   constraints: CONSTRAINTS,
-  dependencies: [NAME],
+  dependencies: [KEEP],
   resourceLimits: LIMITS,
   networks: [NETWORK],
   portDefinitions: [PORT],
-  ipAddress: { networkName: NAME, labels: LABELS, discovery: { ports: [PORT] } },
+  ipAddress: { networkName: KEEP, labels: LABELS, discovery: { ports: [PORT] } },
   healthChecks: [
     {
       protocol: oneOf('HTTP', 'HTTPS', 'TCP', 'COMMAND', 'MESOS_TCP', 'MESOS_HTTP', 'MESOS_HTTPS'),
@@ -152,7 +152,7 @@ const APP_MEMBERS = {
   check: { http: { path: ADDRESS, scheme: SCHEME }, exec: { command: SHELL_OR_ARGV } },
   readinessChecks: [
     {
-      name: keptIf((name) => name === 'readinessCheck' || isName(name)),
+      name: keepIf((name) => name === 'readinessCheck' || isName(name)),
       protocol: SCHEME,
       path: ADDRESS,
       portName: SHORT_NAME,
@@ -161,7 +161,7 @@ const APP_MEMBERS = {
   killSelection: KILL_SELECTION,
   unreachableStrategy: UNREACHABLE,
   version: VERSION,
-} as const satisfies KeptAll<Marathon.RawApp>
+} as const satisfies CompleteAllowlist<Marathon.RawApp>
 
 export const APP: Rule = {
   ...APP_MEMBERS,
@@ -169,15 +169,15 @@ export const APP: Rule = {
   residency: { taskLostBehavior: oneOf('WAIT_FOREVER', 'RELAUNCH_AFTER_TIMEOUT') },
 }
 
-const POD_CHECK: Kept<PodCheck> = {
+const POD_CHECK: Allowlist<PodCheck> = {
   http: { endpoint: SHORT_NAME, path: ADDRESS, scheme: SCHEME },
   tcp: { endpoint: SHORT_NAME },
   exec: { command: SHELL_OR_ARGV },
 }
 
-const POD_CONTAINER: KeptAll<PodContainer> = {
+const POD_CONTAINER: CompleteAllowlist<PodContainer> = {
   name: SHORT_NAME,
-  user: OTHER,
+  user: REDACT,
   exec: { command: SHELL_OR_ARGV },
   image: { kind: oneOf('DOCKER', 'APPC'), id: IMAGE, pullConfig: REFERENCE, labels: LABELS },
   environment: ENVIRONMENT,
@@ -193,40 +193,40 @@ const POD_CONTAINER: KeptAll<PodContainer> = {
 
 const POD_MEMBERS = {
   id: APP_ID,
-  user: OTHER,
+  user: REDACT,
   containers: [POD_CONTAINER],
   environment: ENVIRONMENT,
   labels: LABELS,
   secrets: SECRETS,
-  volumes: [{ name: SHORT_NAME, secret: NAME, persistent: PERSISTENT }],
+  volumes: [{ name: SHORT_NAME, secret: KEEP, persistent: PERSISTENT }],
   networks: [NETWORK],
-  role: NAME,
+  role: KEEP,
   linuxInfo: LINUX,
   scheduling: {
-    placement: { constraints: [{ fieldName: NAME, operator: NAME, value: NAME }], acceptedResourceRoles: [NAME] },
+    placement: { constraints: [{ fieldName: KEEP, operator: KEEP, value: KEEP }], acceptedResourceRoles: [KEEP] },
     killSelection: KILL_SELECTION,
     unreachableStrategy: UNREACHABLE,
   },
-} as const satisfies KeptAll<Pod>
+} as const satisfies CompleteAllowlist<Pod>
 
 export const POD: Rule = { ...POD_MEMBERS, ...EVIDENCE, version: VERSION, scaling: { kind: oneOf('fixed') } }
 
-const subgroup: Choice = () => GROUP
+const subgroup: RuleSelector = () => GROUP
 export const GROUP: Rule = {
   id: APP_ID,
   apps: [APP],
   pods: [POD],
   groups: [subgroup],
-  dependencies: [NAME],
+  dependencies: [KEEP],
   version: VERSION,
 }
 
 /** Rule for the body of a request to Marathon, or for an entry of a body that is a list. */
-export function bodyFor(path: unknown): Rule {
+export function requestBodyRule(path: unknown): Rule {
   const [, resource] = /^\/v2\/(\w+)/.exec(String(path)) ?? []
-  if (resource === 'tasks') return { ids: [NAME] }
-  if (resource === 'pods') return String(path).includes('::instances') ? NAME : POD
-  return resource === 'apps' ? APP : resource === 'groups' ? GROUP : OTHER
+  if (resource === 'tasks') return { ids: [KEEP] }
+  if (resource === 'pods') return String(path).includes('::instances') ? KEEP : POD
+  return resource === 'apps' ? APP : resource === 'groups' ? GROUP : REDACT
 }
 
 export const QUERY: Readonly<Record<string, Rule>> = {
@@ -234,5 +234,5 @@ export const QUERY: Readonly<Record<string, Rule>> = {
   scale: BOOLEAN,
   wipe: BOOLEAN,
   partialUpdate: BOOLEAN,
-  host: NAME,
+  host: KEEP,
 }

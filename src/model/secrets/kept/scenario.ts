@@ -1,14 +1,25 @@
 /** Redaction allowlist (`../rules.ts`) for a scenario: plain keys by their type, embedded documents by their path. */
 import type { ActionKeys, ActionName } from '../../actions/actions.ts'
 import type { Noun } from '../../errors/coded.ts'
-import { labelsOf, labelsText } from '../../resources.ts'
+import { parseLabels, labelsText } from '../../resources.ts'
 import type { AgentDocument, FrameworkDocument } from '../../scenario/document.ts'
 import { SCENARIO } from '../../scenario/table.ts'
-import { type Choice, IMAGE, type Kept, labelValue, NAME, OTHER, type Rule, taskName, TextRule, URI } from '../rules.ts'
+import {
+  type RuleSelector,
+  IMAGE,
+  type Allowlist,
+  labelValueRule,
+  KEEP,
+  REDACT,
+  type Rule,
+  taskNameRule,
+  TextRule,
+  URI,
+} from '../rules.ts'
 import { BCS_PROCESS } from './bcs.ts'
 import { CALL } from './calls.ts'
-import { APP, bodyFor, GROUP, POD, QUERY } from './marathon.ts'
-import { ruleOf } from './shapes.ts'
+import { APP, requestBodyRule, GROUP, POD, QUERY } from './marathon.ts'
+import { rulesFromSchema } from './shapes.ts'
 
 /** Texts that name a part of the cluster or decide where a task runs. */
 const NAMES: ReadonlySet<Noun> = new Set<Noun>([
@@ -40,51 +51,53 @@ const NAMES: ReadonlySet<Noun> = new Set<Noun>([
 /** Resources as text. Only the labels of reservations, between braces after the role, are the user's own words. */
 const RESOURCES = new TextRule('label', (text, placeholders) =>
   text.replace(/\{([^{}]*:[^{}]*)\}/g, (braces, labels: string) => {
-    const pairs = Object.entries(labelsOf(labels))
-    const cleaned = pairs.map(([key, value]) => [key, labelValue(key).clean(value, placeholders)] as const)
+    const pairs = Object.entries(parseLabels(labels))
+    const cleaned = pairs.map(([key, value]) => [key, labelValueRule(key).clean(value, placeholders)] as const)
     const isSame = cleaned.every(([, value], i) => value === pairs[i]?.[1])
     return isSame ? braces : `{${labelsText(Object.fromEntries(cleaned))}}`
   }),
 )
 
-const AGENT: Kept<AgentDocument> = { tasks: [{ name: (_, { holder }) => taskName(holder['id']), image: IMAGE }] }
+const AGENT: Allowlist<AgentDocument> = {
+  tasks: [{ name: (_, { holder }) => taskNameRule(holder['id']), image: IMAGE }],
+}
 const TASKS = [{ image: IMAGE }] as const
-const label: Choice = (_, { key }) => labelValue(key)
+const label: RuleSelector = (_, { key }) => labelValueRule(key)
 const RESERVATION = { labels: { '*': label } }
-const body: Choice = (_, { holder }) => bodyFor(holder['path'])
+const body: RuleSelector = (_, { holder }) => requestBodyRule(holder['path'])
 
-const FRAMEWORKS: { readonly [F in FrameworkDocument as F['kind']]: Kept<F> } = {
-  marathon: { name: NAME, apps: [() => APP], pods: [() => POD] },
-  batch: { name: NAME, tasks: TASKS, offerConstraints: NAME },
-  hoarder: { name: NAME },
-  bcs: { name: NAME },
-  external: { name: NAME },
+const FRAMEWORKS: { readonly [F in FrameworkDocument as F['kind']]: Allowlist<F> } = {
+  marathon: { name: KEEP, apps: [() => APP], pods: [() => POD] },
+  batch: { name: KEEP, tasks: TASKS, offerConstraints: KEEP },
+  hoarder: { name: KEEP },
+  bcs: { name: KEEP },
+  external: { name: KEEP },
 }
 
-const ACTIONS: { readonly [A in ActionName]?: Kept<ActionKeys[A]> } = {
+const ACTIONS: { readonly [A in ActionName]?: Allowlist<ActionKeys[A]> } = {
   submitApp: { app: () => APP },
   updateApp: { app: () => APP },
   submitGroup: { group: () => GROUP },
   request: {
     path: URI,
-    query: { '*': (_, { key }) => (Object.hasOwn(QUERY, key) ? QUERY[key] : undefined) ?? OTHER },
+    query: { '*': (_, { key }) => (Object.hasOwn(QUERY, key) ? QUERY[key] : undefined) ?? REDACT },
     body,
     list: [body],
   },
   call: { call: () => CALL },
   submitTasks: { tasks: TASKS },
   submitProcess: { process: BCS_PROCESS },
-  teardown: { frameworkId: NAME },
+  teardown: { frameworkId: KEEP },
   addAgent: { agent: AGENT },
   reserve: RESERVATION,
   unreserve: RESERVATION,
 }
 
-export const KEPT: Rule = ruleOf(
+export const SCENARIO_RULES: Rule = rulesFromSchema(
   SCENARIO,
   { agents: [AGENT], frameworks: [FRAMEWORKS], actions: [ACTIONS] },
   (spec) => {
-    if (spec.kind === 'written') return spec.what === 'resources' ? RESOURCES : NAME
-    return NAMES.has(spec.what) ? NAME : OTHER
+    if (spec.kind === 'written') return spec.what === 'resources' ? RESOURCES : KEEP
+    return NAMES.has(spec.what) ? KEEP : REDACT
   },
 )

@@ -4,7 +4,7 @@
  */
 import { isPlainObject } from '#base/json.ts'
 import type { Spec, SpecOfKind } from '../../scenario/shape.ts'
-import { atMost, NAME, oneOf, OTHER, type Rule, TextRule, validLike } from '../rules.ts'
+import { preserveTooLong, KEEP, oneOf, REDACT, type Rule, TextRule, preserveInvalidity } from '../rules.ts'
 
 /** Rule for a string that the allowlist does not name. */
 type DefaultRule = (spec: SpecOfKind<'text' | 'written'>) => TextRule
@@ -17,14 +17,21 @@ function mapValues<T>(members: Readonly<Record<string, T>>, rule: (member: T, ke
   return Object.fromEntries(Object.entries(members).map(([key, member]) => [key, rule(member, key)]))
 }
 
-/** Walks the schema and the allowlist together. The rule `NAME` keeps a string; `OTHER` replaces it. */
-export function ruleOf(spec: Spec, allowlist: Rule | undefined, defaultRule: DefaultRule = () => OTHER): Rule {
-  const recurse = (part: Spec, own: Rule | undefined): Rule => ruleOf(part, own, defaultRule)
+/** Walks the schema and the allowlist together. The rule `KEEP` keeps a string; `REDACT` replaces it. */
+export function rulesFromSchema(
+  spec: Spec,
+  allowlist: Rule | undefined,
+  defaultRule: DefaultRule = () => REDACT,
+): Rule {
+  const recurse = (part: Spec, own: Rule | undefined): Rule => rulesFromSchema(part, own, defaultRule)
   if (typeof allowlist === 'function') return (value, place) => recurse(spec, allowlist(value, place))
   switch (spec.kind) {
     case 'text': {
       const rule = allowlist instanceof TextRule ? allowlist : defaultRule(spec)
-      return atMost(spec.max, rule === NAME ? rule : validLike((text) => spec.bad(text) === null, rule))
+      return preserveTooLong(
+        spec.max,
+        rule === KEEP ? rule : preserveInvalidity((text) => spec.bad(text) === null, rule),
+      )
     }
     case 'written':
       return defaultRule(spec)
@@ -42,18 +49,18 @@ export function ruleOf(spec: Spec, allowlist: Rule | undefined, defaultRule: Def
       return mapValues(spec.keys, ({ shape }, key) => recurse(shape, childRule(allowlist, key)))
     case 'variants': {
       const variants = mapValues(spec.of, (variant, name) => recurse(variant, childRule(allowlist, name)))
-      return (value) => (isPlainObject(value) ? variants[String(value[spec.by])] : undefined) ?? OTHER
+      return (value) => (isPlainObject(value) ? variants[String(value[spec.by])] : undefined) ?? REDACT
     }
     case 'either': {
       const [text, other] = [recurse(spec.text, allowlist), recurse(spec.other, allowlist)]
       return (value) => (typeof value === 'string' ? text : other)
     }
     case 'document':
-      return allowlist ?? OTHER
+      return allowlist ?? REDACT
     case 'whole':
     case 'number':
     case 'boolean':
     case 'span':
-      return OTHER
+      return REDACT
   }
 }

@@ -6,7 +6,7 @@ import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import { addedAgent } from '#model/scenario/action.ts'
 import type { ActionName, ActionOf, AgentSpec } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
-import { resourcesIn } from '../resourceText.ts'
+import { toResources } from '../resourceText.ts'
 import { agentProcess } from './agent.ts'
 import { orFailLaunch } from './launchActions.ts'
 import { exceedMemory } from './memory.ts'
@@ -20,7 +20,7 @@ function specOf({ scenario, now }: ActionApi, agent: string): AgentSpec | undefi
     (action) =>
       action.do === 'restartAgent' && action.agent === agent && action.resources !== undefined && action.atMs <= now,
   )
-  return spec && changed?.do === 'restartAgent' ? { ...spec, resources: resourcesIn(changed.resources ?? '') } : spec
+  return spec && changed?.do === 'restartAgent' ? { ...spec, resources: toResources(changed.resources ?? '') } : spec
 }
 
 const containerOf = (executor: string): string => `container:${executor}`
@@ -42,7 +42,7 @@ const LAUNCHING: Readonly<Record<string, string>> = {
 }
 
 const addAgent: ActionDefinition<ActionOf<'addAgent'>> = {
-  possible: (api, action) => {
+  whyNot: (api, action) => {
     const { id } = addedAgent(action)
     return api.processUp(id) ? refuse('agentExists', { agent: id }) : null
   },
@@ -50,7 +50,7 @@ const addAgent: ActionDefinition<ActionOf<'addAgent'>> = {
 }
 
 const restartAgent: ActionDefinition<ActionOf<'restartAgent'>> = {
-  possible: (api, { agent, resources, rebooted, newId }) => {
+  whyNot: (api, { agent, resources, rebooted, newId }) => {
     if (!specOf(api, agent)) return refuse('noAgent', { agent })
     if (api.processUp(agent)) return refuse('alreadyRunning', { id: agent })
     return resources === undefined || rebooted === true || newId === true
@@ -66,18 +66,18 @@ const restartAgent: ActionDefinition<ActionOf<'restartAgent'>> = {
 }
 
 const unregisterAgent: ActionDefinition<ActionOf<'unregisterAgent'>> = {
-  possible: (api, { agent }) => {
+  whyNot: (api, { agent }) => {
     const state = api.stateOf(agent)
     if (state === null) return refuseNotRunning(api, agent)
     if (state.startsWith('recovering')) return refuse('agentRecovering', { agent })
     return state === 'terminating' ? refuse('agentTerminating', { agent }) : null
   },
-  perform: (api, { agent }) => void api.step(agent, { type: 'SIGUSR1' }),
+  perform: (api, { agent }) => void api.sendEvent(agent, { type: 'SIGUSR1' }),
 }
 
 /** Kills an executor's process. If its container is not running yet, its launch fails. */
 const crashExecutor: ActionDefinition<ActionOf<'crashExecutor'>> = {
-  possible: (api, { executor }) => {
+  whyNot: (api, { executor }) => {
     const isLaunching = LAUNCHING[api.stateOf(machineOf(executor)) ?? ''] !== undefined
     return api.processUp(containerOf(executor)) || isLaunching ? null : refuse('executorNotRunning', { executor })
   },
@@ -85,7 +85,7 @@ const crashExecutor: ActionDefinition<ActionOf<'crashExecutor'>> = {
     if (api.processUp(containerOf(executor))) api.endProcess(containerOf(executor))
     else {
       const during = LAUNCHING[api.stateOf(machineOf(executor)) ?? '']
-      api.step(machineOf(executor), { type: 'launchFailed', during })
+      api.sendEvent(machineOf(executor), { type: 'launchFailed', during })
     }
   },
 }
@@ -96,8 +96,9 @@ function notRunning(api: ActionApi, { task }: { readonly task: string }): Action
 
 function endTask(defaultExitCode: number): ActionDefinition<ActionOf<'finishTask' | 'failTask'>> {
   return {
-    possible: notRunning,
-    perform: (api, { task, exitCode = defaultExitCode }) => void api.step(`task:${task}`, { type: 'end', exitCode }),
+    whyNot: notRunning,
+    perform: (api, { task, exitCode = defaultExitCode }) =>
+      void api.sendEvent(`task:${task}`, { type: 'end', exitCode }),
   }
 }
 
@@ -107,15 +108,15 @@ export const MESOS_TASK_ACTIONS: ActionTable<'finishTask' | 'failTask' | 'exceed
   failTask: orFailLaunch(endTask(1)),
   exceedMemory,
   setHealth: {
-    possible: notRunning,
-    perform: (api, { task, healthy }) => void api.step(`task:${task}`, { type: 'setHealth', healthy }),
+    whyNot: notRunning,
+    perform: (api, { task, healthy }) => void api.sendEvent(`task:${task}`, { type: 'setHealth', healthy }),
   },
 }
 
 export const AGENT_ACTIONS = {
   addAgent,
   crashAgent: {
-    possible: (api, { agent }) => (api.processUp(agent) ? null : refuseNotRunning(api, agent)),
+    whyNot: (api, { agent }) => (api.processUp(agent) ? null : refuseNotRunning(api, agent)),
     perform: (api, { agent }) => api.endProcess(agent),
   },
   restartAgent,

@@ -10,7 +10,7 @@ import type { ExecutorInput, NestedPull } from '../executor/input.ts'
 import { type AgentApi, agentId, type ExecutorEntry, executorsOf, frameworkOf } from './data.ts'
 import { agentDisk } from './disk.ts'
 import type { ExecutorMachineInput } from './executorMachine.ts'
-import { type FailingSteps, failingSteps, failuresNow } from './launchFailures.ts'
+import { type FailingSteps, failingSteps, injectedFailures } from './launchFailures.ts'
 
 /**
  * Added to the grace period of a kill policy: time for the executor to send SIGKILL and to exit. Source: slave.cpp,
@@ -67,7 +67,7 @@ function pullMs(api: AgentApi, container: ContainerInfo | undefined, failing: Fa
 function nestedPulls(api: AgentApi, { info, queued }: ExecutorEntry): readonly NestedPull[] {
   if (info.type !== 'DEFAULT') return []
   return [...queued.values()].flatMap(({ taskId, container, command }) => {
-    const failing = failuresNow(api, agentId(api), command)
+    const failing = injectedFailures(api, agentId(api), command)
     const fails = failing.steps.includes('pull') && !usesCachedImage(api, container, failing)
     const ms = pullMs(api, container, failing)
     return ms === null ? [] : [{ taskId, image: container?.image ?? '', endsAt: api.now + ms, fails }]
@@ -140,7 +140,7 @@ export function containerPlan(api: AgentApi, executor: ExecutorEntry, pulls: rea
     agent: spec.id,
     slaveId: api.data.info.id ?? '',
     driver: executor.driver,
-    code: `executor:${key}@${spec.id}`,
+    executorComponent: `executor:${key}@${spec.id}`,
     framework: frameworkInfo.name,
     frameworkId,
     frameworkInfo,
@@ -160,7 +160,7 @@ export function containerPlan(api: AgentApi, executor: ExecutorEntry, pulls: rea
     host: spec.id,
     members: [
       { kind: driverKind(executor), id: input.driver, input },
-      { kind: executorKind(executor), id: input.code, input },
+      { kind: executorKind(executor), id: input.executorComponent, input },
     ],
   }
 }

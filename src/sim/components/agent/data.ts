@@ -45,13 +45,13 @@ export class ExecutorEntry {
   pid: string | null = null
   everSentTask = false
   /** Whether the executor has sent a status update of a task. Stored, because `everSentTask` is lost in a restart. */
-  heard = false
+  hasSentUpdate = false
   readonly queued = new Map<string, TaskInfo>()
   readonly queuedGroups: TaskGroupInfo[] = []
   readonly launched = new Map<string, Task>()
   readonly terminated = new Map<string, Task>()
   /** Kill grace periods of live tasks that have a kill policy, in nanoseconds. */
-  readonly graces = new Map<string, number>()
+  readonly killGracePeriods = new Map<string, number>()
   termination: Termination | null = null
   /** Whether the agent itself destroyed the container. */
   destroyed = false
@@ -153,7 +153,7 @@ export function isPartitionAware(info: FrameworkInfo): boolean {
 }
 
 /** The state for a framework: TASK_LOST if it is not partition-aware and therefore does not know `state`. */
-export function stateFor(info: FrameworkInfo, state: 'TASK_DROPPED' | 'TASK_GONE'): string {
+export function stateOrLost(info: FrameworkInfo, state: 'TASK_DROPPED' | 'TASK_GONE'): string {
   return isPartitionAware(info) ? state : 'TASK_LOST'
 }
 
@@ -178,7 +178,7 @@ export function agentId(api: AgentApi): string {
 }
 
 /** State of an executor's machine, without its substates. */
-export function phaseOf(api: AgentApi, executor: ExecutorEntry): string {
+export function executorPhase(api: AgentApi, executor: ExecutorEntry): string {
   const value = api.stateOf(executor.machine) ?? 'terminated'
   const dot = value.indexOf('.')
   return dot < 0 ? value : value.slice(0, dot)

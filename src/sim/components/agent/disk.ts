@@ -9,7 +9,7 @@ import type { AgentApi, Draining, ExecutorEntry, FrameworkEntry } from './data.t
 
 export interface ExecutorFile extends Pick<
   ExecutorEntry,
-  'key' | 'info' | 'generated' | 'containerId' | 'pid' | 'heard'
+  'key' | 'info' | 'generated' | 'containerId' | 'pid' | 'hasSentUpdate'
 > {
   readonly tasks: Record<string, TaskInfo>
 }
@@ -42,7 +42,7 @@ export function agentDisk(api: AgentApi): AgentDisk {
  * Clears the disk of an agent that ends on purpose: the next agent on this host registers as a new one. Source:
  * slave.cpp, finalize.
  */
-export function forgetDisk(api: AgentApi): void {
+export function clearAgentDisk(api: AgentApi): void {
   const { images, reserved, sandboxes } = agentDisk(api)
   api.disk['agent'] = Object.assign(new AgentDisk(), { images, reserved, sandboxes })
   delete api.disk['streams']
@@ -51,7 +51,7 @@ export function forgetDisk(api: AgentApi): void {
 /** Removes the agent's identity, but not its containers, which still run. Source: slave.cpp, __recover. */
 export function forgetIdentity(api: AgentApi): void {
   const { containers } = agentDisk(api)
-  forgetDisk(api)
+  clearAgentDisk(api)
   Object.assign(agentDisk(api).containers, containers)
 }
 
@@ -65,10 +65,10 @@ function executorFile(api: AgentApi, executor: ExecutorEntry): ExecutorFile | un
 }
 
 export function checkpointExecutor(api: AgentApi, executor: ExecutorEntry): void {
-  const { executorId, key, info, generated, containerId, pid, heard } = executor
+  const { executorId, key, info, generated, containerId, pid, hasSentUpdate: heard } = executor
   const framework = agentDisk(api).frameworks[executor.frameworkId]
   if (executor.checkpoint && framework)
-    framework.executors[executorId] = { key, info, generated, containerId, pid, heard, tasks: {} }
+    framework.executors[executorId] = { key, info, generated, containerId, pid, hasSentUpdate: heard, tasks: {} }
 }
 
 export function checkpointPid(api: AgentApi, executor: ExecutorEntry): void {
@@ -80,11 +80,11 @@ export function checkpointPid(api: AgentApi, executor: ExecutorEntry): void {
  * Stores that the executor has sent a status update. Mesos derives this from the stored statuses, which are removed
  * here once they are acknowledged. Source: slave.cpp, everSentTask.
  */
-export function checkpointHeard(api: AgentApi, executor: ExecutorEntry): void {
-  if (executor.heard) return
-  executor.heard = true
+export function checkpointFirstUpdate(api: AgentApi, executor: ExecutorEntry): void {
+  if (executor.hasSentUpdate) return
+  executor.hasSentUpdate = true
   const file = executorFile(api, executor)
-  if (file) file.heard = true
+  if (file) file.hasSentUpdate = true
 }
 
 export function checkpointTask(api: AgentApi, executor: ExecutorEntry, task: TaskInfo): void {

@@ -10,13 +10,13 @@ import type { ExecutorEvents } from '#model/messages/executorBodies.ts'
 import type { Definition, Effects, SimEvent } from '../../kernel/definition.ts'
 import { defineComponent } from '../define.ts'
 import { durationText } from '../durationText.ts'
-import { type AgentApi, type ExecutorEntry, frameworkOf, ownExecutor, stateFor, type Termination } from './data.ts'
+import { type AgentApi, type ExecutorEntry, frameworkOf, ownExecutor, stateOrLost, type Termination } from './data.ts'
 import { cancelPull, destroyContainer, graceMs, startContainer } from './containers.ts'
 import { agentDisk, checkpointedTasks, checkpointPid } from './disk.ts'
 import { executorMachine } from './executorMachine.ts'
 import { interruptedLaunch, destroyedDuring, stepFailure } from './launchFailures.ts'
 import { memoryGrown, memoryLimitation, watchMemory } from './memory.ts'
-import { tellExecutorExited } from './registration.ts'
+import { sendExitedExecutor } from './registration.ts'
 import { removeExecutorIfDone, removeFrameworkIfIdle } from './removal.ts'
 import { makeUpdate, statusUpdate } from './statusUpdates.ts'
 import { taskRecord } from './tasks.ts'
@@ -31,7 +31,7 @@ export const REAP_INTERVAL_MS = 100
 function watchRegistration(api: AgentApi): void {
   if ((api.context as { recovered: boolean }).recovered) return
   const { executorRegistrationTimeoutMs } = api.data.spec.flags
-  api.arm('executorRegistrationTimeout', executorRegistrationTimeoutMs, { type: 'executorRegistrationTimeout' })
+  api.startTimer('executorRegistrationTimeout', executorRegistrationTimeoutMs, { type: 'executorRegistrationTimeout' })
 }
 
 function bindExecutorAddress(api: AgentApi, event: SimEvent): ExecutorEntry {
@@ -43,8 +43,8 @@ function bindExecutorAddress(api: AgentApi, event: SimEvent): ExecutorEntry {
 }
 
 function updateContainer(api: AgentApi): void {
-  if (api.dueAt('containerUpdate') === null)
-    api.arm('containerUpdate', CONTAINER_UPDATE_MS, { type: 'containerUpdate' })
+  if (api.timerDueAt('containerUpdate') === null)
+    api.startTimer('containerUpdate', CONTAINER_UPDATE_MS, { type: 'containerUpdate' })
 }
 
 function registered(api: AgentApi, event: SimEvent): void {
@@ -75,14 +75,14 @@ function reconcileExecutor(api: AgentApi, executor: ExecutorEntry, { tasks, upda
     const reason = 'REASON_SLAVE_RESTARTED'
     const message = 'Task launched during agent restart'
     const { executorId } = executor
-    const dropped = { frameworkId, taskId, state: stateFor(info, 'TASK_DROPPED'), reason, message, executorId }
+    const dropped = { frameworkId, taskId, state: stateOrLost(info, 'TASK_DROPPED'), reason, message, executorId }
     statusUpdate(api, makeUpdate(api, dropped), '')
   }
   for (const task of checkpointedTasks(api, executor))
     if (executor.launched.has(task.taskId)) watchMemory(api, executor, task)
-  executor.everSentTask ||= executor.heard || executor.launched.size > 0
+  executor.everSentTask ||= executor.hasSentUpdate || executor.launched.size > 0
   const hasWork = executor.everSentTask || executor.queued.size > 0
-  if (!hasWork) api.step(executor.machine, { type: 'shutdown' })
+  if (!hasWork) api.sendEvent(executor.machine, { type: 'shutdown' })
   return hasWork
 }
 
@@ -103,13 +103,13 @@ function subscribed(api: AgentApi, event: SimEvent): void {
   if (!reconcileExecutor(api, executor, event as unknown as ExecutorReport)) return
   api.send(event.from ?? '', 'SUBSCRIBED', body)
   updateContainer(api)
-  api.arm('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { periodic: true })
+  api.startTimer('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { periodic: true })
 }
 
 function sendHeartbeat(api: AgentApi): void {
   const { pid } = ownExecutor(api)
   if (pid !== null) api.send(pid, 'HEARTBEAT', {})
-  api.arm('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { periodic: true })
+  api.startTimer('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { periodic: true })
 }
 
 function sendTask(api: AgentApi, executor: ExecutorEntry, task: TaskInfo): void {
@@ -139,7 +139,7 @@ function askToShutDown(api: AgentApi): void {
   const executor = ownExecutor(api)
   const { pid, info } = executor
   if (pid !== null) api.send(pid, info.api === 'v1' ? 'SHUTDOWN' : 'ShutdownExecutorMessage', {})
-  api.arm('executorShutdownGrace', graceMs(api, executor), { type: 'executorShutdownGrace' })
+  api.startTimer('executorShutdownGrace', graceMs(api, executor), { type: 'executorShutdownGrace' })
 }
 
 function recordTermination(make: (api: AgentApi, executor: ExecutorEntry, event: SimEvent) => Termination) {
@@ -151,12 +151,13 @@ function recordTermination(make: (api: AgentApi, executor: ExecutorEntry, event:
 
 /** Kills the container. A container that never started ends at once. */
 function destroy(api: AgentApi): void {
-  if (!destroyContainer(api, ownExecutor(api))) api.step(api.id, { type: 'containerEnded' })
+  if (!destroyContainer(api, ownExecutor(api))) api.sendEvent(api.id, { type: 'containerEnded' })
 }
 
 /** Called when the container's first process has ended. The agent detects this at its next check of its children. */
 function reap(api: AgentApi): void {
-  if (api.dueAt('reap') === null) api.arm('reap', nextInt(api.rng, 0, REAP_INTERVAL_MS), { type: 'containerEnded' })
+  if (api.timerDueAt('reap') === null)
+    api.startTimer('reap', nextInt(api.rng, 0, REAP_INTERVAL_MS), { type: 'containerEnded' })
 }
 
 /** Simplified: 9 (SIGKILL) if the container was killed or has live tasks, else 0. */
@@ -176,14 +177,14 @@ function executorTerminated(api: AgentApi): void {
   const message = termination?.message ?? 'Executor terminated'
   for (const taskId of [...executor.launched.keys(), ...executor.queued.keys()])
     statusUpdate(api, makeUpdate(api, { frameworkId, taskId, state, reason, message, executorId }), '')
-  if (!executor.generated) tellExecutorExited(api, frameworkId, executorId, status)
+  if (!executor.generated) sendExitedExecutor(api, frameworkId, executorId, status)
   removeExecutorIfDone(api, framework, executor)
   removeFrameworkIfIdle(api, framework)
 }
 
 export const EXECUTOR_EFFECTS = {
   watchRegistration,
-  stopWatchingRegistration: (api) => api.cancel('executorRegistrationTimeout'),
+  stopWatchingRegistration: (api) => api.cancelTimer('executorRegistrationTimeout'),
   startContainer: (api) => startContainer(api, ownExecutor(api)),
   registered,
   reregistered,
@@ -192,11 +193,11 @@ export const EXECUTOR_EFFECTS = {
   sendQueued,
   beat: sendHeartbeat,
   stopRunning: (api) => {
-    api.cancel('containerUpdate')
-    api.cancel('heartbeat')
+    api.cancelTimer('containerUpdate')
+    api.cancelTimer('heartbeat')
   },
   askToShutDown,
-  stopGrace: (api) => api.cancel('executorShutdownGrace'),
+  stopGrace: (api) => api.cancelTimer('executorShutdownGrace'),
   noteRegistrationTimeout: recordTermination((api) => ({
     state: 'TASK_FAILED',
     reason: 'REASON_EXECUTOR_REGISTRATION_TIMEOUT',
@@ -206,7 +207,7 @@ export const EXECUTOR_EFFECTS = {
   noteFetchCutShort: recordTermination((_api, executor) => interruptedLaunch('fetch', executor)),
   noteStartCutShort: recordTermination((_api, executor) => interruptedLaunch('start', executor)),
   noteReregistrationTimeout: recordTermination((api, executor) => ({
-    state: stateFor(frameworkOf(api, executor).info, 'TASK_GONE'),
+    state: stateOrLost(frameworkOf(api, executor).info, 'TASK_GONE'),
     reason: 'REASON_EXECUTOR_REREGISTRATION_TIMEOUT',
     message: `Executor did not reregister within ${durationText(api.data.spec.flags.executorReregistrationTimeoutMs)}`,
   })),
@@ -223,7 +224,7 @@ export const EXECUTOR_EFFECTS = {
   destroy,
   reap,
   ended: executorTerminated,
-  forgetMachine: (api) => api.remove(api.id),
+  forgetMachine: (api) => api.removeMachine(api.id),
 } satisfies Effects<AgentApi>
 
 export const AGENT_EXECUTOR: Definition = defineComponent<AgentApi>({

@@ -1,7 +1,7 @@
 /** State machine of an executor on its agent. Source: slave.cpp. */
 import { and, assign, not } from 'xstate'
 import type { ContainerStep } from '#model/launchFailures.ts'
-import { chartWith } from '../define.ts'
+import { setupMachine } from '../define.ts'
 import type { EXECUTOR_EFFECTS } from './executorEffects.ts'
 
 export interface ExecutorMachineInput {
@@ -19,7 +19,7 @@ export interface ExecutorMachineInput {
   readonly failing: readonly ContainerStep[]
 }
 
-const executor = chartWith<typeof EXECUTOR_EFFECTS, ExecutorMachineInput>().extend({
+const executor = setupMachine<typeof EXECUTOR_EFFECTS, ExecutorMachineInput>().extend({
   actions: {
     noteFaults: assign({ failing: ({ event }) => event['steps'] as readonly ContainerStep[] }),
   },

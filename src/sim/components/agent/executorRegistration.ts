@@ -6,14 +6,14 @@ import { devolve } from '#model/dialects.ts'
 import type { TaskInfo, TaskStatus } from '#model/messages/objects.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
-import { type AgentApi, type ExecutorEntry, executorOf, phaseOf, liveFramework } from './data.ts'
-import { updateOf } from './statusUpdates.ts'
+import { type AgentApi, type ExecutorEntry, executorOf, executorPhase, liveFramework } from './data.ts'
+import { updateFromStatus } from './statusUpdates.ts'
 
 /** Returns the executor if it may continue: the agent must know it and not be ending it. */
 function findLiveExecutor(api: AgentApi, frameworkId: string, executorId: string): ExecutorEntry | null {
   const executor = executorOf(api.data, frameworkId, executorId)
   if (!executor || !liveFramework(api, frameworkId)) return null
-  const phase = phaseOf(api, executor)
+  const phase = executorPhase(api, executor)
   return phase === 'terminating' || phase === 'terminated' ? null : executor
 }
 
@@ -30,9 +30,9 @@ export function refuseExecutor(api: AgentApi, event: SimEvent): void {
 export function registerExecutor(api: AgentApi, event: Received<'agent', 'RegisterExecutorMessage'>): void {
   const { frameworkId, executorId } = event.body
   const executor = findLiveExecutor(api, frameworkId, executorId)
-  if (!executor || phaseOf(api, executor) !== 'registering') return refuseExecutor(api, event)
+  if (!executor || executorPhase(api, executor) !== 'registering') return refuseExecutor(api, event)
   executor.pid = event.from ?? null
-  api.step(executor.machine, { type: 'registers', from: event.from ?? '', hasWork: hasWork(executor) })
+  api.sendEvent(executor.machine, { type: 'registers', from: event.from ?? '', hasWork: hasWork(executor) })
 }
 
 /**
@@ -42,10 +42,10 @@ export function registerExecutor(api: AgentApi, event: Received<'agent', 'Regist
 export function reregisterExecutor(api: AgentApi, event: Received<'agent', 'ReregisterExecutorMessage'>): void {
   const { frameworkId, executorId, tasks, updates } = event.body
   const executor = findLiveExecutor(api, frameworkId, executorId)
-  const isBack = executor !== null && phaseOf(api, executor) === 'running'
+  const isBack = executor !== null && executorPhase(api, executor) === 'running'
   if (isBack && api.data.spec.flags.executorReregistrationRetryIntervalMs !== null) return
   if (!executor || isBack) return refuseExecutor(api, event)
-  api.step(executor.machine, { type: 'reregisters', from: event.from ?? '', tasks, updates })
+  api.sendEvent(executor.machine, { type: 'reregisters', from: event.from ?? '', tasks, updates })
 }
 
 export function subscribeExecutor(api: AgentApi, event: Received<'agent', 'SUBSCRIBE'>): void {
@@ -53,12 +53,12 @@ export function subscribeExecutor(api: AgentApi, event: Received<'agent', 'SUBSC
   const { frameworkId, executorId } = body
   const tasks = body.unacknowledgedTasks.map((task) => devolve<TaskInfo>(task))
   const updates = body.unacknowledgedUpdates.map(({ status }) =>
-    updateOf(api, frameworkId, executorId, devolve<TaskStatus>(status)),
+    updateFromStatus(api, frameworkId, executorId, devolve<TaskStatus>(status)),
   )
   if (!executorOf(api.data, frameworkId, executorId)) return api.send(event.from ?? '', '400', {})
   const executor = findLiveExecutor(api, frameworkId, executorId)
   if (!executor) return refuseExecutor(api, event)
   executor.pid = event.from ?? null
   const facts = { v1: true, hasWork: hasWork(executor), tasks, updates }
-  api.step(executor.machine, { type: 'registers', from: event.from ?? '', ...facts })
+  api.sendEvent(executor.machine, { type: 'registers', from: event.from ?? '', ...facts })
 }

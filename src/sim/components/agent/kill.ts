@@ -13,20 +13,27 @@ import {
   executorWithTask,
   type FrameworkEntry,
   type Launch,
-  phaseOf,
-  stateFor,
+  executorPhase,
+  stateOrLost,
   liveFramework,
 } from './data.ts'
-import { agentDisk, forgetDisk } from './disk.ts'
+import { agentDisk, clearAgentDisk } from './disk.ts'
 import { removeExecutor, removeFrameworkIfIdle } from './removal.ts'
-import { withDrainReason, makeUpdate, noteState, statusUpdate, storeUpdate, type OwnStatus } from './statusUpdates.ts'
+import {
+  withDrainReason,
+  makeUpdate,
+  recordTaskState,
+  statusUpdate,
+  storeUpdate,
+  type AgentStatusFields,
+} from './statusUpdates.ts'
 import { queuedGroupOf } from './tasks.ts'
 
 const UNDELIVERED = 'Killed before delivery to the executor'
 const GROUP_UNDELIVERED = 'A task within the task group was killed before delivery to the executor'
 
 /** The update that ends a task that was not sent to its executor yet. */
-function killedBeforeDelivery(api: AgentApi, details: Omit<OwnStatus, 'state' | 'reason'>): StatusUpdate {
+function killedBeforeDelivery(api: AgentApi, details: Omit<AgentStatusFields, 'state' | 'reason'>): StatusUpdate {
   return makeUpdate(api, { ...details, state: 'TASK_KILLED', reason: 'REASON_TASK_KILLED_DURING_LAUNCH' })
 }
 
@@ -46,13 +53,13 @@ function killPending(api: AgentApi, framework: FrameworkEntry, launch: Launch): 
   for (const taskId of taskIds) framework.pending.delete(taskId)
   removeFrameworkIfIdle(api, framework)
   for (const update of updates) {
-    noteState(api, info.name, update.status)
+    recordTaskState(api, info.name, update.status)
     storeUpdate(api, update, info.name)
   }
 }
 
 function kill(api: AgentApi, executor: ExecutorEntry, taskId: string, killPolicy: KillPolicy | undefined): void {
-  const phase = phaseOf(api, executor)
+  const phase = executorPhase(api, executor)
   if (phase === 'terminating' || phase === 'terminated') return
   if (phase === 'registering' || executor.queued.has(taskId)) {
     const group = executor.queuedGroups.some(({ tasks }) => tasks.some((task) => task.taskId === taskId))
@@ -63,7 +70,7 @@ function kill(api: AgentApi, executor: ExecutorEntry, taskId: string, killPolicy
       statusUpdate(api, killedBeforeDelivery(api, { frameworkId, executorId, taskId: id, message }), '')
     // An executor that has not registered yet is shut down when it does.
     const isIdle = executor.queued.size === 0 && !executor.everSentTask
-    if (isIdle && phase === 'running') api.step(executor.machine, { type: 'shutdown' })
+    if (isIdle && phase === 'running') api.sendEvent(executor.machine, { type: 'shutdown' })
     return
   }
   const pid = executor.pid ?? ''
@@ -81,7 +88,7 @@ export function killTask(api: AgentApi, event: Received<'agent', 'KillTaskMessag
   if (launch) return killPending(api, framework, launch)
   const executor = executorWithTask(framework, taskId)
   if (executor) return kill(api, executor, taskId, killPolicy)
-  const state = stateFor(framework.info, 'TASK_DROPPED')
+  const state = stateOrLost(framework.info, 'TASK_DROPPED')
   const reason = 'REASON_EXECUTOR_TERMINATED'
   statusUpdate(api, makeUpdate(api, { frameworkId, taskId, state, reason, message: 'Cannot find executor' }), '')
 }
@@ -89,15 +96,15 @@ export function killTask(api: AgentApi, event: Received<'agent', 'KillTaskMessag
 export function shutdownExecutor(api: AgentApi, event: Received<'agent', 'ShutdownExecutorMessage'>): void {
   const { frameworkId = '', executorId = '' } = event.body
   const executor = executorOf(api.data, frameworkId, executorId)
-  if (executor) api.step(executor.machine, { type: 'shutdown' })
+  if (executor) api.sendEvent(executor.machine, { type: 'shutdown' })
 }
 
 function endFramework(api: AgentApi, framework: FrameworkEntry): void {
   if (framework.terminating) return
   framework.terminating = true
   for (const executor of framework.executors.values()) {
-    if (phaseOf(api, executor) === 'terminated') removeExecutor(api, framework, executor)
-    else api.step(executor.machine, { type: 'shutdown' })
+    if (executorPhase(api, executor) === 'terminated') removeExecutor(api, framework, executor)
+    else api.sendEvent(executor.machine, { type: 'shutdown' })
   }
   removeFrameworkIfIdle(api, framework)
 }
@@ -111,7 +118,7 @@ export function shutdownFramework(api: AgentApi, event: Received<'agent', 'Shutd
 /** Shuts down all frameworks. The agent's process ends with the last one. */
 export function shutdown(api: AgentApi): void {
   for (const framework of api.data.frameworks.values()) endFramework(api, framework)
-  if (api.data.frameworks.size === 0) api.step(agentId(api), { type: 'lastFrameworkRemoved' })
+  if (api.data.frameworks.size === 0) api.sendEvent(agentId(api), { type: 'lastFrameworkRemoved' })
 }
 
 /**
@@ -119,12 +126,16 @@ export function shutdown(api: AgentApi): void {
  * finalize.
  */
 export function endAgent(api: AgentApi): void {
-  forgetDisk(api)
+  clearAgentDisk(api)
   api.endProcess(agentId(api))
 }
 
 /** The drain's maximum grace period, if the task has no kill policy or a longer one. Source: slave.cpp, drain. */
-function drainPolicy(api: AgentApi, { graces }: ExecutorEntry, taskId: string): KillPolicy | undefined {
+function drainPolicy(
+  api: AgentApi,
+  { killGracePeriods: graces }: ExecutorEntry,
+  taskId: string,
+): KillPolicy | undefined {
   const gracePeriod = api.data.draining?.maxGracePeriod ?? null
   return gracePeriod === null || (graces.get(taskId) ?? Infinity) <= gracePeriod ? undefined : { gracePeriod }
 }

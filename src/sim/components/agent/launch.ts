@@ -13,22 +13,27 @@ import {
   executorMachine,
   type FrameworkEntry,
   type Launch,
-  phaseOf,
-  stateFor,
+  executorPhase,
+  stateOrLost,
 } from './data.ts'
 import { executorForCommand, machineInput, withApi } from './containers.ts'
 import { checkpointExecutor, checkpointFramework, checkpointTask } from './disk.ts'
-import { tellExecutorExited } from './registration.ts'
+import { sendExitedExecutor } from './registration.ts'
 import { removeFrameworkIfIdle } from './removal.ts'
-import { isKnownHere } from './reservations.ts'
+import { hasReservedResources } from './reservations.ts'
 import { unscheduleRemoval } from './sandboxes.ts'
-import { makeUpdate, noteState, statusUpdate, type OwnStatus } from './statusUpdates.ts'
+import { makeUpdate, recordTaskState, statusUpdate, type AgentStatusFields } from './statusUpdates.ts'
 import { isKnownTask } from './tasks.ts'
 
 /** Time for authorization and for keeping old sandboxes. Simplified: always granted, after 1 ms. */
 const AUTHORIZATION_MS = 1
 
-export function frameworkFor(api: AgentApi, frameworkId: string, info: FrameworkInfo, pid: string): FrameworkEntry {
+export function getOrAddFramework(
+  api: AgentApi,
+  frameworkId: string,
+  info: FrameworkInfo,
+  pid: string,
+): FrameworkEntry {
   const known = api.data.frameworks.get(frameworkId)
   if (known) return known
   const entry: FrameworkEntry = {
@@ -50,15 +55,15 @@ type RunMessage = Received<'agent', 'RunTaskMessage' | 'RunTaskGroupMessage'>
 function run(api: AgentApi, { frameworkId, framework: info, pid }: RunMessage['body'], launch: Launch): void {
   const [first] = launch.tasks
   if (!first || first.slaveId !== api.data.info.id) return
-  const framework = frameworkFor(api, frameworkId, info, pid ?? '')
+  const framework = getOrAddFramework(api, frameworkId, info, pid ?? '')
   if (framework.terminating || launch.tasks.some(({ taskId }) => isKnownTask(framework, taskId))) return
   for (const { taskId } of launch.tasks) {
     framework.pending.set(taskId, launch)
-    noteState(api, framework.info.name, { taskId, state: 'TASK_STAGING' })
+    recordTaskState(api, framework.info.name, { taskId, state: 'TASK_STAGING' })
   }
   api.data.authorizing.push({ frameworkId, launch })
-  if (api.dueAt('launchAuthorization') === null)
-    api.arm('launchAuthorization', AUTHORIZATION_MS, { type: 'launchAuthorization' })
+  if (api.timerDueAt('launchAuthorization') === null)
+    api.startTimer('launchAuthorization', AUTHORIZATION_MS, { type: 'launchAuthorization' })
 }
 
 export function runTask(api: AgentApi, event: Received<'agent', 'RunTaskMessage'>): void {
@@ -100,15 +105,15 @@ function abandon(api: AgentApi, framework: FrameworkEntry, launch: Launch): void
  * executors the master does not know.
  */
 function tellNotLaunched(api: AgentApi, frameworkId: string, { launchExecutor, executor }: Launch): void {
-  if (launchExecutor === true) tellExecutorExited(api, frameworkId, executor.executorId, -1)
+  if (launchExecutor === true) sendExitedExecutor(api, frameworkId, executor.executorId, -1)
 }
 
-type DropCause = Pick<OwnStatus, 'reason' | 'message' | 'executorId'>
+type DropCause = Pick<AgentStatusFields, 'reason' | 'message' | 'executorId'>
 
 function reportDropped(api: AgentApi, framework: FrameworkEntry, { tasks }: Launch, why: DropCause): void {
-  const state = stateFor(framework.info, 'TASK_DROPPED')
+  const state = stateOrLost(framework.info, 'TASK_DROPPED')
   for (const { taskId } of tasks) {
-    noteState(api, framework.info.name, { taskId, state, reason: why.reason })
+    recordTaskState(api, framework.info.name, { taskId, state, reason: why.reason })
     statusUpdate(api, makeUpdate(api, { frameworkId: framework.id, taskId, state, ...why }), '')
   }
 }
@@ -118,7 +123,7 @@ function queueOrDrop(api: AgentApi, framework: FrameworkEntry, launch: Launch): 
   const { generated, launchExecutor } = launch
   const { executorId } = launch.executor
   const executor = framework.executors.get(executorId)
-  const phase = executor ? phaseOf(api, executor) : null
+  const phase = executor ? executorPhase(api, executor) : null
   const drop = (reason: string, message: string) =>
     reportDropped(api, framework, launch, { reason, message, executorId })
   const unknown = unknownResources(api, launch, executor)
@@ -133,8 +138,8 @@ function queueOrDrop(api: AgentApi, framework: FrameworkEntry, launch: Launch): 
   } else if (launchExecutor === true && executor) {
     drop('REASON_EXECUTOR_TERMINATED', 'Master wants to launch executor, but one already exists')
     // The existing one has either ended with unacknowledged updates, or is unknown to the master.
-    if (phaseOf(api, executor) === 'terminated') tellNotLaunched(api, framework.id, launch)
-    else api.step(executor.machine, { type: 'shutdown' })
+    if (executorPhase(api, executor) === 'terminated') tellNotLaunched(api, framework.id, launch)
+    else api.sendEvent(executor.machine, { type: 'shutdown' })
   } else if (launchExecutor === false && !executor) {
     drop('REASON_EXECUTOR_TERMINATED', 'No executor is expected to launch and there is none running')
   } else if (phase === 'terminating' || phase === 'terminated') {
@@ -153,9 +158,9 @@ function unknownResources(
   running: ExecutorEntry | undefined,
 ): string | null {
   const used = tasks.map(({ resources }) => resources)
-  if (!isKnownHere(api, used))
+  if (!hasReservedResources(api, used))
     return 'The checkpointed resources being used by the task or task group are unknown to the agent'
-  return running || isKnownHere(api, [...used, executor.resources])
+  return running || hasReservedResources(api, [...used, executor.resources])
     ? null
     : 'The checkpointed resources being used by the executor are unknown to the agent'
 }
@@ -164,11 +169,11 @@ function queue(api: AgentApi, framework: FrameworkEntry, launch: Launch, known: 
   const executor = known ?? addExecutor(api, framework, launch.executor, launch.generated)
   for (const task of launch.tasks) {
     executor.queued.set(task.taskId, task)
-    if (task.killPolicy) executor.graces.set(task.taskId, task.killPolicy.gracePeriod)
+    if (task.killPolicy) executor.killGracePeriods.set(task.taskId, task.killPolicy.gracePeriod)
     checkpointTask(api, executor, task)
   }
   if (launch.group) executor.queuedGroups.push(launch.group)
-  if (known) api.step(known.machine, { type: 'queued' })
+  if (known) api.sendEvent(known.machine, { type: 'queued' })
   else api.spawn('agent/executor', executor.machine, machineInput(api, executor))
 }
 
@@ -178,7 +183,7 @@ function queue(api: AgentApi, framework: FrameworkEntry, launch: Launch, known: 
  */
 function executorKey(api: AgentApi, framework: FrameworkEntry, executorId: string): string {
   const agent = agentId(api)
-  const taken = api.has(executorMachine(executorId, agent)) || api.isUp(driverId(executorId, agent))
+  const taken = api.hasMachine(executorMachine(executorId, agent)) || api.isUp(driverId(executorId, agent))
   return taken ? `${executorId}~${framework.info.name}` : executorId
 }
 

@@ -1,6 +1,6 @@
 /** Actions that make launches fail: all launches of an app or on an agent, or the one launch of a task. */
 import { refuse } from '#model/errors/refusal.ts'
-import { covers, launchFaultsAt } from '#model/launchFaults.ts'
+import { scopeIncludes, launchFaultsAt } from '#model/launchFaults.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
 import { failingSteps } from './launchFailures.ts'
@@ -20,15 +20,15 @@ function updateLaunches(api: ActionApi): void {
     const step = STEPS[api.stateOf(machine) ?? '']
     if (step === undefined) continue
     const { steps } = failingSteps(api, agent, executor)
-    api.step(machine, steps.some((one) => one === step) ? { type: 'stepFailed', step } : { type: 'faults', steps })
+    api.sendEvent(machine, steps.some((one) => one === step) ? { type: 'stepFailed', step } : { type: 'faults', steps })
   }
 }
 
 export const LAUNCH_ACTIONS: ActionTable<'failLaunches' | 'repairLaunches'> = {
-  failLaunches: { possible: () => null, perform: updateLaunches },
+  failLaunches: { whyNot: () => null, perform: updateLaunches },
   repairLaunches: {
-    possible: (api, action) =>
-      launchFaultsAt(api.scenario.actions, api.now, action).some((fault) => covers(action, fault))
+    whyNot: (api, action) =>
+      launchFaultsAt(api.scenario.actions, api.now, action).some((fault) => scopeIncludes(action, fault))
         ? null
         : refuse('noLaunchFault'),
     perform: updateLaunches,
@@ -47,13 +47,13 @@ type FailTask = ActionDefinition<ActionOf<'failTask'>>
 /** Extends `failTask` to a task whose container is being launched: the current step fails. */
 export function orFailLaunch(running: FailTask): FailTask {
   return {
-    possible: (api, action) => {
-      const problem = running.possible(api, action)
+    whyNot: (api, action) => {
+      const problem = running.whyNot(api, action)
       return problem !== null && failureOf(api, action.task) === null ? problem : null
     },
     perform: (api, action) => {
-      const failure = running.possible(api, action) === null ? null : failureOf(api, action.task)
-      if (failure) api.step(failure.machine, failure.event)
+      const failure = running.whyNot(api, action) === null ? null : failureOf(api, action.task)
+      if (failure) api.sendEvent(failure.machine, failure.event)
       else running.perform(api, action)
     },
   }

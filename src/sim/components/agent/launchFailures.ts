@@ -9,13 +9,13 @@ import type { CommandInfo } from '#model/messages/objects.ts'
 import type { ActionApi } from '../../kernel/definition.ts'
 import type { ExecutorEntry, Termination } from './data.ts'
 
-export type Now = Pick<ActionApi, 'scenario' | 'now'>
+export type ScenarioClock = Pick<ActionApi, 'scenario' | 'now'>
 
 /**
  * The steps that fail if this command is launched now, because of its `MESOSCOPE_*` variables or a `failLaunches`
  * action.
  */
-export function failuresNow({ scenario, now }: Now, agent: string, command: CommandInfo | undefined) {
+export function injectedFailures({ scenario, now }: ScenarioClock, agent: string, command: CommandInfo | undefined) {
   return failuresOfLaunch(launchFaultsAt(scenario.actions, now), agent, command?.environment)
 }
 
@@ -25,8 +25,8 @@ export interface FailingSteps {
 }
 
 /** Steps that fail for an executor and the tasks that wait for it. */
-export function failingSteps(api: Now, agent: string, { info, queued }: ExecutorEntry): FailingSteps {
-  const all = [info, ...queued.values()].map(({ command }) => failuresNow(api, agent, command))
+export function failingSteps(api: ScenarioClock, agent: string, { info, queued }: ExecutorEntry): FailingSteps {
+  const all = [info, ...queued.values()].map(({ command }) => injectedFailures(api, agent, command))
   return {
     steps: [...new Set(all.flatMap(({ steps }) => steps))],
     isImageBroken: all.some(({ isImageBroken }) => isImageBroken),

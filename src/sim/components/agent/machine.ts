@@ -3,7 +3,7 @@ import { isMessage } from '../../kernel/handlers.ts'
 import { assign } from 'xstate'
 import type { AgentSpec } from '#model/scenario/types.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
-import { chartWith } from '../define.ts'
+import { setupMachine } from '../define.ts'
 import { MASTER } from '../detector.ts'
 import type { AGENT_EFFECTS } from './agent.ts'
 
@@ -19,7 +19,7 @@ function slaveIdOf(event: SimEvent): string | null {
   return isRegistered ? event.body.slaveId : null
 }
 
-const agent = chartWith<typeof AGENT_EFFECTS, AgentContext, AgentSpec>().extend({
+const agent = setupMachine<typeof AGENT_EFFECTS, AgentContext, AgentSpec>().extend({
   actions: {
     noteId: assign({ slaveId: ({ event }) => slaveIdOf(event) }),
     noteRecovered: assign({ slaveId: ({ event }) => (event['slaveId'] as string | null | undefined) ?? null }),

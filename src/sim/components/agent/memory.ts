@@ -31,11 +31,12 @@ export function watchMemory(api: AgentApi, executor: ExecutorEntry, task: TaskIn
   if (executor.info.container?.type === 'DOCKER' || hasOwnCgroup(task.container)) return
   const ms = memoryKillMs(api, agentId(api), task, sharedMb(executor, task))
   const timer = `memoryGrowth ${task.taskId}`
-  if (ms !== null && api.dueAt(timer) === null) api.arm(timer, ms, { type: 'memoryGrowth', taskId: task.taskId })
+  if (ms !== null && api.timerDueAt(timer) === null)
+    api.startTimer(timer, ms, { type: 'memoryGrowth', taskId: task.taskId })
 }
 
 export function memoryGrown(api: AgentApi, { taskId }: SimEvent): void {
-  if (ownExecutor(api).launched.has(taskId as string)) api.step(api.id, { type: 'memoryLimit' })
+  if (ownExecutor(api).launched.has(taskId as string)) api.sendEvent(api.id, { type: 'memoryLimit' })
 }
 
 /** Executor of a task, from the data of the task's agent; undefined if that agent is down. */
@@ -46,15 +47,16 @@ const executorOfTask = (api: ActionApi, task: string) => findExecutor(api, ({ la
  * container the kernel kills the task, and its executor receives the exit status.
  */
 export const exceedMemory: ActionDefinition<ActionOf<'exceedMemory'>> = {
-  possible: (api, { task }) => {
+  whyNot: (api, { task }) => {
     if (api.stateOf(`task:${task}`) !== 'running') return refuse('taskNotRunning', { task })
     const owner = executorOfTask(api, task)
     return owner && api.stateOf(owner.machine) === 'running' ? null : refuse('containerNotWatched', { task })
   },
   perform: (api, { task }) => {
     const owner = executorOfTask(api, task)
-    if (owner?.info.container?.type === 'DOCKER') api.step(`task:${task}`, { type: 'end', exitCode: KILLED_STATUS })
-    else if (hasOwnCgroup(owner?.info.container)) api.step(`task:${task}`, { type: 'memoryLimit' })
-    else if (owner) api.step(owner.machine, { type: 'memoryLimit' })
+    if (owner?.info.container?.type === 'DOCKER')
+      api.sendEvent(`task:${task}`, { type: 'end', exitCode: KILLED_STATUS })
+    else if (hasOwnCgroup(owner?.info.container)) api.sendEvent(`task:${task}`, { type: 'memoryLimit' })
+    else if (owner) api.sendEvent(owner.machine, { type: 'memoryLimit' })
   },
 }

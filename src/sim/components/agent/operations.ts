@@ -14,7 +14,7 @@ import { RETRY_MAX_MS, RETRY_MIN_MS } from './updatesData.ts'
 const timerOf = (operation: string): string => `operationRetry ${operation}`
 
 /** Reports an operation as finished. The resources are changed already, so it cannot fail any more. */
-export function tellFinished(
+export function sendOperationFinished(
   api: AgentApi,
   { frameworkId, operationUuid }: MessageBodies['ApplyOperationMessage'],
 ): void {
@@ -32,7 +32,7 @@ function forward(api: AgentApi, operation: string, retryMs: number): void {
   const body = agentDisk(api).operations[operation]
   if (!body) return
   api.send(MASTER, 'UpdateOperationStatusMessage', body)
-  api.arm(timerOf(operation), retryMs, { type: 'operationRetry', operation, retryMs })
+  api.startTimer(timerOf(operation), retryMs, { type: 'operationRetry', operation, retryMs })
 }
 
 function operationRetry(api: AgentApi, event: SimEvent): void {
@@ -41,7 +41,7 @@ function operationRetry(api: AgentApi, event: SimEvent): void {
 }
 
 export function pauseOperations(api: AgentApi): void {
-  for (const operation of Object.keys(agentDisk(api).operations)) api.cancel(timerOf(operation))
+  for (const operation of Object.keys(agentDisk(api).operations)) api.cancelTimer(timerOf(operation))
 }
 
 export function resumeOperations(api: AgentApi): void {
@@ -51,7 +51,7 @@ export function resumeOperations(api: AgentApi): void {
 function acknowledgeOperation(api: AgentApi, event: Received<'agent', 'AcknowledgeOperationStatusMessage'>): void {
   const { operationUuid } = event.body
   delete agentDisk(api).operations[operationUuid]
-  api.cancel(timerOf(operationUuid))
+  api.cancelTimer(timerOf(operationUuid))
   endDrainIfDone(api)
 }
 

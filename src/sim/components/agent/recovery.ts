@@ -5,11 +5,11 @@ import type { SeenStatus, Task, TaskInfo } from '#model/messages/objects.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import { type AgentApi, agentId, containerProcess, ExecutorEntry, executorsOf, type FrameworkEntry } from './data.ts'
-import { withStatus } from '../seenStatuses.ts'
+import { appendBriefStatus } from '../seenStatuses.ts'
 import { drainAll } from './kill.ts'
 import { agentDisk, forgetIdentity, type ExecutorFile, type FrameworkFile } from './disk.ts'
 import type { ExecutorMachineInput } from './executorMachine.ts'
-import { ranBefore, resume } from './resumed.ts'
+import { startsAsRegistered, restoreInitialTasks } from './initialTasks.ts'
 import { recoverSandboxes } from './sandboxes.ts'
 import { taskRecord } from './tasks.ts'
 import { streamFiles, streamKey } from './updatesData.ts'
@@ -22,7 +22,7 @@ function recoveredTask(api: AgentApi, executor: ExecutorEntry, info: TaskInfo): 
   const file = streamFiles(api.disk)[streamKey(executor.frameworkId, info.taskId)]
   let statuses: readonly SeenStatus[] = []
   for (const record of file?.records ?? [])
-    if (record.type === 'UPDATE') statuses = withStatus(statuses, record.update.status)
+    if (record.type === 'UPDATE') statuses = appendBriefStatus(statuses, record.update.status)
   const task = taskRecord(executor, info, statuses.at(-1)?.state ?? 'TASK_STAGING')
   return statuses.length === 0 ? task : { ...task, statuses }
 }
@@ -30,13 +30,13 @@ function recoveredTask(api: AgentApi, executor: ExecutorEntry, info: TaskInfo): 
 function recoveredExecutor(api: AgentApi, framework: FrameworkEntry, file: ExecutorFile): ExecutorEntry {
   const executor = new ExecutorEntry(agentId(api), framework, file)
   executor.pid = file.pid
-  executor.heard = file.heard
-  executor.everSentTask = file.heard
+  executor.hasSentUpdate = file.hasSentUpdate
+  executor.everSentTask = file.hasSentUpdate
   for (const taskInfo of Object.values(file.tasks)) {
     const task = recoveredTask(api, executor, taskInfo)
     const bucket = isTerminal(task.state) ? executor.terminated : executor.launched
     bucket.set(task.taskId, task)
-    if (taskInfo.killPolicy) executor.graces.set(task.taskId, taskInfo.killPolicy.gracePeriod)
+    if (taskInfo.killPolicy) executor.killGracePeriods.set(task.taskId, taskInfo.killPolicy.gracePeriod)
   }
   return executor
 }
@@ -85,9 +85,9 @@ function startAnew(api: AgentApi): void {
 /** Reads the disk. Without frameworks to recover, the agent continues at once. */
 export function recover(api: AgentApi): void {
   startAnew(api)
-  if (ranBefore(api)) {
-    resume(api)
-    api.step(api.id, { type: 'recovered', slaveId: api.data.info.id })
+  if (startsAsRegistered(api)) {
+    restoreInitialTasks(api)
+    api.sendEvent(api.id, { type: 'recovered', slaveId: api.data.info.id })
     return
   }
   const { slaveId, draining, frameworks, images } = agentDisk(api)
@@ -98,8 +98,8 @@ export function recover(api: AgentApi): void {
   for (const file of Object.values(frameworks)) recoverFramework(api, file)
   destroyOrphans(api)
   recoverSandboxes(api)
-  if (data.frameworks.size === 0) api.step(api.id, { type: 'recovered', slaveId })
-  else api.arm('containerRecovery', CONTAINER_RECOVERY_MS, { type: 'containersRecovered', slaveId })
+  if (data.frameworks.size === 0) api.sendEvent(api.id, { type: 'recovered', slaveId })
+  else api.startTimer('containerRecovery', CONTAINER_RECOVERY_MS, { type: 'containersRecovered', slaveId })
 }
 
 /**
@@ -123,34 +123,34 @@ function reconnect(api: AgentApi, executor: ExecutorEntry): void {
  */
 export function reconnectExecutors(api: AgentApi): void {
   const { executorReregistrationTimeoutMs: timeout, executorReregistrationRetryIntervalMs: retry } = api.data.spec.flags
-  api.arm('executorReregistrationTimeout', timeout, { type: 'executorReregistrationTimeout' })
-  if (retry !== null) api.arm('executorReregistrationRetry', retry, { type: 'executorReregistrationRetry' })
+  api.startTimer('executorReregistrationTimeout', timeout, { type: 'executorReregistrationTimeout' })
+  if (retry !== null) api.startTimer('executorReregistrationRetry', retry, { type: 'executorReregistrationRetry' })
   for (const executor of executorsOf(api.data)) {
     if (api.isUp(executor.driver)) {
       api.link(executor.driver)
       reconnect(api, executor)
     } else {
       if (api.data.spec.rebooted === true) executor.termination = UNKNOWN_CONTAINER
-      api.step(executor.machine, { type: 'containerEnded' })
+      api.sendEvent(executor.machine, { type: 'containerEnded' })
     }
   }
 }
 
 export function reconnectAgain(api: AgentApi): void {
   const retry = api.data.spec.flags.executorReregistrationRetryIntervalMs
-  if (retry !== null) api.arm('executorReregistrationRetry', retry, { type: 'executorReregistrationRetry' })
+  if (retry !== null) api.startTimer('executorReregistrationRetry', retry, { type: 'executorReregistrationRetry' })
   for (const executor of executorsOf(api.data))
     if (api.stateOf(executor.machine) === 'registering.returning') reconnect(api, executor)
 }
 
 /** Kills executors that have not re-registered in time. Source: slave.cpp, reregisterExecutorTimeout. */
 export function dropUnreturned(api: AgentApi): void {
-  for (const executor of executorsOf(api.data)) api.step(executor.machine, { type: 'notReturned' })
+  for (const executor of executorsOf(api.data)) api.sendEvent(executor.machine, { type: 'notReturned' })
   if (api.data.draining) drainAll(api)
 }
 
 /** Called when the link to an executor's driver breaks. The end of its container is detected a moment later. */
 export function executorExited(api: AgentApi, event: SimEvent): void {
   for (const executor of executorsOf(api.data))
-    if (executor.driver === event.peer) api.step(executor.machine, { type: 'exited' })
+    if (executor.driver === event.peer) api.sendEvent(executor.machine, { type: 'exited' })
 }

@@ -5,11 +5,11 @@ import type { ExecutorInfo, FrameworkInfo, Task } from '#model/messages/objects.
 import type { Received } from '../../kernel/handlers.ts'
 import { MASTER } from '../detector.ts'
 import { agentDisk } from './disk.ts'
-import { type AgentApi, agentId, executorsOf, phaseOf, stateFor } from './data.ts'
+import { type AgentApi, agentId, executorsOf, executorPhase, stateOrLost } from './data.ts'
 import { makeUpdate, storeUpdate } from './statusUpdates.ts'
 import { pauseOperations, resumeOperations } from './operations.ts'
 import { isKnownTask, taskRecord } from './tasks.ts'
-import { checkpointed } from './reservations.ts'
+import { checkpointedField } from './reservations.ts'
 
 /** REGISTER_RETRY_INTERVAL_MAX. Source: slave/constants.hpp. */
 const BACKOFF_CAP_MS = 60_000
@@ -41,7 +41,7 @@ export function resumeUpdates(api: AgentApi): void {
 }
 
 export function linkMaster(api: AgentApi): void {
-  api.cancel('zkSessionTimeout')
+  api.cancelTimer('zkSessionTimeout')
   api.link(MASTER)
 }
 
@@ -54,7 +54,7 @@ const REPEAT_MS = 1000
 export function waitToRegister(api: AgentApi): void {
   const factor = api.data.spec.flags.registrationBackoffFactorMs
   api.data.backoffMs = (factor > 0 ? factor : REPEAT_MS) * 2
-  api.arm('registrationBackoff', nextInt(api.rng, 0, factor), { type: 'registrationBackoff' })
+  api.startTimer('registrationBackoff', nextInt(api.rng, 0, factor), { type: 'registrationBackoff' })
 }
 
 /**
@@ -66,11 +66,11 @@ export function register(api: AgentApi): void {
       slave: api.data.info,
       version: VERSION,
       agentCapabilities: CAPABILITIES,
-      ...checkpointed(api),
+      ...checkpointedField(api),
     })
   } else api.send(MASTER, 'ReregisterSlaveMessage', reregistration(api))
   const bound = Math.min(api.data.backoffMs, BACKOFF_CAP_MS)
-  api.arm('registrationBackoff', nextInt(api.rng, 0, bound), { type: 'registrationBackoff' })
+  api.startTimer('registrationBackoff', nextInt(api.rng, 0, bound), { type: 'registrationBackoff' })
   api.data.backoffMs = bound * 2
 }
 
@@ -93,10 +93,10 @@ function reregistration(api: AgentApi): MessageBodies['ReregisterSlaveMessage'] 
   for (const executor of executorsOf(api.data)) {
     tasks.push(...executor.launched.values(), ...executor.terminated.values())
     for (const task of executor.queued.values()) tasks.push(taskRecord(executor, task, 'TASK_STAGING'))
-    if (!executor.generated && phaseOf(api, executor) !== 'terminated') executorInfos.push(executor.info)
+    if (!executor.generated && executorPhase(api, executor) !== 'terminated') executorInfos.push(executor.info)
   }
   const fixedFields = { version: VERSION, agentCapabilities: CAPABILITIES, completedFrameworks: [] }
-  return { slave: info, tasks, executorInfos, frameworks: frameworkInfos, ...fixedFields, ...checkpointed(api) }
+  return { slave: info, tasks, executorInfos, frameworks: frameworkInfos, ...fixedFields, ...checkpointedField(api) }
 }
 
 export function checkpointId(api: AgentApi, event: Received<'agent', 'SlaveRegisteredMessage'>): void {
@@ -109,7 +109,7 @@ export function checkpointId(api: AgentApi, event: Received<'agent', 'SlaveRegis
  * Sends UpdateSlaveMessage after each registration. The simulated agent has no resource providers and no
  * oversubscription.
  */
-export function tellTotals(
+export function sendUpdateSlave(
   api: AgentApi,
   event: Received<'agent', 'SlaveRegisteredMessage' | 'SlaveReregisteredMessage'>,
 ): void {
@@ -126,7 +126,7 @@ export function reconcileTasks(api: AgentApi, event: Received<'agent', 'SlaveRer
   for (const { frameworkId, taskIds, framework: frameworkInfo } of reconciliations) {
     const framework = api.data.frameworks.get(frameworkId)
     const info = framework?.info ?? frameworkInfo
-    const state = info ? stateFor(info, 'TASK_DROPPED') : 'TASK_LOST'
+    const state = info ? stateOrLost(info, 'TASK_DROPPED') : 'TASK_LOST'
     for (const taskId of taskIds) {
       if (framework && isKnownTask(framework, taskId)) continue
       const message = 'Reconciliation: task unknown to the agent'
@@ -141,7 +141,7 @@ export function reconcileTasks(api: AgentApi, event: Received<'agent', 'SlaveRer
  * ping, pingTimeout.
  */
 export function watchMaster(api: AgentApi): void {
-  api.arm('pingWatchdog', api.data.pingTimeoutMs, { type: 'pingWatchdog' }, { periodic: true })
+  api.startTimer('pingWatchdog', api.data.pingTimeoutMs, { type: 'pingWatchdog' }, { periodic: true })
 }
 
 /**
@@ -155,7 +155,7 @@ export function unregister(api: AgentApi): void {
  * Notifies the master of an executor that ended, or that was expected and never started. The message is sent once, and
  * lost if there is no master. `status` is a wait status. Source: slave.cpp, sendExitedExecutorMessage.
  */
-export function tellExecutorExited(api: AgentApi, frameworkId: string, executorId: string, status: number): void {
+export function sendExitedExecutor(api: AgentApi, frameworkId: string, executorId: string, status: number): void {
   const state = api.stateOf(agentId(api)) ?? ''
   if (state.startsWith('recovering') || state === 'disconnected.noMaster') return
   const slaveId = api.data.info.id ?? ''

@@ -2,13 +2,13 @@
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { MASTER } from '../detector.ts'
-import { type AgentApi, executorOf, phaseOf, liveFramework } from './data.ts'
+import { type AgentApi, executorOf, executorPhase, liveFramework } from './data.ts'
 import { checkpointFramework } from './disk.ts'
 
 export function relayToExecutor(api: AgentApi, event: Received<'agent', 'FrameworkToExecutorMessage'>): void {
   const body = event.body
   const executor = executorOf(api.data, body.frameworkId, body.executorId)
-  if (!executor || executor.pid === null || phaseOf(api, executor) !== 'running') return
+  if (!executor || executor.pid === null || executorPhase(api, executor) !== 'running') return
   if (executor.info.api === 'v1') api.send(executor.pid, 'MESSAGE', { data: body.data })
   else api.send(executor.pid, 'FrameworkToExecutorMessage', body)
 }

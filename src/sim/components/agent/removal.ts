@@ -1,7 +1,7 @@
 /** Removes executors and frameworks from an agent's data. Source: slave.cpp, removeExecutor, removeFramework. */
-import { type AgentApi, agentId, type ExecutorEntry, type FrameworkEntry, phaseOf } from './data.ts'
+import { type AgentApi, agentId, type ExecutorEntry, type FrameworkEntry, executorPhase } from './data.ts'
 import { agentDisk, forgetExecutor, forgetFramework } from './disk.ts'
-import { leaveSandbox } from './sandboxes.ts'
+import { scheduleSandboxGc } from './sandboxes.ts'
 import { hasIncompleteTasks } from './tasks.ts'
 
 export function isTerminating(api: AgentApi): boolean {
@@ -11,15 +11,15 @@ export function isTerminating(api: AgentApi): boolean {
 export function removeExecutor(api: AgentApi, framework: FrameworkEntry, executor: ExecutorEntry): void {
   framework.executors.delete(executor.executorId)
   forgetExecutor(api, executor)
-  leaveSandbox(api, executor)
-  api.step(executor.machine, { type: 'removed' })
+  scheduleSandboxGc(api, executor)
+  api.sendEvent(executor.machine, { type: 'removed' })
 }
 
 /**
  * Removes an ended executor if all updates of its tasks are acknowledged, or if its framework or the agent is ending.
  */
 export function removeExecutorIfDone(api: AgentApi, framework: FrameworkEntry, executor: ExecutorEntry): void {
-  if (phaseOf(api, executor) !== 'terminated') return
+  if (executorPhase(api, executor) !== 'terminated') return
   if (framework.terminating || isTerminating(api) || !hasIncompleteTasks(executor))
     removeExecutor(api, framework, executor)
 }
@@ -30,7 +30,7 @@ export function removeFrameworkIfIdle(api: AgentApi, framework: FrameworkEntry):
   if (framework.pending.size > 0 || framework.executors.size > 0 || !frameworks.delete(framework.id)) return
   forgetFramework(api, framework.id)
   if (frameworks.size === 0 && isTerminating(api)) {
-    api.step(agentId(api), { type: 'lastFrameworkRemoved' })
+    api.sendEvent(agentId(api), { type: 'lastFrameworkRemoved' })
     return
   }
   api.send(`updates:${agentId(api)}`, 'cleanup', { frameworkId: framework.id })

@@ -4,23 +4,23 @@
  */
 import { type Resources, containsResources, normalise } from '#model/resources.ts'
 import type { Received } from '../../kernel/handlers.ts'
-import { bothSides, checkpointedAfter } from '../operations.ts'
-import { resourceText, resourcesIn, withReserved } from '../resourceText.ts'
+import { beforeAndAfter, checkpointedAfter } from '../operations.ts'
+import { resourceText, toResources, withReserved } from '../resourceText.ts'
 import { type AgentApi, executorsOf } from './data.ts'
 import { agentDisk } from './disk.ts'
-import { tellFinished } from './operations.ts'
+import { sendOperationFinished } from './operations.ts'
 
 export function applyOperation(api: AgentApi, event: Received<'agent', 'ApplyOperationMessage'>): void {
   const { operationInfo: operation } = event.body
   if (operation.type === 'LAUNCH' || operation.type === 'LAUNCH_GROUP') return
   const disk = agentDisk(api)
-  const reserved = checkpointedAfter(resourcesIn(disk.reserved), bothSides(operation))
+  const reserved = checkpointedAfter(toResources(disk.reserved), beforeAndAfter(operation))
   if (coversTasks(api, reserved)) disk.reserved = resourceText(reserved)
-  tellFinished(api, event.body)
+  sendOperationFinished(api, event.body)
 }
 
 /** The checkpointed resources for a registration, omitted if there are none. */
-export function checkpointed(api: AgentApi): { readonly checkpointedResources?: string } {
+export function checkpointedField(api: AgentApi): { readonly checkpointedResources?: string } {
   const { reserved } = agentDisk(api)
   return reserved === '' ? {} : { checkpointedResources: reserved }
 }
@@ -29,9 +29,9 @@ export function checkpointed(api: AgentApi): { readonly checkpointedResources?: 
  * Whether the agent has the reserved resources that a launch needs, in addition to those in use. If it has not, a
  * reservation never arrived.
  */
-export function isKnownHere(api: AgentApi, resources: readonly string[]): boolean {
+export function hasReservedResources(api: AgentApi, resources: readonly string[]): boolean {
   const wanted = reservedIn(resources)
-  return wanted.length === 0 || coversTasks(api, resourcesIn(agentDisk(api).reserved), wanted)
+  return wanted.length === 0 || coversTasks(api, toResources(agentDisk(api).reserved), wanted)
 }
 
 /**
@@ -39,12 +39,12 @@ export function isKnownHere(api: AgentApi, resources: readonly string[]): boolea
  * reservation that never arrived; the agent then keeps those that its tasks use.
  */
 function coversTasks(api: AgentApi, reserved: Resources, more: Resources = []): boolean {
-  const known = withReserved(resourcesIn(api.data.info.resources), reserved)
+  const known = withReserved(toResources(api.data.info.resources), reserved)
   return containsResources(known, normalise([...more, ...reservedIn(inUse(api))]))
 }
 
 function reservedIn(resources: readonly string[]): Resources {
-  return resources.flatMap((text) => resourcesIn(text).filter(({ role }) => role !== '*'))
+  return resources.flatMap((text) => toResources(text).filter(({ role }) => role !== '*'))
 }
 
 function inUse({ data }: AgentApi): readonly string[] {

@@ -13,18 +13,18 @@ const timerOf = (key: string): string => `gcDelay ${key}`
 
 function arm(api: AgentApi, key: string, due: number): void {
   agentDisk(api).sandboxes[key] = due
-  api.step(api.data.spec.id, { type: 'sandboxLeft', key, delayMs: Math.max(0, due - api.now) })
+  api.sendEvent(api.data.spec.id, { type: 'sandboxLeft', key, delayMs: Math.max(0, due - api.now) })
 }
 
 /** Schedules the removal of a removed executor's sandbox. */
-export function leaveSandbox(api: AgentApi, { key }: ExecutorEntry): void {
+export function scheduleSandboxGc(api: AgentApi, { key }: ExecutorEntry): void {
   arm(api, key, api.now + api.data.spec.flags.gcDelayMs)
 }
 
 /** Arms the timer on the agent's own machine, whichever machine requested it. */
 export function scheduleRemoval(api: AgentApi, event: SimEvent): void {
   const key = event['key'] as string
-  api.arm(timerOf(key), event['delayMs'] as number, { type: 'gcDelay', key }, HOUSEKEEPING)
+  api.startTimer(timerOf(key), event['delayMs'] as number, { type: 'gcDelay', key }, HOUSEKEEPING)
 }
 
 /** Keeps the sandbox of a new executor with the same key. */
@@ -32,7 +32,7 @@ export function unscheduleRemoval(api: AgentApi, key: string): void {
   const { sandboxes } = agentDisk(api)
   if (sandboxes[key] === undefined) return
   delete sandboxes[key]
-  api.cancel(timerOf(key))
+  api.cancelTimer(timerOf(key))
 }
 
 export function removeSandbox(api: AgentApi, event: SimEvent): void {
@@ -45,7 +45,7 @@ export function watchDisk(api: AgentApi): void {
   const { sandboxes } = agentDisk(api)
   for (const [key, due] of Object.entries(sandboxes))
     if (due - api.now <= gcDelayMs * gcDiskHeadroom) unscheduleRemoval(api, key)
-  api.arm('diskWatchInterval', diskWatchIntervalMs, { type: 'diskWatchInterval' }, HOUSEKEEPING)
+  api.startTimer('diskWatchInterval', diskWatchIntervalMs, { type: 'diskWatchInterval' }, HOUSEKEEPING)
 }
 
 /** Schedules the removals again after a restart of the agent. */

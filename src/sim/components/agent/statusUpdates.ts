@@ -17,14 +17,14 @@ import {
   isPartitionAware,
   liveFramework,
 } from './data.ts'
-import { checkpointHeard, forgetTask } from './disk.ts'
+import { checkpointFirstUpdate, forgetTask } from './disk.ts'
 import { removeExecutorIfDone, removeFrameworkIfIdle } from './removal.ts'
 import { noteForwarded, stateOfTask, updateTaskState } from './tasks.ts'
-import { noteCause } from '../causes.ts'
+import { recordCause } from '../causes.ts'
 import type { EndStatus } from '#model/failureKind.ts'
 import { isTerminal } from '#model/taskState.ts'
 
-export interface OwnStatus {
+export interface AgentStatusFields {
   readonly frameworkId: string
   readonly taskId: string
   readonly state: string
@@ -34,7 +34,7 @@ export interface OwnStatus {
 }
 
 /** Creates an update of the agent itself. It is acknowledged like that of an executor. */
-export function makeUpdate(api: AgentApi, own: OwnStatus): StatusUpdate {
+export function makeUpdate(api: AgentApi, own: AgentStatusFields): StatusUpdate {
   const { frameworkId, taskId, state, reason, message } = own
   const slaveId = api.data.info.id ?? ''
   const timestamp = (EPOCH_MS + api.now) / 1000
@@ -45,11 +45,15 @@ export function makeUpdate(api: AgentApi, own: OwnStatus): StatusUpdate {
 }
 
 /** Writes the agent's view of a task's state to the trace. Called only for tasks that the agent has. */
-export function noteState(api: AgentApi, framework: string, status: EndStatus & { readonly taskId: string }): void {
+export function recordTaskState(
+  api: AgentApi,
+  framework: string,
+  status: EndStatus & { readonly taskId: string },
+): void {
   const { taskId: task, state, reason = null, message, healthy } = status
-  api.task({ framework, task, agent: agentId(api), state, seenBy: 'agent', reason })
+  api.recordTask({ framework, task, agent: agentId(api), state, seenBy: 'agent', reason })
   if (isTerminal(state) && state !== 'TASK_FINISHED')
-    noteCause(api, { note: 'end', framework, task, reason, message, healthy })
+    recordCause(api, { note: 'end', framework, task, reason, message, healthy })
 }
 
 /** Passes an update to the status-update manager. `pid`: the executor to acknowledge it to; empty for none. */
@@ -81,11 +85,11 @@ export function statusUpdate(api: AgentApi, given: StatusUpdate, pid: string): v
   const { name } = framework.info
   const executor = executorWithTask(framework, update.status.taskId)
   if (!executor) return storeUpdate(api, update, name, false, pid)
-  if (pid !== '') checkpointHeard(api, executor)
+  if (pid !== '') checkpointFirstUpdate(api, executor)
   const before = stateOfTask(executor, update.status.taskId)
   if (!updateTaskState(executor, update.status)) return acknowledge(api, update, pid)
   const { state, reason } = update.status
-  if (state !== before || reason !== undefined) noteState(api, name, update.status)
+  if (state !== before || reason !== undefined) recordTaskState(api, name, update.status)
   storeUpdate(api, update, name, executor.checkpoint, pid)
 }
 
@@ -110,7 +114,7 @@ export function executorUpdate(api: AgentApi, event: Received<'agent', 'StatusUp
   const { update, pid } = event.body
   if (update.status.state !== 'TASK_STAGING') return statusUpdate(api, update, pid ?? '')
   const executor = executorAt(api, pid ?? '')
-  if (executor) api.step(executor.machine, { type: 'shutdown' })
+  if (executor) api.sendEvent(executor.machine, { type: 'shutdown' })
 }
 
 /** Handles an update over HTTP. A refused one is answered with an error status. Source: slave/http.cpp, executor. */
@@ -122,14 +126,19 @@ export function executorCallUpdate(api: AgentApi, event: Received<'agent', 'UPDA
   if (!executor || status.uuid === undefined || status.state === 'TASK_STAGING') return api.send(from, '400', {})
   if (executor.pid === null) return api.send(from, '403', {})
   api.send(from, '202', {})
-  statusUpdate(api, updateOf(api, frameworkId, executorId, status), from)
+  statusUpdate(api, updateFromStatus(api, frameworkId, executorId, status), from)
 }
 
 /**
  * Completes the update of a call, which contains only the status. Source: slave/http.cpp, executor; protobuf_utils.cpp,
  * createStatusUpdate.
  */
-export function updateOf(api: AgentApi, frameworkId: string, executorId: string, status: TaskStatus): StatusUpdate {
+export function updateFromStatus(
+  api: AgentApi,
+  frameworkId: string,
+  executorId: string,
+  status: TaskStatus,
+): StatusUpdate {
   const { timestamp, uuid } = status
   const slaveId = api.data.info.id ?? ''
   return { frameworkId, executorId, slaveId, status, timestamp, ...(uuid === undefined ? {} : { uuid }) }
@@ -164,7 +173,7 @@ export function updateAcknowledged(api: AgentApi, event: Received<'agent', 'ackn
   const executor = framework && executorWithTask(framework, taskId)
   if (!framework || !executor) return
   if (!open && executor.terminated.delete(taskId)) {
-    executor.graces.delete(taskId)
+    executor.killGracePeriods.delete(taskId)
     forgetTask(api, executor, taskId)
   }
   removeExecutorIfDone(api, framework, executor)

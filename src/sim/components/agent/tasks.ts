@@ -4,7 +4,7 @@
  */
 import type { Task, TaskInfo, TaskStatus } from '#model/messages/objects.ts'
 import { isTerminal } from '#model/taskState.ts'
-import { withStatus } from '../seenStatuses.ts'
+import { appendBriefStatus } from '../seenStatuses.ts'
 import { type ExecutorEntry, executorWithTask, type FrameworkEntry } from './data.ts'
 
 export function isKnownTask(framework: FrameworkEntry, taskId: string): boolean {
@@ -48,12 +48,12 @@ export function updateTaskState(executor: ExecutorEntry, status: TaskStatus): bo
   if (queued) {
     if (!ends) return false
     leaveQueue(executor, taskId)
-    executor.terminated.set(taskId, { ...taskRecord(executor, queued, state), statuses: withStatus([], status) })
+    executor.terminated.set(taskId, { ...taskRecord(executor, queued, state), statuses: appendBriefStatus([], status) })
     return true
   }
   const task = executor.launched.get(taskId)
   if (!task) return false
-  const changed = { ...task, state, statuses: withStatus(task.statuses ?? [], status) }
+  const changed = { ...task, state, statuses: appendBriefStatus(task.statuses ?? [], status) }
   if (ends) executor.launched.delete(taskId)
   const bucket = ends ? executor.terminated : executor.launched
   bucket.set(taskId, changed)

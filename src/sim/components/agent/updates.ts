@@ -27,7 +27,7 @@ import { streamMachine, updatesMachine } from './updatesMachines.ts'
  */
 function machineId(api: UpdatesApi, taskId: string, framework: string): string {
   const id = `updates:${api.data.agent}/task:${taskId}`
-  return api.has(id) ? `${id}~${framework}` : id
+  return api.hasMachine(id) ? `${id}~${framework}` : id
 }
 
 function openStream(api: UpdatesApi, { frameworkId, framework, taskId }: StreamFile, checkpoint: boolean): StreamEntry {
@@ -57,7 +57,7 @@ function isPaused(api: UpdatesApi): boolean {
 }
 
 function recordPendingCount(api: UpdatesApi, entry: StreamEntry): void {
-  api.point(updatesSeries(api.data.agent, entry.taskId), entry.pending.length)
+  api.recordPoint(updatesSeries(api.data.agent, entry.taskId), entry.pending.length)
 }
 
 /** Restores the streams from their records after a restart of the agent. */
@@ -87,7 +87,7 @@ function store(api: UpdatesApi, event: Received<'updates', 'update'>): void {
     spawnStream(api, entry)
   }
   const known = entry.received.has(uuid)
-  api.step(entry.machine, { type: 'update', update, known, paused: isPaused(api) })
+  api.sendEvent(entry.machine, { type: 'update', update, known, paused: isPaused(api) })
   api.send(api.data.agent, 'updated', { update, pid })
 }
 
@@ -98,13 +98,13 @@ function acknowledge(api: UpdatesApi, event: Received<'updates', 'acknowledgemen
   if (!entry || head?.uuid !== uuid) return
   const terminal = isTerminal(head.status.state)
   const more = entry.pending.length > 1
-  api.step(entry.machine, { type: 'acknowledgement', uuid, matches: true, terminal, more, paused: isPaused(api) })
+  api.sendEvent(entry.machine, { type: 'acknowledgement', uuid, matches: true, terminal, more, paused: isPaused(api) })
   api.send(api.data.agent, 'acknowledged', { frameworkId, taskId, open: !terminal })
 }
 
 function stepAllStreams(type: string) {
   return (api: UpdatesApi): void => {
-    for (const { machine } of api.data.streams.values()) api.step(machine, { type })
+    for (const { machine } of api.data.streams.values()) api.sendEvent(machine, { type })
   }
 }
 
@@ -112,7 +112,7 @@ function stepAllStreams(type: string) {
 function closeStreams(api: UpdatesApi, event: Received<'updates', 'cleanup'>): void {
   const { frameworkId } = event.body
   for (const entry of api.data.streams.values()) {
-    if (entry.frameworkId === frameworkId) api.step(entry.machine, { type: 'cleanup' })
+    if (entry.frameworkId === frameworkId) api.sendEvent(entry.machine, { type: 'cleanup' })
   }
 }
 
@@ -153,7 +153,7 @@ function send(api: UpdatesApi, retryMs: number): void {
   entry.retryMs = retryMs
   if (update.uuid !== undefined) entry.inFlight.add(update.uuid)
   api.send(api.data.agent, 'forward', { update })
-  api.arm('statusUpdateRetry', retryMs, { type: 'statusUpdateRetry' })
+  api.startTimer('statusUpdateRetry', retryMs, { type: 'statusUpdateRetry' })
 }
 
 function pop(api: UpdatesApi, event: SimEvent): void {
@@ -171,15 +171,15 @@ function close(api: UpdatesApi): void {
   const { pending } = entry
   api.data.streams.delete(entry.key)
   delete streamFiles(api.disk)[entry.key]
-  if (pending.length > 0) api.point(updatesSeries(api.data.agent, entry.taskId), 0)
-  api.remove(api.id)
+  if (pending.length > 0) api.recordPoint(updatesSeries(api.data.agent, entry.taskId), 0)
+  api.removeMachine(api.id)
 }
 
 export const STREAM_EFFECTS = {
   append,
   forward: (api) => send(api, RETRY_MIN_MS),
   forwardAgain: (api) => send(api, Math.min(entryOf(api).retryMs * 2, RETRY_MAX_MS)),
-  stopRetry: (api) => api.cancel('statusUpdateRetry'),
+  stopRetry: (api) => api.cancelTimer('statusUpdateRetry'),
   pop,
   close,
 } satisfies Effects<UpdatesApi>

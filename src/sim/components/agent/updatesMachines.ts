@@ -1,10 +1,10 @@
 /** The status-update manager and its streams. Source: task_status_update_manager.cpp. */
-import { chartWith } from '../define.ts'
+import { setupMachine } from '../define.ts'
 import type { STREAM_EFFECTS, UPDATES_EFFECTS } from './updates.ts'
 import type { StreamInput } from './updatesData.ts'
 
 /** The manager is paused while its agent is not registered: updates are stored but not sent. */
-export const updatesMachine = chartWith<typeof UPDATES_EFFECTS>().createMachine({
+export const updatesMachine = setupMachine<typeof UPDATES_EFFECTS>().createMachine({
   id: 'updates',
   initial: 'paused',
   entry: 'replay',
@@ -23,7 +23,7 @@ interface StreamContext {
   readonly hasPending: boolean
 }
 
-const stream = chartWith<typeof STREAM_EFFECTS, StreamContext, StreamInput>().extend({
+const stream = setupMachine<typeof STREAM_EFFECTS, StreamContext, StreamInput>().extend({
   guards: {
     hasPending: ({ context }) => context.hasPending,
     isKnown: ({ event }) => event['known'] === true,

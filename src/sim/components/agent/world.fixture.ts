@@ -10,7 +10,7 @@ import { parseScenario } from '#model/scenario/parse.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { Api, ClusterDefinition, Definition, SimEvent } from '../../kernel/definition.ts'
 import { Run, type RunOptions } from '../../kernel/run.ts'
-import { chartWith, defineComponent } from '../define.ts'
+import { setupMachine, defineComponent } from '../define.ts'
 import { AGENT_ACTIONS, MESOS_TASK_ACTIONS } from './actions.ts'
 import { definitions as OTHER_EXECUTORS } from '../parts/executors.ts'
 import { agentProcess, AGENT_DEFINITIONS } from './agent.ts'
@@ -97,7 +97,7 @@ export const killTask = (atMs: number, taskId: string, graceMs?: number): Cue =>
   },
 })
 
-const machine = chartWith<Record<'hear' | 'begin', unknown>>().createMachine({
+const machine = setupMachine<Record<'hear' | 'begin', unknown>>().createMachine({
   id: 'toyMaster',
   context: {},
   entry: 'begin',
@@ -110,7 +110,7 @@ function hear(script: MasterScript, api: MasterApi, { type, from = '', body, ...
   const answer = (name: string, fields: object): void => api.send(from, name, fields)
   if (type === 'ping') {
     api.send('agent-1', 'PingSlaveMessage', { connected: true })
-    api.arm('agentPingTimeout', 15_000, { type: 'ping' }, { periodic: true })
+    api.startTimer('agentPingTimeout', 15_000, { type: 'ping' }, { periodic: true })
   } else if (type === 'cue') {
     const cue = script.cues?.[event['cue'] as number]
     if (cue) api.send(cue.to ?? 'agent-1', cue.name, cue.body)
@@ -135,9 +135,9 @@ function toyMaster(script: MasterScript): Definition {
     effects: {
       hear: (api, event) => hear(script, api, event),
       begin: (api) => {
-        if (script.pings === true && api.id !== 'master') api.step(api.id, { type: 'ping' })
+        if (script.pings === true && api.id !== 'master') api.sendEvent(api.id, { type: 'ping' })
         for (const [cue, { atMs, from = 'master' }] of (script.cues ?? []).entries())
-          if (atMs >= api.now && from === api.id) api.arm(`cue ${cue}`, atMs - api.now, { type: 'cue', cue })
+          if (atMs >= api.now && from === api.id) api.startTimer(`cue ${cue}`, atMs - api.now, { type: 'cue', cue })
       },
     },
   })
@@ -167,12 +167,12 @@ function cluster(script: MasterScript, unknown: Set<string>): ClusterDefinition 
     actions: {
       ...AGENT_ACTIONS,
       ...MESOS_TASK_ACTIONS,
-      crashMaster: { possible: () => null, perform: (api) => api.endProcess('master') },
+      crashMaster: { whyNot: () => null, perform: (api) => api.endProcess('master') },
       restartMaster: {
-        possible: () => null,
+        whyNot: () => null,
         perform: (api) => {
           api.startProcess(masterPlan)
-          for (const { id } of api.scenario.agents) api.step(id, { type: 'detected', leader: 'master' })
+          for (const { id } of api.scenario.agents) api.sendEvent(id, { type: 'detected', leader: 'master' })
         },
       },
     },

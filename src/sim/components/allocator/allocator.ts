@@ -10,18 +10,25 @@ import type { AllocationPlan } from '../../allocator/plan.ts'
 import { pause as pauseState, queueBatch, resume as resumeState } from '../../allocator/queue.ts'
 import { runAllocation } from '../../allocator/run.ts'
 import { defineComponent } from '../define.ts'
-import { resourceText, resourcesIn } from '../resourceText.ts'
+import { resourceText, toResources } from '../resourceText.ts'
 import { allocationJson } from './json.ts'
 import { type AllocatorApi, AllocatorData, type FilterEntry } from './data.ts'
-import { ENTRY_CALLS, recover } from './calls.ts'
+import { MASTER_CALL_EFFECTS, recover } from './calls.ts'
 import { allocatorMachine } from './machine.ts'
 import { endInverseFilter, generateInverseOffers, agentsWithMaintenance } from './maintenance.ts'
 import { writeChangedSorters, writeSorters } from './sorters.ts'
-import { endFilter, nameOf, touch, touchAll, writeQuotas, writeShares } from './series.ts'
+import {
+  endFilter,
+  scenarioFrameworkId,
+  markShareChanged,
+  markAllSharesChanged,
+  writeQuotas,
+  writeShares,
+} from './series.ts'
 
 function armBatch(api: AllocatorApi): void {
   const { allocationIntervalMs } = api.scenario.master
-  api.arm('allocationInterval', allocationIntervalMs, { type: 'allocationInterval' }, { periodic: true })
+  api.startTimer('allocationInterval', allocationIntervalMs, { type: 'allocationInterval' }, { periodic: true })
 }
 
 /** Queues a batch run. The next interval starts when the run is done, or at once while paused. */
@@ -30,7 +37,7 @@ function batch(api: AllocatorApi): void {
   const queued = queueBatch(data.state)
   if (!data.state.queued) return armBatch(api)
   data.batchWaiting = true
-  if (queued) api.step(api.id, { type: 'queued' })
+  if (queued) api.sendEvent(api.id, { type: 'queued' })
 }
 
 function run(api: AllocatorApi): void {
@@ -46,10 +53,14 @@ function run(api: AllocatorApi): void {
 
 function publish(api: AllocatorApi, plan: AllocationPlan): void {
   api.data.last = { run: plan.run, at: api.now, grants: plan.grants }
-  api.allocation({ run: plan.run, trigger: plan.trigger, json: allocationJson(plan, (id) => nameOf(api, id)) })
-  for (const { role, framework: id } of plan.grants) touch(api, role, id)
+  api.recordAllocation({
+    run: plan.run,
+    trigger: plan.trigger,
+    json: allocationJson(plan, (id) => scenarioFrameworkId(api, id)),
+  })
+  for (const { role, framework: id } of plan.grants) markShareChanged(api, role, id)
   // A new agent lowers every share. They are written here, once for all agents that joined since the last run.
-  if (plan.trigger.includes('addSlave')) touchAll(api)
+  if (plan.trigger.includes('addSlave')) markAllSharesChanged(api)
   writeShares(api)
   writeQuotas(api)
   writeSorters(api, plan)
@@ -69,10 +80,10 @@ function callbacks(api: AllocatorApi, plan: AllocationPlan): OfferCallback[] {
     if (framework !== frameworkId) {
       frameworkId = framework
       offers = []
-      result.push({ framework: nameOf(api, framework), frameworkId, offers })
+      result.push({ framework: scenarioFrameworkId(api, framework), frameworkId, offers })
     }
     const last = mergeable(offers, agent, role)
-    if (last) last.resources = resourceText(addResources(resourcesIn(last.resources), resources))
+    if (last) last.resources = resourceText(addResources(toResources(last.resources), resources))
     else offers.push({ agent, role, resources: resourceText(resources) })
   }
   return result
@@ -103,13 +114,13 @@ function resume(api: AllocatorApi): void {
 
 function endRecovery(api: AllocatorApi): void {
   resumeState(api.data.state)
-  api.step(api.id, { type: 'resumed' })
+  api.sendEvent(api.id, { type: 'resumed' })
 }
 
 export const ALLOCATOR_EFFECTS = {
   initialize: armBatch,
   batch,
-  dispatch: (api) => api.arm('allocate', 0, { type: 'allocate' }),
+  dispatch: (api) => api.startTimer('allocate', 0, { type: 'allocate' }),
   run,
   // A filter ends at its time. If a run is dispatched already, it ends after the run.
   expire: (api, event) => endFilter(api, event as FilterEntry),
@@ -120,7 +131,7 @@ export const ALLOCATOR_EFFECTS = {
   endRecovery,
   inverseFilter: endInverseFilter,
   recover,
-  ...ENTRY_CALLS,
+  ...MASTER_CALL_EFFECTS,
 } satisfies Effects<AllocatorApi>
 
 export const ALLOCATOR = defineComponent<AllocatorApi>({

@@ -5,7 +5,7 @@
 import { AGENT_CAPABILITIES } from '../../allocator/tables.ts'
 import { type MessageEvent, on } from '../../kernel/handlers.ts'
 import type { AllocatorCalls } from '#model/messages/allocatorBodies.ts'
-import { resourcesIn } from '../resourceText.ts'
+import { toResources } from '../resourceText.ts'
 import type { Effect } from '../../kernel/definition.ts'
 import * as agents from '../../allocator/agents.ts'
 import * as frameworks from '../../allocator/frameworks.ts'
@@ -20,8 +20,8 @@ import {
   dropFilters,
   forgetFilters,
   startFilter,
-  touch,
-  touchAll,
+  markShareChanged,
+  markAllSharesChanged,
   writeQuotas,
   writeShares,
   writeSuppressed,
@@ -41,7 +41,7 @@ function effect<Name extends keyof AllocatorCalls>(name: Name, run: Call<Name>):
 
 /** Dispatches the queued run, unless one is dispatched already. */
 function dispatchIf(api: AllocatorApi, queued: boolean): void {
-  if (queued) api.step(api.id, { type: 'queued' })
+  if (queued) api.sendEvent(api.id, { type: 'queued' })
 }
 
 type FrameworkUpdate = AllocatorCalls['updateFramework']
@@ -62,8 +62,8 @@ function writeAllSuppressed(api: AllocatorApi, { frameworkId, frameworkInfo, sup
  */
 function leavePause(api: AllocatorApi): void {
   if (api.data.state.paused || !(api.stateOf(api.id) ?? '').toLowerCase().includes('paused')) return
-  api.cancel('allocatorRecoveryTimeout')
-  api.step(api.id, { type: 'resumed' })
+  api.cancelTimer('allocatorRecoveryTimeout')
+  api.sendEvent(api.id, { type: 'resumed' })
 }
 
 /** Filters.refuse_seconds in whole ms; 5 s by default, -1 if invalid, undefined without filters. */
@@ -82,21 +82,21 @@ function rolesOrAll(api: AllocatorApi, frameworkId: string, roles: readonly stri
 }
 
 /** Calls that change the data and may queue a run. */
-export const ENTRY_CALLS = {
+export const MASTER_CALL_EFFECTS = {
   addFramework: effect('addFramework', (api, body) => {
     const { frameworkId, frameworkInfo, used, active } = body
     api.data.names.set(frameworkId, frameworkInfo.name)
-    const parts = used.map((part) => ({ ...part, resources: resourcesIn(part.resources) }))
+    const parts = used.map((part) => ({ ...part, resources: toResources(part.resources) }))
     const spec = { framework: frameworkId, ...infoOf(body), active, used: parts }
     const queued = frameworks.addFramework(api.data.state, spec)
     writeAllSuppressed(api, body)
-    for (const role of frameworkInfo.roles) touch(api, role, frameworkId)
+    for (const role of frameworkInfo.roles) markShareChanged(api, role, frameworkId)
     api.data.sortersChanged = true
     dispatchIf(api, queued)
   }),
 
   removeFramework: effect('removeFramework', (api, { frameworkId }) => {
-    touchAll(api)
+    markAllSharesChanged(api)
     frameworks.removeFramework(api.data.state, frameworkId)
     forgetFilters(api, frameworkId)
     forgetInverseOffers(api, frameworkId)
@@ -124,7 +124,7 @@ export const ENTRY_CALLS = {
       return !frameworkInfo.roles.includes(role) || (wasSuppressed && !suppressedRoles.includes(role))
     })
     writeAllSuppressed(api, body)
-    touchAll(api)
+    markAllSharesChanged(api)
   }),
 
   addSlave: effect('addSlave', (api, body) => {
@@ -132,7 +132,7 @@ export const ENTRY_CALLS = {
     if (unavailability) setUnavailability(api, agent, unavailability)
     const queued = agents.addAgent(api.data.state, {
       agent,
-      resources: resourcesIn(total),
+      resources: toResources(total),
       hostname: slaveInfo.hostname,
       attributes: slaveInfo.attributes,
       domain: slaveInfo.domain ?? null,
@@ -140,16 +140,16 @@ export const ENTRY_CALLS = {
       used: used.map(({ frameworkId: framework, role, resources }) => ({
         framework,
         role,
-        resources: resourcesIn(resources),
+        resources: toResources(resources),
       })),
     })
-    if (used.length > 0) touchAll(api)
+    if (used.length > 0) markAllSharesChanged(api)
     leavePause(api)
     dispatchIf(api, queued)
   }),
 
   removeSlave: effect('removeSlave', (api, { agent }) => {
-    touchAll(api)
+    markAllSharesChanged(api)
     agents.removeAgent(api.data.state, agent)
     dropAgentFilters(api, agent)
     setUnavailability(api, agent, null)
@@ -160,9 +160,9 @@ export const ENTRY_CALLS = {
     const row = state.agents.index.get(agent)
     const before = row === undefined ? {} : state.agents.attributes[row]
     const { hostname, attributes, domain = null } = slaveInfo
-    const queued = agents.updateAgent(state, agent, { resources: resourcesIn(total), hostname, attributes, domain })
+    const queued = agents.updateAgent(state, agent, { resources: toResources(total), hostname, attributes, domain })
     if (JSON.stringify(before) !== JSON.stringify(attributes)) dropAgentFilters(api, agent)
-    touchAll(api)
+    markAllSharesChanged(api)
     dispatchIf(api, queued)
   }),
 
@@ -177,28 +177,28 @@ export const ENTRY_CALLS = {
       framework: frameworkId,
       role,
       agent,
-      resources: resourcesIn(resources),
+      resources: toResources(resources),
       refuseMs,
       wasAllocated: isAllocated,
     })
     if (filter) startFilter(api, filter, resources)
-    touch(api, role, frameworkId)
+    markShareChanged(api, role, frameworkId)
   }),
 
   updateAllocation: effect('updateAllocation', (api, body) => {
     const { frameworkId, agent, role, from, to } = body
     const what = { framework: frameworkId, role, agent }
-    agents.updateAllocation(api.data.state, what, resourcesIn(from), resourcesIn(to))
+    agents.updateAllocation(api.data.state, what, toResources(from), toResources(to))
   }),
 
   updateAvailable: effect('updateAvailable', (api, { agent, from, to }) => {
-    agents.updateAvailable(api.data.state, agent, resourcesIn(from), resourcesIn(to))
-    touchAll(api)
+    agents.updateAvailable(api.data.state, agent, toResources(from), toResources(to))
+    markAllSharesChanged(api)
   }),
 
   transitionOfferedToAllocated: effect('transitionOfferedToAllocated', (api, body) => {
     const { frameworkId, agent, role, resources } = body
-    const what = { framework: frameworkId, agent, role, resources: resourcesIn(resources) }
+    const what = { framework: frameworkId, agent, role, resources: toResources(resources) }
     frameworks.transitionOfferedToAllocated(api.data.state, what)
   }),
 
@@ -225,7 +225,7 @@ export const ENTRY_CALLS = {
 
   updateWeights: effect('updateWeights', (api, { role, weight }) => {
     updateWeights(api.data.state, { [role]: weight })
-    touchAll(api)
+    markAllSharesChanged(api)
   }),
 
   updateWhitelist: effect('updateWhitelist', (api, { hostnames }) => updateWhitelist(api.data.state, hostnames)),
@@ -249,6 +249,6 @@ export const ENTRY_CALLS = {
 export const recover = effect('recover', (api, { expectedAgents }) => {
   const { allocatorAgentRecoveryFactor, allocatorRecoveryTimeoutMs } = api.scenario.master
   if (!startRecovery(api.data.state, expectedAgents, allocatorAgentRecoveryFactor)) return
-  api.arm('allocatorRecoveryTimeout', allocatorRecoveryTimeoutMs, { type: 'allocatorRecoveryTimeout' })
-  api.step(api.id, { type: 'paused' })
+  api.startTimer('allocatorRecoveryTimeout', allocatorRecoveryTimeoutMs, { type: 'allocatorRecoveryTimeout' })
+  api.sendEvent(api.id, { type: 'paused' })
 })

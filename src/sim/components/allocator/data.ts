@@ -1,6 +1,6 @@
 /** Data of the allocator component, in addition to the allocator's state. */
 import type { SentBy } from '#model/messages/channels.ts'
-import type { Window } from '#base/window.ts'
+import type { SlidingWindow } from '#base/window.ts'
 import type { Unavailability } from '#model/messages/objects.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import { type AllocatorState, makeAllocator } from '../../allocator/state.ts'
@@ -36,7 +36,7 @@ export interface FilterFamily {
   /** The framework's id in the scenario. */
   readonly name: string
   readonly role: string
-  readonly filters: Window<FilterEntry>
+  readonly filters: SlidingWindow<FilterEntry>
   /** Distinguishes simultaneous filters for the same agent: 0 for the first. */
   readonly n: number
   readonly start: string
@@ -59,9 +59,9 @@ export class AllocatorData {
   /** Id in the scenario by framework id. */
   readonly names = new Map<string, string>()
   /** Filters by framework id. */
-  readonly filters = new Map<string, Window<FilterEntry>>()
+  readonly filters = new Map<string, SlidingWindow<FilterEntry>>()
   /** Indexed by `FilterEntry.series`: 1 while an active filter uses that name. */
-  lasting: Uint8Array = new Uint8Array(0)
+  filterNamesInUse: Uint8Array = new Uint8Array(0)
   /** Name of each agent and its interned number, by the agent's row in the allocator. Rows are reused. */
   readonly labels: { readonly names: string[]; readonly numbers: number[] } = { names: [], numbers: [] }
   /** Cache of the newest filter's family: consecutive filters mostly share it; null: none. */

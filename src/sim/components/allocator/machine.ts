@@ -3,11 +3,11 @@
  * so that calls of the same instant share it. While paused, triggers are ignored and a queued run does nothing. Source:
  * hierarchical.cpp, initialize, generateOffers, pause, resume.
  */
-import { chartWith, runningEach } from '../define.ts'
+import { setupMachine, sameNameTransitions } from '../define.ts'
 import type { ALLOCATOR_EFFECTS } from './allocator.ts'
-import { ENTRY_CALLS } from './calls.ts'
+import { MASTER_CALL_EFFECTS } from './calls.ts'
 
-export const allocatorMachine = chartWith<typeof ALLOCATOR_EFFECTS>().createMachine({
+export const allocatorMachine = setupMachine<typeof ALLOCATOR_EFFECTS>().createMachine({
   id: 'allocator',
   context: {},
   initial: 'idle',
@@ -51,7 +51,7 @@ export const allocatorMachine = chartWith<typeof ALLOCATOR_EFFECTS>().createMach
     },
   },
   on: {
-    ...runningEach(ENTRY_CALLS),
+    ...sameNameTransitions(MASTER_CALL_EFFECTS),
     allocationInterval: { actions: 'batch' },
     allocatorRecoveryTimeout: { actions: 'endRecovery' },
     recover: { actions: 'recover' },

@@ -10,16 +10,16 @@ import { DEFAULT_REFUSE_MS, LONGEST_REFUSE_MS } from '../../allocator/filters.ts
 import { heldOn } from '../../allocator/views.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { AllocatorApi } from './data.ts'
-import { nameOf } from './series.ts'
+import { scenarioFrameworkId } from './series.ts'
 
 function timerOf(api: AllocatorApi, frameworkId: string, agent: string): string {
-  return `inverseFilter/${nameOf(api, frameworkId)}/${agent}`
+  return `inverseFilter/${scenarioFrameworkId(api, frameworkId)}/${agent}`
 }
 
 /** Sets or cancels a maintenance window. A new window sends inverse offers to all frameworks again. */
 export function setUnavailability(api: AllocatorApi, agent: string, unavailability: Unavailability | null): void {
   const { maintenance } = api.data
-  for (const frameworkId of maintenance.get(agent)?.filtered ?? []) api.cancel(timerOf(api, frameworkId, agent))
+  for (const frameworkId of maintenance.get(agent)?.filtered ?? []) api.cancelTimer(timerOf(api, frameworkId, agent))
   if (unavailability === null) maintenance.delete(agent)
   else maintenance.set(agent, { unavailability, outstanding: new Set(), filtered: new Set() })
 }
@@ -35,7 +35,7 @@ export function answerInverseOffer(api: AllocatorApi, frameworkId: string, agent
   const waitMs = refuseMs < 0 ? DEFAULT_REFUSE_MS : Math.min(refuseMs, LONGEST_REFUSE_MS)
   if (waitMs === 0) return
   known.filtered.add(frameworkId)
-  api.arm(timerOf(api, frameworkId, agent), waitMs, { type: 'inverseFilter', frameworkId, agent })
+  api.startTimer(timerOf(api, frameworkId, agent), waitMs, { type: 'inverseFilter', frameworkId, agent })
 }
 
 export function endInverseFilter(api: AllocatorApi, event: SimEvent): void {
@@ -44,7 +44,7 @@ export function endInverseFilter(api: AllocatorApi, event: SimEvent): void {
 
 export function dropInverseFilters(api: AllocatorApi, frameworkId: string): void {
   for (const [agent, { filtered }] of api.data.maintenance)
-    if (filtered.delete(frameworkId)) api.cancel(timerOf(api, frameworkId, agent))
+    if (filtered.delete(frameworkId)) api.cancelTimer(timerOf(api, frameworkId, agent))
 }
 
 export function forgetInverseOffers(api: AllocatorApi, frameworkId: string): void {
@@ -78,6 +78,10 @@ export function generateInverseOffers(api: AllocatorApi, agents: readonly string
   }
   for (const [frameworkId, list] of asked) {
     api.data.callbacksToMaster += 1
-    api.send('master', 'inverseOfferCallback', { framework: nameOf(api, frameworkId), frameworkId, agents: list })
+    api.send('master', 'inverseOfferCallback', {
+      framework: scenarioFrameworkId(api, frameworkId),
+      frameworkId,
+      agents: list,
+    })
   }
 }

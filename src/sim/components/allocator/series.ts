@@ -3,8 +3,8 @@
  * offer filters. Each active filter has its own series. Large runs set millions of filters, so the names of these
  * series are interned as numbers, and a `FilterFamily` caches what the filters of one framework and role share.
  */
-import { getOrAdd, grown } from '#base/collections.ts'
-import { addTo, makeWindow, removeFrom, valuesIn, type Window } from '#base/window.ts'
+import { getOrAdd, enlargedCopy } from '#base/collections.ts'
+import { addToWindow, makeWindow, removeFromWindow, windowValues, type SlidingWindow } from '#base/window.ts'
 import {
   filterSeries,
   quotaSeries,
@@ -18,23 +18,23 @@ import { expireFilter } from '../../allocator/filters.ts'
 import { frameworkShare, roleShare } from '../../allocator/views.ts'
 import type { AllocatorApi, FilterEntry, FilterFamily } from './data.ts'
 
-export function nameOf(api: AllocatorApi, frameworkId: string): string {
+export function scenarioFrameworkId(api: AllocatorApi, frameworkId: string): string {
   return api.data.names.get(frameworkId) ?? frameworkId
 }
 
 /** Marks the shares of a role, and of a framework in it, as possibly changed. */
-export function touch(api: AllocatorApi, role: string, frameworkId: string): void {
+export function markShareChanged(api: AllocatorApi, role: string, frameworkId: string): void {
   if (!api.recordsSeries) return
   getOrAdd(api.data.dirty, role, () => new Set()).add(frameworkId)
 }
 
 /** Marks all shares as possibly changed: after changes of the cluster's total, a weight, or the frameworks. */
-export function touchAll(api: AllocatorApi): void {
+export function markAllSharesChanged(api: AllocatorApi): void {
   if (!api.recordsSeries) return
   api.data.sortersChanged = true
   // Visit all leaves: the sorted order omits frameworks that want no offers, whose shares change too.
   for (const { name: role, sorter } of api.data.state.roles)
-    for (const framework of sorter?.leaves.keys() ?? []) touch(api, role, framework)
+    for (const framework of sorter?.leaves.keys() ?? []) markShareChanged(api, role, framework)
 }
 
 function writeShare(
@@ -48,7 +48,7 @@ function writeShare(
   const last = shares.get(series)
   if (last?.share === share && held.every((milli, column) => milli === last.held[column])) return
   shares.set(series, { share, held })
-  api.point(series, share, body)
+  api.recordPoint(series, share, body)
 }
 
 export function writeShares(api: AllocatorApi): void {
@@ -67,7 +67,7 @@ export function writeShares(api: AllocatorApi): void {
         resource: share?.resource ?? null,
         held: amountsOf(data.state.names, held, (milli) => milli > 0),
       }
-      writeShare(api, shareSeries(role, nameOf(api, id)), share?.share ?? 0, point, held)
+      writeShare(api, shareSeries(role, scenarioFrameworkId(api, id)), share?.share ?? 0, point, held)
     }
   }
   data.dirty.clear()
@@ -94,7 +94,7 @@ export function writeQuotas(api: AllocatorApi): void {
     const text = JSON.stringify(point)
     if (quotas.get(name) === text) continue
     quotas.set(name, text)
-    api.point(quotaSeries(name), 1, point)
+    api.recordPoint(quotaSeries(name), 1, point)
   }
 }
 
@@ -104,7 +104,7 @@ export function startFilter(api: AllocatorApi, filter: ArmedFilter, resources: s
   const { data } = api
   let family = familyOf(api, framework, role, 0)
   let series = filterNumber(api, filter, family)
-  for (let n = 1; data.lasting[series] === 1; n += 1) {
+  for (let n = 1; data.filterNamesInUse[series] === 1; n += 1) {
     family = familyOf(api, framework, role, n)
     series = filterNumber(api, filter, family)
   }
@@ -121,10 +121,11 @@ export function startFilter(api: AllocatorApi, filter: ArmedFilter, resources: s
     timer: null,
     number: -1,
   }
-  entry.number = addTo(family.filters, entry)
-  if (series >= data.lasting.length) data.lasting = grown(data.lasting, Math.max(1024, 2 * series))
-  data.lasting[series] = 1
-  if (api.recordsSeries) api.point(series, untilMs, { framework: family.name, role, agent, resources, untilMs })
+  entry.number = addToWindow(family.filters, entry)
+  if (series >= data.filterNamesInUse.length)
+    data.filterNamesInUse = enlargedCopy(data.filterNamesInUse, Math.max(1024, 2 * series))
+  data.filterNamesInUse[series] = 1
+  if (api.recordsSeries) api.recordPoint(series, untilMs, { framework: family.name, role, agent, resources, untilMs })
   entry.timer = api.bulk.arm(series, untilMs - api.now, entry)
 }
 
@@ -140,7 +141,7 @@ function familyOf(api: AllocatorApi, framework: string, role: string, n: number)
   const { data } = api
   const known = data.family
   if (known !== null && known.framework === framework && known.role === role && known.n === n) return known
-  const name = nameOf(api, framework)
+  const name = scenarioFrameworkId(api, framework)
   const end = `/${n}`
   const start = filterSeries(name, role, '', n).slice(0, -end.length)
   const names = n === 0 ? start : `${start}${end}`
@@ -152,12 +153,12 @@ function agentNumber(api: AllocatorApi, row: number, name: string): number {
   const { names, numbers } = api.data.labels
   if (names[row] !== name) {
     names[row] = name
-    numbers[row] = api.nameNumber(name)
+    numbers[row] = api.intern(name)
   }
   return numbers[row] as number
 }
 
-function filtersOf({ data: { filters } }: AllocatorApi, frameworkId: string): Window<FilterEntry> {
+function filtersOf({ data: { filters } }: AllocatorApi, frameworkId: string): SlidingWindow<FilterEntry> {
   return getOrAdd(filters, frameworkId, () => makeWindow())
 }
 
@@ -166,13 +167,13 @@ export function endFilter(api: AllocatorApi, entry: FilterEntry): void {
   if (entry.number < 0) return
   unregisterFilter(api, filtersOf(api, entry.framework), entry)
   expireFilter(api.data.state, entry.id)
-  api.point(entry.series, 0)
+  api.recordPoint(entry.series, 0)
 }
 
-function unregisterFilter({ data }: AllocatorApi, own: Window<FilterEntry>, entry: FilterEntry): void {
-  removeFrom(own, entry.number)
+function unregisterFilter({ data }: AllocatorApi, own: SlidingWindow<FilterEntry>, entry: FilterEntry): void {
+  removeFromWindow(own, entry.number)
   entry.number = -1
-  data.lasting[entry.series] = 0
+  data.filterNamesInUse[entry.series] = 0
 }
 
 /**
@@ -182,11 +183,11 @@ function unregisterFilter({ data }: AllocatorApi, own: Window<FilterEntry>, entr
 export function dropFilters(api: AllocatorApi, frameworkId: string, isDropped: (filter: FilterEntry) => boolean): void {
   const own = api.data.filters.get(frameworkId)
   if (!own) return
-  for (const entry of valuesIn(own)) {
+  for (const entry of windowValues(own)) {
     if (!isDropped(entry)) continue
     unregisterFilter(api, own, entry)
     if (entry.timer) api.bulk.cancel(entry.timer)
-    api.point(entry.series, 0)
+    api.recordPoint(entry.series, 0)
   }
 }
 
@@ -202,5 +203,5 @@ export function dropAgentFilters(api: AllocatorApi, agent: string): void {
 }
 
 export function writeSuppressed(api: AllocatorApi, frameworkId: string, role: string, suppressed: boolean): void {
-  api.point(suppressedSeries(nameOf(api, frameworkId), role), suppressed ? 1 : 0)
+  api.recordPoint(suppressedSeries(scenarioFrameworkId(api, frameworkId), role), suppressed ? 1 : 0)
 }

@@ -12,7 +12,7 @@ import {
 import type { AllocationPlan } from '../../allocator/plan.ts'
 import type { SorterNode } from '../../allocator/sorterTree.ts'
 import type { AllocatorApi } from './data.ts'
-import { nameOf } from './series.ts'
+import { scenarioFrameworkId } from './series.ts'
 
 function membersOf({ children, idle }: SorterNode): SorterNode[] {
   return [...children, ...idle].sort((a, b) => (a.path < b.path ? -1 : 1))
@@ -21,7 +21,7 @@ function membersOf({ children, idle }: SorterNode): SorterNode[] {
 function frameworkEntry(api: AllocatorApi, leaf: SorterNode, columns: readonly number[]): SorterEntry {
   const { frameworks, clients } = api.data.state
   const held = columns.map((column) => leaf.alloc[column] ?? 0)
-  const entry = { name: nameOf(api, leaf.path), weight: 1, count: leaf.count, held }
+  const entry = { name: scenarioFrameworkId(api, leaf.path), weight: 1, count: leaf.count, held }
   if (leaf.active) return entry
   const framework = frameworks[clients.framework[leaf.tag] as number]
   const isSuppressed = framework?.active && framework.suppressed.has(clients.role[leaf.tag] as number)
@@ -60,11 +60,11 @@ export function writeSorters(api: AllocatorApi, plan: AllocationPlan): void {
     firstStageRefusals: plan.refusals.filter(({ stage }) => stage === 1).length,
   }
   api.data.sortersChanged = false
-  api.point(sortersSeries(), plan.run, point)
+  api.recordPoint(sortersSeries(), plan.run, point)
 }
 
 export function writeChangedSorters(api: AllocatorApi): void {
   if (!api.recordsSeries || !api.data.sortersChanged) return
   api.data.sortersChanged = false
-  api.point(changedSortersSeries(), 1, sortersOf(api))
+  api.recordPoint(changedSortersSeries(), 1, sortersOf(api))
 }

@@ -3,44 +3,44 @@ import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import { submittedTasks } from '#model/scenario/action.ts'
 import type { ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
-import { instanceOf, tellScheduler } from '../schedulerInstances.ts'
+import { currentScheduler, passToScheduler } from '../schedulerInstances.ts'
 import type { BatchData } from './data.ts'
 import { refuseNotRunning } from '../parts/notRunning.ts'
 
 type Call = ActionOf<'killTask' | 'suppress' | 'revive' | 'reconcile'>
 
 function notRegistered(api: ActionApi, { framework }: Call): ActionRefusal | null {
-  const state = api.stateOf(instanceOf(api, framework))
+  const state = api.stateOf(currentScheduler(api, framework))
   if (state === null) return refuseNotRunning(api, framework)
   return state === 'running.registered' || state === 'hoarding' ? null : refuse('notRegistered', { framework })
 }
 
 /** Returns the reason why a task cannot be killed: it is not launched yet. Ids unknown to the framework are allowed. */
 function notLaunched(api: ActionApi, { framework, task }: ActionOf<'killTask'>): ActionRefusal | null {
-  const { store } = api.dataOf(instanceOf(api, framework)) as BatchData
+  const { store } = api.dataOf(currentScheduler(api, framework)) as BatchData
   if (store.tasks.has(task)) return null
   const [, name = task] = /^(.*)-\d+$/.exec(task) ?? []
   return store.batches.some(({ spec }) => spec.id === name) ? refuse('taskNotLaunched', { task }) : null
 }
 
 const submitTasks: ActionDefinition<ActionOf<'submitTasks'>> = {
-  possible: (api, { framework }) => {
-    const state = api.stateOf(instanceOf(api, framework))
+  whyNot: (api, { framework }) => {
+    const state = api.stateOf(currentScheduler(api, framework))
     if (state === null) return refuseNotRunning(api, framework)
     return state.startsWith('running') ? null : refuse('frameworkLeaving', { framework })
   },
   perform: (api, action) =>
-    void api.step(instanceOf(api, action.framework), { tasks: submittedTasks(action), type: 'submitTasks' }),
+    void api.sendEvent(currentScheduler(api, action.framework), { tasks: submittedTasks(action), type: 'submitTasks' }),
 }
 
 export const BATCH_ACTIONS: ActionTable<'submitTasks'> = { submitTasks }
 
 export const PLAIN_SCHEDULER_CALLS: ActionTable<Call['do']> = {
   killTask: {
-    possible: (api, action) => notRegistered(api, action) ?? notLaunched(api, action),
-    perform: tellScheduler,
+    whyNot: (api, action) => notRegistered(api, action) ?? notLaunched(api, action),
+    perform: passToScheduler,
   },
-  suppress: { possible: notRegistered, perform: tellScheduler },
-  revive: { possible: notRegistered, perform: tellScheduler },
-  reconcile: { possible: notRegistered, perform: tellScheduler },
+  suppress: { whyNot: notRegistered, perform: passToScheduler },
+  revive: { whyNot: notRegistered, perform: passToScheduler },
+  reconcile: { whyNot: notRegistered, perform: passToScheduler },
 }

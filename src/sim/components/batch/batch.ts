@@ -7,10 +7,10 @@ import type { Effects, SimEvent } from '../../kernel/definition.ts'
 import { type MessageEvent, on, type Received, type Started } from '../../kernel/handlers.ts'
 import { defineComponent } from '../define.ts'
 import { sendSubscribe } from '../driver/v1.ts'
-import { filtersOf, noteAnswer, type OfferAnswer, takeAnswer } from '../offerAnswers.ts'
+import { declineFilters, storeManualAnswer, type OfferAnswer, takeManualAnswer } from '../offerAnswers.ts'
 import { resourceText } from '../resourceText.ts'
 import {
-  armStop,
+  scheduleStop,
   EXIT_EFFECTS,
   EXIT_MS,
   frameworkSpec,
@@ -28,14 +28,14 @@ import {
   takeNewlyDue,
   taskIdOf,
   countDue,
-  wantsAny,
+  hasDueTask,
 } from './data.ts'
 import * as calls from './calls.ts'
 import { firstFit, type Launch } from './fit.ts'
 import { batchMachine } from './machine.ts'
-import { noteReserved, reserveOperation, reserving, unreserveOperation } from './reserve.ts'
+import { storeReservation, reserveOperation, planReservations, unreserveOperation } from './reserve.ts'
 import { CUSTOM_EXECUTOR, frameworkInfo, operationsOf } from './taskInfo.ts'
-import { noteCause } from '../causes.ts'
+import { recordCause } from '../causes.ts'
 
 function batchData(input: unknown, scenario: Scenario): BatchData {
   const spec = frameworkSpec('batch', input, scenario)
@@ -48,23 +48,23 @@ function batchData(input: unknown, scenario: Scenario): BatchData {
 function start(api: BatchApi, event: Started<SchedulerInput<BatchStore>>): void {
   const { data } = api
   const { spec, framework } = data
-  if (openStore(api, event)) noteCause(api, { note: 'fresh', framework })
+  if (openStore(api, event)) recordCause(api, { note: 'fresh', framework })
   data.driver = `driver:${api.id}`
   startDriver(api, spec.api === 'v0' ? 'driver' : 'library', { ...subscription(data), implicitAcknowledgements: true })
   countPending(api)
-  armStop(api, spec.stopAtMs)
+  scheduleStop(api, spec.stopAtMs)
 }
 
 function noteDue(api: BatchApi): void {
   for (const [id, unlaunched] of takeNewlyDue(api.data.store, api.now))
-    noteCause(api, { note: 'job', framework: api.data.framework, id, unlaunched })
+    recordCause(api, { note: 'job', framework: api.data.framework, id, unlaunched })
 }
 
 function countPending(api: BatchApi): void {
   noteDue(api)
   const { pending, nextAt } = countDue(api.data.store, api.now)
   api.data.pending = pending
-  if (nextAt !== null) api.arm('taskDue', nextAt - api.now, { type: 'taskDue' })
+  if (nextAt !== null) api.startTimer('taskDue', nextAt - api.now, { type: 'taskDue' })
 }
 
 function noteRegistered(
@@ -91,7 +91,7 @@ function subscribe(api: BatchApi): void {
  * same code handles both.
  */
 function takeEvents(api: BatchApi, event: Received<'scheduler', 'received'>): void {
-  for (const { type, body } of event.body.events) api.step(api.id, { type, body: devolve(body) })
+  for (const { type, body } of event.body.events) api.sendEvent(api.id, { type, body: devolve(body) })
 }
 
 function answerOffers(
@@ -99,10 +99,10 @@ function answerOffers(
   event: MessageEvent<'resourceOffers' | 'OFFERS', { readonly offers: readonly Offer[] }>,
 ): void {
   const { offers } = event.body
-  const hasDueTasks = wantsAny(api.data.store, api.now)
+  const hasDueTasks = hasDueTask(api.data.store, api.now)
   noteDue(api)
   for (const offer of offers) {
-    const manual = takeAnswer(api.data.answers, offer.hostname)
+    const manual = takeManualAnswer(api.data.answers, offer.hostname)
     if (hasDueTasks) answer(api, offer, manual)
     else declineOrUnreserve(api, offer, manual)
   }
@@ -125,18 +125,21 @@ function answerInverseOffers(
 function answer(api: BatchApi, offer: Offer, manual: OfferAnswer | null): void {
   const { data } = api
   const { role } = offer.allocationInfo
-  const { launches, reserved } = reserving(firstFit(data.store.batches, offer.resources, api.now, manual?.launch), role)
+  const { launches, reserved } = planReservations(
+    firstFit(data.store.batches, offer.resources, api.now, manual?.launch),
+    role,
+  )
   if (launches.length === 0) return declineOrUnreserve(api, offer, manual)
   const first = reserved.length === 0 ? [] : [reserveOperation(reserved, role)]
   calls.accept(api, offer.id, [...first, ...operationsOf(data, launches, offer.slaveId)])
-  noteReserved(data.store, offer.slaveId, reserved)
+  storeReservation(data.store, offer.slaveId, reserved)
   for (const launch of launches) noteLaunched(api, launch, offer)
 }
 
 /** Declines an offer without a launch, or accepts it to unreserve resources that are not needed any more. */
 function declineOrUnreserve(api: BatchApi, offer: Offer, manual: OfferAnswer | null): void {
   const operation = unreserveOperation(api.data.store, offer)
-  if (operation === null) calls.decline(api, offer.id, filtersOf(manual, api.data.filters))
+  if (operation === null) calls.decline(api, offer.id, declineFilters(manual, api.data.filters))
   else calls.accept(api, offer.id, [operation])
 }
 
@@ -156,7 +159,7 @@ function noteUpdate(
   const { status } = event.body
   const { data } = api
   const task = data.store.tasks.get(status.taskId)
-  api.task({
+  api.recordTask({
     framework: data.framework,
     task: status.taskId,
     agent: task?.agent ?? '',
@@ -164,14 +167,14 @@ function noteUpdate(
     seenBy: 'scheduler',
     reason: status.reason ?? null,
   })
-  const before = data.store.open
+  const before = data.store.unfinished
   if (task) {
-    if (isTerminal(task.state)) data.store.open += 1
+    if (isTerminal(task.state)) data.store.unfinished += 1
     task.state = status.state
-    if (isTerminal(status.state)) data.store.open -= 1
+    if (isTerminal(status.state)) data.store.unfinished -= 1
   }
   const { onDone } = data.spec
-  const done = data.store.open === 0 && before > 0 && onDone !== null
+  const done = data.store.unfinished === 0 && before > 0 && onDone !== null
   if (task && status.state === 'TASK_RUNNING') messageExecutor(api, task.slaveId)
   if (done && onDone === 'teardown' && data.spec.api === 'v0') return leave(api, onDone)
   calls.returnFromUpdate(api, status)
@@ -187,7 +190,7 @@ function messageExecutor(api: BatchApi, slaveId: string): void {
 
 function leave(api: BatchApi, how: 'teardown' | 'disconnect'): void {
   calls.leave(api, how)
-  api.step(api.id, { type: 'leave', awaitsAnswer: how === 'teardown' && api.data.spec.api === 'v1' })
+  api.sendEvent(api.id, { type: 'leave', awaitsAnswer: how === 'teardown' && api.data.spec.api === 'v1' })
 }
 
 function submitTasks(api: BatchApi, event: SimEvent): void {
@@ -197,7 +200,7 @@ function submitTasks(api: BatchApi, event: SimEvent): void {
 
 function killTask(api: BatchApi, event: SimEvent): void {
   const task = event['task'] as string
-  noteCause(api, { note: 'kill', framework: api.data.framework, task, reason: 'user' })
+  recordCause(api, { note: 'kill', framework: api.data.framework, task, reason: 'user' })
   calls.kill(api, task)
 }
 
@@ -205,7 +208,7 @@ export const BATCH_EFFECTS = {
   start: on('start', start),
   subscribe,
   subscribeAgain: subscribe,
-  endSubscribing: (api) => api.cancel('subscribeAgain'),
+  endSubscribing: (api) => api.cancelTimer('subscribeAgain'),
   noteRegistered: on(['SUBSCRIBED', 'registered'], noteRegistered),
   takeEvents: on('received', takeEvents),
   answerInverseOffers: on('INVERSE_OFFERS', answerInverseOffers),
@@ -213,7 +216,7 @@ export const BATCH_EFFECTS = {
   noteUpdate: on(['UPDATE', 'statusUpdate'], noteUpdate),
   countPending,
   submitTasks,
-  answerOffer: (api, event) => noteAnswer(api.data.answers, event),
+  answerOffer: (api, event) => storeManualAnswer(api.data.answers, event),
   killTask,
   suppress: (api, event) => calls.setOffers(api, 'suppress', rolesOf(event)),
   revive: (api, event) => calls.setOffers(api, 'revive', rolesOf(event)),
@@ -221,7 +224,7 @@ export const BATCH_EFFECTS = {
   teardown: (api) => leave(api, 'teardown'),
   ...EXIT_EFFECTS,
   // The v1 library closes its connection at once.
-  exitSoon: (api) => api.arm('processExit', api.data.spec.api === 'v0' ? EXIT_MS : 0, { type: 'processExit' }),
+  exitSoon: (api) => api.startTimer('processExit', api.data.spec.api === 'v0' ? EXIT_MS : 0, { type: 'processExit' }),
 } satisfies Effects<BatchApi>
 
 export const BATCH = defineComponent<BatchApi>({

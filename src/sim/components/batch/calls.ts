@@ -47,7 +47,7 @@ export function decline(api: BatchApi, offerId: string, filters: Filters): void 
  * callback. A v1 scheduler acknowledges updates itself. Source: sched.cpp, statusUpdate.
  */
 export function returnFromUpdate(api: BatchApi, status: TaskStatus): void {
-  if (isV0(api)) api.step(api.data.driver, { type: 'returned', status })
+  if (isV0(api)) api.sendEvent(api.data.driver, { type: 'returned', status })
   else sendAcknowledge(api, status.taskId, status.slaveId, status.uuid)
 }
 

@@ -30,7 +30,7 @@ export interface BatchStore {
   /** Reserved resources that are not released, by agent id. */
   readonly reserved: Map<string, string>
   /** Number of tasks that have not ended, launched or not. */
-  open: number
+  unfinished: number
 }
 
 export interface BatchData {
@@ -48,7 +48,7 @@ export interface BatchData {
 
 export type BatchApi = Api<BatchData, SentBy['scheduler']>
 
-export function sizeOf(spec: TaskSpec): number {
+export function batchSize(spec: TaskSpec): number {
   return spec.count ?? 1
 }
 
@@ -57,12 +57,12 @@ export function taskIdOf(spec: TaskSpec, index: number): string {
 }
 
 /** Whether there is a task to launch now. */
-export function wantsAny({ batches }: BatchStore, now: number): boolean {
-  return batches.some(({ spec, next }) => next < sizeOf(spec) && spec.atMs <= now)
+export function hasDueTask({ batches }: BatchStore, now: number): boolean {
+  return batches.some(({ spec, next }) => next < batchSize(spec) && spec.atMs <= now)
 }
 
 export function makeStore(tasks: readonly TaskSpec[]): BatchStore {
-  const store: BatchStore = { frameworkId: null, batches: [], tasks: new Map(), reserved: new Map(), open: 0 }
+  const store: BatchStore = { frameworkId: null, batches: [], tasks: new Map(), reserved: new Map(), unfinished: 0 }
   addBatches(store, tasks)
   return store
 }
@@ -76,7 +76,7 @@ export function initialStore(spec: BatchSpec, agents: readonly AgentSpec[]): Bat
     for (const { id, framework, state } of tasks) {
       if (framework !== spec.id) continue
       store.tasks.set(id, { state, slaveId: agentId ?? '', agent })
-      if (!isTerminal(state)) store.open += 1
+      if (!isTerminal(state)) store.unfinished += 1
     }
   return store
 }
@@ -84,7 +84,7 @@ export function initialStore(spec: BatchSpec, agents: readonly AgentSpec[]): Bat
 export function addBatches(store: BatchStore, tasks: readonly TaskSpec[]): void {
   for (const spec of tasks) {
     store.batches.push({ spec, next: 0 })
-    store.open += sizeOf(spec)
+    store.unfinished += batchSize(spec)
   }
 }
 
@@ -93,7 +93,7 @@ export function countDue(store: BatchStore, now: number): { readonly pending: nu
   let pending = 0
   let nextAt: number | null = null
   for (const { spec, next } of store.batches) {
-    const left = sizeOf(spec) - next
+    const left = batchSize(spec) - next
     if (left === 0) continue
     if (spec.atMs <= now) pending += left
     else nextAt = nextAt === null ? spec.atMs : Math.min(nextAt, spec.atMs)
@@ -112,7 +112,7 @@ export function takeNewlyDue({ batches }: BatchStore, now: number): ReadonlyMap<
   if (unlaunched.size === 0) return unlaunched
   for (const { spec, next, isNoted } of batches) {
     const sum = unlaunched.get(spec.id)
-    if (isNoted && sum !== undefined) unlaunched.set(spec.id, sum + sizeOf(spec) - next)
+    if (isNoted && sum !== undefined) unlaunched.set(spec.id, sum + batchSize(spec) - next)
   }
   return unlaunched
 }

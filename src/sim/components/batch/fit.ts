@@ -1,5 +1,5 @@
 /** Chooses which of the batch framework's waiting tasks to launch on one offer, using first fit. */
-import { asOffered, forAnyTask, withoutLabels } from '#model/reservations.ts'
+import { restoreLabels, undedicatedResources, withoutLabels } from '#model/reservations.ts'
 import {
   type Range,
   type Resource,
@@ -14,8 +14,8 @@ import {
   toMilli,
 } from '#model/resources.ts'
 import type { TaskSpec } from '#model/scenario/types.ts'
-import { resourcesIn } from '../resourceText.ts'
-import { sizeOf, type Batch } from './data.ts'
+import { toResources } from '../resourceText.ts'
+import { batchSize, type Batch } from './data.ts'
 
 /**
  * Resources of a task group's default executor: the minimum that validation requires. Source:
@@ -69,7 +69,7 @@ const SCALARS = ['cpus', 'gpus', 'mem', 'disk'] as const
 
 /** Takes a task's resources out of an offer. Returns null if they do not suffice. */
 export function take(all: Resources, spec: Pick<TaskSpec, (typeof SCALARS)[number] | 'ports'>): Resources | null {
-  const own = forAnyTask(all)
+  const own = undedicatedResources(all)
   const offered = withoutLabels(own)
   let taken: Resources = []
   for (const name of SCALARS) {
@@ -78,7 +78,7 @@ export function take(all: Resources, spec: Pick<TaskSpec, (typeof SCALARS)[numbe
     taken = addResources(taken, part)
   }
   const takenPorts = takePorts(offered, spec.ports)
-  return takenPorts === null ? null : asOffered(addResources(taken, takenPorts), own)
+  return takenPorts === null ? null : restoreLabels(addResources(taken, takenPorts), own)
 }
 
 interface Fitted {
@@ -116,12 +116,12 @@ export function firstFit(
   now: number,
   picked?: readonly string[],
 ): readonly Launch[] {
-  let rest = resourcesIn(offered)
+  let rest = toResources(offered)
   const launches: Launch[] = []
   for (const batch of batches) {
     const { spec, next } = batch
     const pickedCount = picked?.filter((id) => id === spec.id).length ?? Infinity
-    const left = Math.min(pickedCount, sizeOf(spec) - next)
+    const left = Math.min(pickedCount, batchSize(spec) - next)
     if (left === 0 || spec.atMs > now) continue
     const fitted = spec.group ? fitGroup(rest, spec, left) : fitSome(rest, spec, Math.min(left, spec.perOffer ?? left))
     rest = fitted.rest

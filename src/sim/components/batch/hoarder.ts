@@ -6,8 +6,8 @@ import type { SentBy } from '#model/messages/channels.ts'
 import type { HoarderSpec } from '#model/scenario/types.ts'
 import type { Api, Effects } from '../../kernel/definition.ts'
 import { receiver } from '../../kernel/handlers.ts'
-import { chartWith, defineComponent } from '../define.ts'
-import { armStop, EXIT_EFFECTS, EXIT_STATES, frameworkSpec, rolesOf, startDriver } from '../schedulerLife.ts'
+import { setupMachine, defineComponent } from '../define.ts'
+import { scheduleStop, EXIT_EFFECTS, EXIT_STATES, frameworkSpec, rolesOf, startDriver } from '../schedulerLife.ts'
 import { plainFrameworkInfo } from './taskInfo.ts'
 
 interface HoarderData {
@@ -20,7 +20,7 @@ interface HoarderData {
 
 type HoarderApi = Api<HoarderData, SentBy['scheduler']>
 
-export const hoarderMachine = chartWith<typeof EFFECTS>().createMachine({
+export const hoarderMachine = setupMachine<typeof EFFECTS>().createMachine({
   id: 'hoarder',
   context: {},
   initial: 'hoarding',
@@ -49,7 +49,7 @@ function start(api: HoarderApi): void {
     suppressedRoles,
     implicitAcknowledgements: true,
   })
-  armStop(api, spec.stopAtMs)
+  scheduleStop(api, spec.stopAtMs)
 }
 
 function driverOf(api: HoarderApi): string {

@@ -2,11 +2,11 @@
  * Scheduler of the batch framework, over either API: registers, answers every offer at once, receives status updates,
  * leaves. Callbacks: include/mesos/scheduler.hpp.
  */
-import { chartWith } from '../define.ts'
+import { setupMachine } from '../define.ts'
 import { EXIT_STATES } from '../schedulerLife.ts'
 import type { BATCH_EFFECTS } from './batch.ts'
 
-const batch = chartWith<typeof BATCH_EFFECTS>().extend({
+const batch = setupMachine<typeof BATCH_EFFECTS>().extend({
   guards: { awaitsAnswer: ({ event }) => event['awaitsAnswer'] === true },
 })
 

@@ -6,11 +6,11 @@
 import type { Offer, Operation } from '#model/messages/objects.ts'
 import { type Resources, addResources, formatResources, subtractResources, withRole } from '#model/resources.ts'
 import { isTerminal } from '#model/taskState.ts'
-import { resourcesIn } from '../resourceText.ts'
-import { type BatchStore, sizeOf, taskIdOf } from './data.ts'
+import { toResources } from '../resourceText.ts'
+import { type BatchStore, batchSize, taskIdOf } from './data.ts'
 import type { Launch } from './fit.ts'
 
-export interface Reserving {
+export interface ReservationPlan {
   /** The launches; tasks with `reserve` use reserved resources. */
   readonly launches: readonly Launch[]
   /** Resources to reserve before the launches, or empty. */
@@ -18,13 +18,13 @@ export interface Reserving {
 }
 
 /** Computes the resources to reserve. Nothing can be reserved for the role `*`: its tasks use unreserved resources. */
-export function reserving(launches: readonly Launch[], role: string): Reserving {
+export function planReservations(launches: readonly Launch[], role: string): ReservationPlan {
   let reserved: Resources = []
   if (role === '*') return { launches, reserved }
   const changed = launches.map((launch): Launch => {
     if (!launch.batch.spec.reserve) return launch
     const resources = launch.resources.map((text) => {
-      const taken = resourcesIn(text)
+      const taken = toResources(text)
       const unreserved = taken.filter((entry) => entry.role === '*')
       const own = withRole(unreserved, role)
       reserved = addResources(reserved, own)
@@ -39,9 +39,9 @@ export function reserveOperation(reserved: Resources, role: string): Operation {
   return { type: 'RESERVE', role, resources: formatResources(withRole(reserved, '*')) }
 }
 
-export function noteReserved(store: BatchStore, slaveId: string, reserved: Resources): void {
+export function storeReservation(store: BatchStore, slaveId: string, reserved: Resources): void {
   if (reserved.length === 0) return
-  const before = resourcesIn(store.reserved.get(slaveId) ?? '')
+  const before = toResources(store.reserved.get(slaveId) ?? '')
   store.reserved.set(slaveId, formatResources(addResources(before, reserved)))
 }
 
@@ -49,7 +49,7 @@ export function noteReserved(store: BatchStore, slaveId: string, reserved: Resou
 function needsReservations(store: BatchStore): boolean {
   return store.batches.some(({ spec, next }) => {
     if (!spec.reserve) return false
-    if (next < sizeOf(spec)) return true
+    if (next < batchSize(spec)) return true
     const ids = Array.from({ length: next }, (_, k) => taskIdOf(spec, k))
     return ids.some((id) => !isTerminal(store.tasks.get(id)?.state ?? ''))
   })
@@ -59,9 +59,9 @@ function needsReservations(store: BatchStore): boolean {
 export function unreserveOperation(store: BatchStore, offer: Offer): Operation | null {
   if (store.reserved.size === 0) return null
   const { role } = offer.allocationInfo
-  const ours = resourcesIn(store.reserved.get(offer.slaveId) ?? '')
+  const ours = toResources(store.reserved.get(offer.slaveId) ?? '')
   if (ours.length === 0 || needsReservations(store)) return null
-  const missing = subtractResources(ours, resourcesIn(offer.resources))
+  const missing = subtractResources(ours, toResources(offer.resources))
   const toUnreserve = subtractResources(ours, missing).filter((entry) => entry.role === role)
   if (toUnreserve.length === 0) return null
   const left = subtractResources(ours, toUnreserve)

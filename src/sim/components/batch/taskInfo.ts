@@ -1,7 +1,7 @@
 /** Builds the FrameworkInfo, ExecutorInfo and TaskInfo messages of the batch framework. */
 import { NANOS_PER_MS } from '#base/units.ts'
 import type { ExecutorInfo, FrameworkInfo, Operation, TaskInfo } from '#model/messages/objects.ts'
-import { commandOf } from '#model/process.ts'
+import { formatCommand } from '#model/process.ts'
 import type { BatchSpec, TaskSpec } from '#model/scenario/types.ts'
 import { taskIdOf, type BatchData } from './data.ts'
 import { GROUP_EXECUTOR, type Launch } from './fit.ts'
@@ -52,7 +52,7 @@ function customExecutor({ spec, store }: BatchData): ExecutorInfo {
 function tasksOf(data: BatchData, { batch, first, resources }: Launch, slaveId: string): readonly TaskInfo[] {
   const { spec } = batch
   const { runMs, exitCode, ignoreSigterm, killGraceMs, image, maxCompletionMs } = spec
-  const value = commandOf({ runMs, exitCode, ignoresSigterm: ignoreSigterm })
+  const value = formatCommand({ runMs, exitCode, ignoresSigterm: ignoreSigterm })
   const custom = data.spec.executor === 'custom' && !spec.group
   return resources.map((text, at): TaskInfo => ({
     name: taskIdOf(spec, first + at),

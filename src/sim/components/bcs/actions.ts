@@ -3,12 +3,12 @@ import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
 import type { ActionName, ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
 import {
-  instanceOf,
+  currentScheduler,
   type OnFramework,
   runningInstances,
   schedulerData,
-  tellClient,
-  tellScheduler,
+  passToClient,
+  passToScheduler,
 } from '../schedulerInstances.ts'
 import { daemonId, processId } from './info.ts'
 import { daemonProcess } from './processes.ts'
@@ -21,41 +21,41 @@ export function usesBcs(api: Pick<ActionApi, 'scenario'>): boolean {
 
 function notRegistered(api: ActionApi, { framework }: OnFramework): ActionRefusal | null {
   if (runningInstances(api, framework).length === 0) return refuseNotRunning(api, framework)
-  return api.stateOf(instanceOf(api, framework)) === 'running.registered'
+  return api.stateOf(currentScheduler(api, framework)) === 'running.registered'
     ? null
     : refuse('notRegistered', { framework })
 }
 
 const ON_PROCESS: ActionDefinition<ActionOf<'stopProcess' | 'reloadProcess' | 'restartProcess'>> = {
-  possible: (api, action) => {
+  whyNot: (api, action) => {
     const { framework, process } = action
     const app = schedulerData<BcsData>(api, framework)?.store.apps.get(process)
     if (!app) return refuse('noProcess', { framework, process })
     return app.stopping ? refuse('processStopping', { process }) : notRegistered(api, action)
   },
-  perform: tellClient,
+  perform: passToClient,
 }
 
 const WITHOUT_BCS = refuse('noBcs')
 
 export const BCS_ACTIONS = {
   submitProcess: {
-    possible: (api, { framework }) =>
+    whyNot: (api, { framework }) =>
       runningInstances(api, framework).length === 0 ? refuse('schedulerDown', { framework }) : null,
-    perform: tellClient,
+    perform: passToClient,
   },
   stopProcess: ON_PROCESS,
   reloadProcess: ON_PROCESS,
   restartProcess: ON_PROCESS,
   crashDaemon: {
-    possible: (api, { agent }) => {
+    whyNot: (api, { agent }) => {
       if (!usesBcs(api)) return WITHOUT_BCS
       return api.processUp(daemonId(agent)) ? null : refuse('daemonNotRunning', { agent })
     },
     perform: (api, { agent }) => api.endProcess(daemonId(agent)),
   },
   restartDaemon: {
-    possible: (api, { agent }) => {
+    whyNot: (api, { agent }) => {
       if (!usesBcs(api)) return WITHOUT_BCS
       return api.processUp(daemonId(agent)) ? refuse('daemonRunning', { agent }) : null
     },
@@ -70,12 +70,12 @@ function unknownTask(api: ActionApi, { framework, task }: ActionOf<'killTask'>):
 
 export const BCS_CALLS: ActionTable<'killTask' | 'suppress' | 'revive' | 'reconcile'> = {
   killTask: {
-    possible: (api, action) => unknownTask(api, action) ?? notRegistered(api, action),
-    perform: tellScheduler,
+    whyNot: (api, action) => unknownTask(api, action) ?? notRegistered(api, action),
+    perform: passToScheduler,
   },
-  suppress: { possible: notRegistered, perform: tellScheduler },
-  revive: { possible: notRegistered, perform: tellScheduler },
-  reconcile: { possible: notRegistered, perform: tellScheduler },
+  suppress: { whyNot: notRegistered, perform: passToScheduler },
+  revive: { whyNot: notRegistered, perform: passToScheduler },
+  reconcile: { whyNot: notRegistered, perform: passToScheduler },
 }
 
 function notRunning(api: ActionApi, { task }: { readonly task: string }): ActionRefusal | null {
@@ -85,8 +85,8 @@ function notRunning(api: ActionApi, { task }: { readonly task: string }): Action
 
 function endProcess(usualCode: number): ActionDefinition<ActionOf<'finishTask' | 'failTask'>> {
   return {
-    possible: notRunning,
-    perform: (api, { task, exitCode = usualCode }) => void api.step(processId(task), { type: 'end', exitCode }),
+    whyNot: notRunning,
+    perform: (api, { task, exitCode = usualCode }) => void api.sendEvent(processId(task), { type: 'end', exitCode }),
   }
 }
 
@@ -95,11 +95,11 @@ export const BCS_TASK_ACTIONS: ActionTable<'finishTask' | 'failTask' | 'exceedMe
   finishTask: endProcess(0),
   failTask: endProcess(1),
   exceedMemory: {
-    possible: (_api, { task }) => refuse('noMemoryLimit', { task }),
+    whyNot: (_api, { task }) => refuse('noMemoryLimit', { task }),
     perform: () => undefined,
   },
   setHealth: {
-    possible: notRunning,
-    perform: (api, { task, healthy }) => void api.step(processId(task), { type: 'setHealth', healthy }),
+    whyNot: notRunning,
+    perform: (api, { task, healthy }) => void api.sendEvent(processId(task), { type: 'setHealth', healthy }),
   },
 }

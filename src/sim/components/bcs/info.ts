@@ -1,15 +1,15 @@
 /** Names and codes shared by the BCS components. Source: docs/reference/bcs.md#process-data, #daemon. */
 
-export const CODES = { create: 1_405_260, inspect: 1_405_261, stop: 1_405_262, delete: 1_405_263 } as const
+export const DAEMON_ERROR_CODES = { create: 1_405_260, inspect: 1_405_261, stop: 1_405_262, delete: 1_405_263 } as const
 
 export const daemonId = (agent: string): string => `daemon:${agent}`
 export const processId = (id: string): string => `process:${id}`
 
 /** The path of a package in the registry. */
-export function pathOf(url: string): string {
+export function packagePath(url: string): string {
   return url.replace(/^[a-z]+:\/\/[^/]*/i, '')
 }
 
-export function fileOf(url: string): string {
+export function packageFileName(url: string): string {
   return url.slice(url.lastIndexOf('/') + 1)
 }

@@ -9,7 +9,7 @@ import type { SentBy } from '#model/messages/channels.ts'
 import type { Behaviour } from '#model/bcs/process.ts'
 import { assign } from 'xstate'
 import type { Api, Effects, ProcessPlan } from '../../kernel/definition.ts'
-import { chartWith, defineComponent } from '../define.ts'
+import { setupMachine, defineComponent } from '../define.ts'
 import { daemonId, processId } from './info.ts'
 
 export interface OsProcessInput {
@@ -25,7 +25,7 @@ interface OsContext extends OsProcessInput {
   readonly ended: number | null
 }
 
-const os = chartWith<typeof EFFECTS, OsContext, OsProcessInput>().extend({
+const os = setupMachine<typeof EFFECTS, OsContext, OsProcessInput>().extend({
   actions: {
     noteHealth: assign({ healthy: ({ event }) => event['healthy'] === true }),
     endByItself: assign({ ended: ({ context }) => context.behaviour.exitCode }),
@@ -101,20 +101,20 @@ function reportExitToDaemon(api: OsApi, of: Exit['of'], exitCode: number | null,
 
 function startClock(api: OsApi): void {
   const { runMs } = contextOf(api).behaviour
-  if (runMs !== null) api.arm('run', runMs, { type: 'run' })
+  if (runMs !== null) api.startTimer('run', runMs, { type: 'run' })
 }
 
 const EFFECTS = {
-  runStartCmd: (api) => api.arm('startCmd', contextOf(api).behaviour.startMs, { type: 'startCmd' }),
+  runStartCmd: (api) => api.startTimer('startCmd', contextOf(api).behaviour.startMs, { type: 'startCmd' }),
   startCmdDone: (api) => reportExitToDaemon(api, 'StartCmd', 0, false),
   startCmdFailed: (api) => reportExitToDaemon(api, 'StartCmd', contextOf(api).behaviour.startExitCode, true),
   foregroundDone: (api) => reportExitToDaemon(api, 'StartCmd', contextOf(api).behaviour.exitCode, true),
   startClock,
-  stopClock: (api) => api.cancel('run'),
-  runStopCmd: (api) => api.arm('stopCmd', contextOf(api).behaviour.stopMs, { type: 'stopCmd' }),
+  stopClock: (api) => api.cancelTimer('run'),
+  runStopCmd: (api) => api.startTimer('stopCmd', contextOf(api).behaviour.stopMs, { type: 'stopCmd' }),
   stopCmdDone: (api) => reportExitToDaemon(api, 'StopCmd', 0, false),
   stopCmdEnded: (api) => reportExitToDaemon(api, 'StopCmd', 0, true),
-  runReloadCmd: (api) => api.arm('reloadCmd', contextOf(api).behaviour.stopMs, { type: 'reloadCmd' }),
+  runReloadCmd: (api) => api.startTimer('reloadCmd', contextOf(api).behaviour.stopMs, { type: 'reloadCmd' }),
   reloadCmdDone: (api) => reportExitToDaemon(api, 'ReloadCmd', 0, false),
   survived: (api) => reportExitToDaemon(api, 'SIGKILL', null, false),
   killed: (api) => reportExitToDaemon(api, 'SIGKILL', null, true),

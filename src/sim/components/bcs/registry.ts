@@ -6,14 +6,14 @@ import type { SentBy } from '#model/messages/channels.ts'
 import { hashText } from '#base/rng.ts'
 import type { Api, Definition, Effects } from '../../kernel/definition.ts'
 import { receiver } from '../../kernel/handlers.ts'
-import { chartWith, defineComponent } from '../define.ts'
+import { setupMachine, defineComponent } from '../define.ts'
 
 /** Simplified: computed from the path, because simulated packages have no contents. */
 export function md5Of(path: string): string {
   return [0, 1, 2, 3].map((part) => hashText(`${part} ${path}`).toString(16).padStart(8, '0')).join('')
 }
 
-export const registryMachine = chartWith<typeof EFFECTS>().createMachine({
+export const registryMachine = setupMachine<typeof EFFECTS>().createMachine({
   id: 'registry',
   context: {},
   initial: 'serving',
@@ -37,7 +37,7 @@ const EFFECTS = {
     api.send(from, '200', { process, of: 'metadata', md5: md5Of(path) })
   }),
   transfer: on('GET {path}', (api, { from, body: { process, path, downloadMs } }) => {
-    api.arm(`transfer ${process}`, downloadMs, { type: 'transfer', to: from, process, path })
+    api.startTimer(`transfer ${process}`, downloadMs, { type: 'transfer', to: from, process, path })
   }),
   answerPackage: (api, event) => {
     const { to, process, path } = event as unknown as { to: string; process: string; path: string } // -- set by `transfer`

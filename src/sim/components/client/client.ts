@@ -4,7 +4,7 @@ import type { Scenario } from '#model/scenario/types.ts'
 import type { Api, Definition, Effects, ProcessPlan, SimEvent } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
 import { defineComponent } from '../define.ts'
-import { SECOND } from '../schedulerInstances.ts'
+import { SECOND_SUFFIX } from '../schedulerInstances.ts'
 import { clientMachine, connectionMachine, type ConnectionInput } from './machine.ts'
 import { requestFor } from './requests.ts'
 
@@ -31,7 +31,7 @@ function lookForSchedulers(api: ClientApi): void {
 
 /** Framework of a component: `marathon~2` belongs to `marathon`. */
 function frameworkOf(component: string): string {
-  return component.endsWith(SECOND) ? component.slice(0, -SECOND.length) : component
+  return component.endsWith(SECOND_SUFFIX) ? component.slice(0, -SECOND_SUFFIX.length) : component
 }
 
 /**
@@ -39,7 +39,7 @@ function frameworkOf(component: string): string {
  * docs/reference/launch-steps.md#example-resources.
  */
 function lookUp(api: ClientApi, framework: string): string | null {
-  return [framework + SECOND, framework].find((component) => api.isUp(component)) ?? null
+  return [framework + SECOND_SUFFIX, framework].find((component) => api.isUp(component)) ?? null
 }
 
 function contextOf(api: ClientApi): ConnectionInput {
@@ -65,17 +65,17 @@ function openStream(api: ClientApi): void {
 function tellConnection(api: ClientApi, event: Received<'client', '200'>): void {
   const { request } = event.body
   const type = request === 'GET /v2/info' ? 'found' : request === 'GET /v2/events' ? 'attached' : null
-  if (type !== null) api.step(connectionOf(frameworkOf(event.from ?? '')), { type })
+  if (type !== null) api.sendEvent(connectionOf(frameworkOf(event.from ?? '')), { type })
 }
 
 function recordStatusUpdate(api: ClientApi, event: Received<'client', 'status_update_event'>): void {
   const { taskId, taskStatus, host } = event.body
   const framework = frameworkOf(event.from ?? '')
-  api.task({ framework, task: taskId, agent: host, state: taskStatus, seenBy: 'client', reason: null })
+  api.recordTask({ framework, task: taskId, agent: host, state: taskStatus, seenBy: 'client', reason: null })
 }
 
 function connectionLost(api: ClientApi, event: SimEvent): void {
-  api.step(connectionOf(frameworkOf(event.peer ?? '')), { type: 'lost' })
+  api.sendEvent(connectionOf(frameworkOf(event.peer ?? '')), { type: 'lost' })
 }
 
 function request(api: ClientApi, event: SimEvent): void {
@@ -95,8 +95,8 @@ export const CLIENT_EFFECTS = {
 export const CONNECTION_EFFECTS = {
   askForInfo,
   openStream,
-  waitAndRetry: (api) => api.arm('connectRetry', RETRY_MS, { type: 'connectRetry' }, { periodic: true }),
-  stopWaiting: (api) => api.cancel('connectRetry'),
+  waitAndRetry: (api) => api.startTimer('connectRetry', RETRY_MS, { type: 'connectRetry' }, { periodic: true }),
+  stopWaiting: (api) => api.cancelTimer('connectRetry'),
 } satisfies Effects<ClientApi>
 
 export const CLIENT_DEFINITIONS: readonly Definition[] = [

@@ -2,7 +2,7 @@
  * The client is the user's page or command line. It looks up each scheduler, receives its events, and sends the user's
  * requests. Source: docs/reference/launch-steps.md#steps; docs/reference/marathon.md#rest-interface.
  */
-import { chartWith } from '../define.ts'
+import { setupMachine } from '../define.ts'
 import type { CLIENT_EFFECTS, CONNECTION_EFFECTS } from './client.ts'
 import { REQUESTS } from './requests.ts'
 
@@ -11,7 +11,7 @@ export interface ConnectionInput {
   readonly framework: string
 }
 
-export const clientMachine = chartWith<typeof CLIENT_EFFECTS>().createMachine({
+export const clientMachine = setupMachine<typeof CLIENT_EFFECTS>().createMachine({
   id: 'client',
   context: {},
   initial: 'open',
@@ -29,7 +29,7 @@ export const clientMachine = chartWith<typeof CLIENT_EFFECTS>().createMachine({
 })
 
 /** A connection to one scheduler: looks it up by name, then opens its event stream. */
-export const connectionMachine = chartWith<typeof CONNECTION_EFFECTS, ConnectionInput>().createMachine({
+export const connectionMachine = setupMachine<typeof CONNECTION_EFFECTS, ConnectionInput>().createMachine({
   id: 'connection',
   context: ({ input }) => input,
   initial: 'looking',

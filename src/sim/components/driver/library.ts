@@ -20,12 +20,12 @@ interface LibraryData {
 type LibraryApi = Api<LibraryData, SentBy['driver']>
 
 function awaitConnection(api: LibraryApi): void {
-  api.arm('connectDelay', nextInt(api.rng, 0, CONNECT_DELAY_MS), { type: 'connectDelay' })
+  api.startTimer('connectDelay', nextInt(api.rng, 0, CONNECT_DELAY_MS), { type: 'connectDelay' })
 }
 
 /** Opens both connections at once, or fails if the master does not run. */
 function connect(api: LibraryApi): void {
-  api.step(api.id, { type: api.isUp(MASTER) ? 'bothUp' : 'connectFailed' })
+  api.sendEvent(api.id, { type: api.isUp(MASTER) ? 'bothUp' : 'connectFailed' })
 }
 
 /** Sends a call to the master. The scheduler sets the framework id, the library adds the stream id. */

@@ -4,11 +4,11 @@
  */
 import { isMessage } from '../../kernel/handlers.ts'
 import { cancel } from 'xstate'
-import { chartWith } from '../define.ts'
+import { setupMachine } from '../define.ts'
 import { MASTER } from '../detector.ts'
 import type { LIBRARY_EFFECTS } from './library.ts'
 
-const library = chartWith<typeof LIBRARY_EFFECTS>().extend({
+const library = setupMachine<typeof LIBRARY_EFFECTS>().extend({
   guards: {
     fromMaster: ({ event }) => event.from === MASTER,
     masterOf: ({ event }) => event.peer === MASTER,

@@ -4,11 +4,11 @@
  */
 import { isMessage } from '../../kernel/handlers.ts'
 import { cancel } from 'xstate'
-import { chartWith } from '../define.ts'
+import { setupMachine } from '../define.ts'
 import { MASTER } from '../detector.ts'
 import type { DRIVER_EFFECTS } from './driver.ts'
 
-const driver = chartWith<typeof DRIVER_EFFECTS>().extend({
+const driver = setupMachine<typeof DRIVER_EFFECTS>().extend({
   guards: {
     fromMaster: ({ event }) => event.from === MASTER,
     masterOf: ({ event }) => event.peer === MASTER,

@@ -11,7 +11,7 @@ export const BACKOFF_CAP_MS = 60_000
 
 /** Links to the new leader and resets the backoff. */
 function linkMaster(api: DriverApi): void {
-  api.cancel('zkSessionTimeout')
+  api.cancelTimer('zkSessionTimeout')
   api.link(MASTER)
   api.data.backoffMs = BACKOFF_FACTOR_MS
 }
@@ -27,7 +27,7 @@ function subscribe(api: DriverApi): void {
   api.send(MASTER, 'SUBSCRIBE', { frameworkInfo: info, suppressedRoles, ...constrained, force: failover })
   const failoverMs = info.failoverTimeout * 1000
   const bound = failoverMs > 0 ? Math.min(data.backoffMs, Math.floor(failoverMs / 10)) : data.backoffMs
-  api.arm('subscribeBackoff', nextInt(api.rng, 0, bound), { type: 'subscribeBackoff' })
+  api.startTimer('subscribeBackoff', nextInt(api.rng, 0, bound), { type: 'subscribeBackoff' })
   data.backoffMs = Math.min(bound * 2, BACKOFF_CAP_MS)
 }
 

@@ -4,7 +4,7 @@
  */
 import type { Effects, SimEvent } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
-import { chartWith } from '../define.ts'
+import { setupMachine } from '../define.ts'
 import { type ExecutorApi, onlyTask, type SupervisedTask, withTask, defineExecutor } from './data.ts'
 import * as supervise from './supervise.ts'
 import { checkHealth } from './verdict.ts'
@@ -27,7 +27,7 @@ const FAIL_SAFE_MS = 60_000
  */
 const KILL_RETRY_MS = 5000
 
-export const dockerMachine = chartWith<typeof EFFECTS>().createMachine({
+export const dockerMachine = setupMachine<typeof EFFECTS>().createMachine({
   id: 'dockerExecutor',
   context: {},
   initial: 'starting',
@@ -74,7 +74,7 @@ export const dockerMachine = chartWith<typeof EFFECTS>().createMachine({
 function run(api: ExecutorApi, { body }: Received<'executor', 'launchTask'>): void {
   supervise.sendStatus(api, body.task.taskId, 'TASK_STARTING')
   supervise.armCompletion(api, supervise.start(api, body.task))
-  api.arm('dockerInspect', INSPECT_MS, { type: 'dockerInspect' })
+  api.startTimer('dockerInspect', INSPECT_MS, { type: 'dockerInspect' })
 }
 
 /**
@@ -92,7 +92,7 @@ function postponeEnd({ data }: ExecutorApi, event: SimEvent): void {
 function reportRunning(api: ExecutorApi): void {
   const task = onlyTask(api)
   if (task && !task.overdue) supervise.reportRunningAndCheck(api, task)
-  for (const event of api.data.postponed.splice(0)) api.step(api.id, event)
+  for (const event of api.data.postponed.splice(0)) api.sendEvent(api.id, event)
 }
 
 function shutdownGrace({ data }: ExecutorApi): number {
@@ -107,7 +107,7 @@ function stopAgain(api: ExecutorApi, task: SupervisedTask, graceMs: number): voi
 }
 
 function retryLater(api: ExecutorApi): void {
-  api.arm('killRetry', KILL_RETRY_MS, { type: 'killRetry' })
+  api.startTimer('killRetry', KILL_RETRY_MS, { type: 'killRetry' })
 }
 
 const EFFECTS = {
@@ -122,12 +122,12 @@ const EFFECTS = {
   stopAgain: supervise.onKill(stopAgain),
   stopAgainInShutdown: withTask((api, task) => stopAgain(api, task, shutdownGrace(api))),
   retryLater,
-  retry: withTask((api, task) => stopAgain(api, task, supervise.graceOf(api, task))),
-  forgetRetry: (api) => api.cancel('killRetry'),
+  retry: withTask((api, task) => stopAgain(api, task, supervise.killGraceMs(api, task))),
+  forgetRetry: (api) => api.cancelTimer('killRetry'),
   killHard: withTask(supervise.killHard),
   checkHealth: withTask(checkHealth),
   reportEnd: supervise.onExit,
-  waitForDriver: (api) => api.arm('selfExit', FAIL_SAFE_MS, { type: 'selfExit' }),
+  waitForDriver: (api) => api.startTimer('selfExit', FAIL_SAFE_MS, { type: 'selfExit' }),
   stopDriver: supervise.stopDriver,
 } satisfies Effects<ExecutorApi>
 

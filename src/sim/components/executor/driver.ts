@@ -4,8 +4,8 @@ import { isTerminal } from '#model/taskState.ts'
 import type { Definition, Effects } from '../../kernel/definition.ts'
 import { type Received, receiver } from '../../kernel/handlers.ts'
 import { defineComponent } from '../define.ts'
-import type { WireApi } from './wire.ts'
-import * as wire from './wire.ts'
+import type { ExecDriverApi } from './driverCommon.ts'
+import * as wire from './driverCommon.ts'
 
 export const driverMachine = wire.wireChart<typeof EFFECTS>().createMachine({
   id: 'execdriver',
@@ -61,14 +61,14 @@ export const driverMachine = wire.wireChart<typeof EFFECTS>().createMachine({
   },
 })
 
-function register(api: WireApi): void {
+function register(api: ExecDriverApi): void {
   const { agent, frameworkId, executorId } = api.data.input
   wire.linkAgent(api)
   api.send(agent, 'RegisterExecutorMessage', { frameworkId, executorId })
 }
 
 /** Registers with a restarted agent, with all tasks and updates that the agent may not have stored. */
-function reregister(api: WireApi): void {
+function reregister(api: ExecDriverApi): void {
   const { input, tasks, updates } = api.data
   const { agent, frameworkId, executorId } = input
   wire.linkAgent(api)
@@ -80,22 +80,22 @@ function reregister(api: WireApi): void {
   })
 }
 
-function callLaunch(api: WireApi, event: Received<'execdriver', 'RunTaskMessage'>): void {
+function callLaunch(api: ExecDriverApi, event: Received<'execdriver', 'RunTaskMessage'>): void {
   const { task } = event.body
   api.data.tasks.set(task.taskId, task)
-  wire.call(api, 'launchTask', { task })
+  wire.callExecutor(api, 'launchTask', { task })
 }
 
 /**
  * Calls the executor to kill a task. A v0 callback has no kill policy: only the docker executor gets that of the KILL.
  * Source: exec.cpp, killTask.
  */
-function callKill(api: WireApi, event: Received<'execdriver', 'KillTaskMessage'>): void {
+function callKill(api: ExecDriverApi, event: Received<'execdriver', 'KillTaskMessage'>): void {
   const { taskId, killPolicy } = event.body
-  wire.call(api, 'killTask', { taskId, ...(killPolicy && api.data.input.docker ? { killPolicy } : {}) })
+  wire.callExecutor(api, 'killTask', { taskId, ...(killPolicy && api.data.input.docker ? { killPolicy } : {}) })
 }
 
-function sendUpdate(api: WireApi, event: Received<'execdriver', 'sendStatusUpdate'>): void {
+function sendUpdate(api: ExecDriverApi, event: Received<'execdriver', 'sendStatusUpdate'>): void {
   const update = wire.keepUpdate(api, event)
   api.send(api.data.input.agent, 'StatusUpdateMessage', { update, pid: api.id })
 }
@@ -104,23 +104,26 @@ function sendUpdate(api: WireApi, event: Received<'execdriver', 'sendStatusUpdat
  * Handles an acknowledgement. After that of the last update the docker executor's driver stops. Source: exec.cpp,
  * statusUpdateAcknowledgement.
  */
-function noteAcknowledged(api: WireApi, { body }: Received<'execdriver', 'StatusUpdateAcknowledgementMessage'>): void {
+function noteAcknowledged(
+  api: ExecDriverApi,
+  { body }: Received<'execdriver', 'StatusUpdateAcknowledgementMessage'>,
+): void {
   const { updates, input } = api.data
   const ends = isTerminal(updates.get(body.uuid)?.status.state ?? '')
   wire.forgetUpdate(api, body)
-  if (ends && input.docker) api.step(api.id, { type: 'stop' })
+  if (ends && input.docker) api.sendEvent(api.id, { type: 'stop' })
 }
 
-const on = receiver<WireApi, 'execdriver'>()
+const on = receiver<ExecDriverApi, 'execdriver'>()
 
 const EFFECTS = {
   register,
   reregister,
   callRegistered: on('ExecutorRegisteredMessage', (api, { body: { executorInfo, frameworkInfo, slaveInfo } }) =>
-    wire.call(api, 'registered', { executorInfo, frameworkInfo, slaveInfo }),
+    wire.callExecutor(api, 'registered', { executorInfo, frameworkInfo, slaveInfo }),
   ),
   callReregistered: on('ExecutorReregisteredMessage', (api, { body: { slaveInfo } }) =>
-    wire.call(api, 'reregistered', { slaveInfo }),
+    wire.callExecutor(api, 'reregistered', { slaveInfo }),
   ),
   callLaunch: on('RunTaskMessage', callLaunch),
   callKill: on('KillTaskMessage', callKill),
@@ -131,9 +134,9 @@ const EFFECTS = {
   }),
   forgetUpdate: on('StatusUpdateAcknowledgementMessage', noteAcknowledged),
   ...wire.WIRE_EFFECTS,
-} satisfies Effects<WireApi>
+} satisfies Effects<ExecDriverApi>
 
-export const EXEC_DRIVER: Definition = defineComponent<WireApi>({
+export const EXEC_DRIVER: Definition = defineComponent<ExecDriverApi>({
   kind: 'execdriver',
   machine: driverMachine,
   data: wire.wireData,

@@ -2,8 +2,8 @@
 import { outOfMemoryMs, type ProcessExit } from '#model/launchFailures.ts'
 import type { ContainerInfo, TaskInfo, TaskStatus } from '#model/messages/objects.ts'
 import { scalarMilli } from '#model/resources.ts'
-import { failuresNow, type Now } from '../agent/launchFailures.ts'
-import { resourcesIn } from '../resourceText.ts'
+import { injectedFailures, type ScenarioClock } from '../agent/launchFailures.ts'
+import { toResources } from '../resourceText.ts'
 
 /** Exit status of a process killed by the kernel: 128 plus SIGKILL. */
 export const KILLED_STATUS = 137
@@ -16,7 +16,7 @@ export function memoryLimitMb({ limits, resources }: TaskInfo): number {
 }
 
 export function memoryMb(resources: string): number {
-  return scalarMilli(resourcesIn(resources), 'mem') / 1000
+  return scalarMilli(toResources(resources), 'mem') / 1000
 }
 
 /** Whether a nested container has a memory limit of its own. Source: cgroups.cpp, prepare. */
@@ -41,8 +41,8 @@ export function memoryLimitationAt(limitMb: number): Required<Pick<TaskStatus, '
 }
 
 /** Time from a task's start until it exceeds its memory limit and `sharedMb` more, or null if it never does. */
-export function memoryKillMs(api: Now, agent: string, task: TaskInfo, sharedMb = 0): number | null {
-  const failures = failuresNow(api, agent, task.command)
+export function memoryKillMs(api: ScenarioClock, agent: string, task: TaskInfo, sharedMb = 0): number | null {
+  const failures = injectedFailures(api, agent, task.command)
   return failures.memoryMb === null ? null : outOfMemoryMs(failures, memoryLimitMb(task) + sharedMb)
 }
 
@@ -50,8 +50,8 @@ export function memoryKillMs(api: Now, agent: string, task: TaskInfo, sharedMb =
  * The earliest exit that a variable or fault forces on the task, or null. Only Docker reports a memory kill as an exit;
  * the agent watches the memory of executors' containers (`../agent/memory.ts`).
  */
-export function forcedExit(api: Now, agent: string, task: TaskInfo, isDocker: boolean): ProcessExit | null {
-  const { exit } = failuresNow(api, agent, task.command)
+export function forcedExit(api: ScenarioClock, agent: string, task: TaskInfo, isDocker: boolean): ProcessExit | null {
+  const { exit } = injectedFailures(api, agent, task.command)
   const afterMs = isDocker ? memoryKillMs(api, agent, task) : null
   return afterMs !== null && afterMs < (exit?.afterMs ?? Infinity) ? { afterMs, exitCode: KILLED_STATUS } : exit
 }

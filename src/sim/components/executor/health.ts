@@ -16,7 +16,7 @@ function armCheck(api: ExecutorApi, task: SupervisedTask, seconds: number, serie
   const { taskId } = task.info
   task.series = Math.max(task.series, series + 1)
   const event = { type: 'healthCheck', taskId, series }
-  api.arm(seriesTimer(api, task, series), Math.round(seconds * 1000), event, { periodic: true })
+  api.startTimer(seriesTimer(api, task, series), Math.round(seconds * 1000), event, { periodic: true })
 }
 
 export function startChecks(api: ExecutorApi, task: SupervisedTask): void {
@@ -33,20 +33,20 @@ export function resumeChecks(api: ExecutorApi): void {
   for (const task of api.data.tasks.values()) {
     if (!task.info.healthCheck || task.killed) continue
     let series = 0
-    while (api.dueAt(seriesTimer(api, task, series)) !== null) series += 1
+    while (api.timerDueAt(seriesTimer(api, task, series)) !== null) series += 1
     armCheck(api, task, 0, series)
   }
 }
 
 export function stopChecks(api: ExecutorApi, task: SupervisedTask): void {
-  for (let series = 0; series < task.series; series += 1) api.cancel(seriesTimer(api, task, series))
+  for (let series = 0; series < task.series; series += 1) api.cancelTimer(seriesTimer(api, task, series))
 }
 
 /** Whether the result of a check is reported, and whether the task must be killed. */
 export type Verdict = 'silent' | 'healthy' | 'unhealthy' | 'kill'
 
 /** Performs one check. Simplified: the response arrives without a delay. */
-export function check(api: ExecutorApi, task: SupervisedTask, series: number): Verdict {
+export function runHealthCheck(api: ExecutorApi, task: SupervisedTask, series: number): Verdict {
   const { healthCheck } = task.info
   if (!healthCheck || task.killed) return 'silent'
   if (isPaused(api)) return 'silent'

@@ -14,9 +14,9 @@ export interface NestedPull {
 export interface ExecutorInput {
   readonly agent: string
   readonly slaveId: string
-  /** Component ids of the driver and, in `code`, of the executor that gets its callbacks. */
+  /** Component ids of the driver and, in `executorComponent`, of the executor that gets its callbacks. */
   readonly driver: string
-  readonly code: string
+  readonly executorComponent: string
   /** The framework's id in the scenario. */
   readonly framework: string
   readonly frameworkId: string

@@ -9,8 +9,8 @@ import type { TaskGroupInfo, TaskInfo } from '#model/messages/objects.ts'
 import type { Definition, Effects } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
 import { defineComponent } from '../define.ts'
-import type { WireApi } from './wire.ts'
-import * as wire from './wire.ts'
+import type { ExecDriverApi } from './driverCommon.ts'
+import * as wire from './driverCommon.ts'
 
 /** Interval in which an unanswered SUBSCRIBE is repeated. Source: launcher/executor.cpp, default_executor.cpp. */
 const SUBSCRIBE_RETRY_MS = 1000
@@ -84,17 +84,17 @@ export const libraryMachine = wire.wireChart<typeof EFFECTS>().createMachine({
 /**
  * Connects to the agent. Agent and executor are on one host, so a connection fails at once if the agent does not run.
  */
-export function connect(api: WireApi): void {
+export function connect(api: ExecDriverApi): void {
   const up = api.isUp(api.data.input.agent)
   if (up) wire.linkAgent(api)
-  api.step(api.id, { type: up ? 'connected' : 'refused' })
+  api.sendEvent(api.id, { type: up ? 'connected' : 'refused' })
 }
 
-function waitToConnect(api: WireApi): void {
-  api.arm('connectDelay', nextInt(api.rng, 0, api.data.input.reconnectBackoffMs), { type: 'connectDelay' })
+function waitToConnect(api: ExecDriverApi): void {
+  api.startTimer('connectDelay', nextInt(api.rng, 0, api.data.input.reconnectBackoffMs), { type: 'connectDelay' })
 }
 
-function subscribe(api: WireApi): void {
+function subscribe(api: ExecDriverApi): void {
   const { input, tasks, updates } = api.data
   const { agent, frameworkId, executorId } = input
   api.send(agent, 'SUBSCRIBE', {
@@ -103,54 +103,54 @@ function subscribe(api: WireApi): void {
     unacknowledgedTasks: [...tasks.values()].map((task) => evolve(task)),
     unacknowledgedUpdates: [...updates.values()].map(({ status }) => ({ status: evolve(status) })),
   })
-  api.arm('subscribeRetry', SUBSCRIBE_RETRY_MS, { type: 'subscribeRetry' })
+  api.startTimer('subscribeRetry', SUBSCRIBE_RETRY_MS, { type: 'subscribeRetry' })
 }
 
-export function callRegistered(api: WireApi, event: Received<'execdriver', 'SUBSCRIBED'>): void {
+export function callRegistered(api: ExecDriverApi, event: Received<'execdriver', 'SUBSCRIBED'>): void {
   const { executorInfo, frameworkInfo, agentInfo } = event.body
-  wire.call(api, 'registered', { executorInfo, frameworkInfo, slaveInfo: agentInfo })
+  wire.callExecutor(api, 'registered', { executorInfo, frameworkInfo, slaveInfo: agentInfo })
 }
 
-function callLaunch(api: WireApi, event: Received<'execdriver', 'LAUNCH'>): void {
+function callLaunch(api: ExecDriverApi, event: Received<'execdriver', 'LAUNCH'>): void {
   const task = devolve<TaskInfo>(event.body.task)
   api.data.tasks.set(task.taskId, task)
-  wire.call(api, 'launchTask', { task })
+  wire.callExecutor(api, 'launchTask', { task })
 }
 
-function callLaunchGroup(api: WireApi, event: Received<'execdriver', 'LAUNCH_GROUP'>): void {
+function callLaunchGroup(api: ExecDriverApi, event: Received<'execdriver', 'LAUNCH_GROUP'>): void {
   const taskGroup = devolve<TaskGroupInfo>(event.body.taskGroup)
   for (const task of taskGroup.tasks) api.data.tasks.set(task.taskId, task)
-  wire.call(api, 'launchTaskGroup', { taskGroup })
+  wire.callExecutor(api, 'launchTaskGroup', { taskGroup })
 }
 
-function callKill(api: WireApi, event: Received<'execdriver', 'KILL'>): void {
+function callKill(api: ExecDriverApi, event: Received<'execdriver', 'KILL'>): void {
   const { taskId, killPolicy } = event.body
-  wire.call(api, 'killTask', { taskId, ...(killPolicy ? { killPolicy } : {}) })
+  wire.callExecutor(api, 'killTask', { taskId, ...(killPolicy ? { killPolicy } : {}) })
 }
 
-export function callAcknowledged(api: WireApi, event: Received<'execdriver', 'ACKNOWLEDGED'>): void {
+export function callAcknowledged(api: ExecDriverApi, event: Received<'execdriver', 'ACKNOWLEDGED'>): void {
   const acknowledged = event.body
   wire.forgetUpdate(api, acknowledged)
-  wire.call(api, 'acknowledged', acknowledged)
+  wire.callExecutor(api, 'acknowledged', acknowledged)
 }
 
-function sendUpdate(api: WireApi, event: Received<'execdriver', 'sendStatusUpdate'>): void {
+function sendUpdate(api: ExecDriverApi, event: Received<'execdriver', 'sendStatusUpdate'>): void {
   const { agent, frameworkId, executorId } = api.data.input
   const { status } = wire.keepUpdate(api, event)
   api.send(agent, 'UPDATE', { frameworkId, executorId, status: evolve(status) })
 }
 
-function sendMessage(api: WireApi, event: Received<'execdriver', 'sendFrameworkMessage'>): void {
+function sendMessage(api: ExecDriverApi, event: Received<'execdriver', 'sendFrameworkMessage'>): void {
   const { data } = event.body
   const { agent, frameworkId, executorId } = api.data.input
   api.send(agent, 'MESSAGE', { frameworkId, executorId, data })
 }
 
-function armHeartbeat(api: WireApi): void {
-  api.arm('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { periodic: true })
+function armHeartbeat(api: ExecDriverApi): void {
+  api.startTimer('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { periodic: true })
 }
 
-function sendHeartbeat(api: WireApi): void {
+function sendHeartbeat(api: ExecDriverApi): void {
   const { agent, frameworkId, executorId } = api.data.input
   api.send(agent, 'HEARTBEAT', { frameworkId, executorId })
   armHeartbeat(api)
@@ -159,9 +159,9 @@ function sendHeartbeat(api: WireApi): void {
 const EFFECTS = {
   connect,
   waitToConnect,
-  stopConnecting: (api) => api.cancel('connectDelay'),
+  stopConnecting: (api) => api.cancelTimer('connectDelay'),
   subscribe,
-  stopSubscribing: (api) => api.cancel('subscribeRetry'),
+  stopSubscribing: (api) => api.cancelTimer('subscribeRetry'),
   callRegistered: on('SUBSCRIBED', callRegistered),
   callLaunch: on('LAUNCH', callLaunch),
   callLaunchGroup: on('LAUNCH_GROUP', callLaunchGroup),
@@ -171,12 +171,12 @@ const EFFECTS = {
   sendUpdate: on('sendStatusUpdate', sendUpdate),
   sendMessage: on('sendFrameworkMessage', sendMessage),
   armHeartbeat,
-  cancelHeartbeat: (api) => api.cancel('heartbeat'),
+  cancelHeartbeat: (api) => api.cancelTimer('heartbeat'),
   sendHeartbeat,
   ...wire.WIRE_EFFECTS,
-} satisfies Effects<WireApi>
+} satisfies Effects<ExecDriverApi>
 
-export const EXEC_LIBRARY: Definition = defineComponent<WireApi>({
+export const EXEC_LIBRARY: Definition = defineComponent<ExecDriverApi>({
   kind: 'exec-library',
   machine: libraryMachine,
   data: wire.wireData,

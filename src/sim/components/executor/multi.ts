@@ -5,15 +5,15 @@
 import type { TaskInfo } from '#model/messages/objects.ts'
 import type { Effect, Effects, SimEvent } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
-import { chartWith } from '../define.ts'
+import { setupMachine } from '../define.ts'
 import { type ExecutorApi, type SupervisedTask, defineExecutor } from './data.ts'
 import { resumeChecks } from './health.ts'
 import { beginNestedLaunch, endNestedLaunch } from './nested.ts'
 import * as supervise from './supervise.ts'
 import { checkHealth } from './verdict.ts'
-import { noteCause } from '../causes.ts'
+import { recordCause } from '../causes.ts'
 
-const multi = chartWith<typeof EFFECTS>()
+const multi = setupMachine<typeof EFFECTS>()
 
 const taskEvents = {
   killGrace: { actions: 'killHard' },
@@ -96,7 +96,7 @@ function launchGroup(api: ExecutorApi, event: Received<'executor', 'launchTaskGr
   const errors = launches.map(({ error }) => error)
   const slowest = Math.max(...launches.map(({ ms }) => ms))
   api.data.launching += tasks.length
-  api.arm(`containerLaunch ${tasks[0]?.taskId}`, slowest, { type: 'containerLaunch', tasks, errors })
+  api.startTimer(`containerLaunch ${tasks[0]?.taskId}`, slowest, { type: 'containerLaunch', tasks, errors })
 }
 
 /**
@@ -107,7 +107,7 @@ function launchGroup(api: ExecutorApi, event: Received<'executor', 'launchTaskGr
 function runGroup(api: ExecutorApi, event: SimEvent): void {
   const tasks = event['tasks'] as readonly TaskInfo[]
   for (const { taskId } of tasks) endNestedLaunch(api, taskId)
-  if (!api.isUp(api.data.input.agent)) return void api.step(api.id, { type: 'lastEnded' })
+  if (!api.isUp(api.data.input.agent)) return void api.sendEvent(api.id, { type: 'lastEnded' })
   api.data.launching -= tasks.length
   const ids = tasks.map(({ taskId }) => taskId)
   const errors = event['errors'] as readonly (string | null)[]
@@ -121,7 +121,7 @@ function runGroup(api: ExecutorApi, event: SimEvent): void {
 }
 
 function exitIfNoTasks(api: ExecutorApi): void {
-  if (api.data.tasks.size + api.data.launching === 0) api.step(api.id, { type: 'lastEnded' })
+  if (api.data.tasks.size + api.data.launching === 0) api.sendEvent(api.id, { type: 'lastEnded' })
 }
 
 function reportEnd(api: ExecutorApi, { body }: Received<'executor', 'exit'>): void {
@@ -151,8 +151,8 @@ function reportEndInGroup(api: ExecutorApi, { body }: Received<'executor', 'exit
 function killSibling(api: ExecutorApi, task: SupervisedTask): void {
   // A task that is being killed already ends for that reason.
   if (task.killed) return
-  noteCause(api, { note: 'kill', framework: api.data.input.framework, task: task.info.taskId, reason: 'sibling' })
-  supervise.kill(api, task, supervise.ownGrace(api, task))
+  recordCause(api, { note: 'kill', framework: api.data.input.framework, task: task.info.taskId, reason: 'sibling' })
+  supervise.kill(api, task, supervise.selfKillGraceMs(api, task))
 }
 
 function launch(api: ExecutorApi, { body }: Received<'executor', 'launchTask'>): void {
@@ -161,7 +161,7 @@ function launch(api: ExecutorApi, { body }: Received<'executor', 'launchTask'>):
 
 function kill(api: ExecutorApi, { body }: Received<'executor', 'killTask'>): void {
   const task = api.data.tasks.get(body.taskId)
-  if (task) supervise.kill(api, task, supervise.graceOf(api, task, body.killPolicy))
+  if (task) supervise.kill(api, task, supervise.killGraceMs(api, task, body.killPolicy))
 }
 
 /** Returns a framework message to its sender, as Mesos' example executors do. */
@@ -176,8 +176,8 @@ function echo(api: ExecutorApi, event: Received<'executor', 'frameworkMessage'>)
  */
 function killAll(api: ExecutorApi): void {
   const { traits, input } = api.data
-  if (traits.groups && !api.isUp(input.agent)) return void api.step(api.id, { type: 'lastEnded' })
-  for (const task of api.data.tasks.values()) supervise.kill(api, task, supervise.ownGrace(api, task))
+  if (traits.groups && !api.isUp(input.agent)) return void api.sendEvent(api.id, { type: 'lastEnded' })
+  for (const task of api.data.tasks.values()) supervise.kill(api, task, supervise.selfKillGraceMs(api, task))
   exitIfNoTasks(api)
 }
 

@@ -6,7 +6,7 @@ import { setup } from 'xstate'
 import { nextInt } from '#base/rng.ts'
 import type { TaskInfo } from '#model/messages/objects.ts'
 import type { Definition, SimEvent } from '../../kernel/definition.ts'
-import { fetchError, MANIFEST_ERROR, failuresNow } from '../agent/launchFailures.ts'
+import { fetchError, MANIFEST_ERROR, injectedFailures } from '../agent/launchFailures.ts'
 import { defineComponent } from '../define.ts'
 import type { ExecutorApi } from './data.ts'
 
@@ -77,7 +77,7 @@ function downloadsOf(api: ExecutorApi, { taskId, container, command }: TaskInfo)
   const pullMs = hasOwnPull || leftMs > 0 ? leftMs : null
   const uris = command?.uris ?? []
   if (uris.length === 0) return { pullMs, fetchMs: null, failing: null }
-  const { steps } = failuresNow(api, agent, command)
+  const { steps } = injectedFailures(api, agent, command)
   const totalMs = uris.reduce((sum) => sum + nextInt(api.rng, ...fetchMs), 0)
   return { pullMs, fetchMs: totalMs, failing: steps.includes('fetch') ? 'fetch' : null }
 }
@@ -94,5 +94,5 @@ export function beginNestedLaunch(api: ExecutorApi, task: TaskInfo): NestedLaunc
 }
 
 export function endNestedLaunch(api: ExecutorApi, taskId: string): void {
-  if (api.has(machineOf(api, taskId))) api.remove(machineOf(api, taskId))
+  if (api.hasMachine(machineOf(api, taskId))) api.removeMachine(machineOf(api, taskId))
 }

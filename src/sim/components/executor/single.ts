@@ -1,7 +1,7 @@
 /** The command executor: runs one task as its child process. Source: launcher/executor.cpp. */
 import type { Effects } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
-import { chartWith } from '../define.ts'
+import { setupMachine } from '../define.ts'
 import { type ExecutorApi, withTask, defineExecutor } from './data.ts'
 import * as supervise from './supervise.ts'
 import { checkHealth } from './verdict.ts'
@@ -12,7 +12,7 @@ import { checkHealth } from './verdict.ts'
  */
 const SHUTDOWN_MARGIN_MS = 2000
 
-export const singleMachine = chartWith<typeof EFFECTS>().createMachine({
+export const singleMachine = setupMachine<typeof EFFECTS>().createMachine({
   id: 'singleTask',
   context: {},
   initial: 'starting',

@@ -5,7 +5,7 @@
 import { EPOCH_MS, NANOS_PER_MS } from '#base/units.ts'
 import type { TaskInfo, TaskStatus } from '#model/messages/objects.ts'
 import type { KillPolicy, TaskExit } from '#model/messages/executorBodies.ts'
-import { behaviourVariablesIn, processOf } from '#model/process.ts'
+import { behaviourVariablesIn, parseCommand } from '#model/process.ts'
 import { textFromBytes } from '#model/scheduler/bytes.ts'
 import type { Effect } from '../../kernel/definition.ts'
 import { on, type Received } from '../../kernel/handlers.ts'
@@ -27,7 +27,7 @@ export function sendStatus(api: ExecutorApi, taskId: string, state: string, deta
     ...details,
   }
   api.data.unacknowledged += 1
-  api.task({ framework, task: taskId, agent, state, seenBy: 'executor', reason: details.reason ?? null })
+  api.recordTask({ framework, task: taskId, agent, state, seenBy: 'executor', reason: details.reason ?? null })
   api.send(driver, 'sendStatusUpdate', { status })
 }
 
@@ -53,7 +53,7 @@ const UNTIL_KILLED = 'sleep infinity'
  * executor does. Returns false if the task has a duration. Source: examples/test_executor.cpp, launchTask.
  */
 export function finishAtOnce(api: ExecutorApi, info: TaskInfo): boolean {
-  const { runMs, exitCode } = processOf(commandOf(info))
+  const { runMs, exitCode } = parseCommand(commandOf(info))
   if (runMs !== 0) return false
   sendStatus(api, info.taskId, 'TASK_RUNNING')
   sendStatus(api, info.taskId, exitCode === 0 ? 'TASK_FINISHED' : 'TASK_FAILED')
@@ -89,7 +89,7 @@ export function reportRunning(api: ExecutorApi, task: SupervisedTask): void {
 export function armCompletion(api: ExecutorApi, task: SupervisedTask): void {
   const { taskId, maxCompletionTime } = task.info
   if (maxCompletionTime !== undefined && maxCompletionTime > 0)
-    api.arm(timerOf(api, task, 'maxCompletionTime'), Math.ceil(maxCompletionTime / NANOS_PER_MS), {
+    api.startTimer(timerOf(api, task, 'maxCompletionTime'), Math.ceil(maxCompletionTime / NANOS_PER_MS), {
       type: 'maxCompletionTime',
       taskId,
     })
@@ -109,7 +109,7 @@ const KILL_GRACE_MS = 3000
  * the agent's shutdown grace period for the executor, and `docker stop` uses whole seconds. Source:
  * docker/executor.cpp, killTask; docker.cpp, stop.
  */
-export function graceOf(api: ExecutorApi, task: SupervisedTask, killPolicy?: KillPolicy): number {
+export function killGraceMs(api: ExecutorApi, task: SupervisedTask, killPolicy?: KillPolicy): number {
   const { traits, input } = api.data
   const policy = killPolicy ?? task.info.killPolicy
   const policyMs = policy && Math.ceil(policy.gracePeriod / NANOS_PER_MS)
@@ -119,7 +119,7 @@ export function graceOf(api: ExecutorApi, task: SupervisedTask, killPolicy?: Kil
 /** The effect of a KILL in an executor of one task: `act` gets that task and the grace period. */
 export function onKill(act: (api: ExecutorApi, task: SupervisedTask, graceMs: number) => void): Effect<ExecutorApi> {
   const effect = withTask((api, task, { body }: Received<'executor', 'killTask'>) =>
-    act(api, task, graceOf(api, task, body.killPolicy)),
+    act(api, task, killGraceMs(api, task, body.killPolicy)),
   )
   return on('killTask', effect)
 }
@@ -132,8 +132,8 @@ export function wholeSeconds(ms: number): number {
  * Grace period of a kill that the executor itself decides. An executor of task groups ignores the kill policy then.
  * Source: default_executor.cpp, kill.
  */
-export function ownGrace(api: ExecutorApi, task: SupervisedTask): number {
-  return api.data.traits.groups ? KILL_GRACE_MS : graceOf(api, task)
+export function selfKillGraceMs(api: ExecutorApi, task: SupervisedTask): number {
+  return api.data.traits.groups ? KILL_GRACE_MS : killGraceMs(api, task)
 }
 
 /**
@@ -145,7 +145,7 @@ export function kill(api: ExecutorApi, task: SupervisedTask, graceMs: number): v
   if (task.killed) return
   task.killed = true
   stopChecks(api, task)
-  api.cancel(timerOf(api, task, 'maxCompletionTime'))
+  api.cancelTimer(timerOf(api, task, 'maxCompletionTime'))
   if (!task.overdue && api.data.input.frameworkInfo.capabilities.includes('TASK_KILLING_STATE'))
     sendStatus(api, taskId, 'TASK_KILLING')
   api.send(task.process, 'SIGTERM', {})
@@ -155,7 +155,7 @@ export function kill(api: ExecutorApi, task: SupervisedTask, graceMs: number): v
 
 function armGrace(api: ExecutorApi, task: SupervisedTask, leftMs: number): void {
   task.killAt = api.now + leftMs
-  api.arm(timerOf(api, task, 'killGrace'), leftMs, { type: 'killGrace', taskId: task.info.taskId })
+  api.startTimer(timerOf(api, task, 'killGrace'), leftMs, { type: 'killGrace', taskId: task.info.taskId })
 }
 
 /**
@@ -215,10 +215,10 @@ function limitationOf({ info }: SupervisedTask, end: TaskExit): StatusDetails & 
 export function reportEnd(api: ExecutorApi, task: SupervisedTask, end: TaskExit): string {
   const { taskId } = task.info
   stopChecks(api, task)
-  api.cancel(timerOf(api, task, 'killGrace'))
-  api.cancel(timerOf(api, task, 'maxCompletionTime'))
+  api.cancelTimer(timerOf(api, task, 'killGrace'))
+  api.cancelTimer(timerOf(api, task, 'maxCompletionTime'))
   api.data.tasks.delete(taskId)
-  api.remove(task.process)
+  api.removeMachine(task.process)
   const { state = stateAtEnd(task, end.exitCode), ...limitation } = limitationOf(task, end)
   sendStatus(api, taskId, state, {
     message: api.data.traits.docker ? containerText(end) : commandText(end),
@@ -246,16 +246,16 @@ const SELF_EXIT_MS = 1000
 const FAIL_SAFE_MS = 60_000
 
 export function waitToExit(api: ExecutorApi): void {
-  if (!api.data.input.v1) return api.arm('selfExit', SELF_EXIT_MS, { type: 'selfExit' })
-  api.arm('selfExit', FAIL_SAFE_MS, { type: 'selfExit' })
-  if (api.data.unacknowledged === 0) api.step(api.id, { type: 'settled' })
+  if (!api.data.input.v1) return api.startTimer('selfExit', SELF_EXIT_MS, { type: 'selfExit' })
+  api.startTimer('selfExit', FAIL_SAFE_MS, { type: 'selfExit' })
+  if (api.data.unacknowledged === 0) api.sendEvent(api.id, { type: 'settled' })
 }
 
 /** Notifies the machine when all updates are acknowledged: a v1 executor then exits. */
 export function countAcknowledged(api: ExecutorApi): void {
   const { data } = api
   data.unacknowledged = Math.max(0, data.unacknowledged - 1)
-  if (data.unacknowledged === 0) api.step(api.id, { type: 'settled' })
+  if (data.unacknowledged === 0) api.sendEvent(api.id, { type: 'settled' })
 }
 
 /** Stops the driver, and with it the process. */

@@ -3,10 +3,10 @@ import type { SentBy } from '#model/messages/channels.ts'
 import { assign } from 'xstate'
 import { nextInt } from '#base/rng.ts'
 import type { ProcessExit } from '#model/launchFailures.ts'
-import { behaviourInEnvironment, processOf, type ProcessBehaviour } from '#model/process.ts'
+import { behaviourInEnvironment, parseCommand, type ProcessBehaviour } from '#model/process.ts'
 import type { Api, Definition, Effects } from '../../kernel/definition.ts'
 import { isMessage, on, type Received } from '../../kernel/handlers.ts'
-import { defineComponent, chartWith } from '../define.ts'
+import { defineComponent, setupMachine } from '../define.ts'
 
 export interface TaskProcessInput {
   readonly taskId: string
@@ -33,13 +33,13 @@ export interface TaskProcess extends TaskProcessInput, ProcessBehaviour {
 /** Maximum time until an ended child process is detected. Source: reap.cpp. */
 const REAP_INTERVAL_MS = 100
 
-const task = chartWith<typeof EFFECTS, TaskProcess, TaskProcessInput>().extend({
+const task = setupMachine<typeof EFFECTS, TaskProcess, TaskProcessInput>().extend({
   actions: {
     readCommand: assign(({ context: { exit }, event }) => {
       if (!isMessage(event, 'task', 'fork')) return {}
       const behaviour = behaviourInEnvironment(event.body.environment)
       const [healthy, ready] = [behaviour.healthyAfterMs === 0, behaviour.readyAfterMs === 0]
-      const script = processOf(event.body.command)
+      const script = parseCommand(event.body.command)
       const forced =
         exit && exit.afterMs < (script.runMs ?? Infinity) ? { runMs: exit.afterMs, exitCode: exit.exitCode } : {}
       return { ...script, ...forced, ...behaviour, healthy, ready }
@@ -109,26 +109,26 @@ type TaskApi = Api<Record<string, never>, SentBy['task']>
 /** Starts the timers of the process. Without a duration it runs until it is killed. */
 function startClock(api: TaskApi): void {
   const { runMs, memoryKillMs, healthyAfterMs, readyAfterMs } = api.context as TaskProcess
-  if (runMs !== null) api.arm('run', runMs, { type: 'run' })
-  if (memoryKillMs !== undefined) api.arm('memoryGrowth', memoryKillMs, { type: 'memoryLimit' })
-  if (healthyAfterMs) api.arm('run healthy', healthyAfterMs, { type: 'healthy' })
-  if (readyAfterMs) api.arm('run ready', readyAfterMs, { type: 'ready' })
+  if (runMs !== null) api.startTimer('run', runMs, { type: 'run' })
+  if (memoryKillMs !== undefined) api.startTimer('memoryGrowth', memoryKillMs, { type: 'memoryLimit' })
+  if (healthyAfterMs) api.startTimer('run healthy', healthyAfterMs, { type: 'healthy' })
+  if (readyAfterMs) api.startTimer('run ready', readyAfterMs, { type: 'ready' })
 }
 
 /** Called when an action has set the health: cancels the timers that would change it. */
 function cancelHealthTimers(api: TaskApi): void {
-  for (const name of ['run healthy', 'run ready']) api.cancel(name)
+  for (const name of ['run healthy', 'run ready']) api.cancelTimer(name)
 }
 
 /** Starts the shutdown timer. A second SIGTERM has no effect. */
 function shutDown(api: TaskApi): void {
   const { shutdownMs } = api.context as TaskProcess
-  if (api.dueAt('run shutdown') === null) api.arm('run shutdown', shutdownMs, { type: 'shutDown' })
+  if (api.timerDueAt('run shutdown') === null) api.startTimer('run shutdown', shutdownMs, { type: 'shutDown' })
 }
 
 /** An ended process is a zombie until its parent detects it. */
 function reap(api: TaskApi): void {
-  api.arm('reap', nextInt(api.rng, 0, REAP_INTERVAL_MS), { type: 'reap' })
+  api.startTimer('reap', nextInt(api.rng, 0, REAP_INTERVAL_MS), { type: 'reap' })
 }
 
 function tellParent(api: TaskApi): void {
@@ -149,7 +149,7 @@ function answerProbe(api: TaskApi, event: Received<'task', 'GET {path}' | 'conne
 const EFFECTS = {
   startClock,
   stopClock: (api) => {
-    for (const name of ['run', 'run shutdown', 'memoryGrowth']) api.cancel(name)
+    for (const name of ['run', 'run shutdown', 'memoryGrowth']) api.cancelTimer(name)
     cancelHealthTimers(api)
   },
   shutDown,

@@ -1,20 +1,20 @@
 /** Runs a task's health check and reports its result. Source: launcher/executor.cpp, taskHealthUpdated. */
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { ExecutorApi, SupervisedTask } from './data.ts'
-import { check } from './health.ts'
-import { graceOf, kill, sendStatus } from './supervise.ts'
+import { runHealthCheck } from './health.ts'
+import { killGraceMs, kill, sendStatus } from './supervise.ts'
 
 const REASON = 'REASON_TASK_HEALTH_CHECK_STATUS_UPDATED'
 
 /** Sends TASK_RUNNING again with the new health. After too many consecutive failures the task is killed. */
 export function checkHealth(api: ExecutorApi, task: SupervisedTask, event: SimEvent): void {
-  const verdict = check(api, task, event['series'] as number)
+  const verdict = runHealthCheck(api, task, event['series'] as number)
   if (verdict === 'silent') return
   const { taskId } = task.info
   sendStatus(api, taskId, 'TASK_RUNNING', { reason: REASON, healthy: verdict === 'healthy' })
   if (verdict !== 'kill') return
   task.unhealthy = true
   api.data.unhealthy = true
-  kill(api, task, graceOf(api, task))
-  api.step(api.id, { type: 'unhealthy', taskId })
+  kill(api, task, killGraceMs(api, task))
+  api.sendEvent(api.id, { type: 'unhealthy', taskId })
 }

@@ -10,7 +10,7 @@ import type { ActionApi, ActionTable, Api, Effects, ProcessPlan, SimEvent } from
 import { on, type Received } from '../../kernel/handlers.ts'
 import { defineComponent } from '../define.ts'
 import { MASTER } from '../detector.ts'
-import { SECOND } from '../schedulerInstances.ts'
+import { SECOND_SUFFIX } from '../schedulerInstances.ts'
 import { EXIT_EFFECTS } from '../schedulerLife.ts'
 import { externalMachine } from './machine.ts'
 
@@ -28,7 +28,7 @@ function forward(api: ExternalApi, event: SimEvent): void {
 
 function noteStatus(api: ExternalApi, event: Received<'driver', 'UPDATE'>): void {
   const { taskId: task, state, reason = null } = event.body.status
-  api.task({ framework: api.data.framework, task, agent: '', state, seenBy: 'scheduler', reason })
+  api.recordTask({ framework: api.data.framework, task, agent: '', state, seenBy: 'scheduler', reason })
 }
 
 export const EXTERNAL_EFFECTS = {
@@ -53,7 +53,7 @@ export function connectionOf(instance: string): string {
 
 /** The two possible instances of a framework. A new connection gets the free one and takes over from the other. */
 function instances(framework: string): readonly [string, string] {
-  return [framework, framework + SECOND]
+  return [framework, framework + SECOND_SUFFIX]
 }
 
 /** Instance for a new subscription, or null if two connections are open already. */
@@ -86,13 +86,13 @@ function performCall(api: ActionApi, { framework, call }: ActionOf<'call'>): voi
   const type = (call as { readonly type?: unknown }).type
   if (type !== 'SUBSCRIBE') {
     const open = openConnection(api, framework)
-    if (open !== null) api.step(open, { type: type === 'TEARDOWN' ? 'teardown' : 'call', call })
+    if (open !== null) api.sendEvent(open, { type: type === 'TEARDOWN' ? 'teardown' : 'call', call })
     return
   }
   const instance = nextInstance((one) => api.processUp(one), framework)
   if (instance === null) return
   api.startProcess(plan(framework, instance))
-  api.step(connectionOf(instance), { type: 'call', call })
+  api.sendEvent(connectionOf(instance), { type: 'call', call })
 }
 
-export const EXTERNAL_ACTIONS: ActionTable<'call'> = { call: { possible: callRefusal, perform: performCall } }
+export const EXTERNAL_ACTIONS: ActionTable<'call'> = { call: { whyNot: callRefusal, perform: performCall } }

@@ -2,11 +2,11 @@
  * Connection of an external scheduler: forwards its calls to the master, and receives the master's events. It ends with
  * its stream; a returning scheduler opens a new one. Source: master/http.cpp, scheduler.
  */
-import { chartWith } from '../define.ts'
+import { setupMachine } from '../define.ts'
 import { MASTER } from '../detector.ts'
 import type { EXTERNAL_EFFECTS } from './external.ts'
 
-const external = chartWith<typeof EXTERNAL_EFFECTS>().extend({
+const external = setupMachine<typeof EXTERNAL_EFFECTS>().extend({
   guards: { masterOf: ({ event }) => event.peer === MASTER },
 })
 

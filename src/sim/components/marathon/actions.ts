@@ -1,5 +1,5 @@
 /**
- * Defines the scenario's actions on a Marathon. `possible` returns the reason why an action cannot be done now, or
+ * Defines the scenario's actions on a Marathon. `whyNot` returns the reason why an action cannot be done now, or
  * null. `perform` does it, mostly by making the simulated client send a request.
  */
 import { type ActionRefusal, refuse } from '#model/errors/refusal.ts'
@@ -9,12 +9,12 @@ import { isTerminal } from '#model/taskState.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
 import type { MasterData } from '../master/data.ts'
 import {
-  instanceOf,
+  currentScheduler,
   type OnFramework,
   restartingInstance,
   schedulerData,
-  tellClient,
-  tellScheduler,
+  passToClient,
+  passToScheduler,
 } from '../schedulerInstances.ts'
 import { deploymentsOf } from './appPoint.ts'
 import { isActive } from './conditions.ts'
@@ -23,40 +23,40 @@ import { podJson } from '#model/marathon/writePod.ts'
 import { podSpec } from './store.ts'
 
 function notLeading(api: ActionApi, { framework }: OnFramework): ActionRefusal | null {
-  const state = api.stateOf(instanceOf(api, framework))
+  const state = api.stateOf(currentScheduler(api, framework))
   if (state?.startsWith('leading')) return null
   const isRestarting = state === 'abdicating' || restartingInstance(api, framework) !== undefined
   return isRestarting ? refuse('schedulerRestarting', { framework }) : refuse('schedulerDown', { framework })
 }
 
-const REQUEST: ActionDefinition<OnFramework> = { possible: notLeading, perform: tellClient }
+const REQUEST: ActionDefinition<OnFramework> = { whyNot: notLeading, perform: passToClient }
 
 /** Scales or deletes an app, or the pod with that id by the request that pods have for it. */
 const ON_APP_OR_POD: ActionDefinition<ActionOf<'scaleApp'> | ActionOf<'destroyApp'>> = {
-  possible: notLeading,
+  whyNot: notLeading,
   perform: (api, action) => {
     const { framework, force = action.do === 'destroyApp' } = action
     const store = schedulerData<MarathonData>(api, framework)?.store
     const pod = store && podSpec(store, canonicalPath(action.app))?.app
-    if (!pod) return tellClient(api, action)
+    if (!pod) return passToClient(api, action)
     const change =
       action.do === 'scaleApp'
         ? { method: 'PUT', body: podJson({ ...pod, instances: action.instances }) }
         : { method: 'DELETE' }
     const query = { force: String(force) }
-    api.step('client', { type: 'request', framework, path: `/v2/pods${pod.id}`, query, ...change })
+    api.sendEvent('client', { type: 'request', framework, path: `/v2/pods${pod.id}`, query, ...change })
   },
 }
 
 /** Changes an existing group or creates a new one. The root group always exists. */
 const submitGroup: ActionDefinition<ActionOf<'submitGroup'>> = {
-  possible: notLeading,
+  whyNot: notLeading,
   perform: (api, action) => {
     const id = canonicalPath(typeof action.group['id'] === 'string' ? action.group['id'] : '/')
     const store = schedulerData<MarathonData>(api, action.framework)?.store
     const isThere =
       id === '/' || store?.groups.has(id) || [...(store?.apps.keys() ?? [])].some((app) => isBelow(app, id))
-    tellClient(api, action, { isThere })
+    passToClient(api, action, { isThere })
   },
 }
 
@@ -66,10 +66,10 @@ function deploymentAt(api: ActionApi, { framework, app }: ActionOf<'cancelDeploy
 }
 
 const cancelDeployment: ActionDefinition<ActionOf<'cancelDeployment'>> = {
-  possible: (api, action) =>
+  whyNot: (api, action) =>
     notLeading(api, action) ??
     (deploymentAt(api, action) === undefined ? refuse('noDeployment', { app: canonicalPath(action.app) }) : null),
-  perform: (api, action) => tellClient(api, action, { deployment: deploymentAt(api, action) }),
+  perform: (api, action) => passToClient(api, action, { deployment: deploymentAt(api, action) }),
 }
 
 /** The live tasks of an app as the master knows them: they outlast a crash of their scheduler. */
@@ -109,9 +109,9 @@ export function onTaskNamed<A extends Action & { readonly task: string; readonly
   const resolveTask = (api: ActionApi, { task, framework }: A) =>
     taskNamed(api, task, typeof framework === 'string' ? framework : undefined)
   return {
-    possible: (api, action) => {
+    whyNot: (api, action) => {
       const found = resolveTask(api, action)
-      return 'problem' in found ? found.problem : definition.possible(api, { ...action, ...found })
+      return 'problem' in found ? found.problem : definition.whyNot(api, { ...action, ...found })
     },
     perform: (api, action) => definition.perform(api, { ...action, ...resolveTask(api, action) }),
   }
@@ -138,19 +138,19 @@ function unknownTask(api: ActionApi, { framework, task, scale }: ActionOf<'killT
 }
 
 const ALWAYS_REFUSED: ActionDefinition<OnFramework> = {
-  possible: (_, { framework }) => refuse('marathonManagesRoles', { framework }),
+  whyNot: (_, { framework }) => refuse('marathonManagesRoles', { framework }),
   perform: () => undefined,
 }
 
 export const MARATHON_CALLS: ActionTable<'killTask' | 'suppress' | 'revive' | 'reconcile'> = {
-  killTask: { possible: (api, action) => notLeading(api, action) ?? unknownTask(api, action), perform: tellClient },
+  killTask: { whyNot: (api, action) => notLeading(api, action) ?? unknownTask(api, action), perform: passToClient },
   suppress: ALWAYS_REFUSED,
   revive: ALWAYS_REFUSED,
   reconcile: {
-    possible: (api, action) => {
-      const isRegistered = api.stateOf(instanceOf(api, action.framework)) === 'leading.registered'
+    whyNot: (api, action) => {
+      const isRegistered = api.stateOf(currentScheduler(api, action.framework)) === 'leading.registered'
       return notLeading(api, action) ?? (isRegistered ? null : refuse('notRegistered', { framework: action.framework }))
     },
-    perform: tellScheduler,
+    perform: passToScheduler,
   },
 }

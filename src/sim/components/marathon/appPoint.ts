@@ -18,7 +18,7 @@ import {
 import type { InstanceRecord, RunSpec } from './store.ts'
 import { isHealthy, isLive, isEndedOrUnreachable, isScheduled } from './conditions.ts'
 import { failuresOf } from './failures.ts'
-import { placedOf } from './fit.ts'
+import { instancesForConstraints } from './fit.ts'
 import { funnelSteps, lastOffersFunnel } from './funnel.ts'
 import { isBecomingReady } from './readiness.ts'
 
@@ -37,7 +37,7 @@ function isStaged({ condition, task }: InstanceRecord): boolean {
   return condition === 'Provisioned' || (task?.state === 'TASK_STAGING' && condition === 'Staging')
 }
 
-export function countsOf(data: MarathonData, app: string): Counts {
+export function appTaskCounts(data: MarathonData, app: string): Counts {
   const counts = { tasksStaged: 0, tasksRunning: 0, tasksHealthy: 0, tasksUnhealthy: 0 }
   for (const instance of eachInstanceOf(data, app)) {
     if (isStaged(instance)) counts.tasksStaged += 1
@@ -54,7 +54,7 @@ export function deploymentsOf(data: MarathonData, app: string): readonly string[
 }
 
 /** Instances in the launch queue: scheduled or provisioned. */
-export function queuedOf(data: MarathonData, app: string): readonly InstanceRecord[] {
+export function queuedInstances(data: MarathonData, app: string): readonly InstanceRecord[] {
   const scheduled = data.launchers.get(app)?.scheduled
   return instancesOf(data, app).filter(
     ({ id, condition }) => condition === 'Provisioned' || (scheduled?.has(id) ?? false),
@@ -97,7 +97,7 @@ function isLeaving({ store }: MarathonData, { goal, spec }: InstanceRecord): boo
 }
 
 /** The check that a running instance has not passed yet. */
-export function lackOf(api: MarathonApi, instance: InstanceRecord): AppTask['lacks'] {
+export function unpassedCheck(api: MarathonApi, instance: InstanceRecord): AppTask['lacks'] {
   if (instance.condition !== 'Running') return undefined
   if (!isHealthy(instance)) return 'health'
   const hasCheck = instance.spec.app.readinessChecks.length > 0
@@ -111,7 +111,7 @@ function countServing(api: MarathonApi, app: string): number {
   for (const instance of eachInstanceOf(api.data, app)) {
     const { condition, goal, spec } = instance
     if (condition !== 'Running' || goal !== 'Running' || spec.configVersion !== version) continue
-    if (lackOf(api, instance) === undefined) count += 1
+    if (unpassedCheck(api, instance) === undefined) count += 1
   }
   return count
 }
@@ -137,7 +137,7 @@ function awaitsStop(data: MarathonData, app: string): boolean {
 
 function shownTask(api: MarathonApi, instance: InstanceRecord): AppTask {
   const { id, task, condition, healthy, reservation } = instance
-  const lacks = lackOf(api, instance)
+  const lacks = unpassedCheck(api, instance)
   const { goal, spec } = instance
   const keepsPlace = goal !== 'Running' && spec.configVersion === api.data.store.apps.get(spec.app.id)?.configVersion
   return {
@@ -171,7 +171,7 @@ function outdatedQueue(data: MarathonData, app: string): Pick<AppPoint, 'outdate
   const specs = [...(data.launchers.get(app)?.versions.values() ?? [])].map(({ spec }) => spec)
   const [spec] = specs
   if (!spec || specs.some(({ configVersion }) => configVersion === data.store.apps.get(app)?.configVersion)) return {}
-  const placedOn = placedOf(data, spec).flatMap(({ task }) => task?.placement.agent ?? [])
+  const placedOn = instancesForConstraints(data, spec).flatMap(({ task }) => task?.placement.agent ?? [])
   return { outdated: { document: documentOf(spec), placedOn } }
 }
 
@@ -218,7 +218,7 @@ function appPoint(api: MarathonApi, id: string): AppPoint {
   const { data } = api
   const instances = data.byApp.get(id)
   const total = instances?.size ?? 0
-  const counts = countsOf(data, id)
+  const counts = appTaskCounts(data, id)
   const queued = queueOf(api, id)
   const spec = data.store.apps.get(id)
   const point = {
@@ -241,7 +241,7 @@ function appPoint(api: MarathonApi, id: string): AppPoint {
   return {
     ...point,
     ...(point.serving >= point.wanted && awaitsStop(data, id)
-      ? { stopSinceMs: data.shown.get(id)?.stopSinceMs ?? api.now }
+      ? { stopSinceMs: data.writtenPoints.get(id)?.stopSinceMs ?? api.now }
       : {}),
     status: statusOf(point),
     ...(isGone(data, id) ? { gone: true } : {}),
@@ -254,11 +254,11 @@ function appPoint(api: MarathonApi, id: string): AppPoint {
 }
 
 /** Marks the apps with waiting instances as changed when the launch tokens are exhausted or available again. */
-export function touchByTokens(data: MarathonData): void {
+export function markAppsAwaitingTokens(data: MarathonData): void {
   const out = data.tokens <= 0
   if (out === data.tokensOut) return
   data.tokensOut = out
-  for (const { app, scheduled } of data.launchers.values()) if (scheduled.size > 0) data.touched.add(app)
+  for (const { app, scheduled } of data.launchers.values()) if (scheduled.size > 0) data.changedApps.add(app)
 }
 
 /** Whether an app's series is recorded. `focus.serving < 0` adds deploying apps, which may block the focused one. */
@@ -274,20 +274,20 @@ function documentOf(spec: RunSpec): object {
 /** Writes the series of changed apps. A point contains the app's document if that is new. */
 export function writePoints(api: MarathonApi): void {
   const { data } = api
-  if (!api.recordsSeries) return data.touched.clear()
-  for (const id of data.touched) {
+  if (!api.recordsSeries) return data.changedApps.clear()
+  for (const id of data.changedApps) {
     if (!isInFocus(api, id)) continue
     const point = appPoint(api, id)
     const text = JSON.stringify(point)
     const spec = data.store.apps.get(id)
     const version = spec?.version ?? null
-    const shown = data.shown.get(id)
+    const shown = data.writtenPoints.get(id)
     if (shown?.text === text && shown.version === version) continue
-    data.shown.set(id, { text, version, stopSinceMs: point.stopSinceMs })
+    data.writtenPoints.set(id, { text, version, stopSinceMs: point.stopSinceMs })
     const isNew = spec && shown?.version !== version
     const app = isNew ? documentOf(spec) : null
     const json = app === null ? text : `${text.slice(0, -1)},"app":${JSON.stringify(app)}}`
-    api.pointOfJson(appSeries(data.framework, id), point.wanted, json)
+    api.recordJsonPoint(appSeries(data.framework, id), point.wanted, json)
   }
-  data.touched.clear()
+  data.changedApps.clear()
 }

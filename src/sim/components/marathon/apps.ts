@@ -6,16 +6,16 @@ import type { MarathonError } from '#model/marathon/errors.ts'
 import { canonicalPath, parentGroup } from '#model/marathon/ids.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { createdApp, normalisedApp } from '#model/marathon/write.ts'
-import { queuedOf } from './appPoint.ts'
+import { queuedInstances } from './appPoint.ts'
 import { delayedUntil, dropDelay } from './backoff.ts'
 import { instancesOf, type MarathonApi, nextVersion } from './data.ts'
 import { appSpec, type InstanceRecord, type RunSpec } from './store.ts'
-import { deploy, onlyApp, refuseChange, updatedSpec, withoutApp } from './change.ts'
-import { clusterOf } from './cluster.ts'
+import { deploy, singleAppChange, refuseChange, updatedSpec, appRemovalChange } from './change.ts'
+import { validationContext } from './cluster.ts'
 import { isActive } from './conditions.ts'
 import { publish } from './events.ts'
 import { answer, answerDeployment, appInPath, isForced, refuse, type Request } from './http.ts'
-import { recount } from './launcher.ts'
+import { refreshLauncher } from './launcher.ts'
 
 /** Answers 404 for a missing app. Marathon looks for the app during the change, so a failed change is published too. */
 function refuseMissingApp(api: MarathonApi, request: Request, app: string): void {
@@ -24,7 +24,12 @@ function refuseMissingApp(api: MarathonApi, request: Request, app: string): void
 }
 
 /** Answers an error. An id that is in use (409) is detected during the change, all other errors before it. */
-export function tellError(api: MarathonApi, request: Request, { status, body }: MarathonError, group = '/'): void {
+export function answerWithError(
+  api: MarathonApi,
+  request: Request,
+  { status, body }: MarathonError,
+  group = '/',
+): void {
   if (status === 409)
     refuseChange(api, { request, group, version: nextVersion(api) }, { status, message: body.message })
   else answer(api, request, status, body)
@@ -32,9 +37,9 @@ export function tellError(api: MarathonApi, request: Request, { status, body }: 
 
 /** `POST /v2/apps`: answers 201, then deploys. */
 export function postApp(api: MarathonApi, request: Request): void {
-  const app = parseApp(request.body, clusterOf(api.data))
+  const app = parseApp(request.body, validationContext(api.data))
   if (app.ok) deployApp(api, request, undefined, app.value)
-  else tellError(api, request, app.error, parentGroup(idIn(request.body)))
+  else answerWithError(api, request, app.error, parentGroup(idIn(request.body)))
 }
 
 function idIn(body: unknown): string {
@@ -54,7 +59,7 @@ function deployApp(
 ): void {
   const version = nextVersion(api)
   const spec = updatedSpec(before, app, version)
-  deploy(api, { request, ...onlyApp(spec), version, isRollback }, (plan) => {
+  deploy(api, { request, ...singleAppChange(spec), version, isRollback }, (plan) => {
     publish(api, 'api_post_event', {
       clientIp: request.from,
       uri: request.path,
@@ -98,13 +103,13 @@ export function putApp(api: MarathonApi, request: Request): void {
   const { data } = api
   const id = canonicalPath(appInPath(request, '/v2/apps'))
   const before = appSpec(data.store, id)
-  const view = clusterOf(data)
+  const view = validationContext(data)
   const isPartial = request.query?.['partialUpdate'] !== 'false'
   const wanted = before && isPartial ? versionAsked(request.body) : null
   if (before && wanted !== null) return rollBack(api, request, before, wanted)
   const app = before && isPartial ? mergeAppUpdate(before.app, request.body, view) : replaceApp(id, request.body, view)
   if (app.ok) deployApp(api, request, before, app.value)
-  else tellError(api, request, app.error)
+  else answerWithError(api, request, app.error)
 }
 
 /** Deploys the same configuration as a new version. */
@@ -113,14 +118,14 @@ export function restartApp(api: MarathonApi, request: Request): void {
   const before = appSpec(api.data.store, id)
   if (!before) return refuseMissingApp(api, request, id)
   const version = nextVersion(api)
-  deploy(api, { request, ...onlyApp({ ...before, version, configVersion: version }), version })
+  deploy(api, { request, ...singleAppChange({ ...before, version, configVersion: version }), version })
 }
 
 /** Deletes an app. Unlike other requests it overrides a running deployment unless `force` is false. */
 export function deleteApp(api: MarathonApi, request: Request): void {
   const id = canonicalPath(appInPath(request, '/v2/apps'))
   if (!appSpec(api.data.store, id)) return refuseMissingApp(api, request, id)
-  deploy(api, { request, ...withoutApp(id), version: nextVersion(api), force: isForced(request, true) })
+  deploy(api, { request, ...appRemovalChange(id), version: nextVersion(api), force: isForced(request, true) })
 }
 
 /**
@@ -139,17 +144,18 @@ export function scaleBy(api: MarathonApi, request: Request, id: string, victims:
   const version = nextVersion(api)
   const app = withoutVictims(before.app, victims)
   const sentenced = victims.map((victim) => victim.id)
-  deploy(api, { request, ...onlyApp(updatedSpec(before, app, version)), group: '/', version, sentenced })
+  deploy(api, { request, ...singleAppChange(updatedSpec(before, app, version)), group: '/', version, sentenced })
 }
 
 /** Ends the backoff of an app with queued instances. */
 export function deleteDelay(api: MarathonApi, request: Request): void {
   const { data } = api
   const id = canonicalPath(appInPath(request, '/v2/queue', '/delay'))
-  if (queuedOf(data, id).length === 0) return refuse(api, request, 404, `Application ${id} not found in tasks queue.`)
+  if (queuedInstances(data, id).length === 0)
+    return refuse(api, request, 404, `Application ${id} not found in tasks queue.`)
   for (const { spec } of instancesOf(data, id)) {
     if (delayedUntil(data, spec) !== null) dropDelay(data, spec)
   }
-  recount(api, id)
+  refreshLauncher(api, id)
   answer(api, request, 204)
 }

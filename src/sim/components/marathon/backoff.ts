@@ -10,7 +10,7 @@ export const DELAY_CLEANUP_MS = 10_000
 
 const DELAYING_CONDITIONS: ReadonlySet<string> = new Set(['Failed', 'Error', 'Dropped', 'Gone', 'Finished'])
 /** Conditions of an instance that makes progress. Source: NotifyRateLimiterStepImpl.scala, advanceWorthy. */
-export const ADVANCES: ReadonlySet<string> = new Set(['Provisioned', 'Staging', 'Starting', 'Running'])
+export const PROGRESS_CONDITIONS: ReadonlySet<string> = new Set(['Provisioned', 'Staging', 'Starting', 'Running'])
 
 function keyOf(app: string, configVersion: SimTime): string {
   return `${app}@${configVersion}`
@@ -59,12 +59,12 @@ export function dropDelaysOf(data: MarathonData, app: string): void {
 }
 
 /** Changes the delay of an instance's configuration according to the instance's new condition. */
-export function noteCondition(api: MarathonApi, { condition, spec }: InstanceRecord, reason: string | null): void {
+export function updateBackoff(api: MarathonApi, { condition, spec }: InstanceRecord, reason: string | null): void {
   const { data } = api
   const drained = reason === 'REASON_SLAVE_DRAINING' && (condition === 'Killed' || condition === 'Gone')
   if (drained) dropDelay(data, spec)
   else if (DELAYING_CONDITIONS.has(condition)) addDelay(data, spec, api.now)
-  else if (ADVANCES.has(condition)) {
+  else if (PROGRESS_CONDITIONS.has(condition)) {
     const delay = delayOf(data, spec)
     if (delay) delay.reference = api.now
   }

@@ -6,11 +6,11 @@ import { pushTo } from '#base/collections.ts'
 import type { Fields } from '#base/json.ts'
 import { mergeAppUpdate, replaceApp } from '#model/marathon/answer.ts'
 import { canonicalPath, parseTaskId } from '#model/marathon/ids.ts'
-import { tellError, withoutVictims } from './apps.ts'
+import { answerWithError, withoutVictims } from './apps.ts'
 import { instancesOf, type MarathonApi, nextVersion } from './data.ts'
 import { appSpec, type InstanceRecord } from './store.ts'
 import { deploy, updatedSpec } from './change.ts'
-import { clusterOf } from './cluster.ts'
+import { validationContext } from './cluster.ts'
 import { isActive } from './conditions.ts'
 import { cancelDeployment } from './deployment.ts'
 import { answer, isForced, refuse, type Request } from './http.ts'
@@ -30,10 +30,10 @@ export function putApps(api: MarathonApi, request: Request): void {
     if (isPatch && !target.has(id)) return refuse(api, request, 404, `App '${id}' does not exist`)
     const before = target.get(id)
     // Service ports given to other apps of the same request count as used.
-    const view = clusterOf({ spec: api.data.spec, store: { ...api.data.store, apps: target } })
+    const view = validationContext({ spec: api.data.spec, store: { ...api.data.store, apps: target } })
     const isPartial = before && request.query?.['partialUpdate'] !== 'false'
     const app = isPartial ? mergeAppUpdate(before.app, document, view) : replaceApp(id, document, view)
-    if (!app.ok) return tellError(api, request, app.error)
+    if (!app.ok) return answerWithError(api, request, app.error)
     target.set(id, updatedSpec(before, app.value, version))
   }
   deploy(api, { request, group: '/', target, version })

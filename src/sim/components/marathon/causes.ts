@@ -9,8 +9,8 @@ import type { App } from '#model/marathon/shape.ts'
 import { isConfigChange } from '#model/marathon/update.ts'
 import { normalisedApp } from '#model/marathon/write.ts'
 import type { Checker, CheckResult, DefinitionNote, FieldChange } from '#model/trace/causes.ts'
-import { noteCause, recordsCauses } from '../causes.ts'
-import { isGone, lackOf } from './appPoint.ts'
+import { recordCause, recordsCauses } from '../causes.ts'
+import { isGone, unpassedCheck } from './appPoint.ts'
 import { eachInstanceOf, isInDeployment, type MarathonApi } from './data.ts'
 import type { InstanceRecord, RunSpec, TaskRecord } from './store.ts'
 
@@ -20,10 +20,10 @@ function noteWorkload(api: MarathonApi, id: string, definition?: DefinitionNote)
   const [wanted, deploying] = [app?.instances ?? 0, isInDeployment(data, id)]
   const presence = app ? 'present' : !deploying && isGone(data, id) ? 'gone' : 'deleted'
   const text = `${wanted} ${deploying} ${presence}`
-  if (!definition && data.noted.get(id) === text) return
-  data.noted.set(id, text)
+  if (!definition && data.writtenNotes.get(id) === text) return
+  data.writtenNotes.set(id, text)
   const about = { framework: data.framework, id, kind: app?.pod ? 'pod' : 'app' } as const
-  noteCause(api, { note: 'workload', ...about, wanted, deploying, presence, ...(definition && { definition }) })
+  recordCause(api, { note: 'workload', ...about, wanted, deploying, presence, ...(definition && { definition }) })
 }
 
 /** The app's JSON without its number of instances, so that scaling does not count as a changed field. */
@@ -60,9 +60,9 @@ export function noteChange(api: MarathonApi, id: string, before: RunSpec | undef
 }
 
 /** Called when Marathon starts with the apps of the scenario, and without the store of an earlier process. */
-export function noteStored(api: MarathonApi): void {
+export function noteInitialApps(api: MarathonApi): void {
   const { framework, store } = api.data
-  noteCause(api, { note: 'fresh', framework })
+  recordCause(api, { note: 'fresh', framework })
   for (const id of store.apps.keys()) noteChange(api, id, undefined, false)
 }
 
@@ -77,13 +77,13 @@ export function noteLaunch(api: MarathonApi, { app, configVersion: key }: RunSpe
     const container = pod?.containers[k]
     const isChecked = pod && container ? healthCheckOf(container, pod) !== null : app.healthChecks.some(isMesosLevel)
     const checkers: readonly Checker[] = isChecked ? ['executor', ...own] : own
-    noteCause(api, { note: 'launch', framework: api.data.framework, task: id, key, checkers })
+    recordCause(api, { note: 'launch', framework: api.data.framework, task: id, key, checkers })
   }
 }
 
 function resultOf(api: MarathonApi, instance: InstanceRecord): CheckResult {
   if (instance.healthy === false) return 'failed'
-  return lackOf(api, instance) === undefined ? 'passed' : 'pending'
+  return unpassedCheck(api, instance) === undefined ? 'passed' : 'pending'
 }
 
 function noteOwnChecks(api: MarathonApi, instance: InstanceRecord): void {
@@ -92,13 +92,13 @@ function noteOwnChecks(api: MarathonApi, instance: InstanceRecord): void {
   const result = resultOf(api, instance)
   if (result === task.notedCheck) return
   task.notedCheck = result
-  noteCause(api, { note: 'check', framework: api.data.framework, task: task.id, by: 'scheduler', result })
+  recordCause(api, { note: 'check', framework: api.data.framework, task: task.id, by: 'scheduler', result })
 }
 
 /** Called at the end of an event, for the apps that it has changed. */
-export function noteTouched(api: MarathonApi): void {
+export function noteChangedApps(api: MarathonApi): void {
   if (!recordsCauses(api)) return
-  for (const id of api.data.touched) {
+  for (const id of api.data.changedApps) {
     noteWorkload(api, id)
     for (const instance of eachInstanceOf(api.data, id)) noteOwnChecks(api, instance)
   }

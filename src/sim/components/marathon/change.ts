@@ -6,7 +6,7 @@ import { parentGroup } from '#model/marathon/ids.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { isConfigChange } from '#model/marathon/update.ts'
 import { deploymentsOf } from './appPoint.ts'
-import { type MarathonApi, type MarathonData, noteVersion, touch } from './data.ts'
+import { type MarathonApi, type MarathonData, storeAppVersion, markAppChanged } from './data.ts'
 import { addDeployment, type DeploymentRecord, type RunSpec } from './store.ts'
 import { cancelDeployment, startDeployment } from './deployment.ts'
 import { publishGroupChange } from './events.ts'
@@ -112,8 +112,8 @@ export function deploy(
   addDeployment(store, record)
   for (const id of affected) {
     noteChange(api, id, original.get(id), change.isRollback === true)
-    noteVersion(data, id)
-    touch(data, id)
+    storeAppVersion(data, id)
+    markAppChanged(data, id)
   }
   publishGroupChange(api, change.group, version)
   reply(record)
@@ -123,12 +123,12 @@ export function deploy(
 type OfOneApp = Pick<AppsChange, 'group' | 'target' | 'only'>
 
 /** The members of a change that creates or replaces one app. */
-export function onlyApp(spec: RunSpec): OfOneApp {
+export function singleAppChange(spec: RunSpec): OfOneApp {
   const { id } = spec.app
   return { group: parentGroup(id), target: new Map([[id, spec]]), only: id }
 }
 
-export function withoutApp(id: string): OfOneApp {
+export function appRemovalChange(id: string): OfOneApp {
   return { group: parentGroup(id), target: new Map(), only: id }
 }
 

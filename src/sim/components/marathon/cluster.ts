@@ -3,7 +3,7 @@ import type { ClusterView } from '#model/marathon/answer.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { type MarathonData } from './data.ts'
 
-export function clusterOf({ spec, store }: Pick<MarathonData, 'spec' | 'store'>): ClusterView {
+export function validationContext({ spec, store }: Pick<MarathonData, 'spec' | 'store'>): ClusterView {
   const { roles, flags } = spec
   const { apps, groups } = store
   const plain: App[] = []

@@ -78,11 +78,11 @@ export class ReviveEntry {
   /** Time at which the instance snapshot was loaded; null before. Directives are sent only afterwards. */
   loadedAt: SimTime | null = null
   /** Earliest time at which the limiter takes the next change of an instance. */
-  takesAt: SimTime = 0
+  limiterOpensAt: SimTime = 0
   /** Whether a change waits for the limiter. */
   isWaiting = false
   /** Changes taken by the limiter that are not yet compared with `announced`. */
-  readonly taken: OffersWanted[] = []
+  readonly passedLimiter: OffersWanted[] = []
   announced: OffersWanted = new Map()
   /** All roles that any instance ever had. */
   readonly roles: Set<string>
@@ -190,7 +190,7 @@ export class MarathonData {
   tokensOut = false
   startedAt: SimTime = 0
   /** Ids of launched instances that do not run yet; `lost`: of abandoned ones (UnreachableInactive). */
-  readonly unborn = new Set<string>()
+  readonly launchingInstances = new Set<string>()
   readonly lost = new Set<string>()
   /** Ids of instances whose reservation has not led to a launch. */
   readonly reserving = new Set<string>()
@@ -212,11 +212,11 @@ export class MarathonData {
   /** Apps to scale to their target at the end of the event. */
   readonly toScale = new Set<string>()
   /** Apps whose timeline is written at the end of the event. */
-  readonly touched = new Set<string>()
+  readonly changedApps = new Set<string>()
   /** Last written timeline of each app, to write only changes. */
-  readonly shown = new Map<string, WrittenPoint>()
+  readonly writtenPoints = new Map<string, WrittenPoint>()
   /** Last note of each app in the timeline `causes`, to write only changes. */
-  readonly noted = new Map<string, string>()
+  readonly writtenNotes = new Map<string, string>()
   /** Number of nested running effects. */
   depth = 0
 
@@ -246,12 +246,12 @@ export function deploymentMachine(data: MarathonData, deployment: string): strin
 
 /** Ends a machine with an event that leads to its final state, then removes it. */
 export function endMachine(api: MarathonApi, id: string, event: string): void {
-  api.step(id, { type: event })
-  api.remove(id)
+  api.sendEvent(id, { type: event })
+  api.removeMachine(id)
 }
 
 /** The part after the colon of an id such as `F/instance:ID`. */
-export function ownName(id: string): string {
+export function machineSubject(id: string): string {
   return id.slice(id.indexOf(':', id.indexOf('/')) + 1)
 }
 
@@ -268,7 +268,7 @@ export function eachInstanceOf(data: MarathonData, app: string): Iterable<Instan
 const MAX_VERSIONS = 50
 
 /** Adds the app's current version to its history. For a deleted app, removes its versions and its last failure. */
-export function noteVersion({ store }: MarathonData, app: string): void {
+export function storeAppVersion({ store }: MarathonData, app: string): void {
   const spec = store.apps.get(app)
   if (spec) store.versions.set(app, [...(store.versions.get(app) ?? []), spec].slice(-MAX_VERSIONS))
   else for (const known of [store.versions, store.failures]) known.delete(app)
@@ -280,8 +280,8 @@ export function isInDeployment({ store }: MarathonData, app: string): boolean {
 }
 
 /** Marks the app as changed, so that its time series is written at the end of the event. */
-export function touch(data: MarathonData, app: string): void {
-  data.touched.add(app)
+export function markAppChanged(data: MarathonData, app: string): void {
+  data.changedApps.add(app)
 }
 
 /** The next version: the current time, or the last version plus 1 if two changes share a millisecond. */
@@ -294,7 +294,7 @@ export function nextVersion(api: MarathonApi): SimTime {
 export type ActionOnSpec = ActionEntry & { readonly spec: RunSpec }
 
 /** The action of the machine whose effect runs, unless it has no run spec. */
-export function actionOf(api: MarathonApi): ActionOnSpec | null {
+export function runningAction(api: MarathonApi): ActionOnSpec | null {
   const action = api.data.actions.get(api.id)
   return action?.spec ? (action as ActionOnSpec) : null // -- the spec was checked
 }

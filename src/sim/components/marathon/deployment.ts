@@ -3,15 +3,15 @@
  * it again. Source: DeploymentManager, DeploymentActor.scala; docs/reference/marathon.md#deployments.
  */
 import type { SimEvent } from '../../kernel/definition.ts'
-import { chartWith } from '../define.ts'
-import { type MarathonApi, deploymentMachine, endMachine, ownName, touch } from './data.ts'
+import { setupMachine } from '../define.ts'
+import { type MarathonApi, deploymentMachine, endMachine, machineSubject, markAppChanged } from './data.ts'
 import { type DeploymentAction, type DeploymentRecord, removeDeployment } from './store.ts'
 import { publishDeployment, publishStep } from './events.ts'
 import { addChecks } from './health.ts'
 import { actionMachine, type ActionMachine } from './progress.ts'
 import { forgetResults } from './readiness.ts'
 
-const deployment = chartWith<typeof DEPLOYMENT_EFFECTS>().extend({
+const deployment = setupMachine<typeof DEPLOYMENT_EFFECTS>().extend({
   guards: { isLast: ({ event }) => event['last'] === true },
 })
 
@@ -46,7 +46,7 @@ const MACHINES: Readonly<Record<DeploymentAction['action'], ActionMachine | null
 }
 
 function planOf(api: MarathonApi): DeploymentRecord | undefined {
-  return api.data.store.deployments.get(ownName(api.id))
+  return api.data.store.deployments.get(machineSubject(api.id))
 }
 
 /** Starts a stored plan from its first step. */
@@ -55,7 +55,7 @@ export function startDeployment(api: MarathonApi, plan: DeploymentRecord): void 
   const id = deploymentMachine(data, plan.id)
   data.progress.set(plan.id, { step: 0, open: new Set() })
   api.spawn('marathon/deployment', id, null)
-  api.step(id, { type: 'begin', last: plan.steps.length === 0 })
+  api.sendEvent(id, { type: 'begin', last: plan.steps.length === 0 })
 }
 
 /**
@@ -63,7 +63,7 @@ export function startDeployment(api: MarathonApi, plan: DeploymentRecord): void 
  * DeploymentManagerActor.scala, stopDeployment.
  */
 export function cancelDeployment(api: MarathonApi, id: string): void {
-  api.step(deploymentMachine(api.data, id), { type: 'cancel', reason: 'The upgrade has been cancelled' })
+  api.sendEvent(deploymentMachine(api.data, id), { type: 'cancel', reason: 'The upgrade has been cancelled' })
 }
 
 function startStep(api: MarathonApi): void {
@@ -80,11 +80,11 @@ function startStep(api: MarathonApi): void {
 function startAction(api: MarathonApi, plan: DeploymentRecord, { action, app }: DeploymentAction): void {
   const { data } = api
   const kind = MACHINES[action]
-  touch(data, app)
+  markAppChanged(data, app)
   const spec = plan.targets.get(app) ?? null
   if (spec) addChecks(api, spec)
   if (kind === null) {
-    api.step(api.id, { type: 'actionDone', app })
+    api.sendEvent(api.id, { type: 'actionDone', app })
     return
   }
   const id = actionMachine(data, kind, app)
@@ -100,14 +100,14 @@ function startAction(api: MarathonApi, plan: DeploymentRecord, { action, app }: 
     seen: new Set(),
   })
   api.spawn(`marathon/${kind}`, id, null)
-  api.step(id, { type: 'begin' })
+  api.sendEvent(id, { type: 'begin' })
 }
 
 function noteDone(api: MarathonApi, event: SimEvent): void {
   const plan = planOf(api)
   const progress = plan && api.data.progress.get(plan.id)
   if (!plan || !progress?.open.delete(event['app'] as string) || progress.open.size > 0) return
-  api.step(api.id, { type: 'stepDone', last: progress.step === plan.steps.length - 1 })
+  api.sendEvent(api.id, { type: 'stepDone', last: progress.step === plan.steps.length - 1 })
 }
 
 function endStep(api: MarathonApi): void {
@@ -133,7 +133,7 @@ function drop(api: MarathonApi): DeploymentRecord | undefined {
     endMachine(api, id, 'cancel')
   }
   for (const app of plan.affectedApps) {
-    touch(data, app)
+    markAppChanged(data, app)
     data.toScale.add(app)
   }
   return plan
@@ -142,14 +142,14 @@ function drop(api: MarathonApi): DeploymentRecord | undefined {
 function succeed(api: MarathonApi): void {
   const plan = drop(api)
   if (plan) publishDeployment(api, 'deployment_success', plan)
-  api.remove(api.id)
+  api.removeMachine(api.id)
 }
 
 /** Called only when the deployment is cancelled: no step fails by itself. */
 function fail(api: MarathonApi, event: SimEvent): void {
   const plan = drop(api)
   if (plan) publishDeployment(api, 'deployment_failed', plan, event['reason'] as string)
-  api.remove(api.id)
+  api.removeMachine(api.id)
 }
 
 /** Called when an action is done. Removes its machine before the deployment continues. */
@@ -158,8 +158,8 @@ export function actionDone(api: MarathonApi): void {
   const action = data.actions.get(api.id)
   if (!action) return
   data.actions.delete(api.id)
-  api.remove(api.id)
-  api.step(deploymentMachine(data, action.deployment), { type: 'actionDone', app: ownName(api.id) })
+  api.removeMachine(api.id)
+  api.sendEvent(deploymentMachine(data, action.deployment), { type: 'actionDone', app: machineSubject(api.id) })
 }
 
 export const DEPLOYMENT_EFFECTS = { startStep, noteDone, endStep, succeed, fail }

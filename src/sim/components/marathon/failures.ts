@@ -6,7 +6,7 @@ import { formatIso } from '#base/units.ts'
 import { type EndStatus, failureKind, type FailureKind } from '#model/failureKind.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
 import type { AppFailures } from '#model/trace/series.ts'
-import { type MarathonApi, type MarathonData, touch } from './data.ts'
+import { type MarathonApi, type MarathonData, markAppChanged } from './data.ts'
 import type { InstanceRecord } from './store.ts'
 
 const FAILED_STATES: ReadonlySet<string> = new Set([
@@ -57,7 +57,7 @@ function count({ data, now }: MarathonApi, instance: InstanceRecord, status: End
     ...(wasHealthy ? { wasHealthy } : {}),
   }
   data.store.histories.set(id, { configVersion: spec.configVersion, failures })
-  touch(data, id)
+  markAppChanged(data, id)
 }
 
 export function noteFailure(api: MarathonApi, instance: InstanceRecord, status: TaskStatus): void {

@@ -7,9 +7,9 @@ import { EPOCH_MS, NANOS_PER_MS } from '#base/units.ts'
 import { parseAttribute, prepareConstraints, type Site } from '#model/marathon/constraints.ts'
 import type { PodCode } from './podCode.ts'
 import type { DiskNeed } from '#model/marathon/disks.ts'
-import { hostsAt } from '#model/marathon/hosts.ts'
+import { hostnamesAt } from '#model/marathon/hosts.ts'
 import type { App } from '#model/marathon/shape.ts'
-import { needs } from '#model/marathon/task.ts'
+import { instanceNeeds } from '#model/marathon/task.ts'
 import type { Offer, Operation } from '#model/messages/objects.ts'
 import type { Resources } from '#model/resources.ts'
 import { type MarathonApi, type MarathonData, type PreparedSpec, instancesOf } from './data.ts'
@@ -20,9 +20,9 @@ import { matchOffer, type MatchResult } from './match.ts'
 /** Prepared requirements by app. Cached, because an app's document never changes. */
 const prepared = new WeakMap<App, PreparedSpec>()
 
-export function prepare(app: App, data: MarathonData): PreparedSpec {
+export function prepareRequirements(app: App, data: MarathonData): PreparedSpec {
   return getOrAdd(prepared, app, () => ({
-    needs: needs(app),
+    needs: instanceNeeds(app),
     constraints: prepareConstraints(app.constraints),
     roles: acceptedRoles(app, data),
   }))
@@ -60,7 +60,10 @@ export function siteOf({ agent, region, zone, attributes }: Placement): Site {
 }
 
 /** Instances of the app that count for its constraints. Source: docs/reference/marathon.md#constraints. */
-export function placedOf(data: MarathonData, { app, configVersion }: RunSpec): readonly InstanceRecord[] {
+export function instancesForConstraints(
+  data: MarathonData,
+  { app, configVersion }: RunSpec,
+): readonly InstanceRecord[] {
   if (app.constraints.length === 0) return []
   return instancesOf(data, app.id).filter((instance) => {
     // The launcher does not treat UnreachableInactive as lost. Source: Condition.scala, isLost.
@@ -88,7 +91,7 @@ function isInMaintenance({ unavailability }: Offer, now: number, flags: Marathon
 }
 
 /** One offer while the apps take turns to use it. `rest`: its unused resources; `operations`: the ACCEPT so far. */
-export interface Round {
+export interface OfferRound {
   readonly offer: Offer
   readonly placement: Placement
   rest: Resources
@@ -103,26 +106,31 @@ export interface Round {
 export type Fit = Extract<MatchResult, { readonly fits: true }>
 
 /** Resources to match instead of the whole offer, and requirements that replace those of the app's document. */
-export interface Terms {
+export interface MatchOverrides {
   readonly offered: Resources
   readonly needs?: PreparedSpec['needs']
   readonly disks?: readonly DiskNeed[]
   readonly roles?: readonly string[]
 }
 
-export function tryFit(api: MarathonApi, round: Round, instance: InstanceRecord, terms: Terms): MatchResult {
+export function tryFit(
+  api: MarathonApi,
+  round: OfferRound,
+  instance: InstanceRecord,
+  terms: MatchOverrides,
+): MatchResult {
   const { data } = api
   const { offered, ...overrides } = terms
   const { app } = instance.spec
-  const placed = placedOf(data, instance.spec)
+  const placed = instancesForConstraints(data, instance.spec)
   const request = {
-    ...prepare(app, data),
+    ...prepareRequirements(app, data),
     ...overrides,
     instances: targetCount(data, instance.spec, placed),
     asImplemented: data.spec.asImplemented,
     site: siteOf(round.placement),
     placed: placed.flatMap(({ task }) => (task ? [siteOf(task.placement)] : [])),
-    ...(app.constraints.length > 0 ? { hosts: hostsAt(api.scenario, api.now) } : {}),
+    ...(app.constraints.length > 0 ? { hosts: hostnamesAt(api.scenario, api.now) } : {}),
     mastersRegion: data.mastersRegion,
     gpusAreScarce: areGpusScarce(app, data.spec.flags.gpuSchedulingBehavior),
     inMaintenance: isInMaintenance(round.offer, api.now, data.spec.flags),

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { NoMatchReason, UnusedOffer } from '#model/trace/series.ts'
 import type { LauncherEntry } from './data.ts'
-import { funnelSteps, lastOffersFunnel, makeFunnel, noteUnused, noteUsed } from './funnel.ts'
+import { funnelSteps, lastOffersFunnel, makeFunnel, countUnusedOffer, countUsedOffer } from './funnel.ts'
 
 function aLauncher(): LauncherEntry {
   return {
@@ -23,10 +23,10 @@ function unused(agent: string, at: number, ...reasons: readonly NoMatchReason[])
 describe('the funnel of unused offers', () => {
   it('contains all ten reasons in order; an offer declined for one does not reach the next', () => {
     const entry = aLauncher()
-    noteUnused(entry, unused('a', 1, 'UnfulfilledRole', 'InsufficientCpus'))
-    noteUnused(entry, unused('b', 2, 'InsufficientCpus', 'InsufficientMemory'))
-    noteUnused(entry, unused('c', 3, 'InsufficientPorts'))
-    noteUsed(entry, 4)
+    countUnusedOffer(entry, unused('a', 1, 'UnfulfilledRole', 'InsufficientCpus'))
+    countUnusedOffer(entry, unused('b', 2, 'InsufficientCpus', 'InsufficientMemory'))
+    countUnusedOffer(entry, unused('c', 3, 'InsufficientPorts'))
+    countUsedOffer(entry, 4)
     const steps = funnelSteps(entry.funnel)
     expect(steps).toHaveLength(10)
     expect(steps.map(({ processed }) => processed)).toEqual([4, 3, 3, 3, 3, 2, 2, 2, 2, 1])
@@ -39,9 +39,9 @@ describe('the funnel of unused offers', () => {
 
   it('of the last offers counts the newest offer of each agent', () => {
     const entry = aLauncher()
-    noteUnused(entry, unused('a', 1, 'InsufficientCpus'))
-    noteUnused(entry, unused('a', 2, 'InsufficientMemory'))
-    noteUnused(entry, unused('b', 3, 'InsufficientMemory'))
+    countUnusedOffer(entry, unused('a', 1, 'InsufficientCpus'))
+    countUnusedOffer(entry, unused('a', 2, 'InsufficientMemory'))
+    countUnusedOffer(entry, unused('b', 3, 'InsufficientMemory'))
     expect(funnelSteps(lastOffersFunnel(entry)).filter(({ declined }) => declined > 0)).toEqual([
       { reason: 'InsufficientMemory', processed: 2, declined: 2 },
     ])
@@ -50,7 +50,7 @@ describe('the funnel of unused offers', () => {
 
   it('counts an offer without a reason only as processed', () => {
     const entry = aLauncher()
-    noteUnused(entry, unused('a', 1))
+    countUnusedOffer(entry, unused('a', 1))
     expect(funnelSteps(entry.funnel).map(({ processed }) => processed)).toEqual(Array(10).fill(1))
   })
 })

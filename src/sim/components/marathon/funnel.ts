@@ -21,13 +21,13 @@ export function funnelSteps({ processed, declined }: Funnel): readonly FunnelSte
   })
 }
 
-export function noteUsed(entry: LauncherEntry, now: number): void {
+export function countUsedOffer(entry: LauncherEntry, now: number): void {
   entry.funnel.processed += 1
   entry.lastUsedAt = now
 }
 
 /** Counts an unused offer once, under its first reason. */
-export function noteUnused(entry: LauncherEntry, offer: UnusedOffer): void {
+export function countUnusedOffer(entry: LauncherEntry, offer: UnusedOffer): void {
   count(entry.funnel, offer)
   entry.unused.delete(offer.agent)
   entry.unused.set(offer.agent, offer)

@@ -5,11 +5,11 @@ import { changeGroup, createGroup, type GroupChange } from '#model/marathon/grou
 import { canonicalPath, isBelow, parentGroup } from '#model/marathon/ids.ts'
 import { type MarathonApi, nextVersion } from './data.ts'
 import { type Apps, deploy, updatedSpec } from './change.ts'
-import { clusterOf } from './cluster.ts'
+import { validationContext } from './cluster.ts'
 import { answer, answerDeployment, appInPath, refuse, type Request } from './http.ts'
 
 /** Assigns the new version to changed apps; the others, and all pods, keep theirs. Source: GroupVersioningUtil.scala. */
-export function versioned(before: Apps, { apps }: GroupChange, version: number): Apps {
+export function withNewVersions(before: Apps, { apps }: GroupChange, version: number): Apps {
   const specs = apps.map((app) => [app.id, updatedSpec(before.get(app.id), app, version)] as const)
   return new Map([...specs, ...[...before].filter(([, { app }]) => app.pod)])
 }
@@ -34,9 +34,9 @@ export function putGroup(api: MarathonApi, request: Request): void {
   const about = { request, group: parentGroup(path), version }
   const before = isPost ? null : rollbackTarget(api, request, path, version)
   if (before) return deploy(api, { ...about, target: before })
-  const change = (isPost ? createGroup : changeGroup)(request.body, clusterOf(api.data), path)
+  const change = (isPost ? createGroup : changeGroup)(request.body, validationContext(api.data), path)
   if (!change.ok) return answer(api, request, change.error.status, change.error.body)
-  const target = versioned(api.data.store.apps, change.value, version)
+  const target = withNewVersions(api.data.store.apps, change.value, version)
   const headers = isPost ? { Location: change.value.id } : {}
   deploy(api, { ...about, target, groups: change.value.dependencies }, (plan) =>
     answerDeployment(api, request, plan, isPost ? 201 : 200, headers),

@@ -9,20 +9,20 @@ import { writeHealthCheck } from '#model/marathon/write.ts'
 import { formatIso } from '#base/units.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
-import { chartWith } from '../define.ts'
+import { setupMachine } from '../define.ts'
 import { type CheckEntry, type MarathonApi, type MarathonData, endMachine, instancesOf } from './data.ts'
 import { terminate } from './instances.ts'
 import type { InstanceRecord, RunSpec } from './store.ts'
 import { publish } from './events.ts'
-import { type FailureBefore, noteHealth, noteResult } from './healthEntry.ts'
-import { tellDeployment } from './progress.ts'
+import { type FailureBefore, refreshInstanceHealth, applyHealthResult } from './healthEntry.ts'
+import { notifyDeployment } from './progress.ts'
 import { noteUnhealthyKill } from './failures.ts'
 
 /** Maximum delay of the first round. */
 const FIRST_ROUND_MS = 5000
 const MAX_OPEN_PROBES = 100
 
-export const healthChart = chartWith<typeof HEALTH_EFFECTS>().createMachine({
+export const healthChart = setupMachine<typeof HEALTH_EFFECTS>().createMachine({
   id: 'health',
   context: {},
   initial: 'added',
@@ -63,7 +63,7 @@ export function addChecks(api: MarathonApi, spec: RunSpec): void {
     })
     if (isMesosLevel(check)) continue
     api.spawn('marathon/health', id, null)
-    api.step(id, { type: 'begin' })
+    api.sendEvent(id, { type: 'begin' })
   }
 }
 
@@ -109,7 +109,7 @@ function awaitRound(api: MarathonApi): void {
   const intervalMs = entry.check.intervalSeconds * 1000
   const wait = entry.rounds === 0 ? Math.min(intervalMs, FIRST_ROUND_MS) : intervalMs
   entry.rounds += 1
-  api.arm('healthCheck', wait, { type: 'healthCheck' }, { periodic: true })
+  api.startTimer('healthCheck', wait, { type: 'healthCheck' }, { periodic: true })
 }
 
 function portOf({ task }: InstanceRecord, check: HealthCheck): number | null {
@@ -133,8 +133,8 @@ function probeAll(api: MarathonApi): void {
     const probe = { port: portOf(instance, entry.check), check: api.id }
     if (protocol === 'TCP') api.send(`task:${task}`, 'connect', { path: null, ...probe })
     else api.send(`task:${task}`, 'GET {path}', { path: path ?? '/', ...probe })
-    const free = timeoutNames(entry.check, task).find((name) => api.dueAt(name) === null)
-    if (free) api.arm(free, timeoutSeconds * 1000, { type: 'probeTimeout', task }, { periodic: true })
+    const free = timeoutNames(entry.check, task).find((name) => api.timerDueAt(name) === null)
+    if (free) api.startTimer(free, timeoutSeconds * 1000, { type: 'probeTimeout', task }, { periodic: true })
   }
 }
 
@@ -148,8 +148,8 @@ function recordProbeResult(api: MarathonApi, task: string, cause: string | null)
   const entry = entryOf(api)
   const instance = instanceWith(api, task)
   if (!entry || !instance) return
-  const kill = noteResult(api, instance, { index: entry.index, cause })
-  if (noteHealth(api, instance)) tellDeployment(api, instance)
+  const kill = applyHealthResult(api, instance, { index: entry.index, cause })
+  if (refreshInstanceHealth(api, instance)) notifyDeployment(api, instance)
   if (kill) killUnhealthy(api, instance, kill)
 }
 
@@ -179,11 +179,11 @@ export const HEALTH_EFFECTS = {
   noteResult: (api: MarathonApi, event: SimEvent) => {
     const task = event['task'] as string
     const check = entryOf(api)?.check
-    const open = (check ? timeoutNames(check, task) : []).filter((name) => api.dueAt(name) !== null)
+    const open = (check ? timeoutNames(check, task) : []).filter((name) => api.timerDueAt(name) !== null)
     // Responses carry no probe id, so a response is attributed to the newest open probe.
-    const [newest] = open.sort((a, b) => Number(api.dueAt(b)) - Number(api.dueAt(a)))
+    const [newest] = open.sort((a, b) => Number(api.timerDueAt(b)) - Number(api.timerDueAt(a)))
     if (newest === undefined) return
-    api.cancel(newest)
+    api.cancelTimer(newest)
     recordProbeResult(api, task, CAUSES[event['status'] as string] ?? null)
   },
   noteTimeout: (api: MarathonApi, event: SimEvent) => {
@@ -214,5 +214,5 @@ const CAUSES: Readonly<Record<string, string>> = {
 export function probed(api: MarathonApi, event: Received<'scheduler', '200' | '503' | 'connected' | 'refused'>): void {
   const { check } = event.body
   const task = (event.from ?? '').slice('task:'.length)
-  api.step(check, { type: 'probed', task, status: event.type })
+  api.sendEvent(check, { type: 'probed', task, status: event.type })
 }

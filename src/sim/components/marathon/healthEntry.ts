@@ -7,7 +7,7 @@ import { isMesosLevel } from '#model/marathon/migrate.ts'
 import type { HealthCheck } from '#model/marathon/shape.ts'
 import { writeHealthCheck } from '#model/marathon/write.ts'
 import { formatIso } from '#base/units.ts'
-import { CheckHealth, type MarathonApi, type MarathonData, touch } from './data.ts'
+import { CheckHealth, type MarathonApi, type MarathonData, markAppChanged } from './data.ts'
 import type { InstanceRecord } from './store.ts'
 import { publish, publishHealth } from './events.ts'
 
@@ -50,7 +50,11 @@ function counts(health: CheckHealth, instance: InstanceRecord, check: HealthChec
  * Records a result. Returns the previous failure if the task must be killed, else null. The limit is compared with the
  * number of failures before this one, so that with a maximum of 3 the fourth failure kills.
  */
-export function noteResult(api: MarathonApi, instance: InstanceRecord, result: HealthResult): FailureBefore | null {
+export function applyHealthResult(
+  api: MarathonApi,
+  instance: InstanceRecord,
+  result: HealthResult,
+): FailureBefore | null {
   const { data, now } = api
   const { index, cause } = result
   const check = instance.spec.app.healthChecks[index]
@@ -92,23 +96,23 @@ export function noteResult(api: MarathonApi, instance: InstanceRecord, result: H
 }
 
 /** Updates the instance's health from its checks. Returns true if it changed. */
-export function noteHealth(api: MarathonApi, instance: InstanceRecord): boolean {
+export function refreshInstanceHealth(api: MarathonApi, instance: InstanceRecord): boolean {
   const healthy = instance.condition === 'Running' ? aggregate(api.data, instance) : null
   if (healthy === instance.healthy) return false
   instance.healthy = healthy
   if (instance.condition === 'Running') publishHealth(api, instance, healthy)
-  touch(api.data, instance.spec.app.id)
+  markAppChanged(api.data, instance.spec.app.id)
   return true
 }
 
 /** Updates the health after a stored status update; the executor's own check in it counts as a result. */
-export function noteHealthOfTask(
+export function applyReportedHealth(
   api: MarathonApi,
   instance: InstanceRecord,
   reportedHealthy: boolean | undefined,
 ): void {
   const index = instance.spec.app.healthChecks.findIndex(isMesosLevel)
   if (reportedHealthy !== undefined && index >= 0)
-    noteResult(api, instance, { index, cause: reportedHealthy ? null : '' })
-  noteHealth(api, instance)
+    applyHealthResult(api, instance, { index, cause: reportedHealthy ? null : '' })
+  refreshInstanceHealth(api, instance)
 }

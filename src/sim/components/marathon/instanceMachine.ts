@@ -2,7 +2,7 @@
  * An instance of an app: its conditions, and their changes by status updates. An ended task never runs again; the
  * instance does, with a new task. Source: Condition.scala, InstanceUpdater.scala; docs/reference/marathon.md#instances.
  */
-import { chartWith } from '../define.ts'
+import { setupMachine } from '../define.ts'
 import type { INSTANCE_EFFECTS } from './marathon.ts'
 
 export interface InstanceInput {
@@ -16,7 +16,7 @@ const MAY_COME_BACK: ReadonlySet<unknown> = new Set([
   'REASON_SLAVE_REMOVED',
 ])
 
-const instance = chartWith<typeof INSTANCE_EFFECTS, InstanceInput>().extend({
+const instance = setupMachine<typeof INSTANCE_EFFECTS, InstanceInput>().extend({
   guards: {
     was: ({ context }, { condition }: { readonly condition: string }) => context.condition === condition,
     mayComeBack: ({ event }) => MAY_COME_BACK.has(event['reason']),

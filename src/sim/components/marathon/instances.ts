@@ -7,7 +7,7 @@ import { getOrAdd } from '#base/collections.ts'
 import { instanceId, timeBased } from '#model/marathon/ids.ts'
 import type { TaskStatus } from '#model/messages/objects.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
-import { ADVANCES, noteCondition } from './backoff.ts'
+import { PROGRESS_CONDITIONS, updateBackoff } from './backoff.ts'
 import {
   type MarathonApi,
   type MarathonData,
@@ -15,17 +15,17 @@ import {
   instanceMachine,
   instancesOf,
   isInDeployment,
-  ownName,
-  touch,
+  machineSubject,
+  markAppChanged,
 } from './data.ts'
 import { type Goal, type InstanceRecord, newInstance, type RunSpec, type TaskRecord } from './store.ts'
 import { isActive, isLive, isLost, isTerminalCondition, unreachableSince } from './conditions.ts'
 import { publishInstanceChanged, publishStatusUpdate } from './events.ts'
-import { noteHealthOfTask } from './healthEntry.ts'
+import { applyReportedHealth } from './healthEntry.ts'
 import { noteFailure } from './failures.ts'
-import { killTask, noteEnded, noteKillReason } from './kills.ts'
-import { requestOffersAgain, dropLauncher, requeue } from './launcher.ts'
-import { tellDeployment } from './progress.ts'
+import { killTask, finishKill, noteKillReason } from './kills.ts'
+import { requestOffersAgain, dropLauncher, syncLaunchQueue } from './launcher.ts'
+import { notifyDeployment } from './progress.ts'
 import { isLeftover } from './resident.ts'
 import type { KillReason } from '#model/trace/causes.ts'
 
@@ -40,7 +40,7 @@ function registerInstance(api: MarathonApi, instance: InstanceRecord): void {
 export function restoreInstance(api: MarathonApi, instance: InstanceRecord): void {
   registerInstance(api, instance)
   trackForPeriodicChecks(api, instance)
-  requeue(api, instance)
+  syncLaunchQueue(api, instance)
 }
 
 /**
@@ -60,14 +60,14 @@ function isStopped({ goal, condition, reservation }: InstanceRecord): boolean {
 /** Source: InstanceUpdateOperation.scala, RescheduleReserved. */
 function reschedule(api: MarathonApi, instance: InstanceRecord, spec: RunSpec): void {
   Object.assign(instance, { spec, goal: 'Running' satisfies Goal })
-  api.step(instanceMachine(api.data, instance.id), { type: 'reschedule' })
+  api.sendEvent(instanceMachine(api.data, instance.id), { type: 'reschedule' })
 }
 
 function add(api: MarathonApi, spec: RunSpec): void {
   const instance = newInstance(instanceId(spec.app.id, timeBased(api.uuid())), spec, api.now)
   api.data.store.instances.set(instance.id, instance)
   registerInstance(api, instance)
-  requeue(api, instance)
+  syncLaunchQueue(api, instance)
   publishInstanceChanged(api, instance)
 }
 
@@ -81,7 +81,7 @@ export function provision(api: MarathonApi, event: SimEvent): void {
 }
 
 function ownInstance(api: MarathonApi): InstanceRecord | undefined {
-  return api.data.store.instances.get(ownName(api.id))
+  return api.data.store.instances.get(machineSubject(api.id))
 }
 
 function storeTaskStatus(api: MarathonApi, instance: InstanceRecord, status: TaskStatus): void {
@@ -115,8 +115,8 @@ const LAUNCHING: ReadonlySet<string> = new Set(['Provisioned', 'Staging', 'Start
 /** Updates the sets of instances that the leader's periodic checks process. */
 function trackForPeriodicChecks({ data, now }: MarathonApi, instance: InstanceRecord, status?: TaskStatus): void {
   const { id, condition } = instance
-  if (LAUNCHING.has(condition)) data.unborn.add(id)
-  else data.unborn.delete(id)
+  if (LAUNCHING.has(condition)) data.launchingInstances.add(id)
+  else data.launchingInstances.delete(id)
   const lost = condition === 'Unreachable' || condition === 'UnreachableInactive'
   instance.lostSince = lost ? (instance.lostSince ?? unreachableSince(status, now)) : null
   if (condition === 'UnreachableInactive') data.lost.add(id)
@@ -140,10 +140,10 @@ function afterChange(api: MarathonApi, instance: InstanceRecord, before: string,
   const { data } = api
   const { condition } = instance
   const hasNewCondition = before !== condition
-  noteHealthOfTask(api, instance, status?.healthy)
-  if (hasNewCondition) noteCondition(api, instance, status?.reason ?? null)
-  requeue(api, instance)
-  if (hasNewCondition && ADVANCES.has(condition)) requestOffersAgain(api, instance)
+  applyReportedHealth(api, instance, status?.healthy)
+  if (hasNewCondition) updateBackoff(api, instance, status?.reason ?? null)
+  syncLaunchQueue(api, instance)
+  if (hasNewCondition && PROGRESS_CONDITIONS.has(condition)) requestOffersAgain(api, instance)
   if (status && !instance.spec.app.pod) publishStatusUpdate(api, instance, status)
   if (hasNewCondition) publishChangeAndRefundToken(api, instance)
   if (status) noteFailure(api, instance, status)
@@ -152,17 +152,17 @@ function afterChange(api: MarathonApi, instance: InstanceRecord, before: string,
   if ((ended || abandoned) && instance.task) forgetTask(api, instance.task)
   if (abandoned) instance.task = null
   if (ended || condition === 'UnreachableInactive') data.toScale.add(instance.spec.app.id)
-  touch(data, instance.spec.app.id)
+  markAppChanged(data, instance.spec.app.id)
   if (instance.goal !== 'Running' && isLive(instance)) killTask(api, instance)
   if (isReadyToExpunge(instance) || isGivenUp(instance, api.now)) expunge(api, instance)
-  else tellDeployment(api, instance)
+  else notifyDeployment(api, instance)
 }
 
 /** Removes the kill, health and readiness of an ended task. */
 function forgetTask(api: MarathonApi, { id: task, containers = [] }: TaskRecord): void {
   const { data } = api
-  noteEnded(api, task)
-  for (const { id } of containers) noteEnded(api, id)
+  finishKill(api, task)
+  for (const { id } of containers) finishKill(api, id)
   data.health.delete(task)
   data.ready.delete(task)
   data.readiness.delete(task)
@@ -204,17 +204,17 @@ export function expunge(api: MarathonApi, instance: InstanceRecord): void {
   if (!data.store.instances.has(instance.id)) return
   if (instance.lostSince !== null) noteKillReason(api, instance, 'givenUp')
   data.leftovers.delete(instance.id)
-  requeue(api, instance, true)
+  syncLaunchQueue(api, instance, true)
   data.store.instances.delete(instance.id)
   data.byApp.get(app)?.delete(instance.id)
-  data.unborn.delete(instance.id)
+  data.launchingInstances.delete(instance.id)
   data.lost.delete(instance.id)
   data.reserving.delete(instance.id)
   endMachine(api, instanceMachine(data, instance.id), 'expunge')
   if (instance.task) forgetTask(api, instance.task)
   data.toScale.add(app)
-  touch(data, app)
-  tellDeployment(api, instance)
+  markAppChanged(data, app)
+  notifyDeployment(api, instance)
   const isLast = data.byApp.get(app)?.size === 0
   if (isLast && !data.store.apps.has(app) && !isInDeployment(data, app)) dropLauncher(api, app)
 }
@@ -251,8 +251,8 @@ export function setGoal(
   noteKillReason(api, instance, reason)
   instance.goal = goal
   publishChangeAndRefundToken(api, instance)
-  requeue(api, instance)
-  touch(api.data, instance.spec.app.id)
+  syncLaunchQueue(api, instance)
+  markAppChanged(api.data, instance.spec.app.id)
   trackReservation(api.data, instance)
   if (isLive(instance)) killTask(api, instance)
   else if (isReadyToExpunge(instance)) expunge(api, instance)

@@ -2,15 +2,15 @@
  * Kills in flight: a limited number at a time, each repeated until the task has ended. Mesos does the rest (SIGTERM,
  * then SIGKILL). Source: KillServiceActor.scala; docs/reference/marathon.md#killing.
  */
-import { chartWith } from '../define.ts'
-import { type MarathonApi, type MarathonData, endMachine, ownName } from './data.ts'
+import { setupMachine } from '../define.ts'
+import { type MarathonApi, type MarathonData, endMachine, machineSubject } from './data.ts'
 import type { InstanceRecord } from './store.ts'
 import { openTaskIds } from './podState.ts'
 import type { KillReason } from '#model/trace/causes.ts'
-import { noteCause } from '../causes.ts'
+import { recordCause } from '../causes.ts'
 
 /** The kill of one instance. It waits while `killChunkSize` kills are unanswered, then is sent repeatedly. */
-export const killMachine = chartWith<typeof KILL_EFFECTS>().createMachine({
+export const killMachine = setupMachine<typeof KILL_EFFECTS>().createMachine({
   id: 'kill',
   context: {},
   initial: 'queued',
@@ -29,7 +29,7 @@ function machineOf(data: MarathonData, task: string): string {
 /** Records why the task of an instance is to end. The first reason counts. */
 export function noteKillReason(api: MarathonApi, { task }: InstanceRecord, reason: KillReason): void {
   const { framework } = api.data
-  for (const id of task ? openTaskIds(task) : []) noteCause(api, { note: 'kill', framework, task: id, reason })
+  for (const id of task ? openTaskIds(task) : []) recordCause(api, { note: 'kill', framework, task: id, reason })
 }
 
 /** Kills the task of an instance. A kill in flight is not repeated here. */
@@ -39,7 +39,7 @@ export function killTask(api: MarathonApi, { task }: InstanceRecord): void {
 
 /** Kills a task that belongs to no instance any more. */
 export function killUnknown(api: MarathonApi, task: string): void {
-  noteCause(api, { note: 'kill', framework: api.data.framework, task, reason: 'givenUp' })
+  recordCause(api, { note: 'kill', framework: api.data.framework, task, reason: 'givenUp' })
   killById(api, task)
 }
 
@@ -60,12 +60,12 @@ function issueKills(api: MarathonApi): void {
     if (issued) continue
     data.kills.set(task, true)
     freeSlots -= 1
-    api.step(machineOf(data, task), { type: 'issue' })
+    api.sendEvent(machineOf(data, task), { type: 'issue' })
   }
 }
 
 /** Called when the task has ended or is unknown. */
-export function noteEnded(api: MarathonApi, task: string): void {
+export function finishKill(api: MarathonApi, task: string): void {
   const { data } = api
   if (!data.kills.delete(task)) return
   endMachine(api, machineOf(data, task), 'taskEnded')
@@ -75,7 +75,7 @@ export function noteEnded(api: MarathonApi, task: string): void {
 export const KILL_EFFECTS = {
   sendKill: (api: MarathonApi) => {
     const { driver, spec } = api.data
-    api.send(driver, 'killTask', { taskId: ownName(api.id) })
-    api.arm('killRetry', spec.flags.killRetryTimeoutMs, { type: 'killRetry' })
+    api.send(driver, 'killTask', { taskId: machineSubject(api.id) })
+    api.startTimer('killRetry', spec.flags.killRetryTimeoutMs, { type: 'killRetry' })
   },
 }

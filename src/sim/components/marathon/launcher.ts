@@ -5,7 +5,7 @@
  * TaskLauncherActor.scala; docs/reference/marathon.md#launch-queue.
  */
 import { cancel } from 'xstate'
-import { chartWith } from '../define.ts'
+import { setupMachine } from '../define.ts'
 import { delayedUntil, isDelayed } from './backoff.ts'
 import {
   endMachine,
@@ -13,15 +13,15 @@ import {
   launcherMachine,
   type MarathonApi,
   type MarathonData,
-  ownName,
-  touch,
+  machineSubject,
+  markAppChanged,
 } from './data.ts'
 import type { InstanceRecord } from './store.ts'
 import { isScheduled } from './conditions.ts'
 import { makeFunnel } from './funnel.ts'
 import { updateOfferDemandFor, updateOfferDemand } from './revive.ts'
 
-const launcher = chartWith<typeof LAUNCHER_EFFECTS>().extend({
+const launcher = setupMachine<typeof LAUNCHER_EFFECTS>().extend({
   guards: {
     nothingScheduled: ({ event }) => event['scheduled'] === 0,
     nothingLaunchable: ({ event }) => event['launchable'] === 0,
@@ -63,13 +63,13 @@ function ensureLauncher(api: MarathonApi, app: string): LauncherEntry {
  * Adds an instance to the launch queue or removes it, depending on its goal and condition. `gone`: the instance was
  * expunged.
  */
-export function requeue(api: MarathonApi, instance: InstanceRecord, gone = false): void {
+export function syncLaunchQueue(api: MarathonApi, instance: InstanceRecord, gone = false): void {
   const { data } = api
   const entry = ensureLauncher(api, instance.spec.app.id)
   const waits = !gone && isScheduled(instance)
   if (!waits || entry.scheduled.get(instance.id) !== instance.spec.version) dequeue(data, entry, instance.id)
   if (waits) enqueue(api, entry, instance)
-  recount(api, instance.spec.app.id)
+  refreshLauncher(api, instance.spec.app.id)
   updateOfferDemandFor(api, instance)
 }
 
@@ -94,7 +94,7 @@ function dequeue(data: MarathonData, entry: LauncherEntry, id: string): void {
 }
 
 /** Recomputes which instances are launchable, and the launcher's state, after the backoff or the queue changed. */
-export function recount(api: MarathonApi, app: string): void {
+export function refreshLauncher(api: MarathonApi, app: string): void {
   const { data } = api
   const entry = data.launchers.get(app)
   if (!entry) return
@@ -109,9 +109,9 @@ export function recount(api: MarathonApi, app: string): void {
       if (instanceVersion === versionKey) setLaunchable(data, entry, id, isLaunchable)
   }
   const event = { type: 'count', scheduled: entry.scheduled.size, launchable: entry.launchable.size }
-  api.step(launcherMachine(data, app), event)
+  api.sendEvent(launcherMachine(data, app), event)
   if (isChanged) updateOfferDemand(api)
-  touch(data, app)
+  markAppChanged(data, app)
 }
 
 /** Removes the launcher of a deleted app without instances. */
@@ -146,7 +146,7 @@ export function requestOffersAgain(api: MarathonApi, { spec }: InstanceRecord): 
 }
 
 function ownLauncher(api: MarathonApi): LauncherEntry | undefined {
-  return api.data.launchers.get(ownName(api.id))
+  return api.data.launchers.get(machineSubject(api.id))
 }
 
 /** Arms the timer for the end of the shortest delay. */
@@ -155,12 +155,12 @@ function awaitBackoff(api: MarathonApi): void {
   const backoffEnds = [...(ownLauncher(api)?.versions.values() ?? [])].map(
     ({ spec }) => delayedUntil(data, spec) ?? now,
   )
-  api.arm('backoff', Math.max(0, Math.min(...backoffEnds) - now), { type: 'backoff' })
+  api.startTimer('backoff', Math.max(0, Math.min(...backoffEnds) - now), { type: 'backoff' })
 }
 
 export const LAUNCHER_EFFECTS = {
   awaitBackoff,
-  backoffOver: (api: MarathonApi) => recount(api, ownName(api.id)),
+  backoffOver: (api: MarathonApi) => refreshLauncher(api, machineSubject(api.id)),
   /**
    * Clears the statistics of declined offers (`funnel`, `unused`) when no instance waits any more. Source:
    * OfferMatchStatisticsActor, LaunchFinished.

@@ -3,7 +3,7 @@
  * updates into conditions. Source: MarathonSchedulerService.scala, MarathonScheduler.scala;
  * docs/reference/marathon.md#rest-interface, #launch-path.
  */
-import { chartWith } from '../define.ts'
+import { setupMachine } from '../define.ts'
 import { EXIT_STATES } from '../schedulerLife.ts'
 import type { EffectName } from './marathon.ts'
 import { REQUEST_TRANSITIONS } from './routes.ts'
@@ -16,7 +16,7 @@ const ANSWERS = {
   refused: { actions: 'probed' },
 } as const
 
-export const marathonMachine = chartWith<Record<EffectName, unknown>>().createMachine({
+export const marathonMachine = setupMachine<Record<EffectName, unknown>>().createMachine({
   id: 'marathon',
   context: {},
   initial: 'leading',

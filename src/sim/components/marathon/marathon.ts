@@ -5,12 +5,19 @@
 import { must } from '#base/assert.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { Definition, Effect, Effects } from '../../kernel/definition.ts'
-import { on, receiver, type Started, wrapping } from '../../kernel/handlers.ts'
+import { on, receiver, type Started, withEventsOf } from '../../kernel/handlers.ts'
 import { defineComponent } from '../define.ts'
 import { frameworkProcess } from '../frameworkProcess.ts'
-import { armStop, EXIT_EFFECTS, frameworkSpec, openStore, type SchedulerInput, startDriver } from '../schedulerLife.ts'
-import { touchByTokens, writePoints } from './appPoint.ts'
-import { instancesOf, type MarathonApi, MarathonData, touch } from './data.ts'
+import {
+  scheduleStop,
+  EXIT_EFFECTS,
+  frameworkSpec,
+  openStore,
+  type SchedulerInput,
+  startDriver,
+} from '../schedulerLife.ts'
+import { markAppsAwaitingTokens, writePoints } from './appPoint.ts'
+import { instancesOf, type MarathonApi, MarathonData, markAppChanged } from './data.ts'
 import { requestEffects } from './routes.ts'
 import type { MarathonStore, RunSpec } from './store.ts'
 import { DEPLOYMENT_EFFECTS, deploymentChart, startDeployment } from './deployment.ts'
@@ -22,24 +29,24 @@ import { changed, provision, restoreInstance, schedule } from './instances.ts'
 import { KILL_EFFECTS, killMachine } from './kills.ts'
 import { LAUNCHER_EFFECTS, launcherChart } from './launcher.ts'
 import { marathonMachine } from './machine.ts'
-import { noteAnswer } from '../offerAnswers.ts'
+import { storeManualAnswer } from '../offerAnswers.ts'
 import { resourceOffers } from './offers.ts'
 import type { PodCode } from './podCode.ts'
 import { READINESS_EFFECTS, readinessChart } from './readiness.ts'
 import { REPLACE_EFFECTS, replaceChart } from './replace.ts'
-import { considerOffers, frameworkInfo, reviveRepeat, snapshotLoaded, SNAPSHOT_MS } from './revive.ts'
+import { sendReviveOrSuppress, frameworkInfo, reviveRepeat, snapshotLoaded, SNAPSHOT_MS } from './revive.ts'
 import { SCALE_EFFECTS, scaleChart } from './scale.ts'
 import { STOP_EFFECTS, stopChart } from './stop.ts'
 import * as timers from './timers.ts'
-import { storedBefore } from './storedBefore.ts'
+import { initialMarathonStore } from './initialStore.ts'
 import { statusUpdate } from './updates.ts'
-import { noteStored, noteTouched } from './causes.ts'
+import { noteInitialApps, noteChangedApps } from './causes.ts'
 
 type MarathonInput = SchedulerInput<MarathonStore>
 
 function marathonData(input: MarathonInput, scenario: Scenario, pods: () => PodCode): MarathonData {
   const spec = frameworkSpec('marathon', input, scenario)
-  const store = input.store ?? storedBefore(spec, scenario, pods)
+  const store = input.store ?? initialMarathonStore(spec, scenario, pods)
   return new MarathonData(spec, store, scenario.master.domain?.region ?? null)
 }
 
@@ -53,7 +60,7 @@ function start(api: MarathonApi, event: Started<MarathonInput>): void {
   data.id = api.id
   data.driver = `driver:${api.id}`
   data.startedAt = api.now
-  if (isFresh) noteStored(api)
+  if (isFresh) noteInitialApps(api)
   for (const instance of data.store.instances.values()) restoreInstance(api, instance)
   if (isFresh) for (const spec of data.store.apps.values()) scheduleMissing(api, spec)
   reconcileChecks(api)
@@ -62,14 +69,14 @@ function start(api: MarathonApi, event: Started<MarathonInput>): void {
   const options = { implicitAcknowledgements: false, stopsWhenDisconnected: true }
   startDriver(api, 'driver', { frameworkInfo: frameworkInfo(data), suppressedRoles, ...options })
   timers.armStandingTimers(api)
-  api.arm('snapshot', SNAPSHOT_MS, { type: 'snapshot' })
+  api.startTimer('snapshot', SNAPSHOT_MS, { type: 'snapshot' })
   for (const plan of data.store.deployments.values()) startDeployment(api, plan)
-  armStop(api, stopAtMs)
+  scheduleStop(api, stopAtMs)
 }
 
 /** Schedules the instances that were missing when the scenario began. */
 function scheduleMissing(api: MarathonApi, spec: RunSpec): void {
-  touch(api.data, spec.app.id)
+  markAppChanged(api.data, spec.app.id)
   const missing = spec.app.instances - instancesOf(api.data, spec.app.id).length
   if (missing > 0) schedule(api, spec, missing)
 }
@@ -84,9 +91,9 @@ function settling(effects: MarathonEffects): MarathonEffects {
       data.depth += 1
       run(api, event, params)
       data.depth -= 1
-      if (data.depth === 0) api.step(data.id, { type: 'settle' })
+      if (data.depth === 0) api.sendEvent(data.id, { type: 'settle' })
     }
-    return [name, wrapping(run, effect)] as const
+    return [name, withEventsOf(run, effect)] as const
   })
   return Object.fromEntries(wrapped)
 }
@@ -94,11 +101,11 @@ function settling(effects: MarathonEffects): MarathonEffects {
 /** The follow-up work of every event: scale checks, revive or suppress, periodic timers, and writing the trace. */
 function settle(api: MarathonApi): void {
   api.data.depth += 1
-  timers.scaleTouched(api)
-  considerOffers(api)
+  timers.runRequestedScaleChecks(api)
+  sendReviveOrSuppress(api)
   timers.armTimersWithWork(api)
-  touchByTokens(api.data)
-  noteTouched(api)
+  markAppsAwaitingTokens(api.data)
+  noteChangedApps(api)
   writePoints(api)
   api.data.depth -= 1
 }
@@ -106,13 +113,13 @@ function settle(api: MarathonApi): void {
 /** Exits after the loss of the master. The supervisor starts a new process, which reads the store from the disk. */
 function exitForRestart(api: MarathonApi): void {
   const { spec } = api.data
-  api.disk['isStopDue'] = (api.dueAt('stopAt') ?? Infinity) < api.now + spec.restartDelayMs
+  api.disk['isStopDue'] = (api.timerDueAt('stopAt') ?? Infinity) < api.now + spec.restartDelayMs
   api.restartProcess(must(frameworkProcess(spec, api.id), 'Marathon has a process'), spec.restartDelayMs)
 }
 
 /** Tears the framework down if its `stopAtMs` passed while it waited for its restart. */
 function stopIfDue(api: MarathonApi): void {
-  if (api.disk['isStopDue'] === true) armStop(api, api.now)
+  if (api.disk['isStopDue'] === true) scheduleStop(api, api.now)
 }
 
 const onCallback = receiver<MarathonApi, 'scheduler'>()
@@ -132,7 +139,7 @@ const OWN_EFFECTS = {
     publish(api, 'scheduler_disconnected_event', {})
     api.send(api.data.driver, 'stop', { failover: true })
   },
-  answerOffer: (api, event) => noteAnswer(api.data.answers, event),
+  answerOffer: (api, event) => storeManualAnswer(api.data.answers, event),
   statusUpdate: on('statusUpdate', statusUpdate),
   frameworkMessage: onCallback('frameworkMessage', (api, { body: { executorId, slaveId, data } }) => {
     publish(api, 'framework_message_event', { executorId, slaveId, message: data })

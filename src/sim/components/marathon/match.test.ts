@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { makeRng } from '#base/rng.ts'
 import { prepareConstraints, type Site } from '#model/marathon/constraints.ts'
 import { parseApp } from '#model/marathon/answer.ts'
-import { needs } from '#model/marathon/task.ts'
+import { instanceNeeds } from '#model/marathon/task.ts'
 import { formatResources, resourcesOf } from '#model/resources.ts'
 import { areGpusScarce } from './fit.ts'
 import { matchOffer, type MatchRequest } from './match.ts'
@@ -23,7 +23,7 @@ function request(document: object, keys: Partial<MatchRequest> = {}): MatchReque
   )
   if (!app.ok) throw new Error(JSON.stringify(app.error.body))
   return {
-    needs: needs(app.value),
+    needs: instanceNeeds(app.value),
     constraints: prepareConstraints(app.value.constraints),
     roles: ['*'],
     instances: app.value.instances,

@@ -1,29 +1,29 @@
 /**
  * Handles an offer: asks the launchers (one per app) in turn, stores each launch, then sends one ACCEPT or one DECLINE.
- * A `Round` holds the offer's unused resources and the operations so far. Each launch or reservation costs a token.
+ * A `OfferRound` holds the offer's unused resources and the operations so far. Each launch or reservation costs a token.
  * Source: OfferMatcherManagerActor.scala, OfferProcessor.scala; docs/reference/marathon.md#matching-offers,
  * #answers-to-offers.
  */
 import { shuffle } from '#base/rng.ts'
 import { taskId } from '#model/marathon/ids.ts'
 import type { Offer } from '#model/messages/objects.ts'
-import { asOffered, forAnyTask, withoutLabels } from '#model/reservations.ts'
+import { restoreLabels, undedicatedResources, withoutLabels } from '#model/reservations.ts'
 import { subtractResources } from '#model/resources.ts'
-import { filtersOf, type OfferAnswer, takeAnswer } from '../offerAnswers.ts'
-import { resourcesIn, resourceText } from '../resourceText.ts'
-import { type LauncherEntry, type MarathonApi, type MarathonData, instanceMachine, touch } from './data.ts'
+import { declineFilters, type OfferAnswer, takeManualAnswer } from '../offerAnswers.ts'
+import { toResources, resourceText } from '../resourceText.ts'
+import { type LauncherEntry, type MarathonApi, type MarathonData, instanceMachine, markAppChanged } from './data.ts'
 import type { InstanceRecord, TaskRecord } from './store.ts'
-import { type Fit, placementOf, type Round, tryFit } from './fit.ts'
-import { noteUnused, noteUsed } from './funnel.ts'
+import { type Fit, placementOf, type OfferRound, tryFit } from './fit.ts'
+import { countUnusedOffer, countUsedOffer } from './funnel.ts'
 import { forceExpunge } from './instances.ts'
 import {
   appsWithReservations,
   isResident,
   releaseOperations,
-  releases,
+  reservationsToRelease,
   reserve,
-  residentTurn,
-  type Turn,
+  decideResidentOffer,
+  type OfferDecision,
 } from './resident.ts'
 import { taskInfo } from './taskInfo.ts'
 import { requestedResources } from './ports.ts'
@@ -34,7 +34,11 @@ import { noteLaunch } from './causes.ts'
  * Waiting instances with the offer's role: one of each version, since instances of a version have the same
  * requirements. For a resident app all of them, because each has its own reservation.
  */
-function candidates(data: MarathonData, entry: LauncherEntry, { offer, reserved }: Round): readonly InstanceRecord[] {
+function candidates(
+  data: MarathonData,
+  entry: LauncherEntry,
+  { offer, reserved }: OfferRound,
+): readonly InstanceRecord[] {
   const { role } = offer.allocationInfo
   const found: InstanceRecord[] = []
   for (const id of entry.launchable) {
@@ -49,7 +53,7 @@ function candidates(data: MarathonData, entry: LauncherEntry, { offer, reserved 
 }
 
 /** One launcher's turn: at most one launch or reservation. Returns true if there was one. */
-function askLauncher(api: MarathonApi, round: Round, entry: LauncherEntry): boolean {
+function askLauncher(api: MarathonApi, round: OfferRound, entry: LauncherEntry): boolean {
   const { offer } = round
   const waiting = candidates(api.data, entry, round)
   const turn = decideOffer(api, round, waiting)
@@ -57,11 +61,11 @@ function askLauncher(api: MarathonApi, round: Round, entry: LauncherEntry): bool
   if (turn.kind === 'none') {
     const { reasons } = turn.result
     const resources = resourceText(round.rest)
-    noteUnused(entry, { offer: offer.id, agent: offer.hostname, at: api.now, resources, reasons })
-    touch(api.data, entry.app)
+    countUnusedOffer(entry, { offer: offer.id, agent: offer.hostname, at: api.now, resources, reasons })
+    markAppChanged(api.data, entry.app)
     return false
   }
-  noteUsed(entry, api.now)
+  countUsedOffer(entry, api.now)
   if (turn.kind === 'launch') launch(api, round, turn.instance, turn.fit)
   else reserve(api, round, turn.instance, turn.taken)
   round.decisions += 1
@@ -73,22 +77,22 @@ function askLauncher(api: MarathonApi, round: Round, entry: LauncherEntry): bool
  * Decides the launcher's turn with the first instance that fits. Returns null if no instance waits for an offer of this
  * role.
  */
-function decideOffer(api: MarathonApi, round: Round, waiting: readonly InstanceRecord[]): Turn | null {
+function decideOffer(api: MarathonApi, round: OfferRound, waiting: readonly InstanceRecord[]): OfferDecision | null {
   const [first] = waiting
-  if (first && isResident(first.spec.app)) return residentTurn(api, round, waiting)
-  const usable = forAnyTask(round.rest)
+  if (first && isResident(first.spec.app)) return decideResidentOffer(api, round, waiting)
+  const usable = undedicatedResources(round.rest)
   const offered = withoutLabels(usable)
-  let turn: Turn | null = null
+  let turn: OfferDecision | null = null
   for (const instance of waiting) {
     const result = tryFit(api, round, instance, { offered })
-    if (result.fits) return { kind: 'launch', instance, fit: { ...result, taken: asOffered(result.taken, usable) } }
+    if (result.fits) return { kind: 'launch', instance, fit: { ...result, taken: restoreLabels(result.taken, usable) } }
     turn = { kind: 'none', result }
   }
   return turn
 }
 
 /** Adds a launch to the answer. The instance is stored as Provisioned before anything is sent. */
-function launch(api: MarathonApi, round: Round, instance: InstanceRecord, { taken, hostPorts }: Fit): void {
+function launch(api: MarathonApi, round: OfferRound, instance: InstanceRecord, { taken, hostPorts }: Fit): void {
   const { data } = api
   const { pod } = instance.spec.app
   const task: TaskRecord = {
@@ -101,7 +105,7 @@ function launch(api: MarathonApi, round: Round, instance: InstanceRecord, { take
     mesosHealthy: null,
   }
   noteLaunch(api, instance.spec, task)
-  api.step(instanceMachine(data, instance.id), { type: 'provision', task })
+  api.sendEvent(instanceMachine(data, instance.id), { type: 'provision', task })
   const { frameworkId } = data.store
   if (pod) round.operations.push(round.pods().launchGroup({ pod, instance, task, frameworkId }, taken))
   else {
@@ -124,7 +128,7 @@ function launchersWithWork(api: MarathonApi): LauncherEntry[] {
 }
 
 /** Launchers in random order, but apps with a reservation in the offer come first. */
-function inOrderOfAsking(api: MarathonApi, { offer }: Round): LauncherEntry[] {
+function inOrderOfAsking(api: MarathonApi, { offer }: OfferRound): LauncherEntry[] {
   const preferred = appsWithReservations(api.data, offer.resources)
   const all = launchersWithWork(api)
   const first = all.filter(({ app }) => preferred.has(app))
@@ -133,7 +137,7 @@ function inOrderOfAsking(api: MarathonApi, { offer }: Round): LauncherEntry[] {
 }
 
 /** Round robin: a launcher that launched goes to the end of the queue; one that cannot use the offer leaves it. */
-function askInTurn(api: MarathonApi, round: Round): void {
+function askInTurn(api: MarathonApi, round: OfferRound): void {
   const { data } = api
   const { maxInstancesPerOffer } = data.spec.flags
   const queue = inOrderOfAsking(api, round)
@@ -144,7 +148,7 @@ function askInTurn(api: MarathonApi, round: Round): void {
 }
 
 /** Follows the user's own decision on this offer (action `answerOffer`): asks only the apps that it lists. */
-function askAppsPickedByUser(api: MarathonApi, round: Round, { launch: appIds }: OfferAnswer): void {
+function askAppsPickedByUser(api: MarathonApi, round: OfferRound, { launch: appIds }: OfferAnswer): void {
   for (const id of appIds) {
     const entry = launchersWithWork(api).find(({ app }) => app === id)
     if (entry) askLauncher(api, round, entry)
@@ -156,7 +160,7 @@ function decline(api: MarathonApi, offerId: string, wantsOfferAgain: boolean, an
   const refuseSeconds = data.spec.flags.declineOfferDurationMs / 1000
   api.send(data.driver, 'declineOffer', {
     offerId,
-    filters: filtersOf(answer, wantsOfferAgain ? {} : { refuseSeconds }),
+    filters: declineFilters(answer, wantsOfferAgain ? {} : { refuseSeconds }),
   })
 }
 
@@ -164,9 +168,9 @@ function decline(api: MarathonApi, offerId: string, wantsOfferAgain: boolean, an
  * Releases reservations that are not needed any more. Such an offer is used for nothing else. Source:
  * StopOnFirstMatchingOfferMatcher.scala.
  */
-function releaseReservations(api: MarathonApi, round: Round): boolean {
+function releaseReservations(api: MarathonApi, round: OfferRound): boolean {
   const { data } = api
-  const found = releases(data, round.rest)
+  const found = reservationsToRelease(data, round.rest)
   for (const [instance, resources] of found) {
     round.operations.push(...releaseOperations(data, instance, resources))
     const record = data.store.instances.get(instance)
@@ -181,13 +185,13 @@ function releaseReservations(api: MarathonApi, round: Round): boolean {
  */
 function processOffer(api: MarathonApi, offer: Offer, pods: () => PodCode): void {
   const { data } = api
-  const rest = resourcesIn(offer.resources)
+  const rest = toResources(offer.resources)
   const placement = placementOf(offer)
-  const round: Round = { offer, placement, rest, operations: [], decisions: 0, reserved: new Set(), pods }
+  const round: OfferRound = { offer, placement, rest, operations: [], decisions: 0, reserved: new Set(), pods }
   const isReleased = releaseReservations(api, round)
   const wanted = !isReleased && data.launchableApps.size > 0
   const isOutOfTokens = wanted && data.tokens <= 0
-  const answer = takeAnswer(data.answers, offer.hostname)
+  const answer = takeManualAnswer(data.answers, offer.hostname)
   if (answer && !isReleased) askAppsPickedByUser(api, round, answer)
   else if (wanted && !isOutOfTokens) askInTurn(api, round)
   if (round.operations.length === 0) return decline(api, offer.id, isOutOfTokens, answer)

@@ -1,5 +1,5 @@
 /** Requests that change pods. Source: PodsResource.scala, PodManagerImpl.scala. */
-import { Findings, invalidJson, notValid, refusal } from '#model/marathon/errors.ts'
+import { ValidationErrors, invalidJson, notValid, refusal } from '#model/marathon/errors.ts'
 import { canonicalPath, parentGroup } from '#model/marathon/ids.ts'
 import type { Json } from '#model/marathon/jsonText.ts'
 import { parsePod } from '#model/marathon/pod.ts'
@@ -8,10 +8,10 @@ import { anyText } from '#model/marathon/readScalar.ts'
 import { set } from '#model/marathon/reader.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { killedInstanceJson } from './answers/pods.ts'
-import { tellError } from './apps.ts'
+import { answerWithError } from './apps.ts'
 import { instancesOf, type MarathonApi, nextVersion } from './data.ts'
-import { deploy, onlyApp, updatedSpec, withoutApp } from './change.ts'
-import { clusterOf } from './cluster.ts'
+import { deploy, singleAppChange, updatedSpec, appRemovalChange } from './change.ts'
+import { validationContext } from './cluster.ts'
 import { publish } from './events.ts'
 import { answer, appInPath, isForced, refuse, type Request } from './http.ts'
 import { terminate, wipeOut } from './instances.ts'
@@ -24,7 +24,7 @@ function podInPath(request: Request): string {
 function deployPod(api: MarathonApi, request: Request, pod: App, isPost: boolean): void {
   const { store } = api.data
   const version = nextVersion(api)
-  deploy(api, { request, ...onlyApp(updatedSpec(podSpec(store, pod.id), pod, version)), version }, (plan) => {
+  deploy(api, { request, ...singleAppChange(updatedSpec(podSpec(store, pod.id), pod, version)), version }, (plan) => {
     store.podIds.add(pod.id)
     publish(api, isPost ? 'pod_created_event' : 'pod_updated_event', { clientIp: request.from, uri: request.path })
     const headers = { ...(isPost ? { Location: pod.id } : {}), 'Marathon-Deployment-Id': plan.id }
@@ -34,11 +34,11 @@ function deployPod(api: MarathonApi, request: Request, pod: App, isPost: boolean
 
 export function postPod(api: MarathonApi, request: Request): void {
   const { store } = api.data
-  const pod = parsePod(request.body, clusterOf(api.data))
-  if (!pod.ok) return tellError(api, request, pod.error)
+  const pod = parsePod(request.body, validationContext(api.data))
+  if (!pod.ok) return answerWithError(api, request, pod.error)
   const { id } = pod.value
   if (podSpec(store, id))
-    tellError(api, request, refusal(409, `A pod with id [${id}] already exists.`), parentGroup(id))
+    answerWithError(api, request, refusal(409, `A pod with id [${id}] already exists.`), parentGroup(id))
   else deployPod(api, request, pod.value, true)
 }
 
@@ -46,8 +46,13 @@ export function postPod(api: MarathonApi, request: Request): void {
 export function putPod(api: MarathonApi, request: Request): void {
   const { store } = api.data
   const id = podInPath(request)
-  const pod = parsePod(request.body, clusterOf(api.data), podSpec(store, id)?.app ?? null, isForced(request, false))
-  if (!pod.ok) return tellError(api, request, pod.error)
+  const pod = parsePod(
+    request.body,
+    validationContext(api.data),
+    podSpec(store, id)?.app ?? null,
+    isForced(request, false),
+  )
+  if (!pod.ok) return answerWithError(api, request, pod.error)
   if (pod.value.id === id) deployPod(api, request, pod.value, false)
   else refuse(api, request, 400, `'${id}' does not match definition's id ('${pod.value.id}')`)
 }
@@ -57,7 +62,7 @@ export function deletePod(api: MarathonApi, request: Request): void {
   const { store } = api.data
   const id = podInPath(request)
   if (!podSpec(store, id)) return refuse(api, request, 404, `Pod '${id}' does not exist`)
-  deploy(api, { request, ...withoutApp(id), version: nextVersion(api) }, (plan) => {
+  deploy(api, { request, ...appRemovalChange(id), version: nextVersion(api) }, (plan) => {
     publish(api, 'pod_deleted_event', { clientIp: request.from, uri: request.path })
     answer(api, request, 202, undefined, { Location: plan.id, 'Marathon-Deployment-Id': plan.id })
   })
@@ -88,11 +93,11 @@ const BAD_INSTANCE_ID = String.raw`must fully match regular expression '^(.+)\.(
 export function deletePodInstances(api: MarathonApi, request: Request): void {
   const { data } = api
   const ids: unknown = request.body
-  const findings = new Findings()
+  const findings = new ValidationErrors()
   const wanted = set(anyText)((ids ?? null) as Json, '', findings)
-  if (wanted === undefined) return tellError(api, request, invalidJson(findings))
+  if (wanted === undefined) return answerWithError(api, request, invalidJson(findings))
   wanted.forEach((one, index) => findings.demand(INSTANCE_ID.test(one), `/(${index})`, BAD_INSTANCE_ID))
-  if (findings.any) return tellError(api, request, notValid(findings))
+  if (findings.any) return answerWithError(api, request, notValid(findings))
   const id = podInPath(request)
   if (!podSpec(data.store, id)) return refuse(api, request, 404, `Pod '${id}' does not exist`)
   const victims = instancesOf(data, id).filter((instance) => wanted.includes(instance.id))

@@ -10,9 +10,9 @@ export function actionMachine(data: { readonly id: string }, kind: ActionMachine
   return `${data.id}/${kind}:${app}`
 }
 
-export function tellDeployment(api: MarathonApi, { id, spec }: InstanceRecord): void {
+export function notifyDeployment(api: MarathonApi, { id, spec }: InstanceRecord): void {
   if (api.data.store.deployments.size === 0) return
   for (const kind of ACTIONS) {
-    api.step(actionMachine(api.data, kind, spec.app.id), { type: 'instanceChanged', instance: id })
+    api.sendEvent(actionMachine(api.data, kind, spec.app.id), { type: 'instanceChanged', instance: id })
   }
 }

@@ -8,16 +8,23 @@ import { isHostMode } from '#model/marathon/migrate.ts'
 import type { App, ReadinessCheck } from '#model/marathon/shape.ts'
 import { parseTaskId } from '#model/marathon/ids.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
-import { chartWith } from '../define.ts'
-import { type MarathonApi, type MarathonData, endMachine, ownName, type ReadinessResult, touch } from './data.ts'
+import { setupMachine } from '../define.ts'
+import {
+  type MarathonApi,
+  type MarathonData,
+  endMachine,
+  machineSubject,
+  type ReadinessResult,
+  markAppChanged,
+} from './data.ts'
 import type { InstanceRecord } from './store.ts'
 import { isHealthy } from './conditions.ts'
-import { tellDeployment } from './progress.ts'
+import { notifyDeployment } from './progress.ts'
 
 /** Status that stands for a missing response. */
 const NO_ANSWER = 504
 
-export const readinessChart = chartWith<typeof READINESS_EFFECTS>().createMachine({
+export const readinessChart = setupMachine<typeof READINESS_EFFECTS>().createMachine({
   id: 'readiness',
   context: {},
   initial: 'added',
@@ -41,7 +48,7 @@ export const readinessChart = chartWith<typeof READINESS_EFFECTS>().createMachin
  * Whether a deployment of the instance is done: it runs, its health checks succeed, and so does its readiness check if
  * it has one.
  */
-export function isDone(data: MarathonData, instance: InstanceRecord): boolean {
+export function isHealthyAndReady(data: MarathonData, instance: InstanceRecord): boolean {
   if (!isHealthy(instance)) return false
   return instance.spec.app.readinessChecks.length === 0 || data.ready.has(instance.task?.id ?? '')
 }
@@ -62,7 +69,7 @@ function machineOf(data: MarathonData, task: string): string {
 
 /** Whether the readiness check of a task is still running. */
 export function isBecomingReady(api: MarathonApi, task: string): boolean {
-  return api.has(machineOf(api.data, task))
+  return api.hasMachine(machineOf(api.data, task))
 }
 
 /** Called for each instance that is being deployed: starts its readiness checks once it runs. */
@@ -70,16 +77,16 @@ export function watchReadiness(api: MarathonApi, { condition, task, spec }: Inst
   const { data } = api
   if (!task || condition !== 'Running' || spec.app.readinessChecks.length === 0 || data.ready.has(task.id)) return
   const id = machineOf(data, task.id)
-  if (api.has(id)) return
+  if (api.hasMachine(id)) return
   api.spawn('marathon/readiness', id, null)
-  api.step(id, { type: 'begin' })
+  api.sendEvent(id, { type: 'begin' })
 }
 
 function checkOf(api: MarathonApi): { instance: InstanceRecord; check: ReadinessCheck } | null {
-  const name = parseTaskId(ownName(api.id))
+  const name = parseTaskId(machineSubject(api.id))
   const instance = name ? api.data.store.instances.get(name.instance) : undefined
   const [check] = instance?.spec.app.readinessChecks ?? []
-  const current = instance?.task?.id === ownName(api.id) && instance.condition === 'Running'
+  const current = instance?.task?.id === machineSubject(api.id) && instance.condition === 'Running'
   return instance && check && current ? { instance, check } : null
 }
 
@@ -98,12 +105,12 @@ function probe(api: MarathonApi): void {
   if (!found || !isDeployed(api, found.instance.spec.app.id)) return endMachine(api, api.id, 'remove')
   const { instance, check } = found
   const index = declaredPorts(instance.spec.app).findIndex(({ name }) => name === check.portName)
-  api.send(`task:${ownName(api.id)}`, 'GET {path}', {
+  api.send(`task:${machineSubject(api.id)}`, 'GET {path}', {
     path: check.path,
     port: instance.task?.hostPorts[Math.max(0, index)] ?? null,
     check: api.id,
   })
-  api.arm('readinessTimeout', check.timeoutSeconds * 1000, { type: 'readinessTimeout' }, { periodic: true })
+  api.startTimer('readinessTimeout', check.timeoutSeconds * 1000, { type: 'readinessTimeout' }, { periodic: true })
 }
 
 /** Records a response. The interval until the next probe begins now. */
@@ -113,26 +120,31 @@ function recordResponse(api: MarathonApi, status: number): void {
   if (!found) return endMachine(api, api.id, 'remove')
   const { instance, check } = found
   const ready = check.httpStatusCodesForReady.includes(status)
-  const result = { name: check.name, taskId: ownName(api.id), ready }
-  data.readiness.set(ownName(api.id), { ...result, status: check.preserveLastResponse ? status : null })
+  const result = { name: check.name, taskId: machineSubject(api.id), ready }
+  data.readiness.set(machineSubject(api.id), { ...result, status: check.preserveLastResponse ? status : null })
   if (!ready)
-    return api.arm('readinessCheck', check.intervalSeconds * 1000, { type: 'readinessCheck' }, { periodic: true })
-  data.ready.add(ownName(api.id))
+    return api.startTimer(
+      'readinessCheck',
+      check.intervalSeconds * 1000,
+      { type: 'readinessCheck' },
+      { periodic: true },
+    )
+  data.ready.add(machineSubject(api.id))
   endMachine(api, api.id, 'ready')
-  touch(data, found.instance.spec.app.id)
-  tellDeployment(api, instance)
+  markAppChanged(data, found.instance.spec.app.id)
+  notifyDeployment(api, instance)
 }
 
 export const READINESS_EFFECTS = {
   probe,
   noteResult: (api: MarathonApi, event: SimEvent) => {
-    if (api.dueAt('readinessTimeout') === null) return
-    api.cancel('readinessTimeout')
+    if (api.timerDueAt('readinessTimeout') === null) return
+    api.cancelTimer('readinessTimeout')
     recordResponse(api, Number(event['status']))
   },
   noteTimeout: (api: MarathonApi) => recordResponse(api, NO_ANSWER),
   stop: (api: MarathonApi) => {
-    api.cancel('readinessCheck')
-    api.cancel('readinessTimeout')
+    api.cancelTimer('readinessCheck')
+    api.cancelTimer('readinessTimeout')
   },
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { parseApp } from '#model/marathon/answer.ts'
-import { ignitionOf, startNow } from './replace.ts'
+import { computeRestartStrategy, startableCount } from './replace.ts'
 import { FOREVER, submit, runMarathon } from './marathon.fixture.ts'
 
 function anApp(instances: number, minimumHealthCapacity: number, maximumOverCapacity: number) {
@@ -26,9 +26,9 @@ const ROWS = [
 describe('the start of a rolling upgrade', () => {
   it.each(ROWS)('n $n, min $min, over $over, $h of $c healthy: kills $killNow, starts $start', (row) => {
     const app = anApp(row.n, row.min, row.over)
-    const { maxCapacity, killNow } = ignitionOf(app, row.h, row.c)
+    const { maxCapacity, killNow } = computeRestartStrategy(app, row.h, row.c)
     expect({ maxCapacity, killNow }).toEqual({ maxCapacity: row.maxCapacity, killNow: row.killNow })
-    expect(startNow(app, maxCapacity, row.c, 0)).toBe(row.start)
+    expect(startableCount(app, maxCapacity, row.c, 0)).toBe(row.start)
   })
 
   it('kills one more instance of a resident app, instead of exceeding its capacity', () => {
@@ -42,7 +42,7 @@ describe('the start of a rolling upgrade', () => {
       upgradeStrategy: { minimumHealthCapacity: 1, maximumOverCapacity: 0 },
     })
     if (!read.ok) throw new Error(JSON.stringify(read.error.body))
-    expect(ignitionOf(read.value, 2, 2)).toEqual({ maxCapacity: 2, killNow: 1 })
+    expect(computeRestartStrategy(read.value, 2, 2)).toEqual({ maxCapacity: 2, killNow: 1 })
   })
 })
 

@@ -6,18 +6,18 @@
  */
 import type { App } from '#model/marathon/shape.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
-import { chartWith } from '../define.ts'
+import { setupMachine } from '../define.ts'
 import { dropDelay } from './backoff.ts'
-import { actionOf, type ActionOnSpec, instancesOf, type MarathonApi } from './data.ts'
+import { runningAction, type ActionOnSpec, instancesOf, type MarathonApi } from './data.ts'
 import type { InstanceRecord } from './store.ts'
 import { countsAsHealthy, isEndedOrUnreachable } from './conditions.ts'
 import { actionDone } from './deployment.ts'
 import { retire, schedule } from './instances.ts'
-import { recount } from './launcher.ts'
-import { isDone, watchReadiness } from './readiness.ts'
+import { refreshLauncher } from './launcher.ts'
+import { isHealthyAndReady, watchReadiness } from './readiness.ts'
 import { isResident } from './resident.ts'
 
-export const replaceChart = chartWith<typeof REPLACE_EFFECTS>().createMachine({
+export const replaceChart = setupMachine<typeof REPLACE_EFFECTS>().createMachine({
   id: 'replace',
   context: {},
   initial: 'planned',
@@ -42,7 +42,7 @@ export interface Capacity {
  * Number of old instances to kill at once, and maximum total number of instances. Computed with doubles, as in
  * Marathon.
  */
-export function ignitionOf(app: App, healthy: number, current: number): Capacity {
+export function computeRestartStrategy(app: App, healthy: number, current: number): Capacity {
   const { minimumHealthCapacity, maximumOverCapacity } = app.upgradeStrategy
   const n = app.instances
   const minHealthy = Math.ceil(n * minimumHealthCapacity)
@@ -57,7 +57,7 @@ export function ignitionOf(app: App, healthy: number, current: number): Capacity
 }
 
 /** Number of new instances that may be started now. */
-export function startNow(app: App, maxCapacity: number, oldLeft: number, started: number): number {
+export function startableCount(app: App, maxCapacity: number, oldLeft: number, started: number): number {
   return Math.max(0, Math.min(app.instances - started, maxCapacity - oldLeft - started))
 }
 
@@ -81,15 +81,15 @@ function inOrderOfKilling(
 /** Plans the replacement. Old instances that are already being killed are not waited for, but count as current. */
 function plan(api: MarathonApi): void {
   const { data } = api
-  const action = actionOf(api)
+  const action = runningAction(api)
   if (!action) return
   const { app, version } = action.spec
-  if (dropDelay(data, action.spec)) recount(api, app.id)
+  if (dropDelay(data, action.spec)) refreshLauncher(api, app.id)
   const isConsideredHealthy = (instance: InstanceRecord): boolean => countsAsHealthy(instance, data.spec.asImplemented)
   const all = instancesOf(data, app.id)
   const wanted = all.filter(({ goal }) => goal === 'Running')
   const old = wanted.filter(({ spec }) => spec.version !== version)
-  const { maxCapacity, killNow } = ignitionOf(app, wanted.filter(isConsideredHealthy).length, all.length)
+  const { maxCapacity, killNow } = computeRestartStrategy(app, wanted.filter(isConsideredHealthy).length, all.length)
   action.toStart = maxCapacity
   action.started = newInstances(api, action).length
   for (const { id } of old) action.old.add(id)
@@ -97,7 +97,7 @@ function plan(api: MarathonApi): void {
   adoptStartedInstances(api, action)
   startMore(api, action)
   for (let n = 0; n < killNow; n += 1) killNext(api, action)
-  api.step(api.id, { type: 'look' })
+  api.sendEvent(api.id, { type: 'look' })
 }
 
 /**
@@ -107,14 +107,14 @@ function plan(api: MarathonApi): void {
 function adoptStartedInstances(api: MarathonApi, action: ActionOnSpec): void {
   const { healthChecks, readinessChecks } = action.spec.app
   for (const instance of newInstances(api, action)) {
-    const isUp = isDone(api.data, instance)
+    const isUp = isHealthyAndReady(api.data, instance)
     if (isUp) action.seen.add(instance.id)
     if (isUp || (healthChecks.length === 0 && readinessChecks.length === 0)) action.ready.add(instance.id)
   }
 }
 
 function startMore(api: MarathonApi, action: ActionOnSpec): void {
-  const count = startNow(action.spec.app, action.toStart, action.old.size, action.started)
+  const count = startableCount(action.spec.app, action.toStart, action.old.size, action.started)
   action.started += count
   if (count > 0) schedule(api, action.spec, count)
 }
@@ -129,7 +129,7 @@ function killNext(api: MarathonApi, { toKill }: ActionOnSpec): void {
  * old one to be killed.
  */
 function look(api: MarathonApi, event: SimEvent): void {
-  const action = actionOf(api)
+  const action = runningAction(api)
   if (!action) return
   const id = event['instance'] as string | undefined
   const instance = api.data.store.instances.get(id ?? '')
@@ -138,7 +138,8 @@ function look(api: MarathonApi, event: SimEvent): void {
   else if (instance?.goal === 'Running') onNewChanged(api, action, instance)
   else replenish(api, action, id)
   startMore(api, action)
-  if (action.old.size === 0 && action.ready.size >= action.spec.app.instances) api.step(api.id, { type: 'allReplaced' })
+  if (action.old.size === 0 && action.ready.size >= action.spec.app.instances)
+    api.sendEvent(api.id, { type: 'allReplaced' })
 }
 
 /** Handles a change of an old instance. One that ended by itself is not restarted. */
@@ -156,7 +157,7 @@ function onNewChanged(api: MarathonApi, action: ActionOnSpec, instance: Instance
   if (isEndedOrUnreachable(instance)) {
     ready.delete(id)
     seen.delete(id)
-  } else if (!seen.has(id) && isDone(api.data, instance)) {
+  } else if (!seen.has(id) && isHealthyAndReady(api.data, instance)) {
     ready.add(id)
     seen.add(id)
     killNext(api, action)

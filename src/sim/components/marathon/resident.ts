@@ -9,12 +9,12 @@ import { type DiskNeed, matchDisks } from '#model/marathon/disks.ts'
 import { safePath, timeBased } from '#model/marathon/ids.ts'
 import { hasVolumes } from '#model/marathon/migrate.ts'
 import type { App, Volume } from '#model/marathon/shape.ts'
-import { needs } from '#model/marathon/task.ts'
+import { instanceNeeds } from '#model/marathon/task.ts'
 import type { Operation } from '#model/messages/objects.ts'
 import { FRAMEWORK_LABEL, INSTANCE_LABEL } from '#model/reservations.ts'
 import {
   formatResources,
-  labelIn,
+  findLabel,
   labelsText,
   normalise,
   type Resource,
@@ -24,13 +24,13 @@ import {
   withoutVolumes,
   withRole,
 } from '#model/resources.ts'
-import { resourcesIn } from '../resourceText.ts'
+import { toResources } from '../resourceText.ts'
 import { requestedResources } from './ports.ts'
-import { type MarathonApi, type MarathonData, touch } from './data.ts'
+import { type MarathonApi, type MarathonData, markAppChanged } from './data.ts'
 import type { InstanceRecord, LocalVolume, ReservationRecord } from './store.ts'
 import { isScheduled } from './conditions.ts'
 import { publishInstanceChanged } from './events.ts'
-import { prepare, type Fit, type Round, tryFit } from './fit.ts'
+import { prepareRequirements, type Fit, type OfferRound, tryFit } from './fit.ts'
 import type { MatchResult } from './match.ts'
 import { updateOfferDemandFor } from './revive.ts'
 
@@ -44,8 +44,8 @@ function labelsOf(data: MarathonData, instance: string): Readonly<Record<string,
 
 /** The instance that a resource is reserved for by this Marathon, or null. */
 export function reservedFor(data: MarathonData, { labels }: Resource): string | null {
-  if (labels === undefined || labelIn(labels, FRAMEWORK_LABEL) !== data.store.frameworkId) return null
-  return labelIn(labels, INSTANCE_LABEL)
+  if (labels === undefined || findLabel(labels, FRAMEWORK_LABEL) !== data.store.frameworkId) return null
+  return findLabel(labels, INSTANCE_LABEL)
 }
 
 type Persistent = Extract<Volume, { readonly kind: 'persistent' }>
@@ -63,15 +63,15 @@ const isOnRoot = ({ persistent }: Persistent): boolean => persistent.type === 'r
 function rootDiskNeeded(app: App): number {
   return volumesOf(app)
     .filter(isOnRoot)
-    .reduce((sum, volume) => sum + sizeMilli(volume), needs(app).diskMilli)
+    .reduce((sum, volume) => sum + sizeMilli(volume), instanceNeeds(app).diskMilli)
 }
 
 function otherDisksNeeded(app: App): readonly DiskNeed[] {
   return volumesOf(app).flatMap((volume) => (isOnRoot(volume) ? [] : [volume.persistent]))
 }
 
-/** What one app does with the rest of an offer (`Round`): launch an instance, reserve for one, or nothing. */
-export type Turn =
+/** What one app does with the rest of an offer (`OfferRound`): launch an instance, reserve for one, or nothing. */
+export type OfferDecision =
   | { readonly kind: 'launch'; readonly instance: InstanceRecord; readonly fit: Fit }
   | { readonly kind: 'reserve'; readonly instance: InstanceRecord; readonly taken: Resources }
   | { readonly kind: 'none'; readonly result: Exclude<MatchResult, Fit> }
@@ -80,7 +80,11 @@ export type Turn =
  * Decides the turn of a resident app: a launch on an offered reservation or, if there is none, a new reservation for an
  * instance without one.
  */
-export function residentTurn(api: MarathonApi, round: Round, waiting: readonly InstanceRecord[]): Turn {
+export function decideResidentOffer(
+  api: MarathonApi,
+  round: OfferRound,
+  waiting: readonly InstanceRecord[],
+): OfferDecision {
   const offeredVolumes = new Set(round.rest.map(({ volume }) => volume))
   for (const instance of waiting) {
     const { reservation } = instance
@@ -97,7 +101,12 @@ function volumeText({ id, containerPath }: LocalVolume): string {
   return `${id}:${containerPath}`
 }
 
-function tryLaunch(api: MarathonApi, round: Round, instance: InstanceRecord, { labels }: ReservationRecord): Turn {
+function tryLaunch(
+  api: MarathonApi,
+  round: OfferRound,
+  instance: InstanceRecord,
+  { labels }: ReservationRecord,
+): OfferDecision {
   const own = round.rest.filter((entry) => entry.labels === labels)
   const offered = own.filter(({ volume }) => volume === undefined)
   const result = tryFit(api, round, instance, { offered, roles: [instance.spec.app.role] })
@@ -108,9 +117,9 @@ function tryLaunch(api: MarathonApi, round: Round, instance: InstanceRecord, { l
 }
 
 /** Reserves only unreserved resources, regardless of the roles that the app accepts. Source: ResourceSelector.reservable. */
-function tryReserve(api: MarathonApi, round: Round, instance: InstanceRecord): Turn {
+function tryReserve(api: MarathonApi, round: OfferRound, instance: InstanceRecord): OfferDecision {
   const { app } = instance.spec
-  const all = prepare(app, api.data)
+  const all = prepareRequirements(app, api.data)
   const diskMilli = rootDiskNeeded(app)
   const result = tryFit(api, round, instance, {
     offered: round.rest,
@@ -143,7 +152,7 @@ function makeVolumes(api: MarathonApi, app: App, offered: Resources): readonly L
 }
 
 /** Adds RESERVE of all resources and CREATE of the volumes to the answer. The launch follows with a later offer. */
-export function reserve(api: MarathonApi, round: Round, instance: InstanceRecord, taken: Resources): void {
+export function reserve(api: MarathonApi, round: OfferRound, instance: InstanceRecord, taken: Resources): void {
   const { data } = api
   const { app } = instance.spec
   const volumes = makeVolumes(api, app, round.rest)
@@ -155,7 +164,7 @@ export function reserve(api: MarathonApi, round: Round, instance: InstanceRecord
   round.reserved.add(instance.id)
   updateOfferDemandFor(api, instance)
   publishInstanceChanged(api, instance)
-  touch(data, app.id)
+  markAppChanged(data, app.id)
   round.operations.push(
     { type: 'RESERVE', resources: requestedResources(app, taken), role: app.role, labels },
     { type: 'CREATE', volumes: formatResources(volumes.map((volume) => volumeResource(app.role, labels, volume))) },
@@ -187,7 +196,10 @@ export function isReservationOverdue(instance: InstanceRecord, now: number): boo
 }
 
 /** The offer's reservations for expunged or ended instances, by instance. */
-export function releases(data: MarathonData, offered: Resources): ReadonlyMap<string, readonly Resource[]> {
+export function reservationsToRelease(
+  data: MarathonData,
+  offered: Resources,
+): ReadonlyMap<string, readonly Resource[]> {
   const groups = new Map<string, Resource[]>()
   for (const entry of offered) {
     const instance = reservedFor(data, entry)
@@ -216,7 +228,7 @@ export function releaseOperations(
 /** Ids of apps with a reservation in the offer, whose launchers are asked first. */
 export function appsWithReservations(data: MarathonData, offered: string): ReadonlySet<string> {
   const apps = new Set<string>()
-  for (const entry of resourcesIn(offered)) {
+  for (const entry of toResources(offered)) {
     const instance = reservedFor(data, entry)
     const app = instance === null ? undefined : data.store.instances.get(instance)?.spec.app.id
     if (app !== undefined) apps.add(app)

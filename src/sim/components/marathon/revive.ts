@@ -46,8 +46,8 @@ function offersWanted({ launchers, leftovers, revive }: MarathonData): OffersWan
 function passLimiter({ data, now }: MarathonApi, next: OffersWanted): void {
   const { revive, spec } = data
   revive.isWaiting = false
-  revive.taken.push(next)
-  revive.takesAt = Math.max(now, revive.takesAt + spec.flags.minReviveOffersIntervalMs)
+  revive.passedLimiter.push(next)
+  revive.limiterOpensAt = Math.max(now, revive.limiterOpensAt + spec.flags.minReviveOffersIntervalMs)
 }
 
 function isSame(a: OffersWanted, b: OffersWanted): boolean {
@@ -63,8 +63,8 @@ export function updateOfferDemand(api: MarathonApi): void {
   const { revive } = data
   if (revive.loadedAt === null || revive.isWaiting) return
   const next = offersWanted(data)
-  if (!data.spec.asImplemented && isSame(next, revive.taken.at(-1) ?? revive.announced)) return
-  if (api.now >= revive.takesAt) passLimiter(api, next)
+  if (!data.spec.asImplemented && isSame(next, revive.passedLimiter.at(-1) ?? revive.announced)) return
+  if (api.now >= revive.limiterOpensAt) passLimiter(api, next)
   else revive.isWaiting = true
 }
 
@@ -116,12 +116,12 @@ function sendDirectives(api: MarathonApi, next: OffersWanted): void {
  * Called after every event, for the scheduler's own machine: sends the changes that the limiter took, or starts its
  * timer.
  */
-export function considerOffers(api: MarathonApi): void {
+export function sendReviveOrSuppress(api: MarathonApi): void {
   const { revive } = api.data
-  if (revive.isWaiting && api.now >= revive.takesAt) passLimiter(api, offersWanted(api.data))
-  for (const next of revive.taken.splice(0)) sendDirectives(api, next)
-  if (revive.isWaiting && api.dueAt('reviveInterval') === null)
-    api.arm('reviveInterval', revive.takesAt - api.now, { type: 'reviveInterval' })
+  if (revive.isWaiting && api.now >= revive.limiterOpensAt) passLimiter(api, offersWanted(api.data))
+  for (const next of revive.passedLimiter.splice(0)) sendDirectives(api, next)
+  if (revive.isWaiting && api.timerDueAt('reviveInterval') === null)
+    api.startTimer('reviveInterval', revive.limiterOpensAt - api.now, { type: 'reviveInterval' })
   armRepeat(api)
   if (api.recordsSeries) recordNextRevives(api)
 }
@@ -137,9 +137,10 @@ function nextRevive(api: MarathonApi, role: string): number {
   if (revive.loadedAt === null) return startedAt + SNAPSHOT_MS + (suppresses ? REPEAT_TICKS * interval : 0)
   const announced = revive.announced.get(role) ?? null
   const ticks = announced === null && suppresses ? undefined : revive.repeatIn.get(role)
-  const repeatAt = ticks === undefined ? Infinity : (api.dueAt('reviveRepeat') ?? Infinity) + (ticks - 1) * interval
+  const repeatAt =
+    ticks === undefined ? Infinity : (api.timerDueAt('reviveRepeat') ?? Infinity) + (ticks - 1) * interval
   const isAsking = revive.isWaiting && (announced === null || revive.requestCount > announced)
-  const at = Math.min(repeatAt, isAsking ? revive.takesAt : Infinity)
+  const at = Math.min(repeatAt, isAsking ? revive.limiterOpensAt : Infinity)
   return at === Infinity ? 0 : at
 }
 
@@ -150,7 +151,7 @@ function recordNextRevives(api: MarathonApi): void {
     const at = nextRevive(api, role)
     if (at === (revive.planned.get(role) ?? -1)) continue
     revive.planned.set(role, at)
-    api.point(reviveSeries(framework, role), at)
+    api.recordPoint(reviveSeries(framework, role), at)
   }
 }
 
@@ -160,10 +161,10 @@ function recordNextRevives(api: MarathonApi): void {
  */
 function armRepeat(api: MarathonApi): void {
   const { revive, spec } = api.data
-  if (revive.repeatIn.size === 0 || revive.loadedAt === null || api.dueAt('reviveRepeat') !== null) return
+  if (revive.repeatIn.size === 0 || revive.loadedAt === null || api.timerDueAt('reviveRepeat') !== null) return
   const interval = Math.max(1, spec.flags.minReviveOffersIntervalMs)
   const due = nextOnGrid(api.now, revive.loadedAt, interval)
-  api.arm('reviveRepeat', due - api.now, { type: 'reviveRepeat' })
+  api.startTimer('reviveRepeat', due - api.now, { type: 'reviveRepeat' })
 }
 
 /** Repeats due revives, except for roles that were suppressed meanwhile. */
@@ -186,7 +187,7 @@ export function reviveRepeat(api: MarathonApi): void {
 export function snapshotLoaded(api: MarathonApi): void {
   const { revive } = api.data
   revive.loadedAt = api.now
-  revive.takesAt = api.now
+  revive.limiterOpensAt = api.now
   passLimiter(api, offersWanted(api.data))
-  revive.takesAt = api.now + api.data.spec.flags.minReviveOffersIntervalMs
+  revive.limiterOpensAt = api.now + api.data.spec.flags.minReviveOffersIntervalMs
 }

@@ -6,13 +6,13 @@
  */
 import { cancel } from 'xstate'
 import type { SimEvent } from '../../kernel/definition.ts'
-import { chartWith } from '../define.ts'
-import { type ActionEntry, actionOf, instancesOf, type MarathonApi, type MarathonData } from './data.ts'
+import { setupMachine } from '../define.ts'
+import { type ActionEntry, runningAction, instancesOf, type MarathonApi, type MarathonData } from './data.ts'
 import type { InstanceRecord, RunSpec } from './store.ts'
 import { isActive, isEndedOrUnreachable, isScheduled, isTerminalCondition } from './conditions.ts'
 import { actionDone } from './deployment.ts'
 import { retire, schedule } from './instances.ts'
-import { isDone, watchReadiness } from './readiness.ts'
+import { isHealthyAndReady, watchReadiness } from './readiness.ts'
 import { chooseVictims } from './victims.ts'
 
 /**
@@ -22,7 +22,7 @@ import { chooseVictims } from './victims.ts'
 const FIRST_RECOUNT_MS = 1000
 const RECOUNT_MS = 5000
 
-export const scaleChart = chartWith<typeof SCALE_EFFECTS>().createMachine({
+export const scaleChart = setupMachine<typeof SCALE_EFFECTS>().createMachine({
   id: 'scale',
   context: {},
   initial: 'planned',
@@ -49,7 +49,7 @@ export const scaleChart = chartWith<typeof SCALE_EFFECTS>().createMachine({
 })
 
 /** Instances with the goal Running that are active or wait for an offer. */
-export function counted(data: MarathonData, app: string): readonly InstanceRecord[] {
+export function activeOrScheduledInstances(data: MarathonData, app: string): readonly InstanceRecord[] {
   return instancesOf(data, app).filter(
     (instance) => instance.goal === 'Running' && (isActive(instance) || isScheduled(instance)),
   )
@@ -65,7 +65,7 @@ export function killSurplusOf(
   reason: 'scale' | 'surplus',
   sentenced: readonly string[] = [],
 ): readonly InstanceRecord[] {
-  const instances = counted(api.data, spec.app.id)
+  const instances = activeOrScheduledInstances(api.data, spec.app.id)
   const requested = instances.filter(({ id }) => sentenced.includes(id))
   const others = instances.filter(({ id }) => !sentenced.includes(id))
   const surplus = Math.max(0, instances.length - spec.app.instances - requested.length)
@@ -76,43 +76,43 @@ export function killSurplusOf(
 
 /** Schedules the instances that are missing to the target. */
 export function startMissingOf(api: MarathonApi, spec: RunSpec): void {
-  const missing = spec.app.instances - counted(api.data, spec.app.id).length
+  const missing = spec.app.instances - activeOrScheduledInstances(api.data, spec.app.id).length
   if (missing > 0) schedule(api, spec, missing)
 }
 
 function killSurplus(api: MarathonApi): void {
-  const action = actionOf(api)
+  const action = runningAction(api)
   if (action) for (const { id } of killSurplusOf(api, action.spec, 'scale', action.sentenced)) action.old.add(id)
-  api.step(api.id, { type: 'look' })
+  api.sendEvent(api.id, { type: 'look' })
 }
 
 /** Waits until the action's own victims have ended. Instances that a cancelled deployment is killing do not count. */
 function lookForSurplus(api: MarathonApi): void {
-  const old = actionOf(api)?.old ?? new Set<string>()
+  const old = runningAction(api)?.old ?? new Set<string>()
   for (const id of old) {
     const instance = api.data.store.instances.get(id)
     if (!instance || isEndedOrUnreachable(instance)) old.delete(id)
   }
-  if (old.size === 0) api.step(api.id, { type: 'noneLeft' })
+  if (old.size === 0) api.sendEvent(api.id, { type: 'noneLeft' })
 }
 
 function startMissing(api: MarathonApi): void {
-  const action = actionOf(api)
+  const action = runningAction(api)
   if (!action) return
-  const already = counted(api.data, action.spec.app.id)
-  for (const instance of already) if (isDone(api.data, instance)) action.seen.add(instance.id)
+  const already = activeOrScheduledInstances(api.data, action.spec.app.id)
+  for (const instance of already) if (isHealthyAndReady(api.data, instance)) action.seen.add(instance.id)
   action.toStart = Math.max(0, action.spec.app.instances - already.length)
   startMissingOf(api, action.spec)
-  api.arm('recount', FIRST_RECOUNT_MS, { type: 'recount' })
-  api.step(api.id, { type: 'look' })
+  api.startTimer('recount', FIRST_RECOUNT_MS, { type: 'recount' })
+  api.sendEvent(api.id, { type: 'look' })
 }
 
 /** Replaces instances that were lost meanwhile. */
 function recount(api: MarathonApi): void {
-  const action = actionOf(api)
+  const action = runningAction(api)
   if (!action) return
   startMissingOf(api, action.spec)
-  api.arm('recount', RECOUNT_MS, { type: 'recount' }, { periodic: true })
+  api.startTimer('recount', RECOUNT_MS, { type: 'recount' }, { periodic: true })
 }
 
 /**
@@ -120,13 +120,13 @@ function recount(api: MarathonApi): void {
  * not count.
  */
 function lookForReady(api: MarathonApi, event: SimEvent): void {
-  const action = actionOf(api)
+  const action = runningAction(api)
   if (!action) return
   const id = event['instance'] as string | undefined
   const instance = api.data.store.instances.get(id ?? '')
   if (instance?.spec.version === action.spec.version) updateReadyInstances(api, action, instance)
   else if (id !== undefined && !instance) action.ready.delete(id)
-  if (action.ready.size >= action.toStart) api.step(api.id, { type: 'allReady' })
+  if (action.ready.size >= action.toStart) api.sendEvent(api.id, { type: 'allReady' })
 }
 
 function updateReadyInstances(api: MarathonApi, { ready, seen }: ActionEntry, instance: InstanceRecord): void {
@@ -135,7 +135,7 @@ function updateReadyInstances(api: MarathonApi, { ready, seen }: ActionEntry, in
   if (isTerminalCondition(condition)) {
     ready.delete(id)
     seen.delete(id)
-  } else if (!seen.has(id) && isDone(api.data, instance)) {
+  } else if (!seen.has(id) && isHealthyAndReady(api.data, instance)) {
     ready.add(id)
     seen.add(id)
   }

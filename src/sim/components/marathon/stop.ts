@@ -2,9 +2,9 @@
  * StopApplication decommissions all instances of an app and ends when the tasks have ended or are lost. Source:
  * DeploymentActor.scala, stopRunnable; docs/reference/marathon.md#stopping.
  */
-import { chartWith } from '../define.ts'
+import { setupMachine } from '../define.ts'
 import { dropDelaysOf } from './backoff.ts'
-import { eachInstanceOf, type MarathonApi, instancesOf, ownName } from './data.ts'
+import { eachInstanceOf, type MarathonApi, instancesOf, machineSubject } from './data.ts'
 import { isEndedOrUnreachable } from './conditions.ts'
 import { actionDone } from './deployment.ts'
 import { publish } from './events.ts'
@@ -12,7 +12,7 @@ import { removeChecks } from './health.ts'
 import { setGoal } from './instances.ts'
 import { dropLauncher } from './launcher.ts'
 
-export const stopChart = chartWith<typeof STOP_EFFECTS>().createMachine({
+export const stopChart = setupMachine<typeof STOP_EFFECTS>().createMachine({
   id: 'stop',
   context: {},
   initial: 'planned',
@@ -30,9 +30,10 @@ export const stopChart = chartWith<typeof STOP_EFFECTS>().createMachine({
 
 /** Ends the app's health checks, then decommissions its instances. */
 function decommissionAll(api: MarathonApi): void {
-  removeChecks(api, ownName(api.id))
-  for (const instance of instancesOf(api.data, ownName(api.id))) setGoal(api, instance, 'Decommissioned', 'destroy')
-  api.step(api.id, { type: 'look' })
+  removeChecks(api, machineSubject(api.id))
+  for (const instance of instancesOf(api.data, machineSubject(api.id)))
+    setGoal(api, instance, 'Decommissioned', 'destroy')
+  api.sendEvent(api.id, { type: 'look' })
 }
 
 /**
@@ -40,12 +41,12 @@ function decommissionAll(api: MarathonApi): void {
  * watchForDecommissionedInstances.
  */
 function look(api: MarathonApi): void {
-  for (const instance of eachInstanceOf(api.data, ownName(api.id))) if (!isEndedOrUnreachable(instance)) return
-  api.step(api.id, { type: 'allGone' })
+  for (const instance of eachInstanceOf(api.data, machineSubject(api.id))) if (!isEndedOrUnreachable(instance)) return
+  api.sendEvent(api.id, { type: 'allGone' })
 }
 
 function finish(api: MarathonApi): void {
-  const app = ownName(api.id)
+  const app = machineSubject(api.id)
   dropDelaysOf(api.data, app)
   if (!api.data.byApp.get(app)?.size) dropLauncher(api, app)
   publish(api, 'app_terminated_event', { appId: app })

@@ -9,7 +9,7 @@ import { isTerminalCondition } from './conditions.ts'
 import { nextOnGrid } from './grid.ts'
 import { reconcileChecks } from './health.ts'
 import { forceExpunge, isGivenUp, terminate } from './instances.ts'
-import { recount } from './launcher.ts'
+import { refreshLauncher } from './launcher.ts'
 import { isReservationOverdue } from './resident.ts'
 import { noteOverdueKill } from './failures.ts'
 import { killSurplusOf, startMissingOf } from './scale.ts'
@@ -21,9 +21,9 @@ const OVERDUE_MS = 5000
 
 /** Arms a timer for its next tick (Marathon's start + `firstMs` + n × `everyMs`), unless it is armed already. */
 function armPeriodic(api: MarathonApi, name: string, firstMs: number, everyMs: number): void {
-  if (api.dueAt(name) !== null) return
+  if (api.timerDueAt(name) !== null) return
   const due = nextOnGrid(api.now, api.data.startedAt + firstMs, everyMs)
-  api.arm(name, due - api.now, { type: name }, { periodic: true })
+  api.startTimer(name, due - api.now, { type: name }, { periodic: true })
 }
 
 export function armStandingTimers(api: MarathonApi): void {
@@ -39,7 +39,8 @@ export function armTimersWithWork(api: MarathonApi): void {
   const refreshMs = flags.launchTokenRefreshIntervalMs
   if (data.tokens !== flags.launchTokens) armPeriodic(api, 'launchTokenRefresh', refreshMs, refreshMs)
   if (data.delays.size > 0) armPeriodic(api, 'delayCleanup', DELAY_CLEANUP_MS, DELAY_CLEANUP_MS)
-  if (data.unborn.size > 0 || data.reserving.size > 0) armPeriodic(api, 'overdueTasks', OVERDUE_FIRST_MS, OVERDUE_MS)
+  if (data.launchingInstances.size > 0 || data.reserving.size > 0)
+    armPeriodic(api, 'overdueTasks', OVERDUE_FIRST_MS, OVERDUE_MS)
   if (data.lost.size > 0) {
     armPeriodic(api, 'taskLostExpunge', flags.taskLostExpungeInitialDelayMs, flags.taskLostExpungeIntervalMs)
   }
@@ -51,7 +52,7 @@ export function refreshTokens(api: MarathonApi): void {
 }
 
 export function cleanDelays(api: MarathonApi): void {
-  for (const app of removeExpiredDelays(api.data, api.now)) recount(api, app)
+  for (const app of removeExpiredDelays(api.data, api.now)) refreshLauncher(api, app)
 }
 
 /**
@@ -87,7 +88,7 @@ export function scaleApps(api: MarathonApi): void {
 }
 
 /** Runs the scale checks that the event requested. */
-export function scaleTouched(api: MarathonApi): void {
+export function runRequestedScaleChecks(api: MarathonApi): void {
   const { toScale } = api.data
   for (const app of toScale) {
     toScale.delete(app)
@@ -104,7 +105,7 @@ function timeoutOf({ data }: MarathonApi, { condition }: InstanceRecord): number
 
 export function killOverdue(api: MarathonApi): void {
   const { data } = api
-  for (const id of data.unborn) {
+  for (const id of data.launchingInstances) {
     const instance = data.store.instances.get(id)
     const timeoutMs = instance ? timeoutOf(api, instance) : null
     if (!instance?.task || timeoutMs === null || api.now - instance.task.stagedAt <= timeoutMs) continue

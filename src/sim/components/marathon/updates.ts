@@ -10,7 +10,7 @@ import { type MarathonApi, instanceMachine } from './data.ts'
 import type { ContainerRecord, InstanceRecord } from './store.ts'
 import { conditionNamed, isAliveState, isTerminalCondition, unreachableSince } from './conditions.ts'
 import { publish, publishStatusUpdate } from './events.ts'
-import { killUnknown, noteEnded } from './kills.ts'
+import { killUnknown, finishKill } from './kills.ts'
 import { combinedStatus, hasEnded } from './podState.ts'
 
 /** Finds an instance by the part of the task id that contains its id. */
@@ -36,7 +36,7 @@ function updateOfUnknownTask(api: MarathonApi, status: TaskStatus): void {
   if (ofPod && !api.data.store.podIds.has(ofPod.app)) return
   if (isAliveState(state)) return killUnknown(api, taskId)
   if (state === 'TASK_KILLING') return
-  if (isTerminal(state)) noteEnded(api, taskId)
+  if (isTerminal(state)) finishKill(api, taskId)
   const name = ofPod ?? parseTaskId(taskId)
   publish(api, 'unknown_instance_terminated_event', {
     instanceId: name?.instance ?? taskId,
@@ -74,7 +74,7 @@ function updateOfContainer(
   status: TaskStatus,
 ): void {
   const { state, healthy = container.status?.healthy } = status
-  if (isTerminal(state)) noteEnded(api, container.id)
+  if (isTerminal(state)) finishKill(api, container.id)
   if (hasEnded(container)) return
   const isChanged = container.status?.state !== state || container.status.healthy !== healthy
   container.status = healthy === undefined ? status : { ...status, healthy }
@@ -89,14 +89,14 @@ function updateOfInstance(api: MarathonApi, instance: InstanceRecord, status: Ta
   if (container) updateOfContainer(api, instance, container, status)
   else if (instance.task?.id === taskId) applyStatus(api, instance, status)
   else if (isAliveState(state)) killUnknown(api, taskId)
-  else if (isTerminal(state)) noteEnded(api, taskId)
+  else if (isTerminal(state)) finishKill(api, taskId)
 }
 
 function applyStatus(api: MarathonApi, instance: InstanceRecord, status: TaskStatus): void {
   const { state, reason } = status
   const isInactive = LOST_STATES.has(state) && shouldBecomeInactive(instance, status, api.now)
   if (!changesInstance(instance, status, isInactive)) return
-  api.step(instanceMachine(api.data, instance.id), {
+  api.sendEvent(instanceMachine(api.data, instance.id), {
     type: state,
     status,
     reason: reason ?? null,
@@ -110,7 +110,7 @@ export function statusUpdate(api: MarathonApi, event: Received<'scheduler', 'sta
   const { taskId: task, state, reason = null } = status
   const instance = instanceOf(api, task)
   const agent = instance?.task?.placement.agent ?? ''
-  api.task({ framework: api.data.framework, task, agent, state, seenBy: 'scheduler', reason })
+  api.recordTask({ framework: api.data.framework, task, agent, state, seenBy: 'scheduler', reason })
   if (instance) updateOfInstance(api, instance, status)
   else updateOfUnknownTask(api, status)
   if (status.uuid !== undefined) api.send(api.data.driver, 'acknowledgeStatusUpdate', { status })

@@ -5,18 +5,18 @@
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { ExecutorInfo, Operation, TaskInfo } from '#model/messages/objects.ts'
 import { addResources, NO_RESOURCES, overlappingEntry, type Resources, subtractResources } from '#model/resources.ts'
-import { resourceText, resourcesIn } from '../resourceText.ts'
+import { resourceText, toResources } from '../resourceText.ts'
 import type { FrameworkRecord, MasterApi, OfferRecord } from './data.ts'
 import { isPartitionAware, findOffer, pidOf } from './lookUp.ts'
-import { call } from './calls.ts'
-import { endOffer, writeEnd } from './offers.ts'
+import { callAllocator } from './calls.ts'
+import { endOffer, recordOfferEnd } from './offers.ts'
 import { conversionError, convert } from './reservations.ts'
 import { addExecutor, addTask } from './tasks.ts'
 import { sendMasterStatus } from './updates.ts'
-import { executorNeeds, groupError, type LaunchGround, taskError } from './validate.ts'
+import { executorNeeds, groupError, type AcceptContext, taskError } from './validate.ts'
 
 /** State of an ACCEPT while its operations are performed. */
-interface AcceptState extends LaunchGround {
+interface AcceptState extends AcceptContext {
   readonly offered: Resources
   remaining: Resources
   launched: Resources
@@ -38,7 +38,7 @@ export function ACCEPT(api: MasterApi, framework: FrameworkRecord, body: Message
   const accept: AcceptState = { framework, agent, role, offered, remaining: offered, launched: NO_RESOURCES }
   for (const offer of offers) endOffer(api, offer, 'accept')
   for (const operation of body.operations) perform(api, accept, operation)
-  for (const offer of offers) writeEnd(api, offer, { end: 'accepted', used: resourceText(accept.launched) })
+  for (const offer of offers) recordOfferEnd(api, offer, { end: 'accepted', used: resourceText(accept.launched) })
   settleWithAllocator(api, accept, body.filters)
 }
 
@@ -135,7 +135,7 @@ function recordLaunch(api: MasterApi, accept: AcceptState, task: TaskInfo, execu
     name: task.name,
     executorId: executor?.executorId,
     role,
-    resources: resourcesIn(task.resources),
+    resources: toResources(task.resources),
     state: 'TASK_STAGING',
   })
 }
@@ -158,7 +158,7 @@ function launchTask(api: MasterApi, accept: AcceptState, requested: TaskInfo): v
   if (error !== null) return refuseTask(api, accept, requested, 'REASON_TASK_INVALID', error)
   const executor = requested.executor && withMasterFields(framework, requested.executor, role)
   const task: TaskInfo = { ...requested, ...(executor ? { executor } : {}), allocationInfo: { role } }
-  takeResources(accept, addResources(resourcesIn(task.resources), executorNeeds(accept, executor)))
+  takeResources(accept, addResources(toResources(task.resources), executorNeeds(accept, executor)))
   recordLaunch(api, accept, task, executor)
   api.send(agent.name, 'RunTaskMessage', {
     framework: framework.info,
@@ -189,7 +189,7 @@ function launchGroup(
   const executor = withMasterFields(framework, requested, role)
   const tasks = requestedTasks.map((task): TaskInfo => ({ ...task, executor, allocationInfo: { role } }))
   takeResources(accept, executorNeeds(accept, executor))
-  for (const task of tasks) takeResources(accept, resourcesIn(task.resources))
+  for (const task of tasks) takeResources(accept, toResources(task.resources))
   const launchExecutor = recordExecutor(api, accept, executor)
   for (const task of tasks) recordLaunch(api, accept, task, executor)
   const { info, id: frameworkId } = framework
@@ -207,11 +207,17 @@ function settleWithAllocator(api: MasterApi, accept: AcceptState, filters: Messa
   const converted = subtractResources(remaining, offered)
   const declined = converted.length === 0 ? remaining : subtractResources(remaining, converted)
   const holder = { frameworkId: framework.id, agent: accept.agent.name, role }
-  call(api, 'pause', {})
+  callAllocator(api, 'pause', {})
   if (converted.length > 0)
-    call(api, 'recoverResources', { ...holder, resources: resourceText(converted), isAllocated: false })
+    callAllocator(api, 'recoverResources', { ...holder, resources: resourceText(converted), isAllocated: false })
   if (declined.length > 0)
-    call(api, 'recoverResources', { ...holder, resources: resourceText(declined), filters, isAllocated: false })
-  if (launched.length > 0) call(api, 'transitionOfferedToAllocated', { ...holder, resources: resourceText(launched) })
-  call(api, 'resume', {})
+    callAllocator(api, 'recoverResources', {
+      ...holder,
+      resources: resourceText(declined),
+      filters,
+      isAllocated: false,
+    })
+  if (launched.length > 0)
+    callAllocator(api, 'transitionOfferedToAllocated', { ...holder, resources: resourceText(launched) })
+  callAllocator(api, 'resume', {})
 }

@@ -8,14 +8,14 @@ import { addResources, containsResources, parseResources, subtractResources, wit
 import type { ActionName, ActionOf } from '#model/scenario/types.ts'
 import type { ActionApi, ActionDefinition, ActionTable } from '../../kernel/definition.ts'
 import { agentIds } from '../../kernel/sim.ts'
-import { bothSides } from '../operations.ts'
-import { SECOND } from '../schedulerInstances.ts'
+import { beforeAndAfter } from '../operations.ts'
+import { SECOND_SUFFIX } from '../schedulerInstances.ts'
 import type { MasterData } from './data.ts'
 import type { OPERATOR_EFFECTS } from './leading.ts'
 import { masterProcess } from './master.ts'
-import { operatorReservation, slaveIdBy, teardownTargets, unusedOf, volumesToDestroy } from './operator.ts'
+import { operatorReservation, slaveIdByName, teardownTargets, unusedResources, volumesToDestroy } from './operator.ts'
 import { quotaError } from './quota.ts'
-import { staticError } from './reservations.ts'
+import { staticReservationError } from './reservations.ts'
 import { roleError } from './roleNames.ts'
 
 type Check<A extends ActionName> = (data: MasterData, action: ActionOf<A>) => ActionRefusal | null
@@ -28,36 +28,36 @@ function refuseMasterDown({ now }: ActionApi): ActionRefusal {
 /** A request to an operator endpoint of the leading master. `refusal` returns the reason for refusing it, or null. */
 function operatorAction<A extends keyof typeof OPERATOR_EFFECTS>(refusal: Check<A>): ActionDefinition<ActionOf<A>> {
   return {
-    possible: (api, action) => {
+    whyNot: (api, action) => {
       if (!api.processUp('master')) return refuseMasterDown(api)
       const state = api.stateOf('master')
       if (state === 'contending') return refuse('masterNotElected')
       if (state !== 'leading') return refuse('masterRecovering')
       return refusal(api.dataOf('master') as MasterData, action)
     },
-    perform: (api, { atMs: _atMs, do: type, ...keys }) => void api.step('master', { type, ...keys }),
+    perform: (api, { atMs: _atMs, do: type, ...keys }) => void api.sendEvent('master', { type, ...keys }),
   }
 }
 
 function unknownAgent(data: MasterData, { agent }: { readonly agent: string }): ActionRefusal | null {
-  return slaveIdBy(data, agent) === undefined ? refuse('unknownAgent', { agent }) : null
+  return slaveIdByName(data, agent) === undefined ? refuse('unknownAgent', { agent }) : null
 }
 
 /** Possible also while the agent is disconnected: it is deactivated when it returns. */
 function deactivationRefusal(data: MasterData, action: ActionOf<'deactivateAgent'>): ActionRefusal | null {
-  const isDeactivated = data.deactivated.has(slaveIdBy(data, action.agent) ?? '')
+  const isDeactivated = data.deactivated.has(slaveIdByName(data, action.agent) ?? '')
   return unknownAgent(data, action) ?? (isDeactivated ? refuse('agentDeactivated', { agent: action.agent }) : null)
 }
 
 function reactivationRefusal(data: MasterData, action: ActionOf<'reactivateAgent'>): ActionRefusal | null {
-  const slaveId = slaveIdBy(data, action.agent)
+  const slaveId = slaveIdByName(data, action.agent)
   if (slaveId === undefined) return unknownAgent(data, action)
   if (data.draining.get(slaveId)?.state === 'DRAINING') return refuse('agentDraining', { agent: action.agent })
   return data.deactivated.has(slaveId) ? null : refuse('agentNotDeactivated', { agent: action.agent })
 }
 
 function reservationRefusal(data: MasterData, action: ActionOf<'reserve' | 'unreserve'>): ActionRefusal | null {
-  const agent = data.agentAt.get(action.agent)
+  const agent = data.agentsByName.get(action.agent)
   if (!agent) return refuse('agentNotRegistered', { agent: action.agent })
   if (action.role === '*') return refuse('reserveForStar')
   const error = roleError(action.role)
@@ -67,11 +67,11 @@ function reservationRefusal(data: MasterData, action: ActionOf<'reserve' | 'unre
   const type = action.do === 'reserve' ? 'RESERVE' : 'UNRESERVE'
   const operation = operatorReservation(agent, type, action)
   const volumes = volumesToDestroy(agent, action)
-  const unused = addResources(subtractResources(unusedOf(agent), volumes), withoutVolumes(volumes))
-  if (!containsResources(unused, bothSides(operation).from))
+  const unused = addResources(subtractResources(unusedResources(agent), volumes), withoutVolumes(volumes))
+  if (!containsResources(unused, beforeAndAfter(operation).from))
     return refuse('tooFewUnusedResources', { agent: action.agent })
   const reserved = addResources(agent.reserved, withoutVolumes(volumes))
-  return refuseVerbatim(staticError({ name: agent.name, reserved }, operation))
+  return refuseVerbatim(staticReservationError({ name: agent.name, reserved }, operation))
 }
 
 function teardownRefusal(data: MasterData, { framework, frameworkId }: ActionOf<'teardown'>): ActionRefusal | null {
@@ -86,9 +86,9 @@ const LEADERLESS = /\.(noMaster|disconnected)$/
 function restart(api: ActionApi): void {
   api.startProcess(masterProcess(api.scenario))
   if (api.scenario.master.detector === 'standalone') return
-  const drivers = api.scenario.frameworks.flatMap(({ id }) => [`driver:${id}`, `driver:${id}${SECOND}`])
+  const drivers = api.scenario.frameworks.flatMap(({ id }) => [`driver:${id}`, `driver:${id}${SECOND_SUFFIX}`])
   for (const id of [...drivers, ...agentIds(api.scenario)])
-    if (LEADERLESS.test(api.stateOf(id) ?? '')) api.step(id, { type: 'detected', leader: 'master' })
+    if (LEADERLESS.test(api.stateOf(id) ?? '')) api.sendEvent(id, { type: 'detected', leader: 'master' })
 }
 
 function crash(api: ActionApi): void {
@@ -99,11 +99,11 @@ function crash(api: ActionApi): void {
 
 export const MASTER_ACTIONS: ActionTable<keyof typeof OPERATOR_EFFECTS | 'crashMaster' | 'restartMaster'> = {
   crashMaster: {
-    possible: (api) => (api.processUp('master') ? null : refuseMasterDown(api)),
+    whyNot: (api) => (api.processUp('master') ? null : refuseMasterDown(api)),
     perform: crash,
   },
   restartMaster: {
-    possible: (api) => (api.processUp('master') ? refuse('masterRunning') : null),
+    whyNot: (api) => (api.processUp('master') ? refuse('masterRunning') : null),
     perform: restart,
   },
   teardown: operatorAction(teardownRefusal),

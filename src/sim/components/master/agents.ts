@@ -7,32 +7,40 @@ import { must } from '#base/assert.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
 import type { MessageEvent, Received } from '../../kernel/handlers.ts'
-import { resourceText, resourcesIn, withReserved } from '../resourceText.ts'
+import { resourceText, toResources, withReserved } from '../resourceText.ts'
 import type { AgentRecord, FrameworkRecord, MasterApi } from './data.ts'
-import { agentMachine, frameworkMachine, freeKey, isAgentConnected, observerOf, offersOn, lastPart } from './lookUp.ts'
-import { call } from './calls.ts'
-import { usedParts } from './holdings.ts'
+import {
+  agentMachine,
+  frameworkMachine,
+  unusedMachineKey,
+  isAgentConnected,
+  observerOf,
+  offersOn,
+  idSuffix,
+} from './lookUp.ts'
+import { callAllocator } from './calls.ts'
+import { usageByRole } from './usage.ts'
 import type { AgentContext } from './machines/agent.ts'
 import { rejectIfDown } from './maintenance.ts'
 import { endOffer } from './offers.ts'
-import { apply } from './registrar.ts'
+import { writeRegistry } from './registrar.ts'
 import { unavailabilityOf } from './schedule.ts'
 import { checkDrained, removeExecutorsOf } from './tasks.ts'
-import { endAndTell } from './updates.ts'
+import { endTaskAndNotify } from './updates.ts'
 
 /** Slave id of the agent whose machine's effect runs. */
-export function slaveIdOf(api: MasterApi): string {
+export function ownSlaveId(api: MasterApi): string {
   return (api.context as AgentContext).id
 }
 
 /** Record of a registered agent, whose machine's effect runs. */
-export function recordOf(api: MasterApi): AgentRecord {
-  const id = slaveIdOf(api)
+export function ownAgent(api: MasterApi): AgentRecord {
+  const id = ownSlaveId(api)
   return must(api.data.agents.get(id), `the agent ${id} is registered`)
 }
 
 /** The agent's part of the running machine's id, `master/agent:KEY`. */
-export function keyOf(api: MasterApi): string {
+export function ownAgentKey(api: MasterApi): string {
   return api.id.slice('master/agent:'.length)
 }
 
@@ -43,10 +51,10 @@ export function keyOf(api: MasterApi): string {
 export function spawnAgent(api: MasterApi, name: string, slaveId: string): string {
   const own = agentMachine({ key: name })
   const before = api.stateOf(own)
-  if (before !== null && FORMER_AGENT_STATES.has(before)) api.remove(own)
-  const key = freeKey(api, 'agent', name, lastPart(slaveId))
+  if (before !== null && FORMER_AGENT_STATES.has(before)) api.removeMachine(own)
+  const key = unusedMachineKey(api, 'agent', name, idSuffix(slaveId))
   const input: AgentContext = { id: slaveId, reregisterTimeoutMs: api.scenario.master.agentReregisterTimeoutMs }
-  api.data.names.set(slaveId, name)
+  api.data.agentNames.set(slaveId, name)
   api.spawn('master/agent', agentMachine({ key }), input)
   return key
 }
@@ -59,17 +67,17 @@ export function RegisterSlaveMessage(api: MasterApi, event: Received<'master', '
   const name = event.from ?? ''
   const { slave } = event.body
   if (data.registering.has(name) || rejectIfDown(api, name) || !isAcceptable(api, event.body)) return
-  const known = data.agentAt.get(name)
+  const known = data.agentsByName.get(name)
   if (known) {
     const resent = isAgentConnected(api, known)
-    api.step(agentMachine(known), event)
+    api.sendEvent(agentMachine(known), event)
     if (resent) return
   }
   const slaveId = `${data.info.id}-S${data.nextAgent}`
   data.nextAgent += 1
   data.registering.add(name)
   const key = spawnAgent(api, name, slaveId)
-  api.step(agentMachine({ key }), { ...event, body: { ...event.body, slave: { ...slave, id: slaveId } } })
+  api.sendEvent(agentMachine({ key }), { ...event, body: { ...event.body, slave: { ...slave, id: slaveId } } })
 }
 
 /**
@@ -85,9 +93,9 @@ export function isAcceptable(
 
 export function writeAdmit(api: MasterApi, event: Received<'master', 'RegisterSlaveMessage'>): void {
   const body = event.body
-  const slaveId = slaveIdOf(api)
+  const slaveId = ownSlaveId(api)
   const agent = { name: event.from ?? '', info: body.slave }
-  apply(api, { kind: 'admit', key: keyOf(api), slaveId, agent, pass: { body, name: agent.name } })
+  writeRegistry(api, { kind: 'admit', key: ownAgentKey(api), slaveId, agent, pass: { body, name: agent.name } })
 }
 
 /**
@@ -96,11 +104,11 @@ export function writeAdmit(api: MasterApi, event: Received<'master', 'RegisterSl
  */
 export function admit(api: MasterApi, event: MessageEvent<'written', MessageBodies['RegisterSlaveMessage']>): void {
   const { body } = event
-  const agent = register(api, event['name'] as string, body)
+  const agent = addAgentRecord(api, event['name'] as string, body)
   api.data.registering.delete(agent.name)
   watchAgent(api, agent)
-  tellAllocator(api, agent)
-  tellRegistered(api)
+  addAgentToAllocator(api, agent)
+  sendSlaveRegistered(api)
 }
 
 type Registering = Pick<
@@ -109,23 +117,23 @@ type Registering = Pick<
 >
 
 /** Adds an agent to the master's data. Its machine `master/agent` is registered already, or will be at once. */
-export function register(api: MasterApi, name: string, body: Registering): AgentRecord {
+export function addAgentRecord(api: MasterApi, name: string, body: Registering): AgentRecord {
   const { data } = api
   const { slave: info, agentCapabilities: capabilities, checkpointedResources } = body
-  const reserved = resourcesIn(checkpointedResources ?? '')
+  const reserved = toResources(checkpointedResources ?? '')
   const agent: AgentRecord = {
     registered: true,
     name,
     machine: null,
-    id: slaveIdOf(api),
+    id: ownSlaveId(api),
     offer: null,
     furtherOffers: null,
     executors: new Map(),
     attributes: info.attributes,
     domain: info.domain,
-    key: keyOf(api),
+    key: ownAgentKey(api),
     info,
-    total: withReserved(resourcesIn(info.resources), reserved),
+    total: withReserved(toResources(info.resources), reserved),
     reserved,
     capabilities,
     tasks: new Map(),
@@ -136,11 +144,11 @@ export function register(api: MasterApi, name: string, body: Registering): Agent
     registeredAt: api.now,
     reregisteredAt: null,
   }
-  data.named.length = 0
+  data.lastOfferedAgents.length = 0
   data.agents.set(agent.id, agent)
-  data.agentAt.set(name, agent)
-  data.names.set(agent.id, name)
-  data.touched.add(agent.id)
+  data.agentsByName.set(name, agent)
+  data.agentNames.set(agent.id, name)
+  data.changedAgents.add(agent.id)
   return agent
 }
 
@@ -154,36 +162,36 @@ export function watchAgent(api: MasterApi, agent: AgentRecord): void {
     maxPingTimeouts: maxAgentPingTimeouts,
   }
   api.link(agent.name)
-  if (!api.has(observerOf(agent))) api.spawn('observer', observerOf(agent), input)
+  if (!api.hasMachine(observerOf(agent))) api.spawn('observer', observerOf(agent), input)
 }
 
-export function tellAllocator(api: MasterApi, agent: AgentRecord): void {
+export function addAgentToAllocator(api: MasterApi, agent: AgentRecord): void {
   const { name, info, capabilities, total } = agent
-  const body = { agent: name, slaveInfo: info, capabilities, total: resourceText(total), used: usedParts(agent) }
-  call(api, 'addSlave', { ...body, ...unavailabilityOf(api, name) })
-  if (api.data.deactivated.has(agent.id)) call(api, 'deactivateSlave', { agent: name })
+  const body = { agent: name, slaveInfo: info, capabilities, total: resourceText(total), used: usageByRole(agent) }
+  callAllocator(api, 'addSlave', { ...body, ...unavailabilityOf(api, name) })
+  if (api.data.deactivated.has(agent.id)) callAllocator(api, 'deactivateSlave', { agent: name })
 }
 
-export function connectionOf(api: MasterApi): { readonly totalPingTimeoutSeconds: number } {
+export function pingSettings(api: MasterApi): { readonly totalPingTimeoutSeconds: number } {
   const { agentPingTimeoutMs, maxAgentPingTimeouts } = api.scenario.master
   return { totalPingTimeoutSeconds: (agentPingTimeoutMs * maxAgentPingTimeouts) / 1000 }
 }
 
-export function tellRegistered(api: MasterApi): void {
-  const { name, id } = recordOf(api)
-  api.send(name, 'SlaveRegisteredMessage', { slaveId: id, connection: connectionOf(api) })
+export function sendSlaveRegistered(api: MasterApi): void {
+  const { name, id } = ownAgent(api)
+  api.send(name, 'SlaveRegisteredMessage', { slaveId: id, connection: pingSettings(api) })
 }
 
 /** Called when the link to the agent broke. Source: master.cpp, exited, disconnect. */
 export function disconnect(api: MasterApi): void {
-  const agent = recordOf(api)
-  call(api, 'deactivateSlave', { agent: agent.name })
+  const agent = ownAgent(api)
+  callAllocator(api, 'deactivateSlave', { agent: agent.name })
   api.send(observerOf(agent), 'disconnect', {})
 }
 
 /** Ends tasks of frameworks without checkpoints: they are assumed to have ended with the agent. */
 export function loseUncheckpointed(api: MasterApi): void {
-  const agent = recordOf(api)
+  const agent = ownAgent(api)
   for (const framework of api.data.frameworks.values())
     if (!framework.info.checkpoint) loseFrameworkOn(api, agent, framework)
 }
@@ -191,7 +199,7 @@ export function loseUncheckpointed(api: MasterApi): void {
 function loseFrameworkOn(api: MasterApi, agent: AgentRecord, framework: FrameworkRecord): void {
   const [reason, message] = ['REASON_SLAVE_DISCONNECTED', `Agent ${agent.info.hostname} disconnected`]
   for (const task of agent.tasks.values())
-    if (task.frameworkId === framework.id) endAndTell(api, task, { state: 'TASK_LOST', reason, message }, false)
+    if (task.frameworkId === framework.id) endTaskAndNotify(api, task, { state: 'TASK_LOST', reason, message }, false)
   removeExecutorsOf(api, agent, framework.id, false)
 }
 
@@ -200,9 +208,9 @@ export function exited(api: MasterApi, event: SimEvent): void {
   const { data } = api
   const peer = event.peer ?? ''
   for (const framework of data.frameworks.values())
-    if (framework.pid === peer) api.step(frameworkMachine(framework), event)
-  const agent = data.agentAt.get(peer)
-  if (agent) api.step(agentMachine(agent), event)
+    if (framework.pid === peer) api.sendEvent(frameworkMachine(framework), event)
+  const agent = data.agentsByName.get(peer)
+  if (agent) api.sendEvent(agentMachine(agent), event)
 }
 
 /**
@@ -222,10 +230,10 @@ export function UpdateSlaveMessage(api: MasterApi, event: Received<'master', 'Up
     })
   agent.operations = new Set([...missing, ...operations])
   if (total !== undefined && total !== resourceText(agent.total)) {
-    agent.total = resourcesIn(total)
-    api.data.touched.add(agent.id)
+    agent.total = toResources(total)
+    api.data.changedAgents.add(agent.id)
     for (const offer of offersOn(agent)) endOffer(api, offer, 'rescind')
-    call(api, 'updateSlave', { agent: agent.name, slaveInfo: agent.info, total })
+    callAllocator(api, 'updateSlave', { agent: agent.name, slaveInfo: agent.info, total })
   }
   checkDrained(api, agent)
 }

@@ -44,7 +44,7 @@ function callerOf(api: MasterApi, event: MessageEvent<string, FromFramework>): F
     if (framework.v1 && event.type !== 'UPDATE_FRAMEWORK') api.send(framework.pid, '202', {})
     return framework
   }
-  api.step(frameworkMachine(framework), { type: 'call' })
+  api.sendEvent(frameworkMachine(framework), { type: 'call' })
   return null
 }
 

@@ -3,7 +3,7 @@ import type { AllocatorCalls } from '#model/messages/allocatorBodies.ts'
 import type { SentBy } from '#model/messages/channels.ts'
 import type { MasterApi } from './data.ts'
 
-export function call<Name extends keyof AllocatorCalls>(
+export function callAllocator<Name extends keyof AllocatorCalls>(
   api: MasterApi,
   name: Name,
   body: SentBy['master'][Name],

@@ -3,7 +3,7 @@
  * Source: src/master/master.hpp.
  */
 import type { SentBy } from '#model/messages/channels.ts'
-import { makeWindow, type Window } from '#base/window.ts'
+import { makeWindow, type SlidingWindow } from '#base/window.ts'
 import type { AgentInfo, ExecutorInfo, FrameworkInfo, MasterInfo } from '#model/messages/objects.ts'
 import type { OfferConstraints } from '#model/offerConstraints.ts'
 import type { Resources } from '#model/resources.ts'
@@ -127,7 +127,7 @@ export interface TaskRecord {
   readonly role: string
   readonly resources: Resources
   /** Whether the task's resources count as used on its agent: true while the task is in a live state. */
-  held: boolean
+  holdsResources: boolean
   /** Newest known state: the agent's `latest_state`. */
   state: string
   reason: string | null
@@ -185,15 +185,15 @@ export class MasterData {
   nextAgent = 0
   readonly frameworks = new Map<string, FrameworkRecord>()
   /** Framework id by the address of its registered driver. */
-  readonly frameworkAt = new Map<string, string>()
+  readonly frameworkIdsByPid = new Map<string, string>()
   /** Removed frameworks by id, newest last. The number is limited. */
   readonly completedFrameworks = new Map<string, FrameworkRecord>()
   /** Registered agents by slave id, connected or not. */
   readonly agents = new Map<string, AgentRecord>()
   /** Registered agents by name. */
-  readonly agentAt = new Map<string, AgentRecord>()
+  readonly agentsByName = new Map<string, AgentRecord>()
   /** Agents in the order of the allocator's last call, as a cache: the next call mostly has the same order. */
-  readonly named: AgentRecord[] = []
+  readonly lastOfferedAgents: AgentRecord[] = []
   /** Names of agents whose registration is being written. */
   readonly registering = new Set<string>()
   /** Agents of the registry that have not re-registered since the failover, by slave id. */
@@ -201,14 +201,14 @@ export class MasterData {
   readonly unreachable = new Map<string, RegistryLost>()
   readonly gone = new Set<string>()
   /** Names of all agents ever known, by slave id. */
-  readonly names = new Map<string, string>()
+  readonly agentNames = new Map<string, string>()
   /** Slave ids of agents that an operator deactivated. Kept over a failover. */
   readonly deactivated = new Set<string>()
   readonly draining = new Map<string, RegistryDrain>()
   /** Offers by number: looking up ids is slow, and there may be millions of offers. */
-  readonly offers: Window<OfferRecord> = makeWindow()
+  readonly offers: SlidingWindow<OfferRecord> = makeWindow()
   /** Number of the offer looked up last: the next look-up is mostly for the following one. */
-  asked = -1
+  lastFoundOffer = -1
   /** Inverse offers by id. */
   readonly inverseOffers = new Map<string, InverseOfferRecord>()
   /** Maintenance schedule, by the agent on the machine. */
@@ -221,7 +221,7 @@ export class MasterData {
   /** Virtual ms at which the rate limit next permits to mark an agent unreachable (agent_removal_rate_limit). */
   nextPermitMs = 0
   /** Slave ids of agents whose series must be written at the end of the event. */
-  readonly touched = new Set<string>()
+  readonly changedAgents = new Set<string>()
   /** Number of calls to the allocator, and of handled callbacks; for the invariants. */
   callsToAllocator = 0
   callbacksHandled = 0

@@ -8,28 +8,28 @@ import type { Received } from '../../kernel/handlers.ts'
 import { durationText } from '../durationText.ts'
 import type { AgentRecord, MasterApi, TaskRecord } from './data.ts'
 import { agentMachine, isPartitionAware, observerOf } from './lookUp.ts'
-import { call } from './calls.ts'
-import { writeRemovedAgent } from './holdings.ts'
+import { callAllocator } from './calls.ts'
+import { recordRemovedAgent } from './usage.ts'
 import { rescindAllOn } from './maintenance.ts'
-import { apply } from './registrar.ts'
+import { writeRegistry } from './registrar.ts'
 import { markTaskUnreachable, frameworkOf, removeExecutorsOf } from './tasks.ts'
-import { tellAllSlaveLost } from './tell.ts'
-import { endAndTell, tellOfTask } from './updates.ts'
-import { keyOf, recordOf, slaveIdOf } from './agents.ts'
+import { broadcastSlaveLost } from './frameworkMessages.ts'
+import { endTaskAndNotify, sendTaskStatus } from './updates.ts'
+import { ownAgentKey, ownAgent, ownSlaveId } from './agents.ts'
 
 const REMOVED = 'REASON_SLAVE_REMOVED'
 const MARKED_GONE = { message: 'Agent has been marked gone' }
 
 export function writeUnreachable(api: MasterApi, event: SimEvent): void {
-  const slaveId = slaveIdOf(api)
-  const name = api.data.names.get(slaveId) ?? ''
+  const slaveId = ownSlaveId(api)
+  const name = api.data.agentNames.get(slaveId) ?? ''
   const { agentReregisterTimeoutMs } = api.scenario.master
   const cause =
     event.type === 'notBack'
       ? `agent did not reregister within ${durationText(agentReregisterTimeoutMs)} after disconnecting`
       : 'health check timed out'
   const pass = { atMs: api.now, cause }
-  apply(api, { kind: 'markUnreachable', key: keyOf(api), slaveId, name, atMs: api.now, pass })
+  writeRegistry(api, { kind: 'markUnreachable', key: ownAgentKey(api), slaveId, name, atMs: api.now, pass })
 }
 
 /**
@@ -38,13 +38,13 @@ export function writeUnreachable(api: MasterApi, event: SimEvent): void {
  */
 export function becomeUnreachable(api: MasterApi, event: SimEvent): void {
   const { data } = api
-  const slaveId = slaveIdOf(api)
+  const slaveId = ownSlaveId(api)
   const agent = data.agents.get(slaveId)
   const atMs = event['atMs'] as number
   data.recovered.delete(slaveId)
-  data.unreachable.set(slaveId, { name: data.names.get(slaveId) ?? '', atMs })
+  data.unreachable.set(slaveId, { name: data.agentNames.get(slaveId) ?? '', atMs })
   if (agent) removeAgent(api, agent, (task) => loseTask(api, task, event['cause'] as string, atMs))
-  else tellAllSlaveLost(api, slaveId)
+  else broadcastSlaveLost(api, slaveId)
 }
 
 /**
@@ -54,23 +54,23 @@ export function becomeUnreachable(api: MasterApi, event: SimEvent): void {
 function loseTask(api: MasterApi, task: TaskRecord, message: string, atMs: number): void {
   const state = isPartitionAware(frameworkOf(api, task)) ? 'TASK_UNREACHABLE' : 'TASK_LOST'
   markTaskUnreachable(api, task, state, REMOVED)
-  tellOfTask(api, task, { state, reason: REMOVED, message, unreachableTime: (EPOCH_MS + atMs) * NANOS_PER_MS })
+  sendTaskStatus(api, task, { state, reason: REMOVED, message, unreachableTime: (EPOCH_MS + atMs) * NANOS_PER_MS })
 }
 
 /** Removes a registered agent with its executors and offers. The allocator releases all resources held there. */
 function removeAgent(api: MasterApi, agent: AgentRecord, endTask: (task: TaskRecord) => void): void {
   const { data } = api
-  call(api, 'removeSlave', { agent: agent.name })
+  callAllocator(api, 'removeSlave', { agent: agent.name })
   data.agents.delete(agent.id)
   agent.registered = false
-  if (data.agentAt.get(agent.name) === agent) data.agentAt.delete(agent.name)
+  if (data.agentsByName.get(agent.name) === agent) data.agentsByName.delete(agent.name)
   api.unlink(agent.name)
-  if (api.has(observerOf(agent))) api.remove(observerOf(agent))
+  if (api.hasMachine(observerOf(agent))) api.removeMachine(observerOf(agent))
   for (const task of agent.tasks.values()) endTask(task)
   for (const frameworkId of agent.executors.keys()) removeExecutorsOf(api, agent, frameworkId, true)
   rescindAllOn(api, agent)
-  writeRemovedAgent(api, agent)
-  tellAllSlaveLost(api, agent.id)
+  recordRemovedAgent(api, agent)
+  broadcastSlaveLost(api, agent.id)
 }
 
 /**
@@ -79,12 +79,12 @@ function removeAgent(api: MasterApi, agent: AgentRecord, endTask: (task: TaskRec
  */
 export function takeDown(api: MasterApi): void {
   const message = "Operator initiated 'Machine DOWN'"
-  api.send(recordOf(api).name, 'ShutdownMessage', { message })
+  api.send(ownAgent(api).name, 'ShutdownMessage', { message })
   writeRemoval(api, message)
 }
 
 export function writeRemoval(api: MasterApi, cause: string): void {
-  apply(api, { kind: 'remove', key: keyOf(api), slaveId: slaveIdOf(api), pass: { cause } })
+  writeRegistry(api, { kind: 'remove', key: ownAgentKey(api), slaveId: ownSlaveId(api), pass: { cause } })
 }
 
 /**
@@ -93,23 +93,23 @@ export function writeRemoval(api: MasterApi, cause: string): void {
  */
 export function becomeRemoved(api: MasterApi, event: SimEvent): void {
   const { data } = api
-  const agent = recordOf(api)
+  const agent = ownAgent(api)
   const message = `Agent ${agent.info.hostname} removed: ${event['cause'] as string}`
   data.draining.delete(agent.id)
   data.deactivated.delete(agent.id)
-  removeAgent(api, agent, (task) => endAndTell(api, task, { state: 'TASK_LOST', reason: REMOVED, message }, true))
+  removeAgent(api, agent, (task) => endTaskAndNotify(api, task, { state: 'TASK_LOST', reason: REMOVED, message }, true))
 }
 
 export function UnregisterSlaveMessage(api: MasterApi, event: Received<'master', 'UnregisterSlaveMessage'>): void {
   const { slaveId } = event.body
   const agent = api.data.agents.get(slaveId)
-  if (agent && agent.name === event.from) api.step(agentMachine(agent), event)
+  if (agent && agent.name === event.from) api.sendEvent(agentMachine(agent), event)
 }
 
 export function writeGoneToRegistry(api: MasterApi): void {
-  const slaveId = slaveIdOf(api)
-  const name = api.data.names.get(slaveId) ?? ''
-  apply(api, { kind: 'markGone', key: keyOf(api), slaveId, name, atMs: api.now })
+  const slaveId = ownSlaveId(api)
+  const name = api.data.agentNames.get(slaveId) ?? ''
+  writeRegistry(api, { kind: 'markGone', key: ownAgentKey(api), slaveId, name, atMs: api.now })
 }
 
 /**
@@ -119,7 +119,7 @@ export function writeGoneToRegistry(api: MasterApi): void {
  */
 export function becomeGone(api: MasterApi): void {
   const { data } = api
-  const slaveId = slaveIdOf(api)
+  const slaveId = ownSlaveId(api)
   const agent = data.agents.get(slaveId)
   data.gone.add(slaveId)
   if (data.recovered.has(slaveId)) return
@@ -136,7 +136,12 @@ export function becomeGone(api: MasterApi): void {
 function tellTaskGone(api: MasterApi, task: TaskRecord): void {
   const isAware = isPartitionAware(frameworkOf(api, task))
   const state = isAware ? 'TASK_GONE_BY_OPERATOR' : 'TASK_LOST'
-  endAndTell(api, task, { state, reason: isAware ? 'REASON_SLAVE_REMOVED_BY_OPERATOR' : REMOVED, ...MARKED_GONE }, true)
+  endTaskAndNotify(
+    api,
+    task,
+    { state, reason: isAware ? 'REASON_SLAVE_REMOVED_BY_OPERATOR' : REMOVED, ...MARKED_GONE },
+    true,
+  )
 }
 
 /** Shuts down an agent that was marked gone and registers again. */

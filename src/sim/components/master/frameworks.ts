@@ -7,13 +7,13 @@ import { must } from '#base/assert.ts'
 import type { SimEvent, Effects } from '../../kernel/definition.ts'
 import { type Received, on } from '../../kernel/handlers.ts'
 import type { FrameworkRecord, MasterApi } from './data.ts'
-import { writeChangedAgents, usedParts } from './holdings.ts'
+import { recordChangedAgents, usageByRole } from './usage.ts'
 import { frameworkMachine, offersOf } from './lookUp.ts'
-import { call } from './calls.ts'
+import { callAllocator } from './calls.ts'
 import { removeInverseOf } from './maintenance.ts'
 import { endOffer } from './offers.ts'
 import { removeTasksOf, dropOldest, removeExecutorsOf } from './tasks.ts'
-import { HEARTBEAT_MS, tellError, tellRegistered } from './tell.ts'
+import { HEARTBEAT_MS, sendFrameworkError, sendRegistered } from './frameworkMessages.ts'
 
 /** The framework whose machine's effect runs. */
 function ownFramework(api: MasterApi): FrameworkRecord {
@@ -34,7 +34,7 @@ function storeSubscription(api: MasterApi, event: Received<'master', 'SUBSCRIBE'
 /** Stores the sender as the framework's scheduler, and links to the sender. */
 function bindSchedulerAddress(api: MasterApi, event: SimEvent): void {
   const framework = ownFramework(api)
-  const { frameworkAt } = api.data
+  const { frameworkIdsByPid: frameworkAt } = api.data
   if (framework.pid !== '' && framework.pid !== event.from) {
     api.unlink(framework.pid)
     frameworkAt.delete(framework.pid)
@@ -51,9 +51,15 @@ function addToAllocator(api: MasterApi, framework: FrameworkRecord, active: bool
   const used: { agent: string; role: string; resources: string }[] = []
   for (const agent of api.data.agents.values()) {
     if (!agent.used.has(id)) continue
-    for (const { role, resources } of usedParts(agent, id)) used.push({ agent: agent.name, role, resources })
+    for (const { role, resources } of usageByRole(agent, id)) used.push({ agent: agent.name, role, resources })
   }
-  call(api, 'addFramework', { frameworkId: id, frameworkInfo: info, used, active, ...offerSettings(framework) })
+  callAllocator(api, 'addFramework', {
+    frameworkId: id,
+    frameworkInfo: info,
+    used,
+    active,
+    ...offerSettings(framework),
+  })
 }
 
 /** Suppressed roles and constraints for the allocator, the latter omitted if there are none. */
@@ -64,23 +70,23 @@ function offerSettings({ suppressed: suppressedRoles, constraints: offerConstrai
 /** Updates a known framework that subscribes. Called before the old instance is notified that it was taken over. */
 function update(api: MasterApi, event: Received<'master', 'SUBSCRIBE'>): void {
   storeSubscription(api, event)
-  tellAllocator(api, ownFramework(api))
+  updateInAllocator(api, ownFramework(api))
 }
 
 /**
  * Sends the framework's properties to the allocator, and rescinds offers of roles that it has left. Source: master.cpp,
  * updateFramework.
  */
-export function tellAllocator(api: MasterApi, framework: FrameworkRecord): void {
+export function updateInAllocator(api: MasterApi, framework: FrameworkRecord): void {
   const { id, info } = framework
-  call(api, 'updateFramework', { frameworkId: id, frameworkInfo: info, ...offerSettings(framework) })
+  callAllocator(api, 'updateFramework', { frameworkId: id, frameworkInfo: info, ...offerSettings(framework) })
   for (const offer of offersOf(api.data, framework))
     if (!info.roles.includes(offer.role)) endOffer(api, offer, 'rescind')
 }
 
 function answerRegistered(api: MasterApi): void {
   const framework = ownFramework(api)
-  tellRegistered(api, framework, false)
+  sendRegistered(api, framework, false)
   if (framework.v1) heartbeat(api)
 }
 
@@ -89,7 +95,7 @@ function answerRegistered(api: MasterApi): void {
  */
 function heartbeat(api: MasterApi): void {
   api.send(ownFramework(api).pid, 'HEARTBEAT', {})
-  api.arm('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { periodic: true })
+  api.startTimer('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' }, { periodic: true })
 }
 
 /**
@@ -104,21 +110,21 @@ export function updateOnAgents(api: MasterApi, { id, pid, info, v1 }: FrameworkR
 /** Notifies the old instance that it was taken over, unless the new one has the same address. */
 function tellFailedOver(api: MasterApi, event: SimEvent): void {
   const { pid, v1 } = ownFramework(api)
-  if (pid !== '' && (v1 || pid !== event.from)) tellError(api, pid, v1, 'Framework failed over')
+  if (pid !== '' && (v1 || pid !== event.from)) sendFrameworkError(api, pid, v1, 'Framework failed over')
 }
 
 function refuseDisconnected(api: MasterApi): void {
   const { pid, v1 } = ownFramework(api)
   if (v1) api.send(pid, '403', { message: 'Framework is not subscribed' })
-  else tellError(api, pid, false, 'Framework disconnected')
+  else sendFrameworkError(api, pid, false, 'Framework disconnected')
 }
 
 /** Notifies a disconnected v0 framework over the broken link, as Mesos does. */
 function tellDisconnected(api: MasterApi): void {
   const { pid, v1 } = ownFramework(api)
-  api.cancel('heartbeat')
-  api.data.frameworkAt.delete(pid)
-  if (!v1) tellError(api, pid, false, 'Framework disconnected')
+  api.cancelTimer('heartbeat')
+  api.data.frameworkIdsByPid.delete(pid)
+  if (!v1) sendFrameworkError(api, pid, false, 'Framework disconnected')
 }
 
 function endOffers(api: MasterApi, type: 'rescind' | 'discard'): void {
@@ -133,17 +139,17 @@ function endOffers(api: MasterApi, type: 'rescind' | 'discard'): void {
 function removeFramework(api: MasterApi): void {
   const { data } = api
   const framework = ownFramework(api)
-  api.cancel('heartbeat')
+  api.cancelTimer('heartbeat')
   for (const agent of data.agents.values())
     api.send(agent.name, 'ShutdownFrameworkMessage', { frameworkId: framework.id })
   removeTasksOf(api, framework)
   for (const agent of data.agents.values()) removeExecutorsOf(api, agent, framework.id, false)
-  call(api, 'pause', {})
-  call(api, 'removeFramework', { frameworkId: framework.id })
-  call(api, 'resume', {})
+  callAllocator(api, 'pause', {})
+  callAllocator(api, 'removeFramework', { frameworkId: framework.id })
+  callAllocator(api, 'resume', {})
   if (framework.pid !== '') {
     api.unlink(framework.pid)
-    data.frameworkAt.delete(framework.pid)
+    data.frameworkIdsByPid.delete(framework.pid)
     if (framework.v1) api.hangUp(framework.pid)
   }
   data.frameworks.delete(framework.id)
@@ -151,11 +157,11 @@ function removeFramework(api: MasterApi): void {
   // The last 50 are kept, so that they cannot subscribe again.
   data.completedFrameworks.set(framework.id, framework)
   dropOldest(data.completedFrameworks, api.scenario.master.maxCompletedFrameworks)
-  writeChangedAgents(api)
+  recordChangedAgents(api)
 }
 
 export function TEARDOWN(api: MasterApi, framework: FrameworkRecord): void {
-  api.step(frameworkMachine(framework), { type: 'remove' })
+  api.sendEvent(frameworkMachine(framework), { type: 'remove' })
 }
 
 /**
@@ -168,7 +174,7 @@ export function DeactivateFrameworkMessage(
 ): void {
   const { frameworkId } = event.body
   const framework = api.data.frameworks.get(frameworkId)
-  if (framework && framework.pid === event.from) api.step(frameworkMachine(framework), event)
+  if (framework && framework.pid === event.from) api.sendEvent(frameworkMachine(framework), event)
 }
 
 export const FRAMEWORK_EFFECTS = {
@@ -180,13 +186,13 @@ export const FRAMEWORK_EFFECTS = {
   take: bindSchedulerAddress,
   update: on('SUBSCRIBE', update),
   /** Activates the framework in the allocator, so that it gets offers at once. */
-  activate: (api) => call(api, 'activateFramework', { frameworkId: ownFramework(api).id }),
-  deactivate: (api) => call(api, 'deactivateFramework', { frameworkId: ownFramework(api).id }),
+  activate: (api) => callAllocator(api, 'activateFramework', { frameworkId: ownFramework(api).id }),
+  deactivate: (api) => callAllocator(api, 'deactivateFramework', { frameworkId: ownFramework(api).id }),
   answerRegistered,
-  answerReregistered: (api) => tellRegistered(api, ownFramework(api), true),
+  answerReregistered: (api) => sendRegistered(api, ownFramework(api), true),
   tellAgents: (api) => updateOnAgents(api, ownFramework(api)),
   tellFailedOver,
-  refuseNewcomer: (api, event) => tellError(api, event.from ?? '', false, 'Framework failed over'),
+  refuseNewcomer: (api, event) => sendFrameworkError(api, event.from ?? '', false, 'Framework failed over'),
   refuseDisconnected,
   tellDisconnected,
   rescindOffers: (api) => endOffers(api, 'rescind'),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { addTo, makeWindow, removeFrom } from '#base/window.ts'
+import { addToWindow, makeWindow, removeFromWindow } from '#base/window.ts'
 import { resourcesOf } from '#model/resources.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { addAgent } from '../../allocator/agents.ts'
@@ -117,7 +117,7 @@ describe('the invariants', () => {
     const { master, agent, faults } = aWorld()
     for (const id of ['M-O0', 'M-O1']) {
       const offer = anOffer(agent, id)
-      addTo(master.offers, offer)
+      addToWindow(master.offers, offer)
       putOffer(agent, offer)
     }
     expect(faults()[0]).toBe('a has cpus:4, of which cpus:8 is held')
@@ -126,7 +126,7 @@ describe('the invariants', () => {
   it('detect an offer that its framework does not have', () => {
     const { master, agent, faults } = aWorld()
     const offer = anOffer(agent, 'M-O0')
-    addTo(master.offers, offer)
+    addToWindow(master.offers, offer)
     putOffer(agent, offer)
     expect(faults().at(-1)).toBe('1 offers are out, frameworks have 0, agents 1')
   })
@@ -139,11 +139,11 @@ describe('the invariants', () => {
     const filter = { type: 'filter' as const, id: 0, ...of, resources: 'cpus:4', run: 1, timer: null, number: 0 }
     allocator.last = { run: 2, at: 0, grants: [grant] }
     const own = makeWindow<FilterEntry>()
-    addTo(own, filter)
+    addToWindow(own, filter)
     allocator.filters.set('F', own)
     expect(faults()).toEqual(['F refused cpus:4 of a and is offered it'])
-    removeFrom(own, 0)
-    addTo(own, { ...filter, run: 2 })
+    removeFromWindow(own, 0)
+    addToWindow(own, { ...filter, run: 2 })
     expect(faults()).toEqual([])
   })
 

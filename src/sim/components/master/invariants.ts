@@ -1,12 +1,12 @@
 /** Consistency checks of the master and the allocator, which tests and the fuzzer run after every event. */
-import { valuesIn } from '#base/window.ts'
+import { windowValues } from '#base/window.ts'
 import { addResources, containsResources, equalResources, NO_RESOURCES, subtractResources } from '#model/resources.ts'
 import type { Grant } from '../../allocator/plan.ts'
 import { agentUsage } from '../../allocator/views.ts'
 import type { Invariant, WorldView } from '../../kernel/definition.ts'
 import type { AllocatorData } from '../allocator/data.ts'
 import { firstError } from '../define.ts'
-import { resourceText, resourcesIn, sumOf } from '../resourceText.ts'
+import { resourceText, toResources, sumResources } from '../resourceText.ts'
 import type { AgentRecord, MasterData } from './data.ts'
 import { offersOn, offeredOn } from './lookUp.ts'
 
@@ -16,17 +16,17 @@ function dataOf(view: WorldView): MasterData | null {
 
 /** Checks that offers, tasks and executors together hold at most the agent's total. */
 function heldError(agent: AgentRecord): string | null {
-  const held = addResources(offeredOn(agent), sumOf(agent.used.values()))
+  const held = addResources(offeredOn(agent), sumResources(agent.used.values()))
   const isRight = containsResources(agent.total, held)
   return isRight ? null : `${agent.name} has ${resourceText(agent.total)}, of which ${resourceText(held)} is held`
 }
 
 function usedError(agent: AgentRecord): string | null {
   let sum = NO_RESOURCES
-  for (const task of agent.tasks.values()) if (task.held) sum = addResources(sum, task.resources)
+  for (const task of agent.tasks.values()) if (task.holdsResources) sum = addResources(sum, task.resources)
   for (const executors of agent.executors.values())
     for (const { resources } of executors.values()) sum = addResources(sum, resources)
-  const used = sumOf(agent.used.values())
+  const used = sumResources(agent.used.values())
   return equalResources(sum, used) ? null : `${agent.name} uses ${resourceText(used)}, its tasks ${resourceText(sum)}`
 }
 
@@ -42,9 +42,9 @@ function isSettled(master: MasterData, allocator: AllocatorData): boolean {
 
 function allocatorError(allocator: AllocatorData, agent: AgentRecord): string | null {
   const usage = agentUsage(allocator.state, agent.name)
-  const launched = sumOf(usage.held.map((row) => row.launched))
-  const offered = sumOf(usage.held.map((row) => row.offered))
-  const ours = { used: sumOf(agent.used.values()), offered: offeredOn(agent) }
+  const launched = sumResources(usage.held.map((row) => row.launched))
+  const offered = sumResources(usage.held.map((row) => row.offered))
+  const ours = { used: sumResources(agent.used.values()), offered: offeredOn(agent) }
   if (!equalResources(launched, ours.used))
     return `${agent.name}: tasks use ${resourceText(ours.used)}, the allocator says ${resourceText(launched)}`
   if (!equalResources(offered, ours.offered))
@@ -80,7 +80,7 @@ const OFFERS: Invariant = {
     for (const agent of data.agents.values()) ofAgents += offersOn(agent).length
     if (ofFrameworks !== data.offers.size || ofAgents !== data.offers.size)
       return `${data.offers.size} offers are out, frameworks have ${ofFrameworks}, agents ${ofAgents}`
-    for (const offer of valuesIn(data.offers)) {
+    for (const offer of windowValues(data.offers)) {
       const state = offer.machine?.state.value ?? 'nothing'
       if (state !== 'outstanding') return `${offer.key} is out, its machine says ${state}`
       if (data.frameworks.get(offer.framework.id) !== offer.framework) return `${offer.key} is not its framework's`
@@ -102,9 +102,9 @@ const FILTERS: Invariant = {
 function filterError(data: AllocatorData, { framework, role, agent, resources }: Grant): string | null {
   const own = data.filters.get(framework)
   if (!own) return null
-  for (const filter of valuesIn(own)) {
+  for (const filter of windowValues(own)) {
     if (filter.agent !== agent || filter.role !== role || filter.run >= data.last.run) continue
-    if (containsResources(resourcesIn(filter.resources), resources))
+    if (containsResources(toResources(filter.resources), resources))
       return `${data.names.get(framework) ?? framework} refused ${filter.resources} of ${agent} and is offered it`
   }
   return null

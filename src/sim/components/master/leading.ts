@@ -7,7 +7,7 @@ import type { MasterApi } from './data.ts'
 import { onCall } from './callers.ts'
 import * as departures from './departures.ts'
 import * as frameworks from './frameworks.ts'
-import * as lead from './lead.ts'
+import * as lead from './startup.ts'
 import * as maintenance from './maintenance.ts'
 import * as observers from './observers.ts'
 import * as offers from './offers.ts'
@@ -72,7 +72,7 @@ export const LEADING_EFFECTS = {
   exited: agents.exited,
   storeRegistry: registrar.storeRegistry,
   registryStored: registrar.registryStored,
-  settled: operator.settled,
+  settled: operator.applyWrittenOperation,
   recoveredAgentsTimeout: lead.recoveredAgentsTimeout,
   registryGcInterval: lead.registryGcInterval,
   ...OPERATOR_EFFECTS,

@@ -2,10 +2,10 @@
  * The master runs a child state machine for each framework, agent and task, with an id such as `master/agent:KEY`.
  * These helpers build those ids, read the machines' states, and find agents and offers.
  */
-import { valueAt, valuesIn } from '#base/window.ts'
+import { valueAt, windowValues } from '#base/window.ts'
 import type { Resources } from '#model/resources.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
-import { sumOf } from '../resourceText.ts'
+import { sumResources } from '../resourceText.ts'
 import type { MasterApi, FrameworkRecord, AgentRecord, OfferRecord, MasterData } from './data.ts'
 import type { AgentContext } from './machines/agent.ts'
 
@@ -49,7 +49,11 @@ export function isAgentActive(api: MasterApi, agent: AgentRecord): boolean {
 }
 
 /** Registered agent by name. Fast path: `named` caches the agent at this index (`place`) of the last offer callback. */
-export function agentNamed({ agentAt, named }: MasterData, place: number, name: string): AgentRecord | undefined {
+export function agentNamed(
+  { agentsByName: agentAt, lastOfferedAgents: named }: MasterData,
+  place: number,
+  name: string,
+): AgentRecord | undefined {
   const guess = named[place]
   if (guess?.registered && guess.name === name) return guess
   const agent = agentAt.get(name)
@@ -60,24 +64,24 @@ export function agentNamed({ agentAt, named }: MasterData, place: number, name: 
 /** Key of the agent's state machine, or undefined: its name, or `NAME~S3` if another agent had that name. */
 export function agentKey(api: MasterApi, name: string, slaveId: string): string | undefined {
   const idOf = (key: string) => (api.contextOf(agentMachine({ key })) as AgentContext | null)?.id
-  return [name, `${name}~${lastPart(slaveId)}`].find((key) => idOf(key) === slaveId)
+  return [name, `${name}~${idSuffix(slaveId)}`].find((key) => idOf(key) === slaveId)
 }
 
 /** Steps the machine of an agent, which need not be registered. */
 export function stepAgent(api: MasterApi, slaveId: string, event: SimEvent): void {
-  const key = agentKey(api, api.data.names.get(slaveId) ?? '', slaveId)
-  if (key !== undefined) api.step(agentMachine({ key }), event)
+  const key = agentKey(api, api.data.agentNames.get(slaveId) ?? '', slaveId)
+  if (key !== undefined) api.sendEvent(agentMachine({ key }), event)
 }
 
 /** The part of an agent's or framework's id after the id of its master. */
-export const lastPart = (id: string): string => id.slice(id.lastIndexOf('-') + 1)
+export const idSuffix = (id: string): string => id.slice(id.lastIndexOf('-') + 1)
 
 /** Outstanding offer by id, or undefined. Ids of another master's offers match none. */
 export function findOffer(data: MasterData, id: string): OfferRecord | undefined {
-  const guess = valueAt(data.offers, data.asked + 1)
+  const guess = valueAt(data.offers, data.lastFoundOffer + 1)
   const offer = guess?.id === id ? guess : valueAt(data.offers, numberAtEnd(id))
   if (offer?.id !== id) return undefined
-  data.asked = offer.number
+  data.lastFoundOffer = offer.number
   return offer
 }
 
@@ -114,13 +118,13 @@ export function dropOffer(agent: AgentRecord, offer: OfferRecord): void {
 }
 
 export function offeredOn(agent: AgentRecord): Resources {
-  return sumOf(offersOn(agent).map(({ resources }) => resources))
+  return sumResources(offersOn(agent).map(({ resources }) => resources))
 }
 
 /** Offers of a framework, oldest first. */
 export function offersOf(data: MasterData, framework: FrameworkRecord): OfferRecord[] {
   if (framework.offers === 0) return []
-  return valuesIn(data.offers).filter((offer) => offer.framework === framework)
+  return windowValues(data.offers).filter((offer) => offer.framework === framework)
 }
 
 /** The scheduler's address for agents. An HTTP scheduler has none: its messages pass through the master. */
@@ -131,9 +135,9 @@ export function isPartitionAware(framework: FrameworkRecord): boolean {
 }
 
 /** Returns `wanted`, with a suffix if the machine `master/KIND:wanted` exists already. */
-export function freeKey(api: MasterApi, kind: string, wanted: string, qualifier: string): string {
+export function unusedMachineKey(api: MasterApi, kind: string, wanted: string, qualifier: string): string {
   let key = wanted
-  for (let n = 2; api.has(`master/${kind}:${key}`); n += 1)
+  for (let n = 2; api.hasMachine(`master/${kind}:${key}`); n += 1)
     key = n === 2 ? `${wanted}~${qualifier}` : `${wanted}~${qualifier}~${n}`
   return key
 }

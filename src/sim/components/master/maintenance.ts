@@ -10,12 +10,12 @@ import type { SimEvent } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import type { AgentRecord, FrameworkRecord, InverseOfferRecord, MasterApi } from './data.ts'
 import { agentMachine, isActive, isAgentActive, offersOn } from './lookUp.ts'
-import { call } from './calls.ts'
+import { callAllocator } from './calls.ts'
 import { endOffer } from './offers.ts'
-import { apply } from './registrar.ts'
+import { writeRegistry } from './registrar.ts'
 import type { MachineRecord } from './registry.ts'
 import { unavailability } from './schedule.ts'
-import { tellInverseOffers, tellInverseRescind } from './tell.ts'
+import { sendInverseOffers, sendInverseRescind } from './frameworkMessages.ts'
 
 /**
  * If the agent's machine is down for maintenance, shuts the agent down and returns true. Source: master.cpp,
@@ -31,30 +31,30 @@ export function scheduleMaintenance(api: MasterApi, event: SimEvent): void {
   const agent = event['agent'] as string
   const mode = api.data.machines.get(agent)?.mode ?? 'DRAINING'
   const durationMs = (event['durationMs'] as number | undefined) ?? null
-  apply(api, { kind: 'machine', agent, machine: { startMs: event['startMs'] as number, durationMs, mode } })
+  writeRegistry(api, { kind: 'machine', agent, machine: { startMs: event['startMs'] as number, durationMs, mode } })
 }
 
 /** Removes the machine from the schedule: its maintenance is cancelled or finished. */
 export function cancelMaintenance(api: MasterApi, event: SimEvent): void {
-  apply(api, { kind: 'machine', agent: event['agent'] as string, machine: null })
+  writeRegistry(api, { kind: 'machine', agent: event['agent'] as string, machine: null })
 }
 
 export function startMaintenance(api: MasterApi, event: SimEvent): void {
   const agent = event['agent'] as string
   const machine = api.data.machines.get(agent)
-  if (machine) apply(api, { kind: 'machine', agent, machine: { ...machine, mode: 'DOWN' } })
+  if (machine) writeRegistry(api, { kind: 'machine', agent, machine: { ...machine, mode: 'DOWN' } })
 }
 
 /** Called when the change is written to the registry. */
 export function machineChanged(api: MasterApi, name: string, machine: MachineRecord | null): void {
   const { data } = api
-  const agent = data.agentAt.get(name)
+  const agent = data.agentsByName.get(name)
   if (machine) data.machines.set(name, machine)
   else data.machines.delete(name)
   if (!agent) return
-  if (machine?.mode === 'DOWN') return void api.step(agentMachine(agent), { type: 'machineDown' })
+  if (machine?.mode === 'DOWN') return void api.sendEvent(agentMachine(agent), { type: 'machineDown' })
   rescindAllOn(api, agent)
-  call(api, 'updateUnavailability', { agent: name, unavailability: machine && unavailability(machine) })
+  callAllocator(api, 'updateUnavailability', { agent: name, unavailability: machine && unavailability(machine) })
 }
 
 /** Handles a callback of the allocator with the inverse offers for one framework, and sends them in one message. */
@@ -67,12 +67,12 @@ export function inverseOfferCallback(api: MasterApi, event: Received<'master', '
   const offers: InverseOffer[] = []
   const pids: string[] = []
   for (const { agent: name, unavailability: window } of agents) {
-    const agent = data.agentAt.get(name)
+    const agent = data.agentsByName.get(name)
     if (!agent || !isAgentActive(api, agent) || !data.machines.has(name)) continue
     offers.push({ id: addRecord(api, framework, agent).id, frameworkId, slaveId: agent.id, unavailability: window })
     pids.push(name)
   }
-  if (offers.length > 0) tellInverseOffers(api, framework, offers, pids)
+  if (offers.length > 0) sendInverseOffers(api, framework, offers, pids)
 }
 
 /** Creates an inverse offer. Offers and inverse offers share one sequence of numbers. */
@@ -83,7 +83,7 @@ function addRecord(api: MasterApi, framework: FrameworkRecord, agent: AgentRecor
   data.inverseOffers.set(record.id, record)
   const { offerTimeoutMs } = scenario.master
   if (offerTimeoutMs !== null)
-    api.arm(timerOf(record), offerTimeoutMs, { type: 'inverseOfferTimeout', inverseOfferId: record.id })
+    api.startTimer(timerOf(record), offerTimeoutMs, { type: 'inverseOfferTimeout', inverseOfferId: record.id })
   return record
 }
 
@@ -93,14 +93,14 @@ function timerOf({ key }: InverseOfferRecord): string {
 
 function remove(api: MasterApi, record: InverseOfferRecord): void {
   api.data.inverseOffers.delete(record.id)
-  api.cancel(timerOf(record))
+  api.cancelTimer(timerOf(record))
 }
 
 function rescind(api: MasterApi, record: InverseOfferRecord, notify: boolean): void {
   const { framework, agent } = record
-  if (agent.registered) call(api, 'updateInverseOffer', { frameworkId: framework.id, agent: agent.name })
+  if (agent.registered) callAllocator(api, 'updateInverseOffer', { frameworkId: framework.id, agent: agent.name })
   remove(api, record)
-  if (notify && framework.pid !== '') tellInverseRescind(api, framework, record.id)
+  if (notify && framework.pid !== '') sendInverseRescind(api, framework, record.id)
 }
 
 export function inverseOfferTimeout(api: MasterApi, event: SimEvent): void {
@@ -127,7 +127,7 @@ export function answerInverseOffers(status: 'ACCEPT' | 'DECLINE') {
     for (const id of inverseOfferIds) {
       const record = api.data.inverseOffers.get(id)
       if (record?.framework !== caller) continue
-      call(api, 'updateInverseOffer', { frameworkId: caller.id, agent: record.agent.name, status, filters })
+      callAllocator(api, 'updateInverseOffer', { frameworkId: caller.id, agent: record.agent.name, status, filters })
       remove(api, record)
     }
   }

@@ -11,8 +11,8 @@ import * as agents from './agents.ts'
 import * as departures from './departures.ts'
 import { type MasterApi, MasterData } from './data.ts'
 import { FRAMEWORK_EFFECTS } from './frameworks.ts'
-import { withAgentSeries } from './holdings.ts'
-import * as lead from './lead.ts'
+import { withAgentSeries } from './usage.ts'
+import * as lead from './startup.ts'
 import { LEADING_EFFECTS } from './leading.ts'
 import { agentMachine } from './machines/agent.ts'
 import { frameworkMachine } from './machines/framework.ts'
@@ -54,13 +54,13 @@ export const AGENT_EFFECTS = {
   takeDown: departures.takeDown,
   admit: on('written', agents.admit),
   readmit: on(['ReregisterSlaveMessage', 'written'], reregister.readmit),
-  resendRegistered: agents.tellRegistered,
+  resendRegistered: agents.sendSlaveRegistered,
   reconcile: on('ReregisterSlaveMessage', reregister.reconcile),
   reconnect: reregister.reconnect,
-  tellBack: on('ReregisterSlaveMessage', reregister.tellBack),
+  tellBack: on('ReregisterSlaveMessage', reregister.sendDrainAndFrameworks),
   activate: reregister.activate,
   disconnect: agents.disconnect,
-  rescindOffers: (api) => rescindAllOn(api, agents.recordOf(api)),
+  rescindOffers: (api) => rescindAllOn(api, agents.ownAgent(api)),
   loseUncheckpointed: agents.loseUncheckpointed,
   removeWhenPermitted: observers.removeWhenPermitted,
   deactivate: operator.deactivate,

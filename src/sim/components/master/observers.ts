@@ -19,7 +19,7 @@ export type ObserverApi = Api<ObserverData, SentBy['observer']>
 export function ping(api: ObserverApi): void {
   const { agent, pingTimeoutMs } = api.data
   api.send(agent, 'PingSlaveMessage', { connected: api.stateOf(api.id) !== 'disconnected' })
-  api.arm('agentPingTimeout', pingTimeoutMs, { type: 'agentPingTimeout' }, { periodic: true })
+  api.startTimer('agentPingTimeout', pingTimeoutMs, { type: 'agentPingTimeout' }, { periodic: true })
 }
 
 export function askUnreachable(api: ObserverApi): void {
@@ -57,7 +57,7 @@ export function markUnreachable(api: MasterApi, event: MessageEvent<'markUnreach
   const wait = permitted ? 0 : waitForPermit(api)
   if (wait > 0) {
     const body: RemovalRequest = { agent, slaveId, permitted: true, awaited }
-    api.arm(permitTimer(agent), wait, { type: 'markUnreachable', body })
+    api.startTimer(permitTimer(agent), wait, { type: 'markUnreachable', body })
   } else stepAgent(api, slaveId, { type: 'markUnreachable' })
 }
 
@@ -67,8 +67,8 @@ export function markUnreachable(api: MasterApi, event: MessageEvent<'markUnreach
  */
 export function removeWhenPermitted(api: MasterApi): void {
   const wait = waitForPermit(api)
-  if (wait > 0) api.arm('agentRemovalRateLimit', wait, { type: 'notBack' })
-  else api.step(api.id, { type: 'notBack' })
+  if (wait > 0) api.startTimer('agentRemovalRateLimit', wait, { type: 'notBack' })
+  else api.sendEvent(api.id, { type: 'notBack' })
 }
 
 function permitTimer(agent: string): string {
@@ -85,5 +85,5 @@ function waitForPermit(api: MasterApi): number {
 }
 
 export function ponged(api: MasterApi, event: Received<'master', 'ponged'>): void {
-  api.cancel(permitTimer(event.body.agent))
+  api.cancelTimer(permitTimer(event.body.agent))
 }

@@ -3,19 +3,19 @@
  * time series in the trace, which is 1 while the offer is outstanding. Source: master.cpp, offer, decline,
  * rescindOffer, discardOffer, offerTimeout.
  */
-import { addTo, nextNumber, removeFrom } from '#base/window.ts'
+import { addToWindow, nextNumber, removeFromWindow } from '#base/window.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { Filters, Offer } from '#model/messages/objects.ts'
 import { offerSeries, type OfferEnd, type OfferPoint } from '#model/trace/series.ts'
 import type { SimEvent, Effect } from '../../kernel/definition.ts'
 import type { Received } from '../../kernel/handlers.ts'
-import { resourcesIn } from '../resourceText.ts'
+import { toResources } from '../resourceText.ts'
 import type { AgentRecord, FrameworkRecord, MasterApi, OfferRecord } from './data.ts'
-import { withAgentSeries } from './holdings.ts'
+import { withAgentSeries } from './usage.ts'
 import { agentNamed, dropOffer, isActive, isAgentActive, findOffer, putOffer } from './lookUp.ts'
-import { call } from './calls.ts'
+import { callAllocator } from './calls.ts'
 import { unavailabilityOf } from './schedule.ts'
-import { tellOffers, tellRescind } from './tell.ts'
+import { sendOffers, sendRescind } from './frameworkMessages.ts'
 
 /**
  * Handles a callback of the allocator with a run's grants for one framework. Sends one message with one offer for each
@@ -36,9 +36,9 @@ export function offerCallback(api: MasterApi, event: Received<'master', 'offerCa
     if (activeFramework && agent && isAgentActive(api, agent)) {
       if (info.role !== role) info = { role }
       messages.push(makeOffer(api, activeFramework, agent, info, resources))
-    } else call(api, 'recoverResources', { frameworkId, agent: name, role, resources, isAllocated: false })
+    } else callAllocator(api, 'recoverResources', { frameworkId, agent: name, role, resources, isAllocated: false })
   }
-  if (activeFramework && messages.length > 0) tellOffers(api, activeFramework, messages)
+  if (activeFramework && messages.length > 0) sendOffers(api, activeFramework, messages)
 }
 
 type AllocationInfo = Offer['allocationInfo']
@@ -55,12 +55,12 @@ function makeOffer(
   const number = nextNumber(data.offers)
   const key = `O${number}`
   const id = `${data.info.id}-${key}`
-  const resources = resourcesIn(text)
+  const resources = toResources(text)
   const record: OfferRecord = { id, key, number, framework, agent, role, resources, text, series: -1, machine: null }
-  addTo(data.offers, record)
+  addToWindow(data.offers, record)
   framework.offers += 1
   putOffer(agent, record)
-  if (api.recordsSeries) data.touched.add(agent.id)
+  if (api.recordsSeries) data.changedAgents.add(agent.id)
   record.machine = api.bulk.spawn('master/offer', 'master/offer:O', number, id)
   if (api.recordsSeries) writeFirstPoint(api, number, record)
   return messageOf(api, record, info)
@@ -70,7 +70,7 @@ function makeOffer(
 function writeFirstPoint(api: MasterApi, number: number, offer: OfferRecord): void {
   const known = api.bulk.nameNumber('offer/O', number)
   offer.series = known >= 0 ? known : api.bulk.addName('offer/O', number, offerSeries(offer.key))
-  api.point(offer.series, 1, pointOf(offer))
+  api.recordPoint(offer.series, 1, pointOf(offer))
 }
 
 const NO_EXECUTORS: readonly string[] = []
@@ -98,26 +98,26 @@ function pointOf({ key, framework, role, agent, text }: OfferRecord): OfferPoint
 /** Entry action of OUTSTANDING; the event contains the offer's id. Arms the timer if `--offer_timeout` is set. */
 function armOfferTimeout(api: MasterApi, event: SimEvent): void {
   const { offerTimeoutMs } = api.scenario.master
-  if (offerTimeoutMs !== null) api.arm('offerTimeout', offerTimeoutMs, { type: 'offerTimeout', id: event.body })
+  if (offerTimeoutMs !== null) api.startTimer('offerTimeout', offerTimeoutMs, { type: 'offerTimeout', id: event.body })
 }
 
 /** Removes an offer from the master's data. The caller releases its resources. */
 function removeOffer(api: MasterApi, offer: OfferRecord, end: OfferEnd): void {
   const { data } = api
   const { agent, machine } = offer
-  removeFrom(data.offers, offer.number)
+  removeFromWindow(data.offers, offer.number)
   offer.framework.offers -= 1
   if (agent.offer === offer && agent.furtherOffers === null) agent.offer = null
   else dropOffer(agent, offer)
-  if (api.recordsSeries) data.touched.add(agent.id)
-  if (end !== 'accepted') writeEnd(api, offer, { end })
+  if (api.recordsSeries) data.changedAgents.add(agent.id)
+  if (end !== 'accepted') recordOfferEnd(api, offer, { end })
   if (machine) api.bulk.remove(machine)
 }
 
 /** Writes the last point of an offer's series. `used` is the total of the ACCEPT, even if that has several offers. */
-export function writeEnd(api: MasterApi, offer: OfferRecord, how: Pick<OfferPoint, 'end' | 'used'>): void {
+export function recordOfferEnd(api: MasterApi, offer: OfferRecord, how: Pick<OfferPoint, 'end' | 'used'>): void {
   if (!api.recordsSeries || !api.data.frameworks.has(offer.framework.id)) return
-  api.point(offer.series, 0, { ...pointOf(offer), ...how })
+  api.recordPoint(offer.series, 0, { ...pointOf(offer), ...how })
 }
 
 /** Releases an offer's resources in the allocator, unless its agent was removed. */
@@ -128,7 +128,7 @@ function release(api: MasterApi, { framework, agent, role, text: resources }: Of
   const body = filters
     ? { frameworkId, agent: agent.name, role, resources, isAllocated, filters }
     : { frameworkId, agent: agent.name, role, resources, isAllocated }
-  call(api, 'recoverResources', body)
+  callAllocator(api, 'recoverResources', body)
 }
 
 /**
@@ -142,7 +142,7 @@ function endEffect(end: OfferEnd): Effect<MasterApi> {
     const { framework } = offer
     if (end !== 'accepted') release(api, offer, event['filters'] as Filters | undefined)
     if (end === 'rescinded' && api.data.frameworks.has(framework.id) && framework.pid !== '')
-      tellRescind(api, framework, offer)
+      sendRescind(api, framework, offer)
     removeOffer(api, offer, end)
   }
 }

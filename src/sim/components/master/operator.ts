@@ -2,7 +2,7 @@
  * The operator endpoints. Source: http.cpp, teardown, _drainAgent, deactivateAgent, reactivateAgent, markAgentGone,
  * reserveResources; weights_handler.cpp; quota_handler.cpp.
  */
-import { valuesIn } from '#base/window.ts'
+import { windowValues } from '#base/window.ts'
 import {
   addResources,
   containsResources,
@@ -12,27 +12,27 @@ import {
   subtractResources,
 } from '#model/resources.ts'
 import type { SimEvent, Effect } from '../../kernel/definition.ts'
-import { bothSides, type Conversion, type Reservation } from '../operations.ts'
+import { beforeAndAfter, type Conversion, type Reservation } from '../operations.ts'
 import { resourceText } from '../resourceText.ts'
 import type { AgentRecord, FrameworkRecord, MasterApi } from './data.ts'
 import { frameworkMachine, offersOn, stepAgent } from './lookUp.ts'
-import { keyOf, recordOf } from './agents.ts'
-import { call } from './calls.ts'
+import { ownAgentKey, ownAgent } from './agents.ts'
+import { callAllocator } from './calls.ts'
 import { machineChanged } from './maintenance.ts'
 import { endOffer } from './offers.ts'
 import { rescindForQuota } from './quotaOffers.ts'
-import { apply } from './registrar.ts'
+import { writeRegistry } from './registrar.ts'
 import type { RegistryOperation } from './registry.ts'
-import { tellDrain } from './reregister.ts'
-import { applyOnAgent, staticError } from './reservations.ts'
+import { sendDrainConfig } from './reregister.ts'
+import { applyOnAgent, staticReservationError } from './reservations.ts'
 import { checkDrained, forgetUnreachable } from './tasks.ts'
 
 /** Filter that operator endpoints set on rescinded offers, with Mesos' default. */
 const OPERATOR_FILTER = { refuseSeconds: 5 }
 
 /** Slave id of an agent by its name. The agent may be registered, recovered or unreachable. */
-export function slaveIdBy(data: MasterApi['data'], name: string): string | undefined {
-  const registered = data.agentAt.get(name)
+export function slaveIdByName(data: MasterApi['data'], name: string): string | undefined {
+  const registered = data.agentsByName.get(name)
   if (registered) return registered.id
   for (const [id, recovered] of data.recovered) if (recovered.name === name) return id
   let newest: string | undefined
@@ -55,40 +55,41 @@ export function teardownTargets(
 }
 
 export function teardown(api: MasterApi, event: SimEvent): void {
-  for (const framework of teardownTargets(api.data, event)) api.step(frameworkMachine(framework), { type: 'remove' })
+  for (const framework of teardownTargets(api.data, event))
+    api.sendEvent(frameworkMachine(framework), { type: 'remove' })
 }
 
 /** Wraps the effect of a request about an agent, so that it gets the slave id, and does nothing for an unknown agent. */
 function withSlaveId(act: (api: MasterApi, slaveId: string, event: SimEvent) => void): Effect<MasterApi> {
   return (api, event) => {
-    const slaveId = slaveIdBy(api.data, event['agent'] as string)
+    const slaveId = slaveIdByName(api.data, event['agent'] as string)
     if (slaveId !== undefined) act(api, slaveId, event)
   }
 }
 
 export const markAgentGone = withSlaveId((api, slaveId) => stepAgent(api, slaveId, { type: 'markGone' }))
 
-/** The following requests are first written to the registry; `settled` then applies them. */
-export const deactivateAgent = withSlaveId((api, slaveId) => apply(api, { kind: 'deactivate', slaveId }))
-export const reactivateAgent = withSlaveId((api, slaveId) => apply(api, { kind: 'reactivate', slaveId }))
+/** The following requests are first written to the registry; `applyWrittenOperation` then applies them. */
+export const deactivateAgent = withSlaveId((api, slaveId) => writeRegistry(api, { kind: 'deactivate', slaveId }))
+export const reactivateAgent = withSlaveId((api, slaveId) => writeRegistry(api, { kind: 'reactivate', slaveId }))
 
 export const drainAgent = withSlaveId((api, slaveId, event) => {
   const maxGraceMs = (event['maxGraceMs'] as number | undefined) ?? null
   const drain = { maxGraceMs, markGone: event['markGone'] === true, state: 'DRAINING' as const }
-  apply(api, { kind: 'drain', slaveId, drain })
+  writeRegistry(api, { kind: 'drain', slaveId, drain })
 })
 
 export function setWeight(api: MasterApi, event: SimEvent): void {
-  apply(api, { kind: 'weight', role: event['role'] as string, weight: event['weight'] as number })
+  writeRegistry(api, { kind: 'weight', role: event['role'] as string, weight: event['weight'] as number })
 }
 
 export function setQuota(api: MasterApi, event: SimEvent): void {
   const { role, guarantees, limits } = event as unknown as { role: string; guarantees: string; limits: string }
-  apply(api, { kind: 'quota', role, quota: { guarantees, limits } })
+  writeRegistry(api, { kind: 'quota', role, quota: { guarantees, limits } })
 }
 
 /** Updates the master's data after a registry write. Writes that an agent's machine waits for do not come here. */
-export function settled(api: MasterApi, event: SimEvent): void {
+export function applyWrittenOperation(api: MasterApi, event: SimEvent): void {
   const operation = event['operation'] as RegistryOperation
   switch (operation.kind) {
     case 'deactivate':
@@ -120,51 +121,54 @@ export function settled(api: MasterApi, event: SimEvent): void {
 
 /** This function and the next two are effects of `master/agent`. */
 export function deactivate(api: MasterApi): void {
-  const agent = recordOf(api)
-  call(api, 'deactivateSlave', { agent: agent.name })
-  api.data.touched.add(agent.id)
+  const agent = ownAgent(api)
+  callAllocator(api, 'deactivateSlave', { agent: agent.name })
+  api.data.changedAgents.add(agent.id)
 }
 
 export function startDraining(api: MasterApi): void {
-  const agent = recordOf(api)
-  tellDrain(api, agent)
+  const agent = ownAgent(api)
+  sendDrainConfig(api, agent)
   checkDrained(api, agent)
 }
 
 export function finishDraining(api: MasterApi): void {
-  const agent = recordOf(api)
+  const agent = ownAgent(api)
   const request = api.data.draining.get(agent.id)
   if (!request) return
   const drain = { ...request, state: 'DRAINED' as const }
   api.data.draining.set(agent.id, drain)
-  if (!drain.markGone) apply(api, { kind: 'drain', key: keyOf(api), slaveId: agent.id, drain })
+  if (!drain.markGone) writeRegistry(api, { kind: 'drain', key: ownAgentKey(api), slaveId: agent.id, drain })
 }
 
 /** Sets a weight. All offers are rescinded if the role is in use. Source: weights_handler.cpp. */
 function applyWeight(api: MasterApi, role: string, weight: number): void {
   const { data } = api
   data.weights.set(role, weight)
-  call(api, 'updateWeights', { role, weight })
+  callAllocator(api, 'updateWeights', { role, weight })
   const isUsed = [...data.frameworks.values()].some(({ info }) => info.roles.includes(role))
-  if (isUsed) for (const offer of valuesIn(data.offers)) endOffer(api, offer, 'rescind')
+  if (isUsed) for (const offer of windowValues(data.offers)) endOffer(api, offer, 'rescind')
 }
 
 function applyQuota(api: MasterApi, { role, quota }: Extract<RegistryOperation, { readonly kind: 'quota' }>): void {
   api.data.quotas.set(role, quota)
-  call(api, 'updateQuota', { role, ...quota })
+  callAllocator(api, 'updateQuota', { role, ...quota })
   rescindForQuota(api, role, quota)
 }
 
 type ReservationKeys = Omit<Reservation, 'type'> & { readonly destroyVolumes?: boolean }
 
 export function changeReservation(api: MasterApi, event: SimEvent, type: Reservation['type']): void {
-  const agent = api.data.agentAt.get(event['agent'] as string)
+  const agent = api.data.agentsByName.get(event['agent'] as string)
   if (!agent) return
   const keys = event as unknown as ReservationKeys
   const volumes = volumesToDestroy(agent, keys)
   if (volumes.length > 0) convertFree(api, agent, { type: 'DESTROY', volumes: resourceText(volumes) })
   const operation = operatorReservation(agent, type, keys)
-  if (containsResources(unusedOf(agent), bothSides(operation).from) && staticError(agent, operation) === null)
+  if (
+    containsResources(unusedResources(agent), beforeAndAfter(operation).from) &&
+    staticReservationError(agent, operation) === null
+  )
     convertFree(api, agent, operation)
 }
 
@@ -172,11 +176,13 @@ export function changeReservation(api: MasterApi, event: SimEvent, type: Reserva
 export function volumesToDestroy(agent: AgentRecord, { role, labels, destroyVolumes }: ReservationKeys): Resources {
   if (destroyVolumes !== true) return NO_RESOURCES
   const text = labelsText(labels ?? {})
-  return unusedOf(agent).filter((one) => one.volume !== undefined && one.role === role && (one.labels ?? '') === text)
+  return unusedResources(agent).filter(
+    (one) => one.volume !== undefined && one.role === role && (one.labels ?? '') === text,
+  )
 }
 
 /** Resources that an operator may convert: the agent's total minus those used by tasks and executors. */
-export function unusedOf(agent: AgentRecord): Resources {
+export function unusedResources(agent: AgentRecord): Resources {
   return [...agent.used.values()].reduce((left, used) => subtractResources(left, used), agent.total)
 }
 
@@ -192,7 +198,7 @@ export function operatorReservation(
   const plain = { type, role, resources }
   if (type === 'RESERVE' || Object.keys(labels ?? {}).length > 0) return labels ? { ...plain, labels } : plain
   const empty = { ...plain, labels: {} }
-  return containsResources(unusedOf(agent), bothSides(empty).from) ? empty : plain
+  return containsResources(unusedResources(agent), beforeAndAfter(empty).from) ? empty : plain
 }
 
 /**
@@ -201,7 +207,7 @@ export function operatorReservation(
  * http.cpp, _operation; master.cpp, apply.
  */
 function convertFree(api: MasterApi, agent: AgentRecord, operation: Conversion): void {
-  const { from, to } = bothSides(operation)
+  const { from, to } = beforeAndAfter(operation)
   let wanted = from
   let rescinded: Resources = NO_RESOURCES
   for (const offer of offersOn(agent)) {
@@ -212,6 +218,6 @@ function convertFree(api: MasterApi, agent: AgentRecord, operation: Conversion):
     endOffer(api, offer, 'rescind', OPERATOR_FILTER)
     if (containsResources(rescinded, from)) break
   }
-  call(api, 'updateAvailable', { agent: agent.name, from: resourceText(from), to: resourceText(to) })
+  callAllocator(api, 'updateAvailable', { agent: agent.name, from: resourceText(from), to: resourceText(to) })
   applyOnAgent(api, agent, operation)
 }

@@ -2,9 +2,9 @@
 import { errorText } from '#model/errors/text.ts'
 import { formatMilli, quantities } from '#model/resources.ts'
 import { parseQuantities, type Quantities } from '../../allocator/quantities.ts'
-import { resourcesIn } from '../resourceText.ts'
+import { toResources } from '../resourceText.ts'
 import type { MasterData } from './data.ts'
-import { usedParts } from './holdings.ts'
+import { usageByRole } from './usage.ts'
 import type { QuotaRecord } from './registry.ts'
 import { roleError } from './roleNames.ts'
 
@@ -62,9 +62,9 @@ export function consumedQuota(data: MasterData, role: string): Map<string, numbe
   const consumed = new Map<string, number>()
   for (const agent of data.agents.values()) {
     add(consumed, quantities(agent.total.filter((entry) => isWithin(entry.role, role))))
-    for (const part of usedParts(agent))
+    for (const part of usageByRole(agent))
       if (isWithin(part.role, role)) {
-        const plain = resourcesIn(part.resources).filter((entry) => entry.role === '*' && !entry.revocable)
+        const plain = toResources(part.resources).filter((entry) => entry.role === '*' && !entry.revocable)
         add(consumed, quantities(plain))
       }
   }

@@ -1,5 +1,5 @@
 /** Rescinds offers because of a new quota, without a filter. Source: quota_handler.cpp, _update. */
-import { valuesIn } from '#base/window.ts'
+import { windowValues } from '#base/window.ts'
 import { quantities } from '#model/resources.ts'
 import { quantitiesOf } from '../../allocator/quantities.ts'
 import type { MasterApi, OfferRecord } from './data.ts'
@@ -21,7 +21,7 @@ export function rescindForQuota(api: MasterApi, role: string, quota: QuotaRecord
     for (const [name, amount] of quantities(offer.resources))
       held.set(name, Math.max(0, (held.get(name) ?? 0) + sign * amount))
   }
-  for (const offer of valuesIn(data.offers)) if (isOwn(offer)) addToHeld(offer, 1)
+  for (const offer of windowValues(data.offers)) if (isOwn(offer)) addToHeld(offer, 1)
 
   const limits = [...quantitiesOf(quota.limits)]
   const isWithinLimits = (): boolean => limits.every(([name, limit]) => (held.get(name) ?? 0) <= limit)

@@ -35,10 +35,10 @@ function initialRegistry(agents: readonly AgentSpec[]): Registry {
 }
 
 /** Queues an operation for the next batch. */
-export function apply(api: MasterApi, operation: RegistryOperation): void {
+export function writeRegistry(api: MasterApi, operation: RegistryOperation): void {
   const { registrar } = api.data
   registrar.queue.push(operation)
-  if (registrar.storing.length === 0) api.step('master', { type: 'storeRegistry' })
+  if (registrar.storing.length === 0) api.sendEvent('master', { type: 'storeRegistry' })
 }
 
 /** Writes the next batch. The timer belongs to the master's machine, whichever machine queued the operations. */
@@ -47,8 +47,8 @@ export function storeRegistry(api: MasterApi): void {
   registrar.storing = registrar.queue
   registrar.queue = []
   const wait = nextInt(api.rng, ...STORE_MS)
-  api.arm('registryStore', wait, { type: 'registryStored' })
-  api.arm('registryStoreTimeout', api.scenario.master.registryStoreTimeoutMs, { type: 'registryStoreTimeout' })
+  api.startTimer('registryStore', wait, { type: 'registryStored' })
+  api.startTimer('registryStoreTimeout', api.scenario.master.registryStoreTimeoutMs, { type: 'registryStoreTimeout' })
 }
 
 /** Called when the batch is written: applies its operations to the data. */
@@ -58,12 +58,12 @@ export function registryStored(api: MasterApi): void {
   const registry = registryOf(api)
   for (const operation of stored) applyOperation(registry, operation)
   registrar.storing = []
-  api.cancel('registryStoreTimeout')
+  api.cancelTimer('registryStoreTimeout')
   for (const operation of stored) continueAfterWrite(api, operation)
   if (registrar.queue.length > 0 && registrar.storing.length === 0) storeRegistry(api)
 }
 
 function continueAfterWrite(api: MasterApi, operation: RegistryOperation): void {
-  if (operation.key === undefined) api.step(api.id, { type: 'settled', operation })
-  else api.step(agentMachine({ key: operation.key }), { type: 'written', ...operation.pass })
+  if (operation.key === undefined) api.sendEvent(api.id, { type: 'settled', operation })
+  else api.sendEvent(agentMachine({ key: operation.key }), { type: 'written', ...operation.pass })
 }

@@ -8,15 +8,15 @@ import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { AgentInfo } from '#model/messages/objects.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { MessageEvent, Received } from '../../kernel/handlers.ts'
-import { resourceText, resourcesIn, withReserved } from '../resourceText.ts'
-import { healthIn } from '../seenStatuses.ts'
+import { resourceText, toResources, withReserved } from '../resourceText.ts'
+import { latestHealthField } from '../seenStatuses.ts'
 import type { AgentRecord, FrameworkRecord, MasterApi } from './data.ts'
 import { agentMachine, frameworkMachine, observerOf, taskKey, agentKey, pidOf } from './lookUp.ts'
 import * as agents from './agents.ts'
-import { call } from './calls.ts'
+import { callAllocator } from './calls.ts'
 import { rejectIfDown } from './maintenance.ts'
-import { apply } from './registrar.ts'
-import { addRecord } from './subscribe.ts'
+import { writeRegistry } from './registrar.ts'
+import { addFrameworkRecord } from './subscribe.ts'
 import { addExecutor, addTask, forgetUnreachable, removeExecutor } from './tasks.ts'
 import { sendMasterStatus } from './updates.ts'
 
@@ -34,11 +34,11 @@ export function ReregisterSlaveMessage(api: MasterApi, event: Received<'master',
   if (other && other.name !== name)
     return api.send(name, 'ShutdownMessage', { message: 'Agent attempted to reregister with different IP / hostname' })
   const key = other?.key ?? agentKey(api, name, slaveId) ?? agents.spawnAgent(api, name, slaveId)
-  api.step(agentMachine({ key }), { ...event, overlay: overlayOf(api, slaveId) })
+  api.sendEvent(agentMachine({ key }), { ...event, overlay: operatorStateOf(api, slaveId) })
 }
 
 /** The state that an operator set for the agent, which it re-enters on re-registration; null for an active agent. */
-export function overlayOf(api: MasterApi, slaveId: string): 'drained' | 'draining' | 'deactivated' | null {
+export function operatorStateOf(api: MasterApi, slaveId: string): 'drained' | 'draining' | 'deactivated' | null {
   const { draining, deactivated } = api.data
   const drain = draining.get(slaveId)
   if (drain) return drain.state === 'DRAINED' ? 'drained' : 'draining'
@@ -47,11 +47,11 @@ export function overlayOf(api: MasterApi, slaveId: string): 'drained' | 'drainin
 
 export function writeReachable(api: MasterApi, event: Received<'master', 'ReregisterSlaveMessage'>): void {
   const { body } = event
-  const slaveId = agents.slaveIdOf(api)
+  const slaveId = agents.ownSlaveId(api)
   const name = event.from ?? ''
   const agent = { name, info: body.slave }
-  const pass = { body, from: name, overlay: overlayOf(api, slaveId) }
-  apply(api, { kind: 'markReachable', key: agents.keyOf(api), slaveId, agent, pass })
+  const pass = { body, from: name, overlay: operatorStateOf(api, slaveId) }
+  writeRegistry(api, { kind: 'markReachable', key: agents.ownAgentKey(api), slaveId, agent, pass })
 }
 
 /**
@@ -65,19 +65,19 @@ export function readmit(
 ): void {
   const { data } = api
   const { body } = event
-  const slaveId = agents.slaveIdOf(api)
+  const slaveId = agents.ownSlaveId(api)
   const name = event.from ?? ''
   const reason = data.recovered.has(slaveId) ? null : REREGISTERED
   if (reason !== null) tellReturned(api, body, data.unreachable.has(slaveId))
   data.recovered.delete(slaveId)
   data.unreachable.delete(slaveId)
-  const agent = agents.register(api, name, body)
+  const agent = agents.addAgentRecord(api, name, body)
   agent.reregisteredAt = api.now
   const unknown = unknownFrameworksOf(api, body)
   addReportedTasks(api, agent, body, reason)
   forgetUnreachable(api, slaveId)
-  agents.tellAllocator(api, agent)
-  tellDrain(api, agent)
+  agents.addAgentToAllocator(api, agent)
+  sendDrainConfig(api, agent)
   tellReregistered(api, agent, [])
   for (const { id } of body.frameworks) shutDownIfCompleted(api, agent, id)
   tellFrameworksOf(api, agent, body, unknown)
@@ -92,7 +92,8 @@ function unknownFrameworksOf(api: MasterApi, body: Reregister): UnknownFramework
   const unknown = new Map<string, FrameworkRecord>()
   for (const info of body.frameworks) {
     const id = info.id ?? ''
-    if (!data.frameworks.has(id) && !data.completedFrameworks.has(id)) unknown.set(id, addRecord(api, id, info))
+    if (!data.frameworks.has(id) && !data.completedFrameworks.has(id))
+      unknown.set(id, addFrameworkRecord(api, id, info))
   }
   return unknown
 }
@@ -114,7 +115,7 @@ function addReportedTasks(api: MasterApi, agent: AgentRecord, body: Reregister, 
       name: task.name,
       executorId: task.executorId,
       role: roleOf(framework, task.allocationInfo),
-      resources: resourcesIn(task.resources),
+      resources: toResources(task.resources),
       state: task.state,
       reason,
       statusState: task.statusUpdateState,
@@ -134,7 +135,7 @@ function tellReturned(api: MasterApi, { tasks }: Reregister, wasUnreachable: boo
   for (const { taskId, slaveId, executorId, state, frameworkId, statuses } of tasks) {
     const framework = api.data.frameworks.get(frameworkId)
     const message = wasUnreachable ? 'Unreachable agent re-reregistered' : 'Unknown agent reregistered'
-    const fields = { taskId, slaveId, executorId, state, reason: REREGISTERED, message, ...healthIn(statuses) }
+    const fields = { taskId, slaveId, executorId, state, reason: REREGISTERED, message, ...latestHealthField(statuses) }
     if (framework) sendMasterStatus(api, framework, fields)
   }
 }
@@ -151,12 +152,12 @@ function shutDownIfCompleted(api: MasterApi, agent: AgentRecord, frameworkId: st
 type Reconciliations = MessageBodies['SlaveReregisteredMessage']['reconciliations']
 
 function tellReregistered(api: MasterApi, agent: AgentRecord, reconciliations: Reconciliations): void {
-  const body = { slaveId: agent.id, reconciliations, connection: agents.connectionOf(api) }
+  const body = { slaveId: agent.id, reconciliations, connection: agents.pingSettings(api) }
   api.send(agent.name, 'SlaveReregisteredMessage', body)
 }
 
 /** Sends the drain configuration to a draining or drained agent. */
-export function tellDrain(api: MasterApi, agent: AgentRecord): void {
+export function sendDrainConfig(api: MasterApi, agent: AgentRecord): void {
   const drain = api.data.draining.get(agent.id)
   if (!drain) return
   const { maxGraceMs, markGone } = drain
@@ -171,7 +172,7 @@ export function tellDrain(api: MasterApi, agent: AgentRecord): void {
 function tellFrameworksOf(api: MasterApi, agent: AgentRecord, body: Reregister, unknown: UnknownFrameworks): void {
   for (const { id = '' } of body.frameworks) {
     const unknownFramework = unknown.get(id)
-    if (unknownFramework) api.step(frameworkMachine(unknownFramework), { type: 'recover' })
+    if (unknownFramework) api.sendEvent(frameworkMachine(unknownFramework), { type: 'recover' })
     const framework = api.data.frameworks.get(id)
     if (!framework || unknownFramework) continue
     const pid = pidOf(framework)
@@ -185,7 +186,7 @@ function tellFrameworksOf(api: MasterApi, agent: AgentRecord, body: Reregister, 
  */
 export function reconcile(api: MasterApi, event: Received<'master', 'ReregisterSlaveMessage'>): void {
   const { body } = event
-  const agent = agents.recordOf(api)
+  const agent = agents.ownAgent(api)
   agent.reregisteredAt = api.now
   changeInfo(api, agent, body.slave)
   tellReregistered(api, agent, missingTasks(api, agent, body))
@@ -195,10 +196,10 @@ export function reconcile(api: MasterApi, event: Received<'master', 'ReregisterS
 }
 
 /** Sends drain configuration and frameworks. Called after the agent was activated again. */
-export function tellBack(api: MasterApi, event: Received<'master', 'ReregisterSlaveMessage'>): void {
+export function sendDrainAndFrameworks(api: MasterApi, event: Received<'master', 'ReregisterSlaveMessage'>): void {
   const { body } = event
-  const agent = agents.recordOf(api)
-  tellDrain(api, agent)
+  const agent = agents.ownAgent(api)
+  sendDrainConfig(api, agent)
   tellFrameworksOf(api, agent, body, unknownFrameworksOf(api, body))
 }
 
@@ -208,10 +209,10 @@ function changeInfo(api: MasterApi, agent: AgentRecord, info: AgentInfo): void {
   agent.info = info
   agent.attributes = info.attributes
   agent.domain = info.domain
-  agent.total = withReserved(resourcesIn(info.resources), agent.reserved)
-  api.data.touched.add(agent.id)
-  apply(api, { kind: 'updateSlave', slaveId: agent.id, agent: { name: agent.name, info } })
-  call(api, 'updateSlave', { agent: agent.name, slaveInfo: info, total: resourceText(agent.total) })
+  agent.total = withReserved(toResources(info.resources), agent.reserved)
+  api.data.changedAgents.add(agent.id)
+  writeRegistry(api, { kind: 'updateSlave', slaveId: agent.id, agent: { name: agent.name, info } })
+  callAllocator(api, 'updateSlave', { agent: agent.name, slaveInfo: info, total: resourceText(agent.total) })
 }
 
 /** Tasks that the agent does not list. It receives their ids and answers with an update for each, ended or not. */
@@ -245,14 +246,14 @@ function resendKills(api: MasterApi, agent: AgentRecord, { tasks }: Reregister):
 
 /** Links to the agent again. */
 export function reconnect(api: MasterApi): void {
-  const agent = agents.recordOf(api)
+  const agent = agents.ownAgent(api)
   api.link(agent.name)
   api.send(observerOf(agent), 'reconnect', {})
 }
 
 export function activate(api: MasterApi): void {
-  const agent = agents.recordOf(api)
+  const agent = agents.ownAgent(api)
   api.data.deactivated.delete(agent.id)
-  call(api, 'activateSlave', { agent: agent.name })
-  api.data.touched.add(agent.id)
+  callAllocator(api, 'activateSlave', { agent: agent.name })
+  api.data.changedAgents.add(agent.id)
 }

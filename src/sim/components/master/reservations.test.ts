@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import type { VolumeOperation } from '../operations.ts'
-import { resourcesIn } from '../resourceText.ts'
+import { toResources } from '../resourceText.ts'
 import { conversionError } from './reservations.ts'
 
 const RESERVED = 'disk(prod):200;disk(prod)[data:path]:100;disk(dev):300'
 
 function faultOf(type: VolumeOperation['type'], volumes: string, remaining = RESERVED): string | null {
-  const site = { agent: { name: 'a1', reserved: resourcesIn(RESERVED) }, remaining: resourcesIn(remaining) }
+  const site = { agent: { name: 'a1', reserved: toResources(RESERVED) }, remaining: toResources(remaining) }
   return conversionError(site as unknown as Parameters<typeof conversionError>[0], { type, volumes })
 }
 

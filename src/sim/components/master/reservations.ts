@@ -3,30 +3,38 @@
  * _accept; http.cpp, reserveResources; validation.cpp, operation::validate.
  */
 import { addResources, containsResources, type Resources, subtractResources } from '#model/resources.ts'
-import { bothSides, checkpointedAfter, type Conversion, type Reservation, type VolumeOperation } from '../operations.ts'
-import { resourceText, resourcesIn } from '../resourceText.ts'
+import {
+  beforeAndAfter,
+  checkpointedAfter,
+  type Conversion,
+  type Reservation,
+  type VolumeOperation,
+} from '../operations.ts'
+import { resourceText, toResources } from '../resourceText.ts'
 import type { AgentRecord, MasterApi } from './data.ts'
 import type { Received } from '../../kernel/handlers.ts'
-import { call } from './calls.ts'
+import { callAllocator } from './calls.ts'
 import { roleError } from './roleNames.ts'
-import type { LaunchGround } from './validate.ts'
+import type { AcceptContext } from './validate.ts'
 
 /**
  * Returns the reason why a framework's operation is invalid, or null. An invalid operation is ignored without an error.
  */
-export function conversionError(target: LaunchGround, operation: Conversion): string | null {
+export function conversionError(target: AcceptContext, operation: Conversion): string | null {
   return 'volumes' in operation ? volumeError(target, operation) : reservationError(target, operation)
 }
 
 /** Source: validation.cpp, resource::validatePersistentVolume, operation::validate. */
-function volumeError({ agent, remaining }: LaunchGround, operation: VolumeOperation): string | null {
-  const volumes = resourcesIn(operation.volumes)
+function volumeError({ agent, remaining }: AcceptContext, operation: VolumeOperation): string | null {
+  const volumes = toResources(operation.volumes)
   if (volumes.length === 0) return 'No volumes are named'
   if (volumes.some(({ volume }) => volume === undefined)) return 'A volume must be a disk with a persistence id'
   if (volumes.some(({ role }) => role === '*')) return 'Persistent volumes cannot be created from unreserved resources'
   if (operation.type === 'CREATE' && !areUnique([...agent.reserved, ...volumes]))
     return 'A persistence id is not unique'
-  return containsResources(remaining, bothSides(operation).from) ? null : 'The offer does not contain the resources'
+  return containsResources(remaining, beforeAndAfter(operation).from)
+    ? null
+    : 'The offer does not contain the resources'
 }
 
 /**
@@ -45,7 +53,7 @@ function persistenceId(volume: string): string {
   return volume.slice(0, volume.indexOf(':'))
 }
 
-function reservationError({ framework, agent, role, remaining }: LaunchGround, operation: Reservation): string | null {
+function reservationError({ framework, agent, role, remaining }: AcceptContext, operation: Reservation): string | null {
   if (operation.role === '*') return "A reservation must not be for role '*'"
   const error = roleError(operation.role)
   if (error !== null) return error
@@ -53,17 +61,20 @@ function reservationError({ framework, agent, role, remaining }: LaunchGround, o
     return `The resources are allocated to role '${role}', not to '${operation.role}'`
   if (operation.type === 'RESERVE' && !framework.info.roles.includes(role))
     return `The framework is not subscribed to role '${role}'`
-  const { from } = bothSides(operation)
+  const { from } = beforeAndAfter(operation)
   if (!containsResources(remaining, from)) return 'The offer does not contain the resources'
-  return staticError(agent, operation)
+  return staticReservationError(agent, operation)
 }
 
 /**
  * Static reservations of an agent, which it was started with, cannot be changed. Source: validation.cpp,
  * operation::validate.
  */
-export function staticError(agent: Pick<AgentRecord, 'name' | 'reserved'>, operation: Reservation): string | null {
-  if (operation.type === 'RESERVE' || containsResources(agent.reserved, bothSides(operation).from)) return null
+export function staticReservationError(
+  agent: Pick<AgentRecord, 'name' | 'reserved'>,
+  operation: Reservation,
+): string | null {
+  if (operation.type === 'RESERVE' || containsResources(agent.reserved, beforeAndAfter(operation).from)) return null
   return `${agent.name} was started with this reservation: it is static`
 }
 
@@ -71,10 +82,10 @@ export function staticError(agent: Pick<AgentRecord, 'name' | 'reserved'>, opera
  * Applies an operation at once, so that a later LAUNCH in the same ACCEPT can use the result. Returns the offer's
  * remaining resources.
  */
-export function convert(api: MasterApi, target: LaunchGround, operation: Conversion): Resources {
-  const { from, to } = bothSides(operation)
+export function convert(api: MasterApi, target: AcceptContext, operation: Conversion): Resources {
+  const { from, to } = beforeAndAfter(operation)
   applyOnAgent(api, target.agent, operation, target.framework.id)
-  call(api, 'updateAllocation', {
+  callAllocator(api, 'updateAllocation', {
     frameworkId: target.framework.id,
     agent: target.agent.name,
     role: target.role,
@@ -86,10 +97,10 @@ export function convert(api: MasterApi, target: LaunchGround, operation: Convers
 
 /** Changes the agent's total and reservations, and sends the operation to the agent, which stores it. */
 export function applyOnAgent(api: MasterApi, agent: AgentRecord, operation: Conversion, frameworkId?: string): void {
-  const sides = bothSides(operation)
+  const sides = beforeAndAfter(operation)
   agent.total = addResources(subtractResources(agent.total, sides.from), sides.to)
   agent.reserved = checkpointedAfter(agent.reserved, sides)
-  api.data.touched.add(agent.id)
+  api.data.changedAgents.add(agent.id)
   const by = frameworkId === undefined ? {} : { frameworkId }
   const operationUuid = api.uuid()
   agent.operations.add(operationUuid)

@@ -7,15 +7,15 @@ import { sameJson } from '#base/json.ts'
 import { NANOS_PER_MS, EPOCH_MS } from '#base/units.ts'
 import type { MessageBodies } from '#model/messages/bodies.ts'
 import type { FrameworkInfo } from '#model/messages/objects.ts'
-import { healthIn } from '../seenStatuses.ts'
+import { latestHealthField } from '../seenStatuses.ts'
 import type { FrameworkRecord, MasterApi } from './data.ts'
 import { isAgentConnected, isPartitionAware } from './lookUp.ts'
-import { call } from './calls.ts'
-import { tellAllocator, updateOnAgents } from './frameworks.ts'
+import { callAllocator } from './calls.ts'
+import { updateInAllocator, updateOnAgents } from './frameworks.ts'
 import { infoError, principalError, offerSettingsError } from './subscribe.ts'
-import { tellError } from './tell.ts'
+import { sendFrameworkError } from './frameworkMessages.ts'
 import { type MasterStatus, sendMasterStatus } from './updates.ts'
-import { noteCause } from '../causes.ts'
+import { recordCause } from '../causes.ts'
 
 /** Whether the framework is subscribed to all the roles. If not, the whole call is ignored. */
 function hasAllRoles(framework: FrameworkRecord, roles: readonly string[]): boolean {
@@ -26,14 +26,14 @@ export function REVIVE(api: MasterApi, framework: FrameworkRecord, { roles }: Me
   if (!hasAllRoles(framework, roles)) return
   const affectedRoles = roles.length > 0 ? roles : framework.info.roles
   framework.suppressed = framework.suppressed.filter((role) => !affectedRoles.includes(role))
-  call(api, 'reviveOffers', { frameworkId: framework.id, roles })
+  callAllocator(api, 'reviveOffers', { frameworkId: framework.id, roles })
 }
 
 export function SUPPRESS(api: MasterApi, framework: FrameworkRecord, { roles }: MessageBodies['SUPPRESS']): void {
   if (!hasAllRoles(framework, roles)) return
   const affectedRoles = roles.length > 0 ? roles : framework.info.roles
   framework.suppressed = [...new Set([...framework.suppressed, ...affectedRoles])]
-  call(api, 'suppressOffers', { frameworkId: framework.id, roles })
+  callAllocator(api, 'suppressOffers', { frameworkId: framework.id, roles })
 }
 
 /** Kills a task. The kill is stored until the agent confirms it. An unknown task is answered by reconciliation. */
@@ -45,7 +45,7 @@ export function KILL(api: MasterApi, framework: FrameworkRecord, message: Messag
   const agent = api.data.agents.get(task.slaveId)
   if (!agent) return
   getOrAdd(agent.killed, framework.id, () => new Set()).add(taskId)
-  noteCause(api, { note: 'killReceived', framework: framework.name, task: taskId })
+  recordCause(api, { note: 'killReceived', framework: framework.name, task: taskId })
   if (!isAgentConnected(api, agent)) return
   const body = { frameworkId: framework.id, taskId }
   api.send(agent.name, 'KillTaskMessage', killPolicy ? { ...body, killPolicy } : body)
@@ -57,7 +57,7 @@ export function SHUTDOWN(api: MasterApi, framework: FrameworkRecord, body: Messa
   if (!agent) return
   for (const task of agent.tasks.values())
     if (task.frameworkId === framework.id && (task.executorId ?? task.taskId) === executorId)
-      noteCause(api, { note: 'killReceived', framework: framework.name, task: task.taskId })
+      recordCause(api, { note: 'killReceived', framework: framework.name, task: task.taskId })
   api.send(agent.name, 'ShutdownExecutorMessage', { executorId, frameworkId: framework.id })
 }
 
@@ -70,7 +70,7 @@ export function MESSAGE(api: MasterApi, framework: FrameworkRecord, message: Mes
 }
 
 export function REQUEST(api: MasterApi, framework: FrameworkRecord, { requests }: MessageBodies['REQUEST']): void {
-  call(api, 'requestResources', { frameworkId: framework.id, requests })
+  callAllocator(api, 'requestResources', { frameworkId: framework.id, requests })
 }
 
 export function RECONCILE(api: MasterApi, framework: FrameworkRecord, { tasks }: MessageBodies['RECONCILE']): void {
@@ -88,7 +88,7 @@ function reconcileAll(api: MasterApi, framework: FrameworkRecord): void {
       slaveId: task.slaveId,
       executorId: task.executorId,
       state: task.statusState ?? task.state,
-      ...healthIn(task.statuses),
+      ...latestHealthField(task.statuses),
       reason: REASON,
       message: 'Reconciliation: Latest task state',
     })
@@ -117,7 +117,7 @@ function reconciledStatus(
   if (task) {
     const { statusState, state, executorId, statuses } = task
     const message = 'Reconciliation: Latest task state'
-    return { state: statusState ?? state, slaveId: task.slaveId, executorId, message, ...healthIn(statuses) }
+    return { state: statusState ?? state, slaveId: task.slaveId, executorId, message, ...latestHealthField(statuses) }
   }
   if (slaveId === undefined ? recovered.size > 0 : recovered.has(slaveId)) return null
   if (slaveId !== undefined && agents.has(slaveId))
@@ -146,12 +146,12 @@ export function UPDATE_FRAMEWORK(api: MasterApi, framework: FrameworkRecord, bod
   if (error !== null)
     return framework.v1
       ? api.send(framework.pid, '400', { message: error })
-      : tellError(api, framework.pid, false, error)
+      : sendFrameworkError(api, framework.pid, false, error)
   const changed = !sameJson({ ...requested, id: framework.id }, framework.info)
   framework.info = { ...requested, id: framework.id }
   framework.suppressed = suppressedRoles
   framework.constraints = offerConstraints
-  tellAllocator(api, framework)
+  updateInAllocator(api, framework)
   if (changed) updateOnAgents(api, framework)
   if (framework.v1) api.send(framework.pid, '200', {})
 }

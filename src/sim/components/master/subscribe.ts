@@ -8,9 +8,9 @@ import type { OfferConstraints } from '#model/offerConstraints.ts'
 import { compilePattern } from '#model/pattern.ts'
 import type { Received } from '../../kernel/handlers.ts'
 import { FrameworkRecord, type MasterApi } from './data.ts'
-import { frameworkMachine, freeKey, isConnected, lastPart } from './lookUp.ts'
+import { frameworkMachine, unusedMachineKey, isConnected, idSuffix } from './lookUp.ts'
 import { roleError } from './roleNames.ts'
-import { tellError, tellRegistered } from './tell.ts'
+import { sendFrameworkError, sendRegistered } from './frameworkMessages.ts'
 import { idError } from './validate.ts'
 
 /** Largest int64 in nanoseconds, in seconds. */
@@ -25,7 +25,7 @@ export function SUBSCRIBE(api: MasterApi, event: Subscribe): void {
   const error = subscribeError(api, body)
   // The error is found after parsing, so the stream is opened, gets the error and is closed.
   if (error !== null && v1) api.send(from, '200', {})
-  if (error !== null) return tellError(api, from, v1, error)
+  if (error !== null) return sendFrameworkError(api, from, v1, error)
   const id = body.frameworkInfo.id ?? ''
   if (id === '') return subscribeNew(api, event, v1)
   // The new properties of a known framework are applied only if the subscription is accepted.
@@ -38,8 +38,8 @@ export function SUBSCRIBE(api: MasterApi, event: Subscribe): void {
  * recoverFramework.
  */
 function recover(api: MasterApi, id: string, info: FrameworkInfo): FrameworkRecord {
-  const framework = addRecord(api, id, info)
-  api.step(frameworkMachine(framework), { type: 'recover' })
+  const framework = addFrameworkRecord(api, id, info)
+  api.sendEvent(frameworkMachine(framework), { type: 'recover' })
   return framework
 }
 
@@ -50,20 +50,20 @@ function withImmutableFields(before: FrameworkInfo, requested: FrameworkInfo): F
 
 /** Subscribes a framework without an id: a new one, or one that repeats SUBSCRIBE because the answer was lost. */
 function subscribeNew(api: MasterApi, event: Subscribe, v1: boolean): void {
-  const registered = api.data.frameworks.get(api.data.frameworkAt.get(event.from ?? '') ?? '')
-  if (registered && !v1 && isConnected(api, registered)) return tellRegistered(api, registered, false)
+  const registered = api.data.frameworks.get(api.data.frameworkIdsByPid.get(event.from ?? '') ?? '')
+  if (registered && !v1 && isConnected(api, registered)) return sendRegistered(api, registered, false)
   const n = api.data.nextFramework
   api.data.nextFramework += 1
   const id = `${api.data.info.id}-${String(n).padStart(4, '0')}`
-  step(api, addRecord(api, id, event.body.frameworkInfo), event, event.body.frameworkInfo, v1)
+  step(api, addFrameworkRecord(api, id, event.body.frameworkInfo), event, event.body.frameworkInfo, v1)
 }
 
 /** Creates the record of an unknown framework, and its machine in the state `absent`. */
-export function addRecord(api: MasterApi, id: string, info: FrameworkInfo): FrameworkRecord {
+export function addFrameworkRecord(api: MasterApi, id: string, info: FrameworkInfo): FrameworkRecord {
   const { data } = api
   const machineId = `master/framework:${info.name}`
-  if (api.stateOf(machineId) === 'completed') api.remove(machineId)
-  const key = freeKey(api, 'framework', info.name, lastPart(id))
+  if (api.stateOf(machineId) === 'completed') api.removeMachine(machineId)
+  const key = unusedMachineKey(api, 'framework', info.name, idSuffix(id))
   const framework = new FrameworkRecord(key, id, info, api.now)
   data.frameworks.set(id, framework)
   api.spawn('master/framework', frameworkMachine(framework), id)
@@ -71,7 +71,7 @@ export function addRecord(api: MasterApi, id: string, info: FrameworkInfo): Fram
 }
 
 function step(api: MasterApi, framework: FrameworkRecord, event: Subscribe, info: FrameworkInfo, v1: boolean): void {
-  api.step(frameworkMachine(framework), {
+  api.sendEvent(frameworkMachine(framework), {
     ...event,
     body: { ...event.body, frameworkInfo: { ...info, id: framework.id } },
     v1,

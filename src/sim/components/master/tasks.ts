@@ -8,15 +8,15 @@ import type { ExecutorInfo, SeenStatus } from '#model/messages/objects.ts'
 import type { Resources } from '#model/resources.ts'
 import { isTerminal } from '#model/taskState.ts'
 import type { SimEvent } from '../../kernel/definition.ts'
-import { resourceText, resourcesIn } from '../resourceText.ts'
-import { withWholeStatus } from '../seenStatuses.ts'
+import { resourceText, toResources } from '../resourceText.ts'
+import { appendFullStatus } from '../seenStatuses.ts'
 import type { AgentRecord, FrameworkRecord, MasterApi, TaskRecord } from './data.ts'
-import { agentMachine, freeKey, taskKey, taskMachine } from './lookUp.ts'
-import { call } from './calls.ts'
-import { occupy, vacate, writeTask } from './holdings.ts'
+import { agentMachine, unusedMachineKey, taskKey, taskMachine } from './lookUp.ts'
+import { callAllocator } from './calls.ts'
+import { addUsedResources, removeUsedResources, recordTaskChange } from './usage.ts'
 import type { TaskInput } from './machines/task.ts'
-import { secondsNow } from './tell.ts'
-import { noteCause } from '../causes.ts'
+import { secondsNow } from './frameworkMessages.ts'
+import { recordCause } from '../causes.ts'
 
 export interface NewTask {
   readonly taskId: string
@@ -37,7 +37,7 @@ export function addTask(api: MasterApi, framework: FrameworkRecord, agent: Agent
   const lost = framework.unreachable.get(newTask.taskId)
   framework.unreachable.delete(newTask.taskId)
   const reused = lost && lost.slaveId === agent.id ? lost : undefined
-  if (lost && !reused) api.remove(taskMachine(lost))
+  if (lost && !reused) api.removeMachine(taskMachine(lost))
   const task = reused ?? newRecord(api, framework, agent, newTask)
   framework.tasks.set(task.taskId, task)
   agent.tasks.set(taskKey(framework.id, task.taskId), task)
@@ -47,14 +47,14 @@ export function addTask(api: MasterApi, framework: FrameworkRecord, agent: Agent
   task.statusUuid = newTask.statusUuid
   task.statuses = newTask.statuses ?? []
   if (!reused) api.spawn('master/task', taskMachine(task), { frameworkId: framework.id, taskId: task.taskId })
-  api.step(taskMachine(task), { type: newTask.state })
-  writeTask(api, task, !isTerminal(newTask.state))
+  api.sendEvent(taskMachine(task), { type: newTask.state })
+  recordTaskChange(api, task, !isTerminal(newTask.state))
 }
 
 function newRecord(api: MasterApi, framework: FrameworkRecord, agent: AgentRecord, newTask: NewTask): TaskRecord {
   const { taskId, name, executorId, role, resources } = newTask
   return {
-    key: freeKey(api, 'task', taskId, framework.key),
+    key: unusedMachineKey(api, 'task', taskId, framework.key),
     taskId,
     name,
     frameworkId: framework.id,
@@ -62,7 +62,7 @@ function newRecord(api: MasterApi, framework: FrameworkRecord, agent: AgentRecor
     executorId,
     role,
     resources,
-    held: false,
+    holdsResources: false,
     state: newTask.state,
     reason: null,
     recorded: '',
@@ -74,14 +74,14 @@ function newRecord(api: MasterApi, framework: FrameworkRecord, agent: AgentRecor
 
 /** Changes the state of a task's record. A terminal state does not change. */
 export function changeTask(api: MasterApi, task: TaskRecord, state: string, reason: string | null): void {
-  if (isTerminal(task.state) || !api.step(taskMachine(task), { type: state })) return
+  if (isTerminal(task.state) || !api.sendEvent(taskMachine(task), { type: state })) return
   setState(api, task, state, reason)
 }
 
 function setState(api: MasterApi, task: TaskRecord, state: string, reason: string | null): void {
   task.state = state
   task.reason = reason
-  writeTask(api, task, !isTerminal(state))
+  recordTaskChange(api, task, !isTerminal(state))
 }
 
 /**
@@ -89,19 +89,24 @@ function setState(api: MasterApi, task: TaskRecord, state: string, reason: strin
  * it.
  */
 export function closeTask(api: MasterApi, task: TaskRecord): void {
-  api.step(taskMachine(task), { type: 'acknowledged' })
+  api.sendEvent(taskMachine(task), { type: 'acknowledged' })
 }
 
 /** Adds a status created by the master to the task's statuses, even if the task has ended. Source: updateTask. */
 function appendMasterStatus(api: MasterApi, task: TaskRecord, state: string, reason: string): void {
-  task.statuses = withWholeStatus(task.statuses, { state, timestamp: secondsNow(api), source: 'SOURCE_MASTER', reason })
+  task.statuses = appendFullStatus(task.statuses, {
+    state,
+    timestamp: secondsNow(api),
+    source: 'SOURCE_MASTER',
+    reason,
+  })
 }
 
 /** Ends a task by decision of the master, regardless of the agent. The allocator is notified unless `silent`. */
 export function endTask(api: MasterApi, task: TaskRecord, state: string, reason: string, silent: boolean): void {
   appendMasterStatus(api, task, state, reason)
   if (!isTerminal(task.state)) {
-    api.step(taskMachine(task), { type: state, silent })
+    api.sendEvent(taskMachine(task), { type: state, silent })
     setState(api, task, state, reason)
   }
   closeTask(api, task)
@@ -116,8 +121,8 @@ export function markTaskUnreachable(api: MasterApi, task: TaskRecord, state: str
     task.reason = reason
   }
   const isUnreachable = isLive && state === 'TASK_UNREACHABLE'
-  api.step(taskMachine(task), { type: isUnreachable ? 'unreachable' : 'lostWithAgent', silent: true })
-  writeTask(api, task, false)
+  api.sendEvent(taskMachine(task), { type: isUnreachable ? 'unreachable' : 'lostWithAgent', silent: true })
+  recordTaskChange(api, task, false)
 }
 
 export function frameworkOf(api: MasterApi, { frameworkId }: TaskInput): FrameworkRecord {
@@ -135,8 +140,8 @@ function ownRecords(api: MasterApi): { framework: FrameworkRecord; task: TaskRec
 function hold(api: MasterApi): void {
   const { task } = ownRecords(api)
   const agent = api.data.agents.get(task.slaveId)
-  task.held = true
-  if (agent) occupy(api, agent, task.frameworkId, task.resources)
+  task.holdsResources = true
+  if (agent) addUsedResources(api, agent, task.frameworkId, task.resources)
 }
 
 /**
@@ -146,16 +151,16 @@ function hold(api: MasterApi): void {
 function release(api: MasterApi, event: SimEvent): void {
   const { task } = ownRecords(api)
   const agent = api.data.agents.get(task.slaveId)
-  task.held = false
+  task.holdsResources = false
   if (!agent) return
-  vacate(api, agent, task.frameworkId, task.resources)
+  removeUsedResources(api, agent, task.frameworkId, task.resources)
   if (event['silent'] !== true) recover(api, agent, task.frameworkId, task.role, task.resources)
 }
 
 function recover(api: MasterApi, agent: AgentRecord, frameworkId: string, role: string, resources: Resources): void {
   if (resources.length === 0) return
   const text = resourceText(resources)
-  call(api, 'recoverResources', { frameworkId, agent: agent.name, role, resources: text, isAllocated: true })
+  callAllocator(api, 'recoverResources', { frameworkId, agent: agent.name, role, resources: text, isAllocated: true })
 }
 
 function complete(api: MasterApi): void {
@@ -167,7 +172,7 @@ function complete(api: MasterApi): void {
   framework.completed.set(task.taskId, task)
   dropOldest(framework.completed, maxCompletedTasksPerFramework)
   leaveAgent(api, task)
-  api.remove(taskMachine(task))
+  api.removeMachine(taskMachine(task))
 }
 
 function keepUnreachable(api: MasterApi): void {
@@ -176,7 +181,7 @@ function keepUnreachable(api: MasterApi): void {
   leaveAgent(api, task)
   framework.unreachable.set(task.taskId, task)
   const dropped = dropOldest(framework.unreachable, api.scenario.master.maxUnreachableTasksPerFramework)
-  if (dropped) api.remove(taskMachine(dropped))
+  if (dropped) api.removeMachine(taskMachine(dropped))
 }
 
 /** Removes and returns the oldest entry if there are more than `maxSize`. */
@@ -207,7 +212,7 @@ function leaveAgent(api: MasterApi, task: TaskRecord): void {
 export function checkDrained(api: MasterApi, agent: AgentRecord): void {
   const drain = api.data.draining.get(agent.id)
   if (drain?.state !== 'DRAINING' || agent.tasks.size > 0 || agent.operations.size > 0) return
-  api.step(agentMachine(agent), { type: 'drained', markGone: drain.markGone })
+  api.sendEvent(agentMachine(agent), { type: 'drained', markGone: drain.markGone })
 }
 
 export function addExecutor(
@@ -217,9 +222,9 @@ export function addExecutor(
   info: ExecutorInfo,
   role: string,
 ): void {
-  const resources = resourcesIn(info.resources)
+  const resources = toResources(info.resources)
   getOrAdd(agent.executors, framework.id, () => new Map()).set(info.executorId, { info, role, resources })
-  if (resources.length > 0) occupy(api, agent, framework.id, resources)
+  if (resources.length > 0) addUsedResources(api, agent, framework.id, resources)
 }
 
 /** Removes an executor and releases its own resources. */
@@ -235,7 +240,7 @@ export function removeExecutor(
   if (!known || !executor) return
   known.delete(executorId)
   if (known.size === 0) agent.executors.delete(frameworkId)
-  vacate(api, agent, frameworkId, executor.resources)
+  removeUsedResources(api, agent, frameworkId, executor.resources)
   if (!silent) recover(api, agent, frameworkId, executor.role, executor.resources)
 }
 
@@ -249,7 +254,7 @@ export function removeTasksOf(api: MasterApi, framework: FrameworkRecord): void 
     appendMasterStatus(api, task, 'TASK_KILLED', 'REASON_FRAMEWORK_REMOVED')
     if (!isTerminal(task.state)) setState(api, task, 'TASK_KILLED', 'REASON_FRAMEWORK_REMOVED')
     framework.completed.set(task.taskId, task)
-    api.remove(taskMachine(task))
+    api.removeMachine(taskMachine(task))
   }
   framework.unreachable.clear()
 }
@@ -262,9 +267,9 @@ export function forgetUnreachable(api: MasterApi, slaveId: string): void {
   for (const framework of api.data.frameworks.values())
     for (const task of framework.unreachable.values())
       if (task.slaveId === slaveId) {
-        noteCause(api, { note: 'dropped', framework: framework.name, task: task.taskId })
+        recordCause(api, { note: 'dropped', framework: framework.name, task: task.taskId })
         framework.unreachable.delete(task.taskId)
-        api.remove(taskMachine(task))
+        api.removeMachine(taskMachine(task))
       }
 }
 

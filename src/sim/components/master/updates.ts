@@ -9,9 +9,9 @@ import type { Received } from '../../kernel/handlers.ts'
 import type { FrameworkRecord, MasterApi, TaskRecord } from './data.ts'
 import { isAgentConnected, isConnected, taskKey } from './lookUp.ts'
 import { changeTask, checkDrained, closeTask, removeExecutor, endTask, frameworkOf } from './tasks.ts'
-import { withWholeStatus } from '../seenStatuses.ts'
-import { secondsNow, tellExecutorLost, tellUpdate } from './tell.ts'
-import { noteCause } from '../causes.ts'
+import { appendFullStatus } from '../seenStatuses.ts'
+import { secondsNow, sendExecutorLost, forwardUpdate } from './frameworkMessages.ts'
+import { recordCause } from '../causes.ts'
 
 /** Forwards the update first, then changes the task's record. Reports of removed and unknown agents are ignored. */
 export function StatusUpdateMessage(api: MasterApi, event: Received<'master', 'StatusUpdateMessage'>): void {
@@ -23,14 +23,14 @@ export function StatusUpdateMessage(api: MasterApi, event: Received<'master', 'S
   const task = agent.tasks.get(taskKey(framework.id, status.taskId))
   if (isConnected(api, framework)) {
     if (task) noteForwarded(task, update)
-    tellUpdate(api, framework, update, agent.name)
+    forwardUpdate(api, framework, update, agent.name)
   }
   if (!task) return
-  task.statuses = withWholeStatus(task.statuses, status)
+  task.statuses = appendFullStatus(task.statuses, status)
   changeTask(api, task, update.latestState ?? status.state, status.reason ?? null)
   if (status.healthy === undefined || isTerminal(task.state)) return
   const result = status.healthy ? 'passed' : 'failed'
-  noteCause(api, { note: 'check', framework: framework.name, task: task.taskId, by: 'executor', result })
+  recordCause(api, { note: 'check', framework: framework.name, task: task.taskId, by: 'executor', result })
 }
 
 /**
@@ -72,21 +72,21 @@ export function sendMasterStatus(api: MasterApi, framework: FrameworkRecord, fie
     ...(healthy === undefined ? {} : { healthy }),
     ...(unreachableTime === undefined ? {} : { unreachableTime }),
   }
-  tellUpdate(api, framework, { frameworkId: framework.id, ...ids, status, timestamp }, '')
+  forwardUpdate(api, framework, { frameworkId: framework.id, ...ids, status, timestamp }, '')
 }
 
 type Outcome = Omit<MasterStatus, 'taskId'>
 
 /** Sends an update of a recorded task to its framework. */
-export function tellOfTask(api: MasterApi, task: TaskRecord, outcome: Outcome): void {
+export function sendTaskStatus(api: MasterApi, task: TaskRecord, outcome: Outcome): void {
   const { taskId, slaveId, executorId } = task
   sendMasterStatus(api, frameworkOf(api, task), { taskId, slaveId, executorId, ...outcome })
 }
 
 /** Ends a task by decision of the master and reports that. The allocator is notified unless `silent`. */
-export function endAndTell(api: MasterApi, task: TaskRecord, outcome: Outcome, silent: boolean): void {
+export function endTaskAndNotify(api: MasterApi, task: TaskRecord, outcome: Outcome, silent: boolean): void {
   endTask(api, task, outcome.state, outcome.reason, silent)
-  tellOfTask(api, task, outcome)
+  sendTaskStatus(api, task, outcome)
 }
 
 /**
@@ -114,7 +114,7 @@ export function ExitedExecutorMessage(api: MasterApi, event: Received<'master', 
   if (!agent?.executors.get(body.frameworkId)?.has(body.executorId)) return
   removeExecutor(api, agent, body.frameworkId, body.executorId, false)
   const framework = api.data.frameworks.get(body.frameworkId)
-  if (framework && isConnected(api, framework)) tellExecutorLost(api, framework, body)
+  if (framework && isConnected(api, framework)) sendExecutorLost(api, framework, body)
 }
 
 export function ExecutorToFrameworkMessage(

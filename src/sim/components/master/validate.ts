@@ -13,11 +13,11 @@ import {
   toMilli,
 } from '#model/resources.ts'
 import { allocatedText } from '../allocatedText.ts'
-import { resourcesIn, sumOf } from '../resourceText.ts'
+import { toResources, sumResources } from '../resourceText.ts'
 import type { AgentRecord, FrameworkRecord } from './data.ts'
 
 /** What the operations of an ACCEPT are validated against. */
-export interface LaunchGround {
+export interface AcceptContext {
   readonly framework: FrameworkRecord
   readonly agent: AgentRecord
   /** Role to which the offers are allocated. */
@@ -41,7 +41,7 @@ export function idError(id: string): string | null {
 }
 
 /** Returns the error in a task of a LAUNCH, or null. */
-export function taskError(target: LaunchGround, task: TaskInfo): string | null {
+export function taskError(target: AcceptContext, task: TaskInfo): string | null {
   const { executor } = task
   return (
     commonError(target, task) ??
@@ -51,7 +51,7 @@ export function taskError(target: LaunchGround, task: TaskInfo): string | null {
   )
 }
 
-function commonError({ framework, agent }: LaunchGround, task: TaskInfo): string | null {
+function commonError({ framework, agent }: AcceptContext, task: TaskInfo): string | null {
   const { taskId, slaveId, healthCheck, container } = task
   const badId = idError(taskId)
   if (badId !== null) return badId
@@ -62,7 +62,7 @@ function commonError({ framework, agent }: LaunchGround, task: TaskInfo): string
   if ((task.maxCompletionTime ?? 0) < 0) return "Task's `max_completion_time` must be non-negative"
   return (
     prefixed('Task uses invalid health check: ', healthCheck && healthError(healthCheck)) ??
-    resourcesError(resourcesIn(task.resources)) ??
+    resourcesError(toResources(task.resources)) ??
     prefixed("Task's `ContainerInfo` is invalid: ", container && containerError(container))
   )
 }
@@ -107,7 +107,7 @@ function kindError(task: TaskInfo): string | null {
 }
 
 /** Returns the error in the executor of a task, or null. */
-function customExecutorError(target: LaunchGround, executor: ExecutorInfo): string | null {
+function customExecutorError(target: AcceptContext, executor: ExecutorInfo): string | null {
   const error = executorError(target, executor)
   if (error !== null) return error
   if (executor.type === 'DEFAULT') return "'ExecutorInfo.type' must be 'CUSTOM'"
@@ -115,7 +115,7 @@ function customExecutorError(target: LaunchGround, executor: ExecutorInfo): stri
 }
 
 /** Source: validation.cpp, executor::internal::validate. */
-function executorError({ framework, agent }: LaunchGround, executor: ExecutorInfo): string | null {
+function executorError({ framework, agent }: AcceptContext, executor: ExecutorInfo): string | null {
   const { executorId, frameworkId = framework.id, shutdownGracePeriod = 0 } = executor
   const error = typeError(executor) ?? idError(executorId)
   if (error !== null) return error
@@ -140,17 +140,17 @@ function sameExecutor(a: ExecutorInfo, b: ExecutorInfo): boolean {
 }
 
 /** Resources of a new executor; none if it runs on the agent already. */
-export function executorNeeds({ framework, agent }: LaunchGround, executor: ExecutorInfo | undefined): Resources {
+export function executorNeeds({ framework, agent }: AcceptContext, executor: ExecutorInfo | undefined): Resources {
   if (!executor || agent.executors.get(framework.id)?.has(executor.executorId)) return NO_RESOURCES
-  return resourcesIn(executor.resources)
+  return toResources(executor.resources)
 }
 
-function capacityError(target: LaunchGround, task: TaskInfo): string | null {
-  const needs = addResources(resourcesIn(task.resources), executorNeeds(target, task.executor))
+function capacityError(target: AcceptContext, task: TaskInfo): string | null {
+  const needs = addResources(toResources(task.resources), executorNeeds(target, task.executor))
   return shortageError(target, needs, 'task and its executor is')
 }
 
-function shortageError({ agent, role, remaining }: LaunchGround, needs: Resources, whose: string): string | null {
+function shortageError({ agent, role, remaining }: AcceptContext, needs: Resources, whose: string): string | null {
   const text = (resources: Resources): string => allocatedText(resources, role, agent.reserved)
   return containsResources(remaining, needs)
     ? null
@@ -158,7 +158,7 @@ function shortageError({ agent, role, remaining }: LaunchGround, needs: Resource
 }
 
 /** Returns the error in a task group, or null. An error refuses the whole group. */
-export function groupError(target: LaunchGround, executor: ExecutorInfo, tasks: readonly TaskInfo[]): string | null {
+export function groupError(target: AcceptContext, executor: ExecutorInfo, tasks: readonly TaskInfo[]): string | null {
   const ids = new Set<string>()
   for (const task of tasks) {
     if (ids.has(task.taskId)) return `Task has duplicate ID: ${task.taskId}`
@@ -167,13 +167,13 @@ export function groupError(target: LaunchGround, executor: ExecutorInfo, tasks: 
     const error = commonError(target, task) ?? docker
     if (error !== null) return `Task '${task.taskId}' is invalid: ${error}`
   }
-  const needs = sumOf([...tasks.map((task) => resourcesIn(task.resources)), executorNeeds(target, executor)])
+  const needs = sumResources([...tasks.map((task) => toResources(task.resources)), executorNeeds(target, executor)])
   return groupExecutorError(target, executor, tasks) ?? shortageError(target, needs, 'task group and its executor are')
 }
 
-function groupExecutorError(target: LaunchGround, executor: ExecutorInfo, tasks: readonly TaskInfo[]): string | null {
+function groupExecutorError(target: AcceptContext, executor: ExecutorInfo, tasks: readonly TaskInfo[]): string | null {
   const { executorId } = executor
-  const resources = resourcesIn(executor.resources)
+  const resources = toResources(executor.resources)
   const other = tasks.find((task) => task.executor && !sameExecutor(task.executor, executor))
   return (
     executorError(target, executor) ??

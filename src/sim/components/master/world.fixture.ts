@@ -13,7 +13,7 @@ import type { TraceRecord } from '#model/trace/records.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import type { ActionDefinition, Api, ClusterDefinition, Definition, SimEvent } from '../../kernel/definition.ts'
 import { Run } from '../../kernel/run.ts'
-import { chartWith, defineComponent } from '../define.ts'
+import { setupMachine, defineComponent } from '../define.ts'
 import { MASTER_ACTIONS } from './actions.ts'
 import { MASTER_DEFINITIONS, masterProcess } from './master.ts'
 import { MASTER_INVARIANTS } from './invariants.ts'
@@ -26,7 +26,7 @@ export interface Heard {
   readonly messages: { readonly name: string; readonly body: unknown }[]
 }
 
-const peerMachine = chartWith<Record<'say' | 'hear' | 'answerPing', unknown>>().createMachine({
+const peerMachine = setupMachine<Record<'say' | 'hear' | 'answerPing', unknown>>().createMachine({
   id: 'peer',
   context: {},
   on: {
@@ -132,9 +132,12 @@ type PeerAction = Readonly<Record<'who' | 'name' | 'says' | 'process', string>> 
 
 /** Actions that make the peers follow the plan. */
 const PEER_ACTIONS: Readonly<Record<string, ActionDefinition<PeerAction>>> = {
-  say: { possible: () => null, perform: (api, { who, name, says }) => void api.step(who, { type: 'say', name, says }) },
-  end: { possible: () => null, perform: (api, { process }) => api.endProcess(process) },
-  start: { possible: () => null, perform: (api, { process, id }) => api.startProcess(peers(id ?? process, process)) },
+  say: {
+    whyNot: () => null,
+    perform: (api, { who, name, says }) => void api.sendEvent(who, { type: 'say', name, says }),
+  },
+  end: { whyNot: () => null, perform: (api, { process }) => api.endProcess(process) },
+  start: { whyNot: () => null, perform: (api, { process, id }) => api.startProcess(peers(id ?? process, process)) },
 }
 
 const CLUSTER: ClusterDefinition = {

@@ -21,7 +21,7 @@ function dispatchedAction<A extends ActionName>(
   choose: (api: ActionApi, action: ActionOf<A>) => ActionDefinition<ActionOf<A>>,
 ): ActionDefinition<ActionOf<A>> {
   return {
-    possible: (api, action) => choose(api, action).possible(api, action),
+    whyNot: (api, action) => choose(api, action).whyNot(api, action),
     perform: (api, action) => choose(api, action).perform(api, action),
   }
 }
@@ -40,7 +40,7 @@ function callsOf({ scenario }: ActionApi, framework: string): (typeof CALLS)[key
 }
 
 function taskActionsOf(api: ActionApi, task: string): typeof MESOS_TASK_ACTIONS {
-  return api.has(processId(task)) ? BCS_TASK_ACTIONS : MESOS_TASK_ACTIONS
+  return api.hasMachine(processId(task)) ? BCS_TASK_ACTIONS : MESOS_TASK_ACTIONS
 }
 
 export const actions: ActionTable<Exclude<ActionName, NetworkAction | keyof typeof CORE.actions | 'call'>> = {

@@ -5,17 +5,17 @@
 import type { DaemonAnswer, ProcessInfo } from '#model/messages/bcsBodies.ts'
 import { type Effects } from '../../../kernel/definition.ts'
 import { type MessageEvent, type Received, receiver } from '../../../kernel/handlers.ts'
-import { CODES, fileOf, pathOf } from '../info.ts'
+import { DAEMON_ERROR_CODES, packageFileName, packagePath } from '../info.ts'
 import { md5Of } from '../registry.ts'
 import {
   type DaemonApi,
   daemonDisk,
-  machineOf,
+  processMachineId,
   type ProcessEntry,
   statusInfo,
   statusOf,
   unixSeconds,
-  type Waiting,
+  type OpenDaemonRequest,
 } from './data.ts'
 
 /** Directory of the daemon for packages and working directories. */
@@ -28,12 +28,12 @@ interface Outcome {
   readonly data?: DaemonAnswer['data']
 }
 
-export function answer(api: DaemonApi, { to, call }: Waiting, outcome: Outcome): void {
+export function answer(api: DaemonApi, { to, call }: OpenDaemonRequest, outcome: Outcome): void {
   const { result, code = 0, message = result ? 'success' : '', data } = outcome
   api.send(to, '200', { call, result, code, message, ...(data ? { data } : {}) })
 }
 
-export function fail(api: DaemonApi, to: Waiting, code: number, message: string): void {
+export function fail(api: DaemonApi, to: OpenDaemonRequest, code: number, message: string): void {
   answer(api, to, { result: false, code, message })
 }
 
@@ -55,7 +55,7 @@ function expandVariables(text: string): string {
 function withLocalPaths(api: DaemonApi, info: ProcessInfo): ProcessInfo {
   const { asImplemented } = api.data
   const uris = info.uris.map((uri) => {
-    const file = fileOf(uri.value)
+    const file = packageFileName(uri.value)
     return {
       ...uri,
       outputDir: expandVariables(uri.outputDir),
@@ -81,7 +81,7 @@ function noteCached(api: DaemonApi, { uris, behaviour }: ProcessInfo): void {
   const [uri] = uris
   if (!uri || !behaviour.cached) return
   const { packages } = api.data
-  packages[uri.packagesFile ?? ''] ??= md5Of(pathOf(uri.value))
+  packages[uri.packagesFile ?? ''] ??= md5Of(packagePath(uri.value))
   daemonDisk(api).packages = packages
 }
 
@@ -90,7 +90,7 @@ function createProcess(api: DaemonApi, event: Received<'daemon', 'POST /process'
   const { call, process } = event.body
   const { processes } = api.data
   const to = { call, to: event.from ?? '' }
-  if (processes.has(process.id)) return fail(api, to, CODES.create, `process ${process.id} already exists`)
+  if (processes.has(process.id)) return fail(api, to, DAEMON_ERROR_CODES.create, `process ${process.id} already exists`)
   const now = unixSeconds(api)
   const entry: ProcessEntry = {
     info: withLocalPaths(api, process),
@@ -109,14 +109,14 @@ function createProcess(api: DaemonApi, event: Received<'daemon', 'POST /process'
   processes.set(process.id, entry)
   noteCached(api, entry.info)
   answer(api, to, { result: true })
-  api.spawn('daemon/process', machineOf(api, process.id), { id: process.id })
-  api.step(machineOf(api, process.id), { type: 'create' })
+  api.spawn('daemon/process', processMachineId(api, process.id), { id: process.id })
+  api.sendEvent(processMachineId(api, process.id), { type: 'create' })
 }
 
 /** A request that names a process. */
 type Request = MessageEvent<string, { readonly call: number; readonly id: string }>
 
-const senderOf = ({ from = '', body }: Request): Waiting => ({ call: body.call, to: from })
+const senderOf = ({ from = '', body }: Request): OpenDaemonRequest => ({ call: body.call, to: from })
 
 /** The process that a request names. If there is none, the request fails with `code`. */
 function findProcessOrFail(api: DaemonApi, request: Request, code: number): ProcessEntry | undefined {
@@ -130,21 +130,21 @@ const on = receiver<DaemonApi, 'daemon'>()
 export const ANSWER_EFFECTS = {
   createProcess: on('POST /process', createProcess),
   inspectProcess: on('GET /process/{id}/status', (api, request) => {
-    const entry = findProcessOrFail(api, request, CODES.inspect)
+    const entry = findProcessOrFail(api, request, DAEMON_ERROR_CODES.inspect)
     if (entry) answer(api, senderOf(request), { result: true, data: statusInfo(api, entry) })
   }),
   stopProcess: on('PUT /process/{id}/stop/{timeout}', (api, request) => {
     const { id, timeout } = request.body
-    if (findProcessOrFail(api, request, CODES.stop))
-      api.step(machineOf(api, id), { type: 'stop', timeout, waiting: senderOf(request) })
+    if (findProcessOrFail(api, request, DAEMON_ERROR_CODES.stop))
+      api.sendEvent(processMachineId(api, id), { type: 'stop', timeout, waiting: senderOf(request) })
   }),
   /** Deletes only a stopped process. For an unknown process it also reports success. */
   deleteProcess: on('DELETE /process/{id}', (api, request) => {
     const { id } = request.body
     const status = api.data.processes.has(id) ? statusOf(api, id) : 'stopped'
     if (status !== 'stopped')
-      return fail(api, senderOf(request), CODES.delete, `process ${id} status ${status} can't be deleted`)
-    api.step(machineOf(api, id), { type: 'delete' })
+      return fail(api, senderOf(request), DAEMON_ERROR_CODES.delete, `process ${id} status ${status} can't be deleted`)
+    api.sendEvent(processMachineId(api, id), { type: 'delete' })
     answer(api, senderOf(request), { result: true })
   }),
   /** The route is ours: the design names only the function, and the code of BCS has no handler. */
@@ -156,18 +156,19 @@ export const ANSWER_EFFECTS = {
   reloadProcess: on('PUT /process/{id}/reload', (api, request) => {
     const { id } = request.body
     if (
-      findProcessOrFail(api, request, CODES.stop) &&
-      !api.step(machineOf(api, id), { type: 'reload', waiting: senderOf(request) })
+      findProcessOrFail(api, request, DAEMON_ERROR_CODES.stop) &&
+      !api.sendEvent(processMachineId(api, id), { type: 'reload', waiting: senderOf(request) })
     )
-      fail(api, senderOf(request), CODES.stop, `process ${id} does not run`)
+      fail(api, senderOf(request), DAEMON_ERROR_CODES.stop, `process ${id} does not run`)
   }),
   /** Stops the process as StopProcess does, then starts it again, beginning with its package. */
   restartProcess: on('PUT /process/{id}/restart', (api, request) => {
     const { id } = request.body
-    const entry = findProcessOrFail(api, request, CODES.stop)
+    const entry = findProcessOrFail(api, request, DAEMON_ERROR_CODES.stop)
     if (!entry) return
-    if (statusOf(api, id) !== 'running') return fail(api, senderOf(request), CODES.stop, `process ${id} does not run`)
+    if (statusOf(api, id) !== 'running')
+      return fail(api, senderOf(request), DAEMON_ERROR_CODES.stop, `process ${id} does not run`)
     entry.restarting = senderOf(request)
-    api.step(machineOf(api, id), { type: 'stop', timeout: entry.info.stopTimeout, waiting: null })
+    api.sendEvent(processMachineId(api, id), { type: 'stop', timeout: entry.info.stopTimeout, waiting: null })
   }),
 } satisfies Effects<DaemonApi>

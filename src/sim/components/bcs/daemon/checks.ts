@@ -1,6 +1,6 @@
 /** The daemon's periodic check of all its processes. Source: docs/reference/bcs.md#checking-a-process. */
 import { processId } from '../info.ts'
-import { type DaemonApi, machineOf, type ProcessEntry, statusOf, unixSeconds } from './data.ts'
+import { type DaemonApi, processMachineId, type ProcessEntry, statusOf, unixSeconds } from './data.ts'
 
 export const CHECK_INTERVAL_MS = 5000
 
@@ -22,7 +22,7 @@ export function isRunning(api: DaemonApi, { info }: ProcessEntry): boolean {
 /** Arms the next check. Without running processes the timer is periodic, so that it does not keep the run going. */
 export function armCheck(api: DaemonApi, delayMs = CHECK_INTERVAL_MS): void {
   const isIdle = [...api.data.processes.keys()].every((id) => statusOf(api, id) === 'stopped')
-  api.arm('checkInterval', delayMs, { type: 'checkInterval' }, { periodic: isIdle })
+  api.startTimer('checkInterval', delayMs, { type: 'checkInterval' }, { periodic: isIdle })
 }
 
 function hasMissedHeartbeats(api: DaemonApi, entry: ProcessEntry): boolean {
@@ -31,9 +31,9 @@ function hasMissedHeartbeats(api: DaemonApi, entry: ProcessEntry): boolean {
 
 /** Handles a process whose executor has ended: deletes it if it is stopped, else stops it. */
 function cleanUp(api: DaemonApi, { info }: ProcessEntry): void {
-  const machine = machineOf(api, info.id)
-  if (!api.step(machine, { type: 'delete' }))
-    api.step(machine, { type: 'stop', timeout: info.stopTimeout, waiting: null })
+  const machine = processMachineId(api, info.id)
+  if (!api.sendEvent(machine, { type: 'delete' }))
+    api.sendEvent(machine, { type: 'stop', timeout: info.stopTimeout, waiting: null })
 }
 
 /** Checks all processes in sequence. */
@@ -46,7 +46,7 @@ export function checkAll(api: DaemonApi): void {
     const inGrace = unixSeconds(api) - entry.lastStartTime < entry.info.startGracePeriod
     const found = isRunning(api, entry)
     const message = `process ${id} is done`
-    api.step(machineOf(api, id), { type: 'check', inGrace, found, message })
+    api.sendEvent(processMachineId(api, id), { type: 'check', inGrace, found, message })
   }
   armCheck(api)
 }

@@ -6,9 +6,9 @@ import { nextInt } from '#base/rng.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { Effects, SimEvent } from '../../../kernel/definition.ts'
 import { on, type Received } from '../../../kernel/handlers.ts'
-import { chartWith, defineComponent } from '../../define.ts'
+import { setupMachine, defineComponent } from '../../define.ts'
 import { ANSWER_EFFECTS } from './answers.ts'
-import { type DaemonApi, type DaemonData, daemonDisk, machineOf, store } from './data.ts'
+import { type DaemonApi, type DaemonData, daemonDisk, processMachineId, store } from './data.ts'
 import { armCheck, CHECK_INTERVAL_MS, checkAll } from './checks.ts'
 import { askMetadata, askPackage, fromRegistry, notePackage, releaseLock, takeLock } from './packages.ts'
 import { processMachine } from './processMachine.ts'
@@ -18,7 +18,7 @@ export interface DaemonInput {
   readonly agent: string
 }
 
-export const daemonMachine = chartWith<typeof DAEMON_EFFECTS>().createMachine({
+export const daemonMachine = setupMachine<typeof DAEMON_EFFECTS>().createMachine({
   id: 'daemon',
   context: {},
   initial: 'serving',
@@ -50,8 +50,8 @@ function readFiles(api: DaemonApi): void {
   const isFirst = Object.keys(processes).length === 0
   for (const [id, { status, ...stored }] of Object.entries(processes)) {
     data.processes.set(id, { ...stored, stop: null, restarting: null, reloading: null })
-    api.spawn('daemon/process', machineOf(api, id), { id })
-    api.step(machineOf(api, id), { type: `was ${status}` })
+    api.spawn('daemon/process', processMachineId(api, id), { id })
+    api.sendEvent(processMachineId(api, id), { type: `was ${status}` })
   }
   const phase = data.checkPhaseMs ?? nextInt(api.rng, 1, CHECK_INTERVAL_MS)
   armCheck(api, isFirst ? phase : undefined)
@@ -61,16 +61,16 @@ const EVENT_OF = { StartCmd: 'startCmd', ReloadCmd: 'reloaded', SIGKILL: 'killed
 
 function commandEnded(api: DaemonApi, event: Received<'daemon', 'exit'>): void {
   const exit = event.body
-  const machine = machineOf(api, exit.id)
-  if (exit.of === 'process') api.step(machine, { type: 'processExit', body: exit })
-  else if (exit.of === 'StopCmd') api.step(machine, { type: 'stopCmdExit' })
-  else api.step(machine, { type: EVENT_OF[exit.of], exitCode: exit.exitCode, gone: exit.gone })
+  const machine = processMachineId(api, exit.id)
+  if (exit.of === 'process') api.sendEvent(machine, { type: 'processExit', body: exit })
+  else if (exit.of === 'StopCmd') api.sendEvent(machine, { type: 'stopCmdExit' })
+  else api.sendEvent(machine, { type: EVENT_OF[exit.of], exitCode: exit.exitCode, gone: exit.gone })
 }
 
 /** Ends a stop command whose process has ended. */
 function processGone(api: DaemonApi, event: SimEvent): void {
   const id = (event.peer ?? '').slice('process:'.length)
-  api.step(machineOf(api, id), { type: 'stopCmdExit' })
+  api.sendEvent(processMachineId(api, id), { type: 'stopCmdExit' })
 }
 
 const DAEMON_EFFECTS = {
@@ -113,7 +113,7 @@ export const PROCESS_EFFECTS = {
   reload: running.reload,
   answerReload: running.answerReload,
   forget: running.forget,
-  stopGrace: (api) => api.cancel('startGracePeriod'),
+  stopGrace: (api) => api.cancelTimer('startGracePeriod'),
   noteExit: on('processExit', running.noteExit),
   store,
 } satisfies Effects<DaemonApi>

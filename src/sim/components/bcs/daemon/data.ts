@@ -6,7 +6,7 @@ import { EPOCH_MS } from '#base/units.ts'
 import type { Api } from '../../../kernel/definition.ts'
 
 /** Executor that waits for the response to a request, and the number of that request. */
-export interface Waiting {
+export interface OpenDaemonRequest {
   readonly call: number
   readonly to: string
 }
@@ -20,11 +20,11 @@ export interface ProcessEntry {
   lastStartTime: number
   /** Time of the executor's last heartbeat, in Unix seconds. */
   executorHeartBeatTime: number
-  stop: Waiting | null
+  stop: OpenDaemonRequest | null
   /** Timeout of the current stop, in seconds. */
   stopTimeout: number
-  restarting: Waiting | null
-  reloading: Waiting | null
+  restarting: OpenDaemonRequest | null
+  reloading: OpenDaemonRequest | null
   /** Package md5 from the registry, until the package is unpacked. */
   pendingMd5: string | null
 }
@@ -46,7 +46,7 @@ export interface DaemonData {
 
 export type DaemonApi = Api<DaemonData, SentBy['daemon']>
 
-export const machineOf = ({ data }: DaemonApi, id: string): string => `daemon:${data.agent}/process:${id}`
+export const processMachineId = ({ data }: DaemonApi, id: string): string => `daemon:${data.agent}/process:${id}`
 
 export function unixSeconds(api: DaemonApi): number {
   return Math.floor((EPOCH_MS + api.now) / 1000)
@@ -71,7 +71,7 @@ export function ownProcess(api: DaemonApi): ProcessEntry {
 }
 
 export function statusOf(api: DaemonApi, id: string): ProcessStatus {
-  const state = api.stateOf(machineOf(api, id)) ?? 'stopped'
+  const state = api.stateOf(processMachineId(api, id)) ?? 'stopped'
   return (state.split('.')[0] ?? state) as ProcessStatus
 }
 

@@ -4,8 +4,8 @@
  */
 import type { PackageUri } from '#model/messages/bcsBodies.ts'
 import type { Received } from '../../../kernel/handlers.ts'
-import { pathOf } from '../info.ts'
-import { type DaemonApi, daemonDisk, machineOf, ownProcess } from './data.ts'
+import { packagePath } from '../info.ts'
+import { type DaemonApi, daemonDisk, processMachineId, ownProcess } from './data.ts'
 
 const REGISTRY = 'registry'
 
@@ -24,13 +24,13 @@ export function takeLock(api: DaemonApi): void {
   const { info } = ownProcess(api)
   const [uri] = info.uris
   if (!uri) {
-    api.step(api.id, { type: 'locked', needsRegistry: false })
+    api.sendEvent(api.id, { type: 'locked', needsRegistry: false })
     return
   }
   const queue = api.data.locks.get(fileOf(uri)) ?? []
   api.data.locks.set(fileOf(uri), queue)
   queue.push(info.id)
-  if (queue.length === 1) api.step(api.id, { type: 'locked', needsRegistry: needsRegistry(api, uri) })
+  if (queue.length === 1) api.sendEvent(api.id, { type: 'locked', needsRegistry: needsRegistry(api, uri) })
 }
 
 /** Releases the lock and passes it to the next process in the queue. */
@@ -43,19 +43,20 @@ export function releaseLock(api: DaemonApi): void {
     const next = processes.get(queue[0] ?? '')
     const [uri] = next?.info.uris ?? []
     if (queue.length === 0) locks.delete(file)
-    if (next && uri) api.step(machineOf(api, next.info.id), { type: 'locked', needsRegistry: needsRegistry(api, uri) })
+    if (next && uri)
+      api.sendEvent(processMachineId(api, next.info.id), { type: 'locked', needsRegistry: needsRegistry(api, uri) })
   }
 }
 
 export function askMetadata(api: DaemonApi): void {
   const { info } = ownProcess(api)
-  api.send(REGISTRY, 'GET /api/storage{path}', { process: info.id, path: pathOf(info.uris[0]?.value ?? '') })
+  api.send(REGISTRY, 'GET /api/storage{path}', { process: info.id, path: packagePath(info.uris[0]?.value ?? '') })
 }
 
 export function askPackage(api: DaemonApi): void {
   const { info } = ownProcess(api)
   const { downloadMs } = info.behaviour
-  api.send(REGISTRY, 'GET {path}', { process: info.id, path: pathOf(info.uris[0]?.value ?? ''), downloadMs })
+  api.send(REGISTRY, 'GET {path}', { process: info.id, path: packagePath(info.uris[0]?.value ?? ''), downloadMs })
 }
 
 /** Passes a response of the registry to the process that asked, if it is still waiting. */
@@ -67,12 +68,12 @@ export function fromRegistry(api: DaemonApi, event: Received<'daemon', '200'>): 
   if (!entry || !uri) return
   const { unpackMs } = entry.info.behaviour
   if (of === 'package') {
-    api.step(machineOf(api, process), { type: 'package', md5, unpackMs })
+    api.sendEvent(processMachineId(api, process), { type: 'package', md5, unpackMs })
     return
   }
   const wantsNew = !asImplemented && uri.pullPolicy === 'Always'
   entry.pendingMd5 = md5
-  api.step(machineOf(api, process), { type: 'md5', cached: !wantsNew && packages[fileOf(uri)] === md5 })
+  api.sendEvent(processMachineId(api, process), { type: 'md5', cached: !wantsNew && packages[fileOf(uri)] === md5 })
 }
 
 /** Adds the unpacked package to the cache, where the next process finds it. */

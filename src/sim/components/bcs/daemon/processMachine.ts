@@ -2,10 +2,10 @@
  * The states of a user's process in BCS' per-host daemon: fetch its package, start it, check it periodically, stop it.
  * The actions are in `packages.ts` and `running.ts`. Source: docs/reference/bcs.md#process-states, #packages.
  */
-import { chartWith } from '../../define.ts'
+import { setupMachine } from '../../define.ts'
 import type { PROCESS_EFFECTS } from './daemon.ts'
 
-const process = chartWith<typeof PROCESS_EFFECTS, { readonly id: string }>().extend({
+const process = setupMachine<typeof PROCESS_EFFECTS, { readonly id: string }>().extend({
   guards: {
     isCached: ({ event }) => event['cached'] === true,
     needsRegistry: ({ event }) => event['needsRegistry'] === true,

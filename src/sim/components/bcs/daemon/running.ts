@@ -7,10 +7,10 @@ import type { Exit } from '#model/messages/bcsBodies.ts'
 import { nextInt } from '#base/rng.ts'
 import type { SimEvent } from '../../../kernel/definition.ts'
 import type { MessageEvent } from '../../../kernel/handlers.ts'
-import { CODES, processId } from '../info.ts'
+import { DAEMON_ERROR_CODES, processId } from '../info.ts'
 import { osProcess } from '../osProcess.ts'
 import { answer, fail } from './answers.ts'
-import { type DaemonApi, daemonDisk, ownProcess, unixSeconds, type Waiting } from './data.ts'
+import { type DaemonApi, daemonDisk, ownProcess, unixSeconds, type OpenDaemonRequest } from './data.ts'
 import { isRunning } from './checks.ts'
 import { releaseLock } from './packages.ts'
 
@@ -31,7 +31,7 @@ export function execStart(api: DaemonApi): void {
   const { agent, asImplemented } = api.data
   if (!isFoundCommand(api, info.startCmd)) {
     const message = `fork/exec ${info.startCmd}: no such file or directory`
-    api.step(api.id, { type: 'startCmd', exitCode: 127, message })
+    api.sendEvent(api.id, { type: 'startCmd', exitCode: 127, message })
     return
   }
   api.startProcess(osProcess({ id: info.id, agent, behaviour: info.behaviour, tellsExit: !asImplemented }))
@@ -49,7 +49,7 @@ export function noteStarted(api: DaemonApi): void {
 
 /** Arms a timer that only shows the start grace period; the check itself compares whole seconds. */
 export function armGrace(api: DaemonApi): void {
-  api.arm('startGracePeriod', ownProcess(api).info.startGracePeriod * 1000, { type: 'startGracePeriod' })
+  api.startTimer('startGracePeriod', ownProcess(api).info.startGracePeriod * 1000, { type: 'startGracePeriod' })
 }
 
 export function noteRunning(api: DaemonApi): void {
@@ -75,7 +75,7 @@ export function noteDone(api: DaemonApi): void {
   const entry = ownProcess(api)
   entry.message = `process ${entry.info.id} is done`
   tellStopped(api, { result: true })
-  if (entry.restarting) api.step(api.id, { type: 'create' })
+  if (entry.restarting) api.sendEvent(api.id, { type: 'create' })
 }
 
 function tellStopped(api: DaemonApi, outcome: Parameters<typeof answer>[2]): void {
@@ -85,14 +85,14 @@ function tellStopped(api: DaemonApi, outcome: Parameters<typeof answer>[2]): voi
 }
 
 export function refuseStop(api: DaemonApi, event: SimEvent): void {
-  const waiting = event['waiting'] as Waiting | null
+  const waiting = event['waiting'] as OpenDaemonRequest | null
   const { info } = ownProcess(api)
   const message = `process ${info.id} can't be stopped`
-  if (waiting) fail(api, waiting, CODES.stop, message)
+  if (waiting) fail(api, waiting, DAEMON_ERROR_CODES.stop, message)
 }
 
 export function answerStop(api: DaemonApi, event: SimEvent): void {
-  const waiting = event['waiting'] as Waiting | null
+  const waiting = event['waiting'] as OpenDaemonRequest | null
   if (waiting) answer(api, waiting, { result: true })
 }
 
@@ -103,7 +103,7 @@ export function answerStop(api: DaemonApi, event: SimEvent): void {
 export function execStop(api: DaemonApi, event: SimEvent): void {
   const entry = ownProcess(api)
   const { info } = entry
-  entry.stop = event['waiting'] as Waiting | null
+  entry.stop = event['waiting'] as OpenDaemonRequest | null
   entry.stopTimeout = event['timeout'] as number
   const id = processId(info.id)
   if (info.stopCmd === '' || !isFoundCommand(api, info.stopCmd) || !api.isUp(id)) return stopCmdEnded(api)
@@ -118,23 +118,23 @@ export function execStop(api: DaemonApi, event: SimEvent): void {
 export function stopCmdEnded(api: DaemonApi): void {
   const panics = api.data.asImplemented && ownProcess(api).stopTimeout === 0
   if (panics) ownProcess(api).stop = null
-  api.step(api.id, { type: 'stopCmd', panics })
+  api.sendEvent(api.id, { type: 'stopCmd', panics })
 }
 
 export function startPolling(api: DaemonApi): void {
-  api.arm('stopTimeout', ownProcess(api).stopTimeout * 1000, { type: 'stopTimeout' })
+  api.startTimer('stopTimeout', ownProcess(api).stopTimeout * 1000, { type: 'stopTimeout' })
   poll(api)
 }
 
 /** Checks at once, then every second, whether the process has ended. */
 export function poll(api: DaemonApi): void {
-  if (isRunning(api, ownProcess(api))) api.arm('stopPoll', STOP_POLL_MS, { type: 'stopLook' })
-  else api.step(api.id, { type: 'stopPoll', found: false })
+  if (isRunning(api, ownProcess(api))) api.startTimer('stopPoll', STOP_POLL_MS, { type: 'stopLook' })
+  else api.sendEvent(api.id, { type: 'stopPoll', found: false })
 }
 
 export function stopPolling(api: DaemonApi): void {
-  api.cancel('stopTimeout')
-  api.cancel('stopPoll')
+  api.cancelTimer('stopTimeout')
+  api.cancelTimer('stopPoll')
 }
 
 /**
@@ -144,19 +144,20 @@ export function stopPolling(api: DaemonApi): void {
 export function kill(api: DaemonApi): void {
   const id = processId(ownProcess(api).info.id)
   if (api.isUp(id)) api.send(id, 'SIGKILL', {})
-  else api.step(api.id, { type: 'killed', gone: true })
+  else api.sendEvent(api.id, { type: 'killed', gone: true })
 }
 
 export function noteSurvived(api: DaemonApi): void {
   const entry = ownProcess(api)
   entry.message = `stop process ${entry.info.id} pid ${entry.pid} failed`
-  tellStopped(api, { result: false, code: CODES.stop, message: entry.message })
+  tellStopped(api, { result: false, code: DAEMON_ERROR_CODES.stop, message: entry.message })
 }
 
 export function reload(api: DaemonApi, event: SimEvent): void {
   const { info } = ownProcess(api)
-  const waiting = event['waiting'] as Waiting
-  if (info.reloadCmd === '') return fail(api, waiting, CODES.stop, `process ${info.id} has no reload command`)
+  const waiting = event['waiting'] as OpenDaemonRequest
+  if (info.reloadCmd === '')
+    return fail(api, waiting, DAEMON_ERROR_CODES.stop, `process ${info.id} has no reload command`)
   ownProcess(api).reloading = waiting
   api.send(processId(info.id), 'ReloadCmd', { command: info.reloadCmd, workDir: info.workDir, envs: info.envs })
 }
@@ -172,5 +173,5 @@ export function forget(api: DaemonApi): void {
   const { info } = ownProcess(api)
   if (!api.data.asImplemented) delete daemonDisk(api).processes[info.id]
   api.data.processes.delete(info.id)
-  api.remove(api.id)
+  api.removeMachine(api.id)
 }

@@ -7,15 +7,15 @@ import { devolve, evolve } from '#model/dialects.ts'
 import type { TaskGroupInfo } from '#model/messages/objects.ts'
 import type { Effects } from '../../../kernel/definition.ts'
 import { receiver } from '../../../kernel/handlers.ts'
-import { chartWith, defineComponent } from '../../define.ts'
+import { setupMachine, defineComponent } from '../../define.ts'
 import type { ExecutorInput } from '../../executor/input.ts'
 import { callAcknowledged, callRegistered, connect } from '../../executor/library.ts'
-import { call, endProcess, type WireApi, wireData } from '../../executor/wire.ts'
+import { callExecutor, endProcess, type ExecDriverApi, wireData } from '../../executor/driverCommon.ts'
 import { isAsImplemented } from './data.ts'
 
 const SUBSCRIBE_AGAIN_MS = 1000
 
-const driver = chartWith<typeof EFFECTS, { readonly agent: string }, ExecutorInput>().extend({
+const driver = setupMachine<typeof EFFECTS, { readonly agent: string }, ExecutorInput>().extend({
   guards: { isAgent: ({ context, event }) => event.peer === context.agent },
 })
 
@@ -56,7 +56,7 @@ export const driverMachine = driver.createMachine({
   },
 })
 
-const on = receiver<WireApi, 'execdriver'>()
+const on = receiver<ExecDriverApi, 'execdriver'>()
 
 const EFFECTS = {
   connect,
@@ -64,16 +64,16 @@ const EFFECTS = {
     const { agent, frameworkId, executorId } = api.data.input
     api.send(agent, 'SUBSCRIBE', { frameworkId, executorId, unacknowledgedTasks: [], unacknowledgedUpdates: [] })
   },
-  waitToSubscribe: (api) => api.arm('subscribeAgain', SUBSCRIBE_AGAIN_MS, { type: 'subscribeAgain' }),
+  waitToSubscribe: (api) => api.startTimer('subscribeAgain', SUBSCRIBE_AGAIN_MS, { type: 'subscribeAgain' }),
   callRegistered: on('SUBSCRIBED', callRegistered),
   callLaunchGroup: on('LAUNCH_GROUP', (api, { body }) => {
-    call(api, 'launchTaskGroup', { taskGroup: devolve<TaskGroupInfo>(body.taskGroup) })
+    callExecutor(api, 'launchTaskGroup', { taskGroup: devolve<TaskGroupInfo>(body.taskGroup) })
   }),
   callAcknowledged: on('ACKNOWLEDGED', callAcknowledged),
-  callShutdown: (api) => call(api, 'shutdown', {}),
+  callShutdown: (api) => callExecutor(api, 'shutdown', {}),
   /** The code of BCS does not handle a framework message. */
   callMessage: on('MESSAGE', (api, { body: { data } }) => {
-    if (!isAsImplemented(api.scenario, api.data.input.framework)) call(api, 'frameworkMessage', { data })
+    if (!isAsImplemented(api.scenario, api.data.input.framework)) callExecutor(api, 'frameworkMessage', { data })
   }),
   /** Sends an update once. A lost one is covered by the next report, every 30 s. */
   sendUpdate: on('sendStatusUpdate', (api, { body }) => {
@@ -81,9 +81,9 @@ const EFFECTS = {
     api.send(agent, 'UPDATE', { frameworkId, executorId, status: evolve(body.status) })
   }),
   endProcess,
-} satisfies Effects<WireApi>
+} satisfies Effects<ExecDriverApi>
 
-export const PROCESS_DRIVER = defineComponent<WireApi>({
+export const PROCESS_DRIVER = defineComponent<ExecDriverApi>({
   kind: 'process-driver',
   machine: driverMachine,
   data: wireData,

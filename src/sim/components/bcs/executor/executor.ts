@@ -48,7 +48,14 @@ function report(api: ExecutorApi): void {
     ...(task.healthy === null ? {} : { healthy: task.healthy }),
   }
   pending.set(task.id, uuid)
-  api.task({ framework: input.framework, task: task.id, agent: input.agent, state, seenBy: 'executor', reason: null })
+  api.recordTask({
+    framework: input.framework,
+    task: task.id,
+    agent: input.agent,
+    state,
+    seenBy: 'executor',
+    reason: null,
+  })
   api.send(input.driver, 'sendStatusUpdate', { status })
 }
 
@@ -58,12 +65,12 @@ function forgetUpdate(api: ExecutorApi, event: Received<'executor', 'acknowledge
   const { pending } = api.data
   if (pending.get(taskId) !== uuid) return
   pending.delete(taskId)
-  if (pending.size === 0) api.step(api.id, { type: 'acknowledgedAll' })
+  if (pending.size === 0) api.sendEvent(api.id, { type: 'acknowledgedAll' })
 }
 
 function awaitAcknowledgements(api: ExecutorApi): void {
-  if (api.data.pending.size === 0) api.step(api.id, { type: 'acknowledgedAll' })
-  else api.arm('ackWait', ACK_WAIT_MS, { type: 'ackWait' })
+  if (api.data.pending.size === 0) api.sendEvent(api.id, { type: 'acknowledgedAll' })
+  else api.startTimer('ackWait', ACK_WAIT_MS, { type: 'ackWait' })
 }
 
 /**
@@ -72,7 +79,7 @@ function awaitAcknowledgements(api: ExecutorApi): void {
  */
 function exitSoon(api: ExecutorApi): void {
   const since = api.now - api.data.startedAt
-  api.arm('exitLook', EXIT_LOOK_MS - (since % EXIT_LOOK_MS), { type: 'exitLook' })
+  api.startTimer('exitLook', EXIT_LOOK_MS - (since % EXIT_LOOK_MS), { type: 'exitLook' })
 }
 
 export const EXECUTOR_EFFECTS = {
@@ -97,7 +104,7 @@ export const EXECUTOR_EFFECTS = {
   check: health.check,
   checked: on('checked', health.checked),
   awaitAcknowledgements,
-  stopWaiting: (api) => api.cancel('ackWait'),
+  stopWaiting: (api) => api.cancelTimer('ackWait'),
   exitSoon,
   exit: (api) => api.send(api.data.input.driver, 'stop', {}),
 } satisfies Effects<ExecutorApi>

@@ -15,13 +15,17 @@ export function startChecking(api: ExecutorApi): void {
   const [check] = task.process.healthChecks
   if (!check || api.data.asImplemented || task.runningAt > 0) return
   task.runningAt = api.now
-  api.step(api.data.input.code, { type: 'checkFrom', task: task.id, delayMs: check.delaySeconds * 1000 })
+  api.sendEvent(api.data.input.executorComponent, {
+    type: 'checkFrom',
+    task: task.id,
+    delayMs: check.delaySeconds * 1000,
+  })
 }
 
 export function waitToCheck(api: ExecutorApi, event: SimEvent): void {
   const task = event['task'] as string
   const interval = (api.data.tasks.get(task)?.process.healthChecks[0]?.intervalSeconds ?? 0) * 1000
-  api.arm(timerOf(task), (event['delayMs'] as number) + interval, { type: 'healthCheck', task })
+  api.startTimer(timerOf(task), (event['delayMs'] as number) + interval, { type: 'healthCheck', task })
 }
 
 /** Performs a check. It fails at once if the process has ended; the next check follows after the interval. */
@@ -52,7 +56,7 @@ function recordResult(api: ExecutorApi, task: TaskEntry, healthy: boolean): void
   const changed = task.healthy !== healthy
   task.healthy = healthy
   task.failures = healthy ? 0 : task.failures + 1
-  if (changed) api.step(taskMachineOf(api.id, task.id), { type: 'again' })
+  if (changed) api.sendEvent(taskMachineOf(api.id, task.id), { type: 'again' })
   if (definition.consecutiveFailures > 0 && task.failures === definition.consecutiveFailures)
-    api.step(api.id, { type: 'unhealthy' })
+    api.sendEvent(api.id, { type: 'unhealthy' })
 }

@@ -1,6 +1,6 @@
 /**
  * The three loops in which BCS' executor asks its host's daemon to launch, inspect and shut down the tasks' processes.
- * A round is one pass over the tasks, one request at a time. `ask` awaits a response and returns false if the daemon is
+ * A round is one pass over the tasks, one request at a time. `requestFromDaemon` awaits a response and returns false if the daemon is
  * down; `tell` awaits none. `asImplemented`: follow the code of BCS where it differs from its design. Source:
  * docs/reference/bcs.md#executor.
  */
@@ -8,7 +8,7 @@ import type { DaemonAnswer, ProcessInfo, StatusInfo } from '#model/messages/bcsB
 import type { SimEvent } from '../../../kernel/definition.ts'
 import type { Received } from '../../../kernel/handlers.ts'
 import { type Call, decodeData, type ExecutorApi, type LoopName, LOOPS, type TaskEntry, taskMachineOf } from './data.ts'
-import { ask, settle, tell } from './requests.ts'
+import { requestFromDaemon, finishDaemonRequest, sendToDaemon } from './requests.ts'
 
 const POLL_MS = 1000
 /** ReportTaskStatusPeriod: number of rounds between two reports of an unchanged status. */
@@ -42,8 +42,8 @@ function refuse(api: ExecutorApi, id: string): void {
   const process = { id } as ProcessInfo
   api.data.tasks.set(id, taskEntry(id, process, `task ${id} data is empty`))
   api.spawn('process-executor/task', machineOf(api, id), { id })
-  api.step(machineOf(api, id), { type: 'broken' })
-  api.step(api.id, { type: 'badTask' })
+  api.sendEvent(machineOf(api, id), { type: 'broken' })
+  api.sendEvent(api.id, { type: 'badTask' })
 }
 
 /** The next task of the round, or null at its end. */
@@ -58,36 +58,36 @@ function createNext(api: ExecutorApi): void {
   const id = takeNextTask(api, 'launch')
   const task = api.data.tasks.get(id ?? '')
   if (!task) {
-    api.step(api.id, { type: 'launched' })
+    api.sendEvent(api.id, { type: 'launched' })
     return
   }
-  if (!ask(api, 'launch', task.id, 'POST /process', { process: task.process }))
+  if (!requestFromDaemon(api, 'launch', task.id, 'POST /process', { process: task.process }))
     createFailed(api, task.id, 'dial unix /var/run/process.sock: connection refused')
 }
 
 function createFailed(api: ExecutorApi, id: string, message: string): void {
   const task = api.data.tasks.get(id)
   if (task) task.message = message
-  api.step(machineOf(api, id), { type: 'createFailed' })
-  api.step(api.id, { type: 'launchFailed' })
+  api.sendEvent(machineOf(api, id), { type: 'createFailed' })
+  api.sendEvent(api.id, { type: 'launchFailed' })
 }
 
 function armNextRound(api: ExecutorApi, loop: 'inspect' | 'shutdown'): void {
   const type = `${loop}Look`
-  api.arm(type, POLL_MS, { type })
+  api.startTimer(type, POLL_MS, { type })
 }
 
 export function startInspecting(api: ExecutorApi): void {
   armNextRound(api, 'inspect')
-  if (!api.data.asImplemented) api.arm('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' })
+  if (!api.data.asImplemented) api.startTimer('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' })
 }
 
 export const waitToLook = (api: ExecutorApi): void => armNextRound(api, 'shutdown')
 
 /** Sends the design's heartbeat. The code of BCS has the function but never calls it. */
 export function beat(api: ExecutorApi): void {
-  for (const id of api.data.tasks.keys()) tell(api, 'POST /heartbeat', { id })
-  api.arm('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' })
+  for (const id of api.data.tasks.keys()) sendToDaemon(api, 'POST /heartbeat', { id })
+  api.startTimer('heartbeat', HEARTBEAT_MS, { type: 'heartbeat' })
 }
 
 export function inspectRound(api: ExecutorApi): void {
@@ -100,7 +100,7 @@ export function inspectRound(api: ExecutorApi): void {
 function inspectNext(api: ExecutorApi): void {
   const id = takeNextTask(api, 'inspect')
   if (id === null) return armNextRound(api, 'inspect')
-  if (!ask(api, 'inspect', id, 'GET /process/{id}/status', { id })) inspectNext(api)
+  if (!requestFromDaemon(api, 'inspect', id, 'GET /process/{id}/status', { id })) inspectNext(api)
 }
 
 /** Passes a process's status from the daemon to its task, whose machine reports changes. */
@@ -109,7 +109,7 @@ function applyStatus(api: ExecutorApi, id: string, info: StatusInfo): void {
   const task = data.tasks.get(id)
   if (task) task.message = info.message
   const endedWell = !data.asImplemented && info.exitCode === 0 && info.lastStartTime > 0
-  api.step(machineOf(api, id), { type: info.status, asked: data.asked, endedWell })
+  api.sendEvent(machineOf(api, id), { type: info.status, asked: data.asked, endedWell })
 }
 
 function onInspectAnswer(api: ExecutorApi, { task }: Call, { data }: DaemonAnswer): void {
@@ -117,7 +117,8 @@ function onInspectAnswer(api: ExecutorApi, { task }: Call, { data }: DaemonAnswe
     const before = stateOf(api, task)
     applyStatus(api, task, data)
     const after = stateOf(api, task)
-    if (after === before && api.data.rounds % REPORT_ROUNDS === 0) api.step(machineOf(api, task), { type: 'again' })
+    if (after === before && api.data.rounds % REPORT_ROUNDS === 0)
+      api.sendEvent(machineOf(api, task), { type: 'again' })
     if (after === 'finish' || after === 'failed') return
   }
   inspectNext(api)
@@ -125,7 +126,7 @@ function onInspectAnswer(api: ExecutorApi, { task }: Call, { data }: DaemonAnswe
 
 /** Notifies the executor that a task has ended; it then shuts down the whole group. */
 export function taskEnded(api: ExecutorApi): void {
-  api.step(api.data.input.code, { type: 'taskEnded' })
+  api.sendEvent(api.data.input.executorComponent, { type: 'taskEnded' })
 }
 
 /**
@@ -143,12 +144,12 @@ export function shutdownRound(api: ExecutorApi): void {
 function shutdownNext(api: ExecutorApi): void {
   const id = takeNextTask(api, 'shutdown')
   if (id === null) return endShutdownRound(api)
-  if (!ask(api, 'shutdown', id, 'GET /process/{id}/status', { id })) endShutdownRound(api)
+  if (!requestFromDaemon(api, 'shutdown', id, 'GET /process/{id}/status', { id })) endShutdownRound(api)
 }
 
 function endShutdownRound(api: ExecutorApi): void {
   const isDown = [...api.data.tasks.values()].every(({ down }) => down)
-  if (isDown) api.step(api.id, { type: 'allDown' })
+  if (isDown) api.sendEvent(api.id, { type: 'allDown' })
   else armNextRound(api, 'shutdown')
 }
 
@@ -162,17 +163,17 @@ function shutdownStep(api: ExecutorApi, { task: id, name }: Call, { data, result
   if (!task || state === 'killing') return shutdownNext(api)
   if (state === 'starting' || state === 'running') {
     const timeout = task.process.stopTimeout
-    if (!ask(api, 'shutdown', id, 'PUT /process/{id}/stop/{timeout}', { id, timeout })) shutdownNext(api)
+    if (!requestFromDaemon(api, 'shutdown', id, 'PUT /process/{id}/stop/{timeout}', { id, timeout })) shutdownNext(api)
     return
   }
   task.down = true // counts even if the daemon does not delete the process
-  if (!ask(api, 'shutdown', id, 'DELETE /process/{id}', { id })) shutdownNext(api)
+  if (!requestFromDaemon(api, 'shutdown', id, 'DELETE /process/{id}', { id })) shutdownNext(api)
 }
 
 export function answered(api: ExecutorApi, { body: answer }: Received<'executor', '200'>): void {
   const loop = LOOPS.find((name) => api.data.loops[name].call?.number === answer.call)
   // The request may have been given up.
-  const request = loop && settle(api, loop)
+  const request = loop && finishDaemonRequest(api, loop)
   if (!request) return
   if (request.loop === 'inspect') return onInspectAnswer(api, request, answer)
   if (request.loop === 'shutdown') return shutdownStep(api, request, answer)
@@ -182,7 +183,7 @@ export function answered(api: ExecutorApi, { body: answer }: Received<'executor'
 
 /** Continues a loop whose request timed out or whose daemon has ended. */
 function continueAfterFailure(api: ExecutorApi, loop: LoopName, message: string): void {
-  const request = settle(api, loop)
+  const request = finishDaemonRequest(api, loop)
   if (!request) return
   if (loop === 'inspect') inspectNext(api)
   else if (loop === 'launch') createFailed(api, request.task, message)
@@ -202,5 +203,5 @@ export function daemonGone(api: ExecutorApi): void {
 export function command(api: ExecutorApi, event: Received<'executor', 'frameworkMessage'>): void {
   const { data } = event.body
   const name = data === 'RELOAD' ? 'PUT /process/{id}/reload' : data === 'RESTART' ? 'PUT /process/{id}/restart' : null
-  if (name) for (const id of api.data.tasks.keys()) tell(api, name, { id })
+  if (name) for (const id of api.data.tasks.keys()) sendToDaemon(api, name, { id })
 }

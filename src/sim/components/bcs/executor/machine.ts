@@ -3,7 +3,7 @@
  * group has ended. Events named `…Look` are the ticks of its polling timers. Source:
  * docs/reference/bcs.md#executor-states, #executor.
  */
-import { chartWith } from '../../define.ts'
+import { setupMachine } from '../../define.ts'
 import type { EXECUTOR_EFFECTS } from './executor.ts'
 
 const inspecting = {
@@ -20,7 +20,7 @@ const stopping = {
   },
 } as const
 
-export const executorMachine = chartWith<typeof EXECUTOR_EFFECTS>().createMachine({
+export const executorMachine = setupMachine<typeof EXECUTOR_EFFECTS>().createMachine({
   id: 'processExecutor',
   context: {},
   initial: 'unknown',

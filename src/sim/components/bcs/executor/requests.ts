@@ -15,7 +15,7 @@ const timerOf = (loop: LoopName): string => `httpTimeout ${loop}`
 type Body<Name extends keyof DaemonCalls> = Omit<SentBy['executor'][Name], 'call'>
 
 /** Sends a request without waiting for its answer, and returns its number. */
-export function tell<Name extends keyof DaemonCalls>(api: ExecutorApi, name: Name, body: Body<Name>): number {
+export function sendToDaemon<Name extends keyof DaemonCalls>(api: ExecutorApi, name: Name, body: Body<Name>): number {
   const { data } = api
   const call = data.nextCall
   data.nextCall += 1
@@ -26,7 +26,7 @@ export function tell<Name extends keyof DaemonCalls>(api: ExecutorApi, name: Nam
 }
 
 /** Sends a loop's request about one of its tasks. Returns false if the daemon does not run. */
-export function ask<Name extends keyof DaemonCalls>(
+export function requestFromDaemon<Name extends keyof DaemonCalls>(
   api: ExecutorApi,
   loop: LoopName,
   task: string,
@@ -35,15 +35,15 @@ export function ask<Name extends keyof DaemonCalls>(
 ): boolean {
   const { input, loops } = api.data
   if (!api.isUp(daemonId(input.agent))) return false
-  loops[loop].call = { number: tell(api, name, body), loop, task, name }
-  api.arm(timerOf(loop), HTTP_LIMIT_MS, { type: 'httpTimeout', loop })
+  loops[loop].call = { number: sendToDaemon(api, name, body), loop, task, name }
+  api.startTimer(timerOf(loop), HTTP_LIMIT_MS, { type: 'httpTimeout', loop })
   return true
 }
 
 /** Ends the loop's request after a response or a failure, and returns it; null if there is none. */
-export function settle(api: ExecutorApi, loop: LoopName): Call | null {
+export function finishDaemonRequest(api: ExecutorApi, loop: LoopName): Call | null {
   const { call } = api.data.loops[loop]
   api.data.loops[loop].call = null
-  if (call) api.cancel(timerOf(loop))
+  if (call) api.cancelTimer(timerOf(loop))
   return call
 }

@@ -2,10 +2,10 @@
  * A task of a process-executor: turns the daemon's status into status updates for Mesos. The event `again` repeats the
  * update; `asked`: the shutdown was requested. Source: docs/reference/bcs.md#task-states, row by row.
  */
-import { chartWith } from '../../define.ts'
+import { setupMachine } from '../../define.ts'
 import type { TASK_EFFECTS } from './executor.ts'
 
-const task = chartWith<typeof TASK_EFFECTS, { readonly id: string }>().extend({
+const task = setupMachine<typeof TASK_EFFECTS, { readonly id: string }>().extend({
   guards: {
     wasAsked: ({ event }) => event['asked'] === true,
     endedWell: ({ event }) => event['endedWell'] === true,

@@ -8,15 +8,23 @@ import type { HttpAnswer, HttpRequest } from '#model/messages/marathonBodies.ts'
 import type { SimEvent } from '../../../kernel/definition.ts'
 import type { MessageEvent, Received } from '../../../kernel/handlers.ts'
 import { sendAcknowledge, sendCall } from '../../driver/v1.ts'
-import { type App, appMachineOf, type BcsApi, groupMachineOf, groupsOf, ownGroup, type Taskgroup } from './data.ts'
+import {
+  type App,
+  appMachineOf,
+  type BcsApi,
+  groupMachineOf,
+  taskgroupsOfApp,
+  ownGroup,
+  type Taskgroup,
+} from './data.ts'
 import * as calls from './calls.ts'
-import { noteProcess, recordAppCounts, updateAppStatus } from './settle.ts'
-import { isOver, taskState, worstOf } from './status.ts'
-import { notePassedOver, openTransaction, stopApp } from './transactions.ts'
+import { noteProcess, recordAppCounts, updateAppStatus } from './appPoint.ts'
+import { isFinalStatus, taskState, worstStatus } from './status.ts'
+import { recordUnusableAgents, openTransaction, stopApp } from './transactions.ts'
 
 type HttpEvent = MessageEvent<string, HttpRequest>
 
-/** Time without a reschedule after which an application's count of reschedules (`App.times`) is reset to 0. */
+/** Time without a reschedule after which an application's count of reschedules (`App.rescheduleCount`) is reset to 0. */
 const RESET_MS = 1_800_000
 /**
  * Interval of the check for taskgroups without updates, and the time without updates (4 × 180 s) after which a
@@ -36,16 +44,20 @@ export function submitProcess(api: BcsApi, event: HttpEvent): void {
     spec: parsed.value,
     status: 'staging',
     stopping: false,
-    times: 0,
+    rescheduleCount: 0,
     lastRescheduleAt: 0,
     gaveUp: false,
     passedOver: {},
   }
   api.data.store.apps.set(name, newApp)
   noteProcess(api, name, instance, 'present')
-  openTransaction(api, { kind: 'launch', app: name, left: Array.from({ length: instance }, (_, index) => index) })
+  openTransaction(api, {
+    kind: 'launch',
+    app: name,
+    indexesToLaunch: Array.from({ length: instance }, (_, index) => index),
+  })
   api.spawn('bcs/app', appMachineOf(api, name), { id: name })
-  notePassedOver(api, newApp)
+  recordUnusableAgents(api, newApp)
 }
 
 function answer(api: BcsApi, event: HttpEvent, status: AnswerStatus, body: unknown): void {
@@ -76,8 +88,8 @@ export function commandProcess(api: BcsApi, event: HttpEvent): void {
   if (!app) return
   answer(api, event, '200', { name: app.spec.name })
   const data = event.type.endsWith('reload') ? 'RELOAD' : 'RESTART'
-  for (const { id, slaveId, status } of groupsOf(api.data, app.spec.name))
-    if (!isOver(status)) sendCall(api, 'MESSAGE', { agentId: slaveId, executorId: id, data })
+  for (const { id, slaveId, status } of taskgroupsOfApp(api.data, app.spec.name))
+    if (!isFinalStatus(status)) sendCall(api, 'MESSAGE', { agentId: slaveId, executorId: id, data })
 }
 
 /** Shuts down the whole taskgroup of a task. */
@@ -97,18 +109,18 @@ export function noteUpdate(api: BcsApi, event: Received<'driver', 'UPDATE'>): vo
   const group = groupOf(api, taskId)
   const { framework } = api.data
   const agent = group?.agent ?? ''
-  api.task({ framework, task: taskId, agent, state, seenBy: 'scheduler', reason: reason ?? null })
+  api.recordTask({ framework, task: taskId, agent, state, seenBy: 'scheduler', reason: reason ?? null })
   const next = taskState(state)
   const before = group?.tasks.get(taskId)
   if (!group || !before || next === null) return
-  group.lastNewsAt = api.now
-  if (!isOver(before)) group.tasks.set(taskId, next)
+  group.lastUpdateAt = api.now
+  if (!isFinalStatus(before)) group.tasks.set(taskId, next)
   updateGroupStatus(api, group)
 }
 
 function updateGroupStatus(api: BcsApi, group: Taskgroup): void {
-  const worst = worstOf([...group.tasks.values()])
-  if (worst !== group.status) api.step(groupMachineOf(api, group.id), { type: worst })
+  const worst = worstStatus([...group.tasks.values()])
+  if (worst !== group.status) api.sendEvent(groupMachineOf(api, group.id), { type: worst })
   else recordAppCounts(api, group.app)
 }
 
@@ -127,17 +139,23 @@ export function reschedule(api: BcsApi, policies: readonly string[]): void {
   const app = api.data.store.apps.get(group.app)
   if (!app || app.stopping || group.replaced) return
   const { policy, interval, backoff, maxtimes } = app.spec.restartPolicy
-  if (api.now - app.lastRescheduleAt >= RESET_MS) app.times = 0
+  if (api.now - app.lastRescheduleAt >= RESET_MS) app.rescheduleCount = 0
   if (!policies.includes(policy)) return
-  if (maxtimes > 0 && app.times >= maxtimes) {
+  if (maxtimes > 0 && app.rescheduleCount >= maxtimes) {
     group.isOutOfRestarts = true
     return recordAppCounts(api, group.app)
   }
-  const delayMs = api.data.spec.asImplemented ? 0 : (interval + app.times * backoff) * 1000
-  app.times += 1
+  const delayMs = api.data.spec.asImplemented ? 0 : (interval + app.rescheduleCount * backoff) * 1000
+  app.rescheduleCount += 1
   app.lastRescheduleAt = api.now
   group.replaced = true
-  openTransaction(api, { kind: 'reschedule', app: group.app, left: [group.index], delayMs, replaces: group.id })
+  openTransaction(api, {
+    kind: 'reschedule',
+    app: group.app,
+    indexesToLaunch: [group.index],
+    delayMs,
+    replaces: group.id,
+  })
   updateAppStatus(api, group.app)
 }
 
@@ -145,9 +163,9 @@ export function reschedule(api: BcsApi, policies: readonly string[]): void {
 export function checkSilence(api: BcsApi): void {
   for (const group of api.data.store.groups.values()) {
     const isLive = group.status === 'running' || group.status === 'starting'
-    if (!isLive || api.now - group.lastNewsAt < SILENCE_MS) continue
+    if (!isLive || api.now - group.lastUpdateAt < SILENCE_MS) continue
     for (const task of group.tasks.keys()) group.tasks.set(task, 'lost')
     updateGroupStatus(api, group)
   }
-  api.arm('silenceCheck', SILENCE_CHECK_MS, { type: 'silenceCheck' }, { periodic: true })
+  api.startTimer('silenceCheck', SILENCE_CHECK_MS, { type: 'silenceCheck' }, { periodic: true })
 }

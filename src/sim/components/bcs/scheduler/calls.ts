@@ -4,7 +4,7 @@ import type { FrameworkInfo, Operation } from '#model/messages/objects.ts'
 import { plainFrameworkInfo } from '../../batch/taskInfo.ts'
 import { sendCall, sendSubscribe } from '../../driver/v1.ts'
 import type { BcsApi, BcsData, Taskgroup } from './data.ts'
-import { noteCause } from '../../causes.ts'
+import { recordCause } from '../../causes.ts'
 import type { KillReason } from '#model/trace/causes.ts'
 
 /** Failover timeout: 7 days. */
@@ -36,6 +36,6 @@ export function decline(api: BcsApi, offerIds: readonly string[]): void {
 
 /** Kills a taskgroup by shutting down its executor. */
 export function shutdown(api: BcsApi, { id, slaveId, tasks }: Taskgroup, reason: KillReason): void {
-  for (const task of tasks.keys()) noteCause(api, { note: 'kill', framework: api.data.framework, task, reason })
+  for (const task of tasks.keys()) recordCause(api, { note: 'kill', framework: api.data.framework, task, reason })
   sendCall(api, 'SHUTDOWN', { executorId: id, agentId: slaveId })
 }

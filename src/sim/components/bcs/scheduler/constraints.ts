@@ -1,9 +1,9 @@
 /**
- * Placement constraints of a BCS taskgroup: lists of alternatives, of which each list must have one that holds. `Union`
+ * Placement constraints of a BCS taskgroup: lists of alternatives, of which each list must have one that holds. `ConstraintEntry`
  * is BCS' name for one alternative: an attribute, an operator and its values. Source:
  * docs/reference/bcs.md#process-documents.
  */
-import type { ProcessSpec, Union } from '#model/bcs/process.ts'
+import type { ProcessSpec, ConstraintEntry } from '#model/bcs/process.ts'
 import type { Offer } from '#model/messages/objects.ts'
 import { compilePattern, matchesWhole } from '#model/pattern.ts'
 
@@ -26,17 +26,17 @@ function matches(pattern: string, value: string): boolean {
   return compiled.ok && matchesWhole(compiled.value, value)
 }
 
-function operandsOf({ set, text }: Union): readonly string[] {
+function operandsOf({ set, text }: ConstraintEntry): readonly string[] {
   return set?.item ?? (text ? [text.value] : [])
 }
 
 /** Number of the application's groups on hosts with the same value. */
-function countWithValue(union: Union, app: string, value: string, placed: readonly Placed[]): number {
+function countWithValue(union: ConstraintEntry, app: string, value: string, placed: readonly Placed[]): number {
   return placed.filter((group) => group.app === app && valueOf(group, union.name) === value).length
 }
 
 /** Whether no other value of the set has fewer groups, so that the counts differ by at most 1. */
-function isEven(union: Union, app: string, value: string, placed: readonly Placed[]): boolean {
+function isEven(union: ConstraintEntry, app: string, value: string, placed: readonly Placed[]): boolean {
   const counts = operandsOf(union).map((one) => countWithValue(union, app, one, placed))
   return operandsOf(union).includes(value) && countWithValue(union, app, value, placed) <= Math.min(...counts)
 }
@@ -46,7 +46,12 @@ function hasLabel({ labels }: Placed, label: string): boolean {
   return colon > 0 && labels[label.slice(0, colon)] === label.slice(colon + 1)
 }
 
-function holds(union: Union, { name: app }: ProcessSpec, place: AgentPlace, placed: readonly Placed[]): boolean {
+function holds(
+  union: ConstraintEntry,
+  { name: app }: ProcessSpec,
+  place: AgentPlace,
+  placed: readonly Placed[],
+): boolean {
   if (union.operate === 'EXCLUDE')
     return !placed.some(
       (group) => group.hostname === place.hostname && operandsOf(union).some((label) => hasLabel(group, label)),
@@ -71,7 +76,7 @@ function holds(union: Union, { name: app }: ProcessSpec, place: AgentPlace, plac
   }
 }
 
-function unionText(union: Union): string {
+function unionText(union: ConstraintEntry): string {
   const values = union.scalar ? [union.scalar.value] : operandsOf(union)
   return [union.name, union.operate, ...(values.length > 0 ? [values.join('|')] : [])].join(':')
 }

@@ -15,7 +15,7 @@ export interface App {
   /** Whether its user stopped the application. */
   stopping: boolean
   /** Number of reschedules since the last reset; `lastRescheduleAt`: time of the last one. */
-  times: number
+  rescheduleCount: number
   lastRescheduleAt: number
   /** Whether a launch found no fitting offer in time. */
   gaveUp: boolean
@@ -33,7 +33,7 @@ export interface Taskgroup {
   readonly slaveId: string
   readonly tasks: Map<string, TaskState>
   status: GroupStatus
-  lastNewsAt: number
+  lastUpdateAt: number
   /** Whether a transaction is launching its successor. */
   replaced: boolean
   /** Set if it has ended, or is lost, and the restart policy has no attempt left. */
@@ -47,7 +47,7 @@ export interface Transaction {
   readonly kind: TransactionKind
   readonly app: string
   /** Indexes of taskgroups still to launch. */
-  left: readonly number[]
+  indexesToLaunch: readonly number[]
   readonly createdAt: number
   /** Delay of a reschedule before its first attempt, ms. */
   readonly delayMs: number
@@ -94,12 +94,13 @@ export function makeStore(): BcsStore {
   return { frameworkId: null, apps: new Map(), groups: new Map(), transactions: new Map(), nextTransaction: 1 }
 }
 
-export const appMachineOf = (api: BcsApi, app: string): string => `${ownerOf(api)}/app:${app}`
-export const groupMachineOf = (api: BcsApi, id: string): string => `${ownerOf(api)}/taskgroup:${id}`
-export const transactionMachineOf = (api: BcsApi, id: string): string => `${ownerOf(api)}/transaction:${id}`
+export const appMachineOf = (api: BcsApi, app: string): string => `${schedulerComponentId(api)}/app:${app}`
+export const groupMachineOf = (api: BcsApi, id: string): string => `${schedulerComponentId(api)}/taskgroup:${id}`
+export const transactionMachineOf = (api: BcsApi, id: string): string =>
+  `${schedulerComponentId(api)}/transaction:${id}`
 
 /** Id of the scheduler component, also if the effect of one of its machines runs. */
-export function ownerOf({ id }: BcsApi): string {
+export function schedulerComponentId({ id }: BcsApi): string {
   const slash = id.indexOf('/')
   return slash < 0 ? id : id.slice(0, slash)
 }
@@ -114,12 +115,13 @@ export function ownGroup(api: BcsApi): Taskgroup {
   return must(api.data.store.groups.get(id), `${api.id} is in its scheduler's data`)
 }
 
-export function groupsOf({ store }: BcsData, app: string): readonly Taskgroup[] {
+export function taskgroupsOfApp({ store }: BcsData, app: string): readonly Taskgroup[] {
   return [...store.groups.values()].filter((group) => group.app === app)
 }
 
 export function countPending({ data }: BcsApi): void {
   let pending = 0
-  for (const { kind, left } of data.store.transactions.values()) if (kind !== 'delete') pending += left.length
+  for (const { kind, indexesToLaunch: left } of data.store.transactions.values())
+    if (kind !== 'delete') pending += left.length
   data.pending = pending
 }

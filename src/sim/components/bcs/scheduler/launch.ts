@@ -22,7 +22,7 @@ import {
 } from '#model/resources.ts'
 import type { AppPoint } from '#model/trace/series.ts'
 import { take } from '../../batch/fit.ts'
-import { resourcesIn } from '../../resourceText.ts'
+import { toResources } from '../../resourceText.ts'
 import { encodeData } from '../executor/data.ts'
 import type { BcsApi, Offer } from './data.ts'
 
@@ -82,7 +82,7 @@ export function needsOf({ processes }: ProcessSpec): NonNullable<AppPoint['needs
 
 /** Whether the group and its executor fit the offer. Draws no random port. */
 export function fits({ processes }: ProcessSpec, offer: Offer): boolean {
-  const offered = resourcesIn(offer.resources)
+  const offered = toResources(offer.resources)
   const executor = resourcesOf(EXECUTOR_RESOURCES)
   if (!containsResources(offered, executor)) return false
   let rest = subtractResources(offered, executor)
@@ -96,7 +96,7 @@ export function fits({ processes }: ProcessSpec, offer: Offer): boolean {
 }
 
 function assignResources(api: BcsApi, { processes }: ProcessSpec, offer: Offer): readonly SizedProcess[] {
-  let rest = subtractResources(resourcesIn(offer.resources), resourcesOf(EXECUTOR_RESOURCES))
+  let rest = subtractResources(toResources(offer.resources), resourcesOf(EXECUTOR_RESOURCES))
   const free = portsIn(rest)
   return processes.map((template) => {
     const { cpus, mem } = template

@@ -1,5 +1,5 @@
 /** Child machines of a BCS scheduler. Source: docs/reference/bcs.md#scheduler-states, #scheduler. */
-import { chartWith } from '../../define.ts'
+import { setupMachine } from '../../define.ts'
 import type { APP_EFFECTS, GROUP_EFFECTS, TRANSACTION_EFFECTS } from './scheduler.ts'
 
 export interface EntryInput {
@@ -7,7 +7,7 @@ export interface EntryInput {
 }
 
 /** A taskgroup has the worst status of its tasks. */
-export const taskgroupMachine = chartWith<typeof GROUP_EFFECTS, EntryInput>().createMachine({
+export const taskgroupMachine = setupMachine<typeof GROUP_EFFECTS, EntryInput>().createMachine({
   id: 'taskgroup',
   context: ({ input }) => input,
   initial: 'staging',
@@ -38,7 +38,7 @@ export const taskgroupMachine = chartWith<typeof GROUP_EFFECTS, EntryInput>().cr
 })
 
 /** The status of an application depends on all its taskgroups and transactions. */
-export const appMachine = chartWith<typeof APP_EFFECTS, EntryInput>().createMachine({
+export const appMachine = setupMachine<typeof APP_EFFECTS, EntryInput>().createMachine({
   id: 'application',
   context: ({ input }) => input,
   initial: 'staging',
@@ -62,7 +62,7 @@ export const appMachine = chartWith<typeof APP_EFFECTS, EntryInput>().createMach
   },
 })
 
-const transaction = chartWith<typeof TRANSACTION_EFFECTS, EntryInput>().extend({
+const transaction = setupMachine<typeof TRANSACTION_EFFECTS, EntryInput>().extend({
   guards: {
     isDone: ({ event }) => event['done'] === true,
     hasMissed: ({ event }) => event['missed'] === true,

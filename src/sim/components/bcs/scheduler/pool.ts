@@ -8,7 +8,7 @@ import { addedAgent } from '#model/scenario/action.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { SimEvent } from '../../../kernel/definition.ts'
 import type { Received } from '../../../kernel/handlers.ts'
-import { resourcesIn } from '../../resourceText.ts'
+import { toResources } from '../../resourceText.ts'
 import type { BcsApi, Offer, PooledOffer } from './data.ts'
 import * as calls from './calls.ts'
 
@@ -31,14 +31,14 @@ export function keepOffers(api: BcsApi, event: Received<'driver', 'OFFERS'>): vo
       calls.decline(api, [pooled.offer.id, offer.id])
     } else {
       pool.set(hostname, { offer, since: api.now })
-      api.arm(timerOf(hostname), OFFER_LIFE_MS, { type: 'offerLife', host: hostname }, { periodic: true })
+      api.startTimer(timerOf(hostname), OFFER_LIFE_MS, { type: 'offerLife', host: hostname }, { periodic: true })
     }
   }
 }
 
 function drop(api: BcsApi, host: string): void {
   api.data.pool.delete(host)
-  api.cancel(timerOf(host))
+  api.cancelTimer(timerOf(host))
 }
 
 export function giveBack(api: BcsApi, event: SimEvent): void {
@@ -75,7 +75,7 @@ function totals(scenario: Scenario): ReadonlyMap<string, Resources> {
 
 function score(api: BcsApi, { hostname, resources }: Offer): number {
   const total = totals(api.scenario).get(hostname) ?? []
-  const offered = resourcesIn(resources)
+  const offered = toResources(resources)
   const part = (name: string): number => scalarMilli(offered, name) / Math.max(1, scalarMilli(total, name))
   return part('cpus') + part('mem')
 }
@@ -90,7 +90,7 @@ function isUsable(api: BcsApi, { offer, since }: PooledOffer): boolean {
 }
 
 /** Usable offers, the one with the largest free share first; equal ones by hostname. */
-export function ranked(api: BcsApi): readonly Offer[] {
+export function rankedOffers(api: BcsApi): readonly Offer[] {
   const usable = [...api.data.pool.values()].filter((pooled) => isUsable(api, pooled)).map(({ offer }) => offer)
   const scores = new Map(usable.map((offer) => [offer.hostname, score(api, offer)]))
   const of = ({ hostname }: Offer): number => scores.get(hostname) ?? 0

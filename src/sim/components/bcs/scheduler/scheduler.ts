@@ -5,10 +5,10 @@
 import type { Scenario } from '#model/scenario/types.ts'
 import type { Definition, Effects } from '../../../kernel/definition.ts'
 import { on, type Received, type Started } from '../../../kernel/handlers.ts'
-import { chartWith, defineComponent } from '../../define.ts'
+import { setupMachine, defineComponent } from '../../define.ts'
 import { sendCall } from '../../driver/v1.ts'
 import {
-  armStop,
+  scheduleStop,
   EXIT_EFFECTS,
   EXIT_STATES,
   frameworkSpec,
@@ -31,13 +31,13 @@ import {
 import * as calls from './calls.ts'
 import { appMachine, taskgroupMachine, transactionMachine } from './machines.ts'
 import * as pool from './pool.ts'
-import { notePoint } from './settle.ts'
+import { notePoint } from './appPoint.ts'
 import { begin, close, giveUp, look, lookLater } from './transactions.ts'
 
 /** Time without an event from the master after which the scheduler reconnects. */
 const SILENT_MASTER_MS = 120_000
 
-export const bcsMachine = chartWith<typeof SCHEDULER_EFFECTS>().createMachine({
+export const bcsMachine = setupMachine<typeof SCHEDULER_EFFECTS>().createMachine({
   id: 'bcs',
   context: {},
   initial: 'running',
@@ -93,19 +93,19 @@ function start(api: BcsApi, event: Started<SchedulerInput<BcsStore>>): void {
   api.data.driver = `driver:${api.id}`
   restore(api)
   startDriver(api, 'library')
-  api.arm('silenceCheck', apps.SILENCE_CHECK_MS, { type: 'silenceCheck' }, { periodic: true })
-  armStop(api, api.data.spec.stopAtMs)
+  api.startTimer('silenceCheck', apps.SILENCE_CHECK_MS, { type: 'silenceCheck' }, { periodic: true })
+  scheduleStop(api, api.data.spec.stopAtMs)
 }
 
 function restore(api: BcsApi): void {
   const { store } = api.data
   for (const [id, { status }] of store.groups) {
     api.spawn('bcs/taskgroup', groupMachineOf(api, id), { id })
-    if (status !== 'staging') api.step(groupMachineOf(api, id), { type: status })
+    if (status !== 'staging') api.sendEvent(groupMachineOf(api, id), { type: status })
   }
   for (const [id, { status }] of store.apps) {
     api.spawn('bcs/app', appMachineOf(api, id), { id })
-    if (status !== 'staging') api.step(appMachineOf(api, id), { type: status })
+    if (status !== 'staging') api.sendEvent(appMachineOf(api, id), { type: status })
   }
   for (const id of store.transactions.keys()) api.spawn('bcs/transaction', transactionMachineOf(api, id), { id })
   countPending(api)
@@ -114,21 +114,21 @@ function restore(api: BcsApi): void {
 function noteRegistered(api: BcsApi, event: Received<'driver', 'SUBSCRIBED'>): void {
   const { frameworkId } = event.body
   api.data.store.frameworkId = frameworkId ?? api.data.store.frameworkId
-  api.arm('masterSilence', SILENT_MASTER_MS, { type: 'masterSilence' }, { periodic: true })
+  api.startTimer('masterSilence', SILENT_MASTER_MS, { type: 'masterSilence' }, { periodic: true })
 }
 
 /** Handles the events of the v1 library in sequence. */
 function takeEvents(api: BcsApi, event: Received<'scheduler', 'received'>): void {
   const { events } = event.body
   api.data.lastEventAt = api.now
-  for (const { type, body } of events) api.step(api.id, { type, body })
+  for (const { type, body } of events) api.sendEvent(api.id, { type, body })
 }
 
 /** Makes the library reconnect after a silence of the master: it drops its connections and detects the leader again. */
 function watchMaster(api: BcsApi): void {
   const silent = api.now - api.data.lastEventAt
-  if (silent >= SILENT_MASTER_MS) api.step(api.data.driver, { type: 'detected', leader: 'master' })
-  else api.arm('masterSilence', SILENT_MASTER_MS - silent, { type: 'masterSilence' }, { periodic: true })
+  if (silent >= SILENT_MASTER_MS) api.sendEvent(api.data.driver, { type: 'detected', leader: 'master' })
+  else api.startTimer('masterSilence', SILENT_MASTER_MS - silent, { type: 'masterSilence' }, { periodic: true })
 }
 
 function bcsData(input: unknown, scenario: Scenario): BcsData {
@@ -141,7 +141,7 @@ const SCHEDULER_EFFECTS = {
   start: on('start', start),
   subscribe: calls.subscribe,
   subscribeAgain: calls.subscribe,
-  endSubscribing: (api) => api.cancel('subscribeAgain'),
+  endSubscribing: (api) => api.cancelTimer('subscribeAgain'),
   noteRegistered: on('SUBSCRIBED', noteRegistered),
   takeEvents: on('received', takeEvents),
   keepOffers: on('OFFERS', pool.keepOffers),

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { type Row, walked } from '../tables.fixture.ts'
 import { taskgroupMachine, transactionMachine } from './machines.ts'
-import { appStatus, type GroupStatus, taskState, worstOf } from './status.ts'
+import { appStatus, type GroupStatus, taskState, worstStatus } from './status.ts'
 
 /** docs/reference/bcs.md#scheduler-states. */
 describe("a taskgroup's status", () => {
@@ -21,7 +21,7 @@ describe("a taskgroup's status", () => {
     { tasks: ['running', 'running'], is: 'running' },
     { tasks: ['finish', 'killed'], is: 'finish' },
   ])('of $tasks is $is', ({ tasks, is }) => {
-    expect(worstOf(tasks)).toBe(is)
+    expect(worstStatus(tasks)).toBe(is)
   })
 
   it.each([

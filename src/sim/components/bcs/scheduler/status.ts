@@ -30,12 +30,12 @@ export function taskState(state: string): TaskState | null {
 /** Final states. `lost` is not final: a lost task may only be unreachable. */
 const TERMINAL: ReadonlySet<GroupStatus> = new Set<GroupStatus>(['finish', 'fail', 'error', 'killed'])
 
-export function isOver(status: GroupStatus): boolean {
+export function isFinalStatus(status: GroupStatus): boolean {
   return TERMINAL.has(status)
 }
 
 /** The worst state among the tasks. Staging counts only if no task has started. Source: update.go, updateTaskgroup. */
-export function worstOf(states: readonly GroupStatus[]): GroupStatus {
+export function worstStatus(states: readonly GroupStatus[]): GroupStatus {
   const some = (state: GroupStatus): boolean => states.includes(state)
   const all = (state: GroupStatus): boolean => states.length > 0 && states.every((one) => one === state)
   for (const state of ['fail', 'killing', 'error'] as const) if (some(state)) return state

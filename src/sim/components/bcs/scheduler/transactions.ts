@@ -1,6 +1,6 @@
 /**
  * A transaction is a job that the BCS scheduler retries until it succeeds or expires: launch, reschedule or delete an
- * application's taskgroups (one per instance). `look` is one attempt; `left` lists the instances still to launch.
+ * application's taskgroups (one per instance). `look` is one attempt; `indexesToLaunch` lists the instances still to launch.
  * Source: docs/reference/bcs.md#offers-and-launches, #stopping-a-taskgroup.
  */
 import { sameJson } from '#base/json.ts'
@@ -10,8 +10,8 @@ import {
   type BcsApi,
   countPending,
   groupMachineOf,
-  groupsOf,
-  ownerOf,
+  taskgroupsOfApp,
+  schedulerComponentId,
   ownTransaction,
   type Taskgroup,
   type Transaction,
@@ -22,9 +22,9 @@ import {
 import * as calls from './calls.ts'
 import { type Placed, unmetConstraint } from './constraints.ts'
 import { fits, newGroup } from './launch.ts'
-import { isAvoided, ranked } from './pool.ts'
-import { forgetApp, forgetGroup, noteProcess, recordAppCounts, updateAppStatus } from './settle.ts'
-import { isOver } from './status.ts'
+import { isAvoided, rankedOffers } from './pool.ts'
+import { forgetApp, forgetGroup, noteProcess, recordAppCounts, updateAppStatus } from './appPoint.ts'
+import { isFinalStatus } from './status.ts'
 
 const ATTEMPT_INTERVAL_MS: Readonly<Record<TransactionKind, number>> = { launch: 1000, reschedule: 3000, delete: 1000 }
 const LIFETIME_MS: Readonly<Record<TransactionKind, number>> = {
@@ -36,13 +36,21 @@ const LIFETIME_MS: Readonly<Record<TransactionKind, number>> = {
 const MAX_MISSES = 10
 
 type TransactionRequest = Pick<Transaction, 'kind' | 'app'> &
-  Partial<Pick<Transaction, 'left' | 'delayMs' | 'replaces'>>
+  Partial<Pick<Transaction, 'indexesToLaunch' | 'delayMs' | 'replaces'>>
 
 export function openTransaction(api: BcsApi, request: TransactionRequest): void {
   const { store } = api.data
   const id = String(store.nextTransaction)
   store.nextTransaction += 1
-  store.transactions.set(id, { id, left: [], createdAt: api.now, delayMs: 0, misses: 0, replaces: null, ...request })
+  store.transactions.set(id, {
+    id,
+    indexesToLaunch: [],
+    createdAt: api.now,
+    delayMs: 0,
+    misses: 0,
+    replaces: null,
+    ...request,
+  })
   countPending(api)
   api.spawn('bcs/transaction', transactionMachineOf(api, id), { id })
 }
@@ -55,20 +63,20 @@ export function begin(api: BcsApi): void {
   const { kind, createdAt, delayMs } = ownTransaction(api)
   const first = kind === 'reschedule' ? delayMs : ATTEMPT_INTERVAL_MS[kind]
   const wait = createdAt === api.now ? first : Math.max(0, createdAt + first - api.now)
-  api.arm('transactionLook', wait, { type: 'transactionLook' })
-  api.arm('lifetime', Math.max(0, createdAt + LIFETIME_MS[kind] - api.now), { type: 'lifetime' })
+  api.startTimer('transactionLook', wait, { type: 'transactionLook' })
+  api.startTimer('lifetime', Math.max(0, createdAt + LIFETIME_MS[kind] - api.now), { type: 'lifetime' })
 }
 
 export function lookLater(api: BcsApi): void {
-  api.arm('transactionLook', ATTEMPT_INTERVAL_MS[ownTransaction(api).kind], { type: 'transactionLook' })
+  api.startTimer('transactionLook', ATTEMPT_INTERVAL_MS[ownTransaction(api).kind], { type: 'transactionLook' })
 }
 
 export function look(api: BcsApi): void {
   const transaction = ownTransaction(api)
   const app = api.data.store.apps.get(transaction.app)
-  const isConnected = api.stateOf(ownerOf(api)) === 'running.registered'
-  if (!app) api.step(api.id, { type: 'cancelled' })
-  else if (!isConnected) api.step(api.id, { type: 'looked' })
+  const isConnected = api.stateOf(schedulerComponentId(api)) === 'running.registered'
+  if (!app) api.sendEvent(api.id, { type: 'cancelled' })
+  else if (!isConnected) api.sendEvent(api.id, { type: 'looked' })
   else if (transaction.kind === 'delete') checkAllEnded(api, transaction)
   else launchMissing(api, transaction, app)
 }
@@ -81,7 +89,7 @@ function placedGroups(api: BcsApi): readonly Placed[] {
   const { apps, groups } = api.data.store
   const attributes = new Map(agentsSoFar(api).map((agent) => [agent.id, agent.attributes]))
   return [...groups.values()]
-    .filter(({ status }) => !isOver(status))
+    .filter(({ status }) => !isFinalStatus(status))
     .map(({ app, agent }) => ({
       app,
       hostname: agent,
@@ -91,7 +99,7 @@ function placedGroups(api: BcsApi): readonly Placed[] {
 }
 
 /** Records which agents the application cannot use, however much they offer. */
-export function notePassedOver(api: BcsApi, app: App): void {
+export function recordUnusableAgents(api: BcsApi, app: App): void {
   const placements = app.spec.constraint.length === 0 ? null : placedGroups(api)
   const unmet = (placements ? agentsSoFar(api) : []).flatMap(({ id, attributes }) => {
     const constraint = unmetConstraint(app.spec, { hostname: id, attributes }, placements ?? [])
@@ -111,8 +119,8 @@ export function notePassedOver(api: BcsApi, app: App): void {
 function launchMissing(api: BcsApi, transaction: Transaction, app: App): void {
   const { spec } = app
   const missing: number[] = []
-  let offers = ranked(api).filter((offer) => fits(spec, offer))
-  for (const index of transaction.left) {
+  let offers = rankedOffers(api).filter((offer) => fits(spec, offer))
+  for (const index of transaction.indexesToLaunch) {
     const placements = spec.constraint.length === 0 ? [] : placedGroups(api)
     const offer = offers.find((one) => unmetConstraint(spec, one, placements) === null)
     if (offer) {
@@ -120,17 +128,17 @@ function launchMissing(api: BcsApi, transaction: Transaction, app: App): void {
       offers = offers.filter((one) => one !== offer)
     } else missing.push(index)
   }
-  transaction.misses = missing.length < transaction.left.length ? 0 : transaction.misses + 1
-  transaction.left = missing
+  transaction.misses = missing.length < transaction.indexesToLaunch.length ? 0 : transaction.misses + 1
+  transaction.indexesToLaunch = missing
   countPending(api)
   // Other transactions of the application may still wait, and an agent may no longer be avoided.
-  if (missing.length > 0 || app.passedOver.avoided) notePassedOver(api, app)
+  if (missing.length > 0 || app.passedOver.avoided) recordUnusableAgents(api, app)
   const missed = transaction.kind === 'launch' && transaction.misses >= MAX_MISSES
-  api.step(api.id, { type: 'looked', done: missing.length === 0, missed })
+  api.sendEvent(api.id, { type: 'looked', done: missing.length === 0, missed })
 }
 
 function launchOn(api: BcsApi, transaction: Transaction, spec: App['spec'], index: number, offer: Offer): void {
-  api.step(ownerOf(api), { type: 'offerTaken', host: offer.hostname })
+  api.sendEvent(schedulerComponentId(api), { type: 'offerTaken', host: offer.hostname })
   const { id, taskIds, operation } = newGroup(api, spec, index, offer)
   calls.accept(api, offer.id, operation)
   const taskgroup: Taskgroup = {
@@ -141,7 +149,7 @@ function launchOn(api: BcsApi, transaction: Transaction, spec: App['spec'], inde
     slaveId: offer.agentId,
     tasks: new Map(taskIds.map((task) => [task, 'staging'])),
     status: 'staging',
-    lastNewsAt: api.now,
+    lastUpdateAt: api.now,
     replaced: false,
   }
   api.data.store.groups.set(id, taskgroup)
@@ -150,15 +158,15 @@ function launchOn(api: BcsApi, transaction: Transaction, spec: App['spec'], inde
 }
 
 function checkAllEnded(api: BcsApi, { app }: Transaction): void {
-  const done = groupsOf(api.data, app).every(({ status }) => isOver(status) || status === 'lost')
-  api.step(api.id, { type: 'looked', done })
+  const done = taskgroupsOfApp(api.data, app).every(({ status }) => isFinalStatus(status) || status === 'lost')
+  api.sendEvent(api.id, { type: 'looked', done })
 }
 
 function closeOwn(api: BcsApi): Transaction {
   const transaction = ownTransaction(api)
   api.data.store.transactions.delete(transaction.id)
   countPending(api)
-  api.remove(api.id)
+  api.removeMachine(api.id)
   return transaction
 }
 
@@ -183,8 +191,9 @@ export function stopApp(api: BcsApi, app: App): void {
   app.stopping = true
   noteProcess(api, name, 0, 'deleted')
   for (const { id, app: of } of store.transactions.values())
-    if (of === name) api.step(transactionMachineOf(api, id), { type: 'cancelled' })
-  for (const group of groupsOf(api.data, name)) if (!isOver(group.status)) calls.shutdown(api, group, 'destroy')
+    if (of === name) api.sendEvent(transactionMachineOf(api, id), { type: 'cancelled' })
+  for (const group of taskgroupsOfApp(api.data, name))
+    if (!isFinalStatus(group.status)) calls.shutdown(api, group, 'destroy')
   openTransaction(api, { kind: 'delete', app: name })
   updateAppStatus(api, name)
 }

@@ -3,7 +3,7 @@ import { getOrAdd } from '#base/collections.ts'
 import { formatIso, type SimTime } from '#base/units.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { normalisedApp } from '#model/marathon/write.ts'
-import { countsOf, deploymentsOf } from '../appPoint.ts'
+import { appTaskCounts, deploymentsOf } from '../appPoint.ts'
 import type { MarathonData } from '../data.ts'
 import { readinessResults } from '../readiness.ts'
 import { appSpec, appSpecs, type RunSpec } from '../store.ts'
@@ -57,7 +57,7 @@ export function appInfo(view: MarathonView, spec: RunSpec, embeds: ReadonlySet<E
   const failure = embeds.has('lastTaskFailure') ? data.store.failures.get(id) : undefined
   return {
     ...specJson(spec),
-    ...(embeds.has('counts') ? countsOf(data, id) : {}),
+    ...(embeds.has('counts') ? appTaskCounts(data, id) : {}),
     ...(embeds.has('deployments') ? { deployments: deploymentsOf(data, id).map((one) => ({ id: one })) } : {}),
     ...(embeds.has('readiness') ? { readinessCheckResults: readinessOf(data, id) } : {}),
     ...(embeds.has('tasks') ? { tasks: tasksOf(view, id) } : {}),

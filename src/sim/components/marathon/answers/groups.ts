@@ -6,8 +6,8 @@ import type { MarathonError } from '#model/marathon/errors.ts'
 import { changeGroup } from '#model/marathon/group.ts'
 import { isBelow } from '#model/marathon/ids.ts'
 import { appSpecs, type RunSpec } from '../store.ts'
-import { clusterOf } from '../cluster.ts'
-import { versioned } from '../groupRequests.ts'
+import { validationContext } from '../cluster.ts'
+import { withNewVersions } from '../groupRequests.ts'
 import { planSteps } from '../plan.ts'
 import { appInfo, embedsOf, type Embed } from './apps.ts'
 import type { MarathonView } from './view.ts'
@@ -91,9 +91,9 @@ export function groupApps(view: MarathonView, id: string, embedValues: readonly 
 /** The steps that a `PUT /v2/groups/{id}?dryRun=true` would take. Source: GroupsResource.scala, update. */
 export function dryRun({ data }: MarathonView, path: string, body: unknown): Result<object, MarathonError> {
   const { store } = data
-  const change = changeGroup(body, clusterOf(data), path)
+  const change = changeGroup(body, validationContext(data), path)
   if (!change.ok) return change
-  const target = versioned(store.apps, change.value, store.lastVersion + 1)
+  const target = withNewVersions(store.apps, change.value, store.lastVersion + 1)
   const steps = planSteps({ original: store.apps, target, groups: change.value.dependencies })
   return ok({ steps: steps.map((actions) => ({ actions })) })
 }

@@ -1,6 +1,6 @@
 /** Launch queue and deployments. Source: QueueInfoConversion.scala, DeploymentsResource.scala. */
 import { formatIso, type SimTime } from '#base/units.ts'
-import { queuedOf } from '../appPoint.ts'
+import { queuedInstances } from '../appPoint.ts'
 import { delayedUntil } from '../backoff.ts'
 import type { LauncherEntry, MarathonData } from '../data.ts'
 import type { DeploymentRecord } from '../store.ts'
@@ -39,7 +39,7 @@ function delayJson(until: SimTime | null, now: SimTime): object {
 }
 
 function queueItem({ data, now }: MarathonView, id: string, withOffers: boolean): object | [] {
-  const queued = queuedOf(data, id)
+  const queued = queuedInstances(data, id)
   const [first] = queued
   const spec = data.store.apps.get(id) ?? first?.spec
   if (!first || !spec) return []

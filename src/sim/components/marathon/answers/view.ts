@@ -1,18 +1,22 @@
 /** Data of Marathon's leading instance and the current time, for read requests. */
 import type { SimTime } from '#base/units.ts'
 import type { WorldView } from '../../../kernel/definition.ts'
-import type { Served } from '../../served.ts'
+import type { LiveServerInfo } from '../../served.ts'
 import type { MarathonData } from '../data.ts'
 
 export interface MarathonView {
   readonly data: MarathonData
   readonly now: SimTime
   /** Null outside a live cluster. */
-  readonly served: Served | null
+  readonly served: LiveServerInfo | null
 }
 
 /** Returns null while no instance of the framework leads. */
-export function marathonView(world: WorldView, framework: string, served: Served | null = null): MarathonView | null {
+export function marathonView(
+  world: WorldView,
+  framework: string,
+  served: LiveServerInfo | null = null,
+): MarathonView | null {
   const leader = [`${framework}~2`, framework].find((id) => world.stateOf(id)?.startsWith('leading') ?? false)
   const data = leader === undefined ? null : (world.dataOf(leader) as MarathonData | null)
   return data && { data, now: world.now, served }

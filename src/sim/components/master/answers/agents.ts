@@ -3,7 +3,7 @@ import type { Json, JsonObject } from '#model/marathon/jsonText.ts'
 import type { AgentInfo } from '#model/messages/objects.ts'
 import type { Resources } from '#model/resources.ts'
 import { resourcesProtobuf } from '#model/scheduler/resources.ts'
-import { sumOf } from '../../resourceText.ts'
+import { sumResources } from '../../resourceText.ts'
 import type { AgentRecord } from '../data.ts'
 import { agentMachine, offeredOn } from '../lookUp.ts'
 import type { RegistryDrain } from '../registry.ts'
@@ -51,7 +51,7 @@ export function agentJson(view: MasterView, agent: AgentRecord): JsonObject {
     registered_time: secondsAt(registeredAt),
     ...(reregisteredAt === null ? {} : { reregistered_time: secondsAt(reregisteredAt) }),
     resources: resourcesJson(total),
-    used_resources: resourcesJson(sumOf(agent.used.values())),
+    used_resources: resourcesJson(sumResources(agent.used.values())),
     offered_resources: resourcesJson(offeredOn(agent)),
     reserved_resources: byRole(total, resourcesJson),
     unreserved_resources: resourcesJson(unreservedOf(total)),
@@ -69,7 +69,7 @@ function fullAgentJson(view: MasterView, agent: AgentRecord): JsonObject {
     ...agentJson(view, agent),
     reserved_resources_full: byRole(agent.total, resourcesProtobuf),
     unreserved_resources_full: resourcesProtobuf(unreservedOf(agent.total)),
-    used_resources_full: resourcesProtobuf(sumOf(agent.used.values())),
+    used_resources_full: resourcesProtobuf(sumResources(agent.used.values())),
     offered_resources_full: resourcesProtobuf(offeredOn(agent)),
   }
 }

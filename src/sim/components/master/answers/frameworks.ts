@@ -4,7 +4,7 @@
  */
 import type { Json, JsonObject } from '#model/marathon/jsonText.ts'
 import { type Resources, NO_RESOURCES } from '#model/resources.ts'
-import { sumOf } from '../../resourceText.ts'
+import { sumResources } from '../../resourceText.ts'
 import type { FrameworkRecord } from '../data.ts'
 import { frameworkMachine, offersOf } from '../lookUp.ts'
 import { executorJson, offerJson, taskJson } from './tasks.ts'
@@ -12,7 +12,7 @@ import { resourcesJson, secondsAt } from './values.ts'
 import { addressOf, type MasterView } from './view.ts'
 
 export function usedBy({ data }: MasterView, id: string): Resources {
-  return sumOf([...data.agents.values()].map(({ used }) => used.get(id) ?? NO_RESOURCES))
+  return sumResources([...data.agents.values()].map(({ used }) => used.get(id) ?? NO_RESOURCES))
 }
 
 /** The driver's address. A scheduler over HTTP has none. */
@@ -26,7 +26,7 @@ export function frameworkSummary(view: MasterView, framework: FrameworkRecord): 
   const { data, stateOf } = view
   const { id, name, info, pid } = framework
   const state = stateOf(frameworkMachine(framework)) ?? ''
-  const offered = sumOf(offersOf(data, framework).map(({ resources }) => resources))
+  const offered = sumResources(offersOf(data, framework).map(({ resources }) => resources))
   return {
     id,
     name: view.frameworkName(name),
@@ -57,7 +57,7 @@ export function frameworkJson(view: MasterView, framework: FrameworkRecord): Jso
   const { data } = view
   const { id, info, registeredAt, reregisteredAt, unregisteredAt } = framework
   const offers = offersOf(data, framework)
-  const held = sumOf([usedBy(view, id), ...offers.map(({ resources }) => resources)])
+  const held = sumResources([usedBy(view, id), ...offers.map(({ resources }) => resources)])
   return {
     ...frameworkSummary(view, framework),
     user: info.user,

@@ -3,7 +3,7 @@
  * master/metrics.cpp; master.cpp, _slaves_active to _resources_percent.
  */
 import { type Resources, scalarMilli } from '#model/resources.ts'
-import { sumOf } from '../../resourceText.ts'
+import { sumResources } from '../../resourceText.ts'
 import type { AgentRecord, FrameworkRecord } from '../data.ts'
 import { agentMachine, frameworkMachine } from '../lookUp.ts'
 import { type MasterView, allFrameworks, allTasks } from './view.ts'
@@ -56,8 +56,8 @@ function resourceMetrics(name: string, total: Resources, used: Resources): Metri
 /** `GET /metrics/snapshot`: names in alphabetical order. */
 export function metricsAnswer(view: MasterView, now: number): Readonly<Metrics> {
   const agents = [...view.data.agents.values()]
-  const total = sumOf(agents.map((agent) => agent.total))
-  const used = sumOf(agents.flatMap((agent) => [...agent.used.values()]))
+  const total = sumResources(agents.map((agent) => agent.total))
+  const used = sumResources(agents.flatMap((agent) => [...agent.used.values()]))
   const metrics: Metrics = {
     'master/elected': 1,
     'master/uptime_secs': (now - view.data.startedAt) / 1000,

@@ -4,9 +4,9 @@
  */
 import { EPOCH_MS, NANOS_PER_MS, type SimTime } from '#base/units.ts'
 import type { AgentInfo } from '#model/messages/objects.ts'
-import { attributeJson, masterInfoJson, value } from '#model/scheduler/events.ts'
+import { attributeJson, masterInfoJson, wrapId } from '#model/scheduler/events.ts'
 import { resourcesProtobuf } from '#model/scheduler/resources.ts'
-import { resourcesIn, sumOf } from '../../resourceText.ts'
+import { toResources, sumResources } from '../../resourceText.ts'
 import type { AgentRecord, FrameworkRecord } from '../data.ts'
 import { agentMachine, frameworkMachine, offersOf, offeredOn } from '../lookUp.ts'
 import { drainJson, MESOS_VERSION } from './agents.ts'
@@ -19,10 +19,10 @@ const timeAt = (at: SimTime) => ({ nanoseconds: (EPOCH_MS + at) * NANOS_PER_MS }
 
 function agentInfo(view: MasterView, id: string, info: AgentInfo): object {
   return {
-    id: value(id),
+    id: wrapId(id),
     hostname: view.hostname(info.hostname),
     port: info.port,
-    resources: resourcesProtobuf(resourcesIn(info.resources)),
+    resources: resourcesProtobuf(toResources(info.resources)),
     attributes: Object.entries(info.attributes).map(([name, text]) => attributeJson(name, text)),
     ...(info.domain === undefined ? {} : { domain: domainJson(info.domain) }),
   }
@@ -40,7 +40,7 @@ export function agentResponse(view: MasterView, record: AgentRecord): object {
     registered_time: timeAt(registeredAt),
     ...(reregisteredAt === null ? {} : { reregistered_time: timeAt(reregisteredAt) }),
     total_resources: resourcesProtobuf(total),
-    allocated_resources: resourcesProtobuf(sumOf(used.values())),
+    allocated_resources: resourcesProtobuf(sumResources(used.values())),
     offered_resources: resourcesProtobuf(offeredOn(record)),
     capabilities: [...capabilities].map((type) => ({ type })),
     ...(drain === undefined ? {} : { drain_info: drainJson(drain) }),
@@ -63,7 +63,7 @@ export function frameworkResponse(view: MasterView, record: FrameworkRecord): ob
     framework_info: {
       user: info.user,
       name: view.frameworkName(name),
-      id: value(id),
+      id: wrapId(id),
       failover_timeout: info.failoverTimeout,
       checkpoint: info.checkpoint,
       ...rolesJson(record),
@@ -80,15 +80,15 @@ export function frameworkResponse(view: MasterView, record: FrameworkRecord): ob
     ...(registeredAt === reregisteredAt ? {} : { reregistered_time: timeAt(reregisteredAt) }),
     ...(unregisteredAt === null ? {} : { unregistered_time: timeAt(unregisteredAt) }),
     offers: offers.map((offer) => ({
-      id: value(offer.id),
-      framework_id: value(id),
-      agent_id: value(offer.agent.id),
+      id: wrapId(offer.id),
+      framework_id: wrapId(id),
+      agent_id: wrapId(offer.agent.id),
       hostname: view.hostname(offer.agent.info.hostname),
       allocation_info: { role: offer.role },
       resources: resourcesProtobuf(offer.resources, offer.role),
     })),
     allocated_resources: resourcesProtobuf(usedBy(view, id)),
-    offered_resources: resourcesProtobuf(sumOf(offers.map(({ resources }) => resources))),
+    offered_resources: resourcesProtobuf(sumResources(offers.map(({ resources }) => resources))),
   }
 }
 
@@ -105,7 +105,7 @@ export function rolesResponse(view: MasterView): object {
     roles: rolesAnswer(view).roles.map(({ name, weight, frameworks, resources }) => ({
       name,
       weight,
-      frameworks: frameworks.map(value),
+      frameworks: frameworks.map(wrapId),
       resources: Object.entries(resources).map(([of, amount]) => ({
         name: of,
         type: 'SCALAR',

@@ -3,8 +3,8 @@
  * include/mesos/v1/master/master.proto, Response.
  */
 import { uuidToBytes } from '#model/scheduler/bytes.ts'
-import { value } from '#model/scheduler/events.ts'
-import { present } from '#model/scheduler/reader.ts'
+import { wrapId } from '#model/scheduler/events.ts'
+import { omitUndefined } from '#model/scheduler/reader.ts'
 import { resourcesProtobuf } from '#model/scheduler/resources.ts'
 import type { StoredStatus } from '../../seenStatuses.ts'
 import type { FrameworkRecord, TaskRecord } from '../data.ts'
@@ -13,16 +13,16 @@ import { type MasterView, allFrameworks } from './view.ts'
 
 export function statusResponse(view: MasterView, task: TaskRecord, status: StoredStatus): object {
   const { state, timestamp, healthy, message, source, reason, executorId, uuid } = status
-  return present({
-    task_id: value(task.taskId),
-    agent_id: value(task.slaveId),
+  return omitUndefined({
+    task_id: wrapId(task.taskId),
+    agent_id: wrapId(task.slaveId),
     state,
     timestamp,
     healthy,
     message,
     source: source === 'SOURCE_SLAVE' ? 'SOURCE_AGENT' : source,
     reason: reason?.replace('_SLAVE_', '_AGENT_'),
-    executor_id: executorId === undefined ? undefined : value(executorId),
+    executor_id: executorId === undefined ? undefined : wrapId(executorId),
     uuid: uuid === undefined ? undefined : uuidToBytes(uuid),
     ...containerStatusOf(view, task, status),
   })
@@ -32,10 +32,10 @@ export function taskResponse(view: MasterView, record: TaskRecord): object {
   const { name, taskId, frameworkId, executorId, slaveId, state, role, resources, statuses } = record
   return {
     name,
-    task_id: value(taskId),
-    framework_id: value(frameworkId),
-    ...(executorId === undefined ? {} : { executor_id: value(executorId) }),
-    agent_id: value(slaveId),
+    task_id: wrapId(taskId),
+    framework_id: wrapId(frameworkId),
+    ...(executorId === undefined ? {} : { executor_id: wrapId(executorId) }),
+    agent_id: wrapId(slaveId),
     state,
     resources: resourcesProtobuf(resources, role),
     statuses: statuses.map((status) => statusResponse(view, record, status)),
@@ -60,13 +60,13 @@ export function executorsResponse({ data }: MasterView): object {
       [...byId.values()].map(({ info, resources, role }) => ({
         executor_info: {
           ...(info.type === undefined ? {} : { type: info.type }),
-          executor_id: value(info.executorId),
-          framework_id: value(info.frameworkId ?? ''),
+          executor_id: wrapId(info.executorId),
+          framework_id: wrapId(info.frameworkId ?? ''),
           name: info.name ?? '',
           ...(info.command?.value === undefined ? {} : { command: { value: info.command.value } }),
           resources: resourcesProtobuf(resources, role),
         },
-        agent_id: value(one.id),
+        agent_id: wrapId(one.id),
       })),
     ),
   )

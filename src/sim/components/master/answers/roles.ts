@@ -1,12 +1,12 @@
 /** `GET /roles` and `GET /tasks`. Source: readonly_handler.cpp, roles, tasks. */
-import { valuesIn } from '#base/window.ts'
+import { windowValues } from '#base/window.ts'
 import type { JsonObject } from '#model/marathon/jsonText.ts'
 import type { UsedPart } from '#model/messages/allocatorBodies.ts'
 import { addResources, type Resources, subtractResources } from '#model/resources.ts'
 import { quantitiesOf } from '../../../allocator/quantities.ts'
-import { resourcesIn, sumOf } from '../../resourceText.ts'
+import { toResources, sumResources } from '../../resourceText.ts'
 import type { TaskRecord } from '../data.ts'
-import { usedParts } from '../holdings.ts'
+import { usageByRole } from '../usage.ts'
 import { isWithin } from '../quota.ts'
 import type { QuotaRecord } from '../registry.ts'
 import { taskJson } from './tasks.ts'
@@ -52,14 +52,14 @@ function roleJson({ data }: MasterView, parts: readonly UsedPart[], name: string
   const frameworks = [...data.frameworks.values()].filter(
     ({ id, info }) => info.roles.includes(name) || parts.some((part) => part.frameworkId === id && part.role === name),
   )
-  const allocated = sumOf(parts.filter(isInside).map(({ resources }) => resourcesIn(resources)))
-  const offered = sumOf(
-    valuesIn(data.offers)
+  const allocated = sumResources(parts.filter(isInside).map(({ resources }) => toResources(resources)))
+  const offered = sumResources(
+    windowValues(data.offers)
       .filter(isInside)
       .map(({ resources }) => resources),
   )
-  const reserved = sumOf([...data.agents.values()].map(({ total }) => reservedPart(total)))
-  const usedReserved = sumOf(parts.map(({ resources }) => reservedPart(resourcesIn(resources))))
+  const reserved = sumResources([...data.agents.values()].map(({ total }) => reservedPart(total)))
+  const usedReserved = sumResources(parts.map(({ resources }) => reservedPart(toResources(resources))))
   const quota = data.quotas.get(name)
   return {
     name,
@@ -79,7 +79,7 @@ function roleJson({ data }: MasterView, parts: readonly UsedPart[], name: string
 }
 
 export function rolesAnswer(view: MasterView) {
-  const parts = [...view.data.agents.values()].flatMap((agent) => usedParts(agent))
+  const parts = [...view.data.agents.values()].flatMap((agent) => usageByRole(agent))
   return { roles: knownRoles(view, parts).map((name) => roleJson(view, parts, name)) }
 }
 

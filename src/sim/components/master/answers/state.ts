@@ -1,7 +1,7 @@
 /** `GET /state` of the master. Source: readonly_handler.cpp, state; common/http.cpp, json. */
 import type { JsonObject } from '#model/marathon/jsonText.ts'
 import type { WorldView } from '../../../kernel/definition.ts'
-import type { Served } from '../../served.ts'
+import type { LiveServerInfo } from '../../served.ts'
 import { agentMachine } from '../lookUp.ts'
 import { agentJson, recoveredAgents, VERSION } from './agents.ts'
 import { flagsAnswer } from './flags.ts'
@@ -20,7 +20,7 @@ function countsOf({ data, stateOf }: MasterView): JsonObject {
 }
 
 /** The answer to `GET /state`, or null while no master leads. */
-export function stateAnswer(world: WorldView, served: Served | null = null): JsonObject | null {
+export function stateAnswer(world: WorldView, served: LiveServerInfo | null = null): JsonObject | null {
   const view = masterView(world, served)
   if (!view) return null
   const { data, scenario } = view

@@ -2,7 +2,7 @@
 import { getOrAdd } from '#base/collections.ts'
 import type { JsonObject } from '#model/marathon/jsonText.ts'
 import type { WorldView } from '../../../kernel/definition.ts'
-import type { Served } from '../../served.ts'
+import type { LiveServerInfo } from '../../served.ts'
 import type { TaskRecord } from '../data.ts'
 import { agentJson } from './agents.ts'
 import { frameworkSummary } from './frameworks.ts'
@@ -39,7 +39,7 @@ function countTask({ counts, others }: Tally, { state }: TaskRecord, other: stri
   others.add(other)
 }
 
-export function summaryAnswer(world: WorldView, served: Served | null = null): JsonObject | null {
+export function summaryAnswer(world: WorldView, served: LiveServerInfo | null = null): JsonObject | null {
   const view = masterView(world, served)
   if (!view) return null
   const { agents, frameworks } = view.data

@@ -2,7 +2,7 @@
 import type { MasterInfo } from '#model/messages/objects.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { WorldView } from '../../../kernel/definition.ts'
-import { hostAndPort, type Served } from '../../served.ts'
+import { hostAndPort, type LiveServerInfo } from '../../served.ts'
 import type { MasterData, FrameworkRecord, TaskRecord } from '../data.ts'
 
 export interface MasterView {
@@ -14,7 +14,7 @@ export interface MasterView {
   readonly frameworkName: (id: string) => string
   readonly hostname: (id: string) => string
   /** Address and task details from the live HTTP server; null in a plain simulation. */
-  readonly served: Served | null
+  readonly served: LiveServerInfo | null
 }
 
 /** Looks up names in a table that is built on first use. */
@@ -34,7 +34,7 @@ export function masterInfoOf({ data, served }: MasterView): MasterInfo {
 }
 
 /** Returns null while no master leads: it then does not answer, or answers 503. */
-export function masterView(world: WorldView, served: Served | null = null): MasterView | null {
+export function masterView(world: WorldView, served: LiveServerInfo | null = null): MasterView | null {
   if (world.stateOf('master') !== 'leading') return null
   const data = world.dataOf('master') as MasterData | null
   const { scenario } = world

@@ -3,7 +3,7 @@
  * the registrar. Deactivated, draining and drained are states of a connected agent; when it re-registers, the event's
  * `overlay` names the one to restore. Source: master.hpp, Slaves; master.cpp, registerSlave … __removeSlave.
  */
-import { chartWith } from '../../define.ts'
+import { setupMachine } from '../../define.ts'
 import type { AGENT_EFFECTS } from '../master.ts'
 
 export interface AgentContext {
@@ -18,7 +18,7 @@ const OVERLAYS = [
   { guard: 'isDeactivated', target: '#agent.registered.connected.deactivated' },
 ] as const
 
-const agent = chartWith<typeof AGENT_EFFECTS, AgentContext>().extend({
+const agent = setupMachine<typeof AGENT_EFFECTS, AgentContext>().extend({
   delays: { agentReregisterTimeout: ({ context }) => context.reregisterTimeoutMs },
   guards: {
     isDrained: ({ event }) => event['overlay'] === 'drained',

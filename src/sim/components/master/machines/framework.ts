@@ -3,7 +3,7 @@
  * Framework::State; master.cpp, _subscribe, failoverFramework, _exited, removeFramework.
  */
 import { assign } from 'xstate'
-import { chartWith } from '../../define.ts'
+import { setupMachine } from '../../define.ts'
 import type { FRAMEWORK_EFFECTS } from '../frameworks.ts'
 
 interface FrameworkContext {
@@ -23,7 +23,7 @@ const RETURN = ['keepTimeout', 'update', 'rescindOffers', 'take'] as const
 const REGISTERED = ['answerRegistered', 'tellAgents'] as const
 const REREGISTERED = ['answerReregistered', 'tellAgents'] as const
 
-const framework = chartWith<typeof FRAMEWORK_EFFECTS, FrameworkContext, string>().extend({
+const framework = setupMachine<typeof FRAMEWORK_EFFECTS, FrameworkContext, string>().extend({
   delays: { failoverTimeout: ({ context }) => context.failoverTimeoutMs },
   guards: {
     isSameAddress: ({ event }) => event['sameAddress'] === true,

@@ -3,7 +3,7 @@
  * schedulers with 503, or with 307 while ZooKeeper still names the previous leader. Source: master.cpp, initialize,
  * consume, _recover.
  */
-import { chartWith, runningEach } from '../../define.ts'
+import { setupMachine, sameNameTransitions } from '../../define.ts'
 import { LEADING_EFFECTS } from '../leading.ts'
 import type { MASTER_EFFECTS } from '../master.ts'
 
@@ -11,7 +11,7 @@ export interface MasterInput {
   readonly registryFetchTimeoutMs: number
 }
 
-const master = chartWith<typeof MASTER_EFFECTS, MasterInput>().extend({
+const master = setupMachine<typeof MASTER_EFFECTS, MasterInput>().extend({
   delays: { registryFetchTimeout: ({ context }) => context.registryFetchTimeoutMs },
 })
 
@@ -30,6 +30,6 @@ export const masterMachine = master.createMachine({
       },
     },
     contending: { entry: 'contend', on: { elected: 'recovering', SUBSCRIBE: { actions: 'redirect' } } },
-    leading: { on: { ...runningEach(LEADING_EFFECTS), registryStoreTimeout: { actions: 'die' } } },
+    leading: { on: { ...sameNameTransitions(LEADING_EFFECTS), registryStoreTimeout: { actions: 'die' } } },
   },
 })

@@ -3,7 +3,7 @@
  * ping is still unanswered at that time, it counts as missed. Source: master.cpp, SlaveObserver.
  */
 import { assign } from 'xstate'
-import { chartWith } from '../../define.ts'
+import { setupMachine } from '../../define.ts'
 import type { OBSERVER_EFFECTS } from '../master.ts'
 
 export interface ObserverInput {
@@ -20,7 +20,7 @@ interface ObserverContext {
   readonly max: number
 }
 
-const observer = chartWith<typeof OBSERVER_EFFECTS, ObserverContext, ObserverInput>().extend({
+const observer = setupMachine<typeof OBSERVER_EFFECTS, ObserverContext, ObserverInput>().extend({
   guards: {
     missesLast: ({ context }) => context.awaiting && context.missed + 1 >= context.max,
     misses: ({ context }) => context.awaiting,

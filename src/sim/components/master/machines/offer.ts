@@ -2,10 +2,10 @@
  * State machine of an offer: from OUTSTANDING to exactly one final state. Source: master.cpp, offer, accept, _accept,
  * decline, offerTimeout, rescindOffer, discardOffer.
  */
-import { chartWith } from '../../define.ts'
+import { setupMachine } from '../../define.ts'
 import type { OFFER_EFFECTS } from '../offers.ts'
 
-export const offerMachine = chartWith<typeof OFFER_EFFECTS>().createMachine({
+export const offerMachine = setupMachine<typeof OFFER_EFFECTS>().createMachine({
   id: 'offer',
   context: {},
   initial: 'outstanding',

@@ -3,7 +3,7 @@
  * order of live states. A terminal state does not change, except that a task lost with its agent returns with it.
  * Source: master.cpp, updateTask, acknowledge, removeTask, __reregisterSlave.
  */
-import { chartWith } from '../../define.ts'
+import { setupMachine } from '../../define.ts'
 import type { TASK_EFFECTS } from '../tasks.ts'
 
 /** Target states of updates. Entering a terminal one releases the task's resources. */
@@ -38,7 +38,7 @@ export interface TaskInput {
   readonly taskId: string
 }
 
-export const taskMachine = chartWith<typeof TASK_EFFECTS, TaskInput>().createMachine({
+export const taskMachine = setupMachine<typeof TASK_EFFECTS, TaskInput>().createMachine({
   id: 'task',
   context: ({ input }) => input,
   initial: 'absent',

@@ -1,6 +1,6 @@
 import { LAB_TEXTS } from '#content/locales/features/lab.ts'
 import type { ReactNode } from 'react'
-import { breakGroups } from '../../../acting/breakMenu.ts'
+import { breakItMenu } from '../../../acting/breakMenu.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
@@ -15,5 +15,5 @@ export function BreakMenu(): ReactNode {
       <Icon name="down" />
     </Button>
   )
-  return <MenuButton groups={() => breakGroups(app, words)} trigger={trigger} />
+  return <MenuButton groups={() => breakItMenu(app, words)} trigger={trigger} />
 }

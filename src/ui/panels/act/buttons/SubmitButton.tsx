@@ -1,16 +1,22 @@
 /** The main button: it submits an app, a job or a process. A scenario with several kinds of framework has several. */
 import { openDialog } from '#store/session/openPanels.ts'
-import { openWork, type Work, workOf } from '#store/session/work.ts'
+import { openSubmitForm, type SubmittableKind, submittableKinds } from '#store/session/work.ts'
 import type { ReactNode } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
 
-export function SubmitButton({ work, isMain }: { readonly work: Work; readonly isMain: boolean }): ReactNode {
+export function SubmitButton({
+  work,
+  isMain,
+}: {
+  readonly work: SubmittableKind
+  readonly isMain: boolean
+}): ReactNode {
   const { panels } = useApp()
   const { t } = useWords()
   const label = t(work === 'app' ? 'act.newApp' : `act.submit.${work}`)
-  const open = (): void => (work === 'app' ? openDialog(panels, 'newApp') : openWork(panels, work))
+  const open = (): void => (work === 'app' ? openDialog(panels, 'newApp') : openSubmitForm(panels, work))
   return (
     <Button variant={isMain ? 'primary' : 'outline'} data-work={work} onClick={open}>
       <Icon name="plus" />
@@ -20,6 +26,6 @@ export function SubmitButton({ work, isMain }: { readonly work: Work; readonly i
 }
 
 /** The kinds of work that the open scenario takes, the main one first. */
-export function useWork(): ReturnType<typeof workOf> {
-  return workOf(useBranch((branch) => branch.scenario))
+export function useSubmittableWork(): ReturnType<typeof submittableKinds> {
+  return submittableKinds(useBranch((branch) => branch.scenario))
 }

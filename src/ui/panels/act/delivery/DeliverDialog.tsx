@@ -8,7 +8,7 @@ import { useApp, useWords } from '../../../widgets/context.ts'
 import { DialogFrame, FormDialog } from '../../../widgets/DialogFrame.tsx'
 import { TextField } from '../../../widgets/Field.tsx'
 import { useFieldsDraft } from '../../../widgets/useDraft.ts'
-import { deliver, messageNameOf } from './deliver.ts'
+import { changeArrivalTime, messageNameOf } from './deliver.ts'
 
 /** Converts typed seconds to whole virtual ms; null if the text is not a time. */
 function parseSeconds(text: string): number | null {
@@ -45,7 +45,7 @@ function ArrivalForm({ delivery, arrivesAt }: { readonly delivery: Delivery; rea
   }
   const error = validate()
   const send = (): void => {
-    if (deliverMs === null || !deliver(app, words, delivery, deliverMs)) return
+    if (deliverMs === null || !changeArrivalTime(app, words, delivery, deliverMs)) return
     clear()
     closeDialog(app.panels)
   }

@@ -9,23 +9,31 @@ import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useMemo, useState } from 'react'
-import { type Cluster, clusterAt } from '../../../acting/cluster.ts'
+import { type ActionContext, actionContextAt } from '../../../acting/actionContext.ts'
 import { tryAction } from '../../../acting/perform.ts'
-import { subjectsOf } from '../../../acting/subjects.ts'
+import { validActionTargets } from '../../../acting/actionTargets.ts'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { CheckField, ErrorList, SelectField, TextField } from '../../../widgets/Field.tsx'
 import { useDraft } from '../../../widgets/useDraft.ts'
 import { FormDialog } from '../../../widgets/DialogFrame.tsx'
 import { actionName } from '../../../wording/actionName.ts'
-import { type ActField, actGroups, actOf, draftOf, SUBJECT_KEYS } from './draft.ts'
+import { type ActionFormField, supportedActionGroups, parseActionForm, buildActionForm, TARGET_KEYS } from './draft.ts'
 import { WorkDialog } from './WorkDialog.tsx'
 
 function fieldName(words: Words, key: string): string {
   return words.with(OPERATE_TEXTS).maybe(`key.${key}`, {}, key)
 }
 
-function Input({ field, text, onText }: { field: ActField; text: string; onText: (text: string) => void }): ReactNode {
-  const { key, type, needed, choices } = field
+function Input({
+  field,
+  text,
+  onText,
+}: {
+  field: ActionFormField
+  text: string
+  onText: (text: string) => void
+}): ReactNode {
+  const { key, type, isRequired: needed, choices } = field
   const words = useWords(OPERATE_TEXTS)
 
   const plain = fieldName(words, key)
@@ -34,7 +42,7 @@ function Input({ field, text, onText }: { field: ActField; text: string; onText:
     return <CheckField label={plain} checked={text === 'true'} onChange={(on) => onText(String(on))} />
   if (type === 'json' && text.includes('\n'))
     return <TextField {...common} rows={Math.min(10, text.split('\n').length)} />
-  if (choices.length === 0 || !SUBJECT_KEYS.has(key))
+  if (choices.length === 0 || !TARGET_KEYS.has(key))
     return <TextField {...common} suggestions={choices} inputMode={type === 'whole' ? 'numeric' : 'text'} />
   const options = needed && choices.includes(text) ? choices : ['', ...choices]
   return <SelectField {...common} options={options} nameOf={(choice) => choice || '–'} />
@@ -65,7 +73,7 @@ function parseDraft(draft: string): Readonly<Record<string, string>> {
   return Object.fromEntries(Object.entries(value).map(([key, text]) => [key, String(text)]))
 }
 
-function useActionForm(first: ActionName, cluster: Cluster) {
+function useActionForm(first: ActionName, cluster: ActionContext) {
   const app = useApp()
   const words = useWords()
   const say = useWords(OPERATE_TEXTS).t
@@ -75,10 +83,10 @@ function useActionForm(first: ActionName, cluster: Cluster) {
   const { text: draftJson, setText, clear } = useDraft(`operate ${name}`, () => '{}')
   const entered = useMemo(() => parseDraft(draftJson), [draftJson])
   const [issues, setIssues] = useState<readonly ParseIssue[]>([])
-  const draft = useMemo(() => draftOf(document, name, cluster, entered), [document, name, cluster, entered])
+  const draft = useMemo(() => buildActionForm(document, name, cluster, entered), [document, name, cluster, entered])
   const texts = draft?.texts ?? {}
   const send = (): void => {
-    const read = actOf(name, draft?.fields ?? [], texts)
+    const read = parseActionForm(name, draft?.fields ?? [], texts)
     if (!read.ok) return setIssues([{ path: read.key, message: say('notJson') }])
     const action = read.act as ActionDraft
     const invalid = processErrors(action)
@@ -118,9 +126,9 @@ function AllActions({ about }: Props): ReactNode {
   const words = useWords()
   const say = useWords(OPERATE_TEXTS).t
   // Read once, so that the choices stay the same while the dialog is open.
-  const [cluster] = useState(() => clusterAt({ ...currentBranch(store.getState()), ...store.getState().cursor }))
-  const groups = actGroups(cluster.scenario)
-  const possible = groups.flatMap(({ names }) => names).filter((one) => subjectsOf(one, cluster).length > 0)
+  const [cluster] = useState(() => actionContextAt({ ...currentBranch(store.getState()), ...store.getState().cursor }))
+  const groups = supportedActionGroups(cluster.scenario)
+  const possible = groups.flatMap(({ names }) => names).filter((one) => validActionTargets(one, cluster).length > 0)
   const first = possible.find((one) => one === about) ?? possible[0] ?? 'setWeight'
   const { name, choose, fields, texts, write, issues, send } = useActionForm(first, cluster)
   return (

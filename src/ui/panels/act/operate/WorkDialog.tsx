@@ -6,14 +6,21 @@ import { closeDialog, openDialog } from '#store/session/openPanels.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { type ReactNode, useState } from 'react'
-import { actionBranch } from '../../../acting/branchName.ts'
-import { showOutcome, perform } from '../../../acting/perform.ts'
+import { branchNameFromAction } from '../../../acting/branchName.ts'
+import { showOutcome, performUserAction } from '../../../acting/perform.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { ErrorList, SelectField, TextField } from '../../../widgets/Field.tsx'
-import { binder, useFieldsDraft } from '../../../widgets/useDraft.ts'
+import { fieldPropsFactory, useFieldsDraft } from '../../../widgets/useDraft.ts'
 import { FormDialog } from '../../../widgets/DialogFrame.tsx'
-import { acceptingFrameworks, firstFields, workAction, type WorkError, workErrors, type WorkKind } from './workForm.ts'
+import {
+  acceptingFrameworks,
+  initialWorkFields,
+  workAction,
+  type WorkError,
+  workErrors,
+  type WorkKind,
+} from './workForm.ts'
 
 /** A run with an end lasts at least this long after a new framework starts. */
 const RUN_ON_MS = 30_000
@@ -28,7 +35,7 @@ function addFramework(app: App, words: Words, draft: Extract<ActionDraft, { read
     { id: draft.framework, kind: 'batch', startAtMs, tasks: draft.tasks } as const,
   ]
   const end = typeof document.untilMs === 'number' ? { untilMs: Math.max(document.untilMs, startAtMs + RUN_ON_MS) } : {}
-  app.intents.edit({ ...document, frameworks, ...end }, actionBranch(words, draft))
+  app.intents.edit({ ...document, frameworks, ...end }, branchNameFromAction(words, draft))
   showOutcome(app, startAtMs)
 }
 
@@ -37,7 +44,7 @@ export function WorkDialog({ kind }: { readonly kind: WorkKind }): ReactNode {
   const words = useWords(WORK_TEXTS)
   const { t } = words
   const scenario = useBranch((branch) => branch.scenario)
-  const { fields, change, clear } = useFieldsDraft(`work ${kind}`, () => firstFields(scenario, kind))
+  const { fields, change, clear } = useFieldsDraft(`work ${kind}`, () => initialWorkFields(scenario, kind))
   const [errors, setErrors] = useState<readonly WorkError[]>([])
   const frameworks = acceptingFrameworks(scenario, kind)
   const hasFramework = frameworks.length > 0
@@ -47,13 +54,13 @@ export function WorkDialog({ kind }: { readonly kind: WorkKind }): ReactNode {
     if (found.length > 0) return
     const draft = workAction(kind, fields)
     if (!hasFramework && draft.do === 'submitTasks') addFramework(app, words, draft)
-    else if (!perform(app, words, draft)) return
+    else if (!performUserAction(app, words, draft)) return
     clear()
     closeDialog(app.panels)
   }
   const more = (): void => openDialog(app.panels, 'operate', kind === 'job' ? 'submitTasks' : 'submitProcess')
   const actions = hasFramework && <Button onClick={more}>{t('more')}</Button>
-  const field = binder(fields, change)
+  const field = fieldPropsFactory(fields, change)
   const input = (key: Exclude<WorkError, 'taken'>, label: string): ReactNode => {
     const isInvalid = errors.includes(key) || (key === 'name' && errors.includes('taken'))
     return (

@@ -7,9 +7,9 @@ import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import { withAction } from '#model/scenario/edit.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
-import { clusterAt } from '../../../acting/cluster.ts'
-import { actGroups, actOf, draftOf } from './draft.ts'
-import { firstFields, workAction, workErrors } from './workForm.ts'
+import { actionContextAt } from '../../../acting/actionContext.ts'
+import { supportedActionGroups, parseActionForm, buildActionForm } from './draft.ts'
+import { initialWorkFields, workAction, workErrors } from './workForm.ts'
 
 const NOW = 22_000
 const AGENTS = [{ id: 'node', count: 2, resources: 'cpus:4;mem:4096;disk:1000;ports:[31000-31009]' }]
@@ -18,7 +18,7 @@ function run(document: ScenarioDocument, untilMs: number) {
   const parsed = parseScenario(document)
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.error))
   const { trace } = simulate(parsed.value, { untilMs })
-  const cluster = clusterAt({ trace, scenario: parsed.value, ordinal: trace.count - 1, at: untilMs })
+  const cluster = actionContextAt({ trace, scenario: parsed.value, ordinal: trace.count - 1, at: untilMs })
   return { trace, scenario: parsed.value, cluster }
 }
 
@@ -43,9 +43,9 @@ const CLUSTERS = {
 
 /** Submits the form of an action as it is prefilled. Returns the document with the action, or null without a form. */
 function submitted(document: ScenarioDocument, name: ActionName, at: number, now = run(document, at).cluster) {
-  const draft = draftOf(document, name, now)
+  const draft = buildActionForm(document, name, now)
   if (!draft) return null
-  const read = actOf(name, draft.fields, draft.texts)
+  const read = parseActionForm(name, draft.fields, draft.texts)
   if (!read.ok) throw new Error(`${read.key} is not valid JSON`)
   const acted = withAction(document, { ...read.act, atMs: at + 1 } as Action)
   const { trace } = run(acted, at + 500)
@@ -71,11 +71,11 @@ const AFTER: Partial<Record<ActionName, readonly ActionName[]>> = {
 describe.each(Object.entries(CLUSTERS))('with a %s framework, the prefilled form', (kind, document) => {
   const start = run(document, NOW)
   const hasTasks = start.cluster.tasks.length > 0
-  const names = actGroups(start.scenario).flatMap((group) => group.names)
+  const names = supportedActionGroups(start.scenario).flatMap((group) => group.names)
 
   it.each(names)('of %s is accepted', (name) => {
     const before = AFTER[name] ?? []
-    if (before.length > 0) expect(draftOf(document, name, start.cluster), 'not offered yet').toBeNull()
+    if (before.length > 0) expect(buildActionForm(document, name, start.cluster), 'not offered yet').toBeNull()
     const prepared = before.reduce((last, other, k) => submitted(last, other, NOW + k * 500) ?? last, document)
     const acted = submitted(prepared, name, NOW + before.length * 500, before.length === 0 ? start.cluster : undefined)
     const lacksSubject = kind === 'external' && name === 'teardown'
@@ -86,7 +86,8 @@ describe.each(Object.entries(CLUSTERS))('with a %s framework, the prefilled form
 
 describe('the form of an action', () => {
   it('exists for every action with some kind of framework, and only where it fits', () => {
-    const namesOf = (document: ScenarioDocument) => actGroups(run(document, 0).scenario).flatMap((group) => group.names)
+    const namesOf = (document: ScenarioDocument) =>
+      supportedActionGroups(run(document, 0).scenario).flatMap((group) => group.names)
     expect(new Set(Object.values(CLUSTERS).flatMap(namesOf))).toEqual(new Set(ACTION_NAMES))
     expect(namesOf(CLUSTERS.bcs)).not.toContain('restartApp')
     expect(namesOf(CLUSTERS.marathon)).not.toContain('suppress')
@@ -95,8 +96,10 @@ describe('the form of an action', () => {
 
   it('follows the chosen app, and ignores a stored choice that no longer exists', () => {
     const now = run(CLUSTERS.marathon, NOW).cluster
-    expect(draftOf(CLUSTERS.marathon, 'restartApp', now, { app: '/big' })?.texts).toMatchObject({ force: 'true' })
-    expect(draftOf(CLUSTERS.marathon, 'restartApp', now, { app: '/old' })?.texts).toMatchObject({
+    expect(buildActionForm(CLUSTERS.marathon, 'restartApp', now, { app: '/big' })?.texts).toMatchObject({
+      force: 'true',
+    })
+    expect(buildActionForm(CLUSTERS.marathon, 'restartApp', now, { app: '/old' })?.texts).toMatchObject({
       app: '/web',
       force: 'false',
     })
@@ -104,17 +107,17 @@ describe('the form of an action', () => {
 
   it('converts the typed texts to numbers and lists, and omits empty ones', () => {
     const now = run(CLUSTERS.batch, 1000).cluster
-    const weight = draftOf(CLUSTERS.batch, 'setWeight', now)?.fields ?? []
-    expect(actOf('setWeight', weight, { role: 'B', weight: '2.5' })).toEqual({
+    const weight = buildActionForm(CLUSTERS.batch, 'setWeight', now)?.fields ?? []
+    expect(parseActionForm('setWeight', weight, { role: 'B', weight: '2.5' })).toEqual({
       ok: true,
       act: { do: 'setWeight', role: 'B', weight: 2.5 },
     })
-    const suppress = draftOf(CLUSTERS.batch, 'suppress', now)?.fields ?? []
-    expect(actOf('suppress', suppress, { framework: 'a', roles: '' })).toEqual({
+    const suppress = buildActionForm(CLUSTERS.batch, 'suppress', now)?.fields ?? []
+    expect(parseActionForm('suppress', suppress, { framework: 'a', roles: '' })).toEqual({
       ok: true,
       act: { do: 'suppress', framework: 'a' },
     })
-    expect(actOf('suppress', suppress, { framework: 'a', roles: 'A' })).toEqual({ ok: false, key: 'roles' })
+    expect(parseActionForm('suppress', suppress, { framework: 'a', roles: 'A' })).toEqual({ ok: false, key: 'roles' })
   })
 })
 
@@ -126,7 +129,7 @@ describe.each([
     let acted = document
     for (const atMs of [NOW, NOW + 100]) {
       const { scenario } = run(acted, 0)
-      const fields = firstFields(scenario, kind)
+      const fields = initialWorkFields(scenario, kind)
       expect(workErrors(scenario, fields)).toEqual([])
       acted = withAction(acted, { ...workAction(kind, fields), atMs } as Action)
     }

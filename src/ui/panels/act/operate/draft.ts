@@ -7,21 +7,21 @@ import { type ActionName, ACTIONS } from '#model/actions/actions.ts'
 import { LAUNCH_STEPS } from '#model/launchFailures.ts'
 import type { Action, ScenarioDocument } from '#model/scenario/document.ts'
 import type { Scenario } from '#model/scenario/types.ts'
-import type { Cluster } from '../../../acting/cluster.ts'
-import { fitsScenario } from '../../../acting/fitting.ts'
-import { type Subject, subjectsOf } from '../../../acting/subjects.ts'
+import type { ActionContext } from '../../../acting/actionContext.ts'
+import { isActionSupportedInScenario } from '../../../acting/supportedActions.ts'
+import { type ActionTarget, validActionTargets } from '../../../acting/actionTargets.ts'
 import { type ActionKey, actionKeys, fieldText, fieldValue, newAction } from '../../edit/editor/actionEdits.ts'
 
-export interface ActGroup {
+export interface ActionNameGroup {
   readonly id: ActionGroup
   readonly names: readonly ActionName[]
 }
 
 /** Actions that exist for the frameworks of a scenario, in groups. */
-export function actGroups(scenario: Scenario): readonly ActGroup[] {
+export function supportedActionGroups(scenario: Scenario): readonly ActionNameGroup[] {
   return (Object.keys(ACTION_GROUPS) as ActionGroup[]).flatMap((id) => {
     const all = Object.keys(ACTION_GROUPS[id]) as ActionName[]
-    const names = all.filter((name) => fitsScenario(name, scenario))
+    const names = all.filter((name) => isActionSupportedInScenario(name, scenario))
     return names.length > 0 ? [{ id, names }] : []
   })
 }
@@ -32,7 +32,7 @@ function rolesOf({ roles = {}, frameworks }: ScenarioDocument): readonly string[
 }
 
 /** Suggested values for a key whose choices do not come from the action's targets; empty if there are none. */
-function suggestionsOf(document: ScenarioDocument, key: string, { agents, apps }: Cluster): readonly string[] {
+function suggestionsOf(document: ScenarioDocument, key: string, { agents, apps }: ActionContext): readonly string[] {
   if (key === 'app') return apps.map(({ point }) => point.id)
   if (key === 'agent') return agents
   if (key === 'role') return rolesOf(document)
@@ -46,7 +46,7 @@ const OPTIONS: Readonly<Record<string, readonly string[]>> = {
 }
 
 /** Keys whose value must be an existing object. Other keys also accept new names. */
-export const SUBJECT_KEYS: ReadonlySet<string> = new Set([
+export const TARGET_KEYS: ReadonlySet<string> = new Set([
   'framework',
   'agent',
   'app',
@@ -56,57 +56,57 @@ export const SUBJECT_KEYS: ReadonlySet<string> = new Set([
   'step',
 ])
 
-export interface ActField extends ActionKey {
+export interface ActionFormField extends ActionKey {
   readonly choices: readonly string[]
 }
 
 /** The fields of an action's form, and the text in each. */
-export interface Draft {
-  readonly fields: readonly ActField[]
+export interface ActionFormValues {
+  readonly fields: readonly ActionFormField[]
   readonly texts: Readonly<Record<string, string>>
 }
 
 /** Builds an action's form. The user's `entered` texts select a subject (a valid target), which prefills the rest. */
-export function draftOf(
+export function buildActionForm(
   document: ScenarioDocument,
   name: ActionName,
-  cluster: Cluster,
+  cluster: ActionContext,
   entered: Readonly<Record<string, string>> = {},
-): Draft | null {
+): ActionFormValues | null {
   const sample = newAction(document, name, 0)
-  const all = subjectsOf(name, cluster)
-  const narrowByKey = (subjects: readonly Subject[], key: string): readonly Subject[] => {
+  const all = validActionTargets(name, cluster)
+  const narrowByKey = (subjects: readonly ActionTarget[], key: string): readonly ActionTarget[] => {
     const matching = subjects.filter((subject) => subject[key] === entered[key])
     return matching.length > 0 ? matching : subjects
   }
   const ofFramework = 'framework' in ACTIONS[name].keys ? narrowByKey(all, 'framework') : all
-  const [subject] = [...SUBJECT_KEYS].reduce(narrowByKey, ofFramework)
+  const [subject] = [...TARGET_KEYS].reduce(narrowByKey, ofFramework)
   if (!sample || !subject) return null
-  const fields = actionKeys(name).map((field): ActField => {
+  const fields = actionKeys(name).map((field): ActionFormField => {
     const { key, type } = field
     const options = OPTIONS[key]
     if (options) return { ...field, type: 'text', choices: options }
     if (type !== 'text') return { ...field, choices: [] }
-    if (!SUBJECT_KEYS.has(key) || !(key in subject)) return { ...field, choices: suggestionsOf(document, key, cluster) }
+    if (!TARGET_KEYS.has(key) || !(key in subject)) return { ...field, choices: suggestionsOf(document, key, cluster) }
     return { ...field, choices: [...new Set((key === 'framework' ? all : ofFramework).map((one) => String(one[key])))] }
   })
-  const values: Subject = { ...sample, ...subject }
+  const values: ActionTarget = { ...sample, ...subject }
   const texts = fields.map(({ key, type, choices }) => {
     // A stored choice may name an app or a task that no longer exists.
-    const isStale = SUBJECT_KEYS.has(key) && choices.length > 0 && !choices.includes(entered[key] ?? '')
+    const isStale = TARGET_KEYS.has(key) && choices.length > 0 && !choices.includes(entered[key] ?? '')
     return [key, (isStale ? undefined : entered[key]) ?? fieldText(values[key], type)] as const
   })
   return { fields, texts: Object.fromEntries(texts) }
 }
 
 /** Creates the action from the typed texts, without its time; or returns the key whose text is not valid JSON. */
-export function actOf(
+export function parseActionForm(
   name: ActionName,
-  fields: readonly ActField[],
+  fields: readonly ActionFormField[],
   texts: Readonly<Record<string, string>>,
 ): { readonly ok: true; readonly act: Omit<Action, 'atMs'> } | { readonly ok: false; readonly key: string } {
   const act: Record<string, unknown> = { do: name }
-  for (const { key, type, needed } of fields) {
+  for (const { key, type, isRequired: needed } of fields) {
     const text = texts[key] ?? ''
     if (type === 'boolean') {
       if (text === 'true' || needed) act[key] = text === 'true'

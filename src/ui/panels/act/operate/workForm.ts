@@ -42,7 +42,7 @@ function freeName(base: string, taken: readonly unknown[]): string {
 }
 
 /** The form's initial, valid values. If no framework accepts this kind of work, `framework` is an id for a new one. */
-export function firstFields(scenario: Scenario, kind: WorkKind): WorkFields {
+export function initialWorkFields(scenario: Scenario, kind: WorkKind): WorkFields {
   const ids = [...scenario.frameworks, ...scenario.agents].map(({ id }) => id)
   return {
     framework: acceptingFrameworks(scenario, kind)[0] ?? freeName('batch', ids),

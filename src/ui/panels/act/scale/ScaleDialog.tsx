@@ -7,9 +7,9 @@ import type { ReactNode } from 'react'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { DialogFrame, FormDialog } from '../../../widgets/DialogFrame.tsx'
 import { CheckField, SelectField, TextField } from '../../../widgets/Field.tsx'
-import { kindOf } from '../../../acting/fitting.ts'
-import { perform } from '../../../acting/perform.ts'
-import { binder, useFieldsDraft } from '../../../widgets/useDraft.ts'
+import { frameworkKindById } from '../../../acting/supportedActions.ts'
+import { performUserAction } from '../../../acting/perform.ts'
+import { fieldPropsFactory, useFieldsDraft } from '../../../widgets/useDraft.ts'
 
 /** Upper limit, above the capacity of any scenario. */
 const MAX_INSTANCES = 10_000
@@ -21,7 +21,7 @@ export function ScaleDialog({ about }: { readonly about: string | null }): React
   const session = app.store.getState()
   const { trace, scenario } = currentBranch(session)
   const apps = existingApps(trace, session.cursor.ordinal).filter(
-    ({ framework }) => kindOf(scenario, framework) === 'marathon',
+    ({ framework }) => frameworkKindById(scenario, framework) === 'marathon',
   )
   const { fields, change, clear } = useFieldsDraft(`scale ${about ?? ''}`, () => {
     const first = apps.find(({ point }) => point.id === about) ?? apps[0]
@@ -40,13 +40,13 @@ export function ScaleDialog({ about }: { readonly about: string | null }): React
   const send = (): void => {
     const more = force ? { force: true } : {}
     const request = { do: 'scaleApp', framework: chosen.framework, app: id, instances: Number(count), ...more } as const
-    if (!perform(app, words, request)) return
+    if (!performUserAction(app, words, request)) return
     clear()
     closeDialog(app.panels)
     // In a lesson, playing pauses at its next step.
     if (app.panels.getState().lesson !== null) app.intents.setPlaying(true)
   }
-  const field = binder(fields, change)
+  const field = fieldPropsFactory(fields, change)
   const isValid = /^\d+$/.test(count) && Number(count) <= MAX_INSTANCES
   return (
     <FormDialog title={t('scale.title')} submitLabel={t('scale.do')} canSubmit={isValid} onSubmit={send}>

@@ -4,18 +4,18 @@ import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
 import { type ReactNode, useState } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { SelectField, TextField } from '../../../widgets/Field.tsx'
-import { type Doc, type Field, type Section, SECTIONS } from './appForm.ts'
+import { type AppJson, type AppFormField, type Section, SECTIONS } from './appForm.ts'
 import styles from './submit.module.css'
 
 interface AppFieldsProps {
-  readonly doc: Doc
+  readonly doc: AppJson
   readonly errors: ReadonlyMap<string, readonly string[]>
   /** Applies an edit to the newest document, as two fields may change before the next render. */
-  readonly onChange: (edit: (doc: Doc) => Doc) => void
+  readonly onChange: (edit: (doc: AppJson) => AppJson) => void
 }
 
 interface FormFieldProps extends AppFieldsProps {
-  readonly field: Field
+  readonly field: AppFormField
 }
 
 /** The typed text while it is equivalent to the document's value; else the document's value. */

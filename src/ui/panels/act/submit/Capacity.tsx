@@ -8,11 +8,11 @@ import type { App } from '#model/marathon/shape.ts'
 import { normalisedApp } from '#model/marathon/write.ts'
 import { currentBranch, shownMoment } from '#store/session/session.ts'
 import { type ReactNode, useMemo } from 'react'
-import { perform } from '../../../acting/perform.ts'
+import { performUserAction } from '../../../acting/perform.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
-import { useMoment, useShownMoment } from '../../../widgets/moment.ts'
+import { useThrottledCursor, useShownMoment } from '../../../widgets/moment.ts'
 import { FitPicture } from '../../inspect/cluster/FitPicture.tsx'
 import { fixText, whyText } from '../../explain/why/whyText.ts'
 import styles from './submit.module.css'
@@ -20,7 +20,7 @@ import styles from './submit.module.css'
 /** Forecast for an app at the cursor; null if Marathon refuses it anyway. */
 export function useForecast(app: App | null, framework: string): Forecast | null {
   const { store } = useApp()
-  const cursor = useMoment()
+  const cursor = useThrottledCursor()
   const revision = useBranch((branch) => branch.revision)
   const now = useMemo(() => {
     const { document } = currentBranch(store.getState())
@@ -59,7 +59,7 @@ export function NoCapacity({ found, framework }: CapacityProps): ReactNode {
         {cause ? words.t('forecast.waits', { why }) : part.join(words.gap)}
       </p>
       {newAgent && (
-        <Button onClick={() => void perform(page, words, { do: 'addAgent', agent: newAgent.agent })}>
+        <Button onClick={() => void performUserAction(page, words, { do: 'addAgent', agent: newAgent.agent })}>
           {fixText(words, newAgent)}
         </Button>
       )}

@@ -1,16 +1,16 @@
 /** Errors of an app document by line, with suggestions, and buttons for automatic corrections. */
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
-import { isRepairable, judgeText, type AppError, settingFor } from '#model/import/judge.ts'
+import { isRepairable, validateAppsText, type AppError, settingsToAccept } from '#model/import/validateApps.ts'
 import { fillPlaceholders, findJsonDeviations, repairJson, placeholderNames } from '#model/import/jsonDeviations.ts'
 import type { ClusterView } from '#model/marathon/answer.ts'
 import { withMarathonSettings } from '#model/scenario/edit.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { type ReactNode, useState } from 'react'
-import { partBranch } from '../../../acting/branchName.ts'
+import { branchNameFromFeatureText } from '../../../acting/branchName.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { ErrorList, FieldRow, TextField } from '../../../widgets/Field.tsx'
-import { readText } from './judge.ts'
+import { parseAppJson } from './predictResponse.ts'
 import styles from './submit.module.css'
 
 const MAX_SHOWN = 12
@@ -61,22 +61,22 @@ interface CorrectionsProps {
 }
 
 function errorsIn(text: string, cluster: ClusterView): readonly AppError[] {
-  const { problems, apps } = judgeText(text, cluster)
+  const { problems, apps } = validateAppsText(text, cluster)
   return [...problems, ...apps.flatMap((app) => app.problems)]
 }
 
 export function Corrections({ text, setText, cluster, framework, lines }: CorrectionsProps): ReactNode {
   const { store, intents } = useApp()
   const words = useWords(IMPORT_TEXTS)
-  const { doc } = readText(text)
+  const { doc } = parseAppJson(text)
   const problems = errorsIn(text, cluster)
   if (problems.length === 0) return null
-  const setting = doc === null ? null : settingFor(doc, cluster)
+  const setting = doc === null ? null : settingsToAccept(doc, cluster)
   const isTemplate = problems.some(({ advice }) => advice?.key === 'placeholder')
   const change = (): void => {
     if (setting === null) return
     const document = withMarathonSettings(currentBranch(store.getState()).document, framework, setting)
-    intents.editFrom(document, 0, partBranch(words, IMPORT_TEXTS, 'mend.settings'))
+    intents.editFrom(document, 0, branchNameFromFeatureText(words, IMPORT_TEXTS, 'mend.settings'))
   }
   const listed = problems.slice(0, MAX_SHOWN).map((problem, k) => <Line key={k} problem={problem} />)
   return (

@@ -4,14 +4,14 @@ import { type FormEvent, type MouseEvent, type ReactNode, useEffect, useId, useR
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
-import { useFocusKept } from '../../../widgets/focus.ts'
+import { useRefocusOnRemoval } from '../../../widgets/focus.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
 import { frameworkName } from '../../../widgets/names.ts'
 import { Stepper } from '../../../widgets/Stepper.tsx'
 import { whyText } from '../../explain/why/whyText.ts'
 import { APP_EXAMPLES } from './examples.ts'
 import styles from './newApp.module.css'
-import { type Amount, AMOUNTS, stepped } from './shortForm.ts'
+import { type Amount, AMOUNTS, stepAmountField } from './shortForm.ts'
 import { type NewAppForm, useNewApp } from './useNewApp.ts'
 
 interface FieldProps {
@@ -23,7 +23,7 @@ interface FieldProps {
 function AmountField({ form, note, field }: FieldProps & { readonly field: Amount }): ReactNode {
   const { t } = useWords(NEW_APP_TEXTS)
   const text = form.fields[field]
-  const onStep = (by: 1 | -1): void => form.change({ [field]: stepped(field, text, by) })
+  const onStep = (by: 1 | -1): void => form.change({ [field]: stepAmountField(field, text, by) })
   const isInvalid = form.error?.field === field
   return (
     <Stepper
@@ -117,7 +117,7 @@ export function NewApp(): ReactNode {
   const { panels } = useApp()
   const shouldFocus = useOpenPanels(({ focusesForm }) => focusesForm)
   const section = useRef<HTMLElement>(null)
-  useFocusKept(section)
+  useRefocusOnRemoval(section)
   useEffect(() => {
     if (!shouldFocus) return
     section.current?.querySelector('input')?.focus()

@@ -4,7 +4,7 @@ import { SUBMIT_TEXTS } from '#content/locales/features/submit.ts'
 import { explainErrorKeys } from '#content/locales/jsonErrorText.ts'
 import { EMPTY_CLUSTER } from '#model/marathon/answer.ts'
 import { isPodDocument, podRequest } from '#model/marathon/podDocument.ts'
-import { planned } from '#store/links/planned.ts'
+import { importPlanStore } from '#store/links/importPlan.ts'
 import { frameworksOf } from '#store/session/scenarioFacts.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
@@ -17,18 +17,25 @@ import { DraftNote } from '../../../widgets/DraftNote.tsx'
 import { Icon } from '../../../widgets/Icon.tsx'
 import { Tabs } from '../../../widgets/Tabs.tsx'
 import { useDraft } from '../../../widgets/useDraft.ts'
-import { perform } from '../../../acting/perform.ts'
-import { type Doc, unshown } from './appForm.ts'
+import { performUserAction } from '../../../acting/perform.ts'
+import { type AppJson, keysWithoutField } from './appForm.ts'
 import { AppFields } from './AppFields.tsx'
-import { appNamed, changeText, freshText, isDeploying, printed, withRemovedKeys } from './documents.ts'
-import { exampleOf, EXAMPLES } from './examples.ts'
+import {
+  findAppAtCursor,
+  appUpdateText,
+  newAppText,
+  isDeploying,
+  toIndentedJson,
+  withRemovedKeys,
+} from './documents.ts'
+import { exampleAppDocument, EXAMPLES } from './examples.ts'
 import { Corrections } from './Corrections.tsx'
 import { NoCapacity, CapacityPicture, useForecast } from './Capacity.tsx'
-import { clusterOf, judged, readText, type Judgement } from './judge.ts'
+import { marathonViewAtCursor, predictResponse, parseAppJson, type PredictedResponse } from './predictResponse.ts'
 import { Warnings } from './Warnings.tsx'
 import styles from './submit.module.css'
 
-function Verdict({ response }: { readonly response: Judgement }): ReactNode {
+function Verdict({ response }: { readonly response: PredictedResponse }): ReactNode {
   const words = useWords(SUBMIT_TEXTS)
   const { t } = words
   const appErrors = (response.errors.get('') ?? []).map((error) => explainErrorKeys(words, error))
@@ -51,9 +58,9 @@ function Verdict({ response }: { readonly response: Judgement }): ReactNode {
 }
 
 /** Edits a field of the document; text that is not valid JSON is returned unchanged. */
-function applyEdit(text: string, edit: (doc: Doc) => Doc): string {
-  const { doc } = readText(text)
-  return doc ? printed(edit(doc)) : text
+function applyEdit(text: string, edit: (doc: AppJson) => AppJson): string {
+  const { doc } = parseAppJson(text)
+  return doc ? toIndentedJson(edit(doc)) : text
 }
 
 function FormTab({ read, setText, response, setTab }: AppDraft): ReactNode {
@@ -66,7 +73,7 @@ function FormTab({ read, setText, response, setTab }: AppDraft): ReactNode {
       </div>
     )
   }
-  const others = unshown(read.doc)
+  const others = keysWithoutField(read.doc)
   return (
     <>
       <AppFields
@@ -87,7 +94,7 @@ function Examples({ choose }: { readonly choose: (text: string) => void }): Reac
     <p className={styles.examples}>
       {t('submit.example')}
       {EXAMPLES.map((name) => (
-        <Button key={name} variant="bare" onClick={() => choose(printed(exampleOf(name, scenario)))}>
+        <Button key={name} variant="bare" onClick={() => choose(toIndentedJson(exampleAppDocument(name, scenario)))}>
           {say(`example.${name}`)}
         </Button>
       ))}
@@ -109,22 +116,22 @@ function useAppDraft(about: string | null) {
   const session = app.store.getState()
   const marathons = frameworksOf(currentBranch(session).scenario, 'marathon')
   const [framework, setFramework] = useState(
-    () => (about && appNamed(session, about)?.framework) || (marathons[0] ?? ''),
+    () => (about && findAppAtCursor(session, about)?.framework) || (marathons[0] ?? ''),
   )
   const draft = useDraft(about === null ? 'submit' : `update ${about}`, () =>
-    about === null ? freshText(session) : changeText(session, about),
+    about === null ? newAppText(session) : appUpdateText(session, about),
   )
   const { text } = draft
-  const read = readText(text)
+  const read = parseAppJson(text)
   const [tab, setTab] = useState<'form' | 'json'>(() => (needsJson(text) ? 'json' : 'form'))
   const [force, setForce] = useState(() => about !== null && isDeploying(session, about))
   const document = useBranch((branch) => branch.document)
   // Depends on the document, as this dialog can change the cluster's settings.
   const cluster = useMemo(
-    () => (document ? clusterOf(app.store.getState(), framework) : EMPTY_CLUSTER),
+    () => (document ? marathonViewAtCursor(app.store.getState(), framework) : EMPTY_CLUSTER),
     [app, framework, document],
   )
-  const response = useMemo(() => judged(text, cluster, about), [text, cluster, about])
+  const response = useMemo(() => predictResponse(text, cluster, about), [text, cluster, about])
   /** A document that Marathon refuses is only sent if the user wants to see the refusal. */
   const send = (): void => {
     const { doc } = read
@@ -136,7 +143,7 @@ function useAppDraft(about: string | null) {
     const request = isPod
       ? { ...podRequest(doc, about, force), framework }
       : ({ do: about === null ? 'submitApp' : 'updateApp', framework, app: body, ...more } as const)
-    if (!perform(app, words, request)) return
+    if (!performUserAction(app, words, request)) return
     // A refused text is kept as a draft, so that it can be corrected.
     if (status < 300) draft.clear()
     closeDialog(app.panels)
@@ -149,7 +156,7 @@ function useAppDraft(about: string | null) {
 
 /** Whether the form cannot show a text. */
 function needsJson(text: string): boolean {
-  const { doc } = readText(text)
+  const { doc } = parseAppJson(text)
   return doc === null || isPodDocument(doc)
 }
 
@@ -192,7 +199,7 @@ export function SubmitDialog({ about }: { readonly about: string | null }): Reac
   const appDraft = useAppDraft(about)
   const { text, read, response, force, setForce, framework, tab, setTab } = appDraft
   const isRefused = response.status >= 300
-  const isImported = planned.getState().refused.some((one) => one.text === text)
+  const isImported = importPlanStore.getState().refused.some((one) => one.text === text)
   const forecast = useForecast(about === null ? response.app : null, framework)
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault()

@@ -1,9 +1,9 @@
 /** Warns of settings that Marathon accepts but that are probably mistakes, and of Marathon bugs that affect the app. */
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { warningText } from '#content/locales/warningText.ts'
-import { membersOf } from '#model/import/members.ts'
+import { listDefinitions } from '#model/import/members.ts'
 import type { ClusterView } from '#model/marathon/answer.ts'
-import { hostsAt } from '#model/marathon/hosts.ts'
+import { hostnamesAt } from '#model/marathon/hosts.ts'
 import { releaseBugs } from '#model/marathon/releaseBugs.ts'
 import type { App } from '#model/marathon/shape.ts'
 import { definitionWarnings, dependencyWarnings, keyWarnings, knownIds } from '#model/warnings/definition.ts'
@@ -11,11 +11,11 @@ import { hostWarnings } from '#model/warnings/hosts.ts'
 import type { ReactNode } from 'react'
 import { useBranch, useWords } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
-import type { Doc } from './appForm.ts'
+import type { AppJson } from './appForm.ts'
 import styles from './submit.module.css'
 
 interface WarningsProps {
-  readonly doc: Doc
+  readonly doc: AppJson
   /** The app as Marathon would store it. */
   readonly app: App
   readonly cluster: ClusterView
@@ -26,8 +26,8 @@ export function Warnings({ doc, app, cluster }: WarningsProps): ReactNode {
   const scenario = useBranch((branch) => branch.scenario)
   const warnings = [
     ...definitionWarnings(doc, app),
-    ...dependencyWarnings(membersOf(doc), knownIds([...cluster.apps, app])),
-    ...hostWarnings(doc, hostsAt(scenario, Infinity)),
+    ...dependencyWarnings(listDefinitions(doc), knownIds([...cluster.apps, app])),
+    ...hostWarnings(doc, hostnamesAt(scenario, Infinity)),
     ...keyWarnings(doc, app.pod ? 'pod' : 'app'),
   ]
   const texts = [

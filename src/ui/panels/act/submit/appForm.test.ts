@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { type Doc, fieldOfPath, SECTIONS, unshown } from './appForm.ts'
-import { judged, readText } from './judge.ts'
+import { type AppJson, fieldOfPath, SECTIONS, keysWithoutField } from './appForm.ts'
+import { predictResponse, parseAppJson } from './predictResponse.ts'
 import { EMPTY_CLUSTER } from '#model/marathon/answer.ts'
 
 const FIELDS = SECTIONS.flatMap(({ fields }) => fields)
@@ -18,13 +18,13 @@ describe('a field', () => {
     const lines = FIELDS.filter(({ kind, id }) => kind === 'line' && id !== 'ports')
     fc.assert(
       fc.property(documents, fc.constantFrom(...lines), fc.stringMatching(/^[a-z/]{1,8}$/), (document, one, text) => {
-        expect(one.read(one.write(document as Doc, text))).toBe(text)
+        expect(one.read(one.write(document as AppJson, text))).toBe(text)
       }),
     )
   })
 
   it('leaves all other fields unchanged', () => {
-    const document: Doc = {
+    const document: AppJson = {
       id: '/a',
       labels: { team: 'x' },
       container: { type: 'DOCKER', docker: { image: 'a', privileged: true } },
@@ -33,7 +33,7 @@ describe('a field', () => {
       ...document,
       container: { type: 'DOCKER', docker: { image: 'b', privileged: true } },
     })
-    expect(unshown(document)).toEqual(['labels'])
+    expect(keysWithoutField(document)).toEqual(['labels'])
   })
 
   it('removes its key when it is cleared, together with objects that become empty', () => {
@@ -54,7 +54,7 @@ describe('a field', () => {
   })
 
   it('keeps the other properties of a port definition', () => {
-    const document: Doc = { portDefinitions: [{ port: 0, name: 'http', protocol: 'tcp' }] }
+    const document: AppJson = { portDefinitions: [{ port: 0, name: 'http', protocol: 'tcp' }] }
     expect(field('ports').write(document, '8080, 0')).toEqual({
       portDefinitions: [
         { port: 8080, name: 'http', protocol: 'tcp' },
@@ -91,13 +91,13 @@ describe('Marathon’s errors', () => {
 
   it('are quoted literally', () => {
     const text = JSON.stringify({ id: '/a', cmd: 'sleep 1', cpus: 'x', mem: -1 })
-    const { status, message, errors } = judged(text, EMPTY_CLUSTER, null)
+    const { status, message, errors } = predictResponse(text, EMPTY_CLUSTER, null)
     expect([status, message]).toEqual([422, 'Invalid JSON'])
     expect(Object.fromEntries(errors)).toEqual({ cpus: ['error.expected.jsnumber'], mem: ['error.min'] })
   })
 
   it('contain the position at which a text stops being valid JSON', () => {
-    expect(readText('{"id":').error).toMatch(/line 1, column 7/)
-    expect(readText('[]').doc).toBeNull()
+    expect(parseAppJson('{"id":').error).toMatch(/line 1, column 7/)
+    expect(parseAppJson('[]').doc).toBeNull()
   })
 })

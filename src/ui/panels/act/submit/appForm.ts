@@ -4,19 +4,19 @@
  * error.
  */
 import { asList, asObject, isPlainObject, memberAt, parseOrUndefined } from '#base/json.ts'
-import { CONTAINER_STEPS, FAILURE_VARIABLES, failuresIn } from '#model/launchFailures.ts'
+import { CONTAINER_STEPS, FAILURE_VARIABLES, failuresFromEnvironment } from '#model/launchFailures.ts'
 import { BEHAVIOUR_VARIABLES } from '#model/process.ts'
 
-export type Doc = Readonly<Record<string, unknown>>
+export type AppJson = Readonly<Record<string, unknown>>
 
-export interface Field {
+export interface AppFormField {
   readonly id: string
   /** Paths in Marathon's errors that belong to the field, without indexes. */
   readonly paths: readonly string[]
   readonly kind: 'line' | 'lines' | 'number' | 'choice'
   readonly choices?: readonly string[]
-  readonly read: (doc: Doc) => string
-  readonly write: (doc: Doc, text: string) => Doc
+  readonly read: (doc: AppJson) => string
+  readonly write: (doc: AppJson, text: string) => AppJson
 }
 
 /** Returns a copy with a value at a path; undefined removes the value and objects that become empty. */
@@ -36,7 +36,7 @@ function setAtPath(doc: unknown, path: readonly string[], value: unknown): unkno
   return isPlainObject(doc) && key in doc ? { ...doc, [key]: inner } : { ...others, [key]: inner }
 }
 
-function withValue(doc: Doc, path: readonly string[], value: unknown): Doc {
+function withValue(doc: AppJson, path: readonly string[], value: unknown): AppJson {
   const changed = setAtPath(doc, path, value)
   return isPlainObject(changed) ? changed : {}
 }
@@ -53,7 +53,7 @@ function numberOf(text: string): unknown {
   return Number.isFinite(number) ? number : text
 }
 
-function line(id: string, path: readonly string[] = [id]): Field {
+function line(id: string, path: readonly string[] = [id]): AppFormField {
   return {
     id,
     paths: [`/${path.filter((key) => !/^\d+$/.test(key)).join('/')}`],
@@ -63,12 +63,12 @@ function line(id: string, path: readonly string[] = [id]): Field {
   }
 }
 
-function number(id: string, path: readonly string[] = [id]): Field {
+function number(id: string, path: readonly string[] = [id]): AppFormField {
   return { ...line(id, path), kind: 'number', write: (doc, text) => withValue(doc, path, numberOf(text)) }
 }
 
 /** A field with one entry on each line. */
-function lines(id: string, key: string, parse: (texts: readonly string[]) => unknown, print = textOf): Field {
+function lines(id: string, key: string, parse: (texts: readonly string[]) => unknown, print = textOf): AppFormField {
   return {
     id,
     paths: [`/${key}`],
@@ -102,7 +102,7 @@ function variableIn(text: string): [string, unknown] {
   return [name.trim(), /^\{.*\}$/.test(value) ? (parseOrUndefined(value) ?? value) : value]
 }
 
-const ENV: Field = {
+const ENV: AppFormField = {
   ...lines('envLines', 'env', (texts) => Object.fromEntries(texts.map(variableIn))),
   read: ({ env }) => {
     const variables = Object.entries(asObject(env) ?? {}).map(([name, item]) => `${name}=${textOf(item)}`)
@@ -111,7 +111,7 @@ const ENV: Field = {
 }
 
 /** Port numbers of `portDefinitions`; the other properties of a definition are kept by position. */
-const PORTS: Field = {
+const PORTS: AppFormField = {
   id: 'ports',
   paths: ['/portDefinitions', '/ports'],
   kind: 'line',
@@ -134,7 +134,7 @@ const PORTS: Field = {
   },
 }
 
-const REQUIRE_PORTS: Field = {
+const REQUIRE_PORTS: AppFormField = {
   id: 'requirePorts',
   paths: ['/requirePorts'],
   kind: 'choice',
@@ -143,7 +143,7 @@ const REQUIRE_PORTS: Field = {
   write: (doc, text) => withValue(doc, ['requirePorts'], text === 'true'),
 }
 
-const ACCEPTED_ROLES: Field = {
+const ACCEPTED_ROLES: AppFormField = {
   id: 'acceptedRoles',
   paths: ['/acceptedResourceRoles'],
   kind: 'line',
@@ -155,7 +155,7 @@ const ACCEPTED_ROLES: Field = {
 }
 
 /** An image creates a Docker container. Clearing it removes the container unless it has other properties. */
-const IMAGE: Field = {
+const IMAGE: AppFormField = {
   ...line('image', ['container', 'docker', 'image']),
   paths: ['/container'],
   write: (doc, text) => {
@@ -174,7 +174,7 @@ const IMAGE: Field = {
 const HEALTH = ['healthChecks', '0'] as const
 const PROTOCOLS = ['', 'HTTP', 'HTTPS', 'TCP', 'COMMAND', 'MESOS_HTTP', 'MESOS_HTTPS', 'MESOS_TCP'] as const
 
-const PROTOCOL: Field = {
+const PROTOCOL: AppFormField = {
   id: 'protocol',
   paths: ['/healthChecks', '/healthChecks/protocol'],
   kind: 'choice',
@@ -191,12 +191,12 @@ const PROTOCOL: Field = {
 }
 
 /** The step of the launch that fails. An app without an image or a file gets one, so that it has the step. */
-const FAILING_STEP: Field = {
+const FAILING_STEP: AppFormField = {
   id: 'failingStep',
   paths: [],
   kind: 'choice',
   choices: ['', ...CONTAINER_STEPS],
-  read: ({ env }) => failuresIn(isPlainObject(env) ? env : {}).steps[0] ?? '',
+  read: ({ env }) => failuresFromEnvironment(isPlainObject(env) ? env : {}).steps[0] ?? '',
   write: (doc, text) => {
     let changed = doc
     for (const step of CONTAINER_STEPS)
@@ -209,7 +209,7 @@ const FAILING_STEP: Field = {
 
 export interface Section {
   readonly id: 'basics' | 'resources' | 'network' | 'env' | 'behavior' | 'health' | 'upgrade'
-  readonly fields: readonly Field[]
+  readonly fields: readonly AppFormField[]
 }
 
 export const SECTIONS: readonly Section[] = [
@@ -256,10 +256,10 @@ export const SECTIONS: readonly Section[] = [
 const FIELDS = SECTIONS.flatMap(({ fields }) => fields)
 
 /** The field that shows an error, or null for an error of the whole app. The longest matching path takes precedence. */
-export function fieldOfPath(path: string): Field | null {
+export function fieldOfPath(path: string): AppFormField | null {
   // Without indexes: `/healthChecks(0)/path` becomes `/healthChecks/path`.
   const plain = path.replace(/\(\d+\)/g, '')
-  let best: Field | null = null
+  let best: AppFormField | null = null
   let length = 0
   for (const field of FIELDS) {
     for (const own of field.paths) {
@@ -273,7 +273,7 @@ export function fieldOfPath(path: string): Field | null {
 }
 
 /** Keys of the document that no field shows; they are kept. */
-export function unshown(doc: Doc): readonly string[] {
+export function keysWithoutField(doc: AppJson): readonly string[] {
   const known = new Set(['ports', ...FIELDS.flatMap(({ paths }) => paths.map((path) => path.split('/')[1] as string))])
   return Object.keys(doc).filter((key) => !known.has(key))
 }

@@ -1,29 +1,29 @@
 /** The documents with which the submit dialog starts. */
 import { sameJson } from '#base/json.ts'
 import { existingApps } from '#derive/cluster/apps.ts'
-import type { AppAt } from '#derive/trace/seriesIndex.ts'
+import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
 import { EMPTY_APP_KEYS } from '#derive/repairs.ts'
 import { parseApp } from '#model/marathon/answer.ts'
-import { podBehind } from '#model/marathon/podDocument.ts'
+import { embeddedPod } from '#model/marathon/podDocument.ts'
 import { normalisedApp } from '#model/marathon/write.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
-import type { Doc } from './appForm.ts'
-import { emptyClusterOf } from './judge.ts'
+import type { AppJson } from './appForm.ts'
+import { emptyMarathonView } from './predictResponse.ts'
 import { unusedName } from './shortForm.ts'
 
-export function printed(doc: unknown): string {
+export function toIndentedJson(doc: unknown): string {
   return JSON.stringify(doc, null, 2)
 }
 
 /** Initial document for a new app, with an unused id. */
-export function freshText(session: Session): string {
+export function newAppText(session: Session): string {
   const { trace } = currentBranch(session)
   const taken = new Set(existingApps(trace, session.cursor.ordinal).map(({ point }) => point.id))
   const id = unusedName('/hello', taken)
-  return printed({ id, cmd: 'sleep infinity', cpus: 0.5, mem: 64, instances: 1 })
+  return toIndentedJson({ id, cmd: 'sleep infinity', cpus: 0.5, mem: 64, instances: 1 })
 }
 
-export function appNamed(session: Session, id: string): AppAt | undefined {
+export function findAppAtCursor(session: Session, id: string): AppSnapshot | undefined {
   return existingApps(currentBranch(session).trace, session.cursor.ordinal).find(({ point }) => point.id === id)
 }
 
@@ -33,31 +33,31 @@ const MAIN_KEYS = ['id', 'cmd', 'args', 'cpus', 'mem', 'instances', 'container']
 const READ_ONLY = ['version', 'versionInfo']
 
 /** The values that an app gets for the keys that its document omits. Ports depend on its network, and are left out. */
-function defaultsIn(session: Session, framework: string): Doc {
-  const plain = parseApp({ id: '/plain', cmd: 'true' }, emptyClusterOf(session, framework))
+function defaultsIn(session: Session, framework: string): AppJson {
+  const plain = parseApp({ id: '/plain', cmd: 'true' }, emptyMarathonView(session, framework))
   const { portDefinitions: _ports, ...defaults } = plain.ok ? normalisedApp(plain.value) : {}
   return { ...EMPTY_APP_KEYS, ...defaults }
 }
 
 /** The keys beside the main ones whose values are not the defaults. */
-function nonDefaultKeys(app: Doc, defaults: Doc): readonly string[] {
+function nonDefaultKeys(app: AppJson, defaults: AppJson): readonly string[] {
   const differs = (key: string): boolean => !sameJson(app[key], defaults[key] ?? null)
   return Object.keys(app).filter((key) => !MAIN_KEYS.includes(key) && !READ_ONLY.includes(key) && differs(key))
 }
 
 /** Initial document for an update: the app's or pod's whole definition, without what equals Marathon's defaults. */
-export function changeText(session: Session, id: string): string {
-  const found = appNamed(session, id)
-  const app = (found?.point.app ?? { id }) as Doc
+export function appUpdateText(session: Session, id: string): string {
+  const found = findAppAtCursor(session, id)
+  const app = (found?.point.app ?? { id }) as AppJson
   const keys = [...MAIN_KEYS, ...nonDefaultKeys(app, defaultsIn(session, found?.framework ?? ''))]
-  return printed(podBehind(app) ?? Object.fromEntries(keys.map((key) => [key, app[key]])))
+  return toIndentedJson(embeddedPod(app) ?? Object.fromEntries(keys.map((key) => [key, app[key]])))
 }
 
 /** An update keeps absent keys, so a key that the user has removed is sent with its default. */
-export function withRemovedKeys(session: Session, id: string, update: Doc): Doc {
-  const found = appNamed(session, id)
+export function withRemovedKeys(session: Session, id: string, update: AppJson): AppJson {
+  const found = findAppAtCursor(session, id)
   const defaults = defaultsIn(session, found?.framework ?? '')
-  const removed = nonDefaultKeys((found?.point.app ?? {}) as Doc, defaults).filter(
+  const removed = nonDefaultKeys((found?.point.app ?? {}) as AppJson, defaults).filter(
     (key) => !(key in update) && key in defaults,
   )
   return { ...update, ...Object.fromEntries(removed.map((key) => [key, defaults[key]])) }
@@ -65,5 +65,5 @@ export function withRemovedKeys(session: Session, id: string, update: Doc): Doc 
 
 /** Whether a deployment locks the app, so that an update needs `force`. */
 export function isDeploying(session: Session, id: string): boolean {
-  return (appNamed(session, id)?.point.deployments.length ?? 0) > 0
+  return (findAppAtCursor(session, id)?.point.deployments.length ?? 0) > 0
 }

@@ -25,7 +25,10 @@ function largestAgentCpus({ agents }: Scenario): number {
   return agents.reduce((most, { resources }) => Math.max(most, scalarMilli(resources, 'cpus') / 1000), 0)
 }
 
-export function exampleOf(example: Example, scenario: Scenario): { readonly id: string } & Record<string, unknown> {
+export function exampleAppDocument(
+  example: Example,
+  scenario: Scenario,
+): { readonly id: string } & Record<string, unknown> {
   const sleeps = { cmd: 'sleep infinity', mem: 256 }
   if (example === 'pod') return POD
   if (example === 'plain') return { id: '/hello', ...sleeps, cpus: 0.5, instances: 3 }

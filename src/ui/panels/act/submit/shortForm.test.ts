@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { amountOf, appOf, FIRST_FIELDS, proposedName, stepped } from './shortForm.ts'
+import { parseAmountField, appFromShortForm, DEFAULT_SHORT_FIELDS, proposedName, stepAmountField } from './shortForm.ts'
 
 describe('the short form', () => {
   it.each([
@@ -12,10 +12,11 @@ describe('the short form', () => {
     ['cpus', '-1', null],
     ['cpus', '', null],
     ['instances', '1.5', null],
-  ])('reads %s %j as %j', (field, text, value) => expect(amountOf(field, text)).toBe(value))
+  ])('reads %s %j as %j', (field, text, value) => expect(parseAmountField(field, text)).toBe(value))
 
   it('steps through useful values and back', () => {
-    const walk = (field, from, by, count) => Array.from({ length: count }, () => (from = stepped(field, from, by)))
+    const walk = (field, from, by, count) =>
+      Array.from({ length: count }, () => (from = stepAmountField(field, from, by)))
     expect(walk('cpus', '2', -1, 5)).toEqual(['1', '0.5', '0.25', '0.1', '0.1'])
     expect(walk('cpus', '0.1', 1, 4)).toEqual(['0.25', '0.5', '1', '2'])
     expect(walk('mem', '1 GB', 1, 1)).toEqual(['2048'])
@@ -25,6 +26,11 @@ describe('the short form', () => {
   it('proposes a name that is not taken, and adds the slash to a typed one', () => {
     expect(proposedName(new Set(['/web']))).toBe('/api')
     expect(proposedName(new Set(['/web', '/api', '/db', '/cache', '/worker', '/app']))).toBe('/app-2')
-    expect(appOf(FIRST_FIELDS, ' shop ')).toMatchObject({ id: '/shop', cpus: 1, mem: 512, instances: 3 })
+    expect(appFromShortForm(DEFAULT_SHORT_FIELDS, ' shop ')).toMatchObject({
+      id: '/shop',
+      cpus: 1,
+      mem: 512,
+      instances: 3,
+    })
   })
 })

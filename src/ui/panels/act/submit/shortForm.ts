@@ -6,7 +6,7 @@ export type Amount = (typeof AMOUNTS)[number]
 /** The fields' raw texts. `isNamed`: the user has edited the name; until then the form proposes an unused one. */
 export type ShortFields = Readonly<Record<Amount | 'name', string>> & { readonly isNamed: boolean }
 
-export const FIRST_FIELDS: ShortFields = { name: '', isNamed: false, cpus: '1', mem: '512', instances: '3' }
+export const DEFAULT_SHORT_FIELDS: ShortFields = { name: '', isNamed: false, cpus: '1', mem: '512', instances: '3' }
 
 const NAMES = ['/web', '/api', '/db', '/cache', '/worker']
 const CPU_FRACTIONS = [0.1, 0.25, 0.5]
@@ -24,7 +24,7 @@ export function proposedName(taken: ReadonlySet<string>): string {
 }
 
 /** The number in a field, or null. Memory may have a unit; a decimal comma and full-width digits are read. */
-export function amountOf(field: Amount, text: string): number | null {
+export function parseAmountField(field: Amount, text: string): number | null {
   const plain = text
     .normalize('NFKC')
     .trim()
@@ -38,9 +38,9 @@ export function amountOf(field: Amount, text: string): number | null {
 }
 
 /** The value after a press of − or +. Memory halves or doubles; CPUs step through 0.1, 0.25, 0.5, 1, 2, 3 and so on. */
-export function stepped(field: Amount, text: string, by: 1 | -1): string {
-  const value = amountOf(field, text)
-  if (value === null) return FIRST_FIELDS[field]
+export function stepAmountField(field: Amount, text: string, by: 1 | -1): string {
+  const value = parseAmountField(field, text)
+  if (value === null) return DEFAULT_SHORT_FIELDS[field]
   if (field === 'mem') return String(Math.max(32, Math.round(value * 2 ** by)))
   if (field === 'instances') return String(Math.max(1, value + by))
   if (by === 1) return String(CPU_FRACTIONS.find((one) => one > value) ?? Math.floor(value) + 1)
@@ -49,8 +49,8 @@ export function stepped(field: Amount, text: string, by: 1 | -1): string {
 }
 
 /** Marathon's document for the fields. A value that is no number stays text, so that Marathon's rules refuse it. */
-export function appOf(fields: ShortFields, name: string): Readonly<Record<string, unknown>> {
-  const amounts = AMOUNTS.map((field) => [field, amountOf(field, fields[field]) ?? fields[field]])
+export function appFromShortForm(fields: ShortFields, name: string): Readonly<Record<string, unknown>> {
+  const amounts = AMOUNTS.map((field) => [field, parseAmountField(field, fields[field]) ?? fields[field]])
   const id = name.trim()
   return { id: id.startsWith('/') ? id : `/${id}`, cmd: 'sleep infinity', ...Object.fromEntries(amounts) }
 }

@@ -5,13 +5,21 @@ import { existingApps } from '#derive/cluster/apps.ts'
 import { closeDialog, openDialog } from '#store/session/openPanels.ts'
 import { frameworksOf } from '#store/session/scenarioFacts.ts'
 import { currentBranch, type Session, shownMoment } from '#store/session/session.ts'
-import { perform } from '../../../acting/perform.ts'
+import { performUserAction } from '../../../acting/perform.ts'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { useFieldsDraft } from '../../../widgets/useDraft.ts'
-import { type Example, exampleOf } from './examples.ts'
-import { emptyClusterOf, judged } from './judge.ts'
+import { type Example, exampleAppDocument } from './examples.ts'
+import { emptyMarathonView, predictResponse } from './predictResponse.ts'
 import { useForecast } from './Capacity.tsx'
-import { type Amount, AMOUNTS, amountOf, appOf, FIRST_FIELDS, proposedName, unusedName } from './shortForm.ts'
+import {
+  type Amount,
+  AMOUNTS,
+  parseAmountField,
+  appFromShortForm,
+  DEFAULT_SHORT_FIELDS,
+  proposedName,
+  unusedName,
+} from './shortForm.ts'
 
 /** Virtual ms within which a submitted app has reached Marathon. */
 const ON_ITS_WAY_MS = 1000
@@ -36,17 +44,17 @@ export type NewAppForm = ReturnType<typeof useNewApp>
 export function useNewApp() {
   const app = useApp()
   const words = useWords(NEW_APP_TEXTS)
-  const { fields: typed, change } = useFieldsDraft('newApp', () => FIRST_FIELDS)
+  const { fields: typed, change } = useFieldsDraft('newApp', () => DEFAULT_SHORT_FIELDS)
   const scenario = useBranch((branch) => branch.scenario)
   const framework = frameworksOf(scenario, 'marathon')[0] ?? ''
   // `useForecast` renders the form again when the cursor moves.
   const taken = takenNames(app.store.getState())
   const fields = { ...typed, name: typed.isNamed ? typed.name : proposedName(taken) }
-  const doc = appOf(fields, fields.name)
+  const doc = appFromShortForm(fields, fields.name)
   const text = JSON.stringify(doc, null, 2)
-  const response = judged(text, emptyClusterOf(app.store.getState(), framework), null)
+  const response = predictResponse(text, emptyMarathonView(app.store.getState(), framework), null)
   const firstError = (): FormError | null => {
-    const wrong = AMOUNTS.find((field) => amountOf(field, fields[field]) === null)
+    const wrong = AMOUNTS.find((field) => parseAmountField(field, fields[field]) === null)
     if (wrong) return { field: wrong, text: words.t(`error.${wrong}`) }
     if (taken.has(String(doc['id'])))
       return { field: 'name', text: words.t('error.taken', { name: String(doc['id']) }) }
@@ -58,7 +66,7 @@ export function useNewApp() {
   }
   const error = firstError()
   const send = (document: Readonly<Record<string, unknown>>): boolean => {
-    if (!perform(app, words, { do: 'submitApp', framework, app: document })) return false
+    if (!performUserAction(app, words, { do: 'submitApp', framework, app: document })) return false
     closeDialog(app.panels)
     return true
   }
@@ -70,7 +78,7 @@ export function useNewApp() {
     forecast: useForecast(error ? null : response.app, framework),
     submit: () => (!error && send(doc) ? change({ name: '', isNamed: false }) : undefined),
     submitExample: (example: Example) => {
-      const document = exampleOf(example, scenario)
+      const document = exampleAppDocument(example, scenario)
       send({ ...document, id: unusedName(document.id, takenNames(app.store.getState())) })
     },
     /** Opens the full dialog with the form's values. */

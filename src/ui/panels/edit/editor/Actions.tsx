@@ -25,7 +25,13 @@ import type { Path } from './formEdits.ts'
 /** Upper limit of rows; further actions can be edited as JSON. */
 const MAX_SHOWN = 100
 
-function KeyField({ path, of: { key, type, needed } }: { readonly path: Path; readonly of: ActionKey }): ReactNode {
+function KeyField({
+  path,
+  of: { key, type, isRequired: needed },
+}: {
+  readonly path: Path
+  readonly of: ActionKey
+}): ReactNode {
   const { t, document, set } = useForm()
   const value = memberAt(document, path)
   if (type === 'boolean')

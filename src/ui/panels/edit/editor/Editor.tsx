@@ -6,10 +6,10 @@ import { closeDialog } from '#store/session/openPanels.ts'
 import { Dialog } from '@base-ui/react/dialog'
 import { type KeyboardEvent, type ReactNode, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
 import { useApp, useWords } from '../../../widgets/context.ts'
-import { focusDiagram, useOpener } from '../../../widgets/focus.ts'
+import { focusDiagram, useFocusAfterDialog } from '../../../widgets/focus.ts'
 import { Segmented } from '../../../widgets/Segmented.tsx'
 import { DialogHead } from '../../../widgets/DialogFrame.tsx'
-import { type CodeView, openCode } from './codeView.ts'
+import { type CodeView, createCodeEditor } from './codeView.ts'
 import styles from './editor.module.css'
 import { Form } from './Form.tsx'
 import { Status } from './Status.tsx'
@@ -26,7 +26,7 @@ function Code({ text, write }: Pick<Editing, 'text' | 'write'>): ReactNode {
 
   useEffect(() => {
     if (!container.current) return
-    const codeView = openCode(container.current, initialText.current, label, {
+    const codeView = createCodeEditor(container.current, initialText.current, label, {
       onText: (next) => onText(next),
       issueText: (issue) => issueText(issue),
     })
@@ -77,7 +77,7 @@ export function Editor(): ReactNode {
   const bottom = useFooterHeight()
   const [side, setSide] = useState<'json' | 'form'>(panels.getState().lesson ? 'form' : 'json')
 
-  const opener = useOpener()
+  const opener = useFocusAfterDialog()
   return (
     <Dialog.Root
       open

@@ -2,9 +2,9 @@
 import { translatedError } from '#content/locales/errorText.ts'
 import { EDITOR_TEXTS } from '#content/locales/features/editor.ts'
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
-import { gathered } from '#model/import/gather.ts'
+import { scenarioFromFiles } from '#model/import/gather.ts'
 import { repairJson } from '#model/import/jsonDeviations.ts'
-import { isRepairable } from '#model/import/judge.ts'
+import { isRepairable } from '#model/import/validateApps.ts'
 import { type Recognised, recogniseText } from '#model/import/recognise.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { printScenario } from '#model/scenario/print.ts'
@@ -68,7 +68,7 @@ export function Status({
   }
   const convert = (): void => {
     markImported(opener.writer)
-    const converted = found && gathered([{ name: '', found }])?.document
+    const converted = found && scenarioFromFiles([{ name: '', found }])?.document
     if (converted) write(printScenario(converted, 2))
   }
   return (

@@ -26,7 +26,7 @@ describe('the form’s actions', () => {
     const action = made.actions?.[1]
     expect(action).toMatchObject({ do: name, atMs: 1234 })
     const keys = actionKeys(name)
-    for (const { key, needed } of keys) if (needed) expect(action).toHaveProperty(key)
+    for (const { key, isRequired: needed } of keys) if (needed) expect(action).toHaveProperty(key)
     for (const key of Object.keys(action ?? {})) {
       if (key !== 'do' && key !== 'atMs') expect(keys.map((one) => one.key)).toContain(key)
     }

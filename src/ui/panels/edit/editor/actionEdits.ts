@@ -10,7 +10,7 @@ import { schemasAt } from './schemaAt.ts'
 export interface ActionKey {
   readonly key: string
   readonly type: 'text' | 'whole' | 'boolean' | 'json'
-  readonly needed: boolean
+  readonly isRequired: boolean
 }
 
 const KEY_TYPES: Readonly<Record<string, ActionKey['type']>> = { string: 'text', integer: 'whole', boolean: 'boolean' }
@@ -37,7 +37,7 @@ export function actionKeys(name: ActionName): readonly ActionKey[] {
     .map(([key, property]) => ({
       key,
       type: KEY_TYPES[String(property['type'])] ?? 'json',
-      needed: needed.includes(key),
+      isRequired: needed.includes(key),
     }))
 }
 
@@ -88,7 +88,7 @@ export function newAction(document: ScenarioDocument, name: ActionName, atMs: nu
   const framework = frameworkFor(document, name)
   const actionSamples = SAMPLES[name]?.({ document, apps: appIds(document) }, (document.actions?.length ?? 0) + 1)
   const samples: Fields = { ...defaultValues(document), framework, ...actionSamples }
-  const needed = actionKeys(name).filter((key) => key.needed)
+  const needed = actionKeys(name).filter((key) => key.isRequired)
   if (needed.some(({ key }) => key === 'framework') && framework === null) return null
   const filled = needed.map(({ key }) => [key, samples[key]] as const)
   // `JSON.stringify` omits undefined values.

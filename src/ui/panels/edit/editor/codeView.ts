@@ -12,8 +12,8 @@ import { EditorState, type Text } from '@codemirror/state'
 import { basicSetup, EditorView } from 'codemirror'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import { parseOrUndefined } from '#base/json.ts'
-import { placeAt, rangeOf } from './jsonPlaces.ts'
-import { readOnce } from './reading.ts'
+import { jsonPositionAt, rangeOfJsonPointer } from './jsonPlaces.ts'
+import { readScenarioCached } from './readScenarioCached.ts'
 import { keyProposals, type Proposal, valueProposals } from './schemaAt.ts'
 
 /** Longer texts are parsed only when the user pauses, so that typing stays fast. */
@@ -47,7 +47,7 @@ function option({ label, text, detail, info }: Proposal): Completion {
 function complete(text: string) {
   let document = parseOrUndefined(text)
   return ({ state, pos, explicit }: CompletionContext): CompletionResult | null => {
-    const place = placeAt(state, pos)
+    const place = jsonPositionAt(state, pos)
     if (!place || (!explicit && place.from === pos)) return null
     document = parseOrUndefined(state.doc.toString()) ?? document
     const proposals =
@@ -64,9 +64,9 @@ function complete(text: string) {
 
 /** Errors with their ranges in the text. A text that is not valid JSON has one error, at its start. */
 function diagnosticsOf(state: EditorState, issueText: Callbacks['issueText']): Diagnostic[] {
-  const read = readOnce(state.doc.toString())
+  const read = readScenarioCached(state.doc.toString())
   return (read.ok ? [] : read.error.slice(0, 100)).map((issue) => ({
-    ...rangeOf(state, issue.path),
+    ...rangeOfJsonPointer(state, issue.path),
     severity: 'error',
     message: `${issue.path}: ${issueText(issue)}`,
   }))
@@ -86,7 +86,12 @@ interface Callbacks {
   readonly issueText: (issue: ParseIssue) => string
 }
 
-export function openCode(parent: HTMLElement, text: string, label: string, { onText, issueText }: Callbacks): CodeView {
+export function createCodeEditor(
+  parent: HTMLElement,
+  text: string,
+  label: string,
+  { onText, issueText }: Callbacks,
+): CodeView {
   let isExternal = false
   let timer: ReturnType<typeof setTimeout> | null = null
   const check = (): void => view.dispatch(setDiagnostics(view.state, diagnosticsOf(view.state, issueText)))

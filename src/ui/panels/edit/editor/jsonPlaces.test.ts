@@ -1,7 +1,7 @@
 import { json } from '@codemirror/lang-json'
 import { EditorState } from '@codemirror/state'
 import { describe, expect, it } from 'vitest'
-import { placeAt, rangeOf } from './jsonPlaces.ts'
+import { jsonPositionAt, rangeOfJsonPointer } from './jsonPlaces.ts'
 
 /** Creates an editor state from a text in which `|` marks the cursor. */
 function stateOf(text: string): { readonly state: EditorState; readonly pos: number } {
@@ -11,14 +11,14 @@ function stateOf(text: string): { readonly state: EditorState; readonly pos: num
 
 function place(text: string) {
   const { state, pos } = stateOf(text)
-  return placeAt(state, pos)
+  return jsonPositionAt(state, pos)
 }
 
 describe('a JSON pointer in text', () => {
   const text = '{"agents": [{"id": "a", "cpus": 1}], "x~y/z": 2}'
   const said = (pointer: string): string => {
     const { state } = stateOf(text)
-    const { from, to } = rangeOf(state, pointer)
+    const { from, to } = rangeOfJsonPointer(state, pointer)
     return state.sliceDoc(from, to)
   }
 

@@ -50,7 +50,10 @@ function childAt(state: EditorState, node: Node, part: string): Node | null {
 }
 
 /** Range of the value that a JSON pointer refers to, or of its closest existing parent. */
-export function rangeOf(state: EditorState, pointer: string): { readonly from: number; readonly to: number } {
+export function rangeOfJsonPointer(
+  state: EditorState,
+  pointer: string,
+): { readonly from: number; readonly to: number } {
   let node = rootOf(state)
   if (!node) return { from: 0, to: Math.min(1, state.doc.length) }
   let found: Node = node
@@ -67,7 +70,7 @@ export function rangeOf(state: EditorState, pointer: string): { readonly from: n
 }
 
 /** Position of the cursor within the JSON structure. */
-export interface JsonPlace {
+export interface JsonPosition {
   /** Keys and indices leading to the value, or to the object whose key is being written. */
   readonly path: readonly string[]
   readonly what: 'key' | 'value'
@@ -97,7 +100,7 @@ function keysIn(state: EditorState, node: Node): readonly string[] {
 }
 
 /** The structural position of an offset, or null if completion is not possible there. */
-export function placeAt(state: EditorState, pos: number): JsonPlace | null {
+export function jsonPositionAt(state: EditorState, pos: number): JsonPosition | null {
   const tree = ensureSyntaxTree(state, state.doc.length, MAX_PARSE_MS)
   if (!tree) return null
   const inner = tree.resolveInner(pos, -1) as Node

@@ -5,9 +5,9 @@ import { printScenario } from '#model/scenario/print.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { ParseIssue } from '#model/scenario/types.ts'
 import { type Dispatch, type SetStateAction, useEffect, useRef, useState } from 'react'
-import { keyBranch } from '../../../acting/branchName.ts'
+import { branchNameFromKey } from '../../../acting/branchName.ts'
 import { useApp, useBranch, useSession, useWords } from '../../../widgets/context.ts'
-import { readOnce } from './reading.ts'
+import { readScenarioCached } from './readScenarioCached.ts'
 
 /** Pause in typing, ms, after which the scenario runs again. */
 const DEBOUNCE_MS = 250
@@ -59,11 +59,11 @@ function useRun(
     if (branchDocument === lastDocument.current) return
     lastDocument.current = branchDocument
     // The text follows changes from outside, such as an action, undo or another branch. An invalid text is kept.
-    setText((before) => (readOnce(before).ok ? printScenario(branchDocument, 2) : before))
+    setText((before) => (readScenarioCached(before).ok ? printScenario(branchDocument, 2) : before))
   }, [branchDocument, setText])
   return (document) => {
     lastDocument.current = document
-    if (intents.edit(document, keyBranch(words, 'editor.branch'), editorBranch.current).length > 0) return
+    if (intents.edit(document, branchNameFromKey(words, 'editor.branch'), editorBranch.current).length > 0) return
     editorBranch.current = store.getState().current
     intents.setDraft(draftKey, null)
   }
@@ -77,7 +77,7 @@ export function useEditing(): Editing {
   const { drafts } = store.getState()
   // Earlier releases had a second dialog for the text, with its own draft.
   const [text, setText] = useState(() => drafts[draftKey] ?? drafts['scenario'] ?? printScenario(branchDocument, 2))
-  const read = readOnce(text)
+  const read = readScenarioCached(text)
   const run = useRun(branchDocument, draftKey, setText)
   const defer = useDeferredWork()
 
@@ -86,7 +86,7 @@ export function useEditing(): Editing {
     // Stored until it runs, so that an invalid text, or one interrupted by a reload, is restored when the editor opens.
     intents.setDraft(draftKey, next)
     intents.setDraft('scenario', null)
-    const now = readOnce(next)
+    const now = readScenarioCached(next)
     defer(now.ok ? () => run(now.value.document) : null)
   }
   return {

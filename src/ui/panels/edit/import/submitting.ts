@@ -1,6 +1,6 @@
 /** Creates the Marathon requests for imported apps: new apps are submitted, existing ones are updated. */
 import type { Words } from '#content/locales/words.ts'
-import { appsInGroup, asWritten, podsInGroup } from '#model/import/apps.ts'
+import { appsInGroup, withoutStatusFields, podsInGroup } from '#model/import/apps.ts'
 import type { ReadFile } from '#model/import/files.ts'
 import {
   appsOfSubmit,
@@ -8,9 +8,9 @@ import {
   podsOf,
   type Submit,
   withCapacityForDeployments,
-  withWrittenApps,
+  groupWithoutStatusFields,
 } from '#model/import/gather.ts'
-import { judgeText } from '#model/import/judge.ts'
+import { validateAppsText } from '#model/import/validateApps.ts'
 import { repairJson } from '#model/import/jsonDeviations.ts'
 import { recogniseText } from '#model/import/recognise.ts'
 import { mergeAppUpdate, type ClusterView } from '#model/marathon/answer.ts'
@@ -18,13 +18,13 @@ import { canonicalPath } from '#model/marathon/ids.ts'
 import { podRequest } from '#model/marathon/podDocument.ts'
 import type { Action, ForeignDocument } from '#model/scenario/document.ts'
 import type { App } from '#store/app.ts'
-import type { RefusedApp } from '#store/links/planned.ts'
-import { actedDocument } from '#store/session/edits.ts'
+import type { RefusedApp } from '#store/links/importPlan.ts'
+import { withActionAfter } from '#store/session/edits.ts'
 import type { ActionDraft } from '#store/session/possible.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
-import { actionBranch } from '../../../acting/branchName.ts'
-import { printed } from '../../act/submit/documents.ts'
-import { clusterOf } from '../../act/submit/judge.ts'
+import { branchNameFromAction } from '../../../acting/branchName.ts'
+import { toIndentedJson } from '../../act/submit/documents.ts'
+import { marathonViewAtCursor } from '../../act/submit/predictResponse.ts'
 
 export interface Submission {
   /** Ids of the app, the pod, or the apps of a group. */
@@ -46,8 +46,8 @@ function idOf(app: ForeignDocument): string {
 }
 
 /** Requests for imported files, validated one after the other in the order in which Marathon would receive them. */
-export function submissionsOf(session: Session, framework: string, files: readonly ReadFile[]): Submissions {
-  const cluster = clusterOf(session, framework)
+export function prepareSubmissions(session: Session, framework: string, files: readonly ReadFile[]): Submissions {
+  const cluster = marathonViewAtCursor(session, framework)
   const outcomes = files.flatMap((file) => [
     ...appOutcomes(file, cluster),
     ...podsOf(file.found).map((pod) => podOutcome(file, pod, cluster)),
@@ -59,14 +59,16 @@ function appOutcomes(file: ReadFile, cluster: ClusterView): readonly Outcome[] {
   const { found } = file
   if (found.kind === 'notJson') return [unreadable(file, cluster)]
   if (found.kind === 'group') return groupOutcomes(file, found.group, cluster)
-  return found.kind === 'apps' ? found.apps.map((app) => appOutcome(file, asWritten(app), found.single, cluster)) : []
+  return found.kind === 'apps'
+    ? found.apps.map((app) => appOutcome(file, withoutStatusFields(app), found.single, cluster))
+    : []
 }
 
 /** A refused app with its original text, including comments and trailing commas, which can be removed in the dialog. */
 function unreadable({ name, text }: ReadFile, cluster: ClusterView): RefusedApp {
   const inner = recogniseText(repairJson(text))
   const id = inner.kind === 'apps' && inner.apps[0] ? idOf(inner.apps[0]) : name
-  return { id, name, text, problems: judgeText(text, cluster).problems }
+  return { id, name, text, problems: validateAppsText(text, cluster).problems }
 }
 
 function appSubmission(app: ForeignDocument, isChange: boolean): Submission {
@@ -75,7 +77,7 @@ function appSubmission(app: ForeignDocument, isChange: boolean): Submission {
 
 /** Validates the text, and returns it with Marathon's errors; null if Marathon accepts it. */
 function refusal(id: string, name: string, text: string, cluster: ClusterView): RefusedApp | null {
-  const problems = judgeText(text, cluster).apps.flatMap((one) => one.problems)
+  const problems = validateAppsText(text, cluster).apps.flatMap((one) => one.problems)
   return problems.length > 0 ? { id: id || name, name, text, problems } : null
 }
 
@@ -83,14 +85,18 @@ function appOutcome({ name, text }: ReadFile, app: ForeignDocument, isWhole: boo
   const id = idOf(app)
   const before = cluster.apps.find((other) => other.id === id)
   if (before && mergeAppUpdate(before, app, cluster).ok) return appSubmission(app, true)
-  return refusal(id, name, isWhole ? text : printed(app), cluster) ?? appSubmission(app, false)
+  return refusal(id, name, isWhole ? text : toIndentedJson(app), cluster) ?? appSubmission(app, false)
 }
 
 function podOutcome({ name }: ReadFile, pod: ForeignDocument, cluster: ClusterView): Outcome {
   const id = idOf(pod)
   const isChange = cluster.pods.includes(id)
   return (
-    refusal(id, name, printed(pod), cluster) ?? { ids: [id], submit: podRequest(pod, isChange ? id : null), isChange }
+    refusal(id, name, toIndentedJson(pod), cluster) ?? {
+      ids: [id],
+      submit: podRequest(pod, isChange ? id : null),
+      isChange,
+    }
   )
 }
 
@@ -99,18 +105,20 @@ function podOutcome({ name }: ReadFile, pod: ForeignDocument, cluster: ClusterVi
  */
 function groupOutcomes({ name, text }: ReadFile, group: ForeignDocument, cluster: ClusterView): readonly Outcome[] {
   const pods = new Set(podsInGroup(group).map(idOf))
-  const invalid = judgeText(text, cluster).apps.filter(({ id, problems }) => problems.length > 0 && !pods.has(id))
+  const invalid = validateAppsText(text, cluster).apps.filter(
+    ({ id, problems }) => problems.length > 0 && !pods.has(id),
+  )
   if (invalid.length === 0) {
-    const submits = groupSubmits(withWrittenApps(group))
+    const submits = groupSubmits(groupWithoutStatusFields(group))
     return submits.map((submit) => ({ ids: appsOfSubmit(submit).map(idOf), submit, isChange: false }))
   }
   const apps = appsInGroup(group)
   const refused = invalid.map(({ id, problems }) => {
     const app = apps.find((one) => idOf(one) === canonicalPath(id)) ?? { id }
-    return { id: canonicalPath(id), name, text: printed(asWritten(app)), problems }
+    return { id: canonicalPath(id), name, text: toIndentedJson(withoutStatusFields(app)), problems }
   })
   const valid = apps.filter((app) => !refused.some(({ id }) => id === idOf(app)))
-  return [...refused, ...valid.map((app) => appSubmission(asWritten(app), false))]
+  return [...refused, ...valid.map((app) => appSubmission(withoutStatusFields(app), false))]
 }
 
 function actionOf({ submit, isChange }: Submission, framework: string): Omit<Action, 'atMs'> {
@@ -124,12 +132,12 @@ export function submitAll(app: App, words: Words, framework: string, { all }: Su
   const { store, intents } = app
   const { cursor } = store.getState()
   const document = all.reduce(
-    (before, submission) => actedDocument(before, actionOf(submission, framework), cursor.at),
+    (before, submission) => withActionAfter(before, actionOf(submission, framework), cursor.at),
     currentBranch(store.getState()).document,
   )
   const details = intents.edit(
     withCapacityForDeployments(document, framework),
-    actionBranch(words, { do: 'submitApp', framework, app: { id: all[0]?.ids[0] ?? '/' } } as ActionDraft),
+    branchNameFromAction(words, { do: 'submitApp', framework, app: { id: all[0]?.ids[0] ?? '/' } } as ActionDraft),
   )
   if (details.length > 0) intents.notify({ key: 'notice.refused', params: {}, tone: 'error', details })
   else intents.setPlaying(true)

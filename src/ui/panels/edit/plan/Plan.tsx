@@ -2,9 +2,9 @@
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import { historyOf } from '#derive/history/history.ts'
-import { type Upgrade, upgradeOf } from '#derive/history/service.ts'
+import { type Upgrade, measureUpgrade } from '#derive/history/service.ts'
 import type { AppPoint } from '#model/trace/series.ts'
-import { planned, type RefusedApp } from '#store/links/planned.ts'
+import { importPlanStore, type RefusedApp } from '#store/links/importPlan.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { type ReactNode, useEffect } from 'react'
@@ -13,7 +13,7 @@ import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useSession, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { Icon } from '../../../widgets/Icon.tsx'
-import { outcomeOf } from './outcome.ts'
+import { importedAppOutcome } from './outcome.ts'
 import styles from './plan.module.css'
 
 /**
@@ -34,7 +34,7 @@ function useSimulatedUntil(horizon: number): boolean {
   // Each move of the cursor replaces the worker's target with a nearer one, so the request is repeated.
   const cursor = useSession((session) => (settled ? null : session.cursor))
   useEffect(() => {
-    if (!settled) opener.writer.reach(currentBranch(store.getState()).trace.count + RECORDS_AT_ONCE)
+    if (!settled) opener.writer.simulateUpTo(currentBranch(store.getState()).trace.count + RECORDS_AT_ONCE)
   }, [opener, store, settled, revision, cursor])
   return settled
 }
@@ -50,7 +50,7 @@ interface RowProps {
 function ImportedAppRow({ id, point, upgrade, settled }: RowProps): ReactNode {
   const { panels } = useApp()
   const words = useWords(IMPORT_TEXTS)
-  const outcome = outcomeOf(point)
+  const outcome = importedAppOutcome(point)
   const wanted = point?.wanted ?? 0
   const state = outcome.kind === 'runs' ? 'runs' : settled ? 'waits' : 'busy'
   const text = (): string => {
@@ -116,19 +116,19 @@ function RefusedAppRow({ app: { id, text, problems } }: { readonly app: RefusedA
 
 /** Whether an app runs; apps with problems are listed first. */
 function isRunning({ point }: Pick<RowProps, 'point'>): boolean {
-  return outcomeOf(point).kind === 'runs'
+  return importedAppOutcome(point).kind === 'runs'
 }
 
 export function Plan(): ReactNode {
   const { store } = useApp()
   const { t, maybe } = useWords(IMPORT_TEXTS)
-  const { apps, refused, unknownFiles, changed, changedAtMs, elsewhere } = useStore(planned)
+  const { apps, refused, unknownFiles, changed, changedAtMs, openInNewCluster: elsewhere } = useStore(importPlanStore)
   useBranch((branch) => branch.revision)
   const { trace, scenario, document } = currentBranch(store.getState())
   const upgrades = new Map(
     historyOf({ trace, scenario })
       .workloads.filter(({ id }) => changed.has(id))
-      .map((app) => [app.id, upgradeOf(app, changedAtMs)]),
+      .map((app) => [app.id, measureUpgrade(app, changedAtMs)]),
   )
   const last = document.actions?.at(-1)?.atMs ?? 0
   const ends = [...upgrades.values()].map((upgrade) =>

@@ -18,7 +18,7 @@ function attemptOf(id: string): number {
   return Number(/\.instance-.*\.(\d+)$/.exec(id)?.[1] ?? 1)
 }
 
-export function outcomeOf(point: AppPoint | undefined): Outcome {
+export function importedAppOutcome(point: AppPoint | undefined): Outcome {
   if (!point || point.gone === true) return { kind: 'none' }
   const { running, wanted, queued, deployments, tasks, delayUntilMs, funnelLastOffers = [] } = point
   if (tasks.some(({ id }) => attemptOf(id) > MAX_ATTEMPTS)) return { kind: 'ends' }

@@ -5,12 +5,12 @@
 import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
 import { type Both, type SideName, SIDES } from '#derive/compare/chapters.ts'
 import type { App } from '#store/app.ts'
-import { keepBeside } from '#store/compare/comparedRun.ts'
-import { compareWith, comparing } from '#store/compare/comparing.ts'
-import { beside, openBeside } from '#store/session/lowerPanel.ts'
+import { simulateComparedBranch } from '#store/compare/comparedRun.ts'
+import { compareWith, comparisonStore } from '#store/compare/comparing.ts'
+import { dockStore, openDockTab } from '#store/session/dock.ts'
 import { type ReactNode, useEffect, useMemo, useState } from 'react'
 import { useStore } from 'zustand'
-import { Button, IconButton, useChord } from '../../../widgets/Button.tsx'
+import { Button, IconButton, useShortcut } from '../../../widgets/Button.tsx'
 import { AppContext, useApp, useSession, useWords } from '../../../widgets/context.ts'
 import { lazily } from '../../../widgets/lazily.tsx'
 import { useScreenSize } from '../../../widgets/media.ts'
@@ -19,7 +19,7 @@ import { Cluster } from '../../inspect/cluster/Cluster.tsx'
 import { Inspector } from '../../inspect/inspector/Inspector.tsx'
 import styles from './compare.module.css'
 import { Side } from './Side.tsx'
-import { sideApp, workIn } from './sides.ts'
+import { appForComparedBranch, swapComparedBranches } from './sides.ts'
 import { DifferenceSteps, Outcomes, Totals } from './Summary.tsx'
 import { type Comparison, useComparison } from './useComparison.ts'
 import { type Navigation, useNavigation } from './useNavigation.ts'
@@ -37,7 +37,7 @@ function SummaryColumn({ apps, comparison, navigation }: Props & { readonly navi
   const { t } = useWords(COMPARE_TEXTS)
   const [cluster, setCluster] = useState<SideName | null>(null)
   const hasLeft = useSession(({ selection }) => selection !== null)
-  const hasRight = useStore(comparing, ({ selection }) => selection !== null)
+  const hasRight = useStore(comparisonStore, ({ selection }) => selection !== null)
   const selected = hasLeft ? 'left' : hasRight ? 'right' : null
   const side = selected ?? cluster
   const back = (): void => {
@@ -78,15 +78,15 @@ function Runs(props: Props): ReactNode {
   const { ids, apps, comparison } = props
   const { t } = useWords(COMPARE_TEXTS)
   const navigation = useNavigation(comparison)
-  const active = useStore(comparing, ({ side }) => side)
-  const hasChart = useStore(beside, ({ tab }) => tab === 'machine')
+  const active = useStore(comparisonStore, ({ side }) => side)
+  const hasChart = useStore(dockStore, ({ tab }) => tab === 'machine')
   const isPhone = useScreenSize() === 'phone'
-  const chord = useChord('compare')
+  const chord = useShortcut('compare')
   const chart = (
     <section key="chart" className={styles.side} aria-label={t('chart', { side: t(active) })}>
       <header>
         <span>{t('chart', { side: t(active) })}</span>
-        <IconButton icon="cross" label={t('closeChart')} onClick={() => openBeside(null)} />
+        <IconButton icon="cross" label={t('closeChart')} onClick={() => openDockTab(null)} />
       </header>
       <div>
         <Machine />
@@ -101,11 +101,16 @@ function Runs(props: Props): ReactNode {
           value={active}
           options={SIDES}
           nameOf={(one) => t(one)}
-          onChange={(one) => comparing.setState({ side: one })}
+          onChange={(one) => comparisonStore.setState({ side: one })}
         />
       ) : null}
       {side === 'right' ? (
-        <Button variant="bare" aria-label={t('swap')} data-tip={t('swap')} onClick={() => workIn(apps.left, ids.right)}>
+        <Button
+          variant="bare"
+          aria-label={t('swap')}
+          data-tip={t('swap')}
+          onClick={() => swapComparedBranches(apps.left, ids.right)}
+        >
           ⇄
         </Button>
       ) : null}
@@ -133,17 +138,17 @@ function Runs(props: Props): ReactNode {
 /** Keeps the other branch simulated, and lets commands for the selection act on the run that has one. */
 function useAppOfEachSide(other: string): Both<App> {
   const left = useApp()
-  const apps = useMemo(() => ({ left, right: sideApp(left, other) }), [left, other])
+  const apps = useMemo(() => ({ left, right: appForComparedBranch(left, other) }), [left, other])
   useEffect(() => {
-    comparing.setState({ acting: () => (comparing.getState().selection ? apps.right : left) })
-    const stopSimulating = keepBeside(left, other)
+    comparisonStore.setState({ appWithSelection: () => (comparisonStore.getState().selection ? apps.right : left) })
+    const stopSimulating = simulateComparedBranch(left, other)
     const stopSelecting = left.store.subscribe((now, before) => {
-      if (now.selection && now.selection !== before.selection) comparing.setState({ selection: null })
+      if (now.selection && now.selection !== before.selection) comparisonStore.setState({ selection: null })
     })
     return () => {
       stopSimulating()
       stopSelecting()
-      comparing.setState({ acting: null })
+      comparisonStore.setState({ appWithSelection: null })
     }
   }, [left, other, apps])
   return apps
@@ -170,7 +175,7 @@ export function Compare({ other }: { readonly other: string }): ReactNode {
   const current = useSession((session) => session.current)
   const isValid = useSession((session) => session.branches[other] !== undefined) && current !== other
   useEffect(() => {
-    if (!isValid && comparing.getState().with === other) compareWith(null)
+    if (!isValid && comparisonStore.getState().with === other) compareWith(null)
   }, [isValid, other])
   return isValid ? <Compared key={`${current} ${other}`} left={current} right={other} /> : null
 }

@@ -1,8 +1,8 @@
 /** One of the two compared runs: its name and its diagram. Here `useApp` returns the app of that run's branch. */
 import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
-import { anyChapter, type Both, type ChapterPair, isSameOutcome, type SideName } from '#derive/compare/chapters.ts'
+import { eitherChapter, type Both, type ChapterPair, isSameOutcome, type SideName } from '#derive/compare/chapters.ts'
 import type { Chapter } from '#derive/overview/chapter.ts'
-import { compareWith, comparing } from '#store/compare/comparing.ts'
+import { compareWith, comparisonStore } from '#store/compare/comparing.ts'
 import { machineChoice, openMachine } from '#store/session/machineChoice.ts'
 import { type ReactNode, useMemo } from 'react'
 import { useStore } from 'zustand'
@@ -10,7 +10,7 @@ import { Diagram } from '../../../diagram/Diagram.tsx'
 import { useBranchName } from '../../../shell/BranchMenu.tsx'
 import { useApp, useSession, useSessionShallow, useWords } from '../../../widgets/context.ts'
 import { SelectField } from '../../../widgets/Field.tsx'
-import { usePast } from '../../../widgets/moment.ts'
+import { useRerenderOnRecordsUpTo } from '../../../widgets/moment.ts'
 import styles from './compare.module.css'
 import type { Comparison } from './useComparison.ts'
 import type { Navigation } from './useNavigation.ts'
@@ -27,13 +27,13 @@ interface SideProps {
 function BranchPicker({ ids }: Pick<SideProps, 'ids'>): ReactNode {
   const { t } = useWords(COMPARE_TEXTS)
   const nameOf = useBranchName()
-  const options = useSessionShallow(({ order }) => order.filter((id) => id !== ids.left))
+  const options = useSessionShallow(({ branchIds: order }) => order.filter((id) => id !== ids.left))
   return <SelectField label={t('with')} hidesLabel value={ids.right} {...{ options, nameOf }} onChange={compareWith} />
 }
 
 /** This run's chapter (episode) of a pair. If only the other run has it, a placeholder keeps both diagrams aligned. */
 function chapterOrPlaceholder(pair: ChapterPair, side: SideName): Chapter {
-  const other = anyChapter(pair)
+  const other = eitherChapter(pair)
   return pair[side] ?? { ...other, id: `absent ${other.id}`, owner: null, isTrouble: false, isResultTrouble: false }
 }
 
@@ -44,10 +44,10 @@ export function Side({ side, ids, comparison, navigation, children }: SideProps)
   const { runs, pairs, view } = comparison
   const { trace, scenario } = runs[side]
   const ordinal = useSession(({ cursor }) => cursor.ordinal)
-  usePast(ordinal)
+  useRerenderOnRecordsUpTo(ordinal)
   const selection = useSession((session) => (session.selection?.kind === 'record' ? session.selection.ordinal : null))
-  const lastBegun = useSession(({ cursor }) => pairs.findLastIndex((pair) => anyChapter(pair).fromMs <= cursor.at))
-  const isActive = useStore(comparing, (state) => state.side === side)
+  const lastBegun = useSession(({ cursor }) => pairs.findLastIndex((pair) => eitherChapter(pair).fromMs <= cursor.at))
+  const isActive = useStore(comparisonStore, (state) => state.side === side)
   const transition = useStore(machineChoice, (choice) => (isActive ? choice.transition : null))
   const pairById = useMemo(
     () => new Map(pairs.map((pair) => [chapterOrPlaceholder(pair, side).id, pair])),
@@ -63,7 +63,7 @@ export function Side({ side, ids, comparison, navigation, children }: SideProps)
     return pair && chapter.id !== navigation.open[side] && isSameOutcome(pair) ? t('sameInBoth') : undefined
   }
   const otherSide = side === 'left' ? 'right' : 'left'
-  const activate = (): void => comparing.setState({ side })
+  const activate = (): void => comparisonStore.setState({ side })
   return (
     <div className={styles.side} data-run onPointerDownCapture={activate} onFocusCapture={activate}>
       <header>
@@ -78,7 +78,7 @@ export function Side({ side, ids, comparison, navigation, children }: SideProps)
           ordinal={Math.min(ordinal, trace.count - 1)}
           alongside={{ ...runs[otherSide], chapter: navigation.open[otherSide] }}
           chapter={navigation.open[side]}
-          anchor={record === undefined ? navigation.marked?.near[side]?.record : undefined}
+          anchor={record === undefined ? navigation.marked?.scrollTargets[side]?.record : undefined}
           onOpenChapter={({ id }) => {
             const pair = pairById.get(id)
             if (pair) navigation.openChapter(pair)

@@ -1,10 +1,10 @@
 /** The text column of a comparison: the outcomes, the edit that led to them, the marked difference, and the apps. */
 import { COMPARE_TEXTS } from '#content/locales/features/compare.ts'
-import { both } from '#derive/compare/chapters.ts'
+import { forBothSides } from '#derive/compare/chapters.ts'
 import type { WorkloadComparison } from '#derive/compare/outcomes.ts'
-import { ownerOf } from '#derive/history/steps.ts'
+import { workloadOwner } from '#derive/history/steps.ts'
 import { type ReactNode, useMemo } from 'react'
-import { Button, IconButton, useChord } from '../../../widgets/Button.tsx'
+import { Button, IconButton, useShortcut } from '../../../widgets/Button.tsx'
 import { useWords } from '../../../widgets/context.ts'
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
 import styles from './compare.module.css'
@@ -38,7 +38,7 @@ export function DifferenceSteps(props: {
   const { t } = words
   const { list, isComplete } = props.comparison.differences
   const { marked, isChosen, step, goTo } = props.navigation
-  const [next, previous] = [useChord('nextDifference'), useChord('previousDifference')]
+  const [next, previous] = [useShortcut('nextDifference'), useShortcut('previousDifference')]
   const count = list.length
   if (count === 0) return <p>{t(isComplete ? 'none' : 'noneSoFar')}</p>
   return (
@@ -65,13 +65,13 @@ export function DifferenceSteps(props: {
 function AppLine(comparison: WorkloadComparison): ReactNode {
   const { t } = useWords(COMPARE_TEXTS)
   const colorOf = useOwnerColor()
-  const { left, right } = both((side) => {
+  const { left, right } = forBothSides((side) => {
     const counts = comparison[side]?.counts
     return counts ? t('app.running', { running: counts.running, wanted: counts.wanted }) : t('app.absent')
   })
   return (
     <li>
-      <i style={{ background: colorOf(ownerOf(comparison.workload)) }} />
+      <i style={{ background: colorOf(workloadOwner(comparison.workload)) }} />
       <b>{workloadName(comparison.workload)}</b>
       <small>{left === right ? t('app.both', { state: left }) : t('app.each', { left, right })}</small>
     </li>
@@ -87,7 +87,7 @@ export function Totals({ comparison: { outcomes, runs, untilMs } }: { readonly c
           <AppLine key={`${one.workload.framework} ${one.workload.id}`} {...one} />
         ))}
       </ul>
-      <small>{t('until', { s: seconds(untilMs), ...both((side) => number(runs[side].ordinal + 1)) })}</small>
+      <small>{t('until', { s: seconds(untilMs), ...forBothSides((side) => number(runs[side].ordinal + 1)) })}</small>
     </>
   )
 }

@@ -4,14 +4,14 @@ import { makeWords } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
 import { agents, LOSE_UPDATE, marathonRun, submit } from '#derive/compare/compare.fixture.ts'
 import { editsBetween } from '#derive/compare/edits.ts'
-import { outcomesOf } from '#derive/compare/outcomes.ts'
+import { compareOutcomes } from '#derive/compare/outcomes.ts'
 import { expect, it } from 'vitest'
 import { editText, summaryOf } from './sentences.ts'
 
 type Run = ReturnType<typeof marathonRun>
 
 function told(left: Run, right: Run, words = makeWords('en', en).with(COMPARE_TEXTS)): readonly string[] {
-  const { headline, paragraphs } = summaryOf(words, { left, right }, outcomesOf({ left, right }))
+  const { headline, paragraphs } = summaryOf(words, { left, right }, compareOutcomes({ left, right }))
   return [headline, ...paragraphs, editText(words, editsBetween(left.document, right.document))]
 }
 

@@ -25,7 +25,10 @@ export function workloadName({ id, framework }: Workload): string {
   return id === '' ? frameworkName(framework) : id
 }
 
-function headlineOf({ t, duration }: CompareWords, { workload, aspect, left, right }: WorkloadComparison): string {
+function headlineOf(
+  { t, duration }: CompareWords,
+  { workload, mainDifference: aspect, left, right }: WorkloadComparison,
+): string {
   const name = workloadName(workload)
   const where = (isLeft: boolean) => ({ name, side: t(isLeft ? 'left' : 'right') })
   if (!left || !right) return t('headline.presence', where(left !== null))
@@ -36,17 +39,25 @@ function headlineOf({ t, duration }: CompareWords, { workload, aspect, left, rig
   if (aspect === 'unconfirmed') return t('headline.unconfirmed', where(a.unconfirmed > b.unconfirmed))
   if (aspect === 'failures') return t('headline.failures', where(left.failures > right.failures))
   if (aspect !== 'time') return t(aspect === 'version' ? 'headline.version' : 'headline.agents', { name })
-  const lagMs = (left.shortUntilMs ?? 0) - (right.shortUntilMs ?? 0)
+  const lagMs = (left.shortfallUntilMs ?? 0) - (right.shortfallUntilMs ?? 0)
   return t('headline.time', { ...where(lagMs > 0), span: duration(Math.abs(lagMs)) })
 }
 
 /** "In B, /big has 0 of 2 instances running. By 60 s it has waited 48 s: no agent has 6 CPUs." */
 function sideSentences(words: CompareWords, moment: TraceMoment, comparison: WorkloadComparison, sideName: SideName) {
   const { t, duration, number } = words
-  const { aspect, [sideName]: outcome } = comparison
+  const { mainDifference: aspect, [sideName]: outcome } = comparison
   const subject = { name: workloadName(comparison.workload), side: t(sideName) }
   if (!outcome) return [t('outcome.absent', subject)]
-  const { counts, shortFromMs, shortUntilMs, failures, version, agents, workload } = outcome
+  const {
+    counts,
+    shortfallFromMs: shortFromMs,
+    shortfallUntilMs: shortUntilMs,
+    failures,
+    version,
+    agents,
+    workload,
+  } = outcome
   const facts = { ...subject, running: counts.running, count: counts.wanted }
   const untilMs = shortUntilMs ?? moment.at
   const wait = { s: number(untilMs / 1000, 1), span: duration(untilMs - shortFromMs) }
@@ -85,7 +96,7 @@ export interface Summary {
 
 export function summaryOf(words: CompareWords, moments: Both<TraceMoment>, outcomes: Outcomes): Summary {
   const { t, gap } = words
-  const differing = outcomes.workloads.filter(({ aspect }) => aspect !== null)
+  const differing = outcomes.workloads.filter(({ mainDifference: aspect }) => aspect !== null)
   const names = (some: readonly WorkloadComparison[]) => ({
     names: namesOf(
       words,

@@ -1,10 +1,10 @@
 import { LOSE_UPDATE, marathonRun } from '#derive/compare/compare.fixture.ts'
 import type { App } from '#store/app.ts'
-import { compareWith, comparing } from '#store/compare/comparing.ts'
+import { compareWith, comparisonStore } from '#store/compare/comparing.ts'
 import { currentBranch, type Selection, type Session } from '#store/session/session.ts'
 import { describe, expect, it } from 'vitest'
 import { createStore } from 'zustand/vanilla'
-import { sideApp, workIn } from './sides.ts'
+import { appForComparedBranch, swapComparedBranches } from './sides.ts'
 
 const [MAIN, LOST] = [marathonRun(), marathonRun([LOSE_UPDATE])]
 
@@ -21,7 +21,7 @@ function page() {
   }
   const app = { store, intents, panels: createStore(() => ({ dialog: null, menu: null })) } as unknown as App
   compareWith('b1')
-  return { app, store, log, other: sideApp(app, 'b1') }
+  return { app, store, log, other: appForComparedBranch(app, 'b1') }
 }
 
 const record = (ordinal: number): Selection => ({ kind: 'record', ordinal })
@@ -49,16 +49,16 @@ describe('the compared run, presented as the current one', () => {
     other.intents.select(record(5))
     expect([store.getState().selection, heard.at(-1)]).toEqual([null, record(5)])
     const { length } = heard
-    comparing.setState({ side: 'left' })
+    comparisonStore.setState({ side: 'left' })
     expect(heard).toHaveLength(length)
   })
 
   it('becomes the current run with the same time and selection', () => {
     const { app, other, store } = page()
     other.intents.select(record(20))
-    workIn(app, 'b1')
+    swapComparedBranches(app, 'b1')
     const { current, cursor, selection } = store.getState()
-    expect([current, cursor.at, selection, comparing.getState().with]).toEqual(['b1', 20_000, record(20), 'b0'])
+    expect([current, cursor.at, selection, comparisonStore.getState().with]).toEqual(['b1', 20_000, record(20), 'b0'])
   })
 
   it('becomes the current run before an edit, and before a dialog about it opens', () => {

@@ -2,23 +2,23 @@
  * Panels always show the session's current branch (fork of the run). To show the other branch of a comparison, we give
  * them a proxy of the page's context in which that branch appears current. An edit first switches to it for real.
  */
-import { samePrefix } from '#model/scenario/edit.ts'
+import { identicalUntilMs } from '#model/scenario/edit.ts'
 import type { App } from '#store/app.ts'
-import { compareWith, comparing } from '#store/compare/comparing.ts'
+import { compareWith, comparisonStore } from '#store/compare/comparing.ts'
 import type { OpenPanels, OpenPanelsStore } from '#store/session/openPanels.ts'
 import type { Branch, Cursor, Session, SessionStore } from '#store/session/session.ts'
 
 /** The same moment in another branch: the same record while the runs are equal, later the last one at that time. */
 function equivalentCursor({ branches, current, cursor }: Session, other: string): Cursor {
   const [from, to] = [branches[current], branches[other]] as [Branch, Branch]
-  if (cursor.at < samePrefix(from.document, to.document)) return cursor
+  if (cursor.at < identicalUntilMs(from.document, to.document)) return cursor
   return { ordinal: to.trace.ordinalAt(cursor.at), at: cursor.at }
 }
 
 /** Makes the other branch the current one, at the same moment and with its selection. */
-export function workIn({ store, intents }: App, other: string): void {
+export function swapComparedBranches({ store, intents }: App, other: string): void {
   const session = store.getState()
-  const { selection } = comparing.getState()
+  const { selection } = comparisonStore.getState()
   intents.switchBranch(other)
   intents.seek(equivalentCursor(session, other))
   compareWith(session.current)
@@ -30,7 +30,7 @@ function sideStore({ store }: App, other: string): SessionStore {
   let cached: { readonly session: Session; readonly side: Session } | null = null
   const getState = (): Session => {
     const session = store.getState()
-    const { selection } = comparing.getState()
+    const { selection } = comparisonStore.getState()
     if (cached?.session === session && cached.side.selection === selection) return cached.side
     if (!session.branches[other]) return session
     const now = equivalentCursor(session, other)
@@ -46,7 +46,7 @@ function sideStore({ store }: App, other: string): SessionStore {
       before = now
       if (now !== was) listener(now, was)
     }
-    const unsubscribers = [store.subscribe(onChange), comparing.subscribe(onChange)]
+    const unsubscribers = [store.subscribe(onChange), comparisonStore.subscribe(onChange)]
     return () => unsubscribers.forEach((stop) => stop())
   }
   return { ...store, getState, getInitialState: getState, subscribe }
@@ -63,10 +63,10 @@ function sidePanels({ panels }: App, makeCurrent: () => void): OpenPanelsStore {
 }
 
 /** The page's context for panels that show the other run. */
-export function sideApp(app: App, other: string): App {
+export function appForComparedBranch(app: App, other: string): App {
   const { intents } = app
   const store = sideStore(app, other)
-  const makeCurrent = (): void => workIn(app, other)
+  const makeCurrent = (): void => swapComparedBranches(app, other)
   const switchThen =
     <A extends readonly unknown[], R>(act: (...args: A) => R) =>
     (...args: A): R => {
@@ -81,7 +81,7 @@ export function sideApp(app: App, other: string): App {
       ...intents,
       select: (selection) => {
         intents.select(null)
-        comparing.setState({ selection, side: 'right' })
+        comparisonStore.setState({ selection, side: 'right' })
       },
       seek: (cursor) => intents.seek(equivalentCursor({ ...store.getState(), cursor }, app.store.getState().current)),
       act: switchThen(intents.act),
@@ -90,7 +90,7 @@ export function sideApp(app: App, other: string): App {
       branchHere: switchThen(intents.branchHere),
       undo: switchThen(intents.undo),
       redo: switchThen(intents.redo),
-      goOn: switchThen(intents.goOn),
+      extendRun: switchThen(intents.extendRun),
       setMarkers: switchThen(intents.setMarkers),
     },
   }

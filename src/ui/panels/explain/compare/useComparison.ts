@@ -2,15 +2,22 @@
  * Computes the comparison of two branches (forks of a run). It waits until the worker has simulated both up to a common
  * end, then compares their outcomes, their chapters (episodes, such as a launch) and the rows of their diagrams.
  */
-import { anyChapter, type Both, both, type ChapterPair, isSameOutcome, pairChapters } from '#derive/compare/chapters.ts'
-import { type ComparedRun, type Differences, differencesOf } from '#derive/compare/differences.ts'
+import {
+  eitherChapter,
+  type Both,
+  forBothSides,
+  type ChapterPair,
+  isSameOutcome,
+  pairChapters,
+} from '#derive/compare/chapters.ts'
+import { type ComparedRun, type Differences, findRowDifferences } from '#derive/compare/differences.ts'
 import { type Edits, editsBetween } from '#derive/compare/edits.ts'
-import { type Outcomes, outcomesOf } from '#derive/compare/outcomes.ts'
-import { diagramOf } from '#derive/diagram/diagram.ts'
+import { type Outcomes, compareOutcomes } from '#derive/compare/outcomes.ts'
+import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import type { ViewOptions } from '#derive/view.ts'
-import { samePrefix } from '#model/scenario/edit.ts'
+import { identicalUntilMs } from '#model/scenario/edit.ts'
 import type { App } from '#store/app.ts'
-import { comparing } from '#store/compare/comparing.ts'
+import { comparisonStore } from '#store/compare/comparing.ts'
 import type { Branch, Session } from '#store/session/session.ts'
 import { useEffect, useMemo, useState } from 'react'
 import { useApp, useSession, useSessionShallow, useWords } from '../../../widgets/context.ts'
@@ -24,7 +31,7 @@ export interface Comparison {
   readonly outcomes: Outcomes
   readonly pairs: readonly ChapterPair[]
   /** The chapter with the most important difference; null if the runs have no chapters. */
-  readonly lead: ChapterPair | null
+  readonly mostDifferentPair: ChapterPair | null
   readonly differences: Differences
 }
 
@@ -34,10 +41,10 @@ const SETTLE_MS = 55_000
 const STALLED_MS = 1500
 
 const branchesOf = ({ branches }: Session, ids: Both<string>): Both<Branch> =>
-  both((side) => branches[ids[side]] as Branch)
+  forBothSides((side) => branches[ids[side]] as Branch)
 
 /** Virtual ms up to which a branch is simulated. */
-const simulatedEndMs = ({ halted, trace, aheadMs }: Branch): number =>
+const simulatedEndMs = ({ halted, trace, simulatedUntilMs: aheadMs }: Branch): number =>
   halted ? (trace.at[trace.count - 1] ?? 0) : aheadMs
 
 /** Time of the last action that only one run has; if they differ from the start, of the last one before the cursor. */
@@ -73,7 +80,10 @@ function useComparisonEndMs(ids: Both<string>): number | null {
       if (session.current !== ids.left || !session.branches[ids.right] || (session.playing && untilMs >= 0)) return
       const { left, right } = branchesOf(session, ids)
       const wantedMs = Math.max(editMs + SETTLE_MS, session.cursor.at)
-      const reachedMs = Math.min(wantedMs, ...[left, right].map(({ halted, aheadMs }) => (halted ? Infinity : aheadMs)))
+      const reachedMs = Math.min(
+        wantedMs,
+        ...[left, right].map(({ halted, simulatedUntilMs: aheadMs }) => (halted ? Infinity : aheadMs)),
+      )
       const ms = Math.min(reachedMs, Math.max(simulatedEndMs(left), simulatedEndMs(right)))
       clearTimeout(stallTimer)
       if (ms <= untilMs || left.trace.count === 0 || right.trace.count === 0) return
@@ -84,8 +94,8 @@ function useComparisonEndMs(ids: Both<string>): number | null {
       untilMs = ms
       setEnd({ epochs, ms })
       // A comparison that the user has just started moves the cursor to its end, once.
-      if (!comparing.getState().seeksOutcome) return
-      comparing.setState({ seeksOutcome: false })
+      if (!comparisonStore.getState().seeksOutcome) return
+      comparisonStore.setState({ seeksOutcome: false })
       seekForward(app, left, ms)
     }
     const stop = app.store.subscribe(() => extendEnd())
@@ -100,8 +110,8 @@ function useComparisonEndMs(ids: Both<string>): number | null {
 
 function findMostDifferentPair(pairs: readonly ChapterPair[], { workloads }: Outcomes): ChapterPair | null {
   const differing = pairs.filter((pair) => !isSameOutcome(pair))
-  const workload = workloads.find(({ aspect }) => aspect !== null)?.workload
-  const ofWorkload = differing.filter((pair) => anyChapter(pair).subject === (workload?.id || workload?.framework))
+  const workload = workloads.find(({ mainDifference: aspect }) => aspect !== null)?.workload
+  const ofWorkload = differing.filter((pair) => eitherChapter(pair).subject === (workload?.id || workload?.framework))
   return ofWorkload[0] ?? differing[0] ?? pairs.at(-1) ?? null
 }
 
@@ -116,18 +126,27 @@ export function useComparison(ids: Both<string>): Comparison | null {
     // An instance has no counterpart in the other run, so the comparison follows an app or everything.
     const follow = chosenView.follow?.kind === 'app' ? chosenView.follow : ({ kind: 'all' } as const)
     const view = { ...chosenView, follow }
-    const runs = both((side) => {
+    const runs = forBothSides((side) => {
       const run = { left, right }[side]
-      return { ...run, diagram: diagramOf(run.trace, run.scenario, view, words) }
+      return { ...run, diagram: diagramModelOf(run.trace, run.scenario, view, words) }
     })
-    const outcomes = outcomesOf(runs)
-    const pairs = pairChapters(both((side) => runs[side].diagram.chaptersAt(runs[side].ordinal)))
+    const outcomes = compareOutcomes(runs)
+    const pairs = pairChapters(forBothSides((side) => runs[side].diagram.chaptersAt(runs[side].ordinal)))
     const edits = editsBetween(left.document, right.document)
-    const differences = differencesOf(runs, pairs, {
+    const differences = findRowDifferences(runs, pairs, {
       isOverview: view.figure === 'overview',
-      sameUntilMs: samePrefix(left.document, right.document),
+      sameUntilMs: identicalUntilMs(left.document, right.document),
     })
-    return { runs, untilMs, view, edits, outcomes, pairs, lead: findMostDifferentPair(pairs, outcomes), differences }
+    return {
+      runs,
+      untilMs,
+      view,
+      edits,
+      outcomes,
+      pairs,
+      mostDifferentPair: findMostDifferentPair(pairs, outcomes),
+      differences,
+    }
   }, [left, right, untilMs, chosenView, words])
 }
 

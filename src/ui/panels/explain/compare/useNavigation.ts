@@ -3,10 +3,10 @@
  * `pair` is the same chapter in both runs. The open pair is the one that the user chose, else the one at the playback
  * cursor, or at the end of the runs the one that differs most. One differing row is highlighted (`marked`).
  */
-import { type Both, both, type ChapterPair } from '#derive/compare/chapters.ts'
+import { type Both, forBothSides, type ChapterPair } from '#derive/compare/chapters.ts'
 import { type Difference, isInChapter } from '#derive/compare/differences.ts'
 import type { Cursor } from '#derive/view.ts'
-import { comparing } from '#store/compare/comparing.ts'
+import { comparisonStore } from '#store/compare/comparing.ts'
 import { useEffect, useEffectEvent, useState } from 'react'
 import { useApp, useSession } from '../../../widgets/context.ts'
 import type { Comparison } from './useComparison.ts'
@@ -39,7 +39,7 @@ function cursorAt({ runs }: Comparison, { left, right }: Difference): Cursor {
 
 export function useNavigation(comparison: Comparison): Navigation {
   const { intents } = useApp()
-  const { runs, pairs, lead, differences } = comparison
+  const { runs, pairs, mostDifferentPair: lead, differences } = comparison
   const { list } = differences
   const cursor = useSession((session) => session.cursor)
   const [lastChoice, setChoice] = useState<Choice | null>(null)
@@ -52,15 +52,15 @@ export function useNavigation(comparison: Comparison): Navigation {
     pair !== null && one.atMs <= cursor.at && (isInChapter(one, pair) || (showsMostDifferent && one.pair === pair))
   const marked = choice?.difference ?? list.find(isPastAndInPair) ?? null
   // The marked row of each run, or the nearest row if the run lacks it, may override which chapter is open.
-  const near = showsMostDifferent || choice?.difference ? marked?.near : undefined
-  const open = both((side) => near?.[side]?.chapter ?? pair?.[side]?.id ?? null)
+  const near = showsMostDifferent || choice?.difference ? marked?.scrollTargets : undefined
+  const open = forBothSides((side) => near?.[side]?.chapter ?? pair?.[side]?.id ?? null)
   const goTo = (difference: Difference | undefined): void => {
     if (!difference) return
     const target = cursorAt(comparison, difference)
     intents.setPlaying(false)
     intents.seek(target)
     // A phone shows only one run: the one that has the row.
-    if (!difference.left || !difference.right) comparing.setState({ side: difference.left ? 'left' : 'right' })
+    if (!difference.left || !difference.right) comparisonStore.setState({ side: difference.left ? 'left' : 'right' })
     setChoice({ comparison, cursor: target, pair: difference.pair, difference })
   }
   const step = (by: 1 | -1): void => {
@@ -70,8 +70,8 @@ export function useNavigation(comparison: Comparison): Navigation {
   }
   const onCommand = useEffectEvent(step)
   useEffect(() => {
-    comparing.setState({ go: (by) => onCommand(by) })
-    return () => comparing.setState({ go: null })
+    comparisonStore.setState({ goToDifference: (by) => onCommand(by) })
+    return () => comparisonStore.setState({ goToDifference: null })
   }, [])
   return {
     open,

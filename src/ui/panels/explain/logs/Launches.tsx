@@ -2,11 +2,18 @@
 import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
 import { simulatedFailure } from '#content/scenarios/simulatedFailures.ts'
-import { captionOf, type LogCase, type LogChapter, logChapters, mainChapter, printedTime } from '#derive/logs/cases.ts'
+import {
+  buildLogCaption,
+  type LogCase,
+  type LogChapter,
+  logChapters,
+  mainChapter,
+  printedTime,
+} from '#derive/logs/cases.ts'
 import { logRows } from '#derive/logs/rows.ts'
 import { unexplainedSummary, type UnexplainedSummary } from '#derive/logs/summary.ts'
 import type { LogReport, Program } from '#model/logs/report.ts'
-import { arrive } from '#store/session/arrival.ts'
+import { applyHandover } from '#store/session/handover.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useMemo, useState } from 'react'
 import { overviewLanes } from '../../../diagram/lanes.ts'
@@ -27,12 +34,12 @@ const PROGRAM_BY_LANE: Readonly<Record<string, Program>> = {
 function Verdict({ report, logCase }: { readonly report: LogReport; readonly logCase: LogCase }): ReactNode {
   const app = useApp()
   const { t } = useWords(LOGS_TEXTS)
-  const { headline, sentences } = captionOf(t, report, logCase)
+  const { headline, sentences } = buildLogCaption(t, report, logCase)
   const failure = logCase.finding && simulatedFailure(logCase.finding.cause)
   const simulate = (): void => {
     closeDialog(app.panels)
     app.intents.setView({ figure: 'overview' })
-    void arrive(app, failure ?? {})
+    void applyHandover(app, failure ?? {})
   }
   return (
     <div className={styles.finding} data-trouble={logCase.finding !== null || undefined}>

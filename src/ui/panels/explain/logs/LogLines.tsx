@@ -1,7 +1,7 @@
 /** Shows the original log lines about one task, and marks those behind the row selected in the diagram. */
 import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
-import { type LogCase, placeOf } from '#derive/logs/cases.ts'
-import { maskedText } from '#derive/logs/quotes.ts'
+import { type LogCase, formatLogLocation } from '#derive/logs/cases.ts'
+import { maskLogSecrets } from '#derive/logs/quotes.ts'
 import type { LogRow } from '#derive/logs/rows.ts'
 import type { LogReport } from '#model/logs/report.ts'
 import { type ReactNode, useEffect, useRef } from 'react'
@@ -47,8 +47,8 @@ export function LogLines({ report, rows, selected, cases, task, onTask }: LogLin
       <ol>
         {[...lines].map(([key, line]) => (
           <li key={key} aria-current={marked.has(key) || undefined}>
-            <small>{placeOf(t, report, line)}</small>
-            <samp>{maskedText(line.text.trim())}</samp>
+            <small>{formatLogLocation(t, report, line)}</small>
+            <samp>{maskLogSecrets(line.text.trim())}</samp>
           </li>
         ))}
       </ol>

@@ -2,7 +2,7 @@
 import { IMPORT_TEXTS } from '#content/locales/features/import.ts'
 import { LOGS_TEXTS } from '#content/locales/features/logs.ts'
 import { logChapters } from '#derive/logs/cases.ts'
-import { readingSummary, remarksOn } from '#derive/logs/summary.ts'
+import { readingSummary, logSideNotes } from '#derive/logs/summary.ts'
 import { documentsInPost } from '#model/import/post.ts'
 import type { LogAnswer, LogFileRef } from '#model/logs/request.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
@@ -57,7 +57,7 @@ function PasteLog(): ReactNode {
     if (documentsInPost(given).length === 0)
       return openLogs(app, [{ name: words.t('import.pasted'), isInside: false, blob: new Blob([given]) }])
     closeDialog(app.panels)
-    void import('../../edit/import/opened.ts').then(({ openText }) => openText(app, words, given, { alone: false }))
+    void import('../../edit/import/openFiles.ts').then(({ openText }) => openText(app, words, given, { alone: false }))
   }
   return (
     <div className={styles.paste}>
@@ -81,7 +81,7 @@ export function Logs(): ReactNode {
   )
   const notes = [
     ...errors,
-    ...(read ? [...readingSummary(t, read), ...remarksOn(t, read.report)] : []),
+    ...(read ? [...readingSummary(t, read), ...logSideNotes(t, read.report)] : []),
     ...(read && logChapters(t, read.report).length > 0 ? [t('pale')] : []),
     t('private'),
   ]

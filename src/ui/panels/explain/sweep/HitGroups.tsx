@@ -13,12 +13,12 @@ import { closeDialog } from '#store/session/openPanels.ts'
 import type { HitGroup } from '#store/simulator/sweeping.ts'
 import { type ReactNode, useState } from 'react'
 import { useStore } from 'zustand'
-import { partBranch } from '../../../acting/branchName.ts'
+import { branchNameFromFeatureText } from '../../../acting/branchName.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { Picture, useThumbnails } from './Picture.tsx'
-import { sentenceOf } from '../../../wording/sentence.ts'
-import { searchStore, shownOf, type ShownRun, shrinkHit, type ShrinkState } from './sweepSearch.ts'
+import { recordSentence } from '../../../wording/sentence.ts'
+import { searchStore, representativeRun, type ShownRun, shrinkHit, type ShrinkState } from './sweepSearch.ts'
 import styles from './sweep.module.css'
 
 /** Upper limit of groups of hits in the list. */
@@ -60,20 +60,20 @@ function ShrinkStatus({ shrinkState }: { readonly shrinkState: ShrinkState | und
 function Item({ hitGroup, shown }: { readonly hitGroup: HitGroup; readonly shown: ShownRun }): ReactNode {
   const app = useApp()
   const words = useWords(SWEEP_TEXTS)
-  const shrinkState = useStore(searchStore, (now) => now.small.get(hitGroup.hit.seed))
+  const shrinkState = useStore(searchStore, (now) => now.shrinkBySeed.get(hitGroup.hit.seed))
   const find = useStore(searchStore, (now) => now.sweep?.find ?? '')
   const { seed } = hitGroup.hit
   const { record, body, records, position } = shown.hit
   const lost = record.type === 'lost' ? record.why : null
   const open = (): void => {
     closeDialog(app.panels)
-    const name = partBranch(words, SWEEP_TEXTS, 'branch', { seed: String(seed), find })
+    const name = branchNameFromFeatureText(words, SWEEP_TEXTS, 'branch', { seed: String(seed), find })
     openBranch(app, shown.document, name, { position })
   }
   return (
     <div className={styles.words}>
       <h3>{words.t('seed', { seed: String(seed) })}</h3>
-      <p>{sentenceOf({ words, record, messageType: null, body, lost })}</p>
+      <p>{recordSentence({ words, record, messageType: null, body, lost })}</p>
       <p className={styles.note}>
         {words.t('moment', { n: position.ordinal + 1, count: records, s: words.seconds(position.at) })}
         {hitGroup.runs > 1 ? ` · ${words.t('others', { count: hitGroup.runs - 1 })}` : ''}
@@ -99,7 +99,7 @@ export function HitGroups(): ReactNode {
   const now = useStore(searchStore)
   const hitGroups = now.found?.hitGroups ?? []
   const shown = hitGroups.slice(0, MAX_SHOWN).flatMap((hitGroup) => {
-    const what = shownOf(now, hitGroup)
+    const what = representativeRun(now, hitGroup)
     return what ? [{ hitGroup, what }] : []
   })
   const pictures = useThumbnails(shown.map(({ what }) => what))

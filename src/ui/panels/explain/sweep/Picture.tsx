@@ -3,7 +3,7 @@ import type { TraceMoment } from '#derive/trace/moment.ts'
 import { DEFAULT_VIEW, type ViewOptions } from '#derive/view.ts'
 import { readScenario } from '#model/scenario/parse.ts'
 import type { HitFound } from '#model/sweep/answers.ts'
-import { SideRuns } from '#store/simulator/sideRuns.ts'
+import { OffscreenRuns } from '#store/simulator/offscreenRuns.ts'
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { Diagram } from '../../../diagram/Diagram.tsx'
 import { useApp } from '../../../widgets/context.ts'
@@ -29,7 +29,7 @@ const MAX_THUMBNAILS = 12
 export function useThumbnails(shown: readonly ShownRun[]): ReadonlyMap<HitFound, TraceMoment> {
   const { makeWorker } = useApp()
   const [moments, setMoments] = useState<ReadonlyMap<HitFound, TraceMoment>>(new Map())
-  const runs = useRef<SideRuns | null>(null)
+  const runs = useRef<OffscreenRuns | null>(null)
   const startedHits = useRef(new Set<HitFound>())
   const queue = useRef<Promise<void>>(Promise.resolve())
   useEffect(
@@ -54,7 +54,7 @@ export function useThumbnails(shown: readonly ShownRun[]): ReadonlyMap<HitFound,
     const free = Math.max(0, MAX_THUMBNAILS - startedHits.current.size)
     for (const one of shown.filter(({ hit }) => !startedHits.current.has(hit)).slice(0, free)) {
       startedHits.current.add(one.hit)
-      runs.current ??= new SideRuns(makeWorker)
+      runs.current ??= new OffscreenRuns(makeWorker)
       queue.current = queue.current.then(() => simulate(one))
     }
   })

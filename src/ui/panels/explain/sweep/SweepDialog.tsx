@@ -11,12 +11,20 @@ import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
 import { Copy } from '../../share/dialog/Copy.tsx'
-import { choicesOf, commandOf, type Draft, type DraftForm, draftIn, storedDraft, firstDraft } from './draft.ts'
+import {
+  sweepFormChoices,
+  sweepCommandLine,
+  type SweepDraft,
+  type DraftForm,
+  parseStoredDraft,
+  serializeDraft,
+  defaultSweepDraft,
+} from './draft.ts'
 import { searchStore, hasNoErrors, fieldErrorsOf, startSearch, stopSearch } from './sweepSearch.ts'
 import styles from './sweep.module.css'
 import { HitGroups } from './HitGroups.tsx'
-import { What } from './What.tsx'
-import { Where } from './Where.tsx'
+import { SweepConditionFields } from './SweepConditionFields.tsx'
+import { SearchSpaceFields } from './SearchSpaceFields.tsx'
 
 function Progress(): ReactNode {
   const { t, number } = useWords(SWEEP_TEXTS)
@@ -47,9 +55,9 @@ function Progress(): ReactNode {
   )
 }
 
-function Command({ draft, base }: { readonly draft: Draft; readonly base: string | null }): ReactNode {
+function Command({ draft, base }: { readonly draft: SweepDraft; readonly base: string | null }): ReactNode {
   const { t } = useWords(SWEEP_TEXTS)
-  const text = commandOf(draft, base)
+  const text = sweepCommandLine(draft, base)
   return (
     <details className={styles.measures}>
       <summary>{t('command')}</summary>
@@ -69,9 +77,9 @@ function useSearchDraft(): DraftForm {
   const { store, intents } = useApp()
   const { document } = currentBranch(store.getState())
   const inMemory = useStore(searchStore, (now) => now.draft)
-  const choices = choicesOf(document)
+  const choices = sweepFormChoices(document)
   // Draft that was stored for this scenario before a reload.
-  const previous = inMemory ?? draftIn(store.getState().drafts['find'], firstDraft(choices))
+  const previous = inMemory ?? parseStoredDraft(store.getState().drafts['find'], defaultSweepDraft(choices))
   const fits =
     previous !== null &&
     (previous.app === '' ? choices.apps.length === 0 : choices.apps.includes(previous.app)) &&
@@ -79,13 +87,16 @@ function useSearchDraft(): DraftForm {
     previous.parameters.every(({ path, name }) => path || choices.parameters.includes(name))
   const draft = fits
     ? previous
-    : { ...firstDraft(choices), ...(previous ? { from: previous.from, to: previous.to, own: previous.own } : {}) }
+    : {
+        ...defaultSweepDraft(choices),
+        ...(previous ? { from: previous.from, to: previous.to, own: previous.own } : {}),
+      }
   useEffect(() => {
     if (draft !== inMemory) searchStore.setState({ draft })
   })
-  const change = (part: Partial<Draft>): void => {
+  const change = (part: Partial<SweepDraft>): void => {
     searchStore.setState({ draft: { ...draft, ...part } })
-    intents.setDraft('find', storedDraft({ ...draft, ...part }))
+    intents.setDraft('find', serializeDraft({ ...draft, ...part }))
   }
   return { draft, choices, change }
 }
@@ -108,8 +119,8 @@ export function SweepDialog(): ReactNode {
           if (hasNoErrors(fieldErrors)) start()
         }}
       >
-        <What {...form} issue={fieldErrors.find} />
-        <Where {...form} issue={fieldErrors.vary} badSeeds={fieldErrors.seeds} />
+        <SweepConditionFields {...form} issue={fieldErrors.find} />
+        <SearchSpaceFields {...form} issue={fieldErrors.vary} badSeeds={fieldErrors.seeds} />
         <p className={styles.row}>
           {/* Separate keys: a button that became a submit button during the click would submit the form. */}
           {running ? (

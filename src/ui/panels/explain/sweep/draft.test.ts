@@ -2,17 +2,17 @@ import { describe, expect, it } from 'vitest'
 import { BUILT_IN } from '#content/scenarios/index.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import {
-  choicesOf,
-  commandOf,
-  type Draft,
-  draftIn,
-  storedDraft,
-  expressionOf,
-  firstDraft,
+  sweepFormChoices,
+  sweepCommandLine,
+  type SweepDraft,
+  parseStoredDraft,
+  serializeDraft,
+  findOptionText,
+  defaultSweepDraft,
   KINDS,
   parameterNamed,
   nextParameter,
-  varyOf,
+  varyOptionText,
 } from './draft.ts'
 import { hasNoErrors, fieldErrorsOf } from './sweepSearch.ts'
 
@@ -20,16 +20,16 @@ const SMALL = BUILT_IN.filter(({ id }) => id !== 'large')
 
 describe('the form of a search', () => {
   it.each(SMALL)('offers for $id only conditions that can be searched', ({ document }) => {
-    const choices = choicesOf(document)
-    const first = firstDraft(choices)
+    const choices = sweepFormChoices(document)
+    const first = defaultSweepDraft(choices)
     const kinds = KINDS.filter((kind) => kind !== 'waits' || choices.apps.length > 0)
     for (const kind of kinds) {
-      const draft: Draft = { ...first, kind }
-      expect(hasNoErrors(fieldErrorsOf(draft, document)), `${kind}: ${expressionOf(draft)}`).toBe(true)
+      const draft: SweepDraft = { ...first, kind }
+      expect(hasNoErrors(fieldErrorsOf(draft, document)), `${kind}: ${findOptionText(draft)}`).toBe(true)
     }
     for (const name of choices.parameters) {
-      const draft: Draft = { ...first, parameters: [parameterNamed(name)] }
-      expect(fieldErrorsOf(draft, document).vary, varyOf(draft)).toBeNull()
+      const draft: SweepDraft = { ...first, parameters: [parameterNamed(name)] }
+      expect(fieldErrorsOf(draft, document).vary, varyOptionText(draft)).toBeNull()
     }
   })
 
@@ -42,7 +42,7 @@ describe('the form of a search', () => {
 
   it('rejects seeds that are invalid, reversed or too many', () => {
     const document = BUILT_IN[0]?.document as ScenarioDocument
-    const draft = firstDraft(choicesOf(document))
+    const draft = defaultSweepDraft(sweepFormChoices(document))
     const bad = [
       ['x', '3'],
       ['9', '3'],
@@ -55,19 +55,21 @@ describe('the form of a search', () => {
   })
 
   it('is converted to an equivalent command, with any characters quoted', () => {
-    const draft = firstDraft(choicesOf(BUILT_IN[0]?.document as ScenarioDocument))
-    expect(commandOf(draft, 'first-app')).toBe(
+    const draft = defaultSweepDraft(sweepFormChoices(BUILT_IN[0]?.document as ScenarioDocument))
+    expect(sweepCommandLine(draft, 'first-app')).toBe(
       "npm run -s mesoscope -- sweep first-app --seeds 1..200 --find 'waits(/my-app) > 10s' --distinct",
     )
-    const odd: Draft = { ...draft, kind: 'own', own: "lost ' ; rm", parameters: [parameterNamed('losses')] }
-    expect(commandOf(odd, null)).toContain(`scenario.json --seeds 1..200 --find 'lost '\\'' ; rm' --vary 'losses=0..5'`)
+    const odd: SweepDraft = { ...draft, kind: 'own', own: "lost ' ; rm", parameters: [parameterNamed('losses')] }
+    expect(sweepCommandLine(odd, null)).toContain(
+      `scenario.json --seeds 1..200 --find 'lost '\\'' ; rm' --vary 'losses=0..5'`,
+    )
   })
 
   it('is restored from its stored text; invalid fields get their defaults', () => {
-    const first = firstDraft(choicesOf(BUILT_IN[0]?.document as ScenarioDocument))
-    const draft: Draft = { ...first, kind: 'own', own: 'lost', to: '77', parameters: [parameterNamed('losses')] }
-    expect(draftIn(storedDraft(draft), first)).toEqual(draft)
-    expect(draftIn('{"kind":"x","to":7,"knobs":[3,{"name":"a"}]}', first)).toEqual(first)
-    for (const text of [undefined, '{', '[]']) expect(draftIn(text, first)).toBeNull()
+    const first = defaultSweepDraft(sweepFormChoices(BUILT_IN[0]?.document as ScenarioDocument))
+    const draft: SweepDraft = { ...first, kind: 'own', own: 'lost', to: '77', parameters: [parameterNamed('losses')] }
+    expect(parseStoredDraft(serializeDraft(draft), first)).toEqual(draft)
+    expect(parseStoredDraft('{"kind":"x","to":7,"knobs":[3,{"name":"a"}]}', first)).toEqual(first)
+    for (const text of [undefined, '{', '[]']) expect(parseStoredDraft(text, first)).toBeNull()
   })
 })

@@ -2,7 +2,7 @@
 import { isPlainObject, parseOrUndefined } from '#base/json.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parameterNames } from '#model/sweep/parameters.ts'
-import { fieldsIn } from '../../../widgets/useDraft.ts'
+import { parseStoredFields } from '../../../widgets/useDraft.ts'
 import { shellWord } from '../../share/dialog/curl.ts'
 
 export const KINDS = ['waits', 'lostStatus', 'rescinded', 'share', 'task', 'own'] as const
@@ -16,7 +16,7 @@ export interface ParameterDraft {
   readonly to: string
 }
 
-export interface Draft {
+export interface SweepDraft {
   readonly kind: Kind
   readonly app: string
   readonly seconds: string
@@ -42,9 +42,9 @@ export interface Choices {
 
 /** Props of a part of the form. */
 export interface DraftForm {
-  readonly draft: Draft
+  readonly draft: SweepDraft
   readonly choices: Choices
-  readonly change: (part: Partial<Draft>) => void
+  readonly change: (part: Partial<SweepDraft>) => void
 }
 
 function absolute(id: unknown): string {
@@ -53,7 +53,7 @@ function absolute(id: unknown): string {
 }
 
 /** Choices that a scenario offers for the form. */
-export function choicesOf(document: ScenarioDocument): Choices {
+export function sweepFormChoices(document: ScenarioDocument): Choices {
   const apps = (document.actions ?? []).flatMap((action) =>
     action.do === 'submitApp' ? [absolute(action.app['id'])] : [],
   )
@@ -66,7 +66,7 @@ export function choicesOf(document: ScenarioDocument): Choices {
   }
 }
 
-export function firstDraft({ apps, roles }: Choices): Draft {
+export function defaultSweepDraft({ apps, roles }: Choices): SweepDraft {
   return {
     kind: apps.length > 0 ? 'waits' : 'rescinded',
     app: apps[0] ?? '',
@@ -90,21 +90,21 @@ function parameterIn(value: unknown): ParameterDraft[] {
 }
 
 /** The draft as it is stored. The released format has the parameters under the key `knobs`. */
-export function storedDraft({ parameters, ...fields }: Draft): string {
+export function serializeDraft({ parameters, ...fields }: SweepDraft): string {
   return JSON.stringify({ ...fields, knobs: parameters })
 }
 
 /** Parses a stored draft; returns null if there is none. */
-export function draftIn(text: string | undefined, defaults: Draft): Draft | null {
+export function parseStoredDraft(text: string | undefined, defaults: SweepDraft): SweepDraft | null {
   const stored = parseOrUndefined(text ?? '')
   if (!isPlainObject(stored)) return null
   const kind = KINDS.find((one) => one === stored['kind']) ?? defaults.kind
   const parameters = Array.isArray(stored['knobs']) ? stored['knobs'].flatMap(parameterIn) : []
-  return { ...fieldsIn(text ?? '', defaults), kind, parameters }
+  return { ...parseStoredFields(text ?? '', defaults), kind, parameters }
 }
 
 /** The condition in the syntax of `mesoscope sweep --find`. */
-export function expressionOf(draft: Draft): string {
+export function findOptionText(draft: SweepDraft): string {
   const { kind, app, seconds, role, framework, percent, state, own } = draft
   switch (kind) {
     case 'waits':
@@ -123,7 +123,7 @@ export function expressionOf(draft: Draft): string {
 }
 
 /** The varied values in the syntax of `mesoscope sweep --vary`. */
-export function varyOf({ parameters }: Draft): string {
+export function varyOptionText({ parameters }: SweepDraft): string {
   return parameters.map(({ name, from, to }) => `${name.trim()}=${from.trim()}..${to.trim()}`).join(',')
 }
 
@@ -153,13 +153,13 @@ export function parameterNamed(name: string): ParameterDraft {
 const FILE = 'scenario.json'
 
 /** Creates the command that runs the same search. */
-export function commandOf(draft: Draft, base: string | null): string {
-  const vary = varyOf(draft)
+export function sweepCommandLine(draft: SweepDraft, base: string | null): string {
+  const vary = varyOptionText(draft)
   const words = [
     'npm run -s mesoscope -- sweep',
     base ?? FILE,
     `--seeds ${draft.from.trim()}..${draft.to.trim()}`,
-    `--find ${shellWord(expressionOf(draft))}`,
+    `--find ${shellWord(findOptionText(draft))}`,
     ...(vary === '' ? [] : [`--vary ${shellWord(vary)}`]),
     '--distinct',
   ]

@@ -6,10 +6,10 @@ import { readParameters, variantOf } from '#model/sweep/parameters.ts'
 import { readPredicate } from '#model/sweep/measures.ts'
 import type { SyntaxIssue } from '#model/sweep/grammar.ts'
 import type { App } from '#store/app.ts'
-import { shrink, sweep, type Found, type HitGroup, type Sweep } from '#store/simulator/sweeping.ts'
+import { shrink, sweep, type SweepFindings, type HitGroup, type Sweep } from '#store/simulator/sweeping.ts'
 import { poolSize, WorkerPool } from '#store/simulator/workerPool.ts'
 import { createStore } from 'zustand/vanilla'
-import { expressionOf, varyOf, type Draft } from './draft.ts'
+import { findOptionText, varyOptionText, type SweepDraft } from './draft.ts'
 
 /** A scenario, and the moment of its run that was searched for. */
 export interface ShownRun {
@@ -24,16 +24,16 @@ export type ShrinkState =
   | ({ readonly state: 'done' } & ShownRun)
 
 export interface SearchState {
-  readonly draft: Draft | null
+  readonly draft: SweepDraft | null
   readonly running: boolean
   readonly stopped: boolean
   /** The search that found the hits, or null before the first one. */
   readonly sweep: Sweep | null
   /** Id of the built-in scenario on which the search is based, or null. */
   readonly base: string | null
-  readonly found: Found | null
+  readonly found: SweepFindings | null
   /** The state of shrinking, by the hit's seed. */
-  readonly small: ReadonlyMap<number, ShrinkState>
+  readonly shrinkBySeed: ReadonlyMap<number, ShrinkState>
 }
 
 export const searchStore = createStore<SearchState>(() => ({
@@ -43,7 +43,7 @@ export const searchStore = createStore<SearchState>(() => ({
   sweep: null,
   base: null,
   found: null,
-  small: new Map(),
+  shrinkBySeed: new Map(),
 }))
 
 /** The workers of the running search; results from an earlier pool are dropped. */
@@ -62,9 +62,9 @@ function seedOf(text: string): number {
 }
 
 /** The errors in the form that prevent a search. */
-export function fieldErrorsOf(draft: Draft, document: ScenarioDocument): FieldErrors {
-  const find = readPredicate(expressionOf(draft))
-  const vary = readParameters(varyOf(draft), document)
+export function fieldErrorsOf(draft: SweepDraft, document: ScenarioDocument): FieldErrors {
+  const find = readPredicate(findOptionText(draft))
+  const vary = readParameters(varyOptionText(draft), document)
   const [from, to] = [seedOf(draft.from), seedOf(draft.to)]
   return {
     find: find.ok ? null : find.error,
@@ -78,22 +78,22 @@ export function hasNoErrors({ find, vary, seeds }: FieldErrors): boolean {
 }
 
 /** Starts a search and stops the running one. */
-export function startSearch(app: App, draft: Draft, document: ScenarioDocument, base: string | null): void {
+export function startSearch(app: App, draft: SweepDraft, document: ScenarioDocument, base: string | null): void {
   stopSearch()
   const workers = poolSize(navigator.hardwareConcurrency)
   const ownPool = new WorkerPool(app.makeWorker, workers)
   pool = ownPool
   const wanted: Sweep = {
     document: withEnd(document),
-    find: expressionOf(draft),
-    vary: varyOf(draft),
+    find: findOptionText(draft),
+    vary: varyOptionText(draft),
     from: seedOf(draft.from),
     to: seedOf(draft.to),
   }
   const total = wanted.to - wanted.from + 1
-  const found: Found = { tried: 0, total, hits: 0, impossible: 0, failed: 0, hitGroups: [] }
-  searchStore.setState({ running: true, stopped: false, sweep: wanted, base, found, small: new Map() })
-  const onProgress = (next: Found): void => {
+  const found: SweepFindings = { tried: 0, total, hits: 0, impossible: 0, failed: 0, hitGroups: [] }
+  searchStore.setState({ running: true, stopped: false, sweep: wanted, base, found, shrinkBySeed: new Map() })
+  const onProgress = (next: SweepFindings): void => {
     if (pool === ownPool) searchStore.setState({ found: next })
   }
   void sweep(wanted, ownPool, workers, onProgress, () => pool !== ownPool).then(() => {
@@ -115,7 +115,7 @@ export function stopSearch(): void {
 }
 
 function setShrinkState(seed: number, small: ShrinkState): void {
-  searchStore.setState((now) => ({ small: new Map(now.small).set(seed, small) }))
+  searchStore.setState((now) => ({ shrinkBySeed: new Map(now.shrinkBySeed).set(seed, small) }))
 }
 
 /** Shrinks a hit's scenario in a separate worker, so that a running search continues. */
@@ -131,7 +131,10 @@ export async function shrinkHit({ makeWorker }: App, seed: number): Promise<void
 }
 
 /** Scenario and moment of a group of hits, from the shrunk scenario if there is one. */
-export function shownOf({ sweep: search, small }: SearchState, { hit }: HitGroup): ShownRun | null {
+export function representativeRun(
+  { sweep: search, shrinkBySeed: small }: SearchState,
+  { hit }: HitGroup,
+): ShownRun | null {
   const shrunk = small.get(hit.seed)
   if (shrunk?.state === 'done') return shrunk
   if (!search) return null

@@ -4,7 +4,7 @@
  */
 import type { Fix, Remedies, Subject } from '#model/questions.ts'
 import { WHY_TEXTS } from '#content/locales/features/why.ts'
-import { clauses, displacesText, launchText, timingText } from '#derive/text/fixText.ts'
+import { joinClauses, displacesText, launchText, timingText } from '#derive/text/fixText.ts'
 import { launchBeyondNext } from '#derive/text/nextText.ts'
 import { diagnose } from '#derive/why/explain.ts'
 import { applyPatch } from '#model/patch.ts'
@@ -17,7 +17,7 @@ import { type ReactNode, useId, useMemo, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
 import { NextChange } from './NextChange.tsx'
-import { useAsked } from './useAsked.ts'
+import { useWorkerAnswer } from './useWorkerAnswer.ts'
 import { fixText } from './whyText.ts'
 import styles from './why.module.css'
 
@@ -40,7 +40,7 @@ function FixButton({ document, cursor, fix }: Baseline & { readonly fix: Fix }):
   const app = useApp()
   const words = useWords(WHY_TEXTS)
   const text = fixText(words, fix)
-  const when = clauses(words, [timingText(words, fix, cursor.at), launchText(words, fix, cursor.at)])
+  const when = joinClauses(words, [timingText(words, fix, cursor.at), launchText(words, fix, cursor.at)])
   const displacedText = displacesText(words, fix)
   const open = (): void => {
     const patched = applyPatch(document, fix.change)
@@ -141,7 +141,7 @@ function Search({ subject, cursor, document, isOffered }: FixesProps): ReactNode
   const key = JSON.stringify([subject, cursor])
   const [stopped, setStopped] = useState<{ key: string; text: string; fixes: readonly Fix[] } | null>(null)
   const isStopped = stopped?.key === key && stopped.text === text
-  const asked = useAsked(isStopped ? null : question)
+  const asked = useWorkerAnswer(isStopped ? null : question)
   const shown = (fixes: readonly Fix[]): readonly Fix[] => fixes.filter((fix) => !isOffered?.(fix))
   if (isStopped)
     return (

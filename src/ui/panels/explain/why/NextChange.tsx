@@ -5,7 +5,7 @@ import type { Next } from '#model/next.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { waitUntil } from '#store/session/waitUntil.ts'
 import type { ReactNode } from 'react'
-import { partBranch } from '../../../acting/branchName.ts'
+import { branchNameFromFeatureText } from '../../../acting/branchName.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { Unbroken } from '../../../widgets/Unbroken.tsx'
@@ -18,7 +18,7 @@ export function NextChange({ next, atMs }: { readonly next: Next | null; readonl
   const seconds = (ms: number): string => words.number(ms / 1000, 1)
   const go = (toMs: number): void => {
     closeDialog(app.panels)
-    waitUntil(app, atMs, toMs, partBranch(words, FIXES_TEXTS, 'next.branch', { at: seconds(atMs) }))
+    waitUntil(app, atMs, toMs, branchNameFromFeatureText(words, FIXES_TEXTS, 'next.branch', { at: seconds(atMs) }))
   }
   return (
     <div className={styles.next} data-next={next?.event ?? 'nothing'}>

@@ -13,7 +13,7 @@ import { useApp, useWords } from '../../../widgets/context.ts'
 import { frameworkName, shortOffer } from '../../../widgets/names.ts'
 import { SelectField } from '../../../widgets/Field.tsx'
 import { Table } from '../../../widgets/Table.tsx'
-import { useAsked } from './useAsked.ts'
+import { useWorkerAnswer } from './useWorkerAnswer.ts'
 import styles from './why.module.css'
 
 /** Upper limit of offers in the list; the newest are kept. */
@@ -23,7 +23,7 @@ const MAX_OFFERS = 60
 function offersUpTo(trace: TraceStore, ordinal: number): readonly OfferPoint[] {
   const firstOrdinal = ({ ordinals }: Series): number => ordinals[0] ?? Infinity
   const offerSeries = seriesIndex(trace)
-    .of('offer')
+    .withTopic('offer')
     .filter((series) => firstOrdinal(series) <= ordinal)
   const newest = offerSeries.sort((a, b) => firstOrdinal(b) - firstOrdinal(a)).slice(0, MAX_OFFERS)
   return newest.flatMap((series) => (trace.pointBody(series, 0) as OfferPoint | null) ?? [])
@@ -126,7 +126,7 @@ function OfferExplanation({ offer }: { readonly offer: string }): ReactNode {
     const session = store.getState()
     return { text: printScenario(currentBranch(session).document), at: Math.floor(session.cursor.at) }
   })
-  const asked = useAsked({ kind: 'offer', ...snapshot, offer })
+  const asked = useWorkerAnswer({ kind: 'offer', ...snapshot, offer })
   if (asked.state === 'asking') return <output className={styles.note}>{t('asking')}</output>
   if (asked.state === 'failed') return <output className={styles.note}>{t('failed', { why: asked.why })}</output>
   return <Answer answer={asked.answer} />

@@ -16,7 +16,7 @@ import { currentBranch, type Cursor, type Session } from '#store/session/session
 import { type ReactNode, useState } from 'react'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
-import { useMoment } from '../../../widgets/moment.ts'
+import { useThrottledCursor } from '../../../widgets/moment.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import { Segmented } from '../../../widgets/Segmented.tsx'
 import { SelectField } from '../../../widgets/Field.tsx'
@@ -34,7 +34,7 @@ import styles from './why.module.css'
  */
 function useAskedMoment(): TraceMoment {
   const { store } = useApp()
-  const live = useMoment()
+  const live = useThrottledCursor()
   useBranch((branch) => branch.revision)
   const { trace, scenario } = currentBranch(store.getState())
   const [pinned, setPinned] = useState<Cursor | null>(null)

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
-import { DEEDS, type Why, WHYS, type WhyFacts } from '#model/questions.ts'
+import { FIX_KINDS, type Why, WAIT_CAUSES, type WhyFacts } from '#model/questions.ts'
 import { NO_MATCH_REASONS } from '#model/trace/series.ts'
 import { fixText, capacityText, whyText } from './whyText.ts'
 
@@ -36,7 +36,7 @@ describe('the text of a cause', () => {
     ['Starting', { agent: 'agent-1' }, 'An offer was accepted, and it is starting on agent-1.'],
   ])('%s', (why, facts, text) => expect(whyText(english, why, facts, 'marathon')).toBe(text))
 
-  it.each([...WHYS, ...NO_MATCH_REASONS])('%s has a sentence in both languages', (why) => {
+  it.each([...WAIT_CAUSES, ...NO_MATCH_REASONS])('%s has a sentence in both languages', (why) => {
     const facts = { how: 'ended', standing: 'draining', check: 'fails', needed: '2', offered: '1', resource: 'cpus' }
     const how = why === 'MasterUnreachable' ? { ...facts, how: 'cut' } : facts
     for (const words of [english, chinese]) expect(whyText(words, why, how, 'marathon')).not.toMatch(/^why\./)
@@ -44,7 +44,7 @@ describe('the text of a cause', () => {
 })
 
 describe('the text of a change', () => {
-  it.each(DEEDS)('%s has a name in both languages', (does) => {
+  it.each(FIX_KINDS)('%s has a name in both languages', (does) => {
     for (const words of [english, chinese])
       expect(fixText(words, { does, facts: { count: 1 } })).not.toMatch(new RegExp(`^${does}`))
   })

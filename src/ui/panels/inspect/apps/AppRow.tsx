@@ -3,38 +3,38 @@ import { asTexts, fieldOf, memberAt } from '#base/json.ts'
 import { APP_TEXTS } from '#content/locales/features/apps.ts'
 import type { Words } from '#content/locales/words.ts'
 import { amountText } from '#derive/text/amounts.ts'
-import type { AppAt } from '#derive/trace/seriesIndex.ts'
+import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
 import type { AppPoint } from '#model/trace/series.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import type { ReactNode } from 'react'
 import { actionLabel } from '../../../acting/actionLabel.ts'
-import { kindOf } from '../../../acting/fitting.ts'
-import { perform } from '../../../acting/perform.ts'
-import { appActions } from '../../../acting/workMenus.ts'
+import { frameworkKindById } from '../../../acting/supportedActions.ts'
+import { performUserAction } from '../../../acting/perform.ts'
+import { appMenuEntries } from '../../../acting/workMenus.ts'
 import { Button, IconButton } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { MenuButton, type MenuGroup } from '../../../widgets/Menu.tsx'
 import { frameworkName } from '../../../widgets/names.ts'
-import { useIsAsking } from '../../../widgets/useHidesCauses.ts'
+import { useHasOpenQuestion } from '../../../widgets/useHidesCauses.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
 import { appName } from './appName.ts'
 import styles from './apps.module.css'
-import { type AppState, countIn, statusOf } from '#derive/history/appState.ts'
-import { clauseOf } from './clause.ts'
+import { type AppState, countInstancesInState, classifyAppStatus } from '#derive/history/appState.ts'
+import { appStatusLine } from './statusLine.ts'
 import { BreakableName, OwnerRow, useShowsCause, WhyButton } from './OwnerRow.tsx'
 import { Tasks } from './Tasks.tsx'
 
 const PROCESS_ACTIONS = ['reloadProcess', 'restartProcess', 'stopProcess'] as const
 
 /** Reload, Restart and Stop on the row of a BCS process. */
-function ProcessButtons({ row: { framework, point } }: { readonly row: AppAt }): ReactNode {
+function ProcessButtons({ row: { framework, point } }: { readonly row: AppSnapshot }): ReactNode {
   const app = useApp()
   const words = useWords(APP_TEXTS)
   return (
     <div className={styles.buttons}>
       {PROCESS_ACTIONS.map((name) => {
         const draft = { do: name, framework, process: point.id }
-        const run = (): void => void perform(app, words, draft)
+        const run = (): void => void performUserAction(app, words, draft)
         return (
           <Button key={name} aria-label={actionLabel(words, draft)} data-tip={words.t(`tip.${name}`)} onClick={run}>
             {words.t(name)}
@@ -65,7 +65,7 @@ function forwardClicks(row: HTMLElement | null): () => void {
 }
 
 export interface AppRowProps {
-  readonly row: AppAt
+  readonly row: AppSnapshot
   readonly state: AppState
   readonly cause: string | null
 }
@@ -78,13 +78,13 @@ export function AppRow({ row, state, cause }: AppRowProps): ReactNode {
   const { title, path } = appName(point.id)
   const owner = { framework, app: point.id }
   const isSelected = isHighlighted(useHighlight().owner, owner)
-  const isProcess = useBranch((branch) => kindOf(branch.scenario, framework) === 'bcs')
-  const status = statusOf(state)
+  const isProcess = useBranch((branch) => frameworkKindById(branch.scenario, framework) === 'bcs')
+  const status = classifyAppStatus(state)
   // A check may never pass, so an app that waits for one has the button too.
-  const hasWhyButton = status === 'waits' || status === 'unhealthy' || countIn(state, 'checking') > 0
-  const [isAsking, showsCause] = [useIsAsking(), useShowsCause(owner)]
+  const hasWhyButton = status === 'waits' || status === 'unhealthy' || countInstancesInState(state, 'checking') > 0
+  const [isAsking, showsCause] = [useHasOpenQuestion(), useShowsCause(owner)]
   const needs = resourcesText(words, point)
-  const groups = (): readonly MenuGroup[] => [{ items: appActions(app, words, row) }]
+  const groups = (): readonly MenuGroup[] => [{ items: appMenuEntries(app, words, row) }]
   return (
     <OwnerRow ref={forwardClicks} data-app={point.id} name={title} {...{ owner, status, isSelected }}>
       {isProcess ? null : (
@@ -97,7 +97,7 @@ export function AppRow({ row, state, cause }: AppRowProps): ReactNode {
               <BreakableName text={say('inPath', { path })} />
             </small>
           )}{' '}
-          {clauseOf(words, state, { framework: frameworkName(framework), cause: showsCause ? cause : null })}
+          {appStatusLine(words, state, { framework: frameworkName(framework), cause: showsCause ? cause : null })}
         </p>
         {hasWhyButton && !isAsking ? <WhyButton id={point.id} /> : null}
       </div>

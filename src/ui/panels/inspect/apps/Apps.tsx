@@ -4,14 +4,14 @@ import type { Words } from '#content/locales/words.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
-import { refusalOf } from '#derive/why/refused.ts'
+import { rejectedSubmissionFacts } from '#derive/why/rejectedSubmission.ts'
 import { canonicalPath } from '#model/marathon/ids.ts'
 import type { ReactNode } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
 import { AppRow, type AppRowProps } from './AppRow.tsx'
 import styles from './apps.module.css'
-import { appStateAt, STATUSES, statusOf } from '#derive/history/appState.ts'
+import { appStateAt, APP_STATUSES, classifyAppStatus } from '#derive/history/appState.ts'
 import { causeText } from './causeText.ts'
 import { Frameworks } from './Frameworks.tsx'
 
@@ -22,13 +22,13 @@ const MAX_CAUSES = 12
 function rowsAt(words: Words, moment: TraceMoment): readonly AppRowProps[] {
   const rows = appsAt(moment.trace, moment.ordinal).flatMap((row) => {
     const state = appStateAt(moment, row)
-    return state ? [{ row, state, place: STATUSES.indexOf(statusOf(state)) }] : []
+    return state ? [{ row, state, place: APP_STATUSES.indexOf(classifyAppStatus(state)) }] : []
   })
   const history = historyOf(moment)
   return rows
     .sort((a, b) => a.place - b.place)
     .map(({ row, state, place }, n) => {
-      const hasCause = STATUSES[place] === 'waits' && n < MAX_CAUSES
+      const hasCause = APP_STATUSES[place] === 'waits' && n < MAX_CAUSES
       const cause = hasCause ? causeText(words, moment, history.workload(row.point.id, row.framework)) : null
       return { row, state, cause }
     })
@@ -43,7 +43,7 @@ function hasPendingSubmit(moment: TraceMoment): boolean {
     const ago = moment.at - (action.atMs ?? 0)
     if (action.do !== 'submitApp' || ago < 0 || ago >= STORED_WITHIN_MS) return false
     const { id } = action.app
-    return typeof id === 'string' && refusalOf(moment, canonicalPath(id)) === null
+    return typeof id === 'string' && rejectedSubmissionFacts(moment, canonicalPath(id)) === null
   })
 }
 

@@ -4,7 +4,7 @@ import { DRF_TEXTS } from '#content/locales/features/drf.ts'
 import type { Words } from '#content/locales/words.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { stepAt, workloadsUntil } from '#derive/history/steps.ts'
-import type { Counts, Workload } from '#derive/history/types.ts'
+import type { InstanceCounts, Workload } from '#derive/history/types.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { FrameworkSpec } from '#model/scenario/types.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
@@ -14,7 +14,7 @@ import { useWords } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
 import styles from './apps.module.css'
-import { type AppStatus, schedulerTrouble } from '#derive/history/appState.ts'
+import { type AppStatus, schedulerOutageAt } from '#derive/history/appState.ts'
 import { causeText } from './causeText.ts'
 import { OwnerRow, useShowsCause, WhyButton } from './OwnerRow.tsx'
 
@@ -37,13 +37,13 @@ function statusOf(
   showsCause: boolean,
 ): { status: AppStatus; text: string } {
   const { t } = words.with(APP_TEXTS)
-  const countOf = ({ counts }: Workload, name: keyof Pick<Counts, 'serving' | 'wanted'>): number =>
+  const countOf = ({ counts }: Workload, name: keyof Pick<InstanceCounts, 'serving' | 'wanted'>): number =>
     stepAt(counts, moment.ordinal)?.[name] ?? 0
   const running = sum(workloads, (one) => countOf(one, 'serving'))
   const wanted = sum(workloads, (one) => countOf(one, 'wanted'))
   const first =
     wanted + running === 0 ? t('noTasks') : t('tasksRunning', { running, wanted: Math.max(running, wanted) })
-  const trouble = schedulerTrouble(moment, spec.id)
+  const trouble = schedulerOutageAt(moment, spec.id)
   // A batch framework leaves by itself once its tasks are done.
   if (trouble !== null && (wanted > 0 || spec.kind !== 'batch')) {
     const rest = t(`scheduler.${trouble}`, { framework: frameworkName(spec.id) })

@@ -4,11 +4,11 @@ import { isHighlighted } from '#store/session/highlight.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { type ComponentProps, type CSSProperties, Fragment, type ReactNode } from 'react'
 import { useStore } from 'zustand'
-import { Button, useChord } from '../../../widgets/Button.tsx'
+import { Button, useShortcut } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useWords } from '../../../widgets/context.ts'
 import { useHidesCauses } from '../../../widgets/useHidesCauses.ts'
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
-import { breakable } from './appName.ts'
+import { splitAfterSlashes } from './appName.ts'
 import styles from './apps.module.css'
 import type { AppStatus } from '#derive/history/appState.ts'
 
@@ -30,7 +30,7 @@ const MAX_LETTERS = 28
 
 /** A name that wraps only after slashes. */
 export function BreakableName({ text }: { readonly text: string }): ReactNode {
-  return breakable(text).map((part, i) => (
+  return splitAfterSlashes(text).map((part, i) => (
     <Fragment key={`${i} ${part}`}>
       {i === 0 ? null : <wbr />}
       <span className={part.length > MAX_LETTERS ? styles.longPart : styles.part}>{part}</span>
@@ -43,7 +43,7 @@ export function WhyButton({ id, name = id }: { readonly id: string; readonly nam
   const { panels } = useApp()
   const { t } = useWords()
   const label = t('apps.whyOf', { name })
-  const chord = useChord('why')
+  const chord = useShortcut('why')
   const open = (): void => openDialog(panels, 'why', id)
   return (
     <Button className={styles.why} aria-label={label} data-tip={label} data-chord={chord} onClick={open}>

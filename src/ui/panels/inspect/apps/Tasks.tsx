@@ -1,11 +1,11 @@
 /** Tasks of an app: condition, agent, and actions. */
 import { APP_TEXTS } from '#content/locales/features/apps.ts'
-import type { AppAt } from '#derive/trace/seriesIndex.ts'
+import type { AppSnapshot } from '#derive/trace/seriesIndex.ts'
 import type { AppTask } from '#model/trace/series.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { stepAt } from '#derive/history/steps.ts'
 import type { ReactNode } from 'react'
-import { taskActions } from '../../../acting/workMenus.ts'
+import { taskMenuEntries } from '../../../acting/workMenus.ts'
 import { IconButton } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { MenuButton, type MenuGroup } from '../../../widgets/Menu.tsx'
@@ -40,7 +40,7 @@ function TaskRow({ id, agent, condition, keptMb, framework }: AppTask & { readon
   const state = live ? t(`instance.${live}`) : maybe(`condition.${condition}`, {}, condition)
   const isRunning = live === 'running' || live === 'checking' || live === 'unhealthy'
   const groups = (): readonly MenuGroup[] => [
-    { items: taskActions(app, words, { id, framework, isRunning, hasVolume: keptMb !== undefined }) },
+    { items: taskMenuEntries(app, words, { id, framework, isRunning, hasVolume: keptMb !== undefined }) },
   ]
   return (
     <li className={styles.task}>
@@ -62,7 +62,7 @@ function TaskRow({ id, agent, condition, keptMb, framework }: AppTask & { readon
   )
 }
 
-export function Tasks({ row: { point, framework } }: { readonly row: AppAt }): ReactNode {
+export function Tasks({ row: { point, framework } }: { readonly row: AppSnapshot }): ReactNode {
   return (
     <ul>
       {point.tasks.slice(0, MAX_TASKS).map((task) => (

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { appName, breakable } from './appName.ts'
+import { appName, splitAfterSlashes } from './appName.ts'
 
 describe("an app's name", () => {
   it('is the complete id if it fits', () => {
@@ -16,7 +16,7 @@ describe("an app's name", () => {
   })
 
   it('wraps only after a slash', () => {
-    expect(breakable('/shop/eu-west')).toEqual(['/shop/', 'eu-west'])
-    expect(breakable('payments-gateway')).toEqual(['payments-gateway'])
+    expect(splitAfterSlashes('/shop/eu-west')).toEqual(['/shop/', 'eu-west'])
+    expect(splitAfterSlashes('payments-gateway')).toEqual(['payments-gateway'])
   })
 })

@@ -17,6 +17,6 @@ export function appName(id: string): AppName {
 }
 
 /** Splits a text after its slashes, where a line may wrap. */
-export function breakable(text: string): readonly string[] {
+export function splitAfterSlashes(text: string): readonly string[] {
   return text.split(/(?<=.\/)/)
 }

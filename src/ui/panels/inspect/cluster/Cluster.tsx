@@ -1,7 +1,7 @@
 /** The cluster at the cursor: agents with their tasks as blocks, free and offered resources, waiting instances. */
 import type { AgentStatus } from '#derive/cluster/agents.ts'
 import { ownerKey, type Owner } from '#derive/trace/owners.ts'
-import { stateOf } from '#derive/why/moment.ts'
+import { machineStateAt } from '#derive/why/connections.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { amountText } from '#derive/text/amounts.ts'
 import { groups, sum } from 'd3'
@@ -12,11 +12,11 @@ import { useHidesCauses } from '../../../widgets/useHidesCauses.ts'
 import { cardsScene } from './cards.ts'
 import styles from './cluster.module.css'
 import { ownerName } from './clusterText.ts'
-import { type ClusterModel, clusterModel, GROUPS_FROM, TILES_FROM } from './model.ts'
+import { type ClusterModel, clusterModel, MIN_AGENTS_FOR_GROUPS, MIN_AGENTS_FOR_TILES } from './model.ts'
 import type { Target } from './scene.ts'
 import { SceneView } from './SceneView.tsx'
 import { tilesScene } from './tiles.ts'
-import { selectTarget, useStyle } from './useCluster.ts'
+import { selectTarget, useSceneContext } from './useCluster.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
 
 const MAX_LEGEND = 12
@@ -25,10 +25,11 @@ const NARROW = 0.2
 
 /** Returns the apps and frameworks that need a legend because their blocks may be too small for a label. */
 function unnamedOwners({ moment, agents, tasksOf }: ClusterModel): readonly Owner[] {
-  if (agents.length >= GROUPS_FROM) return moment.scenario.frameworks.map(({ id }) => ({ framework: id, app: null }))
+  if (agents.length >= MIN_AGENTS_FOR_GROUPS)
+    return moment.scenario.frameworks.map(({ id }) => ({ framework: id, app: null }))
   const largest = Math.max(...agents.map(({ total }) => total.cpus))
   const isUnnamed = (cpus: number, owner: Owner): boolean =>
-    agents.length >= TILES_FROM || cpus / largest < NARROW * Math.max(1, ownerName(owner).length / 5)
+    agents.length >= MIN_AGENTS_FOR_TILES || cpus / largest < NARROW * Math.max(1, ownerName(owner).length / 5)
   const tasks = agents.flatMap(tasksOf).filter(({ amounts, owner }) => isUnnamed(amounts.cpus, owner))
   return groups(tasks, ({ owner }) => ownerKey(owner))
     .sort(([, a], [, b]) => b.length - a.length)
@@ -37,7 +38,7 @@ function unnamedOwners({ moment, agents, tasksOf }: ClusterModel): readonly Owne
 
 function Legend({ model }: { readonly model: ClusterModel }): ReactNode {
   const { highlight: store } = useApp()
-  const { words, color, highlight } = useStyle()
+  const { words, color, highlight } = useSceneContext()
   const owners = unnamedOwners(model)
   const shown = owners.slice(0, MAX_LEGEND).toSorted((a, b) => (ownerKey(a) < ownerKey(b) ? -1 : 1))
   if (owners.length === 0) return null
@@ -65,7 +66,7 @@ const ABSENT: readonly AgentStatus[] = ['gone', 'down', 'unreachable', 'maintena
 export function Cluster(): ReactNode {
   const { highlight, playback } = useApp()
   const chapterOwner = useStore(playback.pace, (pace) => pace.owner)
-  const style = useStyle()
+  const style = useSceneContext()
   const { words } = style
   const { t } = words
   const moment = useShownMoment()
@@ -73,7 +74,7 @@ export function Cluster(): ReactNode {
   const diagnosed = clusterModel(moment, style.highlight.owner ?? chapterOwner)
   const model = useHidesCauses() ? { ...diagnosed, fit: null } : diagnosed
   const { agents } = model
-  const isMasterDown = stateOf(moment, 'master').state === ''
+  const isMasterDown = machineStateAt(moment, 'master').state === ''
   const present = agents.filter(({ status }) => !ABSENT.includes(status))
   const [used, total] = [sum(present, (agent) => agent.used.cpus), sum(present, (agent) => agent.total.cpus)]
   const onSelect = (target: Target): void => {
@@ -88,11 +89,11 @@ export function Cluster(): ReactNode {
       </header>
       {isMasterDown ? <p data-trouble>{t('masterDown')}</p> : null}
       {agents.length === 0 ? <p>{t('noAgents')}</p> : null}
-      {agents.length >= TILES_FROM ? <p>{t('tiles.key')}</p> : null}
+      {agents.length >= MIN_AGENTS_FOR_TILES ? <p>{t('tiles.key')}</p> : null}
       <SceneView
         label={t('agents', { count: agents.length })}
         layout={(width) =>
-          agents.length < TILES_FROM
+          agents.length < MIN_AGENTS_FOR_TILES
             ? cardsScene(model, { ...style, width })
             : tilesScene(model, { ...style, width }, open)
         }

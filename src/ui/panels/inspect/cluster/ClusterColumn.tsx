@@ -2,7 +2,7 @@
 import { DRF_TEXTS } from '#content/locales/features/drf.ts'
 import { panelChoice } from '#store/session/sidePanels.ts'
 import type { ReactNode } from 'react'
-import { addAgentEntry, addFrameworkGroups } from '../../../acting/additionMenu.ts'
+import { addAgentEntry, addFrameworkMenu } from '../../../acting/additionMenu.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useOpenPanels, usePanel, useSession, useWords } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
@@ -29,7 +29,7 @@ function AddButtons(): ReactNode {
         <Icon name="plus" small />
         {agent.label}
       </Button>
-      <MenuButton trigger={trigger} groups={() => addFrameworkGroups(app, words)} />
+      <MenuButton trigger={trigger} groups={() => addFrameworkMenu(app, words)} />
     </div>
   )
 }

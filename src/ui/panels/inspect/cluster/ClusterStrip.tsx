@@ -5,12 +5,12 @@ import { clusterModel } from './model.ts'
 import type { Target } from './scene.ts'
 import { SceneView } from './SceneView.tsx'
 import { stripScene } from './strip.ts'
-import { selectTarget, useStyle } from './useCluster.ts'
+import { selectTarget, useSceneContext } from './useCluster.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
 
 export function ClusterStrip(): ReactNode {
   const { highlight, panels } = useApp()
-  const style = useStyle()
+  const style = useSceneContext()
   const model = clusterModel(useShownMoment(), style.highlight.owner)
   const onSelect = (target: Target): void => {
     highlight.clear()

@@ -8,7 +8,7 @@ import { cardsScene } from './cards.ts'
 import styles from './cluster.module.css'
 import { type ClusterModel, clusterModel } from './model.ts'
 import { SceneView } from './SceneView.tsx'
-import { useStyle } from './useCluster.ts'
+import { useSceneContext } from './useCluster.ts'
 
 const MAX_AGENTS = 4
 
@@ -22,7 +22,7 @@ interface FitPictureProps {
 }
 
 export function FitPicture({ moment, owner, asks, candidates }: FitPictureProps): ReactNode {
-  const style = { ...useStyle(), highlight: { owner: null, task: null, agent: null } }
+  const style = { ...useSceneContext(), highlight: { owner: null, task: null, agent: null } }
   const { t } = style.words
   if (asks === '' || candidates.length === 0) return null
   const whole = clusterModel(moment, null)

@@ -1,28 +1,28 @@
 /** Details and actions of the selected agent or task. By default, the latest launch of the app open in the diagram. */
 import { agentViews } from '#derive/cluster/agents.ts'
 import { type Launch, launchOfTask, newestLaunch } from '#derive/cluster/launch.ts'
-import { marksOf, tasksOn } from '#derive/cluster/tasks.ts'
+import { taskMarksAt, tasksOn } from '#derive/cluster/tasks.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
-import { type ActionDraft, refusalOf, clusterStatusAt } from '#store/session/possible.ts'
+import { type ActionDraft, noEffectReason, clusterStatusAt } from '#store/session/possible.ts'
 import { openMachine } from '#store/session/machineChoice.ts'
 import { type CSSProperties, type ReactNode, useEffect, useRef } from 'react'
 import { useStore } from 'zustand'
-import { laneGroups } from '../../../acting/actionMenus.ts'
-import { fitsKind, kindOf } from '../../../acting/fitting.ts'
-import { perform } from '../../../acting/perform.ts'
-import { taskActions } from '../../../acting/workMenus.ts'
+import { componentActionMenu } from '../../../acting/actionMenus.ts'
+import { isActionSupportedBy, frameworkKindById } from '../../../acting/supportedActions.ts'
+import { performUserAction } from '../../../acting/perform.ts'
+import { taskMenuEntries } from '../../../acting/workMenus.ts'
 import { Button, IconButton } from '../../../widgets/Button.tsx'
 import { useApp, useBranch } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
 import { MenuButton } from '../../../widgets/Menu.tsx'
 import { shortTask } from '../../../widgets/names.ts'
 import styles from './cluster.module.css'
-import { needText, ownerName, stateText } from './clusterText.ts'
+import { nonZeroAmountsText, ownerName, taskStateLabel } from './clusterText.ts'
 import { phasesScene, phaseTime } from './phases.ts'
 import { SceneView } from './SceneView.tsx'
-import { useStyle } from './useCluster.ts'
+import { useSceneContext } from './useCluster.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
 
 const USUAL_STATES = ['TASK_STAGING', 'TASK_STARTING', 'TASK_RUNNING']
@@ -30,13 +30,13 @@ const MAX_LISTED = 60
 
 function Action({ draft, children }: { readonly draft: ActionDraft; readonly children: string }): ReactNode {
   const app = useApp()
-  const { words } = useStyle()
-  return <Button onClick={() => void perform(app, words, draft)}>{children}</Button>
+  const { words } = useSceneContext()
+  return <Button onClick={() => void performUserAction(app, words, draft)}>{children}</Button>
 }
 
 function Head({ title, isSelected }: { readonly title: string; readonly isSelected: boolean }): ReactNode {
   const { highlight } = useApp()
-  const { t } = useStyle().words
+  const { t } = useSceneContext().words
   const head = useRef<HTMLElement>(null)
   useEffect(() => {
     if (!isSelected) return
@@ -54,7 +54,7 @@ function Head({ title, isSelected }: { readonly title: string; readonly isSelect
 
 function AgentActions({ moment, agent }: { readonly moment: TraceMoment; readonly agent: string }): ReactNode {
   const app = useApp()
-  const { words } = useStyle()
+  const { words } = useSceneContext()
   const status = clusterStatusAt(moment)
   const between = ['master', agent] as const
   const drafts = [
@@ -68,7 +68,7 @@ function AgentActions({ moment, agent }: { readonly moment: TraceMoment; readonl
   return (
     <div className={styles.actions}>
       {drafts
-        .filter((draft) => refusalOf(draft, status) === null)
+        .filter((draft) => noEffectReason(draft, status) === null)
         .map((draft) => (
           <Action key={draft.do} draft={draft}>
             {words.t(`do.${draft.do}`)}
@@ -76,7 +76,7 @@ function AgentActions({ moment, agent }: { readonly moment: TraceMoment; readonl
         ))}
       <MenuButton
         trigger={<IconButton icon="more" label={words.t('do.more')} />}
-        groups={() => laneGroups(app, words, agent)}
+        groups={() => componentActionMenu(app, words, agent)}
       />
     </div>
   )
@@ -84,14 +84,14 @@ function AgentActions({ moment, agent }: { readonly moment: TraceMoment; readonl
 
 function SelectedAgent({ moment, id }: { readonly moment: TraceMoment; readonly id: string }): ReactNode {
   const { highlight } = useApp()
-  const { words, color } = useStyle()
+  const { words, color } = useSceneContext()
   const agent = agentViews(moment).find((one) => one.id === id)
   if (!agent) return null
   const tasks = tasksOn(moment, agent)
   return (
     <section className={styles.section} aria-label={words.t('selected.title')}>
       <Head title={id} isSelected />
-      <p>{`${words.t(`status.${agent.status}`)} · ${needText(words, agent.total)}`}</p>
+      <p>{`${words.t(`status.${agent.status}`)} · ${nonZeroAmountsText(words, agent.total)}`}</p>
       <AgentActions moment={moment} agent={id} />
       <p className={styles.legend}>
         {tasks.slice(0, MAX_LISTED).map((task) => (
@@ -111,7 +111,7 @@ function SelectedAgent({ moment, id }: { readonly moment: TraceMoment; readonly 
 }
 
 function States({ launch: { states, progress } }: { readonly launch: Launch }): ReactNode {
-  const { words } = useStyle()
+  const { words } = useSceneContext()
   const now = states.at(-1) ?? ''
   const ahead =
     progress === 'underWay' && USUAL_STATES.includes(now) ? USUAL_STATES.slice(USUAL_STATES.indexOf(now) + 1) : []
@@ -123,7 +123,7 @@ function States({ launch: { states, progress } }: { readonly launch: Launch }): 
           aria-current={n === states.length - 1 ? 'step' : undefined}
           data-ahead={n >= states.length || undefined}
         >
-          <span>{stateText(words, state)}</span>
+          <span>{taskStateLabel(words, state)}</span>
         </li>
       ))}
     </ol>
@@ -132,17 +132,17 @@ function States({ launch: { states, progress } }: { readonly launch: Launch }): 
 
 function TaskActions({ launch: { id: task, owner, states } }: { readonly launch: Launch }): ReactNode {
   const app = useApp()
-  const { words } = useStyle()
+  const { words } = useSceneContext()
   const { framework } = owner
-  const kind = useBranch(({ scenario }) => kindOf(scenario, framework))
+  const kind = useBranch(({ scenario }) => frameworkKindById(scenario, framework))
   const isRunning = states.at(-1) === 'TASK_RUNNING'
-  const items = taskActions(app, words, { id: task, framework, isRunning })
+  const items = taskMenuEntries(app, words, { id: task, framework, isRunning })
   return (
     <div className={styles.actions}>
-      {fitsKind('killTask', kind) ? (
+      {isActionSupportedBy('killTask', kind) ? (
         <Action draft={{ do: 'killTask', framework, task }}>{words.t('do.killTask')}</Action>
       ) : null}
-      {isRunning && fitsKind('failTask', kind) ? (
+      {isRunning && isActionSupportedBy('failTask', kind) ? (
         <Action draft={{ do: 'failTask', task }}>{words.t('do.failTask')}</Action>
       ) : null}
       {items.length > 2 ? (
@@ -153,13 +153,13 @@ function TaskActions({ launch: { id: task, owner, states } }: { readonly launch:
 }
 
 function Instance({ moment, launch }: { readonly moment: TraceMoment; readonly launch: Launch }): ReactNode {
-  const style = useStyle()
+  const style = useSceneContext()
   const { words, highlight } = style
   const { t } = words
   const { id: task, owner, phases, progress, reason } = launch
-  const isProcess = kindOf(moment.scenario, owner.framework) === 'bcs'
+  const isProcess = frameworkKindById(moment.scenario, owner.framework) === 'bcs'
   const isSelected = highlight.task === task
-  const { health, version, discrepancy, isStopping } = marksOf(moment, launch)
+  const { health, version, discrepancy, isStopping } = taskMarksAt(moment, launch)
   const hasEnded = isTerminal(launch.states.at(-1) ?? '')
   const facts = [
     t('selected.where', { task: shortTask(task), agent: launch.agent }),
@@ -197,7 +197,7 @@ function Instance({ moment, launch }: { readonly moment: TraceMoment; readonly l
 
 export function Selected(): ReactNode {
   const moment = useShownMoment()
-  const { owner, task, agent } = useStyle().highlight
+  const { owner, task, agent } = useSceneContext().highlight
   const ofChapter = useStore(useApp().playback.pace, (pace) => pace.owner)
   const shown = owner ?? (ofChapter?.app ? ofChapter : null)
   if (agent !== null) return <SelectedAgent moment={moment} id={agent} />

@@ -2,17 +2,17 @@
  * Lays out one resource (`measure`) of one agent as a bar: tasks, executors, then offers and reservations. A task's
  * `owner` is its app or framework; its `marks` give health, version, and any discrepancy with the master's view.
  */
-import type { AgentView, Parts, Usage } from '#derive/cluster/agents.ts'
+import type { AgentView, NamedAmounts, Usage } from '#derive/cluster/agents.ts'
 import type { Measure } from '#derive/cluster/amounts.ts'
-import { marksOf, type TaskMarks, type TaskView } from '#derive/cluster/tasks.ts'
+import { taskMarksAt, type TaskMarks, type TaskView } from '#derive/cluster/tasks.ts'
 import { ownerKey, type Owner } from '#derive/trace/owners.ts'
 import { parsePodTaskId } from '#model/marathon/ids.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { amountText } from '#derive/text/amounts.ts'
 import { groups, range, sum } from 'd3'
 import { frameworkName } from '../../../widgets/names.ts'
-import { needText, ownerName, remarksOf, stateText } from './clusterText.ts'
-import type { ClusterModel, Style } from './model.ts'
+import { nonZeroAmountsText, ownerName, taskRemarks, taskStateLabel } from './clusterText.ts'
+import type { ClusterModel, SceneLayoutContext } from './model.ts'
 import type { Box, Rect } from './scene.ts'
 import { textWidth } from '../../../widgets/textWidth.ts'
 
@@ -41,13 +41,13 @@ const GAP = 1.5
 const ROUNDING_ERROR = 0.0005
 
 /** Returns the rectangle of the part of a bar that starts at the amount `from`. */
-export function span({ scale, y, height }: Bar, from: number, amount: number): Rect {
+export function barSegment({ scale, y, height }: Bar, from: number, amount: number): Rect {
   const width = scale(from + amount) - scale(from)
   return { x: scale(from), y, width: Math.max(1, width - (width > MIN_BLOCK_PX ? GAP : 0)), height }
 }
 
 /** The first of the texts that fits into a block. */
-export function fitting(texts: readonly string[], { width, height }: Rect): string | undefined {
+export function firstTextThatFits(texts: readonly string[], { width, height }: Rect): string | undefined {
   return height < LABELLED_HEIGHT ? undefined : texts.find((text) => textWidth(text) * BOLD_WIDTH_FACTOR + 4 <= width)
 }
 
@@ -58,7 +58,7 @@ function shortForms(name: string): string[] {
   return [name, last, ...lengths.map((length) => `${last.slice(0, length)}…`)]
 }
 
-export function isDimmed({ highlight }: Style, owner: Owner): boolean {
+export function isDimmed({ highlight }: SceneLayoutContext, owner: Owner): boolean {
   return highlight.owner !== null && !isHighlighted(highlight.owner, owner)
 }
 
@@ -73,28 +73,30 @@ function variantOf(state: string, { isServing }: TaskMarks): Box['variant'] {
   return isServing ? 'solid' : 'faded'
 }
 
-export function amountOf(tasks: readonly TaskView[], { measure }: Bar): number {
+export function sumOfTaskAmounts(tasks: readonly TaskView[], { measure }: Bar): number {
   return sum(tasks, ({ amounts }) => amounts[measure])
 }
 
-function taskBox(model: ClusterModel, style: Style, bar: Bar, task: TaskView, from: number): Box {
+function taskBox(model: ClusterModel, style: SceneLayoutContext, bar: Bar, task: TaskView, from: number): Box {
   const { words, highlight } = style
   const { id, owner, state, amounts } = task
-  const marks = marksOf(model.moment, task)
-  const [name, remarks] = [ownerName(owner), remarksOf(words, state, marks)]
-  const rect = span(bar, from, amounts[bar.measure])
+  const marks = taskMarksAt(model.moment, task)
+  const [name, remarks] = [ownerName(owner), taskRemarks(words, state, marks)]
+  const rect = barSegment(bar, from, amounts[bar.measure])
   const description = words.series([
     name,
-    ...(state === 'TASK_RUNNING' && !marks.isStopping && marks.discrepancy !== 'dead' ? [stateText(words, state)] : []),
+    ...(state === 'TASK_RUNNING' && !marks.isStopping && marks.discrepancy !== 'dead'
+      ? [taskStateLabel(words, state)]
+      : []),
     ...remarks,
-    needText(words, amounts),
+    nonZeroAmountsText(words, amounts),
   ])
   return {
     key: `${bar.key} ${ownerKey(owner)} ${id}`,
     ...rect,
     variant: variantOf(state, marks),
     color: style.color(owner),
-    label: fitting(
+    label: firstTextThatFits(
       [words.series([name, ...remarks]), words.series([name, ...remarks.slice(0, 1)]), ...shortForms(name)],
       rect,
     ),
@@ -109,17 +111,23 @@ function taskBox(model: ClusterModel, style: Style, bar: Bar, task: TaskView, fr
 }
 
 /** The tasks of one owner and version side by side. If none has room for a label, one label lies across them. */
-function ownerBoxes(model: ClusterModel, style: Style, bar: Bar, tasks: readonly TaskView[], from: number): Box[] {
+function ownerBoxes(
+  model: ClusterModel,
+  style: SceneLayoutContext,
+  bar: Bar,
+  tasks: readonly TaskView[],
+  from: number,
+): Box[] {
   const { owner } = tasks[0] as TaskView
-  const whole = span(bar, from, amountOf(tasks, bar))
-  const typical = tasks.find((task) => marksOf(model.moment, task).isServing) ?? (tasks[0] as TaskView)
-  const marks = marksOf(model.moment, typical)
+  const whole = barSegment(bar, from, sumOfTaskAmounts(tasks, bar))
+  const typical = tasks.find((task) => taskMarksAt(model.moment, task).isServing) ?? (tasks[0] as TaskView)
+  const marks = taskMarksAt(model.moment, typical)
   const { version } = marks
   const instances = new Set(tasks.map(({ id }) => parsePodTaskId(id)?.instance ?? id)).size
   const text = `${ownerName(owner)} × ${instances}`
   const variant = variantOf(typical.state, marks)
   const withVersion = version ? [style.words.series([text, style.words.t(`version.${version}`)])] : []
-  const label = fitting([...withVersion, text, ownerName(owner)], whole)
+  const label = firstTextThatFits([...withVersion, text, ownerName(owner)], whole)
   const sharedProps = {
     key: `${bar.key} ${ownerKey(owner)} ${version}`,
     variant,
@@ -142,7 +150,7 @@ function ownerBoxes(model: ClusterModel, style: Style, bar: Bar, tasks: readonly
   return [...boxes.map((box) => ({ ...box, label: undefined })), { ...sharedProps, ...middle, isOverlay: true }]
 }
 
-function nonZeroParts(parts: Parts, measure: Measure): (readonly [string, number])[] {
+function nonZeroParts(parts: NamedAmounts, measure: Measure): (readonly [string, number])[] {
   return parts.map(([name, amounts]) => [name, amounts[measure]] as const).filter(([, amount]) => amount > 0)
 }
 
@@ -150,9 +158,9 @@ function nonZeroParts(parts: Parts, measure: Measure): (readonly [string, number
  * Boxes in the unused part of a bar: offers from its left, reservations from its right. None starts before `drawn`, the
  * amount covered by task blocks, which include running tasks that the master no longer counts.
  */
-function unusedBoxes({ words, color }: Style, bar: Bar, usage: Usage, drawn = 0): Box[] {
+function unusedBoxes({ words, color }: SceneLayoutContext, bar: Bar, usage: Usage, drawn = 0): Box[] {
   const { measure } = bar
-  const between = (from: number, to: number) => span(bar, Math.max(from, drawn), to - Math.max(from, drawn))
+  const between = (from: number, to: number) => barSegment(bar, Math.max(from, drawn), to - Math.max(from, drawn))
   let [left, right] = [usage.used[measure], usage.total[measure]]
   const offers = nonZeroParts(usage.offeredTo, measure).map(([framework, amount]): Box => {
     left += amount
@@ -170,7 +178,7 @@ function unusedBoxes({ words, color }: Style, bar: Bar, usage: Usage, drawn = 0)
     right -= amount
     const rect = between(right, right + amount)
     const tip = words.t('reserved', { amount: amountText(words, measure, amount), role })
-    const label = fitting([words.t('reservedFor', { role }), role], rect)
+    const label = firstTextThatFits([words.t('reservedFor', { role }), role], rect)
     return { key: `${bar.key} reserved ${role}`, ...rect, variant: 'outline', label, tip }
   })
   return [...offers, ...reservations]
@@ -178,16 +186,19 @@ function unusedBoxes({ words, color }: Style, bar: Bar, usage: Usage, drawn = 0)
 
 function track(bar: Bar, usage: Usage): Box[] {
   const total = usage.total[bar.measure]
-  return total > 0 ? [{ key: `${bar.key} track`, ...span(bar, 0, total), variant: 'track' }] : []
+  return total > 0 ? [{ key: `${bar.key} track`, ...barSegment(bar, 0, total), variant: 'track' }] : []
 }
 
-export function agentBar(model: ClusterModel, style: Style, bar: Bar, agent: AgentView): Box[] {
+export function agentBar(model: ClusterModel, style: SceneLayoutContext, bar: Bar, agent: AgentView): Box[] {
   const tasks = model.tasksOf(agent).filter(({ amounts }) => amounts[bar.measure] > 0)
   let from = 0
-  const byOwnerAndVersion = groups(tasks, (task) => `${ownerKey(task.owner)} ${marksOf(model.moment, task).version}`)
+  const byOwnerAndVersion = groups(
+    tasks,
+    (task) => `${ownerKey(task.owner)} ${taskMarksAt(model.moment, task).version}`,
+  )
   const blocks = byOwnerAndVersion.flatMap(([, same]) => {
     const boxes = ownerBoxes(model, style, bar, same, from)
-    from += amountOf(same, bar)
+    from += sumOfTaskAmounts(same, bar)
     return boxes
   })
   const executorAmount = agent.used[bar.measure] - from
@@ -195,7 +206,7 @@ export function agentBar(model: ClusterModel, style: Style, bar: Bar, agent: Age
     const tip = style.words.t('executors', { amount: amountText(style.words, bar.measure, executorAmount) })
     blocks.push({
       key: `${bar.key} executors`,
-      ...span(bar, from, executorAmount),
+      ...barSegment(bar, from, executorAmount),
       variant: 'faded',
       color: style.color(null),
       tip,
@@ -205,13 +216,13 @@ export function agentBar(model: ClusterModel, style: Style, bar: Bar, agent: Age
 }
 
 /** A bar of many agents together: one block for each framework. */
-export function summedBar(style: Style, bar: Bar, usage: Usage): Box[] {
+export function summedBar(style: SceneLayoutContext, bar: Bar, usage: Usage): Box[] {
   let from = 0
   const blocks = nonZeroParts(usage.usedBy, bar.measure).map(([framework, amount]): Box => {
     from += amount
     const tip = `${frameworkName(framework)}${style.words.colon}${amountText(style.words, bar.measure, amount)}`
     const color = style.color({ framework, app: null })
-    return { key: `${bar.key} ${framework}`, ...span(bar, from - amount, amount), variant: 'solid', color, tip }
+    return { key: `${bar.key} ${framework}`, ...barSegment(bar, from - amount, amount), variant: 'solid', color, tip }
   })
   return [...track(bar, usage), ...blocks, ...unusedBoxes(style, bar, usage)]
 }

@@ -5,15 +5,15 @@ import type { Waiting } from '#derive/cluster/waiting.ts'
 import { ownerKey } from '#derive/trace/owners.ts'
 import { amountText } from '#derive/text/amounts.ts'
 import { max } from 'd3'
-import { barScale, agentBar, type Bar, fitting, isDimmed, span, waitingKey } from './bars.ts'
-import { amountsText, needText, ownerName } from './clusterText.ts'
-import { type ClusterModel, measuresOf, type Style } from './model.ts'
-import { isTrouble, notesOf } from './notes.ts'
-import { type Box, type Label, LINE, type Part, type Scene, stack } from './scene.ts'
+import { barScale, agentBar, type Bar, firstTextThatFits, isDimmed, barSegment, waitingKey } from './bars.ts'
+import { amountsText, nonZeroAmountsText, ownerName } from './clusterText.ts'
+import { type ClusterModel, resourcesToDraw, type SceneLayoutContext } from './model.ts'
+import { isAgentInTrouble, agentCardNotes } from './notes.ts'
+import { type Box, type Label, TEXT_LINE_HEIGHT, type ScenePart, type Scene, stackVertically } from './scene.ts'
 import { paragraph } from './paragraph.ts'
 import { textWidth, truncate } from '../../../widgets/textWidth.ts'
 
-export const PAD = 10
+export const CARD_PADDING = 10
 const BAR_GAP = 3
 const HEAD_HEIGHT = 28
 const CPU_BAR_HEIGHT = 28
@@ -27,22 +27,28 @@ interface Scales {
 }
 
 /** One scale for each resource, shared by all agents and the waiting instances. */
-export function scalesOf(model: ClusterModel, { words, width }: Style): Scales {
-  const measures = measuresOf(model)
+export function scalesOf(model: ClusterModel, { words, width }: SceneLayoutContext): Scales {
+  const measures = resourcesToDraw(model)
   const sizes = [...new Set(model.agents.map(({ total }) => total)), ...model.waiting.map(({ need }) => need)]
   const widest = max(measures, (measure) => max(sizes, (size) => textWidth(amountText(words, measure, size[measure]))))
-  const left = PAD + Math.max(44, widest ?? 0) + 6
+  const left = CARD_PADDING + Math.max(44, widest ?? 0) + 6
   const of = (measure: Measure): Bar['scale'] => {
     const largest = max(model.agents, ({ total }) => total[measure]) ?? 0
     const need = max(model.waiting, (one) => one.need[measure]) ?? 0
     const end = largest === 0 ? need : Math.min(Math.max(largest, need), largest * MAX_OVERSIZE)
-    return barScale(end, [left, width - PAD])
+    return barScale(end, [left, width - CARD_PADDING])
   }
   return { measures, of }
 }
 
 /** Returns a labelled bar for each resource (`measure`). The first, for CPUs, is tall enough for task names. */
-function resourceRows({ words }: Style, scales: Scales, key: string, size: Amounts, draw: (bar: Bar) => Box[]): Part[] {
+function resourceRows(
+  { words }: SceneLayoutContext,
+  scales: Scales,
+  key: string,
+  size: Amounts,
+  draw: (bar: Bar) => Box[],
+): ScenePart[] {
   return scales.measures
     .filter((measure) => measure === 'cpus' || measure === 'mem' || size[measure] > 0)
     .map((measure, n) => (y) => {
@@ -53,31 +59,42 @@ function resourceRows({ words }: Style, scales: Scales, key: string, size: Amoun
         y,
         height: n === 0 ? CPU_BAR_HEIGHT : BAR_HEIGHT,
       }
-      const label = { key: bar.key, x: PAD, y: y + bar.height / 2, text: amountText(words, measure, size[measure]) }
+      const label = {
+        key: bar.key,
+        x: CARD_PADDING,
+        y: y + bar.height / 2,
+        text: amountText(words, measure, size[measure]),
+      }
       return { height: bar.height, boxes: draw(bar), labels: [label] }
     })
 }
 
-export function agentSummary({ words }: Style, { status, unused }: AgentView): string {
+export function agentSummary({ words }: SceneLayoutContext, { status, unused }: AgentView): string {
   if (status !== 'active') return words.t(`status.${status}`)
   return words.t('free', { amount: amountsText(words, unused, ['cpus', 'mem']) })
 }
 
 /** An agent's card: a head with its name and free resources, a bar for each resource, then its notes. */
-export function card(model: ClusterModel, style: Style, scales: Scales, agent: AgentView, top: number): Scene {
+export function agentCardScene(
+  model: ClusterModel,
+  style: SceneLayoutContext,
+  scales: Scales,
+  agent: AgentView,
+  top: number,
+): Scene {
   const { words, width } = style
   const key = `agent ${agent.id}`
-  const [name, summary, notes] = [agent.id, agentSummary(style, agent), notesOf(words, model, agent)]
+  const [name, summary, notes] = [agent.id, agentSummary(style, agent), agentCardNotes(words, model, agent)]
   const bars = resourceRows(style, scales, key, agent.total, (bar) => agentBar(model, style, bar, agent))
   const lines = notes.map((note, n) => (y: number) => {
     const tone = note.isTrouble ? 'trouble' : undefined
-    return paragraph({ key: `${key} note ${n}`, x: PAD, text: note.text, tone }, width - 2 * PAD, y)
+    return paragraph({ key: `${key} note ${n}`, x: CARD_PADDING, text: note.text, tone }, width - 2 * CARD_PADDING, y)
   })
-  const body = stack([...bars, (y) => stack(lines, 0, y)], BAR_GAP, top + HEAD_HEIGHT)
+  const body = stackVertically([...bars, (y) => stackVertically(lines, 0, y)], BAR_GAP, top + HEAD_HEIGHT)
   // Room for one note is always kept, so that the cards do not jump with each offer.
-  const emptyNoteHeight = notes.length === 0 ? LINE + BAR_GAP : 0
+  const emptyNoteHeight = notes.length === 0 ? TEXT_LINE_HEIGHT + BAR_GAP : 0
   const rect = { x: 0, y: top, width, height: HEAD_HEIGHT + body.height + emptyNoteHeight + 5 }
-  const trouble = isTrouble(agent.status)
+  const trouble = isAgentInTrouble(agent.status)
   const tone = trouble ? 'trouble' : undefined
   const described = [amountsText(words, agent.total, scales.measures), summary, ...notes.map(({ text }) => text)]
   const frame: Box[] = [
@@ -92,14 +109,20 @@ export function card(model: ClusterModel, style: Style, scales: Scales, agent: A
     },
   ]
   const head: Label[] = [
-    { key, x: PAD, y: top + 15, text: truncate(name, (width - 3 * PAD - textWidth(summary)) / 1.15), tone: 'title' },
-    { key: `${key} free`, x: width - PAD, y: top + 15, text: summary, anchor: 'end', tone },
+    {
+      key,
+      x: CARD_PADDING,
+      y: top + 15,
+      text: truncate(name, (width - 3 * CARD_PADDING - textWidth(summary)) / 1.15),
+      tone: 'title',
+    },
+    { key: `${key} free`, x: width - CARD_PADDING, y: top + 15, text: summary, anchor: 'end', tone },
   ]
   return { height: rect.height, boxes: [...frame, ...body.boxes], labels: [...head, ...body.labels] }
 }
 
 /** What one waiting instance of an app or framework needs, as bars. A title that does not fit goes beside its bar. */
-function waitingRows(style: Style, scales: Scales, { owner, count, need }: Waiting, top: number): Scene {
+function waitingRows(style: SceneLayoutContext, scales: Scales, { owner, count, need }: Waiting, top: number): Scene {
   const { words, width } = style
   const key = `waiting ${ownerKey(owner)}`
   const nameWithCount = count > 1 ? `${ownerName(owner)} × ${words.number(count)}` : ownerName(owner)
@@ -108,11 +131,11 @@ function waitingRows(style: Style, scales: Scales, { owner, count, need }: Waiti
   const title = isBrief
     ? words.t('waiting.each', { name: nameWithCount, amount: amountText(words, 'mem', need.mem) })
     : nameWithCount
-  const name = words.t('waiting.described', { name: ownerName(owner), count, need: needText(words, need) })
+  const name = words.t('waiting.described', { name: ownerName(owner), count, need: nonZeroAmountsText(words, need) })
   const labels: Label[] = []
   const block = (bar: Bar): Box[] => {
-    const rect = span(bar, 0, need[bar.measure])
-    const [isFirst, label] = [bar.measure === 'cpus', fitting([title], rect)]
+    const rect = barSegment(bar, 0, need[bar.measure])
+    const [isFirst, label] = [bar.measure === 'cpus', firstTextThatFits([title], rect)]
     const x = rect.x + rect.width + 6
     if (isFirst && !label) {
       const text = truncate(textWidth(title) <= width - x ? title : nameWithCount, width - x)
@@ -122,11 +145,15 @@ function waitingRows(style: Style, scales: Scales, { owner, count, need }: Waiti
     const texts = { label, tip: name, name: isFirst ? name : undefined }
     return [{ key: waitingKey(owner, bar.measure), ...rect, ...variants, ...texts, target: { kind: 'owner', owner } }]
   }
-  const scene = stack(resourceRows(style, scales, key, need, block).slice(0, isBrief ? 1 : undefined), BAR_GAP, top)
+  const scene = stackVertically(
+    resourceRows(style, scales, key, need, block).slice(0, isBrief ? 1 : undefined),
+    BAR_GAP,
+    top,
+  )
   return { ...scene, labels: [...scene.labels, ...labels] }
 }
 
-export function waitingScene(model: ClusterModel, style: Style, scales: Scales, top: number): Scene {
+export function waitingScene(model: ClusterModel, style: SceneLayoutContext, scales: Scales, top: number): Scene {
   const { waiting, moreWaiting } = model
   if (waiting.length === 0) return { height: 0, boxes: [], labels: [] }
   const { t } = style.words
@@ -136,11 +163,11 @@ export function waitingScene(model: ClusterModel, style: Style, scales: Scales, 
     const size: Label = { key: 'waiting size', x: style.width, y: y + 14, text, anchor: 'end' }
     return { height: 20, boxes: [], labels: [title, size] }
   }
-  return stack([head, ...waiting.map((one) => (y: number) => waitingRows(style, scales, one, y))], 8, top)
+  return stackVertically([head, ...waiting.map((one) => (y: number) => waitingRows(style, scales, one, y))], 8, top)
 }
 
-export function cardsScene(model: ClusterModel, style: Style): Scene {
+export function cardsScene(model: ClusterModel, style: SceneLayoutContext): Scene {
   const scales = scalesOf(model, style)
-  const cards = model.agents.map((agent) => (top: number) => card(model, style, scales, agent, top))
-  return stack([...cards, (top) => waitingScene(model, style, scales, top)], 6)
+  const cards = model.agents.map((agent) => (top: number) => agentCardScene(model, style, scales, agent, top))
+  return stackVertically([...cards, (top) => waitingScene(model, style, scales, top)], 6)
 }

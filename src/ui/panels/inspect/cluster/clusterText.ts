@@ -14,7 +14,7 @@ export function amountsText(words: AmountWords, amounts: Amounts, measures: read
 }
 
 /** Only the measures that are not zero. */
-export function needText(words: AmountWords, amounts: Amounts): string {
+export function nonZeroAmountsText(words: AmountWords, amounts: Amounts): string {
   const needed = MEASURES.filter((measure) => amounts[measure] > 0)
   return amountsText(words, amounts, needed)
 }
@@ -22,19 +22,19 @@ export function needText(words: AmountWords, amounts: Amounts): string {
 /** The CPUs and the memory of an offer, if it has them. */
 export function offerText(words: AmountWords, amounts: Amounts): string {
   const main = (['cpus', 'mem'] as const).filter((measure) => amounts[measure] > 0)
-  return main.length > 0 ? amountsText(words, amounts, main) : needText(words, amounts)
+  return main.length > 0 ? amountsText(words, amounts, main) : nonZeroAmountsText(words, amounts)
 }
 
 export function ownerName({ framework, app }: Owner): string {
   return app ?? frameworkName(framework)
 }
 
-export function stateText({ maybe }: ClusterWords, state: string): string {
+export function taskStateLabel({ maybe }: ClusterWords, state: string): string {
   return maybe(`task.${state}`, {}, state)
 }
 
 /** What is worth saying about a task besides that it runs, the most important first. */
-export function remarksOf(
+export function taskRemarks(
   words: ClusterWords,
   state: string,
   { version, health, isStopping, discrepancy }: TaskMarks,
@@ -42,7 +42,7 @@ export function remarksOf(
   const isRunning = state === 'TASK_RUNNING'
   return [
     ...(discrepancy === 'dead' || discrepancy === 'stillRunning' ? [words.t(`fact.${discrepancy}`)] : []),
-    ...(isStopping ? [words.t('stopping')] : isRunning ? [] : [stateText(words, state)]),
+    ...(isStopping ? [words.t('stopping')] : isRunning ? [] : [taskStateLabel(words, state)]),
     ...(isRunning && health !== null && health !== 'healthy' ? [words.t(`health.${health}`)] : []),
     ...(version ? [words.t(`version.${version}`)] : []),
   ]

@@ -13,8 +13,8 @@ import type { OwnerColor } from '../../../widgets/useOwnerColor.ts'
 import type { ClusterWords } from './clusterText.ts'
 
 /** Numbers of agents from which the picture shows tiles instead of cards, and groups instead of tiles. */
-export const TILES_FROM = 12
-export const GROUPS_FROM = 200
+export const MIN_AGENTS_FOR_TILES = 12
+export const MIN_AGENTS_FOR_GROUPS = 200
 const MAX_WAITING = 3
 
 /** How one more instance of a waiting app or framework (the owner) would fit on each agent. */
@@ -35,7 +35,7 @@ export interface ClusterModel {
 }
 
 /** What a layout needs besides the model. */
-export interface Style {
+export interface SceneLayoutContext {
   readonly words: ClusterWords
   readonly color: OwnerColor
   readonly highlight: Highlight
@@ -60,7 +60,7 @@ export function clusterModel(moment: TraceMoment, selected: Owner | null): Clust
   const { shown: waiting, more: moreWaiting } = waitingAt(moment, MAX_WAITING)
   const tasks = new Map<AgentView, readonly TaskView[]>()
   const tasksOf = (agent: AgentView): readonly TaskView[] => getOrAdd(tasks, agent, () => tasksOn(moment, agent))
-  const fit = agents.length < TILES_FROM ? fitOf(moment, waiting, selected) : null
+  const fit = agents.length < MIN_AGENTS_FOR_TILES ? fitOf(moment, waiting, selected) : null
   return { moment, agents, tasksOf, waiting, moreWaiting, fit }
 }
 
@@ -68,7 +68,7 @@ export function clusterModel(moment: TraceMoment, selected: Owner | null): Clust
 const SCARCE = 0.25
 
 /** CPUs and memory; GPUs if an agent has some; disk and ports if they are, or are about to be, scarce. */
-export function measuresOf({ agents, waiting, fit }: ClusterModel): readonly Measure[] {
+export function resourcesToDraw({ agents, waiting, fit }: ClusterModel): readonly Measure[] {
   const lacksPorts = fit?.candidates.some(({ misfits }) => misfits.some(({ reason }) => reason === 'InsufficientPorts'))
   return MEASURES.filter((measure) => {
     if (measure === 'cpus' || measure === 'mem' || (measure === 'ports' && lacksPorts)) return true

@@ -2,11 +2,11 @@
 import type { AgentStatus, AgentView } from '#derive/cluster/agents.ts'
 import { imageOf } from '#derive/cluster/apps.ts'
 import { declinedBy } from '#derive/cluster/declines.ts'
-import { downloadOn, marksOf } from '#derive/cluster/tasks.ts'
+import { downloadOn, taskMarksAt } from '#derive/cluster/tasks.ts'
 import { overdueUpdates } from '#derive/cluster/updates.ts'
 import type { AgentCapacity, Misfit } from '#model/questions.ts'
 import { amountText } from '#derive/text/amounts.ts'
-import { shortResource } from '#model/shortages.ts'
+import { insufficientResource } from '#model/shortages.ts'
 import { frameworkName } from '../../../widgets/names.ts'
 import { type ClusterWords, offerText, ownerName } from './clusterText.ts'
 import type { ClusterModel, Fit } from './model.ts'
@@ -18,7 +18,7 @@ export interface Note {
 
 const TROUBLE: ReadonlySet<AgentStatus> = new Set(['cutOff', 'down', 'unreachable', 'gone'])
 
-export function isTrouble(status: AgentStatus): boolean {
+export function isAgentInTrouble(status: AgentStatus): boolean {
   return TROUBLE.has(status)
 }
 
@@ -42,9 +42,9 @@ function misfitText(words: ClusterWords, name: string, { reason, needed = '' }: 
 function fitText(words: ClusterWords, name: string, { standing, misfits }: AgentCapacity): string {
   if (standing === 'unlisted' || standing === 'avoided') return words.t(`fit.${standing}`)
   if (standing === 'maintenance') return words.t('fit.maintenance', { name })
-  const other = misfits.find(({ reason }) => !shortResource(reason))
+  const other = misfits.find(({ reason }) => !insufficientResource(reason))
   const shortages = misfits.flatMap(({ reason, needed, offered }) => {
-    const resource = shortResource(reason)
+    const resource = insufficientResource(reason)
     return resource ? [amountText(words, resource, Math.round((Number(needed) - Number(offered)) * 1000) / 1000)] : []
   })
   // The allocator's refusals and Marathon's checks of role and constraints come before amounts.
@@ -87,15 +87,15 @@ function downloadText(words: ClusterWords, model: ClusterModel, agent: AgentView
 function statusNotes({ t }: ClusterWords, { moment, tasksOf }: ClusterModel, agent: AgentView): readonly Note[] {
   const { status } = agent
   if (status === 'active') return []
-  const discrepancies = tasksOf(agent).map((task) => marksOf(moment, task).discrepancy)
+  const discrepancies = tasksOf(agent).map((task) => taskMarksAt(moment, task).discrepancy)
   const counted = (['cutOff', 'stillRunning', 'dead'] as const).flatMap((discrepancy) => {
     const count = discrepancies.filter((one) => one === discrepancy).length
     return count > 0 ? [{ text: t(`tasks.${discrepancy}`, { count }), isTrouble: false }] : []
   })
-  return [{ text: t(`status.${status}.note`), isTrouble: isTrouble(status) }, ...counted]
+  return [{ text: t(`status.${status}.note`), isTrouble: isAgentInTrouble(status) }, ...counted]
 }
 
-export function notesOf(words: ClusterWords, model: ClusterModel, agent: AgentView): readonly Note[] {
+export function agentCardNotes(words: ClusterWords, model: ClusterModel, agent: AgentView): readonly Note[] {
   const { t } = words
   const count = overdueUpdates(model.moment, agent.id)
   const updates = count > 0 ? [{ text: t('note.updates', { count }), isTrouble: false }] : []

@@ -1,6 +1,6 @@
 /** Wraps a text into lines of SVG labels, because SVG does not wrap text by itself. */
 import { textWidth, truncate } from '../../../widgets/textWidth.ts'
-import { type Label, LINE, type Scene } from './scene.ts'
+import { type Label, TEXT_LINE_HEIGHT, type Scene } from './scene.ts'
 
 /** A paragraph, broken at spaces and between Chinese characters. */
 export function paragraph(label: Omit<Label, 'y'>, width: number, top: number): Scene {
@@ -12,7 +12,7 @@ export function paragraph(label: Omit<Label, 'y'>, width: number, top: number): 
   }
   const labels = lines.map((line, n) => {
     const text = textWidth(line.trimEnd()) > width ? truncate(line, width) : line
-    return { ...label, key: `${label.key} ${n}`, y: top + LINE * (n + 0.5), text }
+    return { ...label, key: `${label.key} ${n}`, y: top + TEXT_LINE_HEIGHT * (n + 0.5), text }
   })
-  return { height: LINE * lines.length, boxes: [], labels }
+  return { height: TEXT_LINE_HEIGHT * lines.length, boxes: [], labels }
 }

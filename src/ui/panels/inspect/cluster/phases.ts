@@ -1,8 +1,8 @@
 /** Layout of a launch as a waterfall: one row for each phase, on a common time scale. */
 import type { Launch } from '#derive/cluster/launch.ts'
 import { greatest, max, scaleLinear } from 'd3'
-import type { Style } from './model.ts'
-import { type Box, type Scene, stack } from './scene.ts'
+import type { SceneLayoutContext } from './model.ts'
+import { type Box, type Scene, stackVertically } from './scene.ts'
 import { textWidth } from '../../../widgets/textWidth.ts'
 
 const ROW = 14
@@ -11,13 +11,17 @@ const TIME_WIDTH = 52
 /** From here on, durations are rounded to tenths of a second, like those of the chapters. */
 const TENTH_MS = 100
 
-export function phaseTime({ duration, number, t }: Style['words'], ms: number): string {
+export function phaseTime({ duration, number, t }: SceneLayoutContext['words'], ms: number): string {
   if (ms < TENTH_MS) return duration(ms)
   return ms < 1000 ? t('unit.s', { n: number(ms / 1000, 1) }) : duration(Math.round(ms / TENTH_MS) * TENTH_MS)
 }
 
 /** `isProcess`: whether the task is a BCS process, which runs without a container. */
-export function phasesScene({ id, phases, owner }: Launch, { words, color, width }: Style, isProcess = false): Scene {
+export function phasesScene(
+  { id, phases, owner }: Launch,
+  { words, color, width }: SceneLayoutContext,
+  isProcess = false,
+): Scene {
   const names = phases.map(({ kind }) => words.t(`phase.${kind === 'starting' && isProcess ? 'process' : kind}`))
   const [from, to] = [phases[0]?.fromMs ?? 0, phases.at(-1)?.toMs ?? 0]
   const x = scaleLinear([from, Math.max(to, from + 1)], [(max(names, textWidth) ?? 0) + 8, width - TIME_WIDTH])
@@ -39,5 +43,5 @@ export function phasesScene({ id, phases, owner }: Launch, { words, color, width
     ]
     return { height: ROW, boxes: [box], labels }
   })
-  return stack(rows, 5)
+  return stackVertically(rows, 5)
 }

@@ -54,13 +54,13 @@ export interface Scene {
   readonly labels: readonly Label[]
 }
 
-export const LINE = 16
+export const TEXT_LINE_HEIGHT = 16
 
 /** A part of a scene, laid out from its top edge. */
-export type Part = (top: number) => Scene
+export type ScenePart = (top: number) => Scene
 
 /** Stacks parts from the top. */
-export function stack(parts: readonly Part[], gap: number, top = 0): Scene {
+export function stackVertically(parts: readonly ScenePart[], gap: number, top = 0): Scene {
   const scenes: Scene[] = []
   let y = top
   for (const part of parts) {

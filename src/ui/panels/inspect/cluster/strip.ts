@@ -4,9 +4,9 @@ import { amountText } from '#derive/text/amounts.ts'
 import { max } from 'd3'
 import { barScale, agentBar, summedBar } from './bars.ts'
 import { agentSummary } from './cards.ts'
-import type { ClusterModel, Style } from './model.ts'
-import { isTrouble } from './notes.ts'
-import { type Box, type Label, type Scene, stack } from './scene.ts'
+import type { ClusterModel, SceneLayoutContext } from './model.ts'
+import { isAgentInTrouble } from './notes.ts'
+import { type Box, type Label, type Scene, stackVertically } from './scene.ts'
 import { textWidth, truncate } from '../../../widgets/textWidth.ts'
 
 const MAX_ROWS = 3
@@ -14,7 +14,7 @@ const COLUMN_GAP = 12
 const HEIGHT = 24
 const NAME_WIDTH = 56
 
-function agentRow(model: ClusterModel, style: Style, agent: AgentView, y: number): Scene {
+function agentRow(model: ClusterModel, style: SceneLayoutContext, agent: AgentView, y: number): Scene {
   const { words, width } = style
   const key = `agent ${agent.id}`
   const scale = barScale(
@@ -24,7 +24,7 @@ function agentRow(model: ClusterModel, style: Style, agent: AgentView, y: number
   const bar = agentBar(model, style, { key, measure: 'cpus', scale, y, height: HEIGHT }, agent)
   const name = agent.id
   const isActive = agent.status === 'active'
-  const tone = isTrouble(agent.status) ? 'trouble' : undefined
+  const tone = isAgentInTrouble(agent.status) ? 'trouble' : undefined
   const end = scale(agent.total.cpus) - 6
   const amount = amountText(words, 'cpus', agent.unused.cpus)
   // Omit a text that would cover a task. An agent in trouble is still recognizable by its red name.
@@ -38,8 +38,8 @@ function agentRow(model: ClusterModel, style: Style, agent: AgentView, y: number
   return { height: HEIGHT, boxes: [area, ...bar], labels }
 }
 
-function column(model: ClusterModel, style: Style, agents: readonly AgentView[], left: number): Scene {
-  const { height, boxes, labels } = stack(
+function column(model: ClusterModel, style: SceneLayoutContext, agents: readonly AgentView[], left: number): Scene {
+  const { height, boxes, labels } = stackVertically(
     agents.map((agent) => (y: number) => agentRow(model, style, agent, y)),
     4,
   )
@@ -47,7 +47,7 @@ function column(model: ClusterModel, style: Style, agents: readonly AgentView[],
   return { height, boxes: boxes.map(shiftRight), labels: labels.map(shiftRight) }
 }
 
-export function stripScene(model: ClusterModel, style: Style): Scene {
+export function stripScene(model: ClusterModel, style: SceneLayoutContext): Scene {
   const { agents } = model
   const { words, width } = style
   if (agents.length <= MAX_ROWS) return column(model, style, agents, 0)
@@ -66,5 +66,5 @@ export function stripScene(model: ClusterModel, style: Style): Scene {
     const boxes = summedBar(style, { key: measure, measure, scale, y, height: 14 }, usage)
     return { height: 14, boxes: [area, ...boxes], labels: [{ key: measure, x: width, y: y + 7, text, anchor: 'end' }] }
   })
-  return stack(sums, 4)
+  return stackVertically(sums, 4)
 }

@@ -7,12 +7,12 @@ import { type AgentGroup, groupAgents } from '#derive/cluster/groups.ts'
 import { ownerKey } from '#derive/trace/owners.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
 import { group, sum } from 'd3'
-import { barScale, amountOf, type Bar, isDimmed, span, summedBar } from './bars.ts'
-import { agentSummary, card, PAD, scalesOf, waitingScene } from './cards.ts'
+import { barScale, sumOfTaskAmounts, type Bar, isDimmed, barSegment, summedBar } from './bars.ts'
+import { agentSummary, agentCardScene, CARD_PADDING, scalesOf, waitingScene } from './cards.ts'
 import { amountsText, ownerName } from './clusterText.ts'
-import { type ClusterModel, GROUPS_FROM, type Style } from './model.ts'
-import { isTrouble } from './notes.ts'
-import { type Box, type Label, type Part, type Rect, type Scene, stack } from './scene.ts'
+import { type ClusterModel, MIN_AGENTS_FOR_GROUPS, type SceneLayoutContext } from './model.ts'
+import { isAgentInTrouble } from './notes.ts'
+import { type Box, type Label, type ScenePart, type Rect, type Scene, stackVertically } from './scene.ts'
 import { paragraph } from './paragraph.ts'
 import { truncate } from '../../../widgets/textWidth.ts'
 
@@ -25,23 +25,25 @@ const NAMED_TILE = { width: 66, height: 44 }
 const SMALL_TILE = { width: 34, height: 24 }
 
 /** One block for each owner (app or framework), because a tile has no room for single tasks. */
-function tileBar(model: ClusterModel, style: Style, bar: Bar, agent: AgentView): Box[] {
+function tileBar(model: ClusterModel, style: SceneLayoutContext, bar: Bar, agent: AgentView): Box[] {
   let from = 0
   const owners = [...group(model.tasksOf(agent), ({ owner }) => ownerKey(owner))].flatMap(([key, tasks]): Box[] => {
     const [first] = tasks
     if (!first) return []
-    const amount = amountOf(tasks, bar)
+    const amount = sumOfTaskAmounts(tasks, bar)
     from += amount
     const variant = tasks.some(({ state }) => state === 'TASK_RUNNING') ? 'solid' : 'faded'
     const colors = { color: style.color(first.owner), isDimmed: isDimmed(style, first.owner) }
-    return [{ key: `${bar.key} ${key}`, ...span(bar, from - amount, amount), variant, ...colors, isOverlay: true }]
+    return [
+      { key: `${bar.key} ${key}`, ...barSegment(bar, from - amount, amount), variant, ...colors, isOverlay: true },
+    ]
   })
   const trackAndOffers = summedBar(style, bar, { ...agent, usedBy: [], reservedFor: [] })
   return [...trackAndOffers.map((box) => ({ ...box, isOverlay: true })), ...owners]
 }
 
 /** One agent as bars of CPU and memory. A large tile has its name and, if inactive, its status instead of bars. */
-function tile(model: ClusterModel, style: Style, agent: AgentView, rect: Rect): Scene {
+function tile(model: ClusterModel, style: SceneLayoutContext, agent: AgentView, rect: Rect): Scene {
   const { words } = style
   const key = `tile ${agent.id}`
   const isNamed = rect.height === NAMED_TILE.height
@@ -54,7 +56,7 @@ function tile(model: ClusterModel, style: Style, agent: AgentView, rect: Rect): 
   const owners = [...new Set(model.tasksOf(agent).map(({ owner }) => ownerName(owner)))]
   const title = agent.id
   const name = `${title}${words.colon}${[agentSummary(style, agent), ...owners.slice(0, 6)].join('; ')}`
-  const trouble = isTrouble(agent.status)
+  const trouble = isAgentInTrouble(agent.status)
   const color = agent.status === 'active' ? undefined : 'var(--text-2)'
   const isSelected = style.highlight.agent === agent.id
   const boxes: Box[] = [
@@ -71,7 +73,7 @@ function tile(model: ClusterModel, style: Style, agent: AgentView, rect: Rect): 
   return { height: rect.height, boxes, labels: [line('', 11, title), line(' status', 29, agentSummary(style, agent))] }
 }
 
-function tileGrid(model: ClusterModel, style: Style, agents: readonly AgentView[], top: number): Scene {
+function tileGrid(model: ClusterModel, style: SceneLayoutContext, agents: readonly AgentView[], top: number): Scene {
   const { width, height } = agents.length <= MAX_NAMED ? NAMED_TILE : SMALL_TILE
   const columns = Math.max(1, Math.floor(style.width / width))
   const step = (style.width + GAP) / columns
@@ -87,7 +89,13 @@ function tileGrid(model: ClusterModel, style: Style, agents: readonly AgentView[
 }
 
 /** A card for a group of similar agents: their count, size and summed usage. A click opens it into tiles. */
-function groupCard(model: ClusterModel, style: Style, agentGroup: AgentGroup, isOpen: boolean, top: number): Scene {
+function groupCard(
+  model: ClusterModel,
+  style: SceneLayoutContext,
+  agentGroup: AgentGroup,
+  isOpen: boolean,
+  top: number,
+): Scene {
   const { words, width, highlight } = style
   const key = `group ${agentGroup.key}`
   const state =
@@ -103,7 +111,7 @@ function groupCard(model: ClusterModel, style: Style, agentGroup: AgentGroup, is
   const free = words.t('free', { amount: amountsText(words, agentGroup.unused, MEASURES) })
   const note = owner && count > 0 ? words.t('group.tasks', { count, name: ownerName(owner) }) : free
   const bars = MEASURES.flatMap((measure, n) => {
-    const scale = barScale(agentGroup.total[measure], [PAD, width - PAD])
+    const scale = barScale(agentGroup.total[measure], [CARD_PADDING, width - CARD_PADDING])
     const bar = { key: `${key} ${measure}`, measure, scale, y: top + 42 + n * 15, height: n === 0 ? 12 : 7 }
     return summedBar(style, bar, agentGroup).map((box) => ({ ...box, isOverlay: true }))
   })
@@ -111,18 +119,18 @@ function groupCard(model: ClusterModel, style: Style, agentGroup: AgentGroup, is
   const name = `${title}${words.colon}${size}; ${note}`
   const color = owner && count > 0 ? { color: style.color(owner) } : {}
   const labels: Label[] = [
-    { key, x: PAD, y: top + 14, text: truncate(title, (width - 2 * PAD) / 1.2), tone: 'title' },
-    { key: `${key} note`, x: PAD, y: top + 75, text: truncate(note, width - 2 * PAD), ...color },
-    { key: `${key} size`, x: PAD, y: top + 30, text: size },
+    { key, x: CARD_PADDING, y: top + 14, text: truncate(title, (width - 2 * CARD_PADDING) / 1.2), tone: 'title' },
+    { key: `${key} note`, x: CARD_PADDING, y: top + 75, text: truncate(note, width - 2 * CARD_PADDING), ...color },
+    { key: `${key} size`, x: CARD_PADDING, y: top + 30, text: size },
   ]
   const frame: Box[] = [
-    { ...rect, variant: 'card', ...color, isTrouble: isTrouble(agentGroup.status) },
+    { ...rect, variant: 'card', ...color, isTrouble: isAgentInTrouble(agentGroup.status) },
     { ...rect, variant: 'area', name, target: { kind: 'group', key: agentGroup.key }, isSelected: isOpen },
   ]
   return { height: rect.height, boxes: [...frame, ...bars], labels }
 }
 
-function groupParts(model: ClusterModel, style: Style, open: string | null): Part[] {
+function groupParts(model: ClusterModel, style: SceneLayoutContext, open: string | null): ScenePart[] {
   return groupAgents(model.agents).flatMap((agentGroup) => {
     const head = (top: number): Scene => groupCard(model, style, agentGroup, agentGroup.key === open, top)
     if (agentGroup.key !== open) return [head]
@@ -134,12 +142,12 @@ function groupParts(model: ClusterModel, style: Style, open: string | null): Par
 }
 
 /** Tiles or groups, then the selected agent's card and the waiting instances. `open`: key of the open group. */
-export function tilesScene(model: ClusterModel, style: Style, open: string | null): Scene {
+export function tilesScene(model: ClusterModel, style: SceneLayoutContext, open: string | null): Scene {
   const { agents } = model
   const selected = agents.filter(({ id }) => id === style.highlight.agent)
   const scales = scalesOf({ ...model, agents: selected.length > 0 ? selected : agents.slice(0, MAX_NAMED) }, style)
-  const grid: Part = (top) => tileGrid(model, style, agents, top)
-  const all = agents.length < GROUPS_FROM ? [grid] : groupParts(model, style, open)
-  const cards = selected.map((agent) => (top: number) => card(model, style, scales, agent, top))
-  return stack([...all, ...cards, (top) => waitingScene(model, style, scales, top)], 6)
+  const grid: ScenePart = (top) => tileGrid(model, style, agents, top)
+  const all = agents.length < MIN_AGENTS_FOR_GROUPS ? [grid] : groupParts(model, style, open)
+  const cards = selected.map((agent) => (top: number) => agentCardScene(model, style, scales, agent, top))
+  return stackVertically([...all, ...cards, (top) => waitingScene(model, style, scales, top)], 6)
 }

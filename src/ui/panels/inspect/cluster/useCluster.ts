@@ -4,10 +4,10 @@ import type { HighlightStore } from '#store/session/highlight.ts'
 import { useWords } from '../../../widgets/context.ts'
 import { useHighlight } from '../../../widgets/useHighlight.ts'
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
-import type { Style } from './model.ts'
+import type { SceneLayoutContext } from './model.ts'
 import type { Target } from './scene.ts'
 
-export function useStyle(): Omit<Style, 'width'> {
+export function useSceneContext(): Omit<SceneLayoutContext, 'width'> {
   return { words: useWords(CLUSTER_TEXTS), color: useOwnerColor(), highlight: useHighlight() }
 }
 

@@ -4,12 +4,12 @@ import type { BoxState } from '#derive/concept/moment.ts'
 import type { CSSProperties, ReactNode } from 'react'
 import { useOwnerColor } from '../../../widgets/useOwnerColor.ts'
 import styles from './concept.module.css'
-import { boxDetail, boxLabel, DETAIL_PX, boxName, boxText, type Naming } from './words.ts'
+import { boxDetail, boxLabel, DETAIL_PX, boxName, boxStateText, type BoxTextContext } from './words.ts'
 
 interface BoxProps {
   readonly state: BoxState
   readonly rect: Rect
-  readonly naming: Naming
+  readonly naming: BoxTextContext
   readonly narrow: boolean
   readonly selected: boolean
   readonly onChoose: (state: BoxState) => void
@@ -28,7 +28,7 @@ export function BoxButton({ state, rect, naming, narrow, selected, onChoose }: B
   const { t } = naming.words
   const colorOf = useOwnerColor()
   const color = box.role === 'scheduler' ? colorOf({ framework: box.id, app: null }) : `var(${box.color})`
-  const text = boxText(naming, state)
+  const text = boxStateText(naming, state)
   const detailText = boxDetail(naming, state)
   const tight = rect.width < DETAIL_PX
   const detail = tight && !narrow ? '' : detailText

@@ -3,29 +3,29 @@
  * React renders the layers, boxes and lines; messages (`flights`) and their labels (`chips`) are drawn in every frame
  * without React (ADR 0004).
  */
-import { allOf } from '#base/collections.ts'
+import { combineCallbacks } from '#base/collections.ts'
 import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
 import { must } from '#base/assert.ts'
 import { ConceptComponents } from '#derive/concept/components.ts'
 import { columnsThatFit, conceptLayout, type ConceptLayout } from '#derive/concept/layout.ts'
-import { type BoxState, boxStates, type Flight, flightsOf, momentDuring } from '#derive/concept/moment.ts'
+import { type BoxState, boxStates, type Flight, flightsAtCursor, cursorDuringStep } from '#derive/concept/moment.ts'
 import { componentsOf } from '#derive/trace/components.ts'
 import { transcriptOf } from '#derive/panels/transcript.ts'
 import { runCommand } from '#store/commands/commands.ts'
-import { headOf } from '#store/playback/follow.ts'
+import { sentRecordOrSelf } from '#store/playback/causeAndEffect.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { timer, type Timer } from 'd3'
 import { useEffectEvent, useLayoutEffect, useMemo, useRef, useState, type ReactNode } from 'react'
 import { useSize } from '../../../widgets/useSize.ts'
 import { Button, IconButton } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useSession, useWords } from '../../../widgets/context.ts'
-import { useMoment } from '../../../widgets/moment.ts'
+import { useThrottledCursor } from '../../../widgets/moment.ts'
 import { messageText } from '../../../widgets/names.ts'
 import { BoxButton } from './BoxButton.tsx'
 import styles from './concept.module.css'
 import { drawMessages } from './drawing.ts'
-import { Ground } from './Ground.tsx'
-import { dockerTasks, nameOfEnd, type Naming } from './words.ts'
+import { FigureBackground } from './FigureBackground.tsx'
+import { dockerTasks, messageEndpointName, type BoxTextContext } from './words.ts'
 
 type Group = 'schedulers' | 'agents'
 
@@ -49,7 +49,7 @@ export function Concept(): ReactNode {
   const body = useRef<HTMLDivElement>(null)
   const { width, height } = useSize(body)
   const { scenario, components, layout, expanded, setExpanded } = useFigure(width, height)
-  const moment = useMoment('atOnce')
+  const moment = useThrottledCursor('atOnce')
   useBranch((branch) => branch.revision)
   useSession((session) => session.view)
   const selection = useSession((session) => session.selection)
@@ -57,7 +57,7 @@ export function Concept(): ReactNode {
   const session = app.store.getState()
   const { trace } = currentBranch(session)
   const ordinal = Math.min(moment.ordinal, session.cursor.ordinal)
-  const naming: Naming = { words, scenario, docker: dockerTasks(trace, ordinal) }
+  const naming: BoxTextContext = { words, scenario, docker: dockerTasks(trace, ordinal) }
   const states = boxStates({ trace, scenario, ordinal, at: moment.at }, components)
   const { group, chips } = useMessageAnimation({ components, layout, naming })
   const choose = (state: BoxState): void => {
@@ -74,9 +74,9 @@ export function Concept(): ReactNode {
     >
       <div className={styles.scroll} ref={body}>
         <div className={styles.figure} style={{ width: layout.width, height: layout.height }}>
-          <Ground layout={layout}>
+          <FigureBackground layout={layout}>
             <g ref={group} />
-          </Ground>
+          </FigureBackground>
           <ul className={styles.boxes} aria-label={t('concept.boxes')}>
             {states.map((state) => (
               <BoxButton
@@ -106,7 +106,7 @@ export function Concept(): ReactNode {
 function Notes({ naming: { words, docker }, components }: Omit<FigureContext, 'layout'>): ReactNode {
   const session = useApp().store.getState()
   const { trace, scenario } = currentBranch(session)
-  const { more } = flightsOf(transcriptOf(trace, scenario, session.view), components, session.cursor)
+  const { more } = flightsAtCursor(transcriptOf(trace, scenario, session.view), components, session.cursor)
   return (
     <div className={styles.now}>
       {more > 0 ? <small>{words.t('concept.more', { count: more })}</small> : null}
@@ -132,7 +132,7 @@ function isSelected({ box, newest }: BoxState, selection: Session['selection']):
 interface FigureContext {
   readonly components: ConceptComponents
   readonly layout: ConceptLayout
-  readonly naming: Naming
+  readonly naming: BoxTextContext
 }
 
 /** Draws the moving messages, without React, whenever the cursor or the data changes and while a step is played. */
@@ -143,7 +143,7 @@ function useMessageAnimation(figure: FigureContext) {
   const step = useRef<StepUnderWay | null>(null)
   const draw = useEffectEvent((): void => {
     const session = store.getState()
-    if (!group.current || !chips.current || figure.layout.width === 0 || session.order.length === 0) return
+    if (!group.current || !chips.current || figure.layout.width === 0 || session.branchIds.length === 0) return
     const onSelect = (ordinal: number): void => intents.select({ kind: 'record', ordinal })
     drawMessages(group.current, chips.current, { ...pictureOf(figure, session, step.current), onSelect })
   })
@@ -161,7 +161,7 @@ function useMessageAnimation(figure: FigureContext) {
       })
     })
     const stopSession = store.subscribe(() => draw())
-    return allOf(stopFlights, stopSession, () => animation?.stop())
+    return combineCallbacks(stopFlights, stopSession, () => animation?.stop())
   }, [store, playback])
   return { group, chips }
 }
@@ -176,17 +176,17 @@ function pictureOf({ components, layout, naming }: FigureContext, session: Sessi
   const { selection, view, cursor } = session
   const { trace, scenario } = currentBranch(session)
   const transcript = transcriptOf(trace, scenario, view)
-  const { flights } = flightsOf(
+  const { flights } = flightsAtCursor(
     transcript,
     components,
-    step ? momentDuring(transcript, cursor, step.stop, step.part) : cursor,
+    step ? cursorDuringStep(transcript, cursor, step.stop, step.part) : cursor,
   )
   const selectedMessage =
-    selection?.kind === 'record' && selection.ordinal < trace.count ? headOf(trace, selection.ordinal) : null
+    selection?.kind === 'record' && selection.ordinal < trace.count ? sentRecordOrSelf(trace, selection.ordinal) : null
   const label = ({ messageType }: Flight): string => messageText(naming.words, messageType, view.dialect)
   const name = (flight: Flight): string => {
-    const from = nameOfEnd(naming, flight.from)
-    const to = nameOfEnd(naming, flight.to)
+    const from = messageEndpointName(naming, flight.from)
+    const to = messageEndpointName(naming, flight.to)
     const description = naming.words.t('message.name', { message: label(flight), from, to })
     return flight.phase === 'delivered' ? description : `${description}, ${naming.words.t(`phase.${flight.phase}`)}`
   }

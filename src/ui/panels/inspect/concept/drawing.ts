@@ -4,11 +4,11 @@
  * Drawing the same moment twice changes nothing.
  */
 import type { Point } from '#derive/charts/geometry.ts'
-import { placedChips, type Chip, type ChipRequest } from '#derive/concept/chips.ts'
-import { alongWay, obstacles, wayBetween, type Along, type ConceptLayout } from '#derive/concept/layout.ts'
+import { placeMessageLabels, type PlacedLabel, type LabelRequest } from '#derive/concept/messageLabels.ts'
+import { pointAlongPath, obstacles, messagePath, type PathPoint, type ConceptLayout } from '#derive/concept/layout.ts'
 import type { Flight } from '#derive/concept/moment.ts'
 import { select, type Selection } from 'd3'
-import { widthsIn } from '../../../widgets/textWidth.ts'
+import { textMeasurer } from '../../../widgets/textWidth.ts'
 import styles from './concept.module.css'
 import { crossAt, headPath, isFilled } from './heads.ts'
 import tones from './tones.module.css'
@@ -28,13 +28,13 @@ interface PlacedFlight {
   readonly flight: Flight
   readonly way: readonly Point[]
   /** The message's position on its route (`way`); `at.done` is the part that it has travelled. */
-  readonly at: Along
+  readonly at: PathPoint
 }
 
 export function drawMessages(group: SVGGElement, chips: HTMLElement, picture: Picture): void {
   const drawn = picture.flights.map((flight): PlacedFlight => {
-    const way = wayBetween(picture.layout, flight.from, flight.to)
-    return { flight, way, at: alongWay(way, flight.part) }
+    const way = messagePath(picture.layout, flight.from, flight.to)
+    return { flight, way, at: pointAlongPath(way, flight.part) }
   })
   drawFlights(select(group), drawn, picture.selected)
   drawChips(chips, drawn, picture)
@@ -48,13 +48,13 @@ function drawChips(parent: HTMLElement, drawn: readonly PlacedFlight[], picture:
   const byRank = drawn.toSorted((a, b) => rank(a) - rank(b))
   const labelled = layout.narrow ? byRank.filter(({ flight }) => flight.age === 0) : byRank
   const requests = labelled.map((item) => chipRequestOf(item, picture))
-  const placed = placedChips(requests, { width: layout.width, height: layout.height, boxes: obstacles(layout) })
+  const placed = placeMessageLabels(requests, { width: layout.width, height: layout.height, boxes: obstacles(layout) })
   // The buttons stay in the order of sending: one that moved in the document would lose the focus.
   const chips = placed
     .toSorted((a, b) => a.key - b.key)
     .map((chip) => ({ ...chip, ...(picture.flights.find(({ sent }) => sent === chip.key) as Flight) }))
   const buttons = select(parent)
-    .selectAll<HTMLButtonElement, Chip>('button')
+    .selectAll<HTMLButtonElement, PlacedLabel>('button')
     .data(chips, ({ key }) => key)
     .join((enter) => enter.append('button').attr('type', 'button'))
     .attr('class', ({ messageType }) => `${styles.chip} ${tones[messageType.kind]}`)
@@ -72,10 +72,10 @@ function drawChips(parent: HTMLElement, drawn: readonly PlacedFlight[], picture:
     .text(String)
 }
 
-function chipRequestOf({ flight, way, at }: PlacedFlight, { label }: Picture): ChipRequest {
-  const widthOf = widthsIn('500 12px')
+function chipRequestOf({ flight, way, at }: PlacedFlight, { label }: Picture): LabelRequest {
+  const widthOf = textMeasurer('500 12px')
   // Keeps a distance from both ends, so that labels do not cover the boxes.
-  const place = at.done.length > 2 ? at : alongWay(way, 0.2 + 0.6 * flight.part)
+  const place = at.done.length > 2 ? at : pointAlongPath(way, 0.2 + 0.6 * flight.part)
   const step = flight.step > 0 ? widthOf(String(flight.step)) + 5 : 0
   const width = Math.ceil(widthOf(label(flight)) + step + 20)
   return { ...place, key: flight.sent, width, isOptional: flight.age > 0 }
@@ -88,9 +88,9 @@ function pathsOf({ flight, way, at }: PlacedFlight, selected: number | null) {
   const isLost = flight.phase === 'lost'
   const { messageType } = flight
   return [
-    { part: styles.band, d: flight.sent === selected ? path(way) : null },
-    { part: styles.rest, d: flight.phase === 'delivered' ? null : path(way) },
-    { part: styles.line, d: path(at.done) },
+    { part: styles.band, d: flight.sent === selected ? roundedSvgPath(way) : null },
+    { part: styles.rest, d: flight.phase === 'delivered' ? null : roundedSvgPath(way) },
+    { part: styles.line, d: roundedSvgPath(at.done) },
     {
       part: styles.head,
       d: isLost ? crossAt(at) : headPath(messageType.kind, at),
@@ -118,7 +118,7 @@ function drawFlights(group: Group, drawn: readonly PlacedFlight[], selected: num
 const CORNER_PX = 9
 
 /** Path along the points, with rounded corners. */
-export function path(points: readonly Point[]): string {
+export function roundedSvgPath(points: readonly Point[]): string {
   const [first] = points
   if (!first) return ''
   let d = `M${first.x} ${first.y}`

@@ -1,6 +1,6 @@
 /** The arrowheads of the architecture diagram. The shape tells the kind of a message, as does its colour. */
 import type { Point } from '#derive/charts/geometry.ts'
-import type { Along } from '#derive/concept/layout.ts'
+import type { PathPoint } from '#derive/concept/layout.ts'
 import type { MessageType } from '#derive/diagram/runIndex.ts'
 import type { MessageKind } from '#model/messages/catalogue.ts'
 
@@ -19,7 +19,7 @@ export function isFilled({ kind, name }: MessageType): boolean {
 }
 
 /** SVG path of an arrowhead with its tip at a point of a message's route, rotated in the direction of travel. */
-export function headPath(kind: MessageKind, { x, y, ux, uy }: Along): string {
+export function headPath(kind: MessageKind, { x, y, ux, uy }: PathPoint): string {
   const rotatePoint = (dx: number, dy: number): string => `${x + dx * ux - dy * uy} ${y + dx * uy + dy * ux}`
   return HEADS[kind].replace(/(-?[\d.]+) (-?[\d.]+)/g, (_, dx, dy) => rotatePoint(Number(dx), Number(dy)))
 }

@@ -22,20 +22,20 @@ export function dockerTasks(trace: TraceStore, ordinal: number): ReadonlySet<str
   return found
 }
 
-export interface Naming {
+export interface BoxTextContext {
   readonly words: FeatureWords<typeof INSPECTOR_TEXTS.en>
   readonly scenario: Scenario
   readonly docker: ReadonlySet<string>
 }
 
-function isBcs({ scenario }: Naming): boolean {
+function isBcs({ scenario }: BoxTextContext): boolean {
   return scenario.frameworks.every(({ kind }) => kind === 'bcs')
 }
 
 /** Minimum width of a box with a name and a detail. */
 export const DETAIL_PX = 124
 
-export function boxName(naming: Naming, { box, newest }: BoxState): string {
+export function boxName(naming: BoxTextContext, { box, newest }: BoxState): string {
   const { words, docker } = naming
   const { t } = words
   switch (box.role) {
@@ -58,7 +58,7 @@ export function boxName(naming: Naming, { box, newest }: BoxState): string {
 }
 
 /** Paler detail after or below the name: the role, or the task's id. */
-export function boxDetail(naming: Naming, { box, newest, alive }: BoxState): string {
+export function boxDetail(naming: BoxTextContext, { box, newest, alive }: BoxState): string {
   const { t } = naming.words
   if (box.role === 'scheduler') return t('concept.scheduler')
   if (newest === null) return ''
@@ -72,7 +72,7 @@ export function boxDetail(naming: Naming, { box, newest, alive }: BoxState): str
 }
 
 /** Text of the state pill in a box. */
-export function boxText({ words }: Naming, state: BoxState): string {
+export function boxStateText({ words }: BoxTextContext, state: BoxState): string {
   const { t, number } = words
   const { box, cpus, taskState, alive } = state
   if (box.members > 0) return ''
@@ -85,14 +85,14 @@ export function boxText({ words }: Naming, state: BoxState): string {
 }
 
 /** Accessible name of a box: name, detail and state. */
-export function boxLabel(naming: Naming, state: BoxState): string {
+export function boxLabel(naming: BoxTextContext, state: BoxState): string {
   const { box, waiting, offers } = state
   const { words } = naming
   const on = box.agent !== null && box.role !== 'agent' ? box.agent : ''
   const parts = [
     [boxName(naming, state), boxDetail(naming, state)].filter(Boolean).join(' '),
     on,
-    boxText(naming, state),
+    boxStateText(naming, state),
     offers > 0 ? words.t('concept.offers', { count: offers }) : '',
     waiting > 0 ? words.t('diagram.waiting', { count: waiting }) : '',
   ]
@@ -100,7 +100,7 @@ export function boxLabel(naming: Naming, state: BoxState): string {
 }
 
 /** Name of a box as sender or receiver of a message. */
-export function nameOfEnd(naming: Naming, box: Box): string {
+export function messageEndpointName(naming: BoxTextContext, box: Box): string {
   const { words } = naming
   if (box.role === 'client') return words.t('lane.client')
   if (box.component !== null) return componentName(words, box.component)

@@ -1,6 +1,6 @@
-import { type Beside, beside } from '#store/session/lowerPanel.ts'
+import { type DockState, dockStore } from '#store/session/dock.ts'
 import { useStore } from 'zustand'
 
-export function useBeside<T>(select: (state: Beside) => T): T {
-  return useStore(beside, select)
+export function useBeside<T>(select: (state: DockState) => T): T {
+  return useStore(dockStore, select)
 }

@@ -3,11 +3,11 @@ import { naturalOrder } from '#base/naturalOrder.ts'
 import { ALLOCATION_TEXTS } from '#content/locales/features/allocation.ts'
 import { parseAmounts } from '#derive/cluster/amounts.ts'
 import { historyOf } from '#derive/history/history.ts'
-import { countUntil } from '#derive/history/steps.ts'
+import { countStepsUntil } from '#derive/history/steps.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { AllocationRecord } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'
-import { decisionsShown } from '#store/session/decisionsShown.ts'
+import { decisionsShownStore } from '#store/session/decisionsShown.ts'
 import { groups } from 'd3'
 import { Fragment, type ReactNode, useState } from 'react'
 import { useStore } from 'zustand'
@@ -60,7 +60,7 @@ function Run({ trace, ordinal }: DecisionsProps): ReactNode {
   // How many allocation runs the user has paged back; reset when `ordinal` changes.
   const back = chosen.ordinal === ordinal ? chosen.back : 0
   const { allocations } = historyOf({ trace, scenario: useBranch((branch) => branch.scenario) })
-  const k = countUntil(allocations, ordinal) - 1 - back
+  const k = countStepsUntil(allocations, ordinal) - 1 - back
   const shown = allocations[k]
   if (!shown) return <p>{t('allocation.none')}</p>
   const record = recordAt(trace, shown.ordinal) as AllocationRecord
@@ -80,12 +80,12 @@ function Run({ trace, ordinal }: DecisionsProps): ReactNode {
 
 export function Decisions(props: DecisionsProps): ReactNode {
   const { t } = useWords()
-  const isOpen = useStore(decisionsShown)
+  const isOpen = useStore(decisionsShownStore)
   return (
     <details
       className={styles.detail}
       open={isOpen}
-      onToggle={({ currentTarget }) => decisionsShown.setState(currentTarget.open)}
+      onToggle={({ currentTarget }) => decisionsShownStore.setState(currentTarget.open)}
     >
       <summary>{t('command.allocation')}</summary>
       {isOpen ? <Run {...props} /> : null}

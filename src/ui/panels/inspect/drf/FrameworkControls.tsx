@@ -1,9 +1,9 @@
 /** Controls for each framework. A new weight or quota applies from the cursor on; new task settings replay the run. */
 import {
-  roleAction,
+  roleSettingAction,
   type RoleSetting,
   type Setting,
-  settingsOf,
+  frameworkSettingsAt,
   TASK_SETTINGS,
   type TaskSetting,
   withTaskSetting,
@@ -13,7 +13,7 @@ import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch, shownMoment } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { editScenario } from '../../../acting/editScenario.ts'
-import { perform } from '../../../acting/perform.ts'
+import { performUserAction } from '../../../acting/perform.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp } from '../../../widgets/context.ts'
 import { useShownMoment } from '../../../widgets/moment.ts'
@@ -39,9 +39,9 @@ export function FrameworkControls(): ReactNode {
   const selected = useHighlight().owner?.framework
   const listed = moment.scenario.frameworks
     .filter(({ id }, n) => n < MAX_LISTED || id === selected)
-    .map((spec) => ({ spec, name: frameworkName(spec.id), values: settingsOf(moment, spec) }))
+    .map((spec) => ({ spec, name: frameworkName(spec.id), values: frameworkSettingsAt(moment, spec) }))
   const changeRole = ({ roles: [role = '*'] }: FrameworkSpec, setting: RoleSetting, value: number | null): void =>
-    void perform(app, words, roleAction(shownMoment(app.store.getState()), role, setting, value))
+    void performUserAction(app, words, roleSettingAction(shownMoment(app.store.getState()), role, setting, value))
   const change = (spec: FrameworkSpec, setting: Setting, value: number | null): void => {
     if (!isTaskSetting(setting)) return changeRole(spec, setting, value)
     const { document } = currentBranch(app.store.getState())

@@ -2,8 +2,8 @@
 import { agentViews, sumUsage } from '#derive/cluster/agents.ts'
 import { latestOffer } from '#derive/drf/latest.ts'
 import { nextOffer, quotaAt } from '#derive/drf/next.ts'
-import { type Order as Ranking, orderAt } from '#derive/drf/order.ts'
-import { stateOf } from '#derive/why/moment.ts'
+import { type DrfOrder as Ranking, drfOrderForGrant } from '#derive/drf/order.ts'
+import { machineStateAt } from '#derive/why/connections.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { type ReactNode, useState } from 'react'
 import { IconButton } from '../../../widgets/Button.tsx'
@@ -15,7 +15,7 @@ import { SceneView } from '../cluster/SceneView.tsx'
 import { useShownMoment } from '../../../widgets/moment.ts'
 import { Decisions } from './Decisions.tsx'
 import drfStyles from './drf.module.css'
-import { nextText, useDrfWords, type Verdict, verdictOf } from './drfText.ts'
+import { explainNextOffer, useDrfWords, type HeadlineAndReason, explainGrant } from './drfText.ts'
 import { FrameworkControls } from './FrameworkControls.tsx'
 import { OrderChange } from './OrderChange.tsx'
 import { orderScene } from './orderScene.ts'
@@ -23,7 +23,7 @@ import { PaperNote } from './PaperNote.tsx'
 
 interface CardsProps {
   readonly order: Ranking
-  readonly verdict: Verdict
+  readonly verdict: HeadlineAndReason
   /** The moment of the order, for its open offers and quotas. */
   readonly moment: TraceMoment
 }
@@ -54,7 +54,7 @@ function LatestOfferOrder({ moment, ordinal }: { readonly moment: TraceMoment; r
   const [chosen, setChosen] = useState({ ordinal: -1, turn: 0 })
   const latest = latestOffer(trace, ordinal)
   const turn = chosen.ordinal === ordinal ? chosen.turn : (latest?.turn ?? 0)
-  const order = latest && orderAt(trace, latest.allocation, latest.grants[turn] ?? 0)
+  const order = latest && drfOrderForGrant(trace, latest.allocation, latest.grants[turn] ?? 0)
   if (!latest || !order) return <p>{words.t('order.none')}</p>
   const count = latest.grants.length
   const go = (by: 1 | -1): void => setChosen({ ordinal, turn: (turn + count + by) % count })
@@ -62,7 +62,7 @@ function LatestOfferOrder({ moment, ordinal }: { readonly moment: TraceMoment; r
   return (
     <>
       <p>{words.t('order.at', { s: words.number(before.at / 1000, 1) })}</p>
-      <Cards order={order} verdict={verdictOf(words, order)} moment={before} />
+      <Cards order={order} verdict={explainGrant(words, order)} moment={before} />
       {count > 1 ? (
         // The allocator sorts again for each agent, so each offer of the run has its own order.
         <div className={drfStyles.turns}>
@@ -80,8 +80,8 @@ function NextOfferOrder({ moment }: { readonly moment: TraceMoment }): ReactNode
   const next = nextOffer(moment)
   if (!next || next.entries.length === 0) return <p>{words.t('next.noFramework')}</p>
   // An empty state means that the master is down.
-  if (stateOf(moment, 'master').state === '') return <p data-lead>{words.t('next.noMaster')}</p>
-  return <Cards order={next} verdict={nextText(words, next)} moment={moment} />
+  if (machineStateAt(moment, 'master').state === '') return <p data-lead>{words.t('next.noMaster')}</p>
+  return <Cards order={next} verdict={explainNextOffer(words, next)} moment={moment} />
 }
 
 const TABS = ['next', 'latest'] as const
@@ -96,7 +96,7 @@ export function Order({ only }: { readonly only?: Tab }): ReactNode {
   // The default tab. Lessons and a selected message are about an offer that was already made.
   const defaultTab = useOpenPanels(({ lesson }) => lesson !== null) || selected !== Infinity ? 'latest' : 'next'
   const [chosen, setChosen] = useState<{ readonly defaultTab: Tab; readonly time: Tab } | null>(null)
-  const time = only ?? (chosen?.usual === defaultTab ? chosen.time : defaultTab)
+  const time = only ?? (chosen?.defaultTab === defaultTab ? chosen.time : defaultTab)
   return (
     <section className={styles.section} aria-label={t('order.title')}>
       <header>

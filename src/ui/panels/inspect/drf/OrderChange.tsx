@@ -10,7 +10,7 @@ import { MAX_CARDS } from './orderScene.ts'
 
 /** Each framework with the share that decides its place. An unmet guarantee comes before all shares. */
 function rankingLines(words: DrfWords, order: NextOffer): readonly string[] {
-  const { entries, winner, guaranteed, limited } = order
+  const { entries, winner, guaranteedRole: guaranteed, frameworksAtLimit: limited } = order
   const first = guaranteed === null ? undefined : entries[winner]
   const sorted = first ? [first, ...entries.filter((place) => place !== first)] : entries
   return sorted.slice(0, MAX_CARDS).map((place) => {

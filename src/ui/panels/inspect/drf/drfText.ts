@@ -6,7 +6,13 @@ import { CLUSTER_TEXTS } from '#content/locales/features/cluster.ts'
 import { DRF_TEXTS } from '#content/locales/features/drf.ts'
 import type { FeatureWords } from '#content/locales/words.ts'
 import { isMeasure, parseAmounts } from '#derive/cluster/amounts.ts'
-import { compare, type Contender, type GrantOrder, type Order, type RankedFramework } from '#derive/drf/order.ts'
+import {
+  explainPrecedence,
+  type SorterNodeShare,
+  type GrantOrder,
+  type DrfOrder,
+  type RankedFramework,
+} from '#derive/drf/order.ts'
 import type { NextOffer } from '#derive/drf/next.ts'
 import { amountText } from '#derive/text/amounts.ts'
 import { useWords } from '../../../widgets/context.ts'
@@ -31,7 +37,7 @@ export function resourceName({ t }: DrfWords, resource: string): string {
 /** `44 %`, or with a weight `44 % ÷ 2 = 22 %`. */
 export function weightedText(
   words: DrfWords,
-  { share, weight }: Pick<Contender, 'share' | 'weight'>,
+  { share, weight }: Pick<SorterNodeShare, 'share' | 'weight'>,
   digits?: number,
 ): string {
   const plain = percent(words, share, digits)
@@ -39,8 +45,9 @@ export function weightedText(
 }
 
 /** The share that decides a framework's place: divided by the weight if the framework has its role to itself. */
-export function decidingShare(words: DrfWords, { entries }: Order, entry: RankedFramework): string {
-  const isAlone = entry.levels.length === 2 && entries.every((other) => other === entry || other.role !== entry.role)
+export function decidingShare(words: DrfWords, { entries }: DrfOrder, entry: RankedFramework): string {
+  const isAlone =
+    entry.sorterPath.length === 2 && entries.every((other) => other === entry || other.role !== entry.role)
   return percent(words, isAlone ? entry.share / entry.weight : entry.share)
 }
 
@@ -52,14 +59,14 @@ export function skipText({ t, maybe }: DrfWords, reason: string): string {
 }
 
 /** Display name of a role or framework in the order. A role with a single framework is named after that framework. */
-function nameAt(words: DrfWords, order: Order, contender: Contender): string {
-  const members = order.entries.filter(({ levels }) => levels.includes(contender))
+function nameAt(words: DrfWords, order: DrfOrder, contender: SorterNodeShare): string {
+  const members = order.entries.filter(({ sorterPath: levels }) => levels.includes(contender))
   return members.length === 1 ? frameworkName(members[0]?.framework ?? '') : words.t('role', { role: contender.name })
 }
 
-function comparisonText(words: DrfWords, order: Order, winner: RankedFramework, next: RankedFramework): string {
+function comparisonText(words: DrfWords, order: DrfOrder, winner: RankedFramework, next: RankedFramework): string {
   const { t } = words
-  const { by, first, second } = compare(winner, next)
+  const { by, first, second } = explainPrecedence(winner, next)
   const names = { first: nameAt(words, order, first), second: nameAt(words, order, second) }
   if (by === 'count') return t('why.count', { ...names, a: first.count, b: second.count })
   if (by === 'name')
@@ -71,12 +78,12 @@ function comparisonText(words: DrfWords, order: Order, winner: RankedFramework, 
   return t(first.weight === 1 && second.weight === 1 ? 'why.share' : 'why.weighted', shares)
 }
 
-export type Verdict = readonly [headline: string, reason: string]
+export type HeadlineAndReason = readonly [headline: string, reason: string]
 
 /** Who is asked first in the next round, why, and what it will not be offered. */
-export function nextText(words: DrfWords, order: NextOffer): Verdict {
+export function explainNextOffer(words: DrfWords, order: NextOffer): HeadlineAndReason {
   const { t } = words
-  const { entries, winner, guaranteed, reached, filtered } = order
+  const { entries, winner, guaranteedRole: guaranteed, reachedLimits: reached, filteredAgentCount: filtered } = order
   const entry = entries[winner]
   if (!entry) return [t('next.nobody'), t('next.nobody.why')]
   const rival = entries.slice(winner + 1).find(({ skipped }) => skipped === null)
@@ -92,7 +99,7 @@ export function nextText(words: DrfWords, order: NextOffer): Verdict {
 }
 
 /** Who gets which resources, and why. */
-export function verdictOf(words: DrfWords, order: GrantOrder): Verdict {
+export function explainGrant(words: DrfWords, order: GrantOrder): HeadlineAndReason {
   const { t } = words
   const { grant, entries, winner } = order
   const amount = offerText(words, parseAmounts(grant.resources))

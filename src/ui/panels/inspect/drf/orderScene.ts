@@ -2,22 +2,22 @@
  * Lays out the allocator's DRF order as SVG boxes and labels: a card per framework, with a bar for its share of each
  * resource. `winner` indexes the framework that gets the offer; an entry's `sorterPath` is its roles, then itself.
  */
-import type { Parts, Usage } from '#derive/cluster/agents.ts'
+import type { NamedAmounts, Usage } from '#derive/cluster/agents.ts'
 import { isMeasure } from '#derive/cluster/amounts.ts'
-import type { Amount, Order, RankedFramework } from '#derive/drf/order.ts'
+import type { HeldResource, DrfOrder, RankedFramework } from '#derive/drf/order.ts'
 import type { QuotaPoint } from '#model/trace/series.ts'
 import { amountText, partText } from '#derive/text/amounts.ts'
 import { scaleLinear } from 'd3'
 import { frameworkName } from '../../../widgets/names.ts'
 import type { OwnerColor } from '../../../widgets/useOwnerColor.ts'
-import { PAD } from '../cluster/cards.ts'
-import { type Box, type Label, type Part, type Scene, stack } from '../cluster/scene.ts'
+import { CARD_PADDING } from '../cluster/cards.ts'
+import { type Box, type Label, type ScenePart, type Scene, stackVertically } from '../cluster/scene.ts'
 import { paragraph } from '../cluster/paragraph.ts'
 import { textWidth, truncate } from '../../../widgets/textWidth.ts'
 import { decidingShare, type DrfWords, percent, resourceName, skipText, weightedText } from './drfText.ts'
 
 export interface OrderView {
-  readonly order: Order
+  readonly order: DrfOrder
   /** The cluster's tasks and open offers. */
   readonly usage: Usage
   readonly quotaOf: (role: string) => QuotaPoint | null
@@ -38,20 +38,20 @@ const BAR_HEIGHT = 14
 function offeredAmount(
   { usage }: OrderView,
   { framework }: RankedFramework,
-  { resource, held, granted }: Amount,
+  { resource, held, granted }: HeldResource,
 ): number {
   if (!isMeasure(resource)) return Math.min(held, granted)
-  const of = (parts: Parts): number => parts.find(([name]) => name === framework)?.[1][resource] ?? 0
+  const of = (parts: NamedAmounts): number => parts.find(([name]) => name === framework)?.[1][resource] ?? 0
   const unused = Math.round((held - of(usage.usedBy)) * 1000) / 1000
   return Math.min(held, Math.max(granted + of(usage.offeredTo), unused))
 }
 
-function shareText(words: DrfWords, { resource, held, total }: Amount): string {
+function shareText(words: DrfWords, { resource, held, total }: HeldResource): string {
   return `${partText(words, resource, held, total)} = ${percent(words, held / total)}`
 }
 
 /** CPUs, memory, and whatever else dominates a share or is a GPU in use. */
-function shownAmounts({ entries }: Order, { amounts }: RankedFramework): readonly Amount[] {
+function shownAmounts({ entries }: DrfOrder, { amounts }: RankedFramework): readonly HeldResource[] {
   const matters = (resource: string, column: number): boolean =>
     entries.some((one) => one.dominant === resource || (resource === 'gpus' && (one.amounts[column]?.held ?? 0) > 0))
   return amounts.filter(
@@ -63,18 +63,18 @@ function shownAmounts({ entries }: Order, { amounts }: RankedFramework): readonl
 function barEnd({ order, words, width }: OrderView): number {
   const figures = shownEntries(order).flatMap((entry) => shownAmounts(order, entry))
   const widest = Math.max(MIN_FIGURE_WIDTH, ...figures.map((amount) => textWidth(shareText(words, amount))))
-  return Math.max(BAR_LEFT + MIN_BAR_WIDTH, width - PAD - widest - 6)
+  return Math.max(BAR_LEFT + MIN_BAR_WIDTH, width - CARD_PADDING - widest - 6)
 }
 
-function firstShown({ winner }: Order): number {
+function firstShown({ winner }: DrfOrder): number {
   return Math.max(0, winner - MAX_AHEAD)
 }
 
-function shownEntries(order: Order): readonly RankedFramework[] {
+function shownEntries(order: DrfOrder): readonly RankedFramework[] {
   return order.entries.slice(firstShown(order), firstShown(order) + MAX_CARDS)
 }
 
-function resourceRow(view: OrderView, entry: RankedFramework, amount: Amount, y: number): Scene {
+function resourceRow(view: OrderView, entry: RankedFramework, amount: HeldResource, y: number): Scene {
   const { words, width } = view
   const { resource, held, total } = amount
   const key = `${entry.role} ${entry.framework} ${resource}`
@@ -107,8 +107,8 @@ function resourceRow(view: OrderView, entry: RankedFramework, amount: Amount, y:
   })
   const line = { y: y + BAR_HEIGHT / 2, tone: isDominant ? ('strong' as const) : undefined }
   const labels: Label[] = [
-    { key, x: PAD, text: truncate(resourceName(words, resource), BAR_LEFT - PAD - 2), ...line },
-    { key: `${key} part`, x: width - PAD, text: shareText(words, amount), anchor: 'end', ...line },
+    { key, x: CARD_PADDING, text: truncate(resourceName(words, resource), BAR_LEFT - CARD_PADDING - 2), ...line },
+    { key: `${key} part`, x: width - CARD_PADDING, text: shareText(words, amount), anchor: 'end', ...line },
   ]
   const boxes = [
     box('track', 'track', 0, total),
@@ -131,9 +131,9 @@ function quotaLines({ words, quotaOf }: OrderView, role: string): string[] {
 function cardTextLines(view: OrderView, entry: RankedFramework): string[] {
   const { words, order } = view
   const { t } = words
-  const roles = entry.levels.filter((level, depth) => {
-    const isShared = order.entries.some((other) => other !== entry && other.levels[depth] === level)
-    return level.kind === 'role' && (level.weight !== 1 || isShared || entry.levels.length > 2)
+  const roles = entry.sorterPath.filter((level, depth) => {
+    const isShared = order.entries.some((other) => other !== entry && other.sorterPath[depth] === level)
+    return level.kind === 'role' && (level.weight !== 1 || isShared || entry.sorterPath.length > 2)
   })
   const hasOffers = entry.amounts.some((amount) => offeredAmount(view, entry, amount) > 0)
   const dominant =
@@ -162,10 +162,10 @@ function frameworkCard(view: OrderView, entry: RankedFramework, index: number, t
   const lines = [...cardTextLines(view, entry), ...skipped]
   const texts = lines.map((text, n) => (y: number) => {
     const tone = skipped.includes(text) ? 'strong' : undefined
-    return paragraph({ key: `${key} line ${n}`, x: PAD, text, tone }, width - 2 * PAD, y)
+    return paragraph({ key: `${key} line ${n}`, x: CARD_PADDING, text, tone }, width - 2 * CARD_PADDING, y)
   })
   const rows = shown.map((amount) => (y: number) => resourceRow(view, entry, amount, y))
-  const body = stack([...rows, (y) => stack(texts, 0, y)], 4, top + 30)
+  const body = stackVertically([...rows, (y) => stackVertically(texts, 0, y)], 4, top + 30)
   const rect = { key, x: 0, y: top, width, height: 30 + body.height + 6 }
   const title = `${index + 1}. ${frameworkName(entry.framework)}`
   const share = decidingShare(words, order, entry)
@@ -174,11 +174,17 @@ function frameworkCard(view: OrderView, entry: RankedFramework, index: number, t
     ({ resource, held, total }) => `${resourceName(words, resource)} ${partText(words, resource, held, total)}`,
   )
   const name = `${title}${words.colon}${[share, badge, ...parts, ...lines].filter(Boolean).join('; ')}`
-  const badgeEnd = width - PAD - textWidth(share) * 1.3 - 8
+  const badgeEnd = width - CARD_PADDING - textWidth(share) * 1.3 - 8
   const head: Label[] = [
-    { key, x: PAD, y: top + 16, text: truncate(title, (badgeEnd - textWidth(badge) - 2 * PAD) / 1.2), tone: 'title' },
+    {
+      key,
+      x: CARD_PADDING,
+      y: top + 16,
+      text: truncate(title, (badgeEnd - textWidth(badge) - 2 * CARD_PADDING) / 1.2),
+      tone: 'title',
+    },
     { key: `${key} badge`, x: badgeEnd, y: top + 16, text: badge, anchor: 'end', color },
-    { key: `${key} share`, x: width - PAD, y: top + 16, text: share, anchor: 'end', tone: 'figure', color },
+    { key: `${key} share`, x: width - CARD_PADDING, y: top + 16, text: share, anchor: 'end', tone: 'figure', color },
   ]
   const frame: Box[] = [
     { ...rect, variant: 'card', color: isWinner ? color : undefined, isSelected: isWinner },
@@ -190,10 +196,10 @@ function frameworkCard(view: OrderView, entry: RankedFramework, index: number, t
 export function orderScene(view: OrderView): Scene {
   const { entries } = view.order
   const [first, shown] = [firstShown(view.order), shownEntries(view.order)]
-  const omitted = (key: 'more.ahead' | 'more.behind', count: number): Part[] =>
+  const omitted = (key: 'more.ahead' | 'more.behind', count: number): ScenePart[] =>
     count > 0 ? [(top) => paragraph({ key, x: 0, text: view.words.t(key, { count }) }, view.width, top)] : []
   const cards = shown.map((entry, n) => (top: number) => frameworkCard(view, entry, first + n, top))
-  return stack(
+  return stackVertically(
     [...omitted('more.ahead', first), ...cards, ...omitted('more.behind', entries.length - first - shown.length)],
     6,
   )

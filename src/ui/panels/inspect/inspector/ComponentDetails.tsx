@@ -39,7 +39,7 @@ export function ComponentDetails({ id, ordinal }: { readonly id: string; readonl
         {now ? <p className={styles.meta}>{t('inspector.since', { s: seconds(since) })}</p> : null}
         <Button onClick={() => openMachine(id)}>{t('beside.machine')}</Button>
       </section>
-      <States states={index.dataOf(id, ordinal, MAX_MACHINES)} title={t('inspector.tracks')} />
+      <States states={index.childMachineStates(id, ordinal, MAX_MACHINES)} title={t('inspector.tracks')} />
       <States states={index.history(id, ordinal, MAX_HISTORY)} title={t('inspector.history')} />
     </>
   )

@@ -4,28 +4,28 @@ import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { CommandButton, IconButton } from '../../../widgets/Button.tsx'
 import { useApp, useSession, useWords } from '../../../widgets/context.ts'
-import { useMoment } from '../../../widgets/moment.ts'
+import { useThrottledCursor } from '../../../widgets/moment.ts'
 import { componentName } from '../../../widgets/names.ts'
 import { CloseButton, type Closing } from '../../../widgets/CloseButton.tsx'
 import { ComponentDetails } from './ComponentDetails.tsx'
 import { Fields, Json } from './Fields.tsx'
-import { inspectedAt, type Inspected, type Named } from './inspected.ts'
+import { inspectRecord, type InspectedRecord, type RecordWithType } from './inspected.ts'
 import styles from './inspector.module.css'
 import { ReasonOf } from './Reason.tsx'
 import { Receipt } from './Receipt.tsx'
-import { sentenceOf, titleOf } from '../../../wording/sentence.ts'
+import { recordSentence, recordTitle } from '../../../wording/sentence.ts'
 import { States } from './States.tsx'
 
-function Head({ inspected, closes }: { readonly inspected: Inspected } & Closing): ReactNode {
+function Head({ inspected, closes }: { readonly inspected: InspectedRecord } & Closing): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
   const { intents } = useApp()
   const { t } = words
   return (
     <header className={styles.head}>
-      <h2 className={styles.title}>{titleOf({ words, ...inspected })}</h2>
+      <h2 className={styles.title}>{recordTitle({ words, ...inspected })}</h2>
       <span className={styles.number}>#{inspected.record.i + 1}</span>
       <span className={styles.space} />
-      {inspected.chosen ? (
+      {inspected.isSelected ? (
         <>
           <CommandButton id="cause" icon="left" />
           <CommandButton id="effect" icon="right" />
@@ -38,7 +38,7 @@ function Head({ inspected, closes }: { readonly inspected: Inspected } & Closing
   )
 }
 
-function Meta({ inspected }: { readonly inspected: Inspected }): ReactNode {
+function Meta({ inspected }: { readonly inspected: InspectedRecord }): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
   const { t, seconds, duration } = words
   const { record, endedAt, lost, droppedByMs, standsFor } = inspected
@@ -56,7 +56,7 @@ function Meta({ inspected }: { readonly inspected: Inspected }): ReactNode {
           {t(droppedByMs === null ? 'inspector.lostAt' : 'inspector.dropped', { s: seconds(droppedByMs ?? endedAt) })}
         </b>
       )}
-      {inspected.chosen ? (
+      {inspected.isSelected ? (
         <CommandButton id="deliver" variant="bare">
           {t('act.deliver')}
         </CommandButton>
@@ -66,12 +66,20 @@ function Meta({ inspected }: { readonly inspected: Inspected }): ReactNode {
 }
 
 /** Buttons that select related records. */
-function Related({ title, records, shown }: { title: string; records: readonly Named[]; shown: number }): ReactNode {
+function Related({
+  title,
+  records,
+  shown,
+}: {
+  title: string
+  records: readonly RecordWithType[]
+  shown: number
+}): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
   const { intents } = useApp()
   if (records.length === 0) return null
-  const nameOf = ({ record, messageType }: Named): string => {
-    const message = titleOf({ words, record, messageType, body: null })
+  const nameOf = ({ record, messageType }: RecordWithType): string => {
+    const message = recordTitle({ words, record, messageType, body: null })
     if (record.type !== 'sent') return message
     const [from, to] = [componentName(words, record.from), componentName(words, record.to)]
     return words.t('message.name', { message, from, to })
@@ -94,7 +102,7 @@ function Related({ title, records, shown }: { title: string; records: readonly N
   )
 }
 
-function RecordDetails({ inspected, closes }: { readonly inspected: Inspected } & Closing): ReactNode {
+function RecordDetails({ inspected, closes }: { readonly inspected: InspectedRecord } & Closing): ReactNode {
   const words = useWords(INSPECTOR_TEXTS)
   const shown = inspected.record.i
   return (
@@ -102,7 +110,7 @@ function RecordDetails({ inspected, closes }: { readonly inspected: Inspected } 
       <Head inspected={inspected} closes={closes} />
       <section className={styles.section}>
         <Meta inspected={inspected} />
-        <p className={styles.sentence}>{sentenceOf({ words, ...inspected })}</p>
+        <p className={styles.sentence}>{recordSentence({ words, ...inspected })}</p>
       </section>
       <ReasonOf inspected={inspected} />
       <States states={inspected.states} />
@@ -118,7 +126,7 @@ function RecordDetails({ inspected, closes }: { readonly inspected: Inspected } 
 }
 
 /** Fields of a record that is not a message. */
-function bodyOf({ record }: Inspected): unknown {
+function bodyOf({ record }: InspectedRecord): unknown {
   const { i: _i, at: _at, type: _type, cause: _cause, ...rest } = record
   return rest
 }
@@ -127,13 +135,13 @@ export function Inspector({ closes = false }: Closing): ReactNode {
   const { store } = useApp()
   const words = useWords()
   const { t } = useWords(INSPECTOR_TEXTS)
-  const moment = useMoment()
+  const moment = useThrottledCursor()
   const selection = useSession((session) => session.selection)
   useSession((session) => currentBranch(session).revision)
   useSession((session) => session.view)
   const session = store.getState()
   const ordinal = Math.min(moment.ordinal, currentBranch(session).trace.count - 1)
-  const inspected = selection?.kind === 'component' ? null : inspectedAt(session, words, ordinal)
+  const inspected = selection?.kind === 'component' ? null : inspectRecord(session, words, ordinal)
   return (
     <div className={styles.inspector}>
       {selection?.kind === 'component' ? <ComponentDetails id={selection.id} ordinal={ordinal} /> : null}

@@ -5,7 +5,7 @@ import type { ReactNode } from 'react'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
 import { DecisionList } from '../drf/Decisions.tsx'
-import type { Inspected } from './inspected.ts'
+import type { InspectedRecord } from './inspected.ts'
 import styles from './inspector.module.css'
 
 /** Results of Marathon's checks, summed over all offers since the launch of an app started. */
@@ -32,7 +32,7 @@ function Funnel({ ordinal, framework }: { readonly ordinal: number; readonly fra
   ))
 }
 
-export function ReasonOf({ inspected }: { readonly inspected: Inspected }): ReactNode {
+export function ReasonOf({ inspected }: { readonly inspected: InspectedRecord }): ReactNode {
   const { t } = useWords()
   const { record, messageType } = inspected
   if (record.type === 'allocation') {

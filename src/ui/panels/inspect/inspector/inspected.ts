@@ -1,13 +1,13 @@
 /** Collects what the inspector shows of a trace record and its diagram row. An ordinal is a record's index. */
 import type { Words } from '#content/locales/words.ts'
-import { diagramOf } from '#derive/diagram/diagram.ts'
+import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import { statesCausedBy } from '#derive/diagram/effects.ts'
 import { type MessageType, runIndex } from '#derive/diagram/runIndex.ts'
 import type { DiagramRow } from '#derive/diagram/types.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { stepsUntil } from '#derive/history/steps.ts'
-import { stateOf, type StateAt } from '#derive/trace/stateIndex.ts'
-import { causeOf, headOf } from '#store/playback/follow.ts'
+import { readStateRecord, type StateAt } from '#derive/trace/stateIndex.ts'
+import { findShownCause, sentRecordOrSelf } from '#store/playback/causeAndEffect.ts'
 import { type Branch, currentBranch, type Session } from '#store/session/session.ts'
 import type { Receipt } from '#model/messages/catalogue.ts'
 import { recordReceipt, refusalReceipt, taskReasonReceipt, timerReceipt } from '#model/receipts.ts'
@@ -15,13 +15,13 @@ import type { Role } from '#model/roles.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { TraceRecord } from '#model/trace/records.ts'
 
-export interface Named {
+export interface RecordWithType {
   /** For a message always its `sent` record. */
   readonly record: TraceRecord
   readonly messageType: MessageType | null
 }
 
-export interface Inspected extends Named {
+export interface InspectedRecord extends RecordWithType {
   readonly body: unknown
   /** Virtual ms of the arrival or loss; null if it is not known yet. */
   readonly endedAt: number | null
@@ -30,9 +30,9 @@ export interface Inspected extends Named {
   /** Virtual ms of the user's action that dropped the message; null if there is none. */
   readonly droppedByMs: number | null
   /** The messages of its row, in order; empty unless the row has several. */
-  readonly siblings: readonly Named[]
+  readonly siblings: readonly RecordWithType[]
   /** The message or action that caused it. */
-  readonly cause: Named | null
+  readonly cause: RecordWithType | null
   /** The changes of state that the messages of its row have caused. */
   readonly states: readonly StateAt[]
   /** Maps a component to the one whose lane represents it in this view. */
@@ -40,7 +40,7 @@ export interface Inspected extends Named {
   /** Sources of the behaviour in Mesos, Marathon or BCS. */
   readonly receipts: readonly Receipt[]
   /** Whether the user selected the record; false if it is the one at the cursor. */
-  readonly chosen: boolean
+  readonly isSelected: boolean
 }
 
 /** A row of the Overview may stand for thousands of messages. */
@@ -49,7 +49,7 @@ const MAX_SIBLINGS = 24
 /** The row that shows a record, or without a record the newest row of the open chapter. */
 function rowOf(session: Session, words: Words, cursor: number, record: number | null): DiagramRow | undefined {
   const { trace, scenario } = currentBranch(session)
-  const diagram = diagramOf(trace, scenario, session.view, words)
+  const diagram = diagramModelOf(trace, scenario, session.view, words)
   const chapter = record === null ? diagram.openAt(cursor) : diagram.chapterOf(record, cursor)
   const body = chapter === null ? null : diagram.bodyAt(chapter, cursor)
   const index = (record === null ? body?.newest : body?.indexOf(record)) ?? -1
@@ -66,28 +66,28 @@ function droppedByMs(branch: Branch, sent: TraceRecord): number | null {
 }
 
 /** The selected record, or else the newest row at the cursor. */
-export function inspectedAt(session: Session, words: Words, cursor: number): Inspected | null {
+export function inspectRecord(session: Session, words: Words, cursor: number): InspectedRecord | null {
   const branch = currentBranch(session)
   const { trace } = branch
   const chosen = session.selection?.kind === 'record' ? session.selection.ordinal : null
   if (chosen !== null && chosen >= trace.count) return null
-  const row = rowOf(session, words, cursor, chosen === null ? null : headOf(trace, chosen))
+  const row = rowOf(session, words, cursor, chosen === null ? null : sentRecordOrSelf(trace, chosen))
   const messages = (row?.records ?? []).filter((i) => trace.typeOf(i) === 'sent').slice(0, MAX_SIBLINGS)
   const ordinal = chosen ?? messages[0] ?? row?.records[0] ?? cursor
   if (ordinal < 0) return null
   const run = runIndex(trace, branch.scenario)
-  const withMessageType = (i: number): Named => ({
+  const withMessageType = (i: number): RecordWithType => ({
     record: recordAt(trace, i),
-    messageType: trace.typeOf(i) === 'sent' ? run.typeOf(i) : null,
+    messageType: trace.typeOf(i) === 'sent' ? run.messageTypeOf(i) : null,
   })
   // For a delivery or loss, `head` is the message's `sent` record; `trace.fate` links back from there, or is negative.
-  const head = headOf(trace, ordinal)
+  const head = sentRecordOrSelf(trace, ordinal)
   const { record, messageType } = withMessageType(head)
   const isMessage = record.type === 'sent'
   const fate = isMessage ? (trace.fate[head] as number) : -1
   const end = fate >= 0 ? recordAt(trace, fate) : null
   const lost = end?.type === 'lost' ? end.why : null
-  const cause = causeOf(trace, head)
+  const cause = findShownCause(trace, head)
   const changes = (messages.includes(head) ? messages : [head]).flatMap((i) =>
     trace.typeOf(i) === 'state' ? [i] : statesCausedBy(trace, branch.scenario, i),
   )
@@ -100,10 +100,10 @@ export function inspectedAt(session: Session, words: Words, cursor: number): Ins
     droppedByMs: lost === 'lost by an action' ? droppedByMs(branch, record) : null,
     siblings: messages.length > 1 && messages.includes(head) ? messages.map(withMessageType) : [],
     cause: cause < 0 ? null : withMessageType(cause),
-    states: [...new Set(changes)].map((i) => stateOf(trace, i)),
+    states: [...new Set(changes)].map((i) => readStateRecord(trace, i)),
     receipts: receiptsOf(record, messageType, () => run.from(head).role),
     standsFor: (id) => run.shownAs(id, session.view.depth),
-    chosen: chosen !== null,
+    isSelected: chosen !== null,
   }
 }
 

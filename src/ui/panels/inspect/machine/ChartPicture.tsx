@@ -2,9 +2,9 @@
 import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import type { Box, Drawing } from '#derive/charts/drawing.ts'
 import type { Rect } from '#derive/charts/geometry.ts'
-import { type ChartTexts, type Layout, layoutOf } from '#derive/charts/layout.ts'
+import { type ChartTexts, type Layout, layOutChart } from '#derive/charts/layout.ts'
 import { type MarkedLine, markedLines } from '#derive/charts/path.ts'
-import { leafOf, type Step } from '#derive/charts/transitions.ts'
+import { initialLeafState, type MachineStep } from '#derive/charts/transitions.ts'
 import type { Chart } from '#model/chart.ts'
 import { type CSSProperties, Fragment, type ReactNode, useId, useMemo, useRef } from 'react'
 import { useWords } from '../../../widgets/context.ts'
@@ -12,12 +12,12 @@ import { stateText } from '../../../widgets/names.ts'
 import { useSize } from '../../../widgets/useSize.ts'
 import { BETWEEN_STATES, chartTexts, eventText } from './chartTexts.ts'
 import styles from './machine.module.css'
-import { Token } from './Token.tsx'
+import { TravellingDot } from './TravellingDot.tsx'
 
 interface PictureProps {
   readonly chart: Chart
   readonly drawing: Drawing
-  readonly steps: readonly Step[]
+  readonly steps: readonly MachineStep[]
   readonly name: string
   /** Opens a fold (a group of states collapsed into one box); null returns to the whole chart. */
   readonly onOpen: (fold: string | null) => void
@@ -50,7 +50,7 @@ function StateBox({ box, chart, steps, layout, texts, onOpen }: BoxProps): React
   const visit = visits.at(-1)
   const timesEntered = visits.filter(({ before }) => !states.includes(before)).length
   const isCurrent = visit !== undefined && visit === steps.at(-1)
-  const isStart = states.includes(leafOf(chart, ''))
+  const isStart = states.includes(initialLeafState(chart, ''))
   const atMs = visit?.atMs ?? 0
   const s = atMs < PRECISE_UNTIL_MS ? words.seconds(atMs) : words.number(atMs / 1000, 1)
   const time = isCurrent
@@ -66,7 +66,7 @@ function StateBox({ box, chart, steps, layout, texts, onOpen }: BoxProps): React
   const content = (
     <>
       <b>{texts.name(box)}</b>
-      {kind === 'state' ? null : <span>{layout.listing.has(box.id) ? members : summary}</span>}
+      {kind === 'state' ? null : <span>{layout.groupsListingStates.has(box.id) ? members : summary}</span>}
       <span className={styles.time}>{visit ? time : note ? t(NOTES[note]) : isStart ? t('machine.start') : null}</span>
     </>
   )
@@ -86,7 +86,15 @@ function StateBox({ box, chart, steps, layout, texts, onOpen }: BoxProps): React
   )
 }
 
-function Arrows({ lines, layout, last }: { lines: readonly MarkedLine[]; layout: Layout; last?: Step | undefined }) {
+function Arrows({
+  lines,
+  layout,
+  last,
+}: {
+  lines: readonly MarkedLine[]
+  layout: Layout
+  last?: MachineStep | undefined
+}) {
   const marker = useId()
   const lastLine = lines.find(({ role }) => role === 'last')
   return (
@@ -117,7 +125,7 @@ function Arrows({ lines, layout, last }: { lines: readonly MarkedLine[]; layout:
           markerEnd={`url(#${marker}${line.role})`}
         />
       ))}
-      {lastLine && last ? <Token path={pathOf(lastLine)} ordinal={last.ordinal} /> : null}
+      {lastLine && last ? <TravellingDot path={pathOf(lastLine)} ordinal={last.ordinal} /> : null}
     </svg>
   )
 }
@@ -126,7 +134,7 @@ function SizedChart({ width, height, ...props }: PictureProps & { readonly width
   const { chart, drawing, steps } = props
   const words = useWords()
   const texts = useMemo(() => chartTexts(words, chart), [words, chart])
-  const layout = useMemo(() => layoutOf(drawing, { width, height }, texts), [drawing, width, height, texts])
+  const layout = useMemo(() => layOutChart(drawing, { width, height }, texts), [drawing, width, height, texts])
   const lines = useMemo(
     () =>
       markedLines(chart, drawing, layout, steps, ({ before, event }) => eventText(words, before ? event : 'recover')),

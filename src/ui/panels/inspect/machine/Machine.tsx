@@ -1,8 +1,8 @@
 /** The state chart panel. Shows the state machine with the id `of` as it is at the trace record `ordinal`. */
 import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import { endOfEvent } from '#derive/charts/changedMachine.ts'
-import { drawingOf } from '#derive/charts/drawing.ts'
-import { stepsOf } from '#derive/charts/transitions.ts'
+import { buildDrawing } from '#derive/charts/drawing.ts'
+import { machineSteps } from '#derive/charts/transitions.ts'
 import { xstateConfig } from '#derive/charts/xstateConfig.ts'
 import { componentsOf } from '#derive/trace/components.ts'
 import { stateIndex } from '#derive/trace/stateIndex.ts'
@@ -17,20 +17,20 @@ import { useApp, useBranch, useWords } from '../../../widgets/context.ts'
 import { componentName } from '../../../widgets/names.ts'
 import { SelectField } from '../../../widgets/Field.tsx'
 import { ChartPicture } from './ChartPicture.tsx'
-import { choicesOf, shortlistAt } from './choices.ts'
+import { groupMachineChoices, machineShortlist } from './choices.ts'
 import styles from './machine.module.css'
 import { AllStates, LastAndNext } from './Transitions.tsx'
 import { useChart } from './useChart.ts'
-import { FOLLOW, type Subject, useSubject } from './useSubject.ts'
+import { FOLLOW, type ShownMachine, useShownMachine } from './useShownMachine.ts'
 
-function Picker({ of, ordinal }: Subject): ReactNode {
+function Picker({ of, ordinal }: ShownMachine): ReactNode {
   const isFollowing = useStore(machineChoice, ({ id }) => id === FOLLOW)
   const words = useWords(MACHINE_TEXTS)
   const { t } = words
   const trace = useBranch((branch) => branch.trace)
   const scenario = useBranch((branch) => branch.scenario)
   const groups = useMemo(
-    () => choicesOf(words, shortlistAt(trace, new Set(componentsOf(scenario).agents), ordinal, of)),
+    () => groupMachineChoices(words, machineShortlist(trace, new Set(componentsOf(scenario).agents), ordinal, of)),
     [words, trace, scenario, ordinal, of],
   )
   const owner = ownerOf(of)
@@ -80,14 +80,19 @@ function CopyButton({ chart }: { readonly chart: Chart }): ReactNode {
   )
 }
 
-function ChartOrTable({ chart, of, ordinal, isTable }: Subject & { readonly chart: Chart; readonly isTable: boolean }) {
+function ChartOrTable({
+  chart,
+  of,
+  ordinal,
+  isTable,
+}: ShownMachine & { readonly chart: Chart; readonly isTable: boolean }) {
   const words = useWords(MACHINE_TEXTS)
   const trace = useBranch((branch) => branch.trace)
   const [fold, setFold] = useState<string | null>(null)
-  const whole = useMemo(() => drawingOf(chart), [chart])
-  const drawing = useMemo(() => (fold === null ? whole : drawingOf(chart, fold)), [chart, fold, whole])
+  const whole = useMemo(() => buildDrawing(chart), [chart])
+  const drawing = useMemo(() => (fold === null ? whole : buildDrawing(chart, fold)), [chart, fold, whole])
   const changedAt = stateIndex(trace).at(of, ordinal)?.ordinal ?? -1
-  const steps = useMemo(() => stepsOf(trace, chart, of, changedAt), [trace, chart, of, changedAt])
+  const steps = useMemo(() => machineSteps(trace, chart, of, changedAt), [trace, chart, of, changedAt])
   const transition = steps.at(-1)?.ordinal ?? null
   useLayoutEffect(() => {
     machineChoice.setState({ transition })
@@ -109,7 +114,7 @@ function ChartOrTable({ chart, of, ordinal, isTable }: Subject & { readonly char
 }
 
 /** Says that the chart shows an earlier moment than the diagram, and offers to move the cursor there. */
-function PastNote({ ordinal }: Pick<Subject, 'ordinal'>): ReactNode {
+function PastNote({ ordinal }: Pick<ShownMachine, 'ordinal'>): ReactNode {
   const { t, seconds } = useWords(MACHINE_TEXTS)
   const { intents } = useApp()
   const trace = useBranch((branch) => branch.trace)
@@ -123,7 +128,7 @@ function PastNote({ ordinal }: Pick<Subject, 'ordinal'>): ReactNode {
 
 export function Machine(): ReactNode {
   const { t } = useWords(MACHINE_TEXTS)
-  const subject = useSubject()
+  const subject = useShownMachine()
   const chart = useChart(subject.of)
   const [isTable, setTable] = useState(false)
   return (

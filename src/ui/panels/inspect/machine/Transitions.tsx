@@ -1,8 +1,8 @@
 /** A machine in words: its last step, what can happen next, and a table of all its states. */
 import { MACHINE_TEXTS } from '#content/locales/features/machine.ts'
 import type { Words } from '#content/locales/words.ts'
-import { boxOf, type Drawing } from '#derive/charts/drawing.ts'
-import { type Move, movesFrom, type Step } from '#derive/charts/transitions.ts'
+import { boxWithState, type Drawing } from '#derive/charts/drawing.ts'
+import { type Move, movesFrom, type MachineStep } from '#derive/charts/transitions.ts'
 import type { Chart } from '#model/chart.ts'
 import { groups } from 'd3'
 import type { ReactNode } from 'react'
@@ -20,15 +20,15 @@ type Exit = readonly [events: string, target: string]
  * hand-written name is preferred to its event and guard: guards are tried in order, so one alone can mislead.
  */
 function exitsOf(words: Words, chart: Chart, state: string, drawing: Drawing, isBrief: boolean): readonly Exit[] {
-  const sourceBox = boxOf(drawing, state)
+  const sourceBox = boxWithState(drawing, state)
   const targetOf = ({ to }: Move): string => {
-    const box = boxOf(drawing, to)
+    const box = boxWithState(drawing, to)
     return isBrief && box && box !== sourceBox ? boxName(words, box) : stateText(words, to)
   }
   return groups(movesFrom(chart, state), targetOf).map(([target, moves]) => {
     const arrow = drawing.arrows.find((one) => one.moves.some(({ transition }) => transition === moves[0]?.transition))
     const hasSeveralTargets = new Set(moves.map(({ to }) => to)).size > 1
-    const isNamed = arrow?.name && (isBrief || boxOf(drawing, moves[0]?.to ?? '')?.kind === 'state')
+    const isNamed = arrow?.name && (isBrief || boxWithState(drawing, moves[0]?.to ?? '')?.kind === 'state')
     return [arrow && (hasSeveralTargets || isNamed) ? arrowText(words, chart, arrow) : movesText(words, moves), target]
   })
 }
@@ -48,7 +48,7 @@ function Exits({ exits }: { readonly exits: readonly Exit[] }): ReactNode {
   )
 }
 
-function stepText(words: Words, { before, state, event, atMs }: Step): string {
+function stepText(words: Words, { before, state, event, atMs }: MachineStep): string {
   const { t } = words.with(MACHINE_TEXTS)
   const facts = { from: stateText(words, before), to: stateText(words, state), s: words.seconds(atMs) }
   if (before === '') return t('machine.began', facts)
@@ -61,7 +61,7 @@ function stepText(words: Words, { before, state, event, atMs }: Step): string {
 interface LastAndNextProps {
   readonly chart: Chart
   readonly drawing: Drawing
-  readonly last: Step | undefined
+  readonly last: MachineStep | undefined
 }
 
 export function LastAndNext({ chart, drawing, last }: LastAndNextProps): ReactNode {

@@ -2,7 +2,7 @@ import { en } from '#content/locales/en/index.ts'
 import { makeWords } from '#content/locales/words.ts'
 import { Story } from '#derive/trace.fixture.ts'
 import { expect, it } from 'vitest'
-import { choicesOf, shortlistAt } from './choices.ts'
+import { groupMachineChoices, machineShortlist } from './choices.ts'
 
 const words = makeWords('en', en)
 const uuid = (n: number): string => `0000000${n}-0000-0000-0000-000000000000`
@@ -19,7 +19,7 @@ function cluster() {
   const end = story.state('crashed', '', 'gone')
   const trace = story.into()
   return (shown: string) =>
-    choicesOf(words, shortlistAt(trace, new Set(agents), end, shown)).flatMap(({ choices }) => choices)
+    groupMachineChoices(words, machineShortlist(trace, new Set(agents), end, shown)).flatMap(({ choices }) => choices)
 }
 
 it('offers one live machine of each kind, the one that changed last', () => {

@@ -51,11 +51,16 @@ function kindOf(id: string, agents: ReadonlySet<string>): string {
 function liveAt(trace: TraceStore, ordinal: number, shown: string): readonly string[] {
   const index = stateIndex(trace)
   const components = new Set([...index.components(ordinal, MAX_COMPONENTS), ownerOf(shown) ?? shown])
-  return [...new Set([...components, ...index.within(components, ordinal, MAX_WITHIN), shown])]
+  return [...new Set([...components, ...index.childMachineIds(components, ordinal, MAX_WITHIN), shown])]
 }
 
 /** One live machine of each kind: that of the shown machine's task or agent, else the one that changed last. */
-export function shortlistAt(trace: TraceStore, agents: ReadonlySet<string>, ordinal: number, shown: string): string[] {
+export function machineShortlist(
+  trace: TraceStore,
+  agents: ReadonlySet<string>,
+  ordinal: number,
+  shown: string,
+): string[] {
   const index = stateIndex(trace)
   const live = liveAt(trace, ordinal, shown)
   const task = UUID.exec(shown)?.[0] ?? shown
@@ -71,11 +76,16 @@ export function shortlistAt(trace: TraceStore, agents: ReadonlySet<string>, ordi
 }
 
 /** All live machines, for the author of a lesson. */
-export function choicesAt(words: Words, trace: TraceStore, ordinal: number, shown: string): readonly ChoiceGroup[] {
-  return choicesOf(words, liveAt(trace, ordinal, shown))
+export function allMachineChoices(
+  words: Words,
+  trace: TraceStore,
+  ordinal: number,
+  shown: string,
+): readonly ChoiceGroup[] {
+  return groupMachineChoices(words, liveAt(trace, ordinal, shown))
 }
 
-export function choicesOf(words: Words, ids: readonly string[]): readonly ChoiceGroup[] {
+export function groupMachineChoices(words: Words, ids: readonly string[]): readonly ChoiceGroup[] {
   const groups = new Map<string, { id: string; name: string }[]>()
   const uses = new Map<string, number>()
   for (const id of ids) {

@@ -1,9 +1,17 @@
 import { en } from '#content/locales/en/index.ts'
 import { makeWords, type Words } from '#content/locales/words.ts'
 import { zh } from '#content/locales/zh/index.ts'
-import { boxOf, type Drawing, drawingOf } from '#derive/charts/drawing.ts'
-import { contains, NAME_TEXT, overlaps, type Rect, segmentsOf, widthOf, wrapped } from '#derive/charts/geometry.ts'
-import { type ChartTexts, layoutOf, type Size } from '#derive/charts/layout.ts'
+import { boxWithState, type Drawing, buildDrawing } from '#derive/charts/drawing.ts'
+import {
+  contains,
+  NAME_TEXT,
+  overlaps,
+  type Rect,
+  segmentsOf,
+  estimateTextWidth,
+  wrapChartText,
+} from '#derive/charts/geometry.ts'
+import { type ChartTexts, layOutChart, type Size } from '#derive/charts/layout.ts'
 import { markedLines } from '#derive/charts/path.ts'
 import { eventOf, movesFrom } from '#derive/charts/transitions.ts'
 import { chartFrom } from '#sim/components/chartOf.ts'
@@ -19,7 +27,7 @@ const CHARTS = [...CLUSTER.definitions].map(([kind, { machine }]) => chartFrom(k
 
 /** Everything that makes a layout hard to read, in words. */
 function flawsOf(drawing: Drawing, area: Size, texts: ChartTexts, needsLabels: boolean): readonly string[] {
-  const { size, rects, titles, lines } = layoutOf(drawing, area, texts)
+  const { size, rects, titles, lines } = layOutChart(drawing, area, texts)
   const flaws = size.width > area.width || size.height > area.height ? [`needs ${size.width}×${size.height}`] : []
   const things: (readonly [string, Rect])[] = [
     ...drawing.boxes.map(({ id }) => [id, rects.get(id) as Rect] as const),
@@ -28,7 +36,7 @@ function flawsOf(drawing: Drawing, area: Size, texts: ChartTexts, needsLabels: b
   for (const box of drawing.boxes) {
     const { left, right } = rects.get(box.id) as Rect
     const longest = Math.max(
-      ...wrapped(texts.name(box), NAME_TEXT.size, 0).map((word) => widthOf(word, NAME_TEXT.size)),
+      ...wrapChartText(texts.name(box), NAME_TEXT.size, 0).map((word) => estimateTextWidth(word, NAME_TEXT.size)),
     )
     if (longest > right - left) flaws.push(`${box.id} is narrower than its name`)
     for (const { id, boxes } of drawing.frames)
@@ -52,9 +60,9 @@ function flawsOf(drawing: Drawing, area: Size, texts: ChartTexts, needsLabels: b
 }
 
 describe.each(CHARTS)('the chart of $kind', (chart) => {
-  const whole = drawingOf(chart)
+  const whole = buildDrawing(chart)
   const folds = whole.boxes.filter(({ kind }) => kind === 'fold').map(({ id }) => id)
-  const views = [null, ...folds].map((fold) => ({ fold, drawing: drawingOf(chart, fold) }))
+  const views = [null, ...folds].map((fold) => ({ fold, drawing: buildDrawing(chart, fold) }))
 
   it('has every state once, in at most 12 boxes with 16 arrows', () => {
     expect(whole.boxes.flatMap(({ states }) => states).toSorted()).toEqual(Object.keys(chart.next).toSorted())
@@ -80,9 +88,9 @@ describe.each(CHARTS)('the chart of $kind', (chart) => {
   })
 
   it('draws every step from the box that it leaves to the box that it enters', () => {
-    const layout = layoutOf(whole, LAPTOP, chartTexts(LANGUAGES[0] as Words, chart))
+    const layout = layOutChart(whole, LAPTOP, chartTexts(LANGUAGES[0] as Words, chart))
     for (const { from, to } of Object.keys(chart.next).flatMap((state) => movesFrom(chart, state))) {
-      const ends = [boxOf(whole, from)?.id, boxOf(whole, to)?.id]
+      const ends = [boxWithState(whole, from)?.id, boxWithState(whole, to)?.id]
       if (ends[0] === ends[1]) continue
       const step = { of: '', before: from, state: to, event: '', ordinal: 0, atMs: 0 }
       const last = markedLines(chart, whole, layout, [step], () => 'event').find(({ role }) => role === 'last')

@@ -56,7 +56,7 @@ export function Row({ table, k, top, selected, now, stop, takesFocus, onKeyDown 
               aria-pressed={selected}
               aria-label={`${cells.event}: ${cells.time}, ${ends}`}
               onClick={() => intents.select({ kind: 'record', ordinal })}
-              onDoubleClick={() => playback.land(ordinal)}
+              onDoubleClick={() => playback.jumpToRecord(ordinal)}
               onKeyDown={onKeyDown}
             >
               {cells.event}

@@ -3,12 +3,17 @@
  * pointer and keyboard.
  */
 import { INSPECTOR_TEXTS } from '#content/locales/features/inspector.ts'
-import { rowWindow, scrollTo, transcriptOf, type Transcript as Table } from '#derive/panels/transcript.ts'
-import { headOf } from '#store/playback/follow.ts'
+import {
+  visibleRowWindow,
+  scrollOffsetForRow,
+  transcriptOf,
+  type Transcript as Table,
+} from '#derive/panels/transcript.ts'
+import { sentRecordOrSelf } from '#store/playback/causeAndEffect.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { type KeyboardEvent, type ReactNode, type RefObject, useCallback, useEffect, useRef, useState } from 'react'
 import { useApp, useBranch, useSession, useWords } from '../../../widgets/context.ts'
-import { useMoment } from '../../../widgets/moment.ts'
+import { useThrottledCursor } from '../../../widgets/moment.ts'
 import { useSize } from '../../../widgets/useSize.ts'
 import { CopyRun } from './CopyRun.tsx'
 import { COLUMNS } from './cells.ts'
@@ -25,14 +30,16 @@ function useScrolledTo(list: RefObject<HTMLDivElement | null>, activeRow: number
     const element = list.current
     if (!element || activeRow === shown.current) return
     shown.current = activeRow
-    element.scrollTo({ top: scrollTo(activeRow, count, ROW_PX, element.clientHeight - ROW_PX, element.scrollTop) })
+    element.scrollTo({
+      top: scrollOffsetForRow(activeRow, count, ROW_PX, element.clientHeight - ROW_PX, element.scrollTop),
+    })
   }, [list, activeRow, count])
 }
 
 /** Indices of the selected row and of the cursor's row; -1 if there is none. */
 function useRows(): { readonly table: Table; readonly selected: number; readonly now: number } {
   const { store } = useApp()
-  const moment = useMoment()
+  const moment = useThrottledCursor()
   useBranch((branch) => branch.revision)
   useSession((session) => session.view)
   const selection = useSession((session) => session.selection)
@@ -40,7 +47,11 @@ function useRows(): { readonly table: Table; readonly selected: number; readonly
   const { trace, scenario } = currentBranch(session)
   const table = transcriptOf(trace, scenario, session.view)
   const chosen = selection?.kind === 'record' && selection.ordinal < trace.count ? selection.ordinal : -1
-  return { table, selected: chosen < 0 ? -1 : table.rowAt(headOf(trace, chosen)), now: table.rowAt(moment.ordinal) }
+  return {
+    table,
+    selected: chosen < 0 ? -1 : table.rowAt(sentRecordOrSelf(trace, chosen)),
+    now: table.rowAt(moment.ordinal),
+  }
 }
 
 const MOVES: Readonly<Record<string, (row: number, count: number) => number>> = {
@@ -66,7 +77,7 @@ function useKeys(table: Table, activeRow: number) {
       wantsFocus.current = true
       const to = Math.min(table.length - 1, Math.max(0, move(activeRow, table.length)))
       intents.select({ kind: 'record', ordinal: table.ordinals.at(to) })
-    } else if (activeRow >= 0) playback.land(table.ordinals.at(activeRow))
+    } else if (activeRow >= 0) playback.jumpToRecord(table.ordinals.at(activeRow))
   }
   /** Whether the row was reached by keyboard; true only once for each key press. */
   const takesFocus = useCallback((): boolean => {
@@ -88,7 +99,7 @@ export function Transcript(): ReactNode {
   // The head takes one row.
   const viewPx = Math.max(0, useSize(list).height - ROW_PX)
   const { onKeyDown, takesFocus } = useKeys(table, activeRow)
-  const shown = rowWindow(count, ROW_PX, viewPx, scrollPx)
+  const shown = visibleRowWindow(count, ROW_PX, viewPx, scrollPx)
   return (
     <div className={styles.transcript}>
       <CopyRun table={table} />

@@ -4,7 +4,7 @@ import type { Words } from '#content/locales/words.ts'
 import type { Transcript } from '#derive/panels/transcript.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import { componentName, messageText } from '../../../widgets/names.ts'
-import { sentenceOf, titleOf } from '../../../wording/sentence.ts'
+import { recordSentence, recordTitle } from '../../../wording/sentence.ts'
 
 export const COLUMNS = ['event', 'time', 'from', 'to', 'message', 'arrives', 'sentence'] as const
 
@@ -12,10 +12,10 @@ export const COLUMNS = ['event', 'time', 'from', 'to', 'message', 'arrives', 'se
 export function cellsOf(words: Words, { trace, run, view, ordinals }: Transcript, k: number) {
   const record = recordAt(trace, ordinals.at(k))
   const sent = record.type === 'sent' ? record : null
-  const messageType = sent && run.typeOf(sent.i)
+  const messageType = sent && run.messageTypeOf(sent.i)
   const standsFor = (id: string): string => run.shownAs(id, view.depth)
   const context = { words, record, messageType, body: sent?.body, standsFor }
-  const title = messageType ? messageText(words, messageType, view.dialect) : titleOf(context)
+  const title = messageType ? messageText(words, messageType, view.dialect) : recordTitle(context)
   const ends = sent ? [sent.from, sent.to] : record.type === 'exited' ? [record.of, record.peer] : []
   const [from = '', to = ''] = ends.map((id) => componentName(words, standsFor(id)))
   const timeText = (ms: number | null): string => (ms === null ? '' : words.t('time.s', { s: words.seconds(ms) }))
@@ -30,7 +30,7 @@ export function cellsOf(words: Words, { trace, run, view, ordinals }: Transcript
     to,
     message: sent?.step ? `${sent.step} ${title}` : title,
     arrives: isLost ? words.with(INSPECTOR_TEXTS).t('transcript.lost', { when: ended }) : ended,
-    sentence: sentenceOf(context),
+    sentence: recordSentence(context),
     isLost,
   }
 }

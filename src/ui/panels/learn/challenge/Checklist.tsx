@@ -1,6 +1,6 @@
 /** A challenge's checklist: the conditions to reach and the rules to keep, each marked as met or not. */
 import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
-import { type Goal, type GoalItem, itemsOf, type ItemVerdict, type Verdict } from '#model/lesson/goal.ts'
+import { type Goal, type GoalItem, goalItems, type ItemVerdict, type Verdict } from '#model/lesson/goal.ts'
 import { type ReactNode, useState } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
@@ -39,7 +39,7 @@ interface ChecklistProps {
 export function Checklist({ goal, verdict }: ChecklistProps): ReactNode {
   const { t } = useWords(CHALLENGE_TEXTS)
   const [isOpen, setOpen] = useState(false)
-  const count = itemsOf(goal).length - goal.conditions.length
+  const count = goalItems(goal).length - goal.conditions.length
   return (
     <>
       {count > 0 ? (
@@ -49,7 +49,7 @@ export function Checklist({ goal, verdict }: ChecklistProps): ReactNode {
         </button>
       ) : null}
       <ul className={styles.checklist} aria-label={t('goal.title')} aria-busy={verdict === null}>
-        {itemsOf(goal).map((item, i) => (
+        {goalItems(goal).map((item, i) => (
           <Line key={i} item={item} isRule={i >= goal.conditions.length} verdict={verdict?.items[i]} />
         ))}
       </ul>

@@ -7,9 +7,9 @@ import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { type Goal, HOLD_MS, type Verdict } from '#model/lesson/goal.ts'
 import type { LessonText } from '#model/lesson/text.ts'
-import { openNextChallenge, openSample, playToTime } from '#store/learning/challenge.ts'
+import { openNextChallenge, openSampleSolution, playToTime } from '#store/learning/challenge.ts'
 import { revealedHelp, saveRevealedHelp } from '#store/learning/revealedHelp.ts'
-import { explainedGoal } from '#store/learning/subjectMessage.ts'
+import { explainedGoal } from '#store/learning/lessonStores.ts'
 import { canUndoOrRedo } from '#store/session/undo.ts'
 import { type ReactNode, type Ref, useEffect, useRef, useState } from 'react'
 import { Button, CommandButton } from '../../../widgets/Button.tsx'
@@ -95,7 +95,7 @@ function useSample({ lesson, goal }: GoalProps, { outcome, verdict }: Attempt): 
     void playToTime(app, resultMs(lesson, verdict))
   }, [app, lesson, outcome, verdict])
   return () => {
-    isWanted.current = goal.solution !== undefined && openSample(app, lesson, goal.solution)
+    isWanted.current = goal.solution !== undefined && openSampleSolution(app, lesson, goal.solution)
     return isWanted.current
   }
 }

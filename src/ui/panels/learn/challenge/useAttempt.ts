@@ -1,6 +1,6 @@
 import type { Lesson } from '#model/lesson/document.ts'
 import type { Goal, Verdict } from '#model/lesson/goal.ts'
-import { isSample, saveSolved } from '#store/learning/challenge.ts'
+import { isSampleSolution, saveSolved } from '#store/learning/challenge.ts'
 import { useEffect, useState } from 'react'
 import { useApp, useBranch, useSession } from '../../../widgets/context.ts'
 import { useVerdict } from './useVerdict.ts'
@@ -29,7 +29,7 @@ export function useAttempt(lesson: Lesson, goal: Goal): Attempt {
   const app = useApp()
   const document = useBranch((branch) => branch.document)
   const asked = useVerdict(goal, lesson.scenario)
-  const isWatched = useSession(isSample)
+  const isWatched = useSession(isSampleSolution)
   const verdict = asked.state === 'answered' ? asked.answer : null
   const pending = asked.state === 'failed' ? 'error' : 'checking'
   const outcome = asked.state === 'answered' ? outcomeOf(verdict, goal, isWatched) : pending

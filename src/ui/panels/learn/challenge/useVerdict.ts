@@ -3,7 +3,7 @@ import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { printScenario } from '#model/scenario/print.ts'
 import { useMemo } from 'react'
 import { useBranch } from '../../../widgets/context.ts'
-import { type Asked, useAsked } from '../../explain/why/useAsked.ts'
+import { type WorkerAnswer, useWorkerAnswer } from '../../explain/why/useWorkerAnswer.ts'
 
 /** Drops `untilMs`, which the judge ignores, so that extending the run does not trigger a new verdict. */
 function endlessText(document: ScenarioDocument): string {
@@ -11,10 +11,14 @@ function endlessText(document: ScenarioDocument): string {
 }
 
 /** Judges the current branch, or else `other`, again after every edit. `original`: the lesson's own scenario. */
-export function useVerdict(goal: Goal, original: ScenarioDocument, other?: ScenarioDocument): Asked<Verdict | null> {
+export function useVerdict(
+  goal: Goal,
+  original: ScenarioDocument,
+  other?: ScenarioDocument,
+): WorkerAnswer<Verdict | null> {
   const document = useBranch((branch) => other ?? branch.document)
   const texts = useMemo(() => ({ text: endlessText(document), original: endlessText(original) }), [document, original])
-  return useAsked({ kind: 'goal', goal, ...texts })
+  return useWorkerAnswer({ kind: 'goal', goal, ...texts })
 }
 
 /** False while the verdict is not known. The goal's texts are left out, so that typing one does not ask again. */

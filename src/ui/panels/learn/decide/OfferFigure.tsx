@@ -2,8 +2,8 @@
  * The offer drawn to scale, with cpus and memory as the two dimensions. Placed apps use up both; only the white corner
  * stays free.
  */
-import { type Launch, type OfferChoice, restOf, type Waiting } from '#derive/decide/offerChoice.ts'
-import type { Amount } from '#derive/story/amount.ts'
+import { type LaunchedApps, type OfferChoice, leftoverResources, type WaitingApp } from '#derive/decide/offerChoice.ts'
+import type { CpusAndMemory } from '#derive/story/amount.ts'
 import { type CSSProperties, type ReactNode, type Ref, useLayoutEffect, useRef } from 'react'
 import { useApp } from '../../../widgets/context.ts'
 import styles from './decide.module.css'
@@ -15,12 +15,12 @@ const SNAP_MS = 150
 const GB = 1024
 
 /** CSS properties with the width and height of an amount. */
-export function sizeOf({ cpus, memMb }: Amount): CSSProperties {
+export function amountSizeStyle({ cpus, memMb }: CpusAndMemory): CSSProperties {
   return { '--cpus': cpus, '--gb': memMb / GB } as CSSProperties
 }
 
 /** CSS properties from which the style sheet computes the scale. `room`: the offer's resources; `waiting`: the apps. */
-export function scaleOf({ room, waiting }: OfferChoice): CSSProperties {
+export function offerScaleStyle({ offered: room, waiting }: OfferChoice): CSSProperties {
   const allCpus = waiting.reduce((sum, { cpus }) => sum + cpus, 0)
   return {
     '--room-cpus': Math.max(room.cpus, 0.1),
@@ -32,9 +32,9 @@ export function scaleOf({ room, waiting }: OfferChoice): CSSProperties {
 }
 
 interface PlacedProps {
-  readonly app: Waiting
+  readonly app: WaitingApp
   /** Resources used by the apps placed before it. */
-  readonly before: Amount
+  readonly before: CpusAndMemory
   /** Position at which the block was dropped; null if it was clicked. */
   readonly from: DOMRect | null
 }
@@ -53,7 +53,7 @@ function Placed({ app, before, from }: PlacedProps): ReactNode {
   }, [from, reducedMotion])
   const place = { '--x': before.cpus, '--y': before.memMb / GB } as CSSProperties
   return (
-    <div ref={block} className={styles.placed} style={{ ...sizeOf(app), ...place }}>
+    <div ref={block} className={styles.placed} style={{ ...amountSizeStyle(app), ...place }}>
       <span className={styles.label}>
         <b>{app.id}</b>
         <small>{amount(app)}</small>
@@ -62,14 +62,14 @@ function Placed({ app, before, from }: PlacedProps): ReactNode {
   )
 }
 
-function usedBy(choice: OfferChoice, launch: Launch): Amount {
-  const rest = restOf(choice, launch)
-  return { cpus: choice.room.cpus - rest.cpus, memMb: choice.room.memMb - rest.memMb }
+function usedBy(choice: OfferChoice, launch: LaunchedApps): CpusAndMemory {
+  const rest = leftoverResources(choice, launch)
+  return { cpus: choice.offered.cpus - rest.cpus, memMb: choice.offered.memMb - rest.memMb }
 }
 
 interface OfferFigureProps {
   readonly choice: OfferChoice
-  readonly launch: Launch
+  readonly launch: LaunchedApps
   /** Drop positions of dragged apps, by id. */
   readonly drops?: ReadonlyMap<string, DOMRect>
   readonly ref?: Ref<HTMLElement>
@@ -79,12 +79,12 @@ interface OfferFigureProps {
 export function OfferFigure({ choice, launch, drops, ref, label }: OfferFigureProps): ReactNode {
   const words = useDecideWords()
   const { tell } = words
-  const { room, waiting } = choice
-  const rest = restOf(choice, launch)
+  const { offered: room, waiting } = choice
+  const rest = leftoverResources(choice, launch)
   return (
-    <figure ref={ref} className={styles.offer} style={sizeOf(room)} aria-label={label}>
+    <figure ref={ref} className={styles.offer} style={amountSizeStyle(room)} aria-label={label}>
       {rest.cpus > 0 && rest.memMb > 0 ? (
-        <div className={styles.rest} style={sizeOf(rest)}>
+        <div className={styles.rest} style={amountSizeStyle(rest)}>
           <span className={styles.label}>
             <b>{tell('free')}</b>
             <small>{words.amount(rest)}</small>
@@ -103,7 +103,7 @@ export function OfferFigure({ choice, launch, drops, ref, label }: OfferFigurePr
 /** The offer after an answer, on a card with a title. */
 export function OfferCard({ title, ...figure }: OfferFigureProps & { readonly title: string }): ReactNode {
   return (
-    <div className={styles.question} style={scaleOf(figure.choice)}>
+    <div className={styles.question} style={offerScaleStyle(figure.choice)}>
       <div className={styles.card}>
         <h3>{title}</h3>
         <OfferFigure {...figure} />

@@ -1,14 +1,14 @@
 /** The user answers an offer as the scheduler: launches apps, or declines the offer for some time. */
-import { type Launch, type OfferChoice, restOf } from '#derive/decide/offerChoice.ts'
+import { type LaunchedApps, type OfferChoice, leftoverResources } from '#derive/decide/offerChoice.ts'
 import { amountText } from '#derive/text/amounts.ts'
 import { type PropsWithChildren, type ReactNode, useRef, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { Segmented } from '../../../widgets/Segmented.tsx'
-import { Block } from './Block.tsx'
+import { AppBlock } from './AppBlock.tsx'
 import styles from './decide.module.css'
 import { useDecideWords } from './decideWords.ts'
 import { Layer } from './Layer.tsx'
-import { OfferFigure, scaleOf } from './OfferFigure.tsx'
+import { OfferFigure, offerScaleStyle } from './OfferFigure.tsx'
 
 /** Durations of a decline's filter: Mesos' default, Marathon's, and a long one with a noticeable effect. */
 const REFUSE_TIMES_MS = ['5000', '120000', '3600000'] as const
@@ -17,15 +17,15 @@ type Time = (typeof REFUSE_TIMES_MS)[number]
 interface QuestionProps {
   readonly choice: OfferChoice
   /** `refuseMs`: duration of a decline's filter. */
-  readonly onAnswer: (launch: Launch, refuseMs?: number) => void
+  readonly onAnswer: (launch: LaunchedApps, refuseMs?: number) => void
 }
 
 /** Buttons that answer the offer. Accept needs at least one placed app. */
-function Answers({ choice, launch, onAnswer }: QuestionProps & { readonly launch: Launch }): ReactNode {
+function Answers({ choice, launch, onAnswer }: QuestionProps & { readonly launch: LaunchedApps }): ReactNode {
   const words = useDecideWords()
   const { tell } = words
   const [time, setTime] = useState<Time>('120000')
-  const rest = restOf(choice, launch)
+  const rest = leftoverResources(choice, launch)
   const isEmpty = launch.length === 0
   const hasRest = rest.cpus > 0 || rest.memMb > 0
   const left = { cpus: amountText(words, 'cpus', rest.cpus), memory: amountText(words, 'mem', rest.memMb) }
@@ -56,11 +56,11 @@ function Answers({ choice, launch, onAnswer }: QuestionProps & { readonly launch
 export function OfferQuestion({ choice, onAnswer, children }: PropsWithChildren<QuestionProps>): ReactNode {
   const words = useDecideWords()
   const { tell } = words
-  const [launch, setLaunch] = useState<Launch>([])
+  const [launch, setLaunch] = useState<LaunchedApps>([])
   const [drops, setDrops] = useState<ReadonlyMap<string, DOMRect>>(new Map())
   const target = useRef<HTMLElement>(null)
-  const { waiting, room } = choice
-  const rest = restOf(choice, launch)
+  const { waiting, offered: room } = choice
+  const rest = leftoverResources(choice, launch)
   const place = (id: string, from: DOMRect | null): void => {
     setDrops(from ? new Map(drops).set(id, from) : new Map())
     setLaunch([...launch, id])
@@ -71,7 +71,7 @@ export function OfferQuestion({ choice, onAnswer, children }: PropsWithChildren<
   const left = tell('left.amount', { amount: words.amount(rest) })
   const announcement = launch.length === 0 ? '' : `${tell('isIn')}: ${words.list(launch)}. ${left}`
   return (
-    <div className={styles.question} style={scaleOf(choice)}>
+    <div className={styles.question} style={offerScaleStyle(choice)}>
       <fieldset className={styles.shelf} aria-label={waits}>
         <Layer of="application" />
         <p className={styles.waits}>
@@ -80,7 +80,7 @@ export function OfferQuestion({ choice, onAnswer, children }: PropsWithChildren<
           <span>{tell('use')}</span>
         </p>
         {waiting.map((app) => (
-          <Block
+          <AppBlock
             key={app.id}
             app={app}
             rest={rest}

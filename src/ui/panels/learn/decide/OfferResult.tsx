@@ -1,28 +1,28 @@
 /** Compares the user's answer with that of the run's scheduler, and explains the difference. */
-import type { Launch, OfferChoice } from '#derive/decide/offerChoice.ts'
+import type { LaunchedApps, OfferChoice } from '#derive/decide/offerChoice.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { ReactNode } from 'react'
 import { frameworkName } from '../../../widgets/names.ts'
 import styles from './decide.module.css'
 import { useDecideWords } from './decideWords.ts'
-import { OfferCard, scaleOf } from './OfferFigure.tsx'
+import { OfferCard, offerScaleStyle } from './OfferFigure.tsx'
 
 /** Whether two answers launch the same apps. */
-export function isSame(a: Launch, b: Launch | null): boolean {
+export function launchesSameApps(a: LaunchedApps, b: LaunchedApps | null): boolean {
   return b !== null && a.toSorted().join('\n') === b.toSorted().join('\n')
 }
 
-export interface Answered {
+export interface AnsweredOffer {
   readonly choice: OfferChoice
-  readonly own: Launch
+  readonly userLaunch: LaunchedApps
   /** Answer of the run's scheduler; null until the run has reached it. */
-  readonly theirs: Launch | null
+  readonly schedulerLaunch: LaunchedApps | null
   readonly atMs: number
   /** The scenario without the user's answer. */
   readonly document: ScenarioDocument
 }
 
-export function OfferResult({ choice, own, theirs }: Answered): ReactNode {
+export function OfferResult({ choice, userLaunch: own, schedulerLaunch: theirs }: AnsweredOffer): ReactNode {
   const { tell, list, gap } = useDecideWords()
   const framework = frameworkName(choice.framework)
   const hasAccepted = own.length > 0
@@ -30,12 +30,12 @@ export function OfferResult({ choice, own, theirs }: Answered): ReactNode {
   if (!theirs) return <p>{you}</p>
   const schedulerAccepted = theirs.length > 0
   const apps = list(theirs)
-  const isSameAnswer = isSame(own, theirs)
+  const isSameAnswer = launchesSameApps(own, theirs)
   const they = schedulerAccepted ? tell('they.accepted', { framework, apps }) : tell('they.declined', { framework })
   const sameText = tell(hasAccepted ? 'same.accepted' : 'same.declined')
   const why = tell(schedulerAccepted ? 'why.marathon' : 'why.none')
   return (
-    <div className={styles.result} style={scaleOf(choice)}>
+    <div className={styles.result} style={offerScaleStyle(choice)}>
       <p>
         <strong>{[you, isSameAnswer ? sameText : they].join(gap)}</strong>
         {gap + why}

@@ -3,10 +3,10 @@
  * to the user's choice.
  */
 import { DECIDE_TEXTS } from '#content/locales/features/decide.ts'
-import { type Contenders, WEIGHT_AHEAD_MS, weightFor } from '#derive/decide/contenders.ts'
-import { decideBranch } from '#store/learning/ownAnswer.ts'
+import { type Contenders, WEIGHT_AHEAD_MS, weightToBeFirst } from '#derive/decide/contenders.ts'
+import { branchWithDecision } from '#store/learning/userDecision.ts'
 import type { ReactNode } from 'react'
-import { partBranch } from '../../../acting/branchName.ts'
+import { branchNameFromFeatureText } from '../../../acting/branchName.ts'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'
@@ -25,13 +25,14 @@ export function WeightButton({ contenders, wanted, atMs, onDone }: WeightButtonP
   const words = useDecideWords()
   const { tell } = words
   const scenario = useBranch((branch) => branch.scenario)
-  const weight = weightFor(contenders, wanted, scenario)
+  const weight = weightToBeFirst(contenders, wanted, scenario)
   const role = contenders.frameworks.find(({ framework }) => framework === wanted)?.role
   if (weight === null || role === undefined || atMs < WEIGHT_AHEAD_MS) return null
   const names = { framework: frameworkName(wanted), weight }
   const give = (): void => {
     const action = { atMs: Math.floor(atMs) - WEIGHT_AHEAD_MS, do: 'setWeight', role, weight } as const
-    if (decideBranch(app, action, partBranch(words, DECIDE_TEXTS, 'weight.branch', names))) onDone(weight)
+    if (branchWithDecision(app, action, branchNameFromFeatureText(words, DECIDE_TEXTS, 'weight.branch', names)))
+      onDone(weight)
   }
   return (
     <>

@@ -1,6 +1,6 @@
 /** One condition of a goal: its kind, what it is about, a number and a time. */
 import type { GoalCondition } from '#model/lesson/goal.ts'
-import { changed } from '#store/authoring/lessonEdits.ts'
+import { withChangedKeys } from '#store/authoring/lessonEdits.ts'
 import type { ReactNode } from 'react'
 import { IconButton } from '../../../widgets/Button.tsx'
 import { SelectField, TextField } from '../../../widgets/Field.tsx'
@@ -43,7 +43,7 @@ function Fields({ condition, n, names, onChange }: Omit<ConditionFormProps, 'onR
   const { about, isOptional, hasCount, time } = CONDITION_FIELDS[condition.kind]
   const values = condition as Partial<Record<keyof RunNames, string> & Record<'count' | typeof time, number>>
   const set = (key: string, value: string | number | undefined): void =>
-    onChange(changed(condition, { [key]: value }), `condition${n} ${key}`)
+    onChange(withChangedKeys(condition, { [key]: value }), `condition${n} ${key}`)
   const ms = values[time]
   return (
     <div className={styles.values}>

@@ -3,18 +3,18 @@ import type { Lesson } from '#model/lesson/document.ts'
 import { LESSON_LIMITS } from '#model/lesson/limits.ts'
 import { previewLesson } from '#store/authoring/editorOpening.ts'
 import { openPart } from '#store/authoring/editorRun.ts'
-import { finishedLesson } from '#store/authoring/lessonEdits.ts'
+import { playableLesson } from '#store/authoring/lessonEdits.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useEffect, useState } from 'react'
-import { Button, useChord } from '../../../widgets/Button.tsx'
+import { Button, useShortcut } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels } from '../../../widgets/context.ts'
 import { Icon } from '../../../widgets/Icon.tsx'
 import { useShownMoment } from '../../../widgets/moment.ts'
 import styles from './editor.module.css'
 import { addPartHere } from './newParts.ts'
-import { problemsOf } from './problems.ts'
+import { findDraftProblems } from './problems.ts'
 import { subjectName, subjectOptions } from './subjects.ts'
-import { focusSoon, useEditor, useEditorWords } from './useEditor.ts'
+import { focusAfterRender, useEditor, useEditorWords } from './useEditor.ts'
 
 interface FooterProps {
   readonly lesson: Lesson
@@ -32,7 +32,7 @@ function AddPart({ lesson: { parts }, onForm }: FooterProps): ReactNode {
   const add = (): void => {
     addPartHere(app, words)
     onForm()
-    focusSoon('[name=text]')
+    focusAfterRender('[name=text]')
   }
   const isAddRequested = useOpenPanels(({ addsPart }) => addsPart)
   useEffect(() => {
@@ -53,7 +53,7 @@ function AddPart({ lesson: { parts }, onForm }: FooterProps): ReactNode {
         name="addPart"
         variant={parts.length === 0 ? 'primary' : 'outline'}
         className={styles.addPart}
-        data-chord={useChord('addMoment')}
+        data-chord={useShortcut('addMoment')}
         disabled={isFull}
         onClick={add}
       >
@@ -70,10 +70,10 @@ export function Footer({ lesson, onForm }: FooterProps): ReactNode {
   const { t } = words
   const [isChecked, setChecked] = useState(false)
   const part = useEditor((state) => state.part)
-  const problems = isChecked ? problemsOf(words, lesson) : []
+  const problems = isChecked ? findDraftProblems(words, lesson) : []
   const isEmpty = lesson.parts.length === 0
   const ifValid = (run: () => void) => (): void => {
-    const [first] = problemsOf(words, lesson)
+    const [first] = findDraftProblems(words, lesson)
     setChecked(first !== undefined)
     if (!first) return run()
     openPart(app, first.part)
@@ -91,7 +91,7 @@ export function Footer({ lesson, onForm }: FooterProps): ReactNode {
         name="preview"
         disabled={isEmpty}
         data-tip={t('previewHere', { n: (part ?? 0) + 1 })}
-        onClick={ifValid(() => previewLesson(app, finishedLesson(lesson), part ?? 0))}
+        onClick={ifValid(() => previewLesson(app, playableLesson(lesson), part ?? 0))}
       >
         {t('preview')}
       </Button>

@@ -2,7 +2,7 @@
 import type { Lesson } from '#model/lesson/document.ts'
 import { type Goal, type GoalCondition, type GoalItem, type GoalRule, SHORTCUTS } from '#model/lesson/goal.ts'
 import { GOAL_LIMITS } from '#model/lesson/goalShape.ts'
-import { changed } from '#store/authoring/lessonEdits.ts'
+import { withChangedKeys } from '#store/authoring/lessonEdits.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { type ReactNode, useState } from 'react'
 import { useApp } from '../../../widgets/context.ts'
@@ -10,11 +10,11 @@ import { CheckField } from '../../../widgets/Field.tsx'
 import { itemText } from '../challenge/goalText.ts'
 import { useIsSolved } from '../challenge/useVerdict.ts'
 import { ConditionForm } from './ConditionForm.tsx'
-import { isComplete, namesIn, newCondition } from './conditions.ts'
+import { isConditionComplete, namesInRun, newCondition } from './conditions.ts'
 import { AddButton, Section } from './fields.tsx'
 import styles from './form.module.css'
 import { GoalHelp } from './GoalHelp.tsx'
-import { focusSoon, type OnChange, useEditorWords } from './useEditor.ts'
+import { focusAfterRender, type OnChange, useEditorWords } from './useEditor.ts'
 
 interface GoalProps {
   readonly goal: Goal
@@ -47,13 +47,15 @@ function Rules({ goal, onChange }: GoalProps): ReactNode {
       {offeredRules(goal, initial).map((rule) => {
         const others = rules.filter((one) => keyOf(one) !== keyOf(rule))
         const isOn = others.length < rules.length
-        return checkbox(rule, isOn, () => onChange(changed(goal, { rules: orNone(isOn ? others : [...rules, rule]) })))
+        return checkbox(rule, isOn, () =>
+          onChange(withChangedKeys(goal, { rules: orNone(isOn ? others : [...rules, rule]) })),
+        )
       })}
       {SHORTCUTS.map((kind) => {
         const others = allow.filter((one) => one !== kind)
         const isOn = others.length === allow.length
         return checkbox({ kind }, isOn, () =>
-          onChange(changed(goal, { allow: orNone(isOn ? [...allow, kind] : others) })),
+          onChange(withChangedKeys(goal, { allow: orNone(isOn ? [...allow, kind] : others) })),
         )
       })}
     </details>
@@ -75,20 +77,20 @@ interface GoalFormProps {
 
 export function GoalForm({ lesson, goal, onChange }: GoalFormProps): ReactNode {
   const { t } = useEditorWords()
-  const names = namesIn(currentBranch(useApp().store.getState()))
+  const names = namesInRun(currentBranch(useApp().store.getState()))
   const { conditions } = goal
   const change: OnChange<readonly GoalCondition[]> = (next, field) => onChange({ ...goal, conditions: next }, field)
   const add = (): void => {
     change([...conditions, newCondition('noFailures', names)])
-    focusSoon(`[name=condition${conditions.length + 1}]`)
+    focusAfterRender(`[name=condition${conditions.length + 1}]`)
   }
   const removeCondition = (k: number): void => {
     change(conditions.toSpliced(k, 1))
-    focusSoon('[name=addCondition]')
+    focusAfterRender('[name=addCondition]')
   }
   const remove = (): void => {
     onChange(undefined)
-    focusSoon('[name=addGoal]')
+    focusAfterRender('[name=addGoal]')
   }
   return (
     <Section title={t('goal')} removeLabel={t('goal.remove')} onRemove={remove}>
@@ -107,7 +109,7 @@ export function GoalForm({ lesson, goal, onChange }: GoalFormProps): ReactNode {
       {conditions.length < GOAL_LIMITS.items ? (
         <AddButton name="addCondition" label={t('condition.add')} onClick={add} />
       ) : null}
-      {conditions.every(isComplete) ? <AlreadySolvedWarning goal={goal} lesson={lesson} /> : null}
+      {conditions.every(isConditionComplete) ? <AlreadySolvedWarning goal={goal} lesson={lesson} /> : null}
       <Rules goal={goal} onChange={onChange} />
       <GoalHelp goal={goal} onChange={onChange} />
     </Section>

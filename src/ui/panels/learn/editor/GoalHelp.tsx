@@ -1,15 +1,15 @@
 /** The help that a goal reveals step by step: hints, the root cause, and a solution that the author records. */
 import type { Goal } from '#model/lesson/goal.ts'
 import { GOAL_LIMITS } from '#model/lesson/goalShape.ts'
-import { editorOf } from '#store/authoring/editorState.ts'
-import { changed } from '#store/authoring/lessonEdits.ts'
+import { lessonEditorStore } from '#store/authoring/editorState.ts'
+import { withChangedKeys } from '#store/authoring/lessonEdits.ts'
 import type { ReactNode } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp } from '../../../widgets/context.ts'
-import { isComplete } from './conditions.ts'
+import { isConditionComplete } from './conditions.ts'
 import { AddButton, TextField } from './fields.tsx'
 import styles from './form.module.css'
-import { focusSoon, type OnChange, useEditorWords } from './useEditor.ts'
+import { focusAfterRender, type OnChange, useEditorWords } from './useEditor.ts'
 
 export function GoalHelp({ goal, onChange }: { readonly goal: Goal; readonly onChange: OnChange<Goal> }): ReactNode {
   const app = useApp()
@@ -19,11 +19,11 @@ export function GoalHelp({ goal, onChange }: { readonly goal: Goal; readonly onC
   const change: OnChange<Partial<Goal>> = (part, field) => onChange({ ...goal, ...part }, field)
   const addHint = (): void => {
     change({ hints: [...hints, ''] })
-    focusSoon(`[name=hint${hints.length}]`)
+    focusAfterRender(`[name=hint${hints.length}]`)
   }
   const record = (): void => {
-    editorOf(app).setState({ run: 'solution' })
-    focusSoon('[name=cancelSolution]')
+    lessonEditorStore(app).setState({ run: 'solution' })
+    focusAfterRender('[name=cancelSolution]')
   }
   return (
     <details className={styles.more} open={solution ? true : undefined}>
@@ -52,11 +52,11 @@ export function GoalHelp({ goal, onChange }: { readonly goal: Goal; readonly onC
         />
       ) : null}
       <div className={styles.buttons}>
-        <Button disabled={!goal.conditions.every(isComplete)} onClick={record}>
+        <Button disabled={!goal.conditions.every(isConditionComplete)} onClick={record}>
           {t('solution.record')}
         </Button>
         {solution ? (
-          <Button variant="bare" onClick={() => onChange(changed(goal, { solution: undefined }))}>
+          <Button variant="bare" onClick={() => onChange(withChangedKeys(goal, { solution: undefined }))}>
             {t('solution.remove')}
           </Button>
         ) : null}

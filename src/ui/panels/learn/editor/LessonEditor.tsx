@@ -11,7 +11,7 @@ import form from './form.module.css'
 import { Parts } from './Parts.tsx'
 import { Recording } from './Recording.tsx'
 import { Toolbar, undoOrRedo } from './Toolbar.tsx'
-import { focusSoon, type OnChange, useEditor, useEditorWords } from './useEditor.ts'
+import { focusAfterRender, type OnChange, useEditor, useEditorWords } from './useEditor.ts'
 import { useMarkedSubject } from './useMarkedSubject.ts'
 import { usePicking } from './usePicking.ts'
 
@@ -72,7 +72,7 @@ function Editor({ lesson, children }: { readonly lesson: Lesson; readonly childr
   usePicking()
   useMarkedSubject(lesson, part)
   // A part that was added as the editor opened has the focus already.
-  useEffect(() => focusSoon(':focus', '[data-part][aria-expanded=true]', '[name=addPart]'), [])
+  useEffect(() => focusAfterRender(':focus', '[data-part][aria-expanded=true]', '[name=addPart]'), [])
   useEffect(() => {
     if (tab === 'run') app.panels.setState({ sheet: { tab: 'apps', size: 'low' } })
     return () => app.panels.setState(({ sheet }) => (tab === 'run' ? { sheet: { ...sheet, size: 'closed' } } : {}))

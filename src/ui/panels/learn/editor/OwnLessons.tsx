@@ -1,10 +1,10 @@
 /** The user's own lessons in the Learn dialog, with buttons to write a new one or open a file. */
 import { documentText } from '#content/locales/documentText.ts'
 import { deleteDraft, type Draft, listDrafts, saveDraft } from '#store/authoring/draftStorage.ts'
-import { closeEditor, openDraft, startLesson } from '#store/authoring/editorOpening.ts'
-import { editorOf } from '#store/authoring/editorState.ts'
+import { closeEditor, openDraft, startNewDraft } from '#store/authoring/editorOpening.ts'
+import { lessonEditorStore } from '#store/authoring/editorState.ts'
 import { UNTITLED } from '#store/authoring/lessonEdits.ts'
-import { freshId } from '#store/session/edits.ts'
+import { randomWorkspaceId } from '#store/session/edits.ts'
 import { type ReactNode, useCallback, useEffect, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp } from '../../../widgets/context.ts'
@@ -18,19 +18,19 @@ function useDrafts() {
   const [deleted, setDeleted] = useState<Draft | null>(null)
   const { entries } = app.opener.persistence
   const read = useCallback(async (): Promise<readonly Draft[]> => {
-    await editorOf(app).saves
+    await lessonEditorStore(app).saves
     // A browser that stores nothing has no drafts; the editor says so at the first change.
     return listDrafts(await entries()).catch(() => [])
   }, [app, entries])
   useEffect(() => void read().then(setDrafts), [read])
   const remove = async (draft: Draft): Promise<void> => {
-    if (editorOf(app).getState().draft?.id === draft.id) closeEditor(app)
+    if (lessonEditorStore(app).getState().draft?.id === draft.id) closeEditor(app)
     await deleteDraft(await entries(), draft.id)
     setDrafts(await read())
     setDeleted(draft)
   }
   const restore = async (draft: Draft): Promise<void> => {
-    await saveDraft(await entries(), draft, freshId())
+    await saveDraft(await entries(), draft, randomWorkspaceId())
     setDrafts(await read())
     setDeleted(null)
   }
@@ -77,7 +77,7 @@ export function OwnLessons(): ReactNode {
         </div>
       ) : null}
       <div>
-        <Button onClick={() => void startLesson(app)}>{t('own.write')}</Button>
+        <Button onClick={() => void startNewDraft(app)}>{t('own.write')}</Button>
         <Button variant="bare" onClick={() => chooseLessonFile(app)}>
           {t('openFile')}
         </Button>

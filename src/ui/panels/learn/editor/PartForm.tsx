@@ -1,9 +1,9 @@
 /** Form for part `n` of a lesson: its texts, where the run stops, what is highlighted (subjects), and its exercises. */
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import { type Lesson, type Part, subjectsOf, type Task } from '#model/lesson/document.ts'
-import { openPart, placeNow } from '#store/authoring/editorRun.ts'
-import { changeLesson, editorOf } from '#store/authoring/editorState.ts'
-import { withPlace } from '#store/authoring/lessonEdits.ts'
+import { openPart, currentMomentAndView } from '#store/authoring/editorRun.ts'
+import { changeLesson, lessonEditorStore } from '#store/authoring/editorState.ts'
+import { withMomentAndView } from '#store/authoring/lessonEdits.ts'
 import { currentBranch, type Cursor } from '#store/session/session.ts'
 import { type ReactNode, useMemo } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
@@ -14,7 +14,14 @@ import styles from './form.module.css'
 import { GoalForm } from './GoalForm.tsx'
 import { NEW_QUESTION, QuestionForm } from './QuestionForm.tsx'
 import { SubjectFields } from './SubjectField.tsx'
-import { focusSoon, type OnChange, type PartChange, useEditor, useEditorWords, usePartChange } from './useEditor.ts'
+import {
+  focusAfterRender,
+  type OnChange,
+  type PartChange,
+  useEditor,
+  useEditorWords,
+  usePartChange,
+} from './useEditor.ts'
 
 interface PartFormProps {
   readonly lesson: Lesson
@@ -27,7 +34,7 @@ interface PartFormProps {
 function MomentControls({ lesson, n, stop }: PartFormProps): ReactNode {
   const app = useApp()
   const { t } = useEditorWords()
-  const isLost = useEditor((state) => state.isLost)
+  const isLost = useEditor((state) => state.isMomentMissing)
   const { figure, depth } = viewOfPart(lesson, n)
   const isCursorAtPart = useSession(({ cursor, view }) => {
     const isSameView =
@@ -36,9 +43,9 @@ function MomentControls({ lesson, n, stop }: PartFormProps): ReactNode {
   })
   const move = (): void => {
     app.intents.setPlaying(false)
-    changeLesson(app, (now) => withPlace(now, n, placeNow(app.store.getState())))
-    editorOf(app).setState({ isLost: false })
-    focusSoon('[name=subject]')
+    changeLesson(app, (now) => withMomentAndView(now, n, currentMomentAndView(app.store.getState())))
+    lessonEditorStore(app).setState({ isMomentMissing: false })
+    focusAfterRender('[name=subject]')
   }
   if (isCursorAtPart) return <p className={styles.note}>{t('subject.hint')}</p>
   return (
@@ -70,11 +77,11 @@ function Exercises({ lesson, n }: Omit<PartFormProps, 'stop'>): ReactNode {
   const { question, task, goal } = lesson.parts[n] as Part
   const addQuestion = (): void => {
     change({ question: NEW_QUESTION })
-    focusSoon('[name=question]')
+    focusAfterRender('[name=question]')
   }
   const addGoal = (): void => {
     change({ goal: newGoal(currentBranch(store.getState()), subjectsOf(lesson.parts[n])[0]) })
-    focusSoon('[name=condition1]')
+    focusAfterRender('[name=condition1]')
   }
   return (
     <>

@@ -13,7 +13,7 @@ import { imageUrl } from '../../share/handout/sheetPicture.ts'
 import { unpackPicture } from '../../share/handout/storedPicture.ts'
 import styles from './editor.module.css'
 import { PartForm } from './PartForm.tsx'
-import { focusSoon, useEditor, useEditorWords } from './useEditor.ts'
+import { focusAfterRender, useEditor, useEditorWords } from './useEditor.ts'
 
 interface PartProps {
   readonly lesson: Lesson
@@ -31,12 +31,12 @@ function Order({ lesson, n }: PartProps): ReactNode {
   const place = { n: n + 1 }
   const move = (by: 1 | -1): void => {
     changeLesson(app, (now) => movePart(now, n, by), { part: n + by })
-    focusSoon(`[name=${by < 0 ? 'up' : 'down'}]:enabled`, '[data-part][aria-expanded=true]')
+    focusAfterRender(`[name=${by < 0 ? 'up' : 'down'}]:enabled`, '[data-part][aria-expanded=true]')
   }
   const remove = (): void => {
     changeLesson(app, (now) => removePart(now, n), { part: null })
     openPart(app, null)
-    focusSoon(`[data-part="${Math.min(n, lesson.parts.length - 2)}"]`, '[name=addPart]')
+    focusAfterRender(`[data-part="${Math.min(n, lesson.parts.length - 2)}"]`, '[name=addPart]')
   }
   return (
     <span className={styles.order}>

@@ -1,12 +1,12 @@
 /** A part's question: its text, the answers with the correct one marked, and the explanation. */
 import type { Answer, Question } from '#model/lesson/document.ts'
 import { LESSON_LIMITS } from '#model/lesson/limits.ts'
-import { changed } from '#store/authoring/lessonEdits.ts'
+import { withChangedKeys } from '#store/authoring/lessonEdits.ts'
 import type { ReactNode } from 'react'
 import { IconButton } from '../../../widgets/Button.tsx'
 import { AddButton, Section, TextField } from './fields.tsx'
 import styles from './form.module.css'
-import { focusSoon, type OnChange, type PartChange, useEditorWords } from './useEditor.ts'
+import { focusAfterRender, type OnChange, type PartChange, useEditorWords } from './useEditor.ts'
 
 export const NEW_QUESTION: Question = { text: '', answers: [{ text: '' }, { text: '' }] }
 
@@ -22,7 +22,7 @@ function AnswerRow({ answers, k, onChange }: AnswersProps & { readonly k: number
   const change: OnChange<Partial<Answer>> = (part, field) => onChange(answers.with(k, { ...answer, ...part }), field)
   const remove = (): void => {
     onChange(answers.toSpliced(k, 1))
-    focusSoon('[name=addAnswer]')
+    focusAfterRender('[name=addAnswer]')
   }
   return (
     <li className={styles.answer}>
@@ -31,7 +31,9 @@ function AnswerRow({ answers, k, onChange }: AnswersProps & { readonly k: number
         aria-label={t('answer.correct', { n })}
         data-tip={t('answer.correct', { n })}
         checked={answer.correct === true}
-        onChange={({ target }) => onChange(answers.with(k, changed(answer, { correct: target.checked || undefined })))}
+        onChange={({ target }) =>
+          onChange(answers.with(k, withChangedKeys(answer, { correct: target.checked || undefined })))
+        }
       />
       <TextField of={answer} field="text" onChange={change} name={`answer${k}`} label={t('answer', { n })} isBare />
       <IconButton icon="trash" label={t('answer.remove', { n })} onClick={remove} />
@@ -61,11 +63,11 @@ export function QuestionForm({ question, onChange }: QuestionFormProps): ReactNo
   const change: OnChange<Partial<Question>> = (part, field) => onChange({ question: { ...question, ...part } }, field)
   const add = (): void => {
     change({ answers: [...answers, { text: '' }] })
-    focusSoon(`[name=answer${answers.length}]`)
+    focusAfterRender(`[name=answer${answers.length}]`)
   }
   const remove = (): void => {
     onChange({ question: undefined })
-    focusSoon('[name=addQuestion]')
+    focusAfterRender('[name=addQuestion]')
   }
   return (
     <Section title={t('question')} removeLabel={t('question.remove')} onRemove={remove}>

@@ -8,7 +8,7 @@ import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch } from '../../../widgets/context.ts'
 import { useIsSolved } from '../challenge/useVerdict.ts'
 import styles from './editor.module.css'
-import { focusSoon, useEditorWords, usePartChange } from './useEditor.ts'
+import { focusAfterRender, useEditorWords, usePartChange } from './useEditor.ts'
 
 interface RecordingProps {
   readonly lesson: Lesson
@@ -24,7 +24,7 @@ export function Recording({ lesson, n, goal }: RecordingProps): ReactNode {
   const isSolved = useIsSolved(goal, lesson.scenario)
   const end = (): void => {
     openPart(app, n)
-    focusSoon('[name=solution]', '[name=text]')
+    focusAfterRender('[name=solution]', '[name=text]')
   }
   const save = (): void => {
     const solution = { text: goal.solution?.text ?? '', change: makePatch(lesson.scenario, document) }

@@ -1,10 +1,10 @@
 /** Dialog for sharing the draft: as a link, an embed, a file, a presentation, a handout or a picture. */
-import { partTexts } from '#derive/lessons/placeholders.ts'
+import { partTextFormatter } from '#derive/lessons/placeholders.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import { withoutNotes } from '#model/lesson/notes.ts'
 import { TraceStore } from '#model/trace/store.ts'
-import { editorOf } from '#store/authoring/editorState.ts'
-import { finishedLesson } from '#store/authoring/lessonEdits.ts'
+import { lessonEditorStore } from '#store/authoring/editorState.ts'
+import { playableLesson } from '#store/authoring/lessonEdits.ts'
 import { lessonDocuments } from '#store/links/lessonSecrets.ts'
 import { isPrivate } from '#store/links/privacy.ts'
 import { linkOfLesson } from '#store/links/writeLink.ts'
@@ -39,7 +39,7 @@ function SavePicture({ lesson, format, onDone }: SaveProps): ReactNode {
   const { played, pictures, isDone, drawer } = usePictures(lesson)
   const save = useEffectEvent(async () => {
     const frames = lesson.parts.map(({ title, text, picture: stored }, n) => {
-      const say = partTexts(words, lesson, played?.trace ?? new TraceStore(), n)
+      const say = partTextFormatter(words, lesson, played?.trace ?? new TraceStore(), n)
       const caption = [say(title), say(text)].filter(Boolean).join(' — ')
       const picture = pictures[n] ?? { svg: '', width: 860, height: 0 }
       return { caption, picture, isStored: Boolean(stored && pictures[n]) }
@@ -106,8 +106,8 @@ function Shared({ lesson }: { readonly lesson: Lesson }): ReactNode {
 export function ShareLesson(): ReactNode {
   const app = useApp()
   const [lesson] = useState(() => {
-    const draft = editorOf(app).getState().draft
-    return draft && finishedLesson(draft.lesson)
+    const draft = lessonEditorStore(app).getState().draft
+    return draft && playableLesson(draft.lesson)
   })
   return lesson ? <Shared lesson={lesson} /> : null
 }

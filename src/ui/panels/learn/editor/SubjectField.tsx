@@ -2,7 +2,7 @@
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import { type Part, type Subject, subjectsOf } from '#model/lesson/document.ts'
 import { LESSON_LIMITS } from '#model/lesson/limits.ts'
-import { pointingAt } from '#store/authoring/lessonEdits.ts'
+import { subjectKeysFor } from '#store/authoring/lessonEdits.ts'
 import { type ReactNode, useMemo } from 'react'
 import { IconButton } from '../../../widgets/Button.tsx'
 import { useSession } from '../../../widgets/context.ts'
@@ -10,7 +10,7 @@ import { SelectField } from '../../../widgets/Field.tsx'
 import { AddButton } from './fields.tsx'
 import styles from './form.module.css'
 import { LISTED_KINDS, subjectKey, subjectName, type SubjectOption, subjectOptions } from './subjects.ts'
-import { focusSoon, type PartChange, useEditorWords } from './useEditor.ts'
+import { focusAfterRender, type PartChange, useEditorWords } from './useEditor.ts'
 
 interface SubjectFieldProps {
   readonly subject: Subject
@@ -61,14 +61,14 @@ export function SubjectFields({ part, moment, onChange }: SubjectFieldsProps): R
   const view = useSession((session) => session.view)
   const options = useMemo(() => (moment ? subjectOptions(words, moment, view) : []), [words, moment, view])
   const subjects = subjectsOf(part)
-  const change = (next: readonly Subject[]): void => onChange(pointingAt(next))
+  const change = (next: readonly Subject[]): void => onChange(subjectKeysFor(next))
   const add = (): void => {
     change([...subjects, { kind: 'row' }])
-    focusSoon(`[name=subject${subjects.length}]`)
+    focusAfterRender(`[name=subject${subjects.length}]`)
   }
   const remove = (n: number): void => {
     change(subjects.toSpliced(n, 1))
-    focusSoon('[name=subject]')
+    focusAfterRender('[name=subject]')
   }
   return (
     <>

@@ -1,9 +1,9 @@
 /** Undo, redo, the menu and the close button of the editor. */
 import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'
-import { closeEditor, startLesson } from '#store/authoring/editorOpening.ts'
+import { closeEditor, startNewDraft } from '#store/authoring/editorOpening.ts'
 import { openPart } from '#store/authoring/editorRun.ts'
-import { editorOf, undoOrRedoLesson } from '#store/authoring/editorState.ts'
+import { lessonEditorStore, undoOrRedoLesson } from '#store/authoring/editorState.ts'
 import { currentBranch } from '#store/session/session.ts'
 import type { ReactNode } from 'react'
 import { IconButton } from '../../../widgets/Button.tsx'
@@ -15,9 +15,9 @@ import { addParts, stepParts } from './newParts.ts'
 import { useEditor, useEditorWords } from './useEditor.ts'
 
 export function undoOrRedo(app: App, way: 'undo' | 'redo'): void {
-  const before = editorOf(app).getState()
+  const before = lessonEditorStore(app).getState()
   if (!undoOrRedoLesson(app, way)) return
-  const { draft, part } = editorOf(app).getState()
+  const { draft, part } = lessonEditorStore(app).getState()
   const isSamePlace = part === before.part && draft?.lesson.scenario === before.draft?.lesson.scenario
   if (!isSamePlace || before.run === 'solution') openPart(app, part)
 }
@@ -33,7 +33,7 @@ export function Toolbar({ lesson }: { readonly lesson: Lesson }): ReactNode {
     )
     const addSteps = { label: t('addSteps', { count: steps.length }), run: () => addParts(app, steps, false) }
     const items = [
-      { label: t('new'), run: () => void startLesson(app) },
+      { label: t('new'), run: () => void startNewDraft(app) },
       { label: t('openFile'), run: () => chooseLessonFile(app) },
     ]
     return steps.length > 0 ? [{ items: [addSteps] }, { items }] : [{ items }]

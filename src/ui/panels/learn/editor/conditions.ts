@@ -29,7 +29,7 @@ export const CONDITION_FIELDS: Readonly<Record<ConditionKind, ConditionFields>> 
 
 type Run = Pick<Branch, 'trace' | 'scenario'>
 
-export function namesIn({ trace, scenario }: Run): RunNames {
+export function namesInRun({ trace, scenario }: Run): RunNames {
   return {
     app: appsAt(trace, trace.count - 1).map(({ point }) => point.id),
     framework: scenario.frameworks.map(({ id }) => id),
@@ -51,7 +51,7 @@ export function newCondition(kind: ConditionKind, names: RunNames, before: objec
 
 /** A goal about the part's subject if possible, or else about the newest app or the first framework. */
 export function newGoal(run: Run, subject: Subject | undefined): Goal {
-  const names = namesIn(run)
+  const names = namesInRun(run)
   if (subject?.kind === 'agent') return { conditions: [newCondition('drained', names, { agent: subject.id })] }
   if (subject?.kind === 'share') return { conditions: [newCondition('tasks', names, { framework: subject.id })] }
   const apps = appsAt(run.trace, run.trace.count - 1).map(({ point }) => point)
@@ -60,7 +60,7 @@ export function newGoal(run: Run, subject: Subject | undefined): Goal {
   return { conditions: [newCondition('instances', names, { app: app.id, count: Math.max(1, app.wanted) })] }
 }
 
-export function isComplete(condition: GoalCondition): boolean {
+export function isConditionComplete(condition: GoalCondition): boolean {
   const { about, isOptional, hasCount } = CONDITION_FIELDS[condition.kind]
   const values: Partial<Record<string, unknown>> = { ...condition }
   return (about === null || isOptional === true || Boolean(values[about])) && (!hasCount || 'count' in values)

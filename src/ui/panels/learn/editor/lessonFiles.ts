@@ -6,7 +6,7 @@ import { LESSON_LIMITS } from '#model/lesson/limits.ts'
 import { lessonText } from '#model/lesson/text.ts'
 import type { App } from '#store/app.ts'
 import { editLesson } from '#store/authoring/editorOpening.ts'
-import { baseOf } from '#store/links/builtIn.ts'
+import { findBuiltInOrigin } from '#store/links/builtIn.ts'
 import { readOrReport } from '#store/links/lessonLink.ts'
 import { fileName, saveText } from '../../share/dialog/files.ts'
 
@@ -16,7 +16,7 @@ export function lessonFileName({ title }: Lesson): string {
 
 /** An unchanged built-in scenario is saved as its id. */
 export async function saveLessonFile(lesson: Lesson): Promise<void> {
-  const base = await baseOf(lesson.scenario)
+  const base = await findBuiltInOrigin(lesson.scenario)
   const scenario = base && sameJson(base.document, lesson.scenario) ? base.id : lesson.scenario
   saveText(
     `${lessonFileName(lesson)}.lesson.json`,

@@ -5,8 +5,8 @@ import type { Part, Subject } from '#model/lesson/document.ts'
 import { LESSON_LIMITS } from '#model/lesson/limits.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import type { App } from '#store/app.ts'
-import { momentAt, placeNow } from '#store/authoring/editorRun.ts'
-import { changeLesson, editorOf } from '#store/authoring/editorState.ts'
+import { momentOfRecord, currentMomentAndView } from '#store/authoring/editorRun.ts'
+import { changeLesson, lessonEditorStore } from '#store/authoring/editorState.ts'
 import { insertParts } from '#store/authoring/lessonEdits.ts'
 import { launchStepsIn } from '#store/playback/launchSteps.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
@@ -25,7 +25,7 @@ export function stepRecords(trace: TraceStore): readonly number[] {
 /** One part for each of the twelve steps of a launch: the numbered arrows at the diagram's depth "Messages". */
 export function stepParts(words: Words, trace: TraceStore): readonly Part[] {
   return stepRecords(trace).map((ordinal) => ({
-    moment: momentAt(trace, ordinal),
+    moment: momentOfRecord(trace, ordinal),
     view: { figure: 'sequence', depth: 1 },
     title: words.t(`step.${trace.stepOf(ordinal) as (typeof STEPS)[number]}.headline`),
   }))
@@ -46,24 +46,24 @@ function headlineNow(words: Words, session: Session, subject: Subject | null): s
 
 /** Adds parts after the open one, or at the end, as far as there is room. `opens`: whether the last one is opened. */
 export function addParts(app: App, parts: readonly Part[], opens: boolean): void {
-  const editor = editorOf(app)
+  const editor = lessonEditorStore(app)
   const { draft, part } = editor.getState()
   const count = draft?.lesson.parts.length ?? 0
   const added = parts.slice(0, LESSON_LIMITS.parts - count)
   if (added.length === 0) return
   const at = part === null ? count : part + 1
   changeLesson(app, (lesson) => insertParts(lesson, at, added), { part: opens ? at + added.length - 1 : null })
-  editor.setState({ picked: null, isLost: false })
+  editor.setState({ picked: null, isMomentMissing: false })
 }
 
 export function addPartHere(app: App, words: Words): void {
   app.intents.setPlaying(false)
   const session = app.store.getState()
-  const { picked, draft } = editorOf(app).getState()
+  const { picked, draft } = lessonEditorStore(app).getState()
   const headline = headlineNow(words, session, picked).slice(0, LESSON_LIMITS.title)
   // Leave the title blank if another part already has this headline.
   const title = draft?.lesson.parts.some((part) => part.title === headline) ? '' : headline
-  addParts(app, [{ ...placeNow(session), ...(picked ? { subject: picked } : {}), title }], true)
+  addParts(app, [{ ...currentMomentAndView(session), ...(picked ? { subject: picked } : {}), title }], true)
   app.intents.select(null)
   app.highlight.clear()
 }

@@ -5,8 +5,8 @@ import { parseLesson } from '#model/lesson/parse.ts'
 import { applyPatch, type PatchOperation } from '#model/patch.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
-import { filled, finishedLesson } from '#store/authoring/lessonEdits.ts'
-import { isComplete } from './conditions.ts'
+import { nonBlankText, playableLesson } from '#store/authoring/lessonEdits.ts'
+import { isConditionComplete } from './conditions.ts'
 import type { EditorWords } from './useEditor.ts'
 
 export interface Problem {
@@ -24,22 +24,25 @@ function incompleteFieldOf(
   { question, goal }: Part,
   scenario: ScenarioDocument,
 ): 'question' | 'correct' | 'name' | 'solution' | null {
-  if (question && !filled(question.text)) return 'question'
+  if (question && !nonBlankText(question.text)) return 'question'
   const answers = question?.answers ?? []
   // With all answers blank, it is an open question.
-  if (answers.some(({ text }) => filled(text)) && answers.some(({ text, correct }) => correct && !filled(text)))
+  if (
+    answers.some(({ text }) => nonBlankText(text)) &&
+    answers.some(({ text, correct }) => correct && !nonBlankText(text))
+  )
     return 'correct'
   if (goal?.solution && !applies(goal.solution.change, scenario)) return 'solution'
-  return goal && !goal.conditions.every(isComplete) ? 'name' : null
+  return goal && !goal.conditions.every(isConditionComplete) ? 'name' : null
 }
 
-export function problemsOf(words: EditorWords, lesson: Lesson): readonly Problem[] {
+export function findDraftProblems(words: EditorWords, lesson: Lesson): readonly Problem[] {
   const { t } = words
   const gaps = lesson.parts.flatMap((one, part) => {
     const gap = incompleteFieldOf(one, lesson.scenario)
     return gap ? [{ part, text: t(`problem.${gap}`, { n: part + 1 }) }] : []
   })
-  const parsed = parseLesson(finishedLesson(lesson))
+  const parsed = parseLesson(playableLesson(lesson))
   if (gaps.length > 0 || parsed.ok) return gaps
   return parsed.error.map((issue) => {
     const [, index, path = issue.path] = /^\/parts\/(\d+)\/?(.*)$/.exec(issue.path) ?? []

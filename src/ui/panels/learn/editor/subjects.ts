@@ -6,14 +6,14 @@ import { agentViews } from '#derive/cluster/agents.ts'
 import { tasksOn } from '#derive/cluster/tasks.ts'
 import { historyOf } from '#derive/history/history.ts'
 import { componentsUntil, tasksUntil, workloadsUntil } from '#derive/history/steps.ts'
-import { diagramOf } from '#derive/diagram/diagram.ts'
+import { diagramModelOf } from '#derive/diagram/diagram.ts'
 import { recordOfRow } from '#derive/lessons/lessonSubject.ts'
 import { DEFAULT_VIEW } from '#derive/view.ts'
 import { appsAt } from '#derive/trace/seriesIndex.ts'
 import type { TraceMoment } from '#derive/trace/moment.ts'
 import type { LessonView, Subject } from '#model/lesson/document.ts'
 import { componentName, frameworkName, shortTask, stateText } from '../../../widgets/names.ts'
-import { choicesAt, machineName } from '../../inspect/machine/choices.ts'
+import { allMachineChoices, machineName } from '../../inspect/machine/choices.ts'
 import type { EditorWords } from './useEditor.ts'
 
 /** Limit for each kind of subject. In a larger cluster, the author picks the others by clicking them. */
@@ -40,7 +40,7 @@ function rowOptions(
   { trace, scenario, ordinal }: TraceMoment,
   view: LessonView,
 ): readonly SubjectOption[] {
-  const model = diagramOf(trace, scenario, { ...DEFAULT_VIEW, figure: 'overview', ...view }, words)
+  const model = diagramModelOf(trace, scenario, { ...DEFAULT_VIEW, figure: 'overview', ...view }, words)
   const chapter = model.openAt(ordinal)
   if (chapter === null) return []
   const body = model.bodyAt(chapter, ordinal)
@@ -74,7 +74,7 @@ function plainName(words: EditorWords, subject: Subject): string {
 }
 
 function chartOptions(words: EditorWords, { trace, ordinal }: TraceMoment): readonly SubjectOption[] {
-  return choicesAt(words, trace, ordinal, 'master')
+  return allMachineChoices(words, trace, ordinal, 'master')
     .flatMap(({ choices }) => choices)
     .slice(0, MAX_OPTIONS)
     .map(({ id, name }) => ({ subject: { kind: 'chart', id }, label: words.t('subject.chart', { name }) }))

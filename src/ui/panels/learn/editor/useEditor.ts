@@ -1,7 +1,7 @@
 /** Hooks of the lesson editor's components. */
 import { LESSON_EDITOR_TEXTS } from '#content/locales/features/lessonEditor.ts'
 import type { Part } from '#model/lesson/document.ts'
-import { changeLesson, editorOf, type EditorState } from '#store/authoring/editorState.ts'
+import { changeLesson, lessonEditorStore, type EditorState } from '#store/authoring/editorState.ts'
 import { type Changes, withPart } from '#store/authoring/lessonEdits.ts'
 import { useStore } from 'zustand'
 import { useApp, useWords } from '../../../widgets/context.ts'
@@ -13,7 +13,7 @@ export function useEditorWords() {
 export type EditorWords = ReturnType<typeof useEditorWords>
 
 export function useEditor<T>(select: (state: EditorState) => T): T {
-  return useStore(editorOf(useApp()), select)
+  return useStore(lessonEditorStore(useApp()), select)
 }
 
 /** `field` names the text field that is being typed in, so that undo takes the typing back as a whole. */
@@ -27,7 +27,7 @@ export function usePartChange(n: number): PartChange {
 }
 
 /** Moves the focus to an element of the editor once it is rendered, and shows the section that it is in. */
-export function focusSoon(...selectors: readonly string[]): void {
+export function focusAfterRender(...selectors: readonly string[]): void {
   requestAnimationFrame(() => {
     const found = selectors.map((one) => document.querySelector<HTMLElement>(`[data-lesson-editor] ${one}`))
     const element = found.find((one) => one !== null)

@@ -3,19 +3,19 @@
  * moment and highlights its subjects (a diagram row, an app, an agent…). While the cursor is at the moment of the part
  * being edited, a click sets that part's subject; otherwise it is kept for the next new part.
  */
-import { allOf } from '#base/collections.ts'
-import type { Shown } from '#derive/lessons/lessonSubject.ts'
+import { combineCallbacks } from '#base/collections.ts'
+import type { DisplayedRun } from '#derive/lessons/lessonSubject.ts'
 import { type Subject, subjectsOf } from '#model/lesson/document.ts'
 import { LESSON_LIMITS } from '#model/lesson/limits.ts'
 import type { App } from '#store/app.ts'
-import { placeNow, stopOfPart } from '#store/authoring/editorRun.ts'
-import { changeLesson, editorOf } from '#store/authoring/editorState.ts'
-import { pointingAt, withPart, withPlace } from '#store/authoring/lessonEdits.ts'
+import { currentMomentAndView, stopOfPart } from '#store/authoring/editorRun.ts'
+import { changeLesson, lessonEditorStore } from '#store/authoring/editorState.ts'
+import { subjectKeysFor, withPart, withMomentAndView } from '#store/authoring/lessonEdits.ts'
 import type { Highlight } from '#store/session/highlight.ts'
 import { currentBranch, type Selection } from '#store/session/session.ts'
 import { useEffect } from 'react'
 import { useApp, useWords } from '../../../widgets/context.ts'
-import { shownIn } from '../lessons/markSubject.ts'
+import { displayedRun } from '../lessons/markSubject.ts'
 import { subjectKey } from './subjects.ts'
 
 function ofHighlight({ task, agent, owner }: Highlight): Subject | null {
@@ -65,7 +65,7 @@ function ofSelection(selection: Selection | null): Subject | null {
  * the part moves back to `stop`, the record that completes the row, so that later rows are not shown.
  */
 function pick(app: App, subject: Subject | null, adds: boolean, stop = Infinity): void {
-  const editor = editorOf(app)
+  const editor = lessonEditorStore(app)
   const { draft, part, run } = editor.getState()
   if (!draft || run === 'solution' || run === 'other') return
   const session = app.store.getState()
@@ -74,11 +74,15 @@ function pick(app: App, subject: Subject | null, adds: boolean, stop = Infinity)
     part !== null && stopOfPart(draft.lesson, currentBranch(session).trace, part)?.ordinal === cursor.ordinal
   const others = isAtPart ? subjectsOf(draft.lesson.parts[part]).slice(0, adds ? LESSON_LIMITS.subjects - 1 : -1) : []
   const goesBack = others.length === 0 && stop < cursor.ordinal
-  if (goesBack) app.playback.land(stop)
+  if (goesBack) app.playback.jumpToRecord(stop)
   if (!subject || !isAtPart) return editor.setState({ picked: subject })
   const subjects = [...others.filter((one) => subjectKey(one) !== subjectKey(subject)), subject]
   changeLesson(app, (lesson) =>
-    withPart(goesBack ? withPlace(lesson, part, placeNow(app.store.getState())) : lesson, part, pointingAt(subjects)),
+    withPart(
+      goesBack ? withMomentAndView(lesson, part, currentMomentAndView(app.store.getState())) : lesson,
+      part,
+      subjectKeysFor(subjects),
+    ),
   )
   // Clear the selection: the subject has its own highlight, and the inspector would cover the cluster.
   queueMicrotask(() => {
@@ -89,7 +93,7 @@ function pick(app: App, subject: Subject | null, adds: boolean, stop = Infinity)
 
 /** The subject for a row's element, and the record at which the row is complete. */
 function ofRow(
-  { model, cursor }: Shown,
+  { model, cursor }: DisplayedRun,
   element: Element,
 ): { readonly subject: Subject; readonly stop: number } | null {
   const records = (element.getAttribute('data-records') ?? '').split(' ').filter(Boolean).map(Number)
@@ -104,7 +108,9 @@ export function usePicking(): void {
   const words = useWords()
   useEffect(() => {
     const { store, highlight } = app
-    editorOf(app).setState({ picked: ofSelection(store.getState().selection) ?? ofHighlight(highlight.getState()) })
+    lessonEditorStore(app).setState({
+      picked: ofSelection(store.getState().selection) ?? ofHighlight(highlight.getState()),
+    })
     let [isInTimeline, pressedX, adds] = [false, 0, false]
     // Reads the clicked element, because the store's selection cannot name a DRF share or tell overlapping rows apart.
     const onPress = (event: Event): void => {
@@ -112,7 +118,7 @@ export function usePicking(): void {
       if (!(event.target instanceof Element)) return
       const subject = ofElement(event.target)
       const row = event.target.closest('main [data-chapter] [data-row]')
-      const picked = subject ? { subject, stop: Infinity } : row && ofRow(shownIn(store.getState(), words), row)
+      const picked = subject ? { subject, stop: Infinity } : row && ofRow(displayedRun(store.getState(), words), row)
       if (picked) pick(app, picked.subject, adds, picked.stop)
     }
     const listening = new AbortController()
@@ -137,6 +143,6 @@ export function usePicking(): void {
     const stopSelection = store.subscribe(({ selection }, before) => {
       if (selection !== before.selection && selection?.kind !== 'record') pick(app, ofSelection(selection), adds)
     })
-    return allOf(stopHighlight, stopSelection, () => listening.abort())
+    return combineCallbacks(stopHighlight, stopSelection, () => listening.abort())
   }, [app, words])
 }

@@ -3,7 +3,7 @@ import { type IncidentLesson, incidentOf } from '#content/gallery/challenges/cha
 import { CHALLENGES, INCIDENT_LESSONS } from '#content/gallery/lessons.ts'
 import { documentText } from '#content/locales/documentText.ts'
 import { GALLERY_TEXTS } from '#content/locales/features/gallery.ts'
-import { learningOf } from '#store/learning/learning.ts'
+import { learnerProgressStore } from '#store/learning/learning.ts'
 import { beginLesson } from '#store/learning/lessonOpening.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import type { ReactNode } from 'react'
@@ -46,7 +46,7 @@ function Card({ lesson, isSolved }: { readonly lesson: IncidentLesson; readonly 
 
 export function Gallery(): ReactNode {
   const { t, gap } = useWords(GALLERY_TEXTS)
-  const progress = useStore(learningOf(useApp()), ({ lessons }) => lessons)
+  const progress = useStore(learnerProgressStore(useApp()), ({ lessons }) => lessons)
   const solved = CHALLENGES.filter(({ id }) => progress[id]?.done)
   return (
     <DialogFrame title={t('gallery.title')} size="wide">

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-import { learningOf } from '#store/learning/learning.ts'
+import { learnerProgressStore } from '#store/learning/learning.ts'
 import { act, screen, waitFor, within } from '@testing-library/react'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { renderInApp } from '../../../render.fixture.tsx'
@@ -10,7 +10,7 @@ it('exports, clears and imports the progress, and refuses other files', async ()
   const download = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(() => undefined)
   onTestFinished(() => void vi.restoreAllMocks())
   const { app, user } = await renderInApp(<Learn about={null} />)
-  const learning = learningOf(app)
+  const learning = learnerProgressStore(app)
   act(() => learning.setState({ predicted: { offered: { right: 1, wrong: 0 } } }))
   const { predicted } = learning.getState()
   const progress = await screen.findByRole('region', { name: 'Progress' })

@@ -33,7 +33,7 @@ function Steps(): ReactNode {
                 variant="bare"
                 onClick={() => {
                   closeDialog(panels)
-                  playback.land(ordinal)
+                  playback.jumpToRecord(ordinal)
                 }}
               >
                 {t('learn.show', { n: step })}

@@ -3,7 +3,7 @@ import { LESSONS } from '#content/lessons/index.ts'
 import { documentText } from '#content/locales/documentText.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { Lesson } from '#model/lesson/document.ts'
-import { commandOf, runCommand } from '#store/commands/commands.ts'
+import { commandById, runCommand } from '#store/commands/commands.ts'
 import { beginLesson, endLesson } from '#store/learning/lessonOpening.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import type { ReactNode } from 'react'
@@ -15,7 +15,7 @@ import styles from './lesson.module.css'
 function LessonMenu({ lesson }: { readonly lesson: Lesson }): ReactNode {
   const app = useApp()
   const { t } = useWords(LESSON_TEXTS)
-  const entry = (id: string): MenuAction => ({ label: t(commandOf(id).name), run: () => runCommand(app, id) })
+  const entry = (id: string): MenuAction => ({ label: t(commandById(id).name), run: () => runCommand(app, id) })
   const groups = (): readonly MenuGroup[] => [
     { items: [entry('handout'), entry('present'), entry('editLesson')] },
     {

@@ -7,16 +7,16 @@ import { LESSONS } from '#content/lessons/index.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { LessonProgress } from '#derive/lessons/lessonProgress.ts'
 import { termsOfParts } from '#derive/lessons/lessonTerms.ts'
-import { type Lesson, type Part, pointsAt, type Subject, subjectsOf } from '#model/lesson/document.ts'
-import { learningOf } from '#store/learning/learning.ts'
-import { noteStep } from '#store/learning/learningNotes.ts'
+import { type Lesson, type Part, hasSubjectKind, type Subject, subjectsOf } from '#model/lesson/document.ts'
+import { learnerProgressStore } from '#store/learning/learning.ts'
+import { saveReachedPart } from '#store/learning/saveProgress.ts'
 import { syncPlayback } from '#store/learning/lessonPace.ts'
-import { missedParts } from '#store/learning/subjectMessage.ts'
+import { failedNextCount } from '#store/learning/lessonStores.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { memo, type ReactNode, useCallback, useEffect, useLayoutEffect, useMemo, useState } from 'react'
 import { useApp, useBranch, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
 import { lazily } from '../../../widgets/lazily.tsx'
-import { Apart } from './Apart.tsx'
+import { OffScriptNotice } from './OffScriptNotice.tsx'
 import styles from './lesson.module.css'
 import { LessonButtons } from './LessonButtons.tsx'
 import { LessonHead } from './LessonHead.tsx'
@@ -57,7 +57,7 @@ const Terms = memo(function Terms({ lesson, part }: { readonly lesson: Lesson; r
 function usePanelsOf({ goal }: Part, subjects: readonly Subject[]): void {
   const { panels } = useApp()
   useLayoutEffect(() => {
-    const has = (...kinds: Subject['kind'][]): boolean => pointsAt({ subjects }, ...kinds)
+    const has = (...kinds: Subject['kind'][]): boolean => hasSubjectKind({ subjects }, ...kinds)
     const used = { apps: false, order: has('share'), cluster: has('agent', 'task'), timeline: has('track', 'bar') }
     panels.setState({ lessonPanels: goal ? null : used })
     return () => panels.setState({ lessonPanels: null })
@@ -107,13 +107,13 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
   const say = usePartTexts(lesson, part)
   const subjects = useSubjects(lesson, progress)
   const [isNextPartMissing, onMissing] = useFlag()
-  useEffect(() => missedParts.subscribe(onMissing), [onMissing])
+  useEffect(() => failedNextCount.subscribe(onMissing), [onMissing])
   // Set when the learner presses Play while the part's task is still open.
   const [isHeld, onHeld] = useFlag()
   useEffect(() => syncPlayback(app, lesson, onHeld), [app, lesson, onHeld])
   useEffect(() => {
     const entry = LESSONS.find(({ id }) => id === lesson.id)
-    if (entry) noteStep(learningOf(app), entry.id, part, lesson.parts.length)
+    if (entry) saveReachedPart(learnerProgressStore(app), entry.id, part, lesson.parts.length)
   }, [app, lesson, part])
   // Once an answer has moved the run on, the part's text no longer describes the picture.
   const isAnswered = useOpenPanels(({ answer }) => Boolean(answer?.from))
@@ -137,7 +137,7 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
           ) : (
             content
           )}
-          <Apart lesson={lesson} progress={progress} isOver={isNextPartMissing && progress.next === null} />
+          <OffScriptNotice lesson={lesson} progress={progress} isOver={isNextPartMissing && progress.next === null} />
         </div>
       </div>
       <SubjectPanels subjects={subjects} part={lesson.parts[part] as Part} />

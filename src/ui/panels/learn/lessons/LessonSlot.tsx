@@ -1,7 +1,7 @@
 /** The place of the open lesson below the diagram. Also opens the lesson of the address, or of the last visit. */
 import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'
-import { learningOf } from '#store/learning/learning.ts'
+import { learnerProgressStore } from '#store/learning/learning.ts'
 import { type ReactNode, useEffect } from 'react'
 import { useApp, useOpenPanels } from '../../../widgets/context.ts'
 import { lazily } from '../../../widgets/lazily.tsx'
@@ -13,7 +13,7 @@ export const LessonRunner = lazily<{ readonly lesson: Lesson }>(
 async function openAtStart(app: App): Promise<void> {
   // A link with a moment of its own takes precedence over the lesson's start.
   const asked = location.hash.length < 2 ? /[?&]lesson=([\w-]+)/.exec(location.search)?.[1] : undefined
-  if (asked === undefined && learningOf(app).getState().current === null) return
+  if (asked === undefined && learnerProgressStore(app).getState().current === null) return
   const { beginLesson, loadLesson, resumeLesson } = await import('#store/learning/lessonOpening.ts')
   const [lesson] = await Promise.all([asked === undefined ? null : loadLesson(asked), app.page.ready])
   if (!lesson) return resumeLesson(app)

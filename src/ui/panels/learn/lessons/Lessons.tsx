@@ -4,8 +4,8 @@ import { documentText } from '#content/locales/documentText.ts'
 import { lessonMinutes } from '#derive/lessons/lessonMinutes.ts'
 import { withProgress } from '#store/learning/learningMerge.ts'
 import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
-import { learningOf, type LessonRecord, parseLearning, printLearning } from '#store/learning/learning.ts'
-import { clearLearning } from '#store/learning/learningNotes.ts'
+import { learnerProgressStore, type LessonRecord, parseLearning, printLearning } from '#store/learning/learning.ts'
+import { clearLearning } from '#store/learning/saveProgress.ts'
 import { beginLesson, continueLesson } from '#store/learning/lessonOpening.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { type ChangeEvent, type ReactNode, use, useRef, useState } from 'react'
@@ -29,7 +29,7 @@ export function allLessons(): Promise<readonly BuiltInLesson[]> {
 const MAX_FILE_BYTES = 200_000
 
 function Progress(): ReactNode {
-  const learning = learningOf(useApp())
+  const learning = learnerProgressStore(useApp())
   const { t } = useWords(LESSON_TEXTS)
   const file = useRef<HTMLInputElement>(null)
   const [refused, setRefused] = useState(false)
@@ -139,7 +139,7 @@ function GalleryLink(): ReactNode {
 }
 
 export function Lessons(): ReactNode {
-  const learning = learningOf(useApp())
+  const learning = learnerProgressStore(useApp())
   const records = useStore(learning, (state) => state.lessons)
   const lessons = use(allLessons())
   const isUnfinished = ({ id }: BuiltInLesson): boolean => records[id]?.done !== true

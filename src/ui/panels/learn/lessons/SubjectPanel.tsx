@@ -1,5 +1,5 @@
 /** Shows the app list, DRF order or cluster inside a lesson's card, if the lesson points at one the page lacks. */
-import { type Part, pointsAt, type Subject } from '#model/lesson/document.ts'
+import { type Part, hasSubjectKind, type Subject } from '#model/lesson/document.ts'
 import type { ReactNode } from 'react'
 import { useOpenPanels, useSession } from '../../../widgets/context.ts'
 import { lazily } from '../../../widgets/lazily.tsx'
@@ -22,7 +22,7 @@ export function SubjectPanels({
   const presenting = useOpenPanels((panels) => panels.presenting)
   const isSheetOpen = useOpenPanels(({ sheet }) => sheet.size !== 'closed') && !isDesktop
   const hasColumns = isDesktop && !isEmbedded && !presenting
-  const has = (...kinds: Subject['kind'][]): boolean => pointsAt({ subjects }, ...kinds)
+  const has = (...kinds: Subject['kind'][]): boolean => hasSubjectKind({ subjects }, ...kinds)
   // A chart takes the right column. Small screens and presentations have the cluster above the diagram.
   const pageHasRightColumn = (hasColumns || (isDesktop && presenting)) && !has('chart')
   const pageHasCluster = pageHasRightColumn || !isDesktop || presenting

@@ -3,7 +3,7 @@ import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
 import type { LessonProgress } from '#derive/lessons/lessonProgress.ts'
 import type { LessonAction, Task } from '#model/lesson/document.ts'
 import type { LessonText } from '#model/lesson/text.ts'
-import { openTask } from '#store/learning/subjectMessage.ts'
+import { openTaskText } from '#store/learning/lessonStores.ts'
 import { type DialogName, openDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useEffect, useRef } from 'react'
 import { actionLabel } from '../../../acting/actionLabel.ts'
@@ -55,8 +55,8 @@ export function TaskBox({ task, state, isHeld, say }: TaskProps): ReactNode {
   const hint = words.say(say(task.hint), { act: actionLabel(words, task.solution) })
   const repeated = isOpen ? [t('lesson.goal'), say(task.text), hint].join(words.gap) : null
   useEffect(() => {
-    openTask.setState(repeated, true)
-    return () => openTask.setState(null, true)
+    openTaskText.setState(repeated, true)
+    return () => openTaskText.setState(null, true)
   }, [repeated])
   const openForm = (name: DialogName, about: string | null): void => {
     // A built-in task spells out its action. Another author's task may be a puzzle, which the form must not solve.

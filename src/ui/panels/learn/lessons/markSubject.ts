@@ -1,12 +1,12 @@
 /** Reveals and highlights what a lesson points at (its subjects) in the diagram, timeline, state chart and panels. */
 import type { Words } from '#content/locales/words.ts'
-import { diagramOf } from '#derive/diagram/diagram.ts'
-import { diagramSubjects, machineOfSubject, type Shown, timelineTargets } from '#derive/lessons/lessonSubject.ts'
+import { diagramModelOf } from '#derive/diagram/diagram.ts'
+import { diagramSubjects, machineOfSubject, type DisplayedRun, timelineTargets } from '#derive/lessons/lessonSubject.ts'
 import type { Subject } from '#model/lesson/document.ts'
-import { allOf } from '#base/collections.ts'
+import { combineCallbacks } from '#base/collections.ts'
 import type { App } from '#store/app.ts'
-import { NO_SUBJECTS, subjectMessage } from '#store/learning/subjectMessage.ts'
-import { beside } from '#store/session/lowerPanel.ts'
+import { NO_SUBJECTS, diagramSubjectsStore } from '#store/learning/lessonStores.ts'
+import { dockStore } from '#store/session/dock.ts'
 import { machineChoice, openMachine } from '#store/session/machineChoice.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
 import { pointAtTimeline } from '#store/session/timelineView.ts'
@@ -14,7 +14,7 @@ import { panelSelector, stateSelector } from './selectors.ts'
 import './subject.css'
 
 /** The run as the page's diagram shows it now. */
-export function shownIn(session: Session, words: Words): Shown {
+export function displayedRun(session: Session, words: Words): DisplayedRun {
   const { trace, scenario } = currentBranch(session)
   const { view } = session
   const cursor = Math.min(session.cursor.ordinal, trace.count - 1)
@@ -22,25 +22,28 @@ export function shownIn(session: Session, words: Words): Shown {
     trace,
     scenario,
     cursor,
-    model: diagramOf(trace, scenario, view, words),
+    model: diagramModelOf(trace, scenario, view, words),
     isOverview: view.figure === 'overview',
   }
 }
 
 /** Tells the diagram what to highlight. Returns whether it contains any of the subjects. */
-function showInDiagram(shown: Shown, subjects: readonly Subject[]): boolean {
+function showInDiagram(shown: DisplayedRun, subjects: readonly Subject[]): boolean {
   const found = diagramSubjects(shown, subjects)
   const last = found.records.at(-1)
-  subjectMessage.setState({ ...found, chapter: last === undefined ? null : shown.model.chapterOf(last, shown.cursor) })
+  diagramSubjectsStore.setState({
+    ...found,
+    chapter: last === undefined ? null : shown.model.chapterOf(last, shown.cursor),
+  })
   return Object.values(found).some((list) => list.length > 0)
 }
 
 /** Returns a function that puts the right column back as it was. */
 function showChart(machine: string): () => void {
-  const [panel, choice] = [beside.getState(), machineChoice.getState()]
+  const [panel, choice] = [dockStore.getState(), machineChoice.getState()]
   openMachine(machine)
   return () => {
-    beside.setState(panel)
+    dockStore.setState(panel)
     machineChoice.setState(choice)
   }
 }
@@ -88,7 +91,7 @@ function markElements(selectors: readonly string[], onCount: (count: number) => 
  * Returns a function that removes the marks.
  */
 export function markSubjects({ store }: App, words: Words, subjects: readonly Subject[]): () => void {
-  const shown = shownIn(store.getState(), words)
+  const shown = displayedRun(store.getState(), words)
   const targets = timelineTargets(shown, shown.cursor, subjects)
   pointAtTimeline(targets)
   const chart = subjects.find((subject) => subject.kind === 'chart')
@@ -99,10 +102,10 @@ export function markSubjects({ store }: App, words: Words, subjects: readonly Su
   const unmark = markElements([...subjects.flatMap((subject) => panelSelector(subject) ?? []), ...inChart], (count) => {
     if (!isAnyShown) showInDiagram(shown, count > 0 ? [] : [{ kind: 'row' }])
   })
-  return allOf(
+  return combineCallbacks(
     unmark,
     hideChart,
     () => pointAtTimeline([]),
-    () => subjectMessage.setState(NO_SUBJECTS),
+    () => diagramSubjectsStore.setState(NO_SUBJECTS),
   )
 }

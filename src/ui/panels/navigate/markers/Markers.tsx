@@ -1,7 +1,7 @@
 /** List of the branch's markers: go to one, rename or remove it, add one at the cursor. */
 import { DIALOGS_TEXTS } from '#content/locales/features/dialogs.ts'
-import { goToMarker } from '#store/commands/seeCommands.ts'
-import { markerHere, momentOf, without, withMarker, withName } from '#store/session/markers.ts'
+import { goToMarker } from '#store/commands/inspectCommands.ts'
+import { markerAtCursor, cursorOfMarker, withoutMarker, withMarker, withMarkerRenamed } from '#store/session/markers.ts'
 import { currentBranch, type Marker } from '#store/session/session.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import type { ReactNode } from 'react'
@@ -18,7 +18,7 @@ export function Markers(): ReactNode {
   const { t, seconds } = useWords(DIALOGS_TEXTS)
   const markers = useBranch((branch) => branch.markers)
   const cursor = useSession((session) => session.cursor)
-  const here = useSession((session) => markerHere(session) !== null)
+  const here = useSession((session) => markerAtCursor(session) !== null)
   const add = (): void => intents.setMarkers(withMarker(currentBranch(store.getState()), cursor))
   const actions = (
     <Button variant="primary" disabled={here} onClick={add}>
@@ -44,7 +44,7 @@ function Row({ marker, n }: { readonly marker: Marker; readonly n: number }): Re
   const branch = useBranch((b) => b)
   const name = markerName(words, marker, n)
   const s = seconds(marker.at)
-  const { ordinal } = momentOf(branch.trace, marker)
+  const { ordinal } = cursorOfMarker(branch.trace, marker)
   const go = (): void => {
     goToMarker(app, marker)
     closeDialog(app.panels)
@@ -61,12 +61,12 @@ function Row({ marker, n }: { readonly marker: Marker; readonly n: number }): Re
         hint={momentText(words, branch, ordinal)}
         value={marker.name}
         maxLength={60}
-        onChange={(text) => app.intents.setMarkers(withName(branch.markers, marker.ordinal, text))}
+        onChange={(text) => app.intents.setMarkers(withMarkerRenamed(branch.markers, marker.ordinal, text))}
       />
       <IconButton
         icon="trash"
         label={t('marker.remove', { name })}
-        onClick={() => app.intents.setMarkers(without(branch.markers, marker.ordinal))}
+        onClick={() => app.intents.setMarkers(withoutMarker(branch.markers, marker.ordinal))}
       />
     </li>
   )

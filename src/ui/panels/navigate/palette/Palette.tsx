@@ -5,7 +5,7 @@ import { type FormEvent, type KeyboardEvent, type ReactNode, useEffect, useRef, 
 import { Kbd } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { DialogFrame } from '../../../widgets/DialogFrame.tsx'
-import { commandEntries, type Entry, matching, menuEntries } from './entries.ts'
+import { commandEntries, type Entry, searchPaletteEntries, menuEntries } from './entries.ts'
 import styles from './palette.module.css'
 
 const MAX_ROWS = 100
@@ -31,7 +31,8 @@ export function Palette({ about }: { readonly about: string | null }): ReactNode
   const [commands] = useState(() => commandEntries(app, words))
   const [inMenus] = useState(() => menuEntries(app, words))
   // A large cluster has hundreds of actions, so they are listed only for a query.
-  const found = query.trim() === '' ? commands : matching([...commands, ...inMenus], query).slice(0, MAX_ROWS)
+  const found =
+    query.trim() === '' ? commands : searchPaletteEntries([...commands, ...inMenus], query).slice(0, MAX_ROWS)
   const run = (entry: Entry | undefined): void => {
     if (!entry) return
     closeDialog(app.panels)

@@ -8,9 +8,9 @@ import { COMMANDS, keysOf } from '#store/commands/commands.ts'
 import { chooseLevel, LEVELS } from '#store/session/level.ts'
 import { openDialog } from '#store/session/openPanels.ts'
 import { currentBranch } from '#store/session/session.ts'
-import { addAgentEntry, addFrameworkGroups } from '../../../acting/additionMenu.ts'
-import { breakGroups } from '../../../acting/breakMenu.ts'
-import { appActions } from '../../../acting/workMenus.ts'
+import { addAgentEntry, addFrameworkMenu } from '../../../acting/additionMenu.ts'
+import { breakItMenu } from '../../../acting/breakMenu.ts'
+import { appMenuEntries } from '../../../acting/workMenus.ts'
 import { chooseFiles } from '../../../shell/chooseFiles.ts'
 import type { MenuAction, MenuGroup } from '../../../widgets/Menu.tsx'
 
@@ -56,10 +56,10 @@ export function menuEntries(app: App, words: Words): readonly Entry[] {
   const { trace } = currentBranch(session)
   const apps = existingApps(trace, Math.min(session.cursor.ordinal, trace.count - 1)).slice(0, MAX_APPS)
   return [
-    ...flattenMenu(itemsOf(breakGroups(app, words)), words.with(LAB_TEXTS).t('break')),
-    ...apps.flatMap((one) => flattenMenu(appActions(app, words, one), one.point.id)),
+    ...flattenMenu(itemsOf(breakItMenu(app, words)), words.with(LAB_TEXTS).t('break')),
+    ...apps.flatMap((one) => flattenMenu(appMenuEntries(app, words, one), one.point.id)),
     ...flattenMenu([addAgentEntry(app, words)], t('command.capacity')),
-    ...flattenMenu(itemsOf(addFrameworkGroups(app, words)), words.with(DRF_TEXTS).t('add')),
+    ...flattenMenu(itemsOf(addFrameworkMenu(app, words)), words.with(DRF_TEXTS).t('add')),
     ...(['setWeight', 'setQuota'] as const).map((name) => ({
       label: words.with(DRF_TEXTS).t(name),
       place: words.with(DRF_TEXTS).t('order.title'),
@@ -93,7 +93,7 @@ function rankOf({ label, place }: Entry, wanted: string): number {
 }
 
 /** The entries that match, the best first. Scattered letters count only if nothing else matches. */
-export function matching(entries: readonly Entry[], query: string): readonly Entry[] {
+export function searchPaletteEntries(entries: readonly Entry[], query: string): readonly Entry[] {
   const wanted = query.trim().toLowerCase()
   const ranked = entries.map((entry) => ({ entry, rank: rankOf(entry, wanted) })).toSorted((a, b) => b.rank - a.rank)
   const minRank = (ranked[0]?.rank ?? 0) > RANK.letters ? RANK.allWords : RANK.letters

@@ -1,7 +1,7 @@
 /** List of the runs stored in this browser, the newest first; each can be opened or deleted. */
 import { RUNS_TEXTS } from '#content/locales/features/runs.ts'
-import { openStored } from '#store/links/opening.ts'
-import type { Summary } from '#store/persistence/workspace.ts'
+import { openStoredWorkspace } from '#store/links/opening.ts'
+import type { WorkspaceSummary } from '#store/persistence/workspace.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { type ReactNode, useEffect, useState } from 'react'
 import { Button, IconButton } from '../../../widgets/Button.tsx'
@@ -11,9 +11,9 @@ import { runNote, runTitle } from './runText.ts'
 import styles from './runs.module.css'
 
 /** Stored runs, null until they are loaded, and a function that deletes one. */
-function useRuns(): readonly [readonly Summary[] | null, (id: string) => void] {
+function useRuns(): readonly [readonly WorkspaceSummary[] | null, (id: string) => void] {
   const { opener } = useApp()
-  const [runs, setRuns] = useState<readonly Summary[] | null>(null)
+  const [runs, setRuns] = useState<readonly WorkspaceSummary[] | null>(null)
   useEffect(() => {
     void opener.persistence.workspaceStore().then(async (workspaceStore) => setRuns(await workspaceStore.list()))
   }, [opener])
@@ -24,13 +24,13 @@ function useRuns(): readonly [readonly Summary[] | null, (id: string) => void] {
   return [runs, forget]
 }
 
-function Row({ run, forget }: { readonly run: Summary; readonly forget: (id: string) => void }): ReactNode {
+function Row({ run, forget }: { readonly run: WorkspaceSummary; readonly forget: (id: string) => void }): ReactNode {
   const { opener, panels } = useApp()
   const words = useWords(RUNS_TEXTS)
   const isOpen = useSession((session) => session.workspace === run.id)
   const name = runTitle(words, run)
   const open = (): void => {
-    void openStored(opener, run.id)
+    void openStoredWorkspace(opener, run.id)
     closeDialog(panels)
   }
   return (

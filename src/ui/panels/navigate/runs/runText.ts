@@ -2,14 +2,14 @@
 import { translatedText } from '#content/locales/documentText.ts'
 import { RUNS_TEXTS } from '#content/locales/features/runs.ts'
 import type { Words } from '#content/locales/words.ts'
-import type { Summary } from '#store/persistence/workspace.ts'
+import type { WorkspaceSummary } from '#store/persistence/workspace.ts'
 
-export function runTitle({ t, lang }: Words, { title }: Summary): string {
+export function runTitle({ t, lang }: Words, { title }: WorkspaceSummary): string {
   return translatedText(title ?? undefined, lang) || t('scenario.untitled')
 }
 
 /** Size of a run and the time of its last change. */
-export function runNote(words: Words, { branches, markers, savedAtMs }: Summary, isOpen: boolean): string {
+export function runNote(words: Words, { branches, markers, savedAtMs }: WorkspaceSummary, isOpen: boolean): string {
   const { t, locale } = words.with(RUNS_TEXTS)
   const time = new Intl.DateTimeFormat(locale, { dateStyle: 'medium', timeStyle: 'short' })
   const sizes = [

@@ -6,12 +6,12 @@ import { DIALOGS_TEXTS } from '#content/locales/features/dialogs.ts'
 import { CONDITIONS, type Condition } from '#derive/search/until.ts'
 import { MESSAGE_KINDS, type MessageKind } from '#model/messages/catalogue.ts'
 import type { Scenario } from '#model/scenario/types.ts'
-import type { Looked } from '#store/playback/until.ts'
+import type { SearchProgress } from '#store/playback/until.ts'
 import type { ReactNode } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useBranch, useWords } from '../../../widgets/context.ts'
 import { frameworkName } from '../../../widgets/names.ts'
-import { binder, useFieldsDraft } from '../../../widgets/useDraft.ts'
+import { fieldPropsFactory, useFieldsDraft } from '../../../widgets/useDraft.ts'
 import { SelectField, TextField } from '../../../widgets/Field.tsx'
 import { FormDialog } from '../../../widgets/DialogFrame.tsx'
 import styles from './until.module.css'
@@ -111,7 +111,7 @@ interface FieldsProps {
 function Fields({ conditionForm, change, scenario }: FieldsProps): ReactNode {
   const { t } = useWords(DIALOGS_TEXTS)
   const { kind } = conditionForm
-  const field = binder(conditionForm, change)
+  const field = fieldPropsFactory(conditionForm, change)
   if (kind === 'broken') return <p className="muted">{t('until.brokenHint')}</p>
   if (kind === 'message') {
     return (
@@ -145,7 +145,7 @@ function Fields({ conditionForm, change, scenario }: FieldsProps): ReactNode {
 function Outcome({ until, condition }: { readonly until: Until; readonly condition: Condition | null }): ReactNode {
   const { t, number, seconds } = useWords(DIALOGS_TEXTS)
   const { running, looked, ended } = until
-  const progressParams = (of: Looked | null) => ({ n: number(of?.records ?? 0), s: seconds(of?.at ?? 0) })
+  const progressParams = (of: SearchProgress | null) => ({ n: number(of?.records ?? 0), s: seconds(of?.at ?? 0) })
   // `bound`: the search hit its limit. `ended`: the scenario's end time came. `never`: the run halted otherwise.
   const how = ended?.how === 'halted' ? (ended.why === 'until' ? 'ended' : 'never') : ended?.how
   const canGoOn = condition !== null && (how === 'bound' || how === 'ended')

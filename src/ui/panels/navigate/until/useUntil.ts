@@ -1,7 +1,7 @@
 /** Runs the search of the "Run until" dialog, reports its progress, and moves the playback cursor to the result. */
 import { DIALOGS_TEXTS } from '#content/locales/features/dialogs.ts'
 import type { Condition } from '#derive/search/until.ts'
-import { searchAhead, type Ended, type Looked } from '#store/playback/until.ts'
+import { searchAhead, type SearchOutcome, type SearchProgress } from '#store/playback/until.ts'
 import { closeDialog } from '#store/session/openPanels.ts'
 import { useEffect, useRef, useState } from 'react'
 import { useApp, useWords } from '../../../widgets/context.ts'
@@ -13,10 +13,10 @@ export function useUntil() {
   const { t, seconds } = useWords(DIALOGS_TEXTS)
   const activeSearch = useRef<AbortController | null>(null)
   // Progress of the running search: the number of records and the virtual time that it has reached.
-  const [looked, setLooked] = useState<Looked | null>(null)
+  const [looked, setLooked] = useState<SearchProgress | null>(null)
   const [running, setRunning] = useState(false)
   // The result of the last search, if it found nothing.
-  const [ended, setEnded] = useState<(Ended & Looked) | null>(null)
+  const [ended, setEnded] = useState<(SearchOutcome & SearchProgress) | null>(null)
   useEffect(() => () => activeSearch.current?.abort(), [])
 
   const search = async (condition: Condition, from: number): Promise<void> => {
@@ -31,7 +31,7 @@ export function useUntil() {
     if (activeSearch.current !== controller || controller.signal.aborted) return
     setRunning(false)
     if (result.how !== 'found') return setEnded(result)
-    app.playback.land(result.ordinal)
+    app.playback.jumpToRecord(result.ordinal)
     app.intents.select({ kind: 'record', ordinal: result.ordinal })
     closeDialog(app.panels)
     const params = { what: t(`until.${condition.kind}`), s: seconds(app.store.getState().cursor.at) }
@@ -49,7 +49,7 @@ export function useUntil() {
     start: (condition: Condition) => void search(condition, app.store.getState().cursor.ordinal + 1),
     /** Continues after the end of the last search; extends the run if it has reached its scenario's end. */
     goOn: (condition: Condition) => {
-      if (ended?.how === 'halted') app.intents.goOn()
+      if (ended?.how === 'halted') app.intents.extendRun()
       void search(condition, ended?.records ?? 0)
     },
     stop,

@@ -2,15 +2,15 @@
 import type { Words } from '#content/locales/words.ts'
 import { PRIVACY_TEXTS } from '#content/locales/features/privacy.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
-import { MERMAID_DRAWS } from '#derive/text/dialects.ts'
+import { MERMAID_MAX_TEXT_SIZE } from '#derive/text/dialects.ts'
 import { currentBranch, type Session } from '#store/session/session.ts'
-import { SideRuns } from '#store/simulator/sideRuns.ts'
+import { OffscreenRuns } from '#store/simulator/offscreenRuns.ts'
 import type { App } from '#store/app.ts'
 import { SHARE_TEXTS } from '#content/locales/features/share.ts'
 import { overviewDiagram } from '#derive/overview/diagramText.ts'
 import { overviewOf } from '#derive/overview/overview.ts'
 import { printScenario } from '#model/scenario/print.ts'
-import { linesOf } from '#store/session/answers.ts'
+import { traceAsJsonLines } from '#store/session/workerHandlers.ts'
 import { titleOf } from '#store/links/builtIn.ts'
 import { type ReactNode, useState } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
@@ -66,10 +66,10 @@ async function runAsLines({ store, makeWorker }: App, isOriginal: boolean): Prom
   const { document, trace } = currentBranch(store.getState())
   const { count } = trace
   const shared = isOriginal ? document : redactForSharing(document).document
-  if (shared === document) return linesOf(trace, 0, count - 1)
-  const runs = new SideRuns(makeWorker)
+  if (shared === document) return traceAsJsonLines(trace, 0, count - 1)
+  const runs = new OffscreenRuns(makeWorker)
   const redactedTrace = await runs.run(shared, count).finally(() => runs.stop())
-  return redactedTrace && linesOf(redactedTrace, 0, count - 1)
+  return redactedTrace && traceAsJsonLines(redactedTrace, 0, count - 1)
 }
 
 export function Files({ isOriginal }: ExportProps): ReactNode {
@@ -105,7 +105,7 @@ export function Files({ isOriginal }: ExportProps): ReactNode {
       </p>
       {redactForSharing(branch().document).replaced.length > 0 ? <p>{privacy('fileWarning')}</p> : null}
       <output className={styles.note}>
-        {length > MERMAID_DRAWS ? t('long', { length, most: MERMAID_DRAWS }) : t('share.filesNote')}
+        {length > MERMAID_MAX_TEXT_SIZE ? t('long', { length, most: MERMAID_MAX_TEXT_SIZE }) : t('share.filesNote')}
       </output>
     </>
   )

@@ -1,7 +1,7 @@
 /** Lists what sharing replaces and what remains, and offers the original values. */
 import { PRIVACY_TEXTS } from '#content/locales/features/privacy.ts'
 import { redactForSharing } from '#content/scenarios/redaction.ts'
-import { listed } from '#model/import/note.ts'
+import { abbreviateNames } from '#model/import/note.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import type { Replacement } from '#model/secrets/redact.ts'
 import { REMAINING_KINDS, SECRET_KINDS } from '#model/secrets/rules.ts'
@@ -32,7 +32,7 @@ function Rows({ rows }: { readonly rows: readonly (readonly [string, readonly st
         .map(([label, names]) => (
           <div key={label}>
             <dt>{label}</dt>
-            <dd>{listed([...new Set(names)], MAX_NAMES)}</dd>
+            <dd>{abbreviateNames([...new Set(names)], MAX_NAMES)}</dd>
           </div>
         ))}
     </dl>

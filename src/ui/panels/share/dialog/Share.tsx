@@ -1,6 +1,6 @@
 /** Dialog for sharing the current moment: a link, a QR code, an embed, pictures, files, and an app as a command. */
 import { SHARE_TEXTS } from '#content/locales/features/share.ts'
-import { playingLesson } from '#store/links/playingLesson.ts'
+import { lessonForSharedLink } from '#store/links/playingLesson.ts'
 import { isPrivate } from '#store/links/privacy.ts'
 import { linkOf, sharedDocuments } from '#store/links/writeLink.ts'
 import { type ReactNode, useCallback, useState } from 'react'
@@ -18,7 +18,7 @@ export function Share(): ReactNode {
   const { t } = useWords(SHARE_TEXTS)
   // The moment at which the dialog was opened, even if the run continues playing.
   const [session] = useState(() => store.getState())
-  const [lesson] = useState(() => playingLesson(panels.getState()))
+  const [lesson] = useState(() => lessonForSharedLink(panels.getState()))
   const sharing = useSharing(sharedDocuments(session, lesson), isPrivate(session))
   const { isOriginal } = sharing
   const fragment = useResolved(useCallback(() => linkOf(session, lesson, isOriginal), [session, lesson, isOriginal]))

@@ -1,5 +1,5 @@
 /** Menu with all ways to share a run: presentation, pictures, print, link. */
-import { commandOf, runCommand } from '#store/commands/commands.ts'
+import { commandById, runCommand } from '#store/commands/commands.ts'
 import type { ReactNode } from 'react'
 import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useWords } from '../../../widgets/context.ts'
@@ -25,7 +25,7 @@ export function ShareMenu({ compact = false }: { readonly compact?: boolean }): 
   const app = useApp()
   const { t } = useWords()
   const entry = ([id, icon]: readonly [string, IconName]): MenuAction[] => {
-    const command = commandOf(id)
+    const command = commandById(id)
     if (command.when && !command.when(app)) return []
     return [{ label: t(command.name), icon, run: () => runCommand(app, id) }]
   }

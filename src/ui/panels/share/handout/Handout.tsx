@@ -2,9 +2,9 @@
 import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '#store/app.ts'
-import { editorOf } from '#store/authoring/editorState.ts'
+import { lessonEditorStore } from '#store/authoring/editorState.ts'
 import { storyboardLesson } from '#store/authoring/storyboardLesson.ts'
-import { finishedLesson } from '#store/authoring/lessonEdits.ts'
+import { playableLesson } from '#store/authoring/lessonEdits.ts'
 import { titleOf } from '#store/links/builtIn.ts'
 import { lessonDocuments } from '#store/links/lessonSecrets.ts'
 import { isPrivate } from '#store/links/privacy.ts'
@@ -29,8 +29,8 @@ import { usePictures } from './usePictures.tsx'
 function lessonOnPage(app: App, words: EditorWords): Lesson {
   const playing = app.panels.getState().lesson
   if (playing) return playing
-  const draft = editorOf(app).getState().draft?.lesson
-  if (draft?.parts.length) return finishedLesson(draft)
+  const draft = lessonEditorStore(app).getState().draft?.lesson
+  if (draft?.parts.length) return playableLesson(draft)
   const session = app.store.getState()
   const { document: scenario, trace } = currentBranch(session)
   const title = titleOf(scenario, words.lang) || 'Mesoscope'

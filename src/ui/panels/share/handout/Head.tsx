@@ -12,7 +12,7 @@ import { useWords } from '../../../widgets/context.ts'
 import { MAX_QR_LENGTH, Qr } from '../../../widgets/Qr.tsx'
 import { useResolved } from '../../../widgets/useResolved.ts'
 import styles from './handout.module.css'
-import { typedLink } from './typedLink.ts'
+import { shortLinkForTyping } from './typedLink.ts'
 
 export interface HeadProps {
   readonly lesson: Lesson
@@ -34,7 +34,7 @@ function Link({ lesson, page, isOriginal }: HeadProps): ReactNode {
   const tail = useResolved(make)
   if (!tail) return null
   const link = `${page}${tail}`
-  const typed = typedLink(link)
+  const typed = shortLinkForTyping(link)
   return (
     <figure className={styles.qr} data-long={id === undefined || undefined}>
       {link.length <= MAX_QR_LENGTH ? <Qr text={link} /> : null}

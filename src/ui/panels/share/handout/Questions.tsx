@@ -6,7 +6,7 @@ import type { ReactNode } from 'react'
 import { useWords } from '../../../widgets/context.ts'
 import styles from './handout.module.css'
 
-export type Say = (text: LessonText | undefined) => string
+export type LessonTextFormatter = (text: LessonText | undefined) => string
 
 /** Ruled lines for handwriting. */
 export function Lines({ count }: { readonly count: number }): ReactNode {
@@ -19,7 +19,13 @@ export function Lines({ count }: { readonly count: number }): ReactNode {
   )
 }
 
-export function Asked({ question, say }: { readonly question: Question; readonly say: Say }): ReactNode {
+export function PrintedQuestion({
+  question,
+  say,
+}: {
+  readonly question: Question
+  readonly say: LessonTextFormatter
+}): ReactNode {
   const { text, answers = [] } = question
   return (
     <>
@@ -38,7 +44,7 @@ export function Asked({ question, say }: { readonly question: Question; readonly
 }
 
 /** The correct answers by their letters, or all of them if they are options, and the explanations. */
-function solutionOf({ answers = [], explanation }: Question, say: Say): readonly string[] {
+function solutionOf({ answers = [], explanation }: Question, say: LessonTextFormatter): readonly string[] {
   const hasCorrect = answers.some(({ correct }) => correct)
   const lines = answers.map((answer, k) =>
     (hasCorrect ? answer.correct : answer.explanation)
@@ -49,7 +55,13 @@ function solutionOf({ answers = [], explanation }: Question, say: Say): readonly
 }
 
 /** `sayOf`: gives the texts of a part. */
-export function Answers({ lesson, sayOf }: { readonly lesson: Lesson; readonly sayOf: (n: number) => Say }): ReactNode {
+export function Answers({
+  lesson,
+  sayOf,
+}: {
+  readonly lesson: Lesson
+  readonly sayOf: (n: number) => LessonTextFormatter
+}): ReactNode {
   const { t } = useWords(HANDOUT_TEXTS)
   const ofParts = lesson.parts.map(({ question, goal }, n) => {
     const say = sayOf(n)

@@ -3,9 +3,9 @@ import { TERMS } from '#content/glossary/terms.ts'
 import { HANDOUT_TEXTS } from '#content/locales/features/handout.ts'
 import { LANGUAGES } from '#content/locales/languages.ts'
 import { termsOfParts } from '#derive/lessons/lessonTerms.ts'
-import { partTexts } from '#derive/lessons/placeholders.ts'
+import { partTextFormatter } from '#derive/lessons/placeholders.ts'
 import type { Lesson, Part } from '#model/lesson/document.ts'
-import { itemsOf } from '#model/lesson/goal.ts'
+import { goalItems } from '#model/lesson/goal.ts'
 import { TraceStore } from '#model/trace/store.ts'
 import { stopOfPart } from '#store/authoring/editorRun.ts'
 import type { Cursor } from '#store/session/session.ts'
@@ -16,17 +16,23 @@ import { TermList } from '../../../widgets/TermList.tsx'
 import { itemText } from '../../learn/challenge/goalText.ts'
 import styles from './handout.module.css'
 import { Head, type HeadProps } from './Head.tsx'
-import { Answers, Asked, Lines, type Say } from './Questions.tsx'
+import { Answers, PrintedQuestion, Lines, type LessonTextFormatter } from './Questions.tsx'
 import { imageUrl } from './sheetPicture.ts'
 import type { Pictures } from './usePictures.tsx'
 
-function Exercise({ part: { task, goal, question }, say }: { readonly part: Part; readonly say: Say }): ReactNode {
+function Exercise({
+  part: { task, goal, question },
+  say,
+}: {
+  readonly part: Part
+  readonly say: LessonTextFormatter
+}): ReactNode {
   const words = useWords(HANDOUT_TEXTS)
   const { t } = words
   if (!task && !goal && !question) return null
   return (
     <div className={styles.turn}>
-      {question ? <Asked question={question} say={say} /> : null}
+      {question ? <PrintedQuestion question={question} say={say} /> : null}
       {task ? (
         <p>
           <strong>{t('turn')}</strong> {say(task.text)} {t('saw')}
@@ -36,7 +42,7 @@ function Exercise({ part: { task, goal, question }, say }: { readonly part: Part
         <>
           <strong>{t('goal')}</strong>
           <ul className={styles.goal}>
-            {itemsOf(goal).map((item, k) => (
+            {goalItems(goal).map((item, k) => (
               <li key={k}>{itemText(item, words)}</li>
             ))}
           </ul>
@@ -52,7 +58,7 @@ interface PartProps {
   readonly n: number
   readonly picture: Picture | null
   readonly stop: Cursor | null
-  readonly say: Say
+  readonly say: LessonTextFormatter
   readonly isLined: boolean
 }
 
@@ -97,7 +103,7 @@ export function Sheets({ played, pictures, hasAnswers, isLined, ...head }: Sheet
   const words = useWords(HANDOUT_TEXTS)
   const { lesson } = head
   const trace = useMemo(() => played?.trace ?? new TraceStore(), [played])
-  const sayOf = (n: number): Say => partTexts(words, lesson, trace, n)
+  const sayOf = (n: number): LessonTextFormatter => partTextFormatter(words, lesson, trace, n)
   return (
     <article className={styles.paper} lang={LANGUAGES[words.lang].tag}>
       <Head {...head} />
@@ -116,7 +122,7 @@ export function Sheets({ played, pictures, hasAnswers, isLined, ...head }: Sheet
           <ol className={styles.questions}>
             {lesson.review.map((question, n) => (
               <li key={n}>
-                <Asked question={question} say={sayOf(0)} />
+                <PrintedQuestion question={question} say={sayOf(0)} />
               </li>
             ))}
           </ol>

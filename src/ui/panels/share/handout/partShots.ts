@@ -2,34 +2,43 @@
  * Simulates a lesson for its printed handout, and decides what the picture of each part (step) shows. A part's
  * `subjects` are the things that it points at, such as an app or a state chart. A `Shot` describes a picture to draw.
  */
-import { lessonPlaces } from '#derive/lessons/lessonProgress.ts'
+import { findPartPositions } from '#derive/lessons/lessonProgress.ts'
 import { machineOfSubject, timelineTargets } from '#derive/lessons/lessonSubject.ts'
 import { viewOfPart } from '#derive/lessons/lessonView.ts'
 import type { Figure } from '#derive/view.ts'
 import { type Lesson, type Subject, subjectsOf } from '#model/lesson/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { stopOfPart } from '#store/authoring/editorRun.ts'
-import { lessonRun, type RunScenario } from '#store/learning/lessonRun.ts'
+import { simulateLesson, type RunScenario } from '#store/learning/lessonRun.ts'
 import { sameDocument } from '#store/links/opening.ts'
 import { type Branch, currentBranch, type Session } from '#store/session/session.ts'
 import type { Shot } from '../../../pictures/shot.ts'
 import { panelSelector, stateSelector } from '../../learn/lessons/selectors.ts'
 
-export type Played = Pick<Branch, 'trace' | 'scenario'>
+export type SimulatedLesson = Pick<Branch, 'trace' | 'scenario'>
 
 /** Reuses the open run if it reaches every part; else simulates the lesson with its exercises. Null on failure. */
-export async function playedLesson(lesson: Lesson, session: Session, run: RunScenario): Promise<Played | null> {
+export async function simulateLessonForPrint(
+  lesson: Lesson,
+  session: Session,
+  run: RunScenario,
+): Promise<SimulatedLesson | null> {
   const open = currentBranch(session)
   const isOpen = sameDocument(open.document, lesson.scenario)
-  if (isOpen && lessonPlaces(lesson, open.trace).every(({ stop }) => stop)) return open
-  const played = await lessonRun(lesson, run)
+  if (isOpen && findPartPositions(lesson, open.trace).every(({ stop }) => stop)) return open
+  const played = await simulateLesson(lesson, run)
   const parsed = played && parseScenario(played.document)
   if (played && parsed?.ok) return { trace: played.trace, scenario: parsed.value }
   return isOpen ? open : null
 }
 
 /** The picture of part `n`, with the panels that it highlights; null if there is none. `figure`: the default view. */
-export function shotOf(lesson: Lesson, n: number, { trace, scenario }: Played, figure: Figure): Shot | null {
+export function pictureSpecOfPart(
+  lesson: Lesson,
+  n: number,
+  { trace, scenario }: SimulatedLesson,
+  figure: Figure,
+): Shot | null {
   const ordinal = stopOfPart(lesson, trace, n)?.ordinal ?? -1
   const subjects = subjectsOf(lesson.parts[n])
   const has = (...kinds: Subject['kind'][]): boolean => subjects.some(({ kind }) => kinds.includes(kind))

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { toBase64url } from '#base/base64url.ts'
 import { deflate } from '#store/links/deflate.ts'
-import { linesOf, sheetPicture, type Frame } from './sheetPicture.ts'
+import { wrapCaption, sheetPicture, type CaptionedPicture } from './sheetPicture.ts'
 import { unpackPicture } from './storedPicture.ts'
 
 const PICTURE = {
@@ -10,7 +10,7 @@ const PICTURE = {
   height: 50,
 }
 
-function aFrame(caption: string): Frame {
+function aFrame(caption: string): CaptionedPicture {
   return { picture: PICTURE, caption }
 }
 
@@ -33,16 +33,17 @@ describe('the parts as one picture', () => {
   })
 
   it('wraps captions in any script', () => {
-    expect(linesOf('one two three', 60)).toEqual(['one two', 'three'])
-    expect(linesOf('管理节点把空闲资源发给调度器', 100).join('')).toBe('管理节点把空闲资源发给调度器')
-    expect(linesOf('x'.repeat(50), 100).every((line) => line.length <= 13)).toBe(true)
-    expect(linesOf('', 100)).toEqual([])
+    expect(wrapCaption('one two three', 60)).toEqual(['one two', 'three'])
+    expect(wrapCaption('管理节点把空闲资源发给调度器', 100).join('')).toBe('管理节点把空闲资源发给调度器')
+    expect(wrapCaption('x'.repeat(50), 100).every((line) => line.length <= 13)).toBe(true)
+    expect(wrapCaption('', 100)).toEqual([])
     // A leading number is not alone in its line, and no line starts with a full stop.
-    const lines = linesOf('2. 应用提交之后，管理节点再次发出邀约。', 170)
+    const lines = wrapCaption('2. 应用提交之后，管理节点再次发出邀约。', 170)
     expect(lines[0]).toMatch(/^2\. 应用/)
     expect(lines.join('')).toBe('2. 应用提交之后，管理节点再次发出邀约。')
     for (let width = 60; width < 400; width += 7)
-      for (const line of linesOf('2. 应用提交之后，管理节点再次发出邀约。', width)) expect(line).not.toMatch(/^[，。]/)
+      for (const line of wrapCaption('2. 应用提交之后，管理节点再次发出邀约。', width))
+        expect(line).not.toMatch(/^[，。]/)
   })
 })
 

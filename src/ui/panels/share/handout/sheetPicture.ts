@@ -1,7 +1,7 @@
 /** Combines the pictures of a lesson's parts and their captions into one picture. */
 import type { Picture } from '../../../pictures/picture.ts'
 
-export interface Frame {
+export interface CaptionedPicture {
   readonly picture: Picture
   readonly caption: string
   /** A stored picture may come from someone else's file. It is embedded as an image, in which no script runs. */
@@ -40,7 +40,7 @@ function breakOf(line: string): number {
 }
 
 /** Wraps a text at spaces, or next to letters of scripts without spaces if possible. */
-export function linesOf(text: string, width: number): readonly string[] {
+export function wrapCaption(text: string, width: number): readonly string[] {
   const lines: string[] = []
   let line = ''
   let size = 0
@@ -65,12 +65,12 @@ function prefixIds(svg: string, n: number): string {
 }
 
 /** Combines the frames into one picture, arranged vertically with their captions above them. */
-export function sheetPicture(frames: readonly Frame[]): Picture {
+export function sheetPicture(frames: readonly CaptionedPicture[]): Picture {
   const inner = Math.max(0, ...frames.map(({ picture }) => picture.width))
   const width = inner + 2 * GAP
   let y = GAP
   const parts = frames.map(({ picture, caption, isStored }, n) => {
-    const lines = linesOf(`${n + 1}. ${caption}`, inner)
+    const lines = wrapCaption(`${n + 1}. ${caption}`, inner)
     const spans = lines.map((line, k) => `<tspan x="${GAP}" y="${y + 16 + k * LINE}">${escapeXml(line)}</tspan>`)
     const title = `<text font-family="system-ui, sans-serif" font-size="16" fill="#1b2230">${spans.join('')}</text>`
     y += lines.length * LINE + GAP / 2

@@ -2,7 +2,7 @@
  * A link that is short enough to be typed from paper: it opens the same moment of a built-in scenario, without texts
  * and view. Null if the link contains the scenario itself.
  */
-export function typedLink(link: string): string | null {
+export function shortLinkForTyping(link: string): string | null {
   const [, page, query] = /^([^#]*#\/s\/[^?#]+)\?([^#]*)$/.exec(link) ?? []
   const keys = new URLSearchParams(query)
   const containsScenario = keys.has('x')

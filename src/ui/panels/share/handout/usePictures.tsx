@@ -1,18 +1,18 @@
 /** The pictures of a lesson's parts, each in the part's own view. They are drawn one after the other off the screen. */
 import type { Lesson } from '#model/lesson/document.ts'
-import { SideRuns } from '#store/simulator/sideRuns.ts'
+import { OffscreenRuns } from '#store/simulator/offscreenRuns.ts'
 import { type ReactNode, useEffect, useState } from 'react'
-import { Drawer } from '../../../pictures/Drawer.tsx'
+import { OffscreenRenderer } from '../../../pictures/OffscreenRenderer.tsx'
 import type { Picture } from '../../../pictures/picture.ts'
 import type { Shot } from '../../../pictures/shot.ts'
 import { useApp } from '../../../widgets/context.ts'
-import { type Played, playedLesson, shotOf } from './partShots.ts'
+import { type SimulatedLesson, simulateLessonForPrint, pictureSpecOfPart } from './partShots.ts'
 import { unpackPicture } from './storedPicture.ts'
 
 const MAX_RECORDS = 200_000
 
 interface Prepared {
-  readonly played: Played | null
+  readonly played: SimulatedLesson | null
   /** By part: its stored picture, what to draw, or nothing. */
   readonly sources: readonly (Picture | Shot | null)[]
 }
@@ -21,14 +21,16 @@ function usePrepared(lesson: Lesson): Prepared | null {
   const { makeWorker, store } = useApp()
   const [prepared, setPrepared] = useState<Prepared | null>(null)
   useEffect(() => {
-    const runs = new SideRuns(makeWorker)
+    const runs = new OffscreenRuns(makeWorker)
     const session = store.getState()
     let isWanted = true
     const prepare = async (): Promise<void> => {
-      const played = await playedLesson(lesson, session, (document) => runs.run(document, MAX_RECORDS))
+      const played = await simulateLessonForPrint(lesson, session, (document) => runs.run(document, MAX_RECORDS))
       runs.stop()
       const stored = await Promise.all(lesson.parts.map(async ({ picture }) => picture && unpackPicture(picture)))
-      const sources = stored.map((picture, n) => picture ?? (played && shotOf(lesson, n, played, session.view.figure)))
+      const sources = stored.map(
+        (picture, n) => picture ?? (played && pictureSpecOfPart(lesson, n, played, session.view.figure)),
+      )
       if (isWanted) setPrepared({ played, sources })
     }
     void prepare()
@@ -42,7 +44,7 @@ function usePrepared(lesson: Lesson): Prepared | null {
 
 export interface Pictures {
   /** Null until the lesson is simulated, and if that fails. */
-  readonly played: Played | null
+  readonly played: SimulatedLesson | null
   /** The finished pictures, by part. */
   readonly pictures: readonly (Picture | null)[]
   readonly isDone: boolean
@@ -63,7 +65,7 @@ export function usePictures(lesson: Lesson): Pictures {
     pictures,
     isDone: prepared !== null && !shot,
     drawer: shot ? (
-      <Drawer key={pictures.length} shot={shot} onDrawn={(picture) => setDrawn([...pictures, picture])} />
+      <OffscreenRenderer key={pictures.length} shot={shot} onDrawn={(picture) => setDrawn([...pictures, picture])} />
     ) : null,
   }
 }

@@ -3,10 +3,10 @@
  * the page or in a separate window; B blanks the screen; Esc ends the presentation and restores the page.
  */
 import { PRESENTATION_TEXTS } from '#content/locales/features/presentation.ts'
-import { pointsAt } from '#model/lesson/document.ts'
+import { hasSubjectKind } from '#model/lesson/document.ts'
 import { type ReactNode, useEffect, useEffectEvent, useRef, useState } from 'react'
 import { createPortal } from 'react-dom'
-import { Button, IconButton, useChord } from '../../../widgets/Button.tsx'
+import { Button, IconButton, useShortcut } from '../../../widgets/Button.tsx'
 import { useApp, useOpenPanels, useSession, useWords } from '../../../widgets/context.ts'
 import { PresentedCaption, Timeline } from '../../../shell/later.tsx'
 import { useScreenSize } from '../../../widgets/media.ts'
@@ -15,8 +15,8 @@ import { Notes } from './Notes.tsx'
 import { type NotesWindow, useNotesWindow } from './notesWindow.ts'
 import styles from './presentation.module.css'
 import { useEnlarged } from './useEnlarged.ts'
-import { present } from './usePresented.ts'
-import { type Press, usePresenterKeys } from './usePresenterKeys.ts'
+import { stepPresentation } from './usePresented.ts'
+import { type PresenterCommand, usePresenterKeys } from './usePresenterKeys.ts'
 
 /**
  * Ends the presentation when the user leaves full screen. Opening the notes window may also leave full screen and
@@ -37,7 +37,7 @@ const FULL_SCREEN_EXIT_MS = 1500
 interface BarProps {
   readonly notes: NotesWindow
   readonly showsNotes: boolean
-  readonly onPress: (press: Press) => void
+  readonly onPress: (press: PresenterCommand) => void
   readonly onWindow: () => void
 }
 
@@ -54,13 +54,13 @@ function Bar({ notes, showsNotes, onPress, onWindow }: BarProps): ReactNode {
       <IconButton
         icon={playing ? 'pause' : 'play'}
         label={t(playing ? 'transport.pause' : 'transport.play')}
-        chord={useChord('play')}
+        chord={useShortcut('play')}
         onClick={play}
       />
       <Button variant="bare" aria-pressed={showsNotes} data-chord="s" onClick={() => onPress('notes')}>
         {t('notes')}
       </Button>
-      {notes.other ? null : (
+      {notes.popup ? null : (
         <Button variant="bare" onClick={onWindow}>
           {t('window')}
         </Button>
@@ -88,18 +88,18 @@ export function Presentation(): ReactNode {
     app.panels.setState({ presenting: false })
     if (document.fullscreenElement) void document.exitFullscreen().catch(() => undefined)
   }
-  useEnlarged(lesson?.parts.some((part) => pointsAt(part, 'chart')) ?? false)
+  useEnlarged(lesson?.parts.some((part) => hasSubjectKind(part, 'chart')) ?? false)
   // Moves the focus away from the diagram, as its focus ring would be projected.
   const ref = useRef<HTMLElement>(null)
   useEffect(() => ref.current?.focus({ preventScroll: true }), [])
   useFullScreenEnd(end, () => Date.now() - openedAt.current < FULL_SCREEN_EXIT_MS)
-  const onPress = (press: Press): void => {
+  const onPress = (press: PresenterCommand): void => {
     if (press === 'end') end()
     else if (press === 'blank' || blank) setBlank(!blank)
     else if (press === 'notes') setShowsNotes(!showsNotes)
-    else present(app, lesson, press)
+    else stepPresentation(app, lesson, press)
   }
-  usePresenterKeys(notes.other, onPress)
+  usePresenterKeys(notes.popup, onPress)
   const onWindow = (): void => {
     openedAt.current = Date.now()
     notes.open(t('notes'))
@@ -120,7 +120,7 @@ export function Presentation(): ReactNode {
       ) : null}
       {notes.blocked ? <output className={styles.blocked}>{t('blocked')}</output> : null}
       {showsNotes || notes.blocked ? <div className={styles.over}>{page}</div> : null}
-      {notes.other ? createPortal(page, notes.other.document.body) : null}
+      {notes.popup ? createPortal(page, notes.popup.document.body) : null}
       {blank ? <output className={styles.blank} aria-label={t('blanked')} /> : null}
     </>
   )

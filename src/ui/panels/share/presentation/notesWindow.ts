@@ -21,7 +21,7 @@ function copyStyles(other: Window, title: string): void {
 }
 
 export interface NotesWindow {
-  readonly other: Window | null
+  readonly popup: Window | null
   /** Whether the browser blocked the window. */
   readonly blocked: boolean
   readonly open: (title: string) => void
@@ -48,5 +48,5 @@ export function useNotesWindow(): NotesWindow {
     if (opened) copyStyles(opened, title)
     setOther(opened)
   }
-  return { other, blocked, open }
+  return { popup: other, blocked, open }
 }

@@ -6,9 +6,9 @@ import { launchStepsIn } from '#store/playback/launchSteps.ts'
 import { currentBranch } from '#store/session/session.ts'
 import { useApp, useWords } from '../../../widgets/context.ts'
 import { usePartTexts, useProgress } from '../../learn/lessons/useLesson.ts'
-import { useMoment } from '../../../widgets/moment.ts'
+import { useThrottledCursor } from '../../../widgets/moment.ts'
 
-export function present(app: App, lesson: Lesson | null, way: 'forward' | 'backward'): void {
+export function stepPresentation(app: App, lesson: Lesson | null, way: 'forward' | 'backward'): void {
   if (lesson) return way === 'forward' ? void pressNext(app) : pressBack(app)
   if (way === 'forward') app.playback.playLaunchStep(app.reducedMotion())
   else app.playback.previousLaunchStep()
@@ -42,7 +42,7 @@ const STEPS = [0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const
 export function useStepTexts(): SlideTexts {
   const { t } = useWords()
   const { playback, store } = useApp()
-  const { ordinal } = useMoment('atOnce')
+  const { ordinal } = useThrottledCursor('atOnce')
   const { trace } = currentBranch(store.getState())
   const to = playback.launchStep(1)
   const launchSteps = launchStepsIn(trace)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { pressOf } from './usePresenterKeys.ts'
+import { presenterCommandForKey } from './usePresenterKeys.ts'
 
 const plain = { ctrlKey: false, metaKey: false, altKey: false, shiftKey: false }
 
@@ -15,13 +15,13 @@ describe("the presenter's keys", () => {
     ['s', 'notes'],
     ['Escape', 'end'],
   ] as const)('%s is %s', (key, press) => {
-    expect(pressOf({ ...plain, key })).toBe(press)
+    expect(presenterCommandForKey({ ...plain, key })).toBe(press)
   })
 
   it('leave Space and the dot to Play, and key combinations to the page', () => {
-    expect(pressOf({ ...plain, key: ' ' })).toBe(null)
-    expect(pressOf({ ...plain, key: '.' })).toBe(null)
-    expect(pressOf({ ...plain, key: 'b', ctrlKey: true })).toBe(null)
-    expect(pressOf({ ...plain, key: 'ArrowRight', shiftKey: true })).toBe(null)
+    expect(presenterCommandForKey({ ...plain, key: ' ' })).toBe(null)
+    expect(presenterCommandForKey({ ...plain, key: '.' })).toBe(null)
+    expect(presenterCommandForKey({ ...plain, key: 'b', ctrlKey: true })).toBe(null)
+    expect(presenterCommandForKey({ ...plain, key: 'ArrowRight', shiftKey: true })).toBe(null)
   })
 })

@@ -2,9 +2,9 @@
 import { useEffect, useEffectEvent } from 'react'
 import { useApp } from '../../../widgets/context.ts'
 
-export type Press = 'forward' | 'backward' | 'blank' | 'notes' | 'end'
+export type PresenterCommand = 'forward' | 'backward' | 'blank' | 'notes' | 'end'
 
-const PRESSES: Readonly<Record<string, Press>> = {
+const PRESSES: Readonly<Record<string, PresenterCommand>> = {
   PageDown: 'forward',
   ArrowRight: 'forward',
   ArrowDown: 'forward',
@@ -23,20 +23,20 @@ const PRESSES: Readonly<Record<string, Press>> = {
 /** Elements that use letters and arrows themselves. */
 const KEY_HANDLING_ELEMENTS = 'input, textarea, select, [role=menu], [role=dialog], [role=tab], [role=listbox]'
 
-export function pressOf(
+export function presenterCommandForKey(
   event: Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey' | 'altKey' | 'shiftKey'>,
-): Press | null {
+): PresenterCommand | null {
   if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return null
   return PRESSES[event.key] ?? null
 }
 
 /** Listens in the page and in `other`, the notes window. */
-export function usePresenterKeys(other: Window | null, onPress: (press: Press) => void): void {
+export function usePresenterKeys(other: Window | null, onPress: (press: PresenterCommand) => void): void {
   const { panels } = useApp()
   const report = useEffectEvent(onPress)
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent): void => {
-      const press = pressOf(event)
+      const press = presenterCommandForKey(event)
       const target = event.target as Element | null
       if (press === null || event.isComposing || panels.getState().dialog !== null) return
       if (target?.closest?.(KEY_HANDLING_ELEMENTS)) return

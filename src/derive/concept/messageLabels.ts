@@ -1,0 +1,78 @@
+/**
+ * Places the labels of flying messages in the concept figure: next to their path, without overlaps, and outside the
+ * boxes if possible.
+ */
+import type { Rect } from './layout.ts'
+
+export interface LabelRequest {
+  readonly key: number
+  /** Position of the message. */
+  readonly x: number
+  readonly y: number
+  /** Direction of the message, as a unit vector. */
+  readonly ux: number
+  readonly uy: number
+  readonly width: number
+  /** Whether the label belongs to an older message: it is omitted if there is no room next to its path. */
+  readonly isOptional: boolean
+}
+
+export interface PlacedLabel {
+  readonly key: number
+  readonly left: number
+  readonly top: number
+}
+
+export const LABEL_HEIGHT_PX = 26
+const GAP_PX = 13
+const STEP = LABEL_HEIGHT_PX + 4
+
+const NEAR_OFFSETS = [0] as const
+const ALL_OFFSETS = [0, 1, 2, 3, -1, -2, -3].map((steps) => steps * STEP)
+
+interface Area {
+  readonly width: number
+  readonly height: number
+  readonly boxes: readonly Rect[]
+}
+
+/** Places labels in order of importance; a later label without room is omitted. */
+export function placeMessageLabels(requests: readonly LabelRequest[], area: Area): PlacedLabel[] {
+  const taken: Rect[] = []
+  const chips: PlacedLabel[] = []
+  for (const request of requests) {
+    const free = candidates(request, area, request.isOptional ? NEAR_OFFSETS : ALL_OFFSETS).filter((rect) =>
+      taken.every((other) => !rectsOverlap(rect, other)),
+    )
+    const clear = free.find((rect) => area.boxes.every((box) => !rectsOverlap(rect, box)))
+    const found = clear ?? (request.isOptional ? undefined : free[0])
+    if (!found) continue
+    taken.push(found)
+    chips.push({ key: request.key, left: found.x, top: found.y })
+  }
+  return chips
+}
+
+/** Candidate positions: first to the right of the direction, then to the left, then further away. */
+function candidates({ x, y, ux, uy, width }: LabelRequest, area: Area, steps: readonly number[]): Rect[] {
+  const isVertical = Math.abs(uy) > Math.abs(ux)
+  const rectBeside = (side: number, extraOffset: number): Rect => {
+    const distance = GAP_PX + (isVertical ? width : LABEL_HEIGHT_PX) / 2
+    const cx = x - uy * side * distance
+    const cy = y + ux * side * (distance + extraOffset) + (isVertical ? extraOffset * Math.sign(side) : 0)
+    return clampToArea({ x: cx - width / 2, y: cy - LABEL_HEIGHT_PX / 2, width, height: LABEL_HEIGHT_PX }, area)
+  }
+  return steps.flatMap((extraOffset) => [rectBeside(1, extraOffset), rectBeside(-1, extraOffset)])
+}
+
+function clampToArea(rect: Rect, { width, height }: Area): Rect {
+  return {
+    ...rect,
+    x: Math.min(Math.max(4, rect.x), Math.max(4, width - rect.width - 4)),
+    y: Math.min(Math.max(2, rect.y), Math.max(2, height - rect.height - 2)),
+  }
+}
+
+export function rectsOverlap(a: Rect, b: Rect): boolean {
+  return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
+}

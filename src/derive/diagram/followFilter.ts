@@ -1,0 +1,145 @@
+/** The instances of a run, and which records concern the instance or app that the user follows. */
+import { getOrAdd } from '#base/collections.ts'
+import { canonicalPath } from '#model/marathon/ids.ts'
+import { baseComponentOf } from '#model/roles.ts'
+import type { Scenario } from '#model/scenario/types.ts'
+import { appOfId } from '#model/taskOwner.ts'
+import { appNamesIn, mentions, workIdsIn } from '#model/trace/messageParts.ts'
+import type { Series, TraceStore } from '#model/trace/store.ts'
+import type { Owner } from '../trace/owners.ts'
+import { memoizePerTrace } from '../trace/perTrace.ts'
+import { seriesIndex } from '../trace/seriesIndex.ts'
+import type { Follow } from '../view.ts'
+import { rowEventOf } from './effects.ts'
+import { instanceOfId, type Part } from './participants.ts'
+import { type RunIndex, runIndex } from './runIndex.ts'
+
+export interface Instance {
+  readonly id: string
+  readonly owner: Owner
+  /** The master's view of each of its tasks. */
+  readonly tasks: Series[]
+}
+
+/** The instances of which the master has known a task. */
+class Instances {
+  readonly byId = new Map<string, Instance>()
+  /** Each task's instance and first record, ascending. */
+  readonly launches: { readonly instance: Instance; readonly ordinal: number }[] = []
+  private readonly trace: TraceStore
+
+  constructor(trace: TraceStore) {
+    this.trace = trace
+  }
+
+  grow(): void {
+    const tasks = seriesIndex(this.trace).withTopic('task')
+    while (this.launches.length < tasks.length) {
+      const series = tasks[this.launches.length] as Series
+      const [, registration = '', task = ''] = series.name.split('/')
+      const id = instanceOfId(task)
+      const owner = { framework: baseComponentOf(registration), app: appOfId(task) }
+      const instance = getOrAdd(this.byId, id, () => ({ id, owner, tasks: [] }))
+      instance.tasks.push(series)
+      this.launches.push({ instance, ordinal: series.ordinals[0] as number })
+    }
+  }
+}
+
+export const instanceIndexOf = memoizePerTrace((trace) => new Instances(trace))
+
+/** The instances that a message names, in its ends or in its body. */
+export function instancesInMessage(run: RunIndex, sent: number): readonly string[] {
+  const { byId } = instanceIndexOf(run.trace)
+  // An executor that runs many tasks has an id of its own, which names no instance.
+  const isInstance = (id: string): boolean => byId.has(id) || appOfId(id) !== null
+  const end = run.from(sent).instance ?? run.to(sent).instance
+  if (end !== null && isInstance(end)) return [end]
+  const { kind, isPeriodic } = run.messageTypeOf(sent)
+  if (kind === 'offer' || kind === 'decline' || isPeriodic) return []
+  return [...new Set(workIdsIn(run.trace, sent).map(instanceOfId))].filter(isInstance)
+}
+
+/** The instances that a record is about, or else the message that caused it. */
+export function instancesOfRecord(run: RunIndex, record: number): readonly string[] {
+  const own = ['state', 'timer'].includes(run.trace.typeOf(record)) ? run.from(record).instance : null
+  const sent = run.sentRecordOf(rowEventOf(run, record, 3))
+  return own !== null ? [own] : sent < 0 ? [] : instancesInMessage(run, sent)
+}
+
+/** The instance that a record is about, for `Follow`; of several the first. Null if it is about none. */
+export function instanceOf(trace: TraceStore, scenario: Scenario, record: number): string | null {
+  return instancesOfRecord(runIndex(trace, scenario), record)[0] ?? null
+}
+
+/** Whether an app belongs to an owner, which may be a whole framework. */
+export function ownerIncludes(owner: Owner, other: Owner): boolean {
+  const isSameApp = owner.app === null || canonicalPath(owner.app) === canonicalPath(other.app ?? '')
+  return baseComponentOf(owner.framework) === baseComponentOf(other.framework) && isSameApp
+}
+
+/** The app that is followed, directly or through an instance. Null for `all` and for an unknown instance. */
+export function followedOwner(trace: TraceStore, follow: Follow): Owner | null {
+  if (follow.kind === 'instance') return instanceIndexOf(trace).byId.get(instanceOfId(follow.id))?.owner ?? null
+  return follow.kind === 'app' ? follow.owner : null
+}
+
+/** Tests whether records concern the followed instance or app. Records that are shared by all apps pass too. */
+export class FollowFilter {
+  readonly instance: string | null
+  private readonly run: RunIndex
+  private readonly owner: Owner
+
+  constructor(run: RunIndex, follow: Follow, owner: Owner) {
+    this.run = run
+    this.owner = owner
+    this.instance = follow.kind === 'instance' ? instanceOfId(follow.id) : null
+  }
+
+  private hasInstance(id: string): boolean {
+    if (this.instance !== null) return id === this.instance
+    const owner = instanceIndexOf(this.run.trace).byId.get(id)?.owner
+    return ownerIncludes(this.owner, owner ?? { framework: this.owner.framework, app: appOfId(id) })
+  }
+
+  private hasApp(name: string): boolean {
+    return ownerIncludes(this.owner, { framework: this.owner.framework, app: name })
+  }
+
+  private isOtherFramework({ framework }: Part): boolean {
+    return framework !== null && framework !== baseComponentOf(this.owner.framework)
+  }
+
+  private isOtherAgent({ role, program }: Part): boolean {
+    if (this.instance === null || (role !== 'agent' && role !== 'updates')) return false
+    const { trace } = this.run
+    const tasks = instanceIndexOf(trace).byId.get(this.instance)?.tasks ?? []
+    return !tasks.some((series) => trace.pointMember(series, 0, 'agent') === program)
+  }
+
+  /** Whether the machine of a `state` or `timer` record concerns the followed instance or app. */
+  acceptsParticipant(part: Part): boolean {
+    if (this.isOtherFramework(part)) return false
+    const { instance, key } = part
+    if (instance !== null && (appOfId(instance) !== null || instanceIndexOf(this.run.trace).byId.has(instance)))
+      return this.hasInstance(instance)
+    return key.startsWith('/') ? this.hasApp(key) : !this.isOtherAgent(part)
+  }
+
+  acceptsMessage(sent: number): boolean {
+    const { run, owner } = this
+    const [from, to] = [run.from(sent), run.to(sent)]
+    if (this.isOtherFramework(from) || this.isOtherFramework(to)) return false
+    const instances = instancesInMessage(run, sent)
+    if (instances.length > 0) return instances.some((id) => this.hasInstance(id))
+    if (from.role === 'allocator') return mentions(run.trace, sent, owner.framework)
+    if (from.role !== 'client' && to.role !== 'client') return !this.isOtherAgent(from) && !this.isOtherAgent(to)
+    const apps = appNamesIn(run.trace, sent).filter((name) => this.isApp(name))
+    return apps.length === 0 || apps.some((name) => this.hasApp(name))
+  }
+
+  private isApp(name: string): boolean {
+    const prefix = `app/${this.owner.framework}/`
+    return this.run.trace.series.has(prefix + name) || this.run.trace.series.has(prefix + canonicalPath(name))
+  }
+}

@@ -1,0 +1,103 @@
+/** Incremental index of the history for the timeline: times of changes, troubled workloads, and each task's row. */
+import { getOrAdd } from '#base/collections.ts'
+import { partitionPoint, lastAtMost } from '#base/search.ts'
+import type { History, HistoryEvent, Task, TaskState, Workload } from '../history/types.ts'
+
+/** A row of tasks that follow each other on one agent. */
+export type TaskLane = readonly [Task, ...Task[]]
+
+/** Changes that are closer than this cannot enclose a quiet period. */
+const CHANGE_GAP_MS = 1000
+
+function isTrouble(event: HistoryEvent): boolean {
+  if (event.kind !== 'task') return false
+  const { step } = event
+  if (step.state === 'ended') return !step.end.planned
+  return step.state === 'unhealthy' || step.state === 'unreachable' || step.discrepancy !== null
+}
+
+function isReplacement(event: HistoryEvent): boolean {
+  if (event.kind === 'version') return event.step.number > 1
+  const cause = event.kind === 'task' && event.step.state === 'ended' ? event.step.end.cause : null
+  return cause === 'drain' || cause === 'maintenance' || cause === 'user'
+}
+
+/**
+ * Whether `next` may reuse the row of an ended task. Not if that task was lost or unreachable: it would seem to have
+ * resumed. Nor if it ran in another version: a failure of `next` would look like its own end.
+ */
+function isFree(lane: TaskLane, next: Task): boolean {
+  const { steps, version } = lane.at(-1) as Task
+  const ordinal = next.steps[0]?.ordinal ?? 0
+  const last = steps.findLast((step) => step.ordinal <= ordinal)
+  if (last?.state !== 'ended' || last.end.cause === 'lost' || last.discrepancy !== null) return false
+  const was = (state: TaskState): boolean => steps.some((step) => step.state === state && step.ordinal <= ordinal)
+  return !was('unreachable') && (version === next.version || !was('running'))
+}
+
+class Lanes {
+  readonly all: TaskLane[] = []
+  private readonly byAgent = new Map<string, [Task, ...Task[]][]>()
+  private placed = 0
+
+  grow(tasks: readonly Task[]): void {
+    for (const task of tasks.slice(this.placed)) {
+      const lanes = getOrAdd(this.byAgent, task.agent, () => [])
+      const free = lanes.find((lane) => isFree(lane, task))
+      if (free) free.push(task)
+      else this.all.push((lanes[lanes.length] = [task]))
+    }
+    this.placed = tasks.length
+  }
+}
+
+class TimelineIndex {
+  private readonly changesMs: number[] = []
+  private readonly firstTrouble = new Map<Workload, number>()
+  private readonly firstReplacement = new Map<Workload, number>()
+  private readonly lanes = new Map<Workload, Lanes>()
+  private eventsRead = 0
+
+  grow({ events }: History): void {
+    for (; this.eventsRead < events.length; this.eventsRead += 1) {
+      const event = events[this.eventsRead] as HistoryEvent
+      const { atMs, ordinal } = event.step
+      if (atMs >= (this.changesMs.at(-1) ?? -Infinity) + CHANGE_GAP_MS) this.changesMs.push(atMs)
+      const workload = event.kind === 'task' ? event.task.workload : event.kind === 'version' ? event.workload : null
+      const firsts = isTrouble(event) ? this.firstTrouble : isReplacement(event) ? this.firstReplacement : null
+      if (workload && firsts && !firsts.has(workload)) firsts.set(workload, ordinal)
+    }
+  }
+
+  /** Times at which something changed, up to a time. */
+  changesUntil(atMs: number): readonly number[] {
+    return this.changesMs.slice(0, lastAtMost(this.changesMs, atMs) + 1)
+  }
+
+  /** Whether a task of the workload has failed or was out of reach, up to a record. */
+  hadTrouble(workload: Workload, ordinal: number): boolean {
+    return (this.firstTrouble.get(workload) ?? Infinity) <= ordinal
+  }
+
+  /** Whether the workload had trouble or planned replacements, so that its instance rows are worth unfolding. */
+  isEventful(workload: Workload, ordinal: number): boolean {
+    return this.hadTrouble(workload, ordinal) || (this.firstReplacement.get(workload) ?? Infinity) <= ordinal
+  }
+
+  /** The rows that have begun up to a record. A task's row depends on no later record. */
+  lanesUntil(workload: Workload, ordinal: number): readonly TaskLane[] {
+    const lanes = getOrAdd(this.lanes, workload, () => new Lanes())
+    lanes.grow(workload.tasks)
+    const { all } = lanes
+    const count = partitionPoint(0, all.length, (k) => (all[k]?.[0].steps[0]?.ordinal ?? 0) <= ordinal)
+    return all.slice(0, count)
+  }
+}
+
+const INDEXES = new WeakMap<History, TimelineIndex>()
+
+export function timelineIndexOf(history: History): TimelineIndex {
+  const index = getOrAdd(INDEXES, history, () => new TimelineIndex())
+  index.grow(history)
+  return index
+}

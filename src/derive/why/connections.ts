@@ -1,0 +1,140 @@
+/** Tells whether scheduler, master and agents run and reach each other at a moment, from their recorded states. */
+import type { Why, WhyFacts } from '#model/questions.ts'
+import { historyOf } from '../history/history.ts'
+import { stepAt } from '../history/steps.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import { stateIndex } from '../trace/stateIndex.ts'
+import { registrationAt } from './registrations.ts'
+
+/** The first obstacle that keeps an instance from serving, with names and amounts for its sentence. */
+export interface Cause {
+  readonly why: Why
+  readonly facts: WhyFacts
+  /** Begin of the cause in virtual ms, if the app's own timeline does not show it. */
+  readonly since?: number
+}
+
+/** The result of the first check that finds a cause. */
+export function firstCause<A extends unknown[]>(checks: readonly ((...args: A) => Cause | null)[], ...args: A) {
+  return checks.reduce<Cause | null>((found, check) => found ?? check(...args), null)
+}
+
+const MASTER = ['master'] as const
+/** Maximum duration of a registration; after it, a scheduler without one is considered disconnected. */
+const REGISTRATION_MS = 1000
+
+interface StateSince {
+  /** Dotted path of the state; empty if the component has ended, null if it has not started. */
+  readonly state: string | null
+  readonly since: number
+}
+
+export function machineStateAt({ trace, ordinal }: TraceMoment, id: string): StateSince {
+  const found = stateIndex(trace).at(id, ordinal)
+  return found ? { state: found.state, since: trace.at[found.ordinal] as number } : { state: null, since: 0 }
+}
+
+/** Instances of a framework's scheduler; the second one takes over (`restartScheduler`). */
+function schedulersOf(framework: string): readonly string[] {
+  return [`${framework}~2`, framework]
+}
+
+/** The running instance of the scheduler, or null. */
+export function runningScheduler(moment: TraceMoment, framework: string): string | null {
+  const running = schedulersOf(framework).filter((id) => (machineStateAt(moment, id).state ?? '') !== '')
+  const connected = running.find((id) => /(?:^|\.)connected/.test(machineStateAt(moment, `driver:${id}`).state ?? ''))
+  return connected ?? running[0] ?? null
+}
+
+export function hasStarted(moment: TraceMoment, framework: string): boolean {
+  return schedulersOf(framework).some((id) => machineStateAt(moment, id).state !== null)
+}
+
+/** State of a framework or an agent in the master. */
+export function stateInMaster({ trace, ordinal }: TraceMoment, kind: 'framework' | 'agent', name: string): StateSince {
+  const now = registrationAt(trace, kind, name, ordinal)?.now
+  return now ? { state: now.state, since: trace.at[now.ordinal] as number } : { state: null, since: 0 }
+}
+
+/** The cause for a Marathon that exited because the leading master changed, and waits for its supervisor. */
+function schedulerRestarting(moment: TraceMoment, framework: string): Cause | null {
+  const steps = historyOf(moment).component(framework)?.steps ?? []
+  const spec =
+    stepAt(steps, moment.ordinal)?.down === 'restarting' &&
+    moment.scenario.frameworks.find(({ id }) => id === framework)
+  if (!spec || spec.kind !== 'marathon') return null
+  const since = Math.max(...schedulersOf(framework).map((one) => machineStateAt(moment, one).since))
+  return { why: 'SchedulerGone', facts: { framework, how: 'restarting', untilMs: since + spec.restartDelayMs }, since }
+}
+
+function schedulerGone(moment: TraceMoment, framework: string): Cause | null {
+  const removed = stateInMaster(moment, 'framework', framework)
+  const id = runningScheduler(moment, framework)
+  if (id === null) {
+    const ends = schedulersOf(framework).map((one) => machineStateAt(moment, one))
+    const since = Math.max(...ends.map((end) => end.since))
+    if (removed.state === 'completed')
+      return {
+        why: 'SchedulerGone',
+        facts: { framework, how: 'removed' },
+        since: Math.min(since, removed.since),
+      }
+    return schedulerRestarting(moment, framework) ?? { why: 'SchedulerGone', facts: { framework, how: 'ended' }, since }
+  }
+  if (removed.state !== 'completed') return null
+  return { why: 'SchedulerGone', facts: { framework, how: 'removed' }, since: removed.since }
+}
+
+function masterGone(moment: TraceMoment): Cause | null {
+  const { state, since } = machineStateAt(moment, 'master')
+  return state === 'leading' ? null : { why: 'MasterGone', facts: {}, since }
+}
+
+/**
+ * Cause for a cut link to the master; also for a restored link if one end has not noticed that the other had lost
+ * the connection.
+ */
+function masterUnreachable(moment: TraceMoment, framework: string): Cause | null {
+  const { trace, ordinal, at } = moment
+  const id = runningScheduler(moment, framework) ?? framework
+  const ends = [id, `driver:${id}`, framework]
+  const cut = historyOf(moment).links.cutAt(ends, MASTER, ordinal)
+  if (cut !== null) {
+    const direction = historyOf(moment).links.directionAt(ends, ordinal)
+    const facts = { framework, how: 'cut', ...(direction && direction !== 'both' && { direction }) } as const
+    return { why: 'MasterUnreachable', facts, since: trace.at[cut] as number }
+  }
+  const seen = stateInMaster(moment, 'framework', framework)
+  const master = machineStateAt(moment, 'master')
+  // A restarted master does not know a framework until it subscribes again.
+  if (seen.state?.startsWith('connected') === true && seen.since >= master.since) return null
+  const since = Math.max(seen.since, machineStateAt(moment, `driver:${id}`).since, master.since)
+  return at - since < REGISTRATION_MS ? null : { why: 'MasterUnreachable', facts: { framework, how: 'unheard' }, since }
+}
+
+/** The first obstacle between a scheduler and its master, or null. */
+export function schedulerConnectionCause(moment: TraceMoment, framework: string): Cause | null {
+  const gone = schedulerGone(moment, framework)
+  if (gone && gone.facts.how !== 'restarting') return gone
+  return masterGone(moment) ?? gone ?? masterUnreachable(moment, framework)
+}
+
+/** Whether the scheduler stays away unless someone acts. */
+export function isSchedulerGone(moment: TraceMoment, framework: string): boolean {
+  const gone = schedulerGone(moment, framework)
+  return gone !== null && gone.facts.how !== 'restarting'
+}
+
+const OUT_OF_REACH_STATES =
+  /^(?:registered\.disconnected|markingUnreachable|unreachable|markingGone|gone|removing|removed)/
+
+/** Time since which the master cannot reach an agent; null if it can. */
+export function unreachableSince(moment: TraceMoment, agent: string): number | null {
+  const { trace, ordinal } = moment
+  const process = machineStateAt(moment, agent)
+  if (process.state === '') return process.since
+  const cut = historyOf(moment).links.cutAt([agent], MASTER, ordinal)
+  if (cut !== null) return trace.at[cut] as number
+  const seen = stateInMaster(moment, 'agent', agent)
+  return seen.state !== null && OUT_OF_REACH_STATES.test(seen.state) ? seen.since : null
+}

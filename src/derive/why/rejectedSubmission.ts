@@ -1,0 +1,59 @@
+/**
+ * Finds the reason why a scheduler does not have a submitted app: its refusal with its own text, or that it was not
+ * running.
+ */
+import { fieldOf, listOf } from '#base/json.ts'
+import type { WhyFacts } from '#model/questions.ts'
+import { RECORD } from '#model/trace/records.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import type { TraceMoment } from '../trace/moment.ts'
+import { appsOfGroup, canonicalIdOf } from '../trace/owners.ts'
+
+/** Whether a document contains an app: as the app itself or within a group. */
+function containsApp(document: unknown, app: string): boolean {
+  return [...canonicalIdOf(document, '/'), ...appsOfGroup(document, '/')].includes(app)
+}
+
+/** The errors in a scheduler's answer, or else its message, and the paths of the fields that they are about. */
+export function errorsOf(trace: TraceStore, answer: number): { readonly message: string; readonly paths: string } {
+  const body = fieldOf(trace.body(answer), 'body')
+  const details = listOf(body, 'details').flatMap((detail) =>
+    listOf(detail, 'errors').map((error) => ({ path: String(fieldOf(detail, 'path') ?? '/'), error: String(error) })),
+  )
+  const messages = details.map(({ path, error }) => (path === '/' ? error : `${path}: ${error}`))
+  return {
+    message: messages.length > 0 ? messages.join('; ') : String(fieldOf(body, 'message') ?? ''),
+    paths: [...new Set(details.map(({ path }) => path))].join(' '),
+  }
+}
+
+/** Facts of a record that refuses the app, or null. */
+function refusedAt({ trace }: TraceMoment, i: number, app: string): WhyFacts | null {
+  if (!/^[45]\d\d$/.test(trace.strings[trace.name[i] as number] ?? '')) return null
+  const heard = trace.cause[i] as number
+  const asked = heard < 0 ? -1 : (trace.link[heard] as number)
+  if (asked < 0 || trace.type[asked] !== RECORD.sent) return null
+  if (!containsApp(fieldOf(trace.body(asked), 'body'), app)) return null
+  const framework = trace.strings[trace.from[i] as number] ?? ''
+  return { framework, how: 'refused', ...errorsOf(trace, i) }
+}
+
+/** Facts of an action that submits the app while no scheduler is running, or null. */
+function unheardAt({ trace }: TraceMoment, i: number, app: string): WhyFacts | null {
+  const action = trace.body(i)
+  const document = fieldOf(action, 'group') ?? fieldOf(action, 'app')
+  if (fieldOf(action, 'impossible') === undefined || !containsApp(document, app)) return null
+  return { framework: String(fieldOf(action, 'framework') ?? ''), how: 'unheard' }
+}
+
+/** Facts of the newest refusal from the record `from` on, or null. */
+export function rejectedSubmissionFacts(moment: TraceMoment, app: string, from = 0): WhyFacts | null {
+  const { trace, ordinal } = moment
+  for (let i = ordinal; i >= from; i -= 1) {
+    const type = trace.type[i]
+    const found =
+      type === RECORD.sent ? refusedAt(moment, i, app) : type === RECORD.action ? unheardAt(moment, i, app) : null
+    if (found) return found
+  }
+  return null
+}

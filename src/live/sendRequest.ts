@@ -1,0 +1,57 @@
+/**
+ * Sends the HTTP request of a real program into the simulation, and waits for the response. We find the response by
+ * following the `cause` of the trace records; `link` points from a delivery or loss to the record of the sending.
+ * Example: the action (record 40) causes "POST /v2/apps" sent (41), which is delivered (45), which causes "201" sent
+ * (47). The delivery of record 47 ends the wait, and so does the loss of 41 or 47.
+ */
+import { ok, type Result } from '#base/result.ts'
+import type { HttpAnswer } from '#model/messages/marathonBodies.ts'
+import { RECORD } from '#model/trace/records.ts'
+import type { RecordWatcher } from './run.ts'
+import type { ActionRequest, Refusal, Session } from './session.ts'
+
+/**
+ * Timeout of the client in virtual ms, equal to Marathon's own request timeout. Source: MarathonConf.scala,
+ * zk_timeout.
+ */
+const TIMEOUT_MS = 10_000
+
+export interface SimulatedResponse {
+  readonly status: number
+  readonly headers: Readonly<Record<string, string>>
+  /** Absent if the answer has no body. */
+  readonly body?: unknown
+}
+
+/**
+ * Performs an action that is a request, and advances the session until the answer arrives. Null if none does: a link is
+ * cut, a message was lost, or the scheduler is gone.
+ */
+export function sendRequest(
+  session: Session,
+  actionRequest: ActionRequest,
+  requester = 'client',
+): Result<SimulatedResponse | null, Refusal> {
+  // Ordinals of the records that cause each other, as far as they are known.
+  const chain = { action: session.records, request: -1, arrival: -1, answer: -1 }
+  let sent: SimulatedResponse | null = null
+  let outcome: SimulatedResponse | null | undefined
+  const watch: RecordWatcher = (piece, i) => {
+    const [type, cause, link, record] = [piece.type[i], piece.cause[i], piece.link[i], piece.first + i]
+    if (type === RECORD.lost && (link === chain.request || link === chain.answer)) outcome = null
+    if (type === RECORD.delivered && link === chain.request && chain.arrival < 0) chain.arrival = record
+    if (type === RECORD.delivered && link === chain.answer && outcome !== null) outcome = sent
+    if (type !== RECORD.sent) return
+    if (chain.request < 0 && cause === chain.action && piece.fromAt(i) === requester) chain.request = record
+    if (chain.answer >= 0 || chain.arrival < 0 || cause !== chain.arrival) return
+    const status = Number(piece.nameAt(i))
+    if (!(status >= 100) || piece.toAt(i) !== requester) return
+    const { headers = {}, body } = JSON.parse(piece.bodyText(i)) as HttpAnswer
+    chain.answer = record
+    sent = { status, headers, body }
+  }
+  const done = session.perform(actionRequest, watch)
+  if (!done.ok) return done
+  session.advanceUntil(() => outcome !== undefined, TIMEOUT_MS, watch)
+  return ok(outcome ?? null)
+}

@@ -1,0 +1,186 @@
+/**
+ * Validates the apps and pods in a JSON text by Marathon's rules, and reports each error with its line and a hint.
+ * `mesoscope app --check` and the page use it. `found` is the kind of document that the text was recognised as.
+ */
+import { asList } from '#base/json.ts'
+import { type ClusterView, EMPTY_CLUSTER } from '../marathon/answer.ts'
+import type { MarathonError } from '../marathon/errors.ts'
+import { describeJsonError, parseJson } from '../marathon/jsonText.ts'
+import { parseRunSpec } from '../marathon/pod.ts'
+import type { App } from '../marathon/shape.ts'
+import { pointerParts, valueAt } from '../pointer.ts'
+import type { ForeignDocument } from '../scenario/document.ts'
+import { type Advice, adviceFor } from './advice.ts'
+import { withoutStatusFields } from './apps.ts'
+import { DCOS_FEATURES } from './dcos.ts'
+import { findJsonDeviations, repairJson, type JsonDeviations } from './jsonDeviations.ts'
+import { type LocatedDefinition, listDefinitions } from './members.ts'
+import { lineNumberAt, createOffsetFinder, pathParts } from './places.ts'
+import { type Recognised, recogniseText } from './recognise.ts'
+
+export interface AppError {
+  /** Line number, from 1. */
+  readonly line: number
+  readonly offset: number
+  /** Marathon's path within the app; empty for the whole document. */
+  readonly path: string
+  /** Marathon's error message. */
+  readonly words: string
+  readonly advice: Advice | null
+}
+
+export interface ValidatedApp {
+  readonly id: string
+  /** The parsed app, or null if it is refused. */
+  readonly app: App | null
+  readonly problems: readonly AppError[]
+  readonly member: LocatedDefinition
+}
+
+export interface ValidatedText {
+  readonly found: Recognised
+  /** Errors of the text itself if it is not JSON. */
+  readonly problems: readonly AppError[]
+  readonly apps: readonly ValidatedApp[]
+}
+
+function hasRunSpecs(found: Recognised): boolean {
+  return found.kind === 'apps' || found.kind === 'group' || 'pods' in found
+}
+
+/** Checks all apps of a text. `cluster`: state of the cluster to which they are posted one after the other. */
+export function validateAppsText(given: string, cluster: ClusterView = EMPTY_CLUSTER): ValidatedText {
+  const text = given.startsWith('\uFEFF') ? given.slice(1) : given
+  const found = recogniseText(text)
+  if (found.kind === 'notJson') return validateInvalidJson(text, found, cluster)
+  return { found, problems: [], apps: hasRunSpecs(found) ? validateApps(text, cluster) : [] }
+}
+
+const NO_BREAK_SPACE: Advice = { key: 'noBreakSpace', params: {} }
+
+/** Checks a text that is nearly JSON: reports comments and stray commas, then checks the apps without them. */
+function validateInvalidJson(
+  text: string,
+  found: Extract<Recognised, { kind: 'notJson' }>,
+  cluster: ClusterView,
+): ValidatedText {
+  const parsed = parseJson(text)
+  const fault = parsed.ok ? null : parsed.error
+  const words = fault ? `Invalid JSON: ${describeJsonError(fault)}` : found.fault
+  const offset = fault?.offset ?? 0
+  const known = syntaxCausesOf(found.near)
+  const causes = known.length > 0 ? known : [{ at: offset, advice: text[offset] === '\u00A0' ? NO_BREAK_SPACE : null }]
+  const problems = causes.map(({ at, advice }) => ({
+    line: lineNumberAt(text, at),
+    offset: at,
+    path: '',
+    words,
+    advice,
+  }))
+  const repaired = repairJson(text)
+  return { found, problems, apps: hasRunSpecs(recogniseText(repaired)) ? validateApps(repaired, cluster) : [] }
+}
+
+interface Cause {
+  readonly at: number
+  readonly advice: Advice
+}
+
+function syntaxCausesOf({ commas, comments, placeholders }: JsonDeviations): readonly Cause[] {
+  const bare = placeholders.filter(({ isQuoted }) => !isQuoted)
+  return [
+    ...comments.map(({ from }): Cause => ({ at: from, advice: { key: 'comment', params: {} } })),
+    ...commas.map((at): Cause => ({ at, advice: { key: 'comma', params: {} } })),
+    ...bare.map(({ from, text }): Cause => ({ at: from, advice: { key: 'placeholder', params: { name: text } } })),
+  ].sort((a, b) => a.at - b.at)
+}
+
+function validateApps(text: string, cluster: ClusterView): readonly ValidatedApp[] {
+  const acceptedApps: App[] = [...cluster.apps]
+  const pods = [...cluster.pods]
+  const offsetOf = createOffsetFinder(text)
+  const members = listDefinitions(JSON.parse(text)).filter(({ kind }) => kind !== 'group')
+  return members.map((member): ValidatedApp => {
+    const { document: app, path } = member
+    const read = parseRunSpec(withoutStatusFields(app), { ...cluster, apps: acceptedApps, pods })
+    if (read.ok && read.value.pod) pods.push(read.value.id)
+    else if (read.ok) acceptedApps.push(read.value)
+    const id = typeof app['id'] === 'string' ? app['id'] : ''
+    if (read.ok) return { id: read.value.id, app: read.value, problems: [], member }
+    const problems = appErrorsOf(read.error, app, cluster).map(({ parts, ...problem }) => {
+      const offset = offsetOf([...(pointerParts(path) ?? []), ...parts])
+      return { ...problem, offset, line: lineNumberAt(text, offset) }
+    })
+    return { id, app: null, problems, member }
+  })
+}
+
+type ErrorAtPath = Omit<AppError, 'line' | 'offset'> & { readonly parts: readonly string[] }
+
+/** Marathon quotes the whole object in which a key is missing, with any passwords in it. */
+function withoutQuotedObject(error: string): string {
+  return error.replace(/( is undefined on object): .*/s, '$1').replace(/^[["].* is not an object$/s, 'is not an object')
+}
+
+/** Marathon's errors about an app, one by one, with advice. A refusal that depends only on settings is marked. */
+export function appErrorsOf(error: MarathonError, app: ForeignDocument, cluster: ClusterView): readonly ErrorAtPath[] {
+  const { details, message } = error.body
+  const setting = settingsToAccept(app, cluster) === null ? null : ({ key: 'setting', params: {} } as const)
+  if (!Array.isArray(details)) {
+    const words = typeof details === 'string' ? details : message
+    return [{ path: '', parts: [], words, advice: setting }]
+  }
+  return details.flatMap(({ path, errors }: { readonly path: string; readonly errors: readonly string[] }) => {
+    const parts = pathParts(path)
+    const value = valueAt(app, parts)
+    return errors.map((words) => ({
+      path,
+      parts,
+      words: withoutQuotedObject(words),
+      advice: setting ?? adviceFor(path, words, value),
+    }))
+  })
+}
+
+/** Settings of a Marathon that must change before it accepts an app. */
+export interface Setting {
+  readonly role?: string
+  readonly features?: readonly string[]
+}
+
+/** Features that DC/OS enables in its Marathon. */
+const FEATURES = DCOS_FEATURES.toSorted()
+
+function isAccepted(app: ForeignDocument, cluster: ClusterView, role: string, features: Iterable<string>): boolean {
+  return parseRunSpec(app, { ...cluster, defaultRole: role, features: new Set(features) }).ok
+}
+
+/** Smallest change of settings with which a refused app is accepted, or null if there is none. */
+export function settingsToAccept(app: ForeignDocument, cluster: ClusterView): Setting | null {
+  const { defaultRole, features } = cluster
+  const all = new Set([...features, ...FEATURES])
+  const wanted = [app['role'], ...asList(app['acceptedResourceRoles'])].find(
+    (role): role is string => typeof role === 'string' && role !== '*',
+  )
+  const role = wanted ?? 'slave_public'
+  if (isAccepted(app, cluster, defaultRole, all)) return { features: neededFeatures(app, cluster, defaultRole) }
+  if (defaultRole !== role && isAccepted(app, cluster, role, features)) return { role }
+  return defaultRole !== role && isAccepted(app, cluster, role, all)
+    ? { role, features: neededFeatures(app, cluster, role) }
+    : null
+}
+
+function neededFeatures(app: ForeignDocument, cluster: ClusterView, role: string): readonly string[] {
+  const missing = FEATURES.filter((feature) => !cluster.features.has(feature))
+  const needed = missing.filter((feature) => {
+    const others = missing.filter((one) => one !== feature)
+    return !isAccepted(app, cluster, role, [...cluster.features, ...others])
+  })
+  return needed.length > 0 ? needed : missing
+}
+
+/** Whether the text is valid JSON without its comments and stray commas. */
+export function isRepairable(text: string): boolean {
+  const { commas, comments } = findJsonDeviations(text)
+  return commas.length + comments.length > 0 && parseJson(repairJson(text)).ok
+}

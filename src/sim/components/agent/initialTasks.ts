@@ -1,0 +1,156 @@
+/**
+ * Restores an agent that was registered before the scenario began. Its executors and tasks run from the start, and it
+ * detects the current master as after a failover. Source: slave.cpp, detected.
+ */
+import { must, assert } from '#base/assert.ts'
+import { EPOCH_MS } from '#base/units.ts'
+import type { ExecutorInfo, TaskInfo } from '#model/messages/objects.ts'
+import type { RunningExecutor, RunningTask, Scenario } from '#model/scenario/types.ts'
+import { isTerminal } from '#model/taskState.ts'
+import type { ProcessPlan } from '../../kernel/definition.ts'
+import { initialFrameworkInfo } from '../initialFrameworks.ts'
+import type { TaskProcessInput } from '../executor/task.ts'
+import { resourceText } from '../resourceText.ts'
+import { type AgentApi, agentId, type ExecutorEntry, type FrameworkEntry, executorsOf } from './data.ts'
+import { containerPlan, executorForCommand, machineInput } from './containers.ts'
+import { agentDisk, checkpointExecutor, checkpointTask } from './disk.ts'
+import { addExecutor, getOrAddFramework } from './launch.ts'
+import { taskRecord } from './tasks.ts'
+import { streamFiles, streamKey, type StreamRecord } from './updatesData.ts'
+
+/** Remaining start-up time of a container that was starting when the scenario began. */
+const STILL_PULLING_MS = 10_000
+
+const STARTED_KEY = 'begun'
+
+/** Whether this is the first start of an agent that ran before the scenario. Later starts read its disk. */
+export function startsAsRegistered(api: AgentApi): boolean {
+  const isFirst = api.disk[STARTED_KEY] === undefined
+  api.disk[STARTED_KEY] = true
+  return isFirst && api.data.spec.agentId !== null
+}
+
+/** Fills the agent's data and disk, and starts the processes of its executors and tasks. */
+export function restoreInitialTasks(api: AgentApi): void {
+  const { data } = api
+  const { agentId: slaveId, reserved, tasks, executors } = data.spec
+  const disk = agentDisk(api)
+  disk.slaveId = slaveId
+  disk.reserved = resourceText(reserved)
+  data.info = { ...data.info, id: must(slaveId, 'the agent was registered') }
+  const own = new Map(executors.map((executor) => [`${executor.framework} ${executor.id}`, executor]))
+  for (const executor of executors) ensureExecutor(api, executor)
+  for (const task of tasks) {
+    const of = task.executor === null ? null : (own.get(`${task.framework} ${task.executor}`) ?? stubExecutor(task))
+    restoreTask(api, task, of)
+  }
+  for (const executor of executorsOf(data)) startExecutor(api, executor)
+}
+
+/** An executor that is missing in the state of a master before 0.24, which lists executors only with their tasks. */
+function stubExecutor({ framework, executor, role }: RunningTask): RunningExecutor {
+  return { id: executor ?? '', framework, resources: [], role, type: 'CUSTOM' }
+}
+
+function ensureFramework(api: AgentApi, id: string): FrameworkEntry {
+  const info = initialFrameworkInfo(api.scenario, id)
+  return getOrAddFramework(api, info.id ?? '', info, `driver:${id}`)
+}
+
+function roleOf(scenario: Scenario, { framework, role }: RunningTask | RunningExecutor): string {
+  return role ?? initialFrameworkInfo(scenario, framework).roles[0] ?? '*'
+}
+
+function ensureExecutor(api: AgentApi, executor: RunningExecutor): ExecutorEntry {
+  const framework = ensureFramework(api, executor.framework)
+  const info: ExecutorInfo = {
+    type: executor.type,
+    executorId: executor.id,
+    frameworkId: framework.id,
+    resources: resourceText(executor.resources),
+    name: executor.id,
+    api: executor.type === 'DEFAULT' ? 'v1' : 'v0',
+    allocationInfo: { role: roleOf(api.scenario, executor) },
+  }
+  return framework.executors.get(executor.id) ?? add(api, framework, info, false)
+}
+
+/** Adds an executor that is registered and has received tasks. */
+function add(api: AgentApi, framework: FrameworkEntry, info: ExecutorInfo, generated: boolean): ExecutorEntry {
+  const executor = addExecutor(api, framework, info, generated)
+  Object.assign(executor, { pid: executor.driver, everSentTask: true, heard: true })
+  checkpointExecutor(api, executor)
+  return executor
+}
+
+function restoreTask(api: AgentApi, task: RunningTask, of: RunningExecutor | null): void {
+  const framework = ensureFramework(api, task.framework)
+  const info: TaskInfo = {
+    name: task.name ?? task.id,
+    taskId: task.id,
+    slaveId: api.data.info.id ?? '',
+    resources: resourceText(task.resources),
+    allocationInfo: { role: roleOf(api.scenario, task) },
+    ...(task.image === null ? {} : { container: { type: 'DOCKER', image: task.image } as const }),
+  }
+  const executor = of ? ensureExecutor(api, of) : add(api, framework, executorForCommand(api, info, framework.id), true)
+  checkpointTask(api, executor, info)
+  if (task.image !== null) api.data.images.set(task.image, 0)
+  if (isTerminal(task.state)) executor.terminated.set(task.id, taskRecord(executor, info, task.state))
+  else if (isStarting(task)) executor.queued.set(task.id, info)
+  else executor.launched.set(task.id, { ...taskRecord(executor, info, task.state), statusUpdateState: task.state })
+  if (executor.launched.has(task.id) && framework.info.checkpoint) storeStatus(api, framework, info, task.state)
+}
+
+/** Stores a task's acknowledged status on disk, for the agent's next start. */
+function storeStatus(api: AgentApi, { id: frameworkId, info }: FrameworkEntry, task: TaskInfo, state: string): void {
+  const { taskId, slaveId } = task
+  const uuid = api.uuid()
+  const timestamp = EPOCH_MS / 1000
+  const status = { taskId, state, source: 'SOURCE_EXECUTOR', slaveId, timestamp, uuid } as const
+  const records: StreamRecord[] = [
+    { type: 'UPDATE', update: { frameworkId, slaveId, status, timestamp, uuid } },
+    { type: 'ACK', uuid },
+  ]
+  streamFiles(api.disk)[streamKey(frameworkId, taskId)] = { frameworkId, framework: info.name, taskId, records }
+}
+
+/** Whether a command task's container is still starting. */
+function isStarting({ state, executor }: RunningTask): boolean {
+  return state === 'TASK_STAGING' && executor === null
+}
+
+function startExecutor(api: AgentApi, executor: ExecutorEntry): void {
+  const input = { ...machineInput(api, executor), pullMs: null, fetchMs: null }
+  if (executor.queued.size > 0) {
+    executor.pid = null
+    api.spawn('agent/executor', executor.machine, { ...input, pullMs: STILL_PULLING_MS })
+    return
+  }
+  const hasEnded = executor.generated && executor.launched.size === 0
+  api.spawn('agent/executor', executor.machine, input, hasEnded ? 'terminated' : 'running')
+  if (hasEnded) return
+  agentDisk(api).containers[executor.key] = true
+  api.startProcess(runningPlan(api, executor))
+  api.link(executor.driver)
+}
+
+/** Process of a running container: driver, executor and tasks, each in its state while tasks run. */
+function runningPlan(api: AgentApi, executor: ExecutorEntry): ProcessPlan {
+  const running = [...executor.launched.values()].map(({ taskId, name, slaveId, resources }) => ({
+    info: { name, taskId, slaveId, resources },
+    process: api.isUp(`task:${taskId}`) ? `task:${taskId}~${executor.key}` : `task:${taskId}`,
+  }))
+  const plan = containerPlan(api, executor)
+  const [driver, own] = plan.members.map((member) => ({ ...member, input: { ...(member.input as object), running } }))
+  assert(driver && own, 'a container has a driver and an executor')
+  const tasks = running.map(({ info: { taskId }, process }) => {
+    const input: TaskProcessInput = { taskId, parent: own.id }
+    return { kind: 'task', id: process, input, state: 'running' }
+  })
+  const members = [
+    { ...driver, state: executor.info.api === 'v1' ? 'subscribed' : 'connected', links: [agentId(api)] },
+    { ...own, state: executor.generated ? 'running' : 'serving' },
+  ]
+  return { ...plan, members: [...members, ...tasks] }
+}

@@ -1,0 +1,103 @@
+/**
+ * Updates the status of a BCS application, and writes its state to the trace as a point of its time series. A taskgroup
+ * is one instance, and a transaction is a launch, reschedule or delete that is still being retried. Source:
+ * docs/reference/bcs.md#scheduler-states.
+ */
+import { type AppPoint, type AppTask, appSeries, MAX_TASKS_SHOWN } from '#model/trace/series.ts'
+import { appMachineOf, type BcsApi, groupMachineOf, taskgroupsOfApp, type Taskgroup } from './data.ts'
+import { needsOf } from './launch.ts'
+import { appStatus, isFinalStatus } from './status.ts'
+import { recordCause } from '../../causes.ts'
+import type { WorkloadNote } from '#model/trace/causes.ts'
+
+export function updateAppStatus(api: BcsApi, name: string): void {
+  const { store } = api.data
+  const app = store.apps.get(name)
+  if (!app || !api.hasMachine(appMachineOf(api, name))) return
+  const open = [...store.transactions.values()].filter((one) => one.app === name)
+  const status = appStatus({
+    stopping: app.stopping,
+    launching: open.some(({ kind }) => kind === 'launch'),
+    rescheduling: open.some(({ kind }) => kind === 'reschedule'),
+    gaveUp: app.gaveUp,
+    groups: taskgroupsOfApp(api.data, name).map((group) => group.status),
+  })
+  if (status !== app.status) {
+    app.status = status
+    api.sendEvent(appMachineOf(api, name), { type: status })
+  } else recordAppCounts(api, name)
+}
+
+export function forgetGroup(api: BcsApi, id: string): void {
+  api.data.store.groups.delete(id)
+  api.removeMachine(groupMachineOf(api, id))
+}
+
+export function forgetApp(api: BcsApi, name: string): void {
+  const { store, framework } = api.data
+  for (const { id } of taskgroupsOfApp(api.data, name)) forgetGroup(api, id)
+  store.apps.delete(name)
+  api.removeMachine(appMachineOf(api, name))
+  api.recordPoint(appSeries(framework, name), 0)
+  noteProcess(api, name, 0, 'gone')
+}
+
+/** Records a BCS application in the timeline `causes`. Its definition never changes, so only `present` has one. */
+export function noteProcess(api: BcsApi, id: string, wanted: number, presence: WorkloadNote['presence']): void {
+  const { framework } = api.data
+  const created = presence === 'present' ? { definition: { key: api.now, cause: 'created', changes: [] } as const } : {}
+  recordCause(api, { note: 'workload', framework, id, kind: 'process', wanted, deploying: false, presence, ...created })
+}
+
+/** Writes the timeline of the application whose machine's effect runs. */
+export function notePoint(api: BcsApi): void {
+  recordAppCounts(api, (api.context as { readonly id: string }).id)
+}
+
+/** Why an ended or lost taskgroup is not replaced: its restarts are used up, or the restart policy excludes it. */
+function holdOf({ status, replaced, isOutOfRestarts }: Taskgroup): Pick<AppTask, 'hold'> {
+  if (replaced || (!isFinalStatus(status) && status !== 'lost')) return {}
+  return { hold: isOutOfRestarts ? 'maxtimes' : 'policy' }
+}
+
+export function recordAppCounts(api: BcsApi, name: string): void {
+  const { store, framework } = api.data
+  const app = store.apps.get(name)
+  if (!app) return
+  const groups = taskgroupsOfApp(api.data, name)
+  const tasks = groups.flatMap((group) => [...group.tasks].map(([id, state]) => ({ id, group, state })))
+  const open = [...store.transactions.values()].filter((one) => one.app === name)
+  const waiting = open.filter(({ indexesToLaunch: left }) => left.length > 0)
+  const delays = open.filter(({ kind }) => kind === 'reschedule').map(({ createdAt, delayMs }) => createdAt + delayMs)
+  const count = (...states: readonly string[]): number => groups.filter(({ status }) => states.includes(status)).length
+  const { policy, maxtimes } = app.spec.restartPolicy
+  const point: AppPoint = {
+    id: name,
+    wanted: app.stopping ? 0 : app.spec.instance,
+    staged: count('staging', 'starting'),
+    running: count('running'),
+    healthy: 0,
+    unhealthy: 0,
+    status: app.status.charAt(0).toUpperCase() + app.status.slice(1),
+    queued: open.reduce((sum, { indexesToLaunch: left }) => sum + left.length, 0),
+    since: waiting.length === 0 ? null : Math.min(...waiting.map(({ createdAt }) => createdAt)),
+    tokens: 0,
+    deployments: [],
+    needs: needsOf(app.spec),
+    restartPolicy: { policy, maxtimes },
+    ...(app.gaveUp ? { gaveUp: true } : {}),
+    ...app.passedOver,
+    delayUntilMs: delays.length === 0 ? null : Math.min(...delays),
+    tasks: tasks.slice(0, MAX_TASKS_SHOWN).map(({ id, group, state }) => ({
+      instance: group.id,
+      id,
+      agent: group.agent,
+      condition: state,
+      healthy: null,
+      ports: [],
+      ...holdOf(group),
+    })),
+    tasksOmitted: Math.max(0, tasks.length - MAX_TASKS_SHOWN),
+  }
+  api.recordPoint(appSeries(framework, name), point.wanted, point)
+}

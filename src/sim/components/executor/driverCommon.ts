@@ -1,0 +1,102 @@
+/**
+ * Functions common to the v0 driver and the v1 library of an executor: they store tasks and updates that the agent has
+ * not acknowledged.
+ */
+import type { SentBy } from '#model/messages/channels.ts'
+import { EPOCH_MS } from '#base/units.ts'
+import type { StatusUpdate, TaskInfo } from '#model/messages/objects.ts'
+import type { ExecutorCallbacks } from '#model/messages/executorBodies.ts'
+import type { Api, Effects } from '../../kernel/definition.ts'
+import { type Received, on } from '../../kernel/handlers.ts'
+import { setupMachine } from '../define.ts'
+import type { ExecutorInput } from './input.ts'
+
+export interface ExecDriverData {
+  readonly input: ExecutorInput
+  /** Unacknowledged updates by uuid. */
+  readonly updates: Map<string, StatusUpdate>
+  readonly tasks: Map<string, TaskInfo>
+}
+
+export type ExecDriverApi = Api<ExecDriverData, SentBy['execdriver']>
+
+export function wireData(input: unknown): ExecDriverData {
+  return { input: input as ExecutorInput, updates: new Map(), tasks: new Map() }
+}
+
+/** Properties of an executor that decide about its connection. */
+export interface ExecDriverContext {
+  readonly agent: string
+  readonly checkpoint: boolean
+}
+
+/** XState setup with the guards that the driver's and the library's machines share. */
+export function wireChart<Table>() {
+  return setupMachine<Table, ExecDriverContext, ExecutorInput>().extend({
+    guards: {
+      isAgent: ({ context, event }) => event.peer === context.agent,
+      checkpoints: ({ context }) => context.checkpoint,
+    },
+  })
+}
+
+export function wireContext({ input }: { input: ExecutorInput }): ExecDriverContext {
+  return { agent: input.agent, checkpoint: input.checkpoint }
+}
+
+export function callExecutor<Name extends keyof ExecutorCallbacks>(
+  api: ExecDriverApi,
+  name: Name,
+  body: SentBy['execdriver'][Name],
+): void {
+  api.send(api.data.input.executorComponent, name, body)
+}
+
+/** Adds uuid and timestamp to an update and stores it until it is acknowledged. Source: exec.cpp, sendStatusUpdate. */
+export function keepUpdate(api: ExecDriverApi, event: Received<'execdriver', 'sendStatusUpdate'>): StatusUpdate {
+  const { status } = event.body
+  const { frameworkId, executorId, slaveId } = api.data.input
+  const uuid = api.uuid()
+  const timestamp = (EPOCH_MS + api.now) / 1000
+  const stamped = { ...status, slaveId, executorId, timestamp, uuid }
+  const update: StatusUpdate = { frameworkId, executorId, slaveId, status: stamped, timestamp, uuid }
+  api.data.updates.set(uuid, update)
+  return update
+}
+
+export function forgetUpdate(api: ExecDriverApi, { taskId, uuid }: { taskId: string; uuid: string }): void {
+  api.data.updates.delete(uuid)
+  api.data.tasks.delete(taskId)
+}
+
+export function linkAgent(api: ExecDriverApi): void {
+  api.link(api.data.input.agent)
+}
+
+/**
+ * Asks the executor to end. If it does not, the process group is killed after the grace period. Source: exec.cpp,
+ * ShutdownProcess.
+ */
+function callShutdown(api: ExecDriverApi): void {
+  callExecutor(api, 'shutdown', {})
+  api.startTimer('executorShutdownGrace', api.data.input.shutdownGraceMs, { type: 'executorShutdownGrace' })
+}
+
+export function endProcess(api: ExecDriverApi): void {
+  const { driver } = api.data.input
+  api.endProcess(driver.replace(/^execdriver:/, 'container:'))
+}
+
+function callMessage(api: ExecDriverApi, event: Received<'execdriver', 'FrameworkToExecutorMessage' | 'MESSAGE'>) {
+  callExecutor(api, 'frameworkMessage', { data: event.body.data })
+}
+
+/** Effects shared by the driver and the library. */
+export const WIRE_EFFECTS = {
+  callShutdown,
+  callMessage: on(['FrameworkToExecutorMessage', 'MESSAGE'], callMessage),
+  waitForAgent: (api) =>
+    api.startTimer('recoveryTimeout', api.data.input.recoveryTimeoutMs, { type: 'recoveryTimeout' }),
+  stopWaiting: (api) => api.cancelTimer('recoveryTimeout'),
+  endProcess,
+} satisfies Effects<ExecDriverApi>

@@ -1,0 +1,92 @@
+/**
+ * Messages of the master to a framework. A v0 driver gets messages, a v1 library gets events with the same contents.
+ * Source: evolve.cpp.
+ */
+import { evolve } from '#model/dialects.ts'
+import type { MessageBodies } from '#model/messages/bodies.ts'
+import type { Offer, StatusUpdate, TaskStatus, InverseOffer } from '#model/messages/objects.ts'
+import { EPOCH_MS } from '#base/units.ts'
+import type { FrameworkRecord, MasterApi, OfferRecord } from './data.ts'
+import { isConnected } from './lookUp.ts'
+
+/** DEFAULT_HEARTBEAT_INTERVAL. Source: master/constants.hpp. */
+export const HEARTBEAT_MS = 15_000
+
+/** Current time in seconds since 1970, for the timestamps of statuses. */
+export function secondsNow(api: MasterApi): number {
+  return (EPOCH_MS + api.now) / 1000
+}
+
+export function sendRegistered(api: MasterApi, framework: FrameworkRecord, again: boolean): void {
+  const body = { frameworkId: framework.id, masterInfo: api.data.info }
+  if (framework.v1) {
+    api.send(framework.pid, '200', {})
+    api.send(framework.pid, 'SUBSCRIBED', { ...body, heartbeatIntervalSeconds: HEARTBEAT_MS / 1000 })
+  } else if (again) api.send(framework.pid, 'FrameworkReregisteredMessage', body)
+  else api.send(framework.pid, 'FrameworkRegisteredMessage', body)
+}
+
+export function sendOffers(api: MasterApi, framework: FrameworkRecord, offers: readonly Offer[]): void {
+  if (framework.v1) api.send(framework.pid, 'OFFERS', { offers: evolve(offers) })
+  else {
+    const pids = offers.map(({ hostname }) => hostname)
+    api.send(framework.pid, 'ResourceOffersMessage', { offers, pids })
+  }
+}
+
+export function sendRescind(api: MasterApi, framework: FrameworkRecord, offer: OfferRecord): void {
+  const name = framework.v1 ? 'RESCIND' : 'RescindResourceOfferMessage'
+  api.send(framework.pid, name, { offerId: offer.id })
+}
+
+export function sendInverseOffers(
+  api: MasterApi,
+  framework: FrameworkRecord,
+  inverseOffers: readonly InverseOffer[],
+  pids: readonly string[],
+): void {
+  if (framework.v1) api.send(framework.pid, 'INVERSE_OFFERS', { inverseOffers: evolve(inverseOffers) })
+  else api.send(framework.pid, 'InverseOffersMessage', { inverseOffers, pids })
+}
+
+export function sendInverseRescind(api: MasterApi, framework: FrameworkRecord, inverseOfferId: string): void {
+  api.send(framework.pid, framework.v1 ? 'RESCIND_INVERSE_OFFER' : 'RescindInverseOfferMessage', { inverseOfferId })
+}
+
+/**
+ * Sends a status update. `pid`: address of the agent if the update must be acknowledged; empty if the master created
+ * it.
+ */
+export function forwardUpdate(api: MasterApi, framework: FrameworkRecord, update: StatusUpdate, pid: string): void {
+  if (framework.v1) api.send(framework.pid, 'UPDATE', { status: evolve(v1Status(update, pid)) })
+  else api.send(framework.pid, 'StatusUpdateMessage', { update, pid })
+}
+
+function v1Status(update: StatusUpdate, pid: string): TaskStatus {
+  const { uuid: _uuid, ...status } = update.status
+  return pid === '' || update.uuid === undefined ? status : { ...status, uuid: update.uuid }
+}
+
+export function sendExecutorLost(
+  api: MasterApi,
+  framework: FrameworkRecord,
+  body: MessageBodies['ExitedExecutorMessage'],
+): void {
+  const { slaveId, executorId, status } = body
+  if (framework.v1) api.send(framework.pid, 'FAILURE', { agentId: slaveId, executorId, status })
+  else api.send(framework.pid, 'ExitedExecutorMessage', body)
+}
+
+/** Sends an error to an address, which need not be that of a registered framework. */
+export function sendFrameworkError(api: MasterApi, to: string, v1: boolean, message: string): void {
+  api.send(to, v1 ? 'ERROR' : 'FrameworkErrorMessage', { message })
+}
+
+/** Notifies all connected frameworks that an agent is lost (master.cpp, sendSlaveLost). */
+export function broadcastSlaveLost(api: MasterApi, slaveId: string): void {
+  for (const framework of api.data.frameworks.values()) {
+    if (!isConnected(api, framework)) continue
+    if (framework.v1) api.send(framework.pid, 'FAILURE', { agentId: slaveId })
+    else api.send(framework.pid, 'LostSlaveMessage', { slaveId })
+  }
+}

@@ -1,0 +1,153 @@
+/**
+ * Start of a master: it creates its id, waits until the session of the previous leader has expired, reads the registry,
+ * and leads. Agents of the registry have ten minutes to re-register; quotas and weights apply at once. Source:
+ * master.cpp, initialize, _recover, recoveredSlavesTimeout, _doRegistryGc; master/contender/zookeeper.cpp.
+ */
+import { nextInt } from '#base/rng.ts'
+import { formatResources } from '#model/resources.ts'
+import type { SimEvent } from '../../kernel/definition.ts'
+import type { Received } from '../../kernel/handlers.ts'
+import type { MasterApi, Session } from './data.ts'
+import { agentMachine } from './lookUp.ts'
+import { spawnAgent } from './agents.ts'
+import { callAllocator } from './calls.ts'
+import { writeRegistry, registryOf } from './registrar.ts'
+import type { Registry } from './registry.ts'
+
+const FETCH_MS = [0, 1] as const
+
+/** Time until the session of the last leader expires, ms. */
+function sessionLeft({ data, scenario, now }: MasterApi): number {
+  const { detector, zkSessionTimeoutMs } = scenario.master
+  const { diedAt } = data.session
+  return detector === 'standalone' || diedAt === null ? 0 : Math.max(0, diedAt + zkSessionTimeoutMs - now)
+}
+
+export function contend(api: MasterApi): void {
+  api.startTimer('zkSessionTimeout', sessionLeft(api), { type: 'elected' })
+}
+
+export function readRegistry(api: MasterApi): void {
+  api.disk['session'] ??= api.data.session
+  api.data.session = api.disk['session'] as Session
+  if (sessionLeft(api) > 0) return void api.sendEvent(api.id, { type: 'outranked' })
+  api.data.info = { ...api.data.info, id: api.uuid() }
+  api.data.startedAt = api.now
+  api.startTimer('registryFetch', nextInt(api.rng, ...FETCH_MS), { type: 'registryRead' })
+}
+
+/** Whether the caller uses the v1 API: only a v0 SUBSCRIBE contains `force`. */
+function isV1({ body }: Received<'master', 'SUBSCRIBE'>): boolean {
+  return body.force === undefined
+}
+
+/** Answers 503 to a v1 scheduler, which then tries again. v0 messages are ignored. */
+export function refuse(api: MasterApi, event: Received<'master', 'SUBSCRIBE'>): void {
+  if (isV1(event)) api.send(event.from ?? '', '503', { message: 'Master has not finished recovery' })
+}
+
+/**
+ * Redirects a v1 scheduler to the leader that ZooKeeper still names. It had the same address, so the scheduler returns
+ * here. Source: master/http.cpp, redirect.
+ */
+export function redirect(api: MasterApi, event: Received<'master', 'SUBSCRIBE'>): void {
+  if (isV1(event)) api.send(event.from ?? '', '307', {})
+}
+
+export function lead(api: MasterApi): void {
+  const registry = registryOf(api)
+  recoverSettings(api, registry)
+  recoverAgents(api, registry)
+  armGc(api)
+}
+
+/** Ends the master because the registry does not answer. Source: master.cpp, fail. */
+export function die(api: MasterApi): void {
+  api.data.session.diedAt = api.now
+  api.endProcess('master')
+}
+
+function armGc(api: MasterApi): void {
+  const { registryGcIntervalMs } = api.scenario.master
+  api.startTimer('registryGcInterval', registryGcIntervalMs, { type: 'registryGcInterval' }, { periodic: true })
+}
+
+/**
+ * Removes unreachable and gone agents from the registry if they are too old or too many. Source: master.cpp,
+ * _doRegistryGc.
+ */
+export function registryGcInterval(api: MasterApi): void {
+  const { unreachable, gone } = registryOf(api)
+  const slaveIds = [...agentsToPrune(api, unreachable), ...agentsToPrune(api, gone)]
+  if (slaveIds.length > 0) writeRegistry(api, { kind: 'prune', slaveIds })
+  armGc(api)
+}
+
+/** Ids of the agents to remove from a list, the oldest first. */
+function agentsToPrune(api: MasterApi, lost: Registry['gone']): string[] {
+  const { registryMaxAgentAgeMs, registryMaxAgentCount } = api.scenario.master
+  const byAge = Object.entries(lost).sort(([, a], [, b]) => a.atMs - b.atMs)
+  const surplus = byAge.length - registryMaxAgentCount
+  return byAge.flatMap(([id, { atMs }], n) => (n < surplus || api.now - atMs > registryMaxAgentAgeMs ? [id] : []))
+}
+
+/** Restores weights and quotas from the registry or, if it has none yet, from the scenario. */
+function recoverSettings(api: MasterApi, registry: Registry): void {
+  const { data, scenario } = api
+  for (const [role, { weight, quota }] of Object.entries(scenario.roles)) {
+    registry.weights[role] ??= weight
+    if (quota)
+      registry.quotas[role] ??= { guarantees: formatResources(quota.guarantees), limits: formatResources(quota.limits) }
+  }
+  for (const [role, weight] of Object.entries(registry.weights)) {
+    data.weights.set(role, weight)
+    if (weight !== 1) callAllocator(api, 'updateWeights', { role, weight })
+  }
+  for (const [role, quota] of Object.entries(registry.quotas)) {
+    data.quotas.set(role, quota)
+    callAllocator(api, 'updateQuota', { role, ...quota })
+  }
+  const { whitelist } = scenario.master
+  if (whitelist) callAllocator(api, 'updateWhitelist', { hostnames: whitelist })
+}
+
+function recoverAgents(api: MasterApi, registry: Registry): void {
+  const { data, scenario } = api
+  const recovered = Object.entries(registry.agents)
+  for (const [slaveId, { name, info }] of recovered) {
+    data.recovered.set(slaveId, { name, info })
+    recoverAgent(api, name, slaveId, 'recover')
+  }
+  for (const [slaveId, { name, atMs }] of Object.entries(registry.unreachable)) {
+    data.unreachable.set(slaveId, { name, atMs })
+    recoverAgent(api, name, slaveId, 'recoverUnreachable')
+  }
+  for (const [slaveId, { name }] of Object.entries(registry.gone)) {
+    data.gone.add(slaveId)
+    recoverAgent(api, name, slaveId, 'recoverGone')
+  }
+  for (const slaveId of Object.keys(registry.deactivated)) data.deactivated.add(slaveId)
+  for (const [slaveId, drain] of Object.entries(registry.draining)) data.draining.set(slaveId, drain)
+  for (const [agent, machine] of Object.entries(registry.machines)) data.machines.set(agent, machine)
+  if (recovered.length === 0) return
+  callAllocator(api, 'recover', { expectedAgents: recovered.length })
+  const timeout = { type: 'recoveredAgentsTimeout', expected: recovered.length }
+  api.startTimer('agentReregisterTimeout', scenario.master.agentReregisterTimeoutMs, timeout)
+}
+
+function recoverAgent(api: MasterApi, name: string, slaveId: string, type: string): void {
+  const key = spawnAgent(api, name, slaveId)
+  api.sendEvent(agentMachine({ key }), { type })
+}
+
+/**
+ * Marks agents that have not re-registered as unreachable, as fast as the rate limit permits. If too many agents are
+ * missing, the master ends itself.
+ */
+export function recoveredAgentsTimeout(api: MasterApi, event: SimEvent): void {
+  const { data, scenario } = api
+  const expected = event['expected'] as number
+  if (data.recovered.size > scenario.master.recoveryAgentRemovalLimit * expected) return api.endProcess('master')
+  for (const [slaveId, { name: agent }] of data.recovered)
+    api.sendEvent(api.id, { type: 'markUnreachable', body: { agent, slaveId, awaited: true } })
+}

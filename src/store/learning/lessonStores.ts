@@ -1,0 +1,24 @@
+/** Small global stores through which the open lesson informs the diagram, the forms and its own card. */
+import type { DiagramSubjects } from '#derive/lessons/lessonSubject.ts'
+import type { Goal } from '#model/lesson/goal.ts'
+import { createStore } from 'zustand/vanilla'
+
+/** Nothing is highlighted. `chapter`: the diagram's chapter to open, which contains the last of `records`. */
+export const NO_SUBJECTS: DiagramSubjects & { readonly chapter: string | null } = {
+  records: [],
+  lanes: [],
+  states: [],
+  chapter: null,
+}
+
+/** What the open lesson points at in the diagram. Global: the page has only one lesson. */
+export const diagramSubjectsStore = createStore(() => NO_SUBJECTS)
+
+/** The text of the lesson's open task. Forms cover the lesson's card, so they repeat it. */
+export const openTaskText = createStore<string | null>(() => null)
+
+/** The goal whose root cause the learner has revealed or found. Until then, the Overview does not name it. */
+export const explainedGoal = createStore<Goal | null>(() => null)
+
+/** Counts how often Next has found no further part, whether a button or a key asked for it. The card then says so. */
+export const failedNextCount = createStore(() => 0)

@@ -1,0 +1,51 @@
+/**
+ * Stores the position at which a page closes, for its reload: while a run plays, the address bar and the stored
+ * workspace are outdated. Stored in `sessionStorage` and valid only for the same address.
+ */
+import { isPlainObject, parseOrUndefined } from '#base/json.ts'
+import type { LinkPosition } from '#model/link/types.ts'
+import { currentBranch, type Session, type SessionStore } from '../session/session.ts'
+import { tryStorage } from '../persistence/failure.ts'
+
+const KEY = 'mesoscope.lastPlace'
+
+/** Stores the position. A page that closes while it still opens keeps the position stored before. */
+function rememberPlace(page: Window, session: Session): void {
+  if (session.branchIds.length === 0 || session.opening) return
+  const { ordinal } = session.cursor
+  const at = currentBranch(session).trace.at[ordinal]
+  if (at === undefined) return
+  // Without storage, the reload uses the position in the address.
+  tryStorage(() => page.sessionStorage.setItem(KEY, JSON.stringify({ hash: page.location.hash, ordinal, at })))
+}
+
+/** Stores the position each time the page closes. */
+export function savePositionOnUnload(page: Window, store: SessionStore): void {
+  page.addEventListener('pagehide', () => rememberPlace(page, store.getState()))
+}
+
+/** Removes the stored position, once the page has opened. */
+export function clearSavedPosition(page: Window): void {
+  tryStorage(() => page.sessionStorage.removeItem(KEY))
+}
+
+/**
+ * Whether the page is a reload of the page with this fragment. The fragment may be rewritten while the browser fetches the
+ * page again; the reloaded page then has the older fragment, with the same scenario.
+ */
+function isReloadOf(page: Window, hash: string): boolean {
+  const [navigation] = page.performance.getEntriesByType('navigation')
+  const scenario = (of: string): string | undefined => of.split('?')[0]
+  const isReload = navigation instanceof PerformanceNavigationTiming && navigation.type === 'reload'
+  return isReload && scenario(hash) === scenario(page.location.hash)
+}
+
+/** Returns the position stored for this address, or null if there is none. */
+export function readSavedPosition(page: Window): LinkPosition | null {
+  const stored = parseOrUndefined(tryStorage(() => page.sessionStorage.getItem(KEY)) ?? '')
+  if (!isPlainObject(stored)) return null
+  const { hash, ordinal, at } = stored
+  if (typeof hash !== 'string' || (hash !== page.location.hash && !isReloadOf(page, hash))) return null
+  if (!Number.isInteger(ordinal) || !Number.isInteger(at)) return null
+  return { ordinal: ordinal as number, at: at as number, name: '', checksum: null }
+}

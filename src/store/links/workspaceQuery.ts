@@ -1,0 +1,61 @@
+/**
+ * The query of an address `#/kept/ID`: the moment and the view, for reload and Back. It consists of numbers and the
+ * page's own words, and so tells nothing about the scenario.
+ */
+import { DEFAULT_VIEW, FIGURES, type ViewOptions } from '#derive/view.ts'
+import { positionParams, readPosition, readView, viewParams } from '#model/link/keys.ts'
+import type { LinkPosition } from '#model/link/types.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import { isLive } from '../live/live.ts'
+import { comparedBranch, comparisonStore } from '../compare/comparing.ts'
+import { documentHash } from '../persistence/workspace.ts'
+import { currentBranch, type Selection, type Session } from '../session/session.ts'
+import { followFromLink, linkViewOf, parseSelection } from './linkView.ts'
+import { workspaceFragment } from './workspaceAddress.ts'
+
+export interface WorkspaceQuery {
+  readonly position: LinkPosition | null
+  /** Null for an address without a query, as earlier releases wrote it. */
+  readonly view: Pick<ViewOptions, 'depth' | 'follow' | 'figure'> | null
+  readonly selection: Selection | null
+  /** Ids of the branch, and of the branch that it is compared with. */
+  readonly branch: string | null
+  readonly comparedWith: string | null
+  /** Whether a document is the one of the address; null if the address names none. */
+  readonly isDocument: ((document: ScenarioDocument) => boolean) | null
+}
+
+export function workspaceAddressOf(session: Session): string {
+  const { document, trace } = currentBranch(session)
+  const { ordinal } = session.cursor
+  const at = trace.at[ordinal]
+  // These three can contain the names of hosts and apps.
+  const { hidden: _hidden, markers: _markers, selection, ...view } = linkViewOf(session)
+  const compared = comparedBranch(session, comparisonStore.getState().with)
+  const query = new URLSearchParams({
+    b: session.current,
+    // The document of a live cluster grows every second.
+    ...(isLive(session) ? {} : { doc: documentHash(document).toString(36) }),
+    ...(at === undefined || ordinal >= trace.count ? {} : positionParams({ ordinal, at, name: '', checksum: null })),
+    ...viewParams({ ...view, view: session.view.figure, ...(selection?.startsWith('ev:') ? { selection } : {}) }),
+    ...(compared === null ? {} : { with: compared }),
+  })
+  return `${workspaceFragment(session.workspace)}?${query}`
+}
+
+export function parseWorkspaceQuery(fragment: string): WorkspaceQuery {
+  const params = Object.fromEntries(new URLSearchParams(fragment.split('?')[1] ?? ''))
+  const position = readPosition(params)
+  const { b = null, doc, with: comparedWith = null } = params
+  const linkView = readView(params, [])
+  const { depth = DEFAULT_VIEW.depth, view, selection } = linkView
+  const figure = FIGURES.find((name) => name === view)
+  return {
+    position: position && 'ordinal' in position ? position : null,
+    view: figure ? { depth, follow: followFromLink(linkView), figure } : null,
+    selection: parseSelection(selection),
+    branch: b,
+    comparedWith,
+    isDocument: doc === undefined ? null : (document) => documentHash(document).toString(36) === doc,
+  }
+}

@@ -1,0 +1,44 @@
+/** Navigation between the messages of a run: to the cause and to the effect. */
+import { RECORD } from '#model/trace/records.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+
+/** Number of records searched for an effect. */
+const MAX_LOOK = 20_000
+
+/** The `sent` record of a message, or the record itself. */
+export function sentRecordOrSelf(trace: TraceStore, ordinal: number): number {
+  const type = trace.typeOf(ordinal)
+  return type === 'delivered' || type === 'lost' ? (trace.link[ordinal] as number) : ordinal
+}
+
+/** Whether a record is drawn. For a hidden one, its nearest drawn cause or effect is returned. */
+type Shown = (ordinal: number) => boolean
+const all: Shown = () => true
+
+/** The message or user action that caused a record and is shown; -1 if there is none. */
+export function findShownCause(trace: TraceStore, ordinal: number, shown: Shown = all): number {
+  let i = trace.cause[sentRecordOrSelf(trace, ordinal)] as number
+  while (i >= 0) {
+    const type = trace.typeOf(i)
+    const isMessage = type === 'sent' || type === 'delivered' || type === 'lost'
+    const head = isMessage ? sentRecordOrSelf(trace, i) : i
+    if ((isMessage || type === 'action') && shown(head)) return head
+    i = trace.cause[i] as number
+  }
+  return -1
+}
+
+/** The first shown message that a record caused; -1 if there is none or it is not simulated yet. */
+export function findShownEffect(trace: TraceStore, ordinal: number, shown: Shown = all): number {
+  const head = sentRecordOrSelf(trace, ordinal)
+  // A message's `fate` is the index of its `delivered` or `lost` record.
+  const fate = trace.type[head] === RECORD.sent ? (trace.fate[head] as number) : -1
+  const consequences = new Set([head, fate].filter((i) => i >= 0))
+  const end = Math.min(trace.count, head + MAX_LOOK)
+  for (let i = head + 1; i < end; i += 1) {
+    if (!consequences.has(trace.cause[i] as number)) continue
+    if (trace.type[i] === RECORD.sent && shown(i)) return i
+    consequences.add(i)
+  }
+  return -1
+}

@@ -1,0 +1,59 @@
+/** Hands over from the story (the introductory page) to the lab (the full UI): opens a run, a moment, a dialog. */
+import type { Lesson } from '#model/lesson/document.ts'
+import type { ScenarioDocument } from '#model/scenario/document.ts'
+import type { App } from '../app.ts'
+import { openScenarioInput, waitForSession } from '../links/opening.ts'
+import { playToOutcome } from '../playback/outcome.ts'
+import { openDialog, type DialogName } from './openPanels.ts'
+import { currentBranch } from './session.ts'
+
+export interface LabHandover {
+  /** Absent: the run that the lab opens by default. */
+  readonly document?: ScenarioDocument
+  /** Ordinal of a record, if the run is the story's own. */
+  readonly record?: number
+  /** Virtual ms of an action in `document`, which is played to its outcome. */
+  readonly actionAtMs?: number
+  /** Loads a lesson to play. */
+  readonly lesson?: () => Promise<Lesson>
+  readonly isPlayground?: boolean
+  /** Whether the user came to submit an app. */
+  readonly opensForm?: boolean
+  readonly dialog?: { readonly name: DialogName; readonly about: string | null }
+  /** Id of a command. */
+  readonly command?: string
+}
+
+/** Moves the cursor to the last record at or before a virtual time, once the run has reached it. */
+async function goTo({ opener, playback }: App, atMs: number): Promise<void> {
+  const { writer } = opener
+  const id = writer.session.current
+  await waitForSession(writer, () => {
+    const { current, branches } = writer.session
+    const branch = branches[id]
+    return current !== id || !branch || branch.halted !== null || branch.simulatedUntilMs > atMs
+  })
+  if (writer.session.current === id) playback.jumpToRecord(currentBranch(writer.session).trace.ordinalAt(atMs))
+}
+
+export async function applyHandover(app: App, arrival: LabHandover): Promise<void> {
+  const { document, record, actionAtMs, opensForm, dialog, command } = arrival
+  if (document) openScenarioInput(app.opener, document)
+  if (record !== undefined) await app.page.goto(record)
+  if (actionAtMs !== undefined) {
+    await goTo(app, actionAtMs - 1)
+    playToOutcome(app, { atMs: actionAtMs })
+  }
+  if (arrival.lesson) {
+    const [lesson, { beginLesson }] = await Promise.all([arrival.lesson(), import('../learning/lessonOpening.ts')])
+    beginLesson(app, lesson)
+  }
+  // A wide window has the form in view.
+  if (opensForm && matchMedia('(min-width: 1101px)').matches) app.panels.setState({ focusesForm: true })
+  else if (opensForm) openDialog(app.panels, 'newApp')
+  if (dialog) openDialog(app.panels, dialog.name, dialog.about)
+  if (command !== undefined) {
+    const { runCommand } = await import('../commands/commands.ts')
+    runCommand(app, command)
+  }
+}

@@ -1,0 +1,142 @@
+/** The names above the lifelines: each program, and under it its parts or its status. */
+import { OVERVIEW_TEXTS } from '#content/locales/features/overview.ts'
+import type { Lane, StateMark } from '#derive/diagram/types.ts'
+import type { Owner } from '#derive/trace/owners.ts'
+import { Fragment, type MouseEvent, type ReactNode } from 'react'
+import { Term } from '../caption/Term.tsx'
+import { useWords } from '../widgets/context.ts'
+import { MenuButton } from '../widgets/Menu.tsx'
+import type { Column, Columns, Head } from './columns.ts'
+import styles from './heads.module.css'
+import type { LaneStatus } from './lanes.ts'
+import { nameParts } from './wrap.ts'
+
+/** Entries in the menu of a shared lane. */
+const MAX_CHOICES = 30
+
+export interface LaneHeadersProps {
+  readonly columns: Columns
+  readonly statusOf: (lane: Lane, isShared: boolean) => LaneStatus
+  readonly colorOf: (owner: Owner | null) => string
+  /** Lanes that a lesson points at. */
+  readonly subjects?: readonly string[] | undefined
+  /** States that a lesson points at. */
+  readonly states?: readonly StateMark[]
+  /** A click on the name of a program. */
+  readonly onLane?: ((lane: Lane) => void) | undefined
+  /** Absent where lanes have no menu and cannot be unfolded, as in the Overview. */
+  readonly onLaneMenu?: ((lane: Lane, place: { x: number; y: number }) => void) | undefined
+  readonly onUnfold?: ((program: string) => void) | undefined
+}
+
+/** A name that may break between its parts. */
+function Name({ text }: { readonly text: string }): ReactNode {
+  return nameParts(text).map((part, k) => (
+    // oxlint-disable-next-line react/no-array-index-key -- parts may be equal
+    <Fragment key={k}>
+      {k > 0 && text.length > 9 ? <wbr /> : null}
+      {part}
+    </Fragment>
+  ))
+}
+
+function Part({ head, column, status, ...props }: LaneHeadersProps & { head: Head; column: Column; status: string }) {
+  const { t } = useWords(OVERVIEW_TEXTS)
+  const { onLaneMenu, onUnfold } = props
+  const lane = column.lanes[0] as Lane
+  if (head.programs.length > 1 && onUnfold) {
+    const items = head.programs.map(({ program, programName }) => ({
+      label: programName,
+      run: () => onUnfold(program),
+    }))
+    const trigger = <button type="button">{`${t('lane.choose')} ▾`}</button>
+    return <MenuButton trigger={trigger} groups={() => [{ items: items.slice(0, MAX_CHOICES) }]} />
+  }
+  if (head.programs.length === 1 && column.lanes.length > 1) {
+    const parts = t('lane.parts', { count: column.lanes.length })
+    const label = `${parts}: ${t('lane.unfold', { name: lane.programName })}`
+    const unfold = (): void => onUnfold?.(lane.program)
+    return onUnfold ? <button type="button" aria-label={label} onClick={unfold}>{`${parts}\u00a0▸`}</button> : parts
+  }
+  const text = head.columns.length > 1 ? lane.name : status
+  if (!onLaneMenu) return <Name text={text} />
+  const open = ({ currentTarget }: MouseEvent): void => {
+    const { left, bottom } = currentTarget.getBoundingClientRect()
+    onLaneMenu(lane, { x: left, y: bottom })
+  }
+  const label = `${text}: ${t('lane.menu', { name: lane.programName })}`
+  return (
+    <button type="button" aria-haspopup="menu" aria-label={label} onClick={open}>
+      <Name text={text} />
+    </button>
+  )
+}
+
+function ProgramHead({ head, ...props }: LaneHeadersProps & { readonly head: Head }): ReactNode {
+  const { t } = useWords(OVERVIEW_TEXTS)
+  const { columns, statusOf, colorOf, subjects, onLane } = props
+  const lane = head.programs[0] as Lane
+  const { role, framework } = lane
+  const isShared = head.programs.length > 1
+  const status = statusOf(lane, isShared)
+  const color = role === 'scheduler' ? colorOf({ framework: framework ?? '', app: null }) : `var(--lane-${role})`
+  const name = isShared ? t(`lane.shared.${role as 'agent'}`, { count: head.programs.length }) : lane.programName
+  const subject = ({ lanes }: Column) =>
+    lanes.some(({ id, component }) => subjects?.includes(id) || subjects?.includes(component ?? id)) || undefined
+  const hasParts = !isShared && head.columns.flatMap(({ lanes }) => lanes).length > 1
+  const isOne = head.columns.length === 1
+  const [only] = head.columns as [Column]
+  return (
+    <li
+      style={{ width: columns.step * head.columns.length }}
+      data-lane={isOne ? lane.id : undefined}
+      data-subject={isOne ? subject(only) : undefined}
+      data-down={status.down}
+    >
+      <i style={{ background: status.down === 'all' ? 'var(--trouble)' : color }} data-wide={!isOne || undefined} />
+      <div className={styles.program}>
+        <Term id={role} onClick={() => onLane?.(lane)}>
+          <b>
+            <Name text={name} />
+          </b>
+        </Term>
+        {hasParts && (status.down || (!isOne && role !== 'executor')) ? <small>{status.text}</small> : null}
+      </div>
+      <div className={styles.parts}>
+        {head.columns.map((column) => (
+          <small
+            key={column.x}
+            data-lane={isOne ? undefined : column.lanes[0]?.id}
+            data-subject={isOne ? undefined : subject(column)}
+          >
+            <Part {...props} head={head} column={column} status={status.text} />
+            {props.states
+              ?.filter((mark) => columns.x(mark.lane) === column.x)
+              .map(({ ordinal, of, state }) => (
+                <em key={ordinal} data-transition={ordinal} data-subject>
+                  {of} <b>{state}</b>
+                </em>
+              ))}
+          </small>
+        ))}
+      </div>
+    </li>
+  )
+}
+
+export function LaneHeaders(props: LaneHeadersProps): ReactNode {
+  const { t } = useWords(OVERVIEW_TEXTS)
+  const { heads, gutter, step } = props.columns
+  return (
+    <ul
+      className={styles.heads}
+      style={{ paddingLeft: gutter }}
+      aria-label={t('lanes')}
+      data-tight={(step < 84 && gutter === 0) || undefined}
+    >
+      {heads.map((head) => (
+        <ProgramHead key={head.programs[0]?.program} {...props} head={head} />
+      ))}
+    </ul>
+  )
+}

@@ -1,0 +1,107 @@
+/** Predicts Marathon's response to an app or pod definition, using Marathon's validation and the existing apps. */
+import { err, type Result } from '#base/result.ts'
+import { existingApps } from '#derive/cluster/apps.ts'
+import { EMPTY_CLUSTER, mergeAppUpdate, parseApp, type ClusterView } from '#model/marathon/answer.ts'
+import { type MarathonError, refusal } from '#model/marathon/errors.ts'
+import { describeJsonError, isObject, parseJson } from '#model/marathon/jsonText.ts'
+import { parsePod } from '#model/marathon/pod.ts'
+import { isPodDocument, embeddedPod } from '#model/marathon/podDocument.ts'
+import type { App } from '#model/marathon/shape.ts'
+import { currentBranch, type Session } from '#store/session/session.ts'
+import { type AppJson, fieldOfPath } from './appForm.ts'
+
+export interface PredictedResponse {
+  /** HTTP status of the response; 200 or 201 if the app is accepted. */
+  readonly status: number
+  readonly message: string
+  /** Errors by field id; errors of the whole app have an empty id. */
+  readonly errors: ReadonlyMap<string, readonly string[]>
+  /** Errors with Marathon's own paths: `/env/PORT: error`. */
+  readonly errorTexts: readonly string[]
+  /** The app as stored by Marathon; null if it is refused. */
+  readonly app: App | null
+}
+
+type ReadText = { readonly doc: AppJson; readonly error: null } | { readonly doc: null; readonly error: string }
+
+export function parseAppJson(text: string): ReadText {
+  const parsed = parseJson(text)
+  if (!parsed.ok) return { doc: null, error: describeJsonError(parsed.error) }
+  return isObject(parsed.value)
+    ? { doc: parsed.value as AppJson, error: null }
+    : { doc: null, error: `${text.trim().slice(0, 40)} is not an object` }
+}
+
+export interface MarathonClusterView extends ClusterView {
+  readonly podSpecs?: readonly App[]
+}
+
+/** A Marathon with its settings and without apps. */
+export function emptyMarathonView(session: Session, framework: string): MarathonClusterView {
+  const spec = currentBranch(session).scenario.frameworks.find(({ id }) => id === framework)
+  const features = spec?.kind === 'marathon' ? spec.flags.enableFeatures : []
+  // The apps were validated with the same settings: Marathon in DC/OS has another default role.
+  return { ...EMPTY_CLUSTER, defaultRole: spec?.roles[0] ?? '*', features: new Set(features) }
+}
+
+/** The cluster as seen by a Marathon at the cursor. */
+export function marathonViewAtCursor(session: Session, framework: string): MarathonClusterView {
+  const { trace } = currentBranch(session)
+  const settings = emptyMarathonView(session, framework)
+  const specs = existingApps(trace, session.cursor.ordinal)
+    .filter((app) => app.framework === framework)
+    .flatMap(({ point }): App[] => {
+      const pod = embeddedPod(point.app)
+      const read = pod ? parsePod(pod, settings) : point.app === undefined ? null : parseApp(point.app, settings)
+      return read?.ok ? [read.value] : []
+    })
+  const podSpecs = specs.filter(({ pod }) => pod)
+  return { ...settings, apps: specs.filter(({ pod }) => !pod), pods: podSpecs.map(({ id }) => id), podSpecs }
+}
+
+function errorsByField(error: MarathonError): ReadonlyMap<string, readonly string[]> {
+  const { details } = error.body
+  const errors = new Map<string, readonly string[]>()
+  if (!Array.isArray(details)) return errors.set('', errorTextsOf(error))
+  for (const { path, errors: texts } of details as readonly { path: string; errors: readonly string[] }[]) {
+    const field = fieldOfPath(path)
+    const key = field?.id ?? ''
+    // A field's error needs its path only if that has an index, as in `/constraints(1)`.
+    const fieldPrefix = path.includes('(') ? `${path}: ` : ''
+    const errorTexts = texts.map((text) => (field ? fieldPrefix : `${path} `) + text)
+    errors.set(key, [...(errors.get(key) ?? []), ...errorTexts])
+  }
+  return errors
+}
+
+function errorTextsOf({ body: { details, message } }: MarathonError): readonly string[] {
+  if (!Array.isArray(details)) return [typeof details === 'string' ? details : message]
+  const found = details as readonly { path: string; errors: readonly string[] }[]
+  return found.flatMap(({ path, errors }) => errors.map((error) => `${path}: ${error}`))
+}
+
+/** Source: PodsResource.scala, create and update. */
+function readPod(text: string, cluster: ClusterView, old: App | null): Result<App, MarathonError> {
+  const read = parsePod(text, cluster, old)
+  if (!read.ok) return read
+  const { id } = read.value
+  if (old) return id === old.id ? read : err(refusal(400, `'${old.id}' does not match definition's id ('${id}')`))
+  return cluster.pods.includes(id) ? err(refusal(409, `A pod with id [${id}] already exists.`)) : read
+}
+
+/** `update`: id of the app or pod that the document updates, or null for a new one. */
+export function predictResponse(text: string, cluster: MarathonClusterView, update: string | null): PredictedResponse {
+  const old = [...cluster.apps, ...(cluster.podSpecs ?? [])].find(({ id }) => id === update)
+  const isPod = old ? old.pod !== undefined : isPodDocument(parseAppJson(text).doc)
+  const readApp = () => (old ? mergeAppUpdate(old, text, cluster) : parseApp(text, cluster))
+  const read = isPod ? readPod(text, cluster, old ?? null) : readApp()
+  if (read.ok) return { status: old ? 200 : 201, message: '', errors: new Map(), errorTexts: [], app: read.value }
+  return {
+    status: read.error.status,
+    message: read.error.body.message,
+    // The form has no fields for a pod.
+    errors: isPod ? new Map() : errorsByField(read.error),
+    errorTexts: errorTextsOf(read.error),
+    app: null,
+  }
+}

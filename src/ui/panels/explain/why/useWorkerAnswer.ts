@@ -1,0 +1,41 @@
+/** Answers a question that needs simulations, in a separate worker that is stopped when the dialog closes. */
+import type { Question, QuestionKind, QuestionMap } from '#model/questions.ts'
+import { WorkerPool } from '#store/simulator/workerPool.ts'
+import { useEffect, useState } from 'react'
+import { useApp } from '../../../widgets/context.ts'
+
+export type WorkerAnswer<T> =
+  /** `part`: the answer as far as it is known. */
+  | { readonly state: 'asking'; readonly part?: T }
+  | { readonly state: 'answered'; readonly answer: T }
+  | { readonly state: 'failed'; readonly why: string }
+
+/** Returns the state of the answer. A null question stops the worker. */
+export function useWorkerAnswer<Kind extends QuestionKind>(
+  question: Question<Kind> | null,
+): WorkerAnswer<QuestionMap[Kind]['answer']> {
+  const { makeWorker } = useApp()
+  const key = JSON.stringify(question)
+  const [known, setKnown] = useState<{
+    readonly key: string
+    readonly asked: WorkerAnswer<QuestionMap[Kind]['answer']>
+  }>()
+  useEffect(() => {
+    const asking = JSON.parse(key) as Question<Kind> | null
+    if (!asking) return undefined
+    const pool = new WorkerPool(makeWorker, 1)
+    let isCurrent = true
+    const publish = (asked: WorkerAnswer<QuestionMap[Kind]['answer']>) => isCurrent && setKnown({ key, asked })
+    void pool
+      .ask(asking, (part) => publish({ state: 'asking', part }))
+      .then((reply) => {
+        publish(reply.ok ? { state: 'answered', answer: reply.answer } : { state: 'failed', why: String(reply.answer) })
+        pool.stop()
+      })
+    return () => {
+      isCurrent = false
+      pool.stop()
+    }
+  }, [key, makeWorker])
+  return known?.key === key ? known.asked : { state: 'asking' }
+}

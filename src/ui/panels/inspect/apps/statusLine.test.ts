@@ -1,0 +1,60 @@
+import { en } from '#content/locales/en/index.ts'
+import { makeWords } from '#content/locales/words.ts'
+import { historyOf } from '#derive/history/history.ts'
+import { appsAt } from '#derive/trace/seriesIndex.ts'
+import { parseScenario } from '#model/scenario/parse.ts'
+import { simulate } from '#sim/simulate.ts'
+import { expect, it } from 'vitest'
+import { appStateAt, classifyAppStatus } from '#derive/history/appState.ts'
+import { causeText } from './causeText.ts'
+import { appStatusLine } from './statusLine.ts'
+
+const words = makeWords('en', en)
+const framework = 'marathon'
+const WEB = { id: '/web', cmd: 'sleep infinity', cpus: 1.5, mem: 64, instances: 2 }
+const FAILING = { healthChecks: [{ protocol: 'COMMAND', command: { value: 'false' }, gracePeriodSeconds: 300 }] }
+
+/** The row of /web, which has one instance on each of two agents, some time after an action at 20 s. */
+function rowAfter(action, afterMs) {
+  const parsed = parseScenario({
+    version: 1,
+    agents: [{ id: 'agent', count: 2, resources: 'cpus:2;mem:1024;ports:[31000-31009]' }],
+    frameworks: [{ id: framework, kind: 'marathon' }],
+    actions: [
+      { atMs: 10_000, do: 'submitApp', framework, app: WEB },
+      { atMs: 20_000, ...action },
+    ],
+  })
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.error))
+  const at = 20_000 + afterMs
+  const { trace } = simulate(parsed.value, { untilMs: at + 1000 })
+  const moment = { trace, scenario: parsed.value, at, ordinal: trace.ordinalAt(at) }
+  const state = appStateAt(moment, appsAt(trace, moment.ordinal)[0])
+  const cause = causeText(words, moment, historyOf(moment).workload('/web'))
+  return state && `${classifyAppStatus(state)}: ${appStatusLine(words, state, { framework: 'Marathon', cause })}`
+}
+
+const scale = (instances) => ({ do: 'scaleApp', framework, app: '/web', instances })
+const update = (app) => ({ do: 'updateApp', framework, app: { id: '/web', ...app } })
+const CUT = { do: 'cutLink', between: ['master', 'agent-1'] }
+
+it.each([
+  ['runs: 2 of 2 running on 2 agents', scale(2), 5000],
+  ['waits: 2 of 3 running; waiting: no agent has 1.5 CPUs free', scale(3), 30_000],
+  ['stopped: stopped (0 instances)', scale(0), 10_000],
+  [null, { do: 'destroyApp', framework, app: '/web' }, 10_000],
+  ['unhealthy: 2 of 2 running; the master still counts 1 that is cut off', CUT, 5000],
+  ['unhealthy: 2 of 2 running; Marathon is down', { do: 'crashScheduler', framework }, 5000],
+  ['starts: new version: 0 of 2 ready; 2 old instances are serving', update({ cpus: 0.1, ...FAILING }), 10_000],
+])('reads “%s” after %j', (text, action, afterMs) => {
+  expect(rowAfter(action, afterMs)).toBe(text)
+})
+
+it('says “stopping” between the request and the end of the last task', () => {
+  expect([10, 20, 40, 80].map((afterMs) => rowAfter(scale(0), afterMs))).toContain('stopped: stopping')
+})
+
+it('does not take a surplus instance for an old version', () => {
+  const state = { counts: { wanted: 2, running: 2, serving: 3, old: 0, unconfirmed: 0 }, tasks: [], scheduler: null }
+  expect(appStatusLine(words, state, { cause: null })).toBe('2 of 2 running; 1 more about to be stopped')
+})

@@ -1,0 +1,109 @@
+/** Picks the state machine that the chart shows: the user's choice, else the selection, else the newest instance. */
+import {
+  mainStateChange,
+  endOfEvent,
+  latestChange,
+  machineFor,
+  newestTaskMachine,
+} from '#derive/charts/changedMachine.ts'
+import { stateIndex } from '#derive/trace/stateIndex.ts'
+import type { TraceStore } from '#model/trace/store.ts'
+import { sentRecordOrSelf } from '#store/playback/causeAndEffect.ts'
+import type { Highlight } from '#store/session/highlight.ts'
+import { type MachineChoice, machineChoice } from '#store/session/machineChoice.ts'
+import { addedAgents } from '#store/session/scenarioFacts.ts'
+import { currentBranch } from '#store/session/session.ts'
+import { useEffect, useState } from 'react'
+import { useStore } from 'zustand'
+import { useApp, useBranch, useSession } from '../../../widgets/context.ts'
+import { useThrottledCursor } from '../../../widgets/moment.ts'
+import { useHighlight } from '../../../widgets/useHighlight.ts'
+
+/** The choice that shows whichever machine the run changed last. No machine has this id. */
+export const FOLLOW = '/follow'
+
+export interface ShownMachine {
+  /** The id of the state machine. */
+  readonly of: string
+  /** The index of the trace record at which its state is shown. */
+  readonly ordinal: number
+  /** Whether the chart shows a clicked transition, and the machine is in another state at the cursor. */
+  readonly isPast?: boolean
+}
+
+/** The machine that a record changed; for a message without such an effect so far, its receiver. */
+function machineOfRecord(trace: TraceStore, selected: number, now: number): ShownMachine | null {
+  const head = sentRecordOrSelf(trace, selected)
+  const type = trace.typeOf(head)
+  if (type === 'state' || type === 'timer') return { of: trace.fromAt(head), ordinal: now }
+  const arrival = type === 'sent' ? (trace.fate[head] as number) : head
+  const change = arrival >= 0 && arrival <= now ? mainStateChange(trace, arrival) : null
+  return change ?? (type === 'sent' ? { of: trace.toAt(head), ordinal: now } : null)
+}
+
+function highlightedId(trace: TraceStore, { task, agent, owner }: Highlight, ordinal: number): string | null {
+  if (task !== null) return `master/task:${task}`
+  if (agent !== null || owner === null) return agent
+  if (owner.app === null) return owner.framework
+  // The newest machine of the app: one of its instances, or a BCS process.
+  const idFragments = [`/instance:${owner.app.slice(1).replaceAll('/', '_')}.`, `/app:${owner.app}`]
+  const machines = stateIndex(trace).childMachineStates(owner.framework, ordinal, Infinity)
+  return machines.find(({ of }) => idFragments.some((part) => of.includes(part)))?.of ?? owner.framework
+}
+
+/**
+ * Forgets the user's choice when another app, task or component is selected, or another scenario opens. Releases a
+ * clicked transition when the cursor or the selection changes.
+ */
+function useChoice(): Pick<MachineChoice, 'id' | 'pinned'> {
+  const { store, highlight } = useApp()
+  useEffect(() => {
+    const forget = (): void => machineChoice.setState({ id: null, pinned: null })
+    const stops = [
+      highlight.subscribe(forget),
+      store.subscribe((now, before) => {
+        const isNewComponent = now.selection !== before.selection && now.selection?.kind === 'component'
+        if (isNewComponent || now.workspace !== before.workspace) forget()
+        else if (now.cursor !== before.cursor || now.current !== before.current || now.selection !== before.selection)
+          machineChoice.setState({ pinned: null })
+      }),
+    ]
+    return () => stops.forEach((stop) => stop())
+  }, [store, highlight])
+  return { id: useStore(machineChoice, ({ id }) => id), pinned: useStore(machineChoice, ({ pinned }) => pinned) }
+}
+
+/** Without a choice or a selection the chart keeps the machine that it opened with, so that stepping moves nothing. */
+function useInitialMachine(trace: TraceStore, ordinal: number): string {
+  const [opened, setOpened] = useState<string | null>(null)
+  const isInRun = opened !== null && stateIndex(trace).at(opened, trace.count) !== null
+  const of = isInRun ? opened : newestTaskMachine(trace, ordinal)
+  if (of !== opened) setOpened(of)
+  return of ?? 'master'
+}
+
+export function useShownMachine(): ShownMachine {
+  const { store } = useApp()
+  const moment = useThrottledCursor()
+  const { id: choice, pinned } = useChoice()
+  const highlight = useHighlight()
+  const selection = useSession((session) => session.selection)
+  useBranch((branch) => branch.revision)
+  const { trace, scenario } = currentBranch(store.getState())
+  // The cursor stops at the arrival of a message; the chart shows what that arrival does.
+  const ordinal = endOfEvent(trace, Math.min(moment.ordinal, trace.count - 1))
+  const openedWith = useInitialMachine(trace, ordinal)
+  // `pinned` is the trace index of a transition that the user clicked; the chart shows that moment, not the cursor's.
+  if (choice !== null && pinned !== null && pinned < trace.count) {
+    const isPast = pinned !== stateIndex(trace).at(choice, ordinal)?.ordinal
+    return { of: choice, ordinal: pinned, isPast }
+  }
+  if (choice === FOLLOW) {
+    const isRecord = selection?.kind === 'record' && selection.ordinal < trace.count
+    const selected = isRecord ? machineOfRecord(trace, selection.ordinal, ordinal) : null
+    return selected ?? latestChange(trace, ordinal) ?? { of: openedWith, ordinal }
+  }
+  const id = choice ?? (selection?.kind === 'component' ? selection.id : highlightedId(trace, highlight, ordinal))
+  const agents = new Set([...scenario.agents.map((agent) => agent.id), ...addedAgents(scenario, moment.at)])
+  return { of: machineFor(trace, id ?? openedWith, ordinal, agents), ordinal }
+}

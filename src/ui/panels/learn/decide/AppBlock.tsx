@@ -1,0 +1,52 @@
+/**
+ * A waiting app as a block drawn to scale. It is placed into the offer by dragging or clicking, and removed by another
+ * click.
+ */
+import { lackingResource, type WaitingApp } from '#derive/decide/offerChoice.ts'
+import type { CpusAndMemory } from '#derive/story/amount.ts'
+import type { ReactNode, RefObject } from 'react'
+import styles from './decide.module.css'
+import { useDecideWords } from './decideWords.ts'
+import { amountSizeStyle } from './OfferFigure.tsx'
+import { useDrag } from './useDrag.ts'
+
+interface BlockProps {
+  readonly app: WaitingApp
+  readonly rest: CpusAndMemory
+  readonly isIn: boolean
+  readonly target: RefObject<HTMLElement | null>
+  /** `from`: position at which the block was dropped; null if it was clicked. */
+  readonly onPlace: (from: DOMRect | null) => void
+  readonly onTake: () => void
+}
+
+export function AppBlock({ app, rest, isIn, target, onPlace, onTake }: BlockProps): ReactNode {
+  const { tell, amount } = useDecideWords()
+  const lack = isIn ? null : lackingResource(app, rest)
+  const { wasDragged, ...handlers } = useDrag(target, (from) => (lack === null && !isIn ? onPlace(from) : undefined))
+  const press = (): void => {
+    if (wasDragged() || lack !== null) return
+    if (isIn) onTake()
+    else onPlace(null)
+  }
+  const state = isIn ? 'in' : lack === null ? 'fits' : 'lacks'
+  return (
+    <button
+      type="button"
+      className={styles.block}
+      style={amountSizeStyle(app)}
+      data-state={state}
+      aria-pressed={isIn}
+      aria-disabled={lack !== null}
+      onClick={press}
+      {...(state === 'fits' ? handlers : {})}
+    >
+      <i aria-hidden="true" />
+      <span className={styles.label}>
+        <b>{app.id}</b>
+        <small>{amount(app)}</small>
+        {state === 'fits' ? null : <em>{lack === null ? tell('isIn') : tell(`lack.${lack}`)}</em>}
+      </span>
+    </button>
+  )
+}

@@ -1,0 +1,47 @@
+/** Shown when the user's own actions have changed the lesson's run: lists them and offers the way back. */
+import { LESSON_TEXTS } from '#content/locales/features/lessons.ts'
+import { isFreePlay, type LessonProgress } from '#derive/lessons/lessonProgress.ts'
+import type { Lesson } from '#model/lesson/document.ts'
+import { recordAt } from '#model/trace/decode.ts'
+import { usesLessonScenario, returnToLesson } from '#store/learning/lessonUndo.ts'
+import type { ActionDraft } from '#store/session/possible.ts'
+import { currentBranch } from '#store/session/session.ts'
+import { type ReactNode, useEffect, useMemo, useRef } from 'react'
+import { branchNameFromFeatureText } from '../../../acting/branchName.ts'
+import { actionLabel } from '../../../acting/actionLabel.ts'
+import { Button } from '../../../widgets/Button.tsx'
+import { useApp, useBranch, useOpenPanels, useWords } from '../../../widgets/context.ts'
+import styles from './lesson.module.css'
+
+interface ApartProps {
+  readonly lesson: Lesson
+  readonly progress: LessonProgress
+  /** Whether Next was pressed and no further step was found. */
+  readonly isOver: boolean
+}
+
+export function OffScriptNotice({ lesson, progress: { part, strayActions: apart }, isOver }: ApartProps): ReactNode {
+  const app = useApp()
+  const words = useWords(LESSON_TEXTS)
+  const document = useBranch((branch) => branch.document)
+  const mayEdit = useOpenPanels(({ answer }) => Boolean(answer?.from)) || isFreePlay(lesson, part)
+  const isOtherScenario = useMemo(() => !mayEdit && !usesLessonScenario(lesson, document), [mayEdit, lesson, document])
+  const isShown = apart.length > 0 || isOver || isOtherScenario
+  const box = useRef<HTMLOutputElement>(null)
+  useEffect(() => {
+    box.current?.scrollIntoView({ block: 'nearest' })
+  }, [isShown, isOver])
+  if (!isShown) return null
+  const { trace } = currentBranch(app.store.getState())
+  const list = words.list(apart.map((i) => actionLabel(words, recordAt(trace, i) as unknown as ActionDraft)))
+  return (
+    <output ref={box} className={styles.apart}>
+      {isOtherScenario ? <p>{words.t('other')}</p> : null}
+      {apart.length > 0 && !isOtherScenario ? <p>{words.t('apart', { list })}</p> : null}
+      {isOver && !isOtherScenario ? <p>{words.t('over')}</p> : null}
+      <Button onClick={() => returnToLesson(app, lesson, branchNameFromFeatureText(words, LESSON_TEXTS, 'back'))}>
+        {words.t(isOtherScenario ? 'toLesson' : 'takeBack')}
+      </Button>
+    </output>
+  )
+}

@@ -1,0 +1,52 @@
+/** Draws a moment of a run off the screen, and returns it as a picture. */
+import { type ReactNode, useEffect, useEffectEvent, useRef } from 'react'
+import styles from './drawer.module.css'
+import { type Picture, pictureOf, switchToLight, withFrame } from './picture.ts'
+import { PrintLayout } from './PrintLayout.tsx'
+import type { Shot } from './shot.ts'
+
+interface OffscreenRendererProps {
+  readonly shot: Shot
+  readonly onDrawn: (picture: Picture | null) => void
+}
+
+/** Number of frames after which an unfinished drawing is skipped. */
+const MAX_WAIT_FRAMES = 300
+
+/** Calls `onFinished` with the hidden diagram once it is drawn, or with null if that takes too long. */
+function useDrawn(shot: Shot, onFinished: (root: HTMLElement | null) => void) {
+  const container = useRef<HTMLDivElement>(null)
+  const notify = useEffectEvent(onFinished)
+  useEffect(() => {
+    let frames = 0
+    let frame = requestAnimationFrame(function poll() {
+      frames += 1
+      const root = container.current?.firstElementChild
+      const isIdle = root instanceof HTMLElement && root.querySelector('[aria-busy=true]') === null
+      if (frames > 2 && isIdle && root.getAttribute('aria-busy') !== 'true') notify(root)
+      else if (frames > MAX_WAIT_FRAMES) notify(null)
+      else frame = requestAnimationFrame(poll)
+    })
+    return () => cancelAnimationFrame(frame)
+  }, [shot])
+  return container
+}
+
+export function OffscreenRenderer({ shot, onDrawn }: OffscreenRendererProps): ReactNode {
+  const pictureIn = (root: HTMLElement): Picture => {
+    // The browser does not repaint before the theme is restored.
+    const restoreTheme = switchToLight()
+    try {
+      const framed = (shot.framed ?? []).flatMap((selector) => root.querySelector(selector) ?? [])
+      return framed.reduce((picture, element) => withFrame(picture, root, element), pictureOf([root]))
+    } finally {
+      restoreTheme()
+    }
+  }
+  const container = useDrawn(shot, (root) => onDrawn(root && pictureIn(root)))
+  return (
+    <div className={styles.drawer} ref={container} inert>
+      <PrintLayout shot={shot} />
+    </div>
+  )
+}

@@ -1,0 +1,92 @@
+/**
+ * The test harness that conformance cases (JSON test scripts) drive: an allocator with a manual clock. Commands queue
+ * allocation runs, `settle` performs them, and only `advance` changes the time. Source: the format's rules 1 to 6.
+ */
+import { popDue, pushDue } from '#base/heap.ts'
+import { type RngState, makeRng } from '#base/rng.ts'
+import { addResources } from '#model/resources.ts'
+import { expireFilter } from '#sim/allocator/filters.ts'
+import { type Recovery, recoverResources } from '#sim/allocator/frameworks.ts'
+import type { Grant } from '#sim/allocator/plan.ts'
+import { queueBatch } from '#sim/allocator/queue.ts'
+import { runAllocation } from '#sim/allocator/run.ts'
+import { type AllocatorOptions, type AllocatorState, makeAllocator } from '#sim/allocator/state.ts'
+
+interface Timer {
+  readonly at: number
+  readonly seq: number
+  /** The filter that expires, or null for the batch run. */
+  readonly filter: number | null
+}
+
+export type Offer = Omit<Grant, 'stage'>
+
+/** State of one conformance case while its steps are executed. */
+export interface Harness {
+  readonly state: AllocatorState
+  readonly rng: RngState
+  nowMs: number
+  readonly timers: Timer[]
+  /** Number of timers started so far; orders timers that are due at the same time. */
+  armed: number
+  /** Offers since the last check; one per framework, role and agent. */
+  offers: Map<string, Offer>
+}
+
+/** Converts seconds to ms, exact for decimal fractions. */
+export function toMs(seconds: number): number {
+  return Math.round(seconds * 1e9) / 1e6
+}
+
+export function makeHarness(options: Partial<AllocatorOptions>, seed: number): Harness {
+  const harness: Harness = {
+    state: makeAllocator(options),
+    rng: makeRng(seed, 'allocator'),
+    nowMs: 0,
+    timers: [],
+    armed: 0,
+    offers: new Map(),
+  }
+  arm(harness, harness.state.options.allocationIntervalMs, null)
+  return harness
+}
+
+function arm(harness: Harness, at: number, filter: number | null): void {
+  pushDue(harness.timers, { at, seq: harness.armed, filter })
+  harness.armed += 1
+}
+
+/** Performs all queued runs as one run. */
+export function settle(harness: Harness): void {
+  const plan = runAllocation(harness.state, harness.rng)
+  for (const grant of plan?.grants ?? []) {
+    const key = JSON.stringify([grant.framework, grant.role, grant.agent])
+    const before = harness.offers.get(key)
+    harness.offers.set(key, { ...grant, resources: addResources(before?.resources ?? [], grant.resources) })
+  }
+}
+
+/** Advances the time. Timers due up to and including the end fire in order of (time, arming). */
+export function advance(harness: Harness, ms: number): void {
+  settle(harness)
+  const end = harness.nowMs + ms
+  for (let next = harness.timers[0]; next !== undefined && next.at <= end; next = harness.timers[0]) {
+    const timer = popDue(harness.timers)
+    harness.nowMs = next.at
+    const filter = timer?.filter ?? null
+    if (filter !== null) {
+      expireFilter(harness.state, filter)
+      continue
+    }
+    queueBatch(harness.state)
+    settle(harness)
+    arm(harness, harness.nowMs + harness.state.options.allocationIntervalMs, null)
+  }
+  harness.nowMs = end
+}
+
+/** Returns resources to the allocator, and arms the timer of the resulting filter. */
+export function returnResources(harness: Harness, what: Recovery): void {
+  const { filter } = recoverResources(harness.state, harness.nowMs, what)
+  if (filter) arm(harness, filter.untilMs, filter.id)
+}

@@ -1,0 +1,37 @@
+/** Prepares a checkpoint where the cursor has stopped, so that an edit there need not replay from an older one. */
+import type { Checkpoint, Run } from '#sim/kernel/run.ts'
+
+/** Number of events that are replayed in one slice. */
+const EVENTS_PER_SLICE = 1600
+
+export class CursorCheckpoint {
+  /** The run that the checkpoint belongs to. */
+  readonly of: Run
+  /** Null while the replay is under way, and if the run ends before the cursor's time. */
+  checkpoint: Checkpoint | null = null
+  private replay: Run | null
+  private readonly atMs: number
+
+  /** `replay`: the same run, resumed at or before `atMs`. */
+  constructor(of: Run, replay: Run, atMs: number) {
+    this.of = of
+    this.replay = replay
+    this.atMs = atMs
+  }
+
+  get busy(): boolean {
+    return this.replay !== null
+  }
+
+  /** Replays one slice; its records are dropped. */
+  advance(): void {
+    const { replay } = this
+    if (!replay) return
+    const before = replay.events
+    const canContinue = replay.advance({ events: EVENTS_PER_SLICE, untilMs: this.atMs })
+    replay.takeChunk()
+    if (canContinue && replay.events - before === EVENTS_PER_SLICE) return
+    this.checkpoint = canContinue ? replay.checkpoint() : null
+    this.replay = null
+  }
+}
