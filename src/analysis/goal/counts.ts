@@ -1,4 +1,7 @@
-/** Numbers of instances and tasks as step functions of time, against which a goal's conditions are judged. */
+/**
+ * Counts instances and tasks over time, as step functions. The judge of a challenge (judge.ts) checks conditions such
+ * as "3 instances of /web run" against them.
+ */
 import { historyOf } from '#derive/history/history.ts'
 import { isProcessRunning } from '#derive/history/steps.ts'
 import type { InstanceCounts, Task } from '#derive/history/types.ts'
@@ -15,6 +18,7 @@ function lastPerMillisecond(steps: readonly CountStep[]): readonly CountStep[] {
   return steps.filter((step, i) => steps[i + 1]?.atMs !== step.atMs)
 }
 
+/** Returns one of an app's instance counts over time. `count` selects it, for example `({ running }) => running`. */
 export function appCounts(
   run: JudgedRun,
   app: string,

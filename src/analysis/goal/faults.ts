@@ -11,6 +11,7 @@ function isOutage(crash: Action, scenario: Scenario, original: Scenario): boolea
   return !restart || original.actions.some(({ atMs }) => crash.atMs <= atMs && atMs < restart.atMs)
 }
 
+/** Returns the first fault in the learner's `scenario` that the lesson's `original` does not have. */
 export function findAddedFault(scenario: Scenario, original: Scenario): Action | undefined {
   return addedActions(scenario, original).find((action) => {
     const { fault, repair } = TRAITS[action.do]

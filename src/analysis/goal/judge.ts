@@ -1,6 +1,9 @@
 /**
- * Judges a learner's scenario against a goal. It simulates the scenario beyond its last event, so that every change
- * with the wanted result counts, and one that helps only briefly does not.
+ * Decides whether a learner has solved a challenge. Its goal has three kinds of items:
+ * - conditions: a state to reach ("/web has 3 instances"), or something to keep up for a period ("no task fails");
+ * - rules about what the learner may change ("add no agents");
+ * - shortcuts, which count as cheating (deleting the app).
+ * We simulate well past the last event, so that any lasting fix counts and a brief one does not.
  */
 import {
   type Finding,
@@ -39,7 +42,7 @@ function metUnless(finding: Finding | null): ItemVerdict {
 /** The runs of the lessons' own scenarios, which are the same for every attempt. */
 const ORIGINAL_RUNS = new WeakMap<Scenario, JudgedRun>()
 
-/** `original`: the lesson's own scenario. Null if a run is too large to be judged. */
+/** Yields while it simulates. `original` is the unedited scenario. Returns null if a run is too large to judge. */
 export function* judge(goal: Goal, original: Scenario, scenario: Scenario): Generator<void, Verdict | null> {
   const { conditions, rules = [], allow = [] } = goal
   const conditionTimes = conditions.map(

@@ -57,6 +57,7 @@ function canonicalList(list: unknown): readonly string[] {
   return Array.isArray(list) ? list.map((entry) => JSON.stringify(entry)).sort() : []
 }
 
+/** For each setting that a rule can protect: whether an edited app definition still honours the original one. */
 const KEEPS_SETTING: Readonly<Record<AppSetting, (app: ForeignDocument, original: ForeignDocument) => boolean>> = {
   size: (app, original) => SCALARS.every((name) => Number(app[name] ?? 0) >= Number(original[name] ?? 0)),
   ports: (app, original) => portCount(app) >= portCount(original),
@@ -86,7 +87,7 @@ function changedQuota(scenario: Scenario, original: Scenario): Finding | null {
   return name === undefined ? null : { is: 'changed', name }
 }
 
-/** How a rule is broken, or null. */
+/** Returns how the learner broke a rule, or null if the rule was kept. */
 export function findRuleBreach(rule: GoalRule, run: JudgedRun, original: JudgedRun): Finding | null {
   switch (rule.kind) {
     case 'noNewAgents':

@@ -67,6 +67,7 @@ function changedProgram(run: JudgedRun, original: JudgedRun): Finding | null {
   return null
 }
 
+/** Finds the first change to the problem itself: to the lesson's actions, environment or programs, or a new fault. */
 export function findEditedEvent(run: JudgedRun, original: JudgedRun): Finding | null {
   const event = original.scenario.actions.find((own) => !run.scenario.actions.some((one) => isSameEvent(own, one)))
   if (event) return { is: 'event', atMs: event.atMs }
@@ -100,6 +101,7 @@ function isStopped({ id, stopAtMs }: FrameworkSpec, scenario: Scenario, original
   return now?.stopAtMs !== stopAtMs || isLeftDown || added.some((action) => action.do === 'teardown')
 }
 
+/** Finds the first framework, task or app that the learner removed or shrank. */
 export function findRemovedWork(run: JudgedRun, original: JudgedRun): Finding | null {
   for (const framework of original.scenario.frameworks) {
     if (isStopped(framework, run.scenario, original.scenario)) return { is: 'removed', name: framework.id }

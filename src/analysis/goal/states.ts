@@ -19,6 +19,7 @@ export function isStateCondition(condition: GoalCondition): condition is StateCo
   return ['instances', 'deployed', 'tasks', 'drained'].includes(condition.kind)
 }
 
+/** The count that a condition is about, over time, and the test that the count must pass. */
 interface Measurement {
   readonly name: string
   /** Null if the scenario has nothing of that name. */
@@ -37,6 +38,7 @@ function measureTasks(condition: StateCondition & { kind: 'tasks' }, run: Judged
   const own = lessonOwnTasks(name, run, original)
   if (own.count < wanted) return { name, steps: all, holds }
   const lessonTaskSteps = taskCounts(run, (task) => task.framework === name && own.includes(task))
+  // While too few of the lesson's own tasks run, their count replaces the total.
   let k = 0
   const steps = all.map((step) => {
     while ((lessonTaskSteps[k + 1]?.atMs ?? Infinity) <= step.atMs) k += 1

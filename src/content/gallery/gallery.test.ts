@@ -66,10 +66,10 @@ describe('the gallery', () => {
   it('has at least ten incidents, each with a public source and texts in both languages', () => {
     expect(INCIDENTS.length).toBeGreaterThanOrEqual(10)
     expect(new Set(INCIDENTS.map(({ id }) => id)).size).toBe(INCIDENTS.length)
-    for (const { sources, title, story, look, cureText } of INCIDENTS) {
+    for (const { sources, title, story, rootCause, cureText } of INCIDENTS) {
       expect(sources.length).toBeGreaterThan(0)
       for (const source of sources) expect(source).toMatch(/^[\w-]+\/[\w-]+#\d+ .*\(.*\d{4}-\d{2}/)
-      for (const text of [title, story, look, cureText]) {
+      for (const text of [title, story, rootCause, cureText]) {
         expect(text.en.length).toBeGreaterThan(5)
         expect(text.zh).toMatch(/\p{Script=Han}/u)
       }

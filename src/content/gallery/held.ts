@@ -9,7 +9,7 @@ const HELD = incident({
     en: 'A scheduler held the same offer for more than ten minutes. Nothing ran on it, and another framework that needed that agent had to wait.',
     zh: '某个调度器把同一份邀约留了十多分钟。这些资源上没有运行任何任务，而另一个需要该代理节点的框架一直在等。',
   },
-  look: {
+  rootCause: {
     en: 'From 5 s on, Marathon wants offers and gets none: every resource is tied up in an unanswered offer. Offered resources count as used, and by default Mesos never rescinds them.',
     zh: '从第 5 秒起 Marathon 需要邀约，却一份也没有：所有资源都在无人回应的邀约里。邀约中的资源与已用资源同样计算，而 Mesos 默认不会收回。',
   },
@@ -40,7 +40,7 @@ const BLOCKED = incident({
     en: 'Seven of 16 CPUs and nearly all memory showed as “offered”, and nobody else could launch anything, while one scheduler was busy with its own build.',
     zh: '十六个 CPU 中有七个、几乎全部内存都显示为“已邀约”，别人什么也启动不了，而某个调度器正忙于自己的构建。',
   },
-  look: {
+  rootCause: {
     en: 'The DECLINE of “build” arrives only now, at {time}. The scheduler made the call inside a callback that was busy with its build. Callbacks and driver calls share one actor, so the call had to wait for the callback to return.',
     zh: 'build 的 DECLINE 直到 {time} 才到达。调度器是在一个忙于构建的回调里发起这个调用的。回调与驱动调用共用一个 actor，所以调用只能等回调返回后才发出。',
   },
@@ -75,7 +75,7 @@ const ENDLESS = incident({
     en: 'On an idle cluster the logs keep growing: the master sends offers and two frameworks decline them, over and over. Is this normal?',
     zh: '空闲的集群上日志不停增长：管理节点发出邀约，两个框架一再拒绝。这正常吗？',
   },
-  look: {
+  rootCause: {
     en: 'The cycle takes six seconds per framework and agent. A decline only sets a 5 s filter. Its expiry triggers nothing, so the agent is offered again in the next allocation run after it.',
     zh: '对每个框架和代理节点，这个循环每六秒重复一次。拒绝只会设置 5 秒的过滤器；过滤器到期不会触发分配，该节点要到下一轮分配才会再次被提供。',
   },
@@ -105,7 +105,7 @@ const HUNGRY = incident({
     en: 'With hundreds of small frameworks, the one doing the work had the largest share and stopped getting offers.',
     zh: '有数百个小框架时，真正干活的那个份额最大，于是再也收不到邀约。',
   },
-  look: {
+  rootCause: {
     en: 'Each allocation run gives the agent to the framework with the lowest share. The idle ones have a share of zero, decline immediately and are back in six seconds. The builder, with a share of 0.5, is never reached, although 4 CPUs are idle.',
     zh: '分配器每次都把代理节点给份额最小的框架。空闲框架份额为零，立刻拒绝，六秒后又回来：份额 0.5 的 builder 永远轮不到，尽管还有 4 个 CPU 空闲。',
   },

@@ -11,7 +11,7 @@ const QUOTA = incident({
     en: 'Two of four instances are running. Six CPUs are idle, yet Marathon reports “insufficient CPUs”.',
     zh: '四个实例中只有两个在运行。六个 CPU 空闲着，Marathon 却说“CPU 不足”。',
   },
-  look: {
+  rootCause: {
     en: 'Role dev is limited to 2 CPUs. The allocator still makes offers, but trims them to what the limit allows: memory and ports, but no CPU.',
     zh: '角色 dev 最多可用 2 个 CPU。分配器仍会发出邀约，但只留下上限允许的部分：有内存和端口，没有 CPU。',
   },
@@ -37,7 +37,7 @@ const PUBLIC = incident({
     en: 'The only agent with room is public. The app waits, and no offer ever comes.',
     zh: '唯一有空间的代理节点是公共节点。应用一直等待，从未收到邀约。',
   },
-  look: {
+  rootCause: {
     en: 'All resources of the public agent are reserved for role slave_public. A framework is offered only unreserved resources and those of its own role, and this one has no role.',
     zh: '公共代理节点的全部资源都预留给角色 slave_public。框架只会收到未预留的资源和自己角色的资源，而这个框架没有自己的角色。',
   },
@@ -68,7 +68,7 @@ const DEAD_NODE = incident({
     en: 'A node dies. The health check fails within seconds, but the app is only replaced minutes later.',
     zh: '一个节点宕机。健康检查几秒内就失败了，应用却在几分钟后才被替换。',
   },
-  look: {
+  rootCause: {
     en: 'Marathon kills the unhealthy task and waits for a terminal status update, which would have to come from the dead node. A new instance starts only when the master gives up on the agent, after 75 s without a pong.',
     zh: 'Marathon 终止不健康的任务，并等待它结束的消息，而这条消息要由宕机的节点发出。直到管理节点在 75 秒没有回应后放弃该代理节点，新实例才会启动。',
   },
@@ -106,7 +106,7 @@ const NEVER_READY = incident({
     en: 'The new version runs alongside the old one, and the deployment never finishes.',
     zh: '新版本与旧版本同时运行，部署却永远不结束。',
   },
-  look: {
+  rootCause: {
     en: 'Marathon checks the new instance’s readiness every 5 s, but a firewall blocks the responses. The old instance stays until a check passes: there is no outage, but no progress either.',
     zh: 'Marathon 每 5 秒询问新实例是否就绪，而防火墙挡住了应答。在得到肯定答复之前，旧实例会一直保留：没有损失，也没有进展。',
   },

@@ -8,8 +8,7 @@ export interface Incident {
   readonly title: Bilingual
   /** The problem as it was reported. */
   readonly story: Bilingual
-  /** The root cause. */
-  readonly look: Bilingual
+  readonly rootCause: Bilingual
   readonly cureText: Bilingual
   /** Public threads, as `owner/repo#N (date)`. */
   readonly sources: readonly string[]

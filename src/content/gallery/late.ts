@@ -9,7 +9,7 @@ const EARLY_REVIVE = incident({
     en: 'Occasionally an app did not start for two minutes, although its scheduler had revived offers immediately. The revive and a decline had been processed in the wrong order.',
     zh: '偶尔有应用两分钟都不启动，尽管调度器马上恢复了邀约。REVIVE 和 DECLINE 的处理顺序颠倒了。',
   },
-  look: {
+  rootCause: {
     en: 'REVIVE arrives at 3 s and clears all filters, but there are none yet. The DECLINE, still in flight, arrives at 4 s and sets a new 120 s filter. Nothing revives again, so the task starts at about 125 s.',
     zh: 'REVIVE 在第 3 秒到达，清除已有的过滤器：一个也没有。一直在路上的 DECLINE 第 4 秒才到，又设下 120 秒的过滤器，而再没有人恢复：任务约在第 125 秒才启动。',
   },
@@ -47,7 +47,7 @@ const LONG_BACKOFF = incident({
     en: 'The cause of an app’s failures was fixed, but the app was still held back: its next launch was nearly an hour away.',
     zh: '让应用失败的原因已经修好，应用却仍被推迟：下一次启动还在将近一小时之后。',
   },
-  look: {
+  rootCause: {
     en: 'The delay doubles with each failure: 10, 20, 40, 80 s, up to maxLaunchDelaySeconds (3600 by default at the time, 300 today). The delay is tied to the app and its version, not to the cause, so fixing the cause does not reset it.',
     zh: '每次失败后启动间隔加倍：10、20、40、80 秒，直到 maxLaunchDelaySeconds，当时默认 3600，如今 300。退避延迟绑定在应用及其版本上，修复故障原因并不会重置它。',
   },

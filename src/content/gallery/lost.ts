@@ -9,7 +9,7 @@ const PULL = incident({
     en: 'An image must be pulled by hand first, or the task fails. The second attempt works, because the layers are cached by then.',
     zh: '必须先手动拉取镜像，否则任务失败。第二次就成功了：那时镜像层已有缓存。',
   },
-  look: {
+  rootCause: {
     en: 'The agent gives an executor one minute to register, and the image pull counts towards that minute. The pull takes 90 s, so the agent fails the task. On the retry the image is already there.',
     zh: '代理节点只给执行器一分钟来注册，拉取镜像的时间也算在内。拉取需要 90 秒，于是代理节点判定任务失败。重试时镜像已经在本地了。',
   },
@@ -42,7 +42,7 @@ const FAILOVER = incident({
     en: 'The scheduler restarts, or the network hiccups, and all its containers are gone. The new process is told that its framework was removed.',
     zh: '调度器重启，或网络抖动一下，它的所有容器就都没了。新进程被告知它的框架已被移除。',
   },
-  look: {
+  rootCause: {
     en: 'The failover timeout defaults to 0, so it expires immediately. Every agent is told to shut down the framework, and no status update reports it.',
     zh: '故障转移定时器在同一瞬间到期：默认值是 0。所有代理节点被要求关闭该框架，没有任何状态更新通知任何人。',
   },
@@ -82,7 +82,7 @@ const TWINS = incident({
     en: 'A job is reported lost and relaunched. When the network recovers, the old one is still running, and both write the same output.',
     zh: '一个作业被报告丢失并重新提交。网络恢复后旧的仍在运行，两个作业写同一份输出。',
   },
-  look: {
+  rootCause: {
     en: 'At about 90 s the master reports TASK_LOST because of missed pings, while the process is still alive. Lost means unknown. After the partition heals, the same task is reported as running again.',
     zh: '约第 90 秒的 TASK_LOST 由管理节点根据错过的 ping 产生，而进程仍然活着。“丢失”意味着“不知道”。网络恢复后同一任务又被报告为运行中。',
   },
@@ -125,7 +125,7 @@ const WATCHMAN = incident({
     en: 'Marathon’s host was overloaded. The health checks of many apps failed at once, and one minute of that could kill every instance.',
     zh: 'Marathon 所在的主机过载。许多应用的健康检查一起失败，一分钟就足以结束所有实例。',
   },
-  look: {
+  rootCause: {
     en: 'From 60 s on the checks cannot get through, although every process is healthy. A problem in one place kills instances everywhere, because a check tests the network path as well as the target.',
     zh: '从第 60 秒起检查无法到达，而所有进程都健康。一处的问题会导致各处的实例被终止，因为检查的结果同时取决于网络路径和目标进程。',
   },

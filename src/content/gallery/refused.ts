@@ -9,7 +9,7 @@ const HALF_FREE = incident({
     en: 'The app is stuck in Waiting with no explanation, although the cluster has enough of everything.',
     zh: '应用一直处于 Waiting，没有任何解释，而集群的资源看起来都够。',
   },
-  look: {
+  rootCause: {
     en: 'Three CPUs are free, one on each agent, but the app needs two on one agent. Offers are checked one by one; totals across agents do not count. Each offer is declined for 120 s, and then nothing happens.',
     zh: '三个代理节点各空一个 CPU，而应用要在一个代理节点上用两个。邀约逐个检查，跨代理节点的总和不算数。每次拒绝都会设置 120 秒的过滤器，之后便不再有邀约。',
   },
@@ -48,7 +48,7 @@ const SPREAD = incident({
     en: 'An app that is spread across racks stalls while a large agent has plenty of room, because a nearly full small one still sends offers.',
     zh: '按机架分散的应用停住了，而一个大代理节点空着，因为几乎满载的小代理节点仍在发邀约。',
   },
-  look: {
+  rootCause: {
     en: 'One instance is on the small agent and two are on the large one. For the fourth, the small agent has no room and the constraint rules out the large one. Look at the reason for each agent, not just at the totals.',
     zh: '小代理节点上一个实例，大代理节点上两个；第四个：小代理节点没有空间，大代理节点又不满足约束。要逐个节点查看拒绝原因，不要只看总数。',
   },
@@ -95,7 +95,7 @@ const PORT = incident({
     en: 'An app asks for any port but sets requirePorts. It never starts, and the log says that it needs port 10000.',
     zh: '应用要求任意端口，却设置了 requirePorts。它永远不启动，日志里要的是 10000 端口。',
   },
-  look: {
+  rootCause: {
     en: 'The stored app already says 10000: port 0 was turned into a service port. With requirePorts that port must be in the offer, but agents offer 31000 to 32000. Ports are checked last.',
     zh: '存储的应用里已是 10000：端口 0 变成了服务端口。有 requirePorts 时邀约必须含此端口，而代理节点只提供 31000 到 32000。端口是最后检查的。',
   },
@@ -133,7 +133,7 @@ const ROLE = incident({
     en: 'A load balancer requires the role slave_public, but no agent has resources reserved for it. Marathon reports “insufficient”, although everything is free.',
     zh: '负载均衡器要求角色 slave_public，而所有代理节点都未预留：虽然一切空闲，却显示“不足”。',
   },
-  look: {
+  rootCause: {
     en: '/lb sets acceptedResourceRoles to slave_public, so it takes only resources that are reserved for that role. The agent has none: all of its resources are unreserved.',
     zh: '/lb 把 acceptedResourceRoles 设为 slave_public，因此只接受预留给该角色的资源。而代理节点上没有这样的资源：它的资源全部未预留。',
   },
@@ -171,7 +171,7 @@ const SECOND_SEAT = incident({
     en: 'The first deployment works, but a restart is stuck in RestartApplication forever.',
     zh: '第一次部署正常；重启却永远停在 RestartApplication。',
   },
-  look: {
+  rootCause: {
     en: 'By default Marathon starts the new instance before it kills the old one (minimumHealthCapacity is 1). The agent has room for only one, so each waits for the other.',
     zh: 'Marathon 默认先启动新实例，再终止旧实例（minimumHealthCapacity 为 1）。而代理节点只容得下一个实例，于是两者互相等待。',
   },

@@ -1,4 +1,7 @@
-/** Short constructors for lessons, and for their texts, moments and subjects. */
+/**
+ * Helpers for writing the built-in lessons. Most build a pattern for a trace record, which says where a part of a
+ * lesson pauses or what completes its exercise. `ROW`, `row` and `at` build subjects: what the part highlights.
+ */
 import type { Answer, Lesson, Question, RecordPattern, Subject } from '#model/lesson/document.ts'
 import type { Bilingual } from '#model/lesson/text.ts'
 
@@ -8,6 +11,7 @@ export function lesson(source: Omit<Lesson, 'version' | 'kind'>): Lesson {
   return { version: 1, kind: 'lesson', ...head, view, parts, ...(review && { review }) }
 }
 
+/** A text in English and Chinese. */
 export function both(en: string, zh: string): Bilingual {
   return { en, zh }
 }
@@ -48,6 +52,7 @@ export function row(match: RecordPattern): Subject {
   return { kind: 'row', match }
 }
 
+/** Highlights something by its id: `at('agent', 'node-1')`. */
 export function at(kind: Exclude<Subject['kind'], 'row'>, id: string): Subject {
   return { kind, id }
 }

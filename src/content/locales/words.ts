@@ -85,15 +85,15 @@ export function filled(text: string, params: Params): string {
 
 const HAN = /[\u3400-\u9fff]/
 const LATIN = /[\p{Script=Latin}\d]/u
-const WIDE_SIGN = /[\u3000-\u303f\uff01-\uff65“”‘’…]/
+const WIDE_PUNCTUATION = /[\u3000-\u303f\uff01-\uff65“”‘’…]/
 
 /**
  * Space between two characters that meet at a placeholder of a Chinese sentence: one between Chinese and Latin, none
  * between Chinese characters.
  */
-function blankBetween(before: string, after: string, written: string): string {
+function spaceBetween(before: string, after: string, written: string): string {
   if (before === '' || after === '') return written
-  if (WIDE_SIGN.test(before) || WIDE_SIGN.test(after)) return ''
+  if (WIDE_PUNCTUATION.test(before) || WIDE_PUNCTUATION.test(after)) return ''
   const isHan = [HAN.test(before), HAN.test(after)]
   if (isHan[0] && isHan[1]) return ''
   return (isHan[0] && LATIN.test(after)) || (isHan[1] && LATIN.test(before)) ? ' ' : written
@@ -102,7 +102,7 @@ function blankBetween(before: string, after: string, written: string): string {
 /** Joins two items of a Chinese list: `/web 和 /search`, but `代理节点和执行器`. */
 function joinedChinese(before: string, after: string): string {
   const [last = '', first = ''] = [[...before].at(-1), [...after][0]]
-  const needsSpace = last !== '' && !WIDE_SIGN.test(last + first) && HAN.test(last) !== HAN.test(first)
+  const needsSpace = last !== '' && !WIDE_PUNCTUATION.test(last + first) && HAN.test(last) !== HAN.test(first)
   return `${before}${needsSpace ? ' ' : ''}${after}`
 }
 
@@ -110,20 +110,20 @@ function joinedChinese(before: string, after: string): string {
 export function filledChinese(text: string, params: Params): string {
   if (!HAN.test(text)) return filled(text, params)
   let out = ''
-  let blank = ''
+  let pendingSpace = ''
   for (const piece of text.split(/(\{\w+\})/)) {
     const place = /^\{(\w+)\}$/.exec(piece)?.[1]
     const isValue = place !== undefined && place in params
     const words = isValue ? String(params[place]) : piece.trim()
     if (words === '') {
-      blank ||= isValue ? '' : piece
+      pendingSpace ||= isValue ? '' : piece
       continue
     }
-    blank ||= isValue ? '' : (/^\s*/.exec(piece)?.[0] ?? '')
-    out += (out === '' ? blank : blankBetween([...out].at(-1) ?? '', [...words][0] ?? '', blank)) + words
-    blank = isValue ? '' : (/\s*$/.exec(piece)?.[0] ?? '')
+    pendingSpace ||= isValue ? '' : (/^\s*/.exec(piece)?.[0] ?? '')
+    out += (out === '' ? pendingSpace : spaceBetween([...out].at(-1) ?? '', [...words][0] ?? '', pendingSpace)) + words
+    pendingSpace = isValue ? '' : (/\s*$/.exec(piece)?.[0] ?? '')
   }
-  return out + blank
+  return out + pendingSpace
 }
 
 /**

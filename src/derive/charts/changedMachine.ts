@@ -1,4 +1,8 @@
-/** Finds the state machine to show: the one that an event changed, or the one behind a lane or a task. */
+/**
+ * Chooses the state machine that the chart panel shows: the one that an event changed, or the one behind a diagram
+ * lane. A machine's id is a component (`master`) or something inside one (`master/task:web.1`). An `ordinal` is the
+ * index of a trace record.
+ */
 import { type Role, roleOf } from '#model/roles.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { type StateAt, stateIndex, readStateRecord } from '../trace/stateIndex.ts'
@@ -45,7 +49,7 @@ export function latestChange(trace: TraceStore, ordinal: number): StateAt | null
   return null
 }
 
-/** Lanes that stand for several components. */
+/** Maps each diagram lane that stands for several components to the role of those components. */
 const LANE_ROLES: ReadonlyMap<string, Role> = new Map([
   ...(['observer', 'updates', 'execdriver', 'executor', 'task', 'daemon', 'process'] as const).map(
     (role) => [role, role] as const,
@@ -69,7 +73,10 @@ export function machineFor(trace: TraceStore, id: string, ordinal: number, agent
   return components.reduce((latest, one) => (changedAt(one) > changedAt(latest) ? one : latest), components[0] ?? id)
 }
 
-/** Id of the newest instance machine (without any, the master's task machine) at a record; else of the first one. */
+/**
+ * Returns the machine of the newest instance at a record, or of the first one if none exists yet. A run without
+ * instances uses the master's tasks instead.
+ */
 export function newestTaskMachine(trace: TraceStore, ordinal: number): string | null {
   const index = stateIndex(trace)
   const instances = index.ids.filter((id) => /\/(?:instance|taskgroup):/.test(id))

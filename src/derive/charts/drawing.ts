@@ -53,7 +53,7 @@ const EXTRA_ROW_COLUMNS = 4
 /** A box that leads to at least this many boxes of a frame gets a single arrow, to the frame. */
 const MIN_MERGED = { wholeChart: 2, openFold: 3 }
 
-const namesIn = (text: string | undefined): readonly string[] => text?.split(' ') ?? []
+const splitNames = (text: string | undefined): readonly string[] => text?.split(' ') ?? []
 const pathEndsWith = (path: string, name: string): boolean => path === name || path.endsWith(`.${name}`)
 
 /** The leaf states for a name in a plan: all within the state with that path, or else those whose path ends in it. */
@@ -64,7 +64,7 @@ function leafStatesOf(chart: Chart, name: string): readonly string[] {
 }
 
 function foldStates(chart: Chart, plan: Plan, fold: string): readonly string[] {
-  return namesIn(plan.folds?.[fold]?.states).flatMap((name) => leafStatesOf(chart, name))
+  return splitNames(plan.folds?.[fold]?.states).flatMap((name) => leafStatesOf(chart, name))
 }
 
 /** The kind and the states of the box in the grid cell `id`. `open`: states of the expanded fold, each its own box. */
@@ -73,7 +73,7 @@ function cellContent(chart: Chart, plan: Plan, id: string, open: readonly string
   if (member) return { kind: 'state', states: [member] }
   if (plan.folds?.[id]) return { kind: 'fold', states: foldStates(chart, plan, id) }
   if (open.length > 0 && plan.frames?.[id]) {
-    const states = namesIn(plan.frames[id]).flatMap((name) => cellContent(chart, plan, name, []).states)
+    const states = splitNames(plan.frames[id]).flatMap((name) => cellContent(chart, plan, name, []).states)
     return { kind: 'frame', states }
   }
   const folded = Object.keys(plan.folds ?? {}).flatMap((fold) => foldStates(chart, plan, fold))
@@ -83,16 +83,17 @@ function cellContent(chart: Chart, plan: Plan, id: string, open: readonly string
   }
 }
 
-function boxesOf(chart: Chart, plan: Plan, grid: Grid, open: readonly string[]): readonly Box[] {
+function boxesInGrid(chart: Chart, plan: Plan, grid: Grid, open: readonly string[]): readonly Box[] {
+  // A name that fills several neighbouring cells makes one box that spans them. `.` is an empty cell.
   const boxes = new Map<string, Box>()
   grid.forEach((cells, row) =>
-    namesIn(cells).forEach((id, column) => {
+    splitNames(cells).forEach((id, column) => {
       if (id === '.') return
       const first = boxes.get(id)
       boxes.set(id, {
         id,
         ...cellContent(chart, plan, id, open),
-        note: id === plan.restores ? 'restores' : id === plan.fromAny ? 'fromAny' : null,
+        note: (['restores', 'fromAny'] as const).find((note) => plan[note] === id) ?? null,
         rows: [first?.rows[0] ?? row, row],
         columns: [first?.columns[0] ?? column, column],
       })
@@ -102,9 +103,9 @@ function boxesOf(chart: Chart, plan: Plan, grid: Grid, open: readonly string[]):
 }
 
 /** The machine's plan, with extra rows for any states that the plan omits, so that no state is ever missing. */
-function planOf(chart: Chart): Plan {
+function completePlan(chart: Chart): Plan {
   const plan = PLANS[chart.kind] ?? { grid: [] }
-  const placed = boxesOf(chart, plan, plan.grid, []).flatMap(({ states }) => states)
+  const placed = boxesInGrid(chart, plan, plan.grid, []).flatMap(({ states }) => states)
   const unplaced = Object.keys(chart.next).filter((path) => !placed.includes(path))
   const rows = Array.from({ length: Math.ceil(unplaced.length / EXTRA_ROW_COLUMNS) }, (_, row) =>
     unplaced.slice(row * EXTRA_ROW_COLUMNS, (row + 1) * EXTRA_ROW_COLUMNS).join(' '),
@@ -137,7 +138,7 @@ function isCoveredByNote(frames: readonly Frame[], { from, to, move }: Link): bo
  * Ids of the two ends of a link's arrow. The arrow ends at the target's frame if the source leads to at least
  * `minMerged` of that frame's boxes. It starts at the source's frame if every box in that frame leads there too.
  */
-function endsOf(link: Link, links: readonly Link[], frames: readonly Frame[], minMerged: number): [string, string] {
+function arrowEnds(link: Link, links: readonly Link[], frames: readonly Frame[], minMerged: number): [string, string] {
   const frameOf = (box: Box): Frame | undefined => frames.find(({ boxes }) => boxes.includes(box))
   const [source, target] = [frameOf(link.from), frameOf(link.to)]
   if (source === target) return [link.from.id, link.to.id]
@@ -152,16 +153,16 @@ function framesOf(plan: Plan, boxes: readonly Box[]): readonly Frame[] {
   return Object.entries(plan.frames ?? {}).map(([name, members]) => ({
     id: `frame:${name}`,
     name,
-    boxes: boxes.filter(({ id }) => namesIn(members).includes(id)),
+    boxes: boxes.filter(({ id }) => splitNames(members).includes(id)),
     isAnyOrder: name === plan.anyOrder,
   }))
 }
 
 /** The drawing of the whole chart or, given `fold`, of that fold expanded among its neighbours. */
 export function buildDrawing(chart: Chart, fold: string | null = null): Drawing {
-  const plan = planOf(chart)
+  const plan = completePlan(chart)
   const open = fold === null ? [] : foldStates(chart, plan, fold)
-  const boxes = boxesOf(chart, plan, plan.folds?.[fold ?? '']?.grid ?? plan.grid, open)
+  const boxes = boxesInGrid(chart, plan, plan.folds?.[fold ?? '']?.grid ?? plan.grid, open)
   const inside = boxes.filter(({ states }) => states.length === 1 && open.includes(states[0] as string))
   const frames =
     fold === null ? framesOf(plan, boxes) : [{ id: `frame:${fold}`, name: fold, boxes: inside, isAnyOrder: false }]
@@ -176,7 +177,9 @@ export function buildDrawing(chart: Chart, fold: string | null = null): Drawing 
   const arrows = new Map<string, Arrow>()
   for (const link of links) {
     const minMerged = fold === null ? MIN_MERGED.wholeChart : MIN_MERGED.openFold
-    const [from, to] = isOnUsualPath(plan, link) ? [link.from.id, link.to.id] : endsOf(link, links, frames, minMerged)
+    const [from, to] = isOnUsualPath(plan, link)
+      ? [link.from.id, link.to.id]
+      : arrowEnds(link, links, frames, minMerged)
     const key = `${from}>${to}`
     const name = plan.names?.[key.replaceAll('frame:', '')] ?? null
     arrows.set(key, { from, to, name, moves: [...(arrows.get(key)?.moves ?? []), link.move] })

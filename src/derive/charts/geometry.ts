@@ -1,4 +1,4 @@
-/** Rectangles, lines and the sizes of texts, in px. */
+/** Geometry helpers for the layout of state charts: rectangles, lines and estimated text sizes, all in px. */
 
 export interface Point {
   readonly x: number
@@ -52,8 +52,8 @@ export const NAME_TEXT = { size: 12, line: 14 }
 export const SMALL_TEXT = { size: 11, line: 13 }
 
 /** Width of a letter in em, in the widest of the usual system fonts, so that a layout does not depend on the font. */
-function emOf(letter: string): number {
-  if (letter > '⺀') return 1
+function letterWidthEm(letter: string): number {
+  if (letter > '⺀') return 1 // Chinese characters are square.
   if (/[ijl.,:'’ \u00a0·]/.test(letter)) return 0.29
   if (/[ftrI()-]/.test(letter)) return 0.38
   if (/[mwMW…]/.test(letter)) return 0.88
@@ -61,7 +61,7 @@ function emOf(letter: string): number {
 }
 
 export function estimateTextWidth(text: string, size: number): number {
-  return Math.ceil([...text].reduce((sum, letter) => sum + emOf(letter), 0) * size)
+  return Math.ceil([...text].reduce((sum, letter) => sum + letterWidthEm(letter), 0) * size)
 }
 
 /** Breaks a text after spaces and underscores, and between Chinese characters. A longer word stays whole. */

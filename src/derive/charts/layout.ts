@@ -67,12 +67,19 @@ const GROUP_OVERHANG = 14
 /** Line limits for a group's list of states, tried in order until the rows are far enough apart for the arrows. */
 const LIST_LINES = [5, 3, 2, 1]
 
+/** Distance of the outermost arrow channel from the grid. */
+const OUTER_CHANNEL = 24
+/** Distances of the arrow channels from the middle of their gap. */
+const CHANNEL_OFFSETS = [0, -10, 10, -22, 22]
+/** Added to the distance of two boxes that share no row or column, because their arrow needs a bend. */
+const DIAGONAL_PENALTY = 100
+
 const clamp = (value: number, min: number, max: number): number => Math.floor(Math.min(max, Math.max(min, value)))
-const countOf = (spans: readonly Span[]): number => Math.max(...spans.map(([, last]) => last)) + 1
+const gridLength = (spans: readonly Span[]): number => Math.max(...spans.map(([, last]) => last)) + 1
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
 
 /** Height of a box: its name, a line for the time, and in a group its states or else one line with their number. */
-function heightOf(
+function measureBox(
   box: Box,
   texts: ChartTexts,
   width: number,
@@ -95,25 +102,29 @@ interface Placement {
 }
 
 /** Coordinates on one axis along which arrows can run: up to five in each gap between cells and in both margins. */
-function channelsOf(starts: readonly number[], sizes: readonly number[], total: number): readonly number[] {
+function arrowChannels(starts: readonly number[], sizes: readonly number[], total: number): readonly number[] {
   return [...starts, total].flatMap((end, k) => {
     const start = k === 0 ? 0 : (starts[k - 1] as number) + (sizes[k - 1] as number)
-    const isOuter = k === 0 || k === starts.length
-    const middle = isOuter ? (k === 0 ? end - 24 : start + 24) : Math.round((start + end) / 2)
-    return [0, -10, 10, -22, 22].map((by) => middle + by).filter((at) => at > start + 3 && at < end - 3)
+    let middle = Math.round((start + end) / 2)
+    if (k === 0) middle = end - OUTER_CHANNEL
+    else if (k === starts.length) middle = start + OUTER_CHANNEL
+    return CHANNEL_OFFSETS.map((by) => middle + by).filter((at) => at > start + 3 && at < end - 3)
   })
 }
 
 /** Sizes the grid's columns, rows and gaps to fit `area`, centres the grid, and computes each box's rectangle. */
 function placeBoxes({ boxes, frames }: Drawing, area: Size, texts: ChartTexts, listLines: number): Placement {
-  const [across, down] = [countOf(boxes.map((box) => box.columns)), countOf(boxes.map((box) => box.rows))]
+  const [across, down] = [gridLength(boxes.map((box) => box.columns)), gridLength(boxes.map((box) => box.rows))]
   const isTransposed = area.width / across < NARROW_COLUMN && down < across
+  // `x` and `y` are the first and last column and row of each box.
   const cells = boxes.map((box) => ({
     box,
     x: isTransposed ? box.rows : box.columns,
     y: isTransposed ? box.columns : box.rows,
   }))
   const [columns, rows] = isTransposed ? [down, across] : [across, down]
+
+  // All columns have the same width. Boxes shrink before the gaps do, because the gaps hold the arrows' labels.
   const freeWidth = area.width - 2 * MARGIN
   const boxWidth = clamp((freeWidth - (columns - 1) * COLUMN_GAP.wanted) / columns, BOX_WIDTH.min, BOX_WIDTH.max)
   const columnGap = clamp((freeWidth - columns * boxWidth) / Math.max(1, columns - 1), COLUMN_GAP.min, COLUMN_GAP.max)
@@ -122,8 +133,10 @@ function placeBoxes({ boxes, frames }: Drawing, area: Size, texts: ChartTexts, l
     box.kind === 'state' || isOuter || columnGap < COLUMN_GAP.wanted ? 0 : GROUP_OVERHANG
   const sizes = cells.map(({ box, x, y }) => {
     const [before, after] = [overhang(box, x[0] === 0), overhang(box, x[1] === columns - 1)]
-    return { before, after, ...heightOf(box, texts, extent(x) + before + after, listLines * (y[1] - y[0] + 1)) }
+    return { before, after, ...measureBox(box, texts, extent(x) + before + after, listLines * (y[1] - y[0] + 1)) }
   })
+
+  // A row is as high as its highest box. The gaps share the remaining height.
   const boxHeights = sizes.map(({ height }) => height)
   const rowHeights = Array.from({ length: rows }, (_, row) =>
     Math.max(
@@ -135,6 +148,8 @@ function placeBoxes({ boxes, frames }: Drawing, area: Size, texts: ChartTexts, l
   const titleHeight = hasTopFrame ? SMALL_TEXT.line : 0
   const freeHeight = area.height - 2 * MARGIN - titleHeight - sum(rowHeights)
   const rowGap = clamp(freeHeight / Math.max(1, rows - 0.5), ROW_GAP.min, ROW_GAP.max)
+
+  // Centre the grid in the area, and each box in its row.
   const [usedWidth, usedHeight] = [extent([0, columns - 1]), titleHeight + sum(rowHeights) + (rows - 1) * rowGap]
   const size = {
     width: Math.max(area.width, usedWidth + 2 * MARGIN),
@@ -155,12 +170,12 @@ function placeBoxes({ boxes, frames }: Drawing, area: Size, texts: ChartTexts, l
     return [box.id, { left: left - before, right: left + extent(x) + after, top: top + spare, bottom: bottom - spare }]
   })
   const channels = {
-    x: channelsOf(
+    x: arrowChannels(
       lefts,
       lefts.map(() => boxWidth),
       size.width,
     ),
-    y: channelsOf(tops, rowHeights, size.height),
+    y: arrowChannels(tops, rowHeights, size.height),
   }
   const listing = new Set(boxes.filter((_, k) => sizes[k]?.isListing).map(({ id }) => id))
   return { size, rects: new Map(rects), channels, rowGap, listing }
@@ -172,7 +187,7 @@ function frameAround(rects: readonly Rect[]): Rect {
   return inflateRect({ left, top, right: Math.max(...all('right')), bottom: Math.max(...all('bottom')) }, FRAME_PADDING)
 }
 
-function withLines(ground: RoutingSpace, lines: readonly Line[]): RoutingSpace {
+function withLinesAsObstacles(ground: RoutingSpace, lines: readonly Line[]): RoutingSpace {
   return {
     ...ground,
     solids: [...ground.solids, ...lines.flatMap(({ label }) => label ?? [])],
@@ -180,26 +195,29 @@ function withLines(ground: RoutingSpace, lines: readonly Line[]): RoutingSpace {
   }
 }
 
-type Base = Pick<Layout, 'rects' | 'ground'>
+type BoxLayout = Pick<Layout, 'rects' | 'ground'>
 
-function routesOf({ rects, ground }: Base, arrow: Arrow, others: readonly Line[], hasReverse: boolean) {
+function candidateRoutes({ rects, ground }: BoxLayout, arrow: Arrow, others: readonly Line[], hasReverse: boolean) {
   return routesBetween(
     rects.get(arrow.from) as Rect,
     rects.get(arrow.to) as Rect,
-    withLines(ground, others),
+    withLinesAsObstacles(ground, others),
     hasReverse,
   )
 }
 
-/** The same line with a text beside it, if there is room among the other lines. */
-export function withPlacedLabel({ ground }: Base, line: Line, text: string, others: readonly Line[]): Line {
-  return { ...line, label: labelBeside(line.points, text, withLines(ground, [...others, { ...line, label: null }])) }
+/** Returns the line with `text` as its label. The label is null if the other lines leave no space for it. */
+export function withPlacedLabel({ ground }: BoxLayout, line: Line, text: string, others: readonly Line[]): Line {
+  return {
+    ...line,
+    label: labelBeside(line.points, text, withLinesAsObstacles(ground, [...others, { ...line, label: null }])),
+  }
 }
 
 /** Routes one more arrow without moving the others, along the best route that has space for its label. */
-export function routeExtraArrow(base: Base, arrow: Arrow, text: string, others: readonly Line[]): Line {
+export function routeExtraArrow(base: BoxLayout, arrow: Arrow, text: string, others: readonly Line[]): Line {
   let best: Line | undefined
-  for (const points of routesOf(base, arrow, others, false)) {
+  for (const points of candidateRoutes(base, arrow, others, false)) {
     const line = withPlacedLabel(base, { arrow, points, label: null }, text, others)
     if (line.label) return line
     best ??= line
@@ -207,11 +225,11 @@ export function routeExtraArrow(base: Base, arrow: Arrow, text: string, others: 
   return best ?? { arrow, points: [], label: null }
 }
 
-function linesOf(base: Base, arrows: readonly Arrow[], texts: ChartTexts): readonly Line[] {
+function routeArrows(base: BoxLayout, arrows: readonly Arrow[], texts: ChartTexts): readonly Line[] {
   const distance = ({ from, to }: Arrow): number => {
     const [a, b] = [base.rects.get(from) as Rect, base.rects.get(to) as Rect]
     const [x, y] = [Math.max(a.left - b.right, b.left - a.right, 0), Math.max(a.top - b.bottom, b.top - a.bottom, 0)]
-    return x + y + (x > 0 && y > 0 ? 100 : 0)
+    return x + y + (x > 0 && y > 0 ? DIAGONAL_PENALTY : 0)
   }
   // True for the same box or frame, and for a box and the frame around it.
   const meets = (a: string, b: string): boolean => overlaps(base.rects.get(a) as Rect, base.rects.get(b) as Rect)
@@ -219,7 +237,7 @@ function linesOf(base: Base, arrows: readonly Arrow[], texts: ChartTexts): reado
   // Neighbours first: they get the straight lines.
   for (const arrow of arrows.toSorted((a, b) => distance(a) - distance(b))) {
     const hasReverse = arrows.some(({ from, to }) => meets(from, arrow.to) && meets(to, arrow.from))
-    const [points = []] = routesOf(base, arrow, lines, hasReverse)
+    const [points = []] = candidateRoutes(base, arrow, lines, hasReverse)
     lines.push({ arrow, points, label: null })
   }
   const without = (k: number): readonly Line[] => lines.toSpliced(k, 1)
@@ -261,6 +279,6 @@ export function layOutChart(drawing: Drawing, area: Size, texts: ChartTexts): La
     titles,
     ground,
     groupsListingStates: listing,
-    lines: linesOf({ rects, ground }, drawing.arrows, texts),
+    lines: routeArrows({ rects, ground }, drawing.arrows, texts),
   }
 }

@@ -5,14 +5,15 @@ import { routeExtraArrow, withPlacedLabel, type Layout, type Line } from './layo
 import type { MachineStep } from './transitions.ts'
 
 export interface MarkedLine extends Line {
+  /** `last`: the newest step took this arrow; `taken`: an earlier step did; `next`: it leaves the current state. */
   readonly role: 'last' | 'taken' | 'next' | 'other'
 }
 
 const isSame = (a: Arrow, b: Arrow | null | undefined): boolean => a.from === b?.from && a.to === b.to
 
 /**
- * The lines of a layout, and one more for each step that has no arrow from box to box. The last step's line is named
- * by its own event, if that fits.
+ * Gives each line of a layout its role. A step without a box-to-box arrow gets a new line. The last step's line is
+ * relabelled with the event that caused it, if that label fits.
  */
 export function markedLines(
   chart: Chart,

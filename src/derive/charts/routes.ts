@@ -1,4 +1,9 @@
-/** Finds the line of an arrow, with right angles and at most two bends, and a free place for its label. */
+/**
+ * Routes the arrows of a state chart and places their labels, for layout.ts. Both work by listing candidates and taking
+ * the cheapest. A route has right angles and at most two bends. Its cost is its length plus penalties: a straight 100
+ * px route that crosses a line (190) loses to a free 130 px route with one bend (175). A port is a position on a box's
+ * edge where an arrow can end.
+ */
 import {
   contains,
   inflateRect,
@@ -40,6 +45,10 @@ const PORT_STEP = 7
 const MAX_ROUTES = 30
 const LABEL_WIDTHS = [170, 125, 100, 84, 68, 52]
 const MAX_LABEL_LINES = 3
+/** A label should have few lines, and stand near the middle of a long segment, away from other arrows. */
+const LABEL_COST = { perLine: 15, perPxOffCentre: 0.3, bonusPerPx: 0.2, maxBonusPx: 100, nearOtherLine: 25 }
+
+const point = (x: number, y: number): Point => ({ x, y })
 
 /** Swaps x and y, so that the code for horizontal routes also finds the vertical ones. */
 const flipped = ({ x, y }: Point): Point => ({ x: y, y: x })
@@ -50,7 +59,7 @@ const flippedRect = ({ left, top, right, bottom }: Rect): Rect => ({
   bottom: right,
 })
 
-/** Places between two coordinates where an arrow can end, around their middle. */
+/** Returns the ports on an edge between two coordinates, from its middle outwards. */
 function ports(from: number, to: number): readonly number[] {
   const middle = Math.round((from + to) / 2)
   return [0, -1, 1, -2, 2, -4, 4, -6, 6, -9, 9, -13, 13, -20, 20]
@@ -73,10 +82,7 @@ function straightRoutes(a: Rect, b: Rect, shift: number): readonly Route[] {
   if (a.left < b.right && b.left < a.right) return []
   const [from, to] = [edgeFacing(a, b.left), edgeFacing(b, a.left)]
   return ports(top, bottom).map((y) => ({
-    points: [
-      { x: from, y },
-      { x: to, y },
-    ],
+    points: [point(from, y), point(to, y)],
     cost: Math.abs(to - from) + offCentre(y - shift, top, bottom),
   }))
 }
@@ -92,31 +98,14 @@ function bentRoutes(a: Rect, b: Rect, channels: readonly number[]): readonly Rou
     const endY = edgeFacing(flippedRect(b), y)
     for (const x of tops) {
       const cost = start + length(edgeFacing(a, x), x) + length(y, endY) + offCentre(x, b.left, b.right)
-      if (cost > 0)
-        routes.push({
-          points: [
-            { x: edgeFacing(a, x), y },
-            { x, y },
-            { x, y: endY },
-          ],
-          cost,
-        })
+      if (cost > 0) routes.push({ points: [point(edgeFacing(a, x), y), point(x, y), point(x, endY)], cost })
     }
     for (const x of channels) {
       const [from, to] = [edgeFacing(a, x), edgeFacing(b, x)]
       for (const end of sides) {
         const cost =
           start + COST.bend + length(from, x) + length(y, end) + length(x, to) + offCentre(end, b.top, b.bottom)
-        if (cost > 0)
-          routes.push({
-            points: [
-              { x: from, y },
-              { x, y },
-              { x, y: end },
-              { x: to, y: end },
-            ],
-            cost,
-          })
+        if (cost > 0) routes.push({ points: [point(from, y), point(x, y), point(x, end), point(to, end)], cost })
       }
     }
   }
@@ -149,20 +138,20 @@ export function* routesBetween(
   hasReverse: boolean,
 ): Generator<readonly Point[]> {
   const shift = (isForward: boolean): number => (hasReverse ? (isForward ? -PORT_STEP : PORT_STEP) : 0)
-  const [upA, upB] = [flippedRect(a), flippedRect(b)]
-  const upright = (routes: readonly Route[]): readonly Route[] =>
+  const [flippedA, flippedB] = [flippedRect(a), flippedRect(b)]
+  const flipBack = (routes: readonly Route[]): readonly Route[] =>
     routes.map(({ points, cost }) => ({ points: points.map(flipped), cost }))
   const byCost = (one: Route, other: Route): number => one.cost - other.cost
   const withCollisionCost = ({ points, cost }: Route): Route => ({ points, cost: cost + collisionCost(points, ground) })
   const straight = [
     ...straightRoutes(a, b, shift(a.left < b.left)),
-    ...upright(straightRoutes(upA, upB, shift(a.top < b.top))),
+    ...flipBack(straightRoutes(flippedA, flippedB, shift(a.top < b.top))),
   ]
     .map(withCollisionCost)
     .sort(byCost)
   // Most arrows are straight, so the many bent routes are only made on demand.
   for (const { points, cost } of straight) if (cost < COST.blocked) yield points
-  const bent = [...bentRoutes(a, b, ground.channels.x), ...upright(bentRoutes(upA, upB, ground.channels.y))]
+  const bent = [...bentRoutes(a, b, ground.channels.x), ...flipBack(bentRoutes(flippedA, flippedB, ground.channels.y))]
   const rest = [...straight.filter(({ cost }) => cost >= COST.blocked), ...bent.map(withCollisionCost)].sort(byCost)
   const clear = rest.filter(({ cost }) => cost < COST.blocked)
   const hasClear = clear.length > 0 || straight.some(({ cost }) => cost < COST.blocked)
@@ -170,10 +159,10 @@ export function* routesBetween(
 }
 
 /** Places of a label on both sides of a piece of its arrow, with their distance from the piece's middle. */
-function placesAlong(piece: Rect, width: number, height: number): readonly (readonly [Rect, number])[] {
+function labelCandidates(piece: Rect, width: number, height: number): readonly (readonly [Rect, number])[] {
   if (!isHorizontal(piece)) {
-    const sideways = placesAlong(flippedRect(piece), height, width + 4)
-    return sideways.map(([place, distance]) => [grownSideways(flippedRect(place), -2), distance])
+    const sideways = labelCandidates(flippedRect(piece), height, width + 4)
+    return sideways.map(([place, distance]) => [widenRect(flippedRect(place), -2), distance])
   }
   const reach = Math.max(0, (lengthOf(piece) - Math.min(width, 30)) / 2)
   const places: [Rect, number][] = []
@@ -186,7 +175,7 @@ function placesAlong(piece: Rect, width: number, height: number): readonly (read
   return places
 }
 
-const grownSideways = (rect: Rect, by: number): Rect => ({ ...rect, left: rect.left - by, right: rect.right + by })
+const widenRect = (rect: Rect, by: number): Rect => ({ ...rect, left: rect.left - by, right: rect.right + by })
 
 /** The best free place for a text beside an arrow, or null. `ground` includes the arrow itself. */
 export function labelBeside(points: readonly Point[], text: string, ground: RoutingSpace): Label | null {
@@ -199,13 +188,14 @@ export function labelBeside(points: readonly Point[], text: string, ground: Rout
     if (lines.length > MAX_LABEL_LINES) break
     const width = Math.max(...lines.map((line) => estimateTextWidth(line, SMALL_TEXT.size)))
     for (const piece of own)
-      for (const [place, distance] of placesAlong(piece, width, lines.length * SMALL_TEXT.line)) {
-        let cost = lines.length * 15 + distance * 0.3 - Math.min(lengthOf(piece), 100) * 0.2
+      for (const [place, distance] of labelCandidates(piece, width, lines.length * SMALL_TEXT.line)) {
+        const lengthBonus = Math.min(lengthOf(piece), LABEL_COST.maxBonusPx) * LABEL_COST.bonusPerPx
+        let cost = lines.length * LABEL_COST.perLine + distance * LABEL_COST.perPxOffCentre - lengthBonus
         if ((best && cost >= best.cost) || !contains(ground.area, place)) continue
         const padded = inflateRect(place, 2)
         if (taken.some((rect) => overlaps(padded, rect))) continue
         // Close to another line, it could be taken for that line's label.
-        if (others.some((line) => overlaps(inflateRect(place, LINE_SPACING), line))) cost += 25
+        if (others.some((line) => overlaps(inflateRect(place, LINE_SPACING), line))) cost += LABEL_COST.nearOtherLine
         if (!best || cost < best.cost) best = { label: { ...place, lines }, cost }
       }
   }

@@ -1,4 +1,7 @@
-/** The transitions of a machine between its innermost states, and what a machine has done up to a record. */
+/**
+ * Reads a hierarchical state machine for the chart panel. A move is a possible transition between two leaf states; a
+ * step is a change of state that happened in the run. States are dotted paths, and `''` is the machine's root.
+ */
 import type { Chart, PictureTransition } from '#model/chart.ts'
 import type { TraceStore } from '#model/trace/store.ts'
 import { type StateAt, stateIndex } from '../trace/stateIndex.ts'
@@ -51,6 +54,7 @@ const MAX_STEPS = 200
  */
 export function machineSteps(trace: TraceStore, chart: Chart, of: string, ordinal: number): readonly MachineStep[] {
   const newestFirst = stateIndex(trace).history(of, ordinal, MAX_STEPS)
+  // A machine's first record has no previous state.
   const birth = newestFirst.findIndex(({ before }) => before === '')
   const [last] = newestFirst
   const hasFinished = chart.picture.states.some(({ path, kind }) => kind === 'final' && path === last?.before)

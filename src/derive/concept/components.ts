@@ -1,7 +1,13 @@
 /**
- * Boxes of the concept figure: three layers, control on the left, execution on the right. The boxes of an agent, its
- * executor and its task form a column. If there are many frameworks or agents, the first ones have their own boxes
- * and one box represents the rest. Source: docs/reference/launch-steps.md#layers.
+ * Decides which boxes the concept figure, an animated architecture diagram, has. Each scheduler and each agent gets a
+ * column. If there are too many, the last column is a group that stands for the rest.
+ *
+ *                   control side    execution side
+ *     application   client          task
+ *     service       scheduler       executor
+ *     core          master          agent
+ *
+ * Source: docs/reference/launch-steps.md#layers.
  */
 import { agentOf, ownerOf, roleOf, type Role } from '#model/roles.ts'
 import type { Components } from '../trace/components.ts'
@@ -85,13 +91,14 @@ export class ConceptComponents {
 
   /** Box of one end of a message. `other` is the other end, which determines the agent of a task or a process. */
   boxOf(component: string, other: string, agentOfTask: (task: string) => string | null): Box | null {
+    // A suffix such as `~2` tells instances of one component apart; they share a box.
     const id = (ownerOf(component) ?? component).replace(/~\d+(?=$|@)/, '')
     const role = roleOf(id, (name) => this.agents.has(name))
     const control = this.controlBoxOf(id, role)
     if (control) return control
     const ofTask = (): string | null => (role === 'task' ? agentOfTask(id.slice('task:'.length)) : null)
-    const agent = this.agentOfEnd(id) ?? ofTask() ?? this.agentOfEnd(ownerOf(other) ?? other)
-    return agent === null ? null : this.executionBoxOf(layerOf(role), agent)
+    const agent = this.hostAgent(id) ?? ofTask() ?? this.hostAgent(ownerOf(other) ?? other)
+    return agent === null ? null : this.executionBoxOf(executionBoxKind(role), agent)
   }
 
   private controlBoxOf(id: string, role: Role): Box | null {
@@ -102,7 +109,7 @@ export class ConceptComponents {
     return this.box(framework) ?? this.box('schedulers') ?? null
   }
 
-  private agentOfEnd(id: string): string | null {
+  private hostAgent(id: string): string | null {
     return roleOf(id, (name) => this.agents.has(name)) === 'agent' ? id : agentOf(id)
   }
 
@@ -130,7 +137,7 @@ function columnsOf(ids: readonly string[], columns: number): readonly (string | 
   return ids.length <= columns ? ids : [...ids.slice(0, columns - 1), null]
 }
 
-function layerOf(role: Role): 'agent' | 'executor' | 'task' {
+function executionBoxKind(role: Role): 'agent' | 'executor' | 'task' {
   if (role === 'agent' || role === 'updates') return 'agent'
   return role === 'task' || role === 'process' ? 'task' : 'executor'
 }

@@ -1,6 +1,7 @@
 /**
- * Positions of the concept figure's boxes and the paths of messages between them. All in px from the figure's top
- * left corner.
+ * Lays out the concept figure, an animated architecture diagram. It has three horizontal bands (the layers), with
+ * client, schedulers and master on the left, and tasks, executors and agents on the right. Wires connect the boxes, and
+ * messages move along them. Positions are in px from the top left corner.
  */
 import type { Point } from '../charts/geometry.ts'
 import { LAYERS, type Box, type ConceptComponents, type Layer } from './components.ts'
@@ -39,29 +40,39 @@ const NARROW_BELOW = 560
 /** Offset in px of a message to the right of its path, so that opposite messages do not overlap. */
 export const MESSAGE_OFFSET_PX = 8
 
-/** In px. `least`, `most`: limits of a column's width. `leastGap`, `mostGap`: of the gap between the two sides. */
+/** Sizes in px on a wide screen. The side gap separates the left half of the figure from the right half. */
 const WIDE = {
-  names: 96,
-  edge: 20,
-  least: 92,
-  most: 236,
-  between: 18,
-  leastGap: 104,
-  mostGap: 260,
+  layerNameWidth: 96,
+  margin: 20,
+  minColumn: 92,
+  maxColumn: 236,
+  boxGap: 18,
+  minSideGap: 104,
+  maxSideGap: 260,
   /** Height of the texts below the boxes of the lowest layer. */
-  foot: 20,
+  footerHeight: 20,
 }
 type Sizes = typeof WIDE
-const NARROW: Sizes = { names: 0, edge: 10, least: 78, most: 150, between: 8, leastGap: 46, mostGap: 80, foot: 8 }
+const NARROW: Sizes = {
+  layerNameWidth: 0,
+  margin: 10,
+  minColumn: 78,
+  maxColumn: 150,
+  boxGap: 8,
+  minSideGap: 46,
+  maxSideGap: 80,
+  footerHeight: 8,
+}
 const MIN_ROW_PX = 98
 
 /** Number of columns of both sides together that fit with readable boxes. */
 export function columnsThatFit(width: number): number {
   const sizes = width < NARROW_BELOW ? NARROW : WIDE
-  const available = width - sizes.names - 2 * sizes.edge - sizes.leastGap
-  return Math.max(2, Math.floor(available / sizes.least))
+  const available = width - sizes.layerNameWidth - 2 * sizes.margin - sizes.minSideGap
+  return Math.max(2, Math.floor(available / sizes.minColumn))
 }
 
+/** In px: the width of a column, the side gap, the left edge of the first column and the height of a band. */
 interface Grid {
   readonly sizes: Sizes
   readonly column: number
@@ -74,34 +85,42 @@ export function conceptLayout(components: ConceptComponents, widthPx: number, he
   const narrow = widthPx < NARROW_BELOW
   const sizes = narrow ? NARROW : WIDE
   const columns = components.controlColumns + components.executionColumns
-  const fixed = sizes.names + 2 * sizes.edge
-  const preferred = Math.min(sizes.mostGap, (widthPx - fixed) * 0.22, widthPx - fixed - columns * sizes.least)
-  const gap = Math.max(sizes.leastGap, preferred)
-  const column = Math.min(sizes.most, Math.max(sizes.least, (widthPx - fixed - gap) / columns))
+  const fixed = sizes.layerNameWidth + 2 * sizes.margin
+  const preferred = Math.min(sizes.maxSideGap, (widthPx - fixed) * 0.22, widthPx - fixed - columns * sizes.minColumn)
+  const gap = Math.max(sizes.minSideGap, preferred)
+  const column = Math.min(sizes.maxColumn, Math.max(sizes.minColumn, (widthPx - fixed - gap) / columns))
   const used = fixed + columns * column + gap
   const width = Math.max(widthPx, used)
   // The figure is centred in the room beside the names.
-  const left = sizes.names + sizes.edge + Math.max(0, (width - used) / 2)
-  const row = Math.max(MIN_ROW_PX, (heightPx - sizes.foot) / LAYERS.length)
+  const left = sizes.layerNameWidth + sizes.margin + Math.max(0, (width - used) / 2)
+  const row = Math.max(MIN_ROW_PX, (heightPx - sizes.footerHeight) / LAYERS.length)
   const grid = { sizes, column, gap, left, row }
   const rects = new Map(components.boxes.map((box) => [box.id, rectOf(box, components, grid)]))
-  const height = Math.max(heightPx, row * LAYERS.length + sizes.foot)
+  const height = Math.max(heightPx, row * LAYERS.length + sizes.footerHeight)
   const bands = LAYERS.map((layer, i) => ({
     layer,
     y: i * row,
     height: i === LAYERS.length - 1 ? height - i * row : row,
   }))
-  return { narrow, width, height, bands, rects, wires: wiresOf(components, rects, grid), nameWidth: sizes.names }
+  return {
+    narrow,
+    width,
+    height,
+    bands,
+    rects,
+    wires: wiresOf(components, rects, grid),
+    nameWidth: sizes.layerNameWidth,
+  }
 }
 
 function rectOf(box: Box, components: ConceptComponents, { sizes, column, gap, left, row }: Grid): Rect {
   const height = Math.min(96, Math.max(62, row * 0.46))
-  const y = LAYERS.indexOf(box.layer) * row + (row - height) / 2 + (sizes.names === 0 ? 6 : 0)
+  const y = LAYERS.indexOf(box.layer) * row + (row - height) / 2 + (sizes.layerNameWidth === 0 ? 6 : 0)
   const first = box.side === 'control' ? left : left + components.controlColumns * column + gap
   const spans = box.column < 0
   const x = spans ? first : first + box.column * column
-  const width = (spans ? components.controlColumns * column : column) - sizes.between
-  return { x: x + sizes.between / 2, y, width, height }
+  const width = (spans ? components.controlColumns * column : column) - sizes.boxGap
+  return { x: x + sizes.boxGap / 2, y, width, height }
 }
 
 function middle(rect: Rect): number {
@@ -160,9 +179,9 @@ function wiresOf(components: ConceptComponents, rects: ReadonlyMap<string, Rect>
     const [task, executor] = [`task@${name}`, `executor@${name}`]
     add(task, executor, verticalLine(at(task), at(executor)), 'bash')
     add(executor, agent.id, verticalLine(at(executor), at(agent.id)), 'executorApi')
-    const way =
+    const points =
       agents.length === 1 ? horizontalLine(at('master'), at(agent.id)) : lineBelowRow(at('master'), at(agent.id), grid)
-    add('master', agent.id, way, 'internalApi', true)
+    add('master', agent.id, points, 'internalApi', true)
   }
   // Logical lines between the sides of the upper layers; the actual messages go down, across and up again.
   // Source: docs/reference/launch-steps.md#layers.

@@ -1,6 +1,6 @@
 /**
- * Places the labels of flying messages in the concept figure: next to their path, without overlaps, and outside the
- * boxes if possible.
+ * Places the labels of moving messages in the concept figure, an animated architecture diagram. A label stands next to
+ * its message, never overlaps another label, and stays outside the boxes if possible.
  */
 import type { Rect } from './layout.ts'
 
@@ -39,7 +39,7 @@ interface Area {
 /** Places labels in order of importance; a later label without room is omitted. */
 export function placeMessageLabels(requests: readonly LabelRequest[], area: Area): PlacedLabel[] {
   const taken: Rect[] = []
-  const chips: PlacedLabel[] = []
+  const labels: PlacedLabel[] = []
   for (const request of requests) {
     const free = candidates(request, area, request.isOptional ? NEAR_OFFSETS : ALL_OFFSETS).filter((rect) =>
       taken.every((other) => !rectsOverlap(rect, other)),
@@ -48,9 +48,9 @@ export function placeMessageLabels(requests: readonly LabelRequest[], area: Area
     const found = clear ?? (request.isOptional ? undefined : free[0])
     if (!found) continue
     taken.push(found)
-    chips.push({ key: request.key, left: found.x, top: found.y })
+    labels.push({ key: request.key, left: found.x, top: found.y })
   }
-  return chips
+  return labels
 }
 
 /** Candidate positions: first to the right of the direction, then to the left, then further away. */

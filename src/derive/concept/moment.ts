@@ -1,4 +1,8 @@
-/** State of the concept figure, an animated architecture diagram: its component boxes and the messages between them. */
+/**
+ * Computes what the concept figure, an animated architecture diagram, shows at the playback cursor: the state of each
+ * component's box, and the flights (messages that are on their way or have just arrived). A message is identified by
+ * the ordinal (index) of its `sent` record in the trace.
+ */
 import { resourcesOf, scalarMilli } from '#model/resources.ts'
 import { agentSeries, updatesSeries, type AgentPoint } from '#model/trace/series.ts'
 import type { Series } from '#model/trace/store.ts'
@@ -56,19 +60,22 @@ function sentUntil(transcript: Transcript, ordinal: number): readonly number[] {
 export function flightsAtCursor(transcript: Transcript, components: ConceptComponents, cursor: Cursor): Flights {
   const { trace } = transcript
   // `trace.fate` holds the index of the record at which a message arrives or is lost; negative if there is none yet.
-  const endOf = (sent: number): number => ((trace.fate[sent] as number) < 0 ? Infinity : (trace.fate[sent] as number))
-  const endMs = (sent: number): number => trace.at[endOf(sent)] ?? Infinity
+  const arrivalRecord = (sent: number): number =>
+    (trace.fate[sent] as number) < 0 ? Infinity : (trace.fate[sent] as number)
+  const endMs = (sent: number): number => trace.at[arrivalRecord(sent)] ?? Infinity
   const messages = sentUntil(transcript, cursor.ordinal)
-  const underWay = messages.filter((sent) => endOf(sent) > cursor.ordinal)
+  const underWay = messages.filter((sent) => arrivalRecord(sent) > cursor.ordinal)
   const flying = underWay.slice(-MAX_FLYING).flatMap((sent) => {
     const sentMs = trace.at[sent] as number
     const part = Math.min(1, (cursor.at - sentMs) / (endMs(sent) - sentMs)) || 0
     return flightOf(transcript, components, { sent, part, phase: 'flying', age: 0 })
   })
-  const newestFirst = messages.filter((sent) => endOf(sent) <= cursor.ordinal).sort((a, b) => endOf(b) - endOf(a))
+  const newestFirst = messages
+    .filter((sent) => arrivalRecord(sent) <= cursor.ordinal)
+    .sort((a, b) => arrivalRecord(b) - arrivalRecord(a))
   const arrived = newestFirst.slice(0, MAX_ARRIVED).flatMap((sent, age) => {
     if (age > 0 && cursor.at - endMs(sent) > RECENT_MS) return []
-    const isLost = trace.typeOf(endOf(sent)) === 'lost'
+    const isLost = trace.typeOf(arrivalRecord(sent)) === 'lost'
     const phase = isLost ? 'lost' : 'delivered'
     return flightOf(transcript, components, { sent, part: isLost ? LOST_PART : 1, phase, age })
   })

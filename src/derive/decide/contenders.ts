@@ -1,4 +1,7 @@
-/** The allocator's choice: the frameworks that may be offered an agent, and the resources of each. */
+/**
+ * Data for the exercise "Now you decide", in which the user plays the allocator and picks the framework that gets the
+ * next offer. The contenders are the competing frameworks, with their DRF shares.
+ */
 import type { Scenario } from '#model/scenario/types.ts'
 import type { Grant } from '#model/trace/records.ts'
 import type { TraceStore } from '#model/trace/store.ts'

@@ -13,14 +13,14 @@ interface Offered {
 const OFFER_MESSAGES: ReadonlySet<string> = new Set(['ResourceOffersMessage', 'OFFERS'])
 
 /** The first grant of an allocation run. */
-function ofAllocation(trace: TraceStore, i: number): readonly Decision[] {
+function allocatorDecision(trace: TraceStore, i: number): readonly Decision[] {
   const { grants } = trace.body(i) as { grants: readonly Grant[] }
   const at = trace.at[i] as number
   return grants.slice(0, 1).map(({ framework, agent }) => ({ kind: 'framework', ordinal: i, at, framework, agent }))
 }
 
 /** The first of the offers that arrive at a scheduler. */
-function ofOffers(trace: TraceStore, i: number): readonly Decision[] {
+function schedulerDecision(trace: TraceStore, i: number): readonly Decision[] {
   const framework = baseComponentOf(trace.toAt(i))
   const { offers } = trace.body(trace.link[i] as number) as { offers: readonly Offered[] }
   return offers.slice(0, 1).map(({ id, hostname, resources }) => ({
@@ -34,13 +34,14 @@ function ofOffers(trace: TraceStore, i: number): readonly Decision[] {
   }))
 }
 
+/** Lists the decisions in trace order. An offer counts only if it is one of the numbered steps of a launch. */
 export function decisions(trace: TraceStore): readonly Decision[] {
   const found: Decision[] = []
   for (let i = 0; i < trace.count; i += 1) {
     const type = trace.typeOf(i)
-    if (type === 'allocation') found.push(...ofAllocation(trace, i))
+    if (type === 'allocation') found.push(...allocatorDecision(trace, i))
     else if (type === 'delivered' && OFFER_MESSAGES.has(trace.nameAt(i)) && trace.stepOf(i) > 0)
-      found.push(...ofOffers(trace, i))
+      found.push(...schedulerDecision(trace, i))
   }
   return found
 }

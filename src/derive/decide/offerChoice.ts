@@ -1,4 +1,7 @@
-/** Marathon's choice for an offer: the waiting apps, the offered resources, and its actual answer. */
+/**
+ * Data for the exercise "Now you decide", in which the user answers an offer in place of Marathon: the offered
+ * resources, the waiting apps, and the answer that the simulated Marathon gave.
+ */
 import type { Decision } from '#model/questions.ts'
 import { parseTaskId } from '#model/marathon/ids.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -34,7 +37,7 @@ function waitingApps(trace: TraceStore, ordinal: number, framework: string): rea
   })
 }
 
-/** `ordinal`: arrival of the offer. */
+/** Returns the choice that the user faces. `ordinal` is the index of the trace record at which the offer arrives. */
 export function offerChoice(trace: TraceStore, ordinal: number, decision: Decision): OfferChoice {
   const { framework, agent, offer = '', resources = '' } = decision
   const waiting = waitingApps(trace, ordinal, framework).slice(0, MAX_WAITING)

@@ -36,7 +36,7 @@ function causingAction(trace: TraceStore, ordinal: number): number {
 }
 
 /** Scans a growing trace for each part in turn: first for its moment, then for the record that completes its task. */
-class PartPositions {
+class PartScanner {
   readonly places: { stop: Cursor | null; done: number | null }[]
   readonly lesson: Lesson
   /** How often edits had truncated the trace when the scan began. Another truncation invalidates the scan. */
@@ -62,7 +62,7 @@ class PartPositions {
     return this.userActions.filter((action) => !this.taskActions.has(action))
   }
 
-  grow(): void {
+  scanNewRecords(): void {
     const { trace } = this
     for (; this.scanned < trace.count; this.scanned += 1)
       if (trace.typeOf(this.scanned) === 'action' && !this.isScripted(this.scanned)) this.userActions.push(this.scanned)
@@ -73,9 +73,10 @@ class PartPositions {
     }
   }
 
+  /** Stores the result of the current search, and starts the next: for this part's task, or the next part's moment. */
   private advance(found: Cursor): void {
     const { lesson, trace, part } = this
-    const place = this.places[part] as PartPositions['places'][number]
+    const place = this.places[part] as PartScanner['places'][number]
     const task = lesson.parts[part]?.task
     if (place.stop) {
       place.done = found.ordinal
@@ -103,18 +104,18 @@ class PartPositions {
   }
 }
 
-const POSITIONS_CACHE = new WeakMap<TraceStore, PartPositions>()
+const SCANNERS = new WeakMap<TraceStore, PartScanner>()
 
-function placesIn(lesson: Lesson, trace: TraceStore): PartPositions {
-  const known = POSITIONS_CACHE.get(trace)
-  const places = known?.lesson === lesson && known.cuts === trace.cuts ? known : new PartPositions(lesson, trace)
-  POSITIONS_CACHE.set(trace, places)
-  places.grow()
+function scanParts(lesson: Lesson, trace: TraceStore): PartScanner {
+  const known = SCANNERS.get(trace)
+  const places = known?.lesson === lesson && known.cuts === trace.cuts ? known : new PartScanner(lesson, trace)
+  SCANNERS.set(trace, places)
+  places.scanNewRecords()
   return places
 }
 
 export function findPartPositions(lesson: Lesson, trace: TraceStore): readonly PartPosition[] {
-  return placesIn(lesson, trace).places
+  return scanParts(lesson, trace).places
 }
 
 /** Maximum time between an action and the record that completes its task, virtual ms. */
@@ -138,6 +139,11 @@ export function isFreePlay({ parts }: Lesson, part: number): boolean {
   return part === parts.length - 1 || parts.slice(0, part + 1).some(({ goal }) => goal)
 }
 
+function taskState(doneAt: number | null, cursor: number): LessonProgress['task'] {
+  if (doneAt === null) return 'open'
+  return doneAt <= cursor ? 'done' : 'ahead'
+}
+
 export interface LessonPosition {
   /** Ordinal of the cursor's record; -1 before the first record. */
   readonly ordinal: number
@@ -149,13 +155,12 @@ export interface LessonPosition {
 
 export function lessonProgress(lesson: Lesson, trace: TraceStore, position: LessonPosition): LessonProgress {
   const { ordinal, shown, isPinned = false } = position
-  const { places, isOrdered, strayActions } = placesIn(lesson, trace)
+  const { places, isOrdered, strayActions } = scanParts(lesson, trace)
   // An action cuts the trace at the cursor; a moment given as a time is unknown until the run has passed it again.
   const isCut = !places[shown]?.stop && ordinal >= trace.count - 1
   const keepsShownPart = isPinned || isCut || !isOrdered || lesson.parts[shown]?.goal !== undefined
   const part = keepsShownPart ? shown : partAt(places, ordinal, shown)
-  const done = places[part]?.done ?? null
-  const task = !lesson.parts[part]?.task ? 'none' : done === null ? 'open' : done <= ordinal ? 'done' : 'ahead'
+  const task = lesson.parts[part]?.task ? taskState(places[part]?.done ?? null, ordinal) : 'none'
   const isFree = isPinned || isFreePlay(lesson, part)
   const strays = isFree ? [] : strayActions.filter((action) => hasHappened(trace, action, ordinal))
   return { part, places, task, next: places[part + 1]?.stop ?? null, strayActions: strays }

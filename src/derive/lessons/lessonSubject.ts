@@ -1,4 +1,9 @@
-/** Resolves the subjects of a lesson's part (what its text points at) to diagram rows, lanes, tracks and charts. */
+/**
+ * Finds what to highlight for one part (page) of a lesson. The part names subjects, such as "the newest DECLINE" or
+ * "the master's lane"; this module turns them into trace records, lanes, timeline tracks and state machines. Records
+ * and the `cursor` are indexes into the trace. The sequence diagram is divided into chapters, each with a body of rows;
+ * the Overview is its least detailed level.
+ */
 import type { RecordPattern, Subject } from '#model/lesson/document.ts'
 import type { Scenario } from '#model/scenario/types.ts'
 import type { TraceStore } from '#model/trace/store.ts'
@@ -38,7 +43,10 @@ export function recordOfRow(body: DiagramBody, index: number): number | undefine
   return records.findLast((record) => body.indexOf(record) === index) ?? records.at(-1)
 }
 
-/** The row that ends at a record, shows it, or shows a message that has just caused it; else the newest row. */
+/**
+ * Picks a row for a record that has none of its own, and returns that row's record. It tries the row that ends at the
+ * record, then the rows of the record's causes, and falls back to the newest row.
+ */
 function nearestRow({ trace, model, cursor }: DisplayedRun, record: number): number | undefined {
   const chapters = new Set([model.openAt(record), model.chapterOf(record, cursor)])
   const bodies = [...chapters].flatMap((id) => (id === null ? [] : model.bodyAt(id, cursor)))

@@ -40,18 +40,19 @@ function byOrdinal(trace: TraceStore, { ordinal, atMs, name = '' }: OrdinalMomen
   return cursorAt(trace, found.ordinal)
 }
 
-/** `counts`: a further condition on the matching record. */
+/** Searches for the `nth` record after `after` that matches the pattern and passes `isAccepted`. */
 export function searchPattern(
   trace: TraceStore,
   pattern: RecordPattern,
   after: Cursor,
-  counts: (ordinal: number) => boolean = () => true,
+  isAccepted: (ordinal: number) => boolean = () => true,
 ): MomentSearch {
   let next = after.ordinal + 1
-  let left = pattern.nth ?? 1
+  let matchesLeft = pattern.nth ?? 1
   return () => {
-    for (; left > 0 && next < trace.count; next += 1) if (matchesRecord(trace, next, pattern) && counts(next)) left -= 1
-    return left === 0 ? cursorAt(trace, next - 1) : null
+    for (; matchesLeft > 0 && next < trace.count; next += 1)
+      if (matchesRecord(trace, next, pattern) && isAccepted(next)) matchesLeft -= 1
+    return matchesLeft === 0 ? cursorAt(trace, next - 1) : null
   }
 }
 

@@ -15,6 +15,7 @@ import { findPartPositions, type PartPosition } from './lessonProgress.ts'
 /** Keeps a number and its unit on one line. */
 const NO_BREAK = '\u00a0'
 
+/** `part` is the index of the lesson part whose text is filled in, and `stop` the moment at which that part pauses. */
 interface Context {
   readonly words: Words
   readonly trace: TraceStore
@@ -52,6 +53,7 @@ function elapsed({ words, places, part, stop }: Context, since: string): string 
   return from ? words.duration(Math.abs(stop.at - from.at)) : undefined
 }
 
+/** Computes each placeholder. `{cpus:dev}` calls the entry `cpus` with the argument `dev`. `mem` is in GB. */
 const VALUES = new Map<string, (context: Context, of: string) => string | number | undefined>([
   ['time', ({ words, stop }) => words.t('time.s', { s: words.number(stop.at / 1000, 1) })],
   ['elapsed', elapsed],

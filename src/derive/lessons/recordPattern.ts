@@ -1,4 +1,4 @@
-/** Matches records against the patterns of a lesson. */
+/** Matches trace records against a lesson's patterns, such as `{ type: 'sent', where: { name: 'ACCEPT' } }`. */
 import type { RecordPattern } from '#model/lesson/document.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { TraceStore } from '#model/trace/store.ts'

@@ -1,4 +1,4 @@
-/** Shape of a goal, for the lesson's parser and its JSON Schema. */
+/** The schema of a challenge's goal (see goal.ts). The lesson parser and the JSON Schema are both built from it. */
 import { ACTION_NAMES } from '../actions/actions.ts'
 import type { PatchOperation } from '../patch.ts'
 import { nonEmptyText } from '../scenario/leaves.ts'
@@ -22,7 +22,7 @@ import {
 } from '../scenario/shape.ts'
 import { APP_SETTINGS, type Goal, type GoalCondition, type GoalRule, SHORTCUTS } from './goal.ts'
 
-/** `items`: conditions, and rules. `text`: characters. */
+/** Maximum numbers of conditions or rules (`items`), of hints, and of characters in a text. */
 export const GOAL_LIMITS = { items: 10, hints: 5, text: 600 } as const
 const MAX_OPERATIONS = 100
 
@@ -30,6 +30,7 @@ type KeysByKind<T extends { readonly kind: string }> = {
   readonly [One in T as One['kind']]: { readonly [K in Exclude<keyof One, 'kind'>]-?: Key<One[K]> }
 }
 
+/** Builds the schema of a union that is discriminated by `kind`, from the other keys of each kind. */
 function byKind<T extends { readonly kind: string }>(table: KeysByKind<T>): Shape<T> {
   const entries = Object.entries<Readonly<Record<string, Key<unknown>>>>(table)
   const specs = entries.map(([kind, keys]): [string, ObjectSpec] => [

@@ -1,4 +1,7 @@
-/** Opens and closes the lesson editor, and previews its draft in the player. */
+/**
+ * Opens and closes the lesson editor, and previews its draft in the lesson player. A draft is a lesson being written: a
+ * scenario, and parts (pages) that each pause its run at one moment.
+ */
 import { combineCallbacks } from '#base/collections.ts'
 import type { Lesson } from '#model/lesson/document.ts'
 import type { App } from '../app.ts'
@@ -28,6 +31,7 @@ function copyScenarioToDraft(app: App, session: Session, before: Session): void 
   else lessonEditorStore(app).setState({ draft: { ...draft, lesson: { ...draft.lesson, scenario: document } } })
 }
 
+/** Keeps the draft in step with the run. Another lesson closes the editor; the end of a preview returns to it. */
 function subscribeEditor(app: App): () => void {
   return combineCallbacks(
     app.store.subscribe((session, before) => copyScenarioToDraft(app, session, before)),

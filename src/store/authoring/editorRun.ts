@@ -44,6 +44,7 @@ export function stopOfPart(lesson: Lesson, trace: TraceStore, n: number): Cursor
   return isFixed ? searchMoment(trace, moment, RUN_START)() : (findPartPositions(lesson, trace)[n]?.stop ?? null)
 }
 
+/** Returns the lesson's scenario plus the actions that solve the exercises before part `n`. */
 async function scenarioWithEarlierSolutions(
   { makeWorker }: App,
   lesson: Lesson,
@@ -83,12 +84,12 @@ export function openPart(app: App, n: number | null): void {
   else void showPart(app, lesson, part)
 }
 
-/** A record as a moment that is also found if the run replays differently. */
+/** Describes a record by index, time and name, so that it is still found if the run replays differently. */
 export function momentOfRecord(trace: TraceStore, ordinal: number): NonNullable<Part['moment']> {
   return momentOfPosition({ ordinal, at: trace.at[ordinal] as number, name: recordName(trace, ordinal) })
 }
 
-/** The cursor and the view as the place of a part. */
+/** Returns the cursor and the diagram settings in the form in which a part stores them. */
 export function currentMomentAndView(session: Session): Required<Pick<Part, 'moment' | 'view'>> {
   const { trace } = currentBranch(session)
   const { figure, depth, dialect, follow = null, hidden, folded } = session.view

@@ -1,4 +1,7 @@
-/** Changes to a lesson that is being written, as pure functions. */
+/**
+ * Pure functions that edit a draft lesson. A lesson is a list of parts (pages). A part may omit its `moment` (where the
+ * run pauses) and its `view` (diagram settings), and then inherits them from the part before it.
+ */
 import type { Lesson, Part, HasSubjects, Question, Subject } from '#model/lesson/document.ts'
 import type { Goal } from '#model/lesson/goal.ts'
 import type { Bilingual, LessonText } from '#model/lesson/text.ts'
@@ -63,7 +66,8 @@ export function withMomentAndView(lesson: Lesson, n: number, place: Pick<Part, '
 export function nonBlankText(text: LessonText | undefined): LessonText | undefined {
   if (typeof text !== 'object') return text?.trim() ? text : undefined
   const [en, zh] = [text.en.trim() !== '', text.zh.trim() !== '']
-  return en && zh ? text : en ? text.en : zh ? text.zh : undefined
+  if (en) return zh ? text : text.en
+  return zh ? text.zh : undefined
 }
 
 function finishedQuestion(question: Question): Question {

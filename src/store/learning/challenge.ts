@@ -1,4 +1,7 @@
-/** Retrying, solving and saving a challenge: a lesson whose `goal` the learner reaches by changing the cluster. */
+/**
+ * The commands of a challenge, a lesson whose `goal` the learner reaches by changing the cluster: show the sample
+ * solution, retry, save the success, open the next one. A branch is one variant of the scenario with its own run.
+ */
 import { sameJson } from '#base/json.ts'
 import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
 import type { Lesson } from '#model/lesson/document.ts'

@@ -1,4 +1,7 @@
-/** The learner's answer to a part's question. An answer with actions is tried on a new branch. */
+/**
+ * Handles the answer to a multiple-choice question in a lesson. An answer may have actions, such as "crash the master".
+ * They run on a new branch (a copy of the run), which then plays to the `moment` that shows their outcome.
+ */
 import { sameJson } from '#base/json.ts'
 import { documentText } from '#content/locales/documentText.ts'
 import { type MomentSearch, searchMoment } from '#derive/lessons/momentSearch.ts'

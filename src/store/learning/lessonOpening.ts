@@ -50,12 +50,12 @@ export async function resolveLesson(document: LessonDocument): Promise<Lesson | 
 }
 
 /** Whether the current branch runs the lesson's cluster; its branches keep the title. */
-function isOpen(app: App, lesson: Lesson): boolean {
+function isLessonRunOpen(app: App, lesson: Lesson): boolean {
   return sameJson(currentBranch(app.store.getState()).document.title, lesson.scenario.title)
 }
 
 /** Shows the lesson's text beside the current run. */
-function attach(app: App, lesson: Lesson, part: number, isSeekingPart: boolean): void {
+function showLessonCard(app: App, lesson: Lesson, part: number, isSeekingPart: boolean): void {
   const { panels, store } = app
   const { workspace } = store.getState()
   learnerProgressStore(app).setState({ current: lesson.id ?? null })
@@ -81,7 +81,7 @@ export interface PlayOptions {
   readonly keepRun?: boolean
 }
 
-/** Returns the errors of the lesson's scenario, in which case nothing changes. */
+/** Opens a lesson's scenario and goes to a part. If the scenario is invalid, returns its errors instead. */
 export function beginLesson(app: App, lesson: Lesson, options: PlayOptions = {}): readonly ParseIssue[] {
   const { intents, store } = app
   const part = Math.max(0, Math.min(options.part ?? 0, lesson.parts.length - 1))
@@ -95,7 +95,7 @@ export function beginLesson(app: App, lesson: Lesson, options: PlayOptions = {})
   }
   intents.setView({ figure: view.figure, ...viewOfPart(lesson, part) })
   intents.select(null)
-  attach(app, lesson, part, true)
+  showLessonCard(app, lesson, part, true)
   void goToPart(app, part)
   return []
 }
@@ -105,14 +105,14 @@ export async function resumeLesson(app: App): Promise<void> {
   const { current } = learnerProgressStore(app).getState()
   const lesson = current === null ? null : await loadLesson(current)
   if (current === null || app.panels.getState().lesson) return
-  if (lesson && isOpen(app, lesson)) attach(app, lesson, 0, false)
+  if (lesson && isLessonRunOpen(app, lesson)) showLessonCard(app, lesson, 0, false)
   else endLesson(app)
 }
 
 /** Reopens the user's own run of a lesson. If the browser no longer has it, opens a new run at the same part. */
 export async function continueLesson(app: App, lesson: Lesson): Promise<void> {
   const { run, reached = 1 } = learnerProgressStore(app).getState().lessons[lesson.id ?? ''] ?? {}
-  const keepRun = run !== undefined && (await openStoredWorkspace(app.opener, run)) && isOpen(app, lesson)
+  const keepRun = run !== undefined && (await openStoredWorkspace(app.opener, run)) && isLessonRunOpen(app, lesson)
   beginLesson(app, lesson, { part: reached - 1, keepRun })
 }
 

@@ -1,4 +1,7 @@
-/** Simulates the current run until it contains a moment of a lesson, and moves there. */
+/**
+ * Moves playback to the moment at which a lesson pauses next. The worker simulates only a little ahead of the cursor,
+ * so we first ask it for more records until the trace contains that moment.
+ */
 import type { Moment } from '#model/lesson/document.ts'
 import type { App } from '../app.ts'
 import { waitForSession } from '../links/opening.ts'

@@ -1,4 +1,7 @@
-/** The way back to a lesson after the user's own actions or edits. */
+/**
+ * Returns to a lesson after the user has left its script, by editing the cluster or by stray actions: those that no
+ * exercise (`task`) of the lesson asked for.
+ */
 import { sameJson } from '#base/json.ts'
 import { RUN_START } from '#derive/lessons/momentSearch.ts'
 import type { Lesson } from '#model/lesson/document.ts'
@@ -42,7 +45,8 @@ export function returnToLesson(app: App, lesson: Lesson, name: BranchName): void
     ({ stop, done }) => stop && (firstStray === undefined ? done !== null : stop.ordinal < firstStray),
   )
   const to = place?.stop ?? RUN_START
-  const sinceMs = firstStray === undefined ? (to.ordinal < 0 ? 0 : to.at + 1) : (trace.at[firstStray] as number)
+  const afterPartMs = to.ordinal < 0 ? 0 : to.at + 1
+  const sinceMs = firstStray === undefined ? afterPartMs : (trace.at[firstStray] as number)
   const actions = (document.actions ?? []).filter((one) => one.atMs < sinceMs || isScripted(lesson, one))
   jumpTo(app, to)
   const details = app.intents.edit({ ...lesson.scenario, actions }, name)

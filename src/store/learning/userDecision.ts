@@ -1,4 +1,4 @@
-/** Continues the run with the user's own decision, as a branch with the corresponding action, and returns from it. */
+/** Applies a decision from the exercise "Now you decide" on a new branch (a copy of the run), and switches back. */
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { withAction } from '#model/scenario/edit.ts'
 import type { Action } from '#model/scenario/types.ts'

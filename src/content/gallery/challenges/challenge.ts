@@ -45,8 +45,8 @@ function endless({ untilMs: _untilMs, actions = [], ...document }: ScenarioDocum
 
 export function challenge(difficulty: NonNullable<Lesson['difficulty']>, source: ChallengeSource): IncidentLesson {
   const { id, title, text, moment, subject, variant, goal } = source
-  const { document, look, cure, cureText, sources } = incidentOf(id)
-  const incidentHelp = { cause: look, solution: { text: cureText, change: source.change ?? cure } }
+  const { document, rootCause, cure, cureText, sources } = incidentOf(id)
+  const incidentHelp = { cause: rootCause, solution: { text: cureText, change: source.change ?? cure } }
   return {
     version: 1,
     kind: 'lesson',

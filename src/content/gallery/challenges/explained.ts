@@ -39,7 +39,7 @@ const BLOCKED = explained('blocked-callback', { en: 'Offered, but never used', z
     moment: LATE_DECLINE,
     subjects: [row(LATE_DECLINE), at('agent', 'agent-1')],
     title: CAUSE,
-    text: incidentOf('blocked-callback').look,
+    text: incidentOf('blocked-callback').rootCause,
   },
   {
     moment: { type: 'task', where: { task: 'job', state: 'TASK_RUNNING', seenBy: 'scheduler' } },
@@ -62,7 +62,7 @@ const LONG_BACKOFF = explained('long-backoff', { en: 'Ever longer between retrie
   {
     subject: { kind: 'app', id: '/job' },
     title: CAUSE,
-    text: incidentOf('long-backoff').look,
+    text: incidentOf('long-backoff').rootCause,
     task: {
       text: { en: 'Make Marathon try again now.', zh: '让 Marathon 立即重试。' },
       hint: { en: 'Choose “{act}” in the app’s menu.', zh: '在应用的菜单中选择“{act}”。' },

@@ -1,4 +1,4 @@
-/** What the keys mean with which Marathon's JSON parser refuses a value. */
+/** Explanations of the error keys of Marathon's JSON parser, such as `error.min`. */
 export default {
   explained: '{meaning} ({key})',
   'meaning.min': 'the value is too small',

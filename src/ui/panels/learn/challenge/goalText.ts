@@ -1,4 +1,4 @@
-/** The lines of a goal's checklist, and what the judge found about each. */
+/** Words a challenge's checklist. An item is a condition or rule; a finding tells when or why it was met or missed. */
 import { assertNever } from '#base/assert.ts'
 import { CHALLENGE_TEXTS } from '#content/locales/features/challenge.ts'
 import type { Words } from '#content/locales/words.ts'

@@ -1,6 +1,6 @@
 /**
- * A waiting app as a block drawn to scale. It is placed into the offer by dragging or clicking, and removed by another
- * click.
+ * A waiting app in the exercise "Now you decide", drawn as a block whose size shows its CPUs and memory. The user drags
+ * or clicks it into the offer, and clicks again to take it out.
  */
 import { lackingResource, type WaitingApp } from '#derive/decide/offerChoice.ts'
 import type { CpusAndMemory } from '#derive/story/amount.ts'
@@ -12,6 +12,7 @@ import { useDrag } from './useDrag.ts'
 
 interface BlockProps {
   readonly app: WaitingApp
+  /** The part of the offer that is still free. */
   readonly rest: CpusAndMemory
   readonly isIn: boolean
   readonly target: RefObject<HTMLElement | null>
@@ -21,7 +22,7 @@ interface BlockProps {
 }
 
 export function AppBlock({ app, rest, isIn, target, onPlace, onTake }: BlockProps): ReactNode {
-  const { tell, amount } = useDecideWords()
+  const { t, amount } = useDecideWords()
   const lack = isIn ? null : lackingResource(app, rest)
   const { wasDragged, ...handlers } = useDrag(target, (from) => (lack === null && !isIn ? onPlace(from) : undefined))
   const press = (): void => {
@@ -45,7 +46,7 @@ export function AppBlock({ app, rest, isIn, target, onPlace, onTake }: BlockProp
       <span className={styles.label}>
         <b>{app.id}</b>
         <small>{amount(app)}</small>
-        {state === 'fits' ? null : <em>{lack === null ? tell('isIn') : tell(`lack.${lack}`)}</em>}
+        {state === 'fits' ? null : <em>{lack === null ? t('isIn') : t(`lack.${lack}`)}</em>}
       </span>
     </button>
   )

@@ -66,41 +66,41 @@ interface NavigationProps {
 }
 
 function NextButtons({ label, onNext, onAgain }: NavigationProps & { readonly label: string }): ReactNode {
-  const { tell } = useDecideWords()
+  const { t } = useDecideWords()
   return (
     <div className={styles.actions}>
       <Button variant="primary" onClick={onNext}>
         {label}
       </Button>
-      <Button onClick={onAgain}>{tell('tryAgain')}</Button>
+      <Button onClick={onAgain}>{t('tryAgain')}</Button>
     </div>
   )
 }
 
 function MasterLayer({ says }: { readonly says: 'waits' | 'heard' | 'you' }): ReactNode {
-  const { tell } = useDecideWords()
+  const { t } = useDecideWords()
   return (
     <div className={styles.core}>
       <Layer of="core" />
       <div className={styles.master}>
-        <b>{tell('master')}</b>
-        {tell(`master.${says}`)}
+        <b>{t('master')}</b>
+        {t(`master.${says}`)}
       </div>
     </div>
   )
 }
 
 /** The question for the scheduler: an offer of the run, with the apps that wait for it. */
-function Scheduler({ onAnswered }: { readonly onAnswered: (answered: AnsweredOffer) => void }): ReactNode {
+function SchedulerQuestion({ onAnswered }: { readonly onAnswered: (answered: AnsweredOffer) => void }): ReactNode {
   const app = useApp()
   const words = useDecideWords()
-  const { tell } = words
+  const { t } = words
   const decision = useFirstDecision(isOfferToMarathon)
-  if (decision === undefined) return <output className={styles.page}>{tell('loading')}</output>
+  if (decision === undefined) return <output className={styles.page}>{t('loading')}</output>
   const { trace, document } = currentBranch(app.store.getState())
   const ordinal = (decision?.ordinal ?? 0) - 1
   const choice = decision && offerChoice(trace, ordinal, decision)
-  if (!choice || choice.waiting.length === 0) return <p className={styles.page}>{tell('failed')}</p>
+  if (!choice || choice.waiting.length === 0) return <p className={styles.page}>{t('failed')}</p>
   const answer = (launch: LaunchedApps, refuseMs?: number): void => {
     const atMs = trace.at[ordinal] as number
     const theirs = findSchedulerAnswer(trace, ordinal, choice)
@@ -112,51 +112,55 @@ function Scheduler({ onAnswered }: { readonly onAnswered: (answered: AnsweredOff
   }
   return (
     <OfferQuestion choice={choice} onAnswer={answer}>
-      <Intro title={tell('scheduler.title')}>
-        <p>{tell('scheduler.about')}</p>
+      <Intro title={t('scheduler.title')}>
+        <p>{t('scheduler.about')}</p>
       </Intro>
     </OfferQuestion>
   )
 }
 
 /** Describes the effect of the user's answer in the run, and the scheduler's own launches afterwards. */
-function laterText({ tell, list }: DecideWords, { running, waiting }: AppStates, own: LaunchedApps): readonly string[] {
+function laterText({ t, list }: DecideWords, { running, waiting }: AppStates, own: LaunchedApps): readonly string[] {
   const s = LATER_MS / 1000
   const more = running.filter((id) => !own.includes(id))
   const runs = running.length === 1 ? 'later.one' : 'later.running'
-  const texts = [running.length === 0 ? tell('later.none', { s }) : tell(runs, { s, apps: list(running) })]
-  if (more.length > 0) texts.push(own.length > 0 ? tell('again', { apps: list(more) }) : tell('again.declined'))
+  const texts = [running.length === 0 ? t('later.none', { s }) : t(runs, { s, apps: list(running) })]
+  if (more.length > 0) texts.push(own.length > 0 ? t('again', { apps: list(more) }) : t('again.declined'))
   const waits = waiting.length === 1 ? 'later.waiting.one' : 'later.waiting'
-  if (waiting.length > 0) texts.push(tell(waits, { apps: list(waiting) }))
+  if (waiting.length > 0) texts.push(t(waits, { apps: list(waiting) }))
   return texts
 }
 
 /** The agent after the launches: the user's apps first, then those added by the scheduler. */
-function OnAgent({ choice, userLaunch: own, running }: AnsweredOffer & Pick<AppStates, 'running'>): ReactNode {
-  const { tell } = useDecideWords()
+function AgentAfterLaunches({
+  choice,
+  userLaunch: own,
+  running,
+}: AnsweredOffer & Pick<AppStates, 'running'>): ReactNode {
+  const { t } = useDecideWords()
   const launch = [...own, ...running.filter((id) => !own.includes(id))]
   const rest = leftoverResources(choice, launch)
   if (launch.length === 0 || rest.cpus < 0 || rest.memMb < 0) return null
-  const title = tell('agent.later', { agent: choice.agent, s: LATER_MS / 1000 })
+  const title = t('agent.later', { agent: choice.agent, s: LATER_MS / 1000 })
   return <OfferCard title={title} choice={choice} launch={launch} label={launch.join(', ')} />
 }
 
 function Outcome({ answered, ...navigation }: NavigationProps & { readonly answered: AnsweredOffer }): ReactNode {
   const words = useDecideWords()
-  const { tell } = words
+  const { t } = words
   const { choice, userLaunch: own, atMs } = answered
   const trace = useTraceAfter(atMs + LATER_MS)
   const later = trace && appStatesAt(trace, trace.ordinalAt(atMs + LATER_MS), choice.framework)
   return (
     <div className={styles.told} aria-live="polite">
-      <Intro title={tell(launchesSameApps(own, answered.schedulerLaunch) ? 'agrees.title' : 'differs.title')}>
+      <Intro title={t(launchesSameApps(own, answered.schedulerLaunch) ? 'agrees.title' : 'differs.title')}>
         <OfferResult {...answered} />
       </Intro>
       <section className={styles.result}>
-        <h3>{tell('yours')}</h3>
-        {later ? laterText(words, later, own).map((text) => <p key={text}>{text}</p>) : <p>{tell('computing')}</p>}
-        {later ? <OnAgent {...answered} running={later.running} /> : null}
-        <NextButtons label={tell('next')} {...navigation} />
+        <h3>{t('yours')}</h3>
+        {later ? laterText(words, later, own).map((text) => <p key={text}>{text}</p>) : <p>{t('computing')}</p>}
+        {later ? <AgentAfterLaunches {...answered} running={later.running} /> : null}
+        <NextButtons label={t('next')} {...navigation} />
       </section>
     </div>
   )
@@ -181,30 +185,30 @@ function useAllocation() {
 
 /** Result of the run with the user's weight: the framework that gets the first offer. */
 function WeightResult({ atMs, weight }: { readonly atMs: number; readonly weight: number }): ReactNode {
-  const { tell } = useDecideWords()
+  const { t } = useDecideWords()
   const trace = useTraceAfter(atMs)
   const first = trace && nextOfferedFramework(trace, trace.ordinalAt(atMs - EARLIER_MS), NEW_AGENT)
-  if (first === null) return <p>{tell('computing')}</p>
-  return <p>{tell('weight.done', { weight, framework: frameworkName(first) })}</p>
+  if (first === null) return <p>{t('computing')}</p>
+  return <p>{t('weight.done', { weight, framework: frameworkName(first) })}</p>
 }
 
-function Allocator(navigation: NavigationProps): ReactNode {
+function AllocatorQuestion(navigation: NavigationProps): ReactNode {
   const app = useApp()
   const words = useDecideWords()
-  const { tell } = words
+  const { t } = words
   const asked = useAllocation()
   const [answer, setAnswer] = useState<string | null>(null)
   const [weight, setWeight] = useState<number | null>(null)
-  if (asked === undefined) return <output className={styles.page}>{tell('loading')}</output>
-  if (asked === null) return <p className={styles.page}>{tell('failed')}</p>
+  if (asked === undefined) return <output className={styles.page}>{t('loading')}</output>
+  if (asked === null) return <p className={styles.page}>{t('failed')}</p>
   const { decision, contenders, atMs } = asked
   const { trace } = currentBranch(app.store.getState())
   const free = freeOnAgent(trace, NEW_AGENT, trace.ordinalAt(atMs)) ?? { cpus: 0, memMb: 0 }
   const right = frameworkName(decision.framework)
   return (
     <div className={styles.told}>
-      <Intro title={tell('allocator.title')}>
-        <p>{tell('allocator.about', { agent: NEW_AGENT, amount: words.amount(free) })}</p>
+      <Intro title={t('allocator.title')}>
+        <p>{t('allocator.about', { agent: NEW_AGENT, amount: words.amount(free) })}</p>
       </Intro>
       <Holdings
         contenders={contenders}
@@ -215,7 +219,7 @@ function Allocator(navigation: NavigationProps): ReactNode {
             disabled={answer !== null && answer !== framework}
             onClick={() => (answer === null ? setAnswer(framework) : undefined)}
           >
-            {tell('ask', { framework: frameworkName(framework) })}
+            {t('ask', { framework: frameworkName(framework) })}
           </Button>
         )}
       />
@@ -224,17 +228,17 @@ function Allocator(navigation: NavigationProps): ReactNode {
           <>
             <p>
               <strong>
-                {tell(answer === decision.framework ? 'allocator.right' : 'allocator.wrong', { framework: right })}
+                {t(answer === decision.framework ? 'allocator.right' : 'allocator.wrong', { framework: right })}
               </strong>
-              {words.gap + tell('allocator.why', { shares: sharesText(words, contenders) })}
+              {words.gap + t('allocator.why', { shares: sharesText(words, contenders) })}
             </p>
             {answer === decision.framework || weight !== null ? null : (
               <WeightButton contenders={contenders} wanted={answer} atMs={atMs} onDone={setWeight} />
             )}
             {weight === null ? null : <WeightResult atMs={atMs} weight={weight} />}
-            <h3>{tell('end')}</h3>
-            <p>{tell('conclusion')}</p>
-            <NextButtons label={tell('lab')} {...navigation} />
+            <h3>{t('end')}</h3>
+            <p>{t('conclusion')}</p>
+            <NextButtons label={t('lab')} {...navigation} />
           </>
         )}
       </section>
@@ -244,7 +248,7 @@ function Allocator(navigation: NavigationProps): ReactNode {
 
 export function DecidePage(): ReactNode {
   const app = useApp()
-  const { tell } = useDecideWords()
+  const { t } = useDecideWords()
   const [answered, setAnswered] = useState<AnsweredOffer | null>(null)
   const [isAllocator, setAllocator] = useState(false)
   const tryAgain = (): void => {
@@ -258,9 +262,9 @@ export function DecidePage(): ReactNode {
       <Dialog.Portal>
         <Dialog.Popup className={styles.room}>
           <header className={styles.top}>
-            <Dialog.Title className={styles.name}>{tell('title')}</Dialog.Title>
+            <Dialog.Title className={styles.name}>{t('title')}</Dialog.Title>
             <Button variant="bare" onClick={close}>
-              {tell('open')}
+              {t('open')}
             </Button>
             <CommandButton id="language" icon="globe" />
             <CommandButton id="theme" icon="theme" />
@@ -268,11 +272,11 @@ export function DecidePage(): ReactNode {
           <div className={styles.frame}>
             <div className={styles.page}>
               {isAllocator ? (
-                <Allocator onNext={close} onAgain={tryAgain} />
+                <AllocatorQuestion onNext={close} onAgain={tryAgain} />
               ) : answered ? (
                 <Outcome answered={answered} onNext={() => setAllocator(true)} onAgain={tryAgain} />
               ) : (
-                <Scheduler onAnswered={setAnswered} />
+                <SchedulerQuestion onAnswered={setAnswered} />
               )}
               <MasterLayer says={isAllocator ? 'you' : answered ? 'heard' : 'waits'} />
             </div>

@@ -1,4 +1,4 @@
-/** Resources held by each framework, which the user compares to choose the next one. */
+/** Shows the CPUs and memory of each framework, so that the user can guess which one DRF serves next. */
 import type { Contenders } from '#derive/decide/contenders.ts'
 import type { CSSProperties, ReactNode } from 'react'
 import { frameworkName } from '../../../widgets/names.ts'
@@ -15,7 +15,7 @@ interface GaugeProps {
 }
 
 function Gauge({ part, text, isDominant }: GaugeProps): ReactNode {
-  const { tell, number } = useDecideWords()
+  const { t, number } = useDecideWords()
   return (
     <div>
       <div
@@ -23,7 +23,7 @@ function Gauge({ part, text, isDominant }: GaugeProps): ReactNode {
         style={{ '--part': part } as CSSProperties}
         data-minor={isDominant === false || undefined}
       >
-        {isDominant === null ? null : tell('percent', { share: number(part * 100, 0) })}
+        {isDominant === null ? null : t('percent', { share: number(part * 100, 0) })}
       </div>
       {text}
     </div>
@@ -38,22 +38,22 @@ interface HoldingsProps {
 }
 
 export function Holdings({ contenders: { total, frameworks }, first, button }: HoldingsProps): ReactNode {
-  const { tell, number } = useDecideWords()
+  const { t, number } = useDecideWords()
   const byName = frameworks.toSorted((a, b) => (a.framework < b.framework ? -1 : 1))
   return (
     <ul className={styles.contenders}>
       {byName.map(({ used, framework, resource }) => (
         <li key={framework} data-first={framework === first || undefined}>
-          <h3>{tell(framework === first ? 'holds.first' : 'holds', { framework: frameworkName(framework) })}</h3>
+          <h3>{t(framework === first ? 'holds.first' : 'holds', { framework: frameworkName(framework) })}</h3>
           <div className={styles.gauges}>
             <Gauge
               part={used.cpus / (total.cpus || 1)}
-              text={tell('holds.cpus', { used: number(used.cpus, 1), total: number(total.cpus, 1) })}
+              text={t('holds.cpus', { used: number(used.cpus, 1), total: number(total.cpus, 1) })}
               isDominant={first === null ? null : resource === 'cpus'}
             />
             <Gauge
               part={used.memMb / (total.memMb || 1)}
-              text={tell('holds.memory', { used: number(used.memMb / GB, 1), total: number(total.memMb / GB, 1) })}
+              text={t('holds.memory', { used: number(used.memMb / GB, 1), total: number(total.memMb / GB, 1) })}
               isDominant={first === null ? null : resource === 'memMb'}
             />
           </div>
@@ -65,10 +65,10 @@ export function Holdings({ contenders: { total, frameworks }, first, button }: H
 }
 
 /** Text with the shares that the sorter compares. */
-export function sharesText({ tell, number, list }: DecideWords, { frameworks }: Contenders): string {
+export function sharesText({ t, number, list }: DecideWords, { frameworks }: Contenders): string {
   return list(
     frameworks.map(({ framework, share, resource }) =>
-      tell(`share.${resource}`, { framework: frameworkName(framework), share: number(share * 100, 0) }),
+      t(`share.${resource}`, { framework: frameworkName(framework), share: number(share * 100, 0) }),
     ),
   )
 }

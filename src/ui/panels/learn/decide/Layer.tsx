@@ -4,10 +4,10 @@ import styles from './decide.module.css'
 import { useDecideWords } from './decideWords.ts'
 
 export function Layer({ of }: { readonly of: 'application' | 'service' | 'core' }): ReactNode {
-  const { tell } = useDecideWords()
+  const { t } = useDecideWords()
   return (
     <span className={styles.layer} aria-hidden="true">
-      {tell(`layer.${of}`)}
+      {t(`layer.${of}`)}
     </span>
   )
 }

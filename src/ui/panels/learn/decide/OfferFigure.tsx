@@ -19,7 +19,7 @@ export function amountSizeStyle({ cpus, memMb }: CpusAndMemory): CSSProperties {
   return { '--cpus': cpus, '--gb': memMb / GB } as CSSProperties
 }
 
-/** CSS properties from which the style sheet computes the scale. `room`: the offer's resources; `waiting`: the apps. */
+/** CSS properties from which the style sheet computes the scale. */
 export function offerScaleStyle({ offered: room, waiting }: OfferChoice): CSSProperties {
   const allCpus = waiting.reduce((sum, { cpus }) => sum + cpus, 0)
   return {
@@ -78,7 +78,7 @@ interface OfferFigureProps {
 
 export function OfferFigure({ choice, launch, drops, ref, label }: OfferFigureProps): ReactNode {
   const words = useDecideWords()
-  const { tell } = words
+  const { t } = words
   const { offered: room, waiting } = choice
   const rest = leftoverResources(choice, launch)
   return (
@@ -86,7 +86,7 @@ export function OfferFigure({ choice, launch, drops, ref, label }: OfferFigurePr
       {rest.cpus > 0 && rest.memMb > 0 ? (
         <div className={styles.rest} style={amountSizeStyle(rest)}>
           <span className={styles.label}>
-            <b>{tell('free')}</b>
+            <b>{t('free')}</b>
             <small>{words.amount(rest)}</small>
           </span>
         </div>

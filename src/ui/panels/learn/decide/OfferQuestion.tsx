@@ -23,7 +23,7 @@ interface QuestionProps {
 /** Buttons that answer the offer. Accept needs at least one placed app. */
 function Answers({ choice, launch, onAnswer }: QuestionProps & { readonly launch: LaunchedApps }): ReactNode {
   const words = useDecideWords()
-  const { tell } = words
+  const { t } = words
   const [time, setTime] = useState<Time>('120000')
   const rest = leftoverResources(choice, launch)
   const isEmpty = launch.length === 0
@@ -32,22 +32,22 @@ function Answers({ choice, launch, onAnswer }: QuestionProps & { readonly launch
   return (
     <div className={styles.answers}>
       <Button variant="primary" className={styles.accept} disabled={isEmpty} onClick={() => onAnswer(launch)}>
-        {isEmpty ? tell('accept.empty') : tell('accept', { apps: words.list(launch) })}
+        {isEmpty ? t('accept.empty') : t('accept', { apps: words.list(launch) })}
       </Button>
-      <p>{isEmpty ? tell('accept.first') : hasRest ? tell('accept.rest', left) : tell('accept.all')}</p>
+      <p>{isEmpty ? t('accept.first') : hasRest ? t('accept.rest', left) : t('accept.all')}</p>
       <hr />
       <div className={styles.decline}>
-        <Button onClick={() => onAnswer([], Number(time))}>{tell('decline')}</Button>
-        <span aria-hidden="true">{tell('for')}</span>
+        <Button onClick={() => onAnswer([], Number(time))}>{t('decline')}</Button>
+        <span aria-hidden="true">{t('for')}</span>
         <Segmented
-          label={tell('decline.time')}
+          label={t('decline.time')}
           value={time}
           options={REFUSE_TIMES_MS}
-          nameOf={(value) => (value === '3600000' ? tell('hour') : words.duration(Number(value)))}
+          nameOf={(value) => (value === '3600000' ? t('hour') : words.duration(Number(value)))}
           onChange={setTime}
         />
       </div>
-      <p>{tell('decline.about', { agent: choice.agent })}</p>
+      <p>{t('decline.about', { agent: choice.agent })}</p>
     </div>
   )
 }
@@ -55,7 +55,7 @@ function Answers({ choice, launch, onAnswer }: QuestionProps & { readonly launch
 /** `children`: title and introduction. */
 export function OfferQuestion({ choice, onAnswer, children }: PropsWithChildren<QuestionProps>): ReactNode {
   const words = useDecideWords()
-  const { tell } = words
+  const { t } = words
   const [launch, setLaunch] = useState<LaunchedApps>([])
   const [drops, setDrops] = useState<ReadonlyMap<string, DOMRect>>(new Map())
   const target = useRef<HTMLElement>(null)
@@ -66,18 +66,19 @@ export function OfferQuestion({ choice, onAnswer, children }: PropsWithChildren<
     setLaunch([...launch, id])
   }
   const count = waiting.length
-  const number = { count, n: tell('counts').split(' ')[count] ?? count }
-  const waits = tell('apps.wait', number)
-  const left = tell('left.amount', { amount: words.amount(rest) })
-  const announcement = launch.length === 0 ? '' : `${tell('isIn')}: ${words.list(launch)}. ${left}`
+  // The text `counts` lists the numbers as words, from zero upwards.
+  const number = { count, n: t('counts').split(' ')[count] ?? count }
+  const waits = t('apps.wait', number)
+  const left = t('left.amount', { amount: words.amount(rest) })
+  const announcement = launch.length === 0 ? '' : `${t('isIn')}: ${words.list(launch)}. ${left}`
   return (
     <div className={styles.question} style={offerScaleStyle(choice)}>
       <fieldset className={styles.shelf} aria-label={waits}>
         <Layer of="application" />
         <p className={styles.waits}>
           <b>{waits}</b>
-          <span>{tell('scale')}</span>
-          <span>{tell('use')}</span>
+          <span>{t('scale')}</span>
+          <span>{t('use')}</span>
         </p>
         {waiting.map((app) => (
           <AppBlock
@@ -93,8 +94,8 @@ export function OfferQuestion({ choice, onAnswer, children }: PropsWithChildren<
       </fieldset>
       {children}
       <div className={styles.card}>
-        <h3>{tell('offer', { amount: words.amount(room) })}</h3>
-        <p>{tell('offer.of', { agent: choice.agent })}</p>
+        <h3>{t('offer', { amount: words.amount(room) })}</h3>
+        <p>{t('offer.of', { agent: choice.agent })}</p>
         <OfferFigure
           ref={target}
           choice={choice}
@@ -102,7 +103,7 @@ export function OfferQuestion({ choice, onAnswer, children }: PropsWithChildren<
           drops={drops}
           label={launch.length === 0 ? left : announcement}
         />
-        <p className={styles.left}>{launch.length === 0 ? null : `${left}${words.gap}${tell('hatched')}`}</p>
+        <p className={styles.left}>{launch.length === 0 ? null : `${left}${words.gap}${t('hatched')}`}</p>
       </div>
       <Answers choice={choice} launch={launch} onAnswer={onAnswer} />
       <output className="unseen">{announcement}</output>

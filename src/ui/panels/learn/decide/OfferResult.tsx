@@ -23,17 +23,17 @@ export interface AnsweredOffer {
 }
 
 export function OfferResult({ choice, userLaunch: own, schedulerLaunch: theirs }: AnsweredOffer): ReactNode {
-  const { tell, list, gap } = useDecideWords()
+  const { t, list, gap } = useDecideWords()
   const framework = frameworkName(choice.framework)
   const hasAccepted = own.length > 0
-  const you = hasAccepted ? tell('you.accepted', { apps: list(own) }) : tell('you.declined')
+  const you = hasAccepted ? t('you.accepted', { apps: list(own) }) : t('you.declined')
   if (!theirs) return <p>{you}</p>
   const schedulerAccepted = theirs.length > 0
   const apps = list(theirs)
   const isSameAnswer = launchesSameApps(own, theirs)
-  const they = schedulerAccepted ? tell('they.accepted', { framework, apps }) : tell('they.declined', { framework })
-  const sameText = tell(hasAccepted ? 'same.accepted' : 'same.declined')
-  const why = tell(schedulerAccepted ? 'why.marathon' : 'why.none')
+  const they = schedulerAccepted ? t('they.accepted', { framework, apps }) : t('they.declined', { framework })
+  const sameText = t(hasAccepted ? 'same.accepted' : 'same.declined')
+  const why = t(schedulerAccepted ? 'why.marathon' : 'why.none')
   return (
     <div className={styles.result} style={offerScaleStyle(choice)}>
       <p>
@@ -41,7 +41,7 @@ export function OfferResult({ choice, userLaunch: own, schedulerLaunch: theirs }
         {gap + why}
       </p>
       {schedulerAccepted && !isSameAnswer ? (
-        <OfferCard title={tell('theirs', { framework })} choice={choice} launch={theirs} label={they} />
+        <OfferCard title={t('theirs', { framework })} choice={choice} launch={theirs} label={they} />
       ) : null}
     </div>
   )

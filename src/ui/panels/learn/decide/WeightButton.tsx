@@ -23,7 +23,7 @@ interface WeightButtonProps {
 export function WeightButton({ contenders, wanted, atMs, onDone }: WeightButtonProps): ReactNode {
   const app = useApp()
   const words = useDecideWords()
-  const { tell } = words
+  const { t } = words
   const scenario = useBranch((branch) => branch.scenario)
   const weight = weightToBeFirst(contenders, wanted, scenario)
   const role = contenders.frameworks.find(({ framework }) => framework === wanted)?.role
@@ -36,8 +36,8 @@ export function WeightButton({ contenders, wanted, atMs, onDone }: WeightButtonP
   }
   return (
     <>
-      <p>{tell('weight.about', names)}</p>
-      <Button onClick={give}>{tell('weight', names)}</Button>
+      <p>{t('weight.about', names)}</p>
+      <Button onClick={give}>{t('weight', names)}</Button>
     </>
   )
 }

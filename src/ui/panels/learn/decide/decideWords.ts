@@ -17,10 +17,9 @@ export function answerBranch(words: Words, launch: readonly string[]): BranchNam
 }
 
 export function useDecideWords() {
-  const words = useWords()
+  const words = useWords(DECIDE_TEXTS)
   return {
     ...words,
-    tell: useWords(DECIDE_TEXTS).t,
     /** `2 CPUs, 5 GB` */
     amount: ({ cpus, memMb }: CpusAndMemory): string => cpusAndMemoryText(words, cpus, memMb),
   }

@@ -1,4 +1,4 @@
-/** One condition of a goal: its kind, what it is about, a number and a time. */
+/** The lesson editor's form for one condition of a challenge, such as "/web has 3 instances by 60 s". */
 import type { GoalCondition } from '#model/lesson/goal.ts'
 import { withChangedKeys } from '#store/authoring/lessonEdits.ts'
 import type { ReactNode } from 'react'

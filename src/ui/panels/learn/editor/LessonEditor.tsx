@@ -39,21 +39,8 @@ function Form({ lesson }: { readonly lesson: Lesson }): ReactNode {
           <Parts lesson={lesson} />
           <details className={form.more}>
             <summary>{t('details')}</summary>
-            <TextField
-              of={lesson}
-              field="subtitle"
-              onChange={change}
-
-              label={t('subtitle')}
-            />
-            <TextField
-              of={lesson}
-              field="summary"
-              onChange={change}
-
-              label={t('summary')}
-              isLong
-            />
+            <TextField of={lesson} field="subtitle" onChange={change} label={t('subtitle')} />
+            <TextField of={lesson} field="summary" onChange={change} label={t('summary')} isLong />
           </details>
         </>
       )}

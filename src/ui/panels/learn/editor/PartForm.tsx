@@ -108,18 +108,11 @@ export function PartForm({ lesson, n, stop }: PartFormProps): ReactNode {
   )
   return (
     <div className={styles.form}>
-      <TextField
-        of={part}
-        field="title"
-        onChange={change}
-
-        label={t('part.title')}
-      />
+      <TextField of={part} field="title" onChange={change} label={t('part.title')} />
       <TextField
         of={part}
         field="text"
         onChange={change}
-
         label={t('part.text')}
         placeholder={t('part.textHint')}
         isLong
@@ -129,15 +122,7 @@ export function PartForm({ lesson, n, stop }: PartFormProps): ReactNode {
       <Exercises lesson={lesson} n={n} />
       <details className={styles.more}>
         <summary>{t('part.notes')}</summary>
-        <TextField
-          of={part}
-          field="notes"
-          onChange={change}
-
-          label={t('part.notes')}
-          isBare
-          isLong
-        />
+        <TextField of={part} field="notes" onChange={change} label={t('part.notes')} isBare isLong />
       </details>
     </div>
   )

@@ -1,4 +1,4 @@
-/** The parts of the draft as a list, of which one is open. */
+/** The lesson editor's list of parts (the pages of a lesson). One part is expanded and shows its form. */
 import { documentText } from '#content/locales/documentText.ts'
 import type { Lesson, Part, StoredPicture } from '#model/lesson/document.ts'
 import { openPart, stopOfPart } from '#store/authoring/editorRun.ts'
@@ -25,7 +25,7 @@ function Thumbnail({ picture, alt }: { readonly picture: StoredPicture; readonly
   return read ? <img className={styles.picture} src={imageUrl(read)} alt={alt} /> : null
 }
 
-function Order({ lesson, n }: PartProps): ReactNode {
+function MoveAndDeleteButtons({ lesson, n }: PartProps): ReactNode {
   const app = useApp()
   const { t } = useEditorWords()
   const place = { n: n + 1 }
@@ -78,7 +78,7 @@ function PartItem({ lesson, n }: PartProps): ReactNode {
           {(goal ?? task) && !isOpen ? <Icon name="flag" small /> : null}
           {stop ? <time>{t('time.s', { s: number(stop.at / 1000, 1) })}</time> : null}
         </button>
-        {isOpen ? <Order lesson={lesson} n={n} /> : null}
+        {isOpen ? <MoveAndDeleteButtons lesson={lesson} n={n} /> : null}
       </div>
       {picture ? <Thumbnail picture={picture} alt={t('part.picture', { n: n + 1 })} /> : null}
       {isOpen ? <PartForm lesson={lesson} n={n} stop={stop} /> : null}

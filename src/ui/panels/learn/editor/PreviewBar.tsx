@@ -1,4 +1,4 @@
-/** Above the diagram while a draft is previewed. */
+/** The bar above the diagram while an author previews a draft lesson, with a button back to the editor. */
 import { endLesson } from '#store/learning/lessonOpening.ts'
 import type { ReactNode } from 'react'
 import { Button } from '../../../widgets/Button.tsx'

@@ -81,14 +81,7 @@ export function QuestionForm({ question, onChange }: QuestionFormProps): ReactNo
       {answers.length < LESSON_LIMITS.answers ? (
         <AddButton name="addAnswer" label={t('answer.add')} onClick={add} />
       ) : null}
-      <TextField
-        of={question}
-        field="explanation"
-        onChange={change}
-
-        label={t('question.explanation')}
-        isLong
-      />
+      <TextField of={question} field="explanation" onChange={change} label={t('question.explanation')} isLong />
     </Section>
   )
 }

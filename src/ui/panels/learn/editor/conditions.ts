@@ -10,6 +10,7 @@ export type ConditionKind = GoalCondition['kind']
 export type RunNames = Readonly<Record<'app' | 'framework' | 'agent', readonly string[]>>
 
 interface ConditionFields {
+  /** The kind of thing that the condition names; null if it is about the whole cluster. */
   readonly about: keyof RunNames | null
   readonly isOptional?: true
   readonly hasCount?: true

@@ -18,7 +18,7 @@ import { useApp, useWords } from '../../../widgets/context.ts'
 import { displayedRun } from '../lessons/markSubject.ts'
 import { subjectKey } from './subjects.ts'
 
-function ofHighlight({ task, agent, owner }: Highlight): Subject | null {
+function highlightedSubject({ task, agent, owner }: Highlight): Subject | null {
   if (task !== null) return { kind: 'task', id: task }
   if (agent !== null) return { kind: 'agent', id: agent }
   return owner && (owner.app === null ? { kind: 'share', id: owner.framework } : { kind: 'app', id: owner.app })
@@ -43,7 +43,7 @@ function trackAt(y: number): Subject | null {
 }
 
 /** The subject for a click on a share, a lane's head, or a state in a chart. */
-function ofElement(target: Element): Subject | null {
+function clickedSubject(target: Element): Subject | null {
   const valueOf = (name: string): string | undefined => target.closest(`[${name}]`)?.getAttribute(name) ?? undefined
   const [share, machine, state] = ['data-share', 'data-machine', 'data-chart-state'].map(valueOf)
   if (share) return { kind: 'share', id: share }
@@ -53,7 +53,7 @@ function ofElement(target: Element): Subject | null {
   return machine && state && !target.closest('button') ? { kind: 'chart', id: machine, state } : null
 }
 
-function ofSelection(selection: Selection | null): Subject | null {
+function selectedSubject(selection: Selection | null): Subject | null {
   return (
     selection &&
     (selection.kind === 'record' ? { kind: 'row', ordinal: selection.ordinal } : { kind: 'lane', id: selection.id })
@@ -61,10 +61,10 @@ function ofSelection(selection: Selection | null): Subject | null {
 }
 
 /**
- * Replaces the open part's last subject, or with `adds` (Shift-click) appends one. If a row becomes the only subject,
- * the part moves back to `stop`, the record that completes the row, so that later rows are not shown.
+ * Replaces the open part's last subject, or appends one on a Shift-click. If a row becomes the only subject, the part
+ * moves back to `stop`, the record that completes the row, so that later rows are not shown.
  */
-function pick(app: App, subject: Subject | null, adds: boolean, stop = Infinity): void {
+function pick(app: App, subject: Subject | null, isAdding: boolean, stop = Infinity): void {
   const editor = lessonEditorStore(app)
   const { draft, part, run } = editor.getState()
   if (!draft || run === 'solution' || run === 'other') return
@@ -72,7 +72,9 @@ function pick(app: App, subject: Subject | null, adds: boolean, stop = Infinity)
   const { cursor } = session
   const isAtPart =
     part !== null && stopOfPart(draft.lesson, currentBranch(session).trace, part)?.ordinal === cursor.ordinal
-  const others = isAtPart ? subjectsOf(draft.lesson.parts[part]).slice(0, adds ? LESSON_LIMITS.subjects - 1 : -1) : []
+  const others = isAtPart
+    ? subjectsOf(draft.lesson.parts[part]).slice(0, isAdding ? LESSON_LIMITS.subjects - 1 : -1)
+    : []
   const goesBack = others.length === 0 && stop < cursor.ordinal
   if (goesBack) app.playback.jumpToRecord(stop)
   if (!subject || !isAtPart) return editor.setState({ picked: subject })
@@ -92,7 +94,7 @@ function pick(app: App, subject: Subject | null, adds: boolean, stop = Infinity)
 }
 
 /** The subject for a row's element, and the record at which the row is complete. */
-function ofRow(
+function rowSubject(
   { model, cursor }: DisplayedRun,
   element: Element,
 ): { readonly subject: Subject; readonly stop: number } | null {
@@ -109,39 +111,43 @@ export function usePicking(): void {
   useEffect(() => {
     const { store, highlight } = app
     lessonEditorStore(app).setState({
-      picked: ofSelection(store.getState().selection) ?? ofHighlight(highlight.getState()),
+      picked: selectedSubject(store.getState().selection) ?? highlightedSubject(highlight.getState()),
     })
-    let [isInTimeline, pressedX, adds] = [false, 0, false]
+    let [isInTimeline, pressedX, isAdding] = [false, 0, false]
     // Reads the clicked element, because the store's selection cannot name a DRF share or tell overlapping rows apart.
     const onPress = (event: Event): void => {
       if (event instanceof KeyboardEvent && event.key !== 'Enter' && event.key !== ' ') return
       if (!(event.target instanceof Element)) return
-      const subject = ofElement(event.target)
+      const subject = clickedSubject(event.target)
       const row = event.target.closest('main [data-chapter] [data-row]')
-      const picked = subject ? { subject, stop: Infinity } : row && ofRow(displayedRun(store.getState(), words), row)
-      if (picked) pick(app, picked.subject, adds, picked.stop)
+      const picked = subject
+        ? { subject, stop: Infinity }
+        : row && rowSubject(displayedRun(store.getState(), words), row)
+      if (picked) pick(app, picked.subject, isAdding, picked.stop)
     }
     const listening = new AbortController()
     const { signal } = listening
     for (const type of ['click', 'keydown']) document.addEventListener(type, onPress, { signal })
-    const notePress = (event: Event): void => {
+    const rememberPress = (event: Event): void => {
       isInTimeline = event.target instanceof Element && event.target.closest('[data-timeline]') !== null
-      adds = event instanceof PointerEvent && event.shiftKey
+      isAdding = event instanceof PointerEvent && event.shiftKey
       if (event instanceof PointerEvent) pressedX = event.clientX
     }
-    for (const type of ['pointerdown', 'keydown']) document.addEventListener(type, notePress, { capture: true, signal })
+    for (const type of ['pointerdown', 'keydown'])
+      document.addEventListener(type, rememberPress, { capture: true, signal })
     // The ruler is a slider, and the names of the tracks are buttons that unfold them.
     const onTrackClick = ({ target, clientX, clientY }: MouseEvent): void => {
       const isPlot = isInTimeline && target instanceof Element && !target.closest('button, [role]')
       const track = isPlot && Math.abs(clientX - pressedX) <= CLICK_PX && trackAt(clientY)
-      if (track) pick(app, track, adds)
+      if (track) pick(app, track, isAdding)
     }
     document.addEventListener('click', onTrackClick, { signal })
     const stopHighlight = highlight.subscribe((now) =>
-      pick(app, isInTimeline ? inTimeline(ofHighlight(now)) : ofHighlight(now), adds),
+      pick(app, isInTimeline ? inTimeline(highlightedSubject(now)) : highlightedSubject(now), isAdding),
     )
     const stopSelection = store.subscribe(({ selection }, before) => {
-      if (selection !== before.selection && selection?.kind !== 'record') pick(app, ofSelection(selection), adds)
+      if (selection !== before.selection && selection?.kind !== 'record')
+        pick(app, selectedSubject(selection), isAdding)
     })
     return combineCallbacks(stopHighlight, stopSelection, () => listening.abort())
   }, [app, words])

@@ -47,14 +47,14 @@ export function LessonButtons({ lesson, progress: { part, task } }: ButtonsProps
     if (!app.store.getState().embed) next.current?.focus({ preventScroll: true })
   }, [app, lesson])
   const isEnd = part === lesson.parts.length - 1 && task !== 'open'
-  const since = useRef(0)
+  const endReachedAt = useRef(0)
   useEffect(() => {
-    since.current = performance.now()
+    endReachedAt.current = performance.now()
   }, [isEnd])
   const index = LESSONS.findIndex(({ id }) => id === lesson.id)
   const following = index < 0 ? undefined : LESSONS[index + 1]
   const leave = (): void => {
-    if (performance.now() - since.current < LEAVE_GUARD_MS) return
+    if (performance.now() - endReachedAt.current < LEAVE_GUARD_MS) return
     if (following) void loadLesson(following.id).then((other) => other && beginLesson(app, other))
     else if (index >= 0) openDialog(app.panels, 'gallery')
     else endLesson(app)

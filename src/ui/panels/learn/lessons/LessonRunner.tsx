@@ -137,7 +137,11 @@ export function LessonRunner({ lesson }: { readonly lesson: Lesson }): ReactNode
           ) : (
             content
           )}
-          <OffScriptNotice lesson={lesson} progress={progress} isOver={isNextPartMissing && progress.next === null} />
+          <OffScriptNotice
+            lesson={lesson}
+            progress={progress}
+            isNextPartMissing={isNextPartMissing && progress.next === null}
+          />
         </div>
       </div>
       <SubjectPanels subjects={subjects} part={lesson.parts[part] as Part} />

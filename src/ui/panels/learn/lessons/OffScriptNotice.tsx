@@ -13,32 +13,36 @@ import { Button } from '../../../widgets/Button.tsx'
 import { useApp, useBranch, useOpenPanels, useWords } from '../../../widgets/context.ts'
 import styles from './lesson.module.css'
 
-interface ApartProps {
+interface NoticeProps {
   readonly lesson: Lesson
   readonly progress: LessonProgress
   /** Whether Next was pressed and no further step was found. */
-  readonly isOver: boolean
+  readonly isNextPartMissing: boolean
 }
 
-export function OffScriptNotice({ lesson, progress: { part, strayActions: apart }, isOver }: ApartProps): ReactNode {
+export function OffScriptNotice({
+  lesson,
+  progress: { part, strayActions },
+  isNextPartMissing,
+}: NoticeProps): ReactNode {
   const app = useApp()
   const words = useWords(LESSON_TEXTS)
   const document = useBranch((branch) => branch.document)
   const mayEdit = useOpenPanels(({ answer }) => Boolean(answer?.from)) || isFreePlay(lesson, part)
   const isOtherScenario = useMemo(() => !mayEdit && !usesLessonScenario(lesson, document), [mayEdit, lesson, document])
-  const isShown = apart.length > 0 || isOver || isOtherScenario
+  const isShown = strayActions.length > 0 || isNextPartMissing || isOtherScenario
   const box = useRef<HTMLOutputElement>(null)
   useEffect(() => {
     box.current?.scrollIntoView({ block: 'nearest' })
-  }, [isShown, isOver])
+  }, [isShown, isNextPartMissing])
   if (!isShown) return null
   const { trace } = currentBranch(app.store.getState())
-  const list = words.list(apart.map((i) => actionLabel(words, recordAt(trace, i) as unknown as ActionDraft)))
+  const list = words.list(strayActions.map((i) => actionLabel(words, recordAt(trace, i) as unknown as ActionDraft)))
   return (
     <output ref={box} className={styles.apart}>
       {isOtherScenario ? <p>{words.t('other')}</p> : null}
-      {apart.length > 0 && !isOtherScenario ? <p>{words.t('apart', { list })}</p> : null}
-      {isOver && !isOtherScenario ? <p>{words.t('over')}</p> : null}
+      {strayActions.length > 0 && !isOtherScenario ? <p>{words.t('apart', { list })}</p> : null}
+      {isNextPartMissing && !isOtherScenario ? <p>{words.t('over')}</p> : null}
       <Button onClick={() => returnToLesson(app, lesson, branchNameFromFeatureText(words, LESSON_TEXTS, 'back'))}>
         {words.t(isOtherScenario ? 'toLesson' : 'takeBack')}
       </Button>

@@ -10,13 +10,13 @@ const Apps = lazily(async () => (await import('../../inspect/apps/Apps.tsx')).Ap
 const Order = lazily(async () => (await import('../../inspect/drf/Order.tsx')).Order)
 const Strip = lazily(async () => (await import('../../inspect/cluster/ClusterStrip.tsx')).ClusterStrip)
 
-export function SubjectPanels({
-  subjects,
-  part,
-}: {
+interface SubjectPanelsProps {
+  /** What the lesson highlights now. */
   readonly subjects: readonly Subject[]
   readonly part: Part
-}): ReactNode {
+}
+
+export function SubjectPanels({ subjects, part }: SubjectPanelsProps): ReactNode {
   const isDesktop = useScreenSize() === 'desktop'
   const isEmbedded = useSession((session) => session.embed)
   const presenting = useOpenPanels((panels) => panels.presenting)
