@@ -14,6 +14,7 @@ const LANGUAGES = readdirSync(LOCALES).filter(
 const FEATURES = [
   'overview',
   'chapters',
+  'chapterActions',
   'chapterLines',
   'chapterRows',
   'why',

@@ -40,6 +40,7 @@ interface Cases {
     | 'strategy'
     | 'overdue'
     | 'expunge'
+    | 'justLost'
     | 'unreported'
     | 'lost'
     | 'missed'

@@ -120,6 +120,13 @@ export const agentViews = memoizePerMoment((moment): readonly AgentView[] => {
   })
 })
 
+const OUT_OF_REACH: ReadonlySet<AgentStatus> = new Set(['cutOff', 'down', 'unreachable', 'maintenance', 'gone'])
+
+/** Returns the agents that count towards the cluster's totals: those that the master can reach. */
+export function reachableAgents(agents: readonly AgentView[]): readonly AgentView[] {
+  return agents.filter(({ status }) => !OUT_OF_REACH.has(status))
+}
+
 function sumParts(all: readonly NamedAmounts[]): NamedAmounts {
   const byName = new Map<string, Amounts[]>()
   for (const parts of all) {

@@ -5,7 +5,7 @@ import { simulate } from '#sim/simulate.ts'
 import { fuzzRun } from '#verification/fuzz/fuzz.ts'
 import { describe, expect, it } from 'vitest'
 import { ADDED_KINDS, nextAgent, withFramework } from './additions.ts'
-import { agentViews } from './agents.ts'
+import { agentViews, reachableAgents } from './agents.ts'
 import { sumAmounts } from './amounts.ts'
 import { declinedBy } from './declines.ts'
 import { groupAgents } from './groups.ts'
@@ -36,6 +36,15 @@ function run(document) {
 }
 
 const allTasks = (moment) => agentViews(moment).flatMap((agent) => tasksOn(moment, agent))
+
+it('leaves an agent out of the totals while it is cut off, whether or not the master has noticed', () => {
+  const at = run({
+    ...CLUSTER,
+    untilMs: 110_000,
+    actions: [{ atMs: 5000, do: 'cutLink', between: ['agent-1', 'master'] }],
+  })
+  expect([4000, 6000, 109_000].map((ms) => reachableAgents(agentViews(at(ms))).length)).toEqual([3, 2, 2])
+})
 
 it('shows an agent as unreachable once a restarted master has marked it so', () => {
   const at = run({

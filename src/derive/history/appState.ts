@@ -5,6 +5,7 @@ import type { InstanceCounts, LiveStep, Workload } from './types.ts'
 import type { AppSnapshot } from '../trace/seriesIndex.ts'
 import { isLooping } from '../why/failures.ts'
 import type { TraceMoment } from '../trace/moment.ts'
+import { STUCK_MS } from '../why/instances.ts'
 
 /** Order of the list: waiting apps, apps in trouble, all others. */
 export const APP_STATUSES = ['waits', 'unhealthy', 'starts', 'runs', 'stopped'] as const
@@ -23,6 +24,8 @@ export interface AppState {
   readonly scheduler: SchedulerOutage | null
   /** Whether it is in a crash loop, also in the seconds in which an instance runs. */
   readonly isLooping: boolean
+  /** Whether its deployment hangs because an old instance does not stop. */
+  readonly isHanging: boolean
 }
 
 export type SchedulerOutage = 'down' | 'removed' | 'cutOff'
@@ -56,6 +59,7 @@ export function appStateAt(moment: TraceMoment, app: AppSnapshot): AppState | nu
     counts,
     tasks,
     scheduler: schedulerOutageAt(moment, app.framework),
+    isHanging: moment.at >= (app.point.stopSinceMs ?? Infinity) + STUCK_MS,
     isLooping: counts.wanted > 0 && isLooping(moment, app),
   }
 }
@@ -70,7 +74,7 @@ export function classifyAppStatus(state: AppState): AppStatus {
   if (wanted === 0) return 'stopped'
   if (state.scheduler !== null || state.isLooping || unconfirmed > 0 || countInstancesInState(state, 'unhealthy') > 0)
     return 'unhealthy'
-  if (running >= wanted) return 'runs'
+  if (running >= wanted) return state.isHanging ? 'waits' : 'runs'
   if (countInstancesInState(state, 'launching') + countInstancesInState(state, 'checking') > 0) return 'starts'
   return countInstancesInState(state, 'unreachable') > 0 ? 'unhealthy' : 'waits'
 }

@@ -129,8 +129,12 @@ class HistoryReader extends HistoryLog implements History {
   }
 
   private readRecords(end: number): void {
-    const { type, name } = this.trace
+    const { type, name, at } = this.trace
     for (let i = this.recordsRead; i < end; i += 1) {
+      if (at[i] !== this.atMs) {
+        this.moveTo(i)
+        this.taskWriter.onTimePassed()
+      }
       if (type[i] === RECORD.sent) {
         const call = this.trace.text(name[i] as number)
         if (call === 'ACCEPT') this.readAccept(i)
@@ -138,7 +142,7 @@ class HistoryReader extends HistoryLog implements History {
       } else if (type[i] === RECORD.state) this.readState(i)
       else if (type[i] === RECORD.task) this.readTask(i)
       else if (type[i] === RECORD.action) this.readAction(i)
-      else if (type[i] === RECORD.allocation) this.allocations.push({ ordinal: i, atMs: this.trace.at[i] as number })
+      else if (type[i] === RECORD.allocation) this.allocations.push({ ordinal: i, atMs: this.atMs })
     }
     this.recordsRead = Math.max(this.recordsRead, end)
   }

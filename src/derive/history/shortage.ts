@@ -12,8 +12,8 @@ import { partitionPoint } from '#base/search.ts'
 import type { Why } from '#model/questions.ts'
 import type { Diagnosis } from '../why/explain.ts'
 import type { Cursor } from '../view.ts'
-import { stepAt, stepsUntil } from './steps.ts'
-import type { ComponentStep, InstanceCounts, History, Span, RecordStamp, Wait, Workload } from './types.ts'
+import type { Span, RecordStamp, Wait } from './types.ts'
+import type { ShortagePeriod } from './waitPeriods.ts'
 
 /** Time for which a cause must hold to get a wait of its own. */
 const LASTING_MS = 4000
@@ -28,23 +28,6 @@ const SETTLE_MS = 1100
 const MAX_QUIET_MS = 16_000
 /** Precision of the moment at which a cause ends. */
 const PRECISION_MS = 500
-
-/** Whether a workload counts as waiting: too few instances run on reachable agents, or its scheduler is gone. */
-export function lacksInstances(counts: InstanceCounts | undefined, scheduler: ComponentStep | undefined): boolean {
-  if (!counts || counts.wanted === 0) return false
-  const isGone = scheduler?.states.some((state) => state === 'down' || state === 'removed') ?? false
-  return isGone || counts.confirmed < counts.wanted
-}
-
-/** Start of the period without a break in which a workload has too few instances; null if it has enough. */
-export function shortageStart(history: History, { counts, framework }: Workload, ordinal: number): RecordStamp | null {
-  const trouble = history.component(framework)?.steps ?? []
-  const steps = [...stepsUntil(counts, ordinal), ...stepsUntil(trouble, ordinal)].sort((a, b) => a.ordinal - b.ordinal)
-  const enough = steps.findLastIndex(
-    (step) => !lacksInstances(stepAt(counts, step.ordinal), stepAt(trouble, step.ordinal)),
-  )
-  return steps[enough + 1] ?? null
-}
 
 /** Whether a later diagnosis has the same cause. An offer that is about to come ends any other lack of offers. */
 export function hasSameCause(before: Diagnosis, after: Diagnosis): boolean {
@@ -76,9 +59,8 @@ interface SampledWait {
 }
 
 export class Shortage {
-  readonly start: RecordStamp
-  end: RecordStamp | null = null
-  private readonly probe: CauseSampler
+  readonly period: ShortagePeriod
+  private readonly sampler: CauseSampler
   private readonly waits: SampledWait[] = []
   private finalWait: readonly SampledWait[] | undefined
   private lastSample: CauseSample | null = null
@@ -90,19 +72,20 @@ export class Shortage {
   /** Time of the latest sample. Sampling goes back to a change that it has noticed late. */
   private reachedMs = 0
 
-  constructor(start: RecordStamp, probe: CauseSampler) {
-    this.start = start
-    this.changedAt = start
-    this.probe = probe
+  constructor(period: ShortagePeriod, sampler: CauseSampler) {
+    this.period = period
+    this.changedAt = period.start
+    this.sampler = sampler
   }
 
   /** Returns the waits up to a playback position, which must not be before the start of the shortage. */
   spans({ ordinal, at }: Cursor): readonly Span<Wait>[] {
-    const end = this.end && this.end.ordinal <= ordinal ? this.end : null
-    const toMs = end?.atMs ?? Math.max(at, this.start.atMs)
-    if (toMs - this.start.atMs > (this.probe.scale > 1 ? BUSY_LAUNCH_MS : LASTING_MS)) this.sampleUntil(toMs)
+    const { start } = this.period
+    const end = this.period.end && this.period.end.ordinal <= ordinal ? this.period.end : null
+    const toMs = end?.atMs ?? Math.max(at, start.atMs)
+    if (toMs - start.atMs > (this.sampler.scale > 1 ? BUSY_LAUNCH_MS : LASTING_MS)) this.sampleUntil(toMs)
     const known = this.waits.filter(({ knownAtMs }) => knownAtMs < toMs)
-    if (known[0]?.from !== this.start) known.unshift({ from: this.start, knownAtMs: 0, why: null, samples: [] })
+    if (known[0]?.from !== start) known.unshift({ from: start, knownAtMs: 0, why: null, samples: [] })
     if (end) known.push(...(this.finalWait ??= this.finalWaitAfter(known.at(-1) as SampledWait, end.atMs)))
     return known.map((wait, k) => {
       const next = known[k + 1]?.from ?? end
@@ -128,8 +111,8 @@ export class Shortage {
    */
   private finalWaitAfter(wait: SampledWait, endMs: number): readonly SampledWait[] {
     const last = this.lastSampleOfWait(wait, endMs)
-    if (!last || this.probe.scale > 1 || endMs - last.atMs <= LASTING_MS + PRECISION_MS) return []
-    const sample = this.probe.sampleAt(endMs - PRECISION_MS)
+    if (!last || this.sampler.scale > 1 || endMs - last.atMs <= LASTING_MS + PRECISION_MS) return []
+    const sample = this.sampler.sampleAt(endMs - PRECISION_MS)
     if (sample.why === null || sample.why === wait.why || !this.hasHeld(sample)) return []
     return [{ from: this.findEndOfCause(sample, last), knownAtMs: endMs, why: sample.why, samples: [sample] }]
   }
@@ -143,8 +126,8 @@ export class Shortage {
   /** Bisects between a sample and a later moment at which its cause does not hold. */
   private lastWithCause(seen: CauseSample, endMs: number): CauseSample {
     let [last, afterMs] = [seen, endMs]
-    while (afterMs - last.atMs > PRECISION_MS * this.probe.scale) {
-      const sample = this.probe.sampleAt(Math.floor((last.atMs + afterMs) / 2))
+    while (afterMs - last.atMs > PRECISION_MS * this.sampler.scale) {
+      const sample = this.sampler.sampleAt(Math.floor((last.atMs + afterMs) / 2))
       if (hasSameCause(seen, sample)) last = sample
       else afterMs = sample.atMs
     }
@@ -154,15 +137,15 @@ export class Shortage {
   private sampleUntil(endMs: number): void {
     for (let atMs = this.nextSampleMs(); atMs < endMs; atMs = this.nextSampleMs()) {
       const isQuiet = this.lastSample !== null && atMs - this.lastSample.atMs >= this.quietMs
-      this.addSample(this.probe.sampleAt(atMs))
-      this.quietMs = isQuiet ? Math.min(2 * this.quietMs, MAX_QUIET_MS * this.probe.scale) : 2 * SAMPLE_MS
+      this.addSample(this.sampler.sampleAt(atMs))
+      this.quietMs = isQuiet ? Math.min(2 * this.quietMs, MAX_QUIET_MS * this.sampler.scale) : 2 * SAMPLE_MS
     }
   }
 
   /** Time of the next sample: after the quiet interval, or sooner if the workload or the cluster changes. */
   private nextSampleMs(): number {
-    if (!this.lastSample) return this.start.atMs + SAMPLE_MS
-    const { own, scale } = this.probe
+    if (!this.lastSample) return this.period.start.atMs + SAMPLE_MS
+    const { own, scale } = this.sampler
     const { atMs } = this.lastSample
     if (this.changedAt) return atMs + SAMPLE_MS
     const ownMs =
@@ -188,7 +171,7 @@ export class Shortage {
     const isNew = this.changedAt === null
     const changedAt = (this.changedAt ??= this.findEndOfCause(sample, current?.samples.at(-1)))
     if (isNew && sample.atMs - changedAt.atMs > LASTING_MS)
-      return this.addSample(this.probe.sampleAt(changedAt.atMs + SAMPLE_MS))
+      return this.addSample(this.sampler.sampleAt(changedAt.atMs + SAMPLE_MS))
     const first = this.candidate?.why === sample.why && this.hasHeld(sample) ? this.candidate : sample
     this.candidate = first
     if (first === sample || sample.atMs - changedAt.atMs < LASTING_MS) {
@@ -202,7 +185,7 @@ export class Shortage {
 
   /** Samples fall in step with allocations and with crash loops, so a new cause is also looked for between them. */
   private hasHeld({ atMs, why }: CauseSample): boolean {
-    const { scale, sampleAt } = this.probe
+    const { scale, sampleAt } = this.sampler
     return scale > 1 || RECHECK_OFFSETS_MS.every((ms) => sampleAt(atMs - ms).why === why)
   }
 
@@ -215,14 +198,14 @@ export class Shortage {
   private findEndOfCause(sample: CauseSample, before: CauseSample | undefined): RecordStamp {
     if (!before || before.why === null) return sample
     const { atMs } = this.lastWithCause(before, sample.atMs)
-    const latestMs = Math.min(sample.atMs, atMs + PRECISION_MS * this.probe.scale)
+    const latestMs = Math.min(sample.atMs, atMs + PRECISION_MS * this.sampler.scale)
     const step = this.firstChangeAfter(atMs)
     if (step && step.atMs <= latestMs && step.ordinal <= sample.ordinal) return step
-    return latestMs === sample.atMs ? sample : this.probe.sampleAt(latestMs)
+    return latestMs === sample.atMs ? sample : this.sampler.sampleAt(latestMs)
   }
 
   private firstChangeAfter(atMs: number): RecordStamp | undefined {
-    const { events } = this.probe
+    const { events } = this.sampler
     return events[partitionPoint(0, events.length, (k) => (events[k]?.step.atMs as number) <= atMs)]?.step
   }
 }

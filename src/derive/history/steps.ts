@@ -17,6 +17,9 @@ import type {
   Workload,
 } from './types.ts'
 
+/** News that has not arrived after this time is lost or held up, and no longer just on its way. */
+export const IN_FLIGHT_MS = 500
+
 /** Number of steps up to a record. */
 export function countStepsUntil(steps: readonly RecordStamp[], ordinal: number): number {
   return partitionPoint(0, steps.length, (k) => (steps[k] as RecordStamp).ordinal <= ordinal)

@@ -6,6 +6,8 @@ import type { ComponentState, EndCause, TaskEnd, Discrepancy, TaskState, Workloa
 
 /** Everything that the trace has revealed about a task so far. `tasks.ts` collects it. */
 export interface TaskKnowledge {
+  /** Whether its process ended more than `IN_FLIGHT_MS` ago, so that the master should have heard of it. */
+  isEndOverdue: boolean
   /** The master's last state and reason. */
   status: string
   reason: string | null

@@ -13,6 +13,7 @@ import type { Appendable, HistoryLog } from './log.ts'
 import { deriveTaskEnd, findDiscrepancy, mayReturn, deriveTaskState, type TaskKnowledge } from './taskStep.ts'
 import type { Task, TaskStep, WorkloadKind } from './types.ts'
 import { NO_TALLY, type Tally, WorkloadWriter } from './workloads.ts'
+import { IN_FLIGHT_MS } from './steps.ts'
 
 /** The tasks of one launch of an instance: one task, the containers of a pod, or a BCS taskgroup. */
 interface Launch {
@@ -89,6 +90,8 @@ export class TaskWriter {
   private readonly onAgent = new Map<string, Set<TaskEntry>>()
   /** Processes that started before the master knew their task, as in an imported cluster. */
   private readonly earlyProcesses = new Map<string, TaskKnowledge['process']>()
+  /** The times at which processes have ended within the last `IN_FLIGHT_MS`, oldest first. */
+  private readonly recentExits = new Map<TaskEntry, number>()
   private masterCrashes = 0
 
   constructor(log: HistoryLog, components: ComponentWriter, { kindOf, idOf }: Frameworks) {
@@ -198,6 +201,7 @@ export class TaskWriter {
       isKilledAlive: false,
       endNote: null,
       diedUnattended: false,
+      isEndOverdue: false,
       process: this.earlyProcesses.get(id) ?? 'notStarted',
     }
     this.earlyProcesses.delete(id)
@@ -269,6 +273,9 @@ export class TaskWriter {
     })
     if (entry) {
       entry.process = process
+      entry.isEndOverdue = false
+      if (process === 'dead') this.recentExits.set(entry, this.log.atMs)
+      else this.recentExits.delete(entry)
       this.log.processChanges.push({ ordinal: this.log.ordinal, task: entry.task, isAlive: process === 'alive' })
       const isDraining = this.components.statesOf(entry.task.agent).includes('draining')
       if (process === 'alive') entry.hasSurvivedDrain = isDraining && entry.task.workload.kind === 'pod'
@@ -276,6 +283,16 @@ export class TaskWriter {
       this.recordStep(entry)
     } else if (process === 'alive') this.earlyProcesses.set(task, process)
     else this.earlyProcesses.delete(task)
+  }
+
+  /** Marks the tasks that the master still counts although their processes ended a while ago. */
+  onTimePassed(): void {
+    for (const [entry, exitMs] of this.recentExits) {
+      if (this.log.atMs - exitMs <= IN_FLIGHT_MS) return
+      this.recentExits.delete(entry)
+      entry.isEndOverdue = entry.status === 'TASK_RUNNING'
+      if (entry.isEndOverdue) this.recordStep(entry)
+    }
   }
 
   onMasterChange(hasCrashed: boolean): void {
@@ -320,7 +337,7 @@ export class TaskWriter {
     const isAway = states.includes('down') || states.includes('cutOff')
     const last = steps.at(-1)
     const isUnheard = this.components.statesOf('master').includes('down') || last?.discrepancy === 'dead'
-    const discrepancy = findDiscrepancy(entry, isAway, isUnheard || entry.diedUnattended)
+    const discrepancy = findDiscrepancy(entry, isAway, isUnheard || entry.diedUnattended || entry.isEndOverdue)
     const state = deriveTaskState(entry)
     if (state === 'ended') {
       const end =

@@ -72,7 +72,7 @@ export type TaskState = 'launching' | 'checking' | 'running' | 'unhealthy' | 'st
  * How the actual state of a task differs from the master's view of it.
  *
  * - `cutOff`: its agent is cut off or down, and the master has not marked it unreachable; its process runs
- * - `dead`: its process ended while the master could not hear of it, and the master does not know yet
+ * - `dead`: its process has ended, and the master cannot hear of it, or the status update is overdue
  * - `stillRunning`: the master has it as unreachable or lost, but its process runs
  */
 export type Discrepancy = 'cutOff' | 'dead' | 'stillRunning'

@@ -8,9 +8,9 @@ import { partitionPoint } from '#base/search.ts'
 import { type Diagnosis, diagnoseWorkload } from '../why/explain.ts'
 import type { TraceMoment } from '../trace/moment.ts'
 import { historyOf } from './history.ts'
-import { lacksInstances, type CauseSampler, type CauseSample, Shortage } from './shortage.ts'
+import { type CauseSampler, type CauseSample, Shortage } from './shortage.ts'
 import { stepAt } from './steps.ts'
-import { StuckStops } from './stuckStops.ts'
+import { waitPeriodsOf } from './waitPeriods.ts'
 import type { History, Span, Wait, Workload } from './types.ts'
 
 /** Number of agents up to which a cause is sampled after every change in the cluster. */
@@ -23,11 +23,8 @@ class Shortages {
   private readonly shortages: Shortage[] = []
   private readonly workload: Workload
   private readonly history: History
-  private readonly probe: CauseSampler
-  private readonly stops: StuckStops
+  private readonly sampler: CauseSampler
   private run: TraceMoment
-  private countsRead = 0
-  private schedulerRead = 0
   /** Cached waits of the shortages that are over; `finishedCounts[k]` is their number up to shortage k. */
   private readonly finished: Span<Wait>[] = []
   private readonly finishedCounts: number[] = []
@@ -37,32 +34,13 @@ class Shortages {
     this.run = run
     this.workload = workload
     this.history = history
-    this.stops = new StuckStops(workload)
     const sampleAt: CauseSampler['sampleAt'] = (atMs) => {
       const { trace, scenario } = this.run
       const ordinal = trace.ordinalAt(atMs)
       return { ordinal, atMs, ...diagnoseWorkload({ trace, scenario, ordinal, at: atMs }, workload) }
     }
     const scale = Math.max(1, Math.ceil(run.scenario.agents.length / SMALL_CLUSTER_AGENTS))
-    this.probe = { sampleAt, own: workload.counts, events: history.events, scale }
-  }
-
-  /** Reads the new steps of the workload and of its scheduler, in order. */
-  private findNewShortages(): void {
-    const { counts, framework } = this.workload
-    const schedulerSteps = this.history.component(framework)?.steps ?? []
-    for (;;) {
-      const [own, other] = [counts[this.countsRead], schedulerSteps[this.schedulerRead]]
-      const step = own && (!other || own.ordinal < other.ordinal) ? own : other
-      if (!step) return
-      if (step === own) this.countsRead += 1
-      else this.schedulerRead += 1
-      const last = this.shortages.at(-1)
-      const isOpen = last?.end === null
-      if (isOpen === lacksInstances(counts[this.countsRead - 1], schedulerSteps[this.schedulerRead - 1])) continue
-      if (isOpen) last.end = step
-      else this.shortages.push(new Shortage(step, this.probe))
-    }
+    this.sampler = { sampleAt, own: workload.counts, events: history.events, scale }
   }
 
   /** The cause at the cursor. */
@@ -71,7 +49,7 @@ class Shortages {
     const own = stepAt(this.workload.counts, ordinal)
     const tickMs = at - (at % COARSE_MS) - 1
     const isCoarse =
-      this.probe.scale > 1 && (own?.atMs ?? at) < tickMs - COARSE_MS && trace.typeOf(ordinal) !== 'halted'
+      this.sampler.scale > 1 && (own?.atMs ?? at) < tickMs - COARSE_MS && trace.typeOf(ordinal) !== 'halted'
     const stamp = isCoarse ? { ordinal: trace.ordinalAt(tickMs), atMs: tickMs } : { ordinal, atMs: at }
     if (this.cursorSample?.ordinal === stamp.ordinal && this.cursorSample.atMs === stamp.atMs) return this.cursorSample
     const found = diagnoseWorkload({ ...moment, ordinal: stamp.ordinal, at: stamp.atMs }, this.workload)
@@ -83,13 +61,13 @@ class Shortages {
     const last = lasting.at(-1)
     if (!last?.open || last.step.why === null) return lasting
     const now = this.now(moment)
-    const shortage = this.shortages.findLast(({ start }) => start.ordinal <= moment.ordinal)
+    const shortage = this.shortages.findLast(({ period }) => period.start.ordinal <= moment.ordinal)
     if (!shortage || last.step.facts.how === 'stuck' || now.atMs <= last.step.seen.atMs) return lasting
     return [...lasting.slice(0, -1), ...shortage.untilNow(last, now)]
   }
 
   cause(moment: TraceMoment): Diagnosis | undefined {
-    if (this.probe.scale === 1) return this.now(moment)
+    if (this.sampler.scale === 1) return this.now(moment)
     // Hundreds of launches may be under way, and those that are short are not worth a look at every agent.
     const last = this.waits(moment).at(-1)
     return last?.open ? last.step : undefined
@@ -97,19 +75,21 @@ class Shortages {
 
   lasting(moment: TraceMoment): readonly Span<Wait>[] {
     this.run = moment
-    this.findNewShortages()
+    for (const period of waitPeriodsOf(moment, this.workload).shortages.slice(this.shortages.length))
+      this.shortages.push(new Shortage(period, this.sampler))
     const [short, stuck] = [this.shortageWaits(moment), this.stuckStopWaits(moment)]
     return stuck.length === 0 ? short : [...short, ...stuck].sort((a, b) => a.fromMs - b.fromMs)
   }
 
   /** Waits for an old instance that does not stop, clipped to the periods in which enough instances run. */
   private stuckStopWaits(moment: TraceMoment): readonly Span<Wait>[] {
-    const { trace, at } = moment
-    const periods = this.stops.read(trace).filter(({ fromMs, toMs }) => fromMs < Math.min(toMs, at + 1))
+    const { at } = moment
+    const { shortages, stuckStops } = waitPeriodsOf(moment, this.workload)
+    const periods = stuckStops.filter(({ fromMs, toMs }) => fromMs < Math.min(toMs, at + 1))
     return periods.flatMap((period) =>
-      [0, ...this.shortages.map(({ end }) => end?.atMs ?? Infinity)].flatMap((enoughMs, k) => {
+      [0, ...shortages.map(({ end }) => end?.atMs ?? Infinity)].flatMap((enoughMs, k) => {
         const fromMs = Math.max(period.fromMs, enoughMs)
-        const endMs = Math.min(period.toMs, this.shortages[k]?.start.atMs ?? Infinity)
+        const endMs = Math.min(period.toMs, shortages[k]?.start.atMs ?? Infinity)
         if (fromMs >= Math.min(endMs, at + 1)) return []
         return this.splitAtOutages(moment, fromMs, endMs)
       }),
@@ -122,7 +102,7 @@ class Shortages {
     const changes = steps.map(({ atMs }) => atMs).filter((ms) => ms > startMs && ms < Math.min(endMs, at))
     const spans: Span<Wait>[] = []
     for (const toMs of [...new Set(changes), endMs].sort((a, b) => a - b)) {
-      const { why, facts, ...seen } = this.probe.sampleAt(Math.min(toMs - 1, at))
+      const { why, facts, ...seen } = this.sampler.sampleAt(Math.min(toMs - 1, at))
       const fromMs = (spans.at(-1)?.step.why === why ? spans.pop()?.fromMs : spans.at(-1)?.toMs) ?? startMs
       const step = { ordinal: trace.ordinalAt(fromMs), atMs: fromMs, why, facts, seen }
       spans.push({ step, fromMs, toMs: Math.min(toMs, at), open: toMs > at })
@@ -132,7 +112,11 @@ class Shortages {
 
   private shortageWaits(moment: TraceMoment): readonly Span<Wait>[] {
     const { shortages, finished, finishedCounts } = this
-    const begun = partitionPoint(0, shortages.length, (k) => (shortages[k] as Shortage).start.ordinal <= moment.ordinal)
+    const begun = partitionPoint(
+      0,
+      shortages.length,
+      (k) => (shortages[k] as Shortage).period.start.ordinal <= moment.ordinal,
+    )
     if (begun === 0) return []
     for (const shortage of shortages.slice(finishedCounts.length, begun - 1))
       finishedCounts.push(finished.push(...shortage.spans(moment)))

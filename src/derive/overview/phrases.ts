@@ -1,6 +1,7 @@
 /**
  * Translates the Overview's texts by key, and formats the names, amounts, times and lists that fill their placeholders.
  */
+import { CHAPTER_ACTIONS_TEXTS } from '#content/locales/features/chapterActions.ts'
 import { naturalOrder } from '#base/naturalOrder.ts'
 import { ARROW_TEXTS } from '#content/locales/features/arrows.ts'
 import { CHAPTER_LINES_TEXTS } from '#content/locales/features/chapterLines.ts'
@@ -23,7 +24,10 @@ type Counted<D> = {
   readonly [K in keyof D]: D[K] extends { readonly other: infer Text extends string } ? `${Text}{count}` : D[K] & string
 }
 
-type Texts = typeof CHAPTERS_TEXTS.en & typeof CHAPTER_LINES_TEXTS.en & typeof CHAPTER_ROWS_TEXTS.en
+type Texts = typeof CHAPTERS_TEXTS.en &
+  typeof CHAPTER_ACTIONS_TEXTS.en &
+  typeof CHAPTER_LINES_TEXTS.en &
+  typeof CHAPTER_ROWS_TEXTS.en
 
 /** Longer lists of names are cut. */
 const MAX_NAMES = 3
@@ -72,7 +76,9 @@ export class Phrases {
 
   constructor(words: Formats) {
     this.words = words
-    this.tables = [CHAPTERS_TEXTS[words.lang], CHAPTER_LINES_TEXTS[words.lang], CHAPTER_ROWS_TEXTS[words.lang]]
+    this.tables = [CHAPTERS_TEXTS, CHAPTER_ACTIONS_TEXTS, CHAPTER_LINES_TEXTS, CHAPTER_ROWS_TEXTS].map(
+      (texts) => texts[words.lang],
+    )
     this.t = (key, ...[params]) => this.optional(key, params ?? {})
   }
 

@@ -139,7 +139,30 @@ it('a task does not run again when its rebooted host registers as a new agent', 
     { atMs: 20_000, do: 'restartAgent', agent, rebooted: true, newId: true },
   ])
   for (const at of new Set(trace.at.slice(trace.ordinalAt(20_000), trace.ordinalAt(22_000))))
-    expect(explainAt(at).instances.running).toBe(0)
+    expect(explainAt(at)).toMatchObject({ instances: { running: 0 }, since: 15_000 })
+})
+
+it.each([
+  [agent, 'master'],
+  ['master', 'marathon'],
+])('a dead task does not count as running while its update from %s to %s is lost', (from, to) => {
+  const { explainAt } = runOf([
+    web(),
+    { atMs: 19_000, do: 'loseNext', from, to, name: 'StatusUpdateMessage' },
+    { atMs: 20_000, do: 'exceedMemory', task: '/web' },
+  ])
+  expect(explainAt(22_000)).toMatchObject({ instances: { running: 0 }, facts: { how: 'missed' } })
+})
+
+it('Marathon is not said to be unaware of a lost agent while the update is on its way', () => {
+  const { explainAt } = runOf([
+    web(),
+    { atMs: 10_000, do: 'cutLink', between: [agent, 'master'] },
+    { atMs: 15_000, do: 'markAgentGone', agent },
+  ])
+  const cases = Array.from({ length: 50 }, (_, ms) => explainAt(15_000 + ms).facts.how)
+  expect(cases).toContain('justLost')
+  expect(cases).not.toContain('unreported')
 })
 
 it('the end of one job is not told as that of all tasks of its framework', () => {

@@ -29,7 +29,7 @@ import {
   type PendingWorkload,
 } from './pendingWorkload.ts'
 import { historyOf } from '../history/history.ts'
-import { shortageStart } from '../history/shortage.ts'
+import { waitingSinceMs } from '../history/waitPeriods.ts'
 import type { Workload } from '../history/types.ts'
 
 const EMPTY_FUNNEL: readonly FunnelStep[] = NO_MATCH_REASONS.map((reason) => ({ reason, processed: 0, declined: 0 }))
@@ -149,7 +149,7 @@ function sinceOf(moment: TraceMoment, { framework, point, isStuck }: PendingWork
   const { trace, ordinal, at } = moment
   const history = historyOf(moment)
   const own = history.workloads.filter((one) => one.framework === framework && one.id === (point?.id ?? one.id))
-  const starts = own.flatMap((workload) => shortageStart(history, workload, ordinal)?.atMs ?? [])
+  const starts = own.flatMap((workload) => waitingSinceMs(moment, workload) ?? [])
   if (starts.length > 0) return Math.min(...starts)
   if (isStuck && point?.stopSinceMs !== undefined) return point.stopSinceMs + STUCK_MS
   const series = point ? trace.series.get(appSeries(framework, point.id)) : undefined

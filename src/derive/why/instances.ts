@@ -8,7 +8,7 @@ import type { BatchSpec, TaskSpec } from '#model/scenario/types.ts'
 import { isTerminal } from '#model/taskState.ts'
 import { type AppPoint, type AppTask, taskSeries, type TaskPoint } from '#model/trace/series.ts'
 import { historyOf } from '../history/history.ts'
-import { stepAt, stepsUntil, taskAt } from '../history/steps.ts'
+import { IN_FLIGHT_MS, stepAt, stepsUntil, taskAt } from '../history/steps.ts'
 import type { TaskStep } from '../history/types.ts'
 import { type AppSnapshot, taskPoint } from '../trace/seriesIndex.ts'
 import { registrationStartOrdinal, registrationAt } from './registrations.ts'
@@ -133,14 +133,12 @@ function isServing({ stage, leaves, lacks }: PlacedInstance): boolean {
   return stage === 'running' && !leaves && lacks === undefined
 }
 
-/** Whether the master got the newest state of a task while its scheduler was cut off or down. */
-function wasCutOff(moment: TraceMoment, framework: string, task: string): boolean {
-  const { trace } = moment
-  const key = registrationAt(trace, 'framework', framework, moment.ordinal)?.key ?? framework
-  const series = trace.series.get(taskSeries(key, task))
-  const ordinal = series?.ordinals[trace.pointAt(series, moment.ordinal)]
-  if (ordinal === undefined) return false
-  return schedulerConnectionCause({ ...moment, ordinal, at: trace.at[ordinal] as number }, framework) !== null
+/** Whether the scheduler has missed an end that the master knows: it was disconnected then, or the update is overdue. */
+function hasMissedEnd(moment: TraceMoment, framework: string, task: string): boolean {
+  const step = stepOfTask(moment, framework, task)
+  if (step?.state !== 'ended') return false
+  const then = { ...moment, ordinal: step.ordinal, at: step.atMs }
+  return moment.at - step.atMs > IN_FLIGHT_MS || schedulerConnectionCause(then, framework) !== null
 }
 
 /**
@@ -154,7 +152,7 @@ export function summarizeInstances(moment: TraceMoment, { framework, point }: Ap
   const isCutOff = schedulerConnectionCause(moment, framework) !== null
   const seen = masterTaskLookup(moment, framework)
   const isUnheard = (one: PlacedInstance): boolean =>
-    isCutOff || (isServing(one) && wasCutOff(moment, framework, one.task))
+    isCutOff || (isServing(one) && hasMissedEnd(moment, framework, one.task))
   const unheard = all.filter((one) => {
     const known = seen(one.task)
     return known ? isTerminal(known.state) && isUnheard(one) : isTornDown(moment, framework, one)

@@ -7,7 +7,7 @@ import type { WhyFacts } from '#model/questions.ts'
 import { recordAt } from '#model/trace/decode.ts'
 import type { TimerRecord } from '#model/trace/records.ts'
 import { historyOf } from '../history/history.ts'
-import { hasDied } from '../history/steps.ts'
+import { IN_FLIGHT_MS, hasDied } from '../history/steps.ts'
 import { type StateAt, stateIndex } from '../trace/stateIndex.ts'
 import { registrationTimeoutFacts } from './failures.ts'
 import { type Cause, firstCause, stateInMaster, machineStateAt, unreachableSince } from './connections.ts'
@@ -142,7 +142,8 @@ function unreachableFacts(
   if (hold !== undefined && hold !== 'reservation') return { how: hold }
   const { state, since } = stateInMaster(moment, 'agent', agent)
   if (stage === 'lost') return { how: 'lost' }
-  if (/^(?:unreachable|gone|removed)$/.test(state ?? '')) return { how: 'unreported', fromMs: since }
+  if (/^(?:unreachable|gone|removed)$/.test(state ?? ''))
+    return { how: moment.at - since <= IN_FLIGHT_MS ? 'justLost' : 'unreported', fromMs: since }
   return stage === 'launching' ? { how: 'launching' } : {}
 }
 
@@ -201,7 +202,7 @@ function oldVersion(_moment: TraceMoment, { point, old, unmatched }: PendingWork
   return old > 0 && unmatched === 0 && point?.deployments.length === 0 ? { why: 'OldVersion', facts: {} } : null
 }
 
-/** Cause after the repair of a link or the master's restart: the scheduler replaces no instance that it believes to run. */
+/** Cause while a task's last update is lost or late: the scheduler replaces no instance that it believes to run. */
 function missedUpdate(_moment: TraceMoment, pending: PendingWorkload): Cause | null {
   const { missedEnd, unnoticedEnd, framework, unmatched } = pending
   const { agent, task } = missedEnd ?? unnoticedEnd ?? {}

@@ -16,7 +16,7 @@ export default {
   'why.MasterUnreachable.toMaster': 'The messages of {framework} do not reach the master.',
   'why.MasterUnreachable.fromMaster': 'The messages of the master do not reach {framework}.',
   'why.MasterUnreachable.missed':
-    'A task ended while {framework} was out of contact with the master, and {framework} has not heard of that yet.',
+    'A task on {agent} has ended, but the master’s status update has not reached {framework}.',
   'why.MasterUnreachable.unheard': 'The master has lost contact with {framework}, which must register again.',
   'why.DeploymentWaits.app': 'Its deployment starts {app} first, and that has not finished.',
   'why.DeploymentWaits': 'An earlier step of its deployment has not finished.',
@@ -191,6 +191,7 @@ export default {
     'Its process on {agent} has ended. {framework} does not know yet, and waits for its readiness check.',
   'why.Unreachable':
     'The master cannot reach {agent}, which has {instances}. The master has not given up on the agent yet, so {framework} has not been told.',
+  'why.Unreachable.justLost': 'The master has just given up on {agent}, which has {instances}.',
   'why.Unreachable.unreported':
     '{agent} has {instances}. The master gave up on that agent at {from} s, but {framework} has not been told.',
   'why.Unreachable.strategy':
@@ -205,7 +206,7 @@ export default {
     '{framework} counts {instances} on {agent} as unreachable. The volume is there too, so {framework} starts no replacement elsewhere.',
   'why.Unreachable.launching': 'A task was sent to {agent}, which the master cannot reach.',
   'why.Unreachable.missed':
-    'A process on {agent} ended while the master could not hear of it. Neither the master nor {framework} knows yet.',
+    'A process on {agent} has ended, but that news has not yet come through the master to {framework}.',
   'why.Unreachable.lost': '{framework} counts {instances} on {agent} as unreachable, and does not launch a task again.',
   instances: { one: 'one instance', other: '{count} instances' },
   'why.KillUnanswered': 'The old instance on {agent} must stop first, and is not responding.',

@@ -10,7 +10,7 @@ export default {
   'why.MasterUnreachable.cut': '{framework} 与管理节点之间的链路已断开。',
   'why.MasterUnreachable.toMaster': '{framework} 的消息到不了管理节点。',
   'why.MasterUnreachable.fromMaster': '管理节点的消息到不了 {framework}。',
-  'why.MasterUnreachable.missed': '任务在 {framework} 与管理节点失去联系期间结束，{framework} 还不知情。',
+  'why.MasterUnreachable.missed': '{agent} 上的任务已经结束，但管理节点的状态更新还没有送达 {framework}。',
   'why.MasterUnreachable.unheard': '管理节点与 {framework} 失去联系，它必须重新注册。',
   'why.DeploymentWaits.app': '它的部署要先启动 {app}，而这一步尚未完成。',
   'why.DeploymentWaits': '它的部署中较早的一步尚未完成。',
@@ -151,6 +151,7 @@ export default {
   'why.NotReady.cutOff': '它尚未通过就绪检查，管理节点也连不上 {agent}：该节点可能已宕机。',
   'why.NotReady.ended': '它在 {agent} 上的进程已结束。{framework} 尚不知情，仍在等待它的就绪检查。',
   'why.Unreachable': '管理节点连不上 {agent}，其上有 {instances}。管理节点尚未放弃该节点，因此 {framework} 还不知情。',
+  'why.Unreachable.justLost': '管理节点刚刚放弃 {agent}，该节点上有 {instances}。',
   'why.Unreachable.unreported': '{agent} 上有 {instances}。管理节点已在 {from} 秒放弃该节点，但 {framework} 还不知情。',
   'why.Unreachable.strategy':
     '{framework} 把 {agent} 上的 {instances}视为不可达；按应用的不可达策略，{until} 秒之前不会另启实例。',
@@ -163,7 +164,7 @@ export default {
   'why.Unreachable.volume':
     '{framework} 把 {agent} 上的 {instances}视为不可达。卷也在该节点上，因此 {framework} 不会在别处另启实例。',
   'why.Unreachable.launching': '任务已派往 {agent}，而管理节点连不上该节点。',
-  'why.Unreachable.missed': '{agent} 上的进程结束时，管理节点收不到消息。管理节点和 {framework} 都还不知道。',
+  'why.Unreachable.missed': '{agent} 上的进程已经结束，但这个消息还没有经管理节点传到 {framework}。',
   'why.Unreachable.lost': '{framework} 把 {agent} 上的 {instances}视为不可达，不会重新启动任务。',
   instances: '{count} 个实例',
   'why.KillUnanswered': '{agent} 上的旧实例必须先结束，但没有回应。',

@@ -114,7 +114,8 @@ function isUnreachable(world: World, { agent = '', how, task, untilMs = 0 }: Why
       (id) => world.master.agentNames.get(id) === agent,
     ) && !recordOf(world, agent)
   if (how === 'missed') return !isAlive(world.view, task)
-  if (how === 'unreported') return !world.isReachable(agent) && !recordOf(world, agent) && lostSince === null
+  if (how === 'unreported' || how === 'justLost')
+    return !world.isReachable(agent) && !recordOf(world, agent) && lostSince === null
   if (how === undefined || how === 'launching') return !world.isReachable(agent) && !isGivenUp && lostSince === null
   if (how === 'lost') return world.marathon === null
   if (lostSince === null || strategy === undefined) return false
@@ -220,8 +221,12 @@ const CLAIMS: Readonly<Record<Exclude<Why, keyof typeof NEVER>, Claim>> = {
       (sum, one) => sum + (one.framework === world.registration ? 0 : scalarMilli(one.resources, resource)),
       0,
     )
-    const guaranteed = others.split(', ').reduce((sum, role) => sum + world.quota(role, 'guarantees', resource), 0)
-    return guaranteed === amount(kept) && spare - held - amount(kept) < amount(needed)
+    const unmet = (role: string): number =>
+      Math.max(0, world.quota(role, 'guarantees', resource) - world.consumedBy(role, resource))
+    return (
+      others.split(', ').reduce((sum, role) => sum + unmet(role), 0) === amount(kept) &&
+      spare - held - amount(kept) < amount(needed)
+    )
   },
   Gpus: (world, { agent }) =>
     scalarMilli(recordOf(world, agent)?.total ?? [], 'gpus') > 0 &&

@@ -101,12 +101,8 @@ function falseWaits(end: TraceMoment, checked: readonly Checked[]): readonly str
       const since = isSecond
         ? explain({ ...end, ordinal: seen.ordinal, at: seen.atMs }, subjectOf(workload)).since
         : null
-      const isOneStart =
-        since === null ||
-        seen.atMs < fromMs ||
-        waits.some(
-          (wait) => wait.fromMs === since && (since < fromMs || wait.step.ordinal !== waits[k - 1]?.step.ordinal),
-        )
+      const firstOfSeries = waits.findLast((wait, n) => n <= k && waits[n - 1]?.toMs !== wait.fromMs)
+      const isOneStart = since === null || seen.atMs < fromMs || since === firstOfSeries?.fromMs
       return [
         !isTrue && `waits for ${why}, not ${found.map((one) => one.why).join()}`,
         !isOneStart && `waits since ${since} ms`,

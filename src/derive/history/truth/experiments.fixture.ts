@@ -3,12 +3,13 @@ import { FULL_BUDGET } from '#analysis/why/budget.ts'
 import { findFixes } from '#analysis/why/fixes.ts'
 import type { Next } from '#model/next.ts'
 import { applyPatch } from '#model/patch.ts'
-import type { Explanation, Fix, Subject, Why, WhyFacts } from '#model/questions.ts'
+import type { Explanation, Fix, Subject, Why } from '#model/questions.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
 import { parseScenario } from '#model/scenario/parse.ts'
 import { simulate } from '#sim/simulate.ts'
 import type { TraceMoment } from '../../trace/moment.ts'
 import { explain } from '../../why/explain.ts'
+import { REMOVALS } from './removals.fixture.ts'
 
 /** One change is tried, and `next` is looked for in the first minutes. */
 const BUDGET = { ...FULL_BUDGET, maxRuns: 1, horizonMs: 30_000, nextEvents: 600 }
@@ -23,70 +24,6 @@ function answersOf(document: ScenarioDocument, subject: Subject, untilMs: number
   if (!scenario.ok) throw new Error(JSON.stringify(scenario.error))
   const { trace } = simulate(scenario.value, { bodies: false })
   return (at) => explain({ trace, scenario: scenario.value, ordinal: trace.ordinalAt(at), at }, subject)
-}
-
-type Removal = (
-  facts: WhyFacts,
-  asked: Explanation,
-  actions: NonNullable<ScenarioDocument['actions']>,
-) => object | false
-
-const HUGE = 'cpus:64;mem:65536;disk:100000;ports:[80-80,31000-32000]'
-const addAgent: Removal = ({ together, disk, gaveUp }, { agents }) =>
-  !together &&
-  !disk &&
-  !gaveUp &&
-  agents.every(({ misfits }) => misfits.length === 1) && { do: 'addAgent', agent: { id: 'huge', resources: HUGE } }
-
-/** The action that removes a cause; null where it lies in a definition or ends by itself, which fixes and `next` cover. */
-const REMOVALS: Readonly<Record<Why, Removal | null>> = {
-  SchedulerGone: ({ framework, how }) => how === 'ended' && { do: 'restartScheduler', framework },
-  // A master that was restarted already waits for its election.
-  MasterGone: (_facts, _asked, actions) =>
-    actions.findLast((one) => one.do.endsWith('Master'))?.do === 'crashMaster' && { do: 'restartMaster' },
-  MasterUnreachable: ({ framework, how }) => how === 'cut' && { do: 'healLink', between: [framework, 'master'] },
-  Backoff: ({ how, untilMs = 0 }, asked) =>
-    'app' in asked &&
-    asked.scheduler === 'marathon' &&
-    how !== 'over' &&
-    untilMs > asked.at + 7000 && { do: 'resetDelay', framework: 'marathon', app: asked.app },
-  HeldByOthers: ({ framework = '', how }) =>
-    how !== 'passed' && !framework.includes(',') && { do: 'teardown', framework },
-  AgentsUnavailable: ({ agent, standing }) => standing === 'deactivated' && { do: 'reactivateAgent', agent },
-  QuotaLimit: ({ role }) => ({ do: 'setQuota', role, guarantees: '', limits: 'cpus:1000' }),
-  Headroom: ({ others: role }) => ({ do: 'setQuota', role, guarantees: '', limits: 'cpus:1000' }),
-  ClusterFull: addAgent,
-  InsufficientCpus: addAgent,
-  InsufficientMemory: addAgent,
-  InsufficientDisk: addAgent,
-  InsufficientPorts: addAgent,
-  NotDeployed: null,
-  DeploymentWaits: null,
-  NotRescheduled: null,
-  LaunchTokens: null,
-  OffersSuppressed: null,
-  Filtered: null,
-  OtherRole: null,
-  Gpus: null,
-  Region: null,
-  OfferConstraints: null,
-  MinAllocatable: null,
-  AgentCapability: null,
-  Incapable: null,
-  UnfulfilledRole: null,
-  UnfulfilledConstraint: null,
-  NoCorrespondingReservationFound: null,
-  AgentMaintenance: null,
-  InsufficientGpus: null,
-  DeclinedScarceResources: null,
-  Pulling: null,
-  Starting: null,
-  Unhealthy: null,
-  NotReady: null,
-  Unreachable: null,
-  KillUnanswered: null,
-  OldVersion: null,
-  NoOffers: null,
 }
 
 const isBetter = (now: Explanation, asked: Explanation): boolean =>
@@ -140,6 +77,31 @@ function isTrueFix(
   return helps(changed(launchesAtMs)) && (launchesAtMs <= (asked.since ?? 0) || !helps(changed(launchesAtMs - 1)))
 }
 
+function withoutActionsAfter(document: ScenarioDocument, at: number): ScenarioDocument {
+  return { ...document, actions: document.actions?.filter(({ atMs = 0 }) => atMs <= at) ?? [] }
+}
+
+/** Runs the scenario without the cause that is named at a time. Null if the table has no removal for this case. */
+export function effectOfRemoval(
+  document: ScenarioDocument,
+  subject: Subject,
+  at: number,
+  alone = answersOf(withoutActionsAfter(document, at), subject, at + EFFECT_MS),
+): 'helps' | 'otherCause' | 'none' | null {
+  const asked = alone(at)
+  const removal = asked.why && REMOVALS[asked.why]
+  const edit = typeof removal === 'function' && removal(asked.facts, asked)
+  const original = withoutActionsAfter(document, at)
+  const edited = edit && edit(original, at)
+  if (!edited || JSON.stringify(edited) === JSON.stringify(original)) return null
+  const without = answersOf(edited as ScenarioDocument, subject, at + EFFECT_MS)
+  const samples = [at, ...times(at, at + EFFECT_MS, 20)]
+  const causeOf = ({ why, facts, instances }: Explanation): string =>
+    [why, facts.how, why === 'AgentsUnavailable' || why === 'Unreachable' ? facts.agent : '', instances.running].join()
+  if (samples.some((ms) => alone(ms).waiting && isBetter(without(ms), alone(ms)))) return 'helps'
+  return samples.some((ms) => causeOf(without(ms)) !== causeOf(alone(ms))) ? 'otherCause' : 'none'
+}
+
 export function failedExperiments(
   document: ScenarioDocument,
   moment: TraceMoment,
@@ -149,27 +111,14 @@ export function failedExperiments(
   const { at, why, facts } = asked
   if (why === null) return []
   const { next, fixes } = findFixes(document, moment, asked, BUDGET)
-  const actions = document.actions?.filter(({ atMs = 0 }) => atMs <= at) ?? []
   const promisedMs = (facts.untilMs ?? 0) > at && (facts.untilMs ?? 0) < at + 130_000 ? facts.untilMs : undefined
   const untilMs = Math.max(at + EFFECT_MS, (next?.atMs ?? 0) + LASTING_MS, (promisedMs ?? 0) + 1)
-  const alone = answersOf({ ...document, actions }, subject, untilMs)
-  const removal = REMOVALS[why]?.(facts, asked, actions)
-  const without =
-    removal &&
-    answersOf(
-      { ...document, actions: [...actions, { atMs: at + 1, ...removal }] } as ScenarioDocument,
-      subject,
-      at + EFFECT_MS,
-    )
-  const differs = (one: Explanation, other: Explanation): boolean =>
-    one.why !== other.why || one.facts.how !== other.facts.how || one.instances.running !== other.instances.running
+  const alone = answersOf(withoutActionsAfter(document, at), subject, untilMs)
   return [
     next && !isTrueNext(next, asked, alone) && `next is not ${JSON.stringify(next)}`,
     next === null && isBetter(alone(untilMs), asked) && 'next is not null',
     promisedMs !== undefined && !keepsPromise(asked, alone) && `it does not end at ${promisedMs} ms`,
-    without &&
-      !times(at, at + EFFECT_MS, 20).some((ms) => differs(without(ms), alone(ms))) &&
-      `${JSON.stringify(removal)} changes nothing`,
+    effectOfRemoval(document, subject, at, alone) === 'none' && 'its removal changes nothing',
     fixes[0] &&
       !isTrueFix(document, subject, asked, fixes[0]) &&
       `${fixes[0].does} does not help at ${fixes[0].launchesAtMs} ms`,

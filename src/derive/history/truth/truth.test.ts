@@ -11,6 +11,7 @@ import { NEVER } from './causes.fixture.ts'
 import { checkedRun } from './checkedRun.fixture.ts'
 import { type Verdict, verdictOf } from './seed.fixture.ts'
 import { variedRun } from './variedRuns.fixture.ts'
+import { effectOfRemoval } from './experiments.fixture.ts'
 
 const DEFAULT_SEEDS = 200
 const FIRST = Number(process.env['FIRST_SEED'] ?? 1)
@@ -39,8 +40,8 @@ describe('a generated run', () => {
   // 685, 846: a stop hangs while no master leads. 1046: an unreachable instance has an open kill.
   // 1237, 1305: a wait begins late in a chapter. 1272: a stopped instance with a volume counts for a constraint.
   // 1722: BCS stops avoiding an agent. 1965: a launch interrupts the next cause. 1966: a failure is on its way to BCS.
-  // 1998: a restarted master accepts a framework that was torn down.
-  it.each([444, 446, 685, 846, 1046, 1237, 1272, 1305, 1722, 1965, 1966, 1998])(
+  // 1998: a restarted master accepts a framework that was torn down. 1222: a shortage interrupts a hanging stop.
+  it.each([444, 446, 685, 846, 1046, 1222, 1237, 1272, 1305, 1722, 1965, 1966, 1998])(
     'with a rare race is told truly: seed %i',
     (seed) => {
       expect(verdict(seed).problems).toEqual([])
@@ -48,10 +49,21 @@ describe('a generated run', () => {
   )
 
   it.runIf(SEEDS.length >= DEFAULT_SEEDS)('has each cause in one of the seeds, except those that cannot occur', () => {
-    const seen = new Set(SEEDS.flatMap((seed) => [...verdict(seed).causes]))
+    const seen = new Set(SEEDS.flatMap((seed) => [...verdict(seed).causes.keys()]))
     const missing = [...WAIT_CAUSES, ...NO_MATCH_REASONS].filter((why) => !seen.has(why))
     expect(missing.toSorted()).toEqual(Object.keys(NEVER).toSorted())
   })
+
+  it.runIf(SEEDS.length >= DEFAULT_SEEDS).each([...WHYS, ...NO_MATCH_REASONS].filter((why) => !(why in NEVER)))(
+    'gets further once %s is removed, in one of the seeds',
+    (why) => {
+      const helps = (seed: number): boolean => {
+        const found = verdict(seed).causes.get(why)
+        return found !== undefined && effectOfRemoval(variedRun(seed).document, found.subject, found.atMs) === 'helps'
+      }
+      expect(SEEDS.some(helps)).toBe(true)
+    },
+  )
 
   it.each([1, 2, 3, 4, 5])('has the same history whether the trace grows or is complete: seed %i', (seed) => {
     const grown = checkedRun(variedRun(seed).scenario)

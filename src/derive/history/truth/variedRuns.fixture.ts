@@ -1,6 +1,7 @@
 /**
  * Seeded runs of every kind. A run of `userRun`, with its changes and faults, gets one or two variations: another kind of
  * workload, agent, role or framework, or a further fault. Each variation comes up in turn, so that few seeds cover all.
+ * Every seventh run also loses messages.
  */
 import { makeRng, nextInt, type RngState } from '#base/rng.ts'
 import type { ScenarioDocument } from '#model/scenario/document.ts'
@@ -210,8 +211,11 @@ const PLACEMENTS: readonly ((draft: Draft) => void)[] = [
     marathon['role'] = 'web'
     document.roles['web'] = { quota: { limits: 'cpus:2' } }
   },
-  ({ document }) =>
-    set(document.roles, { reports: { quota: { guarantees: `cpus:${4 * document.agents.length - 2}` } } }),
+  (draft) => {
+    const { document, rng } = draft
+    set(document.roles, { reports: { quota: { guarantees: `cpus:${4 * document.agents.length - 2}` } } })
+    if (chance(rng, 50)) withJobs(draft, { count: 2, cpus: 1 }, { role: 'reports' })
+  },
   (draft) => everyAgent(draft, (k) => (k === 0 ? {} : { resources: `cpus:4;mem:4096;gpus:1;${REST}` })),
   (draft) => {
     set(draft.marathon.flags, { enableFeatures: ['gpu_resources'] })
@@ -274,6 +278,25 @@ const FAULTS: readonly ((draft: Draft) => void)[] = [
   ({ rng, act, agent }) => act(0, pick(rng, ['markAgentGone', 'deactivateAgent']), { agent: agent['id'] }),
 ]
 
+/** Loses the next messages of one kind, and then ends a task, so that a kill, updates, offers and a launch follow. */
+function loseMessages({ rng, document, app, act }: Draft): void {
+  const agents = document.agents.map(({ id }) => id)
+  const {
+    senders = ['master'],
+    receivers = ['master'],
+    name,
+  } = pick<{ senders?: unknown[]; receivers?: unknown[]; name: string }>(rng, [
+    { senders: agents, name: 'StatusUpdateMessage' },
+    ...['StatusUpdateMessage', 'ResourceOffersMessage'].map((one) => ({ receivers: [framework], name: one })),
+    ...['ACCEPT', 'KILL', 'REVIVE', 'ACKNOWLEDGE'].map((one) => ({ senders: [framework], name: one })),
+    ...['RunTaskMessage', 'KillTaskMessage'].map((one) => ({ receivers: agents, name: one })),
+  ])
+  for (const from of senders)
+    for (const to of receivers) act(-3, 'loseNext', { from, to, name, count: nextInt(rng, 1, 2) })
+  if (/kill/i.test(name)) act(-2, 'restartApp', { framework, app: app['id'], force: true })
+  else act(-2, 'failTask', { task: app['id'] })
+}
+
 const VARIATIONS = [...WORKLOADS, ...PLACEMENTS, ...FAULTS]
 
 export function variedRun(seed: number): ReturnType<typeof userRun> {
@@ -291,6 +314,7 @@ export function variedRun(seed: number): ReturnType<typeof userRun> {
   const [first, second] = [VARIATIONS[seed % VARIATIONS.length], pick(rng, VARIATIONS)]
   first?.(draft)
   if (second !== first && chance(rng, 35)) second(draft)
+  if (seed % 7 === 1) loseMessages(draft)
   document.actions.sort((a, b) => Number(a['atMs']) - Number(b['atMs']))
   const scenario = parseScenario(document)
   if (!scenario.ok) throw new Error(`seed ${seed}: ${JSON.stringify(scenario.error)}`)

@@ -206,6 +206,17 @@ export class World {
     return this.agents.every(({ name }) => !this.isUsable(name) || !this.fitsOn(name))
   }
 
+  /** Thousandths of a resource that the frameworks of a role use or are offered. */
+  consumedBy(role: string, resource: string): number {
+    const hasRole = (name?: string): boolean =>
+      this.view.scenario.frameworks.some(({ id, roles }) => id === name && roles.includes(role))
+    const held = this.agents.flatMap(({ used, offer, furtherOffers }) => [
+      ...[...used].flatMap(([id, resources]) => (hasRole(this.master.frameworks.get(id)?.name) ? resources : [])),
+      ...[offer, ...(furtherOffers ?? [])].flatMap((one) => (one && hasRole(one.framework.name) ? one.resources : [])),
+    ])
+    return scalarMilli(held, resource)
+  }
+
   /** Thousandths of a resource in a quota of a role. */
   quota(role = '', part: 'limits' | 'guarantees', resource = ''): number {
     return scalarMilli(resourcesOf(this.master.quotas.get(role)?.[part] ?? ''), resource)

@@ -15,13 +15,13 @@ const WEB = { id: '/web', cmd: 'sleep infinity', cpus: 1.5, mem: 64, instances: 
 const FAILING = { healthChecks: [{ protocol: 'COMMAND', command: { value: 'false' }, gracePeriodSeconds: 300 }] }
 
 /** The row of /web, which has one instance on each of two agents, some time after an action at 20 s. */
-function rowAfter(action, afterMs) {
+function rowAfter(action, afterMs, app = {}) {
   const parsed = parseScenario({
     version: 1,
     agents: [{ id: 'agent', count: 2, resources: 'cpus:2;mem:1024;ports:[31000-31009]' }],
     frameworks: [{ id: framework, kind: 'marathon' }],
     actions: [
-      { atMs: 10_000, do: 'submitApp', framework, app: WEB },
+      { atMs: 10_000, do: 'submitApp', framework, app: { ...WEB, ...app } },
       { atMs: 20_000, ...action },
     ],
   })
@@ -48,6 +48,13 @@ it.each([
   ['starts: new version: 0 of 2 ready; 2 old instances are serving', update({ cpus: 0.1, ...FAILING }), 10_000],
 ])('reads “%s” after %j', (text, action, afterMs) => {
   expect(rowAfter(action, afterMs)).toBe(text)
+})
+
+it('says that a deployment hangs although all instances run', () => {
+  const slow = { cpus: 0.1, env: { MESOSCOPE_SHUTDOWN: '90' }, taskKillGracePeriodSeconds: 90 }
+  expect(rowAfter(update({ mem: 32 }), 30_000, slow)).toBe(
+    'waits: 2 of 2 running; its deployment hangs: an old instance does not stop',
+  )
 })
 
 it('says “stopping” between the request and the end of the last task', () => {

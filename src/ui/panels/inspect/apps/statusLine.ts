@@ -40,6 +40,7 @@ function troubleText(words: Words, state: AppState, { framework, cause }: Names)
   const { running, old, wanted } = state.counts
   if (state.scheduler !== null) return t(`scheduler.${state.scheduler}`, { framework })
   if (state.isLooping) return t('failing')
+  if (state.isHanging && running >= wanted && state.counts.unconfirmed === 0) return t('hanging')
   // During an upgrade, “new version: 0 of 4 ready” already says that the new instances await their checks.
   const checking = old > 0 ? countInstancesInState(state, 'checking') : 0
   return unconfirmedText(words, state) ?? (running + checking < wanted ? missingText(words, state, cause) : null)

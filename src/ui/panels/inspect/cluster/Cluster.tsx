@@ -1,5 +1,5 @@
 /** The cluster at the cursor: agents with their tasks as blocks, free and offered resources, waiting instances. */
-import type { AgentStatus } from '#derive/cluster/agents.ts'
+import { reachableAgents } from '#derive/cluster/agents.ts'
 import { ownerKey, type Owner } from '#derive/trace/owners.ts'
 import { machineStateAt } from '#derive/why/connections.ts'
 import { isHighlighted } from '#store/session/highlight.ts'
@@ -60,9 +60,6 @@ function Legend({ model }: { readonly model: ClusterModel }): ReactNode {
   )
 }
 
-/** Agents whose resources are not available. */
-const ABSENT: readonly AgentStatus[] = ['gone', 'down', 'unreachable', 'maintenance']
-
 export function Cluster(): ReactNode {
   const { highlight, playback } = useApp()
   const chapterOwner = useStore(playback.pace, (pace) => pace.owner)
@@ -75,7 +72,7 @@ export function Cluster(): ReactNode {
   const model = useHidesCauses() ? { ...diagnosed, fit: null } : diagnosed
   const { agents } = model
   const isMasterDown = machineStateAt(moment, 'master').state === ''
-  const present = agents.filter(({ status }) => !ABSENT.includes(status))
+  const present = reachableAgents(agents)
   const [used, total] = [sum(present, (agent) => agent.used.cpus), sum(present, (agent) => agent.total.cpus)]
   const onSelect = (target: Target): void => {
     if (target.kind === 'group') setOpen(target.key === open ? null : target.key)

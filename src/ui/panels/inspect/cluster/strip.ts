@@ -1,5 +1,5 @@
 /** Lays out the cluster for a phone: a CPU bar per agent (two columns from 4 agents), or only totals from 7 agents. */
-import { type AgentView, sumUsage } from '#derive/cluster/agents.ts'
+import { type AgentView, reachableAgents, sumUsage } from '#derive/cluster/agents.ts'
 import { amountText } from '#derive/text/amounts.ts'
 import { max } from 'd3'
 import { barScale, agentBar, summedBar } from './bars.ts'
@@ -57,7 +57,7 @@ export function stripScene(model: ClusterModel, style: SceneLayoutContext): Scen
     const right = column(model, half, agents.slice(MAX_ROWS), half.width + COLUMN_GAP)
     return { ...left, boxes: [...left.boxes, ...right.boxes], labels: [...left.labels, ...right.labels] }
   }
-  const usage = sumUsage(agents)
+  const usage = sumUsage(reachableAgents(agents))
   const sums = (['cpus', 'mem'] as const).map((measure) => (y: number): Scene => {
     const scale = barScale(usage.total[measure], [0, width * 0.55])
     const used = amountText(words, measure, usage.used[measure])

@@ -1,0 +1,29 @@
+/** The output of the command `explain`. The causes themselves are in `why.ts`. */
+export default {
+  running: '{name} does not wait: {running} of {wanted} running at {at}.',
+  waiting: '{name} has been waiting since {since}: {running} of {wanted} running at {at}.',
+  old: { one: '{count} old instance is still running.', other: '{count} old instances are still running.' },
+  unready: {
+    one: '{count} instance is up, but has not passed its checks.',
+    other: '{count} instances are up, but have not passed their checks.',
+  },
+  missing: '{name} is not running at {at}.',
+  anyway: 'In the scenario as it is, more instances are running at {at}.',
+  ofBlocker: 'The changes below are for {name}.',
+  endsAnyway: 'In the scenario as it is, the wait ends at {at}.',
+  fixes: {
+    one: 'This change helps; it was tried on this run:',
+    other: 'Any of these changes helps; each was tried on this run:',
+  },
+  fix: '{fix} (runs at {at})',
+  'fix.avoids': '{fix} (already running at {at})',
+  noFix: {
+    one: 'The one change that was tried does not help.',
+    other: 'None of the {count} changes that were tried helps.',
+  },
+  failsAnyway: 'Whenever it is launched, it fails: “{message}”.',
+  skipped: {
+    one: '{count} further change was not tried; --thorough tries it.',
+    other: '{count} further changes were not tried; --thorough tries them.',
+  },
+} as const

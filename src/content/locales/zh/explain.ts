@@ -1,0 +1,16 @@
+export default {
+  running: '{name} 没有在等待：在 {at}，{wanted} 个中有 {running} 个在运行。',
+  waiting: '{name} 从 {since}起一直在等待：在 {at}，{wanted} 个中有 {running} 个在运行。',
+  old: '另有 {count} 个旧实例仍在运行。',
+  unready: '有 {count} 个实例已启动，但尚未通过检查。',
+  missing: '在 {at}，{name} 没有运行。',
+  anyway: '按场景原样运行，到 {at}会有更多实例运行。',
+  ofBlocker: '以下改动针对 {name}。',
+  endsAnyway: '按场景原样运行，等待在 {at}结束。',
+  fixes: '以下改动有效，每一项都在这次运行上试过：',
+  fix: '{fix}（在 {at}运行）',
+  'fix.avoids': '{fix}（在 {at}已在运行）',
+  noFix: '试过的 {count} 项改动都没有效果。',
+  failsAnyway: '它每次启动后都会失败：“{message}”。',
+  skipped: '还有 {count} 项改动没有尝试；可以用 --thorough 尝试。',
+}
